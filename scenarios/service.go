@@ -159,5 +159,8 @@ func (s *Scenario) service() *Service {
 	if s.Service != nil {
 		return s.Service
 	}
-	return ZooKeeper()
+	return ownService
 }
+
+// ownService is made once, and never changed: Admit asks for it at each operation of a plan.
+var ownService = ZooKeeper()

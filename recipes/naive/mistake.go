@@ -1,8 +1,8 @@
 package naive
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 )
 
 // Mistake is an entry of the catalogue.
@@ -31,20 +31,6 @@ type Mistake struct {
 // Catalogue returns all mistakes, in the order of their IDs.
 func Catalogue() []Mistake {
 	all := slices.Concat(lockMistakes, orderMistakes, electionMistakes, groupMistakes, barrierMistakes, valueMistakes, queueMistakes)
-	slices.SortFunc(all, func(a, b Mistake) int { return compareIDs(a.ID, b.ID) })
+	slices.SortFunc(all, func(a, b Mistake) int { return strings.Compare(a.ID, b.ID) }) // all have two digits
 	return all
-}
-
-// compareIDs orders B2 before B10, and B17 before B17b.
-func compareIDs(a, b string) int {
-	number := func(id string) (n int, rest string) {
-		fmt.Sscanf(id, "B%d%s", &n, &rest)
-		return n, rest
-	}
-	n, x := number(a)
-	m, y := number(b)
-	if n != m {
-		return n - m
-	}
-	return slices.Compare([]byte(x), []byte(y))
 }
