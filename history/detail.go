@@ -3,6 +3,7 @@ package history
 import (
 	"strings"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -31,6 +32,8 @@ type Detail struct {
 	Watch     uint64    `json:"watch,omitempty"`      // events of watches: the position of the call that left it
 	// TimeoutMillis is what the service grants to the session that an event tells of.
 	TimeoutMillis int64 `json:"timeout_millis,omitempty"`
+	// HeardAt is, for a connection of the wire, when the client last heard anything on it.
+	HeardAt clock.Instant `json:"heard_at,omitempty"`
 }
 
 // Part is one operation of a multi, and its result. Of one that failed only the operation that was

@@ -206,7 +206,7 @@ func (l *Log) Next() uint64 { l.seq++; return l.seq }
 
 // Call records the start of an operation.
 func (l *Log) Call(at clock.Instant, op Op) Handle {
-	op.Call, op.CallAt = l.Next(), l.stamp(at)
+	op.Call, op.CallAt = l.Next(), l.Stamp(at)
 	l.Ops = append(roomy(l.Ops), op)
 	return Handle(len(l.Ops) - 1)
 }
@@ -218,7 +218,7 @@ func (l *Log) Return(h Handle, at clock.Instant, s Status, fill func(*Op)) {
 	if op.Return != 0 {
 		panic(fmt.Sprintf("history: operation %d of client %d returned twice", h, op.Client))
 	}
-	op.Return, op.ReturnAt, op.Status = l.Next(), l.stamp(at), s
+	op.Return, op.ReturnAt, op.Status = l.Next(), l.Stamp(at), s
 	if fill != nil {
 		fill(op)
 	}
@@ -234,7 +234,8 @@ func (l *Log) Add(op Op) {
 	}
 }
 
-func (l *Log) stamp(at clock.Instant) clock.Instant {
+// Stamp returns the time that evidence has of a moment at which the clock of who records it shows at.
+func (l *Log) Stamp(at clock.Instant) clock.Instant {
 	if l.Clock != nil {
 		return l.Clock()
 	}
@@ -267,7 +268,7 @@ func roomy[T any](s []T) []T {
 
 // Frame records a packet. Seq and At are set here, the bytes are copied.
 func (l *Log) Frame(at clock.Instant, f Frame) {
-	f.Seq, f.At, f.Bytes = l.Next(), l.stamp(at), slices.Clone(f.Bytes)
+	f.Seq, f.At, f.Bytes = l.Next(), l.Stamp(at), slices.Clone(f.Bytes)
 	l.Frames = append(l.Frames, f)
 }
 

@@ -43,29 +43,41 @@ func (s states) around(client int, at uint64) (before, next *history.Op) {
 	return before, next
 }
 
-// judgeOutages judges that a client that hears nothing for long is told that it is disconnected.
+// judgeOutages judges that a client that hears nothing for long is told that it is disconnected. To be without an answer is not
+// enough: events of watches and answers to pings are signs of life, and a client takes only silence for an outage.
 func (w *replay) judgeOutages() {
 	if w.cfg.Behind == 0 || !w.allTold() { // clients do not say that they stood still
 		return
 	}
-	end, excuses := w.lastInstant(), w.excuses()
+	end, still := w.lastInstant(), w.standstills()
 	for i := range w.evidence.Ops {
 		op := &w.evidence.Ops[i]
-		due := op.CallAt.Add(w.cfg.Behind)
-		if op.Kind != history.Call || verbOf(op.Name) == nothing || end <= due || op.Return != 0 && op.ReturnAt <= due {
+		if op.Kind != history.Wire || op.Detail == nil || op.Detail.HeardAt == 0 {
 			continue
 		}
-		before, next := w.states.around(op.Client, op.Call)
-		if _, died := w.evidence.Died.After(op.Client, op.Call); before == nil || before.Name != connected || died || excuses.touch(op.CallAt, due) {
-			continue
+		heard := op.Detail.HeardAt
+		due := heard.Add(w.cfg.Behind)
+		_, died := w.evidence.Died.After(op.Client, op.Call)
+		last, _ := w.states.around(op.Client, checkers.Endless)
+		if last == nil || died || end <= due || still.touch(heard, due) {
+			continue // one that tells nobody of its sessions, or need not notice
 		}
 		w.Examined(1)
-		w.Threat(answerLate, 1)
-		if next == nil || next.CallAt > due {
-			w.Find(OutageNoticed, "not noticed", outcome.Bug, []uint64{before.Call, op.Call}, "%s has called %s%s at %s, and %s later it had no answer, and was not told that it is disconnected; it had to be told one or the other",
-				checkers.ClientName(op.Client), op.Name, quoted(op.Path), op.CallAt, w.cfg.Behind)
+		w.Threat(silence, 1)
+		if told := w.states.cutOff(op.Client, heard); told == nil || told.CallAt > due {
+			w.Find(OutageNoticed, "not noticed", outcome.Bug, []uint64{op.Call, cmp.Or(told, last).Call}, "%s has heard nothing since %s on its connection of %s, and %s later it was not told that it is disconnected; it had to be told",
+				checkers.ClientName(op.Client), heard, op.ReturnAt, w.cfg.Behind)
 		}
 	}
+}
+
+// cutOff returns the first event from an instant on by which a client is told that it is no longer connected, or nil.
+func (s states) cutOff(client int, from clock.Instant) *history.Op {
+	i := slices.IndexFunc(s[client], func(op *history.Op) bool { return op.Name != connected && from <= op.CallAt })
+	if i < 0 {
+		return nil
+	}
+	return s[client][i]
 }
 
 // spans are times at which something went on, each with what.
@@ -76,17 +88,12 @@ type span struct {
 	from, to clock.Instant
 }
 
-// unnoticed are faults under which a client may be connected for long without an answer. Its program stands still or has a wrong
-// clock; or it goes on to hear of the service, which does not hear of it, or is slow: events of watches and answers to pings
-// are signs of life, and a client takes only silence for an outage.
-var unnoticed = []string{"clock", "pause", "slowcpu", "oneway", "throttle", "slowlink", "stall"}
-
-// excuses are when there were such faults.
-func (w *replay) excuses() (all spans) {
+// standstills are when programs stood still, or had a wrong clock: they notice nothing in time.
+func (w *replay) standstills() (all spans) {
 	for i := range w.evidence.Facts {
 		switch f := &w.evidence.Facts[i]; f.Kind {
 		case history.FaultOn:
-			if slices.ContainsFunc(unnoticed, func(kind string) bool { return strings.Contains(f.Note, kind) }) {
+			if strings.Contains(f.Note, "clock") || strings.Contains(f.Note, "pause") || strings.Contains(f.Note, "slowcpu") {
 				all = append(all, span{f.Note, f.At, clock.Never})
 			}
 		case history.FaultOff:

@@ -14,29 +14,35 @@ import (
 // Client 1 calls at the second 2, and is told within five seconds that it is disconnected, or has its answer.
 func TestWhoHearsNothingForLong(t *testing.T) {
 	due := at(2).Add(5 * time.Second)
+	fault := func(at clock.Instant, note string) func(*history.Log) {
+		return func(l *history.Log) { l.Fact(history.Fact{At: at, Kind: history.FaultOn, Note: note}) }
+	}
+	says := func(at clock.Instant, kind history.Kind) func(*history.Log) {
+		return func(l *history.Log) {
+			l.Return(l.Call(at, history.Op{Client: 1, Kind: kind, Name: "session disconnected", Session: 1}), at, history.OK, nil)
+		}
+	}
 	for name, c := range map[string]struct {
-		answered clock.Instant // 0: never
-		more     func(l *history.Log)
-		found    bool
+		then  func(l *history.Log)
+		found bool
 	}{
-		"in time":             {answered: due},
-		"a moment later":      {answered: due + 1, found: true},
-		"never":               {found: true},
-		"it stood still":      {more: func(l *history.Log) { l.Fact(history.Fact{At: due, Kind: history.FaultOn, Note: "pause client 1"}) }},
-		"it stood still then": {more: func(l *history.Log) { l.Fact(history.Fact{At: due + 1, Kind: history.FaultOn, Note: "pause client 1"}) }, found: true},
-		"it only logs that it is disconnected": {more: func(l *history.Log) {
-			l.Return(l.Call(at(3), history.Op{Client: 1, Kind: history.Note, Name: "session disconnected", Session: 1}), at(3), history.OK, nil)
-		}, found: true},
+		"at once":                              {says(at(2), history.Event), false},
+		"in time":                              {says(due, history.Event), false},
+		"a moment later":                       {says(due+1, history.Event), true},
+		"before it last heard something":       {says(at(2)-1, history.Event), true},
+		"never":                                {func(*history.Log) {}, true},
+		"it stood still":                       {fault(due, "pause client 1"), false},
+		"its clock stood still":                {fault(due, "clockfreeze client 1"), false},
+		"its processor was slow":               {fault(due, "slowcpu client 1"), false},
+		"it stood still then":                  {fault(due+1, "pause client 1"), true},
+		"a slow link is no excuse":             {fault(due, "slowlink client 1"), true},
+		"it only logs that it is disconnected": {says(at(3), history.Note), true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := happened(applied(tell(made), wrote(1, 1, 1, "create")), 1, "session connected", nil)
-			h := l.Call(at(2), history.Op{Client: 1, Process: 1, Kind: history.Call, Name: "exists", Path: "/z", Text: "false", Session: 1})
-			if c.more != nil {
-				c.more(l)
-			}
-			if c.answered != 0 {
-				l.Return(h, c.answered, history.OK, func(op *history.Op) { op.Zxid, op.Xid, op.Tries = 1, 2, 1 })
-			}
+			connect := l.Call(at(1), history.Op{Client: 1, Kind: history.Wire, Name: "connect"})
+			l.Return(connect, at(1), history.OK, func(op *history.Op) { op.Detail = &history.Detail{HeardAt: at(2)} })
+			c.then(l)
 			got := witness.New(witness.Config{Behind: 5 * time.Second}).Check(happened(l, 10, "session connected", nil))
 			if !c.found {
 				require.Empty(t, got.Findings)

@@ -78,7 +78,7 @@ const (
 	numbered
 	versionRaised
 	removedByItself
-	answerLate
+	silence
 	changedAway
 	cutOffWaiting
 	emptied
@@ -107,7 +107,7 @@ var threatNames = [threatsCount]string{
 	numbered:           "sequential node made",
 	versionRaised:      "data changed",
 	removedByItself:    "node removed by a server",
-	answerLate:         "answer that took long",
+	silence:            "connection fell silent",
 	changedAway:        "watched change while its client was away",
 	cutOffWaiting:      "disconnected while somebody waited",
 	emptied:            "container without its last child",
@@ -138,7 +138,7 @@ var rules = []checkers.Rule{
 	rule(OwnWrites, checkers.Safety, readAfterWrite, "A client sees its own updates: a read that it sends behind one shows it."),
 	rule(SyncThenRead, checkers.Weakness, readAfterSync, "A read behind a sync shows what was answered to anybody before. ZooKeeper warns that a sync is no quorum operation, so this fails while a deposed leader believes that it leads."),
 	rule(Timely, checkers.Safety, staleRead, "The clients' view of the system is guaranteed to be up-to-date within a certain time bound; either system changes will be seen by a client within this bound, or the client will detect a service outage."),
-	rule(OutageNoticed, checkers.Safety, answerLate, "A client that hears nothing within the bound in which it sees changes detects a service outage: it is told that it is disconnected."),
+	rule(OutageNoticed, checkers.Safety, silence, "A client that hears nothing within the bound in which it sees changes detects a service outage: it is told that it is disconnected."),
 	rule(WatchOnce, checkers.Safety, eventTold, "A watch that a read leaves is a one-time trigger."),
 	rule(EventFirst, checkers.Safety, changeAwaited, "A client sees the watch event for a node before it sees the new data that corresponds to it."),
 	rule(NothingMissed, checkers.Safety, changeAwaited, "Whoever watches is told of the first change while its client is connected, and a watch that stays of every one."),

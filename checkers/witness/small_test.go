@@ -223,7 +223,7 @@ var small = map[string]func(wrong bool) *history.Log{
 	},
 	witness.OutageNoticed: func(wrong bool) *history.Log {
 		l := happened(applied(tell(made), wrote(1, 1, 1, "create")), 1, "session connected", nil)
-		l.Call(at(2), history.Op{Client: 1, Process: 1, Kind: history.Call, Name: "get", Path: "/a", Session: 1})
+		l.Return(l.Call(at(1), history.Op{Client: 1, Kind: history.Wire, Name: "connect"}), at(1), history.OK, func(op *history.Op) { op.Detail = &history.Detail{HeardAt: at(2)} })
 		return happened(happened(l, pick(wrong, 9, 7), "session disconnected", nil), 10, "session connected", nil)
 	},
 	witness.WaitersTold: func(wrong bool) *history.Log {

@@ -15,6 +15,7 @@ type Tap struct {
 	out, in wire.Framer
 	session wire.SessionID
 	connect *history.Handle // the ConnectRequest, until it is answered
+	line    *history.Detail // of its answer: it goes on to say when something was heard
 	greeted bool            // the ConnectRequest has passed
 	pending []request       // in the order sent
 	deaf    bool            // broken, or not the protocol: nothing more is recorded
@@ -38,6 +39,9 @@ func (t *Tap) Sent(at clock.Instant, b []byte) {
 
 // Got is told what reached the client.
 func (t *Tap) Got(at clock.Instant, b []byte) {
+	if t.line != nil {
+		t.line.HeardAt = t.log.Stamp(at)
+	}
 	t.in.Feed(b)
 	t.each(&t.in, func(frame []byte) error { return t.got(at, frame) })
 }
@@ -127,7 +131,8 @@ func (t *Tap) welcome(at clock.Instant, frame []byte) error {
 		return nil
 	}
 	t.session = r.Session
-	t.log.Return(h, at, history.OK, func(op *history.Op) { op.Session = r.Session })
+	t.line = &history.Detail{HeardAt: t.log.Stamp(at)}
+	t.log.Return(h, at, history.OK, func(op *history.Op) { op.Session, op.Detail = r.Session, t.line })
 	return nil
 }
 
