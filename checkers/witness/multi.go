@@ -57,9 +57,8 @@ func (w *replay) vagueMulti(s *step) {
 			w.demand(s, n, present)
 		case set:
 			w.demand(s, n, present)
-			floating := n.floating + 1
-			w.changed(s, n, w.next(n))
-			n.floating, n.own = floating, false
+			w.changedUntold(s, n, w.next(n))
+			n.own = false
 			w.note(s, n, wire.NodeDataChanged, false)
 		case remove:
 			w.remove(s, n)

@@ -73,6 +73,14 @@ func (w *replay) changed(s *step, n *node, is state) {
 	}
 }
 
+// changedUntold is changed, for a set whose answer has told nobody the version. Writes of unknown outcome may
+// stand in front of it, so that the room for them still begins at the last answer that did.
+func (w *replay) changedUntold(s *step, n *node, is state) {
+	floating, told := n.floating+1, n.told
+	w.changed(s, n, is)
+	n.floating, n.told = floating, told
+}
+
 // next is a node behind one more change of its data, which nobody has told of.
 func (w *replay) next(n *node) state {
 	return state{there: yes, counted: n.counted && !(w.cfg.Aged && n.version == 0), version: n.version + 1}
@@ -140,9 +148,10 @@ func (w *replay) set(s *step, n *node) {
 		is = s.stat()
 	}
 	is.data, is.read = s.data()
-	floating := n.floating + 1
-	if w.changed(s, n, is); !s.told {
-		n.floating = floating
+	if s.told {
+		w.changed(s, n, is)
+	} else {
+		w.changedUntold(s, n, is)
 	}
 	w.written(s, n)
 	w.note(s, n, wire.NodeDataChanged, false)
