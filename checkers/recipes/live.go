@@ -14,7 +14,16 @@ import (
 // for takes its time.
 const Patience = 8 * time.Second
 
-// Live judges that nobody waits for ever, and reports the hazards of the run.
+// Temperature is what Live measures of each operation that goes on for a while when all faults are over.
+const Temperature = "ms that a wait stays hot"
+
+// aWhile is longer than an operation takes that waits for nobody.
+const aWhile = 500 * time.Millisecond
+
+// Live judges that nobody waits for ever, and reports the hazards of the run. It counts as Coyote's
+// liveness monitors do: a state is hot while somebody waits and no fault is left, time heats it, and the
+// turn of anybody cools it. A wait that has been hotter than Patience must be over by the end; how hot
+// the others got shows how near a recipe comes to that.
 func Live() checkers.Checker {
 	return checkers.New(liveChecker, of(liveChecker), func(e *checkers.Evidence, r *checkers.Result) {
 		countHazards(e, r)
@@ -25,8 +34,15 @@ func Live() checkers.Checker {
 				continue
 			}
 			r.Examined(1)
-			since := max(op.CallAt, healed)
-			if op.Return == 0 && !died(e, op) && e.Quiet(since, end) > Patience {
+			from, to := max(op.CallAt, healed), op.ReturnAt
+			if op.Return == 0 && !died(e, op) {
+				to = end
+			}
+			if to.Sub(from) < aWhile {
+				continue
+			}
+			hot := e.Quiet(from, to)
+			if r.Measure(Temperature, int(hot.Milliseconds())); op.Return == 0 && hot > Patience {
 				r.Find(LiveRule, what(op)+" never ends", outcome.Bug, []uint64{op.Call},
 					"%s asked for %s of %s at %s, and still waits at %s, %s after the last fault",
 					checkers.ClientName(op.Client), what(op), Subject(op), op.CallAt, end, end.Sub(healed))

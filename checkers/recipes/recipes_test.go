@@ -29,6 +29,19 @@ func TestWhoWaitsForTheTurnsOfOthers(t *testing.T) {
 	judged(t, Live(), turns+"C releases /lock\n 9s\n C acquires /lock 3", "LIVE: acquire never ends")   // B was passed over
 }
 
+// Time heats a wait from when the faults are over, and each turn cools it.
+func TestHowHotAWaitGets(t *testing.T) {
+	for story, ms := range map[string]int{
+		"A asks for /lock\n 9s\n healed\n 2s\n B acquires /lock 2":                    2210,
+		"healed\n A asks for /lock\n 1s\n B acquires /lock 2\n 3s\n B releases /lock": 3210,
+	} {
+		want := outcome.Spread{}
+		want.Add(ms)
+		require.Equal(t, want, judged(t, Live(), story).Measured[Temperature], story)
+	}
+	require.Empty(t, judged(t, Live(), "healed\n A acquires /lock 1\n B asks for /lock\n B dies\n 9s\n A releases /lock").Measured)
+}
+
 func TestWhatIsLeftBehind(t *testing.T) {
 	judged(t, Orphan(), "A acquires /lock 1\n A has /lock/x\n A releases /lock\n /lock/x is gone\n A is done")
 	judged(t, Orphan(), "A gives up /lock\n A has /lock/x\n A is done\n 2s\n healed", "NO-ORPHAN: node left behind")
