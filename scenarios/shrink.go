@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Shrink makes a failing plan small: it takes away faults, operations and clients, and
+// Shrink makes a failing plan small: it takes away faults, operations, clients and servers, and
 // shortens what is left, as long as fails says that the plan still fails in the same way.
 // It runs to a fixpoint or until budget calls of fails are spent; it counts runs and not
 // seconds, so that its result does not depend on the machine. It returns the smallest
@@ -32,12 +32,14 @@ func (s *shrinker) advances(pass func()) bool {
 func (s *shrinker) singly() {
 	s.faults()
 	s.triggers()
+	s.tail()
 	s.clients()
 	s.crowds(fewNoises)
 	s.ops()
 	if s.crowds(manyNoises) {
 		s.ops()
 	}
+	s.servers()
 	s.successors()
 	s.simplify()
 	s.duration()
@@ -123,6 +125,35 @@ func (s *shrinker) minimise(length func() int, remove func(p *Plan, from, to int
 				from = to
 			}
 		}
+	}
+}
+
+// manyOps is how many operations are too many to be taken away in chunks that know nothing of time.
+const manyOps = 50
+
+// tail takes away the operations from an instant on, which it finds by halving. Up to there the run
+// stays as it is, so whatever has gone wrong by then still does; any other cut moves what comes behind it.
+func (s *shrinker) tail() {
+	for lo, hi := clock.Span(0), s.best.Duration; len(s.best.Ops) > manyOps && hi-lo > s.best.Duration/64; {
+		cut := (lo + hi) / 2
+		late := func(o workloads.Op) bool { return o.At >= cut }
+		if !slices.ContainsFunc(s.best.Ops, late) || s.try(func(p *Plan) { p.Ops = slices.DeleteFunc(p.Ops, late) }) {
+			hi = cut
+		} else {
+			lo = cut
+		}
+	}
+}
+
+// fewVoters is the smallest ensemble that survives a failure. What goes wrong with fewer surprises nobody.
+const fewVoters = 3
+
+// servers takes away the last ones: observers one by one, and voters by twos, so that majorities
+// stay what they are. Spares stay, because operations name them.
+func (s *shrinker) servers() {
+	for s.best.Spares == 0 && s.best.Observers > 0 && s.try(func(p *Plan) { p.Servers, p.Observers = p.Servers-1, p.Observers-1 }) {
+	}
+	for s.best.Spares+s.best.Observers == 0 && s.best.Servers-2 >= fewVoters && s.try(func(p *Plan) { p.Servers -= 2 }) {
 	}
 }
 

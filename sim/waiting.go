@@ -60,9 +60,17 @@ var operationEvents = map[history.Kind]string{
 	history.Acquire: fault.OnAcquire, history.Release: fault.OnRelease, history.EffectRead: fault.OnRead, history.EffectWrite: fault.OnWrite,
 }
 
+// eventOfOperation names what a clause can wait for in an operation that has ended, if anything.
+func eventOfOperation(op *history.Op) string {
+	if op.Status != history.OK {
+		return ""
+	}
+	return operationEvents[op.Kind]
+}
+
 // returned sees an operation that has ended.
 func (w *World) returned(op *history.Op) {
-	if on := operationEvents[op.Kind]; on != "" && op.Status == history.OK {
+	if on := eventOfOperation(op); on != "" {
 		w.happened(on, fault.End{Kind: "client", Index: op.Client})
 	}
 }
@@ -73,14 +81,18 @@ var factEvents = map[history.FactKind]string{
 	history.SessionExpired: fault.OnExpired, history.Started: fault.OnStarted, history.Stopped: fault.OnStopped,
 }
 
+// eventOfFact names what a clause can wait for in a fact, if anything.
+func eventOfFact(f *history.Fact) string {
+	if f.Kind == history.Role && strings.HasPrefix(f.Note, "looking") {
+		return fault.OnLooking
+	}
+	return factEvents[f.Kind]
+}
+
 // reported sees a fact of a server.
 func (w *World) reported(server int, f history.Fact) {
-	it := fault.End{Kind: "server", Index: server}
-	if on := factEvents[f.Kind]; on != "" {
-		w.happened(on, it)
-	}
-	if f.Kind == history.Role && strings.HasPrefix(f.Note, "looking") {
-		w.happened(fault.OnLooking, it)
+	if on := eventOfFact(&f); on != "" {
+		w.happened(on, fault.End{Kind: "server", Index: server})
 	}
 	if w.waiting.applied != nil {
 		w.compareApplied(server, f)
