@@ -18,6 +18,7 @@ type dialogue struct {
 	readOnly               bool
 	span                   *span          // in which its server shows what it answers; nil: it has a leader
 	again                  wire.SessionID // that it asked for
+	shown, given           []byte         // passwords: by the client, and to it
 	last                   wire.Zxid      // that the client had seen when it connected
 	welcome                *history.Frame
 	asked                  []*ask
@@ -90,7 +91,7 @@ func (c *court) listen() (all []*dialogue) {
 func (d *dialogue) sent(f *history.Frame) {
 	if d.hello == nil {
 		if h, err := wire.DecodeConnectRequest(f.Bytes); err == nil {
-			d.hello, d.last, d.wantsReadOnly, d.again = f, h.LastZxidSeen, h.ReadOnly, h.Session
+			d.hello, d.last, d.wantsReadOnly, d.again, d.shown = f, h.LastZxidSeen, h.ReadOnly, h.Session, h.Password
 		}
 		return
 	}
@@ -102,7 +103,7 @@ func (d *dialogue) sent(f *history.Frame) {
 func (c *court) got(d *dialogue, f *history.Frame) {
 	if d.welcome == nil {
 		if w, err := wire.DecodeConnectResponse(f.Bytes); err == nil {
-			d.welcome, d.session, d.timeout, d.readOnly = f, w.Session, w.TimeoutMillis, w.ReadOnly
+			d.welcome, d.session, d.timeout, d.readOnly, d.given = f, w.Session, w.TimeoutMillis, w.ReadOnly, w.Password
 		}
 		return
 	}

@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"bytes"
+
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/wire"
@@ -70,12 +72,17 @@ func (c *court) judgeBehindEnd(d *dialogue, end *txn) {
 }
 
 // judgeHandshakes judges that a client goes on with the session that it asks for, or with none: there
-// is no other way in which it learns that its session has ended.
+// is no other way in which it learns that its session has ended. And that it has shown the
+// password, which each welcome repeats: ids are no secret, they stand in the Stat of every ephemeral node.
 func (c *court) judgeHandshakes() {
 	for _, d := range c.dialogues {
 		c.Examined(1)
-		if d.again != 0 && d.session != 0 && d.session != d.again {
+		switch {
+		case d.again == 0 || d.session == 0:
+		case d.session != d.again:
 			c.Find(sessionLife, "another", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s asked server %d to go on with session %s, and was given session %s at %s", ClientName(d.client), d.server, d.again, d.session, d.welcome.At)
+		case !bytes.Equal(d.shown, d.given):
+			c.Find(sessionOwner, "no password", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s went on with session %s at server %d at %s, and had not shown its password", ClientName(d.client), d.session, d.server, d.welcome.At)
 		}
 	}
 }

@@ -257,6 +257,9 @@ func TestWhoseSessionItIs(t *testing.T) {
 			s.connects(1, 1)
 			s.hello(2, 1, wire.ConnectRequest{Session: 7}).welcome(0xa1, false)
 		}, []string{"O17-session-life: another"}},
+		{"if it knows the password", func(s *ensemble) {
+			s.hello(2, 1, wire.ConnectRequest{Session: s.connects(1, 1).session, Password: []byte("a guess")}).welcome(0xa1, false)
+		}, []string{"O17-session-owner: no password"}},
 		{"or none", func(s *ensemble) {
 			s.hello(1, 1, wire.ConnectRequest{Session: 7}).welcome(0, false)
 		}, nil},

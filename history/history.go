@@ -91,7 +91,7 @@ const (
 	Adopted        FactKind = "epoch.adopted"   // it is durable that its history is that of the leader of Epoch
 	Committed      FactKind = "committed"       // leader: a quorum has Zxid
 	Applied        FactKind = "applied"         // Zxid changed this server's tree; Hash is the tree's digest after it
-	Restored       FactKind = "restored"        // the tree was replaced, or loaded at start, up to Zxid; Hash is the tree's digest
+	Restored       FactKind = "restored"        // the tree was replaced, or loaded at start, up to Zxid; Hash is the tree's digest; see FromDisk
 	Reconfiguring  FactKind = "reconfiguring"   // leader: proposes the configuration of version Zxid; Note is who belongs to it
 	Configured     FactKind = "configured"      // the configuration of version Zxid is in force, as far as the server knows; Note as above
 	ConfigKept     FactKind = "config.kept"     // that is durable
@@ -124,6 +124,9 @@ const (
 	ClientStopped FactKind = "client.stopped" // it was killed or lost power; Note says which
 	ClientDone    FactKind = "client.done"    // the program of Client has come to its end in this life: it wants nothing any more
 )
+
+// FromDisk is the Note of Restored at a start. Epoch then is the last that the server knows it has accepted.
+const FromDisk = "from its disk"
 
 // Fact is one thing that happened on the servers' side or to the world.
 type Fact struct {

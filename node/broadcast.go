@@ -162,7 +162,7 @@ func (n *Node) commitOne() bool {
 	invariant.That(ok && len(behind) > 0, "what is committed (%v) is in the log behind what is applied (%v)", n.committed, n.tree.Last())
 	txn := &behind[0]
 	n.overtake(txn)
-	done := n.tree.Apply(txn)
+	done := n.apply(txn)
 	n.lists = nil
 	n.processed = max(n.processed, txn.Zxid)
 	n.noteDigest(txn.Zxid)
@@ -180,6 +180,16 @@ func (n *Node) commitOne() bool {
 	n.maybeSnapshot(txn)
 	n.trimLog()
 	return true
+}
+
+// apply changes the tree. A snapshot that becomes due begins behind the whole transaction.
+func (n *Node) apply(txn *tree.Txn) tree.Result {
+	if len(txn.Ops) > 1 && n.snapshots.txns+1 >= n.snapshots.mostTxns && n.cfg.Bugs.Has(bugs.SnapshotInMulti) {
+		// Z33: (1) the snapshot has the zxid of the multi, and its first operation only; (2) the server restarts;
+		// (3) it replays what is behind that zxid, and never the rest of the multi.
+		return n.tree.ApplyInterrupted(txn, n.takeSnapshot)
+	}
+	return n.tree.Apply(txn)
 }
 
 // applied says what a transaction is, and who asked for it.

@@ -84,6 +84,7 @@ type electionLink struct {
 func (n *Node) look(why string) {
 	n.sometimes(n.follower != nil && n.follower.acked && n.lastLogged() > n.committed, lostWithProposals)
 	n.sometimes(n.leader != nil && len(n.leader.outstanding) > 0, leftWithProposals)
+	n.leaveStale()
 	n.leaveRole()
 	if n.cfg.Bugs.Has(bugs.TailForgotten) {
 		// Z01: the disk has the tail, and memory goes on without it. (1) This server votes, and is
@@ -349,7 +350,7 @@ func (n *Node) hearCandidate(x notification) {
 		e.round = x.round
 		before := e.received
 		e.restart(n, n.better(x, n.ownVote()))
-		if n.cfg.Bugs.Has(bugs.OldVotesCount) {
+		if len(before) > 1 && n.cfg.Bugs.Has(bugs.OldVotesCount) {
 			e.received = before // (1) 1 votes for 3, and gives it up; (2) 3 counts it still, in the next round
 		}
 		n.broadcastVote()
@@ -433,6 +434,10 @@ func (n *Node) checkQuorum() {
 		e.finalizeAt = clock.Never
 	case n.everyVoter(agrees) && !n.othersMayLead():
 		e.finalizeAt = n.now.Mono // nobody is left who could know better
+	case e.finalizeAt == clock.Never && n.cfg.Bugs.Has(bugs.NoFinalWait):
+		// Z66: (1) server 2 leads as soon as 1 votes for it; (2) 1 hears of 3, which is better, and follows
+		// that; (3) 2 waits for followers until initLimit.
+		e.finalizeAt = n.now.Mono
 	case e.finalizeAt == clock.Never:
 		e.finalizeAt = n.now.Mono.Add(finalizeWait)
 	}
@@ -464,7 +469,7 @@ func (n *Node) hearSettled(x notification) {
 	// A change of members that this server has logged is not asked: it may be one that the
 	// leader has dropped, and who joins learns of it here.
 	l, ok := e.outside[leader]
-	if n.cfg.Bugs.Has(bugs.LeaderNotAsked) {
+	if (!ok || l.state != Leading) && n.quorumOf(nil, standsBehind) && n.cfg.Bugs.Has(bugs.LeaderNotAsked) {
 		l.state, ok = Leading, true // the followers of one that is gone say so
 	}
 	if !ok || l.state != Leading || !n.quorumOf(nil, standsBehind) {

@@ -41,8 +41,8 @@ type follower struct {
 	designated ID     // COMMITANDACTIVATE before UPTODATE: who leads from there on
 	move       move
 
-	touched map[wire.SessionID]int32 // heard from since the last ping, with their timeouts
-	asking  map[wire.SessionID]Conn  // re-attaching clients that wait for the leader's word
+	touched map[wire.SessionID]int32    // heard from since the last ping, with their timeouts
+	asking  map[wire.SessionID]question // re-attaching clients that wait for the leader's word
 }
 
 func (n *Node) follow(leader ID) {
@@ -54,7 +54,7 @@ func (n *Node) follow(leader ID) {
 	latest := n.now.Mono.Add(n.ticks(n.cfg.InitLimit))
 	n.follower = &follower{
 		leader: leader, dialAt: n.now.Mono, missing: n.now.Mono, deadline: latest, latest: latest,
-		touched: map[wire.SessionID]int32{}, asking: map[wire.SessionID]Conn{},
+		touched: map[wire.SessionID]int32{}, asking: map[wire.SessionID]question{},
 	}
 	n.dialLeader()
 }
@@ -323,7 +323,7 @@ func (n *Node) takeHistory() (ops []SaveOp) {
 	f := n.follower
 	if f.restore != nil {
 		n.sometimes(len(f.staged) > 0 && f.staged[0].Zxid <= f.commitTo, restoreCompleted)
-		if !n.cfg.Bugs.Has(bugs.StateInstalledAlone) {
+		if len(f.staged) > 0 && !n.cfg.Bugs.Has(bugs.StateInstalledAlone) {
 			f.completeRestore()
 		}
 		ops = append(ops, SaveOp{Kind: InstallSnapshot, State: f.restore.Freeze()})
@@ -360,7 +360,7 @@ func (f *follower) completeRestore() {
 
 // restore replaces the state by a leader's.
 func (n *Node) restore(t *tree.Tree) {
-	t.Bugs = n.cfg.Bugs
+	t.Bugs, n.replaced = n.cfg.Bugs, [2]wire.Zxid{n.lastLogged(), t.Last()}
 	n.tree, n.log, n.base, n.logBytes, n.lists = t, nil, t.Last(), 0, nil
 	n.committed = t.Last()
 	n.cutReconfig(0)
@@ -421,6 +421,11 @@ func (n *Node) serve() {
 		f.commitTo = n.lastLogged() // also what came behind NEWLEADER, and is on no quorum yet
 	}
 	n.serveFrom = f.commitTo
+	if n.tree.Last() < f.commitTo && n.cfg.Bugs.Has(bugs.ServesUnapplied) {
+		// Z08: (1) the history waits for the commit stage; (2) a client that has seen its end is let in; (3) it
+		// reads a tree from before.
+		n.serveFrom = 0
+	}
 	n.commitUpTo(f.commitTo)
 	n.learnConfig(f.config)
 	n.reached()

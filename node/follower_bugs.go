@@ -20,8 +20,13 @@ func (n *Node) adoptWrongly(a *adoption, before wire.Epoch) {
 		if appends, _ := splitAppends(a.ops); len(appends) > 0 {
 			n.unlisted = [2]wire.Zxid{appends[0].Txn.Zxid, appends[len(appends)-1].Txn.Zxid}
 		}
-	case n.cfg.Bugs.Has(bugs.StaleSavedLate):
-		a.ops = slices.Insert(a.ops, enter, n.takeStale()...)
+	case len(n.stale) > 0:
+		a.ops, n.stale = slices.Insert(a.ops, enter, n.stale...), nil
+	case enter > 0 && n.cfg.Bugs.Has(bugs.HistoryBehindAck):
+		// Z05: (1) the epoch is durable and acknowledged, and the leader shows its history; (2) power fails
+		// before the logger has come to that; (3) this server is elected for its epoch, with the old log.
+		n.persist(save{adopted: a.saved.adopted}, a.ops[enter:], a.then[0])
+		a.ops, a.then, a.saved.adopted = a.ops[:enter], a.then[1:], 0
 	case n.cfg.Bugs.Has(bugs.EpochBeforeHistory):
 		// Z04: (1) power fails between the two; (2) with the new epoch and the old log this server is
 		// elected, and has the others cut what they have committed.
@@ -44,16 +49,18 @@ func (n *Node) adoptWrongly(a *adoption, before wire.Epoch) {
 	}
 }
 
-// takeStale is the bug (Z09) that what an earlier role has left to be logged is not waited for: it comes
+// leaveStale is the bug (Z09) that what a follower has left to be logged is not waited for: it comes
 // to the disk behind what a new leader has had cut, and logged.
-func (n *Node) takeStale() (stale []SaveOp) {
+func (n *Node) leaveStale() {
+	if n.follower == nil || n.unsaved.Len() == 0 || !n.cfg.Bugs.Has(bugs.StaleSavedLate) {
+		return
+	}
 	for range n.unsaved.Len() {
 		s := n.unsaved.Pop()
 		appends, others := splitAppends(s.Ops)
-		s.Ops, stale = others, append(stale, appends...)
+		s.Ops, n.stale = others, append(n.stale, appends...)
 		n.unsaved.Push(s)
 	}
-	return stale
 }
 
 // splitAppends takes the appends out of what is to be saved.

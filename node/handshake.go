@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/node/bugs"
+	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -31,6 +32,11 @@ func (n *Node) handshake(c *client, frame []byte) {
 	c.timeout, c.old = n.clampTimeout(req.TimeoutMillis), req.NoReadOnly
 	if req.Session == 0 {
 		n.clients.attach(c, n.freshSession())
+		if n.readOnly.open() && n.cfg.Bugs.Has(bugs.ReadOnlyLogs) {
+			// Z22: (1) a server without a leader numbers a session as its transaction 1; (2) its log now ends in front
+			// of where it begins; (3) it votes, and is synchronised, by that end.
+			n.appendLog(tree.Txn{Zxid: 1, Op: wire.OpCreateSession, Session: c.session})
+		}
 		if n.beginLocal(c) {
 			return
 		}
@@ -75,20 +81,35 @@ func (n *Node) reattach(c *client) {
 		n.admitAgain(c, true)
 		return
 	}
-	n.follower.asking[c.session] = c.conn
+	n.follower.asking[c.session] = question{c.conn, n.follower.asking[c.session].open + 1}
 	var e wire.Encoder
 	e.Int64(int64(c.session))
 	e.Int32(c.timeout)
 	n.tellLeader(packet{typ: revalidate, data: e.Buf})
 }
 
-// revalidated handles the leader's word.
+// question is what a learner has asked its leader about a session.
+type question struct {
+	conn Conn // that it has asked for last
+	open int  // answers that are due: they come in order, and name the session only
+}
+
+// revalidated handles the leader's word. A client is let in by the answer to its own question, not by
+// one for a connection that it has given up. Otherwise:
+//
+//  1. It is let in and writes, while its question and the write are still on a slow way to the leader.
+//  2. It goes to another server, and a later write is committed.
+//  3. The question arrives, and gives the session back to this server: the earlier write is carried out last.
 func (n *Node) revalidated(p packet) {
 	d := wire.NewDecoder(p.data)
 	id, valid := wire.SessionID(d.Int64()), d.Bool()
-	c := n.client(n.follower.asking[id])
+	q := n.follower.asking[id]
+	if q.open--; q.open > 0 {
+		n.follower.asking[id] = q
+		return
+	}
 	delete(n.follower.asking, id)
-	if c != nil && c.session == id && !c.open {
+	if c := n.client(q.conn); c != nil && c.session == id && !c.open {
 		n.admitAgain(c, valid)
 	}
 }

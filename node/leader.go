@@ -177,7 +177,7 @@ func (ld *leader) counts(n *Node, l *learner) bool { return !l.observer || !n.vo
 func (n *Node) chooseEpoch() {
 	ld := n.leader
 	said := func(id ID) bool { _, ok := ld.accepted[id]; return ok }
-	if ld.epoch != 0 || !n.quorum(said) && !(n.cfg.Bugs.Has(bugs.ObserversPromise) && n.countsEverybody(said)) {
+	if ld.epoch != 0 || !n.quorum(said) && !(n.countsEverybody(said) && n.cfg.Bugs.Has(bugs.ObserversPromise)) {
 		return
 	}
 	highest := wire.Epoch(0)
@@ -228,7 +228,7 @@ func (n *Node) hearAckEpoch(l *learner, p packet) {
 		return
 	}
 	more := current > n.currentEpoch || current == n.currentEpoch && p.zxid > n.lastLogged()
-	if n.cfg.Bugs.Has(bugs.VotesForCommitted) || n.cfg.Bugs.Has(bugs.LongerHistoryIgnored) {
+	if more && (n.cfg.Bugs.Has(bugs.VotesForCommitted) || n.cfg.Bugs.Has(bugs.LongerHistoryIgnored)) {
 		more = false // who is elected leads, with what it has; the learner will cut the rest
 	}
 	if more && !l.observer && n.voter(l.id) {

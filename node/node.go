@@ -103,6 +103,8 @@ type Node struct {
 	committed wire.Zxid
 	processed wire.Zxid    // what clients are told: tree.Last, or (epoch, 0) after it
 	unlisted  [2]wire.Zxid // from, to: what the bug SyncedNotListed does not send
+	stale     []SaveOp     // what the bug StaleSavedLate has yet to log
+	replaced  [2]wire.Zxid // the end of the log, and the leader's state that took its place: for the bug DiffAcrossState
 	serveFrom wire.Zxid    // the end of the history that this server's place came with
 	snapshots snapshots
 	frozen    *tree.View // the snapshot begun last; nil: none
@@ -171,7 +173,7 @@ func New(cfg Config, img Image) *Node {
 func (n *Node) Start(now clock.Now) *Effects {
 	n.now, n.life = now, rng.Mix(uint64(now.Wall), uint64(now.Mono))
 	n.out.reset()
-	n.fact(history.Fact{Kind: history.Restored, Zxid: n.tree.Last(), Hash: n.tree.Digest()})
+	n.fact(history.Fact{Kind: history.Restored, Zxid: n.tree.Last(), Hash: n.tree.Digest(), Epoch: n.acceptedEpoch, Note: history.FromDisk})
 	n.beginMembership()
 	n.look("starts")
 	n.run()

@@ -16,7 +16,8 @@ import (
 type window struct {
 	before   wire.Zxid // in front of the first
 	txns     []tree.Txn
-	proposed wire.Zxid // the end of the log, which goes on behind them
+	proposed wire.Zxid    // the end of the log, which goes on behind them
+	replaced [2]wire.Zxid // as the node has it
 	bugs     bugs.Set
 }
 
@@ -55,6 +56,14 @@ func (w window) remedy(peer, uncut wire.Zxid) (packetType, wire.Zxid) {
 		return diff, peer
 	case peer < w.before && w.bugs.Has(bugs.DiffAcrossGap):
 		return diff, w.before // Z12: the learner never hears of what is between the two
+	case peer == 0 && w.bugs.Has(bugs.DiffForEmpty):
+		// Z21: (1) this log begins behind a snapshot; (2) a server with an empty disk joins; (3) it is sent the
+		// log, and never what is in the snapshot.
+		return diff, w.before
+	case w.replaced[0] <= peer && peer < w.before && w.before == w.replaced[1] && w.bugs.Has(bugs.DiffAcrossState):
+		// Z20: (1) this log ended at 10 when a state of 50 came, and goes on with 51; (2) this server leads; (3) a
+		// learner at 10 is sent 51.
+		return diff, w.before
 	case peer < w.before:
 		return snap, 0
 	case peer > w.last() && peer <= w.proposed && peer.Epoch() == w.proposed.Epoch():
@@ -80,7 +89,7 @@ func (n *Node) window() window {
 	end := n.leader.committed(n)
 	last := sort.Search(len(n.log), func(i int) bool { return n.log[i].Zxid > end })
 	first := max(0, last-n.cfg.commitLog())
-	w := window{before: n.base, txns: n.log[first:last], proposed: n.lastLogged(), bugs: n.cfg.Bugs}
+	w := window{before: n.base, txns: n.log[first:last], proposed: n.lastLogged(), replaced: n.replaced, bugs: n.cfg.Bugs}
 	if first > 0 {
 		w.before = n.log[first-1].Zxid
 	}

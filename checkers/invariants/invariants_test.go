@@ -41,7 +41,7 @@ func parse(t *testing.T, line string) (f history.Fact) {
 		return wire.MakeZxid(wire.Epoch(epoch), uint32(counter))
 	}
 	switch f.Kind {
-	case history.Promised, history.Adopted: // epoch, who leads it
+	case history.Promised, history.Adopted, history.Synced: // epoch, who leads it
 		fmt.Sscan(rest, &f.Epoch, &f.Via)
 	case history.Established: // epoch, history
 		fmt.Sscan(words[0], &f.Epoch)
@@ -58,6 +58,9 @@ func parse(t *testing.T, line string) (f history.Fact) {
 				fmt.Sscan(value, &f.Hash)
 			case "session":
 				fmt.Sscan(value, &f.Session)
+			case "accepted":
+				f.Note = history.FromDisk
+				fmt.Sscan(value, &f.Epoch)
 			case "node":
 				f.Note = value
 			case "members":
@@ -134,6 +137,10 @@ func TestInvariantsFire(t *testing.T) {
 		{"config-agreement", joined + "2 configured 1.3 members=1,2,4", joined + "2 configured 1.3 members=1,2,3,4"},
 		{"config-agreement", strings.ReplaceAll(joined, "1 configured 1.3 members=1,2,3,4", "2 configured 1.3 members=1,2,4"), joined},
 		{"epoch-promise", "1 disk.damaged\n2 epoch.promised 0", "2 disk.damaged\n2 epoch.promised 0"},
+		{"epoch-promise", "2 restored 0.0 accepted=0", "2 restored 0.0 accepted=1"},
+		{"epoch-promise", "2 disk.damaged rot\n2 restored 0.0 accepted=0", "2 disk.damaged\n2 restored 0.0 accepted=0"},
+		{"epoch-quorum", "4 epoch.adopted 1\n4 synced 1", "2 epoch.adopted 1\n2 disk.damaged\n4 synced 1"},
+		{"epoch-quorum", "2 synced 1", "0 fault.on at 1s for 1s stall server 2 stage synced\n2 synced 1"},
 		{"legal-messages", "2 unexpected", "2 turned.away"},
 		{"leadership", "1 logged 2.1\n2 logged 2.1\n1 committed 2.1", "1 established 2 1.2\n1 logged 2.1\n2 logged 2.1\n1 committed 2.1"},
 		{"leadership", "1 logged 1.3\n2 logged 1.3\n2 committed 1.3", "1 logged 1.3\n2 logged 1.3\n1 committed 1.3"},

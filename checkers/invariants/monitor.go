@@ -48,6 +48,8 @@ type server struct {
 	follows  int // who leads that epoch
 	adopted  wire.Epoch
 	pledged  wire.Epoch // the highest that it has promised with any disk
+	entered  wire.Epoch // the highest that it has adopted with any disk
+	written  wire.Epoch // the last that it has promised with this disk, whatever became of the bytes
 	doubted  bool       // its disk may hold more than it has reported
 	rotten   bool       // a fault has damaged its disk, which nobody has replaced
 }
@@ -124,18 +126,22 @@ func (m *Monitor) See(f *history.Fact) {
 		m.halted(s, f)
 	case history.Restored:
 		s.at, s.loaded = f.Zxid, true
+		m.remembers(s, f)
 	case history.Logged:
 		s.durable, s.doubted = f.Zxid, m.late > 0
 	case history.Promised:
 		m.acceptedOnce(s, f)
 		m.promised(f, &s.promised, "accepted")
-		s.pledged = max(s.pledged, f.Epoch)
+		s.pledged, s.written = max(s.pledged, f.Epoch), f.Epoch
 	case history.Adopted:
 		m.promised(f, &s.adopted, "adopted")
+		s.entered = max(s.entered, f.Epoch)
 		m.adopted(f)
 		m.leads(s, m.leaders[f.Epoch], f.Server)
 	case history.Established:
 		m.established(f)
+	case history.Synced:
+		m.upToDate(f)
 	case history.Committed:
 		m.commits(f)
 	case history.Reconfiguring:
@@ -150,6 +156,9 @@ func (m *Monitor) See(f *history.Fact) {
 	case history.Damaged, history.Replaced: // what the old disk had promised is nobody's any more
 		s.promised, s.adopted = 0, 0
 		s.rotten = f.Note != "" // by rot; a disk that was wiped is a new one
+		if !s.rotten {
+			s.written = 0
+		}
 	case history.Unexpected:
 		shape, _, _ := strings.Cut(f.Note, ":")
 		m.broken(legalMessages, shape, []*history.Fact{f}, "server %d was told at %s what it could not be told: %s", f.Server, f.At, f.Note)
@@ -211,6 +220,31 @@ func (m *Monitor) adopted(f *history.Fact) {
 	}
 	if !m.enough(promised) {
 		m.broken(epochQuorum, "no quorum", []*history.Fact{f}, "server %d took over epoch %d at %s, which no quorum had accepted", f.Server, f.Epoch, f.At)
+	}
+}
+
+// upToDate judges that a learner serves an epoch only when a quorum has its history: until then an
+// election may still go to a server that lacks the end of it.
+func (m *Monitor) upToDate(f *history.Fact) {
+	m.check.Examined++
+	entered := func(id int) bool {
+		s := m.servers[id]
+		return s != nil && (s.doubted || s.entered >= f.Epoch)
+	}
+	if !m.enough(entered) {
+		m.broken(epochQuorum, "served too early", []*history.Fact{f}, "server %d began to serve epoch %d at %s, whose history no quorum had taken over", f.Server, f.Epoch, f.At)
+	}
+}
+
+// remembers judges that a server which starts knows what it has promised. One that cannot read
+// that must not start: only an operator can know that the others make up for it (ZOOKEEPER-261).
+func (m *Monitor) remembers(s *server, f *history.Fact) {
+	if f.Note != history.FromDisk {
+		return
+	}
+	m.check.Examined++
+	if f.Epoch < s.written {
+		m.broken(epochPromise, "forgotten", []*history.Fact{f}, "server %d starts at %s as one that has accepted epoch %d, with the disk on which it had accepted epoch %d", f.Server, f.At, f.Epoch, s.written)
 	}
 }
 

@@ -12,6 +12,7 @@ const (
 	LeadsOnAlone           Bug = "leads-on-alone"
 	LedEpochUnkept         Bug = "led-epoch-unkept"
 	LongerHistoryIgnored   Bug = "longer-history-ignored"
+	NoFinalWait            Bug = "no-final-wait"
 	ObserversAccept        Bug = "observers-accept"
 	ObserversActivate      Bug = "observers-activate"
 	ObserversPromise       Bug = "observers-promise"
@@ -30,16 +31,21 @@ const (
 	CutInMemoryFirst     Bug = "cut-in-memory-first"
 	CutUnkept            Bug = "cut-unkept"
 	DiffAcrossGap        Bug = "diff-across-gap"
+	DiffAcrossState      Bug = "diff-across-state"
+	DiffForEmpty         Bug = "diff-for-empty"
 	EnteredEpochUnkept   Bug = "entered-epoch-unkept"
 	EpochBeforeHistory   Bug = "epoch-before-history"
 	EpochEnteredLate     Bug = "epoch-entered-late"
 	ForwardedLate        Bug = "forwarded-late"
 	HistoryAckedUnsaved  Bug = "history-acked-unsaved"
+	HistoryBehindAck     Bug = "history-behind-ack"
 	HistoryInMemoryFirst Bug = "history-in-memory-first"
 	HistoryLoggedLate    Bug = "history-logged-late"
 	NewLeaderOvertakes   Bug = "new-leader-overtakes"
 	PartialSyncKept      Bug = "partial-sync-kept"
+	ReadOnlyLogs         Bug = "read-only-logs"
 	SentIsCommitted      Bug = "sent-is-committed"
+	ServesUnapplied      Bug = "serves-unapplied"
 	SetAsideUnlogged     Bug = "set-aside-unlogged"
 	SnapshotAheadOfState Bug = "snapshot-ahead-of-state"
 	StaleSavedLate       Bug = "stale-saved-late"
@@ -62,6 +68,7 @@ const (
 	LogsPurgedByName   Bug = "logs-purged-by-name"
 	LogsUnread         Bug = "logs-unread"
 	ReplaysUncommitted Bug = "replays-uncommitted"
+	SnapshotInMulti    Bug = "snapshot-in-multi"
 	SnapshotUnsynced   Bug = "snapshot-unsynced"
 	StartsEmpty        Bug = "starts-empty"
 	SyncUnconfirmed    Bug = "sync-unconfirmed"
@@ -78,6 +85,8 @@ var ofProtocol = []Info{
 	{CutUnkept, "", "a learner cuts its log in memory, and never on its disk", "prefix-agreement", "handovers"},
 	{DeadLinksKept, "ZOOKEEPER-1748", "a link for votes that leads nowhere any more, and has not ended, is used on", "acked-write-durable", "handovers"},
 	{DiffAcrossGap, "ZOOKEEPER-2418", "a learner that is further behind than the leader's list of the last transactions goes is sent that list", "acked-write-durable", "handovers"},
+	{DiffAcrossState, "ZOOKEEPER-2099", "a leader that was once sent a state has a hole in its log there, and sends that log to a learner whose own ends in the hole", "", ""},
+	{DiffForEmpty, "ZOOKEEPER-2846, 4352", "a learner that has nothing is sent the leader's log, though that does not go back to the beginning", "", ""},
 	{DirectoryUnsynced, "", "the directory is not synced when a log file is made: power fails, and its bytes have no name", "acked-write-durable", "handovers"},
 	{EnteredEpochUnkept, "ZOOKEEPER-1081, 1082", "a learner does not keep on its disk that it has entered its leader's epoch", "prefix-agreement", "handovers"},
 	{EpochAcceptedTwice, "ZOOKEEPER-335", "a server that has accepted an epoch of one leader counts for another leader of the same epoch as well", "epoch-accepted-once", "handovers"},
@@ -89,6 +98,7 @@ var ofProtocol = []Info{
 	{ForwardedLate, "ZOOKEEPER-962", "a learner is sent what is proposed from its acknowledgement of the history on; what is proposed before that comes, and is no part of the history, it never hears of", "legal-messages", "handovers"},
 	{HalfIsEnough, "", "half of the voters, rounded down, are a quorum", "leadership", "handovers"},
 	{HistoryAckedUnsaved, "ZOOKEEPER-4646", "a learner acknowledges the leader's history when it is handed to the disk, not when the disk has it", "committed-log-durability", "handovers"},
+	{HistoryBehindAck, "ZOOKEEPER-4785", "a learner enters its leader's epoch on its disk, and says so, while the history still waits for the logger", "", ""},
 	{HistoryInMemoryFirst, "ZOOKEEPER-2355", "a learner takes a history that is being sent for its own as it comes, and logs it at the end: if the end never comes memory is ahead of the disk", "", ""},
 	{HistoryLoggedLate, "ZOOKEEPER-3911", "a learner acknowledges the leader's history, and logs it only when it may serve", "prefix-agreement", "handovers"},
 	{HistoryNotInView, "", "a leader prepares the first transactions of its epoch against what is applied, without the history that is not", "", ""},
@@ -101,6 +111,7 @@ var ofProtocol = []Info{
 	{LogsUnread, "", "a server that has a snapshot starts from that, and does not read the log behind it", "leader-log-completeness", "handovers"},
 	{LongerHistoryIgnored, "", "a leader begins its epoch although a server that accepts it has a longer history", "", ""},
 	{NewLeaderOvertakes, "ZOOKEEPER-1136", "NEWLEADER overtakes the history that it is to end", "leader-log-completeness", "handovers"},
+	{NoFinalWait, "ZOOKEEPER-3109, 975", "an election ends as soon as a quorum agrees, without a moment for a better vote that is on its way", "", ""},
 	{ObserversAccept, "ZOOKEEPER-2959", "observers count among those who accept an epoch", "epoch-quorum", "observers"},
 	{ObserversActivate, "ZOOKEEPER-2959", "observers count among those who have the history of an epoch", "", ""},
 	{ObserversPromise, "ZOOKEEPER-2959", "observers count among those who say which epochs they have accepted", "", ""},
@@ -109,10 +120,13 @@ var ofProtocol = []Info{
 	{OlderEpochFollowed, "", "a server follows a leader of an older epoch than the one that it has accepted", "", ""},
 	{PartialSyncKept, "ZOOKEEPER-3642", "a learner goes on with a leader's state that it has in memory only, when the connection ends before the sync does", "", ""},
 	{ProposedEpochUnkept, "ZOOKEEPER-1291", "a leader proposes an epoch that it has not kept on its own disk", "epoch-quorum", "handovers"},
+	{ReadOnlyLogs, "ZOOKEEPER-3526", "a read-only server puts the sessions that it makes into the log that it shares with the ensemble, under zxids of its own", "", ""},
 	{ReplaysUncommitted, "ZOOKEEPER-1549, 1558, 2832", "a server that starts applies all of its log, committed or not", "integrity", "handovers"},
 	{SentIsCommitted, "", "a learner is told that all that it is sent is committed, also what is only proposed", "legal-messages", "handovers"},
+	{ServesUnapplied, "ZOOKEEPER-3023", "a learner lets clients in, and tells them the zxid of the epoch, before it has applied the history", "", ""},
 	{SetAsideUnlogged, "ZOOKEEPER-1264", "a learner applies what is proposed between NEWLEADER and UPTODATE, and does not log it", "prefix-agreement", "handovers"},
 	{SnapshotAheadOfState, "ZOOKEEPER-3104", "a leader's snapshot has the zxid of the end of its log, and not that of the state in it", "legal-messages", "handovers"},
+	{SnapshotInMulti, "ZOOKEEPER-3127", "a snapshot begins behind the first operation of a multi, under the zxid of the whole", "", ""},
 	{SnapshotUnsynced, "ZOOKEEPER-2872, 2310", "a snapshot is named before the disk has it", "recoverability", "handovers"},
 	{StaleSavedLate, "ZOOKEEPER-4712, 4541", "what a server still had to log when it lost its leader is logged behind what the next one has sent", "", ""},
 	{StartsEmpty, "ZOOKEEPER-2325, 261", "a server that cannot read its disk begins as a new one", "", ""},

@@ -25,7 +25,11 @@ type Result struct {
 
 // Apply makes the transaction the state's last, all of it at once (A28.32). A transaction
 // that does not fit the state is a bug of whoever prepared it: it panics.
-func (t *Tree) Apply(x *Txn) Result {
+func (t *Tree) Apply(x *Txn) Result { return t.ApplyInterrupted(x, nil) }
+
+// ApplyInterrupted is Apply for a server with a bug: midway, unless it is nil, is called behind the
+// first of several operations, when the tree is in a state that nobody may see.
+func (t *Tree) ApplyInterrupted(x *Txn, midway func()) Result {
 	invariant.That(x.Zxid > t.last, "transactions are applied in order: %v after %v", x.Zxid, t.last)
 	t.last = x.Zxid
 	clear(t.result.Changes)
@@ -35,6 +39,9 @@ func (t *Tree) Apply(x *Txn) Result {
 		return t.result
 	}
 	for i := range x.Ops {
+		if i == 1 && midway != nil {
+			midway()
+		}
 		t.one(x, &x.Ops[i])
 		var s wire.Stat
 		if n := t.Node(x.Ops[i].Path); n != nil {
