@@ -16,9 +16,9 @@ import (
 func hunted(t *testing.T, name string) *scenarios.Scenario {
 	t.Helper()
 	name, calm := strings.CutSuffix(name, "-calm")
-	for _, s := range []*scenarios.Scenario{
-		scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(),
-	} {
+	for _, s := range append(scenarios.Phases(),
+		scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(), scenarios.Calls(),
+	) {
 		if s.Name == name && calm {
 			s = s.WithoutFaults()
 		} else if s.Name != name {

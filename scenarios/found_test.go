@@ -43,6 +43,10 @@ var found = map[string]string{
 	// nobody has reported: with Process.stallFor's word that the stall is over, and without
 	// the doubt of the monitor behind it, a healthy run was called broken.
 	"stall-reported-over-too-early.json": "committed-log-durability: not on a quorum",
+
+	// A client comes to a follower twice while the way to the leader is slow, and is let in by the
+	// answer that was meant for its first connection: see node.revalidated.
+	"let-in-by-an-older-answer.json": "O17-session-owner: late",
 }
 
 // What was found once stays fixed; and the plans are still worth running: every fault in
@@ -51,10 +55,9 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 	files, err := os.ReadDir("testdata/found")
 	require.NoError(t, err)
 	require.Len(t, files, len(found))
-	s := scenarios.Servers()
 	for _, file := range files {
 		p := stored(t, "found/"+file.Name())
-		out := mustRun(t, s, p, scenarios.Options{})
+		out := mustRun(t, hunted(t, p.Scenario), p, scenarios.Options{})
 		require.Contains(t, found, file.Name())
 		require.Empty(t, out.Findings(), "%s shows again what it was kept for, or worse; then it was %s", file.Name(), found[file.Name()])
 		for _, f := range out.Faults {

@@ -18,7 +18,7 @@ func Handovers() *Scenario {
 	s.Summary = "three servers whose leader fails with writes that nobody else has, or when it has only begun to lead, and comes back"
 	s.Faults.Max = 2
 	s.Ops = drawBursts
-	s.Story = handovers
+	s.Story = eachRound(handover)
 	s.MinOps = 6
 	return s
 }
@@ -45,26 +45,24 @@ func drawBursts(key rng.Key, client int) (ops []workloads.Op) {
 	return ops
 }
 
-func handovers(key rng.Key) (clauses []fault.Clause) {
-	for r := range uint64(rounds) {
-		k, at := key.Int(r), beginning(r)
-		switch k.Of("how").Below(3) {
-		case 0: // others lead, and it comes back
-			clauses = append(clauses, leavesATail(k, at, millis(k.Of("tail"), 1500, 4000)))
-		case 1: // it comes back in time for the election, and leads again, but for a moment only
-			clauses = append(clauses, leavesATail(k, at, millis(k.Of("tail"), 1900, 2300)))
-			clauses = append(clauses, cutOffAtOnce(k, at)...)
-		default: // another leads, but for a moment only
-			old, next := ends(k.Of("old"), at), ends(k.Of("new"), at+100*time.Millisecond)
-			next.On, next.Nth, next.Of = fault.OnUnsynced, 1+int(k.Of("nth").Below(6)), fault.Follower()
-			if old.Kind == fault.Isolate {
-				next.At += clock.Span(SyncLimit * Tick) // until then nobody has noticed
-			}
-			clauses = append(clauses, old, next)
+// handover is one round of Handovers.
+func handover(k rng.Key, at time.Duration) (clauses []fault.Clause) {
+	switch k.Of("how").Below(3) {
+	case 0: // others lead, and it comes back
+		clauses = append(clauses, leavesATail(k, at, millis(k.Of("tail"), 1500, 4000)))
+	case 1: // it comes back in time for the election, and leads again, but for a moment only
+		clauses = append(clauses, leavesATail(k, at, millis(k.Of("tail"), 1900, 2300)))
+		clauses = append(clauses, cutOffAtOnce(k, at)...)
+	default: // another leads, but for a moment only
+		old, next := ends(k.Of("old"), at), ends(k.Of("new"), at+100*time.Millisecond)
+		next.On, next.Nth, next.Of = fault.OnUnsynced, 1+int(k.Of("nth").Below(6)), fault.Follower()
+		if old.Kind == fault.Isolate {
+			next.At += clock.Span(SyncLimit * Tick) // until then nobody has noticed
 		}
-		if k.Of("restart").Chance(2, 3) {
-			clauses = append(clauses, restarts(k.Of("last"), at+millis(k.Of("when"), 3000, 5000)))
-		}
+		clauses = append(clauses, old, next)
+	}
+	if k.Of("restart").Chance(2, 3) {
+		clauses = append(clauses, restarts(k.Of("last"), at+millis(k.Of("when"), 3000, 5000)))
 	}
 	return clauses
 }

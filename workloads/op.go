@@ -27,10 +27,11 @@ type Op struct {
 // requests, add a user to who the client is, go to another server, close the session (and
 // send requests behind that, which come too late) and begin another, or forget the session,
 // which is left to expire, and begin another. To resend is to send requests, to go to another
-// server at once, and to ask the same there, numbered alike.
+// server at once, and to ask the same there, numbered alike. To guess is to ask another server
+// for the session with a wrong password.
 func (o Op) Raw() bool {
 	switch o.Do {
-	case "send", "resend", "auth", "move", "close", "forget":
+	case "send", "resend", "auth", "move", "close", "forget", "guess":
 		return true
 	}
 	return false

@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/node/bugs"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/zoo"
@@ -45,14 +46,14 @@ func zooCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error { return runZoo(c, f) },
 	}
 	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "hunt this bug only; may be given again; see: list bugs")
-	c.Flags().StringArrayVar(&f.strategies, "strategy", []string{search.Portfolio}, "how to hunt: portfolio, swarm, uniform, crashes, branches or guided; may be given again")
+	c.Flags().StringArrayVar(&f.strategies, "strategy", []string{search.Portfolio}, "how to hunt: portfolio, swarm, uniform, priorities, crashes, branches or guided; may be given again")
 	c.Flags().DurationVar(&f.budget, "budget", 10*time.Second, "processor time for one hunt")
 	c.Flags().IntVar(&f.hunts, "hunts", 5, "how often each bug is hunted")
 	c.Flags().IntVar(&f.shrink, "shrink", 0, "runs to spend on shrinking the first finding of each bug")
 	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "processes to run them on")
 	c.Flags().StringVar(&f.results, "results", "", "keep the results in this file, and replace what it has of the same bugs")
 	c.Flags().StringVar(&f.plot, "plot", "", "draw how many bugs were found in which time: an .svg or .png file, also of what --results has")
-	c.Flags().StringVar(&f.out, "out", defaultOut, "where a plan is kept that fails without any bug")
+	c.Flags().StringVar(&f.out, "out", defaultOut, "where plans are kept: those that were shrunk, and one that fails without any bug")
 	return c
 }
 
@@ -94,10 +95,8 @@ func runZoo(c *cobra.Command, f zooFlags) error {
 			}
 			r.Date, r.Commit = time.Now().UTC().Format(time.DateOnly), at
 			p.result(r)
-			if all = all.With(r); f.results == "" {
-				continue
-			}
-			if err := all.Save(f.results); err != nil {
+			all = all.With(r)
+			if err := f.keep(all, r); err != nil {
 				return internal(err)
 			}
 		}
@@ -137,16 +136,32 @@ func (f zooFlags) check() (chosen []bugs.Bug, err error) {
 	return chosen, nil
 }
 
+// keep saves all results, and the plan of the last, as far as that is asked for.
+func (f zooFlags) keep(all zoo.Results, last zoo.Result) (err error) {
+	if last.Plan != nil {
+		_, err = f.keepPlan(string(last.Bug), last.Plan)
+	}
+	if f.results != "" {
+		err = errors.Join(err, all.Save(f.results))
+	}
+	return err
+}
+
+func (f zooFlags) keepPlan(name string, p *scenarios.Plan) (file string, err error) {
+	if err := campaign.MakeOut(f.out); err != nil {
+		return "", err
+	}
+	file = filepath.Join(f.out, name+".json")
+	return file, campaign.WriteFile(file, p.JSON())
+}
+
 // failed keeps the plan of a false alarm: that is a finding about zoobreak.
 func (f zooFlags) failed(err error) error {
 	var alarm *zoo.FalseAlarmError
 	errors.As(err, &alarm)
-	file := filepath.Join(f.out, "false-alarm-"+alarm.Plan.Scenario+"-"+alarm.Plan.Seed+".json")
-	if err := campaign.MakeOut(f.out); err != nil {
-		return internal(err)
-	}
-	if err := campaign.WriteFile(file, alarm.Plan.JSON()); err != nil {
-		return internal(err)
+	file, cannot := f.keepPlan("false-alarm-"+alarm.Plan.Scenario+"-"+alarm.Plan.Seed, alarm.Plan)
+	if cannot != nil {
+		return internal(cannot)
 	}
 	return exit{exitInternal, fmt.Sprintf("%v; see: %s replay %s", err, invocation(), file)}
 }
@@ -191,6 +206,7 @@ type totalLine struct {
 func (p *zooPrinter) end() error {
 	t := tabwriter.NewWriter(p.out, 2, 0, 2, ' ', 0)
 	if !asJSON(p.c) {
+		fmt.Fprintf(p.out, "\n%s\n", p.all.Speed())
 		fmt.Fprintln(t, "\nstrategy\tbugs\tfound\tkept out of tuning\tmedian CPU s\tslowest\tfaster than uniform")
 	}
 	missed := false

@@ -85,3 +85,6 @@ func loadTail[T string | []byte](s T) (x uint64) {
 	}
 	return x
 }
+
+// Pick returns one of some values, each as likely as the others.
+func Pick[T any](k Key, of ...T) T { return of[k.Below(uint64(len(of)))] }

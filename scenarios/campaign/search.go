@@ -91,7 +91,7 @@ func (s *searcher) next() {
 // seen is what the strategy is told.
 func (x tried) seen() search.Seen {
 	out := x.answer.Outcome
-	return search.Seen{Events: out.Events, Marks: out.Marks, States: x.answer.States, Points: points(out.Trace)}
+	return search.Seen{Events: out.Events, Ops: out.Ops, Marks: out.Marks, States: x.answer.States, Points: points(out.Trace)}
 }
 
 // points are the disk operations and messages of servers in a trace.

@@ -20,6 +20,7 @@ func Main() []*scenarios.Scenario {
 	for _, voters := range []int{1, 5} {
 		all = append(all, scenarios.Ensemble(fmt.Sprint("servers-", voters), voters, 0), scenarios.Ensemble(fmt.Sprint("observers-", voters), voters, 2))
 	}
+	all = slices.Concat(all, scenarios.Phases(), scenarios.Overloads())
 	return append(all, scenarios.ServersCore(), scenarios.Reconfig(), scenarios.WireReconfig(), raw, raw.WithoutFaults(), scenarios.Edges(), scenarios.Calls(), register.Scenario())
 }
 

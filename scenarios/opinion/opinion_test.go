@@ -93,7 +93,7 @@ func replayed(t *testing.T, file string) (*outcome.Outcome, map[string]int) {
 	require.NoError(t, err)
 	plan, err := scenarios.ParsePlan(b)
 	require.NoError(t, err)
-	all := append(catalogue.All(), scenarios.Calls())
+	all := append(catalogue.All(), scenarios.Calls(), scenarios.RetryStorm())
 	i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
 	require.GreaterOrEqual(t, i, 0, file)
 	return judged(t, all[i], plan, opinion.Judge{})

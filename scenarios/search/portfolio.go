@@ -8,18 +8,22 @@ type portfolio struct {
 	corpus *corpus
 	ways   []string
 	pay    [][]account // by strategy, by scenario
+	spent  []spending  // by scenario
 }
+
+// spending is what all runs of a scenario have cost.
+type spending struct{ runs, cost float64 }
 
 // account is what came of the runs of one strategy on one scenario. Both fade, since what is new becomes rare.
 type account struct{ gained, cost float64 }
 
 const (
 	fade  = 0.98
-	floor = 0.25 // the share of the runs that is divided evenly
+	floor = 0.5 // the share of the runs that gives each scenario as much time as the others, and each strategy as many runs
 )
 
 func newPortfolio(d deck, ways []string) *portfolio {
-	p := &portfolio{deck: d, corpus: newCorpus(), ways: ways}
+	p := &portfolio{deck: d, corpus: newCorpus(), ways: ways, spent: make([]spending, len(d.scenarios))}
 	for range p.ways {
 		p.pay = append(p.pay, make([]account, len(d.scenarios)))
 	}
@@ -38,22 +42,27 @@ func (p *portfolio) Next(n uint64) Try {
 	switch p.ways[way] {
 	case Swarm:
 	case Uniform:
-		return Try{Scenario: s, Plan: p.uniform(s, p.first+n/all), By: Uniform}
+		return Try{Scenario: s, Plan: p.uniform(s, p.first+n), By: Uniform}
+	case Priorities:
+		return Try{Scenario: s, Plan: p.priorities(s, p.first+n), By: Priorities}
 	default:
 		if t, ok := p.corpus.make(p.deck, p.ways[way], s, key); ok {
 			return t
 		}
 	}
-	return Try{Scenario: s, Plan: p.swarm(s, p.first+n/all), By: Swarm, Sweep: p.ways[way] == Crashes}
+	return Try{Scenario: s, Plan: p.swarm(s, p.first+n), By: Swarm, Sweep: p.ways[way] == Crashes}
 }
 
 // choose returns a strategy and a scenario.
 func (p *portfolio) choose(n uint64) (way, which int) {
 	key := p.key.Of("turn").Int(n)
-	if key.Chance(1, 1/floor) {
-		return int(key.Of("way").Below(uint64(len(p.ways)))), int(n % uint64(len(p.scenarios)))
-	}
 	var weights []float64
+	if key.Chance(1, 1/floor) {
+		for _, s := range p.spent {
+			weights = append(weights, (s.runs+1)/(s.cost+1))
+		}
+		return int(key.Of("way").Below(uint64(len(p.ways)))), choose(key.Of("cheap"), weights)
+	}
 	for _, row := range p.pay {
 		for _, a := range row {
 			weights = append(weights, (a.gained+1)/(a.cost+1))
@@ -63,13 +72,15 @@ func (p *portfolio) choose(n uint64) (way, which int) {
 	return i / len(p.scenarios), i % len(p.scenarios)
 }
 
-// Learn implements Strategy. The cost is in events, not in time: those are the same on every machine.
+// Learn implements Strategy.
 func (p *portfolio) Learn(t Try, s Seen) {
-	gained := p.corpus.learn(t, s)
+	gained, which := p.corpus.learn(t, s), p.index(t.Scenario)
+	p.spent[which].runs++
+	p.spent[which].cost += s.cost()
 	for i, way := range p.ways {
 		if way == t.By {
-			a := &p.pay[i][p.index(t.Scenario)]
-			a.gained, a.cost = a.gained*fade+float64(gained), a.cost*fade+float64(s.Events)/1000
+			a := &p.pay[i][which]
+			a.gained, a.cost = a.gained*fade+float64(gained), a.cost*fade+s.cost()
 		}
 	}
 }

@@ -22,11 +22,16 @@ type Try struct {
 
 // Seen is what a strategy is told of a run.
 type Seen struct {
-	Events uint64 // what it has cost
+	Events uint64
+	Ops    int // of clients, which were judged
 	States []coverage.State
 	Marks  map[string]int
 	Points []Point // if the try asked for them
 }
+
+// cost is what the run has taken, in thousands of events, not in time: those are the same on every machine. To
+// judge an operation takes about as long as ten events do.
+func (s Seen) cost() float64 { return (float64(s.Events) + float64(10*s.Ops)) / 1000 }
 
 // Point is something that a server has just done, or heard.
 type Point struct {
@@ -42,16 +47,19 @@ type Strategy interface {
 }
 
 // Names lists the strategies, the default one first.
-func Names() []string { return []string{Portfolio, Swarm, Uniform, Crashes, Branches, Guided} }
+func Names() []string {
+	return []string{Portfolio, Swarm, Uniform, Priorities, Crashes, Branches, Guided}
+}
 
 // The strategies.
 const (
-	Portfolio = "portfolio" // all of the others but uniform, each as much as it pays
-	Swarm     = "swarm"     // plans as they are drawn: each leaves out most kinds of faults
-	Uniform   = "uniform"   // as many faults, each of any kind
-	Crashes   = "crashes"   // one run again and again, with a crash at each of its disk operations and messages
-	Branches  = "branches"  // runs go on otherwise from where one came to a state that was new
-	Guided    = "guided"    // plans that came to something new, with a few changes
+	Portfolio  = "portfolio"  // all of the others but uniform, each as much as it pays
+	Swarm      = "swarm"      // plans as they are drawn: each leaves out most kinds of faults
+	Uniform    = "uniform"    // as many faults, each of any kind
+	Priorities = "priorities" // besides, some links and stages stay behind the others, as threads do under PCT
+	Crashes    = "crashes"    // one run again and again, with a crash at each of its disk operations and messages
+	Branches   = "branches"   // runs go on otherwise from where one came to a state that was new
+	Guided     = "guided"     // plans that came to something new, with a few changes
 )
 
 // New returns a strategy for some scenarios: one of the names, or several with commas between them, which
@@ -63,11 +71,13 @@ func New(name string, all []*scenarios.Scenario, seed uint64) (Strategy, error) 
 	}
 	switch name {
 	case Portfolio:
-		return newPortfolio(d, []string{Swarm, Crashes, Branches, Guided}), nil
+		return newPortfolio(d, []string{Swarm, Priorities, Crashes, Branches, Guided}), nil
 	case Swarm:
 		return fresh{d, name, d.swarm}, nil
 	case Uniform:
 		return fresh{d, name, d.uniform}, nil
+	case Priorities:
+		return fresh{d, name, d.priorities}, nil
 	case Crashes, Branches, Guided:
 		return newLearner(d, name), nil
 	}

@@ -2,6 +2,7 @@ package search
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,8 +61,8 @@ func TestStrategiesAskForTheSameAgain(t *testing.T) {
 		})
 	}
 	for name, says := range map[string]string{
-		"luck":            `no strategy is called "luck"; there are portfolio, swarm, uniform, crashes, branches, guided`,
-		"swarm,luck":      `no strategy is called "luck"; there are portfolio, swarm, uniform, crashes, branches, guided`,
+		"luck":            `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, crashes, branches, guided`,
+		"swarm,luck":      `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, crashes, branches, guided`,
 		"swarm,swarm":     "swarm cannot be one of several, or is there twice",
 		"swarm,portfolio": "portfolio cannot be one of several, or is there twice",
 	} {
@@ -96,7 +97,7 @@ func TestAPortfolioUsesAllItsStrategies(t *testing.T) {
 	for _, x := range hunt(t, Portfolio, 300) {
 		by[x.By]++
 	}
-	for _, name := range []string{Swarm, Crashes, Branches, Guided} {
+	for _, name := range []string{Swarm, Priorities, Crashes, Branches, Guided} {
 		require.Greater(t, by[name], 10, fmt.Sprint(by))
 	}
 }
@@ -129,4 +130,35 @@ func TestASweepLeavesNoPointOut(t *testing.T) {
 		tenths[spread(i, 1000)/100] = true
 	}
 	require.Len(t, tenths, 10)
+}
+
+// A run that was made before finds nothing new.
+func TestAPortfolioDrawsNoPlanTwice(t *testing.T) {
+	drawn := map[string]bool{}
+	for _, x := range hunt(t, "swarm,priorities", 200) {
+		require.False(t, drawn[x.Scenario.Name+x.Plan.Seed], x.Plan.Seed)
+		drawn[x.Scenario.Name+x.Plan.Seed] = true
+	}
+}
+
+// Priorities hold links and stages back in a run, and add nothing to a scenario that need not bear it.
+func TestPrioritiesTakeEffect(t *testing.T) {
+	s, mattered := scenarios.Handovers(), map[string]int{}
+	s.Faults.Kinds = []fault.Kind{fault.SlowLink, fault.Stall}
+	for seed := range uint64(5) {
+		p, drawn := deck{}.priorities(s, seed), s.Draw(seed).Faults
+		out, _ := scenarios.Run(s, p, scenarios.Options{})
+		require.Empty(t, out.Findings())
+		for i, f := range out.Faults {
+			if !slices.Contains(drawn, p.Faults[i]) {
+				mattered[f.Kind] += min(f.Mattered, 1)
+			}
+		}
+	}
+	require.Greater(t, mattered["slowlink"], 10)
+	require.Greater(t, mattered["stall"], 2)
+
+	require.Empty(t, deck{}.priorities(s.WithoutFaults(), 1).Faults)
+	s.Faults.Kinds = []fault.Kind{fault.Kill}
+	require.Equal(t, s.Draw(1).Faults, deck{}.priorities(s, 1).Faults)
 }

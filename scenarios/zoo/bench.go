@@ -16,10 +16,10 @@ import (
 // Scenarios are those in which every bug is hunted: the exact ones about the service, each with all that it
 // can do.
 func Scenarios() []*scenarios.Scenario {
-	return []*scenarios.Scenario{
+	return append([]*scenarios.Scenario{
 		scenarios.Servers(), scenarios.Handovers(), scenarios.Observers(), scenarios.Reconfig(),
-		scenarios.Wire(), scenarios.WireReconfig(), scenarios.Edges(), scenarios.Calls(),
-	}
+		scenarios.Wire(), scenarios.WireReconfig(), scenarios.Edges(), scenarios.Calls(), scenarios.ServersCore(),
+	}, scenarios.Phases()...)
 }
 
 // Bench is how bugs are hunted.
@@ -46,6 +46,8 @@ type Hunt struct {
 	By       string        `json:"by,omitempty"` // the strategy whose turn it was
 	Runs     int           `json:"runs"`
 	Reached  int           `json:"reached"` // runs in which a server came to the bug's switch
+	Events   uint64        `json:"events"`
+	Ops      int           `json:"ops"` // of clients, which were judged
 	CPU      time.Duration `json:"cpu_ns"`
 }
 
@@ -58,6 +60,7 @@ type Result struct {
 	Commit   string          `json:"commit"`
 	Hunts    []Hunt          `json:"hunts"`
 	Size     *scenarios.Size `json:"size,omitempty"` // of the first finding, when it is shrunk
+	Plan     *scenarios.Plan `json:"-"`              // which that is
 }
 
 // apart is how far the first seeds of two hunts are from each other.
@@ -81,7 +84,7 @@ func (b *Bench) Measure(ctx context.Context, bug bugs.Bug, strategy string) (r R
 			return r, err
 		}
 		size := shrunk.Plan.Size()
-		r.Size = &size
+		r.Size, r.Plan = &size, shrunk.Plan
 	}
 	return r, nil
 }
@@ -100,7 +103,7 @@ func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed ui
 	}
 	err = campaign.Search(ctx, b.memory, s, []string{string(bug)}, func(t search.Try, a worker.Answer) bool {
 		h.Runs++
-		h.CPU += a.CPU
+		h.CPU, h.Events, h.Ops = h.CPU+a.CPU, h.Events+a.Outcome.Events, h.Ops+a.Outcome.Ops
 		if concerns(a, []string{string(bug)}) {
 			h.Reached++
 		}

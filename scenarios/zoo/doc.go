@@ -13,5 +13,5 @@
 // the scenario that shows a bug best, which node/bugs names, is not used. A finding counts if its plan has none
 // without the switch. Every third bug, by name, is kept out of all tuning, and counted by itself.
 //
-// Start reading at: Bench.Hunt.
+// Start reading at: Bench.Measure.
 package zoo

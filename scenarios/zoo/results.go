@@ -73,6 +73,29 @@ func (r Result) Found() (n int) {
 	return n
 }
 
+// Missed reports whether most have not.
+func (r Result) Missed() bool { return math.IsInf(r.Seconds().Median, 1) }
+
+// atLeast is the median processor time in seconds, as far as the budget has shown it.
+func (r Result) atLeast() float64 { return min(r.Seconds().Median, r.Budget.Seconds()) }
+
+// Where returns the results of which something is true.
+func (all Results) Where(is func(Result) bool) Results {
+	return slices.DeleteFunc(slices.Clone(all), func(r Result) bool { return !is(r) })
+}
+
+// Speed says how much all hunts have done in a second of one processor.
+func (all Results) Speed() string {
+	var sum Hunt
+	for _, r := range all {
+		for _, h := range r.Hunts {
+			sum.Runs, sum.Events, sum.Ops, sum.CPU = sum.Runs+h.Runs, sum.Events+h.Events, sum.Ops+h.Ops, sum.CPU+h.CPU
+		}
+	}
+	s := max(sum.CPU.Seconds(), 1e-3)
+	return fmt.Sprintf("%d runs; on one core %.0f runs/s, %.0f events/s, %.0f checked client operations/s", sum.Runs, float64(sum.Runs)/s, float64(sum.Events)/s, float64(sum.Ops)/s)
+}
+
 // Reached is in how many of their runs a server came to the bug's switch.
 func (r Result) Reached() (n int) {
 	for _, h := range r.Hunts {
@@ -138,7 +161,7 @@ type Total struct {
 	KeptFound   int     `json:"kept_found"`
 	MedianCPU   float64 `json:"median_cpu_s"` // of the medians of those that were found
 	SlowestCPU  float64 `json:"slowest_cpu_s"`
-	Faster      float64 `json:"faster,omitempty"` // than uniform: geometric mean over the bugs that both have found
+	Faster      float64 `json:"faster,omitempty"` // than uniform: geometric mean over the bugs that are hard for it
 	FasterLeast float64 `json:"faster_least,omitempty"`
 	FasterMost  float64 `json:"faster_most,omitempty"`
 	Compared    int     `json:"compared,omitempty"`
@@ -175,10 +198,11 @@ func (all Results) Totals() (totals []Total) {
 }
 
 // hard is how much processor time a bug must take uniform in the median to count in a comparison: of one
-// that shows at once, strategies say nothing.
-const hard = time.Second
+// that shows soon, strategies say little.
+const hard = 30 * time.Second
 
-// compare says how much faster a strategy is than uniform, with an interval of 95 % by the spread over bugs.
+// compare says how much faster a strategy is than uniform, with an interval of 95 % by the spread over bugs. Who has
+// missed a bug is taken to have found it just when its budget ended; of one that both have missed nothing is known.
 func (all Results) compare(t *Total) {
 	var logs []float64
 	for _, r := range all {
@@ -186,9 +210,8 @@ func (all Results) compare(t *Total) {
 		if r.Strategy != t.Strategy || t.Strategy == search.Uniform || i < 0 {
 			continue
 		}
-		a, b := all[i].Seconds().Median, r.Seconds().Median
-		if a >= hard.Seconds() && !math.IsInf(a, 1) && !math.IsInf(b, 1) {
-			logs = append(logs, math.Log(a/b))
+		if u := all[i]; u.atLeast() >= hard.Seconds() && !(u.Missed() && r.Missed()) {
+			logs = append(logs, math.Log(u.atLeast()/r.atLeast()))
 		}
 	}
 	n := float64(len(logs))

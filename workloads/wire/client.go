@@ -157,6 +157,9 @@ func (c *Client) do(now clock.Now, op workloads.Op) {
 	case "forget":
 		c.hangUp(now)
 		c.forget()
+	case "guess":
+		c.hangUp(now)
+		c.password = []byte("not the password")
 	default:
 		panic("workloads/wire: a raw client cannot " + op.Do)
 	}

@@ -19,7 +19,7 @@ func Draw(key rng.Key, client, count int, over time.Duration) []workloads.Op {
 		ops[i] = workloads.Op{Client: client, At: clock.Span(at / 1e6 * 1e6), Do: "send"}
 		switch n := k.Of("do").Below(40); n {
 		case 0:
-			ops[i].Do, ops[i].Value = "auth", pick(k.Of("user"), workloads.Alice, workloads.Bob)
+			ops[i].Do, ops[i].Value = "auth", rng.Pick(k.Of("user"), workloads.Alice, workloads.Bob)
 		case 1, 2, 3:
 			ops[i].Do = "move"
 		case 4:
@@ -49,9 +49,53 @@ func DrawEdges(key rng.Key, client, count int, over time.Duration) []workloads.O
 		for b := range burst(k) {
 			s := request(k.Of("send").Int(b), fmt.Sprintf("%d.%d.%d", client, i, b))
 			if k.Of("ephemeral").Int(b).Chance(1, 2) {
-				s = workloads.Send{Op: "create", Path: pick(k.Of("path").Int(b), paths...), Value: s.Value, Flags: wire.FlagEphemeral}
+				s = workloads.Send{Op: "create", Path: rng.Pick(k.Of("path").Int(b), paths...), Value: s.Value, Flags: wire.FlagEphemeral}
 			}
 			ops[i].Send = append(ops[i].Send, s)
+		}
+	}
+	return ops
+}
+
+// DrawRestless draws what Draw does, for a client that is never long at one server, or with one
+// session: a third of its operations are about those, and a third own something, or sync and read.
+func DrawRestless(key rng.Key, client, count int, over time.Duration) []workloads.Op {
+	ops := Draw(key, client, count, over)
+	for i := range ops {
+		k, op := key.Int(uint64(i)).Of("restless"), workloads.Op{Client: client, At: ops[i].At, Do: "send"}
+		path := rng.Pick(k.Of("path"), wire.Path("/a"), "/b", "/e")
+		switch k.Below(6) {
+		case 0, 1:
+			op.Do = rng.Pick(k.Of("do"), "move", "move", "move", "move", "close", "forget", "guess")
+		case 2:
+			op.Send = []workloads.Send{{Op: "create", Path: path, Flags: wire.FlagEphemeral}}
+		case 3:
+			op.Send = []workloads.Send{{Op: "sync", Path: path}, {Op: "exists", Path: path, Watch: true}}
+		default:
+			continue
+		}
+		ops[i] = op
+	}
+	return ops
+}
+
+// DrawHerd draws rounds in which all clients but the first watch one node in every way, at one
+// instant, and the first changes it, its children, or both.
+func DrawHerd(key rng.Key, client, rounds int, over time.Duration) []workloads.Op {
+	ops := make([]workloads.Op, rounds)
+	for i := range ops {
+		k := key.Int(uint64(i))
+		ops[i] = workloads.Op{Client: client, At: clock.Span((over * time.Duration(i) / time.Duration(rounds)).Truncate(time.Millisecond)), Do: "send"}
+		if client > 1 {
+			ops[i].Send = []workloads.Send{{Op: "exists", Path: "/a", Watch: true}, {Op: "getChildren", Path: "/a", Watch: true}, part(k, "addWatch", "")}
+			continue
+		}
+		ops[i].Send = []workloads.Send{{Op: "create", Path: "/a"}}
+		for b := range burst(k) {
+			ops[i].Send = append(ops[i].Send, rng.Pick(k.Of("change").Int(b),
+				workloads.Send{Op: "setData", Path: "/a", Value: fmt.Sprint(i, ".", b), Version: -1},
+				workloads.Send{Op: "create", Path: "/a/x", Flags: wire.FlagEphemeral},
+				workloads.Send{Op: "delete", Path: "/a/x", Version: -1}))
 		}
 	}
 	return ops
@@ -65,11 +109,9 @@ func burst(k rng.Key) uint64 {
 	return 1 + k.Of("burst").Below(2)
 }
 
-func pick[T any](k rng.Key, of ...T) T { return of[k.Below(uint64(len(of)))] }
-
 // request draws one.
 func request(k rng.Key, value string) workloads.Send {
-	op := pick(k.Of("op"),
+	op := rng.Pick(k.Of("op"),
 		"create", "create", "create2", "createContainer", "createTTL", "delete", "delete", "setData", "setData", "setData",
 		"setACL", "check", "multi", "multi", "multiRead", "getData", "getData", "exists", "exists", "getChildren", "getChildren2",
 		"getACL", "sync", "getEphemerals", "getAllChildrenNumber", "addWatch", "checkWatches", "removeWatches", "whoAmI",
@@ -79,12 +121,12 @@ func request(k rng.Key, value string) workloads.Send {
 	case "multi":
 		for i := range 1 + k.Of("parts").Below(4) {
 			p := k.Of("part").Int(i)
-			s.Ops = append(s.Ops, part(p, pick(p.Of("op"), "create", "create", "create2", "delete", "setData", "setData", "check"), value))
+			s.Ops = append(s.Ops, part(p, rng.Pick(p.Of("op"), "create", "create", "create2", "delete", "setData", "setData", "check"), value))
 		}
 	case "multiRead":
 		for i := range 1 + k.Of("parts").Below(4) {
 			p := k.Of("part").Int(i)
-			s.Ops = append(s.Ops, part(p, pick(p.Of("op"), "getData", "getChildren"), value))
+			s.Ops = append(s.Ops, part(p, rng.Pick(p.Of("op"), "getData", "getChildren"), value))
 		}
 	}
 	return s
@@ -97,21 +139,21 @@ var paths = []wire.Path{
 
 // part draws a request that need not be one by itself.
 func part(k rng.Key, op, value string) workloads.Send {
-	s := workloads.Send{Op: op, Path: pick(k.Of("path"), paths...)}
+	s := workloads.Send{Op: op, Path: rng.Pick(k.Of("path"), paths...)}
 	if op == "setACL" && s.Path == "/" {
 		s.Path = "/a" // or nobody could do anything any more
 	}
 	switch op {
 	case "create", "create2", "createContainer", "createTTL", "setACL":
-		s.ACL = pick(k.Of("acl"), "", "", "", "", "", "", "read", "write", "auth", "alice", "bob", "shared", "net", "none", "wrong")
+		s.ACL = rng.Pick(k.Of("acl"), "", "", "", "", "", "", "read", "write", "auth", "alice", "bob", "shared", "net", "none", "wrong")
 	}
 	switch op {
 	case "create", "create2":
-		s.Value, s.Flags = value, pick(k.Of("flags"), int32(0), 0, 0, 1, 1, 2, 3)
+		s.Value, s.Flags = value, rng.Pick(k.Of("flags"), int32(0), 0, 0, 1, 1, 2, 3)
 	case "createContainer":
 		s.Value, s.Flags = value, wire.FlagContainer
 	case "createTTL":
-		s.Value, s.Flags, s.TTL = value, pick(k.Of("flags"), wire.FlagTTL, wire.FlagTTLSequential), pick(k.Of("ttl"), int64(500), 2000, 60_000)
+		s.Value, s.Flags, s.TTL = value, rng.Pick(k.Of("flags"), wire.FlagTTL, wire.FlagTTLSequential), rng.Pick(k.Of("ttl"), int64(500), 2000, 60_000)
 	case "setData":
 		s.Value, s.Version = value, version(k)
 	case "delete", "setACL", "check":
@@ -119,11 +161,11 @@ func part(k rng.Key, op, value string) workloads.Send {
 	case "getData", "exists", "getChildren", "getChildren2":
 		s.Watch = k.Of("watch").Chance(1, 2)
 	case "addWatch":
-		s.Mode = pick(k.Of("mode"), int32(0), 0, 1, 1, 2)
+		s.Mode = rng.Pick(k.Of("mode"), int32(0), 0, 1, 1, 2)
 	case "checkWatches", "removeWatches":
-		s.Type = pick(k.Of("type"), int32(1), 2, 3, 3)
+		s.Type = rng.Pick(k.Of("type"), int32(1), 2, 3, 3)
 	}
 	return s
 }
 
-func version(k rng.Key) int32 { return pick(k.Of("version"), int32(-1), -1, -1, 0, 1) }
+func version(k rng.Key) int32 { return rng.Pick(k.Of("version"), int32(-1), -1, -1, 0, 1) }
