@@ -87,3 +87,7 @@ func TestLivenessOfAnyClientAcceptsAnyWrite(t *testing.T) {
 	})
 	require.Equal(t, outcome.Pass, Liveness(AnyClient).Check(&s.Log).Verdict)
 }
+
+func TestWhereNothingHappensBehindHealing(t *testing.T) {
+	require.Equal(t, []string{"progress-after-heal: no-leader"}, signatures(Liveness(AnyClient).Check(&tell(func(s *story) { s.heals(); s.boots(1) }).Log)))
+}

@@ -253,3 +253,27 @@ func TestUntilWhenTheEndOfASessionMatters(t *testing.T) {
 	i := slices.IndexFunc(entries, func(e *lockEntry) bool { return e.action == expire })
 	require.Equal(t, s.Ops[1].Return, entries[i].ret)
 }
+
+// Of several grants that forbid a token, the finding names the newest.
+func TestAnOldTokenIsHeldAgainstTheNewest(t *testing.T) {
+	got := Lock().Check(&tell(func(s *story) {
+		for client, token := range []int64{5, 7, 3} {
+			s.acquire(client+1, token)
+			s.release(client + 1)
+		}
+	}).Log)
+	require.Len(t, got.Findings, 1)
+	require.Contains(t, got.Findings[0].Message, "although client B had been granted token 7")
+}
+
+// A phantom is no grant, and what its client gives back then is none either.
+func TestAPhantomIsNoGrant(t *testing.T) {
+	got := Lock().Check(&tell(func(s *story) {
+		s.acquire(1, 1)
+		s.release(1)
+		s.acquire(2, 2)
+		s.did(lockOp(history.Phantom, 1, 3), history.OK)
+		s.release(1)
+	}).Log)
+	require.Equal(t, outcome.Pass, got.Verdict, got.Findings)
+}

@@ -18,6 +18,8 @@ func TestEventsOfASetWatchesThatWasNotAnswered(t *testing.T) {
 	rearm := &ask{Request: wire.Request{Op: wire.OpSetWatches, DataWatches: []string{"/a"}, ExistWatches: []string{"/b"}, ChildWatches: []string{"/c"}}}
 	d := &dialogue{asked: []*ask{rearm}, rest: []notice{event("/a"), event("/x"), event("/b"), event("/c")}}
 	require.Equal(t, []notice{event("/x")}, d.restOfTransactions())
+	rearm.Op = wire.OpSetWatches2
+	require.Equal(t, []notice{event("/x")}, d.restOfTransactions())
 	d.replies = []reply{{ask: rearm}}
 	require.Equal(t, d.rest, d.restOfTransactions())
 	d = &dialogue{asked: []*ask{{Request: wire.Request{Op: wire.OpPing}}}, rest: []notice{event("/a")}}

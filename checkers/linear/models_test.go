@@ -45,6 +45,20 @@ var chapters = []chapter{
 		s.unsure(release(1))
 		s.did(acquire(2, 2), release(1))
 	}, ""},
+	{Lock(), "and a third time", func(s *story) {
+		s.did(acquire(1, 1))
+		s.unsure(release(1))
+		s.did(release(1), acquire(2, 2), release(1))
+	}, ""},
+	{Lock(), "given back before its session expires", func(s *story) {
+		s.did(acquire(1, 1), release(1), acquire(2, 2), history.Op{Kind: history.Event, Client: 1, Name: "session expired", Session: sessionOf(1)})
+	}, ""},
+	{Lock(), "a program only logs that it has", func(s *story) {
+		s.did(acquire(1, 1), history.Op{Kind: history.Note, Client: 1, Name: "session expired", Session: sessionOf(1)}, release(1), acquire(2, 2))
+	}, ""},
+	{Lock(), "what has no token, or no session, is no grant that the model knows", func(s *story) {
+		s.did(acquire(1, 1), acquire(1, 0), history.Op{Kind: history.Acquire, Client: 2, Name: "/it", Token: 2})
+	}, ""},
 	{Lock(), "who was refused has nothing to give back", func(s *story) {
 		s.did(acquire(2, 2))
 		s.told(s.asks(acquire(1, 3)), history.Fail)
@@ -110,6 +124,9 @@ var chapters = []chapter{
 		s.expires(1)
 		s.did(acquire(2, 2))
 	}, ""},
+	{Election(), "somebody is seen to lead before it has asked", func(s *story) {
+		s.did(tokened(recipe(3, "who leads", 0, 0), 1), acquire(1, 1))
+	}, "who leads"},
 	{Election(), "a count is lost", func(s *story) {
 		s.did(acquire(1, 1), tokened(recipe(1, "count", 1, 0), 1), release(1), acquire(2, 2), tokened(recipe(2, "count", 1, 0), 2))
 	}, "count"},
@@ -128,6 +145,13 @@ var chapters = []chapter{
 	{DoubleBarrier(), "all begin and end together", func(s *story) {
 		s.together(recipe(1, "enter", 0, 2), recipe(2, "enter", 0, 2))
 		s.together(recipe(1, "leave", 0, 2), recipe(2, "leave", 0, 2))
+	}, ""},
+	{DoubleBarrier(), "who has lost its session is not waited for", func(s *story) {
+		lost := recipe(2, "enter", 0, 2)
+		lost.Session = sessionOf(2)
+		s.together(recipe(1, "enter", 0, 2), lost)
+		s.expires(2)
+		s.did(recipe(1, "leave", 0, 2))
 	}, ""},
 	{DoubleBarrier(), "begun too early", func(s *story) { s.did(recipe(1, "enter", 0, 2), recipe(2, "enter", 0, 2)) }, "pass"},
 	{DoubleBarrier(), "left while somebody is inside", func(s *story) {
@@ -193,6 +217,10 @@ var chapters = []chapter{
 		s.expires(1)
 		s.did(acquire(2, 2), says(recipe(3, "see", 0, 0), "A B"), says(recipe(3, "see", 0, 0), "B"))
 	}, "see"},
+	{Group(), "a look that has failed shows nothing", func(s *story) {
+		s.did(acquire(1, 1), says(recipe(3, "see", 0, 0), "A"))
+		s.told(s.asks(recipe(3, "see", 0, 0)), history.Fail)
+	}, ""},
 	{Group(), "a view that never was", func(s *story) {
 		s.did(acquire(1, 1), release(1), acquire(2, 2), says(recipe(3, "see", 0, 0), "A B"))
 	}, "see"},
@@ -228,6 +256,12 @@ var chapters = []chapter{
 		s.did(recipe(1, "put", 1, 0))
 		s.told(asks, history.OK)
 	}, ""},
+	{Queue(), "who was never told has taken one, and not two", func(s *story) {
+		s.did(recipe(1, "put", 1, 0), recipe(1, "put", 2, 0))
+		s.unsure(takes(3, 0))
+		s.did(recipe(2, "empty", 0, 0))
+	}, "empty with something in it"},
+	{Queue(), "nothing was ever put", func(s *story) { s.did(recipe(2, "empty", 0, 0)) }, ""},
 	{Queue(), "given twice", func(s *story) { s.did(recipe(1, "put", 1, 0), takes(1, 1), takes(2, 1)) }, "taken twice"},
 	{Queue(), "never put", func(s *story) { s.did(recipe(1, "put", 1, 0), takes(1, 1), takes(2, 2)) }, "taken before it is put"},
 	{Queue(), "said to be empty", func(s *story) { s.did(recipe(1, "put", 1, 0), recipe(2, "empty", 0, 0)) }, "empty with something in it"},
@@ -270,6 +304,17 @@ var chapters = []chapter{
 		s.did(call(1, 1, "create", "a", 0), call(1, 2, "set", "b", 1), call(2, 1, "set", "c", 1))
 	}, "set"},
 
+	{Node(), "a library sends a delete twice, and each takes a node", func(s *story) {
+		twice := call(1, 2, "delete", "", -1)
+		twice.Tries = 2
+		s.did(call(1, 1, "create", "a", 0))
+		s.unsure(twice)
+		s.did(call(2, 1, "create", "b", 0), call(2, 2, "create", "c", 0))
+	}, ""},
+	{Node(), "the version of an ACL is another than that of the data", func(s *story) {
+		s.did(call(1, 1, "create", "a", 0))
+		s.refused(call(1, 2, "setacl", "", 0), wire.BadVersion)
+	}, ""},
 	{Node(), "refused for a reason", func(s *story) {
 		s.did(call(1, 1, "create", "a", 0))
 		s.refused(call(1, 2, "create", "b", 0), wire.NodeExists)

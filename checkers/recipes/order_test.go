@@ -48,6 +48,7 @@ func TestWhoWritesBesideAnother(t *testing.T) {
 func TestWhatAReaderReadsStays(t *testing.T) {
 	const changed = "RW-effect: changed under a reader"
 	judged(t, Sharing(), "A shares /lock 1\n A reads /lock 3\n A reads /lock 3\n A releases /lock\n B acquires /lock 2\n B writes /lock 4")
+	judged(t, Sharing(), "A shares /lock 1\n A reads /lock 3\n A dies\n B writes /lock 4\n A reads /lock 4") // in another life
 	judged(t, Sharing(), "A shares /lock 1\n A reads /lock 3\n B writes /lock 4\n A reads /lock 4", changed)
 	judged(t, Sharing(), "A acquires /lock 1\n A writes /lock 3\n A downgrades /lock 1\n A reads /lock 3")
 	judged(t, Sharing(), "A acquires /lock 1\n A writes /lock 3\n A writes /lock 4\n A downgrades /lock 1\n A reads /lock 4") // its own changes
@@ -97,6 +98,7 @@ func TestSeveralAtOneMoment(t *testing.T) {
 func TestNumbersThatAreNone(t *testing.T) {
 	judged(t, Numbers(), "A does next /n 1\n B does next /n 2\n A does next /other 1")
 	judged(t, Numbers(), "A does next /n 1\n B does next /n 1", "IDS: given twice")
+	judged(t, Numbers(), "A does next /n 1\n A does next /n 3\n B does next /n 2", "IDS: smaller than before")
 	judged(t, Numbers(), "A does next /n 2\n B does next /n 1", "IDS: smaller than before")
 }
 

@@ -16,6 +16,7 @@ func TestWhoWaitsForEver(t *testing.T) {
 	judged(t, Live(), "A asks for /lock\n healed\n 20s\n B acquires /lock 2", "LIVE: acquire never ends")
 	judged(t, Live(), "A begins take /queue\n healed\n 20s\n B does put /queue 2", "LIVE: take never ends")
 	judged(t, Live(), "A asks for /lock\n healed\n 5s\n B acquires /lock 2") // its time is not over
+	judged(t, Live(), "A asks for /lock\n healed\n 7.8s\n B dies")           // nor when it is just as long
 	judged(t, Live(), "A asks for /lock\n A dies\n healed\n 20s\n B acquires /lock 2")
 }
 
@@ -137,4 +138,21 @@ func TestNothingIsNoPass(t *testing.T) {
 		require.NotEmpty(t, r.Quote)
 		require.NotEmpty(t, r.Threat)
 	}
+}
+
+// A write that its library has sent twice may take effect twice, with another in between.
+func TestACacheShowsAgainWhatWasSentAgain(t *testing.T) {
+	for tries, findings := range map[int64]int{1: 1, 2: 0} {
+		l := tell(t, "A stores /x a\n A stores /x b\n B shows /x a\n B shows /x b\n B shows /x a")
+		l.Ops[0].Version = tries
+		require.Len(t, Caches().Check(l).Findings, findings)
+	}
+	l := tell(t, "A stores /x a\n A stores /x b\n B shows /x b\n B shows /x a")
+	l.Ops[1].Version = 2
+	require.Empty(t, Caches().Check(l).Findings, "the zxid of its answer is that of the second time")
+}
+
+func TestANodeOfNobodyKnownIsNotJudged(t *testing.T) {
+	const own = "A acquires /lock 1\n A has /lock/x\n A is done\n"
+	require.Equal(t, judged(t, Orphan(), own).Examined, judged(t, Orphan(), own+"B has /lock/y").Examined)
 }

@@ -48,6 +48,7 @@ func TestWhatACounterMayBe(t *testing.T) {
 	done(t, Counter(), []history.Op{sum(0), add(5, 5), add(2, 7), sum(7)})
 	done(t, Counter(), []history.Op{add(5, 5), add(2, 2)}, lost)
 	done(t, Counter(), []history.Op{add(5, 5), sum(0)}, lost)
+	done(t, Counter(), []history.Op{add(5, 5), add(2, 7), sum(5)}, lost)
 	done(t, Counter(), []history.Op{add(5, 10)}, more)
 	done(t, Counter(), []history.Op{sum(5), add(5, 5)}, lost, more) // nobody had added anything yet
 	done(t, Counter(), []history.Op{add(5, 5), refused, sum(8)}, more)

@@ -66,3 +66,15 @@ func TestALongHistoryWithAnUnknownWrite(t *testing.T) {
 	do(2, edn.RegisterRead, history.OK, "7")
 	require.Equal(t, outcome.Fail, Model().Check(l).Verdict)
 }
+
+// A lost write that somebody has seen is over by then, so that the search can cut the history behind it.
+func TestWhatWasSeenHasHappened(t *testing.T) {
+	step := func(kind history.Kind, value string, call, ret uint64) *linear.Step[content] {
+		return &linear.Step[content]{Op: &history.Op{Kind: kind, Text: value}, Call: call, Return: ret}
+	}
+	lost := step(edn.RegisterWrite, "2", 3, 99)
+	lost.Maybe = true
+	narrow([]*linear.Step[content]{step(edn.RegisterWrite, "1", 1, 2), lost, step(edn.RegisterRead, "2", 4, 9), step(edn.RegisterRead, "2", 5, 6)})
+	require.False(t, lost.Maybe)
+	require.EqualValues(t, 6, lost.Return)
+}

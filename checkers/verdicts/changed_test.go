@@ -12,20 +12,34 @@ import (
 // wrong in ways that nobody has thought of.
 func changed(l *history.Log, key rng.Key) *history.Log {
 	c := &history.Log{Ops: slices.Clone(l.Ops), Facts: slices.Clone(l.Facts), Frames: slices.Clone(l.Frames)}
-	for n := range 1 + key.Of("changes").Below(4) {
+	for n := range uint64(1) << key.Of("changes").Below(5) {
 		k := key.Int(n)
-		switch what := k.Of("what").Below(6); {
+		switch what := k.Of("what").Below(8); {
 		case what < 1 && len(c.Frames) > 0:
 			c.Frames = change(c.Frames, k, func(f history.Frame) history.Direction { return f.Way })
 		case what < 3 && len(c.Frames) > 0:
 			garble(&c.Frames[k.Of("frame").Below(uint64(len(c.Frames)))], k)
 		case what < 4:
 			c.Facts = change(c.Facts, k, func(f history.Fact) history.FactKind { return f.Kind })
+		case what < 5 && len(c.Ops) > 0:
+			disown(&c.Ops[k.Of("op").Below(uint64(len(c.Ops)))], k)
 		default:
-			c.Ops = change(c.Ops, k, func(op history.Op) history.Kind { return op.Kind })
+			c.Ops = change(c.Ops, k, func(op history.Op) string { return string(op.Kind) + " " + op.Name })
 		}
 	}
 	return c
+}
+
+// disown makes an operation one that proves less: a line that was only logged, one that failed, or one of no session.
+func disown(op *history.Op, key rng.Key) {
+	switch how := key.Of("how").Below(3); {
+	case how == 0:
+		op.Kind = history.Note
+	case how == 1 && op.Status == history.OK:
+		op.Status = history.Fail
+	default:
+		op.Session = 0
+	}
 }
 
 // garble changes a byte of a packet by one, if it is a server's: a client says what is in the plan.

@@ -17,6 +17,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 var record = flag.Bool("record", false, "record the runs anew, from the plans of what was found; then -rewrite")
@@ -25,6 +27,9 @@ const archive = "testdata/runs.zip"
 
 // right is how many runs are kept of each scenario in which nothing is wrong.
 const right = 2
+
+// few is how many runs a short test looks at.
+const few = 5
 
 type run struct {
 	name     string
@@ -38,7 +43,10 @@ func recorded(t *testing.T) iter.Seq[run] {
 		z, err := zip.OpenReader(archive)
 		require.NoError(t, err)
 		defer z.Close()
-		for _, f := range z.File {
+		for i, f := range z.File {
+			if testing.Short() && i == few {
+				return
+			}
 			lines, err := f.Open()
 			require.NoError(t, err)
 			l, err := history.ReadLines(lines)
@@ -66,7 +74,7 @@ func TestRuns(t *testing.T) {
 }
 
 // recordAll runs what breaks something: each naive recipe, and each bug that servers can have; and some that are right, with calls and
-// packets of every kind.
+// packets of every kind, each recipe, and what a judge once took for wrong.
 func recordAll(t *testing.T) {
 	file, err := os.Create(archive)
 	require.NoError(t, err)
@@ -80,11 +88,7 @@ func recordAll(t *testing.T) {
 	for _, pair := range catalogue.Pairs() {
 		keep(pair.ID, pair.Naive, saved(t, "catalogue/testdata/naive", pair.ID))
 	}
-	plans, err := os.ReadDir("../../scenarios/testdata/bugs")
-	require.NoError(t, err)
-	for _, f := range plans {
-		name := strings.TrimSuffix(f.Name(), ".json")
-		p := saved(t, "testdata/bugs", name)
+	for name, p := range allSaved(t, "testdata/bugs") {
 		keep(name, byName(t, p.Scenario), p)
 	}
 	for _, s := range []*scenarios.Scenario{scenarios.Calls(), scenarios.Wire(), scenarios.WireReconfig(), scenarios.Servers(), scenarios.Reconfig()} {
@@ -92,8 +96,42 @@ func recordAll(t *testing.T) {
 			keep(fmt.Sprint(s.Name, "-", seed), s, s.Draw(seed))
 		}
 	}
+	for _, dir := range []string{"opinion/testdata/found", "catalogue/testdata/found"} {
+		for name, p := range allSaved(t, dir) {
+			keep(name, byName(t, p.Scenario), p)
+		}
+	}
+	for _, s := range catalogue.Recipes() {
+		keep(s.Name, s, troubled(s))
+	}
 	require.NoError(t, z.Close())
 	require.NoError(t, file.Close())
+}
+
+// troubled is a short plan in which answers are lost, a session ends and a program dies: all that a rule must excuse.
+func troubled(s *scenarios.Scenario) *scenarios.Plan {
+	p := s.Draw(1)
+	p.Duration = 9e9
+	p.Ops = slices.DeleteFunc(p.Ops, func(op workloads.Op) bool { return op.At > 6e9 })
+	p.Faults = []fault.Clause{
+		{Kind: fault.Reset, Who: fault.Client(1), At: 1e9, On: fault.OnCommitted, Nth: 2},
+		{Kind: fault.Cut, Who: fault.Client(2), At: 2e9, For: 5e9, On: fault.OnCommitted, Nth: 2},
+		{Kind: fault.Kill, Who: fault.Client(3), At: 3e9, For: 5e8, On: fault.OnCommitted, Nth: 2},
+	}
+	return p
+}
+
+// allSaved are the plans of a directory, by name.
+func allSaved(t *testing.T, dir string) iter.Seq2[string, *scenarios.Plan] {
+	files, err := os.ReadDir(filepath.Join("../../scenarios", dir))
+	require.NoError(t, err)
+	return func(yield func(string, *scenarios.Plan) bool) {
+		for _, f := range files {
+			if name := strings.TrimSuffix(f.Name(), ".json"); !yield(name, saved(t, dir, name)) {
+				return
+			}
+		}
+	}
 }
 
 func saved(t *testing.T, dir, name string) *scenarios.Plan {
@@ -120,8 +158,5 @@ var known = sync.OnceValue(func() []*scenarios.Scenario {
 	all := []*scenarios.Scenario{
 		scenarios.Calls(), scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(),
 	}
-	for _, pair := range catalogue.Pairs() {
-		all = append(all, pair.Naive)
-	}
-	return all
+	return slices.Concat(all, scenarios.Phases(), scenarios.Overloads(), catalogue.All())
 })

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -41,8 +42,18 @@ func TestVerdictsOfTheWitness(t *testing.T) {
 		if len(r.log.Frames) > 0 { // raw clients use a number for several requests, which no library does
 			return nil
 		}
-		return []checkers.Checker{witness.New(witness.Config{SessionTimeout: r.scenario.Session, Tick: scenarios.Tick, Aged: r.scenario.OldNodes})}
+		w := witness.New(witness.Config{SessionTimeout: r.scenario.Session, Tick: scenarios.Tick, Aged: r.scenario.OldNodes, Behind: r.scenario.Session, Sweep: time.Second})
+		return []checkers.Checker{w, ofClients{w}}
 	})
+}
+
+// ofClients is a checker that is not told what servers say.
+type ofClients struct{ checkers.Checker }
+
+func (c ofClients) Name() string { return c.Checker.Name() + " of clients" }
+
+func (c ofClients) Check(l *history.Log) outcome.Check {
+	return c.Checker.Check(&history.Log{Ops: l.Ops, Facts: slices.DeleteFunc(slices.Clone(l.Facts), func(f history.Fact) bool { return f.Client == 0 })})
 }
 
 func TestVerdictsOnTheService(t *testing.T) {
@@ -96,6 +107,7 @@ func (monitor) Check(l *history.Log) outcome.Check {
 func compare(t *testing.T, name string, judges func(run) []checkers.Checker) {
 	file := filepath.Join("testdata", name+".txt")
 	if *rewrite {
+		require.False(t, testing.Short(), "-rewrite needs all runs")
 		var all strings.Builder
 		for run := range recorded(t) {
 			all.WriteString(judged(run, judges))
@@ -112,7 +124,7 @@ func compare(t *testing.T, name string, judges func(run) []checkers.Checker) {
 		require.Equal(t, was, is, "another verdict than before: if that is meant, go test ./checkers/verdicts -rewrite")
 		rest = rest[len(is):]
 	}
-	require.Empty(t, rest)
+	require.True(t, rest == "" || testing.Short(), "verdicts of runs that are not there: %s", rest)
 }
 
 // judged is what checkers say of a run, a line for each. Who finds nothing to look at is not asked about its copies.

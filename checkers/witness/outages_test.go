@@ -26,15 +26,19 @@ func TestWhoHearsNothingForLong(t *testing.T) {
 		then  func(l *history.Log)
 		found bool
 	}{
-		"at once":                              {says(at(2), history.Event), false},
-		"in time":                              {says(due, history.Event), false},
-		"a moment later":                       {says(due+1, history.Event), true},
-		"before it last heard something":       {says(at(2)-1, history.Event), true},
-		"never":                                {func(*history.Log) {}, true},
-		"it stood still":                       {fault(due, "pause client 1"), false},
-		"its clock stood still":                {fault(due, "clockfreeze client 1"), false},
-		"its processor was slow":               {fault(due, "slowcpu client 1"), false},
-		"it stood still then":                  {fault(due+1, "pause client 1"), true},
+		"at once":                        {says(at(2), history.Event), false},
+		"in time":                        {says(due, history.Event), false},
+		"a moment later":                 {says(due+1, history.Event), true},
+		"before it last heard something": {says(at(2)-1, history.Event), true},
+		"never":                          {func(*history.Log) {}, true},
+		"it stood still":                 {fault(due, "pause client 1"), false},
+		"its clock stood still":          {fault(due, "clockfreeze client 1"), false},
+		"its processor was slow":         {fault(due, "slowcpu client 1"), false},
+		"it stood still then":            {fault(due+1, "pause client 1"), true},
+		"it had stood still before": {func(l *history.Log) {
+			fault(at(1), "pause client 1")(l)
+			l.Fact(history.Fact{At: at(1), Kind: history.FaultOff, Note: "pause client 1"})
+		}, true},
 		"a slow link is no excuse":             {fault(due, "slowlink client 1"), true},
 		"it only logs that it is disconnected": {says(at(3), history.Note), true},
 	} {
@@ -44,6 +48,7 @@ func TestWhoHearsNothingForLong(t *testing.T) {
 			l.Return(connect, at(1), history.OK, func(op *history.Op) { op.Detail = &history.Detail{HeardAt: at(2)} })
 			c.then(l)
 			got := witness.New(witness.Config{Behind: 5 * time.Second}).Check(happened(l, 10, "session connected", nil))
+			require.Empty(t, witness.New(witness.Config{Behind: 8 * time.Second}).Check(l).Findings, "the evidence ends when its time does")
 			if !c.found {
 				require.Empty(t, got.Findings)
 				return

@@ -9,6 +9,8 @@ import (
 	"hash/fnv"
 	"io"
 	"maps"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -52,15 +54,7 @@ func reasons(text string) (map[string]string, error) {
 func (r *report) print(to io.Writer) {
 	b := bufio.NewWriter(to)
 	defer b.Flush()
-	type count struct{ tried, noticed int }
-	packages := map[string]count{}
 	for i, m := range r.tried {
-		pkg := m.name[:strings.LastIndex(m.name[:strings.Index(m.name, ".go ")], "/")]
-		c := packages[pkg]
-		if c.tried++; r.noticed[i] {
-			c.noticed++
-		}
-		packages[pkg] = c
 		if reason := r.reasons[m.name]; !r.noticed[i] {
 			fmt.Fprintf(b, "%s%s\n", survives, m.name)
 			if reason != "" {
@@ -68,13 +62,43 @@ func (r *report) print(to io.Writer) {
 			}
 		}
 	}
-	fmt.Fprintln(b)
-	for _, pkg := range slices.Sorted(maps.Keys(packages)) {
-		fmt.Fprintf(b, "%-24s %4d of %4d noticed\n", pkg, packages[pkg].noticed, packages[pkg].tried)
-	}
+	r.printBy(b, mutant.pkg)
+	r.printBy(b, mutant.kind)
 	noticed, reasoned := r.count()
 	fmt.Fprintf(b, "%d of %d mutants tried: %d noticed (%.1f %%), %d survive for a reason, %d without one\n",
 		len(r.tried), r.all, noticed, 100*float64(noticed)/float64(len(r.tried)), reasoned, len(r.tried)-noticed-reasoned)
+}
+
+// printBy says how many were noticed in each group.
+func (r *report) printBy(to io.Writer, group func(mutant) string) {
+	tried, noticed := map[string]int{}, map[string]int{}
+	for i, m := range r.tried {
+		if tried[group(m)]++; r.noticed[i] {
+			noticed[group(m)]++
+		}
+	}
+	fmt.Fprintln(to)
+	for _, name := range slices.Sorted(maps.Keys(tried)) {
+		fmt.Fprintf(to, "%-24s %4d of %4d noticed\n", name, noticed[name], tried[name])
+	}
+}
+
+func (m mutant) pkg() string {
+	file, _, _ := strings.Cut(m.name, " ")
+	return path.Dir(file)
+}
+
+// finds is a statement that reports a finding.
+var finds = regexp.MustCompile(`^leave out \w+\.(Find|find|wrong|broken)\(`)
+
+// kind says what the mistake is, wherever it is made.
+func (m mutant) kind() string {
+	_, does, _ := strings.Cut(m.name, ": ")
+	if finds.MatchString(does) {
+		return "a rule dropped"
+	}
+	verb, _, _ := strings.Cut(does, " ")
+	return map[string]string{"reverse": "a comparison flipped", "leave": "a statement dropped", "never": "a branch dropped", "ignore": "a condition dropped", "move": "a bound moved"}[verb]
 }
 
 func (r *report) count() (noticed, reasoned int) {
