@@ -32,11 +32,11 @@ const (
 	longAgo     = time.Second
 )
 
-// anchors are those occasions, the last one first.
+// anchors are those occasions, the last one first. What happens at the instant of the fault may be its doing.
 func anchors(c fault.Clause, all []sim.Occasion) (near []sim.Occasion) {
 	for _, o := range slices.Backward(all) {
 		ago := clock.Instant(c.At).Sub(o.At)
-		if !c.Waits() && 0 <= ago && ago <= longAgo && o.At > clock.Instant(warmUp) && len(near) < mostAnchors {
+		if !c.Waits() && 0 < ago && ago <= longAgo && o.At > clock.Instant(warmUp) && len(near) < mostAnchors {
 			near = append(near, o)
 		}
 	}

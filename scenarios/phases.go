@@ -123,7 +123,7 @@ func ReadOnly() *Scenario {
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 30, s.Duration) }
 	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
 		kind := rng.Pick(k.Of("kind"), fault.Kill, fault.PowerLoss, fault.Pause)
-		return []fault.Clause{{Kind: kind, Who: fault.Majority(), At: clock.Span(at), For: clock.Span(millis(k.Of("for"), 3000, 5300))}}
+		return []fault.Clause{{Kind: kind, Who: fault.Majority(), At: clock.Span(at), For: clock.Span(millis(k.Of("for"), 4500, 5400))}}
 	})
 	s.Fix = func(p *Plan) { p.Modes.ReadOnly = true }
 	return s
