@@ -30,6 +30,7 @@ type Page struct {
 	session string
 	last    int
 	width   int
+	height  int
 	// Complaints is what the page has said that is wrong: errors, and what its policy refused.
 	Complaints []string
 }
@@ -210,7 +211,7 @@ func (p *Page) Look(width, height int, colours, medium string) error {
 }
 
 func (p *Page) resize(width, height int) error {
-	p.width = width
+	p.width, p.height = width, height
 	return p.Do("Emulation.setDeviceMetricsOverride", object{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600}, nil)
 }
 
@@ -234,7 +235,7 @@ func (p *Page) Picture() ([]byte, error) {
 	if err := p.resize(p.width, height); err != nil {
 		return nil, err
 	}
-	if err := p.Ask("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(0))))", nil); err != nil {
+	if err := p.Ask(painted, nil); err != nil {
 		return nil, err
 	}
 	var got struct{ Data []byte }

@@ -12,6 +12,7 @@ import (
 
 // unraced are packages outside the pure zone that make race leaves out.
 var unraced = map[string]string{
+	"internal/browser":      "is raced in the tests of reports/ui, which use it",
 	"bench/zookeeper":       "its tests are about arithmetic",
 	"docs/course/exercises": "its tests run it in other builds",
 	"internal/mutants":      "it starts the go command",
