@@ -1,6 +1,7 @@
 package linear
 
 import (
+	"errors"
 	"fmt"
 	"html"
 	"io"
@@ -15,25 +16,37 @@ import (
 // Draw writes a page for a browser: what happened to the object with a name, and the longest orders that were found. The
 // page of a history without an order is not the same each time: Porcupine looks into a map.
 func (m *Model[S]) Draw(w io.Writer, l *history.Log, name string) error {
-	var objects []*Object[S]
-	valid := false
-	gathered := checkers.New(m.Name(), nil, func(e *checkers.Evidence, _ *checkers.Result) { objects, valid = m.read(e), true }).Check(l)
+	objects, err := m.objects(l)
 	i := slices.IndexFunc(objects, func(o *Object[S]) bool { return o.Name == name })
 	switch {
-	case !valid:
-		return fmt.Errorf("linear: draw %s: %s", name, gathered.Reason)
+	case err != nil:
+		return fmt.Errorf("linear: draw %s: %w", name, err)
 	case i < 0:
 		return fmt.Errorf("linear: draw %s: %s finds nothing about it in the log", name, m.Name())
 	case len(objects[i].Steps) > mostSteps:
 		return fmt.Errorf("linear: draw %s: there are %d steps, and no more than %d can be drawn", name, len(objects[i].Steps), mostSteps)
 	}
-	return objects[i].draw(w)
+	return objects[i].draw(w, nil)
 }
 
-func (o *Object[S]) draw(w io.Writer) error {
+func (m *Model[S]) objects(l *history.Log) (all []*Object[S], err error) {
+	valid := false
+	gathered := checkers.New(m.Name(), nil, func(e *checkers.Evidence, _ *checkers.Result) { all, valid = m.read(e), true }).Check(l)
+	if !valid {
+		return nil, errors.New(gathered.Reason)
+	}
+	return all, nil
+}
+
+// draw escapes states alone: Porcupine's page takes them for markup, and all else for text.
+func (o *Object[S]) draw(w io.Writer, notes []Annotation) error {
 	model, left := modelFrom(o.Initial), stepBudget
-	model.DescribeOperation = func(input, _ any) string { return html.EscapeString(input.(*Step[S]).tell(o.Name)) }
+	model.DescribeOperation = func(input, _ any) string { return input.(*Step[S]).tell(o.Name) }
 	model.DescribeState = func(state any) string { return html.EscapeString(show(state)) }
-	_, info := porcupine.CheckOperationsVerbose(limited(model, &left, len(o.Steps)), operations(o.inOrder()), 0)
+	steps := o.inOrder()
+	_, info := porcupine.CheckOperationsVerbose(limited(model, &left, len(o.Steps)), operations(steps), 0)
+	if len(steps) > 0 {
+		info.AddAnnotations(beside(steps[0].Call, notes))
+	}
 	return porcupine.Visualize(model, info, w)
 }

@@ -3,6 +3,8 @@ package opinion
 import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/linear"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // models is by which model what a recipe does is searched for an order. Recipes that promise none are
@@ -30,4 +32,10 @@ var confirms = map[string]checkers.Checker{
 	"recipe-gate": linear.Barrier(), "recipe-phase": linear.DoubleBarrier(), "recipe-counter": linear.Counter(), "recipe-numbers": linear.Sequencer(),
 	"recipe-value": linear.Value(), "recipe-meetings": linear.Rendezvous(), "recipe-config": linear.Config(), "commit": linear.Commit(),
 	"queue-order": linear.Queue(), "queue-once": linear.Queue(), "queue-priority": linear.PriorityQueue(),
+}
+
+// Models returns who may have an order to show for a finding, the nearest to it first. Some are nil, or search for none.
+func Models(s *scenarios.Scenario, p *scenarios.Plan, f outcome.Finding) []checkers.Checker {
+	first := p.Knobs.FirstVersion
+	return append([]checkers.Checker{confirms[f.Checker], models[s.Name], linear.OldNode(first), linear.OldSubtree(first)}, s.Checkers...)
 }
