@@ -27,6 +27,8 @@ type Options struct {
 	// where it ends.
 	Look  *divergence.Window
 	Guest guest.Options // for scenarios with guests; Key and Schedule are the plan's
+	// Ended, if set, is called when the run is over and judging begins.
+	Ended func()
 	// Second, if set, is asked for a second opinion on a run that went to its end: it gets the
 	// evidence, and the outcome with what the scenario's checkers say, before its verdict is settled.
 	// It may add checks, and say of findings who notices them. So judges take part that no scenario
@@ -119,6 +121,9 @@ func (w *world) watch(o Options) {
 
 // judge lets every checker look at the evidence.
 func (w *world) judge(log *history.Log, err error, o Options) *outcome.Outcome {
+	if o.Ended != nil {
+		o.Ended()
+	}
 	s := w.scenario
 	out := &outcome.Outcome{
 		Scenario: s.Name, Seed: w.plan.Seed, Exact: s.Exact(), Tier: s.Tier(),

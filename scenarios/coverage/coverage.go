@@ -58,14 +58,18 @@ func Of(log *history.Log) []State {
 		if f.Server == 0 {
 			continue
 		}
-		for len(o.servers) < f.Server {
-			o.servers = append(o.servers, server{})
-		}
-		if o.see(&o.servers[f.Server-1], f) {
+		if o.see(o.server(f.Server), f) {
 			o.note(f)
 		}
 	}
 	return o.states
+}
+
+func (o *observer) server(id int) *server {
+	for len(o.servers) < id {
+		o.servers = append(o.servers, server{})
+	}
+	return &o.servers[id-1]
 }
 
 // see takes in a fact, and reports whether it is one of those that states are made of.

@@ -44,6 +44,8 @@ type Answer struct {
 	Hardest card.Class        `json:"hardest,omitempty"` // that happened in it
 	CPU     time.Duration     `json:"cpu_ns,omitempty"`  // processor time that it took
 	States  []coverage.State  `json:"states,omitempty"`  // in which it was, where they are asked for
+	Strikes []coverage.Strike `json:"strikes,omitempty"`
+	Cost    Cost              `json:"cost,omitzero"`
 	Outages []recovery.Outage `json:"outages,omitempty"`
 	Asked   []string          `json:"asked,omitempty"` // the bugs whose switches the servers came to, where they are asked for
 }
@@ -107,6 +109,8 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	write, end := writer(answers)
 	defer end()
 	var evidence *history.Log
+	var cost Cost
+	var judging stopwatch
 	var asked map[string]bool
 	if q.Asked {
 		asked = map[string]bool{}
@@ -116,6 +120,7 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked))}
 		if evidence != nil {
 			a.Outages = recovery.Of(evidence, time.Duration(plan.Session))
+			a.Strikes, a.Cost = coverage.Strikes(evidence), cost
 		}
 		if q.States && evidence != nil {
 			a.States = coverage.Of(evidence)
@@ -124,9 +129,12 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	}
 	second := func(s *scenarios.Scenario, p *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
 		evidence = log
+		cost.Records, cost.Checks = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
 		q.opinion().Second(s, p, log, out)
+		cost.Second = judging.lap()
 	}
 	o := scenarios.Options{History: q.History, Trace: q.Trace, Until: q.Until, Look: q.Look, Asked: asked, Second: second, Judged: tell}
+	o.Ended = func() { judging.lap() }
 	out, clean := scenarios.Run(s, plan, o)
 	if !told {
 		tell(out)
