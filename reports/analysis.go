@@ -17,7 +17,32 @@ type Analysis struct {
 	Turn    *Turn    `json:"turn,omitempty"`   // none if latencies do not matter, or cannot be changed halfway
 	Around  *Around  `json:"around,omitempty"` // the way around the mistake, on the same plan
 	Cone    *Cone    `json:"cone,omitempty"`   // of the run as it is; none if its messages are not known
+	Fresh   Share    `json:"fresh,omitzero"`   // the very same plan, each time in a process that has run nothing before
+	Order   *Order   `json:"order,omitempty"`  // none if no model knows an object of the history
 	Runs    int      `json:"runs"`
+}
+
+// OrderPage is Porcupine's page, in the directory of a finding. It is stored and not rendered again, because its bytes differ
+// from one time to the next where there is no order.
+const OrderPage = "porcupine.html"
+
+// Order is what Porcupine says of the object that is nearest to the finding.
+type Order struct {
+	Model   string          `json:"model"`
+	Object  string          `json:"object"`
+	Verdict outcome.Verdict `json:"verdict"` // pass: one order explains what clients were told of it; fail: none does
+	Page    []byte          `json:"-"`
+}
+
+func (o *Order) String() string {
+	finds, so := "gives up its search for an order", ""
+	switch o.Verdict {
+	case outcome.Pass:
+		finds, so = "finds an order", ": what is broken lies outside of that model"
+	case outcome.Fail:
+		finds = "finds no order"
+	}
+	return fmt.Sprintf("Porcupine %s that explains what clients were told of %s, by the model %s%s.", finds, name(o.Object), o.Model, so)
 }
 
 // Cone is what can have influenced the events that contradict each other: those from which a chain of messages
@@ -89,19 +114,26 @@ type Turn struct {
 
 // String also says within what the true share is, with 95 % confidence.
 func (s Share) String() string {
-	low, high := s.interval()
-	return fmt.Sprintf("%d of %d runs (%.0f to %.0f %%)", s.Shown, s.Of, 100*low, 100*high)
+	low, high := s.Interval()
+	digits := 0
+	for x := 100 * high; 0 < x && x < 6; x *= 10 { // a rare finding is not one of 0 to 0 %
+		digits++
+	}
+	return fmt.Sprintf("%d of %d runs (%.*f to %.*f %%)", s.Shown, s.Of, digits, 100*low, digits, 100*high)
 }
 
 // Above reports whether the share is greater than another beyond doubt.
 func (s Share) Above(other Share) bool {
-	low, _ := s.interval()
-	_, high := other.interval()
+	low, _ := s.Interval()
+	_, high := other.Interval()
 	return low > high
 }
 
-// interval is Wilson's, which holds for few runs and for shares of 0 and 1 too.
-func (s Share) interval() (low, high float64) {
+// Fraction is the share as a number from 0 to 1.
+func (s Share) Fraction() float64 { return float64(s.Shown) / float64(max(s.Of, 1)) }
+
+// Interval is Wilson's, which holds for few runs and for shares of 0 and 1 too.
+func (s Share) Interval() (low, high float64) {
 	if s.Of == 0 {
 		return 0, 1
 	}
@@ -128,6 +160,9 @@ func (a *Analysis) Sentences() (all []string) {
 	}
 	if a.Around != nil {
 		all = append(all, a.Around.String())
+	}
+	if a.Order != nil {
+		all = append(all, a.Order.String())
 	}
 	return append(all, a.Cone.sentences()...)
 }

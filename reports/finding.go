@@ -10,7 +10,11 @@ import (
 )
 
 // Size measures a plan.
-type Size struct{ Faults, Ops, Clients int }
+type Size struct {
+	Faults  int `json:"faults"`
+	Ops     int `json:"ops"`
+	Clients int `json:"clients"`
+}
 
 func (s Size) String() string {
 	return count(s.Faults, "fault") + ", " + count(s.Ops, "operation") + " and " + count(s.Clients, "client")
@@ -23,6 +27,7 @@ type Finding struct {
 	Title   string // heading of the Markdown report; empty means rule, class and message
 	Program string // what was run: a scenario, or a package and a test function
 	Command string // the command that replays it
+	Export  string // the command that writes a module in which go test shows it, if one can
 
 	Reproduced, Of       int  // replays that showed it again; Of is 0 if nobody tried
 	ShrunkFrom, ShrunkTo Size // of the plan; equal if it was not shrunk
@@ -31,6 +36,8 @@ type Finding struct {
 	NotExercised         []string // conditions nobody tried
 	Notes                []string // caveats a reader must know before believing it
 
+	Severity  string        // what the broken rule costs; empty if it is somebody else's
+	Card      Table         // the verdict card of the hunt that found it
 	Versions  string        // of what ran it
 	Explained []Explanation // what the names in it mean
 	Analysis  *Analysis     // what it hangs on; nil if nobody has looked
@@ -115,6 +122,9 @@ func (f Finding) Shrunk() string {
 // Confirmed says how surely the run repeats.
 func (f Finding) Confirmed() string {
 	how := precision(f.Outcome)
+	if a := f.Analysis; a != nil && a.Fresh.Of > 0 {
+		return fmt.Sprintf("%s, reproduced %d of %d in fresh processes", how, a.Fresh.Shown, a.Fresh.Of)
+	}
 	if f.Of == 0 {
 		return how + ", not replayed yet"
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,8 +33,9 @@ func withNames(s string) Finding {
 	f.Outcome.Checks = append(f.Outcome.Checks, outcome.Check{Name: s, Reason: s, Findings: []outcome.Finding{f.Finding}})
 	f.Outcome.Faults[0].Clause, f.Outcome.Tier, f.Outcome.Digest = s, s, s
 	f.Outcome.Scenario, f.Outcome.Seed, f.Outcome.Reason = s, s, s
+	f.Severity, f.Versions, f.Card = s, s, Table{Head: slices.Repeat([]string{s}, 5), Rows: [][]string{{s, s, s, s, s}}, Notes: []string{s}}
 	f.Explained = []Explanation{{Title: s, Text: []string{s}, Steps: []string{s, s}, StepsOf: s, Details: []Detail{{s, s}}, Fix: s}}
-	f.Analysis = &Analysis{Without: []Part{{What: s}}, Windows: []Window{{Fault: s}}, Turn: &Turn{Event: s}, Around: &Around{Part: Part{What: s}}, Cone: &Cone{Pasts: []Past{{Text: s, Unaware: []string{s}, Hosts: []Reach{{Host: s}}}}}}
+	f.Analysis = &Analysis{Order: &Order{Model: s, Object: s}, Without: []Part{{What: s}}, Windows: []Window{{Fault: s}}, Turn: &Turn{Event: s}, Around: &Around{Part: Part{What: s}}, Cone: &Cone{Pasts: []Past{{Text: s, Unaware: []string{s}, Hosts: []Reach{{Host: s}}}}}}
 	return f
 }
 

@@ -25,12 +25,13 @@ func Markdown(w io.Writer, f Finding) error {
 	var b strings.Builder
 	b.WriteString(introduction(f))
 	for _, s := range []section{
-		{"Reproduce", fenced("sh", f.Command)},
+		{"Reproduce", reproduction(f)},
 		{"What happened", narrative(f)},
 		{"Diagram", chart(f)},
 		{"What it hangs on", list(f.Analysis.Sentences())},
 		{"What it is about", meaning(f.Explained)},
 		{"The fix", fix(f.Explained)},
+		{"Verdict card of the hunt", verdictCard(f.Card)},
 		{"Where it holds and breaks", list(f.Conditions())},
 		{"What this does not show", list(f.Caveats())},
 		{"Checks", checkTable(f.Outcome.Checks)},
@@ -66,8 +67,33 @@ func introduction(f Finding) string {
 	if f.Finding.Quote != "" {
 		fmt.Fprintf(&b, "> %s\n\n", markdown(f.Finding.Quote))
 	}
+	if f.Severity != "" {
+		fmt.Fprintf(&b, "Severity: %s.\n\n", markdown(f.Severity))
+	}
 	fmt.Fprintf(&b, "%s: %s, digest %s. %s\n", markdown(f.Origin()), markdown(f.Confirmed()), markdown(f.Outcome.Digest), f.Shrunk())
 	return b.String()
+}
+
+func reproduction(f Finding) string {
+	text := fenced("sh", f.Command)
+	if f.Export != "" {
+		text += "\nAs a module of its own, in which `go test` shows it:\n\n" + fenced("sh", f.Export)
+	}
+	if f.Versions != "" {
+		text += "\nFound with " + markdown(f.Versions) + ".\n"
+	}
+	return text
+}
+
+func verdictCard(t Table) string {
+	if len(t.Rows) == 0 {
+		return ""
+	}
+	var head []string
+	for _, h := range t.Head {
+		head = append(head, markdown(h))
+	}
+	return table(head, t.Rows) + "\n" + list(t.Notes)
 }
 
 func narrative(f Finding) string {

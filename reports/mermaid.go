@@ -2,9 +2,16 @@ package reports
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 )
+
+// Mermaid writes the story of the finding as a sequence diagram.
+func Mermaid(w io.Writer, f Finding) error {
+	_, err := io.WriteString(w, sequence(Story(f)))
+	return err
+}
 
 // sequence draws the steps as a Mermaid sequence diagram: clients to the left, the
 // servers, then the resources; faults and what servers do as notes.

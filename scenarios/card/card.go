@@ -41,6 +41,24 @@ func (c *Card) Write(w io.Writer) error {
 	return err
 }
 
+// Grid returns what Write prints, cell by cell, and the sentences of its legend.
+func (c *Card) Grid() (head []string, cells [][]string, legend []string) {
+	columns := c.columns()
+	if len(columns) == 0 {
+		return nil, nil, nil
+	}
+	head = []string{"guarantee"}
+	for _, class := range columns {
+		head = append(head, class.String())
+	}
+	rows := c.rows(columns)
+	for _, r := range rows {
+		cells = append(cells, slices.Concat([]string{r.name}, r.cells, make([]string, len(columns)-len(r.cells))))
+	}
+	unwrapped := strings.ReplaceAll(c.legend(columns, rows), ",\n", ", ")
+	return head, cells, strings.Split(strings.TrimSpace(unwrapped), "\n")
+}
+
 // table aligns the cells. One that says where a guarantee breaks is the last of its row, and needs no room.
 func table(lines []line) string {
 	name, wide := 0, make([]int, len(lines[0].cells))

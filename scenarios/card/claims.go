@@ -11,7 +11,10 @@ import (
 )
 
 // claim is a guarantee that a check judges.
-type claim struct{ rule, checker, threat string }
+type claim struct {
+	rule, checker, threat string
+	severity              checkers.Severity
+}
 
 // What threatens the invariants of servers, as their monitor counts it.
 const (
@@ -26,14 +29,14 @@ var claims = known()
 
 func known() (all []claim) {
 	for _, r := range slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), witness.Rules()) {
-		all = append(all, claim{r.ID, r.Checker, r.Threat})
+		all = append(all, claim{r.ID, r.Checker, r.Threat, r.Severity})
 	}
 	for _, x := range invariants.All() {
 		threat := epochChanged
 		if x.Name == ofConfig {
 			threat = configChanged
 		}
-		all = append(all, claim{x.Name, watched, threat})
+		all = append(all, claim{x.Name, watched, threat, checkers.Safety})
 	}
 	return all
 }
@@ -46,3 +49,16 @@ var judges = func() map[string]bool {
 	}
 	return all
 }()
+
+// Threat says what endangers a rule; of somebody else's rule, nothing.
+func Threat(rule string) string { return claimOf(rule).threat }
+
+// Severity says what it costs if a rule is broken; of somebody else's rule, nothing.
+func Severity(rule string) string { return string(claimOf(rule).severity) }
+
+func claimOf(rule string) claim {
+	if i := slices.IndexFunc(claims, func(c claim) bool { return c.rule == rule }); i >= 0 {
+		return claims[i]
+	}
+	return claim{}
+}

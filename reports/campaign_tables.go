@@ -1,0 +1,136 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Table is text in rows and columns.
+type Table struct {
+	Head  []string   `json:"head,omitempty"`
+	Rows  [][]string `json:"rows,omitempty"`
+	Notes []string   `json:"notes,omitempty"` // how to read it
+}
+
+func (t *Table) add(cells ...any) {
+	var row []string
+	for _, c := range cells {
+		row = append(row, fmt.Sprint(c))
+	}
+	t.Rows = append(t.Rows, row)
+}
+
+// Headline says what was hunted, and what came of it.
+func (c *Campaign) Headline() string {
+	hunted, came := strings.Join(c.Scenarios, ", "), "nothing found"
+	if len(c.Scenarios) > 4 {
+		hunted = count(len(c.Scenarios), "scenario")
+	}
+	switch {
+	case len(c.Findings) > 0:
+		came = count(len(c.Findings), "finding")
+	case len(c.Doubts) > 0:
+		came = "no verdict"
+	}
+	return fmt.Sprintf("%s: %s in %s", hunted, came, count(c.Runs, "run"))
+}
+
+// PropertyTable lists the properties of one standing.
+func (c *Campaign) PropertyTable(s Standing) Table {
+	t := Table{Head: []string{"rule", "runs", "threatened", "broken", "threat"}}
+	for _, p := range c.Properties {
+		if p.Standing == s {
+			t.add(p.Rule, p.Runs, p.Threatened, p.Broken, cmp.Or(p.Threat, "none is counted"))
+		}
+	}
+	return t
+}
+
+// FaultTable says what the faults did.
+func (c *Campaign) FaultTable() Table {
+	t := Table{Head: []string{"fault", "armed", "fired", "mattered", "refused"}, Notes: []string{
+		"Armed: planned. Fired: took place. Mattered: changed something. Refused: more than the service promises to survive.",
+	}}
+	for _, kind := range slices.Sorted(maps.Keys(c.Faults)) {
+		f := c.Faults[kind]
+		t.add(kind, f.Armed, f.Fired, f.Mattered, f.Refused)
+	}
+	return t
+}
+
+// MarkTable lists the rare branches that runs reached, or those that none did.
+func (c *Campaign) MarkTable(reached bool) Table {
+	t := Table{Head: []string{"mark", "runs"}}
+	for _, name := range slices.Sorted(maps.Keys(c.Coverage.Marks)) {
+		if n := c.Coverage.Marks[name]; n > 0 == reached {
+			t.add(name, n)
+		}
+	}
+	return t
+}
+
+// Sample says in how many states the runs were, and whether more runs would find more.
+func (c Coverage) Sample() string {
+	if c.States == 0 {
+		return "No states of the ensemble were sampled."
+	}
+	return fmt.Sprintf("A sample of %s came to %s of the ensemble; the last new one was in run %d of the sample.",
+		count(c.Sampled, "run"), count(c.States, "distinct state"), c.LastNew)
+}
+
+// StrategyTable compares the strategies.
+func (c *Campaign) StrategyTable() Table {
+	t := Table{Head: []string{"strategy", "failing", "time", "findings", "found first", "marks reached"}}
+	for _, s := range c.Strategies {
+		t.add(s.Name, s.Failing, took(s.WallNS), len(s.Waits), s.First, s.Marks)
+	}
+	if len(c.Strategies) == 1 {
+		t.Notes = []string{"One strategy chose all runs. To compare several, hunt with --strategy portfolio."}
+	}
+	return t
+}
+
+// FindabilityTable says how long to hunt after a fix before believing in it.
+func (c *Campaign) FindabilityTable() Table {
+	t := Table{Head: []string{"id", "rule", "shown by", "clean runs", "to be safe"}, Notes: []string{
+		"After a fix, so many clean runs of the same hunt give 99 % confidence that the finding is gone: at the rate that was seen, " +
+			"and, to be safe, at the low end of its 95 % Wilson interval. A hunt that stops at its first failure overrates the rate: use --keep-going.",
+	}}
+	for _, f := range c.Findings {
+		if f.Rate.Shown > 0 {
+			low, _ := f.Rate.Interval()
+			t.add(f.ID, f.Finding.Rule, f.Rate, cleanRuns(f.Rate.Fraction()), cleanRuns(low))
+		}
+	}
+	if c.Strategy != "" {
+		t.Notes = append(t.Notes, "These figures assume independent runs. A strategy that learns repeats what has failed, so take them as a lower bound.")
+	}
+	return t
+}
+
+// cleanRuns is the smallest n with (1-rate)^n <= 0.01.
+func cleanRuns(rate float64) int { return max(1, int(math.Ceil(math.Log(0.01)/math.Log1p(-rate)))) }
+
+// SlowTable lists the runs that took longest.
+func (c *Campaign) SlowTable() Table {
+	t := Table{Head: []string{"scenario", "seed", "time", "events", "verdict"}}
+	if c.Strategy != "" {
+		t.Head[1] = "run"
+	}
+	for _, r := range c.Slowest {
+		t.add(r.Scenario, r.Seed, took(r.WallNS), r.Events, r.Verdict)
+	}
+	return t
+}
+
+func took(ns int64) time.Duration {
+	if d := time.Duration(ns); d >= time.Second {
+		return d.Round(100 * time.Millisecond)
+	}
+	return time.Duration(ns).Round(100 * time.Microsecond)
+}
