@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"bytes"
 	"fmt"
 	"image/color"
 	"slices"
@@ -18,6 +17,7 @@ type Graph struct {
 	X, Y   Axis
 	Series []Series
 	Shades [][2]float64 // what is special along the x axis, from and to
+	Counts [][]int      // of a heat map: by the names along y, and then along x
 }
 
 // Axis is one, with its unit in the label.
@@ -42,13 +42,17 @@ type Point struct{ X, Y, Low, High float64 }
 // plot makes what gonum draws.
 func (g Graph) plot() (*plot.Plot, error) {
 	p := plot.New()
-	p.Title.Text = shown(g.Title)
+	p.Title.Text = shownUpTo(g.Title, 130)
+	p.Title.Padding = 4
 	restyle(&p.Title.TextStyle, 11)
 	g.X.apply(&p.X)
 	g.Y.apply(&p.Y)
 	grid := plotter.NewGrid()
 	grid.Horizontal.Color, grid.Vertical.Color = color.Gray{Y: 225}, color.Gray{Y: 225}
-	p.Add(shades(g.Shades), grid)
+	if g.Counts == nil {
+		p.Add(shades(g.Shades), grid)
+	}
+	p.Add(heat(g.Counts))
 	for i, s := range g.Series {
 		if err := g.add(p, s, i); err != nil {
 			return nil, fmt.Errorf("plots: graph %q: %w", g.Title, err)
@@ -63,15 +67,16 @@ func (a Axis) apply(to *plot.Axis) {
 	to.Label.Text = shown(a.Label)
 	restyle(&to.Label.TextStyle, 10)
 	restyle(&to.Tick.Label, 9)
+	to.Tick.Marker, to.Label.Padding = plot.TickerFunc(evenTicks), 3
 	if a.Log {
-		to.Scale, to.Tick.Marker = plot.LogScale{}, plot.LogTicks{Prec: -1}
+		to.Scale, to.Tick.Marker = plot.LogScale{}, plot.TickerFunc(logTicks)
 	}
 	if len(a.Names) > 0 {
 		var ticks []plot.Tick
 		for i, name := range a.Names {
 			ticks = append(ticks, plot.Tick{Value: float64(i), Label: shown(name)})
 		}
-		to.Tick.Marker, to.Tick.Length = plot.ConstantTicks(ticks), 0
+		to.Tick.Marker, to.Tick.Length = plot.ConstantTicks(ticks), 3
 	}
 }
 
@@ -182,7 +187,7 @@ func (s shades) Plot(area draw.Canvas, p *plot.Plot) {
 // Graphs draws rows of graphs, each as many wide as the others. What stands above another has the same left edge. Height is
 // that of a row, in inches.
 func Graphs(f Format, height float64, rows ...[]Graph) ([]byte, error) {
-	legend := vg.Length(0)
+	legend, room := vg.Length(0), width/vg.Length(len(rows[0]))-2*keyIndent
 	var drawn [][]*plot.Plot
 	for _, row := range rows {
 		var line []*plot.Plot
@@ -191,22 +196,24 @@ func Graphs(f Format, height float64, rows ...[]Graph) ([]byte, error) {
 			if err != nil {
 				return nil, err
 			}
-			line, legend = append(line, p), max(legend, g.key(width/vg.Length(len(row))).height())
+			line, legend = append(line, p), max(legend, g.key(room).height())
 		}
 		drawn = append(drawn, line)
 	}
 	return f.paint(width, vg.Length(height*float64(len(rows)))*vg.Inch, func(area draw.Canvas) {
-		tiles := draw.Tiles{Rows: len(rows), Cols: len(rows[0]), PadTop: legend, PadY: legend + 6, PadX: 14, PadRight: 14, PadLeft: 4, PadBottom: 4}
+		tiles := draw.Tiles{Rows: len(rows), Cols: len(rows[0]), PadTop: legend + 5, PadY: legend + 6, PadX: 14, PadRight: 14, PadLeft: 4, PadBottom: 4}
 		places := plot.Align(drawn, tiles, area)
 		for i, row := range rows {
 			for j, g := range row {
 				drawn[i][j].Draw(places[i][j])
-				inner := drawn[i][j].DataCanvas(places[i][j])
-				g.key(inner.Max.X-inner.Min.X).draw(area, inner.Min.X, places[i][j].Max.Y+legend)
+				g.key(room).draw(area, width*vg.Length(j)/vg.Length(len(row))+keyIndent, places[i][j].Max.Y+legend+3)
 			}
 		}
 	})
 }
+
+// keyIndent is what a legend leaves free on both sides, in points.
+const keyIndent = 20
 
 // key is the legend of a graph: names in lines, above the graph, where no data is.
 type key struct {
@@ -252,29 +259,6 @@ func (k key) draw(area draw.Canvas, left, top vg.Length) {
 		}
 		area.FillText(style, vg.Point{X: x + swatch + 4, Y: y}, shown(s.Name))
 	}
-}
-
-// Format is a kind of file. Equal graphs give equal bytes in both.
-type Format string
-
-// The formats.
-const (
-	SVG Format = "svg"
-	PNG Format = "png"
-)
-
-func (f Format) paint(w, h vg.Length, on func(draw.Canvas)) ([]byte, error) {
-	newCanvas := newPNG
-	if f == SVG {
-		newCanvas = newSVG
-	}
-	canvas := newCanvas(w, h)
-	on(draw.New(canvas))
-	var b bytes.Buffer
-	if _, err := canvas.WriteTo(&b); err != nil {
-		return nil, fmt.Errorf("plots: %s: %w", f, err)
-	}
-	return b.Bytes(), nil
 }
 
 // evenlyOf keeps at most n points, evenly: more than that nobody can tell apart, and a file would be large.

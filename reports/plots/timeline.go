@@ -7,8 +7,6 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-	"gonum.org/v1/plot/vg/vgimg"
-	"gonum.org/v1/plot/vg/vgsvg"
 
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
@@ -33,14 +31,6 @@ func Timeline(o *outcome.Outcome, f Format) ([]byte, error) {
 	})
 }
 
-func newSVG(w, h vg.Length) vg.CanvasWriterTo {
-	return vgsvg.NewWith(vgsvg.UseWH(w, h), vgsvg.EmbedFonts(true))
-}
-
-func newPNG(w, h vg.Length) vg.CanvasWriterTo {
-	return vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(w, h), vgimg.UseDPI(pngDPI))}
-}
-
 func heading(o *outcome.Outcome, c *chart) string {
 	s := fmt.Sprintf("%s, seed %s: %s", shown(o.Scenario), shown(o.Seed), o.Verdict)
 	if c.hiddenRows > 0 {
@@ -51,8 +41,9 @@ func heading(o *outcome.Outcome, c *chart) string {
 
 // shown makes a name from outside safe to draw: one line, not too long, and no character
 // that XML forbids.
-func shown(s string) string {
-	const longest = 50
+func shown(s string) string { return shownUpTo(s, 50) }
+
+func shownUpTo(s string, longest int) string {
 	runes := []rune(strings.Join(strings.Fields(s), " "))
 	for i, r := range runes {
 		if !unicode.IsPrint(r) {
