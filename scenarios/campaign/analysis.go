@@ -1,7 +1,9 @@
 package campaign
 
 import (
+	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -19,6 +21,7 @@ const AnalysisFile = "analysis.json"
 
 // How much Analyse runs.
 const (
+	repeats  = 20 // of the plan as it is, each in a process of its own
 	jitters  = 40 // runs with other latencies, for each variant of the plan
 	maxParts = 12 // that are left out, one at a time
 	halvings = 8  // of the distance by which a fault is moved
@@ -51,13 +54,45 @@ func (s *Subject) Analyse() (*reports.Analysis, error) {
 		p.Scenario = s.Around.Name
 		a.Around = &reports.Around{Part: reports.Part{What: s.Around.Name, Share: s.share(&p, 0)}, Verdict: s.run(&p).Verdict}
 	}
-	a.Runs = s.runs
-	return a, s.err
+	var confirming, drawing error
+	a.Fresh, confirming = s.fresh()
+	a.Order, drawing = s.Order()
+	a.Runs = s.runs + repeats
+	return a, errors.Join(s.err, confirming, drawing)
+}
+
+// fresh repeats the plan in processes that have run nothing before. A hunt affords only one of those.
+func (s *Subject) fresh() (reports.Share, error) {
+	share := reports.Share{Of: repeats}
+	for range repeats {
+		out, err := s.Pool.RunFresh(worker.Request{Scenario: s.Plan.Scenario, Plan: s.Plan.JSON()})
+		if err != nil {
+			return share, fmt.Errorf("confirming: %w", err)
+		}
+		if _, found := out.Find(s.Finding.Finding.Signature); found {
+			share.Shown++
+		}
+	}
+	return share, nil
 }
 
 // SaveAnalysis writes it into the directory of the finding.
 func SaveAnalysis(dir string, a *reports.Analysis) error {
+	if a.Order != nil {
+		if err := WriteFile(filepath.Join(dir, reports.OrderPage), a.Order.Page); err != nil {
+			return err
+		}
+	}
 	return WriteFile(filepath.Join(dir, AnalysisFile), Encode(a))
+}
+
+// dropAnalysis removes what was found out about another run with the same signature, whose directory the finding takes over.
+func (f *Found) dropAnalysis(dir string) error {
+	var old Record
+	if readJSON(filepath.Join(dir, FindingFile), &old) != nil || old.Digest == f.Outcome.Digest {
+		return nil
+	}
+	return errors.Join(os.RemoveAll(filepath.Join(dir, AnalysisFile)), os.RemoveAll(filepath.Join(dir, reports.OrderPage)))
 }
 
 // shows runs a plan and reports whether it shows the finding.

@@ -31,7 +31,7 @@ func (h *hunt) explore(ctx context.Context, start time.Time) error {
 		return nil
 	}
 	return Search(ctx, h.Pool, scheduled{strategy, h.Schedule}, h.Bugs, func(t search.Try, a worker.Answer) bool {
-		h.take(job{scenario: t.Scenario, seed: scenarios.Seed{Root: number}, plan: t.Plan}, a)
+		h.take(job{scenario: t.Scenario, seed: scenarios.Seed{Root: number}, plan: t.Plan, by: t.By}, a)
 		if h.stuck() {
 			h.Pool.Abort() // what else is under way would only take its seconds as well
 		}

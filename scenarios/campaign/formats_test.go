@@ -25,12 +25,13 @@ type format struct {
 }
 
 var formats = []format{
-	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../outcome Finding"}},
+	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../outcome Finding", "../../reports Table"}},
 	{"plan.json, original.json", "One object each: what was run, after shrinking and before. `zoobreak replay` and `run --plan` take it, and it can be edited.", []string{".. Plan", "../../workloads Op", "../../sim/fault Clause"}},
 	{"outcome.json", "One object: what the run of the plan came to.", []string{"../outcome Outcome", "../outcome Check", "../outcome FaultCount"}},
 	{"history.jsonl", "A line for each thing that was seen, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Fact", "../../history Frame"}},
 	{"trace.jsonl", "A line for each event of the run.", []string{". TraceEvent"}},
-	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding hangs on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach"}},
+	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding hangs on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach", "../../reports Order"}},
+	{"campaign.json", "One object, in the directory above: all that `index.html` says of the last hunt or merge.", []string{"../../reports Campaign", "../../reports Entry", "../../reports ShrinkStep", "../../reports Property", "../../reports Coverage", "../../reports Strategy", "../../reports Waits", "../../reports SlowRun", "../../reports Recovery", "../../reports Cost"}},
 	{"hunt.json", "One object, in the directory above: how far the hunt is, or was, that writes there. `zoobreak ui` shows it.", []string{"../../reports Progress"}},
 }
 
@@ -39,6 +40,7 @@ const formatsHead = `# The files of a finding
 Everything that zoobreak knows of a finding lies in its directory, as JSON; the reports are made from it, and
 ` + "`zoobreak report DIR`" + ` makes them again. A field that has nothing to say is left out. This page is made from the
 comments of the types that are written: ` + "`go test ./scenarios/campaign -run Formats -rewrite`" + `.
+So are the JSON Schemas in [schemas/](schemas), one for each file; that of a .jsonl file is of one line.
 `
 
 // What other programs read is written down, field by field, as the code has it.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
@@ -77,6 +78,7 @@ type Summary struct {
 	Card       card.Tally                `json:"card"`
 	Canary     *Canary                   `json:"canary,omitempty"`
 	Recovery   recovery.Tally            `json:"recovery"`
+	Survey     *Survey                   `json:"-"`
 	// Hollow says what makes the campaign vacuous as a whole: a kind of fault that was
 	// armed and never fired, a check that never had anything to examine.
 	Hollow []string `json:"hollow,omitempty"`
@@ -96,6 +98,9 @@ type Found struct {
 	Runs       int    // that shrinking took
 	Variants   int    // runs of the campaign with this signature
 	Command    string // what replays it, if zoobreak replay does not
+
+	Shrinking []reports.ShrinkStep
+	Card      reports.Table // of the hunt that found it
 }
 
 // Hunt runs plans until its seeds or its time are used up, or, unless it is to keep
@@ -127,6 +132,7 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 		}
 		var f Found
 		if f, err = h.triage(ctx, s); err == nil {
+			f.Card = h.summary.cardTable(f.Told())
 			found = append(found, f)
 			h.summary.Mismatches += f.Mismatches
 			if c.Listen.Finding != nil {
@@ -143,6 +149,7 @@ func newSummary(accept []string) Summary {
 	s := Summary{
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
+		Survey: newSurvey(),
 	}
 	for _, rule := range accept {
 		s.Accepted[rule] = 0
@@ -177,6 +184,7 @@ type job struct {
 	scenario *scenarios.Scenario
 	seed     scenarios.Seed
 	plan     *scenarios.Plan // nil: that of the seed
+	by       string          // the strategy that asked for it
 	result   chan result
 }
 
@@ -243,7 +251,7 @@ func (h *hunt) schedule(ctx context.Context, start time.Time, jobs chan<- job) {
 
 // request is for the run of a seed.
 func (h *hunt) request(s *scenarios.Scenario, seed scenarios.Seed) worker.Request {
-	return worker.Request{Scenario: s.Name, Seed: seed, Bugs: h.Bugs, Schedule: h.Schedule, Sample: true}
+	return worker.Request{Scenario: s.Name, Seed: seed, Bugs: h.Bugs, Schedule: h.Schedule, Sample: true, States: sampled(seed)}
 }
 
 // seeds are those to run, as far as time allows.
@@ -335,6 +343,7 @@ func (s *Summary) add(x Run, accept []string) {
 		}
 	}
 	s.judged(x)
+	s.Survey.add(x, accept)
 }
 
 // judged enters a run into the card, if it says anything.

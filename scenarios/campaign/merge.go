@@ -111,6 +111,8 @@ func (r *Result) joinRuns(a, b []Run) error {
 func sameRun(a, b Run) (Run, error) {
 	wall := max(a.WallNS, b.WallNS)
 	a.WallNS, b.WallNS = 0, 0
+	checks, second := max(a.Cost.Checks, b.Cost.Checks), max(a.Cost.Second, b.Cost.Second)
+	a.Cost.Checks, a.Cost.Second, b.Cost.Checks, b.Cost.Second = 0, 0, 0, 0
 	one, other := encode(a), encode(b)
 	if a.Exact && !bytes.Equal(one, other) {
 		return a, &MismatchError{a.Scenario, a.Seed, differenceOf(a, b)}
@@ -118,7 +120,7 @@ func sameRun(a, b Run) (Run, error) {
 	if c := a.Verdict.Compare(b.Verdict); c < 0 || c == 0 && bytes.Compare(one, other) < 0 {
 		a = b
 	}
-	a.WallNS = wall
+	a.WallNS, a.Cost.Checks, a.Cost.Second = wall, checks, second
 	return a, nil
 }
 

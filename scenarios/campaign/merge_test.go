@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -36,6 +37,7 @@ func drawResult(t *rapid.T, name string) *campaign.Result {
 			}
 			x := runOf(scenario, seed, luck)
 			x.WallNS = rapid.Int64Range(1, 5).Draw(t, name+" wall")
+			x.Cost.Checks, x.Cost.Second = time.Duration(x.WallNS), time.Duration(9-x.WallNS)
 			r.Add(x)
 			for _, f := range x.Seen {
 				if f.Rule != "ME-belief" && rapid.Bool().Draw(t, name+" first") {
@@ -133,8 +135,10 @@ func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
 	require.EqualValues(t, len(parts[1].Runs), half.Summary().Missing, "a shard is missing")
 	merged := mustMerge(t, half, parts[1])
 
+	covered := want.Overview(whole.Program, nil).Coverage
 	for _, s := range []campaign.Summary{merged.Summary(), whole.Summary()} {
-		s.WallNS, want.WallNS = 0, 0
+		require.Equal(t, covered, s.Overview(whole.Program, nil).Coverage)
+		s.WallNS, want.WallNS, s.Survey, want.Survey = 0, 0, nil, nil
 		require.Equal(t, want, s)
 	}
 	require.Equal(t, whole.Table(), merged.Table())

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
+	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
@@ -38,7 +39,7 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 	return reports.Finding{
 		Outcome: o, Finding: r.Finding, Program: program, Versions: versions,
 		Reproduced: r.Reproduced, Of: r.Of, ShrunkFrom: reports.Size(r.ShrunkFrom), ShrunkTo: reports.Size(r.ShrunkTo),
-		ShrinkRuns: r.ShrinkRuns, Notes: r.Notes, Command: r.Command,
+		ShrinkRuns: r.ShrinkRuns, Notes: r.Notes, Command: r.Command, Severity: card.Severity(r.Finding.Rule), Card: r.Card,
 	}
 }
 

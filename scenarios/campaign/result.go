@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
+	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -50,7 +52,7 @@ type Run struct {
 	Events    uint64                    `json:"events"`
 	Ops       int                       `json:"ops"`
 	VirtualNS int64                     `json:"virtual_ns"`
-	WallNS    int64                     `json:"wall_ns"` // the only thing that a repeat of an exact run may have different
+	WallNS    int64                     `json:"wall_ns"` // with Cost, the only thing that a repeat of an exact run may have different
 	Examined  map[string]int            `json:"examined"`
 	Threats   map[string]int            `json:"threats,omitempty"`
 	Measured  map[string]outcome.Spread `json:"measured,omitempty"`
@@ -58,6 +60,11 @@ type Run struct {
 	Marks     map[string]int            `json:"marks,omitempty"`
 	Outages   []recovery.Outage         `json:"outages,omitempty"`
 	Seen      []Sight                   `json:"seen,omitempty"`
+
+	By      string            `json:"by,omitempty"` // the strategy that asked for it
+	Strikes []coverage.Strike `json:"strikes,omitempty"`
+	States  []uint64          `json:"states,omitempty"` // of a sample of the runs
+	Cost    worker.Cost       `json:"cost,omitzero"`
 }
 
 // accepted is the verdict of a run that breaks nothing but accepted rules.
@@ -97,6 +104,8 @@ type Told struct {
 	Mismatches int             `json:"mismatches"`
 	Hardest    card.Class      `json:"hardest,omitempty"` // that happens in what is left of it
 	Dir        string          `json:"dir"`               // its directory, in that of the hunt
+
+	Shrinking []reports.ShrinkStep `json:"shrinking,omitempty"`
 }
 
 // Begin returns the result of a hunt that has run nothing yet.
@@ -125,7 +134,7 @@ func (f *Found) Told() Told {
 	return Told{
 		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: f.Scenario.Exact(), Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
 		Size: f.Plan.Size(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches,
-		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(),
+		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking,
 	}
 }
 
@@ -136,6 +145,12 @@ func recordOf(j job, a worker.Answer) Run {
 		Scenario: j.scenario.Name, Seed: j.seed, Exact: j.scenario.Exact(), Digest: out.Digest, Verdict: out.Verdict, Hardest: a.Hardest,
 		Events: out.Events, Ops: out.Ops, VirtualNS: out.VirtualNS, WallNS: out.WallNS,
 		Examined: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Marks: out.Marks, Outages: a.Outages,
+		By: j.by, Strikes: a.Strikes, Cost: a.Cost,
+	}
+	if sampled(j.seed) {
+		for _, s := range a.States {
+			x.States = append(x.States, s.ID)
+		}
 	}
 	for _, c := range out.Checks {
 		x.Examined[c.Name] += c.Examined

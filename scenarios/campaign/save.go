@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
@@ -42,6 +43,7 @@ type Record struct {
 	Zoobreak   string          `json:"zoobreak,omitempty"` // its version, and revision if known
 	Notes      []string        `json:"notes,omitempty"`    // caveats that a reader must know
 	Command    string          `json:"command,omitempty"`  // what replays it, if zoobreak replay does not
+	Card       reports.Table   `json:"card,omitzero"`      // the verdict card of the hunt that found it
 }
 
 // Record returns what is kept about the finding.
@@ -49,7 +51,7 @@ func (f *Found) Record() Record {
 	return Record{
 		Version: 1, Scenario: f.Scenario.Name, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
-		ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command,
+		ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 	}
 }
 
@@ -80,6 +82,9 @@ func (f *Found) SaveAs(out, name string) error {
 	}
 	dir := filepath.Join(out, name)
 	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+	if err := f.dropAnalysis(dir); err != nil {
 		return err
 	}
 	for _, file := range []struct {

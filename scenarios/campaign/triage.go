@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -44,6 +45,7 @@ func Triage(pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signatu
 // repeated does not count.
 func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signature string, budget, repeats int) (Found, error) {
 	f := Found{Scenario: s, Original: p, Of: repeats}
+	f.shrunkTo(p)
 	var broken error
 	fails := func(c *scenarios.Plan) bool {
 		if ctx.Err() != nil {
@@ -56,13 +58,22 @@ func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, 
 			return false
 		}
 		_, found := out.Find(signature)
+		if found && reports.Size(c.Size()) != f.Shrinking[len(f.Shrinking)-1].Size {
+			f.shrunkTo(c)
+		}
 		return found
 	}
 	f.Plan, _ = scenarios.Shrink(p, fails, budget)
+	f.shrunkTo(f.Plan)
 	if broken != nil {
 		return f, fmt.Errorf("shrinking: %w", broken)
 	}
 	return f, f.confirm(ctx, pool, signature)
+}
+
+// shrunkTo notes how far shrinking has come.
+func (f *Found) shrunkTo(p *scenarios.Plan) {
+	f.Shrinking = append(f.Shrinking, reports.ShrinkStep{Runs: f.Runs, Size: reports.Size(p.Size())})
 }
 
 // confirm repeats the plan. For an exact scenario every repeat must have the same digest.
