@@ -51,16 +51,15 @@ type command struct {
 // commands are in the order in which help tells them. A function makes them, since help is one.
 func commands() []command {
 	return []command{
-		{"next", "", "to the next event; an empty line does the last command again", func(w *Walk, _ string) string { return w.seek(1, anything) }},
+		{"next", "", "to the next event; an empty line does the last command again", (*Walk).next},
 		{"back", "", "to the event before", func(w *Walk, _ string) string { return w.seek(-1, anything) }},
 		{"step", "", "to the next step of the story", func(w *Walk, _ string) string { return w.seek(1, w.told) }},
-		{"fault", "", "to where the next fault begins or ends", func(w *Walk, _ string) string {
-			return w.seek(1, func(m *travel.Moment) bool { return m.Fault })
-		}},
+		{"fault", "", "to where the next fault begins or ends", func(w *Walk, _ string) string { return w.next("fault") }},
 		{"of", "HOST", "to the next event of somebody: of server 2, of 2, of client A, of A", (*Walk).nextOf},
 		{"to", "WORDS", "to the next event whose text has these words", (*Walk).nextWith},
 		{"go", "TIME|N", "to a time, such as 5.2s, or to an event by its number", (*Walk).jump},
 		{"print", "HOST|tree PATH", "what somebody has: print 2, print A, print tree /lock; all of it without a word", (*Walk).print},
+		{"messages", "", "those that are in flight", (*Walk).inFlight},
 		{"previous", "", "to the step of the story before", func(w *Walk, _ string) string { return w.seek(-1, w.told) }},
 		{"story", "", "the whole story, and where in it this is", func(w *Walk, _ string) string { return w.tell() }},
 		{"help", "", "this", func(*Walk, string) string { return help() }},

@@ -27,6 +27,7 @@ func TestAWalk(t *testing.T) {
 	for _, line := range []string{
 		"help", "previous", "", "back", "story", "of 2", "of server 1", "print B", "go 5s", "next", "to closeSession", "p tree", "print tree /lock/7109d2f0c3685e20-lock-0000000000", "print tree /none",
 		"print", "fault", "fault", "go 1", "back", "print resource /lock", "step", "of X", "go 1e9", "go -1s", "to nothing like it", "dance",
+		"go 1", "messages", "to commit", "messages", "print node 2", "next fault", "next node 2",
 	} {
 		answer, over := w.Do(line)
 		require.False(t, over)

@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -26,6 +27,17 @@ func (w *Walk) seek(by int, is func(*travel.Moment) bool) string {
 		}
 	}
 	return "There is none.\n"
+}
+
+// next also understands "next fault" and "next server 2", which would else be taken for a plain step.
+func (w *Walk) next(of string) string {
+	switch of {
+	case "":
+		return w.seek(1, anything)
+	case "fault":
+		return w.seek(1, func(m *travel.Moment) bool { return m.Fault })
+	}
+	return w.nextOf(of)
 }
 
 func (w *Walk) nextOf(who string) string {
@@ -59,11 +71,11 @@ func (w *Walk) jump(to string) string {
 	return w.here()
 }
 
-// host is whom a person means by 2, A, server 2, client A or the name of a resource.
+// host is whom a person means by 2, A, server 2, node 2, client A or the name of a resource.
 func (w *Walk) host(who string) (host, problem string) {
 	var all []string
 	for _, of := range w.everybody() {
-		if of == who || strings.HasSuffix(of, " "+who) {
+		if of == who || of == strings.Replace(who, "node ", "server ", 1) || strings.HasSuffix(of, " "+who) {
 			return of, ""
 		}
 		all = append(all, of)
@@ -154,6 +166,21 @@ func (w *Walk) print(what string) string {
 		all += card(state, of)
 	}
 	return all + tree(state, "")
+}
+
+// inFlight lists the messages that have been sent, and will arrive. Their times are to the microsecond.
+func (w *Walk) inFlight(string) string {
+	if len(w.finding.Messages) == 0 {
+		return "No messages were recorded.\n"
+	}
+	var b strings.Builder
+	now := w.moments[w.at].At
+	for _, m := range w.finding.Messages {
+		if m.Bytes > 0 && m.Sent <= now && now < m.At {
+			fmt.Fprintf(&b, "%s to %s: %d bytes, due at %s\n", reports.Printable(m.From), reports.Printable(m.To), m.Bytes, m.At)
+		}
+	}
+	return cmp.Or(b.String(), "There is none.\n")
 }
 
 func card(state travel.State, of string) string {
