@@ -54,7 +54,7 @@ func (b *board) end(s campaign.Summary, interrupted bool) error {
 	return b.write()
 }
 
-// write leaves the word in the directory if there is one: a hunt that finds nothing makes none.
+// write leaves the word in the directory if there is one: nobody watches one that is not there.
 func (b *board) write() error {
 	if _, err := os.Stat(b.p.dir); errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -6,9 +6,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"runtime"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -183,10 +181,8 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 			return internal(err)
 		}
 	}
-	if p.recovery, err = saveRecovery(f.out, summary.Recovery); err != nil {
-		return internal(err)
-	}
 	p.end(summary, told(found), taught, ctx.Err() != nil)
+	p.overview(result.Program, summary, told(found), taught, ctx.Err() != nil)
 	return expectedError(cfg.Scenarios, summary)
 }
 
@@ -215,8 +211,6 @@ type printer struct {
 	started time.Time
 	shown   time.Time
 	err     error
-
-	recovery []byte // a picture of how long that took
 }
 
 func (p *printer) begin(cfg campaign.Config) {
@@ -348,17 +342,18 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 		own.title = "library as published"
 		fmt.Fprintln(p.out, "\nThe hunt of the library in figures:")
 	}
-	var account strings.Builder
-	printAccount(&account, p.speed(s, time.Duration(s.WallNS)), s, found)
-	fmt.Fprint(p.out, account.String())
+	printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
 	printFindings(p.out, own, taught)
-	if len(found) == 0 {
-		return
+}
+
+// overview leaves the report of the campaign.
+func (p *printer) overview(program campaign.Program, s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
+	o := overviewOf(program, p.speed(s, time.Duration(s.WallNS)), s, found)
+	o.Planted = taught.entries()
+	if interrupted {
+		o.Doubts = append(o.Doubts, "it was interrupted")
 	}
-	fmt.Fprintf(p.out, "\nread  %s\n", filepath.Join(p.dir, found[0].Dir, campaign.PageFile))
-	if all, err := saveOverview(p.dir, account.String(), p.recovery, own, taught); err == nil { // it repeats what is there
-		fmt.Fprintf(p.out, "all   %s\nopen  %s ui %s\n", all, invocation(), p.dir)
-	}
+	leaveOverview(p.c, p.dir, o)
 }
 
 func isTerminal(f *os.File) bool {

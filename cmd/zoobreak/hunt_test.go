@@ -71,9 +71,8 @@ func TestHuntAsJSON(t *testing.T) {
 	require.Equal(t, summaryFields, summary.fields())
 	require.EqualValues(t, 20, summary["runs"])
 	require.EqualValues(t, 0, summary["findings"])
-	left, err := os.ReadDir(dir)
-	require.NoError(t, err)
-	require.Empty(t, left, "nothing was found, so nothing is kept")
+	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "nothing found in 20 runs")
+	requireSchemas(t, filepath.Join(dir, "zoobreak-out"))
 }
 
 func TestARunAsJSON(t *testing.T) {

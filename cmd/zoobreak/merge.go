@@ -11,18 +11,19 @@ import (
 )
 
 func mergeCommand() *cobra.Command {
-	var result string
+	var result, out string
 	c := &cobra.Command{
 		Use: "merge FILE...", Short: "Join the results of the shards of a hunt",
 		Long: "Merge joins what hunt --result has written into one result, prints the table that one hunt of all the seeds\n" +
 			"would have printed, and exits with its code. Files may overlap, and be merged again: a run counts once.",
-		RunE: func(c *cobra.Command, files []string) error { return merge(c, files, result) },
+		RunE: func(c *cobra.Command, files []string) error { return merge(c, files, result, out) },
 	}
 	c.Flags().StringVar(&result, "result", "", "write the joined result to this file")
+	c.Flags().StringVar(&out, "out", defaultOut, "where the report of the whole campaign is kept")
 	return c
 }
 
-func merge(c *cobra.Command, files []string, result string) error {
+func merge(c *cobra.Command, files []string, result, out string) error {
 	if len(files) == 0 {
 		return usage("merge needs the files that hunt --result has written")
 	}
@@ -44,6 +45,7 @@ func merge(c *cobra.Command, files []string, result string) error {
 	if err != nil {
 		return internal(err)
 	}
+	leaveOverview(c, out, overviewOf(all.Program, effort(s, len(files)), s, all.Table()))
 	return huntError(s)
 }
 

@@ -33,6 +33,8 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	require.Equal(t, table(whole.out), table(merged.out))
 	require.NotEmpty(t, table(merged.out))
 	require.Contains(t, merged.out, "180 runs from 3 files")
+	require.Contains(t, zoobreakIn(t, dir, "merge", "part.json", "--out", "part").out, "\nread  part/index.html\n")
+	require.Regexp(t, `(?s) in 120 runs.*there is no result: 60.*is not here`, contents(t, dir, "part", "index.html"))
 
 	all := zoobreakIn(t, dir, "merge", "1.json", "2.json", "part.json", "--json").lines(t)
 	require.Equal(t, findingFields, all[0].fields())

@@ -2,43 +2,97 @@ package main
 
 import (
 	"bytes"
+	"fmt"
+	"os"
 	"path/filepath"
-	"slices"
 	"strings"
+
+	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
+	"github.com/zoobreak/zoobreak/reports/plots"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
-// overviewFile leads to the pages of all findings of a hunt.
-const overviewFile = "index.html"
-
-// saveOverview writes the page of a hunt beside the directories of what it found, and of what was planted.
-func saveOverview(dir, account string, recovery []byte, own, taught group) (file string, err error) {
-	h := page.Hunt{Account: strings.TrimSpace(account), Recovery: recovery, Findings: own.entries(), Planted: taught.entries()}
-	var hunted []string
-	for _, f := range own.found {
-		if !slices.Contains(hunted, f.Scenario) {
-			hunted = append(hunted, f.Scenario)
-		}
-	}
-	h.Title = "What was found in " + strings.Join(hunted, ", ")
-	var b bytes.Buffer
-	if err := page.Overview(&b, h); err != nil {
-		return "", err
-	}
-	file = filepath.Join(dir, overviewFile)
-	return file, campaign.WriteFile(file, b.Bytes())
+// overviewOf is the report of a campaign, with the figures as the terminal shows them.
+func overviewOf(p campaign.Program, speed string, s campaign.Summary, found []campaign.Told) *reports.Campaign {
+	var account strings.Builder
+	printAccount(&account, speed, s, found)
+	o := s.Overview(p, found)
+	o.Account = strings.TrimSpace(account.String())
+	return o
 }
 
-func (g group) entries() (all []page.Entry) {
+// leaveOverview writes the report of a campaign, data first, and says where to read on. If that fails the verdict
+// stands: a clean hunt in a directory that cannot be written is still clean.
+func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
+	err := campaign.SaveOverview(dir, o)
+	if err == nil {
+		err = renderOverview(dir, o)
+	}
+	switch file := filepath.Join(dir, reports.CampaignPage); {
+	case err != nil:
+		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: the report of the campaign is not written: %v; choose another --out\n", err)
+	case asJSON(c):
+	case len(o.Findings) == 0 || o.Findings[0].Absent:
+		fmt.Fprintf(c.OutOrStdout(), "\nread  %s\n", file)
+	default:
+		fmt.Fprintf(c.OutOrStdout(), "\nread  %s\nall   %s\nopen  %s ui %s\n", filepath.Join(dir, o.Findings[0].Dir, campaign.PageFile), file, invocation(), dir)
+	}
+}
+
+// renderOverview writes the page, with its plots in it.
+func renderOverview(dir string, o *reports.Campaign) (err error) {
+	for i, f := range o.Findings {
+		o.Findings[i].Absent = !exists(filepath.Join(dir, f.Dir, campaign.PageFile))
+	}
+	var p page.Plots
+	if p.SVG, err = plots.Campaign(o, plots.Inline); err != nil {
+		return err
+	}
+	if p.Font, err = plots.Font(); err != nil {
+		return err
+	}
+	var b bytes.Buffer
+	if err := page.Overview(&b, o, p); err != nil {
+		return err
+	}
+	return campaign.WriteFile(filepath.Join(dir, reports.CampaignPage), b.Bytes())
+}
+
+// reportCampaign writes the page again, and each plot as files. A hunt does without those, which take longer than
+// a short one.
+func reportCampaign(c *cobra.Command, dir string) error {
+	o, err := campaign.OpenOverview(dir)
+	if err == nil {
+		err = renderOverview(dir, o)
+	}
+	if err != nil {
+		return usage("%v", err)
+	}
+	for _, f := range []plots.Format{plots.SVG, plots.PNG} {
+		all, err := plots.Campaign(o, f)
+		if err != nil {
+			return internal(err)
+		}
+		for name, picture := range all {
+			if err := campaign.WriteFile(filepath.Join(dir, name+"."+string(f)), picture); err != nil {
+				return internal(err)
+			}
+		}
+	}
+	return tellReport(c, reports.Printable(o.Headline()), dir, reports.CampaignPage)
+}
+
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return err == nil
+}
+
+func (g group) entries() (all []reports.Entry) {
 	for _, f := range g.found {
-		x := reports.Finding{Outcome: &outcome.Outcome{Scenario: f.Scenario}, Finding: f.Finding}
-		all = append(all, page.Entry{
-			Headline: x.Headline(), Rule: f.Finding.Rule, Quote: f.Finding.Quote, Class: f.Finding.Class, Runs: g.failing[f.Finding.Signature], Dir: f.Dir,
-		})
+		all = append(all, f.Entry(reports.Share{Shown: g.failing[f.Finding.Signature]}))
 	}
 	return all
 }

@@ -38,15 +38,7 @@ func TestPlayInABrowser(t *testing.T) {
 	await(`document.getElementById("rows").textContent.includes("from client B: connect")`)
 	require.NoError(t, p.Ask(`document.getElementById("line").value = "wait 46ms"; document.getElementById("form").requestSubmit()`, nil))
 	await(`document.getElementById("rows").textContent.includes("believes that it holds /lock")`)
-	for _, look := range []struct {
-		width   int
-		colours string
-	}{{1280, "light"}, {360, "dark"}} {
-		require.NoError(t, p.Look(look.width, 900, look.colours, "screen"))
-		var width int
-		require.NoError(t, p.Ask(`document.documentElement.scrollWidth`, &width))
-		require.LessOrEqual(t, width, look.width, "nothing is cut off")
-	}
+	require.NoError(t, p.Review(*pictures, "play"))
 	require.NoError(t, p.Ask(`document.getElementById("time").value = "6s"`, nil))
 	click(`[data-for="pause"]`)
 	await(`document.getElementById("rows").textContent.includes("for 6s pause client A")`)

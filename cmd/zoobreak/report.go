@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/explain"
+	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -25,13 +26,22 @@ var forOthers = []struct {
 	{"perfetto", "perfetto.json", "which ui.perfetto.dev and chrome://tracing show", export.Perfetto},
 	{"shiviz", "shiviz.log", "every event with its vector clock, which bestchai.github.io/shiviz draws", export.ShiViz},
 	{"graphviz", "happens-before.dot", "which step of the story can have influenced which, for dot -Tsvg", export.Graphviz},
+	{"mermaid", "story.mmd", "the sequence diagram of report.md by itself", reports.Mermaid},
+	{"edn", "history.edn", "the operations that Jepsen's checkers have names for", writeEDN},
+}
+
+func writeEDN(w io.Writer, f reports.Finding) (err error) {
+	if f.Outcome.History != nil {
+		_, err = edn.Write(w, f.Outcome.History)
+	}
+	return err
 }
 
 func reportCommand() *cobra.Command {
 	wanted := make([]bool, len(forOthers))
 	c := &cobra.Command{
 		Use: "report DIR...", Short: "Write the reports of a finding again, from its data", Args: cobra.MinimumNArgs(1),
-		Long: "Report reads the JSON files of a finding, as hunt, shrink and go test leave them, and writes from them what\npeople read: report.html, report.md and report.txt, and timeline and measures as svg and png. It runs nothing.",
+		Long: "Report reads the JSON files of a finding, as hunt, shrink and go test leave them, and writes from them what\npeople read: report.html, report.md and report.txt, and timeline and measures as svg and png. It runs nothing.\nIn the directory of a hunt it writes index.html from campaign.json, and each plot of that page as svg and png.",
 		RunE: func(c *cobra.Command, args []string) error {
 			for _, dir := range args {
 				if err := report(c, filepath.Clean(dir), wanted); err != nil {
@@ -49,6 +59,9 @@ func reportCommand() *cobra.Command {
 
 func report(c *cobra.Command, dir string, wanted []bool) error {
 	if _, err := os.Stat(filepath.Join(dir, campaign.FindingFile)); err != nil {
+		if exists(filepath.Join(dir, reports.CampaignFile)) {
+			return reportCampaign(c, dir)
+		}
 		return usage("%v", err)
 	}
 	f, err := render(dir)
@@ -67,11 +80,15 @@ func report(c *cobra.Command, dir string, wanted []bool) error {
 			return internal(err)
 		}
 	}
-	page := filepath.Join(dir, campaign.PageFile)
+	return tellReport(c, f.Headline(), dir, campaign.PageFile)
+}
+
+func tellReport(c *cobra.Command, title, dir, file string) error {
+	page := filepath.Join(dir, file)
 	if asJSON(c) {
-		return printJSON(c, reportLine{"report", f.Headline(), dir, page})
+		return printJSON(c, reportLine{"report", title, dir, page})
 	}
-	fmt.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", f.Headline(), page)
+	fmt.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", title, page)
 	return nil
 }
 
@@ -91,6 +108,9 @@ func render(dir string) (reports.Finding, error) {
 	}
 	if f.Command == "" {
 		f.Command = replayCommandLine(dir)
+	}
+	if r, err := builtIn(dir); err == nil && r != nil {
+		f.Export = invocation() + " export " + dir + " repro"
 	}
 	explainFinding(&f)
 	if err := campaign.Render(dir, f); err != nil {

@@ -44,7 +44,9 @@ func TestReport(t *testing.T) {
 
 func TestReportForToolsOfOthers(t *testing.T) {
 	dir := kept(t)
-	require.Zero(t, zoobreak(t, "report", "--perfetto", "--shiviz", "--graphviz", dir).code)
+	require.Zero(t, zoobreak(t, "report", "--perfetto", "--shiviz", "--graphviz", "--mermaid", "--edn", dir).code)
+	require.Contains(t, contents(t, dir, "report.md"), "```mermaid\n"+contents(t, dir, "story.mmd")+"```")
+	require.Contains(t, contents(t, dir, "history.edn"), ":nemesis")
 	require.Contains(t, contents(t, dir, "perfetto.json"), `"traceEvents":[{`)
 	require.Contains(t, contents(t, dir, "shiviz.log"), "\nserver-1 {\"server-1\":1}\n")
 	require.Contains(t, contents(t, dir, "happens-before.dot"), "client B writes /lock = 1 (version 2)")
@@ -61,7 +63,7 @@ func TestHuntForJUnit(t *testing.T) {
 	_, fixed, _ := strings.Cut(xml, `<testsuite name="naive-b13-fixed"`)
 	require.NotContains(t, fixed, "<failure")
 	require.Contains(t, fixed, `name="effects"`)
-	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), `href="naive-b13-me-effect-789b/report.html"`)
+	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), `href="./naive-b13-me-effect-789b/report.html"`)
 }
 
 // Older versions kept the history within the outcome, and no trace.
@@ -108,19 +110,11 @@ func TestAnalyse(t *testing.T) {
 }
 
 // A race is lost at some event: before it the finding is rare, and behind it certain.
-func TestAnalyseFindsTheTurn(t *testing.T) {
-	out := t.TempDir()
-	zoobreak(t, "hunt", "naive-b07", "--seeds", "1..30", "--keep-going", "--out", out)
-	dirs, err := filepath.Glob(filepath.Join(out, "naive-b07-*"))
+func requireATurn(t *testing.T, dir string) {
+	f, err := campaign.Open(dir)
 	require.NoError(t, err)
-	turns := 0
-	for _, dir := range dirs {
-		a := zoobreak(t, "analyse", dir, "--json").lines(t)[0]
-		if turn, found := a["turn"].(map[string]any); found {
-			turns++
-			require.Greater(t, turn["behind"].(map[string]any)["shown"], turn["before"].(map[string]any)["shown"])
-			require.NotEmpty(t, turn["event"])
-		}
-	}
-	require.Positive(t, turns)
+	turn := f.Analysis.Turn
+	require.NotNil(t, turn, "the shrunk plan is no race: hunt other seeds")
+	require.Greater(t, turn.Behind.Shown, turn.Before.Shown)
+	require.NotEmpty(t, turn.Event)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"math"
 	"path/filepath"
 	"slices"
@@ -13,7 +14,7 @@ import (
 )
 
 // plotZoo draws a curve for each strategy: how many of the bugs its hunts had found, in the median, after how much
-// processor time.
+// processor time. A second file, NAME-by-bug, has that time for each bug.
 func plotZoo(file string, all zoo.Results) error {
 	g := plots.Graph{
 		Title: "Bugs found", X: plots.Axis{Label: "processor time of one hunt (s)", Log: true, Least: 0.01}, Y: plots.Axis{Label: "bugs"},
@@ -23,11 +24,38 @@ func plotZoo(file string, all zoo.Results) error {
 			g.Series = append(g.Series, plots.Series{Name: name, Points: line, Line: true})
 		}
 	}
-	picture, err := plots.Graphs(plots.Format(strings.TrimPrefix(filepath.Ext(file), ".")), 8, []plots.Graph{g})
+	ext, each := filepath.Ext(file), byBug(all, g.X)
+	return errors.Join(saveGraph(file, 8, g), saveGraph(strings.TrimSuffix(file, ext)+"-by-bug"+ext, plots.ListHeight(len(each.Y.Names)+1), each))
+}
+
+func saveGraph(file string, height float64, g plots.Graph) error {
+	picture, err := plots.Graphs(plots.Format(strings.TrimPrefix(filepath.Ext(file), ".")), height, []plots.Graph{g})
 	if err != nil {
 		return err
 	}
 	return campaign.WriteFile(file, picture)
+}
+
+// byBug has a line for each bug, and on it a point for each strategy that found it in most hunts.
+func byBug(all zoo.Results, x plots.Axis) plots.Graph {
+	g := plots.Graph{Title: "Time to the first failure: median, and from the fastest hunt to the slowest or its budget", X: x, Y: plots.Axis{Label: "bug"}}
+	for _, r := range slices.Backward(all) {
+		if !slices.Contains(g.Y.Names, string(r.Bug)) {
+			g.Y.Names = append(g.Y.Names, string(r.Bug))
+		}
+	}
+	for i, name := range search.Names() {
+		s, apart := plots.Series{Name: name}, 0.3-0.12*float64(i)
+		for _, r := range all {
+			if t := r.Seconds(); r.Strategy == name && !math.IsInf(t.Median, 1) {
+				s.Points = append(s.Points, plots.Point{X: t.Median, Y: float64(slices.Index(g.Y.Names, string(r.Bug))) + apart, Low: t.Least, High: min(t.Most, r.Budget.Seconds())})
+			}
+		}
+		if len(s.Points) > 0 {
+			g.Series = append(g.Series, s)
+		}
+	}
+	return g
 }
 
 func foundBy(strategy string, all zoo.Results) (line []plots.Point) {

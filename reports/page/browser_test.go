@@ -17,13 +17,7 @@ var pictures = flag.String("pictures", "", "where to keep pictures of the page")
 
 // open returns a browser, with what opens findings in it as people do: from a file.
 func open(t testing.TB) (p *browser.Page, show func(reports.Finding)) {
-	program := browser.Find()
-	if program == "" {
-		t.Skip("there is no Chromium on this machine")
-	}
-	p, err := browser.Open(program)
-	require.NoError(t, err)
-	t.Cleanup(p.Close)
+	p = browser.For(t)
 	file := filepath.Join(t.TempDir(), "report.html")
 	return p, func(f reports.Finding) {
 		t.Helper()
@@ -56,22 +50,12 @@ func TestInABrowser(t *testing.T) {
 			show(f)
 			require.LessOrEqual(t, ask[int](t, p, `document.documentElement.scrollWidth`), look.width, "nothing is cut off")
 			require.Len(t, reports.Story(f), ask[int](t, p, `document.querySelectorAll("#scroller svg .step").length`), "the diagram has each step")
+			require.Equal(t, 3, ask[int](t, p, `[...document.querySelectorAll("svg .stage")].filter(e => e.getBBox().width > 0).length`), "and each stage")
 			require.Positive(t, ask[float64](t, p, `document.querySelector("#scroller svg").getBoundingClientRect().height`))
 			require.Empty(t, p.Complaints)
-			keep(t, p, fmt.Sprintf("report-%d-%s-%s.png", look.width, look.colours, look.medium))
+			require.NoError(t, p.Keep(*pictures, fmt.Sprintf("report-%d-%s-%s", look.width, look.colours, look.medium)))
 		})
 	}
-}
-
-// keep saves what the page looks like, if somebody wants to see it.
-func keep(t *testing.T, p *browser.Page, name string) {
-	if *pictures == "" {
-		return
-	}
-	png, err := p.Picture()
-	require.NoError(t, err)
-	require.NoError(t, os.MkdirAll(*pictures, 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(*pictures, name), png, 0o666))
 }
 
 // The slider, its keys and the sentences of the story lead to a moment, and everything is as it was then.
@@ -92,6 +76,9 @@ func TestTimeTravel(t *testing.T) {
 
 	require.NoError(t, p.Ask(`{const s = document.getElementById("moment"); s.value = 0; s.dispatchEvent(new Event("input"))}`, nil))
 	require.Contains(t, ask[string](t, p, eventText), "server 1 starts")
+	require.Contains(t, ask[string](t, p, stateText), "messages in flightnone")
+	require.NoError(t, p.Ask(`show(data.stages[1][0])`, nil))
+	require.Regexp(t, `server \d to server \d: \d+ bytes, due at`, ask[string](t, p, stateText), "the first commit is on its way")
 	require.NoError(t, p.Ask(`document.querySelector(".story button").click()`, nil))
 	require.Contains(t, ask[string](t, p, eventText), "client B acquires /lock")
 	require.Contains(t, ask[string](t, p, `document.getElementById("tree").textContent`), "ephemeral of client B")
@@ -124,6 +111,20 @@ func TestNothingOfAHistoryRuns(t *testing.T) {
 		require.Equal(t, "undefined", ask[string](t, p, `typeof ran`))
 		require.Empty(t, p.Complaints)
 	}
+}
+
+// How long that takes, BenchmarkOpen says.
+func TestTwentyThousandEvents(t *testing.T) {
+	if testing.Short() {
+		t.Skip("renders a long history")
+	}
+	p, show := open(t)
+	show(longer(lostUpdate(t), 101))
+	require.GreaterOrEqual(t, ask[int](t, p, `data.at.length`), 20_000)
+	before := ask[string](t, p, stateText)
+	require.NoError(t, p.Ask(`{const s = document.getElementById("moment"); s.value = s.max; s.dispatchEvent(new Event("input"))}`, nil))
+	require.NotEqual(t, before, ask[string](t, p, stateText))
+	require.Empty(t, p.Complaints)
 }
 
 // BenchmarkOpen is from the address to the page that can be used, and BenchmarkMove to another moment.

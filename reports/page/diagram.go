@@ -22,7 +22,8 @@ type diagram struct {
 	Wrong    []int    `json:"wrong"`    // the events that contradict each other
 	Story    []int    `json:"story"`    // the events that are told
 	Bars     []bar    `json:"bars"`     // what lasts
-	Messages [][]int  `json:"messages"` // each the instant, from which lane, to which, and its bytes
+	Messages [][]int  `json:"messages"` // each the instant, from which lane, to which, its bytes, and how long it was under way
+	Stages   [][]int  `json:"stages"`   // for each of travel.Stages, the events at which a server moved it
 
 	Pasts map[int][]int `json:"pasts,omitempty"` // of the events that contradict each other: see pasts
 
@@ -36,7 +37,8 @@ type bar struct {
 	From int    `json:"from"`
 	To   int    `json:"to"`
 	Text int    `json:"text"`
-	On   []int  `json:"on,omitempty"` // the lanes that a fault is about
+	On   []int  `json:"on,omitempty"`  // the lanes that a fault is about
+	Row  int    `json:"row,omitempty"` // of a fault that begins while others are on: how far above them it stands
 }
 
 func draw(f reports.Finding, moments []travel.Moment) diagram {
@@ -55,13 +57,28 @@ func draw(f reports.Finding, moments []travel.Moment) diagram {
 			d.Wrong = append(d.Wrong, i)
 		}
 	}
-	d.Bars = d.bars(moments)
+	d.Bars, d.Stages = d.bars(moments), stages(moments)
 	for _, m := range f.Messages {
 		if from, to := d.laneOf(m.From), d.laneOf(m.To); m.Bytes > 0 && from >= 0 && to >= 0 {
-			d.Messages = append(d.Messages, []int{int(m.At / 1000), from, to, m.Bytes})
+			d.Messages = append(d.Messages, []int{int(m.At / 1000), from, to, m.Bytes, int((m.At - m.Sent) / 1000)})
 		}
 	}
 	return d
+}
+
+func stages(moments []travel.Moment) (all [][]int) {
+	for _, stage := range travel.Stages {
+		events := []int{}
+		for i, m := range moments {
+			moves := slices.ContainsFunc(m.Changes, func(c travel.Change) bool { return c.What == stage && c.Now != "" })
+			stops := slices.ContainsFunc(m.Changes, func(c travel.Change) bool { return c.Now == travel.Down }) // and keeps its log
+			if moves && !stops {
+				events = append(events, i)
+			}
+		}
+		all = append(all, events)
+	}
+	return all
 }
 
 // say returns the number of a text.
@@ -106,6 +123,7 @@ func (d *diagram) laneOf(host string) int { return slices.Index(d.Lanes, d.say(h
 // bars are the values of a state that a reader wants to see over time.
 func (d *diagram) bars(moments []travel.Moment) []bar {
 	all := []bar{}
+	var faults rows
 	for _, s := range travel.Spans(moments) {
 		kind, lane := barKind(s.Change), d.laneOf(s.Of)
 		if kind == "" || lane < 0 {
@@ -113,11 +131,24 @@ func (d *diagram) bars(moments []travel.Moment) []bar {
 		}
 		b := bar{Lane: lane, Kind: kind, From: s.From, To: s.To, Text: d.say(s.Now)}
 		if kind == "fault" {
-			b.Text, b.On = d.say(reports.ShortClause(s.What)), d.targets(s.What)
+			b.Text, b.On, b.Row = d.say(reports.ShortClause(s.What)), d.targets(s.What), faults.take(s)
 		}
 		all = append(all, b)
 	}
 	return all
+}
+
+// rows say up to which event each is taken.
+type rows []int
+
+// take returns the lowest row that is free for a span.
+func (r *rows) take(s travel.Span) int {
+	i := slices.IndexFunc(*r, func(end int) bool { return end <= s.From })
+	if i < 0 {
+		i, *r = len(*r), append(*r, 0)
+	}
+	(*r)[i] = s.To
+	return i
 }
 
 // barKind is how a value is drawn, or nothing.

@@ -6,52 +6,40 @@ import (
 	"html/template"
 	"io"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 var (
 	//go:embed overview.html
 	overviewLayout string
 
-	overview = template.Must(template.New("overview").Parse(overviewLayout))
+	overview = parse("overview", overviewLayout)
 )
 
-// Hunt is what one page tells of many runs.
-type Hunt struct {
-	Title    string // what was hunted
-	Findings []Entry
-	Planted  []Entry // what came of mistakes that were made on purpose, to show them
-	Account  string  // of what was run, and how far that reaches, as the terminal shows it
-	Recovery []byte  // a picture, as PNG, of how long the service was without a leader; nil: it never was
+// Plots are the pictures of a campaign, as package plots draws them. They become markup, so they must never come from a file.
+type Plots struct {
+	SVG  map[string][]byte // svg elements, by name
+	Font []byte            // of their texts
 }
 
-// Picture is Recovery as the address of an image: what is in one cannot reach the page.
-func (h Hunt) Picture() template.URL {
-	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(h.Recovery))
+// hunt is what the template of a campaign shows.
+type hunt struct {
+	*reports.Campaign
+	Policy string
+	Style  template.CSS
+	Plots  map[string]template.HTML
 }
 
-// Entry is a finding that has a page of its own, in a directory beside this one.
-type Entry struct {
-	Headline    string
-	Rule, Quote string
-	Class       outcome.Class
-	Runs        int // that show it
-	Dir         string
-}
-
-// list is some of the findings, as the template shows them.
-type list struct {
-	view
-	Entries []Entry
-}
-
-// List is for the template, in which a table can be given one thing only.
-func (view) List(all []Entry) list { return list{Entries: all} }
-
-// Overview writes a page that leads to those of the findings.
-func Overview(w io.Writer, h Hunt) error {
-	return overview.Execute(w, struct {
-		view
-		Hunt
-	}{view{Style: template.CSS(style), Policy: "default-src 'none'; img-src data:; style-src '" + fingerprint(style) + "'"}, h})
+// Overview writes the report of a campaign, which leads to those of its findings. It has no script.
+func Overview(w io.Writer, c *reports.Campaign, p Plots) error {
+	css := style
+	if p.Font != nil {
+		css += `@font-face { font-family: "Liberation Sans"; src: url(data:font/ttf;base64,` + base64.StdEncoding.EncodeToString(p.Font) + "); }\n"
+	}
+	h := hunt{Campaign: c, Style: template.CSS(css), Plots: map[string]template.HTML{}}
+	h.Policy = "default-src 'none'; font-src data:; style-src-attr 'unsafe-inline'; style-src '" + fingerprint(css) + "'"
+	for name, svg := range p.SVG { //tidy:order-free each has its own place
+		h.Plots[name] = template.HTML(svg)
+	}
+	return overview.Execute(w, h)
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"html/template"
 	"io"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/reports"
 )
@@ -17,9 +18,16 @@ var (
 	style string
 	//go:embed page.js
 	script string
+	//go:embed table.html
+	tableLayout string
 
-	page = template.Must(template.New("page").Parse(layout))
+	page = parse("page", layout)
 )
+
+// parse makes a template that can show a reports.Table.
+func parse(name, text string) *template.Template {
+	return template.Must(template.New(name).Funcs(template.FuncMap{"say": view{}.Say, "hasPrefix": strings.HasPrefix}).Parse(tableLayout + text))
+}
 
 // Write writes the finding as a page. The same finding gives the same bytes.
 func Write(w io.Writer, f reports.Finding) error {

@@ -9,10 +9,11 @@ const told = [...new Set([...data.story, ...data.wrong])].sort((a, b) => a - b);
 const isTold = new Set(told);
 const seconds = us => (us / 1e6).toFixed(6) + "s";
 
-const rowHeight = 38, head = 34, markSize = 9, letter = 6.1;
+const raised = b => 19 * (b.row || 0); // faults have the first lane, and pile up above it
+const rowHeight = 38, head = 34 + data.bars.reduce((most, b) => Math.max(most, raised(b)), 0), markSize = 9, letter = 6.1;
 const view = { zoom: 1, real: false, messages: false, past: false, event: 0, x: [], paper: matchMedia("print").matches };
 const bareHeader = 20; // bytes of an answer that has nothing else
-const paperWidth = 580; // what a sheet has beside the names
+const paperWidth = 550; // what a sheet has beside the names
 
 // ---- the diagram
 
@@ -31,7 +32,8 @@ const middle = lane => head + lane * rowHeight + rowHeight / 2;
 function place() {
   const room = view.paper ? paperWidth : find("scroller").clientWidth - 30, widths = [20];
   const rest = Math.min(5, 500 / count);
-  for (let i = 1; i < count; i++) widths.push(isTold.has(i) || isTold.has(i - 1) ? 27 : rest);
+  const apart = [rest, 27, view.paper ? 54 : 27]; // by how many of two neighbours are told; paper squeezes all of it
+  for (let i = 1; i < count; i++) widths.push(apart[isTold.has(i) + isTold.has(i - 1)]);
   const natural = widths.reduce((a, b) => a + b, 0);
   const stretch = view.paper ? room / natural : Math.max(1, room / natural) * view.zoom;
   const from = data.at[0], span = Math.max(1, data.at[count - 1] - from);
@@ -65,9 +67,10 @@ function draw() {
   if (data.messages) messages(svg);
   ticks(svg);
   for (const b of data.bars) bar(svg, b);
+  stages(svg);
+  view.cursor = make("line", { class: "cursor", y1: 16, y2: height }, svg);
   steps(svg);
   view.beyond = make("g", {}, svg);
-  view.cursor = make("line", { class: "cursor", y1: 0, y2: height }, svg);
   find("scroller").replaceChildren(svg);
   mark();
 }
@@ -92,20 +95,20 @@ const fills = { overdue: "url(#hatch)", down: "url(#cross)" };
 
 function bar(svg, b) {
   const [from, height] = heights[b.kind] || [-5, 10], where = span(b);
-  const r = make("rect", { class: "bar " + b.kind, ...where, y: middle(b.lane) + from, height }, svg);
+  const r = make("rect", { class: "bar " + b.kind, ...where, y: middle(b.lane) + from - raised(b), height }, svg);
   if (fills[b.kind]) r.setAttribute("fill", fills[b.kind]);
   make("title", {}, r, word(b.text));
   if (height < 16) return;
   const text = word(b.text), [x, room] = gap(b, text.length * letter), letters = Math.floor(room / letter);
   if (letters < 2) return;
-  const label = make("text", { x, y: middle(b.lane) + 4 }, svg, text.length > letters ? text.slice(0, letters - 1) + "…" : text);
+  const label = make("text", { x, y: middle(b.lane) + 4 - raised(b) }, svg, text.length > letters ? text.slice(0, letters - 1) + "…" : text);
   if (b.kind !== "value") label.setAttribute("class", "on");
 }
 
 // gap is where a bar has room for its label between the steps that stand on it: the first place
 // that is wide enough, or the widest.
 function gap(b, needed) {
-  const where = span(b), marks = told.filter(i => data.lane[i] === b.lane && i >= b.from && i <= b.to).map(i => [view.x[i], wrong.has(i) ? 1.42 * markSize : markSize]);
+  const where = span(b), marks = told.filter(i => !b.row && data.lane[i] === b.lane && i >= b.from && i <= b.to).map(i => [view.x[i], wrong.has(i) ? 1.42 * markSize : markSize]);
   let best = [0, 0], from = where.x + 4;
   for (const [x, size] of [...marks, [where.x + where.width, 0]]) {
     const room = x - size - 2 - from;
@@ -120,6 +123,12 @@ function ticks(svg) {
   const paths = data.lanes.map(() => []);
   for (let i = 0; i < count; i++) if (!isTold.has(i) && data.lane[i] >= 0) paths[data.lane[i]].push(`M${view.x[i].toFixed(1)} ${middle(data.lane[i]) - 4}v8`);
   for (const p of paths) if (p.length) make("path", { class: "tick", d: p.join("") }, svg);
+}
+
+// stages mark where a server has logged, committed and applied: a square and a triangle above its bar, a dot below.
+function stages(svg) {
+  const shapes = ["m-2 -11h4v4h-4z", "m0 -18l3 6h-6z", "m-2 10a2 2 0 1 0 4 0a2 2 0 1 0 -4 0"];
+  data.stages.forEach((events, n) => make("path", { class: "stage", d: events.map(i => `M${view.x[i].toFixed(1)} ${middle(data.lane[i])}${shapes[n]}`).join("") }, svg));
 }
 
 // messages are drawn where they arrive; those between servers, and those that say next to nothing,
@@ -221,6 +230,14 @@ function card(of, now, before) {
   return box;
 }
 
+// inFlight lists the messages that have been sent, and will arrive.
+function inFlight(now) {
+  const box = element("article"), all = data.messages.filter(([at, , , , took]) => at - took <= now && now < at);
+  const lines = all.map(([at, from, to, bytes]) => `${word(data.lanes[from])} to ${word(data.lanes[to])}: ${bytes} bytes, due at ${seconds(at)}`);
+  box.append(element("h3", "messages in flight"), ...(lines.length ? lines : ["none"]).map(line => element("p", line)));
+  return box;
+}
+
 // tree shows each znode once, and where it is: servers may be behind each other.
 function tree({ now, before }) {
   const owners = [...now.keys()].filter(of => of.startsWith("tree of ")).sort();
@@ -265,6 +282,7 @@ function show(event, scroll) {
   line.className = wrong.has(view.event) ? "wrong" : "";
   const lanes = data.lanes.map(word), all = [...was.now.keys()].filter(of => lanes.includes(of)).sort((a, b) => lanes.indexOf(a) - lanes.indexOf(b));
   find("state").replaceChildren(...all.filter(of => was.now.get(of).size || [...was.before.keys()].some(k => k.startsWith(of + "\n"))).map(of => card(of, was.now.get(of), was.before)));
+  if (data.messages) find("state").append(inFlight(data.at[view.event]));
   tree(was);
   mark();
   const s = find("scroller"), x = view.x[view.event];
@@ -304,6 +322,7 @@ function listen() {
   });
   for (const b of document.querySelectorAll("[data-event]")) b.addEventListener("click", () => { show(Number(b.dataset.event), true); find("travel").scrollIntoView(); });
   for (const [what, paper] of [["beforeprint", true], ["afterprint", false]]) addEventListener(what, () => { view.paper = paper; draw(); });
+  matchMedia("print").addEventListener("change", e => { view.paper = e.matches; draw(); });
   let width = innerWidth;
   addEventListener("resize", () => { if (innerWidth !== width) { width = innerWidth; draw(); } });
 }

@@ -13,10 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/causality"
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -42,10 +44,12 @@ func written(t require.TestingT, f reports.Finding) string {
 	return b.String()
 }
 
+func TestPage(t *testing.T) { requireGolden(t, "lost-update.html", written(t, lostUpdate(t))) }
+
 // The golden file is the page without its style and its script, which are files of their own.
-func TestPage(t *testing.T) {
+func requireGolden(t *testing.T, name, html string) {
 	own := regexp.MustCompile(`(?s)(<style>|<script>).*?(</style>|</script>)|(?m-s)^<meta http-equiv.*$`)
-	got, file := own.ReplaceAllString(written(t, lostUpdate(t)), "$1$2"), filepath.Join("testdata", "lost-update.html")
+	got, file := own.ReplaceAllString(html, "$1$2"), filepath.Join("testdata", name)
 	if *rewrite {
 		require.NoError(t, os.WriteFile(file, []byte(got), 0o644))
 	}
@@ -105,20 +109,37 @@ func TestAnyTextStaysText(t *testing.T) {
 	require.NotContains(t, written(t, calling(lostUpdate(t), "a\u202eb\x00c")), "\u202e", "nothing turns the direction of writing")
 }
 
+func TestFaultsDoNotHideEachOther(t *testing.T) {
+	f := lostUpdate(t)
+	require.NotContains(t, written(t, f), `"row":`)
+	first := &f.Outcome.History.Facts[0]
+	*first = history.Fact{Seq: first.Seq, Kind: history.FaultOn, Note: "at 0s for 1m0s isolate server 1"}
+	require.Contains(t, written(t, f), `"row":1`)
+}
+
+// aCampaign has something in each part, and s wherever a file may have a text.
+func aCampaign(s string) *reports.Campaign {
+	found := reports.Entry{ID: s, Scenario: s, Seed: s, Rate: reports.Share{Shown: 3, Of: 100}, Replayed: reports.Share{Shown: 19, Of: 20}, Dir: s}
+	found.Finding.Rule, found.Finding.Quote = s, s
+	absent := found
+	absent.Absent = true
+	return &reports.Campaign{
+		Scenarios: []string{s}, Bugs: []string{s}, Strategy: s, Runs: 100, Verdicts: map[string]int{s: 97, "fail": 3}, Doubts: []string{s}, Account: s,
+		Card:     reports.Table{Head: []string{s}, Rows: [][]string{{"breaks " + s}}, Notes: []string{s}},
+		Findings: []reports.Entry{found, absent}, Planted: []reports.Entry{found}, Faults: map[string]outcome.Totals{s: {Armed: 4, Fired: 3, Mattered: 2, Refused: 1}},
+		Properties: []reports.Property{{Rule: s, Standing: reports.Failed, Runs: 100, Threatened: 9, Broken: 3}, {Rule: s, Threat: s, Standing: reports.NeverThreatened}},
+		Coverage:   reports.Coverage{Marks: map[string]int{s: 0, "reached": 5}, States: 40, Sampled: 7, LastNew: 6},
+		Strategies: []reports.Strategy{{Name: s, Failing: found.Rate, WallNS: 2e9}}, Slowest: []reports.SlowRun{{Scenario: s, Seed: s, Verdict: s, WallNS: 5e7}},
+	}
+}
+
 func TestOverview(t *testing.T) {
-	hostile := `</pre><script>alert(1)</script>`
 	var b bytes.Buffer
-	require.NoError(t, page.Overview(&b, page.Hunt{Title: hostile, Account: hostile, Findings: []page.Entry{{Headline: hostile, Class: "bug", Runs: 3, Dir: "a b/../\"c"}}}))
-	require.NotContains(t, b.String(), "<script")
-	require.Contains(t, b.String(), `href="a%20b/../%22c/report.html"`)
-	require.NotContains(t, b.String(), "<img")
-	require.NotContains(t, b.String(), "Planted")
+	require.NoError(t, page.Overview(&b, aCampaign("name"), page.Plots{SVG: map[string][]byte{"recovery": []byte("<svg></svg>")}}))
+	requireGolden(t, "campaign.html", b.String())
 	b.Reset()
-	require.NoError(t, page.Overview(&b, page.Hunt{Planted: []page.Entry{{Headline: "a mistake", Class: "bug", Runs: 1, Dir: "naive"}}}))
-	require.Regexp(t, `(?s)<h2>Findings</h2>\s*<p>None.</p>.*<h2>Planted for teaching</h2>.*href="naive/report.html">a mistake<`, b.String())
-	b.Reset()
-	require.NoError(t, page.Overview(&b, page.Hunt{Recovery: []byte("a picture")}))
-	require.Contains(t, b.String(), `<img src="data:image/png;base64,YSBwaWN0dXJl"`)
+	require.NoError(t, page.Overview(&b, aCampaign("//host/\"></pre><script>\u202e"), page.Plots{}))
+	require.NotRegexp(t, "<script|\u202e|href=\"[^#.]|<figure", b.String())
 }
 
 func BenchmarkWrite(b *testing.B) {

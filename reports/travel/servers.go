@@ -23,6 +23,9 @@ const (
 	configuration = "configuration"
 )
 
+// Stages are the values that a transaction moves on its way through a server, in that order.
+var Stages = []string{logEnd, committed, applied}
+
 // Role is what a server does; besides these, it looks for a leader, follows or observes.
 const (
 	Role    = "role"

@@ -2,10 +2,7 @@ package ui_test
 
 import (
 	"flag"
-	"fmt"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -20,15 +17,9 @@ var pictures = flag.String("pictures", "", "where to keep pictures of the page")
 
 // visit opens the page in a browser.
 func (w watched) visit(t *testing.T) *browser.Page {
-	program := browser.Find()
-	if program == "" {
-		t.Skip("there is no Chromium on this machine")
-	}
 	s := httptest.NewServer(w)
 	t.Cleanup(s.Close)
-	p, err := browser.Open(program)
-	require.NoError(t, err)
-	t.Cleanup(p.Close) // before the server, which waits for those who listen
+	p := browser.For(t) // it ends before the server, which waits for those who listen
 	require.NoError(t, p.Go(s.URL+"/"+w.token+"/"))
 	return p
 }
@@ -66,14 +57,9 @@ func TestInABrowser(t *testing.T) {
 	await(t, p, `document.querySelector("#findings h3 a")`)
 	require.Contains(t, ask[string](t, p, `document.getElementById("findings").textContent`), hostile)
 	require.Contains(t, ask[string](t, p, `document.getElementById("news").textContent`), "update lost", "who cannot see it hears of it")
-	for _, look := range []struct {
-		width   int
-		colours string
-	}{{1280, "light"}, {1280, "dark"}, {360, "dark"}} {
-		require.NoError(t, p.Look(look.width, 900, look.colours, "screen"))
-		require.LessOrEqual(t, ask[int](t, p, `document.documentElement.scrollWidth`), look.width, "nothing is cut off")
-		keep(t, p, fmt.Sprintf("ui-%d-%s.png", look.width, look.colours))
-	}
+	require.NoError(t, campaign.SaveOverview(w.dir, &reports.Campaign{}))
+	await(t, p, `!document.getElementById("overview").hidden`)
+	require.NoError(t, p.Review(*pictures, "ui"))
 	require.Equal(t, "undefined", ask[string](t, p, `typeof ran`))
 
 	require.NoError(t, p.Go(ask[string](t, p, `document.querySelector("#findings h3 a").href`)))
@@ -94,15 +80,4 @@ func TestNewsDoNotDisturb(t *testing.T) {
 	require.True(t, ask[bool](t, p, `document.querySelector("#findings details").open`))
 	require.Equal(t, "A", ask[string](t, p, `document.activeElement.tagName`))
 	require.Empty(t, p.Complaints)
-}
-
-// keep saves what the page looks like, if somebody wants to see it.
-func keep(t *testing.T, p *browser.Page, name string) {
-	if *pictures == "" {
-		return
-	}
-	png, err := p.Picture()
-	require.NoError(t, err)
-	require.NoError(t, os.MkdirAll(*pictures, 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(*pictures, name), png, 0o666))
 }

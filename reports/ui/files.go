@@ -6,12 +6,14 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // kinds are the files that are handed out, by how their names end.
 var kinds = map[string]string{
 	".html": "text/html; charset=utf-8", ".svg": "image/svg+xml", ".png": "image/png",
-	".md": plain, ".txt": plain, ".json": plain, ".jsonl": plain, ".dot": plain, ".log": plain,
+	".md": plain, ".txt": plain, ".json": plain, ".jsonl": plain, ".dot": plain, ".log": plain, ".mmd": plain, ".edn": plain,
 }
 
 const plain = "text/plain; charset=utf-8"
@@ -19,17 +21,17 @@ const plain = "text/plain; charset=utf-8"
 // reportPolicy is for pages that come from the directory, whoever has written them: they are as if from
 // another site, cannot talk to anybody, and cannot read what else there is here. A report forbids itself
 // more than that.
-const reportPolicy = "sandbox allow-scripts allow-modals; default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+const reportPolicy = "sandbox allow-scripts allow-modals; default-src 'none'; font-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // recordFile is what makes a directory that of a finding.
 const recordFile = "finding.json"
 
-// file hands out DIR/FILE, if that is a file of a finding.
+// file hands out DIR/FILE, if that is a file of a finding, and the report of the campaign.
 func (s *Server) file(w http.ResponseWriter, r *http.Request, name string) {
 	dir, file := path.Split(name)
 	dir = strings.TrimSuffix(dir, "/")
 	kind := kinds[path.Ext(file)]
-	if kind == "" || !fs.ValidPath(name) || strings.Contains(dir, "/") || !s.isFinding(dir) {
+	if kind == "" || !fs.ValidPath(name) || strings.Contains(dir, "/") || !s.isFinding(dir) && !s.isOverview(name) {
 		http.NotFound(w, r)
 		return
 	}
@@ -47,6 +49,12 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request, name string) {
 	w.Header().Set("Content-Type", kind)
 	w.Header().Set("Content-Security-Policy", reportPolicy)
 	http.ServeContent(w, r, "", info.ModTime(), f)
+}
+
+// isOverview reports whether a file is the page of a campaign, and not somebody else's of that name.
+func (s *Server) isOverview(name string) bool {
+	_, err := s.root.Stat(reports.CampaignFile)
+	return name == reports.CampaignPage && err == nil
 }
 
 func (s *Server) isFinding(dir string) bool {

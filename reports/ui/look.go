@@ -20,6 +20,7 @@ type state struct {
 	Dir      string            `json:"dir"`
 	Hunt     *reports.Progress `json:"hunt"` // none if no hunt has left word
 	Findings []finding         `json:"findings"`
+	Overview bool              `json:"overview"` // a hunt has left its report
 }
 
 // finding is one of them, in the order in which they were found.
@@ -68,7 +69,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 
 // look reads the directory. What is being written is there the next time.
 func (s *Server) look() state {
-	now := state{Dir: reports.Printable(s.name), Hunt: s.progress(), Findings: []finding{}}
+	now := state{Dir: reports.Printable(s.name), Hunt: s.progress(), Findings: []finding{}, Overview: s.isOverview(reports.CampaignPage)}
 	all, _ := fs.ReadDir(s.root.FS(), ".") // the page shows that there is nothing
 	for _, d := range all {
 		if f, ok := s.finding(d.Name()); ok {

@@ -240,3 +240,11 @@ func TestThereMustBeADirectory(t *testing.T) {
 	_, err := ui.New(filepath.Join(t.TempDir(), "none"))
 	require.ErrorIs(t, err, os.ErrNotExist)
 }
+
+func TestOnlyTheIndexOfACampaign(t *testing.T) {
+	w := watch(t)
+	require.NoError(t, os.WriteFile(filepath.Join(w.dir, reports.CampaignPage), []byte("the page"), 0o666))
+	require.Equal(t, 404, w.ask("GET", "localhost", "/"+w.token+"/index.html").Code)
+	require.NoError(t, campaign.SaveOverview(w.dir, &reports.Campaign{}))
+	require.Equal(t, "the page", w.ask("GET", "localhost", "/"+w.token+"/index.html").Body.String())
+}

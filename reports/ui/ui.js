@@ -130,6 +130,7 @@ function show(state) {
   find("none").textContent = h && h.state !== "running" ? "None." : "None yet.";
   place(find("findings"), fresh, h ? h.failing : {});
   place(find("older"), older, {});
+  find("overview").hidden = !state.overview;
   find("before").hidden = !older.length;
   announce(state.findings);
   find("hunt").hidden = find("reach").hidden = !h;

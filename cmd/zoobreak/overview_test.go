@@ -1,0 +1,82 @@
+package main_test
+
+import (
+	"flag"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/browser"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+var pictures = flag.String("pictures", "", "where to keep pictures of the pages and plots")
+
+func TestAReportThatCannotBeWrittenChangesNoVerdict(t *testing.T) {
+	out := t.TempDir()
+	require.NoError(t, os.MkdirAll(filepath.Join(out, "campaign.json", "in the way"), 0o777))
+	r := zoobreak(t, "hunt", "servers-calm", "--seeds", "1..2", "--out", out)
+	require.Zero(t, r.code, r.out)
+	require.Contains(t, r.err, "the report of the campaign is not written")
+	require.NotContains(t, r.out, "index.html")
+}
+
+// All that a hunt and an analysis leave fits its schema, can be made again from the data, and can be read.
+func TestAHuntInABrowser(t *testing.T) {
+	if testing.Short() {
+		t.Skip("hunts, analyses and draws")
+	}
+	out, seeds := t.TempDir(), "1..24"
+	if *pictures != "" {
+		seeds = "1..200"
+	}
+	r := zoobreak(t, "hunt", "naive-b07", "servers", "--strategy", "swarm,guided", "--seeds", seeds, "--keep-going", "--out", out)
+	require.Equal(t, 1, r.code, r.err)
+	c, err := campaign.OpenOverview(out)
+	require.NoError(t, err)
+	require.Len(t, c.Strategies, 2)
+	found := c.Findings[0]
+	require.Positive(t, found.Rate.Shown)
+	require.Greater(t, found.Shrinking[0].Size.Ops, found.Size.Ops)
+	require.Equal(t, found.Size, found.Shrinking[len(found.Shrinking)-1].Size)
+	dir := filepath.Join(out, found.Dir)
+	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no order")
+	requireATurn(t, dir)
+	requireSchemas(t, out)
+	requireSchemas(t, dir)
+	for _, part := range []string{"Severity: safety", "reproduced 20 of 20 in fresh processes", " export " + dir, "The fix", "breaks " + found.ID} {
+		require.Contains(t, contents(t, dir, "report.html"), part)
+		require.Contains(t, contents(t, dir, "report.md"), part)
+	}
+
+	first := contents(t, out, "index.html")
+	require.NoError(t, os.Remove(filepath.Join(out, "index.html")))
+	require.Zero(t, zoobreak(t, "report", out).code)
+	require.True(t, first == contents(t, out, "index.html"), "the same data give the same page")
+	require.Len(t, matches(t, out, "*.png"), 6)
+	readPages(t, browser.For(t), out, dir)
+}
+
+func readPages(t *testing.T, p *browser.Page, out, dir string) {
+	for name, file := range map[string]string{"campaign": filepath.Join(out, "index.html"), "analysed": filepath.Join(dir, "report.html")} {
+		require.NoError(t, p.Go("file://"+file))
+		require.NoError(t, p.Review(*pictures, name))
+	}
+	require.NoError(t, p.Look(2400, 600, "light", "screen"))
+	require.NoError(t, p.Go("file://"+filepath.Join(dir, "porcupine.html")))
+	var drawn string
+	require.NoError(t, p.Ask(`document.getElementById("canvas").textContent`, &drawn))
+	for _, text := range []string{"fault: ", "server 1", "session of client", `"add" of client`} {
+		require.Contains(t, drawn, text)
+	}
+	require.NoError(t, p.Keep(*pictures, "porcupine"))
+	require.NoError(t, p.Look(980, 100, "dark", "screen"))
+	for _, file := range append(matches(t, out, "*.svg"), matches(t, dir, "*.svg")...) {
+		require.NoError(t, p.Go("file://"+file))
+		require.NoError(t, p.Legible(), file)
+		require.NoError(t, p.Keep(*pictures, "plot-"+filepath.Base(file)))
+	}
+	require.Empty(t, p.Complaints)
+}
