@@ -45,7 +45,7 @@ MUTANTS =
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -62,7 +62,8 @@ help:
 	@echo 'make zk-suite   the tests of github.com/go-zookeeper/zk, on servers of ours'
 	@echo 'make zookeeper   the recordings against a real ZooKeeper (Debian, installed if it is not there), one load on both by turns, then zookeeper-clients; ZOOKEEPER=-help'
 	@echo 'make zookeeper-clients   the suite of our clients, and the recipes, against the ZooKeeper at ZOOBREAK_ZOOKEEPER, or one that it starts'
-	@echo 'make screenshots   pictures of a report, and of the page that watches a hunt, in screenshots/: go test -run=TestInABrowser ./reports/page ./reports/ui -pictures=DIR'
+	@echo 'make screenshots   pictures of every page (light, dark, phone, print) and plot, in screenshots/'
+	@echo 'make consumers   the exports, read by Mermaid itself and held to a JUnit schema; needs npm, chromium and xmllint'
 	@echo 'make other-languages   scripts/other-languages.sh: the programs of docs/other-languages.md, in Python and C (installs their clients on Debian)'
 	@echo 'make soak-guests   equal seeds give equal runs of guests, $(GUESTS) times in each way: repeat, repeat-race, repeat-older, repeat-lock, repeat-lock-race, repeat-busy; GUESTS=20000'
 	@echo 'make soak-builds   go test -short by $(OLDER); doctor over 300 seeds: race detector, $(OLDER), and arm64 in qemu-aarch64 (apt-get install qemu-user)'
@@ -101,8 +102,12 @@ fuzz:
 mutants:
 	go run ./internal/mutants $(MUTANTS)
 
+consumers:
+	scripts/consumers.sh
+	go test -count=1 -v ./reports/export
+
 screenshots:
-	go test -count=1 -run=TestInABrowser ./reports/page ./reports/ui -pictures=$(CURDIR)/screenshots
+	go test -count=1 -run=InABrowser ./reports/page ./reports/ui ./reports/export ./cmd/zoobreak -pictures=$(CURDIR)/screenshots
 
 zookeeper-clients:
 	scripts/zookeeper-clients.sh

@@ -46,7 +46,7 @@ type testcase struct {
 }
 
 type message struct {
-	Message string `xml:"message,attr"`
+	Message string `xml:"message,attr,omitempty"`
 	Text    string `xml:",cdata"`
 }
 
@@ -63,7 +63,7 @@ func JUnit(w io.Writer, suites []Suite) error {
 				c.Failure = failure(t.Findings)
 			case t.Skipped != "":
 				out.Skipped++
-				c.Skipped = &message{Message: t.Skipped}
+				c.Skipped = &message{Text: t.Skipped} // Jenkins's schema allows no attribute here
 			}
 			out.Cases = append(out.Cases, c)
 		}

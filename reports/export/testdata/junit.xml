@@ -3,7 +3,7 @@
   <testsuite name="naive-b13" tests="3" failures="1" skipped="1">
     <testcase classname="naive-b13" name="agreement"></testcase>
     <testcase classname="naive-b13" name="belief">
-      <skipped message="never had anything to examine"></skipped>
+      <skipped><![CDATA[never had anything to examine]]></skipped>
     </testcase>
     <testcase classname="naive-b13" name="effects">
       <failure message="naive-b13: update lost after session loss"><![CDATA[
