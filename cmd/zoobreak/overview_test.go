@@ -41,15 +41,12 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.Positive(t, found.Rate.Shown)
 	require.Greater(t, found.Shrinking[0].Size.Ops, found.Size.Ops)
 	require.Equal(t, found.Size, found.Shrinking[len(found.Shrinking)-1].Size)
-	dir := filepath.Join(out, found.Dir)
+	requireReported(t, filepath.Join(out, found.Dir), "Verdict card", "breaks "+found.ID)
+	dir := aRace(t)
 	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no order")
 	requireATurn(t, dir)
 	requireSchemas(t, out)
-	requireSchemas(t, dir)
-	for _, part := range []string{"Severity: safety", "reproduced 20 of 20 in fresh processes", " export " + dir, "The fix", "breaks " + found.ID} {
-		require.Contains(t, contents(t, dir, "report.html"), part)
-		require.Contains(t, contents(t, dir, "report.md"), part)
-	}
+	requireReported(t, dir, "Severity: safety", "reproduced 20 of 20 in fresh processes", " export "+dir, "The fix")
 
 	first := contents(t, out, "index.html")
 	require.NoError(t, os.Remove(filepath.Join(out, "index.html")))
@@ -57,6 +54,22 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.True(t, first == contents(t, out, "index.html"), "the same data give the same page")
 	require.Len(t, matches(t, out, "*.png"), 6)
 	readPages(t, browser.For(t), out, dir)
+}
+
+// aRace is the finding of a plan that is kept, because what shrinking leaves of a seed need not be a race.
+func aRace(t *testing.T) (dir string) {
+	out := t.TempDir()
+	zoobreakIn(t, ".", "shrink", "testdata/race.json", "--runs", "1", "--out", out)
+	return matches(t, out, "naive-b07-*")[0]
+}
+
+// requireReported holds the data of a finding to their schemas, and looks for texts in its reports.
+func requireReported(t *testing.T, dir string, texts ...string) {
+	requireSchemas(t, dir)
+	for _, text := range texts {
+		require.Contains(t, contents(t, dir, "report.html"), text)
+		require.Contains(t, contents(t, dir, "report.md"), text)
+	}
 }
 
 func readPages(t *testing.T, p *browser.Page, out, dir string) {

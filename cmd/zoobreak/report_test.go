@@ -114,7 +114,7 @@ func requireATurn(t *testing.T, dir string) {
 	f, err := campaign.Open(dir)
 	require.NoError(t, err)
 	turn := f.Analysis.Turn
-	require.NotNil(t, turn, "the shrunk plan is no race: hunt other seeds")
+	require.NotNil(t, turn)
 	require.Greater(t, turn.Behind.Shown, turn.Before.Shown)
 	require.NotEmpty(t, turn.Event)
 }
