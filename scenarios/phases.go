@@ -121,9 +121,15 @@ func ReadOnly() *Scenario {
 	s.Name, s.Summary = "read-only", "three servers that lose their quorum again and again, and let raw clients read meanwhile"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 30, s.Duration) }
-	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
-		kind := rng.Pick(k.Of("kind"), fault.Kill, fault.PowerLoss, fault.Pause)
-		return []fault.Clause{{Kind: kind, Who: fault.Majority(), At: clock.Span(at), For: clock.Span(millis(k.Of("for"), 4500, 5400))}}
+	s.Story = eachRound(func(k rng.Key, at time.Duration) (others []fault.Clause) {
+		left := k.Of("left").Below(3)
+		for i := range uint64(2) {
+			others = append(others, fault.Clause{
+				Kind: rng.Pick(k.Of("kind").Int(i), fault.Kill, fault.PowerLoss, fault.Pause), Who: fault.Server(int(1 + (left+1+i)%3)),
+				At: clock.Span(at), For: clock.Span(millis(k.Of("for").Int(i), 4200, 5200)),
+			})
+		}
+		return others
 	})
 	s.Fix = func(p *Plan) { p.Modes.ReadOnly = true }
 	return s

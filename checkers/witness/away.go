@@ -52,7 +52,7 @@ func (w *replay) judgeOutages() {
 	end, still := w.lastInstant(), w.standstills()
 	for i := range w.evidence.Ops {
 		op := &w.evidence.Ops[i]
-		if op.Detail == nil || op.Detail.HeardAt == 0 {
+		if op.Kind != history.Wire || op.Detail == nil || op.Detail.HeardAt == 0 {
 			continue
 		}
 		heard := op.Detail.HeardAt

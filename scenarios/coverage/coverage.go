@@ -2,6 +2,7 @@ package coverage
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -32,7 +33,7 @@ const (
 	leading
 )
 
-var roles = map[string]role{"looking": looking, "following": following, "leading": leading}
+var roles = map[string]role{"looking": looking, "following": following, "observing": following, "leading": leading}
 
 // observer follows the facts of one run.
 type observer struct {
@@ -80,7 +81,8 @@ func (o *observer) see(s *server, f *history.Fact) bool {
 	case history.Stopped, history.Halted:
 		s.role, s.serves = down, false
 	case history.Role:
-		s.role, s.serves = roles[f.Note], false
+		name, _, _ := strings.Cut(f.Note, ":") // and why
+		s.role, s.serves = roles[name], false
 	case history.Established, history.Synced:
 		s.serves = true
 	case history.Promised:

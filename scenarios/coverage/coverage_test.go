@@ -52,3 +52,13 @@ func TestServersAreAlike(t *testing.T) {
 	require.Equal(t, one, other)
 	require.NotEqual(t, one, both)
 }
+
+// A server that says why it looks is not taken for one that is down.
+func TestARoleIsKnownWhateverItsReason(t *testing.T) {
+	of := func(note string) []coverage.State {
+		return coverage.Of(&history.Log{Facts: []history.Fact{{Server: 1, Kind: history.Role, Note: note}}})
+	}
+	require.Equal(t, of("looking"), of("looking: lost its leader"))
+	require.Equal(t, of("following"), of("observing"))
+	require.NotEqual(t, of("looking"), of("following"))
+}
