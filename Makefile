@@ -42,10 +42,13 @@ FUZZ = go test -count=1 -timeout=0 -v -run=AgreeWithTryingEveryOrder ./checkers/
 # Small mistakes in the sources of the checkers, one at a time: their tests have to notice 95 of 100. MUTANTS='-n 0' makes all.
 MUTANTS =
 
+# How many seeds of each recipe make recipes hunts.
+SEEDS = 20000
+
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -59,6 +62,8 @@ help:
 	@echo 'make fuzz    $(FUZZ)'
 	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
 	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds'
+	@echo 'make recipes   $(SEEDS) seeds of each recipe, one after the other; it goes on where it was cut off, until zoobreak-out/recipes is removed'
+	@echo 'make slurm   docs/ci/slurm.sh on a Slurm of one node (as root; apt-get install slurmctld slurmd slurm-client munge)'
 	@echo 'make zk-suite   the tests of github.com/go-zookeeper/zk, on servers of ours'
 	@echo 'make zookeeper   the recordings against a real ZooKeeper (Debian, installed if it is not there), one load on both by turns, then zookeeper-clients; ZOOKEEPER=-help'
 	@echo 'make zookeeper-clients   the suite of our clients, and the recipes, against the ZooKeeper at ZOOBREAK_ZOOKEEPER, or one that it starts'
@@ -111,6 +116,14 @@ screenshots:
 
 zookeeper-clients:
 	scripts/zookeeper-clients.sh
+
+recipes:
+	go build -o bin/zoobreak ./cmd/zoobreak
+	for recipe in $$(bin/zoobreak list recipes | awk '/^recipe-/ {print $$1}'); do out=zoobreak-out/recipes/$(SEEDS)/$$recipe; \
+		[ -e $$out/clean ] || { bin/zoobreak hunt $$recipe --seeds 1..$(SEEDS) --keep-going --resume --out $$out && touch $$out/clean; } || exit 1; done
+
+slurm:
+	ZOOBREAK_SLURM=1 scripts/slurm.sh go test -count=1 -v -run=BySlurm ./cmd/zoobreak
 
 zk-suite:
 	go build -o bin/zoobreak ./cmd/zoobreak

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -36,6 +37,7 @@ type huntFlags struct {
 	schedule  string
 	out       string
 	keepGoing bool
+	resume    bool
 	shard     string
 	strategy  string
 	result    string
@@ -45,11 +47,12 @@ type huntFlags struct {
 func huntCommand() *cobra.Command {
 	var f huntFlags
 	c := &cobra.Command{
-		Use:   "hunt [SCENARIO|FILE.json...]",
+		Use:   "hunt [SCENARIO|FILE.json...|PLAN]",
 		Short: "Run many seeds, and confirm, shrink and report what fails",
 		Long: "Hunt runs many seeds of the scenarios and confirms, shrinks and reports each distinct failure.\n" +
 			"Without arguments it hunts the scenario \"lock\" through all its seeds, and then some of the mistakes that everybody\n" +
-			"makes at first; with arguments it stops at the first seed that fails, unless told to keep going.",
+			"makes at first; with arguments it stops at the first seed that fails, unless told to keep going.\n" +
+			"Given a plan that a go test has saved, it hunts that test.",
 		RunE: func(c *cobra.Command, args []string) error { return hunt(c, args, f) },
 	}
 	c.Flags().StringVar(&f.seeds, "seeds", defaultSeeds, "seeds to run, first..last, or one that branches, 42@1500:7")
@@ -59,6 +62,7 @@ func huntCommand() *cobra.Command {
 	c.Flags().StringVar(&f.schedule, "schedule", "", "in which order guests' goroutines run, in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7; without it another one in each run")
 	c.Flags().StringVar(&f.out, "out", defaultOut, "where findings are kept")
 	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "go on after the first finding")
+	c.Flags().BoolVar(&f.resume, "resume", false, "go on where the same hunt was when it crashed or was interrupted, if --out has one")
 	c.Flags().StringVar(&f.shard, "shard", "", "run only every n-th seed, from the i-th: i/n, as in 2/4; keeps going; for merge, with --result")
 	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "what to run: swarm, the plan of each seed; uniform; priorities; crashes, branches or guided, which learn from what\ncame of the runs before; several with commas, or portfolio for all, which divide the runs by what pays")
 	c.Flags().StringVar(&f.result, "result", "", "write the whole result to this file, for merge")
@@ -68,14 +72,8 @@ func huntCommand() *cobra.Command {
 	return c
 }
 
-func (f huntFlags) config(args []string) (cfg campaign.Config, err error) {
-	cfg = campaign.Config{For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, From: 1}
-	if len(args) == 0 {
-		args, cfg.KeepGoing = []string{"lock"}, true
-	}
-	if cfg.Scenarios, err = choose(args); err != nil {
-		return cfg, err
-	}
+func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {
+	cfg = campaign.Config{Scenarios: hunted, For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, From: 1}
 	for _, s := range cfg.Scenarios {
 		if err := s.AdmitBugs(f.bugs); err != nil {
 			return cfg, usage("%v", err)
@@ -118,18 +116,41 @@ func (f huntFlags) config(args []string) (cfg campaign.Config, err error) {
 	return cfg, nil
 }
 
+// prepare returns the campaign that the command line asks for, with its workers.
+func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, err error) {
+	if len(args) == 0 {
+		args, f.keepGoing = []string{"lock"}, true
+	}
+	hunted, test, err := chooseOrTest(args)
+	if err != nil {
+		return cfg, err
+	}
+	if test != nil && f.strategy != search.Swarm {
+		return cfg, usage("--strategy %s: only the test %s knows its faults, and it runs the plans of seeds", f.strategy, test.Name)
+	}
+	if cfg, err = f.config(hunted); err != nil {
+		return cfg, err
+	}
+	if err := exactly(c, hunted...); err != nil {
+		return cfg, err
+	}
+	if test != nil {
+		cfg.Pool, err = testPool(f.workers, test)
+	} else {
+		cfg.Pool, err = newPool(f.workers)
+	}
+	return cfg, err
+}
+
 func hunt(c *cobra.Command, args []string, f huntFlags) error {
-	cfg, err := f.config(args)
+	cfg, err := f.prepare(c, args)
 	if err != nil {
 		return err
 	}
-	if err := exactly(c, cfg.Scenarios...); err != nil {
-		return err
-	}
-	if cfg.Pool, err = newPool(f.workers); err != nil {
-		return err
-	}
 	defer cfg.Pool.Close()
+	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, f); err != nil {
+		return internal(err)
+	}
 	accepted, expired, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
 	if err != nil {
 		return usage("%v", err)
@@ -183,6 +204,9 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	p.end(summary, told(found), taught, ctx.Err() != nil)
 	p.overview(result.Program, summary, told(found), taught, ctx.Err() != nil)
+	if ctx.Err() == nil {
+		cfg.Journal.Remove() // one that stays is only read again
+	}
 	return expectedError(cfg.Scenarios, summary)
 }
 

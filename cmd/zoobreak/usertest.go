@@ -36,6 +36,19 @@ func findTest(path string) (*usertest.Test, *campaign.Repro, error) {
 	return t, r, nil
 }
 
+// chooseOrTest is choose, unless the one argument is a plan of somebody's test: then it is that test.
+func chooseOrTest(args []string) ([]*scenarios.Scenario, *usertest.Test, error) {
+	if r, err := campaign.LoadRepro(args[0]); len(args) > 1 || err != nil || r.Package == "" {
+		chosen, err := choose(args)
+		return chosen, nil, err
+	}
+	t, r, err := findTest(args[0])
+	if err != nil {
+		return nil, nil, err
+	}
+	return []*scenarios.Scenario{ofTest(r)}, t, nil
+}
+
 // ofTest stands for a scenario that only the test knows, and which its process therefore judges.
 func ofTest(r *campaign.Repro) *scenarios.Scenario {
 	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: "a test of " + r.Package}

@@ -130,8 +130,25 @@ func TestPlansOfSomebodysTest(t *testing.T) {
 	require.Equal(t, 1, r.code, r.err)
 	require.Regexp(t, `(?m)^v1\.0\.0 +fails +ME-effect.*\nv1\.1\.0 +fixed .*\nv3\.0\.0 +unknown .*v3\.0\.0`, r.out)
 
+	t.Run("hunt", func(t *testing.T) { huntedInShards(t, dir, plans[0]) })
 	t.Run("export", func(t *testing.T) { exported(t, dir, plans[0]) })
 	t.Run("states", func(t *testing.T) { states(t, dir, plans[0]) })
+}
+
+// The command hunts the test that a plan is of, and what it finds is merged and walked through like anything else.
+func huntedInShards(t *testing.T, dir, plan string) {
+	out := t.TempDir()
+	one, two := filepath.Join(out, "1.json"), filepath.Join(out, "2.json")
+	for shard, file := range map[string]string{"1/2": one, "2/2": two} {
+		r := zoobreakIn(t, dir, "hunt", plan, "--seeds", "1..4", "--shard", shard, "--result", file, "--out", out)
+		require.Equal(t, 1, r.code, r.err)
+		require.Contains(t, r.out, "ack-before-sync, planted in TestShop, broke ")
+	}
+	require.Regexp(t, `(?s)4 runs from 2 files.*ME-effect`, zoobreakIn(t, dir, "merge", one, two).out)
+	found, err := filepath.Glob(filepath.Join(out, "TestShop-me-effect-*"))
+	require.NoError(t, err)
+	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "ME-effect")
+	require.Equal(t, 64, zoobreakIn(t, dir, "hunt", plan, "--strategy", "guided").code)
 }
 
 // The exported module shows the failure by go test alone.

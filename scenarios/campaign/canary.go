@@ -65,7 +65,7 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 // pair runs the plan of a seed without any bug, and with this one, unless time stands still already: each run would cost
 // seconds, and the hunt itself ends at the first.
 func (h *hunt) pair(s *scenarios.Scenario, bug string, seed uint64) (with, without *outcome.Outcome, err error) {
-	p, err := h.request(s, scenarios.Seed{Root: seed}).Draw(s)
+	p, err := h.draw(s, scenarios.Seed{Root: seed})
 	if err != nil {
 		return nil, nil, err
 	}

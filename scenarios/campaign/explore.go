@@ -30,7 +30,8 @@ func (h *hunt) explore(ctx context.Context, start time.Time) error {
 	if number > last {
 		return nil
 	}
-	return Search(ctx, h.Pool, scheduled{strategy, h.Schedule}, h.Bugs, func(t search.Try, a worker.Answer) bool {
+	s := searcher{pool: h.Pool, journal: h.Journal, strategy: scheduled{strategy, h.Schedule}, bugs: h.Bugs}
+	s.take = func(t search.Try, a worker.Answer) bool {
 		h.take(job{scenario: t.Scenario, seed: scenarios.Seed{Root: number}, plan: t.Plan, by: t.By}, a)
 		if h.stuck() {
 			h.Pool.Abort() // what else is under way would only take its seconds as well
@@ -38,7 +39,8 @@ func (h *hunt) explore(ctx context.Context, start time.Time) error {
 		over := h.enough() || last-number < step || h.For > 0 && time.Since(start) > h.For
 		number += step
 		return over
-	})
+	}
+	return s.run(ctx)
 }
 
 // scheduled is a strategy whose guests run in a given order.

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -35,6 +36,7 @@ type Config struct {
 	Confirm   int             // repeats of a finding
 	Shrink    int             // runs that shrinking a finding may take
 	Pool      *worker.Pool
+	Journal   *Journal // from which the hunt can be resumed; nil: it cannot
 	Listen    Listener
 }
 
@@ -118,7 +120,7 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	if c.Strategy != "" {
 		look = h.explore
 	}
-	err = look(ctx, start)
+	err = cmp.Or(look(ctx, start), h.Journal.flush())
 	h.summary.Findings = len(h.first)
 	h.summary.hollow()
 	var found []Found
@@ -190,7 +192,8 @@ type job struct {
 
 type result struct {
 	worker.Answer
-	err error
+	recalled bool // from the journal
+	err      error
 }
 
 // search keeps the workers busy and takes the outcomes in the order of the jobs.
@@ -206,7 +209,7 @@ func (h *hunt) search(ctx context.Context, start time.Time) error {
 		if enough || err != nil {
 			continue // drain what was under way
 		}
-		if err = r.err; err == nil {
+		if err = h.Journal.keep(r); err == nil {
 			h.take(j, r.Answer)
 			enough = h.enough()
 		}
@@ -238,13 +241,7 @@ func (h *hunt) schedule(ctx context.Context, start time.Time, jobs chan<- job) {
 			case <-ctx.Done():
 				return
 			}
-			j := job{scenario: s, seed: seed, result: make(chan result, 1)}
-			jobs <- j
-			go func() {
-				defer func() { <-running }()
-				a, err := h.Pool.Ask(h.request(s, seed))
-				j.result <- result{a, err}
-			}()
+			jobs <- job{scenario: s, seed: seed, result: h.Journal.start(h.Pool, h.request(s, seed), func() { <-running })}
 		}
 	}
 }
@@ -252,6 +249,20 @@ func (h *hunt) schedule(ctx context.Context, start time.Time, jobs chan<- job) {
 // request is for the run of a seed.
 func (h *hunt) request(s *scenarios.Scenario, seed scenarios.Seed) worker.Request {
 	return worker.Request{Scenario: s.Name, Seed: seed, Bugs: h.Bugs, Schedule: h.Schedule, Sample: true, States: sampled(seed)}
+}
+
+// draw returns the plan of a seed. Of somebody's test only the name is known here: its worker draws it.
+func (h *hunt) draw(s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
+	q := h.request(s, seed)
+	if s.Servers > 0 {
+		return q.Draw(s)
+	}
+	q.History, q.Until = true, 1
+	out, err := h.Pool.Run(q)
+	if err != nil {
+		return nil, err
+	}
+	return scenarios.ParsePlan(out.Plan)
 }
 
 // seeds are those to run, as far as time allows.

@@ -23,16 +23,19 @@ type Runner interface {
 // Search runs what a strategy asks for, with bugs switched on in the servers, until take says that it is enough. Take gets
 // the outcomes in the order of the tries.
 func Search(ctx context.Context, pool Runner, strategy search.Strategy, bugs []string, take func(search.Try, worker.Answer) (enough bool)) error {
-	s := searcher{pool: pool, strategy: strategy, bugs: bugs, take: take}
+	return (&searcher{pool: pool, strategy: strategy, bugs: bugs, take: take}).run(ctx)
+}
+
+func (s *searcher) run(ctx context.Context) error {
 	for n := uint64(0); ctx.Err() == nil && !s.enough && s.err == nil; n++ {
 		if len(s.known) > 0 && n >= lag {
-			strategy.Learn(s.known[0].try, s.known[0].seen())
+			s.strategy.Learn(s.known[0].try, s.known[0].seen())
 			s.known = s.known[1:]
 		}
-		t := strategy.Next(n)
-		t.Plan.Bugs = slices.Clone(bugs)
+		t := s.strategy.Next(n)
+		t.Plan.Bugs = slices.Clone(s.bugs)
 		s.start(t)
-		for len(s.asked) > min(pool.Size(), lag-1) {
+		for len(s.asked) > min(s.pool.Size(), lag-1) {
 			s.next()
 		}
 	}
@@ -45,6 +48,7 @@ func Search(ctx context.Context, pool Runner, strategy search.Strategy, bugs []s
 // searcher is one search.
 type searcher struct {
 	pool     Runner
+	journal  *Journal
 	strategy search.Strategy
 	bugs     []string
 	take     func(search.Try, worker.Answer) bool
@@ -62,14 +66,10 @@ type tried struct {
 }
 
 func (s *searcher) start(t search.Try) {
-	x := tried{try: t, result: make(chan result, 1)}
-	s.asked = append(s.asked, x)
 	plan := *t.Plan
 	plan.Bugs = nil
-	go func() {
-		a, err := s.pool.Ask(worker.Request{Scenario: t.Scenario.Name, Plan: plan.JSON(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep})
-		x.result <- result{a, err}
-	}()
+	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.JSON(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep}
+	s.asked = append(s.asked, tried{try: t, result: s.journal.start(s.pool, q, func() {})})
 }
 
 // next takes the outcome of the oldest try, unless there was enough before it.
@@ -79,13 +79,14 @@ func (s *searcher) next() {
 	r := <-x.result
 	x.answer = r.Answer
 	s.known = append(s.known, x)
-	switch {
-	case s.enough || s.err != nil:
-	case r.err != nil:
-		s.err = fmt.Errorf("%s, %s: %w", x.try.Scenario.Name, x.try.By, r.err)
-	default:
-		s.enough = s.take(x.try, r.Answer)
+	if s.enough || s.err != nil {
+		return
 	}
+	if err := s.journal.keep(r); err != nil {
+		s.err = fmt.Errorf("%s, %s: %w", x.try.Scenario.Name, x.try.By, err)
+		return
+	}
+	s.enough = s.take(x.try, r.Answer)
 }
 
 // seen is what the strategy is told.

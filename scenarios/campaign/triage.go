@@ -3,11 +3,13 @@ package campaign
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // triage shrinks a finding and confirms what is left, unless the caller is in a hurry or
@@ -16,7 +18,7 @@ func (h *hunt) triage(ctx context.Context, s sighting) (Found, error) {
 	p := s.plan
 	if p == nil {
 		var err error
-		if p, err = h.request(s.scenario, s.seed).Draw(s.scenario); err != nil {
+		if p, err = h.draw(s.scenario, s.seed); err != nil {
 			return Found{}, err
 		}
 	}
@@ -64,6 +66,11 @@ func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, 
 		return found
 	}
 	f.Plan, _ = scenarios.Shrink(p, fails, budget)
+	if broken == nil && ctx.Err() == nil {
+		if err := f.anchor(pool, fails, budget-f.Runs); err != nil {
+			broken = err
+		}
+	}
 	f.shrunkTo(f.Plan)
 	if broken != nil {
 		return f, fmt.Errorf("shrinking: %w", broken)
@@ -74,6 +81,19 @@ func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, 
 // shrunkTo notes how far shrinking has come.
 func (f *Found) shrunkTo(p *scenarios.Plan) {
 	f.Shrinking = append(f.Shrinking, reports.ShrinkStep{Runs: f.Runs, Size: reports.Size(p.Size())})
+}
+
+// anchor lets the faults of the plan wait for occasions, with the runs that shrinking has left.
+func (f *Found) anchor(pool *worker.Pool, fails func(*scenarios.Plan) bool, left int) error {
+	if left < 2 || !slices.ContainsFunc(f.Plan.Faults, func(c fault.Clause) bool { return !c.Waits() }) {
+		return nil
+	}
+	f.Runs++
+	out, err := pool.Run(worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true})
+	if err == nil && out.History != nil { // a worker that crashes leaves none
+		f.Plan = scenarios.Anchor(f.Plan, out.History, fails, left-1)
+	}
+	return err
 }
 
 // confirm repeats the plan. For an exact scenario every repeat must have the same digest.

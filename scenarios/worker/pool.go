@@ -59,6 +59,9 @@ func NewPool(n int, command func() *exec.Cmd) *Pool {
 // Size returns how many workers there are.
 func (p *Pool) Size() int { return cap(p.idle) }
 
+// Program returns the file that workers run.
+func (p *Pool) Program() string { return p.command().Path }
+
 // Close ends all workers. No run may be under way.
 func (p *Pool) Close() {
 	for range cap(p.idle) {

@@ -1,0 +1,37 @@
+# One hunt as an indexed job. It needs an image with zoobreak and sh, and a volume that all pods can write.
+# When the job is complete, in any pod that has the volume: zoobreak merge shards/*.json
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: zoobreak
+spec:
+  completionMode: Indexed
+  completions: 4
+  parallelism: 4
+  backoffLimitPerIndex: 3
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+        - name: hunt
+          image: example.org/zoobreak
+          workingDir: /hunt
+          env:
+            - {name: SHARDS, value: "4"} # as completions
+          command:
+            - sh
+            - -c
+            # A pod that replaces an evicted one goes on where that was. One that has a verdict, whichever, is not run again.
+            - |
+              i=$((JOB_COMPLETION_INDEX + 1))
+              mkdir -p shards
+              zoobreak hunt "$@" --shard "$i/$SHARDS" --workers 2 --resume --out "shards/$i" --result "shards/$i.json" || [ $? -le 2 ]
+            - hunt
+          args: ["recipe-*", --seeds, 1..20000]
+          resources:
+            requests: {cpu: "2", memory: 2Gi}
+          volumeMounts:
+            - {name: hunt, mountPath: /hunt}
+      volumes:
+        - name: hunt
+          persistentVolumeClaim: {claimName: zoobreak}

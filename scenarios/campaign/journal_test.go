@@ -1,0 +1,72 @@
+package campaign_test
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// journaled hunts with a page for each run, and is cut off behind so many, if that is not 0.
+func journaled(t *testing.T, c campaign.Config, out, build string, cutOff int) (runs []campaign.Run, err error) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	c.Journal, err = campaign.OpenJournal(out, build, c, true)
+	require.NoError(t, err)
+	c.Journal.Every = 0
+	c.Listen.Record = func(x campaign.Run) {
+		if runs = append(runs, x); len(runs) == cutOff {
+			cancel()
+		}
+	}
+	_, _, err = campaign.Hunt(ctx, c)
+	return runs, err
+}
+
+// A hunt that is resumed makes no run again, as their times show, and goes on as one that was never cut off.
+func TestAHuntIsResumed(t *testing.T) {
+	for _, strategy := range []string{"", "guided"} {
+		c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 24, Strategy: strategy, Pool: newPool(t, 1)}, t.TempDir()
+		begun, err := journaled(t, c, out, "one build", 6)
+		require.NoError(t, err)
+		require.Less(t, len(begun), 20)
+
+		whole, err := journaled(t, c, out, "another", 0)
+		require.NoError(t, err)
+		require.NotEqual(t, begun, whole[:len(begun)], "what one build has answered is not for another")
+
+		resumed, err := journaled(t, c, out, "one build", 0)
+		require.NoError(t, err)
+		require.Equal(t, begun, resumed[:len(begun)])
+		require.Len(t, resumed, 24)
+		for i := range whole {
+			require.Equal(t, whole[i].Digest, resumed[i].Digest, i)
+		}
+	}
+}
+
+func TestADamagedJournalIsNamed(t *testing.T) {
+	c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 3, Pool: newPool(t, 1)}, t.TempDir()
+	first, err := journaled(t, c, out, "", 0)
+	require.NoError(t, err)
+	pages, err := filepath.Glob(filepath.Join(out, "journal-*", "*"))
+	require.NoError(t, err)
+	require.NoError(t, os.Truncate(pages[1], 40))
+	_, err = journaled(t, c, out, "", 0)
+	require.EqualError(t, err, pages[1]+": unexpected EOF; remove it, and the hunt resumes from there")
+
+	require.NoError(t, os.Remove(pages[1]))
+	again, err := journaled(t, c, out, "", 0)
+	require.NoError(t, err)
+	require.Equal(t, first[0], again[0])
+	require.Equal(t, first[2].Digest, again[2].Digest)
+
+	j, err := campaign.OpenJournal(out, "", c, false)
+	require.NoError(t, err)
+	require.False(t, j.Resumes())
+	require.NoFileExists(t, pages[0], "a hunt that is not to resume begins anew")
+}
