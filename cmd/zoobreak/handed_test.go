@@ -25,7 +25,7 @@ func TestAFindingOfABuiltInScenarioIsHandedOn(t *testing.T) {
 	r := zoobreakIn(t, "../..", "export", found[0], to)
 	require.Zero(t, r.code, r.err)
 	require.Empty(t, r.err)
-	text, err := goTestIn(to, "-trimpath", "-v") // without the path, what is built is there the next time
+	text, err := goTestIn(to, "-v")
 	require.Error(t, err, text)
 	require.Contains(t, text, "committed-log-durability [bug]")
 	var was struct{ Digest string }

@@ -147,7 +147,7 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	require.Regexp(t, `(?s)4 runs from 2 files.*ME-effect`, zoobreakIn(t, dir, "merge", one, two).out)
 	found, err := filepath.Glob(filepath.Join(out, "TestShop-me-effect-*"))
 	require.NoError(t, err)
-	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "ME-effect")
+	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "TestShop: update lost")
 	require.Equal(t, 64, zoobreakIn(t, dir, "hunt", plan, "--strategy", "guided").code)
 }
 

@@ -62,14 +62,10 @@ func onset(facts []history.Fact, i int) int {
 	return i
 }
 
-// follow is see for phases, to which an observer is a learner like any other.
+// follow takes in a fact, if it is a server's.
 func (o *observer) follow(f *history.Fact) {
-	if f.Server == 0 {
-		return
-	}
-	s := o.server(f.Server)
-	if o.see(s, f); f.Kind == history.Role && f.Note == "observing" {
-		s.role = following
+	if f.Server != 0 {
+		o.see(o.server(f.Server), f)
 	}
 }
 

@@ -1,0 +1,43 @@
+package readme
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const gap = "<!-- internal/readme breaks this block, and mends it -->\n```go\n"
+
+// The lock of docs/go-test.md that looks first and watches then fails with a small plan, fails again in the module that is
+// exported, and passes with the fix that stands there.
+func TestTheGapBetweenLookingAndWatching(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it builds three tests in modules of their own")
+	}
+	text := document(t, "docs/go-test.md")
+	block := goBlock(t, text, gap)
+	dir := moduleOf(t, block)
+	out, err := inModule(dir, "test", "-count=1")
+	require.Error(t, err, out)
+	require.Regexp(t, `(?s)program-stuck \[bug\].*lock_test\.go:17 .* to [0-4] faults?, 0 operations .* replayed [1-9]\d* of 20`, out)
+	t.Log(out)
+
+	handed := filepath.Join(t.TempDir(), "handed")
+	export := exec.Command(zoobreak, "export", reproduce.FindStringSubmatch(out)[2], handed)
+	export.Dir = dir
+	said, err := export.CombinedOutput()
+	require.NoError(t, err, string(said))
+	out, err = inModule(handed, "test", "-count=10", "-failfast") // in tier A a plan nearly always runs alike
+	require.Error(t, err, out)
+	require.Contains(t, out, "program-stuck [bug]")
+
+	fix := regexp.MustCompile("```diff\n-(.*)\n\\+(.*)\n").FindStringSubmatch(text)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(strings.Replace(block, fix[1], fix[2], 1)), 0o666))
+	out, err = inModule(dir, "test", "-count=1")
+	require.NoError(t, err, out)
+}
