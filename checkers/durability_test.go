@@ -158,3 +158,9 @@ func BenchmarkDurability(b *testing.B) {
 		require.Equal(b, 30_000, Durability().Check(&s.Log).Examined)
 	}
 }
+
+// A state from a disk has what was logged up to it, and not the tail of the log behind it.
+func TestWhatALoadedStateHolds(t *testing.T) {
+	l := &lineage{logged: map[int][]wire.Zxid{1: {1, 2, 3, 4}}}
+	require.Equal(t, []wire.Zxid{2, 3}, l.loadOf(&replica{id: 1, at: state{zxid: 1}}, &history.Fact{Zxid: 3}).zxids)
+}

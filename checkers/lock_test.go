@@ -277,3 +277,17 @@ func TestAPhantomIsNoGrant(t *testing.T) {
 	}).Log)
 	require.Equal(t, outcome.Pass, got.Verdict, got.Findings)
 }
+
+// Where only one of two has a token, nothing says that the other was first.
+func TestOneTokenTellsNoOrder(t *testing.T) {
+	l := &tell(func(s *story) {
+		first, second := s.call(lockOp(history.Acquire, 1, 5)), s.call(lockOp(history.Acquire, 2, 0))
+		s.closing(1)
+		s.closing(2)
+		s.end(first, history.OK, nil)
+		s.end(second, history.OK, nil)
+	}).Log
+	e, err := gather(l)
+	require.NoError(t, err)
+	require.Equal(t, sessionOf(1), e.excuse(&l.Ops[0], &l.Ops[1]).Session)
+}

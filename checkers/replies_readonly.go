@@ -50,7 +50,7 @@ func spansOf(facts []history.Fact) (all []*span) {
 // spanOf returns in which span a connection was greeted, or nil.
 func (c *court) spanOf(d *dialogue) (found *span) {
 	for _, s := range c.spans {
-		if d.welcome != nil && s.server == d.server && s.from < d.welcome.Seq && s.until > d.hello.Seq {
+		if s.server == d.server && s.from < d.welcome.Seq && s.until > d.hello.Seq {
 			found = s
 		}
 	}

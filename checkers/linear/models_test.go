@@ -381,6 +381,16 @@ var chapters = []chapter{
 		s.did(call(1, 1, "create", "a", 0))
 		s.refused(at("/it/x", call(1, 2, "create", "b", 0)), wire.NoNode)
 	}, "create"},
+	{Subtree(), "what is only logged, or was refused at a second try, says nothing", func(s *story) {
+		logged, again := call(1, 2, "children", "x", 0), at("/it/x", call(1, 3, "create", "b", 0))
+		logged.Kind, again.Code = history.Note, wire.NoNode
+		s.did(call(1, 1, "create", "a", 0), logged)
+		s.unsure(again)
+	}, ""},
+	{Subtree(), "a create is refused in another one", func(s *story) {
+		s.did(call(1, 1, "create", "a", 0))
+		s.refused(at("/other/x", call(1, 2, "create", "b", 0)), wire.NoNode)
+	}, ""},
 	{Subtree(), "a node and its child", func(s *story) {
 		s.did(call(1, 1, "create", "a", 0), at("/it/x", call(1, 2, "create", "b", 0)), call(1, 3, "children", "x", 0), at("/", call(1, 4, "children", "it zookeeper", 0)),
 			at("/it/x", call(1, 5, "delete", "", 0)), call(2, 1, "children", "x", 0), call(1, 6, "delete", "", 0), call(2, 2, "children", "", 0))
@@ -575,4 +585,11 @@ func TestEachModelIsShownToFireAndToBeSilent(t *testing.T) {
 		}
 		require.Len(t, told, 2, c.Name())
 	}
+}
+
+// An operation that does not name its session is of that of its client's last call.
+func TestWhoseSessionAnOperationIsOf(t *testing.T) {
+	calls := sessions{1: {{Call: 1, Session: 7}}}
+	require.EqualValues(t, 7, calls.line(&history.Op{Client: 1, Return: 5}).session)
+	require.EqualValues(t, 8, calls.line(&history.Op{Client: 1, Return: 5, Session: 8}).session)
 }

@@ -33,6 +33,7 @@ func TestWhoIsAskedForALock(t *testing.T) {
 	const held = "10s\n A has /lock/a\n A acquires /lock 1\n"
 	judged(t, Revocation(), held+"B does revoke /lock\n A is asked for /lock 1\n A releases /lock")
 	judged(t, Revocation(), held+"B does revoke /lock\n 3s\n A releases /lock", "REVOKE: the holder is not told")
+	judged(t, Revocation(), held+"B does revoke /lock\n 800ms\n A releases /lock", "REVOKE: the holder is not told") // it had just a second
 	judged(t, Revocation(), held+"B does revoke /lock\n A releases /lock") // it had hardly time
 	judged(t, Revocation(), held+"fault isolate client 1\n B does revoke /lock\n 3s\n A releases /lock")
 	judged(t, Revocation(), "B does revoke /lock\n"+held+"A is asked for /lock 1", "REVOKE: who came later is told")
@@ -70,6 +71,9 @@ func TestWhoBelievesWhenItEntersAgain(t *testing.T) {
 
 func TestWhichWatchesAreLeft(t *testing.T) {
 	judged(t, Leaks(), "A misses /lock/x-0000000001", "NO-LEAK: watch left behind")
+	logged := tell(t, "A misses /lock/x-0000000001")
+	logged.Ops[0].Kind = history.Note
+	require.Empty(t, Leaks().Check(logged).Findings, "a line in a log leaves no watch")
 	judged(t, Leaks(), "A misses /lock/x-0000000001\n A unwatches /lock/x-0000000001")
 	judged(t, Leaks(), "A misses /lock/x-0000000001\n A expires")
 	judged(t, Leaks(), "A misses /lock/x-0000000001\n A dies")

@@ -161,7 +161,7 @@ func (s *step) seq() uint64 {
 
 // data is what a create or set has written; known is false if the evidence does not have it.
 func (s *step) data() (text string, known bool) {
-	if s.op == nil || s.op.Kind != history.Call || s.verb == multi {
+	if s.op == nil || s.op.Kind != history.Call {
 		return "", false
 	}
 	return s.op.Text, true

@@ -99,3 +99,25 @@ func TestWhoOnlyWaitsIsToldInTheEnd(t *testing.T) {
 		require.Equal(t, pick(c.wrong, outcome.Fail, outcome.Pass), got.Verdict, "%s: %s %v", name, got.Reason, got.Findings)
 	}
 }
+
+// Of a multi the evidence may have only names and paths, or only the servers' word that it was carried out.
+func TestWhatAnUnclearMultiLeavesOpen(t *testing.T) {
+	there := func(text string) told { return told{client: 2, op: "exists", path: "/a/x", text: text, zxid: 2} }
+	lost := func(mode history.Mode, then ...told) *history.Log {
+		l := tell(append([]told{made, {client: 1, op: "multi"}}, then...)...)
+		detailed(l, 1, history.Detail{Parts: []history.Part{{Name: "create", Path: "/a/x", Detail: history.Detail{Mode: mode}}}})
+		return applied(l, wrote(1, 1, 1, "create"), wrote(2, 1, 2, "multi"))
+	}
+	requireVerdicts(t, map[string]verdict{
+		"which version it has deleted":      {tell(made, raised, told{client: 1, op: "multi", text: "delete /a", zxid: 3}), false},
+		"the node that it names":            {lost("persistent", there("true")), false},
+		"not one that had to have a number": {lost("persistent sequential", there("true")), true},
+		"nor one that a list has shown":     {lost("persistent", told{client: 2, op: "children", path: "/a", text: "x", zxid: 2}, there("false")), true},
+	})
+}
+
+// No lost write makes up for refusing a delete that is for any version.
+func TestAnyVersionIsNeverTheWrongOne(t *testing.T) {
+	anew := []told{made, {client: 3, op: "delete", path: "/a", version: -1}, {client: 3, op: "create", path: "/a"}}
+	requireVerdicts(t, map[string]verdict{"refused": {tell(append(anew, told{client: 2, op: "delete", path: "/a", version: -1, zxid: 9, code: wire.BadVersion})...), true}})
+}

@@ -25,7 +25,7 @@ type report struct {
 	reasons map[string]string // of those that no test can notice
 }
 
-// explained has mutants that no test can notice: a reason behind #, and the names that it is for.
+// explained has mutants that no test notices: a reason behind #, and the names that it is for.
 //
 //go:embed explained.txt
 var explained string
