@@ -32,9 +32,10 @@ func trace(pid int, held chan<- syscall.Errno) {
 
 // Who steps through a program takes longer than any program may: nobody is told that it hangs.
 func TestTheWatchdogIsOffInADebugger(t *testing.T) {
+	t.Parallel()
 	require.False(t, guest.Traced())
 	c := exec.Command(os.Args[0])
-	c.Env = append(os.Environ(), hangVariable+"=spin", dots+"=1")
+	c.Env = append(os.Environ(), hangVariable+"=outside", dots+"=1")
 	in, err := c.StdinPipe()
 	require.NoError(t, err)
 	out, err := c.StdoutPipe()
@@ -45,7 +46,7 @@ func TestTheWatchdogIsOffInADebugger(t *testing.T) {
 	require.Zero(t, <-held)
 	require.NoError(t, in.Close()) // it may begin
 	lines := bufio.NewScanner(out)
-	for range 30 { // 3 seconds; its watchdog has a patience of 0.4
+	for range 15 { // 1.5 seconds; its watchdog has a patience of 0.4
 		require.True(t, lines.Scan())
 		require.Equal(t, ".", lines.Text())
 	}

@@ -39,8 +39,11 @@ func (t *turn) watch(patience time.Duration, quit <-chan struct{}, stuck chan<- 
 		if n := t.count.Load(); n%2 == 0 || n != last {
 			last, ticks = n, 0
 		} else if ticks++; ticks >= 8 && !Traced() {
-			stuck <- explain(t.samples(), patience)
-			return
+			// On a starved machine the turn may end while the snapshots are taken: then nobody is stuck.
+			if samples := t.samples(); t.count.Load() == n {
+				stuck <- explain(samples, patience)
+				return
+			}
 		}
 	}
 }

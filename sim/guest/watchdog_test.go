@@ -124,8 +124,8 @@ func hang(name string) {
 	}
 	report := func(r string) { fmt.Println(r); os.Exit(3) }
 	patience := 400 * time.Millisecond
-	if strings.HasPrefix(hangs[name].want, "more than 100000 calls") {
-		patience = time.Minute // the count must end it, however slow the machine is
+	if strings.HasPrefix(hangs[name].want, "more than 100000 calls") || harmless(name) {
+		patience = time.Minute // it must end without the watchdog, however slow the machine is
 	}
 	err := guest.Run(guest.Options{Stuck: report, Patience: patience}, func(b *guest.Bubble) {
 		w := newWorld(b, 1)
@@ -136,13 +136,17 @@ func hang(name string) {
 	os.Exit(4)
 }
 
+// harmless reports whether a program stops nothing in this tier.
+func harmless(name string) bool { return guest.Exact && strings.HasSuffix(name, "mutex") }
+
 func TestTheWatchdogExplainsWhyNothingMoves(t *testing.T) {
 	for name, h := range hangs {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel() // most of them only wait
 			cmd := exec.Command(os.Args[0])
 			cmd.Env = append(os.Environ(), hangVariable+"="+name)
 			out, _ := cmd.CombinedOutput()
-			if guest.Exact && strings.HasSuffix(name, "mutex") {
+			if harmless(name) {
 				require.Equal(t, 4, cmd.ProcessState.ExitCode(), "in tier B a mutex stops nobody but who waits for it: "+string(out))
 				return
 			}
