@@ -19,7 +19,7 @@ type world struct {
 	plan     *Plan
 	about    World // what the service knows
 	bubble   *guest.Bubble
-	guests   []*guest.Process
+	guests   []*resident
 	clients  []*sim.Process // in a world without guests
 	programs *programs      // what they run, if they run any
 	healedAt clock.Instant  // when all faults were over

@@ -2,10 +2,15 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/resource"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 func (w *world) addGuests(n int) {
@@ -22,7 +27,8 @@ func (w *world) addGuest(i int) {
 		servers = append(servers, string(a))
 	}
 	m := w.AddClient()
-	g := w.bubble.NewProcess(guest.Spec{
+	g := &resident{w: w, client: i}
+	g.Process = w.bubble.NewProcess(guest.Spec{
 		Index: i, Name: fmt.Sprintf("client %c", 'A'+i-1), Host: m.Host, Log: w.Log, Servers: servers,
 		Resource: net.MakeAddr(resourceHost, resource.Port), Seed: w.plan.Noise.first().Of("guest").Int(uint64(i)),
 	})
@@ -34,17 +40,79 @@ func (w *world) addGuest(i int) {
 		}
 	}
 	if guest.Exact {
-		m.Pause, m.Resume = g.Pause, g.Resume
+		w.Lodge(i, g, g.Clock())
 	}
 	w.guests = append(w.guests, g)
 }
 
 func (w *world) startGuests() {
-	for i, g := range w.guests {
-		if w.plan.idle(i + 1) {
-			continue
+	for _, g := range w.guests {
+		if !w.plan.idle(g.client) {
+			g.run(w.plan.opsOf(g.client))
 		}
-		ops := w.plan.opsOf(i + 1)
-		g.Start(func(p *guest.Process) { w.scenario.Guest(p, ops) })
 	}
+}
+
+// resident is the guest of one machine, in its latest life.
+type resident struct {
+	*guest.Process
+	w      *world
+	client int
+}
+
+func (g *resident) run(ops []workloads.Op) {
+	g.Start(func(p *guest.Process) { g.w.scenario.Guest(p, ops) })
+}
+
+// Restart implements sim.Guest. The new life gets the operations that are not due yet: how far the
+// old one has come with the others only it knew.
+func (g *resident) Restart() {
+	g.Process = g.Next()
+	due := func(op workloads.Op) bool { return clock.Instant(op.At) <= g.w.Kernel.Now() }
+	g.run(slices.DeleteFunc(g.w.plan.opsOf(g.client), due))
+}
+
+// What tier B can do to guests, besides pausing them.
+var (
+	deaths = []fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}
+	skews  = []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}
+)
+
+// KillGuests makes guests die now and then, and begin again; most often when they have just got a lock. Only
+// tier B can run what is drawn then.
+func (s *Scenario) KillGuests() { s.drawForGuests("deaths of guests", deaths) }
+
+// SkewGuests makes the clocks of guests run at other rates, stand still, and show other times; likewise.
+func (s *Scenario) SkewGuests() { s.drawForGuests("clocks of guests", skews) }
+
+// drawForGuests adds up to three faults to each plan, and leaves the rest of it as it was.
+func (s *Scenario) drawForGuests(purpose string, kinds []fault.Kind) {
+	menu := s.Faults
+	menu.Guests, menu.ClientsOnly, menu.Kinds, menu.Max = false, true, kinds, 3
+	s.AddStory(func(key rng.Key) []fault.Clause { return fault.Draw(key.Of(purpose), menu) })
+}
+
+// admitToGuests says why a fault that is not of the network cannot happen to a guest, if so.
+func (s *Scenario) admitToGuests(c fault.Clause) error {
+	switch {
+	case c.Kind != fault.Pause && !slices.Contains(deaths, c.Kind) && !slices.Contains(skews, c.Kind):
+		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which only pauses, deaths and faults of the network and of clocks reach", c.Kind, s.Name)
+	case !guest.Exact:
+		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, whom the stock Go runtime cannot stop or tell another time", c.Kind, s.Name)
+	}
+	return nil
+}
+
+// admitLives refuses more deaths of guests than the runtime of tier B has room for.
+func (s *Scenario) admitLives(p *Plan) error {
+	lives := p.Clients
+	for _, c := range p.Faults {
+		if c.NeedsOwnClient() && slices.Contains(deaths, c.Kind) {
+			lives++
+		}
+	}
+	if s.Guest != nil && lives > guest.MaxLives {
+		return fmt.Errorf("faults: the guests would have %d lives together, and can have %d; kill them less often", lives, guest.MaxLives)
+	}
+	return nil
 }

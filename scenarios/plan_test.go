@@ -227,14 +227,18 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 	p := lockScenario().Draw(1)
 	p.Ops[2].Do = "set"
 	q := lockScenario().Draw(1)
-	q.Faults = []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), For: 1}, {Kind: fault.Kill, Who: fault.Server(1), For: 1}, {Kind: fault.Kill, Who: fault.Client(1), For: 1}}
-	require.EqualError(t, lockScenario().Admit(q), "faults[2]: kill cannot happen to the clients of scenario lock: they are guests, which only the network and a pause reach")
-	q.Faults[2].Kind = fault.Pause
+	q.Faults = []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), For: 1}, {Kind: fault.Kill, Who: fault.Server(1), For: 1}, {Kind: fault.SlowCPU, Who: fault.Client(1), For: 1, Extra: 1}}
+	require.EqualError(t, lockScenario().Admit(q), "faults[2]: slowcpu cannot happen to the clients of scenario lock: they are guests, which only pauses, deaths and faults of the network and of clocks reach")
+	q.Faults[2].Kind, q.Faults[2].Extra = fault.Pause, 0
 	if guest.Exact {
 		require.NoError(t, lockScenario().Admit(q))
 	} else {
-		require.EqualError(t, lockScenario().Admit(q), "faults[2]: pause can happen to the clients of scenario lock in tier B only: they are guests, whom the stock Go runtime cannot stop")
+		require.EqualError(t, lockScenario().Admit(q), "faults[2]: pause can happen to the clients of scenario lock in tier B only: they are guests, whom the stock Go runtime cannot stop or tell another time")
 	}
+	for range guest.MaxLives - 2 {
+		q.Faults = append(q.Faults, fault.Clause{Kind: fault.Restart, Who: fault.Client(1)})
+	}
+	require.EqualError(t, lockScenario().Admit(q), "faults: the guests would have 128 lives together, and can have 127; kill them less often")
 	r := small(t)
 	r.Schedule = guest.Schedule{Policy: "pct", Seed: 7}
 	require.EqualError(t, servers.Admit(r), "schedule is pct:7, and scenario servers has no goroutines to order")

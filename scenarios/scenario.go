@@ -84,6 +84,17 @@ func (s *Scenario) Tier() string {
 	return "A"
 }
 
+// AddStory lets plans have more faults, behind those of the Story that there is.
+func (s *Scenario) AddStory(draw func(key rng.Key) []fault.Clause) {
+	before := s.Story
+	s.Story = func(key rng.Key) (all []fault.Clause) {
+		if before != nil {
+			all = before(key)
+		}
+		return append(all, draw(key)...)
+	}
+}
+
 // stages that a plan may stall: those whose delay the protocol must survive.
 var stages = []string{"receive", "election", "synced", "logger", "commit", "reply", "expiry"}
 

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/sim"
-	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -92,6 +91,9 @@ func (s *Scenario) Admit(p *Plan) error {
 	if s.Guest == nil && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}
+	if err := s.admitLives(p); err != nil {
+		return err
+	}
 	for i, c := range p.Faults {
 		if c.Kind.Foreign() {
 			return fmt.Errorf("faults[%d]: no fault is called %q in this program: it is a custom one, and the package that registers it is not here", i, c.Kind)
@@ -114,17 +116,6 @@ func (s *Scenario) Admit(p *Plan) error {
 		}
 	}
 	return s.AdmitBugs(p.Bugs)
-}
-
-// admitToGuests says why a fault that is not of the network cannot happen to a guest, if so.
-func (s *Scenario) admitToGuests(c fault.Clause) error {
-	switch {
-	case c.Kind != fault.Pause:
-		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which only the network and a pause reach", c.Kind, s.Name)
-	case !guest.Exact:
-		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, whom the stock Go runtime cannot stop", c.Kind, s.Name)
-	}
-	return nil
 }
 
 // Canary returns the bug that every campaign must find; it is empty if the service has none that shows at once.

@@ -23,10 +23,10 @@ type imposer func(w *World, o order) (lift func(), ok bool)
 
 // imposers has a row for each built-in kind of fault.
 var imposers = map[fault.Kind]imposer{
-	fault.Kill:      eachProcess((*Process).killFor),
-	fault.Restart:   eachProcess((*Process).restart),
-	fault.PowerLoss: eachProcess((*Process).powerOffFor),
-	fault.Pause:     (*World).pause,
+	fault.Kill:      eachTenant((*Machine).killFor),
+	fault.Restart:   eachTenant((*Machine).restart),
+	fault.PowerLoss: eachTenant((*Machine).powerOffFor),
+	fault.Pause:     eachTenant((*Machine).pause),
 	fault.SlowDisk:  eachProcess((*Process).slowDiskFor),
 	fault.Stall:     eachProcess((*Process).stallFor),
 	fault.FailSync:  eachProcess((*Process).failSyncFor),
@@ -36,10 +36,10 @@ var imposers = map[fault.Kind]imposer{
 	fault.Rot:       eachProcess((*Process).rotFor),
 	fault.SlowCPU:   eachProcess((*Process).slowCPUFor),
 
-	fault.ClockRate:   eachProcess((*Process).clockRateFor),
-	fault.ClockFreeze: eachProcess((*Process).clockFreezeFor),
-	fault.ClockStep:   eachProcess((*Process).clockStepFor),
-	fault.ClockJump:   eachProcess((*Process).clockJump),
+	fault.ClockRate:   eachTenant((*Machine).clockRateFor),
+	fault.ClockFreeze: eachTenant((*Machine).clockFreezeFor),
+	fault.ClockStep:   eachTenant((*Machine).clockStepFor),
+	fault.ClockJump:   eachTenant((*Machine).clockJump),
 
 	fault.Isolate:  (*World).isolate,
 	fault.Cut:      (*World).cut,
@@ -77,13 +77,23 @@ func (w *World) impose(i int) (lift func(), ok bool) {
 
 // eachProcess does something to the process of each target that has one.
 func eachProcess(do func(*Process, order) (lift func(), ok bool)) imposer {
+	return eachTenant(func(m *Machine, o order) (func(), bool) {
+		if m.process == nil {
+			return nil, false
+		}
+		return do(m.process, o)
+	})
+}
+
+// eachTenant does something to each target that has a process of ours, or a guest whom faults reach.
+func eachTenant(do func(*Machine, order) (lift func(), ok bool)) imposer {
 	return func(_ *World, o order) (func(), bool) {
 		var lifts []func()
 		for _, t := range o.on {
-			if t.process == nil {
+			if t.tenant == nil {
 				continue
 			}
-			if lift, ok := do(t.process, o); ok {
+			if lift, ok := do(t.Machine, o); ok {
 				lifts = append(lifts, lift)
 			}
 		}
@@ -101,61 +111,45 @@ func all(lifts []func()) func() {
 
 func nothing() {}
 
-func (p *Process) killFor(o order) (lift func(), ok bool) {
-	return p.stopFor(func() { *o.mattered += p.Kill() })
+func (m *Machine) killFor(o order) (lift func(), ok bool) {
+	return m.stopFor(func() { *o.mattered += m.tenant.Kill() })
 }
 
 // powerOffFor is of the machine: it happens whether a process is up or not, and nothing
 // starts one before the power is back. Then the machine starts it, also if a kill had
 // meant it to stay down for longer.
-func (p *Process) powerOffFor(o order) (lift func(), ok bool) {
-	if p.dark {
+func (m *Machine) powerOffFor(o order) (lift func(), ok bool) {
+	if m.dark {
 		return nil, false
 	}
-	*o.mattered += p.PowerOff()
-	p.dark = true
+	*o.mattered += m.tenant.PowerOff()
+	m.dark = true
 	return func() {
-		p.dark = false
-		p.Start() // an error is in the evidence
+		m.dark = false
+		m.tenant.Start() // an error is in the evidence
 	}, true
 }
 
 // restart is a kill with the next life at the same instant.
-func (p *Process) restart(o order) (lift func(), ok bool) {
-	if !p.Running() {
+func (m *Machine) restart(o order) (lift func(), ok bool) {
+	if !m.tenant.Running() {
 		return nil, false
 	}
-	*o.mattered += p.Kill()
-	p.Start() // an error is in the evidence
+	*o.mattered += m.tenant.Kill()
+	m.tenant.Start() // an error is in the evidence
 	return nothing, true
 }
 
 // stopFor takes the process down, and up again when the fault ends.
-func (p *Process) stopFor(stop func()) (lift func(), ok bool) {
-	if !p.Running() {
+func (m *Machine) stopFor(stop func()) (lift func(), ok bool) {
+	if !m.tenant.Running() {
 		return nil, false
 	}
 	stop()
-	return func() { p.Start() }, true // an error is in the evidence
+	return func() { m.tenant.Start() }, true // an error is in the evidence
 }
 
-// pause stops processes of ours, and guests if they can be stopped.
-func (w *World) pause(o order) (lift func(), ok bool) {
-	lift, ok = eachProcess((*Process).pauseFor)(w, o)
-	lifts := []func(){lift}
-	for _, t := range o.on {
-		if t.process != nil || t.Pause == nil || t.paused {
-			continue
-		}
-		t.paused, ok = true, true
-		t.Pause()
-		lifts = append(lifts, func() {
-			t.paused = false
-			*o.mattered += t.Resume()
-		})
-	}
-	return all(lifts), ok
-}
+func (m *Machine) pause(o order) (lift func(), ok bool) { return m.tenant.pauseFor(o) }
 
 func (p *Process) pauseFor(o order) (lift func(), ok bool) {
 	if p.server == nil || p.cpu.paused != nil {
@@ -229,23 +223,23 @@ func (p *Process) slowCPUFor(o order) (lift func(), ok bool) {
 	return func() { p.SpeedUp(o.mattered) }, true
 }
 
-func (p *Process) clockRateFor(o order) (lift func(), ok bool) {
-	p.clock.RunAt(simclock.Rate(o.Percent)*simclock.Percent, o.mattered)
-	return func() { p.clock.Lift(o.mattered) }, true
+func (m *Machine) clockRateFor(o order) (lift func(), ok bool) {
+	m.clocks.RunAt(simclock.Rate(o.Percent)*simclock.Percent, o.mattered)
+	return func() { m.clocks.Lift(o.mattered) }, true
 }
 
-func (p *Process) clockFreezeFor(o order) (lift func(), ok bool) {
-	p.clock.Freeze(o.mattered)
-	return func() { p.clock.Lift(o.mattered) }, true
+func (m *Machine) clockFreezeFor(o order) (lift func(), ok bool) {
+	m.clocks.Freeze(o.mattered)
+	return func() { m.clocks.Lift(o.mattered) }, true
 }
 
-func (p *Process) clockStepFor(o order) (lift func(), ok bool) {
-	p.clock.Step(time.Duration(o.Shift), o.mattered)
-	return func() { p.clock.Lift(o.mattered) }, true
+func (m *Machine) clockStepFor(o order) (lift func(), ok bool) {
+	m.clocks.Step(time.Duration(o.Shift), o.mattered)
+	return func() { m.clocks.Lift(o.mattered) }, true
 }
 
 // clockJump has no end: even healing does not know what time it should be.
-func (p *Process) clockJump(o order) (lift func(), ok bool) {
-	p.clock.Jump(time.Duration(o.Shift), o.mattered)
+func (m *Machine) clockJump(o order) (lift func(), ok bool) {
+	m.clocks.Jump(time.Duration(o.Shift), o.mattered)
 	return nothing, true
 }

@@ -27,7 +27,6 @@ type Process struct {
 	halted bool // it wants to end
 	ended  bool // it is down because it ended itself, or could not start
 	stalls int  // stages that stand still in this life
-	dark   bool // the machine has no power
 }
 
 func (w *World) newProcess(host string, index int, boot Boot) *Process {
@@ -37,6 +36,7 @@ func (w *World) newProcess(host string, index int, boot Boot) *Process {
 	p.crash = w.Kernel.Stream("crash " + host)
 	p.clock = simclock.New(w.Kernel, host, p.Post, func() { p.server.Wake(p.clock.Now()) })
 	p.cpu.process = p
+	p.tenant, p.clocks = p, p.clock
 	return p
 }
 

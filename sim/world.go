@@ -113,13 +113,11 @@ type Machine struct {
 	// Hold, if set, is told when nothing can get from or to the machine: guests' marked
 	// calls wait with their bytes.
 	Hold func(on bool)
-	// Pause and Resume, if set, stop a guest and let it go on. Resume returns how much that
-	// was to happen meanwhile happens late.
-	Pause  func()
-	Resume func() (late int)
 
 	process *Process // of ours; nil on the machine of a guest
-	paused  bool     // a guest
+	tenant  tenant   // that process, or a guest; nil if only the network reaches who is there
+	clocks  Clocks   // of the tenant
+	dark    bool     // the machine has no power
 }
 
 // New returns a world without machines.

@@ -28,13 +28,7 @@ func Judge(c checkers.Checker) Option {
 // a rack. Each is counted, shrunk and saved as others are. All chance must come from r.
 func Faults(draw func(r *rand.Rand) []fault.Clause) Option {
 	return func(h *hunt) {
-		before := h.scenario.Story
-		h.scenario.Story = func(key rng.Key) (all []fault.Clause) {
-			if before != nil {
-				all = before(key)
-			}
-			return append(all, draw(chance(key.Of("faults of the caller")))...)
-		}
+		h.scenario.AddStory(func(key rng.Key) []fault.Clause { return draw(chance(key.Of("faults of the caller"))) })
 	}
 }
 

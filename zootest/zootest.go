@@ -31,6 +31,21 @@ type World struct {
 	Session  time.Duration // about what the program asks for; faults are drawn around it; default 4s
 	Duration time.Duration // virtual time in which faults happen; default 10s
 	Pauses   bool          // in tier B, processes also stand still now and then, as garbage collections make them
+	Kills    bool          // in tier B, they are also killed or lose power, and the program is run again: see p.Life
+	Clocks   bool          // in tier B, their clocks also run fast or slow, stand still, and are set
+}
+
+// trouble adds the faults that only tier B has.
+func (w World) trouble(s *scenarios.Scenario) {
+	if w.Pauses {
+		campaign.Pauses(s)
+	}
+	if w.Kills {
+		s.KillGuests()
+	}
+	if w.Clocks {
+		s.SkewGuests()
+	}
 }
 
 func (w World) orDefault() World {
@@ -63,6 +78,9 @@ func (w World) orDefault() World {
 // the time before the test's deadline is left to say what was found.
 func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	t.Helper()
+	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact {
+		t.Log("zootest: Pauses, Kills and Clocks are left out in tier A: run this test by zoobreak test to have them")
+	}
 	HuntScenario(t, scenario(t.Name(), w.orDefault(), program), options...)
 }
 
@@ -93,8 +111,8 @@ var turn sync.Mutex
 func scenario(name string, w World, program func(p *Process)) *scenarios.Scenario {
 	u := &underway{}
 	s := scenarios.Guests(name, w.Servers, w.Clients, w.Session, w.Duration, func(p *Process, _ []workloads.Op) { u.run(p, program) })
-	if w.Pauses && guest.Exact {
-		campaign.Pauses(s)
+	if guest.Exact {
+		w.trouble(s)
 	}
 	s.Settle = max(s.Settle, patience(w.Session)+w.Session)
 	s.Checkers = append(s.Checkers, u.checker(w.Session, s.Settle))

@@ -15,5 +15,5 @@ const maxPauses = 3
 func Pauses(s *scenarios.Scenario) {
 	menu := s.Faults
 	menu.Guests, menu.Kinds, menu.Max = false, []fault.Kind{fault.Pause}, maxPauses
-	s.Story = func(key rng.Key) []fault.Clause { return fault.Draw(key, menu) }
+	s.AddStory(func(key rng.Key) []fault.Clause { return fault.Draw(key, menu) })
 }

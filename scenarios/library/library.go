@@ -16,7 +16,7 @@ import (
 // Main is the scenarios that are about the service, and about the lock of a library.
 func Main() []*scenarios.Scenario {
 	servers, lock, raw := scenarios.Servers(), scenarios.Lock(guest.Lock), scenarios.Wire()
-	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), servers, servers.WithoutFaults(), scenarios.Handovers(), scenarios.Observers()}
+	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), lockWithCrashes(), servers, servers.WithoutFaults(), scenarios.Handovers(), scenarios.Observers()}
 	for _, voters := range []int{1, 5} {
 		all = append(all, scenarios.Ensemble(fmt.Sprint("servers-", voters), voters, 0), scenarios.Ensemble(fmt.Sprint("observers-", voters), voters, 2))
 	}
@@ -29,6 +29,15 @@ func lockWithPauses() *scenarios.Scenario {
 	s := scenarios.Lock(guest.Lock)
 	s.Name, s.Summary = "lock-pauses", s.Summary+"; the clients also stand still for a while, which tier B alone can do"
 	campaign.Pauses(s)
+	return s
+}
+
+// lockWithCrashes is the lock, on machines that are no better than those of the servers.
+func lockWithCrashes() *scenarios.Scenario {
+	s := scenarios.Lock(guest.Lock)
+	s.Name, s.Summary = "lock-crashes", s.Summary+"; the clients also die and have wrong clocks, which tier B alone can do"
+	s.KillGuests()
+	s.SkewGuests()
 	return s
 }
 

@@ -58,7 +58,7 @@ func TestEveryBuiltInScenarioIsData(t *testing.T) {
 		text, err := json.MarshalIndent(Of(s), "", "  ")
 		require.NoError(t, err)
 		require.NoError(t, valid(t, schema, text), s.Name)
-		if s.Name == "lock-pauses" {
+		if s.Name == "lock-pauses" || s.Name == "lock-crashes" {
 			continue // what it draws can be run in tier B alone
 		}
 		same, _, err := Read(text)

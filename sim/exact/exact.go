@@ -22,9 +22,6 @@ func Enter(process, machine int, w World) {
 	enter(int32(process), int32(machine))
 }
 
-// Most is the greatest number of a process, and of a machine.
-const Most = 127
-
 // Pause lets nothing of a process run until Resume: who could run goes on to where it waits. It
 // must be called by a goroutine that is of no process.
 func Pause(process int) { pause(int32(process)) }

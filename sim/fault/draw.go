@@ -172,6 +172,9 @@ func shift(key rng.Key) Signed {
 // among servers, the leader and, where it can, all of them are as likely as each one.
 func (s swarm) who(key rng.Key, i Info) Who {
 	servers, clients := s.serverTargets(i), s.clientTargets(i)
+	if s.ClientsOnly {
+		return choose(key, clients)
+	}
 	links, hosts := i.Can&ALink != 0 && s.Servers+s.Clients > 1, len(servers)+len(clients) > 0
 	if links && (!hosts || s.links && key.Of("link").Chance(1, 2)) {
 		return s.link(key.Of("ends"))

@@ -58,7 +58,7 @@ const (
 	Ensemble                     // servers: all at once
 	AClient                      // client 1
 	ALink                        // link server 1 - client 1
-	Own                          // of clients, only those that are processes of ours: guests have none
+	Own                          // of clients, only those that are processes of ours; guests in tier B at most
 )
 
 // Params is a set of what a clause can say besides who and when.

@@ -29,6 +29,8 @@ type Menu struct {
 	Events []string
 	// Guests says that the clients are no processes of ours.
 	Guests bool
+	// ClientsOnly spares the servers. Every kind must then be one that can happen to a client.
+	ClientsOnly bool
 }
 
 // EveryServerEvent is for services that report all facts.

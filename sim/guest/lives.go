@@ -4,7 +4,11 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/sim/exact"
 )
+
+// MaxLives is how many lives all programs of a world can have together.
+const MaxLives = exact.Most
 
 // Alive reports whether the program runs: it was started, and has neither returned nor been killed.
 // For the driver.
@@ -14,6 +18,7 @@ func (p *Process) Alive() bool { return p.began && !p.ended.Load() && !p.dead.Lo
 // doing stays pending. Its connections are the host's to close. Only tier B can. For the driver.
 func (p *Process) Kill() {
 	p.kill()
+	p.b.deliver() // what it has asked for at this very instant it did while it lived
 	p.dead.Store(true)
 	p.marks.die()
 	for _, c := range p.open {
@@ -38,6 +43,9 @@ func (p *Process) Next() *Process {
 	next.marks.lock = p.marks.lock
 	return next
 }
+
+// Life returns which life of the program on its machine this is, from 1.
+func (p *Process) Life() int { return p.life }
 
 // Clock returns the clocks of the machine. For the driver.
 func (p *Process) Clock() *Clock { return p.clock }

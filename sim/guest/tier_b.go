@@ -65,11 +65,8 @@ func (c *Clock) turn(slewed time.Duration) (awaited bool) {
 	return exact.Turn(c.machine, int64(c.rate()), int64(c.wrong), int64(slewed))
 }
 
-// count counts for each fault what the programs have read of a wrong clock.
+// count counts for each fault what the programs have read of a wrong clock. What they read of a right one counts for none.
 func (c *Clock) count() {
-	if len(c.faults) == 0 {
-		return
-	}
 	n := exact.Readings(c.machine)
 	for _, f := range c.faults {
 		*f.mattered += n

@@ -28,9 +28,17 @@ func Lock(p *guest.Process, ops []workloads.Op) {
 		op := ops[i]
 		time.Sleep(time.Duration(op.At) - p.Elapsed())
 		if p.Running() && l.connect() {
-			l.turn(string(op.Path), fmt.Sprintf("%s turn %d", p.Name(), i), time.Duration(op.For))
+			l.turn(string(op.Path), nonce(p, i), time.Duration(op.For))
 		}
 	}
+}
+
+// nonce tells the node of a turn from all others, also from one that an earlier life has left behind.
+func nonce(p *guest.Process, turn int) string {
+	if p.Life() > 1 {
+		return fmt.Sprintf("%s life %d turn %d", p.Name(), p.Life(), turn)
+	}
+	return fmt.Sprintf("%s turn %d", p.Name(), turn)
 }
 
 type locker struct {

@@ -1,0 +1,73 @@
+//go:build zoobreak_exact
+
+package exact_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+var growing = zootest.Promise{ID: "ID-grows", Quote: "Each ID is greater than the one before.", Class: outcome.Bug}
+
+// issue stores one ID after the other.
+func issue(p *zootest.Process, next func() int64) {
+	for last := p.Counter("id"); p.Running(); time.Sleep(100 * time.Millisecond) {
+		p.Acquired(0)
+		id, wrong := next(), ""
+		if id <= last.Read() {
+			wrong = "an ID is not greater than the last one"
+		}
+		growing.Looked(p, wrong)
+		last.Write(id)
+		p.Released()
+	}
+}
+
+// byMemory is right until it dies, and byCalendar until its clock is wrong.
+func byMemory(p *zootest.Process) {
+	n := int64(0)
+	issue(p, func() int64 { n++; return n })
+}
+
+func byCalendar(p *zootest.Process) { issue(p, func() int64 { return time.Now().UnixNano() }) }
+
+// A hunt finds the mistake that takes a death, or a wrong clock, and shrinks the plan to that one fault. In the
+// world of the other program each is clean.
+func TestHuntsWithKillsAndClocks(t *testing.T) {
+	kills := zootest.World{Servers: 1, Clients: 1, Duration: 3 * time.Second, Kills: true}
+	clocks := zootest.World{Servers: 1, Clients: 1, Duration: 3 * time.Second, Clocks: true}
+	for name, c := range map[string]struct {
+		program        func(*zootest.Process)
+		breaks, spares zootest.World
+		by             []fault.Kind
+	}{
+		"memory":   {byMemory, kills, clocks, []fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}},
+		"calendar": {byCalendar, clocks, kills, []fault.Kind{fault.ClockStep, fault.ClockJump}},
+	} {
+		t.Run(name+" holds", func(t *testing.T) {
+			zootest.Hunt(t, c.spares, c.program, zootest.Judge(growing.Checker()), zootest.Seeds(10))
+		})
+		t.Run(name+" breaks", func(t *testing.T) {
+			if os.Getenv(worker.Env) == "" { // a worker ends within the hunt, and would leave its directory behind
+				t.Chdir(t.TempDir())
+			}
+			zootest.Hunt(t, c.breaks, c.program, zootest.Judge(growing.Checker()), zootest.Expect("ID-grows: seen by a program"))
+			saved, _ := filepath.Glob("testdata/zoobreak/*.json")
+			require.Len(t, saved, 1)
+			r, err := campaign.LoadRepro(saved[0])
+			require.NoError(t, err)
+			require.Len(t, r.Plan.Faults, 1)
+			require.Contains(t, c.by, r.Plan.Faults[0].Kind)
+		})
+	}
+}

@@ -1,0 +1,105 @@
+package sim
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock/simclock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// tenant is who lives on a machine, as faults see it.
+type tenant interface {
+	Running() bool
+	Start() error
+	Kill() (broken int)
+	PowerOff() (lost int)
+	pauseFor(o order) (lift func(), ok bool)
+}
+
+// Clocks is what faults do to the clocks of a machine; see simclock.Clock.
+type Clocks interface {
+	RunAt(r simclock.Rate, mattered *int)
+	Freeze(mattered *int)
+	Step(by time.Duration, mattered *int)
+	Jump(by time.Duration, mattered *int)
+	Lift(mattered *int)
+}
+
+// Guest is a program that somebody else runs on a machine of the world.
+type Guest interface {
+	// Alive reports whether it has begun, and has neither ended nor been killed.
+	Alive() bool
+	// Kill ends its life. The world sees to its connections.
+	Kill()
+	// Restart begins the next life of one that was killed.
+	Restart()
+	Pause()
+	// Resume returns how much that was to happen during the pause happens late.
+	Resume() (late int)
+}
+
+// Lodge lets faults of processes and of clocks reach the guest on the machine of a client, from 1.
+// Without it only those of the network do.
+func (w *World) Lodge(client int, g Guest, c Clocks) {
+	m := w.clients[client-1]
+	m.tenant, m.clocks = &lodger{world: w, machine: m, client: client, guest: g}, c
+}
+
+// lodger is a guest as a tenant.
+type lodger struct {
+	world   *World
+	machine *Machine
+	client  int
+	guest   Guest
+	killed  bool
+	paused  *int // the counter of the pause that this life is in
+}
+
+func (l *lodger) Running() bool { return l.guest.Alive() }
+
+// Start brings back who was killed. A program that has come to its end is not run again.
+func (l *lodger) Start() error {
+	if l.killed && !l.machine.dark {
+		l.killed = false
+		l.world.fact(0, history.Fact{Kind: history.ClientStarted, Client: l.client})
+		l.guest.Restart()
+	}
+	return nil
+}
+
+func (l *lodger) Kill() (broken int) { return l.stop("killed", l.machine.Host.Kill) }
+
+// PowerOff spares a machine whose program has not begun, or has ended: nothing would switch it on again.
+func (l *lodger) PowerOff() (lost int) {
+	if !l.Running() && !l.killed {
+		return 0
+	}
+	return l.stop("lost power", l.machine.Host.PowerOff)
+}
+
+// stop ends the life, if there is one, and then its connections. It returns how many of both there were.
+func (l *lodger) stop(how string, disconnect func()) (ended int) {
+	if l.Running() {
+		l.guest.Kill()
+		l.killed, l.paused = true, nil
+		l.world.fact(0, history.Fact{Kind: history.ClientStopped, Client: l.client, Note: how})
+		ended++
+	}
+	ended += l.machine.Host.Connections()
+	disconnect()
+	return ended
+}
+
+func (l *lodger) pauseFor(o order) (lift func(), ok bool) {
+	if l.killed || l.paused != nil {
+		return nil, false
+	}
+	l.paused = o.mattered
+	l.guest.Pause()
+	return func() {
+		if l.paused == o.mattered { // or that life, with its pause, is over
+			l.paused = nil
+			*o.mattered += l.guest.Resume()
+		}
+	}, true
+}
