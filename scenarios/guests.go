@@ -53,6 +53,13 @@ func (w *world) startGuests() {
 	}
 }
 
+// traceLine puts what a guest logs below the last event, so that a trace still has one entry for each.
+func (w *world) traceLine(process, line string) {
+	if last := len(w.trace) - 1; last >= 0 {
+		w.trace[last] += fmt.Sprintf("\n%7s %12v  %-18s logs %q", "", w.Kernel.Now(), process, line)
+	}
+}
+
 // resident is the guest of one machine, in its latest life.
 type resident struct {
 	*guest.Process

@@ -19,7 +19,7 @@ import (
 // Options says how to run, and what to keep. None of it changes what happens.
 type Options struct {
 	History bool   // keep plan and history in the outcome
-	Trace   bool   // keep a line for every event
+	Trace   bool   // keep a line for every event, and below it what guests log until the next
 	Until   uint64 // stop after this event; 0: run to the end
 	// Asked, if set, takes the names of the bugs whose switches the servers came to. With another bug the run would be the same.
 	Asked map[string]bool
@@ -46,12 +46,18 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 		return run(s, p, o, nil)
 	}
 	o.Guest.Key, o.Guest.Schedule = p.Noise.first().Of("guests"), p.Schedule
+	if o.History {
+		o.Guest.Lines = max(o.Guest.Lines, reportedLines)
+	}
 	err := guest.Run(o.Guest, func(b *guest.Bubble) { out, clean = run(s, p, o, b) })
 	if out == nil {
 		out = failed(s, p, stopped(err))
 	}
 	return out, clean && err == nil
 }
+
+// reportedLines is how many lines of each guest are kept of a run that somebody is going to read.
+const reportedLines = 20_000
 
 // run is the whole program on one screen.
 func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome, clean bool) {
@@ -116,6 +122,9 @@ func (w *world) watch(o Options) {
 		w.sampler = divergence.Watch(w.Kernel, *o.Look)
 	case o.Trace:
 		w.Kernel.Trace(func(r kernel.Record, what string) { w.trace = append(w.trace, divergence.Line(r, what)) })
+		if w.bubble != nil {
+			w.bubble.Echo(w.traceLine)
+		}
 	}
 }
 

@@ -32,21 +32,21 @@ var netListenPacket func(network, address string) (c net.PacketConn, err error, 
 
 func init() {
 	netDial = func(ctx context.Context, network, address string) (c net.Conn, err error, simulated bool) {
-		if w := world(); w != nil {
+		if w := Current(); w != nil {
 			c, err = w.DialContext(ctx, network, address)
 			return c, err, true
 		}
 		return nil, nil, false
 	}
 	netListen = func(network, address string) (l net.Listener, err error, simulated bool) {
-		if w := world(); w != nil {
+		if w := Current(); w != nil {
 			l, err = w.Listen(network, address)
 			return l, err, true
 		}
 		return nil, nil, false
 	}
 	netListenPacket = func(network, address string) (c net.PacketConn, err error, simulated bool) {
-		if w := world(); w != nil {
+		if w := Current(); w != nil {
 			c, err = w.ListenPacket(network, address)
 			return c, err, true
 		}
@@ -54,8 +54,8 @@ func init() {
 	}
 }
 
-// world is that of the calling goroutine; nil for who is of no process.
-func world() World {
+// Current returns the world of the calling goroutine; nil for who is of no process.
+func Current() World {
 	if process := current(); process != 0 {
 		return *worlds[process].Load()
 	}

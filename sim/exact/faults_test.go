@@ -163,3 +163,18 @@ func TestDeathsAndClocksAreDrawn(t *testing.T) {
 	}
 	require.Len(t, mattered, 7)
 }
+
+// A run that is looked at has more lines than a hunt keeps, in its history and in its trace, and is the same run.
+func TestLinesAreTraced(t *testing.T) {
+	s := calm(1, func(p *guest.Process) {
+		for i := range 2500 {
+			p.Printf("line %d", i)
+		}
+	})
+	hunted, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{})
+	out, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{History: true, Trace: true})
+	require.Equal(t, hunted.Digest, out.Digest)
+	require.Contains(t, logged(out), "line 0@0.5")
+	require.Len(t, out.Trace, int(out.Events))
+	require.Regexp(t, `\n +0\.500000s +client A +logs "line 0"\n`, fmt.Sprint(out.Trace))
+}

@@ -1,6 +1,7 @@
 package guest
 
 import (
+	"cmp"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -28,6 +29,9 @@ type Bubble struct {
 	torn      bool        // it has ended
 	clean     bool
 	c         foreign
+	lines     int                        // that are kept of each process
+	echo      func(process, line string) // nil: nobody listens
+	lineage   lineage
 	residents map[int]bool // goroutines of the bubble that are not of programs
 }
 
@@ -36,12 +40,14 @@ func newBubble() *Bubble { return &Bubble{} }
 // live is the life of the bubble's main goroutine.
 func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	synctest.Wait()
+	b.lines = cmp.Or(o.Lines, defaultLines)
 	takeOver(o)
 	b.residents = map[int]bool{}
 	for _, g := range bubbleGoroutines(b.turn.enter()) {
 		b.residents[g.id] = true
 		b.turn.ignore = append(b.turn.ignore, g.id)
 	}
+	defer b.captureLog()()
 	b.start = trueTime()
 	b.timer = time.NewTimer(time.Hour)
 	b.timer.Stop()

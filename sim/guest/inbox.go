@@ -30,6 +30,13 @@ type call struct {
 // post adds a call; it never blocks. A program that posts without end at one instant is
 // parked for good, so that the others still reach quiescence and the run can end.
 func (in *inbox) post(p *Process, conn uint64, do func()) {
+	if !in.offer(p, conn, do) {
+		select {}
+	}
+}
+
+// offer adds a call, unless there were too many at this instant.
+func (in *inbox) offer(p *Process, conn uint64, do func()) bool {
 	in.mu.Lock()
 	in.count++
 	flood := in.count > kernel.MaxPerInstant
@@ -41,9 +48,7 @@ func (in *inbox) post(p *Process, conn uint64, do func()) {
 	}
 	in.rouse()
 	in.mu.Unlock()
-	if flood {
-		select {}
-	}
+	return !flood
 }
 
 func (in *inbox) rouse() {

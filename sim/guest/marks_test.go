@@ -90,20 +90,6 @@ func TestAMarkIsHeldWhileItsProcessIsIsolated(t *testing.T) {
 	}))
 }
 
-func TestNotesAreKeptUpToABound(t *testing.T) {
-	require.NoError(t, run(t, 1, func(w *world) {
-		w.process().Start(func(p *guest.Process) {
-			for i := range 3000 {
-				p.Printf("line %d", i)
-			}
-		})
-		w.until(t, second)
-		notes := w.ops(history.Note)
-		require.Len(t, notes, 2000)
-		require.Equal(t, "line 1999", notes[1999].Name)
-	}))
-}
-
 func TestRunningUntilStopped(t *testing.T) {
 	var stopped time.Duration
 	require.NoError(t, run(t, 1, func(w *world) {

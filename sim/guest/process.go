@@ -46,7 +46,7 @@ type Process struct {
 	marks  marks
 	tasks  tasks
 	client client
-	notes  int
+	notes  notes
 	clock  *Clock
 	number int // of the process in the bubble
 	life   int // on its machine, from 1
@@ -125,25 +125,6 @@ func (p *Process) Servers() []string { return append([]string(nil), p.spec.Serve
 
 // Seed returns the key from which the program may draw randomness.
 func (p *Process) Seed() rng.Key { return p.spec.Seed }
-
-// maxNotes bounds the lines kept from one process.
-const maxNotes = 2000
-
-// Printf logs a line. It has the form that client libraries want of a logger.
-func (p *Process) Printf(format string, args ...any) {
-	line := fmt.Sprintf(format, args...)
-	p.b.inbox.post(p, 0, func() { p.note(line) })
-}
-
-func (p *Process) note(line string) {
-	if p.notes++; p.notes > maxNotes || p.b.over.Load() {
-		return
-	}
-	p.b.k.Fold(rng.HashString(line))
-	now := p.b.k.Now()
-	h := p.spec.Log.Call(now, history.Op{Client: p.spec.Index, Kind: history.Note, Name: line})
-	p.spec.Log.Return(h, now, history.OK, nil)
-}
 
 // owner receives the events of the process's host.
 type owner struct{ p *Process }

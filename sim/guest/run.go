@@ -20,6 +20,7 @@ type Options struct {
 	T        *testing.T                  // the running test, if there is one
 	Stuck    func(report string)         // told, outside the bubble, why the run cannot go on
 	Panicked func(process, stack string) // likewise, when a program panicked
+	Lines    int                         // how many of the last lines that a process logs are kept; 0 means 2,000
 	Patience time.Duration               // real time without progress; 0 means 8s
 }
 

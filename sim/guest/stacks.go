@@ -3,6 +3,7 @@ package guest
 import (
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
 )
@@ -10,6 +11,7 @@ import (
 // goroutine is one goroutine as runtime.Stack prints it.
 type goroutine struct {
 	id      int
+	parent  int    // who has started it; 0: not known
 	state   string // "runnable", "sync.Mutex.Lock", "chan receive" ...
 	durable bool   // waits for something inside its bubble
 	bubble  int    // 0: in none
@@ -47,8 +49,7 @@ func bubbleGoroutines(bubble int) (list []goroutine) {
 
 // thisGoroutine describes its caller.
 func thisGoroutine() goroutine {
-	buf := make([]byte, 1<<12)
-	return parseGoroutines(string(buf[:runtime.Stack(buf, false)]))[0]
+	return parseGoroutines(string(debug.Stack()))[0]
 }
 
 func parseGoroutines(text string) (list []goroutine) {
@@ -57,6 +58,8 @@ func parseGoroutines(text string) (list []goroutine) {
 		g := parseHeader(lines[0])
 		for i := 1; i+1 < len(lines); i += 2 {
 			if strings.HasPrefix(lines[i], "created by ") {
+				_, parent, _ := strings.Cut(lines[i], " in goroutine ")
+				g.parent, _ = strconv.Atoi(parent)
 				break
 			}
 			g.frames = append(g.frames, parseFrame(lines[i], lines[i+1]))

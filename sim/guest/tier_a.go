@@ -2,7 +2,11 @@
 
 package guest
 
-import "time"
+import (
+	"slices"
+	"sync"
+	"time"
+)
 
 // Exact says that equal options give equal runs, always. That is tier B; in tier A it is so
 // nearly always.
@@ -12,7 +16,40 @@ const Exact = false
 func takeOver(Options) {}
 
 // enter says that the calling goroutine, and all that it starts, is of the process.
-func (p *Process) enter() {}
+func (p *Process) enter() { p.b.lineage.known.Store(thisGoroutine().id, p) }
+
+// lineage finds the process of a goroutine by who has started whom: the stock runtime tells no more.
+type lineage struct {
+	known sync.Map // *Process, by the number of the goroutine
+}
+
+// of returns nil for a goroutine that a timer has started, or one that has ended unseen.
+func (l *lineage) of(g goroutine) (p *Process) {
+	for _, id := range []int{g.id, g.parent} {
+		if v, ok := l.known.Load(id); ok {
+			l.known.Store(g.id, v)
+			return v.(*Process)
+		}
+	}
+	all := bubbleGoroutines(g.bubble)
+	if i := slices.IndexFunc(all, func(h goroutine) bool { return h.id == g.parent }); i >= 0 {
+		p = l.of(all[i])
+	}
+	l.known.Store(g.id, p)
+	return p
+}
+
+// callersOutput is where the calling goroutine logs, if it is of a program.
+func (b *Bubble) callersOutput() (output, bool) {
+	g := thisGoroutine()
+	if g.bubble != b.turn.bubble || b.residents[g.id] || len(b.processes) == 0 {
+		return output{}, false
+	}
+	if p := b.lineage.of(g); p != nil {
+		return output{p: p}, true
+	}
+	return output{b.processes[0], "(or another client) "}, true
+}
 
 // trueTime is that of the bubble.
 func trueTime() (nanoseconds int64) { return time.Now().UnixNano() }

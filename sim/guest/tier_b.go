@@ -32,6 +32,15 @@ func (p *Process) enter() {
 	exact.Enter(p.number, p.spec.Index, p)
 }
 
+// lineage has nothing to keep: the runtime knows the process of each goroutine.
+type lineage struct{}
+
+// callersOutput is where the calling goroutine logs, if it is of a program.
+func (b *Bubble) callersOutput() (output, bool) {
+	p, ok := exact.Current().(*Process)
+	return output{p: p}, ok
+}
+
 // wake undoes a pause, a death, and what is wrong with the clock: what the program does no longer matters,
 // as long as it comes to an end.
 func (p *Process) wake() {

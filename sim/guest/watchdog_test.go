@@ -3,6 +3,7 @@ package guest_test
 import (
 	"fmt"
 	"io"
+	"log"
 	"os"
 	"os/exec"
 	"regexp"
@@ -76,6 +77,17 @@ var hangs = map[string]struct {
 		program: func(p *guest.Process) {
 			for {
 				p.Printf("again")
+			}
+		},
+		want: `more than 100000 calls at the single instant 0\.000000s, the last by A`,
+	},
+	"chatter by package log": {
+		program: func(p *guest.Process) {
+			for range 99_990 {
+				p.Printf("again")
+			}
+			for {
+				log.Print("and again")
 			}
 		},
 		want: `more than 100000 calls at the single instant 0\.000000s, the last by A`,
