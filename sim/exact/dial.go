@@ -14,6 +14,7 @@ type World interface {
 	DialContext(ctx context.Context, network, address string) (net.Conn, error)
 	Listen(network, address string) (net.Listener, error)
 	ListenPacket(network, address string) (net.PacketConn, error)
+	LookupHost(ctx context.Context, name string) ([]string, error)
 }
 
 // worlds are those of the processes.
@@ -30,7 +31,16 @@ var netListen func(network, address string) (l net.Listener, err error, simulate
 //go:linkname netListenPacket net.exactListenPacket
 var netListenPacket func(network, address string) (c net.PacketConn, err error, simulated bool)
 
+//go:linkname netResolver net.exactResolver
+var netResolver func() (lookup func(ctx context.Context, name string) ([]string, error))
+
 func init() {
+	netResolver = func() func(context.Context, string) ([]string, error) {
+		if w := Current(); w != nil {
+			return w.LookupHost
+		}
+		return nil
+	}
 	netDial = func(ctx context.Context, network, address string) (c net.Conn, err error, simulated bool) {
 		if w := Current(); w != nil {
 			c, err = w.DialContext(ctx, network, address)

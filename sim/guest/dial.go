@@ -21,7 +21,7 @@ const clientPort = 2181
 // Dial connects to a server. Its type is that of a dialer of go-zookeeper/zk. A timeout
 // of 0 is none.
 func (p *Process) Dial(network, to string, timeout time.Duration) (stdnet.Conn, error) {
-	c := newConn(p, net.Addr(to))
+	c := newConn(p, p.resolve(net.Addr(to)))
 	if err := c.connect(network, timeout); err != nil {
 		return nil, &stdnet.OpError{Op: "dial", Net: network, Addr: c.RemoteAddr(), Err: err}
 	}
@@ -48,7 +48,7 @@ func (c *Conn) connect(network string, timeout time.Duration) error {
 		return nil
 	}
 	if err != nil || !c.p.knows(host) {
-		return &stdnet.DNSError{Err: "no such host in this world", Name: string(c.remote), IsNotFound: true}
+		return errNoHost(string(c.remote))
 	}
 	if timeout > 0 {
 		c.SetReadDeadline(time.Now().Add(timeout))

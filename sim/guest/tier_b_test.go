@@ -92,6 +92,7 @@ func TestPackageNetDialsTheWorld(t *testing.T) {
 // Programs that know nothing of zoobreak serve each other in their world.
 func TestPackageNetListensInTheWorld(t *testing.T) {
 	var heard string
+	var resolved *net.TCPAddr
 	var served, datagram, unknown error
 	require.NoError(t, run(t, 1, func(w *world) {
 		w.process().Start(func(p *guest.Process) {
@@ -100,7 +101,7 @@ func TestPackageNetListensInTheWorld(t *testing.T) {
 		w.process().Start(func(p *guest.Process) {
 			time.Sleep(time.Millisecond)
 			c := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-			r, err := c.Get("http://10.1.0.1/")
+			r, err := c.Get("http://client1/")
 			if err != nil {
 				heard = err.Error()
 				return
@@ -109,6 +110,7 @@ func TestPackageNetListensInTheWorld(t *testing.T) {
 			b, _ := io.ReadAll(r.Body)
 			heard = string(b)
 			_, datagram = net.ListenPacket("udp", ":53")
+			resolved, _ = net.ResolveTCPAddr("tcp", "zk1:2181")
 			_, unknown = net.LookupHost("zookeeper.example.org")
 		})
 		w.until(t, second)
@@ -116,5 +118,6 @@ func TestPackageNetListensInTheWorld(t *testing.T) {
 	require.Equal(t, "hello", heard)
 	require.ErrorIs(t, served, net.ErrClosed)
 	require.ErrorContains(t, datagram, "zoobreak simulates tcp only")
-	require.ErrorContains(t, unknown, "zoobreak simulates tcp only")
+	require.ErrorContains(t, unknown, "lookup zookeeper.example.org: no such host in this world")
+	require.Equal(t, "10.0.0.1:2181", resolved.String())
 }
