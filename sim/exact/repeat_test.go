@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
+	"runtime/debug"
+	"sync"
 	"testing"
 	"time"
 
@@ -81,4 +84,21 @@ func TestSchedulesRepeatAndDiffer(t *testing.T) {
 			require.Equal(t, got, elsewhere(t, schedule, 1+i%2), schedule)
 		}
 	}
+}
+
+// A pool takes a mutex at its first use after a collection. When that is no seed decides, so it must not be a place
+// at which a fine schedule is asked who is next.
+func TestCollectionsChangeNoFineSchedule(t *testing.T) {
+	var pool sync.Pool
+	s := calm(3, func(p *guest.Process) {
+		pool.Get()
+		(&work{p: p}).timers()
+	})
+	p := s.Draw(1)
+	p.Schedule = guest.Schedule{Policy: "random-fine", Seed: 1}
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	pool.Get()
+	warm := run(t, s, p).Digest
+	runtime.GC()
+	require.Equal(t, warm, run(t, s, p).Digest)
 }

@@ -160,6 +160,7 @@ var edits = []edit{
 	once("runtime/chan.go", "\treturn chanrecv(c, elem, false)\n", "\texactPoint()\n\treturn chanrecv(c, elem, false)\n"),
 	once("runtime/select.go", "(int, bool) {\n\tgp := getg()\n", "(int, bool) {\n\texactPoint()\n\tgp := getg()\n"),
 	once("sync/mutex.go", "func (m *Mutex) Lock() {\n", "func (m *Mutex) Lock() {\n\truntime_exactPoint()\n"),
+	once("sync/pool.go", "\tallPoolsMu.Lock()\n", "\tallPoolsMu.mu.Lock() // no such place: who comes here hangs on the collector\n"),
 	once("sync/rwmutex.go", "func (rw *RWMutex) RLock() {\n", "func (rw *RWMutex) RLock() {\n\truntime_exactPoint()\n"),
 
 	// What a program looks up, dials, and listens on.
