@@ -15,23 +15,28 @@ import (
 
 // TraceEvent is one event of a run, as a line of TraceFile.
 type TraceEvent struct {
-	Event uint64        `json:"event"` // its number
-	At    clock.Instant `json:"at"`    // to the microsecond
-	Actor string        `json:"actor"` // net, disk 10.0.0.1, program client B, world
-	What  string        `json:"what"`
+	Event  uint64        `json:"event"` // its number
+	At     clock.Instant `json:"at"`    // to the microsecond
+	Actor  string        `json:"actor"` // net, disk 10.0.0.1, program client B, world
+	What   string        `json:"what"`
+	Logged []string      `json:"logged,omitempty"` // by guests, until the next event: when, who and what
 }
 
 // traced takes apart a line of a trace, which is made for people: the actor has 18 places.
 var traced = regexp.MustCompile(`^ *(\d+) +(\d+)\.(\d{6})s  (.{18}) (.*)$`)
 
 func parseTrace(line string) (e TraceEvent, ok bool) {
+	line, logged, _ := strings.Cut(line, "\n")
+	for l := range strings.Lines(logged) {
+		e.Logged = append(e.Logged, strings.TrimSpace(l))
+	}
 	m := traced.FindStringSubmatch(line)
 	if m == nil {
 		return e, false
 	}
 	number, err := strconv.ParseUint(m[1], 10, 64)
 	micros, errAt := strconv.ParseInt(m[2]+m[3], 10, 64)
-	return TraceEvent{number, clock.Instant(micros * 1000), strings.TrimSpace(m[4]), m[5]}, err == nil && errAt == nil
+	return TraceEvent{number, clock.Instant(micros * 1000), strings.TrimSpace(m[4]), m[5], e.Logged}, err == nil && errAt == nil
 }
 
 // encodeTrace returns lines of JSON. What cannot be taken apart is kept whole.
