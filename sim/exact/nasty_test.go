@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -34,14 +35,22 @@ func nasty(p *guest.Process) {
 // everybodys is a mutex that is also used outside of the bubble, as those of the standard library are.
 var everybodys sync.Mutex
 
-// bother uses it, for as long as the process lives.
-func bother() {
-	for {
-		everybodys.Lock()
-		for start := time.Now(); time.Since(start) < 20*time.Microsecond; {
+// bother uses it, until it is stopped.
+func bother() (stop func()) {
+	var stopped atomic.Bool
+	var ended sync.WaitGroup
+	ended.Go(func() {
+		for !stopped.Load() {
+			everybodys.Lock()
+			for start := time.Now(); time.Since(start) < 20*time.Microsecond; {
+			}
+			everybodys.Unlock()
+			time.Sleep(50 * time.Microsecond)
 		}
-		everybodys.Unlock()
-		time.Sleep(50 * time.Microsecond)
+	})
+	return func() {
+		stopped.Store(true)
+		ended.Wait()
 	}
 }
 

@@ -26,7 +26,10 @@ var repeats = flag.Int("exact.repeats", 200, "how often the nasty program runs w
 const digestOnly = "ZOOBREAK_TEST_DIGEST"
 
 func TestMain(m *testing.M) {
-	go bother()
+	if which := os.Getenv(seedsOnly); which != "" {
+		printSeeds(which)
+		return
+	}
 	if schedule := os.Getenv(digestOnly); schedule != "" {
 		fmt.Print(digest(schedule))
 		return
@@ -41,6 +44,11 @@ func digest(schedule string) string {
 	if schedule != "drawn" {
 		p.Schedule, _ = guest.ParseSchedule(schedule)
 	}
+	defer bother()()
+	return digestOf(s, p)
+}
+
+func digestOf(s *scenarios.Scenario, p *scenarios.Plan) string {
 	out, clean := scenarios.Run(s, p, scenarios.Options{})
 	if !clean {
 		panic(fmt.Sprint("not clean: ", out.Findings()))
@@ -51,8 +59,14 @@ func digest(schedule string) string {
 // elsewhere runs it in a process of its own.
 func elsewhere(t *testing.T, schedule string, procs int) string {
 	t.Helper()
+	return child(t, digestOnly+"="+schedule, procs)
+}
+
+// child returns what this program prints with a setting in its environment.
+func child(t *testing.T, setting string, procs int) string {
+	t.Helper()
 	c := exec.Command(os.Args[0])
-	c.Env = append(os.Environ(), digestOnly+"="+schedule, fmt.Sprintf("GOMAXPROCS=%d", procs), "GORACE=atexit_sleep_ms=0")
+	c.Env = append(os.Environ(), setting, fmt.Sprintf("GOMAXPROCS=%d", procs), "GORACE=atexit_sleep_ms=0")
 	c.Stderr = os.Stderr
 	out, err := c.Output()
 	require.NoError(t, err)
