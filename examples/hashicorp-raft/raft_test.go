@@ -2,10 +2,9 @@ package hashicorpraft
 
 import (
 	"math/rand/v2"
+	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/hashicorp/raft"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/registers"
@@ -22,48 +21,74 @@ import (
 const (
 	servers  = 3 // the first programs; the others are clients
 	programs = 5
-	duration = 10 * time.Second // with faults
-	recovery = 6 * time.Second  // without
+	duration = 5 * time.Second // with faults
+	recovery = 6 * time.Second // without, at most
 )
+
+// common is what outlives the programs of a run.
+type common struct {
+	disks  [servers]disk
+	served atomic.Int64 // operations since all faults are over
+}
+
+// over reports whether the cluster has shown that it works again, or has had its time to.
+func over(p *zootest.Process) bool {
+	return zootest.Shared[common](p).served.Load() >= 6 || p.Elapsed() >= duration+recovery
+}
 
 // cluster is the world. It has a ZooKeeper, too, which nobody uses.
 func cluster(local bool) *scenarios.Scenario {
 	s := scenarios.Guests("", 1, programs, 4*time.Second, duration, func(p *guest.Process, _ []workloads.Op) {
 		hosts := p.Hosts()[:servers]
-		for _, host := range hosts {
+		for i, host := range hosts {
 			if p.Host() == host {
-				serve(&server{p: p, members: hosts, log: raft.NewInmemStore(), snapshots: raft.NewInmemSnapshotStore(), local: local})
+				serve(&server{p: p, members: hosts, disk: zootest.Shared[common](p).disks[i].mount(), local: local})
 				return
 			}
 		}
 		use(&client{p: p, servers: hosts, spread: local})
 	})
-	s.Faults.Max, s.MinOps = 0, 20
+	s.Faults.Max, s.MinOps, s.Settle = 0, 20, recovery
 	s.Checkers = []checkers.Checker{registers.Model(), recovers()}
+	if guest.Exact {
+		s.Faults.Acquires, s.Faults.Clients, s.Faults.Session = false, servers, time.Second // of servers, around the time of an election
+		s.KillGuests()
+		s.SkewGuests()
+	}
 	return s
 }
 
-// serve lets the server live twice in half of all runs.
+// serve shuts the server down once in half of all runs.
 func serve(s *server) {
-	first := duration + recovery
 	if s.p.Seed().Of("restarts").Chance(1, 2) {
-		first = time.Duration(1000+s.p.Seed().Of("at").Below(8000)) * time.Millisecond
+		at := time.Duration(1000+s.p.Seed().Of("at").Below(3500)) * time.Millisecond
+		liveUntil(s, func() bool { return s.p.Elapsed() >= at })
 	}
-	for _, until := range []time.Duration{first, duration + recovery} {
-		done := make(chan struct{})
-		time.AfterFunc(until-s.p.Elapsed(), func() { close(done) })
-		if err := s.live(done); err != nil {
-			panic(err)
+	liveUntil(s, func() bool { return over(s.p) })
+}
+
+func liveUntil(s *server, enough func() bool) {
+	if enough() {
+		return
+	}
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		for !enough() {
+			time.Sleep(100 * time.Millisecond)
 		}
+	}()
+	if err := s.live(done); err != nil {
+		panic(err)
 	}
 }
 
 func use(c *client) {
-	for n := 0; c.p.Elapsed() < duration+recovery; n++ {
-		if !c.do(n) {
-			time.Sleep(20 * time.Millisecond)
+	for n := 0; !over(c.p); n++ {
+		if healed := !c.p.Running(); c.do(n) && healed {
+			zootest.Shared[common](c.p).served.Add(1)
 		}
-		time.Sleep(20 * time.Millisecond)
+		time.Sleep(40 * time.Millisecond)
 	}
 	c.move()
 }
@@ -94,7 +119,7 @@ func recovers() checkers.Checker {
 	})
 }
 
-// faults are of the network, and in tier B processes also stand still.
+// faults are of the network, and in tier B processes also stand still. There cluster adds deaths and wrong clocks.
 func faults(r *rand.Rand) (all []fault.Clause) {
 	kinds := []fault.Kind{fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.Reset, fault.Scatter}
 	if guest.Exact {
@@ -102,9 +127,9 @@ func faults(r *rand.Rand) (all []fault.Clause) {
 	}
 	for range 1 + r.IntN(6) {
 		c := fault.Clause{Kind: kinds[r.IntN(len(kinds))], Who: fault.Client(1 + r.IntN(programs))}
-		c.At = clock.Span(time.Duration(600+r.IntN(8000)) * time.Millisecond)
+		c.At = clock.Span(time.Duration(600+r.IntN(4000)) * time.Millisecond)
 		if c.Kind != fault.Reset {
-			c.For = clock.Span(time.Duration(50+r.IntN(3000)) * time.Millisecond)
+			c.For = clock.Span(time.Duration(50+r.IntN(1500)) * time.Millisecond)
 		}
 		switch c.Kind {
 		case fault.SlowLink:

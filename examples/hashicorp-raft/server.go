@@ -21,13 +21,12 @@ const (
 	patience   = 500 * time.Millisecond
 )
 
-// server is one server. What it keeps outlives its lives, as files would.
+// server is one server.
 type server struct {
-	p         *zootest.Process
-	members   []string // hosts
-	log       *raft.InmemStore
-	snapshots *raft.InmemSnapshotStore
-	local     bool // the mistake: it answers reads from its own copy, whoever leads
+	p       *zootest.Process
+	members []string // hosts
+	*disk
+	local bool // the mistake: it answers reads from its own copy, whoever leads
 
 	raft     *raft.Raft
 	register *register
@@ -51,7 +50,7 @@ func (s *server) live(done <-chan struct{}) error {
 	if err != nil {
 		return err
 	}
-	logger := hclog.New(&hclog.LoggerOptions{Output: lines{s.p}, Level: hclog.Warn, DisableTime: true})
+	logger := hclog.New(&hclog.LoggerOptions{Output: s.p.Output(), Level: hclog.Warn, DisableTime: true})
 	transport := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Stream: streams{l, s.p}, MaxPool: 3, Timeout: patience, Logger: logger})
 	defer transport.Close()
 	c := raft.DefaultConfig()
@@ -127,15 +126,6 @@ func (s *server) catchUp(term uint64) error {
 	}
 	s.caughtUp.Store(term)
 	return nil
-}
-
-// lines is where the library logs.
-type lines struct{ p *zootest.Process }
-
-// Write implements io.Writer.
-func (l lines) Write(b []byte) (int, error) {
-	l.p.Printf("%s", b)
-	return len(b), nil
 }
 
 // register is the state machine.
