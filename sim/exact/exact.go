@@ -3,9 +3,13 @@
 package exact
 
 import (
-	_ "math/rand" // forgetSeeds is there
-	_ "unsafe"    // for linkname
+	"math/rand"
+	_ "unsafe" // for linkname
 )
+
+// At its first use math/rand looks up a setting, under a mutex. If that were a guest's doing, a fine schedule
+// would be asked once more in the first run of a process than in all others.
+func init() { rand.Int() }
 
 // Begin makes the caller's bubble exact from now on: the random numbers that programs see hang
 // on data, and the order in which they run on schedule and on a policy, which exact.go.txt of

@@ -80,3 +80,14 @@ func TestSeedsRepeat(t *testing.T) {
 	require.Equal(t, *seeds, len(distinct), "each seed is another run")
 	t.Logf("%d seeds, each twice, together %x", *seeds, all.Sum(nil)[:8])
 }
+
+// A hunt finds something in a process that has run much, and replays it in one that has run nothing. What the
+// standard library does at first use once made seed 99 differ, and one in ten of the others.
+func TestTheFirstRunOfAProcessIsLikeLaterOnes(t *testing.T) {
+	lockDigest(0)
+	count := max(10, *seeds/40)
+	for seed := 99; seed < 99+count; seed++ {
+		require.Equal(t, lockDigest(seed), again(t, seed, 1, 1+seed%2)[0], "seed %d", seed)
+	}
+	t.Logf("%d seeds", count)
+}
