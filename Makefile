@@ -24,12 +24,12 @@ SOAK = go test -count=1 -timeout=30m -run=TestServersRunAlikeInEveryProcess ./sc
 # Three servers that are killed and stopped at random for five minutes, while clients write.
 SOAK_FIRE = go test -count=1 -timeout=20m -v -run=TestAnEnsembleUnderFire ./cmd/zoobreak -soak.fire=5m
 
-# How many seeds, and repeats of one, soak-guests runs in each way.
+# How many seeds soak-guests runs in each way.
 GUESTS = 1000
 
 # Guests in tier B: a program that leaves everything to chance, again and again in one process and in others, and seeds of the
 # scenario lock, each in several processes. In environments of their own, see zoobreak env.
-REPEAT = go run ./cmd/zoobreak test -count=1 -timeout=0 -v -run=TestANastyProgramRepeats ./sim/exact -exact.repeats=$(GUESTS)
+REPEAT = go run ./cmd/zoobreak test -count=1 -timeout=0 -v -run='Nasty|SeedsRepeat|FirstRun' ./sim/exact -exact.seeds=$(GUESTS)
 DOCTOR = go run ./cmd/zoobreak doctor lock --tier B --seeds 1..$(GUESTS)
 
 # go-zookeeper/zk's own tests, from its module, on servers of ours.
@@ -48,7 +48,7 @@ SEEDS = 20000
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -57,11 +57,13 @@ help:
 	@echo 'make docs    go test ./internal/readme -run Course -rewrite: the pages of docs/course, with what their commands print'
 	@echo 'make bench   go test -run "^$$" -bench . -benchmem ./...'
 	@echo 'make bench-large   a server with a million znodes: what is resident, and how long a start after SIGKILL takes'
-	@echo 'make examples   go test -short ./... in each module below examples/: they need what zoobreak does not'
+	@echo 'make examples   go test -short ./... in each module below examples/ but grpc: they need what zoobreak does not'
+	@echo 'make grpc    go test in examples/grpc'
+	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
 	@echo 'make race    go test -race -short $(RACE_PACKAGES)'
 	@echo 'make fuzz    $(FUZZ)'
 	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
-	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds'
+	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds tier-c grpc'
 	@echo 'make recipes   $(SEEDS) seeds of each recipe, one after the other; it goes on where it was cut off, until zoobreak-out/recipes is removed'
 	@echo 'make slurm   docs/ci/slurm.sh on a Slurm of one node (as root; apt-get install slurmctld slurmd slurm-client munge)'
 	@echo 'make zk-suite   the tests of github.com/go-zookeeper/zk, on servers of ours'
@@ -80,7 +82,14 @@ test:
 	go test ./...
 
 examples:
-	@for module in examples/*/go.mod; do (cd $$(dirname $$module) && go vet ./... && go test -short ./...) || exit 1; done
+	@for module in $(filter-out examples/grpc/%,$(wildcard examples/*/go.mod)); do (cd $$(dirname $$module) && go vet ./... && go test -short ./...) || exit 1; done
+
+# These two take long to compile, and are left to soak.
+grpc:
+	cd examples/grpc && go test -count=1 ./...
+
+tier-c:
+	cd internal/wasi && go test -count=1 -v .
 
 check:
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi
@@ -143,7 +152,7 @@ soak:
 	$(SOAK_FIRE)
 	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig
-	$(MAKE) soak-builds
+	$(MAKE) soak-builds tier-c grpc
 
 # The same digests in every build. Exact scenarios only: guests promise none.
 soak-builds: $(BUILDS)
@@ -158,7 +167,7 @@ bin/zoobreak-arm64:
 
 soak-guests: repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy
 
-# The digest that these three print must be the same.
+# The digests that these three print must be the same.
 repeat:
 	$(REPEAT)
 
