@@ -35,6 +35,28 @@ func TestGoTestOfTheREADME(t *testing.T) {
 	failure(t, out)
 }
 
+// In tier B it breaks the lock, too, and a replay is the very same run.
+func TestGoTestOfTheREADMEInTierB(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it compiles the standard library anew")
+	}
+	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
+	exactly := func(args ...string) string {
+		c := exec.Command(zoobreak, append([]string{"test", "--tier", "B", "-v", "-vet=off"}, args...)...)
+		c.Dir, c.Env = dir, append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off")
+		out, err := c.CombinedOutput()
+		require.Error(t, err, "the lock of the README held:\n%s", out)
+		failure(t, string(out))
+		return string(out)
+	}
+	found := exactly()
+	require.Contains(t, found, "exact, replayed 20 of 20")
+	plan, digest := regexp.MustCompile(`-zoobreak\.plan=testdata\S+`).FindString(found), regexp.MustCompile(`zoobreak\.digest \w+`).FindString(found)
+	require.NotEmpty(t, plan, found)
+	require.NotEmpty(t, digest, found)
+	require.Contains(t, exactly(plan), digest)
+}
+
 // replays is how often the saved plan is run until it fails. The README promises for guests
 // that a plan nearly always runs alike, not always: which of the two ways in which a lock
 // breaks is seen, and once in a while whether it does, is up to the Go scheduler.
