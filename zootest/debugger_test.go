@@ -19,8 +19,6 @@ const delve = "github.com/go-delve/delve/cmd/dlv@v1.27.2"
 func findDelve(t *testing.T) (file string, err error) {
 	if file, err := exec.LookPath("dlv"); err == nil {
 		return file, nil
-	} else if testing.Short() {
-		return "", err // building it takes a minute
 	}
 	dir := t.TempDir()
 	c := exec.Command("go", "install", delve)
@@ -34,10 +32,12 @@ func findDelve(t *testing.T) (file string, err error) {
 // A debugger stops before the event that was asked for, with the programs where they are, and the run can be
 // ended from there: what docs/debugging.md promises.
 func TestADebuggerStopsBeforeAnEvent(t *testing.T) {
+	if testing.Short() {
+		t.Skip("building the debugger takes a minute")
+	}
 	dlv, err := findDelve(t)
 	if err != nil {
-		t.Logf("DELVE CANNOT BE HAD HERE, AND THIS TEST SAYS NOTHING: %v", err)
-		return
+		t.Skipf("Delve cannot be had here: %v", err)
 	}
 	dir := t.TempDir()
 	binary, script := filepath.Join(dir, "zootest.test"), filepath.Join(dir, "script")
