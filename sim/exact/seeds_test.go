@@ -19,7 +19,10 @@ import (
 	programs "github.com/zoobreak/zoobreak/workloads/guest"
 )
 
-var seeds = flag.Int("exact.seeds", 30, "how many seeds of the lock run twice")
+var (
+	seeds = flag.Int("exact.seeds", 30, "how many seeds of the lock run twice")
+	from  = flag.Int("exact.from", 0, "the first of them, for a long check that is made in parts")
+)
 
 // seedsOnly is set, to "first count", for a process that prints the digests of some seeds.
 const seedsOnly = "ZOOBREAK_TEST_SEEDS"
@@ -68,8 +71,8 @@ func printSeeds(which string) {
 // processor or with two. The digest of all is for comparing builds.
 func TestSeedsRepeat(t *testing.T) {
 	batch, all, distinct := min(max(*seeds/3, 1), 100), sha256.New(), map[string]bool{}
-	for first := 0; first < *seeds; first += batch {
-		count := min(batch, *seeds-first)
+	for first, end := *from, *from+*seeds; first < end; first += batch {
+		count := min(batch, end-first)
 		second := again(t, first, count, first/batch%3)
 		for i := range count {
 			require.Equal(t, lockDigest(first+i), second[i], "seed %d", first+i)
