@@ -48,7 +48,7 @@ SEEDS = 20000
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -59,11 +59,12 @@ help:
 	@echo 'make bench-large   a server with a million znodes: what is resident, and how long a start after SIGKILL takes'
 	@echo 'make examples   go test -short ./... in each module below examples/ but grpc: they need what zoobreak does not'
 	@echo 'make grpc    go test in examples/grpc'
+	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
 	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
 	@echo 'make race    go test -race -short $(RACE_PACKAGES)'
 	@echo 'make fuzz    $(FUZZ)'
 	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
-	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds tier-c grpc'
+	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds tier-c grpc readme-exact'
 	@echo 'make recipes   $(SEEDS) seeds of each recipe, one after the other; it goes on where it was cut off, until zoobreak-out/recipes is removed'
 	@echo 'make slurm   docs/ci/slurm.sh on a Slurm of one node (as root; apt-get install slurmctld slurmd slurm-client munge)'
 	@echo 'make zk-suite   the tests of github.com/go-zookeeper/zk, on servers of ours'
@@ -84,9 +85,12 @@ test:
 examples:
 	@for module in $(filter-out examples/grpc/%,$(wildcard examples/*/go.mod)); do (cd $$(dirname $$module) && go vet ./... && go test -short ./...) || exit 1; done
 
-# These two take long to compile, and are left to soak.
+# These take long, and are left to soak.
 grpc:
 	cd examples/grpc && go test -count=1 ./...
+
+readme-exact:
+	go test -count=1 -run=InTierB ./internal/readme -soak.exact
 
 tier-c:
 	cd internal/wasi && go test -count=1 -v .
@@ -152,7 +156,7 @@ soak:
 	$(SOAK_FIRE)
 	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig
-	$(MAKE) soak-builds tier-c grpc
+	$(MAKE) soak-builds tier-c grpc readme-exact
 
 # The same digests in every build. Exact scenarios only: guests promise none.
 soak-builds: $(BUILDS)

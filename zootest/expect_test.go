@@ -9,6 +9,7 @@ import (
 
 // What is expected is told, and fails nothing; that it is no longer there does. The plan that showed it is enough the next time.
 func TestWhatIsExpected(t *testing.T) {
+	slow(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)

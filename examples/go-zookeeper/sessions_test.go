@@ -57,6 +57,9 @@ func TestAClientWaitsForADeadServer(t *testing.T) {
 // After an expiry the library forgets how much it has seen. That one then reads something older is what one would expect, and does not
 // happen: README.md says why.
 func TestNobodyGoesBackInTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("a few runs refute nothing")
+	}
 	forward := zootest.Promise{ID: "READ-forward", Quote: "Who has read a version reads no older one on the same connection.", Class: outcome.Bug}
 	zootest.Hunt(t, world(3), func(p *zootest.Process) {
 		conn := connect(p)

@@ -43,6 +43,9 @@ func TestCleanWithoutBugs(t *testing.T) {
 // Each bug is found within 1,000 seeds, shrinks, and the shrunk plan shows it again with
 // the same digest.
 func TestBugsAreFoundAndShrunk(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes hundreds of runs")
+	}
 	for _, bug := range []string{AckBeforeSync, DeposedServes} {
 		t.Run(bug, func(t *testing.T) {
 			plan, signature := firstFailure(t, bug)

@@ -1,6 +1,7 @@
 package readme
 
 import (
+	flags "flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -35,10 +36,12 @@ func TestGoTestOfTheREADME(t *testing.T) {
 	failure(t, out)
 }
 
+var tierB = flags.Bool("soak.exact", false, "run the test of the README in tier B as well")
+
 // In tier B it breaks the lock, too, and a replay is the very same run.
 func TestGoTestOfTheREADMEInTierB(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it compiles the standard library anew")
+	if !*tierB {
+		t.Skip("it takes most of a minute: make readme-exact")
 	}
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	exactly := func(args ...string) string {
