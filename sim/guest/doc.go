@@ -2,7 +2,7 @@
 // testing/synctest bubble, one simulated event at a time.
 //
 // Owns: the bubble and its virtual time, the inbox through which programs act, the
-// connections they see, what they say about locks and resources, taking everything down,
+// connections and names they see, what they log and say about locks and resources, taking everything down,
 // and the watchdog that explains why a program makes the simulation stand still.
 //
 // Does not own: the events (sim/kernel), the bytes in flight (net/simnet), faults, or
@@ -15,7 +15,7 @@
 // How exact that is depends on the build. Tier A is the stock toolchain: goroutines that are
 // runnable at one instant run in an order which its scheduler does not promise, so a repeat
 // is nearly always, not always, the same. Tier B has a runtime that asks the seed (sim/exact),
-// and repeats always; it can also pause a program, and let a mutex be waited for.
+// and repeats always; it can also pause or kill a program, skew its clocks, and let a mutex be waited for.
 //
 // Start reading at: Run, then Bubble.Settle.
 package guest
