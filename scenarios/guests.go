@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/rng"
@@ -53,11 +54,22 @@ func (w *world) startGuests() {
 	}
 }
 
-// traceLine puts what a guest logs below the last event, so that a trace still has one entry for each.
-func (w *world) traceLine(process, line string) {
-	if last := len(w.trace) - 1; last >= 0 {
-		w.trace[last] += fmt.Sprintf("\n%7s %12v  %-18s logs %q", "", w.Kernel.Now(), process, line)
-	}
+// traceLines puts what guests log below the last event, so that a trace still has one entry for each.
+func (w *world) traceLines() {
+	var entry strings.Builder // a guest may log very much between two events
+	events := 0
+	w.bubble.Echo(func(process, line string) {
+		if len(w.trace) == 0 {
+			return
+		}
+		if events != len(w.trace) {
+			events = len(w.trace)
+			entry.Reset()
+			entry.WriteString(w.trace[events-1])
+		}
+		fmt.Fprintf(&entry, "\n%7s %12v  %-18s logs %q", "", w.Kernel.Now(), process, line)
+		w.trace[events-1] = entry.String()
+	})
 }
 
 // resident is the guest of one machine, in its latest life.

@@ -123,7 +123,7 @@ func (w *world) watch(o Options) {
 	case o.Trace:
 		w.Kernel.Trace(func(r kernel.Record, what string) { w.trace = append(w.trace, divergence.Line(r, what)) })
 		if w.bubble != nil {
-			w.bubble.Echo(w.traceLine)
+			w.traceLines()
 		}
 	}
 }
