@@ -7,8 +7,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // found says what the plans under testdata/found once showed. Each was hunted with the
@@ -67,4 +69,22 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 			require.True(t, strings.HasSuffix(out.Reason, "operations succeeded, the scenario demands 10"), out.Reason)
 		}
 	}
+}
+
+// Whenever the last write comes, the run does not end between the leader's commit and that of the others. Seed 289 of
+// lock-crashes did.
+func TestARunDoesNotEndWithinACommit(t *testing.T) {
+	s, longer := scenarios.Servers().WithoutFaults(), 0
+	p := s.Draw(1)
+	p.Duration, p.Knobs = 1e9, scenarios.Knobs{}
+	end := p.Duration + clock.Span(s.Settle)
+	for before := clock.Span(0); before < 15e6; before += 3e5 {
+		p.Ops = []workloads.Op{{Client: 1, At: end - before, Do: "create", Path: "/late"}}
+		out := mustRun(t, s, p, scenarios.Options{})
+		require.Empty(t, out.Findings(), before)
+		if out.VirtualNS > int64(end) {
+			longer++
+		}
+	}
+	require.Positive(t, longer)
 }

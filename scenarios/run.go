@@ -71,6 +71,9 @@ func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome
 	if err == nil && !w.Kernel.Stopped() {
 		err = w.phase(w.demandProgress, s.Settle)
 	}
+	if err == nil {
+		err = w.letCommitsArrive()
+	}
 	if b != nil && b.Err() != nil {
 		err = b.Err()
 	}
@@ -111,6 +114,27 @@ func (w *world) phase(begin func(), d time.Duration) (err error) {
 	}()
 	begin()
 	return w.Kernel.Run(w.Kernel.Now().Add(d))
+}
+
+// onItsWay is longer than a commit takes to all servers of a world without faults.
+const onItsWay = 20 * time.Millisecond
+
+// letCommitsArrive ends a run between two commits, if there is such a moment within a second. Otherwise (1) a client
+// that is late closes its session; (2) the leader applies that; (3) the run ends, and the followers are called behind.
+func (w *world) letCommitsArrive() (err error) {
+	for left := time.Second; left > 0 && err == nil && !w.Kernel.Stopped() && w.justCommitted(); left -= onItsWay {
+		err = w.phase(func() {}, onItsWay)
+	}
+	return err
+}
+
+func (w *world) justCommitted() bool {
+	for i := len(w.Log.Facts) - 1; i >= 0 && w.Kernel.Now().Sub(w.Log.Facts[i].At) < onItsWay; i-- {
+		if w.Log.Facts[i].Kind == history.Committed {
+			return true
+		}
+	}
+	return false
 }
 
 // watch keeps what is asked for of the events.
