@@ -30,6 +30,9 @@ func (c *cluster) act(turn *int) bool {
 // Whoever loses power, and wherever in a change of members that is: when it is back, all agree on
 // who the members are, a leader is there, and what was answered with ok stays.
 func TestACrashAtEachStepOfAChange(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it tries every step")
+	}
 	for _, change := range []string{"+4", "-3", "-1", "=3,4,5", "+4 -3", "+1o"} {
 		t.Run(change, func(t *testing.T) {
 			steps := 0

@@ -9,26 +9,16 @@ import (
 )
 
 func TestDoctorFindsExactScenariosWell(t *testing.T) {
+	long(t)
 	r := zoobreak(t, "doctor", "--seeds", "1..3")
 	require.Zero(t, r.code, r.err)
-	require.Equal(t, []string{
-		"servers: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"servers-calm: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"handovers: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"observers: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"servers-1: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"observers-1: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"servers-5: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"observers-5: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"servers-core: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"reconfig: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"wire-reconfig: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"wire: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"wire-calm: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"edges: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"calls: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-		"register: 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)",
-	}, strings.Split(strings.TrimSpace(r.out), "\n"))
+	var want []string
+	for name := range strings.FieldsSeq(`servers servers-calm handovers observers servers-1 observers-1 servers-5 observers-5
+		elections syncs recovery sessions read-only reconnect-storm watch-herd retry-storm
+		servers-core reconfig wire-reconfig wire wire-calm edges calls register`) {
+		want = append(want, name+": 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)")
+	}
+	require.Equal(t, want, strings.Split(strings.TrimSpace(r.out), "\n"))
 }
 
 func TestDoctorAsJSON(t *testing.T) {

@@ -50,6 +50,7 @@ func TestAHuntBySlurm(t *testing.T) {
 
 // No cluster is at hand: the command of each pod is run as the controller of indexed jobs would have it run.
 func TestAHuntAsAnIndexedJob(t *testing.T) {
+	long(t)
 	var job struct {
 		Spec struct {
 			Completions int

@@ -9,6 +9,7 @@ import (
 
 // One of each kind, as people read it.
 func TestExplain(t *testing.T) {
+	long(t)
 	for _, name := range []string{"B13", "ack-before-sync", "ME-belief", "lesson-deposed", "config-agreement", "recipe-semaphore", "program stood still", "pause", "unsynced"} {
 		r := zoobreak(t, append([]string{"explain"}, strings.Fields(name)...)...)
 		require.Zero(t, r.code, r.err)

@@ -122,6 +122,7 @@ func visible(o *outcome.Outcome) []outcome.Finding {
 // A seed that branches is taken wherever a seed is; what is kept of it replays, and a
 // finding in it is shrunk and repeated like any other.
 func TestASeedThatBranches(t *testing.T) {
+	long(t)
 	dir := t.TempDir()
 	r := zoobreakIn(t, dir, "run", "servers", "--seed", "42@1500:7", "--json", "--out", "out")
 	require.Zero(t, r.code, r.err)
@@ -164,6 +165,7 @@ func edit(t *testing.T, path string, change func(o object)) {
 // The life of a finding: it is hunted, kept, replayed in a new process, shrunk again; and a
 // replay that runs differently is an error of its own.
 func TestTheLifeOfAFinding(t *testing.T) {
+	long(t)
 	dir := t.TempDir()
 	seeds := fmt.Sprintf("%d..%d", losing().seed-5, losing().seed+10)
 	r := zoobreakIn(t, dir, "hunt", "servers", "--bug", "ack-before-sync", "--seeds", seeds, "--keep-going", "--out", "found", "--json")

@@ -258,3 +258,11 @@ func TestUsageErrors(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, left, 1, "nothing was written")
 }
+
+// long leaves out, under -short, a test that takes seconds in other processes. The race detector would not look into those.
+func long(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
+}

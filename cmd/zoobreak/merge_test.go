@@ -11,6 +11,7 @@ import (
 
 // A hunt in three shards, merged, prints the table and ends with the code of one hunt.
 func TestShardsMergeToOneHunt(t *testing.T) {
+	long(t)
 	dir := t.TempDir()
 	hunt := []string{"hunt", "register", "--bug", "deposed-serves", "--seeds", "1..180"}
 	whole := zoobreakIn(t, dir, append(hunt, "--keep-going")...)
@@ -43,6 +44,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 
 // A campaign is not clean as long as a shard is missing.
 func TestMergeOfTooLittleIsUndecided(t *testing.T) {
+	long(t)
 	dir := t.TempDir()
 	for _, shard := range []string{"1", "2"} {
 		r := zoobreakIn(t, dir, "hunt", "servers", "--seeds", "1..120", "--shard", shard+"/2", "--result", shard+".json")

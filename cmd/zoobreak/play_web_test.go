@@ -12,6 +12,7 @@ import (
 
 // Somebody breaks a lock by clicking, and reads what has happened.
 func TestPlayInABrowser(t *testing.T) {
+	long(t)
 	program := browser.Find()
 	if program == "" {
 		t.Skip("there is no Chromium on this machine")

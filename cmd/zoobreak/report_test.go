@@ -54,6 +54,7 @@ func TestReportForToolsOfOthers(t *testing.T) {
 
 // What continuous integration shows of a hunt: each check, and the story of what it found.
 func TestHuntForJUnit(t *testing.T) {
+	long(t)
 	dir := t.TempDir()
 	r := zoobreakIn(t, dir, "hunt", "naive-b13", "naive-b13-fixed", "--seeds", "7..7", "--keep-going", "--junit", "junit.xml")
 	require.Equal(t, 1, r.code, r.err)
@@ -91,6 +92,7 @@ func TestReportSaysWhichFileIsWrong(t *testing.T) {
 
 // What a finding hangs on is found out by leaving it out, and the way around a mistake holds.
 func TestAnalyse(t *testing.T) {
+	long(t)
 	dir := kept(t)
 	r := zoobreak(t, "analyse", dir, "--json")
 	require.Zero(t, r.code, r.err)

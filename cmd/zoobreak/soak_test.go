@@ -11,6 +11,7 @@ import (
 
 // A soak goes on with the seed after the last one in its ledger, and its report adds up.
 func TestASoakGoesOnWhereItsLedgerEnds(t *testing.T) {
+	long(t)
 	ledger := filepath.Join(t.TempDir(), "soak.jsonl")
 	for range 2 {
 		r := zoobreakIn(t, ".", "soak", "servers-calm", "--seeds", "3", "--ledger", ledger)

@@ -18,6 +18,7 @@ import (
 
 // Ui begins before there is anything to see, shows what a hunt leaves, and ends when it is told to.
 func TestUIShowsAHunt(t *testing.T) {
+	long(t)
 	dir := t.TempDir()
 	c := exec.Command(binary, "ui")
 	c.Dir = dir

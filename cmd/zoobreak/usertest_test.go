@@ -105,6 +105,7 @@ func goTestIn(dir string, args ...string) (string, error) {
 // What somebody's own test has found is replayed, shrunk, handed on, and tried with other versions, as what is found in a
 // built-in scenario is.
 func TestPlansOfSomebodysTest(t *testing.T) {
+	long(t)
 	dir := shopping(t)
 	out, err := goTestIn(dir, "-run", "TestShop")
 	require.Error(t, err, out)
@@ -123,9 +124,6 @@ func TestPlansOfSomebodysTest(t *testing.T) {
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, "the plan is for the test TestShop of the package example.org/shopping, which is not in the module here")
 
-	if testing.Short() {
-		return // what follows builds the test five times more
-	}
 	r = zoobreakIn(t, dir, "versions", plans[0], "--module", "example.org/shop", "v1.0.0", "v1.1.0", "v3.0.0")
 	require.Equal(t, 1, r.code, r.err)
 	require.Regexp(t, `(?m)^v1\.0\.0 +fails +ME-effect.*\nv1\.1\.0 +fixed .*\nv3\.0\.0 +unknown .*v3\.0\.0`, r.out)

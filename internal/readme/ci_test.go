@@ -96,6 +96,7 @@ func checkout(t *testing.T) (dir string) {
 
 // On a pull request a failure is an annotation, a summary, a report and a plan.
 func TestThePullRequestWorkflow(t *testing.T) {
+	long(t)
 	dir, tmp := checkout(t), t.TempDir()
 	out, err := jobsOf(t, "github-pull-request.yml")["test"].step(t, dir, tmp)
 	require.Error(t, err, out)
@@ -109,6 +110,7 @@ func TestThePullRequestWorkflow(t *testing.T) {
 
 // At night two machines find the same; put together that is one plan, and it fails.
 func TestTheNightlyWorkflow(t *testing.T) {
+	long(t)
 	jobs := jobsOf(t, "github-nightly.yml")
 	merged := checkout(t)
 	for range 2 {
@@ -117,9 +119,6 @@ func TestTheNightlyWorkflow(t *testing.T) {
 		require.Error(t, err, out)
 		copied, err := exec.Command("cp", "-r", filepath.Join(dir, "careless", "testdata"), filepath.Join(merged, "careless")).CombinedOutput()
 		require.NoError(t, err, string(copied))
-		if testing.Short() {
-			return
-		}
 	}
 	out, err := jobs["merge"].step(t, merged, t.TempDir())
 	require.Error(t, err)
@@ -129,6 +128,7 @@ func TestTheNightlyWorkflow(t *testing.T) {
 
 // GitLab gets the output of go test through gotestsum, which is not fetched here.
 func TestTheGitLabJob(t *testing.T) {
+	long(t)
 	j := jobsOf(t, "gitlab.yml")["coordination"]
 	require.Len(t, j.Script, 1)
 	rest, found := strings.CutPrefix(j.Script[0], "go run gotest.tools/gotestsum@v1.13.0 --junitfile report.xml -- ")

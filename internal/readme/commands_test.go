@@ -101,3 +101,11 @@ func TestExitCodes(t *testing.T) {
 		require.Contains(t, table, fmt.Sprintf("\n| %d | ", c.code))
 	}
 }
+
+// long leaves out, under -short, a test that builds a module of its own, or hunts.
+func long(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("it runs the go command, or a hunt")
+	}
+}

@@ -27,6 +27,7 @@ var made = regexp.MustCompile("(?ms)^```(console|go)([^\n]*)\n(.*?)^```$")
 
 // The pages of the course show what their commands print today, and the code that they are about.
 func TestCourse(t *testing.T) {
+	long(t)
 	pages, err := filepath.Glob(course + "/*.md")
 	require.NoError(t, err)
 	require.NotEmpty(t, pages)

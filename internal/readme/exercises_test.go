@@ -9,6 +9,7 @@ import (
 
 // Each exercise of the course fails as it is given, and its solution does not.
 func TestExercises(t *testing.T) {
+	long(t)
 	try := func(tags string) string {
 		c := exec.Command("go", "test", "-count=1", "-v", "-tags", tags, "./docs/course/exercises")
 		c.Dir = root

@@ -16,9 +16,7 @@ const gap = "<!-- internal/readme breaks this block, and mends it -->\n```go\n"
 // The lock of docs/go-test.md that looks first and watches then fails with a small plan, fails again in the module that is
 // exported, and passes with the fix that stands there.
 func TestTheGapBetweenLookingAndWatching(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it builds three tests in modules of their own")
-	}
+	long(t)
 	text := document(t, "docs/go-test.md")
 	block := goBlock(t, text, gap)
 	dir := moduleOf(t, block)

@@ -67,6 +67,7 @@ const replays = 3
 
 // The ordinary test of docs/zooserver.md passes, and its fault fires: without that it would fail.
 func TestOrdinaryTest(t *testing.T) {
+	long(t)
 	block := goBlock(t, document(t, "docs/zooserver.md"), ordinary)
 	dir := moduleOf(t, block)
 	out, err := inModule(dir, "test", "-count=1", "-v")
@@ -80,6 +81,7 @@ func TestOrdinaryTest(t *testing.T) {
 
 // The program of docs/recipes.md is served, and gets its lock.
 func TestProgramOfOurs(t *testing.T) {
+	long(t)
 	out, err := inModule(moduleOf(t, goBlock(t, document(t, "docs/recipes.md"), ours)), "test", "-count=1", "-v")
 	require.NoError(t, err, out)
 	require.Regexp(t, `what the lock protects is told the token 0x\w+`, out)

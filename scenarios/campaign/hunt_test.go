@@ -173,6 +173,9 @@ func result(t *testing.T, s campaign.Summary, found []campaign.Found) string {
 // However many workers there are, and however they take turns, the campaign and its
 // findings are the same.
 func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it hunts and shrinks several times")
+	}
 	for name, config := range map[string]func(*testing.T, int) campaign.Config{
 		"clean": func(t *testing.T, n int) campaign.Config {
 			return campaign.Config{Scenarios: []*scenarios.Scenario{servers(), idler()}, From: 1, To: 20, Pool: newPool(t, n)}

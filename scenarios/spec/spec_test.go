@@ -53,6 +53,9 @@ func TestThePublishedSchemaIsUpToDate(t *testing.T) {
 
 // Every built-in scenario can be said as data: the schema admits it, and what is read back draws the same plans.
 func TestEveryBuiltInScenarioIsData(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it reads hundreds of scenarios")
+	}
 	schema := validator(t)
 	for _, s := range library.All() {
 		text, err := json.MarshalIndent(Of(s), "", "  ")
