@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/signal"
 	"runtime"
 	"slices"
 	"sync"
@@ -121,6 +122,7 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 
 // serve is this test as a worker; it does not return.
 func serve(t *testing.T, s *scenarios.Scenario) {
+	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
 	err := worker.Serve(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil })
 	if err != nil {
 		t.Log(err)

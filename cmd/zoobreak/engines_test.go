@@ -35,8 +35,9 @@ func huntByScript(t *testing.T, name string) {
 }
 
 func TestAHuntByGNUParallel(t *testing.T) {
-	if _, err := exec.LookPath("parallel"); err != nil || testing.Short() {
-		t.Skip("it needs GNU parallel, and some seconds")
+	long(t)
+	if exec.Command("parallel", "--version").Run() != nil { // that of moreutils has none
+		t.Skip("it needs GNU parallel")
 	}
 	huntByScript(t, "parallel.sh")
 }
@@ -70,9 +71,9 @@ func TestAHuntAsAnIndexedJob(t *testing.T) {
 	pod, dir := job.Spec.Template.Spec.Containers[0], t.TempDir()
 	for i := range job.Spec.Completions {
 		env := []string{fmt.Sprint("JOB_COMPLETION_INDEX=", i), pod.Env[0].Name + "=" + pod.Env[0].Value}
+		require.NotZero(t, onPath(t, dir, env, append(pod.Command, "no-such-scenario")...).code)
 		r := onPath(t, dir, env, append(pod.Command, smallHunt...)...)
 		require.Zero(t, r.code, r.err)
-		require.NotZero(t, onPath(t, dir, env, append(pod.Command, "no-such-scenario")...).code)
 	}
 	r := onPath(t, dir, nil, "sh", "-c", "zoobreak merge shards/*.json")
 	require.Contains(t, r.out, allMerged)

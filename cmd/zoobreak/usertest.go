@@ -77,8 +77,9 @@ func buildTest(t *usertest.Test) (binary string, err error) {
 	if err != nil {
 		cache = os.TempDir()
 	}
-	binary = filepath.Join(cache, "zoobreak", "tests", fmt.Sprintf("%x.test", sha256.Sum256([]byte(t.Dir))))
-	args := []string{"test", "-c", "-o", binary, "."}
+	binary = filepath.Join(cache, "zoobreak", "tests", fmt.Sprintf("%x.test", sha256.Sum256(fmt.Append(nil, t.Dir, guest.Exact))))
+	built := fmt.Sprint(binary, ".", os.Getpid()) // other shards may be running the last one
+	args := []string{"test", "-c", "-o", built, "."}
 	c := exec.Command("go", args...)
 	c.Dir = t.Dir
 	if guest.Exact {
@@ -90,6 +91,9 @@ func buildTest(t *usertest.Test) (binary string, err error) {
 	}
 	if out, err := c.CombinedOutput(); err != nil {
 		return "", usage("the test %s of %s does not build: %v\n%s", t.Name, t.Path, err, out)
+	}
+	if err := os.Rename(built, binary); err != nil {
+		return "", internal(err)
 	}
 	function, _, _ := strings.Cut(t.Name, "/")
 	if out, err := exec.Command(binary, "-test.list=^"+function+"$").Output(); err != nil || strings.TrimSpace(string(out)) != function {

@@ -24,8 +24,8 @@ spec:
             # A pod that replaces an evicted one goes on where that was. One that has a verdict, whichever, is not run again.
             - |
               i=$((JOB_COMPLETION_INDEX + 1))
-              mkdir -p shards
-              zoobreak hunt "$@" --shard "$i/$SHARDS" --workers 2 --resume --out "shards/$i" --result "shards/$i.json" || [ $? -le 2 ]
+              mkdir -p shards && rm -f "shards/$i.json"
+              zoobreak hunt "$@" --shard "$i/$SHARDS" --workers 2 --resume --out "shards/$i" --result "shards/$i.json" || [ -e "shards/$i.json" ]
             - hunt
           args: ["recipe-*", --seeds, 1..20000]
           resources:

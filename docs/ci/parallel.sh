@@ -7,6 +7,7 @@
 set -eu
 : "${SHARDS:=4}"
 mkdir -p shards
+rm -f shards/*.json # of an earlier hunt
 
 # A shard that finds something fails, and merge says which are missing. Its exit code is this script's.
 seq "$SHARDS" | parallel --quote zoobreak hunt "$@" --shard "{}/$SHARDS" --workers 1 --resume --out 'shards/{}' --result 'shards/{}.json' >shards/hunts.txt || true

@@ -8,6 +8,7 @@
 set -eu
 : "${SHARDS:=4}"
 mkdir -p shards
+rm -f shards/*.json # of an earlier hunt
 
 array=$(sbatch --parsable --requeue --array="1-$SHARDS" --job-name=zoobreak --output=shards/%a.txt /dev/stdin "$@" <<'TASK'
 #!/bin/sh

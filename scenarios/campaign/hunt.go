@@ -192,8 +192,9 @@ type job struct {
 
 type result struct {
 	worker.Answer
-	recalled bool // from the journal
-	err      error
+	request   uint64 // its digest
+	journaled bool   // the journal has an entry in its place already
+	err       error
 }
 
 // search keeps the workers busy and takes the outcomes in the order of the jobs.

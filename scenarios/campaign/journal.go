@@ -7,11 +7,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
+	"hash/fnv"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -19,8 +22,8 @@ import (
 // is told the same; so one that was cut off is resumed by beginning anew, with the journal answering for as long as it
 // can. Counts, findings and what a strategy has learnt come back by the code that made them.
 //
-// It is a directory of pages, each of which appears whole: a crash costs the last few seconds. A nil
-// Journal knows nothing and keeps nothing.
+// It is a directory of pages, which count up to the first that is missing or damaged: a crash costs the last
+// few seconds. Whatever is in doubt is run again. A nil Journal knows nothing and keeps nothing.
 type Journal struct {
 	// Every is how often a page is written. It may be changed before the hunt.
 	Every time.Duration
@@ -30,7 +33,7 @@ type Journal struct {
 
 	// Of the goroutine that starts runs.
 	read     int
-	recalled []worker.Answer
+	recalled []entry
 
 	// Of the one that takes their outcomes.
 	pages   int
@@ -38,11 +41,22 @@ type Journal struct {
 	written time.Time
 }
 
+// entry is an answer, and a digest of what was asked: two hunts that write to one journal put its pages out of step.
+type entry struct {
+	Request uint64        `json:"request"`
+	Answer  worker.Answer `json:"answer"`
+}
+
+// answers reports whether the entry stands for a run. A worker that was lost may have gone down with its hunt.
+func (e entry) answers(request uint64) bool {
+	return e.Request == request && !slices.ContainsFunc(e.Answer.Outcome.Checks, func(c outcome.Check) bool { return c.Name == "worker" })
+}
+
 // OpenJournal opens that of a hunt under its output directory. Build tells the program that runs the plans from all others:
 // what one has answered says nothing of the next. Unless the hunt is to resume, what was there is dropped.
 func OpenJournal(out, build string, c Config, resume bool) (*Journal, error) {
 	id := sha256.New()
-	fmt.Fprintln(id, build, c.From, c.Only, c.Shard, c.Strategy, c.Bugs, c.Schedule)
+	fmt.Fprintln(id, build, c.From, c.To, c.For, c.KeepGoing, c.Only, c.Shard, c.Strategy, c.Bugs, c.Schedule)
 	for _, s := range c.Scenarios {
 		fmt.Fprintln(id, s.Name)
 	}
@@ -50,14 +64,11 @@ func OpenJournal(out, build string, c Config, resume bool) (*Journal, error) {
 	if !resume {
 		return j, j.Remove()
 	}
-	for ; ; j.old++ {
-		if _, err := os.Stat(j.page(j.old)); errors.Is(err, fs.ErrNotExist) {
-			j.pages = j.old
-			return j, nil
-		} else if err != nil {
-			return nil, err
-		}
+	for j.unpack(j.old) != nil {
+		j.old++
 	}
+	j.pages = j.old
+	return j, nil
 }
 
 // Resumes reports whether anything is known already.
@@ -71,10 +82,11 @@ func (j *Journal) page(n int) string { return filepath.Join(j.dir, fmt.Sprintf("
 // start asks for the next run of a hunt, unless its answer is known, and calls over when the result is there.
 func (j *Journal) start(r Runner, q worker.Request, over func()) chan result {
 	c := make(chan result, 1)
-	x := j.recall()
+	e, there := j.recall()
 	go func() {
 		defer over()
-		if !x.recalled {
+		x := result{Answer: e.Answer, request: digestOf(q), journaled: there}
+		if !there || !e.answers(x.request) {
 			x.Answer, x.err = r.Ask(q)
 		}
 		c <- x
@@ -82,48 +94,47 @@ func (j *Journal) start(r Runner, q worker.Request, over func()) chan result {
 	return c
 }
 
-func (j *Journal) recall() result {
-	for j != nil && len(j.recalled) == 0 && j.read < j.old {
-		var err error
-		if j.recalled, err = readPage(j.page(j.read)); err != nil {
-			return result{recalled: true, err: fmt.Errorf("%s: %w; remove it, and the hunt resumes from there", j.page(j.read), err)}
-		}
-		j.read++
-	}
-	if j == nil || len(j.recalled) == 0 {
-		return result{}
-	}
-	x := result{Answer: j.recalled[0], recalled: true}
-	j.recalled = j.recalled[1:]
-	return x
+func digestOf(q worker.Request) uint64 {
+	h := fnv.New64a()
+	fmt.Fprintf(h, "%s %v %s", q.Scenario, q.Seed, q.Plan)
+	return h.Sum64()
 }
 
-func readPage(file string) ([]worker.Answer, error) {
-	packed, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
+// recall returns the next entry of the hunt that is resumed.
+func (j *Journal) recall() (e entry, there bool) {
+	for ; j != nil && len(j.recalled) == 0 && j.read < j.old; j.read++ {
+		var page []entry
+		if json.Unmarshal(j.unpack(j.read), &page) == nil {
+			j.recalled = page
+		}
 	}
+	if j == nil || len(j.recalled) == 0 {
+		return e, false
+	}
+	e, j.recalled = j.recalled[0], j.recalled[1:]
+	return e, true
+}
+
+// unpack returns the text of a page, or nil if that is not there, whole and with the right checksum.
+func (j *Journal) unpack(page int) []byte {
+	packed, _ := os.ReadFile(j.page(page))
 	r, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
-		return nil, err
+		return nil
 	}
-	var text bytes.Buffer
-	if _, err := text.ReadFrom(r); err != nil { // to its end, where the checksum is
-		return nil, err
+	text, err := io.ReadAll(r)
+	if err != nil {
+		return nil
 	}
-	var all []worker.Answer
-	if err := json.Unmarshal(text.Bytes(), &all); err != nil {
-		return nil, err
-	}
-	return all, nil
+	return text
 }
 
 // keep adds the next result, and returns what is wrong with it, or with keeping it.
 func (j *Journal) keep(x result) error {
-	if j == nil || x.recalled || x.err != nil {
+	if j == nil || x.journaled || x.err != nil {
 		return x.err
 	}
-	line, err := json.Marshal(x.Answer)
+	line, err := json.Marshal(entry{x.request, x.Answer})
 	if j.fresh = append(j.fresh, line); err != nil || time.Since(j.written) < j.Every {
 		return err
 	}

@@ -49,24 +49,37 @@ func TestAHuntIsResumed(t *testing.T) {
 	}
 }
 
-func TestADamagedJournalIsNamed(t *testing.T) {
-	c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 3, Pool: newPool(t, 1)}, t.TempDir()
+// What is damaged, or stands in the place of something else, is run again.
+func TestADamagedJournalCostsOnlyRuns(t *testing.T) {
+	c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 4, Pool: newPool(t, 1)}, t.TempDir()
 	first, err := journaled(t, c, out, "", 0)
 	require.NoError(t, err)
 	pages, err := filepath.Glob(filepath.Join(out, "journal-*", "*"))
 	require.NoError(t, err)
-	require.NoError(t, os.Truncate(pages[1], 40))
-	_, err = journaled(t, c, out, "", 0)
-	require.EqualError(t, err, pages[1]+": unexpected EOF; remove it, and the hunt resumes from there")
-
-	require.NoError(t, os.Remove(pages[1]))
+	require.NoError(t, os.Rename(pages[3], pages[1]))
+	require.NoError(t, os.Truncate(pages[2], 40))
 	again, err := journaled(t, c, out, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, first[0], again[0])
-	require.Equal(t, first[2].Digest, again[2].Digest)
+	for i := range first {
+		require.Equal(t, first[i].Digest, again[i].Digest, i)
+	}
 
 	j, err := campaign.OpenJournal(out, "", c, false)
 	require.NoError(t, err)
 	require.False(t, j.Resumes())
 	require.NoFileExists(t, pages[0], "a hunt that is not to resume begins anew")
+}
+
+// Workers that went down with their hunt are no finding of the one that resumes it.
+func TestALostWorkerIsAskedAgain(t *testing.T) {
+	c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 1, Pool: newPool(t, 1)}, t.TempDir()
+	c.Pool.Abort()
+	lost, err := journaled(t, c, out, "", 1)
+	require.NoError(t, err)
+	require.Equal(t, "worker-crashed", lost[0].Seen[0].Rule)
+	c.Pool = newPool(t, 1)
+	again, err := journaled(t, c, out, "", 0)
+	require.NoError(t, err)
+	require.Empty(t, again[0].Seen)
 }
