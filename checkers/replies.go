@@ -31,6 +31,9 @@ func Replies(cfg model.Config, address func(client int) string) Checker {
 		c.judgeHandshakes()
 		c.order()
 		c.judgeOwners()
+		if !c.knowsAll() {
+			return
+		}
 		c.run()
 		c.judgeLives()
 		c.judgeOwn()

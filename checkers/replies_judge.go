@@ -3,6 +3,7 @@ package checkers
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
@@ -100,7 +101,18 @@ func replyText(r wire.Reply, err error) string {
 	if err != nil {
 		return fmt.Sprintf("with bytes that are no reply (%v)", err)
 	}
-	return fmt.Sprintf("%+v", r)
+	return brief(fmt.Sprintf("%+v", r))
+}
+
+// unset is a field, as fmt prints it, that says nothing. A reply has those of all kinds of replies.
+var unset = regexp.MustCompile(` (?:\w+:(?:0|0x0|\[\]|\{Czxid:0x0\})?|AddWatch:ok)([ }])`)
+
+// brief leaves them out.
+func brief(reply string) string {
+	for unset.MatchString(reply) {
+		reply = unset.ReplaceAllString(reply, "$1")
+	}
+	return reply
 }
 
 // judgeEvents judges that those came which the model fired, in order, and each when its

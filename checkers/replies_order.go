@@ -61,6 +61,28 @@ func (c *court) order() {
 	slices.SortFunc(c.txns, func(a, b *txn) int { return int(a.zxid - b.zxid) })
 }
 
+// knowsAll reports whether somebody has told of each transaction. If not, the model cannot be brought to the servers' state,
+// and nothing is decided:
+//
+//  1. A server that is to lead sends a state, and behind it the end of its log, which nobody has applied.
+//  2. The learners install both as one, and tell only where that ends.
+//  3. One of them leads in its place, and sends it the whole as a state.
+func (c *court) knowsAll() bool {
+	for i := range c.evidence.Facts {
+		f := &c.evidence.Facts[i]
+		if f.Kind != history.Restored || f.Zxid == 0 || slices.ContainsFunc(c.txns, func(t *txn) bool { return t.zxid == f.Zxid }) {
+			continue
+		}
+		if slices.ContainsFunc(c.evidence.Facts, func(l history.Fact) bool {
+			return l.Kind == history.Established && l.Zxid.Epoch() == f.Zxid.Epoch() && l.Zxid >= f.Zxid
+		}) {
+			c.Undecided(fmt.Sprintf("transaction %s came to all servers within a state, and none has said what it was", f.Zxid))
+			return false
+		}
+	}
+	return true
+}
+
 // asked judges that a transaction was asked for, once.
 func (c *court) asked(t *txn) {
 	own := t.fact.Xid == 0 && (t.fact.Note != wire.OpError.String() || t.bySession())

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -521,4 +522,21 @@ func TestWhatIsCountedOfReplies(t *testing.T) {
 		writeRefused: 1, multiFailed: 1, eventTold: 1, sessionMoved: 2, sessionEnded: 1, sessionRanOut: 1,
 		readReadOnly: 1, writtenReadOnly: 1, ownSessionUsed: 2, syncAnswered: 1,
 	}, got.Threats)
+}
+
+// A transaction of which no server has told leaves the answers undecided, if it is in a leader's history.
+func TestATransactionThatCameWithinAState(t *testing.T) {
+	for behind, want := range map[wire.Zxid]outcome.Verdict{0: outcome.Pass, 1: outcome.Unknown, 1 << 32: outcome.Pass} {
+		s := newEnsemble()
+		s.connects(1, 1).does(create("/a", 0))
+		s.fact(history.Restored, 3, history.Fact{Zxid: s.last})
+		s.fact(history.Restored, 2, history.Fact{Zxid: s.last + 1})
+		s.fact(history.Established, 3, history.Fact{Epoch: 3, Zxid: s.last + behind})
+		require.Equal(t, want, Replies(model.Config{}, func(int) string { return "" }).Check(&s.Log).Verdict, behind)
+	}
+}
+
+func TestAReplyIsToldWithoutWhatIsUnset(t *testing.T) {
+	r := wire.Reply{Xid: 7, Zxid: 16, Results: []wire.Result{{Type: wire.OpError, Err: wire.NoNode}}}
+	require.Equal(t, "{Xid:7 Zxid:0x10 Err:ok Results:[{Type:error Err:no node}]}", brief(fmt.Sprintf("%+v", r)))
 }

@@ -2,7 +2,6 @@ package scenarios_test
 
 import (
 	"os"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -49,6 +48,10 @@ var found = map[string]string{
 	// A client comes to a follower twice while the way to the leader is slow, and is let in by the
 	// answer that was meant for its first connection: see node.revalidated.
 	"let-in-by-an-older-answer.json": "O17-session-owner: late",
+
+	// The end of a log comes to all servers within a state, and none says what it was. The model
+	// of replies went on without it, and called a right answer wrong: see checkers.knowsAll.
+	"history-within-a-state.json": "O12-multi-atomic",
 }
 
 // What was found once stays fixed; and the plans are still worth running: every fault in
@@ -65,8 +68,8 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 		for _, f := range out.Faults {
 			require.Positive(t, f.Mattered, "%s: %s", file.Name(), f.Clause)
 		}
-		if out.Verdict != outcome.Pass { // a shrunk plan may do too little for a campaign
-			require.True(t, strings.HasSuffix(out.Reason, "operations succeeded, the scenario demands 10"), out.Reason)
+		if out.Verdict != outcome.Pass { // a shrunk plan may do too little for a campaign, or leave too little evidence
+			require.Regexp(t, "operations succeeded, the scenario demands 10$|came to all servers within a state", out.Reason)
 		}
 	}
 }

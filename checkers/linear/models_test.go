@@ -382,9 +382,10 @@ var chapters = []chapter{
 		s.refused(at("/it/x", call(1, 2, "create", "b", 0)), wire.NoNode)
 	}, "create"},
 	{Subtree(), "what is only logged, or was refused at a second try, says nothing", func(s *story) {
-		logged, again := call(1, 2, "children", "x", 0), at("/it/x", call(1, 3, "create", "b", 0))
+		logged, again := call(1, 2, "delete", "", 0), at("/it/x", call(1, 3, "create", "b", 0))
 		logged.Kind, again.Code = history.Note, wire.NoNode
-		s.did(call(1, 1, "create", "a", 0), logged)
+		s.did(call(1, 1, "create", "a", 0))
+		s.refused(logged, wire.NotEmpty)
 		s.unsure(again)
 	}, ""},
 	{Subtree(), "a create is refused in another one", func(s *story) {

@@ -34,7 +34,7 @@ func TestWhoIsAskedForALock(t *testing.T) {
 	judged(t, Revocation(), held+"B does revoke /lock\n A is asked for /lock 1\n A releases /lock")
 	judged(t, Revocation(), held+"B does revoke /lock\n 3s\n A releases /lock", "REVOKE: the holder is not told")
 	judged(t, Revocation(), held+"B does revoke /lock\n 800ms\n A releases /lock", "REVOKE: the holder is not told") // it had just a second
-	judged(t, Revocation(), held+"B does revoke /lock\n A releases /lock") // it had hardly time
+	judged(t, Revocation(), held+"B does revoke /lock\n A releases /lock")                                           // it had hardly time
 	judged(t, Revocation(), held+"fault isolate client 1\n B does revoke /lock\n 3s\n A releases /lock")
 	judged(t, Revocation(), "B does revoke /lock\n"+held+"A is asked for /lock 1", "REVOKE: who came later is told")
 }
