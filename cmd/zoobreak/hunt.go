@@ -118,6 +118,10 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 
 // prepare returns the campaign that the command line asks for, with its workers.
 func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, err error) {
+	first := func() {}
+	if tours(c, args) {
+		first = func() { foretaste(c, cfg.Scenarios, f.out) }
+	}
 	if len(args) == 0 {
 		args, f.keepGoing = []string{"lock"}, true
 	}
@@ -131,7 +135,7 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 	if cfg, err = f.config(hunted); err != nil {
 		return cfg, err
 	}
-	if err := exactly(c, hunted...); err != nil {
+	if err := exactlyAfter(first, c, hunted...); err != nil {
 		return cfg, err
 	}
 	if test != nil {

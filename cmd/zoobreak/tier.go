@@ -44,6 +44,11 @@ func parseTier(text string) (tier, error) {
 // exactly sees to it that guests, if there are any in the scenarios, run in tier B: a copy of this
 // program that is built for it takes over. Where that is impossible it says why, and returns.
 func exactly(c *cobra.Command, chosen ...*scenarios.Scenario) error {
+	return exactlyAfter(func() {}, c, chosen...)
+}
+
+// exactlyAfter does something first if the copy has yet to be built, which takes up to a minute.
+func exactlyAfter(first func(), c *cobra.Command, chosen ...*scenarios.Scenario) error {
 	text, _ := c.Flags().GetString("tier")
 	t, err := parseTier(text)
 	hasGuests := func(s *scenarios.Scenario) bool { return s.Guest != nil }
@@ -55,7 +60,7 @@ func exactly(c *cobra.Command, chosen ...*scenarios.Scenario) error {
 	case guest.Exact || t == tierA:
 		return nil
 	}
-	return fallBack(t, becomeExact())
+	return fallBack(t, becomeExact(first))
 }
 
 // fallBack is the end of an attempt at tier B that failed.
@@ -68,12 +73,13 @@ func fallBack(t tier, err error) error {
 }
 
 // becomeExact returns only if it fails.
-func becomeExact() error {
+func becomeExact(first func()) error {
 	t, err := overlay.Prepare("")
 	if err != nil {
 		return err
 	}
 	file, err := t.Copy(mainPackage, func() {
+		first()
 		fmt.Fprintf(os.Stderr, "zoobreak: building an exact copy of this program, by %s; this is done once\n", t.Release)
 	})
 	if err != nil {

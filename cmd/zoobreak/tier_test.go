@@ -1,6 +1,9 @@
 package main_test
 
 import (
+	"os/exec"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,6 +23,20 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	r = zoobreak(t, "run", "servers", "--seed", "1", "--tier", "B")
 	require.Equal(t, 0, r.code, "there are no guests: "+r.err)
 	require.Empty(t, r.err)
+}
+
+// The first hunt tells a finding before it builds its exact copy, which here has no place to go.
+func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
+	long(t)
+	built, err := exec.Command("go", "env", "GOCACHE").Output()
+	require.NoError(t, err)
+	cache := t.TempDir()
+	t.Setenv("GOCACHE", strings.TrimSpace(string(built)))
+	t.Setenv("XDG_CACHE_HOME", cache)
+	write(t, filepath.Join(cache, "zoobreak", "bin"), "")
+	r := zoobreakIn(t, "../..", "hunt", "--tier", "B", "--out", t.TempDir())
+	require.Contains(t, r.err, "building an exact copy")
+	require.Regexp(t, `(?s)^a first look at lock: .*\nME-effect \[limitation\].*tier A`, r.out)
 }
 
 func TestMistakesAboutTiers(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -24,6 +25,23 @@ const lessonSeeds = 100
 // tours reports whether somebody wants to see what there is: nothing says what to hunt, or for which program.
 func tours(c *cobra.Command, args []string) bool {
 	return len(args) == 0 && !slices.ContainsFunc([]string{"for", "bug", "schedule", "shard", "strategy", "result", "junit", "json"}, c.Flags().Changed)
+}
+
+// foretaste tells one lost update, on the stock runtime, so that who has just waited for one build has something to read
+// during the next. If that fails nothing is lost: the hunt behind it finds the same, or says what is wrong.
+func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
+	pool, err := newPool(1)
+	if err != nil {
+		return
+	}
+	defer pool.Close()
+	p := &printer{c: c, out: c.OutOrStdout(), dir: dir, started: time.Now()}
+	fmt.Fprintf(p.out, "a first look at %s: %s\n", lock[0].Name, lock[0].Summary)
+	campaign.Hunt(context.Background(), campaign.Config{
+		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
+		Confirm: confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
+	})
+	fmt.Fprintln(p.out)
 }
 
 // teach hunts each of the lessons until it shows what it is known to break. It says nothing of a library, so it is no
