@@ -11,7 +11,7 @@
 // The rules: nothing changes but the switch. Every bug is hunted in the same scenarios, by turns or as the
 // strategy divides the runs, with the seeds that come next; no scenario, knob or plan is made for one of them, and
 // the scenario that shows a bug best, which node/bugs names, is not used. A finding counts if its plan has none
-// without the switch. Every third bug, by name, is kept out of all tuning, and counted by itself.
+// without the switch. Every third bug, by name, is kept out of the tuning of strategies, and counted by itself.
 //
 // Start reading at: Bench.Measure.
 package zoo

@@ -3,6 +3,7 @@ package zoo
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/node/bugs"
@@ -20,12 +21,28 @@ does not know which one it is looking for makes of them.
 The page is made by a test, from the table beside the code and from the results that %s has stored
 (testdata/zoo.jsonl). **The rules**: nothing changes but the switch. Every bug is hunted in the same %d scenarios (%s), with the seeds that come
 next; nothing is made for one of them. A finding counts if its plan has none without the switch. Every third bug, by name, is kept
-out of all tuning: those have a star.
+out of the tuning of strategies: those have a star. The last five scenarios were written when it was known which bugs hunts had missed, starred ones too.
 
 *Runs* and *CPU* are to the first finding, of any rule: the median of several hunts, with the least and the most; - is a hunt
-that found nothing within its budget; *never reached* says that no server came to the line that the bug is about. *Size* is the faults and the operations that are left of the first plan after a short shrink. *Plan* is one that a test replays with the bug and
-without, and the rule that must notice it there.
+that found nothing within its budget. A bug is found if most hunts find it. *Wave* is how hard it was thought to be before any hunt; mistakes that ZooKeeper
+never made count with the third. *Size* is the faults and the operations that are left of the first plan after shrinking. *Faster than uniform* is over the bugs that take
+uniform 30 s or more; who misses one is taken to have found it at the end of its budget.
 
+`
+
+// elsewhere is what has no switch under its own name.
+const elsewhere = `
+## Without a switch of their own
+
+| of ZooKeeper | here |
+|---|---|
+| pull request 1848, a fix that model checking refuted | what it leaves is epoch-before-history |
+| pull request 1930, likewise | what it leaves is acks-before-history, to judge by the invariant that it breaks |
+| pull requests 1993 and 2111, likewise | what they leave is serves-unapplied, to judge by the same |
+| ZOOKEEPER-5010 | no cause is known besides stale-saved-late and history-in-memory-first |
+| a read that is stamped with a zxid taken behind it | reads-show-committed: nothing comes between a read and its stamp in one step |
+| ZOOKEEPER-706 | none: it is a client's, which sends all its watches in one packet |
+| ZOOKEEPER-2819 | none: it takes servers that are started with different members, and plans cannot say that |
 `
 
 // WritePage writes what is known of every bug.
@@ -37,10 +54,14 @@ func (all Results) WritePage(w io.Writer) error {
 	}
 	fmt.Fprintf(&b, opening, "`zoobreak zoo`", len(names), strings.Join(names, ", "))
 	all.writeTotals(&b)
-	b.WriteString("| bug | who had it | found | runs | CPU s | rule | size | plan |\n|---|---|---|---|---|---|---|---|\n")
+	all.writeWaves(&b)
+	all.writeMissed(&b)
+	b.WriteString("\n## Each bug\n\n| bug | who had it | wave | found | runs | CPU s | rule | size |\n|---|---|---|---|---|---|---|---|\n")
 	for _, i := range bugs.All() {
 		all.writeBug(&b, i)
 	}
+	all.writeRecord(&b)
+	b.WriteString(elsewhere)
 	b.WriteString("\n## What they do\n\n")
 	for _, i := range bugs.All() {
 		fmt.Fprintf(&b, "- **%s**: %s.\n", i.Bug, i.Summary)
@@ -75,20 +96,64 @@ func (all Results) writeBug(b *strings.Builder, i bugs.Info) {
 	if Kept(i.Bug) {
 		star = " *"
 	}
-	plan := "-"
-	if i.Found() {
-		plan = fmt.Sprintf("[%s](../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
-	}
 	r, ok := all.best(i.Bug)
 	if !ok {
-		fmt.Fprintf(b, "| %s%s | %s | not hunted | | | | | %s |\n", i.Bug, star, i.Jira, plan)
+		fmt.Fprintf(b, "| %s%s | %s | %d | not hunted | | | | |\n", i.Bug, star, i.Jira, Wave(i.Bug))
 		return
 	}
-	found := fmt.Sprintf("%d of %d", r.Found(), len(r.Hunts))
-	if r.Found() == 0 && r.Reached() == 0 {
-		found += ", never reached"
+	fmt.Fprintf(b, "| %s%s | %s | %d | %d of %d | %v | %v | %s | %s |\n", i.Bug, star, i.Jira, Wave(i.Bug), r.Found(), len(r.Hunts), r.Runs(), r.Seconds(), r.Rules(), r.SizeText())
+}
+
+func ofPortfolio(r Result) bool { return r.Strategy == search.Portfolio }
+
+// writeWaves sums up what the portfolio has made of each wave.
+func (all Results) writeWaves(b *strings.Builder) {
+	b.WriteString("| wave | bugs | found by the portfolio | median CPU s | slowest | median size |\n|---|---|---|---|---|---|\n")
+	for wave := 1; wave <= len(waves)+1; wave++ {
+		some := all.Where(func(r Result) bool { return ofPortfolio(r) && Wave(r.Bug) == wave })
+		for _, t := range some.Totals() {
+			fmt.Fprintf(b, "| %d | %d | %d | %.2g | %.3g | %d |\n", wave, t.Bugs, t.Found, t.MedianCPU, t.SlowestCPU, some.medianSize())
+		}
 	}
-	fmt.Fprintf(b, "| %s%s | %s | %s | %v | %v | %s | %s | %s |\n", i.Bug, star, i.Jira, found, r.Runs(), r.Seconds(), r.Rules(), r.SizeText(), plan)
+	fmt.Fprintf(b, "\nThe portfolio's hunts were %s.\n", all.Where(ofPortfolio).Speed())
+}
+
+// medianSize is that of the plans that were shrunk, in faults and operations; 0 if none was.
+func (all Results) medianSize() int {
+	var sizes []int
+	for _, r := range all.Where(func(r Result) bool { return r.Size != nil }) {
+		sizes = append(sizes, r.Size.Faults+r.Size.Ops)
+	}
+	if slices.Sort(sizes); len(sizes) == 0 {
+		return 0
+	}
+	return sizes[len(sizes)/2]
+}
+
+func (all Results) writeMissed(b *strings.Builder) {
+	b.WriteString("\n## What most hunts miss\n\nThe reasons come from reading the servers; that a bug does no harm is not proved.\n\n")
+	b.WriteString("| bug | wave | CPU time of a hunt | runs that came to its line | why |\n|---|---|---|---|---|\n")
+	for _, r := range all.Where(ofPortfolio).Where(Result.Missed) {
+		_, why := recorded(r.Bug)
+		fmt.Fprintf(b, "| %s | %d | %v | %d | %s |\n", r.Bug, Wave(r.Bug), r.Budget, r.Reached(), why)
+	}
+}
+
+func (all Results) writeRecord(b *strings.Builder) {
+	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without; the link names the rule that must notice it.\n\n")
+	b.WriteString("| bug | introduced | found by | last found by the bench | plan |\n|---|---|---|---|---|\n")
+	for _, i := range bugs.All() {
+		by, last, plan := "-", "-", "-"
+		r, _ := all.best(i.Bug)
+		if n := slices.IndexFunc(r.Hunts, func(h Hunt) bool { return h.Found }); n >= 0 {
+			by, last = r.Hunts[n].By+" in "+r.Hunts[n].Scenario, fmt.Sprintf("%s, %.7s", r.Date, r.Commit)
+		}
+		if i.Found() {
+			plan = fmt.Sprintf("[%s](../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
+		}
+		since, _ := recorded(i.Bug)
+		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n", i.Bug, since, by, last, plan)
+	}
 }
 
 func (all Results) best(bug bugs.Bug) (Result, bool) {

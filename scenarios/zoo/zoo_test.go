@@ -73,7 +73,7 @@ func TestWhatHuntsFoundIsTheirMedian(t *testing.T) {
 func TestStrategiesAreCompared(t *testing.T) {
 	var all Results
 	for i, b := range bugs.All()[:5] {
-		all = all.With(result(b.Bug, search.Uniform, 8*(i+1))).With(result(b.Bug, search.Portfolio, 2*(i+1))).With(result(b.Bug, search.Portfolio, 4*(i+1)))
+		all = all.With(result(b.Bug, search.Uniform, 4*(i+8))).With(result(b.Bug, search.Portfolio, i+8)).With(result(b.Bug, search.Portfolio, 2*(i+8)))
 	}
 	totals := all.Totals()
 	require.Len(t, totals, 2)
@@ -82,6 +82,33 @@ func TestStrategiesAreCompared(t *testing.T) {
 	require.InDelta(t, 2, totals[0].Faster, 1e-9, "what is newer replaces what was known")
 	require.Equal(t, 5, totals[0].Compared)
 	require.Zero(t, totals[1].Faster)
+}
+
+// A miss counts as the whole budget, for whichever strategy; what both miss, and what is easy, does not count.
+func TestMissesAreCompared(t *testing.T) {
+	var all Results
+	for i, seconds := range [][2]int{{0, 15}, {30, 0}, {40, 10}, {0, 0}, {29, 1}} {
+		b := bugs.All()[i].Bug
+		all = all.With(result(b, search.Uniform, seconds[0])).With(result(b, search.Portfolio, seconds[1]))
+	}
+	require.Equal(t, 3, all.Totals()[0].Compared)
+	require.InDelta(t, 2, all.Totals()[0].Faster, 1e-9)
+}
+
+// The record knows every bug, and says of those that the portfolio misses, and of no others, why.
+func TestTheRecordIsComplete(t *testing.T) {
+	all, err := Load(stored)
+	require.NoError(t, err)
+	require.Equal(t, len(bugs.All()), strings.Count(record, "\n"))
+	for _, i := range bugs.All() {
+		since, why := recorded(i.Bug)
+		_, err := time.Parse(time.DateOnly, since)
+		require.NoError(t, err, i.Bug)
+		r, hunted := all.best(i.Bug)
+		require.Equal(t, hunted && r.Missed(), why != "", i.Bug)
+	}
+	_, err = bugs.Parse(strings.Fields(strings.Join(waves, " "))...)
+	require.NoError(t, err)
 }
 
 func TestResultsAreKept(t *testing.T) {
