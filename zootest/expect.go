@@ -14,10 +14,14 @@ import (
 // log (go test -v), and its report where those of failures are.
 func Expect(signature string) Option { return func(h *hunt) { h.expected = signature } }
 
+// tries is how often a saved plan may miss what is expected before another is hunted in its place. In tier A it does now and then, and
+// often under the race detector, which shuffles goroutines.
+const tries = 8
+
 // demand looks for what is expected: in the saved plans first, because one run is enough then.
 func (h *hunt) demand(ctx context.Context) {
 	h.t.Helper()
-	for _, file := range savedPlans(h.t.Name()) {
+	for _, file := range slices.Repeat(savedPlans(h.t.Name()), tries) {
 		if x := h.examine(file); x.state == campaign.Fails && h.expects(x.found.Finding) {
 			h.tellKeptAsExpected(x)
 			return
