@@ -126,6 +126,7 @@ consumers:
 
 screenshots:
 	go test -count=1 -run=InABrowser ./reports/page ./reports/ui ./reports/export ./cmd/zoobreak -pictures=$(CURDIR)/screenshots
+	go run ./cmd/zoobreak zoo --bug cut-unkept --bug closing-goes-on --strategy portfolio --strategy uniform --hunts 3 --plot screenshots/zoo.png
 
 zookeeper-clients:
 	scripts/zookeeper-clients.sh
