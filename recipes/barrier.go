@@ -2,7 +2,6 @@ package recipes
 
 import (
 	"context"
-	"errors"
 
 	"github.com/zoobreak/zoobreak/client"
 )
@@ -29,19 +28,7 @@ func NewBarrier(c client.Client, path client.Path) *Barrier { return &Barrier{c,
 
 // Shut shuts the gate.
 func (b *Barrier) Shut(ctx context.Context) error {
-	session := b.c.Session()
-	for {
-		err := again(ctx, b.c, session, func() error {
-			_, _, err := b.c.Create(ctx, b.path, nil, client.Persistent)
-			return ignore(err, client.ErrNodeExists)
-		})
-		if !errors.Is(err, client.ErrNoNode) {
-			return err
-		}
-		if err := makeDir(ctx, b.c, session, b.path.Parent()); err != nil { // E8
-			return err
-		}
-	}
+	return ensure(ctx, b.c, b.c.Session(), b.path, nil, client.Persistent)
 }
 
 // Open opens the gate.

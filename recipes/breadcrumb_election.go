@@ -25,7 +25,7 @@ import (
 // Errors: connection losses it survives. Breadcrumbs are changed in one Multi with a check that
 // the own candidacy is there, so no leader of the past changes them; a lost answer is resolved
 // by the nonce in them (E4). A Campaign that fails leaves no candidate behind (E9), and the
-// breadcrumb as it is, which is the safe side. When Lost fires the leader stops.
+// breadcrumb as it is, which is the safe side. When Lost fires the leader stops, and releases.
 type BreadcrumbElection struct {
 	c        client.Client
 	election *Election
@@ -70,9 +70,7 @@ func (a *Active) succeed(ctx context.Context) error {
 		case bytes.Equal(old, a.crumb):
 			return nil // an answer was lost
 		case there:
-			if _, identity, ok := bytes.Cut(old, []byte("\n")); ok {
-				err = a.e.fence(ctx, identity)
-			}
+			err = a.shutOut(ctx, old)
 		}
 		if err != nil {
 			return err
@@ -86,6 +84,22 @@ func (a *Active) succeed(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+// shutOut fences who has left a breadcrumb, if we still lead now that we have read it. Otherwise (1) we stand
+// still, and our session ends; (2) the next one leads; (3) we read its breadcrumb, and shut it out.
+func (a *Active) shutOut(ctx context.Context, crumb []byte) error {
+	err := again(ctx, a.e.c, a.p.session, func() error {
+		_, _, err := a.e.c.Get(ctx, a.p.path())
+		return err
+	})
+	if errors.Is(err, client.ErrNoNode) {
+		return ErrPlaceLost
+	}
+	if _, identity, ok := bytes.Cut(crumb, []byte("\n")); ok && err == nil {
+		return a.e.fence(ctx, identity)
+	}
+	return err
 }
 
 // read returns the breadcrumb.

@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// ChildrenCache shows the children of a node, with their data, without asking the service.
+// ChildrenCache shows the children of a node, with their data, without asking the service. It makes no nodes.
 //
 // Guarantee: that of NodeCache, for each child by itself. Two children may be of two moments;
 // what must be of one is in one node, or a Config.

@@ -73,7 +73,7 @@ func (l *ClockLease) Take(ctx context.Context, d time.Duration) (*Lease, error) 
 			t.end = end
 			return t, nil
 		case err != nil && !errors.Is(err, client.ErrBadVersion):
-			l.c.Runtime().Spawn("give back "+string(l.path), t.giveBack)
+			t.giveBack()
 			return nil, err
 		}
 		// Somebody was faster, or the lease was over before we knew that we had it.
@@ -81,9 +81,12 @@ func (l *ClockLease) Take(ctx context.Context, d time.Duration) (*Lease, error) 
 }
 
 // Renew makes the lease end d from now. If it returns ErrGrantLost, somebody else has had it.
-// On another error it ends when it would have.
+// On another error it ends at the earlier of the old end and the new one.
 func (t *Lease) Renew(ctx context.Context, d time.Duration) error {
 	end := t.l.now().Add(d)
+	if end.Before(t.end) {
+		t.end = end // others may read that, whatever becomes of the answer
+	}
 	err := t.write(ctx, record(t.nonce, end), t.version)
 	switch {
 	case err == nil:
@@ -103,7 +106,7 @@ func (t *Lease) Release(ctx context.Context) error {
 	t.end = time.Time{}
 	err := again(ctx, t.l.c, t.session, func() error { return t.clear(ctx) })
 	if err != nil {
-		t.l.c.Runtime().Spawn("give back "+string(t.l.path), t.giveBack)
+		t.giveBack()
 	}
 	return err
 }
@@ -112,14 +115,11 @@ func (t *Lease) Release(ctx context.Context) error {
 // name. Sync comes first: a lease that was released before the call counts for nothing.
 func (t *Lease) look(ctx context.Context) (busy bool, version int32, err error) {
 	l := t.l
-	err = again(ctx, l.c, t.session, func() error {
+	err = onNode(ctx, l.c, t.session, l.path, nil, func() error {
 		if err := l.c.Sync(ctx, l.path); err != nil {
 			return err
 		}
 		data, stat, err := l.c.Get(ctx, l.path)
-		if errors.Is(err, client.ErrNoNode) {
-			return l.create(ctx, t.session)
-		}
 		if err != nil {
 			return err
 		}
@@ -129,15 +129,6 @@ func (t *Lease) look(ctx context.Context) (busy bool, version int32, err error) 
 		return err
 	})
 	return busy, version, err
-}
-
-// create makes the node that says that nobody has the lease.
-func (l *ClockLease) create(ctx context.Context, session client.Session) error {
-	if err := makeDir(ctx, l.c, session, l.path.Parent()); err != nil {
-		return err
-	}
-	_, _, err := l.c.Create(ctx, l.path, nil, client.Persistent)
-	return ignore(err, client.ErrNodeExists)
 }
 
 // write replaces the record if it has the version, and finds out whether it did when the
@@ -182,14 +173,7 @@ func (t *Lease) compare(ctx context.Context, data []byte, version int32) (stat c
 }
 
 // giveBack ends what is ours of the lease, however long that takes.
-func (t *Lease) giveBack() {
-	c, ctx := t.l.c, context.Background()
-	for wait := pause; t.clear(ctx) != nil && !dead(c); wait = min(2*wait, longPause) {
-		if c.Runtime().Sleep(ctx, wait) != nil {
-			return
-		}
-	}
-}
+func (t *Lease) giveBack() { insist(t.l.c, "give back "+string(t.l.path), t.clear) }
 
 // clear empties the record if it names us: a version would not say so, since it starts again
 // with a node that is made again (S13). Sync comes first: what we have written may be on its

@@ -1,6 +1,7 @@
 package recipes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -76,27 +77,13 @@ func (f *Config) changes(old []string, version int32, entries map[string][]byte)
 	return ops
 }
 
-// names returns which entries there are, and makes the directory if there is none.
+// names returns which entries there are.
 func (f *Config) names(ctx context.Context, session client.Session) (names []string, stat client.Stat, err error) {
-	for {
-		err = again(ctx, f.c, session, func() (err error) {
-			names, stat, err = f.c.Children(ctx, f.dir)
-			return err
-		})
-		if !errors.Is(err, client.ErrNoNode) {
-			return names, stat, err
-		}
-		if err := makeDir(ctx, f.c, session, f.dir.Parent()); err != nil { // E8
-			return nil, client.Stat{}, err
-		}
-		err = again(ctx, f.c, session, func() error {
-			_, _, err := f.c.Create(ctx, f.dir, nil, client.Persistent)
-			return ignore(err, client.ErrNodeExists)
-		})
-		if err := ignore(err, client.ErrNoNode); err != nil { // the container was reaped
-			return nil, client.Stat{}, err
-		}
-	}
+	err = onNode(ctx, f.c, session, f.dir, nil, func() (err error) {
+		names, stat, err = f.c.Children(ctx, f.dir)
+		return err
+	})
+	return names, stat, err
 }
 
 // Next returns the configuration as soon as it is a later one than that of after; the zero
@@ -141,7 +128,7 @@ func (f *Config) read(ctx context.Context, session client.Session) (s Snapshot, 
 		var results []client.Result
 		err = again(ctx, f.c, session, func() (err error) {
 			results, err = f.c.MultiRead(ctx, ops...)
-			return err
+			return cmp.Or(err, refusal(results))
 		})
 		if err == nil && results[0].Err == nil && results[0].Stat.Mzxid == stat.Mzxid {
 			return snapshot(names, results), w, nil

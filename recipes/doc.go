@@ -2,7 +2,7 @@
 // membership, barriers, queues, counters.
 //
 // Owns: the recipes, one file and one type each, and the few steps that several of them
-// share (place.go, contender.go, grant.go, retry.go). Each type says which nodes it makes,
+// share (place.go, contender.go, grant.go, retry.go, watch.go). Each type says which nodes it makes,
 // what it guarantees in one sentence, what it does on each error of the client, and what its
 // caller must do.
 //
@@ -26,6 +26,12 @@
 //	E7  Session moved is a connection loss, never an expiry.
 //	E8  No parent: make it and do the step again.
 //	E9  Given up, by a context or an error: the own node is removed, for certain.
+//
+// Unless its type says more, a call fails with the error of its context, with client.ErrSessionExpired, or
+// with a refusal by the service.
+//
+// Over client/zk, whose library has neither MultiRead nor AddWatch, these fail: the caches, CachedValue,
+// Discovery.Find, the views of a Group, Partitioner, Config.Next, LockingQueue.Take and MasterWorker.
 //
 // Start reading at: Lock.
 package recipes

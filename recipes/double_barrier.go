@@ -66,8 +66,8 @@ func (b *DoubleBarrier) Enter(ctx context.Context, round int) (*Member, error) {
 	m := &Member{b: b, session: b.c.Session(), number: round, round: join(b.dir, fmt.Sprintf("round-%010d", round))}
 	m.path = join(m.round, b.c.Nonce())
 	err := m.arrive(ctx)
-	for begun := false; err == nil && !begun; {
-		begun, err = m.begin(ctx)
+	if err == nil {
+		err = m.waitForAll(ctx)
 	}
 	if err == nil {
 		return m, nil
@@ -104,17 +104,7 @@ func (m *Member) arrive(ctx context.Context) error {
 // and have been forgotten: who waited in it would wait for members that have passed. That is
 // looked at afterwards, since whoever forgets a round has made a later one first.
 func (m *Member) open(ctx context.Context) error {
-	if err := makeDir(ctx, m.b.c, m.session, m.b.dir); err != nil {
-		return err
-	}
-	err := again(ctx, m.b.c, m.session, func() error {
-		_, _, err := m.b.c.Create(ctx, m.round, []byte("open"), client.Persistent)
-		if errors.Is(err, client.ErrNoNode) {
-			return nil // the container was reaped in between; arrive comes back
-		}
-		return ignore(err, client.ErrNodeExists)
-	})
-	if err != nil {
+	if err := ensure(ctx, m.b.c, m.session, m.round, []byte("open"), client.Persistent); err != nil {
 		return err
 	}
 	latest, err := m.b.Round(ctx)
@@ -141,54 +131,64 @@ func (b *DoubleBarrier) forget(ctx context.Context, session client.Session, befo
 	}
 }
 
-// begin reports whether the round has begun; if not, it begins it if all are there, and
-// waits otherwise. Who arrives last sees all others, so it is enough that each looks once,
-// and then waits for the decision alone.
-func (m *Member) begin(ctx context.Context) (begun bool, err error) {
-	var state []byte
-	var stat client.Stat
-	var w client.Watch
-	err = again(ctx, m.b.c, m.session, func() (err error) {
-		state, stat, w, err = m.b.c.GetW(ctx, m.round)
-		return err
-	})
-	if err != nil || string(state) == "begun" {
-		if w != nil {
-			forget(m.b.c.Runtime(), w)
+// waitForAll returns when the round has begun. Who arrives last sees all others, and begins it: so it
+// is enough that each counts once, and then waits for that alone.
+func (m *Member) waitForAll(ctx context.Context) error {
+	for {
+		members, err := m.members(ctx)
+		if err != nil {
+			return err
 		}
-		return err == nil, err
+		if len(members) < m.b.size {
+			return m.waitForBeginning(ctx)
+		}
+		switch err := m.begin(ctx, members); {
+		case err == nil:
+			m.b.forget(ctx, m.session, m.number)
+			return nil
+		case errors.Is(err, client.ErrBadVersion):
+			return nil // somebody else has begun it, or we have, and the answer was lost
+		case !errors.Is(err, client.ErrNoNode): // which says that somebody has gone: count again
+			return err
+		}
 	}
-	members, err := m.members(ctx)
-	if err == nil && len(members) >= m.b.size {
-		forget(m.b.c.Runtime(), w)
-		return false, m.decide(ctx, members, stat.Version)
-	}
-	if err == nil {
-		return false, awaitChange(ctx, m.b.c, m.session, w)
-	}
-	forget(m.b.c.Runtime(), w)
-	return false, err
 }
 
-// decide says that the round has begun, if all who were counted are still there. Whatever
-// becomes of it, the round's node tells.
-func (m *Member) decide(ctx context.Context, members []client.Path, version int32) error {
-	var ops []client.Op
+// stillOpen is the version of a round that has not begun.
+const stillOpen = 0
+
+// begin says that the round has begun, if all who were counted are still there.
+func (m *Member) begin(ctx context.Context, members []client.Path) error {
+	ops := []client.Op{client.Set(m.round, []byte("begun"), stillOpen)}
 	for _, path := range members {
 		ops = append(ops, client.Check(path, client.AnyVersion))
 	}
-	ops = append(ops, client.Set(m.round, []byte("begun"), version))
-	err := again(ctx, m.b.c, m.session, func() error {
+	return again(ctx, m.b.c, m.session, func() error {
 		_, err := m.b.c.Multi(ctx, ops...)
 		return err
 	})
-	if errors.Is(err, client.ErrBadVersion) || errors.Is(err, client.ErrNoNode) {
-		return nil // somebody else has decided, or somebody has gone
+}
+
+// waitForBeginning returns when somebody has begun the round.
+func (m *Member) waitForBeginning(ctx context.Context) error {
+	for {
+		var stat client.Stat
+		var w client.Watch
+		err := again(ctx, m.b.c, m.session, func() (err error) {
+			_, stat, w, err = m.b.c.GetW(ctx, m.round)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		if stat.Version != stillOpen {
+			forget(m.b.c.Runtime(), w)
+			return nil
+		}
+		if err := awaitChange(ctx, m.b.c, m.session, w); err != nil {
+			return err
+		}
 	}
-	if err == nil {
-		m.b.forget(ctx, m.session, m.number)
-	}
-	return err
 }
 
 // withdraw removes a member who has given up. It is not gone if the round has begun: then the
@@ -197,7 +197,8 @@ func (m *Member) decide(ctx context.Context, members []client.Path, version int3
 func (m *Member) withdraw() (gone, known bool) {
 	ctx, cancel := m.b.c.Runtime().WithTimeout(context.Background(), 10*pause)
 	defer cancel()
-	_, err := m.b.c.Multi(ctx, client.Check(m.round, 0), client.Delete(m.path, client.AnyVersion))
+	// In this order: who has never arrived is gone, whether the round has begun or not.
+	_, err := m.b.c.Multi(ctx, client.Delete(m.path, client.AnyVersion), client.Check(m.round, stillOpen))
 	switch {
 	case err == nil, errors.Is(err, client.ErrNoNode), errors.Is(err, client.ErrSessionExpired):
 		return true, true

@@ -23,8 +23,8 @@ var ErrNoLeader = errors.New("recipes: there is no leader")
 // must not be done by two carries the Token, or is fenced within the service: EpochElection.
 //
 // Errors are those of Lock. A candidate that fails, or gives up, leaves no node behind (E9),
-// whatever becomes of other candidates meanwhile (B48). When Lost fires the leader stops; it
-// may campaign again, behind all others.
+// whatever becomes of other candidates meanwhile (B48). When Lost fires the leader stops, and
+// releases: if its session is found alive, its node is still there. Then it may campaign again.
 type Election struct {
 	c   client.Client
 	dir client.Path
@@ -60,7 +60,10 @@ func (e *Election) Leader(ctx context.Context) (Leader, error) {
 	if err != nil {
 		return Leader{}, err
 	}
-	leader, _, err := e.first(ctx, session)
+	leader, w, err := e.first(ctx, session)
+	if err == nil {
+		forget(e.c.Runtime(), w)
+	}
 	return leader, err
 }
 

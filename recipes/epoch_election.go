@@ -1,6 +1,7 @@
 package recipes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,7 +28,8 @@ var ErrDeposed = errors.New("recipes: another leader has come since")
 // Errors: connection losses it survives. A lost answer is resolved by the owner of the node
 // and the nonce in the epoch (E2); the name alone would tell a leader from its former life, or
 // a second campaign of the same session, that it leads (B05). A Campaign that fails leaves no
-// node behind (E9). When Lost fires the leader stops.
+// node behind (E9). When Lost fires the leader stops, and resigns: if its session is found alive, its
+// node is still there. Effects outside the service carry the Token.
 type EpochElection struct {
 	c             client.Client
 	dir           client.Path
@@ -87,8 +89,8 @@ func (e *EpochElection) try(ctx context.Context, session client.Session, nonce s
 	return r, err
 }
 
-// find returns the reign that a Multi has begun of which became what; without one, its error.
-func (e *EpochElection) find(ctx context.Context, session client.Session, nonce string, what error) (*Reign, error) {
+// find returns the reign that our Multi has begun, or the error of that Multi if it has begun none.
+func (e *EpochElection) find(ctx context.Context, session client.Session, nonce string, multiErr error) (*Reign, error) {
 	if err := e.c.Sync(ctx, e.dir); err != nil { // a server may not know yet (B02)
 		return nil, err
 	}
@@ -97,10 +99,7 @@ func (e *EpochElection) find(ctx context.Context, session client.Session, nonce 
 		return nil, err
 	}
 	if string(last) != nonce {
-		if what == nil {
-			what = client.ErrBadVersion // done, and over already
-		}
-		return nil, what
+		return nil, cmp.Or(multiErr, client.ErrBadVersion) // without an error: begun, and over already
 	}
 	stat, there, err := e.c.Exists(ctx, e.leader)
 	if err != nil {
@@ -116,28 +115,14 @@ func (e *EpochElection) find(ctx context.Context, session client.Session, nonce 
 	return &Reign{Epoch: epoch.Version, Token: stat.Czxid, e: e, nonce: nonce, g: grant(p)}, nil
 }
 
-// version returns that of the epoch, whose node is made if it is not there.
+// version returns that of the epoch.
 func (e *EpochElection) version(ctx context.Context, session client.Session) (version int32, err error) {
-	for {
-		err = again(ctx, e.c, session, func() error {
-			_, stat, err := e.c.Get(ctx, e.epoch)
-			version = stat.Version
-			return err
-		})
-		if !errors.Is(err, client.ErrNoNode) {
-			return version, err
-		}
-		if err := makeDir(ctx, e.c, session, e.dir); err != nil { // E8
-			return 0, err
-		}
-		err = again(ctx, e.c, session, func() error {
-			_, _, err := e.c.Create(ctx, e.epoch, nil, client.Persistent)
-			return ignore(err, client.ErrNodeExists)
-		})
-		if err := ignore(err, client.ErrNoNode); err != nil { // the container was reaped
-			return 0, err
-		}
-	}
+	err = onNode(ctx, e.c, session, e.epoch, nil, func() error {
+		_, stat, err := e.c.Get(ctx, e.epoch)
+		version = stat.Version
+		return err
+	})
+	return version, err
 }
 
 // waitForEnd returns when it is worth trying again.
@@ -195,7 +180,7 @@ func (r *Reign) Do(ctx context.Context, ops ...client.Op) ([]client.Result, erro
 	return nil, err
 }
 
-// Lost fires when the reign is over, or may be. Stop then.
+// Lost fires when the reign is over, or may be. Stop then, and resign.
 func (r *Reign) Lost() client.Signal { return r.g.Lost() }
 
 // Resign ends the reign. If ctx ends before, it goes on without the caller; either way the

@@ -79,15 +79,10 @@ func (l *GraceLock) succeed(ctx context.Context, p *place) error {
 	return l.claim(ctx, p)
 }
 
-// last returns who held the lock last and has not released it, and makes the record if there
-// is none.
+// last returns who held the lock last and has not released it.
 func (l *GraceLock) last(ctx context.Context, p *place) (name string, err error) {
-	err = again(ctx, l.c, p.session, func() error {
+	err = onNode(ctx, l.c, p.session, l.holder, nil, func() error {
 		data, _, err := l.c.Get(ctx, l.holder)
-		if errors.Is(err, client.ErrNoNode) {
-			_, _, err = l.c.Create(ctx, l.holder, nil, client.Persistent)
-			return ignore(err, client.ErrNodeExists) // empty as well: only we, who are first, write to it
-		}
 		name = string(data)
 		return err
 	})

@@ -82,19 +82,23 @@ func (g *Grant) watchOver() {
 	})
 }
 
-// gone waits until the node is gone that is the grant: somebody else may remove it (B51). It
-// returns false if nobody wants to know any more.
+// gone waits until the node is gone that is the grant: somebody else may remove it (B51). Where names
+// are used again, the next holder's may stand in its place before we look. It returns false if nobody
+// wants to know any more.
 func (g *Grant) gone(ctx context.Context) bool {
+	p := g.p
 	for {
-		err := g.p.waitFor(ctx, contender{name: g.p.name})
-		there := true
-		if err == nil {
-			_, there, err = g.p.c.Exists(ctx, g.p.path())
-		}
+		_, stat, w, err := p.c.GetW(ctx, p.path())
 		switch {
-		case err == nil && !there:
+		case err == nil && p.token != 0 && stat.Czxid != p.token:
+			forget(p.c.Runtime(), w)
 			return true
-		case err != nil && !client.Retryable(err):
+		case err == nil:
+			err = awaitChange(ctx, p.c, p.session, w)
+		case client.Retryable(err):
+			err = rest(ctx, p.c, p.session)
+		}
+		if err != nil && !client.Retryable(err) {
 			return ctx.Err() == nil && !errors.Is(err, client.ErrStopped)
 		}
 	}

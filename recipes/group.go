@@ -1,6 +1,7 @@
 package recipes
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -25,7 +26,7 @@ import (
 // has been gone for a while (B71).
 //
 // Errors are those of Lock: a Join that fails leaves no member (E9). When Lost of a membership
-// fires, others may not see the member any more; join again.
+// fires, others may not see the member any more; release it, and join again.
 type Group struct {
 	c   client.Client
 	dir client.Path
@@ -96,7 +97,7 @@ func (g *Group) look(ctx context.Context, session client.Session) (v View, w cli
 		var results []client.Result
 		err = again(ctx, g.c, session, func() (err error) {
 			results, err = g.c.MultiRead(ctx, ops...)
-			return err
+			return cmp.Or(err, refusal(results))
 		})
 		if err != nil {
 			forget(g.c.Runtime(), w)

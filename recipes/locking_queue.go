@@ -1,6 +1,7 @@
 package recipes
 
 import (
+	"bytes"
 	"context"
 	"errors"
 
@@ -11,7 +12,7 @@ import (
 //
 //	DIR/items                          a container
 //	DIR/items/NONCE-item-0000000042    an element; persistent
-//	DIR/taken/NONCE-item-0000000042    somebody is at it; ephemeral
+//	DIR/taken/NONCE-item-0000000042    somebody is at it, its data a nonce of that Take; ephemeral
 //	DIR/ledger/NONCE                   what the last change by one LockingQueue was; ephemeral
 //
 // Guarantee: at each zxid at most one has an element; it is removed only by a Done that returns
@@ -27,7 +28,8 @@ import (
 // Errors: connection losses it survives; each change is a Multi with an entry in the ledger,
 // which is ephemeral: so it is known whether it was done, and was done only if the session was
 // alive, and with it the own node in DIR/taken (B04). A Take that fails leaves nothing taken
-// (E9). When Lost fires, stop, and do not call Done.
+// (E9). When Lost fires, stop, and call Release: if the session is found alive, the element is
+// still taken.
 type LockingQueue struct {
 	q     *Queue
 	taken client.Path
@@ -50,8 +52,10 @@ type Delivery struct {
 	*Grant
 	Data []byte
 
-	l    *LockingQueue
-	item client.Path
+	l     *LockingQueue
+	item  client.Path
+	nonce []byte // of its node in DIR/taken, whose name the next one's has too
+	ended bool   // done or released
 }
 
 // Take waits for an element that nobody is at.
@@ -110,8 +114,8 @@ func (l *LockingQueue) takeFirst(ctx context.Context, items, taken []contender) 
 func (l *LockingQueue) claim(ctx context.Context, name string) (*Delivery, error) {
 	c, session := l.q.c, l.q.ledger.session
 	p := &place{c: c, session: session, dir: l.taken, name: name}
-	d := &Delivery{l: l, item: join(l.q.items, name)}
-	_, err := l.q.ledger.do(ctx, client.Check(d.item, client.AnyVersion), client.Create(p.path(), nil, client.Ephemeral))
+	d := &Delivery{l: l, item: join(l.q.items, name), nonce: []byte(c.Nonce())}
+	_, err := l.q.ledger.do(ctx, client.Check(d.item, client.AnyVersion), client.Create(p.path(), d.nonce, client.Ephemeral))
 	switch {
 	case errors.Is(err, client.ErrNodeExists):
 		return nil, nil
@@ -119,7 +123,7 @@ func (l *LockingQueue) claim(ctx context.Context, name string) (*Delivery, error
 		return nil, errChanged
 	case err != nil:
 		if errors.Is(err, client.ErrUnknownOutcome) {
-			l.giveBack(p)
+			d.giveBack(p)
 		}
 		return nil, err
 	}
@@ -127,6 +131,9 @@ func (l *LockingQueue) claim(ctx context.Context, name string) (*Delivery, error
 		results, err := c.MultiRead(ctx, client.Get(d.item), client.Get(p.path()))
 		if err == nil {
 			err = errors.Join(results[0].Err, results[1].Err)
+		}
+		if err == nil && !bytes.Equal(results[1].Data, d.nonce) {
+			err = client.ErrNoNode
 		}
 		if err == nil {
 			d.Data, p.token = results[0].Data, results[1].Stat.Czxid
@@ -137,62 +144,22 @@ func (l *LockingQueue) claim(ctx context.Context, name string) (*Delivery, error
 		err = ErrPlaceLost // somebody has removed what is ours
 	}
 	if err != nil {
-		l.giveBack(p)
+		d.giveBack(p)
 		return nil, err
 	}
 	d.Grant = grant(p)
 	return d, nil
 }
 
-// giveBack gives an element back that may have been taken, however long that takes. The owner
-// of the node is looked at: it may be another's by now.
-func (l *LockingQueue) giveBack(p *place) {
-	rt := p.c.Runtime()
-	rt.Spawn("give back "+p.name, func() {
-		ctx := context.Background()
-		again(ctx, p.c, p.session, func() error {
-			if err := p.c.Sync(ctx, p.path()); err != nil {
-				return err
-			}
-			stat, there, err := p.c.Exists(ctx, p.path())
-			if err != nil || !there || stat.EphemeralOwner != p.session.ID() {
-				return err
-			}
-			return ignore(p.c.Delete(ctx, p.path(), client.AnyVersion), client.ErrNoNode)
-		})
-	})
-}
-
-// awaitEither returns when one of two watches has told something.
-func awaitEither(ctx context.Context, c client.Client, session client.Session, a, b client.Watch) error {
-	either, cancel := context.WithCancel(ctx)
-	defer cancel()
-	var errs [2]error
-	other := c.Runtime().Spawn("wait for either", func() {
-		errs[1] = awaitChange(either, c, session, b)
-		cancel()
-	})
-	errs[0] = awaitChange(either, c, session, a)
-	cancel()
-	if err := other.Wait(context.Background()); err != nil {
-		return err
-	}
-	for _, err := range errs {
-		if err != nil && !errors.Is(err, context.Canceled) {
-			return err
-		}
-	}
-	return ctx.Err()
-}
-
 // Done removes the element: what it says is done. It fails with ErrPlaceLost if the element is
 // not the caller's any more.
 func (d *Delivery) Done(ctx context.Context) error {
-	if d.Lost().Fired() {
+	if d.ended || d.Lost().Fired() {
 		return ErrPlaceLost // the node of that name may be another's
 	}
 	_, err := d.l.q.ledger.do(ctx, client.Delete(d.p.path(), client.AnyVersion), client.Delete(d.item, client.AnyVersion))
 	if err == nil {
+		d.ended = true
 		d.watch()
 	}
 	if errors.Is(err, client.ErrNoNode) {
@@ -201,14 +168,43 @@ func (d *Delivery) Done(ctx context.Context) error {
 	return err
 }
 
-// Release gives the element back. If it fails, it goes on without the caller.
+// Release gives the element back, unless it is done or was given back. If it fails, it goes on without the caller.
 func (d *Delivery) Release(ctx context.Context) error {
+	if d.ended {
+		return nil
+	}
+	d.ended = true
 	d.watch()
-	_, err := d.l.q.ledger.do(ctx, client.Delete(d.p.path(), client.AnyVersion))
-	if err = ignore(ignore(err, client.ErrNoNode), client.ErrSessionExpired); err != nil {
-		d.l.giveBack(d.p)
+	err := d.unclaim(ctx, d.p)
+	if err != nil {
+		d.giveBack(d.p)
 	}
 	return err
+}
+
+// giveBack is unclaim, however long that takes.
+func (d *Delivery) giveBack(p *place) {
+	insist(p.c, "give back "+p.name, func(ctx context.Context) error { return d.unclaim(ctx, p) })
+}
+
+// unclaim removes the node in DIR/taken, if that is ours. It has a ledger of its own, since the queue may
+// be closed by now. Without one: (1) the answer to the delete is lost; (2) the next one takes the element;
+// (3) our library deletes again, and a third takes it as well.
+func (d *Delivery) unclaim(ctx context.Context, p *place) error {
+	once, err := openLedger(ctx, p.c, d.l.q.ledger.path.Parent())
+	if err != nil {
+		return ignore(err, client.ErrSessionExpired) // the node goes with the session
+	}
+	defer once.close()
+	var nonce []byte
+	err = again(ctx, p.c, p.session, func() (err error) {
+		nonce, _, err = p.c.Get(ctx, p.path()) // behind a write of ours, so no older than our claim (B02)
+		return err
+	})
+	if err == nil && bytes.Equal(nonce, d.nonce) && !over(p.c, p.session) {
+		_, err = once.do(ctx, client.Delete(p.path(), client.AnyVersion))
+	}
+	return ignore(ignore(err, client.ErrNoNode), client.ErrSessionExpired)
 }
 
 // Close lets go of the queue; its elements stay.

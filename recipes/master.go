@@ -1,6 +1,7 @@
 package recipes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -16,7 +17,7 @@ func (m *MasterWorker) Lead(ctx context.Context) error {
 		return err
 	}
 	defer r.release()
-	leads, cancel := while(ctx, m.c.Runtime(), r.Lost())
+	leads, cancel := until(ctx, m.c.Runtime(), r.Lost())
 	defer cancel()
 	for err == nil {
 		err = m.assign(leads, r)
@@ -76,7 +77,7 @@ func (m *MasterWorker) look(ctx context.Context, session client.Session) (b boar
 			ops = append(ops, client.Children(join(m.assigned, worker)))
 		}
 		results, err := m.c.MultiRead(ctx, ops...)
-		if err != nil {
+		if err = cmp.Or(err, refusal(results)); err != nil {
 			return err
 		}
 		for i := range results { // a directory that is not there is empty

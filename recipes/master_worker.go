@@ -45,26 +45,11 @@ type Task struct {
 }
 
 // Submit has a task done. Its name is a nonce, so it can be made again when an answer is lost: it
-// is there until its result was read.
+// is there until its result was read. With client.ErrUnknownOutcome the task may be there, and is
+// returned too.
 func (m *MasterWorker) Submit(ctx context.Context, task []byte) (*Task, error) {
 	t := &Task{m, m.c.Nonce()}
-	return t, m.create(ctx, m.c.Session(), join(m.tasks, t.name), task)
-}
-
-// create makes a node that may be there already.
-func (m *MasterWorker) create(ctx context.Context, session client.Session, node client.Path, data []byte) error {
-	for {
-		err := again(ctx, m.c, session, func() error {
-			_, _, err := m.c.Create(ctx, node, data, client.Persistent)
-			return ignore(err, client.ErrNodeExists)
-		})
-		if !errors.Is(err, client.ErrNoNode) {
-			return err
-		}
-		if err := makeDir(ctx, m.c, session, node.Parent()); err != nil { // E8
-			return err
-		}
-	}
+	return t, ensure(ctx, m.c, m.c.Session(), join(m.tasks, t.name), task, client.Persistent)
 }
 
 // Result waits until the task is done, and returns what came of it, once.
@@ -117,7 +102,7 @@ func (m *MasterWorker) Work(ctx context.Context, do func(ctx context.Context, jo
 	}
 	w := &worker{m, grant(p), join(m.assigned, p.name), do}
 	defer w.release()
-	held, cancel := while(ctx, m.c.Runtime(), w.Lost())
+	held, cancel := until(ctx, m.c.Runtime(), w.Lost())
 	defer cancel()
 	for err == nil {
 		err = w.work(held)
@@ -126,17 +111,6 @@ func (m *MasterWorker) Work(ctx context.Context, do func(ctx context.Context, jo
 		return ErrPlaceLost
 	}
 	return err
-}
-
-// while returns a context that ends when a signal fires, too.
-func while(ctx context.Context, rt client.Runtime, lost client.Signal) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	rt.Spawn("while it lasts", func() {
-		if lost.Wait(ctx) == nil {
-			cancel()
-		}
-	})
-	return ctx, cancel
 }
 
 // worker is one that is there.

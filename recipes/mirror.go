@@ -105,6 +105,7 @@ func (m *mirror) follow(ctx context.Context) error {
 	if err == nil {
 		defer forget(m.c.Runtime(), w)
 		if err = m.readAll(ctx); err == nil {
+			m.err = nil // of the try before
 			m.is(true)
 			m.whole.Fire()
 			err = m.listen(ctx, w)
@@ -136,8 +137,11 @@ func (m *mirror) listen(ctx context.Context, w client.Watch) error {
 
 // covers reports whether a path below the root is not too deep.
 func (m *mirror) covers(path client.Path) bool {
-	return strings.Count(strings.TrimPrefix(string(path), string(m.root)), "/") <= m.depth
+	return levels(path)-levels(m.root) <= m.depth
 }
+
+// levels counts the names in a path.
+func levels(path client.Path) int { return strings.Count(strings.TrimSuffix(string(path), "/"), "/") }
 
 // readAll reads everything. Sync comes first, so that what was answered to anybody before is
 // there.
@@ -236,15 +240,4 @@ func connection(ctx context.Context, c client.Client) (broken client.Signal, err
 			return nil, err
 		}
 	}
-}
-
-// until returns a context that ends when a signal fires, too.
-func until(ctx context.Context, rt client.Runtime, s client.Signal) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
-	rt.Spawn("until", func() {
-		if s.Wait(ctx) == nil {
-			cancel()
-		}
-	})
-	return ctx, cancel
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// NodeCache shows one node without asking the service.
+// NodeCache shows one node without asking the service. It makes no nodes.
 //
 // Guarantee: what it shows was there at some moment, each later than the one before; and some
 // time after the last change, and with a connection, it is what is there.

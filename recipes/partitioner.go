@@ -1,7 +1,9 @@
 package recipes
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"hash/fnv"
 	"slices"
 	"time"
@@ -26,7 +28,7 @@ import (
 //
 // Errors: connection losses it survives. When the membership may be lost, with the session or
 // alone, Run ends with ErrGrantLost as soon as all work has ended; run it again, if need be with
-// a new client.
+// a new client. If the service refuses the lock of a part, Run ends with that error.
 type Partitioner struct {
 	c      client.Client
 	dir    client.Path
@@ -54,7 +56,7 @@ func (p *Partitioner) Run(ctx context.Context, name string, work Work) error {
 		return err
 	}
 	taking, leave := until(ctx, p.c.Runtime(), member.Lost())
-	s := &share{p: p, work: work, stop: map[string]context.CancelFunc{}}
+	s := &share{p: p, work: work, leave: leave, stop: map[string]context.CancelFunc{}}
 	var v View
 	for err == nil {
 		if v, err = p.settled(taking, group, v); err == nil {
@@ -69,7 +71,7 @@ func (p *Partitioner) Run(ctx context.Context, name string, work Work) error {
 	if ctx.Err() == nil && member.Lost().Fired() {
 		return ErrGrantLost
 	}
-	return err
+	return cmp.Or(s.refused, err)
 }
 
 // settled returns the members when they are others than before, and stay the same for a while.
@@ -90,10 +92,12 @@ func (p *Partitioner) settled(ctx context.Context, group *Group, before View) (V
 
 // share is the parts of one member.
 type share struct {
-	p     *Partitioner
-	work  Work
-	stop  map[string]context.CancelFunc // of each part that it has, or waits for
-	tasks []client.Task
+	p       *Partitioner
+	work    Work
+	stop    map[string]context.CancelFunc // of each part that it has, or waits for
+	tasks   []client.Task
+	leave   context.CancelFunc // ends Run
+	refused error              // why, if the service does not let us have a part
 }
 
 // become gives up the parts that are not ours any more, and takes those that are.
@@ -118,7 +122,14 @@ func (s *share) have(ctx context.Context, part string) {
 	lock := NewLock(s.p.c, join(join(s.p.dir, "parts"), part))
 	for ctx.Err() == nil {
 		g, err := lock.Acquire(ctx)
-		if err != nil {
+		switch {
+		case errors.Is(err, ErrPlaceLost):
+			continue // somebody has removed our node, and the part is ours all the same
+		case err != nil && ctx.Err() == nil && !errors.Is(err, client.ErrSessionExpired):
+			s.refused = err
+			s.leave()
+			return
+		case err != nil:
 			return // ctx has ended, or the session, and that ends with it
 		}
 		working, done := until(ctx, s.p.c.Runtime(), g.Lost())

@@ -23,7 +23,7 @@ type place struct {
 	dir     client.Path
 	prefix  string      // of its name: NONCE-KIND-
 	name    string      // "" while nobody knows
-	token   client.Zxid // when it was created: greater than that of everybody before it
+	token   client.Zxid // when it was created: greater than that of everybody before it; 0 while nobody knows
 	parting []client.Op // done at the instant at which it leaves
 }
 
@@ -63,21 +63,13 @@ func (p *place) is(name string, stat client.Stat) error {
 	return nil
 }
 
-// find looks for the node that a create of unknown outcome may have made. Sync comes first:
-// without it, the server that is asked may not know yet of what another has proposed (B02).
-// Of several, the first is the place, and the others would be in its way.
+// find settles a create of unknown outcome. Of several nodes that it has made the first is the
+// place, and the others would be in its way.
 func (p *place) find(ctx context.Context) error {
 	return again(ctx, p.c, p.session, func() error {
-		if err := p.c.Sync(ctx, p.dir); err != nil {
+		ours, err := p.ours(ctx)
+		if err != nil || len(ours) == 0 {
 			return err
-		}
-		names, _, err := p.c.Children(ctx, p.dir)
-		if err != nil {
-			return ignore(err, client.ErrNoNode)
-		}
-		ours := contenders(slices.DeleteFunc(names, func(n string) bool { return !strings.HasPrefix(n, p.prefix) }))
-		if len(ours) == 0 {
-			return nil
 		}
 		if err := p.removeAll(ctx, ours[1:]); err != nil {
 			return err
@@ -89,6 +81,17 @@ func (p *place) find(ctx context.Context) error {
 		}
 		return p.is(name, stat)
 	})
+}
+
+// ours returns the nodes that have our nonce. Sync comes first: without it, the server that is
+// asked may not know yet of what another has proposed (B02).
+func (p *place) ours(ctx context.Context) ([]contender, error) {
+	if err := p.c.Sync(ctx, p.dir); err != nil {
+		return nil, err
+	}
+	names, _, err := p.c.Children(ctx, p.dir)
+	names = slices.DeleteFunc(names, func(n string) bool { return !strings.HasPrefix(n, p.prefix) })
+	return contenders(names), ignore(err, client.ErrNoNode)
 }
 
 // removeAll deletes what is ours and not the place.
@@ -202,34 +205,5 @@ func (p *place) waitFor(ctx context.Context, who contender) error {
 	if err != nil {
 		return ignore(err, client.ErrNoNode)
 	}
-	return p.await(ctx, w)
-}
-
-// await returns when a watch has told of a node, or will tell nothing any more. That the
-// session has changed says nothing about nodes, and does not consume the watch: whoever left
-// another one each time would pile them up (B31).
-func (p *place) await(ctx context.Context, w client.Watch) error {
-	for {
-		ev, err := w.Wait(ctx)
-		switch {
-		case over(p.c, p.session):
-			return client.ErrSessionExpired
-		case errors.Is(err, client.ErrWatchOver):
-			return nil
-		case err != nil:
-			forget(p.c.Runtime(), w)
-			return err
-		case ev.Type != client.SessionChanged:
-			return nil
-		}
-	}
-}
-
-// forget takes away a watch that nobody waits for any more, without making anybody wait for
-// that. Watches that pile up cost the service memory, and every reconnect a longer message
-// (B31).
-func forget(rt client.Runtime, w client.Watch) {
-	rt.Spawn("forget a watch", func() {
-		w.Remove(context.Background()) // an error means that it is gone with its connection or session
-	})
+	return awaitChange(ctx, p.c, p.session, w)
 }

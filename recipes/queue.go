@@ -71,6 +71,9 @@ type chooser func(items []contender) (next contender, in time.Duration)
 
 func oldest(items []contender) (contender, time.Duration) { return items[0], 0 }
 
+// never is longer than anybody waits.
+const never = time.Duration(math.MaxInt64)
+
 // take waits for an element and removes the one that is chosen among those that are there. The
 // list is read again for each: one that was kept would hide what has come since (B65).
 func (q *Queue) take(ctx context.Context, choose chooser) ([]byte, error) {
@@ -121,46 +124,3 @@ func (q *Queue) claim(ctx context.Context, item client.Path) (data []byte, taken
 
 // Close lets go of the queue; its elements stay.
 func (q *Queue) Close() { q.ledger.close() }
-
-// awaitChange returns when a watch has told something, or will tell nothing any more.
-func awaitChange(ctx context.Context, c client.Client, session client.Session, w client.Watch) error {
-	p := place{c: c, session: session}
-	return p.await(ctx, w)
-}
-
-// never is longer than anybody waits.
-const never = time.Duration(math.MaxInt64)
-
-// awaitWithin is awaitChange, but returns after some time in any case.
-func awaitWithin(ctx context.Context, c client.Client, session client.Session, w client.Watch, d time.Duration) error {
-	soon, cancel := c.Runtime().WithTimeout(ctx, d)
-	defer cancel()
-	err := awaitChange(soon, c, session, w)
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return nil
-	}
-	return err
-}
-
-// watchDir returns the contenders in a directory, which is made if it is not there, with a
-// watch for its next change.
-func watchDir(ctx context.Context, c client.Client, session client.Session, dir client.Path) (queue []contender, w client.Watch, err error) {
-	names, w, err := watchNames(ctx, c, session, dir)
-	return contenders(names), w, err
-}
-
-// watchNames is watchDir for directories of all kinds of nodes.
-func watchNames(ctx context.Context, c client.Client, session client.Session, dir client.Path) (names []string, w client.Watch, err error) {
-	for {
-		err = again(ctx, c, session, func() (err error) {
-			names, _, w, err = c.ChildrenW(ctx, dir)
-			return err
-		})
-		if !errors.Is(err, client.ErrNoNode) {
-			return names, w, err
-		}
-		if err := makeDir(ctx, c, session, dir); err != nil { // E8
-			return nil, nil, err
-		}
-	}
-}

@@ -59,7 +59,7 @@ func (f *ReadyConfig) Publish(ctx context.Context, g *Grant, entries map[string]
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
-		path := join(f.entries, name)
+		path := join(f.entries, name) // which may be there: so two steps, each of which can be done again
 		steps = append(steps, client.Create(path, nil, client.Persistent), client.Set(path, entries[name], client.AnyVersion))
 	}
 	for _, op := range append(steps, client.Create(f.ready, nil, client.Persistent)) {
@@ -134,6 +134,7 @@ func (f *ReadyConfig) read(ctx context.Context, session client.Session, at clien
 	err = again(ctx, f.c, session, func() error {
 		s = Snapshot{Entries: make(map[string][]byte), At: at}
 		names, _, err := f.c.Children(ctx, f.entries)
+		err = ignore(err, client.ErrNoNode) // a container without entries is reaped
 		for _, name := range names {
 			if err == nil {
 				s.Entries[name], _, err = f.c.Get(ctx, join(f.entries, name))

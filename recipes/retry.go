@@ -39,9 +39,9 @@ func again(ctx context.Context, c client.Client, session client.Session, call fu
 // insist does something, however long that takes and whoever has given up. The end of a session
 // does not make it unnecessary: a client that begins another may have made again in that one
 // what is to be undone (S14).
-func insist(c client.Client, name string, do func(ctx context.Context) error) {
+func insist(c client.Client, name string, do func(ctx context.Context) error) client.Task {
 	rt := c.Runtime()
-	rt.Spawn(name, func() {
+	return rt.Spawn(name, func() {
 		ctx := context.Background()
 		for wait := pause; do(ctx) != nil && !dead(c); wait = min(2*wait, longPause) {
 			if rt.Sleep(ctx, wait) != nil {
@@ -78,21 +78,45 @@ func makeDir(ctx context.Context, c client.Client, session client.Session, dir c
 	if dir == "/" {
 		return nil
 	}
+	return ensure(ctx, c, session, dir, nil, client.Container)
+}
+
+// ensure makes a node that may be there already, by another's create or by ours whose answer was lost.
+func ensure(ctx context.Context, c client.Client, session client.Session, node client.Path, data []byte, mode client.Mode) error {
 	for {
 		err := again(ctx, c, session, func() error {
-			_, _, err := c.Create(ctx, dir, nil, client.Container)
-			return err
+			_, _, err := c.Create(ctx, node, data, mode)
+			return ignore(err, client.ErrNodeExists)
 		})
-		switch {
-		case err == nil, errors.Is(err, client.ErrNodeExists):
-			return nil
-		case !errors.Is(err, client.ErrNoNode):
+		if !errors.Is(err, client.ErrNoNode) {
 			return err
 		}
-		if err := makeDir(ctx, c, session, dir.Parent()); err != nil {
+		if err := makeDir(ctx, c, session, node.Parent()); err != nil { // E8
 			return err
 		}
 	}
+}
+
+// onNode is again, for a call that needs a persistent node. Whoever misses it first makes it, with its first data.
+func onNode(ctx context.Context, c client.Client, session client.Session, node client.Path, first []byte, call func() error) error {
+	for {
+		if err := again(ctx, c, session, call); !errors.Is(err, client.ErrNoNode) {
+			return err
+		}
+		if err := ensure(ctx, c, session, node, first, client.Persistent); err != nil {
+			return err
+		}
+	}
+}
+
+// refusal returns why a MultiRead has left something out that is there: what one may not read is not empty.
+func refusal(results []client.Result) error {
+	for _, r := range results {
+		if err := ignore(r.Err, client.ErrNoNode); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // join returns the path of a child.

@@ -18,8 +18,8 @@ import (
 // releases. Evict does not ask: it removes the holder's node. The next one holds the lock
 // then while this one does not know yet, so that only effects which carry the Token are safe.
 //
-// Errors, Token and Lost are those of Lock. Revoke and Evict may be called again after any
-// error: they are about one node, whose name never comes back.
+// Errors, Token and Lost are those of Lock. One call of Revoke or Evict is about one node. A second
+// call, also after an unknown outcome, may hit the next holder.
 type RevocableLock struct {
 	c   client.Client
 	dir client.Path
@@ -74,7 +74,7 @@ func (g *RevocableGrant) listen(ctx context.Context) bool {
 			forget(g.p.c.Runtime(), w)
 			return true
 		}
-		if g.p.await(ctx, w) != nil {
+		if awaitChange(ctx, g.p.c, g.p.session, w) != nil {
 			return false
 		}
 	}

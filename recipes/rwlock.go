@@ -77,8 +77,9 @@ func (l *RWLock) Downgrade(ctx context.Context, g *Grant) (*Grant, error) {
 	})
 	switch {
 	case err == nil && r.name != "":
-		r.token = w.token
-		return grant(r), nil
+		read := grant(r)
+		read.Token = g.Token
+		return read, nil
 	case err == nil:
 		return l.Downgrade(ctx, g) // not done, and known not to be
 	case errors.Is(err, client.ErrNoNode):

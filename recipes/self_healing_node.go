@@ -70,19 +70,18 @@ func (n *SelfHealingNode) Close(ctx context.Context) error { return n.close().Wa
 func (n *SelfHealingNode) close() client.Task {
 	n.closed = true
 	n.look()
-	rt := n.c.Runtime()
-	return rt.Spawn("remove "+string(n.path), func() {
-		ctx := context.Background()
+	return insist(n.c, "remove "+string(n.path), func(ctx context.Context) error {
 		n.keeper.Wait(ctx)
-		for wait := pause; n.remove(ctx) != nil && !dead(n.c); wait = min(2*wait, longPause) {
-			if rt.Sleep(ctx, wait) != nil {
-				return // the program was stopped, and its session will end
-			}
-		}
+		return n.remove(ctx)
 	})
 }
 
+// remove deletes the node if it is ours. Sync comes first: the answer to its create may have been lost, and
+// the server that is asked now may not know of it yet (B02).
 func (n *SelfHealingNode) remove(ctx context.Context) error {
+	if err := n.c.Sync(ctx, n.path); err != nil {
+		return err
+	}
 	stat, there, err := n.c.Exists(ctx, n.path)
 	if err != nil || !there || stat.EphemeralOwner != n.c.Session().ID() {
 		return err

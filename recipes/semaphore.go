@@ -13,14 +13,15 @@ import (
 //	DIR/permits                         a container
 //	DIR/permits/NONCE-permit-0000000042 whoever has a permit, and the one who waits; ephemeral
 //
-// Guarantee: at each zxid at most max nodes are among the first max of DIR/permits, and only
-// their owners hold a permit; permits are given in the order of turns.
+// Guarantee: at each zxid at most max hold a permit, the owners of the first nodes of
+// DIR/permits; permits are given in the order of turns.
 //
 // The turn spares the service a herd: one program at a time watches the permits. Nothing
 // depends on it: a permit is given by rank among the nodes, which nobody can lose unnoticed,
 // not to who counts fewer than max and then adds itself (B66).
 //
-// Errors, Token and Lost are those of Lock. An Acquire that fails returns what it has (B67).
+// Errors and Lost are those of Lock. An Acquire that fails returns what it has (B67). Several tokens are
+// valid at one time, so that a resource must not refuse one only because it has seen a greater one.
 type Semaphore struct {
 	c       client.Client
 	turn    *Lock
@@ -68,7 +69,7 @@ func (s *Semaphore) waitRank(ctx context.Context, p *place) error {
 			forget(s.c.Runtime(), w)
 			return nil
 		}
-		if err := p.await(ctx, w); err != nil {
+		if err := awaitChange(ctx, p.c, p.session, w); err != nil {
 			return err
 		}
 	}

@@ -53,44 +53,26 @@ func (s *Sequencer) Next(ctx context.Context) (int64, error) {
 			continue // somebody has been faster
 		case !client.Retryable(err):
 			return 0, err
-		case over(s.c, session):
-			return 0, client.ErrSessionExpired
 		}
-		if err := s.c.Runtime().Sleep(ctx, pause); err != nil {
+		if err := rest(ctx, s.c, session); err != nil {
 			return 0, err
 		}
 	}
 }
 
-// last returns the last number that was given, and the version that a Set must name. The node
-// is made if it is not there.
+// last returns the last number that was given, and the version that a Set must name.
 func (s *Sequencer) last(ctx context.Context, session client.Session) (n int64, version int32, err error) {
-	for {
-		var data []byte
-		err = again(ctx, s.c, session, func() error {
-			var stat client.Stat
-			data, stat, err = s.c.Get(ctx, s.path)
-			version = stat.Version
-			return err
-		})
-		if err == nil {
-			if n, err = strconv.ParseInt(string(data), 10, 64); err != nil {
-				err = fmt.Errorf("recipes: %s is no sequencer: %w", s.path, err)
-			}
-			return n, version, err
-		}
-		if !errors.Is(err, client.ErrNoNode) {
-			return 0, 0, err
-		}
-		if err := makeDir(ctx, s.c, session, s.path.Parent()); err != nil { // E8
-			return 0, 0, err
-		}
-		err = again(ctx, s.c, session, func() error {
-			_, _, err := s.c.Create(ctx, s.path, []byte("0"), client.Persistent)
-			return ignore(err, client.ErrNodeExists)
-		})
-		if err := ignore(err, client.ErrNoNode); err != nil { // the container was reaped
-			return 0, 0, err
-		}
+	var data []byte
+	var stat client.Stat
+	err = onNode(ctx, s.c, session, s.path, []byte("0"), func() (err error) {
+		data, stat, err = s.c.Get(ctx, s.path)
+		return err
+	})
+	if err != nil {
+		return 0, 0, err
 	}
+	if n, err = strconv.ParseInt(string(data), 10, 64); err != nil {
+		err = fmt.Errorf("recipes: %s is no sequencer: %w", s.path, err)
+	}
+	return n, stat.Version, err
 }

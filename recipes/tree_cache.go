@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// TreeCache shows a node and all below it without asking the service.
+// TreeCache shows a node and all below it without asking the service. It makes no nodes.
 //
 // Guarantee: that of NodeCache, for each node by itself. A child may be shown for a moment whose
 // parent is not there any more.
