@@ -196,12 +196,13 @@ func (d *Delivery) unclaim(ctx context.Context, p *place) error {
 		return ignore(err, client.ErrSessionExpired) // the node goes with the session
 	}
 	defer once.close()
-	var nonce []byte
-	err = again(ctx, p.c, p.session, func() (err error) {
-		nonce, _, err = p.c.Get(ctx, p.path()) // behind a write of ours, so no older than our claim (B02)
+	ours := false
+	err = again(ctx, p.c, once.session, func() error {
+		nonce, stat, err := p.c.Get(ctx, p.path())                                     // behind a write of ours, so no older than our claim (B02)
+		ours = bytes.Equal(nonce, d.nonce) && stat.EphemeralOwner == once.session.ID() // that of an earlier session may go at any moment
 		return err
 	})
-	if err == nil && bytes.Equal(nonce, d.nonce) && !over(p.c, p.session) {
+	if err == nil && ours {
 		_, err = once.do(ctx, client.Delete(p.path(), client.AnyVersion))
 	}
 	return ignore(ignore(err, client.ErrNoNode), client.ErrSessionExpired)
