@@ -56,7 +56,7 @@ func (c *corpus) learn(t Try, s Seen) int {
 	if t.from != nil {
 		t.from.paid += len(e.at)
 	}
-	if t.Sweep && len(s.Points) > 0 {
+	if t.Sweep && len(s.Points) > 0 && c.swept[name].done() {
 		early := slices.DeleteFunc(slices.Clone(s.Points), func(p Point) bool { return p.At >= t.Plan.Duration })
 		c.swept[name] = &sweep{plan: t.Plan, points: early}
 	}
@@ -109,11 +109,14 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 	return t, t.Plan.Validate() == nil && s.Admit(t.Plan) == nil
 }
 
+// done reports whether no point is left, so that another run is due.
+func (w *sweep) done() bool { return w == nil || w.next >= uint64(len(w.points)) }
+
 // crash returns the run with a crash at its next point. Those come in an order in which the first n are
 // spread evenly over all, whatever n is.
 func (w *sweep) crash(key rng.Key) *scenarios.Plan {
-	if w == nil || w.next >= uint64(len(w.points)) {
-		return nil // all are done: another run is due
+	if w.done() {
+		return nil
 	}
 	at := w.points[spread(w.next, uint64(len(w.points)))]
 	w.next++

@@ -128,7 +128,7 @@ func (l *learner) Next(n uint64) Try {
 			return t
 		}
 	}
-	return Try{Scenario: s, Plan: l.swarm(s, l.first+n), By: l.name, Sweep: l.name == Crashes}
+	return Try{Scenario: s, Plan: l.swarm(s, l.first+n), By: l.name, Sweep: l.name == Crashes && l.corpus.swept[s.Name].done()}
 }
 
 func (l *learner) Learn(t Try, s Seen) { l.corpus.learn(t, s) }

@@ -162,3 +162,14 @@ func TestPrioritiesTakeEffect(t *testing.T) {
 	s.Faults.Kinds = []fault.Kind{fault.Kill}
 	require.Equal(t, s.Draw(1).Faults, deck{}.priorities(s, 1).Faults)
 }
+
+// A run is swept to its end before the next one is begun.
+func TestASweepIsFinished(t *testing.T) {
+	crashes := map[string]int{}
+	for _, x := range hunt(t, Crashes, 600) {
+		if x.Scenario.Name == "servers" {
+			crashes[x.Plan.Seed]++
+		}
+	}
+	require.Equal(t, 100, crashes["7+crashes"], "one at each point")
+}
