@@ -69,10 +69,23 @@ type standardLog struct {
 
 // Write implements io.Writer.
 func (l standardLog) Write(b []byte) (int, error) {
-	if own, ok := l.b.callersOutput(); ok {
+	if own, ok := l.b.callersOutput(); ok && !lastWords() {
 		return own.Write(b)
 	}
 	return l.others.Write(b)
+}
+
+// lastWords reports whether the caller writes for log.Fatal. The process ends before the evidence would have the line,
+// and what it says on standard error is all that anybody learns of the reason.
+func lastWords() bool {
+	var callers [8]uintptr
+	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers[:])])
+	for {
+		f, more := frames.Next()
+		if fatal := strings.HasPrefix(f.Function, "log.") && strings.Contains(f.Function, ".Fatal"); fatal || !more {
+			return fatal
+		}
+	}
 }
 
 // Echo has f told of every line when it is logged, also of those that are not kept.
