@@ -51,7 +51,7 @@ func (s swarm) trigger(key rng.Key, i Info, c *Clause) {
 		c.At = between(key.Of("at"), s.From, (s.From+s.Until)/2)
 		c.On = s.Events[key.Of("event").Below(uint64(len(s.Events)))]
 		c.Nth = 1 << key.Of("nth").Below(uint64(1+frequent(c.On)))
-		c.Of = choose(key.Of("of"), []Who{{}, {}, Leader(), Follower()})
+		c.Of = rng.Pick(key.Of("of"), Who{}, Who{}, Leader(), Follower())
 		if c.On == OnEstablished || c.On == OnExpired || c.On == OnCommitted {
 			c.Of = Who{} // only leaders do
 		}
@@ -69,8 +69,6 @@ func frequent(event string) int {
 	}
 	return 1
 }
-
-func choose[T any](key rng.Key, from []T) T { return from[key.Below(uint64(len(from)))] }
 
 // params draws what the kind takes.
 func (s swarm) params(key rng.Key, i Info, c *Clause) {
@@ -90,7 +88,7 @@ func (s swarm) params(key rng.Key, i Info, c *Clause) {
 		c.Bandwidth = 100 << key.Of("bandwidth").Below(8)
 	}
 	if i.Takes&OneStage != 0 && len(s.Stages) > 0 {
-		c.Stage = choose(key.Of("stage"), s.Stages)
+		c.Stage = rng.Pick(key.Of("stage"), s.Stages...)
 	}
 }
 
@@ -128,7 +126,7 @@ func between(key rng.Key, lo, hi time.Duration) clock.Span {
 // them are as long as a limit, or a millisecond more or less.
 func (s swarm) length(key rng.Key) clock.Span {
 	if limits := append([]time.Duration{s.Session}, s.Limits...); s.limits && key.Of("limit").Chance(1, 2) {
-		n := choose(key.Of("which"), limits)
+		n := rng.Pick(key.Of("which"), limits...)
 		return between(key, n-time.Millisecond, n+time.Millisecond)
 	}
 	switch key.Of("order").Below(3) {
@@ -173,7 +171,7 @@ func shift(key rng.Key) Signed {
 func (s swarm) who(key rng.Key, i Info) Who {
 	servers, clients := s.serverTargets(i), s.clientTargets(i)
 	if s.ClientsOnly {
-		return choose(key, clients)
+		return rng.Pick(key, clients...)
 	}
 	links, hosts := i.Can&ALink != 0 && s.Servers+s.Clients > 1, len(servers)+len(clients) > 0
 	if links && (!hosts || s.links && key.Of("link").Chance(1, 2)) {
@@ -182,7 +180,7 @@ func (s swarm) who(key rng.Key, i Info) Who {
 	if len(servers) == 0 || len(clients) > 0 && key.Of("side").Chance(1, 2) {
 		servers = clients
 	}
-	return choose(key, servers)
+	return rng.Pick(key, servers...)
 }
 
 func (s swarm) serverTargets(i Info) (all []Who) {
