@@ -77,6 +77,20 @@ func TestDurability(t *testing.T) {
 			s.heals()
 		}, verdict: outcome.Pass, examined: 2},
 
+		{name: "what is merged continues the state that was sent, and no other", log: func(s *story) {
+			s.boots(1)
+			s.boots(2)
+			s.applies(1, 1, 2, 3)
+			s.applies(2, 1)
+			s.writesWire(1, 2)
+			s.writesWire(1, 3)
+			s.fact(history.Stopped, 1, history.Fact{Note: "killed"})
+			s.fact(history.Merging, 2, history.Fact{Zxid: 2, Hash: treeAt(2)})
+			s.fact(history.Merged, 2, history.Fact{Zxid: 4, Hash: 666})
+			s.restores(2, 4, 666)
+		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{lost},
+			says: "client A's create of /n (zxid 0x3) was acknowledged at 1.200000s, but no server that runs at the end has it: server 2 ended at zxid 0x4"},
+
 		{name: "a log that was read further than it had been applied continues it", log: func(s *story) {
 			s.boots(1)
 			s.applies(1, 1)

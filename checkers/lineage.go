@@ -10,6 +10,7 @@ type lineage struct {
 	before map[state]state
 	loads  map[state]load
 	logged map[int][]wire.Zxid
+	merged state // how far the server is that merges: it does all of that in one step
 }
 
 // load is how the first server came to a state by loading it from its disk: its tree had
@@ -21,7 +22,7 @@ type load struct {
 }
 
 func lineageOf(facts []history.Fact) (*lineage, []*replica) {
-	l := &lineage{map[state]state{}, map[state]load{}, map[int][]wire.Zxid{}}
+	l := &lineage{before: map[state]state{}, loads: map[state]load{}, logged: map[int][]wire.Zxid{}}
 	return l, replay(facts, l.see)
 }
 
@@ -33,6 +34,13 @@ func (l *lineage) see(r *replica, f *history.Fact) {
 		if _, seen := l.before[stateOf(f)]; !seen && r.loaded {
 			l.before[stateOf(f)] = r.at
 		}
+	case history.Merging:
+		l.merged = stateOf(f)
+	case history.Merged:
+		if _, seen := l.before[stateOf(f)]; !seen {
+			l.before[stateOf(f)] = l.merged
+		}
+		l.merged = stateOf(f)
 	case history.Restored:
 		if _, seen := l.loads[stateOf(f)]; !seen {
 			l.loads[stateOf(f)] = l.loadOf(r, f)

@@ -20,7 +20,7 @@ import (
 // have been there at all.
 func Replies(cfg model.Config, address func(client int) string) Checker {
 	return builtIn(repliesChecker, func(e *Evidence, r *Result) {
-		c := &court{Result: r, evidence: e, address: address, state: model.NewServer(model.New(cfg)), applied: appliedBy(e.Facts), spans: spansOf(e.Facts), seen: map[wire.SessionID]wire.Zxid{}}
+		c := &court{Result: r, evidence: e, address: address, file: cfg.File, state: model.NewServer(model.New(cfg)), applied: appliedBy(e.Facts), spans: spansOf(e.Facts), seen: map[wire.SessionID]wire.Zxid{}}
 		if c.dialogues = c.listen(); len(c.dialogues) == 0 {
 			return
 		}
@@ -45,6 +45,7 @@ type court struct {
 	*Result
 	evidence  *Evidence
 	address   func(client int) string
+	file      func(servers, start int) string // see model.Config
 	state     *model.Server
 	applied   map[int][]progress // by server
 	spans     []*span

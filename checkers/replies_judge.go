@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -73,10 +74,10 @@ func (c *court) judgePlace(d *dialogue, x *reply) bool {
 	return true
 }
 
-// judgeBytes judges the reply itself, but for a read of the configuration that a server has
-// begun with: when it wrote that is its own affair.
+// judgeBytes judges the reply itself.
 func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 	if x.ask.Op == wire.OpGetData && x.ask.Path == "/zookeeper/config" && !c.state.Reconfigured() {
+		c.judgeOwnConfig(d, x)
 		return
 	}
 	want.Xid, want.Zxid = x.xid, x.zxid
@@ -95,6 +96,30 @@ func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 	}
 	c.wrong(d, rule, fmt.Sprint(x.ask.Op), []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s %q (xid %d) was answered %s at %s, behind transaction %s; the answer is %s",
 		x.ask.Op, x.ask.Path, x.ask.Xid, replyText(got, err), x.frame.At, c.last, replyText(want.Reply, nil))
+}
+
+// judgeOwnConfig judges a read of the configuration that a server was started with. When it wrote
+// that down, and so its version, is its own affair. A connection ends with the life of its server:
+// the one that answers was there when the client said hello.
+func (c *court) judgeOwnConfig(d *dialogue, x *reply) {
+	if c.file == nil {
+		return
+	}
+	got, err := wire.DecodeReply(x.frame.Bytes, x.ask.Op)
+	shown, _, _ := bytes.Cut(got.Data, []byte("\nversion="))
+	if want := c.file(len(c.applied), c.starts(d.server, d.hello.Seq)); string(shown) != want {
+		c.wrong(d, semanticModel, "members", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its read of the members was answered %s at %s, and that server was started with %q", replyText(got, err), x.frame.At, want)
+	}
+}
+
+// starts counts how often a server was started before a position.
+func (c *court) starts(server int, before uint64) (n int) {
+	for i := range c.evidence.Facts {
+		if f := &c.evidence.Facts[i]; f.Kind == history.Started && f.Server == server && f.Seq < before {
+			n++
+		}
+	}
+	return n
 }
 
 func replyText(r wire.Reply, err error) string {

@@ -49,33 +49,54 @@ func (c *court) order() {
 		f := &c.evidence.Facts[i]
 		switch t := applying[f.Server]; {
 		case f.Kind == history.Applied && known[f.Zxid] == nil:
-			t = &txn{zxid: f.Zxid, fact: f, ask: c.asks[askKey{f.Session, f.Xid, f.Via}]}
-			known[f.Zxid], applying[f.Server], c.txns = t, t, append(c.txns, t)
-			c.asked(t)
+			known[f.Zxid] = c.add(f)
+			applying[f.Server] = known[f.Zxid]
 		case f.Kind == history.Applied:
 			applying[f.Server] = nil // as another has, or as it has before it was restarted
 		case f.Kind == history.NodeDeleted && t != nil:
 			t.deletes = append(t.deletes, f.Note)
 		}
 	}
+	c.addMerged(known)
 	slices.SortFunc(c.txns, func(a, b *txn) int { return int(a.zxid - b.zxid) })
 }
 
-// knowsAll reports whether somebody has told of each transaction. If not, the model cannot be brought to the servers' state,
-// and nothing is decided:
+func (c *court) add(f *history.Fact) *txn {
+	t := &txn{zxid: f.Zxid, fact: f, ask: c.asks[askKey{f.Session, f.Xid, f.Via}]}
+	c.txns = append(c.txns, t)
+	c.asked(t)
+	return t
+}
+
+// addMerged adds the transactions that are committed, and that no server has applied:
 //
 //  1. A server that is to lead sends a state, and behind it the end of its log, which nobody has applied.
-//  2. The learners install both as one, and tell only where that ends.
+//  2. The learners merge the two, and install them as one.
 //  3. One of them leads in its place, and sends it the whole as a state.
+func (c *court) addMerged(known map[wire.Zxid]*txn) {
+	for i := range c.evidence.Facts {
+		if f := &c.evidence.Facts[i]; f.Kind == history.Merged && known[f.Zxid] == nil && c.takenOver(f.Zxid) {
+			known[f.Zxid] = c.add(f)
+		}
+	}
+}
+
+// takenOver reports whether a leader was established with a history whose last epoch has a transaction.
+func (c *court) takenOver(z wire.Zxid) bool {
+	return slices.ContainsFunc(c.evidence.Facts, func(l history.Fact) bool {
+		return l.Kind == history.Established && l.Zxid.Epoch() == z.Epoch() && l.Zxid >= z
+	})
+}
+
+// knowsAll reports whether somebody has told of each transaction. If not, as in a history from before servers said what they
+// merge, the model cannot be brought to their state, and nothing is decided.
 func (c *court) knowsAll() bool {
 	for i := range c.evidence.Facts {
 		f := &c.evidence.Facts[i]
 		if f.Kind != history.Restored || f.Zxid == 0 || slices.ContainsFunc(c.txns, func(t *txn) bool { return t.zxid == f.Zxid }) {
 			continue
 		}
-		if slices.ContainsFunc(c.evidence.Facts, func(l history.Fact) bool {
-			return l.Kind == history.Established && l.Zxid.Epoch() == f.Zxid.Epoch() && l.Zxid >= f.Zxid
-		}) {
+		if c.takenOver(f.Zxid) {
 			c.Undecided(fmt.Sprintf("transaction %s came to all servers within a state, and none has said what it was", f.Zxid))
 			return false
 		}
@@ -112,7 +133,7 @@ func (c *court) apply(t *txn) {
 	if !ok {
 		return // nobody asked for it: that has been found
 	}
-	if w.Request.Op == wire.OpCloseSession {
+	if w.Request.Op == wire.OpCloseSession && t.fact.Kind == history.Applied { // who merges has no clients to tell
 		w.Order = c.ends(t)
 	}
 	var events []model.Event

@@ -86,12 +86,14 @@ const (
 	Established    FactKind = "established"     // a leader may propose in Epoch; Zxid is the end of its history
 	Synced         FactKind = "synced"          // a learner has been told UPTODATE
 	Logged         FactKind = "logged"          // Zxid is durable in this server's log
-	Promising      FactKind = "epoch.promising" // it will follow no leader of an epoch before Epoch, once its disk has that
+	Promising      FactKind = "epoch.promising" // it will follow no leader of an epoch before Epoch, once its disk has that; if it has chosen Epoch, Note is whom it had heard
 	Promised       FactKind = "epoch.promised"  // that is durable; Via leads it
 	Adopted        FactKind = "epoch.adopted"   // it is durable that its history is that of the leader of Epoch
 	Committed      FactKind = "committed"       // leader: a quorum has Zxid
 	Applied        FactKind = "applied"         // Zxid changed this server's tree; Hash is the tree's digest after it
 	Restored       FactKind = "restored"        // the tree was replaced, or loaded at start, up to Zxid; Hash is the tree's digest; see FromDisk
+	Merging        FactKind = "state.merging"   // a learner is about to add history to a state that it was sent; Zxid and Hash are of that state
+	Merged         FactKind = "state.merged"    // behind that: as Applied, but of a tree that is not its own until Restored, and it need not be committed
 	Reconfiguring  FactKind = "reconfiguring"   // leader: proposes the configuration of version Zxid; Note is who belongs to it
 	Configured     FactKind = "configured"      // the configuration of version Zxid is in force, as far as the server knows; Note as above
 	ConfigKept     FactKind = "config.kept"     // that is durable
@@ -149,7 +151,8 @@ type Fact struct {
 	Millis int64     `json:"millis,omitempty"`
 }
 
-// Members returns who votes and who observes, of a fact about a configuration.
+// Members returns who votes and who observes, of a fact about a configuration. Other notes that
+// list servers have only the first.
 func (f *Fact) Members() (voters, observers []int) {
 	votes, observes, _ := strings.Cut(f.Note, ", observing ")
 	list := func(s string) (ids []int) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -101,4 +102,6 @@ func (n *Node) dropClients() {
 	for _, c := range all {
 		n.dropClient(c)
 	}
+	_, _, left := n.watches.Counts()
+	invariant.That(left == 0, "watches end with their connections, and %d are left without any", left)
 }

@@ -324,7 +324,7 @@ func (n *Node) takeHistory() (ops []SaveOp) {
 	if f.restore != nil {
 		n.sometimes(len(f.staged) > 0 && f.staged[0].Zxid <= f.commitTo, restoreCompleted)
 		if len(f.staged) > 0 && !n.cfg.Bugs.Has(bugs.StateInstalledAlone) {
-			f.completeRestore()
+			n.completeRestore()
 		}
 		ops = append(ops, SaveOp{Kind: InstallSnapshot, State: f.restore.Freeze()})
 		n.restore(f.restore)
@@ -351,10 +351,16 @@ func (n *Node) takeHistory() (ops []SaveOp) {
 // are installed as one. The state alone may be older than what this server acknowledged
 // to an earlier leader: (1) it is installed in place of the log; (2) power fails before
 // the history behind it is logged; (3) a committed write is on one disk less than it was.
-func (f *follower) completeRestore() {
-	for len(f.staged) > 0 && f.staged[0].Zxid <= f.commitTo {
+//
+// It says what it adds: if its leader dies now, no server may ever apply that in another way.
+func (n *Node) completeRestore() {
+	f := n.follower
+	n.fact(history.Fact{Kind: history.Merging, Zxid: f.restore.Last(), Hash: f.restore.Digest()})
+	for ; len(f.staged) > 0 && f.staged[0].Zxid <= f.commitTo; f.staged = f.staged[1:] {
 		f.restore.Apply(&f.staged[0])
-		f.staged = f.staged[1:]
+		merged := n.applied(&f.staged[0])
+		merged.Kind, merged.Hash = history.Merged, f.restore.Digest()
+		n.fact(merged)
 	}
 }
 
@@ -366,6 +372,8 @@ func (n *Node) restore(t *tree.Tree) {
 	n.cutReconfig(0)
 	if n.cfg.ReconfigEnabled {
 		n.findConfig(shownConfig(t))
+	} else if !n.cfg.Bugs.Has(bugs.LeadersConfigShown) { // Z65: the leader has not been started with the new file yet
+		n.showOwnConfig()
 	}
 	// Clients are told how far this state is. Told less, one could read it here, go on at a
 	// server that is behind it, be let in, and see time go back (A12, A28.30).

@@ -1,10 +1,14 @@
 package node
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/prep"
+	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -197,7 +201,8 @@ func (n *Node) chooseEpoch() {
 		// or accepts 5 once more, with another history.
 		n.persist(save{}, nil)
 	} else {
-		n.persist(save{promised: ld.epoch, leader: n.cfg.ID}, []SaveOp{{Kind: SetAcceptedEpoch, Epoch: ld.epoch}})
+		heard := "having heard " + quorum.List(slices.Sorted(maps.Keys(ld.accepted)))
+		n.persist(save{promised: ld.epoch, leader: n.cfg.ID, heard: heard}, []SaveOp{{Kind: SetAcceptedEpoch, Epoch: ld.epoch}})
 	}
 	for _, l := range ld.learners {
 		n.sendLeaderInfo(l)

@@ -92,10 +92,25 @@ func (n *Node) showConfig() {
 	n.tree.SetConfig([]byte(c.String()), c.Version, n.now.Wall.Millis())
 }
 
+// showOwnConfig is for a state that comes from the disk, or from a leader. Where no reconfig changes
+// the members an operator does, in the file of one server after the other, and each server shows
+// what its own file says (ZOOKEEPER-2819). Otherwise (1) a snapshot keeps the node with three
+// members; (2) all servers are started again, with four; (3) they show three for ever.
+func (n *Node) showOwnConfig() {
+	node, c := n.tree.Node(tree.ConfigPath), n.members.inForce
+	byServer := node.Version() == -1
+	if n.cfg.Standalone || !byServer || string(node.Data) == c.At(node.Stat().Mzxid).String() {
+		return
+	}
+	c = c.At(max(c.Version, wire.MakeZxid(n.currentEpoch, 0)))
+	n.tree.SetConfig([]byte(c.String()), c.Version, n.now.Wall.Millis())
+}
+
 // beginMembership tells, at a start, what this server knows of its ensemble.
 func (n *Node) beginMembership() {
 	m := &n.members
 	if !n.cfg.ReconfigEnabled {
+		n.showOwnConfig()
 		return
 	}
 	n.out.Config = m.inForce

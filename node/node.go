@@ -276,6 +276,7 @@ type save struct {
 	leading  wire.Epoch // the leader of this epoch may count itself (currentEpoch is durable)
 	promised wire.Epoch // acceptedEpoch is durable
 	leader   ID         // whose epoch that is
+	heard    string     // if this server's: who has told it which epochs they had accepted
 	adopted  wire.Epoch // currentEpoch is durable
 
 	configured wire.Zxid // the configuration of this version is durable, as the one in force
@@ -289,7 +290,7 @@ func (n *Node) persist(s save, ops []SaveOp, then ...Message) {
 	s.id = n.lastSave
 	n.saving.Push(s)
 	if s.promised > 0 {
-		n.fact(history.Fact{Kind: history.Promising, Epoch: s.promised})
+		n.fact(history.Fact{Kind: history.Promising, Epoch: s.promised, Note: s.heard})
 	}
 	n.unsaved.Push(Save{ID: s.id, Ops: ops, Then: then})
 }

@@ -36,7 +36,14 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 		Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
 		Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Beyond: p.Beyond,
 	})
-	w.about = World{Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), SnapshotEvery: p.Knobs.SnapshotEvery, CommitLog: p.Knobs.CommitLog, FirstCounter: p.Knobs.FirstCounter, FirstSequence: p.Knobs.FirstSequence, FirstVersion: p.Knobs.FirstVersion, ContainerCheck: time.Duration(p.Knobs.ContainerCheck), SendChunk: p.Knobs.SendChunk, SendAhead: p.Knobs.SendAhead, Modes: p.Modes, Bugs: p.Bugs, Asked: asked, Log: w.Log, Marks: invariant.Collect(s.marks()...)}
+	k := p.Knobs
+	w.about = World{
+		Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), Modes: p.Modes,
+		SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
+		FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence, FirstVersion: k.FirstVersion,
+		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame,
+		Bugs: p.Bugs, Asked: asked, Log: w.Log, Marks: invariant.Collect(s.marks()...),
+	}
 	for i := 1; i <= p.Servers; i++ {
 		w.about.Servers = append(w.about.Servers, sim.ServerHost(i))
 	}

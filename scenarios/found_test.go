@@ -50,8 +50,12 @@ var found = map[string]string{
 	"let-in-by-an-older-answer.json": "O17-session-owner: late",
 
 	// The end of a log comes to all servers within a state, and none says what it was. The model
-	// of replies went on without it, and called a right answer wrong: see checkers.knowsAll.
+	// of replies went on without it, and called a right answer wrong: see checkers.addMerged.
 	"history-within-a-state.json": "O12-multi-atomic",
+
+	// The same, at a learner that had missed an acknowledged write. Its new state was taken to continue
+	// its old one, which lacks that write: see node.completeRestore.
+	"write-within-a-state-that-was-sent.json": "acked-write-durable: write lost",
 }
 
 // What was found once stays fixed; and the plans are still worth running: every fault in
@@ -68,8 +72,8 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 		for _, f := range out.Faults {
 			require.Positive(t, f.Mattered, "%s: %s", file.Name(), f.Clause)
 		}
-		if out.Verdict != outcome.Pass { // a shrunk plan may do too little for a campaign, or leave too little evidence
-			require.Regexp(t, "operations succeeded, the scenario demands 10$|came to all servers within a state", out.Reason)
+		if out.Verdict != outcome.Pass { // a shrunk plan may do too little for a campaign
+			require.Regexp(t, "operations succeeded, the scenario demands 10$", out.Reason)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Knobs are settings of the world and the servers that are always within what they must
@@ -29,6 +30,7 @@ type Knobs struct {
 	ContainerCheck clock.Span `json:"container_check,omitempty"` // between looks for empty containers, which are removed; usually nobody looks
 	SendChunk      int        `json:"send_chunk,omitempty"`      // bytes of history that a learner is sent at a time
 	SendAhead      int        `json:"send_ahead,omitempty"`      // bytes that a client is sent before it has to take them
+	MaxFrame       int        `json:"max_frame,omitempty"`       // bytes of a request: jute.maxbuffer
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it
@@ -83,6 +85,7 @@ const (
 	mostWindow   = 1 << 30
 	mostSector   = 1 << 20
 	mostSnapshot = 1 << 30
+	leastFrame   = 1 << 10
 )
 
 func (k Knobs) validate() error {
@@ -94,6 +97,9 @@ func (k Knobs) validate() error {
 		if x.value < 0 || x.value > x.most {
 			return fmt.Errorf("knobs: %s is %d; it must be 1 to %d, or be left out", x.name, x.value, x.most)
 		}
+	}
+	if k.MaxFrame != 0 && (k.MaxFrame < leastFrame || k.MaxFrame > wire.MaxFrame) {
+		return fmt.Errorf("knobs: max_frame is %d; it must be %d to %d, or be left out", k.MaxFrame, leastFrame, wire.MaxFrame)
 	}
 	if k.FirstSequence < 0 || k.FirstSequence == math.MaxInt32 {
 		return fmt.Errorf("knobs: first_sequence is %d; it must be 1 to %d, or be left out", k.FirstSequence, math.MaxInt32-1)
@@ -132,4 +138,5 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.ContainerCheck = 0 },
 	func(k *Knobs) { k.SendChunk = 0 },
 	func(k *Knobs) { k.SendAhead = 0 },
+	func(k *Knobs) { k.MaxFrame = 0 },
 }

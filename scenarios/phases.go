@@ -14,7 +14,7 @@ import (
 // ensemble broadcasts nearly all the time: an election or a sync is over in milliseconds, and
 // the next fault hardly ever falls into one.
 func Phases() []*Scenario {
-	return []*Scenario{Elections(), Syncs(), Recovery(), Sessions(), ReadOnly()}
+	return []*Scenario{Elections(), Syncs(), Recovery(), Sessions(), ReadOnly(), Watches(), Quotas(), Deposed(), Outages(), RollingRestart()}
 }
 
 // Elections is an ensemble that loses its leader in each round, and is not left in peace to

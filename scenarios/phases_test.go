@@ -2,6 +2,7 @@ package scenarios_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -39,6 +40,11 @@ func TestScenariosStayWhereTheySay(t *testing.T) {
 		"recovery":        {facts(history.Started), 9},
 		"sessions":        {facts(history.SessionExpired), 2},
 		"read-only":       {facts(history.ReadOnlyBegan), 2},
+		"watches":         {ops(func(op history.Op) bool { return op.Kind == history.Call && strings.HasPrefix(op.Name, "exists") }), 100},
+		"quotas":          {ops(func(op history.Op) bool { return op.Code == wire.QuotaExceeded }), 2},
+		"deposed":         {facts(history.Established), 3},
+		"outages":         {facts(history.Started), 15},
+		"rolling-restart": {ops(func(op history.Op) bool { return op.Path == "/zookeeper/config" }), 10},
 		"reconnect-storm": {ops(func(op history.Op) bool { return op.Name == "connect" }), 60},
 		"watch-herd":      {events, 100},
 		"retry-storm":     {ops(func(op history.Op) bool { return op.Tries > 1 }), 5},

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/proc"
@@ -104,7 +106,7 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 		l.Add(func(n net.Network, alarm clock.Alarm) native.Member {
 			native := native.NewClient(l.rt, native.Config{
 				Servers: serverAddrs(ps.w.about.Servers), Random: key.Of("client").Int(opened), Timeout: ps.w.about.Session,
-				Policy: policy, Marks: ps.w.about.Marks,
+				Policy: policy, WatchBytes: watchBytes(ps.w.about), Marks: ps.w.about.Marks,
 				Tap:      func() native.Tap { return tap.New(ps.w.Log, id) },
 				Violated: func(what string) { invariant.That(false, "servers speak the protocol: %s", what) },
 			}, n, alarm)
@@ -113,6 +115,16 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 		})
 		return c
 	}
+}
+
+// watchBytes is how much of its watches a client sets again in one packet.
+func watchBytes(w World) int {
+	if w.MaxFrame > 0 && w.Has(string(bugs.WatchesInOnePacket)) {
+		// Z63: (1) a connection breaks; (2) the next server refuses the packet, and ends the connection;
+		// (3) each handshake keeps the session alive, so that this goes on for ever.
+		return math.MaxInt
+	}
+	return w.MaxFrame / 2
 }
 
 // failed ends the process of a program that panicked, as a panic does.

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/node"
-	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/workloads"
 	raw "github.com/zoobreak/zoobreak/workloads/wire"
@@ -60,10 +59,7 @@ func reconfigurable(s *Service) *Service {
 			for i := range all { // what is read back has a host
 				all[i].Host, all[i].Quorum, all[i].Election, all[i].Client = fmt.Sprint("server-", all[i].ID), 2888, 3888, "2181"
 			}
-			var err error
-			if c.Ensemble, err = quorum.New(0, all); err != nil {
-				panic("scenarios: " + err.Error())
-			}
+			c.Ensemble = mustConfig(all)
 			c.ReconfigEnabled, c.NeverAlone, c.SuperDigest = true, true, raw.SuperDigest
 			c.SkipACL = !s.Raw // writers have no credentials
 		})

@@ -70,15 +70,22 @@ type World struct {
 	SendChunk int
 	// SendAhead is how many bytes a client is sent before it has to take them; 0 is up to the service.
 	SendAhead int
-	Modes     Modes
-	Bugs      []string
-	Asked     map[string]bool // takes the names of the bugs whose switches a server comes to; nil: nobody wants to know
-	Log       *history.Log
-	Marks     *invariant.Marks
+	// MaxFrame is how many bytes a request may have; 0 is up to the service.
+	MaxFrame int
+	Modes    Modes
+	Bugs     []string
+	Asked    map[string]bool // takes the names of the bugs whose switches a server comes to; nil: nobody wants to know
+	Log      *history.Log
+	Marks    *invariant.Marks
 }
 
 // Has reports whether a bug is switched on.
-func (w World) Has(bug string) bool { return slices.Contains(w.Bugs, bug) }
+func (w World) Has(bug string) bool {
+	if w.Asked != nil {
+		w.Asked[bug] = true
+	}
+	return slices.Contains(w.Bugs, bug)
+}
 
 // Admit says what is wrong with a plan for this scenario, if anything is.
 func (s *Scenario) Admit(p *Plan) error {

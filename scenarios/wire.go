@@ -43,8 +43,8 @@ func Edges() *Scenario {
 }
 
 // rawZooKeeper is the replicated service of this project, with TTL nodes, used by raw
-// clients.
-func rawZooKeeper() *Service {
+// clients. Its servers may have further settings.
+func rawZooKeeper(settings ...func(*node.Config)) *Service {
 	s := ZooKeeper()
 	s.Raw, s.ClientMarks = true, nil
 	s.Marks = append(s.Marks, node.ModeMarks()...)
@@ -52,6 +52,9 @@ func rawZooKeeper() *Service {
 		return bootServerWith(w, id, func(c *node.Config) {
 			c.ExtendedTypes, c.ContainerCheck = true, 2*time.Second
 			c.ReadOnly, c.LocalSessions, c.UpgradeSessions = w.Modes.ReadOnly, w.Modes.LocalSessions, w.Modes.UpgradeSessions
+			for _, set := range settings {
+				set(c)
+			}
 		})
 	}
 	s.Client, s.Probe = bootRaw, probeRaw

@@ -54,7 +54,9 @@ const (
 func serverConfig(w World, id node.ID) (node.Config, error) {
 	set, err := bugs.Parse(w.Bugs...)
 	c := node.Config{
-		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog, FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion, ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead,
+		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
+		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
+		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame,
 		MinSession: 2 * Tick, MaxSession: 20 * Tick, Bugs: set.Noting(w.Asked), Marks: w.Marks,
 	}
 	if w.SnapshotEvery > 0 {
@@ -102,6 +104,9 @@ var smallFiles = txnlog.Config{RollBytes: 16 << 10, Preallocate: 4 << 10, KeepSn
 
 func bootServer(w World, id int) sim.Boot { return bootServerWith(w, id, func(*node.Config) {}) }
 
+// lifeStep lies between the Life of two starts of a server: room for the sessions of one standstill of its calendar.
+const lifeStep = 1 << 8
+
 // bootServerWith lets settings be changed.
 func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 	lives := uint16(0)
@@ -115,7 +120,7 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 			return nil, err
 		}
 		lives++
-		cfg.Life = lives << 8 // with room for the sessions of one standstill of its calendar
+		cfg.Life = lives * lifeStep
 		set(&cfg)
 		h, err := host.Boot(cfg, host.Env{
 			Net: env.Net, Disk: env.Disk, Log: smallFiles, Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted,

@@ -3,6 +3,7 @@ package workloads
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
@@ -13,7 +14,9 @@ import (
 // Calls is a program that makes calls of all kinds on a few nodes, each in a task and with a
 // time limit of its own, so that calls overlap, wait and are given up. It has no guarantee of
 // its own: it puts those of the client to the test.
-func Calls() *Program { return &Program{Verbs: callVerbs, Run: runCalls} }
+func Calls() *Program {
+	return &Program{Verbs: slices.Concat(callVerbs, []string{"call.await", "call.last"}), Run: runCalls}
+}
 
 // callVerbs are drawn with equal weight.
 var callVerbs = []string{
@@ -41,6 +44,19 @@ func DrawCalls(key rng.Key, client, count int, over time.Duration) []Op {
 	return ops
 }
 
+// DrawWatching draws what DrawCalls does, for a client that watches many nodes, as one with a cache does.
+// Its last call is not given up.
+func DrawWatching(key rng.Key, client, count int, over time.Duration) []Op {
+	ops := DrawCalls(key, client, count, over)
+	for i := range ops {
+		if k := key.Int(uint64(i)).Of("watching"); k.Chance(1, 2) {
+			ops[i].Do = rng.Pick(k.Of("verb"), "call.await", "call.await", "call.sequential", "call.addwatch")
+		}
+	}
+	ops[count-1].Do = "call.last"
+	return ops
+}
+
 // caller is the program: the client that it uses now.
 type caller struct {
 	p *Process
@@ -55,21 +71,37 @@ func runCalls(p *Process) {
 		if !ok {
 			break
 		}
-		begun = append(begun, p.Spawn(op.Do, func() { u.limited(op) }))
+		begun = append(begun, p.Spawn(op.Do, func() { u.call(op) }))
 	}
 	for _, t := range begun {
 		t.Wait(context.Background()) // an error is the end of the program
 	}
 }
 
-// limited makes a call that is given up when its time is over.
-func (u *caller) limited(op Op) {
+// call makes a call that is given up when its time is over, unless it is the last.
+func (u *caller) call(op Op) {
+	if op.Do == "call.last" {
+		u.insist(op)
+		return
+	}
 	ctx, cancel := u.p.WithTimeout(context.Background(), time.Duration(op.For))
 	defer cancel()
+	calls[op.Do](ctx, u.client(), op)
+}
+
+// insist asks until it is answered: a client that never gets through again makes a program that does not end.
+func (u *caller) insist(op Op) {
+	ctx := context.Background()
+	for u.client().Sync(ctx, op.Path) != nil && u.p.Sleep(ctx, 100*time.Millisecond) == nil {
+	}
+}
+
+// client returns one whose session is not known to be over.
+func (u *caller) client() client.Client {
 	if s := u.c.Session().State(); s == client.Expired || s == client.Closed {
 		u.c = u.p.Open()
 	}
-	calls[op.Do](ctx, u.c, op)
+	return u.c
 }
 
 // calls has what each verb does. What comes of it is in the evidence.
@@ -89,6 +121,7 @@ var calls = map[string]func(ctx context.Context, c client.Client, op Op){
 	"call.watch":    watchData,
 	"call.exist":    watchExists,
 	"call.addwatch": watchAll,
+	"call.await":    await,
 	"call.close":    func(ctx context.Context, c client.Client, op Op) { c.Close(ctx) },
 }
 
@@ -116,6 +149,15 @@ func watchData(ctx context.Context, c client.Client, op Op) {
 func watchExists(ctx context.Context, c client.Client, op Op) {
 	if _, _, w, err := c.ExistsW(ctx, op.Path); err == nil {
 		w.Wait(ctx)
+	}
+}
+
+// await watches for the first sequential nodes of a name, and leaves the watches armed.
+func await(ctx context.Context, c client.Client, op Op) {
+	for i := range 24 {
+		if _, _, _, err := c.ExistsW(ctx, wire.Path(fmt.Sprintf("%s%010d", op.Path, i))); err != nil {
+			return
+		}
 	}
 }
 

@@ -45,7 +45,7 @@ var all = []Invariant{
 	{ephemeralOwner, "An ephemeral node is created only while its session is open.", "O9"},
 	{ephemeralEnd, "The end of a session leaves none of its ephemeral nodes.", "O9"},
 	{sessionOnce, "A session is opened once, and closed at most once.", "O17"},
-	{epochQuorum, "A server takes over the history of an epoch when a quorum has accepted that epoch, and serves it when a quorum has taken it over, and not before.", "discovery in Zab, on which I-7 primary integrity rests"},
+	{epochQuorum, "An epoch is chosen when a quorum has been heard, its history is taken over when a quorum has accepted it, and served when a quorum has taken it over, and not before.", "discovery in Zab, on which I-7 primary integrity rests"},
 	{recoverability, "A server starts from whatever a crash has left on its disk.", "O13"},
 	{legalMessages, "No server says to another what the protocol does not allow at that place of their conversation.", "I-11 bad state, I-12 bad ack, I-13 bad proposal, I-14 bad commit; O15"},
 }

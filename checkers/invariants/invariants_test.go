@@ -43,6 +43,9 @@ func parse(t *testing.T, line string) (f history.Fact) {
 	switch f.Kind {
 	case history.Promised, history.Adopted, history.Synced: // epoch, who leads it
 		fmt.Sscan(rest, &f.Epoch, &f.Via)
+	case history.Promising: // epoch, who was heard
+		fmt.Sscan(words[0], &f.Epoch)
+		f.Note = strings.Join(words[1:], " ")
 	case history.Established: // epoch, history
 		fmt.Sscan(words[0], &f.Epoch)
 		f.Zxid = zxid(words[1])
@@ -140,6 +143,7 @@ func TestInvariantsFire(t *testing.T) {
 		{"epoch-promise", "2 restored 0.0 accepted=0", "2 restored 0.0 accepted=1"},
 		{"epoch-promise", "2 disk.damaged rot\n2 restored 0.0 accepted=0", "2 disk.damaged\n2 restored 0.0 accepted=0"},
 		{"epoch-quorum", "4 epoch.adopted 1\n4 synced 1", "2 epoch.adopted 1\n2 disk.damaged\n4 synced 1"},
+		{"epoch-quorum", "1 epoch.promising 2 1 4 5", "1 epoch.promising 2 1 3\n3 epoch.promising 2"},
 		{"epoch-quorum", "2 synced 1", "0 fault.on at 1s for 1s stall server 2 stage synced\n2 synced 1"},
 		{"legal-messages", "2 unexpected", "2 turned.away"},
 		{"leadership", "1 logged 2.1\n2 logged 2.1\n1 committed 2.1", "1 established 2 1.2\n1 logged 2.1\n2 logged 2.1\n1 committed 2.1"},

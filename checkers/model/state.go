@@ -20,6 +20,9 @@ type Config struct {
 	// none: one server alone. LeastVoters is how few may be left.
 	Members     []string
 	LeastVoters int
+	// File, if set, returns the lines about members with which one of so many servers is started for the n-th time,
+	// from 1, as it shows them. It is for ensembles whose members no reconfig changes.
+	File func(servers, start int) string
 }
 
 // State is what all servers agree on, after some transaction.

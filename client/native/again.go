@@ -1,6 +1,8 @@
 package native
 
 import (
+	"cmp"
+
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -52,9 +54,8 @@ func (s *Session) unknow(p *Pending) {
 	}
 }
 
-// maxWatches bounds the bytes of paths in one packet of watches that are set again. Servers
-// refuse a frame that is too long for their jute.maxbuffer, which may be less than usual.
-const maxWatches = 128<<10 - 1<<10
+// usualWatchBytes keeps a packet of watches below 128 KiB, an eighth of what servers usually take.
+const usualWatchBytes = 128<<10 - 1<<10
 
 // watchAgain sets all watches at a server that does not know them. What has changed since the
 // last answer is told by the server; so its zxid must not be ahead of what was seen.
@@ -68,7 +69,7 @@ func (s *Session) watchAgain(now clock.Now) {
 		size, r = 0, s.noWatches()
 	}
 	for _, w := range s.watches.all() {
-		if size+4+len(w.path) > maxWatches {
+		if size+4+len(w.path) > cmp.Or(s.cfg.WatchBytes, usualWatchBytes) {
 			send()
 		}
 		size += 4 + len(w.path)

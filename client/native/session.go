@@ -32,9 +32,13 @@ type Config struct {
 	Timeout time.Duration
 	// ReadOnly lets a server do that has lost its quorum, while none is found that has one.
 	ReadOnly bool
-	Policy   client.Policy
-	Tap      func() Tap       // a new one for each connection; nil for none
-	Marks    *invariant.Marks // of the run; nil: nobody counts
+	// WatchBytes bounds the paths in one packet of watches that are set again; 0 is 127 KiB. It must
+	// be less than the jute.maxbuffer of the servers, which end a connection at a longer packet: the
+	// next one would begin with the same packet (ZOOKEEPER-706).
+	WatchBytes int
+	Policy     client.Policy
+	Tap        func() Tap       // a new one for each connection; nil for none
+	Marks      *invariant.Marks // of the run; nil: nobody counts
 	// Violated is told that a server broke the protocol. The connection is left in any case.
 	Violated func(what string)
 }

@@ -207,6 +207,7 @@ func listKnobs() []item {
 		{Name: "knobs.first_counter", Summary: "plan: with which counter the zxids of an epoch begin; near 2^32 an epoch is short; usually 1"},
 		{Name: "knobs.first_sequence", Summary: "plan: what the numbers of a node's sequential children are counted up from; behind 2147483647 they are negative; usually 0"},
 		{Name: "knobs.first_version", Summary: "plan: what the versions of a node's data are counted up from; -1 matches any; usually 0"},
+		{Name: "knobs.max_frame", Summary: "plan: bytes of a request, as jute.maxbuffer; a longer one ends its connection; usually 1 MiB"},
 		{Name: "knobs.send_ahead", Summary: "plan: bytes that a client is sent before its server hears what it asks for next; usually 256 KiB"},
 		{Name: "knobs.send_chunk", Summary: "plan: bytes of history that a learner is sent before its leader waits for room; usually 64 KiB"},
 		{Name: "modes.read_only", Summary: "plan: servers that find no leader let the clients 2 and up read; scenario wire only"},

@@ -43,7 +43,9 @@ func Parse(names ...string) (Set, error) {
 		if !known(Bug(name)) {
 			return Set{}, fmt.Errorf("bugs: no bug is called %q; see: zoobreak list bugs", name)
 		}
-		s.on[Bug(name)] = true
+		for _, b := range Bug(name).Switches() {
+			s.on[b] = true
+		}
 	}
 	return s, nil
 }

@@ -21,9 +21,11 @@ func TestParseSwitchesOnWhatIsNamed(t *testing.T) {
 		s, err := Parse(string(i.Bug))
 		require.NoError(t, err)
 		for _, j := range All() {
-			require.Equal(t, i == j, s.Has(j.Bug))
+			require.Equal(t, slices.Contains(i.Bug.Switches(), j.Bug), s.Has(j.Bug))
 		}
 	}
+	require.Equal(t, []Bug{AckBeforeSync}, AckBeforeSync.Switches())
+	require.Equal(t, []Bug{ServesUnapplied, ProposalsDropped}, RefutedFix2111.Switches())
 	_, err := Parse("ack-before-sync", "ack-befor-sync")
 	require.EqualError(t, err, `bugs: no bug is called "ack-befor-sync"; see: zoobreak list bugs`)
 }

@@ -22,6 +22,7 @@ const (
 	SyncsAskNobody      Bug = "syncs-ask-nobody"
 	SyncsNotWoken       Bug = "syncs-not-woken"
 	SyncsOvertaken      Bug = "syncs-overtaken"
+	WatchesInOnePacket  Bug = "watches-in-one-packet"
 	WatchesStay         Bug = "watches-stay"
 )
 
@@ -51,6 +52,7 @@ const (
 	AnybodyReconfigures Bug = "anybody-reconfigures"
 	ConfigInForceEarly  Bug = "config-in-force-early"
 	JoinsUnsynced       Bug = "joins-unsynced"
+	LeadersConfigShown  Bug = "leaders-config-shown"
 	LeavesAndLeads      Bug = "leaves-and-leads"
 	ReconfigsAnyVersion Bug = "reconfigs-any-version"
 	ReconfigsOverlap    Bug = "reconfigs-overlap"
@@ -68,7 +70,7 @@ var ofService = []Info{
 	{MultiInParts, "", "what a multi has done before an operation fails stays done", "O12-multi-atomic", "wire-calm"},
 	{NewContainersGo, "", "a container that has had no child yet is deleted as one that has lost them all", "O16-semantic-model", "wire-calm"},
 	{NewerClientsLetIn, "", "a server lets a client in that has seen more than it has: it sees time go back", "O7-session-monotonic", "wire"},
-	{QuotaAsApplied, "ZOOKEEPER-4219", "where quotas are enforced a multi cannot write a node that it creates", "", ""},
+	{QuotaAsApplied, "ZOOKEEPER-4219", "where quotas are enforced a multi cannot write a node that it creates", "O16-semantic-model", "quotas"},
 	{ReadOnlyForAll, "", "a server without a leader also lets clients in that have not said that reading will do", "O7-read-only", "wire"},
 	{ReadsOvertakeWrites, "ZOOKEEPER-1863", "a read is answered before the write that its client has sent in front of it", "O6-reply-order", "wire-calm"},
 	{ReapsWhatFollowed, "", "a container that has to go is looked at when it is found, and not when its turn comes: what has taken its place by then goes", "O16-semantic-model", "wire"},
@@ -77,7 +79,8 @@ var ofService = []Info{
 	{SyncsAskNobody, "", "a server answers a sync from what it has, and asks no leader", "O7-sync", "wire"},
 	{SyncsNotWoken, "ZOOKEEPER-4537", "a sync that waits for something to be applied is not answered then, but when its client asks for something else", "", ""},
 	{SyncsOvertaken, "", "a write is answered before the sync that its client has sent in front of it has been", "O7-session-monotonic", "wire"},
-	{WatchesStay, "ClickHouse#93213", "the watches of a connection stay when it has ended, and use up memory", "", ""},
+	{WatchesInOnePacket, "ZOOKEEPER-706", "a client sets all its watches again in one packet, which is too long for the next server, and for each one after that", "program-stuck", "watches"},
+	{WatchesStay, "ClickHouse#93213", "the watches of a connection stay when it has ended, and use up memory", "assertion", "wire-reconfig"},
 	{AttachesTooEarly, "ZOOKEEPER-2926", "a client is told that it may go on with a session which is proposed, and not committed: the next leader may never have heard of it", "", ""},
 	{ClosingGoesOn, "ZOOKEEPER-1496", "a client may go on with a session that the leader has begun to end", "O17-session-life", "wire"},
 	{EndedGoOn, "", "a server applies the end of a session, and goes on answering its client", "O17-session-life", "wire"},
@@ -98,6 +101,7 @@ var ofService = []Info{
 	{AnybodyReconfigures, "ZOOKEEPER-2014", "whoever asks may change the members", "O16-semantic-model", "wire-reconfig"},
 	{ConfigInForceEarly, "ZOOKEEPER-2212", "new members are in force at a server as soon as it has logged them, and not when a quorum has", "config-agreement", "wire-reconfig"},
 	{JoinsUnsynced, "", "a leader proposes a change of the members before a quorum of the new ones is in sync", "", ""},
+	{LeadersConfigShown, "ZOOKEEPER-2819", "a server that is sent a leader's state shows the members that the leader was started with, and not its own", "O16-semantic-model", "rolling-restart"},
 	{LeavesAndLeads, "", "a leader goes on leading when the members have changed, and it is none of them", "progress-after-heal", "reconfig"},
 	{ReconfigsAnyVersion, "", "a change of the members is made that was asked for of other members than there are", "O16-semantic-model", "wire-reconfig"},
 	{ReconfigsOverlap, "", "a leader proposes a change of the members while another is on its way", "config-agreement", "wire-reconfig"},

@@ -66,7 +66,7 @@ const (
 // All lists every bug, in order of name.
 func All() []Info { return slices.Clone(all) }
 
-var all = sorted(first, ofProtocol, ofService)
+var all = sorted(first, ofProtocol, ofService, ofFixes)
 
 func sorted(groups ...[]Info) []Info {
 	s := slices.Concat(groups...)

@@ -111,12 +111,14 @@ func (c *Config) Lines() string {
 
 // Who says in short who belongs to it: "1 2 3", or "1 2 3, observing 4".
 func (c *Config) Who() string {
-	ids := func(of []ID) string { return strings.Trim(fmt.Sprint(of), "[]") }
 	if observers := c.Observers(); len(observers) > 0 {
-		return ids(c.Voters()) + ", observing " + ids(observers)
+		return List(c.Voters()) + ", observing " + List(observers)
 	}
-	return ids(c.Voters())
+	return List(c.Voters())
 }
+
+// List names servers as facts do: "1 2 3".
+func List(ids []ID) string { return strings.Trim(fmt.Sprint(ids), "[]") }
 
 // Members returns all members, ascending.
 func (c *Config) Members() []Member { return slices.Clone(c.members) }

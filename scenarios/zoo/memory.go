@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -52,6 +53,7 @@ func (m *memory) Ask(q worker.Request) (worker.Answer, error) {
 }
 
 // concerns reports whether a run came to the switch of one of the bugs.
-func concerns(a worker.Answer, bugs []string) bool {
-	return slices.ContainsFunc(bugs, func(b string) bool { return slices.Contains(a.Asked, b) })
+func concerns(a worker.Answer, names []string) bool {
+	asked := func(b bugs.Bug) bool { return slices.Contains(a.Asked, string(b)) }
+	return slices.ContainsFunc(names, func(name string) bool { return slices.ContainsFunc(bugs.Bug(name).Switches(), asked) })
 }
