@@ -6,7 +6,7 @@
 // else writes. It needs nothing but the go command: no server, no network, no build tag.
 //
 // HuntScenario does the same with a world of your own: other faults, clients that run a workload with
-// operations, another service. Judge adds a checker to either.
+// operations, another service. Judge adds a checker to either. Run has either run one plan that stands in the test.
 //
 // Flags, and environment variables for go test ./..., where a flag would be refused by the packages that
 // do not import this one, choose what is run:
@@ -14,6 +14,7 @@
 //	-zoobreak.seed     ZOOBREAK_SEED      one seed
 //	-zoobreak.seeds    ZOOBREAK_SEEDS     those from first..last
 //	-zoobreak.for      ZOOBREAK_FOR       fresh seeds, for as long as this: 10m
+//	-zoobreak.strategy ZOOBREAK_STRATEGY  portfolio, or another of zoobreak hunt: then seeds are numbers of runs
 //	-zoobreak.plan     ZOOBREAK_PLAN      a plan: a file, or the line zb1:... of a failure
 //	-zoobreak.out      ZOOBREAK_OUT       where reports of failures go
 //	-zoobreak.break    ZOOBREAK_BREAK     with a plan or a seed: stop before this event, in a debugger if there is one

@@ -57,6 +57,9 @@ func (h *hunt) replayCommand(file string) string {
 	if zoobreak := os.Getenv(campaign.CommandEnv); guest.Exact && zoobreak != "" {
 		test = zoobreak + " test"
 	}
+	if file == inlineName {
+		return fmt.Sprintf("%s -run '%s'", test, pattern(h.t.Name()))
+	}
 	return fmt.Sprintf("%s -run '%s' -zoobreak.plan=%s", test, pattern(h.t.Name()), filepath.ToSlash(file))
 }
 

@@ -24,6 +24,7 @@ var (
 	outFlag   = text("out", "where reports of failures go; without it zoobreak-out, or where go test -artifacts keeps them")
 	breakFlag = text("break", "with a plan or a seed: stop before the event of this number, in a debugger if there is one")
 	exactFlag = text("exact", "true: fail unless guests repeat exactly, as under zoobreak test")
+	wayFlag   = text("strategy", "what to run in the place of the plans of seeds: portfolio, or another strategy of zoobreak hunt")
 	orderFlag = text("schedule", "in which order goroutines run, in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 )
 
@@ -34,6 +35,16 @@ func text(name, usage string) *string {
 
 // variable names what means the same as a flag.
 func variable(flag string) string { return "ZOOBREAK_" + strings.ToUpper(flag) }
+
+// dependOnVariables reads them once more. Go test notes only what is read while tests run: without this it would answer
+// ZOOBREAK_SEEDS=1..100000 with the pass of 200 seeds that it has in its cache.
+func dependOnVariables() {
+	flag.VisitAll(func(f *flag.Flag) {
+		if name, ours := strings.CutPrefix(f.Name, "zoobreak."); ours {
+			os.Getenv(variable(name))
+		}
+	})
+}
 
 // given reports whether a flag is on the command line: what is there counts more than the environment, which is meant
 // for many packages.
@@ -148,10 +159,10 @@ func out(t *testing.T) string {
 	return cmp.Or(*outFlag, "zoobreak-out")
 }
 
-// forwarded are the arguments that a program under test may have flags of its own for.
+// forwarded are the arguments that a program under test may depend on: flags of its own, and -short.
 func forwarded() (args []string) {
 	flag.Visit(func(f *flag.Flag) {
-		if !strings.HasPrefix(f.Name, "test.") && !strings.HasPrefix(f.Name, "zoobreak.") {
+		if f.Name == "test.short" || !strings.HasPrefix(f.Name, "test.") && !strings.HasPrefix(f.Name, "zoobreak.") {
 			args = append(args, "-"+f.Name+"="+f.Value.String())
 		}
 	})

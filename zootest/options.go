@@ -8,6 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -18,10 +20,7 @@ type Option func(*hunt)
 // Judge lets a checker of yours judge each run as well: one by rules of your own (checkers.New), or a model that
 // says which answers are possible (linear.New). It sees what clients did and were told, and what the servers say of themselves.
 func Judge(c checkers.Checker) Option {
-	return func(h *hunt) {
-		h.judged = true
-		h.scenario.Checkers = append(h.scenario.Checkers, c)
-	}
+	return func(h *hunt) { h.scenario.Checkers = append(h.scenario.Checkers, c) }
 }
 
 // Faults adds faults of yours to those that are drawn: draw returns those of one run, which belong together, such as what fails with
@@ -88,13 +87,14 @@ func (h *hunt) rules() (rules []string) {
 	return rules
 }
 
-// admitAcceptances finds slips. The rules of a checker of the caller's are not known.
+// admitAcceptances finds slips. The rules of a checker of the caller's are not known, nor those of the other tests
+// that a standing acceptance may be for.
 func (h *hunt) admitAcceptances() {
 	h.t.Helper()
-	known := append(checkers.Rules(), stuckRule)
+	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) && c.Name() != stuckRule.Checker })
 	for _, a := range h.accepted {
 		rule, _, _ := strings.Cut(a.rule, ": ") // which a signature begins with
-		if !h.judged && !slices.ContainsFunc(known, func(r checkers.Rule) bool { return r.ID == rule }) {
+		if !foreign && !a.standing && !card.Claims(rule) && rule != stuckRule.ID {
 			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
 		}
 	}
@@ -109,6 +109,7 @@ func (h *hunt) acceptances() string {
 			continue
 		}
 		if a.standing {
+			fmt.Fprintf(&b, "\nNot needed by this test: %s, which %s accepts. If no test needs it, take it out.", a.rule, campaign.AcceptedFile)
 			continue
 		}
 		fmt.Fprintf(&b, "\nAccepted for nothing: %s was never broken here. Take the acceptance out, or it hides what may come. (%s)", a.rule, a.reason)

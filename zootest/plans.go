@@ -22,13 +22,15 @@ type examined struct {
 
 // examine runs a plan in a process that has run nothing before.
 func (h *hunt) examine(file string) examined {
-	x := examined{file: file, state: campaign.Unreadable}
 	r, err := campaign.LoadRepro(file)
 	if err != nil {
-		x.says = err.Error()
-		return x
+		return examined{file: file, state: campaign.Unreadable, says: err.Error()}
 	}
-	x.repro = r
+	return h.examineRepro(file, r)
+}
+
+func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
+	x := examined{file: file, state: campaign.Unreadable, repro: r}
 	out, err := h.pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: r.Plan.JSON(), History: true})
 	if err != nil {
 		x.says = err.Error()
@@ -75,6 +77,11 @@ func (h *hunt) runKept(ctx context.Context) bool {
 		if ctx.Err() != nil {
 			h.t.Errorf("zootest: the test's time was nearly over before %s was run", file)
 			return false
+		}
+		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
+			h.t.Logf("%s: not run: it pauses or kills a client, or sets its clock, which takes zoobreak test", file)
+			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test in the place of go test")
+			continue
 		}
 		if h.tell(h.examine(file)); h.t.Failed() {
 			return false

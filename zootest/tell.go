@@ -52,6 +52,7 @@ func (h *hunt) keep(f campaign.Found, plan, reports, name string) error {
 
 // report writes all that is known of a finding, for people and machines.
 func report(f campaign.Found, reports, name string) error {
+	f.Package = thisPackage()
 	if err := f.SaveAs(reports, name); err != nil {
 		return err
 	}
@@ -73,6 +74,8 @@ func (h *hunt) tellFailure(f campaign.Found, plan, page string) {
 	}
 	if line, long := f.Repro(thisPackage()).Line(); !long {
 		fmt.Fprintf(&b, "  In one line:   %s\n", line)
+	} else {
+		fmt.Fprintf(&b, "  In one line:   it would take %d bytes; keep the file\n", len(line))
 	}
 	if page != "" {
 		fmt.Fprintf(&b, "  Report:        %s\n", page)

@@ -75,7 +75,7 @@ func (w World) orDefault() World {
 // then waits for ever, as for a lock that nobody holds, is a finding as well.
 //
 // Runs happen in child processes, which execute the test function up to this call; do
-// nothing before it that must not happen more than once. Tests that hunt in parallel take turns. At least a tenth of
+// nothing before it that must not happen more than once, and call it once in a test or subtest. Tests that hunt in parallel take turns. At least a tenth of
 // the time before the test's deadline is left to say what was found.
 func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	t.Helper()
@@ -97,6 +97,8 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	if os.Getenv(worker.Env) != "" {
 		serve(t, h.scenario)
 	}
+	onlyOnce(t)
+	dependOnVariables()
 	h.acceptStanding()
 	h.admit()
 	turn.Lock()
@@ -104,6 +106,18 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	h.pool = worker.NewPool(runtime.NumCPU(), command(t.Name()))
 	defer h.pool.Close()
 	h.run()
+}
+
+// hunting has the tests that have called Hunt, and have not ended.
+var hunting sync.Map
+
+// onlyOnce refuses a second hunt of a test: its workers would stop at the first, and run the program of that.
+func onlyOnce(t *testing.T) {
+	t.Helper()
+	if _, again := hunting.LoadOrStore(t, true); again {
+		t.Fatal("zootest: a test hunts once; give each hunt a subtest of its own, with t.Run")
+	}
+	t.Cleanup(func() { hunting.Delete(t) })
 }
 
 // turn is for one hunt at a time: each has a worker for every processor.
@@ -138,7 +152,6 @@ type hunt struct {
 	caller   place // who called Hunt
 	pool     *worker.Pool
 	accepted []acceptance
-	judged   bool   // by checkers of the caller's
 	seeds    uint64 // at most; 0 is as many as usual
 	expected string // the signature of what is to be found; empty is nothing
 }
@@ -158,6 +171,8 @@ func (h *hunt) run() {
 	ctx, cancel := h.beforeDeadline()
 	defer cancel()
 	switch told := os.Getenv(campaign.PlansEnv); {
+	case inlineFor(h.t.Name()) != nil:
+		h.runInline(inlineFor(h.t.Name()))
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	case *planFlag != "":
@@ -192,7 +207,7 @@ func (h *hunt) search(ctx context.Context) {
 	}
 	switch {
 	case err != nil:
-		h.t.Fatalf("zootest: %v", err)
+		h.t.Fatalf("%szootest: %v", early, err)
 	case len(found) > 0:
 		h.fail(found)
 	case summary.Canary.Missed():
@@ -206,10 +221,13 @@ func (h *hunt) search(ctx context.Context) {
 }
 
 func (h *hunt) config(e effort) campaign.Config {
+	if e.seeds.Only != nil && *wayFlag != "" {
+		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *e.seeds.Only)
+	}
 	return campaign.Config{
 		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
 		Schedule: schedule(h.t), Extra: extraRuns, Accept: h.rules(), Confirm: confirmations, Shrink: shrinkRuns,
-		Canary: canaryRuns, Pool: h.pool,
+		Strategy: *wayFlag, Canary: canaryRuns, Pool: h.pool,
 	}
 }
 
@@ -224,5 +242,7 @@ func (h *hunt) beforeDeadline() (context.Context, context.CancelFunc) {
 		return context.WithCancel(context.Background())
 	}
 	left := time.Until(deadline)
-	return context.WithDeadline(context.Background(), deadline.Add(-max(left/10, min(left/2, lastWords))))
+	margin := max(left/10, min(left/2, lastWords))
+	h.pool.Deadline = deadline.Add(-margin / 8) // for a run that hangs
+	return context.WithDeadline(context.Background(), deadline.Add(-margin))
 }

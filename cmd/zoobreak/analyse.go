@@ -21,6 +21,7 @@ func analyseCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error { return analyse(c, filepath.Clean(args[0]), workers) },
 	}
 	c.Flags().IntVar(&workers, "workers", workers, "processes to run them on")
+	addTier(c)
 	return c
 }
 
@@ -28,23 +29,24 @@ func analyse(c *cobra.Command, dir string, workers int) error {
 	if workers < 1 {
 		return usage("--workers is %d; it must be at least 1", workers)
 	}
+	if _, err := campaign.Open(dir); err != nil { // before anything is built
+		return usage("%v", err)
+	}
+	s, err := openSaved(c, dir, workers)
+	if err != nil {
+		return err
+	}
+	defer s.pool.Close()
+	return s.analyse(c, dir)
+}
+
+// analyse is for the directory of the plan's finding.
+func (s saved) analyse(c *cobra.Command, dir string) error {
 	f, err := campaign.Open(dir)
 	if err != nil {
 		return usage("%v", err)
 	}
-	plan, _, err := loadPlan(dir)
-	if err != nil {
-		return err
-	}
-	s := &campaign.Subject{Plan: plan, Finding: f, Around: around(plan.Scenario)}
-	if s.Scenario, err = find(plan.Scenario); err != nil {
-		return err
-	}
-	if s.Pool, err = newPool(workers); err != nil {
-		return err
-	}
-	defer s.Pool.Close()
-	a, err := s.Analyse()
+	a, err := (&campaign.Subject{Pool: s.pool, Scenario: s.scenario, Around: around(s.plan.Scenario), Plan: s.plan, Finding: f}).Analyse()
 	if err == nil {
 		err = campaign.SaveAnalysis(dir, a)
 	}

@@ -95,14 +95,8 @@ func keepScenario(s *scenarios.Scenario, dir string) error {
 
 // expectedError turns a campaign into an exit code as huntError does, unless files say which rule it is to find broken: then that is
 // no failure, and it is one if no run does.
-func expectedError(hunted []*scenarios.Scenario, s campaign.Summary) error {
-	var expected []string
-	for _, x := range hunted {
-		if d, ok := source(x); ok && d.file.Expects != "" {
-			expected = append(expected, d.file.Expects)
-		}
-	}
-	if len(expected) == 0 || s.Canary.Missed() || s.Mismatches > 0 {
+func expectedError(expected []string, s campaign.Summary) error {
+	if len(expected) == 0 || s.Canary.Missed() || s.Mismatches > 0 || s.Missing > 0 {
 		return huntError(s)
 	}
 	broken := map[string]bool{}
@@ -119,4 +113,14 @@ func expectedError(hunted []*scenarios.Scenario, s campaign.Summary) error {
 		return huntError(s)
 	}
 	return nil
+}
+
+// expectations are the rules that scenarios from files are to break.
+func expectations(hunted []*scenarios.Scenario) (rules []string) {
+	for _, x := range hunted {
+		if d, ok := source(x); ok && d.file.Expects != "" {
+			rules = append(rules, d.file.Expects)
+		}
+	}
+	return rules
 }

@@ -75,7 +75,7 @@ func huntCommand() *cobra.Command {
 func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {
 	cfg = campaign.Config{Scenarios: hunted, For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, From: 1}
 	for _, s := range cfg.Scenarios {
-		if err := s.AdmitBugs(f.bugs); err != nil {
+		if err := s.AdmitBugs(f.bugs); err != nil && packageOf(s) == "" { // a test says so itself
 			return cfg, usage("%v", err)
 		}
 	}
@@ -130,7 +130,7 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 		return cfg, err
 	}
 	if test != nil && f.strategy != search.Swarm {
-		return cfg, usage("--strategy %s: only the test %s knows its faults, and it runs the plans of seeds", f.strategy, test.Name)
+		return cfg, usage("--strategy %s: only the test %s knows its faults; give it -zoobreak.strategy", f.strategy, test.Name)
 	}
 	if cfg, err = f.config(hunted); err != nil {
 		return cfg, err
@@ -167,6 +167,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
 	v := versionOf()
 	result := campaign.Begin(cfg, v.zoobreak, v.revision)
+	result.Program.Expects = expectations(cfg.Scenarios)
 	b := newBoard(p, cfg)
 	cfg.Listen = campaign.Listener{Run: p.run, Closer: b.closer, Progress: func(s campaign.Summary) {
 		p.progress(s)
@@ -211,7 +212,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	if ctx.Err() == nil {
 		cfg.Journal.Remove() // one that stays is only read again
 	}
-	return expectedError(cfg.Scenarios, summary)
+	return expectedError(result.Program.Expects, summary)
 }
 
 // huntError turns a campaign into an exit code.
@@ -334,6 +335,7 @@ func replayCommandLine(dir string) string { return invocation() + " replay " + d
 
 // saveFound writes a finding's directory, its data before anything is rendered from it.
 func saveFound(f campaign.Found, out string) (dir string, err error) {
+	f.Package = packageOf(f.Scenario)
 	if dir, err = f.Save(out); err != nil {
 		return "", err
 	}

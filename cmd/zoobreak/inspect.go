@@ -4,27 +4,60 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/inspect"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 func inspectCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: "inspect DIR", Short: "Walk through a finding, event by event", Args: cobra.ExactArgs(1),
-		Long: "Inspect reads commands, one a line, and shows what there was at each moment of a finding: what each client\nbelieved, what each server had, and the znodes. It is what report.html shows, in a terminal. \"help\" lists the commands.",
+	c := &cobra.Command{
+		Use: "inspect DIR|FILE|zb1:...", Short: "Walk through a finding, event by event", Args: cobra.ExactArgs(1),
+		Long: "Inspect reads commands, one a line, and shows what there was at each moment of a finding: what each client\nbelieved, what each server had, and the znodes. It is what report.html shows, in a terminal. \"help\" lists the commands.\nA plan is run first.",
 		RunE: func(c *cobra.Command, args []string) error {
-			f, err := campaign.Open(filepath.Clean(args[0]))
+			f, err := inspected(c, args[0])
 			if err != nil {
-				return usage("%v", err)
+				return err
 			}
 			explainFinding(&f)
 			return internal(talk(inspect.Begin(f), c.InOrStdin(), c.OutOrStdout()))
 		},
 	}
+	addTier(c)
+	return c
+}
+
+// inspected is the finding in a directory, or the one that a plan shows.
+func inspected(c *cobra.Command, path string) (f reports.Finding, err error) {
+	if info, err := os.Stat(path); campaign.IsLine(path) || err == nil && !info.IsDir() {
+		return findingOfPlan(c, path)
+	}
+	if f, err = campaign.Open(filepath.Clean(path)); err != nil {
+		return f, usage("%v", err)
+	}
+	return f, nil
+}
+
+func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error) {
+	s, err := openSaved(c, path, 1)
+	if err != nil {
+		return f, err
+	}
+	defer s.pool.Close()
+	o, err := s.pool.Run(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON(), History: true, Trace: true})
+	if err != nil {
+		return f, internal(err)
+	}
+	if len(o.Findings()) == 0 {
+		return f, exit{exitNothing, "the plan does not fail: there is nothing to inspect"}
+	}
+	found := campaign.Found{Scenario: s.scenario, Finding: campaign.Telling(o.Findings()), Original: s.plan, Plan: s.plan, Outcome: o}
+	return found.Report(replayCommandLine(path)), nil
 }
 
 // talk answers commands, one a line, until one of them is the last.

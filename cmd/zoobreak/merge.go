@@ -46,7 +46,7 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 		return internal(err)
 	}
 	leaveOverview(c, out, overviewOf(all.Program, effort(s, len(files)), s, all.Table()))
-	return huntError(s)
+	return expectedError(all.Program.Expects, s)
 }
 
 func mergeFiles(files []string) (all *campaign.Result, err error) {

@@ -104,9 +104,11 @@ func (k keeper) ask(refresh bool) ([]keptLine, error) {
 	}
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, "told")
-	test := exec.Command("go", "test", "-count=1", "-run", k.pattern(), ".")
-	test.Dir = k.dir
-	test.Env = append(os.Environ(), campaign.PlansEnv+"="+file)
+	test, err := goCommand(k.needsTierB(), k.dir, "test", "-count=1", "-run", k.pattern(), ".")
+	if err != nil {
+		return nil, err
+	}
+	test.Env = append(test.Environ(), campaign.PlansEnv+"="+file)
 	if refresh {
 		test.Env = append(test.Env, campaign.RefreshEnv+"=true")
 	}
@@ -131,6 +133,14 @@ func (k keeper) ask(refresh bool) ([]keptLine, error) {
 		all = append(all, keptLine{"plan", k.path, told[at]})
 	}
 	return all, nil
+}
+
+// needsTierB reports whether the stock Go runtime cannot run one of the plans.
+func (k keeper) needsTierB() bool {
+	return slices.ContainsFunc(k.files, func(f string) bool {
+		r, err := campaign.LoadRepro(filepath.Join(k.dir, f))
+		return err == nil && r.NeedsTierB()
+	})
 }
 
 // pattern means the tests whose plans can be read; of a file that cannot, its name says which test it is for.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -33,15 +33,16 @@ type saved struct {
 	plan     *scenarios.Plan
 	record   *campaign.Record // nil: there is no finding beside it
 	scenario *scenarios.Scenario
+	test     *usertest.Test // that the scenario stands for; nil: none
 	pool     *worker.Pool
 }
 
-func openSaved(c *cobra.Command, path string) (s saved, err error) {
+func openSaved(c *cobra.Command, path string, workers int) (s saved, err error) {
 	if s.plan, s.record, err = loadPlan(path); err != nil {
 		return s, err
 	}
 	if s.scenario, err = find(s.plan.Scenario); err != nil {
-		err = s.openTest(c, path, err)
+		err = s.openTest(c, path, workers, err)
 		return s, err
 	}
 	if err := exactly(c, s.scenario); err != nil {
@@ -50,13 +51,13 @@ func openSaved(c *cobra.Command, path string) (s saved, err error) {
 	if err := s.scenario.Admit(s.plan); err != nil {
 		return s, usage("%s: %v", path, err)
 	}
-	s.pool, err = newPool(1)
+	s.pool, err = newPool(workers)
 	return s, err
 }
 
 // openTest opens a plan of a test in somebody's module. Of a plan that does not say that it is for one, what is wrong is that there
 // is no such scenario, unless there is such a test.
-func (s *saved) openTest(c *cobra.Command, path string, unknown error) error {
+func (s *saved) openTest(c *cobra.Command, path string, workers int, unknown error) error {
 	t, r, err := findTest(path)
 	if err != nil && r != nil && r.Package == "" {
 		return unknown
@@ -64,16 +65,16 @@ func (s *saved) openTest(c *cobra.Command, path string, unknown error) error {
 	if err != nil {
 		return err
 	}
-	s.scenario = ofTest(r)
+	s.scenario, s.test = ofTest(r), t
 	if err := exactly(c, s.scenario); err != nil {
 		return err
 	}
-	s.pool, err = testPool(1, t)
+	s.pool, err = testPool(workers, t)
 	return err
 }
 
 func replay(c *cobra.Command, path string, until uint64, trace bool) error {
-	s, err := openSaved(c, path)
+	s, err := openSaved(c, path, 1)
 	if err != nil {
 		return err
 	}
@@ -123,59 +124,4 @@ func tellWorst(w io.Writer, s *scenarios.Scenario, p *scenarios.Plan, o *outcome
 		fmt.Fprintln(w)
 		reports.Text(w, found.Report(command))
 	}
-}
-
-func shrinkCommand() *cobra.Command {
-	var out string
-	var budget int
-	c := &cobra.Command{
-		Use: "shrink FILE", Short: "Make a failing plan small", Args: cobra.ExactArgs(1),
-		RunE: func(c *cobra.Command, args []string) error { return shrink(c, args[0], out, budget) },
-	}
-	c.Flags().StringVar(&out, "out", defaultOut, "where the result is kept")
-	c.Flags().IntVar(&budget, "runs", shrinkRuns, "runs that shrinking may take")
-	addTier(c)
-	return c
-}
-
-func shrink(c *cobra.Command, path, out string, budget int) error {
-	s, err := openSaved(c, path)
-	if err != nil {
-		return err
-	}
-	defer s.pool.Close()
-	signature, err := s.signature()
-	if err != nil {
-		return err
-	}
-	f, err := campaign.Triage(s.pool, s.scenario, s.plan, signature, budget, confirmations)
-	if err != nil {
-		return internal(err)
-	}
-	if f.Reproduced == 0 {
-		return exit{exitUnknown, fmt.Sprintf("the shrunk plan does not show %q again", signature)}
-	}
-	shown := &printer{c: c, out: c.OutOrStdout(), dir: out, json: asJSON(c), started: time.Now()}
-	f.Variants = 1
-	if err := shown.finding(f); err != nil {
-		return internal(err)
-	}
-	return exit{code: exitViolation}
-}
-
-// signature returns what the shrunk plan must show: what the saved finding says, or the
-// most telling thing that the plan shows.
-func (s saved) signature() (string, error) {
-	if s.record != nil {
-		return s.record.Finding.Signature, nil
-	}
-	o, err := s.pool.Run(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON()})
-	if err != nil {
-		return "", internal(err)
-	}
-	all := o.Findings()
-	if len(all) == 0 {
-		return "", exit{exitNothing, "the plan does not fail: there is nothing to shrink"}
-	}
-	return campaign.Telling(all).Signature, nil
 }

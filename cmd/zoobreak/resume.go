@@ -16,6 +16,7 @@ func openJournal(say io.Writer, cfg campaign.Config, f huntFlags) (*campaign.Jou
 		return nil, err
 	}
 	j, err := campaign.OpenJournal(f.out, build, cfg, f.resume)
+	j.Failed = func(err error) { fmt.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
 	switch {
 	case err != nil || !f.resume:
 	case j.Resumes():

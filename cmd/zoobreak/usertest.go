@@ -51,11 +51,21 @@ func chooseOrTest(args []string) ([]*scenarios.Scenario, *usertest.Test, error) 
 
 // ofTest stands for a scenario that only the test knows, and which its process therefore judges.
 func ofTest(r *campaign.Repro) *scenarios.Scenario {
-	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: "a test of " + r.Package}
+	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: aTestOf + r.Package}
 	if r.Tier != "exact" {
 		s.Guest = func(*guest.Process, []workloads.Op) {}
 	}
 	return s
+}
+
+const aTestOf = "a test of "
+
+// packageOf returns that of the test which a scenario stands for; "" if it is a scenario itself.
+func packageOf(s *scenarios.Scenario) string {
+	if s.Servers > 0 {
+		return ""
+	}
+	return strings.TrimPrefix(s.Summary, aTestOf)
 }
 
 // testPool makes workers of the test: its binary is one, if it is told so.
@@ -79,15 +89,9 @@ func buildTest(t *usertest.Test) (binary string, err error) {
 	}
 	binary = filepath.Join(cache, "zoobreak", "tests", fmt.Sprintf("%x.test", sha256.Sum256(fmt.Append(nil, t.Dir, guest.Exact))))
 	built := fmt.Sprint(binary, ".", os.Getpid()) // other shards may be running the last one
-	args := []string{"test", "-c", "-o", built, "."}
-	c := exec.Command("go", args...)
-	c.Dir = t.Dir
-	if guest.Exact {
-		exact, err := overlay.Prepare("")
-		if err != nil {
-			return "", usage("%v", err)
-		}
-		c = exact.Command(t.Dir, args...)
+	c, err := goCommand(guest.Exact, t.Dir, "test", "-c", "-o", built, ".")
+	if err != nil {
+		return "", err
 	}
 	if out, err := c.CombinedOutput(); err != nil {
 		return "", usage("the test %s of %s does not build: %v\n%s", t.Name, t.Path, err, out)
@@ -100,4 +104,18 @@ func buildTest(t *usertest.Test) (binary string, err error) {
 		return "", usage("the package %s has no test %s", t.Path, function)
 	}
 	return binary, nil
+}
+
+// goCommand is the go command in a directory, with the stock runtime or with that of tier B.
+func goCommand(exact bool, dir string, args ...string) (*exec.Cmd, error) {
+	if !exact {
+		c := exec.Command("go", args...)
+		c.Dir = dir
+		return c, nil
+	}
+	toolchain, err := overlay.Prepare("")
+	if err != nil {
+		return nil, usage("%v", err)
+	}
+	return toolchain.Command(dir, args...), nil
 }

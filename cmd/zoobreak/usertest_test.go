@@ -130,6 +130,7 @@ func TestPlansOfSomebodysTest(t *testing.T) {
 
 	t.Run("hunt", func(t *testing.T) { huntedInShards(t, dir, plans[0]) })
 	t.Run("export", func(t *testing.T) { exported(t, dir, plans[0]) })
+	t.Run("shrink", func(t *testing.T) { shrunkToATest(t, dir, plans[0]) })
 	t.Run("states", func(t *testing.T) { states(t, dir, plans[0]) })
 }
 
@@ -146,7 +147,21 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	found, err := filepath.Glob(filepath.Join(out, "TestShop-me-effect-*"))
 	require.NoError(t, err)
 	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "TestShop: update lost")
+	require.Contains(t, zoobreakIn(t, dir, "inspect", plan).out, "TestShop: update lost")
+	require.Contains(t, zoobreakIn(t, filepath.Join(dir, "testdata"), "replay", found[0]).out, "reproduced:\nME-effect", "a finding knows its package")
 	require.Equal(t, 64, zoobreakIn(t, dir, "hunt", plan, "--strategy", "guided").code)
+}
+
+// What is shrunk is analysed, and written as a test that fails by itself.
+func shrunkToATest(t *testing.T, dir, plan string) {
+	file := filepath.Join(dir, "inline_test.go")
+	defer os.Remove(file)
+	r := zoobreakIn(t, dir, "shrink", plan, "--analyse", "--test", file, "--out", t.TempDir())
+	require.Equal(t, 1, r.code, r.err)
+	require.Contains(t, r.out, "other latencies")
+	out, err := goTestIn(dir, "-run", "TestShop_")
+	require.Error(t, err)
+	require.Regexp(t, `(?s)ME-effect \[.*go test -run '\^TestShop_\w+\$'\n`, out)
 }
 
 // The exported module shows the failure by go test alone.

@@ -17,13 +17,14 @@ jobs:
         machine: [1, 2, 3, 4]
     env:
       ZOOBREAK_FOR: 20m
-      ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      - run: go test -timeout 50m ./...
+      - run: go test -count=1 -timeout 50m ./...
+        env:
+          ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

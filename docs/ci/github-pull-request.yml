@@ -8,14 +8,14 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 10
-    env:
-      ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
       - run: go test -timeout 3m ./...
+        env:
+          ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -1,6 +1,8 @@
 package readme
 
 import (
+	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,6 +19,7 @@ type job struct {
 	Steps []struct {
 		Run  string
 		Uses string
+		Env  map[string]string
 		With map[string]any
 	}
 	Variables map[string]string // of GitLab, as is
@@ -38,17 +41,20 @@ func jobsOf(t *testing.T, file string) map[string]job {
 // step runs the commands of a job as a build server does, in a checkout.
 func (j job) step(t *testing.T, checkout, tmp string, env ...string) (string, error) {
 	t.Helper()
-	lines := j.Script
+	lines, own := j.Script, map[string]string{}
+	maps.Copy(own, j.Env)
+	require.NotContains(t, fmt.Sprint(j.Env), "runner.", "GitHub knows the runner in steps only")
 	for _, s := range j.Steps {
 		if s.Run != "" {
 			lines = append(lines, s.Run)
+			maps.Copy(own, s.Env)
 		}
 	}
 	require.NotEmpty(t, lines)
 	c := exec.Command("bash", "-e", "-c", strings.Join(lines, "\n"))
 	c.Dir = checkout
 	c.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off", "GITHUB_ACTIONS=true", "GITHUB_WORKSPACE="+checkout, "GITHUB_STEP_SUMMARY="+filepath.Join(tmp, "summary.md"))
-	for name, value := range j.Env {
+	for name, value := range own {
 		c.Env = append(c.Env, name+"="+strings.ReplaceAll(value, "${{ runner.temp }}", tmp))
 	}
 	c.Env = append(c.Env, env...)
@@ -124,6 +130,23 @@ func TestTheNightlyWorkflow(t *testing.T) {
 	require.Error(t, err)
 	require.Regexp(t, `(?m)^fails +example\.org/mylock/careless +TestCareless-\w+\.json +ME-effect`, out)
 	require.Contains(t, out, "1 plan: 1 fail")
+}
+
+// Shards of a hunt for a time are a verdict only when all are there.
+func TestTheMatrixWorkflow(t *testing.T) {
+	long(t)
+	jobs, dir := jobsOf(t, "github-matrix.yml"), checkout(t)
+	for _, shard := range []string{"1", "2", "3", "4"} {
+		out, err := jobs["hunt"].step(t, dir, t.TempDir(), "SHARD="+shard, "HUNT=servers-calm --for 1s")
+		require.NoError(t, err, out)
+	}
+	out, err := jobs["merge"].step(t, dir, t.TempDir())
+	require.NoError(t, err, out)
+	require.Contains(t, out, " from 4 files")
+	require.NoError(t, os.Remove(filepath.Join(dir, "shards", "3.json")))
+	out, err = jobs["merge"].step(t, dir, t.TempDir())
+	require.Error(t, err)
+	require.Contains(t, out, "there is no result of shard 3/4")
 }
 
 // GitLab gets the output of go test through gotestsum, which is not fetched here.

@@ -3,6 +3,7 @@ package campaign
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -51,7 +52,10 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 			return &Canary{Skipped: "the hunt was interrupted before"}, nil
 		}
 		with, without, err := h.pair(s, c.Bug, h.From+uint64(c.Runs))
+		var refused *worker.RefusedError
 		switch {
+		case errors.As(err, &refused) && s.Servers == 0 && without != nil:
+			return &Canary{Skipped: "only the test knows which bugs its service has"}, nil
 		case err != nil:
 			return nil, err
 		case with == nil:

@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -43,7 +42,10 @@ type Config struct {
 // Shard is one of several parts of the seeds: every Of-th, from the one at Index, from 1.
 // Neighbouring seeds go to different shards, so that also hunts for a time cover what one
 // hunt would.
-type Shard struct{ Index, Of uint64 }
+type Shard struct {
+	Index uint64 `json:"index"`
+	Of    uint64 `json:"of"`
+}
 
 // has reports whether the n-th seed, from 0, is in the shard.
 func (s Shard) has(n uint64) bool { return s.Of == 0 || n%s.Of == s.Index-1 }
@@ -99,6 +101,7 @@ type Found struct {
 	Mismatches int    // repeats of an exact scenario with another digest
 	Runs       int    // that shrinking took
 	Variants   int    // runs of the campaign with this signature
+	Package    string // of the test that it is of; empty: of a scenario
 	Command    string // what replays it, if zoobreak replay does not
 
 	Shrinking []reports.ShrinkStep
@@ -120,7 +123,8 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	if c.Strategy != "" {
 		look = h.explore
 	}
-	err = cmp.Or(look(ctx, start), h.Journal.flush())
+	err = look(ctx, start)
+	h.Journal.flush()
 	h.summary.Findings = len(h.first)
 	h.summary.hollow()
 	var found []Found
@@ -363,7 +367,7 @@ func (s *Summary) judged(x Run) {
 	if x.Verdict == outcome.Vacuous || x.Verdict == outcome.Unknown {
 		return
 	}
-	r := card.Run{Hardest: x.Hardest, Examined: x.Examined, Threats: x.Threats}
+	r := card.Run{Hardest: x.Hardest, Examined: x.Examined, Threats: x.Threats, Endangered: x.Endangered}
 	for _, f := range x.Seen {
 		r.Broken = append(r.Broken, card.Breach{Rule: f.Rule, Checker: f.Checker})
 	}
@@ -372,7 +376,7 @@ func (s *Summary) judged(x Run) {
 
 // VerdictCard says under what each guarantee has held, and where it breaks.
 func (s *Summary) VerdictCard(found []Told) *card.Card {
-	c := &card.Card{Tally: s.Card, Accepted: map[string]int{}, Runs: s.Runs - s.Vacuous - s.Unknown, Findings: s.Findings}
+	c := &card.Card{Tally: s.Card.ByRule(), Accepted: map[string]int{}, Runs: s.Runs - s.Vacuous - s.Unknown, Findings: s.Findings}
 	for which, n := range s.Accepted {
 		rule, _, _ := strings.Cut(which, ": ") // which a signature begins with
 		c.Accepted[rule] += n

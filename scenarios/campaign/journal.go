@@ -27,6 +27,8 @@ import (
 type Journal struct {
 	// Every is how often a page is written. It may be changed before the hunt.
 	Every time.Duration
+	// Failed, if set, is told why a page cannot be written. The hunt goes on, and nothing more is kept.
+	Failed func(error)
 
 	out, dir string
 	old      int // pages of the hunt that is resumed
@@ -39,6 +41,7 @@ type Journal struct {
 	pages   int
 	fresh   []json.RawMessage
 	written time.Time
+	failed  bool
 }
 
 // entry is an answer, and a digest of what was asked: two hunts that write to one journal put its pages out of step.
@@ -131,21 +134,30 @@ func (j *Journal) unpack(page int) []byte {
 
 // keep adds the next result, and returns what is wrong with it, or with keeping it.
 func (j *Journal) keep(x result) error {
-	if j == nil || x.journaled || x.err != nil {
+	if j == nil || j.failed || x.journaled || x.err != nil {
 		return x.err
 	}
 	line, err := json.Marshal(entry{x.request, x.Answer})
 	if j.fresh = append(j.fresh, line); err != nil || time.Since(j.written) < j.Every {
 		return err
 	}
-	return j.flush()
+	j.flush()
+	return nil
 }
 
-// flush writes a page. One that an earlier hunt has left behind a gap goes first: it would not follow this one.
-func (j *Journal) flush() error {
-	if j == nil || len(j.fresh) == 0 {
-		return nil
+// flush writes what there is, if it can.
+func (j *Journal) flush() {
+	if j == nil || j.failed || len(j.fresh) == 0 {
+		return
 	}
+	err := j.write()
+	if j.failed = err != nil; j.failed && j.Failed != nil {
+		j.Failed(err)
+	}
+}
+
+// write writes a page. One that an earlier hunt has left behind a gap goes first: it would not follow this one.
+func (j *Journal) write() error {
 	var packed bytes.Buffer
 	w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed) // which is a level
 	if err := errors.Join(json.NewEncoder(w).Encode(j.fresh), w.Close(), MakeOut(j.out), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {

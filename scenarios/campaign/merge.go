@@ -35,7 +35,7 @@ func Merge(a, b *Result) (*Result, error) {
 	if err := fits(a.Program, b.Program); err != nil {
 		return nil, err
 	}
-	out := &Result{Program: a.Program, Ranges: joinRanges(a.Ranges, b.Ranges), Canary: worse(a.Canary, b.Canary)}
+	out := &Result{Program: a.Program, Ranges: joinRanges(a.Ranges, b.Ranges), Shards: joinShards(a.Shards, b.Shards), Canary: worse(a.Canary, b.Canary)}
 	if err := out.joinRuns(a.Runs, b.Runs); err != nil {
 		return nil, err
 	}
@@ -56,6 +56,7 @@ func fits(a, b Program) error {
 		{"the list of scenarios", a.Scenarios, b.Scenarios},
 		{"what bugs were switched on", a.Bugs, b.Bugs},
 		{"what rules were accepted", a.Accept, b.Accept},
+		{"what is expected", a.Expects, b.Expects},
 		{"the strategy", a.Strategy, b.Strategy},
 	} {
 		if one, other := fmt.Sprintf("%q", x.one), fmt.Sprintf("%q", x.other); one != other {
@@ -77,6 +78,12 @@ func joinRanges(a, b []Range) (all []Range) {
 		all = append(all, x)
 	}
 	return all
+}
+
+func joinShards(a, b []Shard) []Shard {
+	all := slices.Concat(a, b)
+	slices.SortFunc(all, func(a, b Shard) int { return cmp.Or(cmp.Compare(a.Of, b.Of), cmp.Compare(a.Index, b.Index)) })
+	return slices.Compact(all)
 }
 
 // runKey names a run.

@@ -29,8 +29,9 @@ func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 	for _, f := range found { // one signature of a rule may be accepted, and another not
 		delete(accepted, f.Finding.Rule)
 	}
-	for _, rule := range slices.Sorted(maps.Keys(s.Card)) {
-		c.Properties = append(c.Properties, property(rule, s.Card[rule], accepted[rule] > 0))
+	rows := s.Card.ByRule()
+	for _, rule := range slices.Sorted(maps.Keys(rows)) {
+		c.Properties = append(c.Properties, property(rule, rows[rule], accepted[rule] > 0))
 	}
 	for _, cause := range recovery.Causes() {
 		if r := s.Recovery[cause]; r != nil {

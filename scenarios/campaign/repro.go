@@ -8,11 +8,13 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // ReproVersion is the version of Repro that this code writes.
@@ -56,6 +58,11 @@ func Fired(o *outcome.Outcome) (clauses []string) {
 	return clauses
 }
 
+// NeedsTierB reports whether the plan does to guests what the stock Go runtime cannot.
+func (r *Repro) NeedsTierB() bool {
+	return r.Tier == "B" && slices.ContainsFunc(r.Plan.Faults, fault.Clause.NeedsOwnClient)
+}
+
 // JSON returns the form for files.
 func (r *Repro) JSON() []byte { return Encode(r) }
 
@@ -75,6 +82,10 @@ func LoadRepro(path string) (*Repro, error) {
 	r, err := ParseRepro(b)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	var record Record
+	if filepath.Base(path) == PlanFile && readJSON(filepath.Join(filepath.Dir(path), FindingFile), &record) == nil && record.Package != "" {
+		r.Package, r.Tier = record.Package, record.Tier
 	}
 	return r, nil
 }

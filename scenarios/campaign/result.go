@@ -3,6 +3,7 @@ package campaign
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/reports"
@@ -20,6 +21,7 @@ import (
 type Result struct {
 	Program  Program
 	Ranges   []Range // seeds that were to be run, in order, apart from each other
+	Shards   []Shard // that are in it, in order, of a hunt for a time: that has no ranges
 	Runs     []Run   // by seed, and of one seed by scenario
 	Findings []Told  // in the same order, and of one run by signature
 	Canary   *Canary // that was planted, if one was
@@ -32,6 +34,7 @@ type Program struct {
 	Scenarios []string `json:"scenarios"`
 	Bugs      []string `json:"bugs,omitempty"`
 	Accept    []string `json:"accept,omitempty"`
+	Expects   []string `json:"expects,omitempty"`  // rules that its scenarios are to break
 	Strategy  string   `json:"strategy,omitempty"` // with one, seeds are numbers of runs, each of one scenario
 }
 
@@ -60,6 +63,8 @@ type Run struct {
 	Marks     map[string]int            `json:"marks,omitempty"`
 	Outages   []recovery.Outage         `json:"outages,omitempty"`
 	Seen      []Sight                   `json:"seen,omitempty"`
+
+	Endangered []string `json:"endangered,omitempty"` // see card.Run
 
 	By      string            `json:"by,omitempty"` // the strategy that asked for it
 	Strikes []coverage.Strike `json:"strikes,omitempty"`
@@ -117,6 +122,9 @@ func Begin(c Config, version, revision string) *Result {
 	if c.For == 0 && c.Only == nil {
 		r.Ranges = []Range{{c.From, c.To}}
 	}
+	if c.For > 0 && c.Shard.Of > 0 {
+		r.Shards = []Shard{c.Shard}
+	}
 	return r
 }
 
@@ -156,6 +164,9 @@ func recordOf(j job, a worker.Answer) Run {
 		x.Examined[c.Name] += c.Examined
 		for name, n := range c.Threats {
 			x.Threats[name] += n
+			if n > 0 && !card.Judges(c.Name) && !slices.Contains(x.Endangered, c.Name) {
+				x.Endangered = append(x.Endangered, c.Name)
+			}
 		}
 		joinUp(x.Measured, c.Measured)
 	}
@@ -183,8 +194,24 @@ func (r *Result) Summary() Summary {
 	}
 	s.Findings = len(s.Failing)
 	s.Missing, s.Canary = r.missing(), r.Canary
+	s.Hollow = r.missingShards()
 	s.hollow()
 	return s
+}
+
+// missingShards names those of a hunt for a time that are not there.
+func (r *Result) missingShards() (all []string) {
+	for i, there := range r.Shards {
+		if i > 0 && r.Shards[i-1].Of == there.Of {
+			continue
+		}
+		for x := (Shard{1, there.Of}); x.Index <= x.Of; x.Index++ {
+			if !slices.Contains(r.Shards, x) {
+				all = append(all, fmt.Sprintf("there is no result of shard %d/%d", x.Index, x.Of))
+			}
+		}
+	}
+	return all
 }
 
 // missing counts the runs that the ranges promise and that are not there.

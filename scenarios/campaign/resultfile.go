@@ -18,6 +18,7 @@ type resultHead struct {
 	Type   string  `json:"type"` // campaign
 	Format int     `json:"format"`
 	Ranges []Range `json:"ranges"`
+	Shards []Shard `json:"shards,omitempty"`
 	Canary *Canary `json:"canary,omitempty"`
 	Program
 }
@@ -34,7 +35,7 @@ func (r *Result) Save(file string) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
-	err := e.Encode(resultHead{"campaign", resultFormat, r.Ranges, r.Canary, r.Program})
+	err := e.Encode(resultHead{"campaign", resultFormat, r.Ranges, r.Shards, r.Canary, r.Program})
 	for i := range r.Runs {
 		err = errors.Join(err, e.Encode(resultLine{Run: &r.Runs[i]}))
 	}
@@ -69,7 +70,7 @@ func readResult(in *bufio.Reader) (*Result, error) {
 	if head.Format != resultFormat {
 		return nil, fmt.Errorf("line 1: format is %d; this zoobreak reads %d", head.Format, resultFormat)
 	}
-	r := &Result{Program: head.Program, Ranges: head.Ranges, Canary: head.Canary}
+	r := &Result{Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary}
 	for n := 2; ; n++ {
 		var l resultLine
 		err := readLine(in, &l)

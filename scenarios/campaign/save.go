@@ -30,6 +30,7 @@ type Record struct {
 	Version    int             `json:"version"`
 	Scenario   string          `json:"scenario"`
 	Program    string          `json:"program,omitempty"` // a test function of somebody else's module
+	Package    string          `json:"package,omitempty"` // of the test, if the scenario is one
 	Finding    outcome.Finding `json:"finding"`
 	Digest     string          `json:"digest"`
 	Exact      bool            `json:"exact"`
@@ -49,7 +50,7 @@ type Record struct {
 // Record returns what is kept about the finding.
 func (f *Found) Record() Record {
 	return Record{
-		Version: 1, Scenario: f.Scenario.Name, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
+		Version: 1, Scenario: f.Scenario.Name, Package: f.Package, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 	}
@@ -66,7 +67,7 @@ func idOf(signature string) string {
 
 // Name is a short name for the finding: the scenario, the rule and its ID.
 func (f *Found) Name() string {
-	return fmt.Sprintf("%s-%s-%s", f.Scenario.Name, strings.ToLower(f.Finding.Rule), f.ID())
+	return fmt.Sprintf("%s-%s-%s", strings.ReplaceAll(f.Scenario.Name, "/", "-"), strings.ToLower(f.Finding.Rule), f.ID())
 }
 
 // Save writes the finding's directory under out, and returns it.
@@ -148,7 +149,7 @@ func MakeOut(out string) error {
 
 // WriteFile writes a file whole: a reader sees the old one or the new one.
 func WriteFile(name string, data []byte) error {
-	tmp := name + ".tmp"
+	tmp := fmt.Sprint(name, ".", os.Getpid(), ".tmp") // shards may share a directory
 	if err := os.WriteFile(tmp, data, 0o666); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package campaign_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -84,10 +85,11 @@ func TestWriteFileReplacesWhole(t *testing.T) {
 	dir := t.TempDir()
 	name := filepath.Join(dir, "plan.json")
 	require.NoError(t, campaign.WriteFile(name, []byte("old")))
-	require.NoError(t, os.Mkdir(name+".tmp", 0o777)) // in the way
+	tmp := fmt.Sprint(name, ".", os.Getpid(), ".tmp")
+	require.NoError(t, os.Mkdir(tmp, 0o777)) // in the way
 	require.Error(t, campaign.WriteFile(name, []byte("new")))
 	require.Equal(t, "old", read(t, name))
-	require.NoError(t, os.Remove(name+".tmp"))
+	require.NoError(t, os.Remove(tmp))
 	require.NoError(t, campaign.WriteFile(name, []byte("new")))
 	require.Equal(t, "new", read(t, name))
 	require.Equal(t, []string{"plan.json"}, names(t, dir))

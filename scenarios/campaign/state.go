@@ -44,6 +44,9 @@ func NotAccepted(o *outcome.Outcome, accepted []string) []outcome.Finding {
 // known has none that is superfluous.
 func (r *Repro) Missing(o *outcome.Outcome) (clauses []string) {
 	fired := Fired(o)
+	if len(fired) == len(o.Faults) && len(fired) >= len(r.Fired) {
+		return nil // though they read otherwise, if somebody has moved one by hand
+	}
 	before := r.Fired
 	if r.Signature == "" {
 		for _, f := range o.Faults {

@@ -137,7 +137,7 @@ func (c *Card) row(rule string, columns []Class) line {
 		switch {
 		case breaks != 0 && class > breaks:
 			return r
-		case class == breaks && c.Accepted[rule] > 0:
+		case class == breaks && c.Accepted[rule] > 0 && !slices.ContainsFunc(c.Links, func(l Link) bool { return l.Rule == rule }):
 			r.cells = append(r.cells, "accepted")
 		case class == breaks:
 			r.cells = append(r.cells, strings.TrimRight("breaks "+id, " "))

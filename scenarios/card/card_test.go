@@ -137,3 +137,14 @@ func TestTheHardestOfARun(t *testing.T) {
 		require.Equal(t, x.want, Hardest(x.log, x.out), x.why)
 	}
 }
+
+// A check of somebody else's is not said to hold once a rule of it has broken.
+func TestTheRunsOfAForeignCheckAreThoseOfItsRule(t *testing.T) {
+	tally, held := Tally{}, Run{Hardest: 1, Examined: map[string]int{"promptly": 1}, Endangered: []string{"promptly"}}
+	tally.Add(held)
+	require.Equal(t, Cell{Runs: 1, Threatened: 1}, tally.ByRule()["promptly"].Classes[1])
+	held.Broken = []Breach{{Rule: "SLOW", Checker: "promptly"}}
+	tally.Add(held)
+	require.Len(t, tally.ByRule(), 1)
+	require.Equal(t, Cell{Runs: 2, Threatened: 2, Broken: 1}, tally.ByRule()["SLOW"].Classes[1])
+}

@@ -50,6 +50,12 @@ var judges = func() map[string]bool {
 	return all
 }()
 
+// Judges reports whether the guarantees of a check are known by name.
+func Judges(check string) bool { return judges[check] }
+
+// Claims reports whether a rule is one of those.
+func Claims(rule string) bool { return claimOf(rule).rule != "" }
+
 // Threat says what endangers a rule; of somebody else's rule, nothing.
 func Threat(rule string) string { return claimOf(rule).threat }
 

@@ -3,6 +3,7 @@ package card
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 )
 
@@ -52,6 +53,8 @@ type Run struct {
 	Examined map[string]int // by check
 	Threats  map[string]int
 	Broken   []Breach
+	// Endangered are the checks of others that have counted a threat.
+	Endangered []string
 }
 
 // Breach is a guarantee that is broken.
@@ -66,7 +69,7 @@ func (t Tally) Add(x Run) {
 	}
 	for check, n := range x.Examined { //tidy:order-free each has a row of its own; these are of who brings checkers along
 		if n > 0 && !judges[check] {
-			t.count(check, check, x, false)
+			t.count(check, check, x, slices.Contains(x.Endangered, check))
 		}
 	}
 	broken := map[string]bool{} // in several ways it is broken once
@@ -99,6 +102,27 @@ func (t Tally) cell(rule, checker string, class Class) *Cell {
 		t[rule] = row
 	}
 	return &row.Classes[class]
+}
+
+// ByRule returns the tally as it is shown. The rules of somebody else's check are known only once they break: until
+// then it has a row under its own name, and from then on its runs are theirs, or it would be said to hold.
+func (t Tally) ByRule() Tally {
+	shown := maps.Clone(t)
+	for rule, row := range t { //tidy:order-free each has a row of its own
+		whole := t[row.Checker]
+		if whole == nil || whole == row || judges[row.Checker] {
+			continue
+		}
+		own := *row
+		for class, c := range whole.Classes {
+			own.Classes[class].Runs, own.Classes[class].Threatened = max(c.Runs, row.Classes[class].Runs), c.Threatened
+		}
+		shown[rule] = &own
+		if !slices.ContainsFunc(whole.Classes[:], func(c Cell) bool { return c.Broken > 0 }) { // a rule may have the name of its check
+			delete(shown, row.Checker)
+		}
+	}
+	return shown
 }
 
 // order returns the guarantees as they are listed: known ones as their checkers have them, and

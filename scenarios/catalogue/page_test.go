@@ -4,13 +4,19 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write docs/naive-recipes.md anew")
+var rewrite = flag.Bool("rewrite", false, "write docs/naive-recipes.md and naive-reports.md anew")
 
 const page = "../../docs/naive-recipes.md"
 
@@ -36,10 +42,10 @@ faults, and the operations of all clients.
 func TestPageOfNaiveRecipes(t *testing.T) {
 	var b strings.Builder
 	b.WriteString(opening)
-	b.WriteString("| | mistake | breaks | first seed | of | schedule |\n|---|---|---|---|---|---|\n")
+	b.WriteString("| | mistake | breaks | first seed | of | schedule | |\n|---|---|---|---|---|---|---|\n")
 	for _, p := range Pairs() {
 		m := loadMeasurement(t, p.ID)
-		fmt.Fprintf(&b, "| [%s](#%s) | %s | %s | %d | %d in %d | %s, %s |\n", p.ID, strings.ToLower(p.ID), p.Name, p.Rule, m.First, m.Broke, m.Seeds, count(m.Faults, "fault"), count(m.Ops, "operation"))
+		fmt.Fprintf(&b, "| [%s](#%s) | %s | %s | %d | %d in %d | %s, %s | [report](naive-reports.md#%[2]s) |\n", p.ID, strings.ToLower(p.ID), p.Name, p.Rule, m.First, m.Broke, m.Seeds, count(m.Faults, "fault"), count(m.Ops, "operation"))
 	}
 	for _, p := range Pairs() {
 		fmt.Fprintf(&b, "\n## %s\n\n**%s.** %s\n\n", p.ID, sentence(p.Name), closed(p.Idea))
@@ -49,12 +55,34 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 		}
 		fmt.Fprintf(&b, "- Seen in: %s.\n", strings.Join(p.Where, "; "))
 	}
+	isPage(t, page, b.String())
+}
+
+// The page of their reports says what the smallest plans come to.
+func TestPageOfNaiveReports(t *testing.T) {
+	var b strings.Builder
+	b.WriteString("# How each naive recipe breaks\n\nThe report of the smallest plan of each of the [mistakes](naive-recipes.md), made by a test. `zoobreak shrink`, given the\nsame plan, writes one with diagrams.\n")
+	for _, p := range Pairs() {
+		plan := p.smallest()
+		out, _ := scenarios.Run(p.Naive, plan, scenarios.Options{History: true})
+		i := slices.IndexFunc(out.Findings(), func(f outcome.Finding) bool { return f.Rule == p.Rule })
+		require.GreaterOrEqual(t, i, 0, p.ID)
+		found := campaign.Found{Scenario: p.Naive, Finding: out.Findings()[i], Original: plan, Plan: plan, Outcome: out}
+		fmt.Fprintf(&b, "\n## %s\n\n%s.\n\n```text\n", p.ID, sentence(p.Name))
+		require.NoError(t, reports.Text(&b, found.Report("zoobreak replay scenarios/catalogue/testdata/naive/"+p.ID+".json")))
+		b.WriteString("```\n")
+	}
+	isPage(t, "../../docs/naive-reports.md", b.String())
+}
+
+func isPage(t *testing.T, page, want string) {
+	t.Helper()
 	if *rewrite {
-		require.NoError(t, os.WriteFile(page, []byte(b.String()), 0o644))
+		require.NoError(t, os.WriteFile(page, []byte(want), 0o644))
 	}
 	got, err := os.ReadFile(page)
 	require.NoError(t, err)
-	require.Equal(t, b.String(), string(got), "after an intended change: go test ./scenarios/catalogue -run Page -rewrite")
+	require.Equal(t, want, string(got), "after an intended change: go test ./scenarios/catalogue -run Page -rewrite")
 }
 
 func count(n int, what string) string {

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -37,6 +38,8 @@ type Pool struct {
 	// Patience is the real time after which a run that says nothing is given up. It may
 	// be changed before the first run.
 	Patience time.Duration
+	// Deadline, if it is set before the first run, ends what is under way then with ErrDeadline.
+	Deadline time.Time
 
 	command func() *exec.Cmd
 	way     string      // to talk with them
@@ -76,6 +79,9 @@ type RefusedError struct{ Why string }
 
 func (e *RefusedError) Error() string { return e.Why }
 
+// ErrDeadline says that a run was ended for want of time, which says nothing about it.
+var ErrDeadline = errors.New("a run had not ended when the time was over")
+
 // Run runs a request on a free worker. A worker that crashes or hangs gives an outcome
 // that says so: that is a finding about the guest, or about us. An error means that the
 // request is refused, or that no worker can be started.
@@ -105,6 +111,7 @@ func (p *Pool) run(q Request, fresh bool) (Answer, error) {
 			p.idle <- nil
 			return Answer{}, err
 		}
+		c.deadline = p.Deadline
 	}
 	p.set(c, true)
 	a, err := c.ask(q)
@@ -112,6 +119,9 @@ func (p *Pool) run(q Request, fresh bool) (Answer, error) {
 	if err != nil {
 		c.end()
 		p.idle <- nil
+		if c.left() <= 0 {
+			return Answer{}, ErrDeadline
+		}
 		o := lost(q, c)
 		return Answer{Outcome: o, Hardest: card.Hardest(nil, o)}, nil
 	}
@@ -156,6 +166,7 @@ type child struct {
 	asked   bool // it has run something and not yet said that it is ready
 
 	patience time.Duration
+	deadline time.Time   // zero: none
 	gaveUp   atomic.Bool // it was killed because it said nothing
 }
 
@@ -198,10 +209,18 @@ func (c *child) ask(q Request) (a answer, err error) {
 
 // killIfSilent kills the child unless the timer is stopped in time.
 func (c *child) killIfSilent() *time.Timer {
-	return time.AfterFunc(c.patience, func() {
+	return time.AfterFunc(c.left(), func() {
 		c.gaveUp.Store(true)
 		c.cmd.Process.Kill()
 	})
+}
+
+// left is how long the child may be silent from now on.
+func (c *child) left() time.Duration {
+	if c.deadline.IsZero() {
+		return c.patience
+	}
+	return min(c.patience, time.Until(c.deadline))
 }
 
 // ready waits until the worker has wound down its last run; false means that it ended.

@@ -20,8 +20,9 @@ does not know which one it is looking for makes of them.
 
 The page is made by a test, from the table beside the code and from the results that %s has stored
 (testdata/zoo.jsonl). **The rules**: nothing changes but the switch. Every bug is hunted in the same %d scenarios (%s), with the seeds that come
-next; nothing is made for one of them. A finding counts if its plan has none without the switch. Every third bug, by name, is kept
-out of the tuning of strategies: those have a star. The last five scenarios were written when it was known which bugs hunts had missed, starred ones too.
+next. A finding counts if its plan has none without the switch. Every third bug, by name, is kept
+out of the tuning of strategies: those have a star. The last ten scenarios were written when it was known which bugs hunts had missed, starred ones too;
+watches, quotas and rolling-restart set up what one bug each cannot show without. A refuted fix is two other switches together, and is found by the easier.
 
 *Runs* and *CPU* are to the first finding, of any rule: the median of several hunts, with the least and the most; - is a hunt
 that found nothing within its budget. A bug is found if most hunts find it. *Wave* is how hard it was thought to be before any hunt; mistakes that ZooKeeper
@@ -36,13 +37,8 @@ const elsewhere = `
 
 | of ZooKeeper | here |
 |---|---|
-| pull request 1848, a fix that model checking refuted | what it leaves is epoch-before-history |
-| pull request 1930, likewise | what it leaves is acks-before-history, to judge by the invariant that it breaks |
-| pull requests 1993 and 2111, likewise | what they leave is serves-unapplied, to judge by the same |
 | ZOOKEEPER-5010 | no cause is known besides stale-saved-late and history-in-memory-first |
 | a read that is stamped with a zxid taken behind it | reads-show-committed: nothing comes between a read and its stamp in one step |
-| ZOOKEEPER-706 | none: it is a client's, which sends all its watches in one packet |
-| ZOOKEEPER-2819 | none: it takes servers that are started with different members, and plans cannot say that |
 `
 
 // WritePage writes what is known of every bug.

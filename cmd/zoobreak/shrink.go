@@ -1,0 +1,107 @@
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+	"runtime"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/zoobreak/zoobreak/internal/usertest"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// shrinkFlags are the command's flags as given.
+type shrinkFlags struct {
+	out, test string
+	runs      int
+	analyse   bool
+}
+
+func shrinkCommand() *cobra.Command {
+	var f shrinkFlags
+	c := &cobra.Command{
+		Use: "shrink FILE", Short: "Make a failing plan small", Args: cobra.ExactArgs(1),
+		RunE: func(c *cobra.Command, args []string) error { return shrink(c, args[0], f) },
+	}
+	c.Flags().StringVar(&f.out, "out", defaultOut, "where the result is kept")
+	c.Flags().IntVar(&f.runs, "runs", shrinkRuns, "runs that shrinking may take")
+	c.Flags().BoolVar(&f.analyse, "analyse", false, "also say which of what is left is necessary, and how far each fault can move")
+	c.Flags().StringVar(&f.test, "test", "", "write a Go test with the plan inline to this file: beside the test that the plan is of, or in a package of its own")
+	addTier(c)
+	return c
+}
+
+func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
+	s, err := openSaved(c, path, runtime.NumCPU())
+	if err != nil {
+		return err
+	}
+	defer s.pool.Close()
+	if _, fromFile := source(s.scenario); fromFile && flags.test != "" {
+		return usage("--test: scenario %s is a file, which must go with the test; see: zoobreak help export", s.scenario.Name)
+	}
+	f, err := s.shrink(flags.runs)
+	if err != nil {
+		return err
+	}
+	shown := &printer{c: c, out: c.OutOrStdout(), dir: flags.out, json: asJSON(c), started: time.Now()}
+	if err = shown.finding(f); err == nil && flags.test != "" {
+		err = s.writeTest(f, flags.test)
+	}
+	if err != nil {
+		return internal(err)
+	}
+	if flags.analyse {
+		s.plan = f.Plan
+		if err := s.analyse(c, filepath.Join(flags.out, f.Name())); err != nil {
+			return err
+		}
+	}
+	return exit{code: exitViolation}
+}
+
+func (s saved) shrink(runs int) (f campaign.Found, err error) {
+	signature, err := s.signature()
+	if err != nil {
+		return f, err
+	}
+	if f, err = campaign.Triage(s.pool, s.scenario, s.plan, signature, runs, confirmations); err != nil {
+		return f, internal(err)
+	}
+	if f.Reproduced == 0 {
+		return f, exit{exitUnknown, fmt.Sprintf("the shrunk plan does not show %q again", signature)}
+	}
+	f.Variants = 1
+	return f, nil
+}
+
+func (s saved) writeTest(f campaign.Found, file string) error {
+	if s.test == nil {
+		return campaign.WriteFile(file, usertest.InlineBuiltIn(f.Repro(""), f.ID()))
+	}
+	text, err := s.test.Inline(f.Repro(s.test.Path), f.ID())
+	if err != nil {
+		return err
+	}
+	return campaign.WriteFile(file, text)
+}
+
+// signature returns what the shrunk plan must show: what the saved finding says, or the
+// most telling thing that the plan shows.
+func (s saved) signature() (string, error) {
+	if s.record != nil {
+		return s.record.Finding.Signature, nil
+	}
+	o, err := s.pool.Run(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON()})
+	if err != nil {
+		return "", internal(err)
+	}
+	all := o.Findings()
+	if len(all) == 0 {
+		return "", exit{exitNothing, "the plan does not fail: there is nothing to shrink"}
+	}
+	return campaign.Telling(all).Signature, nil
+}

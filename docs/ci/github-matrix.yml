@@ -1,0 +1,55 @@
+# Every night: one hunt in four shards, and one verdict and one report of all. HUNT is what `zoobreak hunt` is to be told:
+# scenarios, or a plan that your own test has saved, which stands for that test.
+name: one hunt on four machines
+on:
+  schedule:
+    - cron: "43 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+env:
+  HUNT: recipe-lock --seeds 1..200000
+jobs:
+  hunt:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    env:
+      SHARD: ${{ matrix.shard }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+      # Once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
+      # A shard that has a verdict, whichever, has done its job.
+      - run: mkdir -p shards && go tool zoobreak hunt $HUNT --shard "$SHARD/4" --result "shards/$SHARD.json" || [ -e "shards/$SHARD.json" ]
+      - uses: actions/upload-artifact@v4
+        with:
+          name: shard-${{ matrix.shard }}
+          path: |
+            shards
+            zoobreak-out
+  merge:
+    needs: hunt
+    if: always()
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: shard-*
+          merge-multiple: true
+      - run: go tool zoobreak merge shards/*.json
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: report
+          path: zoobreak-out

@@ -1,0 +1,81 @@
+package zootest
+
+import (
+	"log"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+)
+
+var small = World{Servers: 1, Clients: 1, Duration: 3 * time.Second}
+
+func init() {
+	cases := func(t *testing.T) {
+		for _, name := range []string{"one", "two"} {
+			t.Run(name, func(t *testing.T) { Hunt(t, World{Clients: 2}, unlocked) })
+		}
+	}
+	planOf := func(test string) string {
+		p := scenario(test, World{Clients: 2, Duration: 3 * time.Second}.orDefault(), nil).Draw(1)
+		p.Faults = nil
+		return string(p.JSON())
+	}
+	victims = append(victims, []testing.InternalTest{
+		{Name: "Inline", F: func(t *testing.T) { Run(t, planOf("TestCases/two"), cases) }},
+		{Name: "Astray", F: func(t *testing.T) { Run(t, planOf("TestCases/three"), cases) }},
+		{Name: "Twice", F: func(t *testing.T) { Hunt(t, small, alone); Hunt(t, small, alone) }},
+		{Name: "Knowing", F: func(t *testing.T) { Hunt(t, small, alone, Accept("NO-ORPHAN", "a rule of recipes")) }},
+		{Name: "Fatal", F: func(t *testing.T) { Hunt(t, small, func(*Process) { log.Fatal("short: ", testing.Short()) }) }},
+		{Name: "Hanging", F: func(t *testing.T) {
+			if os.Getenv(worker.Env) != "" {
+				time.Sleep(time.Minute)
+			}
+			Hunt(t, small, alone)
+		}},
+	}...)
+}
+
+func TestHowTestsEnd(t *testing.T) {
+	slow(t)
+	for _, c := range []struct {
+		victim string
+		args   []string
+		passes bool
+		says   string
+	}{
+		{"Inline", nil, false, `(?s)ME-effect .*SKIP: Inline/one.*FAIL: Inline/two`},
+		{"Astray", nil, false, `the plan was not run: no test Astray/three hunts`},
+		{"Twice", nil, false, `a test hunts once`},
+		{"Knowing", nil, true, `Accepted for nothing: NO-ORPHAN`},
+		{"Fatal", []string{"-test.short"}, false, `crashed: short: true`},
+		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time was over`},
+		{"Fine", []string{"-zoobreak.strategy=portfolio", "-zoobreak.seeds=1..40"}, true, `40 runs`},
+		{"Fine", []string{"-zoobreak.strategy=luck"}, false, `no strategy is called "luck"`},
+	} {
+		t.Run(c.victim, func(t *testing.T) {
+			t.Parallel()
+			passed, output := victim(t, t.TempDir(), "^"+c.victim+"$", c.args...)
+			require.Equal(t, c.passes, passed, output)
+			require.Regexp(t, c.says, output)
+		})
+	}
+}
+
+// A plan that zoobreak test has saved is no reason for go test to fail for ever.
+func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
+	dir, p := t.TempDir(), scenario("Fine", small.orDefault(), nil).Draw(1)
+	p.Faults = []fault.Clause{{Kind: fault.Pause, Who: fault.Client(1), At: 1e9, For: 1e9}}
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, kept), 0o777))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, "Fine-1.json"), (&campaign.Repro{Version: 1, Tier: "B", Plan: p}).JSON(), 0o666))
+	passed, output := victim(t, dir, "^Fine$")
+	require.True(t, passed, output)
+	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: fixed"}[guest.Exact])
+}
