@@ -172,16 +172,16 @@ func (m *Member) begin(ctx context.Context, members []client.Path) error {
 // waitForBeginning returns when somebody has begun the round.
 func (m *Member) waitForBeginning(ctx context.Context) error {
 	for {
-		var stat client.Stat
+		var state []byte
 		var w client.Watch
 		err := again(ctx, m.b.c, m.session, func() (err error) {
-			_, stat, w, err = m.b.c.GetW(ctx, m.round)
+			state, _, w, err = m.b.c.GetW(ctx, m.round)
 			return err
 		})
 		if err != nil {
 			return err
 		}
-		if stat.Version != stillOpen {
+		if string(state) == "begun" {
 			forget(m.b.c.Runtime(), w)
 			return nil
 		}

@@ -187,25 +187,41 @@ func (d *Delivery) giveBack(p *place) {
 	insist(p.c, "give back "+p.name, func(ctx context.Context) error { return d.unclaim(ctx, p) })
 }
 
-// unclaim removes the node in DIR/taken, if that is ours. It has a ledger of its own, since the queue may
-// be closed by now. Without one: (1) the answer to the delete is lost; (2) the next one takes the element;
-// (3) our library deletes again, and a third takes it as well.
+// unclaim removes the node in DIR/taken, if that is ours. It takes a ledger. Without one: (1) the answer to the
+// delete is lost; (2) the next one takes the element; (3) our library deletes again, and a third takes it as well.
 func (d *Delivery) unclaim(ctx context.Context, p *place) error {
-	once, err := openLedger(ctx, p.c, d.l.q.ledger.path.Parent())
-	if err != nil {
-		return ignore(err, client.ErrSessionExpired) // the node goes with the session
+	err := d.unclaimBy(ctx, d.l.q.ledger, p)
+	if !errors.Is(err, client.ErrSessionExpired) {
+		return err
 	}
-	defer once.close()
-	ours := false
-	err = again(ctx, p.c, once.session, func() error {
-		nonce, stat, err := p.c.Get(ctx, p.path())                                     // behind a write of ours, so no older than our claim (B02)
-		ours = bytes.Equal(nonce, d.nonce) && stat.EphemeralOwner == once.session.ID() // that of an earlier session may go at any moment
+	// The queue is closed, or its client has gone on in another session.
+	own, err := openLedger(ctx, p.c, d.l.q.ledger.path.Parent())
+	if err == nil {
+		err = d.unclaimBy(ctx, own, p)
+		own.close()
+	}
+	return ignore(err, client.ErrSessionExpired) // the node goes with the session
+}
+
+// unclaimBy needs a ledger of the session that owns the node: then both go at one instant, and the delete
+// cannot come when the name is another's. Sync comes first: the answer to the claim may have been lost (B02).
+func (d *Delivery) unclaimBy(ctx context.Context, l *ledger, p *place) error {
+	var nonce []byte
+	var stat client.Stat
+	err := again(ctx, p.c, l.session, func() (err error) {
+		if err = p.c.Sync(ctx, p.path()); err == nil {
+			nonce, stat, err = p.c.Get(ctx, p.path())
+		}
 		return err
 	})
-	if err == nil && ours {
-		_, err = once.do(ctx, client.Delete(p.path(), client.AnyVersion))
+	if err != nil || !bytes.Equal(nonce, d.nonce) {
+		return ignore(err, client.ErrNoNode)
 	}
-	return ignore(ignore(err, client.ErrNoNode), client.ErrSessionExpired)
+	if stat.EphemeralOwner != l.session.ID() {
+		return client.ErrSessionExpired
+	}
+	_, err = l.do(ctx, client.Delete(p.path(), client.AnyVersion))
+	return ignore(err, client.ErrNoNode)
 }
 
 // Close lets go of the queue; its elements stay.
