@@ -37,6 +37,10 @@ func (h *hunt) stopBefore(event string) {
 // planToLookAt is the one that is given, or that of the seed that is.
 func (h *hunt) planToLookAt() *scenarios.Plan {
 	h.t.Helper()
+	if x := inlineFor(h.t.Name()); x != nil {
+		refuse(h.t, "break", h.scenario.Admit(x.repro.Plan))
+		return x.repro.Plan
+	}
 	if *planFlag != "" {
 		r, err := campaign.LoadRepro(*planFlag)
 		if err == nil {

@@ -70,6 +70,8 @@ func (h *hunt) runGiven(file string) {
 	h.tell(h.examine(file))
 }
 
+const onlyInTierB = "pauses or kills a client, or sets its clock, which takes zoobreak test"
+
 // runKept runs the saved plans until one fails, and reports whether there is reason to go on.
 func (h *hunt) runKept(ctx context.Context) bool {
 	h.t.Helper()
@@ -79,7 +81,7 @@ func (h *hunt) runKept(ctx context.Context) bool {
 			return false
 		}
 		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
-			h.t.Logf("%s: not run: it pauses or kills a client, or sets its clock, which takes zoobreak test", file)
+			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
 			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test in the place of go test")
 			continue
 		}

@@ -62,7 +62,14 @@ func (h *hunt) runInline(x *inline) {
 		h.t.Skipf("zootest: the plan is of %s", x.repro.Plan.Scenario)
 	}
 	x.ran.Store(true)
-	h.tell(h.examineRepro(inlineName, x.repro))
+	switch {
+	case x.repro.NeedsTierB() && !h.scenario.Exact():
+		h.t.Skip("zootest: the plan " + onlyInTierB)
+	case *breakFlag != "":
+		h.stopBefore(*breakFlag)
+	default:
+		h.tell(h.examineRepro(inlineName, x.repro))
+	}
 }
 
 // inlineName stands for such a plan where others have a file.

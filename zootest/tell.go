@@ -102,6 +102,9 @@ func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 	if e.lasts > 0 {
 		early += fmt.Sprintf("Fresh seeds; -zoobreak.seeds=%d..%d runs them again.\n", e.seeds.First, e.seeds.First+uint64(s.Runs)-1)
 	}
+	if *wayFlag != "" {
+		early += fmt.Sprintf("Seeds are numbers of runs of -zoobreak.strategy=%s.\n", *wayFlag)
+	}
 	h.t.Log(early + clean(s) + h.acceptances())
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }

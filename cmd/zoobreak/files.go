@@ -96,7 +96,7 @@ func keepScenario(s *scenarios.Scenario, dir string) error {
 // expectedError turns a campaign into an exit code as huntError does, unless files say which rule it is to find broken: then that is
 // no failure, and it is one if no run does.
 func expectedError(expected []string, s campaign.Summary) error {
-	if len(expected) == 0 || s.Canary.Missed() || s.Mismatches > 0 || s.Missing > 0 {
+	if len(expected) == 0 || s.Canary.Missed() || s.Mismatches > 0 {
 		return huntError(s)
 	}
 	broken := map[string]bool{}
@@ -105,12 +105,17 @@ func expectedError(expected []string, s campaign.Summary) error {
 		broken[rule] = true
 	}
 	for _, rule := range expected {
-		if !broken[rule] {
+		if !broken[rule] && s.Missing == 0 {
 			return exit{exitViolation, fmt.Sprintf("%s is to be broken, and none of %d runs breaks it", rule, s.Runs)}
 		}
 	}
-	if len(broken) > len(slices.Compact(slices.Sorted(slices.Values(expected)))) {
-		return huntError(s)
+	for rule := range broken {
+		if !slices.Contains(expected, rule) {
+			return huntError(s)
+		}
+	}
+	if s.Missing > 0 {
+		return exit{code: exitUnknown}
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -124,6 +125,9 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 		look = h.explore
 	}
 	err = look(ctx, start)
+	if errors.Is(err, worker.ErrDeadline) && len(h.first) > 0 {
+		err = nil // what was seen before is told as it was
+	}
 	h.Journal.flush()
 	h.summary.Findings = len(h.first)
 	h.summary.hollow()

@@ -195,6 +195,7 @@ func (r *Result) Summary() Summary {
 	s.Findings = len(s.Failing)
 	s.Missing, s.Canary = r.missing(), r.Canary
 	s.Hollow = r.missingShards()
+	s.Missing += uint64(len(s.Hollow)) // each had one run at least
 	s.hollow()
 	return s
 }

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -22,10 +23,14 @@ func (h *hunt) triage(ctx context.Context, s sighting) (Found, error) {
 			return Found{}, err
 		}
 	}
+	seen := Found{Scenario: s.scenario, Finding: s.finding, Seed: s.seed, Original: p, Plan: p, Outcome: s.outcome, Variants: h.summary.Failing[s.finding.Signature]}
 	if ctx.Err() != nil || costly(s.finding) {
-		return Found{Scenario: s.scenario, Finding: s.finding, Seed: s.seed, Original: p, Plan: p, Outcome: s.outcome, Variants: h.summary.Failing[s.finding.Signature]}, nil
+		return seen, nil
 	}
 	f, err := TriageUntil(ctx, h.Pool, s.scenario, p, s.finding.Signature, h.Shrink, h.Confirm)
+	if errors.Is(err, worker.ErrDeadline) {
+		return seen, nil
+	}
 	if f.Finding.Signature == "" { // seen once and never again: tier A allows that
 		f.Finding = s.finding
 	}
