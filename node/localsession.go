@@ -19,16 +19,6 @@ import (
 // isLocal reports whether this server alone knows a session.
 func (n *Node) isLocal(id wire.SessionID) bool { return n.local.known[id] != nil }
 
-// life is part of the ids of sessions where they can be local. No disk has those that an
-// earlier life has made: if it had the same calendar as this one, a client of it would come
-// back to the session of another client.
-func (c *Config) life() uint16 {
-	if c.LocalSessions || c.ReadOnly {
-		return c.Life
-	}
-	return 0
-}
-
 // beginLocal begins a new session as a local one, where they do.
 func (n *Node) beginLocal(c *client) bool {
 	if !n.readOnly.open() && (!n.cfg.LocalSessions || n.cfg.Standalone) {

@@ -149,7 +149,7 @@ func New(cfg Config, img Image) *Node {
 		cfg: cfg, acceptedEpoch: img.AcceptedEpoch, currentEpoch: img.CurrentEpoch,
 		log: img.Log, base: img.Tree.Last(), tree: img.Tree, committed: img.Tree.Last(), processed: img.Tree.Last(),
 		members: cfg.membership(&img),
-		conns:   map[Conn]*link{}, clients: newClients(), watches: watch.New(), policy: cfg.policy(), ids: sessionIDs{server: cfg.ID, life: cfg.life(), bugs: cfg.Bugs}, local: noSessions(&cfg),
+		conns:   map[Conn]*link{}, clients: newClients(), watches: watch.New(), policy: cfg.policy(), ids: sessionIDs{server: cfg.ID, life: cfg.Life, bugs: cfg.Bugs}, local: noSessions(&cfg),
 	}
 	if cfg.Bugs.Has(bugs.ReplaysUncommitted) {
 		n.committed = n.lastLogged() // Z23: (1) the state has the whole log; (2) others have committed something else

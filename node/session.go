@@ -13,7 +13,7 @@ import (
 )
 
 // sessionIDs makes ids that no other server makes, and no earlier life of this one unless
-// the calendar was set back since: the server in the top byte, then calendar time, then a
+// it had the same calendar and Config.Life: the server in the top byte, then calendar time, then a
 // count (A10), which begins with what tells lives apart.
 type sessionIDs struct {
 	server ID
@@ -39,8 +39,8 @@ func (s *sessionIDs) next(now clock.Wall) wire.SessionID {
 // freshSession returns an id that no session of the state has. Without a look at the state:
 // (1) this server gives out an id; (2) its calendar is set back; (3) it restarts, and gives
 // out the same id when the calendar comes to the same millisecond; (4) two clients share a
-// session, and the ephemeral nodes of both. Of sessions that only this server knew the state
-// does not tell: their ids have Config.Life in them.
+// session, and the ephemeral nodes of both. Of sessions that have ended, or that only this server
+// knew, the state does not tell, and their clients may still come back: so ids have Config.Life in them.
 func (n *Node) freshSession() wire.SessionID {
 	for {
 		id := n.ids.next(n.now.Wall)

@@ -49,6 +49,10 @@ var found = map[string]string{
 	// answer that was meant for its first connection: see node.revalidated.
 	"let-in-by-an-older-answer.json": "O17-session-owner: late",
 
+	// A server starts again while its calendar stands still, and gives out the id of a session that has
+	// ended, and with it the password that the client of that one has: see node.freshSession.
+	"id-of-an-ended-session.json": "O17-session-life: revived",
+
 	// The end of a log comes to all servers within a state, and none says what it was. The model
 	// of replies went on without it, and called a right answer wrong: see checkers.addMerged.
 	"history-within-a-state.json": "O12-multi-atomic",

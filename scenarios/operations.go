@@ -93,7 +93,7 @@ func RollingRestart() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "rolling-restart", "three servers that are started again one by one with other members, and raw clients that ask who those are"
 	s.Faults.Max, s.Modes = 2, false
-	s.Service = rawZooKeeper(func(c *node.Config) { c.Ensemble = edited(c.Ensemble.Members(), int(c.Life/lifeStep)) })
+	s.Service = rawZooKeeper(func(c *node.Config) { c.Ensemble = edited(c.Ensemble.Members(), 1+int(c.Life/lifeStep)) })
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawMembers(key, client, 30, s.Duration) }
 	s.Story = func(key rng.Key) (all []fault.Clause) {
 		for r := range uint64(rounds) {

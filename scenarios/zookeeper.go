@@ -119,8 +119,8 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 		if err != nil {
 			return nil, err
 		}
-		lives++
 		cfg.Life = lives * lifeStep
+		lives++
 		set(&cfg)
 		h, err := host.Boot(cfg, host.Env{
 			Net: env.Net, Disk: env.Disk, Log: smallFiles, Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted,
