@@ -86,9 +86,9 @@ var orderMistakes = []Mistake{
 	{
 		ID: "B67", Name: "a permit that is lost by an error",
 		Idea:    "An error means that we got nothing.",
-		Trigger: "one connection that breaks between making the node and looking at the others",
+		Trigger: "the look at the others fails when the node is made: the caller's time runs out just then, or, more rarely, its connection breaks",
 		Rule:    "NO-ORPHAN", Symptom: "permits get fewer under a bad network, until nobody gets in; to restart some client helps",
-		Hazard: "disconnected while asked for",
+		Hazard: "gave up waiting",
 		Fix:    "recipes.Semaphore: an Acquire that fails removes its node, however long that takes",
 		Where:  []string{"CURATOR-315", "CURATOR-335", "CURATOR-462", "zalando/nakadi #1257", "kazoo #429"},
 		Policy: "java",
