@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -222,7 +223,8 @@ func TestPatternsMeanOneTest(t *testing.T) {
 	require.Equal(t, `^TestLock$/^a\+b$/^#01$`, pattern("TestLock/a+b/#01"))
 	c := command("TestLock/x")()
 	require.Equal(t, os.Args[0], c.Args[0])
-	require.Equal(t, []string{"-test.run=^TestLock$/^x$", "-test.count=1", "-test.timeout=0"}, c.Args[1:])
+	require.Equal(t, []string{"-test.run=^TestLock$/^x$", "-test.count=1", "-test.timeout=0"}, c.Args[1:4])
+	require.Equal(t, testing.Short(), slices.Contains(c.Args[4:], "-test.short=true"))
 }
 
 // Plans that are kept belong to the test that they name, not to others of a similar name.
