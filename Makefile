@@ -61,7 +61,7 @@ help:
 	@echo 'make grpc    go test in examples/grpc'
 	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
 	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
-	@echo 'make race    go test -race -short $(RACE_PACKAGES)'
+	@echo 'make race    SLOW_TESTS=1 go test -race -short $(RACE_PACKAGES)'
 	@echo 'make fuzz    $(FUZZ)'
 	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
 	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds tier-c grpc readme-exact'
@@ -112,7 +112,7 @@ bench-large:
 	go test -count=1 -run '^$$' -bench '^BenchmarkLarge$$' -benchtime 1x -timeout 30m ./cmd/zoobreak -large 1000000
 
 race:
-	go test -race -short $(RACE_PACKAGES)
+	SLOW_TESTS=1 go test -race -short $(RACE_PACKAGES)
 
 fuzz:
 	$(FUZZ)
@@ -161,7 +161,7 @@ soak:
 
 # The same digests in every build. Exact scenarios only: guests promise none.
 soak-builds: $(BUILDS)
-	GOTOOLCHAIN=$(OLDER) go test -short ./...
+	SLOW_TESTS=1 GOTOOLCHAIN=$(OLDER) go test -short ./...
 	go run ./cmd/zoobreak doctor --race --against bin/zoobreak-$(OLDER) --against 'qemu-aarch64 bin/zoobreak-arm64' --seeds 1..300
 
 bin/zoobreak-$(OLDER):

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/client/clienttest"
 	"github.com/zoobreak/zoobreak/internal/simstage"
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/recipes"
 )
 
@@ -124,6 +125,7 @@ func (s *pair) got(w *waiter) held {
 }
 
 func TestWhicheverReplyIsLostOneHoldsAndNothingStays(t *testing.T) {
+	slow.Test(t)
 	for _, policy := range client.Policies() {
 		ofEachBy(t, policy, loseEachReply)
 	}

@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // What is expected is told, and fails nothing; that it is no longer there does. The plan that showed it is enough the next time.
 func TestWhatIsExpected(t *testing.T) {
-	slow(t)
+	slow.Test(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -44,7 +45,7 @@ func init() {
 }
 
 func TestHowTestsEnd(t *testing.T) {
-	slow(t)
+	slow.Test(t)
 	for _, c := range []struct {
 		victim string
 		args   []string

@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -109,14 +110,6 @@ func victim(t *testing.T, dir, pattern string, args ...string) (passed bool, out
 	return err == nil, out.String()
 }
 
-// slow is for tests that wait, or that shrink and replay a failure: under -short one of those is enough.
-func slow(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("slow")
-	}
-}
-
 func files(t *testing.T, pattern string) []string {
 	t.Helper()
 	all, err := filepath.Glob(pattern)
@@ -209,7 +202,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 // A subtest is a test like others: its workers run it and nothing else, and its command
 // means it, whatever characters its name has.
 func TestSubtests(t *testing.T) {
-	slow(t)
+	slow.Test(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Nested$")
 	require.False(t, passed)

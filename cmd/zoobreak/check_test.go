@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // histories are those that the README talks of.
@@ -70,6 +72,7 @@ func TestCheckOfAConvertedHistory(t *testing.T) {
 
 // A run that was kept knows in which scenario it was, and is judged as there.
 func TestCheckOfAnOutcome(t *testing.T) {
+	slow.Test(t)
 	dir := t.TempDir()
 	ran := zoobreakIn(t, dir, "run", "recipe-semaphore", "--seed", "1", "--out", "kept", "--json")
 	require.Zero(t, ran.code, ran.err)

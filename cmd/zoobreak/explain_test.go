@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // One of each kind, as people read it.
@@ -19,6 +21,7 @@ func TestExplain(t *testing.T) {
 
 // Whatever a list or a finding names is explained, and what is proposed to be tried is there.
 func TestEverythingThatIsNamedIsExplained(t *testing.T) {
+	slow.Test(t)
 	names := func(list string) (all []string) {
 		for _, o := range zoobreak(t, "list", list, "--json").lines(t) {
 			all = append(all, o["name"].(string))

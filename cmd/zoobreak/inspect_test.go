@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // A person in a terminal: what is typed is answered, and the end is the end.
 func TestInspectInATerminal(t *testing.T) {
+	slow.Test(t)
 	finding, err := filepath.Abs("../../reports/page/testdata/lost-update")
 	require.NoError(t, err)
 	x := open(t, 120, 40, binary+" inspect "+finding)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // A hunt in three shards, merged, prints the table and ends with the code of one hunt.
@@ -55,6 +57,7 @@ func TestMergeOfTooLittleIsUndecided(t *testing.T) {
 }
 
 func TestMergeRefuses(t *testing.T) {
+	slow.Test(t)
 	dir := t.TempDir()
 	for _, args := range [][]string{
 		{"register", "--seeds", "1..3", "--result", "a.json"},

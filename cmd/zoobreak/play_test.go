@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // Somebody breaks a lock in the smallest terminal that there is, and the plan breaks it again.
 func TestPlayInATerminal(t *testing.T) {
+	slow.Test(t)
 	out := t.TempDir()
 	x := open(t, 80, 24, binary+" play naive-b13 --out "+out)
 	x.shows("| ?")

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // crashes are histories, and all that a power failure may leave of each, by hand; sectors
@@ -90,6 +91,7 @@ func TestImagesAreAllThatACrashMayLeave(t *testing.T) {
 
 // The choice lands in the set, and over many keys everywhere in it.
 func TestAPowerFailureLeavesAnyOfTheImages(t *testing.T) {
+	slow.Test(t)
 	for _, c := range crashes {
 		t.Run(c.name, func(t *testing.T) {
 			found := map[string]bool{}

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // A module with a function of which the tests notice some mistakes: not its bound, and not one that is never made.
@@ -34,6 +36,7 @@ func TestLarger(t *testing.T) {
 }
 
 func TestWhatTestsNotice(t *testing.T) {
+	slow.Test(t)
 	dir := t.TempDir()
 	for name, text := range module {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o777))

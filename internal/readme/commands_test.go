@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // zoobreak is the program, built once for all tests.
@@ -62,6 +64,7 @@ var (
 
 // The table of docs/commands.md has the verbs that there are, and each has the flags that its row names.
 func TestCommandLineTable(t *testing.T) {
+	slow.Test(t)
 	var documented []string
 	for _, row := range verbRow.FindAllStringSubmatch(document(t, "docs/commands.md"), -1) {
 		documented = append(documented, row[1])

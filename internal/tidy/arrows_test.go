@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // importing makes a package that imports the paths, own ones relative.
@@ -131,6 +133,7 @@ func TestModulesFire(t *testing.T) {
 
 // The modules of a package are seen through everything that it imports.
 func TestModulesOfARealPackage(t *testing.T) {
+	slow.Test(t)
 	for _, p := range loaded(t).Packages {
 		if p.Path == "checkers" {
 			require.Contains(t, p.Modules, porcupine)

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -64,6 +65,7 @@ func (s *simulated) restart() {
 
 // The story on a disk that writes sectors in any order.
 func TestRecoverOnADiskThatReorders(t *testing.T) {
+	slow.Test(t)
 	images := 0
 	for _, cfg := range ways {
 		images += tellOnDisk(t, onDisk(t, cfg, 0, 256))
@@ -129,6 +131,7 @@ func eachSync(f func(at, op int)) {
 // When a sync has failed, the next life reads from the cache what is not on the disk, and
 // nothing that it syncs will be. What it counts on it must write again.
 func TestWhatIsReadAfterAFailedSyncIsThereForEver(t *testing.T) {
+	slow.Test(t)
 	lost := 0
 	eachSync(func(at, op int) {
 		for seed := range uint64(10) {
@@ -171,6 +174,7 @@ func syncOnly(t *testing.T) func(*simulated) Image {
 // it. The next life goes on with what it reads, and the power fails: what was removed, and is
 // there again, is no part of the history.
 func TestWhatWasVoidStaysVoidAfterAFailedSync(t *testing.T) {
+	slow.Test(t)
 	old := lineageOf(append(run(1, 1, 10), run(2, 1, 1)...)...)
 	then := lineageOf(append(run(1, 1, 10), run(3, 1, 1)...)...)
 	back := 0

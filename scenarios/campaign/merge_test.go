@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
@@ -113,6 +114,7 @@ func TestResultsAreReadAsTheyWereWritten(t *testing.T) {
 
 // Three shards of a hunt, merged, tell what the hunt alone tells.
 func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
+	slow.Test(t)
 	hunt := func(shard campaign.Shard) (*campaign.Result, campaign.Summary, []campaign.Found) {
 		c := losing(t, 2)
 		c.Shard = shard

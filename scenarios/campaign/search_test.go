@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -13,6 +14,7 @@ import (
 
 // A strategy that learns asks for the same runs whatever the number of workers, and they run alike.
 func TestASearchIsTheSameOnAnyNumberOfWorkers(t *testing.T) {
+	slow.Test(t)
 	digests := func(workers int) (all []string) {
 		strategy, err := search.New(search.Portfolio, only(servers()), 1)
 		require.NoError(t, err)

@@ -4,10 +4,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slow"
 )
 
 // The smallest plans that the program has are those that break the mistakes.
 func TestTheSmallestPlanOfEachMistakeIsKnown(t *testing.T) {
+	slow.Test(t)
 	for _, p := range Pairs() {
 		plan, ok := Smallest(p.Naive.Name)
 		require.True(t, ok, p.ID)

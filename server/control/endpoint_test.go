@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk/memdisk"
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/server/control"
 	"github.com/zoobreak/zoobreak/server/faults"
@@ -105,6 +106,7 @@ func (d *desk) create(path string, flags int32) (err error) {
 }
 
 func TestExpireAndDisconnectOverHTTP(t *testing.T) {
+	slow.Test(t)
 	d := open(t)
 	require.NoError(t, d.create("/e", zk.FlagEphemeral))
 	require.Equal(t, "/e \"x\" ephemeral of 1\n", d.get("/tree")["text"])
