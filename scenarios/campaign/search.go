@@ -32,9 +32,7 @@ func (s *searcher) run(ctx context.Context) error {
 			s.strategy.Learn(s.known[0].try, s.known[0].seen())
 			s.known = s.known[1:]
 		}
-		t := s.strategy.Next(n)
-		t.Plan.Bugs = slices.Clone(s.bugs)
-		s.start(t)
+		s.start(s.strategy.Next(n))
 		for len(s.asked) > min(s.pool.Size(), lag-1) {
 			s.next()
 		}
@@ -65,9 +63,12 @@ type tried struct {
 	answer worker.Answer
 }
 
+// start asks for a run. The bugs of the search travel beside those of the scenario, so that a runner knows a plan again
+// under other bugs; one that was made of an earlier plan has both already.
 func (s *searcher) start(t search.Try) {
 	plan := *t.Plan
-	plan.Bugs = nil
+	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(s.bugs, bug) })
+	t.Plan.Bugs = slices.Concat(plan.Bugs, s.bugs)
 	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.JSON(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep}
 	s.asked = append(s.asked, tried{try: t, result: s.journal.start(s.pool, q, func() {})})
 }

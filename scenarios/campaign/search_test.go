@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -26,11 +27,25 @@ func TestASearchIsTheSameOnAnyNumberOfWorkers(t *testing.T) {
 			if x.By == search.Crashes {
 				crashes++
 			}
-			return len(all) == 60
+			return len(all) == 150
 		})
 		require.NoError(t, err)
 		require.Positive(t, crashes, "a run was swept")
 		return all
 	}
 	require.Equal(t, digests(1), digests(3))
+}
+
+// A scenario that is about a bug has it under every strategy, and once, also in plans that are made of others.
+func TestASearchKeepsTheBugsOfItsScenario(t *testing.T) {
+	s, runs := sighted(), 0
+	s.Fix = func(p *scenarios.Plan) { p.Bugs = []string{"ack-before-sync"} }
+	strategy, err := search.New(search.Guided, only(s), 1)
+	require.NoError(t, err)
+	require.NoError(t, campaign.Search(t.Context(), newPool(t, 2), strategy, []string{"syncs-not-woken"}, func(x search.Try, a worker.Answer) bool {
+		require.Equal(t, []string{"ack-before-sync", "syncs-not-woken"}, x.Plan.Bugs)
+		require.NotEmpty(t, a.Outcome.Findings())
+		runs++
+		return runs == 20
+	}))
 }

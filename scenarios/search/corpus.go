@@ -81,7 +81,7 @@ func ofMarks(marks map[string]int) (all []coverage.State) {
 func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t Try, ok bool) {
 	t = Try{Scenario: s, By: way}
 	if way == Crashes {
-		if t.Plan = c.swept[s.Name].crash(key); t.Plan == nil {
+		if t.Plan = c.swept[s.Name].crash(s, key); t.Plan == nil {
 			return t, false
 		}
 		t.Plan.Seed = by(way, t.Plan.Seed)
@@ -114,13 +114,13 @@ func (w *sweep) done() bool { return w == nil || w.next >= uint64(len(w.points))
 
 // crash returns the run with a crash at its next point. Those come in an order in which the first n are
 // spread evenly over all, whatever n is.
-func (w *sweep) crash(key rng.Key) *scenarios.Plan {
+func (w *sweep) crash(s *scenarios.Scenario, key rng.Key) *scenarios.Plan {
 	if w.done() {
 		return nil
 	}
 	at := w.points[spread(w.next, uint64(len(w.points)))]
 	w.next++
-	return crash(w.plan, at, key)
+	return crash(s, w.plan, at, key)
 }
 
 // spread returns the i-th of n places, in the order of a golden section. The step has no divisor in common with n.

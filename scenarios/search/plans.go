@@ -54,12 +54,20 @@ func inOrder(faults []fault.Clause) []fault.Clause {
 	return faults
 }
 
-// crash is a plan in which a server fails at an instant, besides.
-func crash(p *scenarios.Plan, at Point, key rng.Key) *scenarios.Plan {
+// crashes are the ways to end a server that a scenario must bear.
+func crashes(s *scenarios.Scenario) []fault.Kind {
+	return slices.DeleteFunc([]fault.Kind{fault.Kill, fault.PowerLoss}, func(k fault.Kind) bool {
+		return s.Faults.Max == 0 || s.Faults.ClientsOnly || !slices.Contains(s.Faults.Kinds, k)
+	})
+}
+
+// crash is a plan in which a server fails at an instant, besides. Who asks for nothing but crashes gets
+// kills where the scenario has none.
+func crash(s *scenarios.Scenario, p *scenarios.Plan, at Point, key rng.Key) *scenarios.Plan {
 	q := *p
 	c := fault.Clause{Kind: fault.Kill, Who: fault.Server(at.Server), At: at.At, For: clock.Span(key.Of("for").Between(20, 3000) * 1e6)}
-	if key.Of("power").Chance(1, 2) {
-		c.Kind = fault.PowerLoss
+	if kinds := crashes(s); len(kinds) > 0 {
+		c.Kind = rng.Pick(key.Of("kind"), kinds...)
 	}
 	q.Faults = inOrder(append(slices.Clone(p.Faults), c))
 	return &q

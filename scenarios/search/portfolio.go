@@ -1,8 +1,10 @@
 package search
 
-// portfolio lets several strategies take turns, on several scenarios, as often as each pays: as much as it
-// comes to that nobody has come to before, for what its runs cost. Nobody is left out for good, because a failure need not be
-// where what is new is.
+import "github.com/zoobreak/zoobreak/internal/rng"
+
+// portfolio lets several strategies take turns, on several scenarios, as often as each pays: by what it has found in the
+// zoo of bugs, and by what it comes to in this hunt that nobody has come to before, for what its runs cost. Nobody is left out
+// for good, because a failure need not be where what is new is.
 type portfolio struct {
 	deck
 	corpus *corpus
@@ -18,9 +20,15 @@ type spending struct{ runs, cost float64 }
 type account struct{ gained, cost float64 }
 
 const (
-	fade  = 0.98
-	floor = 0.5 // the share of the runs that gives each scenario as much time as the others, and each strategy as many runs
+	fade   = 0.98
+	earned = 4 // one run in so many goes where most was new; the others give each scenario as much time
 )
+
+// worth is how many turns a strategy gets for one of another that comes to as much that is new. New states alone
+// mislead: a changed plan has many and repeats most of a run that has passed. With equal turns, 54 hunts for those
+// bugs of the zoo that may be used for tuning found theirs after more than 100 runs: 28 by priorities, 17 by swarm,
+// 6 by branches, 2 by crashes and 1 guided.
+var worth = map[string]float64{Priorities: 8, Swarm: 4, Uniform: 4, Branches: 2, Crashes: 1, Guided: 1}
 
 func newPortfolio(d deck, ways []string) *portfolio {
 	p := &portfolio{deck: d, corpus: newCorpus(), ways: ways, spent: make([]spending, len(d.scenarios))}
@@ -50,22 +58,31 @@ func (p *portfolio) Next(n uint64) Try {
 			return t
 		}
 	}
-	return Try{Scenario: s, Plan: p.swarm(s, p.first+n), By: Swarm, Sweep: p.ways[way] == Crashes}
+	return Try{Scenario: s, Plan: p.swarm(s, p.first+n), By: Swarm, Sweep: p.ways[way] == Crashes && len(crashes(s)) > 0}
 }
 
 // choose returns a strategy and a scenario.
 func (p *portfolio) choose(n uint64) (way, which int) {
 	key := p.key.Of("turn").Int(n)
-	var weights []float64
-	if key.Chance(1, 1/floor) {
-		for _, s := range p.spent {
-			weights = append(weights, (s.runs+1)/(s.cost+1))
-		}
-		return int(key.Of("way").Below(uint64(len(p.ways)))), choose(key.Of("cheap"), weights)
+	if key.Chance(1, earned) {
+		return p.byPay(key)
 	}
-	for _, row := range p.pay {
+	var ways, cheap []float64
+	for _, name := range p.ways {
+		ways = append(ways, worth[name])
+	}
+	for _, s := range p.spent {
+		cheap = append(cheap, (s.runs+1)/(s.cost+1))
+	}
+	return choose(key.Of("way"), ways), choose(key.Of("cheap"), cheap)
+}
+
+// byPay prefers the pairs that have lately come to most for what they cost.
+func (p *portfolio) byPay(key rng.Key) (way, which int) {
+	var weights []float64
+	for i, row := range p.pay {
 		for _, a := range row {
-			weights = append(weights, (a.gained+1)/(a.cost+1))
+			weights = append(weights, worth[p.ways[i]]*(a.gained+1)/(a.cost+1))
 		}
 	}
 	i := choose(key.Of("pays"), weights)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -45,6 +46,7 @@ func hunt(t *testing.T, name string, tries uint64) (all []Try) {
 // Every strategy asks for plans that can be run, of all scenarios, and for the same ones again if the
 // outcomes are the same.
 func TestStrategiesAskForTheSameAgain(t *testing.T) {
+	slow.Test(t)
 	for _, name := range Names() {
 		t.Run(name, func(t *testing.T) {
 			all, again := hunt(t, name, 120), hunt(t, name, 120)
@@ -73,6 +75,7 @@ func TestStrategiesAskForTheSameAgain(t *testing.T) {
 
 // What strategies are compared with has as many faults, and as many of each kind.
 func TestUniformHasTheRatesOfSwarm(t *testing.T) {
+	slow.Test(t)
 	rates := func(name string) (n int, kinds map[fault.Kind]int) {
 		kinds = map[fault.Kind]int{}
 		for _, x := range hunt(t, name, 900) {
@@ -91,7 +94,7 @@ func TestUniformHasTheRatesOfSwarm(t *testing.T) {
 	}
 }
 
-// The members of a portfolio all have their turns.
+// The members of a portfolio all have their turns, and those most that have found most bugs.
 func TestAPortfolioUsesAllItsStrategies(t *testing.T) {
 	by := map[string]int{}
 	for _, x := range hunt(t, Portfolio, 300) {
@@ -100,6 +103,8 @@ func TestAPortfolioUsesAllItsStrategies(t *testing.T) {
 	for _, name := range []string{Swarm, Priorities, Crashes, Branches, Guided} {
 		require.Greater(t, by[name], 10, fmt.Sprint(by))
 	}
+	require.IsDecreasing(t, []int{by[Priorities], by[Swarm], by[Branches], by[Guided]})
+	require.Len(t, worth, len(Names())-1, "who has no worth has no turn")
 }
 
 // Several names are a portfolio of these alone, and a plan says who made it of which seed.
@@ -172,4 +177,23 @@ func TestASweepIsFinished(t *testing.T) {
 		}
 	}
 	require.Equal(t, 100, crashes["7+crashes"], "one at each point")
+}
+
+// Who has left a kind of fault out of a scenario gets no finding that needs it.
+func TestAPortfolioKeepsToTheMenu(t *testing.T) {
+	for _, kind := range []fault.Kind{fault.Isolate, fault.Kill, fault.PowerLoss} {
+		s, swept := scenarios.Servers(), false
+		s.Faults.Kinds = []fault.Kind{kind}
+		strategy, err := New(Portfolio, []*scenarios.Scenario{s}, 1)
+		require.NoError(t, err)
+		for n := range uint64(150) {
+			x := strategy.Next(n)
+			strategy.Learn(x, pretend(x))
+			swept = swept || x.By == Crashes
+			for _, c := range x.Plan.Faults {
+				require.Equal(t, kind, c.Kind, x.By)
+			}
+		}
+		require.Equal(t, kind != fault.Isolate, swept, kind)
+	}
 }
