@@ -8,7 +8,7 @@ on:
 permissions:
   contents: read
 env:
-  HUNT: recipe-lock --seeds 1..200000
+  HUNT: recipe-lock --seeds ${{ github.run_number }}000001..${{ github.run_number }}200000 # other seeds each night
 jobs:
   hunt:
     runs-on: ubuntu-latest

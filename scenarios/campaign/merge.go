@@ -58,6 +58,9 @@ func fits(a, b Program) error {
 		{"what rules were accepted", a.Accept, b.Accept},
 		{"what is expected", a.Expects, b.Expects},
 		{"the strategy", a.Strategy, b.Strategy},
+		{"where the strategy began", a.Start, b.Start},
+		{"the digest of the scenarios' plans and tiers", a.Plans, b.Plans},
+		{"the schedule", a.Schedule.String(), b.Schedule.String()},
 	} {
 		if one, other := fmt.Sprintf("%q", x.one), fmt.Sprintf("%q", x.other); one != other {
 			return &UnfitError{x.what, one, other}

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // The program of the results below: one scenario is exact, and one is not.
@@ -170,6 +171,26 @@ func TestMergeRefusesWhatDoesNotFit(t *testing.T) {
 		var unfit *campaign.UnfitError
 		require.ErrorAs(t, err, &unfit)
 		require.EqualError(t, err, want)
+	}
+}
+
+// Hunts of scenarios with the same names need not be of one campaign.
+func TestMergeLooksBehindNames(t *testing.T) {
+	begun := func(change func(*campaign.Config)) *campaign.Result {
+		c := campaign.Config{Scenarios: only(servers()), From: 1, To: 10, Strategy: "portfolio", Shard: campaign.Shard{Index: 1, Of: 2}}
+		change(&c)
+		return campaign.Begin(c, "v1", "abc")
+	}
+	second := begun(func(c *campaign.Config) { c.Shard.Index = 2 })
+	mustMerge(t, second, begun(func(*campaign.Config) {}))
+	for want, change := range map[string]func(*campaign.Config){
+		"plans and tiers differs": func(c *campaign.Config) { c.Scenarios[0].Servers = 5 },
+		"seed 5, split by 2":      func(c *campaign.Config) { c.From = 5 },
+		"seed 1, split by 3":      func(c *campaign.Config) { c.Shard.Of = 3 },
+		"the schedule differs":    func(c *campaign.Config) { c.Schedule, _ = guest.ParseSchedule("pct:7") },
+	} {
+		_, err := campaign.Merge(second, begun(change))
+		require.ErrorContains(t, err, want)
 	}
 }
 

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // Result is a campaign, or a shard of one, as data: what ran, seed by seed, and what was
@@ -29,13 +31,30 @@ type Result struct {
 
 // Program is what must be equal for results to belong to one campaign.
 type Program struct {
-	Version   string   `json:"version"`  // of zoobreak
-	Revision  string   `json:"revision"` // of its source
-	Scenarios []string `json:"scenarios"`
-	Bugs      []string `json:"bugs,omitempty"`
-	Accept    []string `json:"accept,omitempty"`
-	Expects   []string `json:"expects,omitempty"`  // rules that its scenarios are to break
-	Strategy  string   `json:"strategy,omitempty"` // with one, seeds are numbers of runs, each of one scenario
+	Version   string         `json:"version"`  // of zoobreak
+	Revision  string         `json:"revision"` // of its source
+	Scenarios []string       `json:"scenarios"`
+	Bugs      []string       `json:"bugs,omitempty"`
+	Accept    []string       `json:"accept,omitempty"`
+	Expects   []string       `json:"expects,omitempty"`  // rules that its scenarios are to break
+	Strategy  string         `json:"strategy,omitempty"` // with one, seeds are numbers of runs, each of one scenario
+	Start     string         `json:"start,omitempty"`    // of a strategy: which run has a number hangs on it
+	Plans     string         `json:"plans,omitempty"`    // see Fingerprint
+	Schedule  guest.Schedule `json:"schedule,omitzero"`
+}
+
+// Fingerprint tells scenarios of the same names apart, by their tiers and their first plans: a file
+// may have been edited. Of somebody's test no plan is known here.
+func Fingerprint(all ...*scenarios.Scenario) string {
+	const plans = 8
+	h := sha256.New()
+	for _, s := range all {
+		fmt.Fprintln(h, s.Tier())
+		for seed := uint64(1); seed <= plans && s.Servers > 0; seed++ {
+			h.Write(s.Draw(seed).JSON())
+		}
+	}
+	return fmt.Sprintf("%x", h.Sum(nil)[:8])
 }
 
 // Range is seeds, both ends included.
@@ -118,6 +137,10 @@ func Begin(c Config, version, revision string) *Result {
 	r := &Result{Program: Program{Version: version, Revision: revision, Bugs: c.Bugs, Accept: c.Accept, Strategy: c.Strategy}}
 	for _, s := range c.Scenarios {
 		r.Program.Scenarios = append(r.Program.Scenarios, s.Name)
+	}
+	r.Program.Plans, r.Program.Schedule = Fingerprint(c.Scenarios...), c.Schedule
+	if c.Strategy != "" {
+		r.Program.Start = fmt.Sprintf("seed %d, split by %d", c.From, max(c.Shard.Of, 1))
 	}
 	if c.For == 0 && c.Only == nil {
 		r.Ranges = []Range{{c.From, c.To}}
