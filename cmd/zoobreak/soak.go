@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -37,8 +38,8 @@ func soakCommand() *cobra.Command {
 		Use: "soak [SCENARIO...]", Short: "Run many more seeds than before, each twice, and keep account of them in a ledger",
 		Long: "Soak goes on where the ledger ends: it runs the next seeds of each scenario twice, in separate processes on one\n" +
 			"processor and on two, and adds a line with what it has seen. Lines count as long as the source that the runs\n" +
-			"depend on is the same; so it must be called in the module's checkout. Without arguments it takes the exact\n" +
-			"scenarios that have faults.",
+			"depend on is the same; so it must be called in the module's checkout, and be built of it, as by go run.\n" +
+			"Without arguments it takes the exact scenarios that have faults.",
 		RunE: func(c *cobra.Command, args []string) error { return soak(c, args, f) },
 	}
 	c.Flags().StringVar(&f.ledger, "ledger", filepath.Join("testdata", "soak.jsonl"), "the ledger")
@@ -60,12 +61,18 @@ func soak(c *cobra.Command, args []string, f soakFlags) error {
 	if err != nil {
 		return usage("%v", err)
 	}
-	if !f.report {
-		if l, err = addTo(c, l, chosen, f); err != nil {
+	codes := make([]string, len(chosen)) // now: a soak takes hours, and its program has nothing that is edited meanwhile
+	for i, s := range chosen {
+		if codes[i], err = sourceOf(s); err != nil {
 			return err
 		}
 	}
-	return reportSoak(c, l, chosen)
+	if !f.report {
+		if l, err = addTo(c, l, chosen, codes, f); err != nil {
+			return err
+		}
+	}
+	return reportSoak(c, l, chosen, codes)
 }
 
 // soakable are the scenarios named, or all exact ones with faults.
@@ -83,7 +90,7 @@ func soakable(args []string) (chosen []*scenarios.Scenario, err error) {
 }
 
 // addTo soaks each scenario, and saves the ledger after each.
-func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, f soakFlags) (campaign.Ledger, error) {
+func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, codes []string, f soakFlags) (campaign.Ledger, error) {
 	one, err := newPool(2, "GOMAXPROCS=1")
 	if err != nil {
 		return l, err
@@ -96,21 +103,18 @@ func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, f 
 	defer two.Close()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	for _, s := range chosen {
-		code, err := sourceOf(s)
-		if err != nil {
-			return l, err
-		}
-		sum, _ := l.Of(s.Name, code)
+	at := commit()
+	for i, s := range chosen {
 		p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
-		cfg := campaign.Config{Confirm: confirmations, Shrink: shrinkRuns, Listen: campaign.Listener{Progress: p.progress, Finding: p.finding}}
-		line, err := campaign.Soak(ctx, s, sum.Last+1, sum.Last+f.seeds, [2]*worker.Pool{one, two}, cfg)
-		if err != nil {
-			return l, internal(err)
+		cfg := campaign.Config{Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, Listen: campaign.Listener{Progress: p.progress, Finding: p.finding}}
+		first := l.Next(s.Name)
+		line, err := campaign.Soak(ctx, s, first, first+f.seeds-1, [2]*worker.Pool{one, two}, cfg)
+		if err == nil || line.Violations+line.Mismatches > 0 { // bad news is kept, however the soak has ended
+			line.Date, line.Commit, line.Code = time.Now().UTC().Format(time.DateOnly), at, codes[i]
+			l = append(l, line)
+			err = errors.Join(err, l.Save(f.ledger))
 		}
-		line.Date, line.Commit, line.Code = time.Now().UTC().Format(time.DateOnly), commit(), code
-		l = append(l, line)
-		if err := l.Save(f.ledger); err != nil {
+		if err != nil {
 			return l, internal(err)
 		}
 	}
@@ -125,14 +129,10 @@ type soakLine struct {
 }
 
 // reportSoak tells what the ledger knows of the chosen scenarios as they are now.
-func reportSoak(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario) error {
+func reportSoak(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, codes []string) error {
 	var all []campaign.Soaked
-	for _, s := range chosen {
-		code, err := sourceOf(s)
-		if err != nil {
-			return err
-		}
-		sum, known := l.Of(s.Name, code)
+	for i, s := range chosen {
+		sum, known := l.Of(s.Name, codes[i])
 		if !known {
 			sum.Scenario = s.Name
 		}
@@ -146,7 +146,7 @@ func reportSoak(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenari
 		if s.Last == 0 {
 			continue
 		}
-		if err := printJSON(c, soakLine{"soak", s, 3 / float64(s.Seeds())}); err != nil {
+		if err := printJSON(c, soakLine{"soak", s, s.Bound()}); err != nil {
 			return err
 		}
 	}
@@ -163,7 +163,7 @@ func printSoak(w io.Writer, l campaign.Ledger, all []campaign.Soaked) {
 			continue
 		}
 		seeds += s.Seeds()
-		fmt.Fprintf(t, "%s\t%d\t%d\t%d\t%d\t%d\t%d\t%.2g\t%.10s\n", s.Scenario, s.Seeds(), s.Events, s.Violations, s.Unknown, s.Vacuous, s.Mismatches, 3/float64(s.Seeds()), s.Commit)
+		fmt.Fprintf(t, "%s\t%d\t%d\t%d\t%d\t%d\t%d\t%.2g\t%.10s\n", s.Scenario, s.Seeds(), s.Events, s.Violations, s.Unknown, s.Vacuous, s.Mismatches, s.Bound(), s.Commit)
 	}
 	t.Flush()
 	for _, s := range all {
@@ -173,7 +173,7 @@ func printSoak(w io.Writer, l campaign.Ledger, all []campaign.Soaked) {
 	}
 	fmt.Fprintf(w, "%d seeds in all, each run twice\n", seeds)
 	ever, violations, mismatches := l.Ever()
-	fmt.Fprintf(w, "%d with every source that there has been: %s, %s\n", ever, count(violations, "violation"), count(mismatches, "mismatch"))
+	fmt.Fprintf(w, "%d different ones with every source that there has been: %s, %s\n", ever, count(violations, "violation"), count(mismatches, "mismatch"))
 }
 
 // soakError turns what was soaked into an exit code.
@@ -207,7 +207,8 @@ func commit() string {
 }
 
 // sourceOf hashes the source on which the runs of a scenario depend: every package of this
-// module below it, the versions of the modules that those import, and that of the language. What
+// module below it or below the worker, which has judges of its own, the versions of the modules that those import,
+// and that of the language; and its plans, since it may be of a file. What
 // go.mod requires for anything else does not count.
 func sourceOf(s *scenarios.Scenario) (string, error) {
 	of := "github.com/zoobreak/zoobreak/scenarios"
@@ -220,7 +221,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 		of = "github.com/zoobreak/zoobreak/scenarios/course"
 	}
 	const needs = `{{with .Module}}{{if .Main}}go {{.GoVersion}}{{"\n"}}{{range $.GoFiles}}file {{$.Dir}}/{{.}}{{"\n"}}{{end}}{{else}}module {{.Path}} {{.Version}}{{"\n"}}{{end}}{{end}}`
-	cmd := exec.Command("go", "list", "-deps", "-f", needs, of)
+	cmd := exec.Command("go", "list", "-deps", "-f", needs, of, "github.com/zoobreak/zoobreak/scenarios/worker")
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
@@ -240,7 +241,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 		}
 	}
 	slices.Sort(versions)
-	return hashSource(filepath.Dir(strings.TrimSpace(string(root))), files, slices.Compact(versions))
+	return hashSource(filepath.Dir(strings.TrimSpace(string(root))), files, append(slices.Compact(versions), campaign.Fingerprint(s)))
 }
 
 // hashSource hashes files by name, below root, and content, and the versions of what they are built with.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 )
 
 // CutShortError is a soak that did not run all its seeds: time stood still in one of them.
@@ -67,27 +68,51 @@ func (l Ledger) Save(file string) error {
 // Of adds up what is known of a scenario whose runs depend on this code. What was soaked
 // of other code says nothing about it.
 func (l Ledger) Of(scenario, code string) (sum Soaked, known bool) {
-	for _, line := range l {
-		if line.Scenario != scenario || line.Code != code {
-			continue
-		}
-		if !known {
-			sum, known = line, true
-			continue
-		}
+	l = slices.DeleteFunc(slices.Clone(l), func(line Soaked) bool { return line.Scenario != scenario || line.Code != code })
+	if len(l) == 0 {
+		return sum, false
+	}
+	sum = l[0]
+	for _, line := range l[1:] {
 		sum.add(line)
 	}
-	return sum, known
+	sum.gaps = sum.Seeds() - l.different()
+	return sum, true
 }
 
-// Ever counts all seeds of the ledger, whatever the source was, and what was wrong with them.
+// Next is the first seed of a scenario behind all that any source has run. Most changes leave most runs
+// as they were, so to begin again at 1 would look where others have looked.
+func (l Ledger) Next(scenario string) uint64 {
+	var last uint64
+	for _, line := range l {
+		if line.Scenario == scenario {
+			last = max(last, line.Last)
+		}
+	}
+	return last + 1
+}
+
+// Ever counts the different seeds of the ledger, whatever the source was, and what was wrong with them.
 func (l Ledger) Ever() (seeds uint64, violations, mismatches int) {
 	for _, line := range l {
-		seeds += line.Seeds()
 		violations += line.Violations
 		mismatches += line.Mismatches
 	}
-	return seeds, violations, mismatches
+	return l.different(), violations, mismatches
+}
+
+// different counts each seed of each scenario once, however many lines have it.
+func (l Ledger) different() (seeds uint64) {
+	ranges := map[string][]Range{}
+	for _, line := range l {
+		ranges[line.Scenario] = append(ranges[line.Scenario], Range{line.First, line.Last})
+	}
+	for _, all := range ranges {
+		for _, r := range joinRanges(all, nil) {
+			seeds += r.To - r.From + 1
+		}
+	}
+	return seeds
 }
 
 // add joins the seeds that follow. A campaign is hollow if all of it is: a rare fault may

@@ -1,9 +1,12 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -24,10 +27,16 @@ type Soaked struct {
 	Vacuous    int      `json:"vacuous"`    // seeds that say nothing
 	Mismatches int      `json:"mismatches"` // seeds whose two runs differ
 	Hollow     []string `json:"hollow,omitempty"`
+
+	gaps uint64 // of a sum of lines: seeds between First and Last that none of them has
 }
 
 // Seeds is how many seeds the line is about.
-func (s Soaked) Seeds() uint64 { return s.Last - s.First + 1 }
+func (s Soaked) Seeds() uint64 { return s.Last - s.First + 1 - s.gaps }
+
+// Bound is the probability in a run that no violation exceeds, with 95 % confidence, if none was seen. Seeds that
+// say nothing do not lower it.
+func (s Soaked) Bound() float64 { return card.RuleOfThree(int(s.Seeds()) - s.Vacuous - s.Unknown) }
 
 // Clean reports whether nothing speaks against the line.
 func (s Soaked) Clean() bool {
@@ -36,32 +45,44 @@ func (s Soaked) Clean() bool {
 
 // Soak runs the seeds of a scenario on one pool and then on the other, and counts what it
 // has seen. What is found is confirmed and shrunk as Hunt does, and told to listen. A soak
-// that ctx ends early is an error: its line would claim seeds that did not run.
+// that ends early, or misses its canary, is an error: its line speaks for no seed. The violations and
+// mismatches in it were seen all the same.
 func Soak(ctx context.Context, s *scenarios.Scenario, first, last uint64, pools [2]*worker.Pool, c Config) (Soaked, error) {
-	line := Soaked{Scenario: s.Name, First: first, Last: last}
 	c.Scenarios, c.From, c.To, c.KeepGoing = []*scenarios.Scenario{s}, first, last, true
-	var digests []string
-	c.Pool, c.Listen.Run = pools[0], func(o *outcome.Outcome) { digests = append(digests, o.Digest) }
-	sum, _, err := Hunt(ctx, c)
+	sum, once, err := pass(ctx, c, pools[0])
+	line := Soaked{Scenario: s.Name, First: first, Last: first + uint64(len(once)) - 1}
+	line.count(sum)
 	if err != nil {
 		return line, err
 	}
-	line.count(sum)
-	again := 0
-	c.Pool, c.Listen = pools[1], Listener{Run: func(o *outcome.Outcome) {
-		if again < len(digests) && digests[again] != o.Digest {
+	c.Listen, c.Confirm, c.Shrink, c.Canary = Listener{}, 0, 0, 0
+	_, again, err := pass(ctx, c, pools[1])
+	for i := range again {
+		if again[i] != once[i] {
 			line.Mismatches++
 		}
-		again++
-	}}
-	c.Confirm, c.Shrink = 0, 0
-	if _, _, err = Hunt(ctx, c); err == nil {
-		err = ctx.Err()
-	}
-	if err == nil && (uint64(len(digests)) != line.Seeds() || again != len(digests)) {
-		err = &CutShortError{Scenario: s.Name, Ran: min(len(digests), again)}
 	}
 	return line, err
+}
+
+// ending is what two runs of a seed must have in common. The digest alone would miss a judge that wavers.
+type ending struct {
+	digest  string
+	verdict outcome.Verdict
+}
+
+// pass runs each seed of a soak once.
+func pass(ctx context.Context, c Config, pool *worker.Pool) (sum Summary, all []ending, err error) {
+	c.Pool, c.Listen.Run = pool, func(o *outcome.Outcome) { all = append(all, ending{o.Digest, o.Verdict}) }
+	sum, _, err = Hunt(ctx, c)
+	switch err = cmp.Or(err, ctx.Err()); {
+	case err != nil:
+	case sum.Canary.Missed():
+		err = fmt.Errorf("the canary, %v", sum.Canary)
+	case uint64(len(all)) != c.To-c.From+1:
+		err = &CutShortError{Scenario: c.Scenarios[0].Name, Ran: len(all)}
+	}
+	return sum, all, err
 }
 
 func (s *Soaked) count(sum Summary) {

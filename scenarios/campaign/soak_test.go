@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -59,6 +60,36 @@ func TestASoakThatEndsEarlyClaimsNothing(t *testing.T) {
 	stop()
 	_, err := campaign.Soak(ctx, servers(), 1, 5, [2]*worker.Pool{newPool(t, 1), newPool(t, 1)}, campaign.Config{})
 	require.Error(t, err)
+}
+
+// Judges that see nothing would keep a ledger clean for ever.
+func TestASoakHasACanary(t *testing.T) {
+	_, err := campaign.Soak(t.Context(), blind(), 1, 2, [2]*worker.Pool{newPool(t, 1), newPool(t, 1)}, campaign.Config{Canary: 1})
+	require.ErrorContains(t, err, "the campaign is invalid")
+}
+
+func TestASoakThatEndsEarlyTellsWhatItSaw(t *testing.T) {
+	pool := newPool(t, 1)
+	pool.Patience = 100 * time.Millisecond
+	line, err := campaign.Soak(t.Context(), hanger(), 5, 9, [2]*worker.Pool{pool, pool}, campaign.Config{})
+	require.ErrorAs(t, err, new(*campaign.CutShortError))
+	require.Equal(t, [3]uint64{5, 5, 1}, [3]uint64{line.First, line.Last, uint64(line.Violations)})
+}
+
+func TestALedgerCountsEachSeedOnce(t *testing.T) {
+	l := campaign.Ledger{
+		{Code: "a", Scenario: "servers", First: 1, Last: 10, Vacuous: 4},
+		{Code: "b", Scenario: "servers", First: 1, Last: 90},
+		{Code: "a", Scenario: "servers", First: 91, Last: 100, Unknown: 1},
+		{Code: "a", Scenario: "wire", First: 1, Last: 2, Vacuous: 2},
+	}
+	seeds, _, _ := l.Ever()
+	require.EqualValues(t, 102, seeds)
+	require.Equal(t, []uint64{101, 3, 1}, []uint64{l.Next("servers"), l.Next("wire"), l.Next("edges")})
+	sum, _ := l.Of("servers", "a")
+	require.EqualValues(t, 20, sum.Seeds(), "those between are of another source")
+	require.Equal(t, 3.0/15, sum.Bound())
+	require.Equal(t, 1.0, l[3].Bound())
 }
 
 func TestALedgerCountsOnlyWhatWasRunOfThisSource(t *testing.T) {

@@ -203,5 +203,9 @@ func (c *Card) Bound() string {
 	if c.Findings > 0 {
 		return "what held in n runs: a bug with probability above 3/n a run " + reach
 	}
-	return fmt.Sprintf("0 violations in %d runs: a bug with probability above %.2g a run %s", c.Runs, 3/float64(c.Runs), reach)
+	return fmt.Sprintf("0 violations in %d runs: a bug with probability above %.2g a run %s", c.Runs, RuleOfThree(c.Runs), reach)
 }
+
+// RuleOfThree is the probability above which something would have shown in so many runs, with 95 % confidence. Three runs or
+// fewer rule out nothing.
+func RuleOfThree(runs int) float64 { return 3 / float64(max(runs, 3)) }
