@@ -19,8 +19,12 @@ type Option func(*hunt)
 
 // Judge lets a checker of yours judge each run as well: one by rules of your own (checkers.New), or a model that
 // says which answers are possible (linear.New). It sees what clients did and were told, and what the servers say of themselves.
+// If it examines nothing in a hunt of 20 runs or more, the test fails.
 func Judge(c checkers.Checker) Option {
-	return func(h *hunt) { h.scenario.Checkers = append(h.scenario.Checkers, c) }
+	return func(h *hunt) {
+		h.scenario.Checkers = append(h.scenario.Checkers, c)
+		h.judges = append(h.judges, c.Name())
+	}
 }
 
 // Faults adds faults of yours to those that are drawn: draw returns those of one run, which belong together, such as what fails with

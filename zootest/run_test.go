@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/internal/slow"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -34,6 +35,9 @@ func init() {
 		{Name: "Astray", F: func(t *testing.T) { Run(t, planOf("TestCases/three"), cases) }},
 		{Name: "Twice", F: func(t *testing.T) { Hunt(t, small, alone); Hunt(t, small, alone) }},
 		{Name: "Knowing", F: func(t *testing.T) { Hunt(t, small, alone, Accept("NO-ORPHAN", "a rule of recipes")) }},
+		{Name: "Unseeing", F: func(t *testing.T) {
+			Hunt(t, small, alone, Judge(checkers.New("dozing", nil, func(*checkers.Evidence, *checkers.Result) {})))
+		}},
 		{Name: "Fatal", F: func(t *testing.T) { Hunt(t, small, func(*Process) { log.Fatal("short: ", testing.Short()) }) }},
 		{Name: "Hanging", F: func(t *testing.T) {
 			if os.Getenv(worker.Env) != "" {
@@ -56,6 +60,7 @@ func TestHowTestsEnd(t *testing.T) {
 		{"Astray", nil, false, `the plan was not run: no test Astray/three hunts`},
 		{"Twice", nil, false, `a test hunts once`},
 		{"Knowing", nil, true, `Accepted for nothing: NO-ORPHAN`},
+		{"Unseeing", []string{"-zoobreak.seeds=1..20"}, false, `20 runs prove nothing about dozing`},
 		{"Fatal", []string{"-test.short"}, false, `crashed: short: true`},
 		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time was over`},
 		{"Fine", []string{"-zoobreak.strategy=portfolio", "-zoobreak.seeds=1..40"}, true, `40 runs`},
@@ -79,4 +84,10 @@ func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
 	passed, output := victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
 	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: fixed"}[guest.Exact])
+}
+
+func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
+	text := clean(campaign.Summary{Runs: 200, Unknown: 190, Vacuous: 4})
+	require.Contains(t, text, "one with probability above 0.5 a run")
+	require.Contains(t, text, "Undecided, and counted for nothing: 190")
 }

@@ -7,6 +7,7 @@ import (
 	"os/signal"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -152,8 +153,9 @@ type hunt struct {
 	caller   place // who called Hunt
 	pool     *worker.Pool
 	accepted []acceptance
-	seeds    uint64 // at most; 0 is as many as usual
-	expected string // the signature of what is to be found; empty is nothing
+	judges   []string // the names of the caller's own
+	seeds    uint64   // at most; 0 is as many as usual
+	expected string   // the signature of what is to be found; empty is nothing
 }
 
 // admit fails the test if what is asked for cannot be.
@@ -215,9 +217,17 @@ func (h *hunt) search(ctx context.Context) {
 	case summary.Runs == summary.Vacuous+summary.Unknown:
 		h.t.Errorf("%szootest: %d runs prove nothing: %d were vacuous, %d undecided. Does the program call Acquired, Released or a Counter?",
 			early, summary.Runs, summary.Vacuous, summary.Unknown)
+	case len(h.idle(summary)) > 0:
+		h.t.Errorf("%szootest: %d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
+			early, summary.Runs, strings.Join(h.idle(summary), ", "))
 	default:
 		h.pass(early, e, summary)
 	}
+}
+
+// idle names the caller's judges that passed without looking. In a few runs that may be chance.
+func (h *hunt) idle(s campaign.Summary) []string {
+	return slices.DeleteFunc(slices.Clone(h.judges), func(name string) bool { return s.Runs < shortSeeds || s.Examined[name] > 0 })
 }
 
 func (h *hunt) config(e effort) campaign.Config {
