@@ -38,7 +38,6 @@ func (s *Session) takeBack() (lost []*Pending) {
 		if p.own || p.canceled { // its own are said anew at each server, from what is known
 			continue
 		}
-		s.number(p)
 		p.lost = true
 		again = append(again, p)
 	}
@@ -48,13 +47,24 @@ func (s *Session) takeBack() (lost []*Pending) {
 			continue
 		}
 		s.sometimes(p.req.Op.IsWrite(), resent)
-		s.number(p)
 		p.lost = true
 		again = append(again, p)
 	}
 	s.sometimes(slices.ContainsFunc(lost, (*Pending).uncertain), unknownOutcome)
-	s.inflight, s.proving, s.waiting = nil, nil, append(again, s.waiting...)
+	s.inflight, s.proving = nil, nil
+	if len(again) > 0 {
+		s.putFirst(again...)
+	}
 	return lost
+}
+
+// putFirst lets requests go out again before those that wait. All get new xids, those that wait as well: xids rise in the
+// order of sending, as in every client, and who judges a history reads that order from them.
+func (s *Session) putFirst(again ...*Pending) {
+	s.waiting = append(again, s.waiting...)
+	for _, p := range s.waiting {
+		s.number(p)
+	}
 }
 
 // retries reports whether a request whose connection broke is made again without being asked.

@@ -131,3 +131,31 @@ func TestWhatIsRemovedWithARecursiveWatch(t *testing.T) {
 	require.False(t, w.shared(all))
 	require.Equal(t, wire.WatcherData, w.typ(all))
 }
+
+// Whatever makes the client send requests again, they keep their order, and their xids tell it.
+func TestWhatIsSentAgainKeepsItsPlace(t *testing.T) {
+	var expired wire.Encoder
+	mark := expired.Begin()
+	(&wire.Reply{Xid: 1, Err: wire.SessionExpired}).Encode(&expired, wire.OpCreate)
+	expired.End(mark)
+	for name, end := range map[string]net.Event{
+		"the connection breaks":                {Kind: net.Closed},
+		"the first is refused for its session": {Kind: net.Received, Data: expired.Buf},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newServer(t, nil).as(client.Policy{NewSession: true, Retry: client.RetryLossAndExpiry})
+			s.attach(7)
+			s.submit(wire.OpCreate, "/first")
+			s.full = true
+			s.submit(wire.OpCreate, "/second")
+			s.submit(wire.OpCreate, "/waits")
+			s.full = false
+			s.event(end.Kind, end.Data)
+			s.wait(s.session.Due().Sub(s.now.Mono))
+			s.attach(7)
+			a, b, c := s.request(), s.request(), s.request()
+			require.Equal(t, []wire.Path{"/first", "/second", "/waits"}, []wire.Path{a.Path, b.Path, c.Path})
+			require.IsIncreasing(t, []int32{a.Xid, b.Xid, c.Xid})
+		})
+	}
+}

@@ -96,8 +96,8 @@ func (s *Session) goesOn(now clock.Now, p *Pending) bool {
 	if p.canceled || s.life != lives || !s.cfg.Policy.NewSession || s.cfg.Policy.Retry != client.RetryLossAndExpiry {
 		return false
 	}
-	s.number(p)
-	s.waiting = append([]*Pending{p}, s.waiting...)
+	s.takeBack() // now, or what was sent behind it would get in front; this policy loses only what is canceled
+	s.putFirst(p)
 	s.leave(now)
 	return true
 }
