@@ -32,17 +32,27 @@ var waves = []string{
 	stale-saved-late starts-empty synced-not-listed`,
 }
 
-// record has a line for each bug: its name, the day on which its switch was added, and, if most hunts miss it, why.
+// record has a line for each bug: its name, a star if it is kept out of tuning, the day on which its switch was added,
+// and, if most hunts miss it, why.
 //
 //go:embed record.txt
 var record string
 
-// recorded returns what that says of a bug.
-func recorded(b bugs.Bug) (since, missedBecause string) {
+// entry is one of those lines.
+type entry struct {
+	kept                 bool
+	since, missedBecause string
+}
+
+func recorded(b bugs.Bug) entry {
 	for line := range strings.Lines(record) {
-		if words := strings.Fields(line); len(words) > 1 && words[0] == string(b) {
-			return words[1], strings.Join(words[2:], " ")
+		if words := strings.Fields(line); len(words) > 2 && words[0] == string(b) {
+			return entry{words[1] == "*", words[2], strings.Join(words[3:], " ")}
 		}
 	}
-	return "", ""
+	return entry{}
 }
+
+// Kept reports whether a bug is kept out of tuning, as every third one is. Which is written down: if they were
+// counted off, each new bug would move the stars behind it onto bugs that have been used.
+func Kept(b bugs.Bug) bool { return recorded(b).kept }

@@ -20,8 +20,9 @@ does not know which one it is looking for makes of them.
 
 The page is made by a test, from the table beside the code and from the results that %s has stored
 (testdata/zoo.jsonl). **The rules**: nothing changes but the switch. Every bug is hunted in the same %d scenarios (%s), with the seeds that come
-next. A finding counts if its plan has none without the switch. Every third bug, by name, is kept
-out of the tuning of strategies: those have a star. The last ten scenarios were written when it was known which bugs hunts had missed, starred ones too;
+next. A finding counts if its plan has none without the switch. Every third bug is kept
+out of the tuning of strategies: those have a star. The stars are fixed since the turns of the portfolio were set, on 2026-12-25; before, they moved with each new bug.
+The last ten scenarios were written when it was known which bugs hunts had missed, starred ones too;
 watches, quotas and rolling-restart set up what one bug each cannot show without. A refuted fix is two other switches together, and is found by the easier.
 
 *Runs* and *CPU* are to the first finding, of any rule: the median of several hunts, with the least and the most; - is a hunt
@@ -51,6 +52,7 @@ func (all Results) WritePage(w io.Writer) error {
 	fmt.Fprintf(&b, opening, "`zoobreak zoo`", len(names), strings.Join(names, ", "))
 	all.writeTotals(&b)
 	all.writeWaves(&b)
+	all.writeMatches(&b)
 	all.writeMissed(&b)
 	b.WriteString("\n## Each bug\n\n| bug | who had it | wave | found | runs | CPU s | rule | size |\n|---|---|---|---|---|---|---|---|\n")
 	for _, i := range bugs.All() {
@@ -78,6 +80,31 @@ func (all Results) writeTotals(b *strings.Builder) {
 	b.WriteString("\n")
 }
 
+// writeMatches shows what the speed-up of the portfolio is the mean of.
+func (all Results) writeMatches(b *strings.Builder) {
+	b.WriteString("\n## What is hard for uniform\n\n| bug | uniform, CPU s | portfolio | times as fast |\n|---|---|---|---|\n")
+	for _, m := range all.matches(search.Portfolio, match.hard) {
+		fmt.Fprintf(b, "| %s | %.3g | %.3g | %.1f |\n", starred(m.bug), m.uniform, m.other, m.uniform/m.other)
+	}
+	b.WriteString("\nThat is few, so here are easier ones as well. Hunts for different bugs share their seeds, so the intervals are rather too narrow.\n\n")
+	b.WriteString("| CPU s of the slower of the two | the portfolio is so many times as fast | for starred bugs |\n|---|---|---|\n")
+	for _, least := range []float64{0, 1, 5} {
+		var every, kept Total
+		slow := func(m match) bool { return max(m.uniform, m.other) >= least }
+		every.compare(all.matches(search.Portfolio, slow))
+		kept.compare(all.matches(search.Portfolio, func(m match) bool { return slow(m) && Kept(m.bug) }))
+		fmt.Fprintf(b, "| %g or more | %s | %s |\n", least, every.Speedup(), kept.Speedup())
+	}
+}
+
+// starred is the name of a bug, with its star if it has one.
+func starred(bug bugs.Bug) string {
+	if Kept(bug) {
+		return string(bug) + " *"
+	}
+	return string(bug)
+}
+
 // Speedup says how much faster a strategy is than uniform.
 func (t Total) Speedup() string {
 	if t.Faster == 0 {
@@ -88,16 +115,12 @@ func (t Total) Speedup() string {
 
 // writeBug writes the row of a bug, with the results of the first strategy that has hunted it.
 func (all Results) writeBug(b *strings.Builder, i bugs.Info) {
-	star := ""
-	if Kept(i.Bug) {
-		star = " *"
-	}
 	r, ok := all.best(i.Bug)
 	if !ok {
-		fmt.Fprintf(b, "| %s%s | %s | %d | not hunted | | | | |\n", i.Bug, star, i.Jira, Wave(i.Bug))
+		fmt.Fprintf(b, "| %s | %s | %d | not hunted | | | | |\n", starred(i.Bug), i.Jira, Wave(i.Bug))
 		return
 	}
-	fmt.Fprintf(b, "| %s%s | %s | %d | %d of %d | %v | %v | %s | %s |\n", i.Bug, star, i.Jira, Wave(i.Bug), r.Found(), len(r.Hunts), r.Runs(), r.Seconds(), r.Rules(), r.SizeText())
+	fmt.Fprintf(b, "| %s | %s | %d | %d of %d | %v | %v | %s | %s |\n", starred(i.Bug), i.Jira, Wave(i.Bug), r.Found(), len(r.Hunts), r.Runs(), r.Seconds(), r.Rules(), r.SizeText())
 }
 
 func ofPortfolio(r Result) bool { return r.Strategy == search.Portfolio }
@@ -130,13 +153,13 @@ func (all Results) writeMissed(b *strings.Builder) {
 	b.WriteString("\n## What most hunts miss\n\nThe reasons come from reading the servers; that a bug does no harm is not proved.\n\n")
 	b.WriteString("| bug | wave | CPU time of a hunt | runs that came to its line | why |\n|---|---|---|---|---|\n")
 	for _, r := range all.Where(ofPortfolio).Where(Result.Missed) {
-		_, why := recorded(r.Bug)
+		why := recorded(r.Bug).missedBecause
 		fmt.Fprintf(b, "| %s | %d | %v | %d | %s |\n", r.Bug, Wave(r.Bug), r.Budget, r.Reached(), why)
 	}
 }
 
 func (all Results) writeRecord(b *strings.Builder) {
-	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without; the link names the rule that must notice it.\n\n")
+	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other draws of its latencies if its own no longer shows the bug; the link names the rule that must notice it.\n\n")
 	b.WriteString("| bug | introduced | found by | last found by the bench | plan |\n|---|---|---|---|---|\n")
 	for _, i := range bugs.All() {
 		by, last, plan := "-", "-", "-"
@@ -147,7 +170,7 @@ func (all Results) writeRecord(b *strings.Builder) {
 		if i.Found() {
 			plan = fmt.Sprintf("[%s](../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
 		}
-		since, _ := recorded(i.Bug)
+		since := recorded(i.Bug).since
 		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n", i.Bug, since, by, last, plan)
 	}
 }

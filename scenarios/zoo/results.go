@@ -76,9 +76,6 @@ func (r Result) Found() (n int) {
 // Missed reports whether most have not.
 func (r Result) Missed() bool { return math.IsInf(r.Seconds().Median, 1) }
 
-// atLeast is the median processor time in seconds, as far as the budget has shown it.
-func (r Result) atLeast() float64 { return min(r.Seconds().Median, r.Budget.Seconds()) }
-
 // Where returns the results of which something is true.
 func (all Results) Where(is func(Result) bool) Results {
 	return slices.DeleteFunc(slices.Clone(all), func(r Result) bool { return !is(r) })
@@ -147,17 +144,12 @@ func (s Spread) String() string {
 	return fmt.Sprintf("%s (%s to %s)", short(s.Median), short(s.Least), short(s.Most))
 }
 
-// Kept reports whether a bug is kept out of tuning: every third one is, by name.
-func Kept(b bugs.Bug) bool {
-	return slices.IndexFunc(bugs.All(), func(i bugs.Info) bool { return i.Bug == b })%3 == 2
-}
-
 // Total sums up what a strategy made of some bugs.
 type Total struct {
 	Strategy    string  `json:"strategy"`
 	Bugs        int     `json:"bugs"`
 	Found       int     `json:"found"`     // in most of the hunts
-	KeptBugs    int     `json:"kept_bugs"` // of which nobody has tuned anything
+	KeptBugs    int     `json:"kept_bugs"` // see Kept
 	KeptFound   int     `json:"kept_found"`
 	MedianCPU   float64 `json:"median_cpu_s"` // of the medians of those that were found
 	SlowestCPU  float64 `json:"slowest_cpu_s"`
@@ -191,7 +183,7 @@ func (all Results) Totals() (totals []Total) {
 		if slices.Sort(medians); len(medians) > 0 {
 			t.MedianCPU, t.SlowestCPU = medians[len(medians)/2], medians[len(medians)-1]
 		}
-		all.compare(&t)
+		t.compare(all.matches(name, match.hard))
 		totals = append(totals, t)
 	}
 	return totals
@@ -201,18 +193,36 @@ func (all Results) Totals() (totals []Total) {
 // that shows soon, strategies say little.
 const hard = 30 * time.Second
 
-// compare says how much faster a strategy is than uniform, with an interval of 95 % by the spread over bugs. Who has
-// missed a bug is taken to have found it just when its budget ended; of one that both have missed nothing is known.
-func (all Results) compare(t *Total) {
-	var logs []float64
+// match is how long two strategies took for a bug, in seconds of processor time.
+type match struct {
+	bug            bugs.Bug
+	uniform, other float64
+}
+
+func (m match) hard() bool { return m.uniform >= hard.Seconds() }
+
+// matches returns some of those of a strategy with uniform. Both have the smaller of their
+// budgets, and who has missed a bug is taken to have found it just when that ended; of one that both have missed nothing is known.
+func (all Results) matches(strategy string, counts func(match) bool) (found []match) {
 	for _, r := range all {
 		i := slices.IndexFunc(all, func(x Result) bool { return x.Bug == r.Bug && x.Strategy == search.Uniform })
-		if r.Strategy != t.Strategy || t.Strategy == search.Uniform || i < 0 {
+		if r.Strategy != strategy || strategy == search.Uniform || i < 0 {
 			continue
 		}
-		if u := all[i]; u.atLeast() >= hard.Seconds() && !(u.Missed() && r.Missed()) {
-			logs = append(logs, math.Log(u.atLeast()/r.atLeast()))
+		budget := min(r.Budget, all[i].Budget).Seconds()
+		m := match{r.Bug, min(all[i].Seconds().Median, budget), min(r.Seconds().Median, budget)}
+		if counts(m) && min(m.uniform, m.other) < budget {
+			found = append(found, m)
 		}
+	}
+	return found
+}
+
+// compare says how much faster a strategy is than uniform, with an interval of 95 % by the spread over bugs.
+func (t *Total) compare(matches []match) {
+	var logs []float64
+	for _, m := range matches {
+		logs = append(logs, math.Log(m.uniform/m.other))
 	}
 	n := float64(len(logs))
 	if t.Compared = len(logs); n < 3 {
@@ -225,6 +235,13 @@ func (all Results) compare(t *Total) {
 	for _, x := range logs {
 		square += (x - mean) * (x - mean) / (n - 1)
 	}
-	away := 2 * math.Sqrt(square/n)
+	away := student(len(logs)-1) * math.Sqrt(square/n)
 	t.Faster, t.FasterLeast, t.FasterMost = math.Exp(mean), math.Exp(mean-away), math.Exp(mean+away)
+}
+
+// student is how many standard errors to either side of a mean make an interval of 95 %, by Student's t. Few bugs are
+// hard, and for few that is far more than two. Beyond the table the interval is a little too wide.
+func student(degrees int) float64 {
+	table := []float64{12.71, 4.30, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23, 2.20, 2.18, 2.16, 2.14, 2.13}
+	return table[min(degrees, len(table))-1]
 }

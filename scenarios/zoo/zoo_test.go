@@ -93,6 +93,14 @@ func TestMissesAreCompared(t *testing.T) {
 	}
 	require.Equal(t, 3, all.Totals()[0].Compared)
 	require.InDelta(t, 2, all.Totals()[0].Faster, 1e-9)
+	require.Equal(t, "2 (0.1 to 39), 3 bugs", all.Totals()[0].Speedup(), "4, 1/2 and 4 have a standard error of one doubling, and say little")
+}
+
+// Who gives up after ten seconds is not five times as fast as who finds the bug in fifty.
+func TestASmallerBudgetIsNoSpeed(t *testing.T) {
+	hasty := result(bugs.AckBeforeSync, search.Portfolio, 0)
+	hasty.Budget = 10 * time.Second
+	require.Zero(t, Results{hasty, result(bugs.AckBeforeSync, search.Uniform, 50)}.Totals()[0].Compared)
 }
 
 // The record knows every bug, and says of those that the portfolio misses, and of no others, why.
@@ -100,8 +108,9 @@ func TestTheRecordIsComplete(t *testing.T) {
 	all, err := Load(stored)
 	require.NoError(t, err)
 	require.Equal(t, len(bugs.All()), strings.Count(record, "\n"))
+	require.Equal(t, len(bugs.All())/3, strings.Count(record, " * "), "every third new bug gets a star")
 	for _, i := range bugs.All() {
-		since, why := recorded(i.Bug)
+		since, why := recorded(i.Bug).since, recorded(i.Bug).missedBecause
 		_, err := time.Parse(time.DateOnly, since)
 		require.NoError(t, err, i.Bug)
 		r, hunted := all.best(i.Bug)
