@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/course"
@@ -34,7 +34,7 @@ func TestEverythingIsToldInSteps(t *testing.T) {
 
 // Whatever rule a report can name, it says what would have been right; and nothing is said of others.
 func TestEveryRuleHasACorrectAnswer(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	rules := names(append(book().Of(rule), book().Of(invariant)...))
 	told := correct.Answers()
 	require.ElementsMatch(t, rules, slices.Collect(maps.Keys(told)))
@@ -62,7 +62,7 @@ func TestLessonsAreAboutRules(t *testing.T) {
 
 // What a comment tells in steps is not written again, and nothing is told of what is not there.
 func TestStepsAreToldOnce(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	b := book()
 	for k, told := range steps {
 		require.Empty(t, comments[k].Steps, "a comment tells the steps of %s: take them out of steps.txt", k)

@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/client/clienttest"
 	"github.com/zoobreak/zoobreak/internal/simstage"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/recipes"
 )
 
@@ -125,7 +125,7 @@ func (s *pair) got(w *waiter) held {
 }
 
 func TestWhicheverReplyIsLostOneHoldsAndNothingStays(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, policy := range client.Policies() {
 		ofEachBy(t, policy, loseEachReply)
 	}

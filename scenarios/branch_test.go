@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/rng"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -32,7 +32,7 @@ func until(t require.TestingT, s *scenarios.Scenario, p *scenarios.Plan, event u
 // Up to the event of a branch the run is the one that it branches from, event for event;
 // from there on it is another. It is the same each time, and its plan is all it takes.
 func TestABranchSharesItsBeginning(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := scenarios.Servers()
 	rapid.Check(t, func(t *rapid.T) {
 		trunk := scenarios.Seed{Root: rapid.Uint64Range(1, 50).Draw(t, "root")}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -80,7 +80,7 @@ func TestEveryBugIsCaughtByTheRuleThatNamesIt(t *testing.T) {
 
 // The canary sings at once, whether anything else goes wrong or not: one run of a campaign is enough to hear it.
 func TestTheCanaryShowsInEveryRun(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, s := range []*scenarios.Scenario{scenarios.Servers(), scenarios.Servers().WithoutFaults(), scenarios.Ensemble("servers-1", 1, 0), scenarios.Observers(), scenarios.Wire(), scenarios.Edges()} {
 		require.NoError(t, s.AdmitBugs([]string{s.Canary()}))
 		for seed := range uint64(5) {

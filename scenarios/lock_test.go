@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -141,7 +141,7 @@ var outside = make(chan int)
 
 // A program that waits for what is not simulated stops the simulation; real time tells.
 func TestAGuestThatStandsStillIsAFinding(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := guestWorld(func(*guest.Process) { <-outside })
 	out, clean := scenarios.Run(s, s.Draw(1), scenarios.Options{Guest: guest.Options{Patience: 200 * time.Millisecond}})
 	require.False(t, clean)

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/wire"
@@ -21,7 +21,7 @@ func count[T any](all []T, is func(T) bool) int {
 
 // Each of these scenarios passes, and has much of what it is about.
 func TestScenariosStayWhereTheySay(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	facts := func(kind history.FactKind) func(*history.Log) int {
 		return func(l *history.Log) int { return count(l.Facts, func(f history.Fact) bool { return f.Kind == kind }) }
 	}

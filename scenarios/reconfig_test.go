@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	raw "github.com/zoobreak/zoobreak/workloads/wire"
@@ -39,7 +39,7 @@ func TestMembersChange(t *testing.T) {
 // While members change two quorums count: who forgets either is found at the commit that
 // breaks it, in a few seeds.
 func TestEachHalfOfAChangeIsNeeded(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := scenarios.Reconfig()
 	for _, bug := range []string{"reconfig-by-old-quorum", "reconfig-by-new-quorum"} {
 		t.Run(bug, func(t *testing.T) {
@@ -64,7 +64,7 @@ func TestEachHalfOfAChangeIsNeeded(t *testing.T) {
 // Raw clients change the members and look at them, and the model knows what they must see:
 // told another rule, it finds what the servers do wrong.
 func TestTheModelJudgesChangesOfMembers(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := scenarios.WireReconfig()
 	for seed := uint64(1); seed <= 4; seed++ {
 		out := mustRun(t, s, s.Draw(seed), scenarios.Options{})

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
@@ -131,7 +131,7 @@ func TestAcknowledgingBeforeSyncIsFound(t *testing.T) {
 
 // Observers serve, and who counts them in quorums loses writes.
 func TestObserversServeAndCountNowhere(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := scenarios.Observers()
 	for seed := uint64(1); seed <= 100; seed++ {
 		p := s.Draw(seed)

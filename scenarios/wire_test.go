@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
@@ -27,7 +27,7 @@ func replies(t *testing.T, s *scenarios.Scenario) checkers.Checker {
 // Without faults and with all of them every answer is the model's, and all that is judged
 // has occurred.
 func TestEveryAnswerIsTheModels(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	threats := map[string]int{}
 	for _, s := range []*scenarios.Scenario{scenarios.Wire(), scenarios.Wire().WithoutFaults()} {
 		for seed := uint64(1); seed <= 6; seed++ {
@@ -57,7 +57,7 @@ func TestASyncIsNotOvertakenByAWriteBehindIt(t *testing.T) {
 
 // What ZooKeeper once got wrong about watches, stamps and replies is found at once, without a fault.
 func TestOldMistakesAboutWatchesAndRepliesAreFound(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := scenarios.Wire().WithoutFaults()
 	for _, bug := range []bugs.Bug{bugs.ChildWatchByData, bugs.EventsForEverybody, bugs.OneModeForBoth, bugs.ReadsShowCommitted, bugs.RepliesByXid} {
 		i := slices.IndexFunc(bugs.All(), func(i bugs.Info) bool { return i.Bug == bug })
@@ -381,7 +381,7 @@ var tampers = []tampering{
 
 // Each rule fires on a log in which it is broken, and on the same log untouched none does.
 func TestEveryRuleOfTheRepliesFires(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	calm := scenarios.Wire().WithoutFaults()
 	fired := map[string]bool{}
 	tamper(t, calm, calm.Draw(2), tampers, fired)

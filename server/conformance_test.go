@@ -11,7 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/conformance"
 	"github.com/zoobreak/zoobreak/internal/conformance/overtcp"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/server/zoocfg"
 )
@@ -41,7 +41,7 @@ func recorded(t *testing.T, r *conformance.Recording) server.Config {
 }
 
 func TestAServedProcessAnswersAsRecorded(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, name := range []string{"hand.jsonl", "fuzz-1.jsonl"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -60,7 +60,7 @@ func TestAServedProcessAnswersAsRecorded(t *testing.T) {
 // Two of three answer what one of a real ensemble did. Which leads is not known before. The
 // recording is of a follower; played to a real leader it differs in one step, in this way.
 func TestAnEnsembleAnswersAsRecorded(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, mode := range []string{"follower", "leader"} {
 		t.Run(mode, func(t *testing.T) {
 			t.Parallel()

@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/conformance"
 	"github.com/zoobreak/zoobreak/internal/conformance/overtcp"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -51,7 +51,7 @@ func (r raw) hear() []byte {
 // A client that asks for 300 MB in one segment and is slow to take them costs the server
 // neither the memory nor the connection, and others are answered meanwhile.
 func TestAGreedyClientCostsNoMemory(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := start(t, server.Config{Dir: t.TempDir(), Client: "127.0.0.1:0"})
 	ready(t, s)
 	greedy, other := dial(t, s.Addrs().Client), dial(t, s.Addrs().Client)

@@ -11,7 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/conformance"
 	"github.com/zoobreak/zoobreak/internal/conformance/overtcp"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -74,7 +74,7 @@ func (r speaker) create(path wire.Path, flags int32) wire.Reply {
 // The last of three lets those read who have asked for it, and nobody else. When there are
 // enough again it sends them away.
 func TestAServerWithoutAQuorumIsReadOnly(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	servers, addrs := ensemble(t, server.Config{ReadOnly: true, Words: []string{"*"}})
 	at := addrs[0]
 	c := connect(t, at)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -360,7 +360,7 @@ func TestHealingACoreLeavesTheOthersBroken(t *testing.T) {
 }
 
 func TestHealEndsWhatIsOnAndBringsBackWhatIsDown(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := setUp(t, 1)
 	var clauses []fault.Clause
 	for _, text := range []string{"at 1s for 1h0m0s kill server 1", "at 1s for 1h0m0s isolate server 2"} {

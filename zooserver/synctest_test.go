@@ -11,14 +11,14 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/zooserver"
 )
 
 // In a bubble of testing/synctest time is virtual, for the servers too: an hour takes a
 // moment, and a session whose client is cut off expires when its timeout is over.
 func TestInABubble(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for name, options := range map[string][]zooserver.Option{
 		"one": {zooserver.InMemory()}, "three": {zooserver.InMemory(), zooserver.Servers(3), zooserver.Tick(time.Second)},
 	} {

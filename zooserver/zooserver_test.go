@@ -13,7 +13,7 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/internal/testcert"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/zooserver"
@@ -129,7 +129,7 @@ func TestAClientIsServed(t *testing.T) {
 
 // The other clients see the ephemeral node go, and the client itself hears of -112.
 func TestExpireSession(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	everywhere(t, func(t *testing.T, z *zooserver.Ensemble) {
 		a, b := connect(t, z), connect(t, z)
 		a.create("/e", zk.FlagEphemeral)
@@ -153,7 +153,7 @@ func TestExpireSession(t *testing.T) {
 }
 
 func TestDisconnect(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	everywhere(t, func(t *testing.T, z *zooserver.Ensemble) {
 		c := connect(t, z)
 		c.create("/e", zk.FlagEphemeral)
@@ -169,7 +169,7 @@ func TestDisconnect(t *testing.T) {
 
 // The write is there, its client does not know, and everything else goes on.
 func TestLoseReply(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	everywhere(t, func(t *testing.T, z *zooserver.Ensemble) {
 		a, b := connect(t, z), connect(t, z)
 		a.create("/jobs", 0)
@@ -202,7 +202,7 @@ func TestLoseReply(t *testing.T) {
 // What a lost reply is to other operations: a transaction, a read, and a session that its
 // client has never heard of.
 func TestLoseReplyOfOtherOperations(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	z := zooserver.Start(t, zooserver.InMemory(), zooserver.FailUnfired())
 	c := connect(t, z)
@@ -229,7 +229,7 @@ func TestLoseReplyOfOtherOperations(t *testing.T) {
 
 // The event is late, and so is what comes behind it; other clients hear of it in time.
 func TestDelayWatch(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	everywhere(t, func(t *testing.T, z *zooserver.Ensemble) {
 		a, b := connect(t, z), connect(t, z, z.Addrs()[0])
 		b.create("/n", 0)
@@ -265,7 +265,7 @@ func TestDelayWatch(t *testing.T) {
 
 // One of two watchers can be meant.
 func TestAFaultOfOneSession(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	z := zooserver.Start(t, zooserver.InMemory())
 	a, b := connect(t, z), connect(t, z)
@@ -308,7 +308,7 @@ func TestPause(t *testing.T) {
 
 // Whatever was acknowledged, and every session, outlives the server; its address stays.
 func TestRestart(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	everywhere(t, func(t *testing.T, z *zooserver.Ensemble) {
 		c := connect(t, z)
 		c.create("/e", zk.FlagEphemeral)
@@ -331,7 +331,7 @@ func TestRestart(t *testing.T) {
 
 // The majority goes on without one, and a minority does not.
 func TestStop(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	z := zooserver.Start(t, zooserver.Servers(3), zooserver.InMemory())
 	c := connect(t, z)
@@ -414,7 +414,7 @@ func TestNothingIsLeft(t *testing.T) {
 
 // Who asks for the leader while one is elected waits for it, and is told if none can be.
 func TestTheLeaderIsWaitedFor(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	impatient := zooserver.Configure(func(c *server.Config) { c.SyncLimit = 10 })
 	z, err := zooserver.Open(zooserver.Servers(3), zooserver.InMemory(), impatient)
@@ -511,7 +511,7 @@ func (o *told) Errorf(f string, a ...any) { o.failed = append(o.failed, fmt.Spri
 // A fault that never took place is told to the test, or fails it; one that did, or that was
 // withdrawn, does not.
 func TestFaultsInVainAreReported(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	for _, fails := range []bool{false, true} {
 		o := &told{TB: t}

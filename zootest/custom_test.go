@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
@@ -57,7 +57,7 @@ func promptly() checkers.Checker {
 
 // What only a custom fault can provoke is found by it, shrunk to it, saved with it, and there again when the file is run.
 func TestACustomFaultIsDrawnShrunkSavedAndReplayed(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Stuttering$")
 	require.False(t, passed, output)

@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // What is expected is told, and fails nothing; that it is no longer there does. The plan that showed it is enough the next time.
 func TestWhatIsExpected(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -49,7 +49,7 @@ func init() {
 }
 
 func TestHowTestsEnd(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, c := range []struct {
 		victim string
 		args   []string

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -17,7 +17,7 @@ var oneLine = regexp.MustCompile(`In one line:   (zb1:\S+)`)
 
 // A log is enough to reproduce: the line of a failure is a plan.
 func TestTheLineOfAFailureReproducesIt(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Broken$")
 	require.False(t, passed)
 	line := oneLine.FindStringSubmatch(output)
@@ -41,7 +41,7 @@ func TestTheLineOfAFailureReproducesIt(t *testing.T) {
 
 // What machines read: attributes, an annotation at the line that hunts, the summary of the step.
 func TestABuildServerIsTold(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	summary := filepath.Join(dir, "summary.md")
 	t.Setenv("GITHUB_ACTIONS", "true")
@@ -65,7 +65,7 @@ func TestABuildServerIsTold(t *testing.T) {
 
 // Reports go where go test keeps artifacts, if it does.
 func TestArtifacts(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Broken$", "-test.artifacts", "-test.outputdir="+dir)
 	if strings.Contains(output, "flag provided but not defined") {
@@ -86,7 +86,7 @@ func TestParallelHuntsTakeTurns(t *testing.T) {
 
 // Who waits for ever for what nobody holds is found, and told where.
 func TestAProgramThatNeverEnds(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Gap$")
 	require.False(t, passed)
@@ -98,7 +98,7 @@ func TestAProgramThatNeverEnds(t *testing.T) {
 
 // A hunt that has no time left says how far it came, and does not die.
 func TestTheDeadlineIsKept(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=1..1000000", "-test.timeout=10s")
 	require.True(t, passed, output)
 	require.Regexp(t, `The test's deadline is near: it ended after \d+ seeds\.`, output)
@@ -107,7 +107,7 @@ func TestTheDeadlineIsKept(t *testing.T) {
 
 // Fresh seeds are named, so that they can be run again.
 func TestFreshSeeds(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=500ms")
 	require.True(t, passed, output)
 	require.Regexp(t, `Fresh seeds; -zoobreak\.seeds=\d{7,}\.\.\d{7,} runs them again\.`, output)

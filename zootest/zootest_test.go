@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -202,7 +202,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 // A subtest is a test like others: its workers run it and nothing else, and its command
 // means it, whatever characters its name has.
 func TestSubtests(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Nested$")
 	require.False(t, passed)

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
@@ -22,7 +22,7 @@ const perCheck = 12
 // Each model says of each small history what trying every order says, of a reference that is written down a second time;
 // and a direct rule finds nothing where there is an order.
 func TestModelsAgreeWithTryingEveryOrder(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, f := range families() {
 		t.Run(f.judge.Name(), func(t *testing.T) {
 			possible, direct, all := 0, 0, 0

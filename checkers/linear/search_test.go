@@ -8,7 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
@@ -49,7 +49,7 @@ func TestAStepThatReturnsBeforeItsCallIsNotJudged(t *testing.T) {
 
 // A long history is cut where nothing is under way, and every state that there may be is kept.
 func TestLongHistoriesAreCut(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	long := func(last int64) []*Step[int64] {
 		steps := []*Step[int64]{blindly(1, 3, 1)}
 		doubled := blindly(2, 4, 0)

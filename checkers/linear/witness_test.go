@@ -8,7 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -19,7 +19,7 @@ const perThree = 200
 // Of the calls on a node, three judges say the same: every order, tried by hand; Porcupine; and the witness, which looks at
 // zxids alone. Where there is an order, zxids that follow it are a witness. Where there is none, no zxids are.
 func TestWitnessAndPorcupineAgreeWithTryingEveryOrder(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	all := families()
 	f := all[slices.IndexFunc(all, func(f *family) bool { return f.judge.Name() == nodeRule.Checker })]
 	possible, count := 0, 0

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
@@ -49,7 +49,7 @@ func pass(t *testing.T, c witness.Config, s *scenarios.Scenario, seed uint64) {
 
 // What programs see of our servers has a witness, under every fault and by every policy.
 func TestTheCallsOfProgramsHaveAWitness(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := scenarios.Calls()
 	for seed := uint64(1); seed <= seeds(150); seed++ {
 		pass(t, witness.Config{SessionTimeout: s.Session}, s, seed)

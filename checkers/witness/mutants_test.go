@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
@@ -106,7 +106,7 @@ func caught(bug, rule string, evidence func(*history.Log) *history.Log) (fired i
 }
 
 func TestEveryMutantIsCaughtByTheRuleThatNamesIt(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	all := func(l *history.Log) *history.Log { return l }
 	for _, m := range mutants {
 		fired, ok := caught(m.bug, m.rule, all)

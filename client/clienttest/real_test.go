@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/client/dial"
 	"github.com/zoobreak/zoobreak/client/realtime"
 	"github.com/zoobreak/zoobreak/client/zk"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/zooserver"
 )
@@ -57,7 +57,7 @@ func served(t *testing.T, n int) []string {
 }
 
 func TestNativeOverTCP(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	servers := served(t, 1)
 	clienttest.Run(t, realLacks, func(t *testing.T) clienttest.World {
@@ -68,14 +68,14 @@ func TestNativeOverTCP(t *testing.T) {
 }
 
 func TestNativeOverTCPWithThreeServers(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	servers := served(t, 3)
 	clienttest.Run(t, realLacks, func(t *testing.T) clienttest.World { return real(t, servers, short, openNative) })
 }
 
 func TestGoZooKeeper(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	servers := served(t, 1)
 	clienttest.Run(t, zkLacks, func(t *testing.T) clienttest.World {

@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/client/dial"
 	"github.com/zoobreak/zoobreak/client/realtime"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/internal/testcert"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/zooserver"
@@ -107,7 +107,7 @@ func TestClosingWhatHasExpired(t *testing.T) {
 // Without a quorum a client that asks for it may read, and leaves for a quorum when there is
 // one again: in the session that it had.
 func TestAServerWithoutAQuorum(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	z := zooserver.Start(t, zooserver.Servers(3), zooserver.Configure(func(c *server.Config) { c.ReadOnly = true }))
 	do(t, dial.Config{Servers: z.Addrs(), ReadOnly: true, Timeout: 30 * time.Second}, func(c *dial.Client) {
 		_, _, err := c.Create(background, "/n", []byte("1"), client.Persistent)

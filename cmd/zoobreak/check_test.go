@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // histories are those that the README talks of.
@@ -72,7 +72,7 @@ func TestCheckOfAConvertedHistory(t *testing.T) {
 
 // A run that was kept knows in which scenario it was, and is judged as there.
 func TestCheckOfAnOutcome(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	ran := zoobreakIn(t, dir, "run", "recipe-semaphore", "--seed", "1", "--out", "kept", "--json")
 	require.Zero(t, ran.code, ran.err)

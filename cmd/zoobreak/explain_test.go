@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // One of each kind, as people read it.
@@ -21,7 +21,7 @@ func TestExplain(t *testing.T) {
 
 // Whatever a list or a finding names is explained, and what is proposed to be tried is there.
 func TestEverythingThatIsNamedIsExplained(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	names := func(list string) (all []string) {
 		for _, o := range zoobreak(t, "list", list, "--json").lines(t) {
 			all = append(all, o["name"].(string))

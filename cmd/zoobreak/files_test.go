@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 const calmPair = `{
@@ -25,7 +25,7 @@ const calmPair = `{
 
 // A scenario from a file is run, hunted and replayed as a built-in one is; what it expects is no failure.
 func TestAScenarioFromAFile(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	file := filepath.Join(dir, "pair.json")
 	write(t, file, calmPair)

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/txnlog"
 	"github.com/zoobreak/zoobreak/wire"
@@ -84,7 +84,7 @@ func flip(at int) func([]byte) []byte {
 // What fsck says of a directory, and with what code it exits. The same text is in the
 // golden files: run with -update after an intended change.
 func TestFsck(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, c := range []struct {
 		name string
 		code int

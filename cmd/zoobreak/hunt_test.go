@@ -16,7 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
@@ -286,7 +286,7 @@ func TestTheLockIsHuntedInChildProcesses(t *testing.T) {
 
 // People get words instead: what is hunted, how fast, and how far a clean result reaches.
 func TestAHuntForPeople(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	r := zoobreak(t, "hunt", "servers", "--seeds", "1..20")
 	require.Zero(t, r.code, r.err)
 	require.True(t, strings.HasPrefix(r.out, "hunting servers: three servers, three native clients"), r.out)
@@ -320,7 +320,7 @@ func TestAnInterruptLeavesAValidResult(t *testing.T) {
 
 // What a directory accepts is counted there, and fails no hunt; without faults the bug breaks this rule alone.
 func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	hunt := []string{"hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..3"}
 	require.Equal(t, 1, zoobreakIn(t, dir, hunt...).code)

@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // A person in a terminal: what is typed is answered, and the end is the end.
 func TestInspectInATerminal(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	finding, err := filepath.Abs("../../reports/page/testdata/lost-update")
 	require.NoError(t, err)
 	x := open(t, 120, 40, binary+" inspect "+finding)

@@ -14,7 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim"
@@ -132,7 +132,7 @@ func doctored(t *testing.T, args ...string) result {
 // What no seed decides is found: the report says from which event on two runs differ, when
 // that is, and whose event it is.
 func TestDoctorLocatesLeaks(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for name, want := range map[string]string{
 		"clock-in-server": `clock 10\.0\.0\.2 +alarm`,
 		"clock-in-client": `clock 10\.0\.1\.1 +alarm`,

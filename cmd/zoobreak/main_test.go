@@ -19,7 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	program "github.com/zoobreak/zoobreak/cmd/zoobreak"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 )
 
@@ -169,7 +169,7 @@ func TestListsOfWhatIsWrittenElsewhere(t *testing.T) {
 
 // Scripts read lists as JSON lines with the same items and at least name and summary.
 func TestListsAsJSON(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for name, extra := range map[string]string{
 		"scenarios": "exact", "workloads": "", "recipes": "naive", "lessons": "", "bugs": "", "faults": "", "checkers": "", "rules": "", "hazards": "", "knobs": "", "marks": "",
 	} {
@@ -202,7 +202,7 @@ func TestVersion(t *testing.T) {
 
 // Bad input gets one sentence, code 64, and nothing half-written.
 func TestUsageErrors(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	bad := filepath.Join(dir, "bad.json")
 	require.NoError(t, os.WriteFile(bad, []byte(`{"version": 2}`), 0o666))

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // A hunt in three shards, merged, prints the table and ends with the code of one hunt.
@@ -57,7 +57,7 @@ func TestMergeOfTooLittleIsUndecided(t *testing.T) {
 }
 
 func TestMergeRefuses(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	for _, args := range [][]string{
 		{"register", "--seeds", "1..3", "--result", "a.json"},

@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // Somebody breaks a lock in the smallest terminal that there is, and the plan breaks it again.
 func TestPlayInATerminal(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	out := t.TempDir()
 	x := open(t, 80, 24, binary+" play naive-b13 --out "+out)
 	x.shows("| ?")

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -29,7 +29,7 @@ func contents(t *testing.T, path ...string) string {
 
 // Everything that people read comes from the data, and says what the names in it mean.
 func TestReport(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := kept(t)
 	r := zoobreak(t, "report", dir)
 	require.Zero(t, r.code, r.err)
@@ -45,7 +45,7 @@ func TestReport(t *testing.T) {
 }
 
 func TestReportForToolsOfOthers(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := kept(t)
 	require.Zero(t, zoobreak(t, "report", "--perfetto", "--shiviz", "--graphviz", "--mermaid", "--edn", dir).code)
 	require.Contains(t, contents(t, dir, "report.md"), "```mermaid\n"+contents(t, dir, "story.mmd")+"```")
@@ -72,7 +72,7 @@ func TestHuntForJUnit(t *testing.T) {
 
 // Older versions kept the history within the outcome, and no trace.
 func TestReportOfAnOlderFinding(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := kept(t)
 	o, err := campaign.LoadOutcome(dir)
 	require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/internal/rng"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // crashes are histories, and all that a power failure may leave of each, by hand; sectors
@@ -91,7 +91,7 @@ func TestImagesAreAllThatACrashMayLeave(t *testing.T) {
 
 // The choice lands in the set, and over many keys everywhere in it.
 func TestAPowerFailureLeavesAnyOfTheImages(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, c := range crashes {
 		t.Run(c.name, func(t *testing.T) {
 			found := map[string]bool{}

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 func TestWhatDoesNotFitIsNoticed(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	p := For(t)
 	require.NoError(t, p.Go(`data:text/html,<meta name="viewport" content="width=device-width"><svg width="500"><text y="20">one</text><text y="22">two</text><text x="490" y="60">three</text></svg>`))
 	require.EqualError(t, p.Legible(), `["two overlaps one" "three is cut off"]`)

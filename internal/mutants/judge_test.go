@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // A module with a function of which the tests notice some mistakes: not its bound, and not one that is never made.
@@ -36,7 +36,7 @@ func TestLarger(t *testing.T) {
 }
 
 func TestWhatTestsNotice(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	dir := t.TempDir()
 	for name, text := range module {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o777))

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // Every mistake that can be made in a few lines, and what the lines are with its switch.
@@ -92,7 +92,7 @@ func TestWhatIsExplainedIsThere(t *testing.T) {
 
 // A sample is the same each time, and a larger one has the smaller in it.
 func TestSample(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	all := allMutants(t)
 	few, many := sample(all, 10, 1, ""), sample(all, 100, 1, "")
 	require.Len(t, few, 10)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // zoobreak is the program, built once for all tests.
@@ -64,7 +64,7 @@ var (
 
 // The table of docs/commands.md has the verbs that there are, and each has the flags that its row names.
 func TestCommandLineTable(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	var documented []string
 	for _, row := range verbRow.FindAllStringSubmatch(document(t, "docs/commands.md"), -1) {
 		documented = append(documented, row[1])

@@ -18,7 +18,7 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 var (
@@ -30,7 +30,7 @@ var (
 // The requests of the page, as a shell sends them, do what they say; the server is started
 // with the page's own command, and prints what the page shows.
 func TestOtherLanguages(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	page := document(t, "docs/other-languages.md")
 	ready := serving(t, strings.Fields(start.FindStringSubmatch(page)[1]))
 	shown := map[string]string{}

@@ -18,7 +18,7 @@ var Arrows = []Arrow{
 	{"internal/fifo", nil, "leaf: a queue knows nothing of what is in it"},
 	{"internal/inbox", nil, "leaf: it hands on functions and items, and knows nothing of what they do"},
 	{"internal/testport", nil, "leaf: port numbers for tests"},
-	{"internal/slow", nil, "leaf: it skips tests"},
+	{"internal/slowtest", nil, "leaf: it skips tests"},
 	{"internal/testcert", nil, "leaf: certificates for tests"},
 	{"internal/tidy", nil, "reads the sources of all packages and uses none"},
 

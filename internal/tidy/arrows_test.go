@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // importing makes a package that imports the paths, own ones relative.
@@ -133,7 +133,7 @@ func TestModulesFire(t *testing.T) {
 
 // The modules of a package are seen through everything that it imports.
 func TestModulesOfARealPackage(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, p := range loaded(t).Packages {
 		if p.Path == "checkers" {
 			require.Contains(t, p.Modules, porcupine)

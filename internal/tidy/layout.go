@@ -22,7 +22,7 @@ var testingAllowed = []struct{ Path, Reason string }{
 	{"client/runtimetest", "its suite takes a *testing.T, as testing/fstest does"},
 	{"client/clienttest", "its suite takes a *testing.T, as testing/fstest does"},
 	{"internal/simstage", "its function takes a *testing.T, and only tests import it"},
-	{"internal/slow", "its function takes a *testing.T, and only tests import it"},
+	{"internal/slowtest", "its function takes a *testing.T, and only tests import it"},
 	{"internal/fired", "its functions take a *testing.T and a *testing.M, and only tests import it"},
 	{"sim/guest", "testing/synctest is the only door into a bubble"},
 }

@@ -22,6 +22,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/conformance/overtcp", "is sockets and real time"},
 	{"bench/zookeeper", "is a program that measures, in real time"},
 	{"internal/testport", "asks the machine what is free"},
+	{"internal/slowtest", "reads the environment"},
 	{"internal/testcert", "makes keys, which nobody should be able to repeat"},
 	{"sim/guest", "runs unmodified Go code: goroutines in a bubble, a watchdog in real time"},
 	{"sim/exact", "is calls into the Go runtime, about goroutines"},

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -106,7 +106,7 @@ func set(p wire.Path, n int) *wire.Request {
 // A hundred megabytes that one segment asks for are made as they are taken, and what else
 // the client says is not read meanwhile.
 func TestRepliesAreMadeAsTheyAreTaken(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	g := start(t)
 	asked := reads(1000)
 	g.ask(7, asked...)

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -38,7 +38,7 @@ func marks(z wire.Zxid, size int) tree.Txn {
 // What a client has stored cannot make a start behind a power failure take long. Were each beginning
 // read to its end, this test would sum up two terabytes.
 func TestATornTailFullOfMarksIsReadInOneGo(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s := start(t, newMedium())
 	s.do(s.files.Append(whole9.txns[:1]))
 	name := logName(whole9.txns[0].Zxid)

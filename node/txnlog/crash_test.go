@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -236,7 +236,7 @@ func TestRecoverAgainAfterACrashDuringRepair(t *testing.T) {
 // A killed process leaves bytes that are written and not synced. Its next life reads and
 // acknowledges them; so the repairs must make them safe, whether they look torn or not.
 func TestRepairSyncsWhatAKilledProcessLeft(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	unsynced := 0
 	tell(t, func(s *server, _, after step, done, of int) {
 		left := s.m.copy()

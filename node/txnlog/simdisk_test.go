@@ -11,7 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/internal/rng"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -65,7 +65,7 @@ func (s *simulated) restart() {
 
 // The story on a disk that writes sectors in any order.
 func TestRecoverOnADiskThatReorders(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	images := 0
 	for _, cfg := range ways {
 		images += tellOnDisk(t, onDisk(t, cfg, 0, 256))
@@ -131,7 +131,7 @@ func eachSync(f func(at, op int)) {
 // When a sync has failed, the next life reads from the cache what is not on the disk, and
 // nothing that it syncs will be. What it counts on it must write again.
 func TestWhatIsReadAfterAFailedSyncIsThereForEver(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	lost := 0
 	eachSync(func(at, op int) {
 		for seed := range uint64(10) {
@@ -174,7 +174,7 @@ func syncOnly(t *testing.T) func(*simulated) Image {
 // it. The next life goes on with what it reads, and the power fails: what was removed, and is
 // there again, is no part of the history.
 func TestWhatWasVoidStaysVoidAfterAFailedSync(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	old := lineageOf(append(run(1, 1, 10), run(2, 1, 1)...)...)
 	then := lineageOf(append(run(1, 1, 10), run(3, 1, 1)...)...)
 	back := 0

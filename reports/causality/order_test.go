@@ -11,7 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/causality"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -111,7 +111,7 @@ func lostUpdate(t *testing.T) reports.Finding {
 
 // The holder that stood still could not know that another had written: that is what is wrong with its write.
 func TestTheConeOfALostUpdate(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	f := lostUpdate(t)
 	requireOrder(t, causality.Of(f))
 	c := causality.ConeOf(f)

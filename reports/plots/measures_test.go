@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 func TestMeasures(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, o := range []*outcome.Outcome{busyRun(), {}, {History: &history.Log{}}} {
 		for _, f := range []Format{SVG, PNG} {
 			one, err := Measures(o, f)

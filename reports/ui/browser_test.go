@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/browser"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -43,7 +43,7 @@ func ask[T any](t *testing.T, p *browser.Page, expression string) (answer T) {
 
 // A finding that appears shows up, nothing in it runs, and its report can be read.
 func TestInABrowser(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	w := watch(t)
 	p := w.visit(t)
 	await(t, p, `document.getElementById("line").className === "live"`)
@@ -72,7 +72,7 @@ func TestInABrowser(t *testing.T) {
 
 // Who has something open, or the focus somewhere, keeps it when there is news.
 func TestNewsDoNotDisturb(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	w := watch(t)
 	w.find(t, "one", func(*campaign.Record) {})
 	p := w.visit(t)

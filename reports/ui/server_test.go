@@ -18,7 +18,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/ui"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -178,7 +178,7 @@ func (w watched) listen(t *testing.T) (next func() told) {
 
 // A hunt goes on, and whoever watches hears of all of it, in order.
 func TestALiveHunt(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	w := watch(t)
 	next := w.listen(t)
 	until := func(is func(told) bool) (x told) {

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -29,7 +29,7 @@ func sighted() *scenarios.Scenario {
 
 // Each campaign plants a bug and sees whether it is noticed; if not, it is invalid, and it says where it plants none.
 func TestACampaignHasACanary(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	only := func(s *scenarios.Scenario) campaign.Config {
 		return campaign.Config{Scenarios: []*scenarios.Scenario{s}, From: 1, To: 3, Canary: 4, Pool: newPool(t, 2)}
 	}

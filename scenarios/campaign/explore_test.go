@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -16,7 +16,7 @@ import (
 // A hunt by a strategy that learns is the same on any number of workers, and shrinks the plans that it was
 // made to run, which no seed draws.
 func TestAStrategyHuntsAlikeOnAnyNumberOfWorkers(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	want := ""
 	for _, workers := range []int{1, 3} {
 		cfg := losing(t, workers)

@@ -19,7 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/invariant"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -209,7 +209,7 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 // A hunt stops at its first finding, or a few runs later if it may look for a more
 // telling one, or goes through all its seeds.
 func TestWhenAHuntStops(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, c := range []struct {
 		keepGoing  bool
 		extra, run int
@@ -225,7 +225,7 @@ func TestWhenAHuntStops(t *testing.T) {
 
 // A listener hears of every run, in the order of seeds, and of every finding.
 func TestTheListenerHearsEverythingInOrder(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	cfg := losing(t, 2)
 	var seeds, told []string
 	var counts []int
@@ -263,7 +263,7 @@ func TestTheListenerHearsEverythingInOrder(t *testing.T) {
 
 // A listener that cannot keep a finding ends the hunt: going on would lose the next, too.
 func TestAListenerCanFail(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	cfg := losing(t, 2)
 	cfg.Shrink = 0
 	full := fmt.Errorf("no space left")
@@ -327,7 +327,7 @@ func TestAHuntOfNothingIsHollow(t *testing.T) {
 
 // A campaign is hollow in what never happened, even if every run has a verdict.
 func TestHollowSaysWhatNeverHappened(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	hunt := func(s *scenarios.Scenario, to uint64) campaign.Summary {
 		summary, _, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: only(s), From: 1, To: to, Pool: newPool(t, 1)})
 		require.NoError(t, err)

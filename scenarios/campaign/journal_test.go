@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -30,7 +30,7 @@ func journaled(t *testing.T, c campaign.Config, out, build string, cutOff int) (
 
 // A hunt that is resumed makes no run again, as their times show, and goes on as one that was never cut off.
 func TestAHuntIsResumed(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, strategy := range []string{"", "guided"} {
 		c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 24, Strategy: strategy, Pool: newPool(t, 1)}, t.TempDir()
 		begun, err := journaled(t, c, out, "one build", 6)

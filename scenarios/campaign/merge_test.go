@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
@@ -115,7 +115,7 @@ func TestResultsAreReadAsTheyWereWritten(t *testing.T) {
 
 // Three shards of a hunt, merged, tell what the hunt alone tells.
 func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	hunt := func(shard campaign.Shard) (*campaign.Result, campaign.Summary, []campaign.Found) {
 		c := losing(t, 2)
 		c.Shard = shard

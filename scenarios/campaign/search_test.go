@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -15,7 +15,7 @@ import (
 
 // A strategy that learns asks for the same runs whatever the number of workers, and they run alike.
 func TestASearchIsTheSameOnAnyNumberOfWorkers(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	digests := func(workers int) (all []string) {
 		strategy, err := search.New(search.Portfolio, only(servers()), 1)
 		require.NoError(t, err)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -24,7 +24,7 @@ func soak(t *testing.T, s *scenarios.Scenario, last uint64, c campaign.Config) c
 }
 
 func TestASoakOfWhatIsRightIsClean(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	line := soak(t, servers(), 20, campaign.Config{})
 	line.Hollow = nil // twenty seeds are too few for every rare fault
 	require.True(t, line.Clean(), "%+v", line)

@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // The smallest plans that the program has are those that break the mistakes.
 func TestTheSmallestPlanOfEachMistakeIsKnown(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, p := range Pairs() {
 		plan, ok := Smallest(p.Naive.Name)
 		require.True(t, ok, p.ID)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -61,7 +61,7 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 
 // The page of their reports says what the smallest plans come to.
 func TestPageOfNaiveReports(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	var b strings.Builder
 	b.WriteString("# How each naive recipe breaks\n\nThe report of the smallest plan of each of the [mistakes](naive-recipes.md), made by a test. `zoobreak shrink`, given the\nsame plan, writes one with diagrams.\n")
 	for _, p := range Pairs() {

@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/wall"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/memnet"
 	"github.com/zoobreak/zoobreak/net/tcp"
@@ -35,7 +35,7 @@ const haste = 50
 // scenarios, on servers of ours whose connections break, and on the ZooKeeper at
 // ZOOBREAK_ZOOKEEPER if there is one.
 func TestRecipesInRealTime(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	z := zooserver.Start(t, zooserver.Servers(3), zooserver.Configure(func(c *server.Config) { c.ExtendedTypes = true }))
 	places := map[string][]string{"served": z.Addrs()}
 	if at := os.Getenv("ZOOBREAK_ZOOKEEPER"); at != "" {

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
@@ -17,7 +17,7 @@ const seeds = 12
 // Each lesson shows its weakness within a few seeds, and nothing else; on the same plans the way
 // around has met the danger, and keeps what the other took for granted.
 func TestLessons(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, l := range Lessons() {
 		t.Run(l.Name, func(t *testing.T) {
 			require.Equal(t, checkers.Weakness, l.Rule.Severity)

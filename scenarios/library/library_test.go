@@ -5,13 +5,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // Every scenario has a name of its own, by which it is found, and draws plans that can be.
 func TestEveryScenarioIsFoundByItsName(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	seen := map[string]bool{}
 	for _, s := range library.All() {
 		require.False(t, seen[s.Name], "%s is there twice", s.Name)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/opinion"
@@ -43,7 +43,7 @@ func judged(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, j opinion.Ju
 
 // Of what recipes do, everybody has the opinion that all is well, and has looked.
 func TestRecipesPassEveryJudge(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	seeds := uint64(12)
 	if testing.Short() {
 		seeds = 2
@@ -141,7 +141,7 @@ func TestWhoCanNoticeAWrongList(t *testing.T) {
 
 // Of runs that pass only some are searched, and those are the same every time.
 func TestASampleIsSearched(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	s, searched := scenarios.Calls(), 0
 	for seed := uint64(1); seed <= 40; seed++ {
 		_, examined := judged(t, s, s.Draw(seed), opinion.Judge{OneIn: 4})

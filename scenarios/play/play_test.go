@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -111,7 +111,7 @@ func golden(t *testing.T, file, got string) {
 
 // Every mistake can be broken on its stage: by itself, or by the faults that are known to break it.
 func TestEveryMistakeCanBeBroken(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, p := range catalogue.Pairs() {
 		t.Run(p.ID, func(t *testing.T) {
 			t.Parallel()
@@ -135,7 +135,7 @@ var moved = regexp.MustCompile(`^\n(\d+\.\d{6}s|BROKEN|IT HELD)`)
 
 // Whatever is typed, there is an answer, which fits the oldest terminals, and what was done can be undone.
 func TestAnyCommandsAreAnswered(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	command := rapid.SampledFrom([]string{"", "next A", "next 2", "wait 900ms", "delay A", "lose B", "pause B 5", "crash leader", "crash A 200ms",
 		"expire A", "fault for 1s clockfreeze client A", "end", "undo", "hint", "?", "x"})
 	rapid.Check(t, func(t *rapid.T) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -46,7 +46,7 @@ func hunt(t *testing.T, name string, tries uint64) (all []Try) {
 // Every strategy asks for plans that can be run, of all scenarios, and for the same ones again if the
 // outcomes are the same.
 func TestStrategiesAskForTheSameAgain(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for _, name := range Names() {
 		t.Run(name, func(t *testing.T) {
 			all, again := hunt(t, name, 120), hunt(t, name, 120)
@@ -75,7 +75,7 @@ func TestStrategiesAskForTheSameAgain(t *testing.T) {
 
 // What strategies are compared with has as many faults, and as many of each kind.
 func TestUniformHasTheRatesOfSwarm(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	rates := func(name string) (n int, kinds map[fault.Kind]int) {
 		kinds = map[fault.Kind]int{}
 		for _, x := range hunt(t, name, 900) {

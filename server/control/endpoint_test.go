@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk/memdisk"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/server/control"
 	"github.com/zoobreak/zoobreak/server/faults"
@@ -106,7 +106,7 @@ func (d *desk) create(path string, flags int32) (err error) {
 }
 
 func TestExpireAndDisconnectOverHTTP(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	d := open(t)
 	require.NoError(t, d.create("/e", zk.FlagEphemeral))
 	require.Equal(t, "/e \"x\" ephemeral of 1\n", d.get("/tree")["text"])

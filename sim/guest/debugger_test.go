@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -33,7 +33,7 @@ func trace(pid int, held chan<- syscall.Errno) {
 
 // Who steps through a program takes longer than any program may: nobody is told that it hangs.
 func TestTheWatchdogIsOffInADebugger(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	t.Parallel()
 	require.False(t, guest.Traced())
 	c := exec.Command(os.Args[0])

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -153,7 +153,7 @@ func hang(name string) {
 func harmless(name string) bool { return guest.Exact && strings.HasSuffix(name, "mutex") }
 
 func TestTheWatchdogExplainsWhyNothingMoves(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for name, h := range hangs {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel() // most of them only wait

@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/internal/rng"
-	"github.com/zoobreak/zoobreak/internal/slow"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 	"github.com/zoobreak/zoobreak/sim/proc"
 )
@@ -60,7 +60,7 @@ var hangs = map[string]struct {
 }
 
 func TestTheWatchdogNamesWhoKeepsTheBaton(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	for name, h := range hangs {
 		t.Run(name, func(t *testing.T) {
 			letGo, report := make(chan struct{}), ""
@@ -80,7 +80,7 @@ func TestTheWatchdogNamesWhoKeepsTheBaton(t *testing.T) {
 // Programs that hand over are left alone, however long they run; and so is a world that
 // stands still because its owner does something else.
 func TestTheWatchdogIsPatient(t *testing.T) {
-	slow.Test(t)
+	slowtest.Mark(t)
 	const patience = 250 * time.Millisecond
 	w := proc.NewWatchdog(patience, func(r string) { t.Error(r) })
 	k := kernel.New()

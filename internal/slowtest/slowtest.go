@@ -1,14 +1,14 @@
-package slow
+package slowtest
 
 import (
 	"os"
 	"testing"
 )
 
-// Test marks one that takes a third of a second or more: it waits for the real clock, starts a
+// Mark is for a test that takes a third of a second or more: it waits for the real clock, starts a
 // browser or the go command, or runs many plans. It is skipped under -short, unless SLOW_TESTS is set: make race
 // asks for -short only to get few seeds, and these are the tests that have goroutines.
-func Test(t testing.TB) {
+func Mark(t testing.TB) {
 	t.Helper()
 	if testing.Short() && os.Getenv("SLOW_TESTS") == "" {
 		t.Skip("too slow for -short without SLOW_TESTS=1")

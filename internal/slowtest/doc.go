@@ -1,4 +1,4 @@
-// Package slow marks the tests that go test -short leaves out.
+// Package slowtest marks the tests that go test -short leaves out.
 //
 // Owns: when they are left out.
 //
@@ -6,5 +6,5 @@
 //
 // May import: nothing of this module.
 //
-// Start reading at: Test.
-package slow
+// Start reading at: Mark.
+package slowtest
