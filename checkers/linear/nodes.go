@@ -151,8 +151,12 @@ func (n *nodes) sessionsEnd(path wire.Path) {
 	}
 }
 
-// owner returns the session of a create, if it has made an ephemeral node, or may have.
+// owner returns the session of a create, if it has made an ephemeral node, or may have. One that has asked for
+// another kind has not, whatever else its session has made at that path.
 func (n *nodes) owner(op *history.Op) wire.SessionID {
+	if d := op.Detail; d != nil && !d.Mode.Ephemeral() {
+		return 0
+	}
 	if slices.ContainsFunc(n.ephemeral, func(x *checkers.Ephemeral) bool {
 		return x.Path == string(op.Path) && x.Session == op.Session && (op.Status != history.OK || x.Zxid == op.Zxid)
 	}) {

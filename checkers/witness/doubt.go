@@ -86,7 +86,11 @@ func (n *node) ways(x sight) (all []need) {
 	case x.version > n.version:
 		all = append(all, need{writing: int(x.version - n.version)})
 	}
-	return append(all, need{removing: 1, making: 1, writing: x.changes(n.floating)})
+	all = append(all, need{removing: 1, making: 1, writing: x.changes(n.floating)})
+	if x.changes(n.floating) == 0 && x.changes(0) > 0 { // a change that is known may be of the old node, and the data another's
+		all = append(all, need{removing: 1, making: 1, writing: 1})
+	}
+	return all
 }
 
 // changes is how many changes have led a new node to the version that an answer shows, at least, beside those that are

@@ -50,3 +50,24 @@ func TestWhyTheServiceRefuses(t *testing.T) {
 		})
 	}
 }
+
+// A version is wrong also for a node that was deleted and made again by calls that got no answer.
+func TestARefusalByANodeThatWasMadeAnew(t *testing.T) {
+	changed := told{client: 1, op: "set", path: "/a", text: "y", version: 1, zxid: 2}
+	deleted, again := told{client: 3, op: "delete", path: "/a", version: -1}, told{client: 4, op: "create", path: "/a"}
+	lives := told{client: 1, op: "exists", path: "/z", text: "false", zxid: 9}
+	refused := func(version int64, at wire.Zxid) told {
+		return told{client: 2, op: "delete", path: "/a", version: version, zxid: at, code: wire.BadVersion}
+	}
+	require.Empty(t, check(tell(made, changed, deleted, again, refused(1, 5), lives)).Findings)
+	for why, calls := range map[string][]told{
+		"nobody has deleted it":            {made, changed, again, refused(1, 5), lives},
+		"nobody has made it again":         {made, changed, deleted, refused(1, 5), lives},
+		"there are no zxids for both":      {made, changed, deleted, again, refused(1, 4), lives},
+		"the new one has that version too": {made, deleted, again, refused(0, 5), lives},
+	} {
+		got := check(tell(calls...))
+		require.Len(t, got.Findings, 1, why)
+		require.Equal(t, witness.LegalAnswer, got.Findings[0].Rule, why)
+	}
+}

@@ -53,8 +53,9 @@ func (w *replay) judgeVersion(s *step, n *node) {
 	if s.verb == setACL || asked != -1 && (!n.counted || n.version != asked) {
 		return
 	}
-	if next := (sight{there: yes, counted: true, version: asked + 1}); asked != -1 && w.explained(s, n, next) {
-		n.counted = false // it is a later one, whichever
+	became := func(version int32) bool { return w.explained(s, n, sight{there: yes, counted: true, version: version}) }
+	if asked != -1 && (became(asked+1) || asked != 0 && became(0)) { // unseen it was changed, or made anew
+		n.counted = false // it is another one, whichever
 		return
 	}
 	w.Find(LegalAnswer, "version", outcome.Bug, []uint64{s.seq(), n.changed.seq()}, "%s, with zxid %s, for version %d; but that is the node's version there: it had to succeed", w.tell(s), s.zxid, asked)
