@@ -45,8 +45,8 @@ func (s Soaked) Clean() bool {
 
 // Soak runs the seeds of a scenario on one pool and then on the other, and counts what it
 // has seen. What is found is confirmed and shrunk as Hunt does, and told to listen. A soak
-// that ends early, or misses its canary, is an error: its line speaks for no seed. The violations and
-// mismatches in it were seen all the same.
+// that ends early, or misses its canary, is an error: its line has the seeds that ran at least once, and
+// the violations and mismatches that they showed.
 func Soak(ctx context.Context, s *scenarios.Scenario, first, last uint64, pools [2]*worker.Pool, c Config) (Soaked, error) {
 	c.Scenarios, c.From, c.To, c.KeepGoing = []*scenarios.Scenario{s}, first, last, true
 	sum, once, err := pass(ctx, c, pools[0])
