@@ -162,7 +162,7 @@ func printSoak(w io.Writer, l campaign.Ledger, all []campaign.Soaked) {
 			fmt.Fprintf(t, "%s\t0\t\t\t\t\t\t\tnot yet, as its source is now\n", s.Scenario)
 			continue
 		}
-		seeds += s.Seeds()
+		seeds += s.Seeds() - s.Once
 		fmt.Fprintf(t, "%s\t%d\t%d\t%d\t%d\t%d\t%d\t%.2g\t%.10s\n", s.Scenario, s.Seeds(), s.Events, s.Violations, s.Unknown, s.Vacuous, s.Mismatches, s.Bound(), s.Commit)
 	}
 	t.Flush()

@@ -126,6 +126,7 @@ func (s *Soaked) add(next Soaked) {
 	s.Unknown += next.Unknown
 	s.Vacuous += next.Vacuous
 	s.Mismatches += next.Mismatches
+	s.Once += next.Once
 	s.Hollow = common(s.Hollow, next.Hollow)
 }
 

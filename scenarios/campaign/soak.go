@@ -20,12 +20,13 @@ type Soaked struct {
 	Scenario   string   `json:"scenario"`
 	First      uint64   `json:"first"` // seeds, both included
 	Last       uint64   `json:"last"`
-	Events     uint64   `json:"events"`     // of one of the two runs of each seed
-	Ops        int      `json:"ops"`        // client operations that were judged
-	Violations int      `json:"violations"` // seeds with a finding
-	Unknown    int      `json:"unknown"`    // seeds without a verdict
-	Vacuous    int      `json:"vacuous"`    // seeds that say nothing
-	Mismatches int      `json:"mismatches"` // seeds whose two runs differ
+	Events     uint64   `json:"events"`         // of one of the two runs of each seed
+	Ops        int      `json:"ops"`            // client operations that were judged
+	Violations int      `json:"violations"`     // seeds with a finding
+	Unknown    int      `json:"unknown"`        // seeds without a verdict
+	Vacuous    int      `json:"vacuous"`        // seeds that say nothing
+	Mismatches int      `json:"mismatches"`     // seeds whose two runs differ
+	Once       uint64   `json:"once,omitempty"` // seeds that had no second run: the soak ended early
 	Hollow     []string `json:"hollow,omitempty"`
 
 	gaps uint64 // of a sum of lines: seeds between First and Last that none of them has
@@ -52,11 +53,13 @@ func Soak(ctx context.Context, s *scenarios.Scenario, first, last uint64, pools 
 	sum, once, err := pass(ctx, c, pools[0])
 	line := Soaked{Scenario: s.Name, First: first, Last: first + uint64(len(once)) - 1}
 	line.count(sum)
+	line.Once = uint64(len(once))
 	if err != nil {
 		return line, err
 	}
 	c.Listen, c.Confirm, c.Shrink, c.Canary = Listener{}, 0, 0, 0
 	_, again, err := pass(ctx, c, pools[1])
+	line.Once -= uint64(len(again))
 	for i := range again {
 		if again[i] != once[i] {
 			line.Mismatches++

@@ -20,6 +20,7 @@ func soak(t *testing.T, s *scenarios.Scenario, last uint64, c campaign.Config) c
 	line, err := campaign.Soak(context.Background(), s, 1, last, [2]*worker.Pool{newPool(t, 1), newPool(t, 1)}, c)
 	require.NoError(t, err)
 	require.Equal(t, last, line.Seeds())
+	require.Zero(t, line.Once)
 	return line
 }
 
@@ -74,6 +75,7 @@ func TestASoakThatEndsEarlyTellsWhatItSaw(t *testing.T) {
 	line, err := campaign.Soak(t.Context(), hanger(), 5, 9, [2]*worker.Pool{pool, pool}, campaign.Config{})
 	require.ErrorAs(t, err, new(*campaign.CutShortError))
 	require.Equal(t, [3]uint64{5, 5, 1}, [3]uint64{line.First, line.Last, uint64(line.Violations)})
+	require.EqualValues(t, 1, line.Once)
 }
 
 func TestALedgerCountsEachSeedOnce(t *testing.T) {
