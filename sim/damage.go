@@ -47,6 +47,13 @@ func (w *World) stalled(by int) {
 	}
 }
 
+// unreported tells the budget that a process has ended with a stage that stood still.
+func (w *World) unreported(server int) {
+	if w.budget != nil && server > 0 {
+		w.budget.Unreported(server)
+	}
+}
+
 // rotted records that a disk has bytes that nobody wrote.
 func (w *World) rotted(server int) {
 	w.damaged[server] = true

@@ -70,6 +70,20 @@ func TestWipingIsRefusedWhileAWriteIsOnTwoOfThree(t *testing.T) {
 	require.True(t, w.servers[0].Running())
 }
 
+// What a stalled stage had to report ends with its process.
+func TestWhoEndsStalledKeepsItsDiskUntilItReportsAgain(t *testing.T) {
+	w := ensemble(t, false, "at 1s for 1s wipe server 1")
+	w.servers[0].stalled(1)
+	w.servers[0].Kill()
+	require.Contains(t, w.budget.Refusal([]int{1}), "may have acknowledged what it never reported")
+	require.Empty(t, w.budget.Refusal([]int{2}))
+	require.NoError(t, w.servers[0].Start())
+	for _, p := range w.servers {
+		report(p, logged(first))
+	}
+	require.Empty(t, w.budget.Refusal([]int{1}))
+}
+
 func notesOf(w *World, kind history.FactKind) (notes []string) {
 	for _, f := range w.Log.Facts {
 		if f.Kind == kind {

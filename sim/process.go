@@ -160,6 +160,9 @@ func (p *Process) PowerOff() (lost int) {
 
 // down is the end of a life.
 func (p *Process) down() {
+	if p.stalls > 0 {
+		p.world.unreported(p.index)
+	}
 	p.stalled(-p.stalls)
 	ended := p.server
 	p.server, p.halted = nil, false

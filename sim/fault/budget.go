@@ -37,12 +37,13 @@ type Budget struct {
 
 // voter is what is known of one server's disk.
 type voter struct {
-	logged    wire.Zxid  // durable
-	promising wire.Epoch // durable, or on its way to the disk
-	promised  wire.Epoch // durable
-	adopted   wire.Epoch // durable
-	config    wire.Zxid  // version of the configuration that is durable as the one in force
-	rotten    bool       // whatever else it reports
+	logged     wire.Zxid  // durable
+	promising  wire.Epoch // durable, or on its way to the disk
+	promised   wire.Epoch // durable
+	adopted    wire.Epoch // durable
+	config     wire.Zxid  // version of the configuration that is durable as the one in force
+	rotten     bool       // whatever else it reports
+	unreported bool       // it may have acknowledged more than all this
 }
 
 // config is who votes from a transaction on.
@@ -72,6 +73,7 @@ func (b *Budget) See(server int, f history.Fact) {
 	switch f.Kind {
 	case history.Logged:
 		v.logged = f.Zxid
+		v.unreported = v.unreported && f.Zxid.Epoch() < v.promising // or it can have no later transaction, nor epoch
 	case history.Promising:
 		v.promising = f.Epoch
 	case history.Promised:
@@ -107,6 +109,11 @@ func (b *Budget) config(f *history.Fact) int {
 // Stalled counts stages that do not run. While there is one, reports may be late.
 func (b *Budget) Stalled(by int) { b.stalls += by }
 
+// Unreported tells that a server has ended while a stage of it was stalled, and so with reports that will never
+// come: (1) it syncs T and acknowledges it; (2) it is wiped, since nobody seems to have T; (3) the leader
+// syncs T as well, and commits what it alone has.
+func (b *Budget) Unreported(server int) { b.servers[server-1].unreported = true }
+
 // Damaged forgets what was known of a server's disk, which is empty now. What it logs from
 // here on counts.
 func (b *Budget) Damaged(server int) { b.servers[server-1] = voter{} }
@@ -123,6 +130,8 @@ func (b *Budget) Refusal(servers []int) string {
 		return ""
 	case b.stalls > 0:
 		return "a stage is stalled, and what the servers report may be late"
+	case slices.ContainsFunc(servers, func(id int) bool { return b.servers[id-1].unreported }):
+		return "it has ended while a stage was stalled, and may have acknowledged what it never reported"
 	}
 	for i := range b.configs {
 		c := &b.configs[i]
@@ -153,13 +162,15 @@ func (b *Budget) lost(c *config, servers []int) string {
 		return ""
 	}
 	last, epoch := b.committed, wire.Epoch(1) // nobody has promised epoch 0
+	var adopted wire.Epoch
 	for _, id := range c.voters {
 		last = max(last, b.servers[id-1].logged) // it may be committed before anybody says so
 		if slices.Contains(servers, id) {
 			epoch = max(epoch, b.servers[id-1].promising)
+			adopted = max(adopted, b.servers[id-1].adopted)
 		}
 	}
-	good := b.count(c, servers, func(v voter) bool { return v.holds(last, epoch) })
+	good := b.count(c, servers, func(v voter) bool { return v.holds(last, epoch) && v.standsIn(adopted) })
 	if quorum := len(c.voters)/2 + 1; good < quorum {
 		return fmt.Sprintf("without it only %d of %d voters report that all of %v and epoch %d is durable, and a majority is %d",
 			good, len(c.voters), last, epoch, quorum)
@@ -195,3 +206,11 @@ func (b *Budget) count(c *config, without []int, good func(voter) bool) (n int) 
 func (v voter) holds(last wire.Zxid, epoch wire.Epoch) bool {
 	return !v.rotten && v.logged >= last && v.adopted >= last.Epoch() && v.promised >= epoch
 }
+
+// standsIn reports whether this voter defends a history in an election as well as one that has adopted it in an
+// epoch. It does unless there is an epoch between the two. Of five voters:
+//
+//  1. A and B have logged T in epoch 1. E adopts epoch 2 without T, and is cut off.
+//  2. A, C and D adopt epoch 3 with T, which commits it. B has only promised 3.
+//  3. C is wiped. B, C and E elect; epoch 2 beats the log of B, and T is lost.
+func (v voter) standsIn(adopted wire.Epoch) bool { return v.adopted+1 >= adopted }

@@ -61,6 +61,20 @@ func TestWipingOneVoterWhileAnotherLagsIsRefused(t *testing.T) {
 	require.Empty(t, b.Refusal([]int{1}), "now it is on 2 and 3, and each quorum with 1 has one of them")
 }
 
+// The interleaving at voter.standsIn.
+func TestALogThatAnEpochBetweenWouldBeatDoesNotCount(t *testing.T) {
+	b := NewBudget(5, 5).seeAll(logs(5, t1)).seeAll(follows(5, 2)...)
+	for _, s := range []int{1, 3, 4} {
+		b.seeAll(logs(s, t2)).seeAll(follows(s, 3)...)
+	}
+	b.seeAll(follows(2, 1)...).seeAll(logs(2, t2)).seeAll(follows(2, 3)[:2]...)
+	require.Contains(t, b.Refusal([]int{3}), "only 2 of 5")
+	require.Empty(t, b.seeAll(follows(2, 3)...).Refusal([]int{3}))
+
+	b = three().seeAll(follows(1, 2)...).seeAll(follows(2, 2)...).seeAll(follows(3, 2)[:2]...)
+	require.Empty(t, b.Refusal([]int{1}), "there is none between 1 and 2")
+}
+
 func TestWhatTheBudgetPermits(t *testing.T) {
 	for name, c := range map[string]struct {
 		budget *Budget
