@@ -18,7 +18,7 @@ func hunted(t *testing.T, name string) *scenarios.Scenario {
 	t.Helper()
 	name, calm := strings.CutSuffix(name, "-calm")
 	for _, s := range append(scenarios.Phases(),
-		scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(), scenarios.Calls(),
+		scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Damage(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(), scenarios.Calls(),
 	) {
 		if s.Name == name && calm {
 			s = s.WithoutFaults()

@@ -60,6 +60,10 @@ var found = map[string]string{
 	// The same, at a learner that had missed an acknowledged write. Its new state was taken to continue
 	// its old one, which lacks that write: see node.completeRestore.
 	"write-within-a-state-that-was-sent.json": "acked-write-durable: write lost",
+
+	// The last batch of a log rots, and is cut as a torn tail. The server keeps the epoch that it had entered with that
+	// batch, and wins an election with it: see txnlog.epochFile.
+	"rotten-server-leads.json": "leader-log-completeness",
 }
 
 // What was found once stays fixed; and the plans are still worth running: every fault in

@@ -45,6 +45,7 @@ func TestScenariosStayWhereTheySay(t *testing.T) {
 		"watches":         {ops(func(op history.Op) bool { return op.Kind == history.Call && strings.HasPrefix(op.Name, "exists") }), 100},
 		"quotas":          {ops(func(op history.Op) bool { return op.Code == wire.QuotaExceeded }), 2},
 		"deposed":         {facts(history.Established), 3},
+		"damage":          {facts(history.Damaged), 1},
 		"outages":         {facts(history.Started), 15},
 		"rolling-restart": {ops(func(op history.Op) bool { return op.Path == "/zookeeper/config" }), 10},
 		"reconnect-storm": {ops(func(op history.Op) bool { return op.Name == "connect" }), 60},
@@ -52,7 +53,7 @@ func TestScenariosStayWhereTheySay(t *testing.T) {
 		"retry-storm":     {ops(func(op history.Op) bool { return op.Tries > 1 }), 5},
 	}
 	const seeds = 4
-	for _, s := range slices.Concat(scenarios.Phases(), scenarios.Overloads()) {
+	for _, s := range slices.Concat(scenarios.Phases(), scenarios.Overloads(), []*scenarios.Scenario{scenarios.Damage()}) {
 		t.Run(s.Name, func(t *testing.T) {
 			seen := 0
 			for seed := range uint64(seeds) {

@@ -156,7 +156,7 @@ func byName(t *testing.T, name string) *scenarios.Scenario {
 
 var known = sync.OnceValue(func() []*scenarios.Scenario {
 	all := []*scenarios.Scenario{
-		scenarios.Calls(), scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(),
+		scenarios.Calls(), scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Damage(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(),
 	}
 	return slices.Concat(all, scenarios.Phases(), scenarios.Overloads(), catalogue.All())
 })

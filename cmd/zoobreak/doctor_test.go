@@ -13,7 +13,7 @@ func TestDoctorFindsExactScenariosWell(t *testing.T) {
 	r := zoobreak(t, "doctor", "--seeds", "1..3")
 	require.Zero(t, r.code, r.err)
 	var want []string
-	for name := range strings.FieldsSeq(`servers servers-calm handovers observers servers-1 observers-1 servers-5 observers-5
+	for name := range strings.FieldsSeq(`servers servers-calm handovers damage observers servers-1 observers-1 servers-5 observers-5
 		elections syncs recovery sessions read-only watches quotas deposed outages rolling-restart reconnect-storm watch-herd retry-storm
 		servers-core reconfig wire-reconfig wire wire-calm edges calls register`) {
 		want = append(want, name+": 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)")

@@ -34,6 +34,10 @@ func TestGoTestOfTheREADME(t *testing.T) {
 	}
 	require.Error(t, err, "the saved plan did not fail in %d runs:\n%s", replays, out)
 	failure(t, out)
+
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "testdata")))
+	out, _ = inModule(dir, "test", "-count=1", "-zoobreak.seeds=69..69")
+	require.Contains(t, failure(t, out), "ME-", "the seed of docs/go-test.md has two holders")
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of the README in tier B as well")
@@ -115,7 +119,7 @@ func goBlock(t *testing.T, text, marker string) string {
 }
 
 var (
-	finding   = regexp.MustCompile(`lock_test\.go:\d+: (ME-(?:effect|belief) \[limitation\])`)
+	finding   = regexp.MustCompile(`lock_test\.go:\d+: (ME-(?:effect|belief) \[limitation\]|program-stuck \[bug\].*LockWithData)`)
 	reproduce = regexp.MustCompile(`To reproduce:  go test -run '(\S+)' -zoobreak\.plan=(\S+)`)
 )
 
@@ -123,7 +127,7 @@ var (
 func failure(t *testing.T, out string) string {
 	t.Helper()
 	m := finding.FindStringSubmatch(out)
-	require.NotNil(t, m, "no ME-effect or ME-belief [limitation] at a line of lock_test.go:\n%s", out)
+	require.NotNil(t, m, "nothing that the README names at a line of lock_test.go:\n%s", out)
 	return m[1]
 }
 

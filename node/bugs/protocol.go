@@ -57,22 +57,23 @@ const (
 
 // Further bugs of committing, and of disks.
 const (
-	CacheTrusted       Bug = "cache-trusted"
-	CommitsAlone       Bug = "commits-alone"
-	CommitsOneAhead    Bug = "commits-one-ahead"
-	DirectoryUnsynced  Bug = "directory-unsynced"
-	EpochsUnsynced     Bug = "epochs-unsynced"
-	FailedSaveCounts   Bug = "failed-save-counts"
-	HalfIsEnough       Bug = "half-is-enough"
-	LogUnsynced        Bug = "log-unsynced"
-	LogsPurgedByName   Bug = "logs-purged-by-name"
-	LogsUnread         Bug = "logs-unread"
-	ReplaysUncommitted Bug = "replays-uncommitted"
-	SnapshotInMulti    Bug = "snapshot-in-multi"
-	SnapshotUnsynced   Bug = "snapshot-unsynced"
-	StartsEmpty        Bug = "starts-empty"
-	SyncUnconfirmed    Bug = "sync-unconfirmed"
-	WaitsForAll        Bug = "waits-for-all"
+	CacheTrusted         Bug = "cache-trusted"
+	CommitsAlone         Bug = "commits-alone"
+	CommitsOneAhead      Bug = "commits-one-ahead"
+	DirectoryUnsynced    Bug = "directory-unsynced"
+	EpochOutlivesHistory Bug = "epoch-outlives-history"
+	EpochsUnsynced       Bug = "epochs-unsynced"
+	FailedSaveCounts     Bug = "failed-save-counts"
+	HalfIsEnough         Bug = "half-is-enough"
+	LogUnsynced          Bug = "log-unsynced"
+	LogsPurgedByName     Bug = "logs-purged-by-name"
+	LogsUnread           Bug = "logs-unread"
+	ReplaysUncommitted   Bug = "replays-uncommitted"
+	SnapshotInMulti      Bug = "snapshot-in-multi"
+	SnapshotUnsynced     Bug = "snapshot-unsynced"
+	StartsEmpty          Bug = "starts-empty"
+	SyncUnconfirmed      Bug = "sync-unconfirmed"
+	WaitsForAll          Bug = "waits-for-all"
 )
 
 var ofProtocol = []Info{
@@ -93,6 +94,7 @@ var ofProtocol = []Info{
 	{EpochBeforeHistory, "ZOOKEEPER-4643", "a learner enters its leader's epoch on its disk before it logs the history of it", "acked-write-durable", "handovers"},
 	{EpochBeginsAtCommitted, "", "a leader's epoch begins from what it knows to be committed, not from the end of its log", "leader-log-completeness", "handovers"},
 	{EpochEnteredLate, "ZOOKEEPER-1282", "a learner enters its leader's epoch when it may serve, not when it acknowledges the history", "leader-log-completeness", "handovers"},
+	{EpochOutlivesHistory, "", "a server whose log has rotted at its end takes that for a torn tail, and still votes with the epoch that it had entered with all of it", "leader-log-completeness", "damage"},
 	{EpochsUnsynced, "", "the directory is not synced when the file of an epoch is replaced", "recoverability", "handovers"},
 	{FailedSaveCounts, "ZOOKEEPER-4882", "a server whose disk has failed to write goes on as if it had written", "acked-write-durable", "handovers"},
 	{ForwardedLate, "ZOOKEEPER-962", "a learner is sent what is proposed from its acknowledgement of the history on; what is proposed before that comes, and is no part of the history, it never hears of", "legal-messages", "handovers"},

@@ -100,3 +100,71 @@ func TestAnEpochThatWasNotAcceptedIsRefused(t *testing.T) {
 	delete(s.m.names, acceptedEpochFile)
 	require.EqualError(t, refused(t, s.m), "txnlog: acceptedEpoch is corrupt: it says 0, and currentEpoch says 4")
 }
+
+// entered is a server that has logged six transactions in two batches, done something more, and entered epoch 2.
+func entered(t *testing.T, more func(*Files) []disk.Op) (s *server, log string) {
+	s = start(t, newMedium())
+	s.do(s.files.AcceptedEpoch(2)).do(s.files.Append(whole9.txns[:4])).do(s.files.Append(whole9.txns[4:6]))
+	return s.do(more(s.files)).do(s.files.CurrentEpoch(2)), logName(whole9.txns[0].Zxid)
+}
+
+func nothing(*Files) []disk.Op { return nil }
+
+// No damage takes from a log what an epoch was entered with, and leaves the epoch.
+func TestAnEpochVouchesForItsHistory(t *testing.T) {
+	beginSnapshot := func(f *Files) []disk.Op { return f.BeginSnapshot(whole9.states[2].Freeze()) }
+	for _, more := range []func(*Files) []disk.Op{nothing, beginSnapshot} {
+		s, log := entered(t, more)
+		damages(log, s.m.names[log].data, func(what string, _, _ int, b []byte) {
+			damaged := s.m.copy()
+			damaged.names[log].data = b
+			require.Equal(t, log, refused(t, damaged, what).File, what)
+		})
+	}
+}
+
+func TestWhatIsSaidOfALogThatIsShorterThanItsEpoch(t *testing.T) {
+	s, log := entered(t, nothing)
+	s.m.names[log].data[700] ^= 1
+	const why = "at byte 607, behind 0x100000005: bad record, and epoch 2 was entered with more, up to 0x100000006"
+	require.EqualError(t, refused(t, s.m), "txnlog: "+log+" is corrupt "+why)
+	report, err := Check(s.m)
+	require.NoError(t, err)
+	require.Contains(t, report.Findings, Finding{log, Damage, why})
+}
+
+// The next leader may take back what an epoch was entered with, and a crash may tear what is logged behind it.
+func TestAnEpochVouchesForNoMore(t *testing.T) {
+	for name, c := range map[string]struct {
+		then func(s *server, log string)
+		want int
+	}{
+		"a cut": {func(s *server, _ string) { s.do(s.files.Truncate(whole9.txns[1].Zxid)) }, 2},
+		"a cut, and another log": {func(s *server, _ string) {
+			s.do(s.files.Truncate(whole9.txns[1].Zxid)).do(s.files.Append(whole9.txns[2:3]))
+		}, 3},
+		"a state": {func(s *server, _ string) { s.do(s.files.Install(whole9.states[3].Freeze())) }, 3},
+		"a torn batch": {func(s *server, log string) {
+			end := len(s.m.names[log].data)
+			s.do(s.files.Append(whole9.txns[6:])).m.names[log].data[end] ^= 1
+		}, 6},
+	} {
+		s, log := entered(t, nothing)
+		c.then(s, log)
+		n, ok := whole9.read(s.restart().img)
+		require.True(t, ok, name)
+		require.Equal(t, c.want, n, name)
+	}
+}
+
+func TestTheTextOfAnEpoch(t *testing.T) {
+	for text, want := range map[string]epochFile{"12": {epoch: 12}, "2 log 7 0000000100000003": {2, 7, wire.MakeZxid(1, 3)}} {
+		got, ok := parseEpoch(text)
+		require.True(t, ok, text)
+		require.Equal(t, want, got)
+	}
+	for _, text := range []string{"", "two", "2 ", "2 log 7", "2 log 7 3", "2 log x 0000000100000003", "2 log 7 0000000100000003 more"} {
+		_, ok := parseEpoch(text)
+		require.False(t, ok, text)
+	}
+}

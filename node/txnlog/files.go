@@ -1,8 +1,6 @@
 package txnlog
 
 import (
-	"strconv"
-
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/node/bugs"
@@ -47,8 +45,8 @@ type Files struct {
 
 // open returns the log that takes further appends, or nil.
 func (f *Files) open() *logFile {
-	if n := len(f.manifest.logs); n > 0 && f.manifest.logs[n-1].open {
-		return &f.manifest.logs[n-1]
+	if l := f.manifest.newest(); l != nil && l.open {
+		return l
 	}
 	return nil
 }
@@ -140,24 +138,5 @@ func (f *Files) close() []disk.Op {
 	return nil
 }
 
-// AcceptedEpoch returns the operations that replace the acceptedEpoch file.
-func (f *Files) AcceptedEpoch(e wire.Epoch) []disk.Op { return f.replaceEpoch(acceptedEpochFile, e) }
-
-// CurrentEpoch returns the operations that replace the currentEpoch file.
-func (f *Files) CurrentEpoch(e wire.Epoch) []disk.Op { return f.replaceEpoch(currentEpochFile, e) }
-
 // Configuration returns the operations that replace the file about the ensemble.
 func (f *Files) Configuration(text []byte) []disk.Op { return disk.Replace(configFile, seal(text)) }
-
-func (f *Files) replaceEpoch(name string, e wire.Epoch) []disk.Op {
-	content := seal(strconv.AppendInt(nil, int64(e), 10))
-	if f.cfg.Bugs.Has(bugs.EpochWrittenInPlace) {
-		// Z28: (1) the file is emptied; (2) power fails; (3) nobody knows any more what the server has
-		// promised, and it must not start.
-		return []disk.Op{{Kind: disk.Create, Name: name}, {Kind: disk.Append, Name: name, Data: content}, {Kind: disk.Sync, Name: name}, {Kind: disk.SyncDir}}
-	}
-	if f.cfg.Bugs.Has(bugs.EpochsUnsynced) {
-		return disk.Replace(name, content)[:4] // the rename is in memory: after a power failure the old promise holds
-	}
-	return disk.Replace(name, content)
-}

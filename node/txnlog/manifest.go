@@ -40,6 +40,14 @@ type manifest struct {
 	logs      []logFile // ascending; the last one may be open
 }
 
+// newest returns the last of the logs, or nil.
+func (m *manifest) newest() *logFile {
+	if len(m.logs) == 0 {
+		return nil
+	}
+	return &m.logs[len(m.logs)-1]
+}
+
 const manifestMagic = "zoobreak data 1"
 
 func (m *manifest) encode() []byte {

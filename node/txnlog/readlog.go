@@ -23,8 +23,8 @@ type logContent struct {
 	txns    []tree.Txn
 	prev    wire.Zxid // before the first
 	batches int
-	size    int    // bytes that stay, and
-	kept    []byte // these bytes
+	size    int    // bytes that count
+	kept    []byte // what a start writes again
 	torn    *Torn
 }
 
@@ -41,9 +41,10 @@ func (c *logContent) last() wire.Zxid { return c.txns[len(c.txns)-1].Zxid }
 //     the disk writes sectors in any order.
 //   - Zeroes up to the end are room that was made and not used.
 //
-// What cannot be told: damage to the very last batch of an open log looks like a torn tail.
-// Nothing written later vouches for it. It is cut, and reported; from the next start on
-// the log is closed, and its end vouched for by the manifest.
+// What cannot be told here: damage that reaches into the very last batch of an open log may look
+// like a torn tail, or like room. Unless an epoch was entered since (see epochFile) nothing
+// vouches for it, and it is cut: the server is then as it was before it logged that. From the
+// next start on the log is closed, and its end vouched for by the manifest.
 func readLog(l *logFile, b []byte) (c logContent, err error) {
 	if !validHeader(b, l.number) {
 		return c, &CorruptError{File: l.name(), Why: fmt.Sprintf("it does not begin as log number %d does", l.number)}

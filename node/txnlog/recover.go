@@ -3,7 +3,6 @@ package txnlog
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/disk"
@@ -96,9 +95,10 @@ func (img *Image) Believe() error {
 
 // source is a data directory that is being read, and what of it will be counted on.
 type source struct {
-	disk  disk.Reader
-	names []string // sorted
-	kept  []content
+	disk    disk.Reader
+	names   []string // sorted
+	kept    []content
+	current epochFile // once it is read
 }
 
 type content struct {
@@ -143,13 +143,16 @@ func (s *source) readEpoch(name string) (wire.Epoch, error) {
 	if err != nil {
 		return 0, err // to go on as if there were none could accept an epoch twice
 	}
-	body, ok := unseal(b)
-	e, err := strconv.ParseInt(string(body), 10, 64)
-	if !ok || err != nil {
+	body, whole := unseal(b)
+	file, ok := parseEpoch(string(body))
+	if !whole || !ok {
 		return 0, &CorruptError{File: name, Why: "bad checksum or number"}
 	}
+	if name == currentEpochFile {
+		s.current = file
+	}
 	s.keep(name, b)
-	return wire.Epoch(e), nil
+	return file.epoch, nil
 }
 
 // readConfiguration reads who belongs to the ensemble. To go on without a file that is
@@ -257,9 +260,15 @@ func (s *source) readLogFile(l *logFile) (c logContent, err error) {
 	if err != nil {
 		return c, err
 	}
-	c, err = readLog(l, b)
-	c.kept = b[:c.size]
-	return c, err
+	if c, err = readLog(l, b); err != nil {
+		return c, err
+	}
+	// A closed log keeps its void bytes: (1) the sync behind a cut fails, and only the cache has the manifest that
+	// tells of it; (2) the log is written again; (3) power fails, and the old manifest promises what was cut.
+	if c.kept = b; l.open {
+		c.kept = b[:c.size]
+	}
+	return c, s.current.check(l, &c)
 }
 
 func (img *Image) readLog(s *source, f *Files, l *logFile) error {
@@ -270,7 +279,7 @@ func (img *Image) readLog(s *source, f *Files, l *logFile) error {
 	if err := img.take(c, l, f); err != nil {
 		return err
 	}
-	if l == &f.manifest.logs[len(f.manifest.logs)-1] {
+	if l == f.manifest.newest() {
 		f.sometimes(c.torn != nil, tornTail)
 		img.Torn = c.torn
 		l.last, l.open = c.last(), false

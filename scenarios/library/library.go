@@ -16,7 +16,7 @@ import (
 // Main is the scenarios that are about the service, and about the lock of a library.
 func Main() []*scenarios.Scenario {
 	servers, lock, raw := scenarios.Servers(), scenarios.Lock(guest.Lock), scenarios.Wire()
-	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), lockWithCrashes(), servers, servers.WithoutFaults(), scenarios.Handovers(), scenarios.Observers()}
+	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), lockWithCrashes(), servers, servers.WithoutFaults(), scenarios.Handovers(), scenarios.Damage(), scenarios.Observers()}
 	for _, voters := range []int{1, 5} {
 		all = append(all, scenarios.Ensemble(fmt.Sprint("servers-", voters), voters, 0), scenarios.Ensemble(fmt.Sprint("observers-", voters), voters, 2))
 	}
