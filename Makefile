@@ -62,7 +62,7 @@ help:
 	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
 	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
 	@echo 'make race    SLOW_TESTS=1 go test -race -short $(RACE_PACKAGES)'
-	@echo 'make fuzz    $(FUZZ)'
+	@echo 'make fuzz    $(FUZZ); then histories full of lost answers, and rows of crashes'
 	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
 	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds tier-c grpc readme-exact'
 	@echo 'make recipes   $(SEEDS) seeds of each recipe, one after the other; it goes on where it was cut off, until zoobreak-out/recipes is removed'
@@ -116,6 +116,9 @@ race:
 
 fuzz:
 	$(FUZZ)
+	go test -count=1 -timeout=0 -run=RaiseNoAlarm ./checkers/witness -rough.seeds=300000
+	go test -count=1 -timeout=0 -run=RaiseNoAlarm ./scenarios/opinion -stories=30000
+	go test -count=1 -timeout=0 -run=NoRowOfCrashes ./node/txnlog -rapid.checks=20000
 
 mutants:
 	go run ./internal/mutants $(MUTANTS)
@@ -155,7 +158,7 @@ other-languages:
 soak:
 	$(SOAK)
 	$(SOAK_FIRE)
-	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register elections syncs recovery sessions read-only watches quotas deposed outages rolling-restart
+	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register elections syncs recovery sessions read-only watches quotas handovers damage deposed outages rolling-restart
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig reconnect-storm watch-herd retry-storm
 	$(MAKE) soak-builds tier-c grpc readme-exact
 

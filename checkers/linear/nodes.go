@@ -19,6 +19,10 @@ type node struct {
 	Owner   wire.SessionID // of an ephemeral node
 }
 
+// anySession owns the ephemeral node of a try that was not the last. A call names only its last session: (1) a create gets
+// no answer; (2) the session expires, and takes the node; (3) the library sends it again, in a new one.
+const anySession wire.SessionID = -1
+
 // Node judges the calls of clients, node by node: updates have one order that respects real time, and reads may be of the
 // past. Whether several nodes of a multi changed together is for others to judge.
 func Node() *Model[past[node]] { return OldNode(0) }
@@ -29,10 +33,18 @@ func OldNode(first int32) *Model[past[node]] {
 		n := newNodes(e, first)
 		n.read()
 		for _, path := range n.paths {
-			all = append(all, ofThePast(string(path), node{}, n.steps[path]))
+			if path != system+"/config" { // servers change that by themselves
+				all = append(all, ofThePast(string(path), atFirst(path), n.steps[path]))
+			}
 		}
 		return all
 	})
+}
+
+// atFirst is what a new service has at a path.
+func atFirst(path wire.Path) node {
+	there := path == "/" || path == system || path == system+"/quota"
+	return node{There: there, Blind: there}
 }
 
 // OnNode reports whether an operation is one that Node gives a place in an order.
@@ -146,7 +158,9 @@ func (n *nodes) sessionsEnd(path wire.Path) {
 		if closed := n.closed[x.Session]; closed != 0 {
 			s.Return = closed
 		}
-		s.Do = func(was node) (node, bool) { return node{}, was.There && was.Owner == x.Session }
+		s.Do = func(was node) (node, bool) {
+			return node{}, was.There && (was.Owner == x.Session || was.Owner == anySession)
+		}
 		n.steps[path] = append(n.steps[path], told[node]{s, line{}, 0, false})
 	}
 }
@@ -214,7 +228,11 @@ func (n *nodes) unanswered(op *history.Op) func(node) (node, bool) {
 	case "delete":
 		return func(was node) (node, bool) { return node{}, was.There }
 	}
-	return func(was node) (node, bool) { return node{There: true, Text: op.Text}, !was.There }
+	made := node{There: true, Text: op.Text}
+	if op.Detail != nil {
+		made.Owner = ownerBy(anySession, op.Detail.Mode)
+	}
+	return func(was node) (node, bool) { return made, !was.There }
 }
 
 // refused is what an error says of the node.
@@ -252,15 +270,16 @@ func (n *nodes) multi(op *history.Op) {
 		about[p.Path] = append(about[p.Path], p)
 	}
 	for _, path := range paths {
-		all := func(is node) (node, bool) { return n.all(is, op, about[path], whole) }
-		for i, s := range n.update(path, op, all, all) {
+		last := func(is node) (node, bool) { return n.all(is, op.Session, about[path], whole) }
+		earlier := func(is node) (node, bool) { return n.all(is, anySession, about[path], whole) }
+		for i, s := range n.update(path, op, last, earlier) {
 			n.joint[s] = joint{op, i}
 		}
 	}
 }
 
 // all carries out the parts of a multi that are about one node.
-func (n *nodes) all(is node, op *history.Op, parts []history.Part, whole bool) (node, bool) {
+func (n *nodes) all(is node, by wire.SessionID, parts []history.Part, whole bool) (node, bool) {
 	made := false
 	for _, p := range parts {
 		if is.There != (p.Name != "create") {
@@ -268,7 +287,7 @@ func (n *nodes) all(is node, op *history.Op, parts []history.Part, whole bool) (
 		}
 		switch p.Name {
 		case "create":
-			is, made = node{There: true, Text: p.Text, Owner: ownerBy(op, p.Mode)}, true
+			is, made = node{There: true, Text: p.Text, Owner: ownerBy(by, p.Mode)}, true
 		case "set":
 			is = n.set(is, p.Text)
 			is.Changed = !made
@@ -281,9 +300,9 @@ func (n *nodes) all(is node, op *history.Op, parts []history.Part, whole bool) (
 }
 
 // ownerBy is the session of a node that a create asks for, if it is ephemeral.
-func ownerBy(op *history.Op, mode history.Mode) wire.SessionID {
+func ownerBy(by wire.SessionID, mode history.Mode) wire.SessionID {
 	if mode.Ephemeral() {
-		return op.Session
+		return by
 	}
 	return 0
 }
@@ -298,7 +317,7 @@ type lost struct {
 // lose keeps a create of a sequential node, if it is not known what has become of each time that it was sent.
 func (n *nodes) lose(op *history.Op, mode history.Mode, asked wire.Path, text string) {
 	if mode.Sequential() && op.Status != history.Fail && (op.Status != history.OK || op.Tries > 1) {
-		n.lost = append(n.lost, lost{op, asked, node{There: true, Text: text, Owner: ownerBy(op, mode)}})
+		n.lost = append(n.lost, lost{op, asked, node{There: true, Text: text, Owner: ownerBy(anySession, mode)}})
 	}
 }
 

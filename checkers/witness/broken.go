@@ -81,7 +81,7 @@ func (w *replay) repeats(s *step, n *node, x sight) bool {
 			return false
 		}
 		for does, times := range way {
-			if times > 0 && !slices.ContainsFunc(n.doubts, func(d *doubt) bool { return int(d.does) == does && w.possible(d, s) }) {
+			if times > 0 && !w.mayHave(effect(does), n, s) {
 				return false
 			}
 		}

@@ -1,6 +1,7 @@
 package witness
 
 import (
+	"iter"
 	"math"
 	"slices"
 )
@@ -35,7 +36,7 @@ func (w *replay) cameTrue(s *step, n *node, x sight, need need) bool {
 			all = append(all, &each)
 		}
 	}
-	if last := len(all) - 1; last >= 0 && all[last].does != removing && x.read && !n.wroteLast(x) {
+	if last := len(all) - 1; last >= 0 && all[last].does != removing && x.read {
 		all[last].data, all[last].read = x.data, true
 	}
 	for i, c := range all {
@@ -54,11 +55,8 @@ func (w *replay) cameTrue(s *step, n *node, x sight, need need) bool {
 	return true
 }
 
-// wroteLast reports whether what an answer shows may be of the last known change, and those that nobody was told of stand before it.
-func (n *node) wroteLast(x sight) bool { return n.floating > 0 && (!n.read || n.data == x.data) }
-
 // room is how many changes there can have been between the last answer that told all of a node and this one: each
-// transaction has a zxid, and a multi may change a node again.
+// transaction has a zxid.
 func (n *node) room(s *step) int {
 	if n.told.Epoch() != s.zxid.Epoch() {
 		return math.MaxInt
@@ -67,12 +65,17 @@ func (n *node) room(s *step) int {
 	if s.verb.writes() {
 		room--
 	}
+	return room + n.changesWithin()
+}
+
+// changesWithin is how many changes take no zxid of their own: a multi may change a node again.
+func (n *node) changesWithin() (times int) {
 	for i, d := range n.doubts {
 		if i > 0 && d.by == n.doubts[i-1].by {
-			room += d.times
+			times += d.times
 		}
 	}
-	return room
+	return times
 }
 
 // doubts are the writes among which that of a claim is.
@@ -85,12 +88,21 @@ func (c *claim) doubts() []*doubt {
 
 // most is how often something can have happened at all.
 func (w *replay) most(c *claim) (times int) {
-	for _, d := range c.doubts() {
-		if w.explains(d, c) {
-			times += d.times
-		}
+	for d := range w.explaining(c) {
+		times += d.times
 	}
 	return times
+}
+
+// explaining are all writes that can have made what a claim says.
+func (w *replay) explaining(c *claim) iter.Seq[*doubt] {
+	return func(yield func(*doubt) bool) {
+		for _, d := range c.doubts() {
+			if w.explains(d, c) && !yield(d) {
+				return
+			}
+		}
+	}
 }
 
 // explains reports whether a write can have made what a claim says.

@@ -1,6 +1,6 @@
 // Package witness judges the calls of clients by the zxids that came with their answers.
 //
-// A zxid says where in the order of all changes an answer belongs. So nothing is searched for:
+// A zxid says where in the order of all changes an answer belongs. So no order is searched for:
 // the answers are sorted by it, and each is compared with what one sequential service would have
 // said there, in O(n log n). An order in which everything fits is a witness: it proves ordered
 // sequential consistency (writes are linearizable, reads come from a prefix of them, and nobody
@@ -8,7 +8,8 @@
 // fit breaks what ZooKeeper documents of them.
 //
 // Owns: the rules of calls, sessions, nodes and watches (rules.go), and a tree that knows what it
-// does not know (tree.go, doubt.go): a write of unknown outcome may show later, once.
+// does not know (tree.go, doubt.go): a write of unknown outcome may show later, once. Where the tree has
+// guessed at such writes, a search has the last word (appeal.go).
 //
 // Does not own: packets (checkers.Replies compares each with checkers/model, to the byte, and knows
 // all watches), the replicas (checkers.Agreement, checkers.Durability), how old a read may be, or the

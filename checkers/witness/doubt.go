@@ -2,32 +2,16 @@ package witness
 
 import (
 	"slices"
-
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // doubt is a write of unknown outcome as it concerns one node. It takes effect once for each time
 // that it was sent, at most, and at any time behind what was answered before it was asked for.
 type doubt struct {
-	does     effect
-	by       *step
-	path     wire.Path
-	numbered maybe // making: whether the path lacks a number
-	times    int   // that it was sent
-	data     string
-	read     bool
-	claims   []*claim // that it has made true
-}
-
-// fits reports whether a node may be the one that a create has made.
-func (d *doubt) fits(made wire.Path) bool {
-	switch d.numbered {
-	case no:
-		return made == d.path
-	case yes:
-		return made != d.path && mayBe(made, d.path)
-	}
-	return mayBe(made, d.path)
+	part
+	does   effect
+	by     *step
+	times  int      // that it was sent
+	claims []*claim // that it has made true
 }
 
 // effect is what a write does to a node.
@@ -45,13 +29,13 @@ var effects = map[verb]effect{create: making, set: writing, remove: removing}
 // expect keeps a write of unknown outcome where it may show.
 func (w *replay) expect(l *loose) {
 	for _, p := range w.parts(&l.step) {
+		n := w.at(p.path)
 		does, known := effects[p.verb]
 		if !known {
-			w.at(p.path).guarded = p.verb == setACL
+			n.guarded = n.guarded || p.verb == setACL
 			continue
 		}
-		n := w.at(p.path)
-		d := &doubt{does: does, by: &l.step, path: p.path, numbered: p.numbered, times: l.times, data: p.data, read: p.read}
+		d := &doubt{part: p, does: does, by: &l.step, times: l.times}
 		if w.unsure = true; d.numbered != yes {
 			n.doubts, n.murky = append(n.doubts, d), true
 		}
@@ -65,6 +49,25 @@ func (w *replay) expect(l *loose) {
 type need [effectsCount]int
 
 func (n need) sum() int { return n[making] + n[writing] + n[removing] }
+
+// fits reports whether a node can be what an answer supposes: by the tree as it is, by the first guess at
+// what nobody was told, or by any.
+func (w *replay) fits(s *step, n *node, kind traceKind, x sight) bool {
+	t := trace{kind: kind, state: x}
+	n.record(s, t)
+	switch {
+	case t.admits(&n.state):
+	case !n.misguessed && kind == seenOrNew && w.explained(s, n, fresh):
+	case !n.misguessed && kind != otherVersion && w.explained(s, n, x):
+	case w.appealed(s, n):
+		w.surface(n, sight{there: x.there}, true)
+		n.maker, n.misguessed = nil, true
+	default:
+		n.overrule(s)
+		return false
+	}
+	return true
+}
 
 // explained reports whether writes of unknown outcome, or the end of a session of which nobody was
 // told, have made a node what an answer says of it; and takes them for done.
@@ -80,26 +83,22 @@ func (n *node) ways(x sight) (all []need) {
 	case x.there == no:
 		return []need{{removing: 1}}
 	case n.there == no:
-		return []need{{making: 1, writing: x.changes(0)}}
+		return []need{{making: 1, writing: x.changes()}}
 	case !x.counted || !n.counted:
 		all = append(all, need{writing: 1})
 	case x.version > n.version:
 		all = append(all, need{writing: int(x.version - n.version)})
 	}
-	all = append(all, need{removing: 1, making: 1, writing: x.changes(n.floating)})
-	if x.changes(n.floating) == 0 && x.changes(0) > 0 { // a change that is known may be of the old node, and the data another's
-		all = append(all, need{removing: 1, making: 1, writing: 1})
-	}
-	return all
+	return append(all, need{removing: 1, making: 1, writing: x.changes()})
 }
 
-// changes is how many changes have led a new node to the version that an answer shows, at least, beside those that are
-// known of. Where nodes are old, the first one leads below zero.
-func (s *state) changes(known int32) int {
+// changes is how many changes have led a new node to the version that an answer shows, at least. Where nodes are old,
+// the first one leads below zero.
+func (s *state) changes() int {
 	if s.counted && s.version < 0 {
 		return 1
 	}
-	return int(max(s.version-known, 0))
+	return int(max(s.version, 0))
 }
 
 // possible reports whether the doubt can have come true by the time of an answer: it had been asked
@@ -127,13 +126,20 @@ func (w *replay) mayHaveGone(n *node, s *step) bool {
 	if n.there == no || n.parent == n || w.txns != nil && !w.unseen {
 		return false
 	}
-	for _, child := range n.children {
-		deleted := slices.ContainsFunc(child.doubts, func(d *doubt) bool { return d.does == removing && w.possible(d, s) })
-		if child.there == yes && !deleted && !w.mayHaveGone(child, s) {
-			return false
-		}
+	if slices.ContainsFunc(n.children, func(child *node) bool { return w.stays(child, s) }) {
+		return false
 	}
 	return n.ephemeral != no && w.ownerMayBeGone(n, s) || n.parented || len(n.births) > 0
+}
+
+// stays reports whether a node is there at an answer, and is the one that the tree has, whatever nobody was told.
+func (w *replay) stays(n *node, s *step) bool {
+	return n.there == yes && !w.mayHave(removing, n, s) && !w.mayHaveGone(n, s)
+}
+
+// mayHave reports whether a write of unknown outcome may have had an effect on a node by an answer.
+func (w *replay) mayHave(does effect, n *node, s *step) bool {
+	return slices.ContainsFunc(n.doubts, func(d *doubt) bool { return d.does == does && w.possible(d, s) })
 }
 
 // ownerMayBeGone reports whether the session that has made a node says no more by an answer. If it is not known which that is, it may

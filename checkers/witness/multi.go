@@ -57,7 +57,7 @@ func (w *replay) vagueMulti(s *step) {
 			w.demand(s, n, present)
 		case set:
 			w.demand(s, n, present)
-			w.changedUntold(s, n, w.next(n))
+			w.rewrite(s, n, present)
 			n.own = false
 			w.note(s, n, wire.NodeDataChanged, false)
 		case remove:
@@ -98,9 +98,10 @@ func (w *replay) unclearMulti(s *step) {
 		n.murky, n.parent.murky = true, true
 		n.own, n.kin, n.parent.kin = false, false, false
 		if p.verb == create {
-			n.parent.births = append(n.parent.births, &doubt{does: making, by: s, times: 1, path: p.path, numbered: p.numbered, data: p.data, read: p.read})
+			n.parent.births = append(n.parent.births, &doubt{part: p, does: making, by: s, times: 1})
 		}
 		if p.verb != check && n.parent != n && p.numbered != yes {
+			n.record(s, trace{kind: born, state: state{there: unclear}})
 			n.was, n.changed = n.state, s
 			w.become(n, unclear)
 			n.counted, n.read, n.ephemeral, n.owner, n.maker = false, false, unclear, 0, nil

@@ -64,8 +64,10 @@ func (w *replay) judgeNumber(s *step, n *node) {
 	p.number, p.numbered = number, s
 }
 
-// mayBeAnew reports whether a node may have gone without anybody's call, and been made again by a write of unknown
-// outcome: then it counts its children anew.
+// mayBeAnew reports whether a node may have gone since it gave its last number, and been made again by a write of unknown
+// outcome: then it counts its children anew. A child that it has got since then says nothing against that.
 func (w *replay) mayBeAnew(n *node, s *step) bool {
-	return w.mayHaveGone(n, s) && slices.ContainsFunc(n.doubts, func(d *doubt) bool { return d.does == making && w.possible(d, s) })
+	return w.mayHave(making, n, s) && !slices.ContainsFunc(n.children, func(child *node) bool {
+		return child.changed != nil && child.changed.zxid <= n.numbered.zxid && w.stays(child, s)
+	})
 }

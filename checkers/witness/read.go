@@ -45,7 +45,7 @@ func (w *replay) read(s *step) {
 func (w *replay) compare(s *step, n *node, x sight) {
 	switch {
 	case n.exempt:
-	case n.shows(x) || w.explained(s, n, x):
+	case w.fits(s, n, seen, x):
 		if w.learn(n, x); x.read || x.there == no {
 			n.told = s.zxid
 		}

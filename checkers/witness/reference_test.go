@@ -25,6 +25,7 @@ type reference struct {
 	fired int // how often the mutant has differed
 	// containers says that servers remove nodes by themselves. Clients alone cannot tell which.
 	containers bool
+	fates      int // of so many writes three get no answer
 
 	at     clock.Instant
 	zxid   wire.Zxid
@@ -84,7 +85,7 @@ const (
 )
 
 func newReference(seed uint64, bug string) *reference {
-	r := &reference{key: rng.New(seed), bug: bug, zxid: wire.MakeZxid(1, 0)}
+	r := &reference{key: rng.New(seed), bug: bug, fates: 12, zxid: wire.MakeZxid(1, 0)}
 	r.states = []state{{nodes: map[string]znode{"/": {made: 1}, "/zookeeper": {}}}}
 	r.Log.Clock = func() clock.Instant { r.at = r.at.Add(10 * time.Millisecond); return r.at }
 	for id := 1; id <= listener; id++ {
@@ -239,7 +240,7 @@ func (r *reference) write(u *user, op history.Op, mode string) {
 	r.call(u, op, func(a *history.Op) history.Status {
 		session, xid, asked := u.session, u.xid, *a
 		commit := func(a *history.Op) { r.commit(session, xid, a, mode) }
-		switch r.below(12) {
+		switch r.below(r.fates) {
 		case 0:
 			return history.Unknown
 		case 1:
@@ -430,7 +431,7 @@ func (r *reference) end(u *user) {
 
 func (r *reference) expire(u *user) {
 	if !r.wrong("a session ends early") {
-		r.at = u.heard.Add(timeout + time.Second)
+		r.at = max(r.at, u.heard.Add(timeout+time.Second))
 	}
 	if !r.wrong("a client is told that its session is over, and it is not") {
 		r.Fact(history.Fact{Kind: history.SessionExpired, Server: 1, At: r.at, Session: u.session})

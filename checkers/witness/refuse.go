@@ -40,7 +40,7 @@ func (w *replay) refusedWrite(s *step) {
 		}
 	case wire.NoChildrenForEphemerals:
 		w.demand(s, n.parent, present)
-		if n.parent.ephemeral == no {
+		if n.parent.ephemeral == no && !w.mayHave(making, n.parent, s) {
 			w.Find(LegalAnswer, "no ephemeral", outcome.Bug, []uint64{s.seq(), n.parent.changed.seq()}, "%s, with zxid %s; but its parent is not ephemeral: it had to succeed", w.tell(s), s.zxid)
 		}
 	}
@@ -50,12 +50,7 @@ func (w *replay) refusedWrite(s *step) {
 func (w *replay) judgeVersion(s *step, n *node) {
 	w.demand(s, n, present)
 	asked := s.needed().version
-	if s.verb == setACL || asked != -1 && (!n.counted || n.version != asked) {
-		return
-	}
-	became := func(version int32) bool { return w.explained(s, n, sight{there: yes, counted: true, version: version}) }
-	if asked != -1 && (became(asked+1) || asked != 0 && became(0)) { // unseen it was changed, or made anew
-		n.counted = false // it is another one, whichever
+	if s.verb == setACL || asked != -1 && w.fits(s, n, otherVersion, s.needed()) {
 		return
 	}
 	w.Find(LegalAnswer, "version", outcome.Bug, []uint64{s.seq(), n.changed.seq()}, "%s, with zxid %s, for version %d; but that is the node's version there: it had to succeed", w.tell(s), s.zxid, asked)

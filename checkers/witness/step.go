@@ -173,7 +173,19 @@ type part struct {
 	path     wire.Path
 	numbered maybe // whether the path lacks the number that the service has given
 	data     string
-	read     bool // data is known
+	read     bool            // data is known
+	detail   *history.Detail // nil: the evidence has none
+}
+
+// fits reports whether a node may be the one that a create has made.
+func (p *part) fits(made wire.Path) bool {
+	switch p.numbered {
+	case no:
+		return made == p.path
+	case yes:
+		return made != p.path && mayBe(made, p.path)
+	}
+	return mayBe(made, p.path)
 }
 
 // partsOf are the operations of a multi. Old evidence has kind and path of each.
@@ -193,7 +205,7 @@ func partsOf(op *history.Op, told bool) (list []part) {
 
 // place says which node a create was about. If nobody was told, it may be any with a number behind the path.
 func (p *part) place(d *history.Detail, told bool) {
-	if p.numbered = no; d.Mode.Sequential() && !told {
+	if p.detail, p.numbered = d, no; d.Mode.Sequential() && !told {
 		p.numbered, p.path = yes, d.AskedPath(p.path)
 	}
 }

@@ -33,27 +33,29 @@ type node struct {
 	parent *node
 	state
 	about
-	was       state // before the last change
-	changed   *step // the last change; nil: it was never changed
-	floating  int32 // changes whose answers did not tell the version, since one has: they may stand behind ones that nobody knows of
-	torn      *step // the last multi that was refused
-	tears     verb  // what that would have done to the node
-	ephemeral maybe
-	owner     wire.SessionID // who made it
-	maker     *claim         // that somebody did, if it is not known who
-	told      wire.Zxid      // of the last answer that told all of it
-	children  []*node        // that are there, or may be, sorted
-	unclear   int            // of those, of which it is not known
-	parented  bool           // it has had a child
-	container bool           // which goes when it is empty
-	emptied   *step          // who took the last child that went
-	number    int64          // of the last sequential child; -1: there was none
-	numbered  *step          // which that was
-	doubts    []*doubt
-	births    []*doubt // of children whose names have a number that nobody knows
-	exempt    bool     // its servers change it by themselves
-	guarded   bool     // a change of its ACL may have come true at a time that nobody knows
-	murky     bool     // it may have changed at a time that nobody knows
+	was        state // before the last change
+	changed    *step // the last change; nil: it was never changed
+	torn       *step // the last multi that was refused
+	tears      verb  // what that would have done to the node
+	ephemeral  maybe
+	owner      wire.SessionID // who made it
+	maker      *claim         // that somebody did, if it is not known who
+	told       wire.Zxid      // of the last answer that told all of it
+	children   []*node        // that are there, or may be, sorted
+	unclear    int            // of those, of which it is not known
+	parented   bool           // it has had a child
+	container  bool           // which goes when it is empty
+	emptied    *step          // who took the last child that went
+	number     int64          // of the last sequential child; -1: there was none
+	numbered   *step          // which that was
+	doubts     []*doubt
+	births     []*doubt // of children whose names have a number that nobody knows
+	trail      []trace
+	misguessed bool // an appeal has overruled the tree, which does not know any more which doubts are used up
+	ancestor   bool // somebody has named a path below it
+	exempt     bool // its servers change it by themselves
+	guarded    bool // a change of its ACL may have come true at a time that nobody knows
+	murky      bool // it may have changed at a time that nobody knows
 }
 
 // plant makes the tree of a service that is new.
@@ -76,6 +78,7 @@ func (w *replay) at(path wire.Path) *node {
 	n := &node{path: path, number: -1}
 	w.nodes[path] = n
 	n.parent = w.at(path[:max(0, strings.LastIndexByte(string(path), '/'))])
+	n.parent.ancestor = true
 	return n
 }
 
@@ -124,6 +127,7 @@ type sight = state
 var (
 	absent  = sight{there: no}
 	present = sight{there: yes}
+	fresh   = sight{there: yes, counted: true}
 )
 
 // shows reports whether an answer fits a state.
@@ -148,11 +152,16 @@ func (w *replay) learn(n *node, x sight) {
 		return
 	}
 	w.become(n, yes)
+	n.take(x)
+}
+
+// take adds the version and the data that an answer tells.
+func (s *state) take(x sight) {
 	if x.counted {
-		n.counted, n.version, n.floating = true, x.version, 0
+		s.counted, s.version = true, x.version
 	}
 	if x.read {
-		n.read, n.data = true, x.data
+		s.read, s.data = true, x.data
 	}
 }
 

@@ -57,8 +57,10 @@ func (s *step) needed() sight {
 }
 
 // demand judges a node by what an answer says of it, and goes on with that.
-func (w *replay) demand(s *step, n *node, x sight) {
-	if !n.exempt && !n.shows(x) && !w.explained(s, n, x) {
+func (w *replay) demand(s *step, n *node, x sight) { w.demandAs(seen, s, n, x) }
+
+func (w *replay) demandAs(kind traceKind, s *step, n *node, x sight) {
+	if !n.exempt && !w.fits(s, n, kind, x) {
 		w.contradicted(s, n, x)
 	}
 	w.learn(n, x)
@@ -73,31 +75,46 @@ func (w *replay) changed(s *step, n *node, is state) {
 	}
 }
 
-// changedUntold is changed, for a set whose answer has told nobody the version. Writes of unknown outcome may
-// stand in front of it, so that the room for them still begins at the last answer that did.
-func (w *replay) changedUntold(s *step, n *node, is state) {
-	floating, told := n.floating+1, n.told
+// replace is changed, for a write that makes a node or takes it away.
+func (w *replay) replace(s *step, n *node, is state) {
+	t := trace{kind: born, state: is}
+	if s.verb == create && n.trail != nil {
+		t.life = w.lifetimeOf(s, s.detail())
+	}
+	n.record(s, t)
 	w.changed(s, n, is)
-	n.floating, n.told = floating, told
 }
 
-// next is a node behind one more change of its data, which nobody has told of.
-func (w *replay) next(n *node) state {
-	return state{there: yes, counted: n.counted && !(w.cfg.Aged && n.version == 0), version: n.version + 1}
+// rewrite is changed, for a set. Its answer may have told nobody the version.
+func (w *replay) rewrite(s *step, n *node, is state) {
+	n.record(s, trace{kind: written, state: is})
+	if !is.counted {
+		is = w.rewritten(n.state, is.data, is.read)
+	}
+	w.changed(s, n, is)
+}
+
+// rewritten is a state behind one more change of its data.
+func (w *replay) rewritten(was state, data string, read bool) state {
+	is := state{there: yes, data: data, read: read}
+	if was.counted && !(w.cfg.Aged && was.version == 0) {
+		is.counted, is.version = true, was.version+1
+	}
+	return is
 }
 
 func (w *replay) create(s *step, n *node) {
 	w.judgePath(s)
 	w.demand(s, n.parent, present)
 	w.demand(s, n, absent)
-	if n.parent.ephemeral == yes {
+	if n.parent.ephemeral == yes && !w.mayHave(making, n.parent, s) {
 		w.Find(Ephemerals, "child", outcome.Bug, []uint64{n.parent.changed.seq(), s.seq()}, "%s, and its parent is ephemeral; it had to be refused (%s)", w.tell(s), wire.NoChildrenForEphemerals)
 	}
 	w.judgeNumber(s, n)
-	is := sight{there: yes, counted: true}
+	is := fresh
 	is.data, is.read = s.data()
 	parent := n.parent.about
-	w.changed(s, n, is)
+	w.replace(s, n, is)
 	w.family(s, n.parent, parent, 1)
 	w.begun(s, n)
 	n.container = s.detail() != nil && s.detail().Mode == "container"
@@ -114,15 +131,18 @@ func (w *replay) createSomewhere(s *step, p part) {
 	n := w.at(p.path)
 	w.demand(s, n.parent, present)
 	if s.txn != nil {
-		if i := slices.IndexFunc(s.txn.made, (&doubt{path: p.path, numbered: p.numbered}).fits); i >= 0 {
+		if i := slices.IndexFunc(s.txn.made, p.fits); i >= 0 {
 			n = w.at(s.txn.made[i])
-			w.changed(s, n, sight{there: yes, counted: true})
+			w.replace(s, n, fresh)
 			w.note(s, n, wire.NodeCreated, false)
 			return
 		}
 	}
-	d := &doubt{does: making, by: s, times: 1, path: p.path, numbered: p.numbered, data: p.data, read: p.read}
+	d := &doubt{part: p, does: making, by: s, times: 1}
 	n.parent.births, n.parent.murky, n.parent.kin = append(n.parent.births, d), true, false
+	if p.numbered != yes {
+		n.record(s, trace{kind: born, state: state{there: unclear}})
+	}
 	if n.there == no && p.numbered != yes {
 		w.changed(s, n, sight{there: yes})
 		w.become(n, unclear)
@@ -138,30 +158,13 @@ func (w *replay) set(s *step, n *node) {
 	if d := s.detail(); d != nil && !s.told {
 		before = s.needed()
 	}
-	if w.cfg.Aged && before.counted && before.version < 0 && !n.shows(before) && w.isNew(s, n) {
-		before.version = 0
-	}
-	w.demand(s, n, before)
+	w.demandAs(pick(w.cfg.Aged && s.told && before.version < 0, seenOrNew, seen), s, n, before)
 	w.judgeNeeded(s, before)
-	is := w.next(n)
-	if s.told {
-		is = s.stat()
-	}
+	is := s.stat()
 	is.data, is.read = s.data()
-	if s.told {
-		w.changed(s, n, is)
-	} else {
-		w.changedUntold(s, n, is)
-	}
+	w.rewrite(s, n, is)
 	w.written(s, n)
 	w.note(s, n, wire.NodeDataChanged, false)
-}
-
-// isNew reports whether a node may be one that nobody has changed yet, or is made so by writes of unknown outcome. Where nodes
-// are old, the first change leads from version 0 to one below zero, and its answer does not say from where.
-func (w *replay) isNew(s *step, n *node) bool {
-	zero := sight{there: yes, counted: true}
-	return n.shows(zero) || w.explained(s, n, zero)
 }
 
 // judgeNeeded compares the version that a set asked for with the one that its answer says it has found.
@@ -189,13 +192,13 @@ func (w *replay) remove(s *step, n *node) {
 	}
 	w.demand(s, n, x)
 	for _, child := range slices.Clone(n.children) {
-		if !child.shows(absent) && !w.explained(s, child, absent) {
+		if !w.fits(s, child, seen, absent) {
 			w.leftBehind(s, child)
 		}
 		w.vanish(child)
 	}
 	parent := n.parent.about
-	w.changed(s, n, absent)
+	w.replace(s, n, absent)
 	w.family(s, n.parent, parent, -1)
 	w.note(s, n, wire.NodeDeleted, false)
 }
