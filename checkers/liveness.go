@@ -64,7 +64,8 @@ func (v *liveness) countWrites(e *Evidence, probe int) {
 			continue
 		}
 		v.called++
-		if op.Status != history.OK {
+		// A program may close the root to others. That refusal is committed like any write.
+		if lockedOut := op.Code == wire.NoAuth && op.Zxid > 0; op.Status != history.OK && !lockedOut {
 			continue
 		}
 		if v.succeeded++; v.succeeded == 1 {

@@ -115,7 +115,9 @@ type Client interface {
 	// was called.
 	Sync(ctx context.Context, path Path) error
 
-	// AddWatch leaves a watch that stays: for a node and its children, or for all below.
+	// AddWatch leaves a watch that stays: for a node and its children, or for all below. ZooKeeper 3.8 and our
+	// servers keep one mode for a session at a path, the last: a watch of another kind there, also that of
+	// a read, can make this one miss events (ZOOKEEPER-4466).
 	AddWatch(ctx context.Context, path Path, mode WatchMode) (Watch, error)
 
 	// Ephemerals returns the ephemeral nodes of this session below a path; Descendants

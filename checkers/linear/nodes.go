@@ -241,7 +241,7 @@ func refused(name string, op *history.Op) (do func(node) (node, bool), reads boo
 	switch {
 	case op.Code == wire.NoNode && (reads || name == "set" || name == "delete"):
 		return func(is node) (node, bool) { return is, !is.There }, reads
-	case op.Code == wire.NodeExists && name == "create":
+	case op.Code == wire.NodeExists && name == "create" && (op.Detail == nil || !op.Detail.Mode.Sequential()):
 		return func(is node) (node, bool) { return is, is.There }, false
 	case op.Code == wire.BadVersion && (name == "set" || name == "delete"):
 		return func(is node) (node, bool) { return is, is.There && is.Version != int32(op.Version) }, false

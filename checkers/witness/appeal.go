@@ -25,9 +25,10 @@ type appeal struct {
 
 // gap is what can have happened in front of a trace.
 type gap struct {
-	room int      // for so many changes, since the trace before
-	sent need     // writes of unknown outcome, since the beginning
-	life lifetime // the shortest of a node that one of them makes
+	room  int      // for so many changes, since the trace before
+	sent  need     // writes of unknown outcome, since the beginning
+	life  lifetime // the shortest of a node that one of them makes
+	known int      // doubts when it was reckoned: a Stream learns of more
 }
 
 // attempt is an explanation, as far as it has got.
@@ -69,7 +70,7 @@ func (w *replay) appealed(s *step, n *node) bool {
 	}
 	a := appeal{replay: w, on: n, steps: appealSteps}
 	for length := 2; len(a.trail) < len(n.trail); length *= 4 {
-		if a.lookBack(length); !a.from(attempt{position: position{state: state{there: unclear}}}) {
+		if a.lookBack(length); !a.from(attempt{position: position{state: state{there: unclear}, life: a.firstLife()}}) {
 			return false
 		}
 	}
@@ -85,18 +86,12 @@ func (a *appeal) lookBack(traces int) {
 	a.gaps, a.failed = make([]gap, len(a.trail)), map[position][]spent{}
 	for i := 1; i < len(a.trail); i++ {
 		if room := roomBetween(&a.trail[i-1], &a.trail[i]); room > 0 {
-			a.gaps[i] = a.gapBefore(a.trail[i].place(), room)
+			a.gaps[i] = a.gapAt(&a.trail[i])
+			a.gaps[i].room += room
 		}
 	}
-	last := 0 // that says what the data is, or makes it unknown
-	for i := range a.trail {
-		t, before := &a.trail[i], &a.trail[last]
-		if t.kind == seen && t.read && before.read && before.data != t.data {
-			a.reserve(t, last)
-		}
-		if t.read || t.kind == born || t.kind == written {
-			last = i
-		}
+	for last, t := range newData(a.trail) {
+		a.reserve(t, last)
 	}
 }
 
@@ -111,14 +106,25 @@ func (a *appeal) reserve(t *trace, upTo int) {
 	}
 }
 
-func (a *appeal) gapBefore(s *step, room int) gap {
-	g := gap{room: room + a.on.changesWithin(), life: lifetime{until: math.MaxInt64}}
+// firstLife is the shortest of a node that is there where the search begins.
+func (a *appeal) firstLife() lifetime { return a.trail[0].life.shorter(a.gapAt(&a.trail[0]).life) }
+
+// gapAt is gapBefore, reckoned once: hundreds of appeals pass by each trace.
+func (a *appeal) gapAt(t *trace) gap {
+	if known := len(a.on.doubts) + len(a.on.parent.births); t.gap == nil || t.gap.known != known {
+		g := a.gapBefore(t.place())
+		g.known, t.gap = known, &g
+	}
+	return *t.gap
+}
+
+func (a *appeal) gapBefore(s *step) gap {
+	g := gap{room: a.on.changesWithin(), life: lifetime{until: math.MaxInt64}}
 	for does := range effectsCount {
 		g.sent[does] = a.most(&claim{does: does, on: a.on, by: s})
 	}
 	for d := range a.explaining(&claim{does: making, on: a.on, by: s}) {
-		life := a.lifetimeOf(d.by, d.detail)
-		g.life = lifetime{min(g.life.until, life.until), g.life.vague || life.vague}
+		g.life = g.life.shorter(a.lifetimeOf(d.by, d.detail))
 	}
 	return g
 }

@@ -88,3 +88,17 @@ func TestTooManyExplanationsLeaveTheVerdictOpen(t *testing.T) {
 	require.Equal(t, outcome.Unknown, got.Verdict)
 	require.Contains(t, got.Reason, "too many writes of unknown outcome to /a")
 }
+
+// What is dropped from a long trail is not forgiven.
+func TestALongTrailKeepsWhatIsCertain(t *testing.T) {
+	calls := []told{made, unanswered("set", "y"), gets("y", 1, 2), {client: 1, op: "set", path: "/a", text: "z", version: 2, zxid: 3}}
+	calls = append(calls, slices.Repeat([]told{gets("z", 2, 3)}, 600)...)
+	then := func(last told) *history.Log {
+		return detailed(tell(append(calls, last)...), 0, history.Detail{Mode: "persistent"})
+	}
+	requireVerdicts(t, map[string]verdict{
+		"nothing more":        {then(gets("z", 2, 9)), false},
+		"the lost set again":  {then(gets("y", 3, 9)), true},
+		"the node is missing": {then(told{client: 1, op: "exists", path: "/a", text: "false", zxid: 9}), true},
+	})
+}

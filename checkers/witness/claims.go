@@ -89,7 +89,7 @@ func (c *claim) doubts() []*doubt {
 // most is how often something can have happened at all.
 func (w *replay) most(c *claim) (times int) {
 	for d := range w.explaining(c) {
-		times += d.times
+		times += max(d.times-d.spent, 0)
 	}
 	return times
 }

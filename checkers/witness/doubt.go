@@ -2,6 +2,8 @@ package witness
 
 import (
 	"slices"
+
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // doubt is a write of unknown outcome as it concerns one node. It takes effect once for each time
@@ -10,8 +12,10 @@ type doubt struct {
 	part
 	does   effect
 	by     *step
-	times  int      // that it was sent
-	claims []*claim // that it has made true
+	times  int        // that it was sent
+	spent  int        // of those, that have certainly shown before the trail of its node begins
+	behind *wire.Zxid // the last write that was answered before it was asked for, once somebody has looked
+	claims []*claim   // that it has made true
 }
 
 // effect is what a write does to a node.
@@ -104,8 +108,13 @@ func (s *state) changes() int {
 // possible reports whether the doubt can have come true by the time of an answer: it had been asked
 // for, and stands behind all that had been answered before.
 func (w *replay) possible(d *doubt, s *step) bool {
-	before := w.toldBefore(d.by.asked())
-	return d.by.asked() < s.shown && (before == nil || before.zxid <= s.zxid)
+	if d.behind == nil {
+		d.behind = new(wire.Zxid)
+		if before := w.toldBefore(d.by.asked()); before != nil {
+			*d.behind = before.zxid
+		}
+	}
+	return *d.behind <= s.zxid && d.by.asked() < s.shown
 }
 
 // surface makes the node what an answer says, of which nobody knows when it became so. If it was made anew,

@@ -12,6 +12,9 @@ import (
 // and the transaction that takes it.
 const sweepGrace = time.Second
 
+// unnamed reports whether a create may have made a child that no answer has shown.
+func unnamed(d *doubt) bool { return d.numbered != no && len(d.claims) < d.times }
+
 // judgeIdle judges that containers go when they have lost their last child, once somebody leads and all faults are over.
 func (w *replay) judgeIdle() {
 	calm, end := w.calm()
@@ -20,7 +23,7 @@ func (w *replay) judgeIdle() {
 	}
 	for _, path := range slices.Sorted(maps.Keys(w.nodes)) {
 		n := w.nodes[path]
-		if !n.container || n.there != yes || len(n.children) > 0 || n.emptied == nil || n.emptied.txn == nil {
+		if !n.container || n.there != yes || len(n.children) > 0 || slices.ContainsFunc(n.births, unnamed) || n.emptied == nil || n.emptied.txn == nil {
 			continue
 		}
 		w.Threat(emptied, 1)

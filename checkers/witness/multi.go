@@ -79,12 +79,17 @@ func (w *replay) refusedMulti(s *step) {
 	if i < 0 || !s.told || s.op.Kind != history.Call {
 		return
 	}
-	about := func(p history.Part) bool {
-		return p.Name != "check" && (p.Path == parts[i].Path || p.Path.Parent() == parts[i].Path || p.Path == parts[i].Path.Parent())
-	}
-	if !slices.ContainsFunc(parts[:i], about) {
+	if !slices.ContainsFunc(parts[:i], func(p history.Part) bool { return bearsOn(&p, &parts[i]) }) {
 		w.refusedWrite(s.operation(&parts[i]))
 	}
+}
+
+// bearsOn reports whether an operation of a multi may have changed what a later one finds.
+func bearsOn(first, later *history.Part) bool {
+	names := func(p *history.Part, path wire.Path) bool {
+		return p.Path == path || p.Mode.Sequential() && mayBe(path, p.Path)
+	}
+	return first.Name != "check" && (names(first, later.Path) || names(later, first.Path) || names(first, later.Path.Parent()) || first.Path.Parent() == later.Path)
 }
 
 // unclearMulti forgets what is known of all nodes that a multi may have changed.
@@ -100,7 +105,7 @@ func (w *replay) unclearMulti(s *step) {
 		if p.verb == create {
 			n.parent.births = append(n.parent.births, &doubt{part: p, does: making, by: s, times: 1})
 		}
-		if p.verb != check && n.parent != n && p.numbered != yes {
+		if p.verb != check && (n.parent != n || p.verb == set) && p.numbered != yes {
 			n.record(s, trace{kind: born, state: state{there: unclear}})
 			n.was, n.changed = n.state, s
 			w.become(n, unclear)

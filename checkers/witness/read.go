@@ -95,7 +95,7 @@ func (n *node) hasSpaces() bool {
 			return true
 		}
 	}
-	return false
+	return slices.ContainsFunc(n.births, func(d *doubt) bool { return strings.Contains(strings.TrimPrefix(string(d.path), string(n.path)), " ") })
 }
 
 func (n *node) below(name string) wire.Path {

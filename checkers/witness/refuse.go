@@ -1,6 +1,8 @@
 package witness
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/wire"
@@ -26,7 +28,9 @@ func (w *replay) refusedWrite(s *step) {
 	n := w.at(s.path)
 	switch s.code {
 	case wire.NodeExists:
-		w.demand(s, n, present)
+		if d := s.detail(); d == nil || !d.Mode.Sequential() || !n.numberMayBeTaken() {
+			w.demand(s, n, present)
+		}
 	case wire.NoNode:
 		if s.verb == create {
 			n = n.parent
@@ -44,6 +48,12 @@ func (w *replay) refusedWrite(s *step) {
 			w.Find(LegalAnswer, "no ephemeral", outcome.Bug, []uint64{s.seq(), n.parent.changed.seq()}, "%s, with zxid %s; but its parent is not ephemeral: it had to succeed", w.tell(s), s.zxid)
 		}
 	}
+}
+
+// numberMayBeTaken reports whether there may be a node with this path and a number. A sequential create
+// that is refused for it is not told which.
+func (n *node) numberMayBeTaken() bool {
+	return len(n.parent.births) > 0 || slices.ContainsFunc(n.parent.children, func(c *node) bool { return mayBe(c.path, n.path) })
 }
 
 // judgeVersion judges that a write was refused for its version.

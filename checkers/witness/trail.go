@@ -1,6 +1,7 @@
 package witness
 
 import (
+	"iter"
 	"math"
 	"slices"
 
@@ -13,7 +14,8 @@ import (
 type trace struct {
 	kind traceKind
 	state
-	life  lifetime // of a node that is born
+	life  lifetime // of the node that was born last
+	gap   *gap     // in front of it, once an appeal has asked
 	zxid  wire.Zxid
 	shown uint64 // see hindsight
 	takes bool   // the zxid is its own, and no other change's
@@ -35,22 +37,58 @@ type lifetime struct {
 	vague bool      // unless it is a container: the evidence does not say
 }
 
+func (l lifetime) shorter(other lifetime) lifetime {
+	return lifetime{min(l.until, other.until), l.vague || other.vague}
+}
+
 // trailLength is how far an appeal looks back at least. Without a limit a Stream would keep all of its history.
 const trailLength = 256
 
 // record adds to the trail of a node, if a write of unknown outcome names it. That is before the tree learns of it.
 func (n *node) record(s *step, t trace) {
+	if n.trail == nil && len(n.doubts) > 0 {
+		n.trail = []trace{{kind: born, state: n.state, life: n.life}} // nothing has been guessed yet
+	}
+	if t.kind == born {
+		n.life = t.life
+	}
 	if n.trail == nil {
-		if len(n.doubts) == 0 {
-			return
-		}
-		n.trail = []trace{{kind: born, state: n.state}} // nothing has been guessed yet
+		return
 	}
 	if len(n.trail) == 2*trailLength {
+		n.retire(n.trail[:trailLength+1])
 		n.trail = slices.Delete(n.trail, 0, trailLength)
 	}
-	t.zxid, t.shown, t.takes = s.zxid, s.shown, s.verb.writes()
+	t.life, t.zxid, t.shown, t.takes = n.life, s.zxid, s.shown, s.verb.writes()
 	n.trail = append(n.trail, t)
+}
+
+// retire keeps of traces that are dropped which sets they have certainly used up.
+func (n *node) retire(traces []trace) {
+	for _, t := range newData(traces) {
+		gives := func(d *doubt) bool { return d.does != removing && (!d.read || d.data == t.data) }
+		i := slices.IndexFunc(n.doubts, gives)
+		if i >= 0 && !slices.ContainsFunc(n.doubts[i+1:], gives) && !slices.ContainsFunc(n.parent.births, gives) {
+			n.doubts[i].spent++
+		}
+	}
+}
+
+// newData are the traces that show data which no known write has put there, each with the index of the last
+// one by which the node had other data, or was not there.
+func newData(traces []trace) iter.Seq2[int, *trace] {
+	return func(yield func(int, *trace) bool) {
+		last := 0
+		for i := range traces {
+			t, before := &traces[i], &traces[last]
+			if t.kind == seen && t.read && (before.there == no || before.read && before.data != t.data) && !yield(last, t) {
+				return
+			}
+			if t.read || t.there == no || t.kind == born || t.kind == written {
+				last = i
+			}
+		}
+	}
 }
 
 // overrule mends a trail whose last trace contradicts the others, or every later appeal would fail. As in the tree, a read

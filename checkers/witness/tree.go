@@ -50,6 +50,7 @@ type node struct {
 	numbered   *step          // which that was
 	doubts     []*doubt
 	births     []*doubt // of children whose names have a number that nobody knows
+	life       lifetime // of the last one that is known to have been made
 	trail      []trace
 	misguessed bool // an appeal has overruled the tree, which does not know any more which doubts are used up
 	ancestor   bool // somebody has named a path below it

@@ -50,11 +50,11 @@ func (w *replay) judgeWatches() {
 			v.names[parent] = append(v.names[parent], int32(i))
 		}
 	}
-	answers := w.bySession()
+	answers, muted := w.bySession(), mutedIn(w.evidence.Ops)
 	for _, r := range v.registrations() {
 		v.judgeTold(r)
 		v.judgeAway(r)
-		if w.unsure || w.unseen {
+		if w.unsure || w.unseen || muted.has(r) {
 			continue // it is not known what had to be told
 		}
 		v.judgeDue(r, answers[r.left.session])
@@ -89,7 +89,7 @@ func (v *watchers) caused(e *history.Op, typ wire.EventType, after wire.Zxid) bo
 // outcome, under a name with an unknown number, or with a session of whose end no server tells.
 func (v *watchers) excused(path wire.Path, typ wire.EventType) bool {
 	n := v.at(path)
-	if n.murky || v.txns == nil && (typ == wire.NodeDeleted || typ == wire.NodeChildrenChanged) || v.unseen {
+	if n.murky || n.exempt && typ == wire.NodeDataChanged || v.txns == nil && (typ == wire.NodeDeleted || typ == wire.NodeChildrenChanged) || v.unseen {
 		return true
 	}
 	_, isNumbered := numberOf(n.name())

@@ -78,7 +78,7 @@ func (w *replay) changed(s *step, n *node, is state) {
 // replace is changed, for a write that makes a node or takes it away.
 func (w *replay) replace(s *step, n *node, is state) {
 	t := trace{kind: born, state: is}
-	if s.verb == create && n.trail != nil {
+	if s.verb == create {
 		t.life = w.lifetimeOf(s, s.detail())
 	}
 	n.record(s, t)

@@ -1,7 +1,6 @@
 package opinion_test
 
 import (
-	"context"
 	"flag"
 	"fmt"
 	"maps"
@@ -13,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
@@ -22,7 +20,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/opinion"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/sim/fault"
-	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -32,6 +29,14 @@ func TestStoriesOfLostAnswers(t *testing.T) {
 		"the root is there from the start":   "java: 1 exists /",
 		"so is the configuration":            "java: 1 get /zookeeper/config",
 		"a multi makes a node stay":          "java: 1 ephemeral /a; 1 renew /a; 1 get /a",
+		"a child that nobody can name":       "java: 1 container /a; 1 create /a/b; 1 number /a/b lost; 1 delete /a/b",
+		"a number that is taken":             "java: 1 create /a; 1 create /a/b0000000001; 1 number /a/b",
+		"taken within one multi":             "java: 1 +number+create /a,/a0000000000",
+		"a name with a space":                "java: 1 create /a; 1 create /a/b_c lost; 2 children /a",
+		"a multi sets the root":              "kazoo: 1 get /; 1 +set / lost",
+		"who may not read is not told":       "java: 1 create /a; 1 hide /a; 1 watchall /a; 1 set /a",
+		"a watch replaces another":           "java: 1 create /a; 1 watch /a; 1 watchall /a; 1 create /a/b",
+		"the probe is locked out":            "java: 1 freeze /",
 		"a check leaves an ACL in doubt":     "java: 1 create /a; 2 setacl /a lost; 2 check /a lost; 1 get /a",
 		"sent again by another session":      "curator: 1 ephemeral /a expired; 2 set /a waits; 2 get /a",
 		"the same, and refused":              "curator: 1 ephemeral /a expired; 2 get /a; 2 get /a; 2 get /a; 2 create /a waits",
@@ -65,30 +70,57 @@ func TestDrawnStoriesRaiseNoAlarm(t *testing.T) {
 	}
 }
 
+// drawStory draws some verbs, paths and fates first, and its calls of those: so that rare ones meet.
 func drawStory(key rng.Key) string {
-	all := slices.Concat(slices.Sorted(maps.Keys(verbs)), strings.Fields("create create ephemeral set set delete delete get get exists"))
-	var calls []string
+	some := func(what string, count uint64, always string, of []string) []string {
+		all := strings.Fields(always)
+		for i := range count {
+			all = append(all, rng.Pick(key.Of(what).Int(i), of...))
+		}
+		return all
+	}
+	does := some("verbs", 7, "create create ephemeral set delete get + +", slices.Sorted(maps.Keys(verbs)))
+	for range 3 {
+		does = append(does, strings.Fields(rng.Pick(key.Of("theme"), "", "+ + + + + children get", "+ + set create delete getw existsw childrenw watch watchall unwatch"))...)
+	}
+	within := some("parts", 3, "create set delete", slices.Sorted(maps.Keys(parts)))
+	paths := some("paths", 2, "/a /a /a /a /a/b /a/b", oddPaths)
+	fates := some("fates", 4, "- -", strings.Fields("- lost lost lost untold expired dies crash blackout and and"))
+	calls := []string{"1 " + rng.Pick(key.Of("first"), "create", "create", "container", "exists") + " /a"}
 	for i := range uint64(16) {
 		k := key.Int(i)
-		calls = append(calls, fmt.Sprint(1+k.Of("client").Below(3), " ", rng.Pick(k.Of("verb"), all...), " ",
-			rng.Pick(k.Of("path"), "/a", "/a", "/a", "/a", "/a", "/a/b", "/a/b", "/a/b0000000000"), " ",
-			rng.Pick(k.Of("fate"), "", "", "lost", "lost", "lost", "lost", "untold", "untold", "expired", "dies")))
+		verb, path := rng.Pick(k.Of("verb"), does...), rng.Pick(k.Of("path"), paths...)
+		if verb == "+" {
+			verb = "+" + rng.Pick(k.Of("part"), within...)
+			for j := range k.Of("parts").Below(3) {
+				verb += "+" + rng.Pick(k.Of("part").Int(j), within...)
+				path += "," + rng.Pick(k.Of("path").Int(j), paths...)
+			}
+		}
+		calls = append(calls, fmt.Sprint(1+k.Of("client").Below(3), " ", verb, " ", path, " ", rng.Pick(k.Of("fate"), fates...)))
 	}
 	return rng.Pick(key.Of("policy"), "java", "curator", "kazoo") + ": " + strings.Join(calls, "; ")
 }
 
+// In a path "_" stands for a space.
+var oddPaths = strings.Fields("/a /a /a/b /a/c /a/b/c /a/b0000000000 /a/b0000000001 /a0000000000 / /zookeeper /zookeeper/config /zookeeper/quota /a/ a /a//b /a/. /a/b_c")
+
 // played runs a story: a policy, and calls one after the other, each with its client, verb, path, and perhaps a fate.
+// "+delete+create /a,/b" is a multi.
 func played(t *testing.T, story string, seed uint64) *outcome.Outcome {
 	s := scenarios.Calls()
+	s.Service = scenarios.ZooKeeper()
+	s.Service.Server = scenarios.Wire().Service.Server // which has nodes with a time to live, and takes idle ones away
 	p := s.Draw(seed)
-	s.Program = &workloads.Program{Run: act}
+	p.Knobs.ContainerCheck = millis(2000)
+	s.Program = &workloads.Program{Run: act, Verbs: []string{"call.story"}}
 	policy, calls, _ := strings.Cut(story, ": ")
 	p.Policy, p.Faults, p.Ops, p.Duration = policy, nil, nil, millis(3000)
 	for i, call := range strings.Split(calls, "; ") {
 		words := append(strings.Fields(call), "")
-		op := workloads.Op{Client: int(words[0][0] - '0'), At: p.Duration, Do: "call." + words[1], Path: wire.Path(words[2]), Value: fmt.Sprint("v", i), For: millis(12_000)}
+		op := workloads.Op{Client: int(words[0][0] - '0'), At: p.Duration, Do: "call.story", Path: "/", Value: fmt.Sprint("v", i, " ", call), For: millis(12_000)}
 		befall(p, &op, words[3])
-		p.Ops, s.Program.Verbs = append(p.Ops, op), append(s.Program.Verbs, op.Do)
+		p.Ops = append(p.Ops, op)
 	}
 	out, _ := scenarios.Run(s, p, scenarios.Options{History: true, Second: opinion.Judge{}.Second})
 	require.NotEmpty(t, out.Checks, out.Reason)
@@ -99,6 +131,10 @@ func millis(n int) clock.Span { return clock.Span(time.Duration(n) * time.Millis
 
 // befall gives a call its time and its fate, which strikes while slow disks keep its answer back.
 func befall(p *scenarios.Plan, op *workloads.Op, fate string) {
+	if fate == "and" { // the next call does not wait for it, and they share their fate if they are of one client
+		p.Duration += millis(1)
+		return
+	}
 	p.Duration += millis(1500)
 	p.Faults = append(p.Faults, fault.Clause{Kind: fault.SlowDisk, Who: fault.Servers(), At: op.At - millis(50), For: millis(200), Extra: millis(150)})
 	strike := func(kind fault.Kind, lasts int) {
@@ -111,47 +147,13 @@ func befall(p *scenarios.Plan, op *workloads.Op, fate string) {
 		strike(fault.Cut, 8000)
 	case "dies":
 		strike(fault.Kill, 1000)
+	case "crash":
+		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Kill, Who: fault.Leader(), At: op.At + millis(60), For: millis(500)})
+	case "blackout":
+		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Kill, Who: fault.Servers(), At: op.At + millis(60), For: millis(300)})
 	case "untold": // the client gets the answer, and the program has given up
 		op.For = millis(60)
 	case "waits": // nothing, until all that is over
 		p.Duration += millis(10_000)
-	}
-}
-
-// call is what a verb needs.
-type call struct {
-	client.Client
-	ctx  context.Context
-	path wire.Path
-	data []byte
-}
-
-// verbs do not look at their answers: the judges do.
-var verbs = map[string]func(call){
-	"create":    func(c call) { c.Create(c.ctx, c.path, c.data, client.Persistent) },
-	"ephemeral": func(c call) { c.Create(c.ctx, c.path, c.data, client.Ephemeral) },
-	"container": func(c call) { c.Create(c.ctx, c.path, c.data, client.Container) },
-	"number":    func(c call) { c.Create(c.ctx, c.path, c.data, client.PersistentSequential) },
-	"queue":     func(c call) { c.Create(c.ctx, c.path, c.data, client.EphemeralSequential) },
-	"set":       func(c call) { c.Set(c.ctx, c.path, c.data, -1) },
-	"first":     func(c call) { c.Set(c.ctx, c.path, c.data, 0) },
-	"delete":    func(c call) { c.Delete(c.ctx, c.path, -1) },
-	"setacl":    func(c call) { c.SetACL(c.ctx, c.path, []client.ACL{{Perms: 31, Scheme: "world", ID: "anyone"}}, -1) },
-	"multi":     func(c call) { c.Multi(c.ctx, client.Create(c.path, c.data, client.Ephemeral)) },
-	"check":     func(c call) { c.Multi(c.ctx, client.Check(c.path, -1)) },
-	"renew": func(c call) {
-		c.Multi(c.ctx, client.Delete(c.path, -1), client.Create(c.path, c.data, client.Persistent))
-	},
-	"get":      func(c call) { c.Get(c.ctx, c.path) },
-	"exists":   func(c call) { c.Exists(c.ctx, c.path) },
-	"children": func(c call) { c.Children(c.ctx, c.path) },
-	"close":    func(c call) { c.Close(c.ctx) },
-}
-
-func act(p *workloads.Process) {
-	for op, ok := p.Next(context.Background()); ok; op, ok = p.Next(context.Background()) {
-		ctx, cancel := p.WithTimeout(context.Background(), time.Duration(op.For))
-		verbs[strings.TrimPrefix(op.Do, "call.")](call{p.Client, ctx, op.Path, []byte(op.Value)})
-		cancel()
 	}
 }
