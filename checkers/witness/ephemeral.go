@@ -32,7 +32,7 @@ func (w *replay) compareEphemerals(s *step) {
 		n := w.at(path)
 		if n.there != yes && !s.told && !slices.Contains(s.txn.gone, path) {
 			w.replace(s, n, sight{there: yes})
-			w.note(s, n, wire.NodeCreated, false)
+			w.note(s, n, wire.NodeCreated, s.verb == multi) // which has noted it in its place already
 		}
 		if w.madeToStay(s, path) {
 			n.ephemeral = unclear // it has made one of each kind

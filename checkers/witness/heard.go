@@ -30,6 +30,8 @@ func (r *registration) tells(c *change, parent wire.Path) wire.EventType {
 		return c.typ
 	case r.recursive():
 		return 0
+	case c.path == "/" && c.typ == wire.NodeCreated: // a child whose name is only a number
+		return pick(r.left.path == "/" && (names || r.stays()), wire.NodeChildrenChanged, 0)
 	case c.path == r.left.path && (c.typ == wire.NodeDeleted || !names):
 		return c.typ
 	case parent == r.left.path && c.path != parent && c.typ != wire.NodeDataChanged && (names || r.stays()):
@@ -75,6 +77,7 @@ func (v *watchers) judgeTold(r *registration) {
 		case i > 0 && !r.stays():
 			v.Find(WatchOnce, "told again", outcome.Bug, []uint64{r.left.seq(), r.events[0].Call, e.Call}, "%s was told at %s that %s is %s, by a watch that its %s had left and that had told at %s: it had to be told once",
 				checkers.ClientName(e.Client), e.CallAt, e.Path, typ, r.left.op.Name, r.events[0].CallAt)
+		case v.muted.hides(r): // what an older watch was not told comes when its client is back, and goes to all at that path
 		case !v.excused(e.Path, typ) && !v.caused(e, typ, r.left.zxid):
 			v.Find(WatchCause, typ.String(), outcome.Bug, []uint64{r.left.seq(), e.Call}, "%s was told at %s that %s is %s, and there had been no such change since its %s left the watch for that; it had to be told nothing",
 				checkers.ClientName(e.Client), e.CallAt, e.Path, typ, r.left.op.Name)

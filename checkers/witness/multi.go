@@ -110,6 +110,11 @@ func (w *replay) unclearMulti(s *step) {
 			n.was, n.changed = n.state, s
 			w.become(n, unclear)
 			n.counted, n.read, n.ephemeral, n.owner, n.maker = false, false, unclear, 0, nil
+		}
+		if p.verb == remove { // another may be in its place
+			n.container, n.number = false, -1
+		}
+		if p.verb != check {
 			w.note(s, n, events[p.verb], true)
 		}
 	}

@@ -54,7 +54,11 @@ func (m *muted) guard(path wire.Path, acl string) {
 
 // has reports whether a watch is excused from telling. It is for the whole run: when the ACL or the mode held is not followed.
 func (m *muted) has(r *registration) bool {
-	return len(m.left[watchAt{r.left.op.Client, r.left.path}]) > 1 || slices.ContainsFunc(m.hidden, func(p wire.Path) bool {
+	return len(m.left[watchAt{r.left.op.Client, r.left.path}]) > 1 || m.hides(r)
+}
+
+func (m *muted) hides(r *registration) bool {
+	return slices.ContainsFunc(m.hidden, func(p wire.Path) bool {
 		return mayBe(r.left.path, p) || r.recursive() && covers(r.left.path, p)
 	})
 }

@@ -35,6 +35,7 @@ type watchers struct {
 	*replay
 	byPath map[wire.Path][]int32 // changes
 	names  map[wire.Path][]int32 // changes of the names below a path
+	muted  *muted
 }
 
 // judgeWatches judges each watch by itself: what it has told, and what it had to.
@@ -42,7 +43,7 @@ func (w *replay) judgeWatches() {
 	if !w.watched || w.lost {
 		return
 	}
-	v := &watchers{w, map[wire.Path][]int32{}, map[wire.Path][]int32{}}
+	v := &watchers{w, map[wire.Path][]int32{}, map[wire.Path][]int32{}, mutedIn(w.evidence.Ops)}
 	for i, c := range w.changes {
 		v.byPath[c.path] = append(v.byPath[c.path], int32(i))
 		if c.typ != wire.NodeDataChanged {
@@ -50,11 +51,11 @@ func (w *replay) judgeWatches() {
 			v.names[parent] = append(v.names[parent], int32(i))
 		}
 	}
-	answers, muted := w.bySession(), mutedIn(w.evidence.Ops)
+	answers := w.bySession()
 	for _, r := range v.registrations() {
 		v.judgeTold(r)
 		v.judgeAway(r)
-		if w.unsure || w.unseen || muted.has(r) {
+		if w.unsure || w.unseen || v.muted.has(r) {
 			continue // it is not known what had to be told
 		}
 		v.judgeDue(r, answers[r.left.session])
