@@ -76,6 +76,12 @@ func changes(facts []history.Fact) []change {
 	var all []change
 	var shown frontier
 	seen := map[id]bool{}
+	add := func(f *history.Fact) {
+		if this := (id{f.Kind, f.Note, f.Zxid}); !seen[this] {
+			seen[this] = true
+			all = append(all, change{f, min(f.Seq, shown.by(f.Zxid))})
+		}
+	}
 	for i := range facts {
 		switch f := &facts[i]; f.Kind {
 		case history.Applied: // what it did itself is in the facts that follow
@@ -83,14 +89,25 @@ func changes(facts []history.Fact) []change {
 		case history.Restored:
 			shown.reach(f.Zxid, f.Seq)
 		case history.NodeCreated, history.NodeDeleted:
-			if this := (id{f.Kind, f.Note, f.Zxid}); !seen[this] {
-				seen[this] = true
-				all = append(all, change{f, min(f.Seq, shown.by(f.Zxid))})
+			add(f)
+		case history.MergedCreated, history.MergedDeleted: // it may be that nobody applies it: see court.addMerged
+			if takenOver(facts, f.Zxid) {
+				add(asApplied(*f))
 			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.Zxid, b.Zxid) })
 	return all
+}
+
+// asApplied is what a server would have said that had applied a merged change.
+func asApplied(f history.Fact) *history.Fact {
+	if f.Kind == history.MergedCreated {
+		f.Kind = history.NodeCreated
+	} else {
+		f.Kind = history.NodeDeleted
+	}
+	return &f
 }
 
 // frontier is how far any server was: an entry for each time that one went beyond all others.
@@ -119,7 +136,7 @@ func (f frontier) by(z wire.Zxid) uint64 {
 func closings(facts []history.Fact) map[wire.Zxid]bool {
 	all := map[wire.Zxid]bool{}
 	for _, f := range facts {
-		if f.Kind == history.SessionClosed {
+		if f.Kind == history.SessionClosed || f.Kind == history.Merged && f.Note == wire.OpCloseSession.String() {
 			all[f.Zxid] = true
 		}
 	}

@@ -47,6 +47,13 @@ func TestLivesOfAPath(t *testing.T) {
 			s.removes(1, "/l", 4)
 		}, []*Ephemeral{life(1, 1, 2, 1, 1), life(2, 3, 4, 3, 9)}},
 
+		{"what is only merged counts as far as a leader takes it over", func(s *story) {
+			s.fact(history.MergedCreated, 1, history.Fact{Zxid: 1, Note: "/l", Session: sessionOf(1)})
+			s.fact(history.MergedDeleted, 1, history.Fact{Zxid: 2, Note: "/l", Session: sessionOf(1)})
+			s.fact(history.MergedCreated, 1, history.Fact{Zxid: 3, Note: "/l", Session: sessionOf(2)})
+			s.fact(history.Established, 2, history.Fact{Zxid: 2, Epoch: 1})
+		}, []*Ephemeral{life(1, 1, 2, 1, 2)}},
+
 		{"a deletion is reported before the creation", func(s *story) {
 			s.restores(1, 1, 0)
 			s.removes(1, "/l", 2)

@@ -75,15 +75,15 @@ func (c *court) add(f *history.Fact) *txn {
 //  3. One of them leads in its place, and sends it the whole as a state.
 func (c *court) addMerged(known map[wire.Zxid]*txn) {
 	for i := range c.evidence.Facts {
-		if f := &c.evidence.Facts[i]; f.Kind == history.Merged && known[f.Zxid] == nil && c.takenOver(f.Zxid) {
+		if f := &c.evidence.Facts[i]; f.Kind == history.Merged && known[f.Zxid] == nil && takenOver(c.evidence.Facts, f.Zxid) {
 			known[f.Zxid] = c.add(f)
 		}
 	}
 }
 
 // takenOver reports whether a leader was established with a history whose last epoch has a transaction.
-func (c *court) takenOver(z wire.Zxid) bool {
-	return slices.ContainsFunc(c.evidence.Facts, func(l history.Fact) bool {
+func takenOver(facts []history.Fact, z wire.Zxid) bool {
+	return slices.ContainsFunc(facts, func(l history.Fact) bool {
 		return l.Kind == history.Established && l.Zxid.Epoch() == z.Epoch() && l.Zxid >= z
 	})
 }
@@ -96,7 +96,7 @@ func (c *court) knowsAll() bool {
 		if f.Kind != history.Restored || f.Zxid == 0 || slices.ContainsFunc(c.txns, func(t *txn) bool { return t.zxid == f.Zxid }) {
 			continue
 		}
-		if c.takenOver(f.Zxid) {
+		if takenOver(c.evidence.Facts, f.Zxid) {
 			c.Undecided(fmt.Sprintf("transaction %s came to all servers within a state, and none has said what it was", f.Zxid))
 			return false
 		}

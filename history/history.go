@@ -94,6 +94,8 @@ const (
 	Restored       FactKind = "restored"        // the tree was replaced, or loaded at start, up to Zxid; Hash is the tree's digest; see FromDisk
 	Merging        FactKind = "state.merging"   // a learner is about to add history to a state that it was sent; Zxid and Hash are of that state
 	Merged         FactKind = "state.merged"    // behind that: as Applied, but of a tree that is not its own until Restored, and it need not be committed
+	MergedCreated  FactKind = "merged.created"  // behind Merged: as NodeCreated
+	MergedDeleted  FactKind = "merged.deleted"  // behind Merged: as NodeDeleted
 	Reconfiguring  FactKind = "reconfiguring"   // leader: proposes the configuration of version Zxid; Note is who belongs to it
 	Configured     FactKind = "configured"      // the configuration of version Zxid is in force, as far as the server knows; Note as above
 	ConfigKept     FactKind = "config.kept"     // that is durable

@@ -212,15 +212,19 @@ func (n *Node) note(txn *tree.Txn, changes []tree.Change) {
 	case wire.OpCloseSession:
 		n.fact(history.Fact{Kind: history.SessionClosed, Zxid: txn.Zxid, Session: txn.Session})
 	}
+	n.noteEphemerals(txn.Zxid, changes, history.NodeCreated, history.NodeDeleted)
+}
+
+func (n *Node) noteEphemerals(z wire.Zxid, changes []tree.Change, created, deleted history.FactKind) {
 	for _, c := range changes {
 		if c.Ephemeral == 0 || c.Type == wire.NodeDataChanged {
 			continue
 		}
-		kind := history.NodeCreated
+		kind := created
 		if c.Type == wire.NodeDeleted {
-			kind = history.NodeDeleted
+			kind = deleted
 		}
-		n.fact(history.Fact{Kind: kind, Zxid: txn.Zxid, Session: c.Ephemeral, Note: string(c.Path)})
+		n.fact(history.Fact{Kind: kind, Zxid: z, Session: c.Ephemeral, Note: string(c.Path)})
 	}
 }
 

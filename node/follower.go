@@ -357,10 +357,11 @@ func (n *Node) completeRestore() {
 	f := n.follower
 	n.fact(history.Fact{Kind: history.Merging, Zxid: f.restore.Last(), Hash: f.restore.Digest()})
 	for ; len(f.staged) > 0 && f.staged[0].Zxid <= f.commitTo; f.staged = f.staged[1:] {
-		f.restore.Apply(&f.staged[0])
+		result := f.restore.Apply(&f.staged[0])
 		merged := n.applied(&f.staged[0])
 		merged.Kind, merged.Hash = history.Merged, f.restore.Digest()
 		n.fact(merged)
+		n.noteEphemerals(merged.Zxid, result.Changes, history.MergedCreated, history.MergedDeleted)
 	}
 }
 

@@ -341,11 +341,14 @@ func (n *nodes) tidied() {
 	for i := range n.Facts {
 		f := &n.Facts[i]
 		path, idle := strings.CutPrefix(f.Note, wire.OpDeleteContainer.String()+" ")
-		if f.Kind != history.Applied || !idle || seen[f.Zxid] || n.steps[wire.Path(path)] == nil {
+		if f.Kind != history.Applied && f.Kind != history.Merged || !idle || seen[f.Zxid] || n.steps[wire.Path(path)] == nil {
 			continue
 		}
 		seen[f.Zxid] = true
 		s := &Step[node]{Does: "the removal by a server", Return: f.Seq, Maybe: true, Do: func(was node) (node, bool) { return node{}, was.There }}
+		if f.Kind == history.Merged { // it is not committed yet, and perhaps nobody will say when
+			s.Return = checkers.Endless
+		}
 		n.add(wire.Path(path), s, false)
 	}
 }
