@@ -8,7 +8,7 @@ import (
 )
 
 // Barrier judges gates: operations "shut", "open" and "pass".
-func Barrier() *Model[bool] {
+func Barrier() *Model {
 	return New(gateRule, split(false, func(e *checkers.Evidence, op *history.Op) []*Step[bool] {
 		switch do := gate[op.Name]; {
 		case do == nil || op.Status == history.Fail:
@@ -37,7 +37,7 @@ type round struct {
 // DoubleBarrier judges what all begin together and end together: operations "enter" and "leave", of which Value is the
 // round, and Version how many must be there. No single moment explains either. Who enters arrives, and passes when the
 // round has begun; who leaves departs, and is gone at a moment at which nobody is there.
-func DoubleBarrier() *Model[round] {
+func DoubleBarrier() *Model {
 	return New(phaseRule, func(e *checkers.Evidence) (all []*Object[round]) {
 		type name struct {
 			path  string

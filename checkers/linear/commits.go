@@ -20,7 +20,7 @@ const (
 // Commit judges transactions: operations "commit" of a site that can, and "abort" of one that cannot. Value is how many
 // sites there are, and Text is "committed" if that is what it was told. Each votes, and learns a decision: two effects.
 // Anybody may decide to abort, because it waits no longer; to commit, only when all have voted for it.
-func Commit() *Model[transaction] {
+func Commit() *Model {
 	return New(commitRule, split(transaction{}, func(_ *checkers.Evidence, op *history.Op) (all []*Step[transaction]) {
 		if op.Name != "commit" && op.Name != "abort" {
 			return nil

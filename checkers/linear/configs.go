@@ -14,7 +14,7 @@ type publication struct{ ID, Entries int64 }
 
 // Config judges configurations: operations "publish" (Value is the publication, and Version how many entries it has) and
 // "read" (Text is of which publication each entry is).
-func Config() *Model[past[publication]] {
+func Config() *Model {
 	return New(configRule, func(e *checkers.Evidence) (all []*Object[past[publication]]) {
 		sessions := callsOf(e)
 		names, about := subjects(e)

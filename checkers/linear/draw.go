@@ -15,9 +15,9 @@ import (
 
 // Draw writes a page for a browser: what happened to the object with a name, and the longest orders that were found. The
 // page of a history without an order is not the same each time: Porcupine looks into a map.
-func (m *Model[S]) Draw(w io.Writer, l *history.Log, name string) error {
+func (m *Model) Draw(w io.Writer, l *history.Log, name string) error {
 	objects, err := m.objects(l)
-	i := slices.IndexFunc(objects, func(o *Object[S]) bool { return o.Name == name })
+	i := slices.IndexFunc(objects, func(o *anyObject) bool { return o.Name == name })
 	switch {
 	case err != nil:
 		return fmt.Errorf("linear: draw %s: %w", name, err)
@@ -29,7 +29,7 @@ func (m *Model[S]) Draw(w io.Writer, l *history.Log, name string) error {
 	return objects[i].draw(w, nil)
 }
 
-func (m *Model[S]) objects(l *history.Log) (all []*Object[S], err error) {
+func (m *Model) objects(l *history.Log) (all []*anyObject, err error) {
 	valid := false
 	gathered := checkers.New(m.Name(), nil, func(e *checkers.Evidence, _ *checkers.Result) { all, valid = m.read(e), true }).Check(l)
 	if !valid {
@@ -39,9 +39,9 @@ func (m *Model[S]) objects(l *history.Log) (all []*Object[S], err error) {
 }
 
 // draw escapes states alone: Porcupine's page takes them for markup, and all else for text.
-func (o *Object[S]) draw(w io.Writer, notes []Annotation) error {
+func (o *anyObject) draw(w io.Writer, notes []Annotation) error {
 	model, left := modelFrom(o.Initial), stepBudget
-	model.DescribeOperation = func(input, _ any) string { return input.(*Step[S]).tell(o.Name) }
+	model.DescribeOperation = func(input, _ any) string { return input.(*anyStep).tell(o.Name) }
 	model.DescribeState = func(state any) string { return html.EscapeString(show(state)) }
 	steps := o.inOrder()
 	_, info := porcupine.CheckOperationsVerbose(limited(model, &left, len(o.Steps)), operations(steps), 0)

@@ -52,7 +52,7 @@ func (x Exhibit) rank() []int {
 
 var verdicts = [...]outcome.Verdict{ordered: outcome.Pass, unordered: outcome.Fail, exhausted: outcome.Unknown}
 
-func (m *Model[S]) exhibits(l *history.Log, evidence []uint64) (all []Exhibit) {
+func (m *Model) exhibits(l *history.Log, evidence []uint64) (all []Exhibit) {
 	objects, _ := m.objects(l) // a log that is not valid has none
 	for _, o := range objects {
 		if told, _ := o.count(); told == 0 || len(o.Steps) > mostSteps {

@@ -32,7 +32,7 @@ type kind[S comparable] struct {
 }
 
 // model returns the model of a kind.
-func (k kind[S]) model() *Model[S] {
+func (k kind[S]) model() *Model {
 	if k.end == nil {
 		k.end = k.release
 	}

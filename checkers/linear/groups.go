@@ -11,7 +11,7 @@ import (
 
 // Group judges who is said to be in a group: who joins it acquires it, and who leaves releases it. Operations "see" are
 // views, whose text is the names of the members, which are those of the clients.
-func Group() *Model[past[set]] {
+func Group() *Model {
 	return New(groupRule, func(e *checkers.Evidence) (all []*Object[past[set]]) {
 		closing, closed := sessionEnds(e)
 		names, about := subjects(e)

@@ -27,8 +27,32 @@ type Step[S comparable] struct {
 	Maybe bool
 }
 
+// anyObject and anyStep are those without the type of their state, as Porcupine wants them. So the search is
+// compiled once, and not for each model in each package that names one, which the first hunt would wait for.
+type (
+	anyObject struct {
+		Name    string
+		Initial any
+		Steps   []*anyStep
+	}
+	anyStep Step[any]
+)
+
+func erased[S comparable](o *Object[S]) *anyObject {
+	steps := make([]*anyStep, len(o.Steps))
+	for i, s := range o.Steps {
+		steps[i] = &anyStep{s.Does, s.Op, s.Call, s.Return, func(state any) (any, bool) {
+			if next, possible := s.Do(state.(S)); possible {
+				return next, true
+			}
+			return nil, false
+		}, s.Maybe}
+	}
+	return &anyObject{o.Name, o.Initial, steps}
+}
+
 // after is the state behind a step.
-func (s *Step[S]) after(state S) (S, bool) {
+func (s *anyStep) after(state any) (any, bool) {
 	if next, possible := s.Do(state); possible {
 		return next, true
 	}
@@ -36,34 +60,39 @@ func (s *Step[S]) after(state S) (S, bool) {
 }
 
 // Model is a checker that judges one kind of object by one rule.
-type Model[S comparable] struct {
+type Model struct {
 	checkers.Checker
 	rule checkers.Rule
-	read func(e *checkers.Evidence) []*Object[S]
+	read func(e *checkers.Evidence) []*anyObject
 }
 
 // New returns a model: read makes objects of the evidence. The rule is broken where no order of an object's
 // steps respects both the object and real time.
-func New[S comparable](rule checkers.Rule, read func(e *checkers.Evidence) []*Object[S]) *Model[S] {
-	return within(stepBudget, rule, read)
+func New[S comparable](rule checkers.Rule, read func(e *checkers.Evidence) []*Object[S]) *Model {
+	return within(stepBudget, rule, func(e *checkers.Evidence) (all []*anyObject) {
+		for _, o := range read(e) {
+			all = append(all, erased(o))
+		}
+		return all
+	})
 }
 
-func within[S comparable](budget int, rule checkers.Rule, read func(e *checkers.Evidence) []*Object[S]) *Model[S] {
-	return &Model[S]{rule: rule, read: read, Checker: checkers.New(rule.Checker, []checkers.Rule{rule}, func(e *checkers.Evidence, r *checkers.Result) {
+func within(budget int, rule checkers.Rule, read func(e *checkers.Evidence) []*anyObject) *Model {
+	return &Model{rule: rule, read: read, Checker: checkers.New(rule.Checker, []checkers.Rule{rule}, func(e *checkers.Evidence, r *checkers.Result) {
 		for _, o := range read(e) {
 			told, overlaps := o.count()
 			r.Examined(told)
 			r.Threat(rule.Threat, overlaps)
-			(&trial[S]{r, o, rule.ID, budget}).judge()
+			(&trial{r, o, rule.ID, budget}).judge()
 		}
 	})}
 }
 
 // Within is the model with another budget for each search, in steps: who judges many runs has less time for each.
-func (m *Model[S]) Within(steps int) checkers.Checker { return within(steps, m.rule, m.read) }
+func (m *Model) Within(steps int) checkers.Checker { return within(steps, m.rule, m.read) }
 
 // count returns of how many steps somebody was told, and how many began while another went on.
-func (o *Object[S]) count() (told, overlaps int) {
+func (o *anyObject) count() (told, overlaps int) {
 	busy := uint64(0)
 	for _, s := range o.inOrder() {
 		if s.Op != nil && !s.Maybe {

@@ -25,10 +25,10 @@ func (h held) evict() (held, bool) { return held{0, h.Newest}, h.By != 0 }
 func always(*history.Op) bool { return true }
 
 // Lock judges locks whose grants have tokens: checkers.Lock, by the engine of all models.
-func Lock() *Model[held] { return locks(lockRule).model() }
+func Lock() *Model { return locks(lockRule).model() }
 
 // HandedLock is Lock for a recipe that hands out what is locked: who gets something has not asked for it.
-func HandedLock() *Model[held] {
+func HandedLock() *Model {
 	k := locks(lockRule)
 	k.handed = true
 	return k.model()
@@ -52,7 +52,7 @@ type deep struct {
 
 // Reentrant judges re-entrant locks. An inner grant has the token of the outer one, and is released as it is;
 // or it has none, and then its release is not in the evidence either.
-func Reentrant() *Model[deep] {
+func Reentrant() *Model {
 	return kind[deep]{
 		rule: reentrantRule,
 		acquire: func(s deep, op *history.Op) (deep, bool) {
@@ -90,7 +90,7 @@ type reading struct {
 }
 
 // ReadWrite judges read-write locks. Who has written and goes on as a reader keeps its token.
-func ReadWrite() *Model[reading] {
+func ReadWrite() *Model {
 	return kind[reading]{
 		rule: rwRule,
 		acquire: func(s reading, op *history.Op) (reading, bool) {
@@ -112,7 +112,7 @@ func ReadWrite() *Model[reading] {
 }
 
 // Semaphore judges semaphores with a number of permits.
-func Semaphore(permits int) *Model[set] {
+func Semaphore(permits int) *Model {
 	return kind[set]{
 		rule: permitsRule,
 		acquire: func(s set, op *history.Op) (set, bool) {
@@ -131,7 +131,7 @@ type reign struct {
 }
 
 // Election judges elections, what leaders count, and what is said of who leads.
-func Election() *Model[reign] {
+func Election() *Model {
 	return kind[reign]{
 		rule:    electionRule,
 		acquire: func(s reign, op *history.Op) (reign, bool) { return s.lead(op.Token, false) },

@@ -25,10 +25,10 @@ const anySession wire.SessionID = -1
 
 // Node judges the calls of clients, node by node: updates have one order that respects real time, and reads may be of the
 // past. Whether several nodes of a multi changed together is for others to judge.
-func Node() *Model[past[node]] { return OldNode(0) }
+func Node() *Model { return OldNode(0) }
 
 // OldNode is Node for a service whose nodes are born old: the first change of each leads to the version behind first.
-func OldNode(first int32) *Model[past[node]] {
+func OldNode(first int32) *Model {
 	return New(nodeRule, func(e *checkers.Evidence) (all []*Object[past[node]]) {
 		n := newNodes(e, first)
 		n.read()

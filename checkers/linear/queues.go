@@ -105,13 +105,13 @@ func (w waiting) first(place int64) bool {
 }
 
 // PriorityQueue judges queues that give what has the smallest rank.
-func PriorityQueue() *Model[waiting] { return ranked(false) }
+func PriorityQueue() *Model { return ranked(false) }
 
 // RelaxedPriorityQueue judges those in which who takes has looked some time before, and does not look again: what has come
 // since is passed.
-func RelaxedPriorityQueue() *Model[waiting] { return ranked(true) }
+func RelaxedPriorityQueue() *Model { return ranked(true) }
 
-func ranked(relaxed bool) *Model[waiting] {
+func ranked(relaxed bool) *Model {
 	rule := priorityRule
 	if relaxed {
 		rule = relaxedRule

@@ -25,7 +25,7 @@ const (
 )
 
 // search asks Porcupine for an order that begins in a state.
-func search[S comparable](from S, steps []*Step[S], budget int) answer {
+func search(from any, steps []*anyStep, budget int) answer {
 	model, left := modelFrom(from), budget
 	switch legal := porcupine.CheckOperations(limited(model, &left, len(steps)), operations(steps)); {
 	case left < 0:
@@ -37,11 +37,11 @@ func search[S comparable](from S, steps []*Step[S], budget int) answer {
 }
 
 // modelFrom is an object as Porcupine knows it.
-func modelFrom[S comparable](from S) porcupine.Model {
+func modelFrom(from any) porcupine.Model {
 	return porcupine.Model{
 		Init: func() any { return from },
 		Step: func(state, input, _ any) (bool, any) {
-			next, possible := input.(*Step[S]).after(state.(S))
+			next, possible := input.(*anyStep).after(state)
 			return possible, next
 		},
 	}
@@ -67,7 +67,7 @@ func limited(pure porcupine.Model, left *int, length int) porcupine.Model {
 	return model
 }
 
-func operations[S comparable](steps []*Step[S]) []porcupine.Operation {
+func operations(steps []*anyStep) []porcupine.Operation {
 	all := make([]porcupine.Operation, len(steps))
 	for i, s := range steps {
 		all[i] = porcupine.Operation{Input: s, Call: int64(s.Call), Return: int64(min(s.Return, math.MaxInt64))}
@@ -79,13 +79,13 @@ func operations[S comparable](steps []*Step[S]) []porcupine.Operation {
 }
 
 // inOrder returns the steps in the order of their calls.
-func (o *Object[S]) inOrder() []*Step[S] {
-	return slices.SortedStableFunc(slices.Values(o.Steps), func(a, b *Step[S]) int { return cmp.Compare(a.Call, b.Call) })
+func (o *anyObject) inOrder() []*anyStep {
+	return slices.SortedStableFunc(slices.Values(o.Steps), func(a, b *anyStep) int { return cmp.Compare(a.Call, b.Call) })
 }
 
 // untilQuiet returns how many of the steps one search gets: all, or those before a moment at which none was
 // under way. It is 0 if there is no such moment among as many as a search can take.
-func untilQuiet[S comparable](steps []*Step[S], most int) (n int) {
+func untilQuiet(steps []*anyStep, most int) (n int) {
 	if len(steps) <= most {
 		return len(steps)
 	}
@@ -104,14 +104,14 @@ const mostEnds = 100
 
 // ends returns every state that some order of the steps leads to. A last step asks for another one than those
 // that are known, until there is none.
-func ends[S comparable](from S, steps []*Step[S], budget int) (all []S, a answer) {
+func ends(from any, steps []*anyStep, budget int) (all []any, a answer) {
 	quiet := uint64(0)
 	for _, s := range steps {
 		quiet = max(quiet, s.Return)
 	}
 	for len(all) < mostEnds {
-		var end S
-		last := &Step[S]{Call: quiet + 1, Return: quiet + 2, Do: func(s S) (S, bool) {
+		var end any
+		last := &anyStep{Call: quiet + 1, Return: quiet + 2, Do: func(s any) (any, bool) {
 			end = s
 			return s, !slices.Contains(all, s)
 		}}

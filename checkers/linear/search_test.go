@@ -27,7 +27,7 @@ func blindly(call, ret uint64, delta int64) *Step[int64] {
 // judgeObject judges an object that no log has made.
 func judgeObject(budget int, o *Object[int64]) outcome.Check {
 	s := &story{}
-	return within(budget, counterRule, func(*checkers.Evidence) []*Object[int64] { return []*Object[int64]{o} }).Check(&s.Log)
+	return New(counterRule, func(*checkers.Evidence) []*Object[int64] { return []*Object[int64]{o} }).Within(budget).Check(&s.Log)
 }
 
 func TestASearchEndsWithItsBudget(t *testing.T) {
@@ -61,11 +61,11 @@ func TestLongHistoriesAreCut(t *testing.T) {
 		return append(steps, add(1_000_000, 1_000_001, 0, last))
 	}
 	for last, want := range map[int64]answer{mostSteps + 1: ordered, mostSteps + 2: ordered, mostSteps + 3: unordered} {
-		s := trial[int64]{Object: adding(), budget: stepBudget}
-		steps := long(last)
+		s := trial{anyObject: erased(adding()), budget: stepBudget}
+		steps := erased(adding(long(last)...)).Steps
 		n := untilQuiet(steps, mostSteps)
 		require.Equal(t, mostSteps, n)
-		middle, a := s.through([]int64{0}, steps[:n], true)
+		middle, a := s.through([]any{int64(0)}, steps[:n], true)
 		require.Equal(t, ordered, a)
 		require.ElementsMatch(t, []int64{mostSteps - 2 + 1, mostSteps - 2 + 2}, middle)
 		_, a = s.through(middle, steps[n:], false)

@@ -12,10 +12,10 @@ import (
 // Subtree judges what Node does, and takes all nodes below one child of the root together: a node is made below one that is
 // there and is not ephemeral, and goes only without children; a multi changes its nodes at one moment; and lists of
 // children are answers, too. There is more to search then, so that Node comes to an end where this may not.
-func Subtree() *Model[past[subtree]] { return OldSubtree(0) }
+func Subtree() *Model { return OldSubtree(0) }
 
 // OldSubtree is to Subtree what OldNode is to Node.
-func OldSubtree(first int32) *Model[past[subtree]] {
+func OldSubtree(first int32) *Model {
 	return New(nodeRule, func(e *checkers.Evidence) (all []*Object[past[subtree]]) {
 		n := newNodes(e, first)
 		for i := range e.Ops {

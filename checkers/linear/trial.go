@@ -14,20 +14,20 @@ import (
 )
 
 // trial judges one object.
-type trial[S comparable] struct {
+type trial struct {
 	*checkers.Result
-	*Object[S]
+	*anyObject
 	rule   string
 	budget int
 }
 
 // judge goes from one quiet moment to the next, with every state that the object may have there.
-func (t *trial[S]) judge() {
+func (t *trial) judge() {
 	if err := t.malformed(); err != nil {
 		t.Undecided(err.Error())
 		return
 	}
-	from := []S{t.Initial}
+	from := []any{t.Initial}
 	for rest := t.inOrder(); len(rest) > 0; {
 		n := untilQuiet(rest, mostSteps)
 		if n == 0 {
@@ -51,7 +51,7 @@ func (t *trial[S]) judge() {
 
 // malformed says what is wrong with a step that no object can have seen. Porcupine would say something of it
 // all the same.
-func (t *trial[S]) malformed() error {
+func (t *trial) malformed() error {
 	for _, s := range t.Steps {
 		if s.Return < s.Call {
 			return fmt.Errorf("linear: %s on %s returns at %d, before its call at %d", s.Does, t.Name, s.Return, s.Call)
@@ -62,10 +62,10 @@ func (t *trial[S]) malformed() error {
 
 // through looks for an order from any of several states. The states that it may lead to are looked for only if
 // something comes behind.
-func (t *trial[S]) through(from []S, steps []*Step[S], goesOn bool) (to []S, a answer) {
+func (t *trial) through(from []any, steps []*anyStep, goesOn bool) (to []any, a answer) {
 	a = unordered
 	for _, s := range from {
-		var ended []S
+		var ended []any
 		var this answer
 		if goesOn {
 			ended, this = ends(s, steps, t.budget)
@@ -89,10 +89,10 @@ func (t *trial[S]) through(from []S, steps []*Step[S], goesOn bool) (to []S, a a
 
 // blame reports the step whose return makes the history impossible: until then an order existed. A
 // prefix of a possible history is possible, so bisection finds it. Of an operation with several effects it is the last.
-func (t *trial[S]) blame(from []S, steps []*Step[S]) {
-	told := slices.DeleteFunc(slices.Clone(steps), func(s *Step[S]) bool { return s.Maybe })
+func (t *trial) blame(from []any, steps []*anyStep) {
+	told := slices.DeleteFunc(slices.Clone(steps), func(s *anyStep) bool { return s.Maybe })
 	slices.Reverse(told)
-	slices.SortStableFunc(told, func(a, b *Step[S]) int { return cmp.Compare(a.Return, b.Return) })
+	slices.SortStableFunc(told, func(a, b *anyStep) int { return cmp.Compare(a.Return, b.Return) })
 	i := sort.Search(len(told)-1, func(i int) bool {
 		_, a := t.through(from, until(steps, told[i].Return), false)
 		return a == unordered
@@ -107,7 +107,7 @@ func (t *trial[S]) blame(from []S, steps []*Step[S]) {
 }
 
 // until is the history as it was at a position: of what had not returned, the outcome is open.
-func until[S comparable](steps []*Step[S], position uint64) (all []*Step[S]) {
+func until(steps []*anyStep, position uint64) (all []*anyStep) {
 	for _, s := range steps {
 		switch {
 		case s.Call > position:
@@ -124,8 +124,8 @@ func until[S comparable](steps []*Step[S], position uint64) (all []*Step[S]) {
 
 // before returns the last step that changed something, in one order of what had happened when a step
 // returned, without that step, and what the state is then.
-func (t *trial[S]) before(from []S, steps []*Step[S], without *Step[S]) (last *Step[S], state S) {
-	rest := slices.DeleteFunc(until(steps, without.Return), func(s *Step[S]) bool { return s == without || s.Maybe && s.Return == checkers.Endless })
+func (t *trial) before(from []any, steps []*anyStep, without *anyStep) (last *anyStep, state any) {
+	rest := slices.DeleteFunc(until(steps, without.Return), func(s *anyStep) bool { return s == without || s.Maybe && s.Return == checkers.Endless })
 	for _, s := range from {
 		if len(rest) == 0 || search(s, rest, t.budget) != ordered {
 			continue
@@ -133,7 +133,7 @@ func (t *trial[S]) before(from []S, steps []*Step[S], without *Step[S]) (last *S
 		_, info := porcupine.CheckOperationsVerbose(modelFrom(s), operations(rest), 0)
 		state = s
 		for _, op := range info.PartialLinearizationsOperations()[0][0] {
-			step := op.Input.(*Step[S])
+			step := op.Input.(*anyStep)
 			next, _ := step.after(state)
 			if next != state {
 				last = step
@@ -146,7 +146,7 @@ func (t *trial[S]) before(from []S, steps []*Step[S], without *Step[S]) (last *S
 }
 
 // position is where the log has what a step is of.
-func (s *Step[S]) position() uint64 {
+func (s *anyStep) position() uint64 {
 	if s.Op != nil {
 		return s.Op.Call
 	}
@@ -154,7 +154,7 @@ func (s *Step[S]) position() uint64 {
 }
 
 // tell describes a step to people.
-func (s *Step[S]) tell(on string) string {
+func (s *anyStep) tell(on string) string {
 	if s.Op == nil {
 		return s.Does
 	}

@@ -10,7 +10,7 @@ import (
 
 // Counter judges numbers that many add to: operations "add" (Value is what was added, and Version the sum that was
 // answered) and "sum".
-func Counter() *Model[int64] {
+func Counter() *Model {
 	return New(counterRule, each(0, func(op *history.Op) func(int64) (int64, bool) {
 		switch op.Name {
 		case "add":
@@ -26,7 +26,7 @@ func Counter() *Model[int64] {
 
 // Sequencer judges what gives numbers: operations "next". How many smaller ones were given says where in the order a
 // number belongs, so that the search has nothing to try.
-func Sequencer() *Model[int] {
+func Sequencer() *Model {
 	return New(numbersRule, func(e *checkers.Evidence) (all []*Object[int]) {
 		names, about := subjects(e)
 		for _, name := range names {
@@ -61,7 +61,7 @@ func (e edition) is(at int64) bool { return at == e.At && !e.Unknown || at > e.A
 
 // Value judges values that are replaced if nobody else has meanwhile: operations "get" (Token is the edition) and
 // "set" (Token is the edition that was to be replaced). Every change writes another value.
-func Value() *Model[edition] {
+func Value() *Model {
 	return New(valueRule, each(edition{Unknown: true, At: -1}, func(op *history.Op) func(edition) (edition, bool) {
 		switch op.Name {
 		case "get":
@@ -80,7 +80,7 @@ func Value() *Model[edition] {
 // Rendezvous judges what is filled in once: operations "fill" and "meet", whose Value is what was filled in. To fill in
 // the same again is no mistake. Who was cut off while it filled something in, and is told then that all is over, may have
 // been met before: recipes.ErrNobody does not say that nothing was filled in.
-func Rendezvous() *Model[int64] {
+func Rendezvous() *Model {
 	return New(meetingRule, split(0, func(e *checkers.Evidence, op *history.Op) []*Step[int64] {
 		do := meeting(op)
 		if do == nil || op.Status == history.Fail && (op.Name != "fill" || !e.CutOff(op.Client, op.Call, op.Return)) {
