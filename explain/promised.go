@@ -25,6 +25,7 @@ var ofRuns = []Named{
 	{"guest-panic", "A program under test does not panic."},
 	{"program-panic", "A program under test does not panic."},
 	{"program-stuck", "A program ends when all faults are over and some time has passed."},
+	{"test-failed", "What a test asserts holds in every run."},
 	{"worker-crashed", "A program under test does not take its process down."},
 	{"worker-hung", "A program under test does not take its process down."},
 }

@@ -98,7 +98,7 @@ func (h *hunt) admitAcceptances() {
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) && c.Name() != stuckRule.Checker })
 	for _, a := range h.accepted {
 		rule, _, _ := strings.Cut(a.rule, ": ") // which a signature begins with
-		if !foreign && !a.standing && !card.Claims(rule) && rule != stuckRule.ID {
+		if !foreign && !a.standing && !card.Claims(rule) && rule != stuckRule.ID && rule != failedRule {
 			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
 		}
 	}

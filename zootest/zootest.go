@@ -73,7 +73,8 @@ func (w World) orDefault() World {
 // Plans that failed before and were kept under testdata/zoobreak are run first.
 //
 // The program must return soon once p.Running() is false, which it is when all faults are over: one that
-// then waits for ever, as for a lock that nobody holds, is a finding as well.
+// then waits for ever, as for a lock that nobody holds, is a finding as well. So is a run in which it fails
+// the test, by t.Error, t.Fatal or a library of assertions.
 //
 // Runs happen in child processes, which execute the test function up to this call; do
 // nothing before it that must not happen more than once, and call it once in a test or subtest. Tests that hunt in parallel take turns. At least a tenth of
@@ -138,7 +139,9 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 // serve is this test as a worker; it does not return.
 func serve(t *testing.T, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
-	err := worker.Serve(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil })
+	a := &assertions{t: t, read: map[int]int{}}
+	a.unread() // what was logged before the hunt is of no run
+	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
 	if err != nil {
 		t.Log(err)
 		os.Exit(1)
@@ -161,6 +164,9 @@ type hunt struct {
 // admit fails the test if what is asked for cannot be.
 func (h *hunt) admit() {
 	h.t.Helper()
+	if h.t.Failed() {
+		h.t.Fatal("zootest: nothing is hunted: the test has failed already, and would in every run")
+	}
 	if err := h.scenario.Draw(1).Validate(); err != nil {
 		h.t.Fatalf("zootest: the world is impossible: %v", err)
 	}

@@ -256,11 +256,16 @@ func lost(q Request, c *child) *outcome.Outcome {
 		Message:   "the process that ran this plan " + what + ": " + why,
 		Quote:     "A program under test does not take its process down.",
 	}
-	check := outcome.Check{Name: "worker", Examined: 1, Findings: []outcome.Finding{f}}
-	check.Settle()
-	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{check}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
+	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
 	o.Settle(0)
 	return o
+}
+
+// failedCheck is the check that has found this, and looked at nothing else.
+func failedCheck(f outcome.Finding) outcome.Check {
+	check := outcome.Check{Name: f.Checker, Examined: 1, Findings: []outcome.Finding{f}}
+	check.Settle()
+	return check
 }
 
 // label names the seed that the request's plan is of.

@@ -61,6 +61,22 @@ type answer struct {
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
 func Serve(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, error)) error {
+	return ServeMonitored(in, out, find, func() *outcome.Finding { return nil })
+}
+
+// A Monitor says what has gone wrong in the worker's own process, where no checker looks, or nil. It is asked when a run
+// is judged, and again when its guests are wound down. What it finds cannot be undone, so the worker runs no other.
+type Monitor func() *outcome.Finding
+
+// judge puts what it finds before what the checkers have found, which may well come of it.
+func (m Monitor) judge(out *outcome.Outcome) {
+	if f := m(); f != nil {
+		out.Checks = slices.Insert(out.Checks, 0, failedCheck(*f))
+	}
+}
+
+// ServeMonitored is Serve with a monitor.
+func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, error), monitor Monitor) error {
 	requests, answers := json.NewDecoder(in), json.NewEncoder(out)
 	find = once(find)
 	for {
@@ -71,7 +87,7 @@ func Serve(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, 
 			}
 			return fmt.Errorf("worker: bad request: %w", err)
 		}
-		if clean := serveOne(q, answers, find); !clean {
+		if clean := serveOne(q, answers, find, monitor); !clean || monitor() != nil {
 			return nil
 		}
 		if err := answers.Encode(answer{Ready: true}); err != nil {
@@ -95,7 +111,7 @@ func once(find func(string) (*scenarios.Scenario, error)) func(string) (*scenari
 }
 
 // serveOne runs one plan and reports whether this process may run another.
-func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Scenario, error)) (clean bool) {
+func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor) (clean bool) {
 	s, err := find(q.Scenario)
 	var plan *scenarios.Plan
 	if err == nil {
@@ -132,6 +148,7 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		cost.Records, cost.Checks = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
 		q.opinion().Second(s, p, log, out)
 		cost.Second = judging.lap()
+		monitor.judge(out)
 	}
 	o := scenarios.Options{History: q.History, Trace: q.Trace, Until: q.Until, Look: q.Look, Asked: asked, Second: second, Judged: tell}
 	o.Ended = func() { judging.lap() }

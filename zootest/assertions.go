@@ -1,0 +1,80 @@
+package zootest
+
+import (
+	"cmp"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
+)
+
+// failedRule is broken by a run in which t.Error, t.Fatal or the like is called.
+const failedRule = "test-failed"
+
+// assertions watches the test of a worker, whose result and log nobody else sees.
+//
+// Package testing lets nobody read a log, or get at the test above a subtest, whose t a program may use as well. Both are read by
+// reflection; should the fields get other names, a failure of the test itself is still found, without its words.
+type assertions struct {
+	t    *testing.T
+	read map[int]int // how much of each log is of earlier runs, by the place in lineage
+}
+
+// monitor implements worker.Monitor.
+func (a *assertions) monitor() *outcome.Finding {
+	log := a.unread()
+	if !a.failed() {
+		return nil
+	}
+	return &outcome.Finding{
+		Checker: "test", Rule: failedRule, Class: outcome.Bug,
+		Signature: failedRule + ": an assertion does not hold", // the log does not say which of its entries is the failure
+		Message:   cmp.Or(firstOfEachLine(log), "the test was marked as failed, without a message"),
+		Quote:     "What a test asserts holds in every run.",
+	}
+}
+
+func (a *assertions) failed() bool {
+	return a.t.Failed() || slices.ContainsFunc(lineage(a.t), func(test reflect.Value) bool {
+		failed := test.FieldByName("failed")
+		return failed.Kind() == reflect.Bool && failed.Bool()
+	})
+}
+
+// unread returns what was logged since it was last called.
+func (a *assertions) unread() (log string) {
+	for i, test := range lineage(a.t) {
+		if output := test.FieldByName("output"); output.IsValid() && output.Type() == reflect.TypeFor[[]byte]() {
+			log += string(output.Bytes()[a.read[i]:])
+			a.read[i] = output.Len()
+		}
+	}
+	return log
+}
+
+// lineage returns a test and those that it is a subtest of.
+func lineage(t *testing.T) (tests []reflect.Value) {
+	for p := reflect.ValueOf(t); p.Kind() == reflect.Pointer && !p.IsNil(); p = p.Elem().FieldByName("parent") {
+		tests = append(tests, p.Elem())
+	}
+	return tests
+}
+
+// logEntry is the line of source that has logged, and its text, whose further lines are indented twice.
+var logEntry = regexp.MustCompile(`(?m)^ {4}(\S.*?:\d+): .*(?:\n {8}.*)*`)
+
+// firstOfEachLine makes one line of a log. An assertion in a loop, or in every client, is told once.
+func firstOfEachLine(log string) string {
+	var entries []string
+	told := map[string]bool{}
+	for _, m := range logEntry.FindAllStringSubmatch(log, -1) {
+		if entry, line := m[0], m[1]; !told[line] {
+			told[line] = true
+			entries = append(entries, strings.Join(strings.Fields(entry), " "))
+		}
+	}
+	return strings.Join(entries, "; ")
+}

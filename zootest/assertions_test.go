@@ -1,0 +1,65 @@
+package zootest
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
+)
+
+func init() {
+	after := func(assert func()) func(*Process) {
+		return func(p *Process) { alone(p); assert() }
+	}
+	victims = append(victims, []testing.InternalTest{
+		{Name: "Asserting", F: func(t *testing.T) {
+			t.Log("of no run")
+			Hunt(t, small, after(func() { t.Errorf("%d is not %d", 41, 42) }))
+		}},
+		{Name: "Requiring", F: func(outer *testing.T) {
+			outer.Run("inner", func(t *testing.T) { Hunt(t, small, after(func() { require.Fail(outer, "out of luck") })) })
+		}},
+		{Name: "Once", F: func(t *testing.T) {
+			Hunt(t, small, after(func() {
+				if os.Mkdir("failed", 0o777) == nil {
+					t.Fail()
+				}
+			}), Accept(failedRule, "known"))
+		}},
+		{Name: "Doomed", F: func(t *testing.T) { t.Fail(); Hunt(t, small, alone) }},
+	}...)
+}
+
+// What a program asserts, in a worker, is a finding like others.
+func TestAFailedAssertionIsAFinding(t *testing.T) {
+	slowtest.Mark(t)
+	for name, says := range map[string]string{
+		"Asserting": `41 is not 42\n`,
+		"Requiring": `Error Trace: .* Error: out of luck`,
+	} {
+		dir := t.TempDir()
+		passed, output := victim(t, dir, "^"+name+"$", "-zoobreak.seeds=1..1")
+		require.False(t, passed, output)
+		require.Regexp(t, `test-failed \[bug\]: assertions_test\.go:\d+: `+says, output)
+		require.Regexp(t, `(?s)to 0 faults.*replayed 20 of 20`, output)
+		require.Len(t, files(t, filepath.Join(dir, kept, name+"-*.json")), 1)
+	}
+}
+
+// A test that has failed stays so, which is not the fault of the runs that come later.
+func TestAFailureIsOfOneRun(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8")
+	require.True(t, passed, output)
+	require.Contains(t, output, "Accepted for nothing: test-failed", "the one that fails is a run for the canary")
+
+	_, output = victim(t, t.TempDir(), "^Doomed$")
+	require.Contains(t, output, "nothing is hunted: the test has failed already")
+}
+
+func TestALogInOneLine(t *testing.T) {
+	log := "    a_test.go:7: first\n        \tgoes on: 1: 2\n    a_test.go:9: other\n    a_test.go:7: again\n"
+	require.Equal(t, "a_test.go:7: first goes on: 1: 2; a_test.go:9: other", firstOfEachLine(log))
+}
