@@ -35,6 +35,8 @@ func (h *hunt) demand(ctx context.Context) {
 		h.t.Fatalf("zootest: %v", err)
 	case len(found) > 0:
 		h.fail(found)
+	case ctx.Err() != nil:
+		h.t.Errorf("%szootest: %q is expected, and was not seen so far: %s", cutShort(ctx, summary), h.expected, noTime())
 	default:
 		h.t.Errorf("zootest: %q is expected, and none of %d runs shows it. If that is because it was mended, take the Expect out.", h.expected, summary.Runs)
 	}

@@ -150,6 +150,11 @@ func demandExact(t *testing.T, s *scenarios.Scenario) {
 	}
 }
 
+// timeout is what go test allows all tests together, if they have a deadline.
+func timeout() time.Duration {
+	return flag.Lookup("test.timeout").Value.(flag.Getter).Get().(time.Duration)
+}
+
 // out returns the directory for reports.
 func out(t *testing.T) string {
 	kept, can := any(t).(interface{ ArtifactDir() string }) // from Go 1.26 on

@@ -105,6 +105,16 @@ func TestTheDeadlineIsKept(t *testing.T) {
 	require.NotContains(t, output, "panic: test timed out")
 }
 
+// What is kept in reserve is of the whole timeout, and not for the next hunt to take.
+func TestAHuntWithoutTimeFails(t *testing.T) {
+	slowtest.Mark(t)
+	passed, output := victim(t, t.TempDir(), "^Together$", "-zoobreak.seeds=1..1000000", "-test.timeout=2s")
+	require.False(t, passed, output)
+	require.Contains(t, output, "nothing was run: the -timeout of 2s, which is for all tests of the package, is nearly used up")
+	require.NotContains(t, output, "Does the program call")
+	require.NotContains(t, output, "panic: test timed out")
+}
+
 // Fresh seeds are named, so that they can be run again.
 func TestFreshSeeds(t *testing.T) {
 	slowtest.Mark(t)

@@ -77,8 +77,8 @@ func (w World) orDefault() World {
 // the test, by t.Error, t.Fatal or a library of assertions.
 //
 // Runs happen in child processes, which execute the test function up to this call; do
-// nothing before it that must not happen more than once, and call it once in a test or subtest. Tests that hunt in parallel take turns. At least a tenth of
-// the time before the test's deadline is left to say what was found.
+// nothing before it that must not happen more than once, and call it once in a test or subtest. Tests that hunt in parallel take turns. At least the last tenth of
+// go test's -timeout is left to say what was found; a hunt for which no time is left fails.
 func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	t.Helper()
 	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact {
@@ -179,6 +179,8 @@ func (h *hunt) run() {
 	ctx, cancel := h.beforeDeadline()
 	defer cancel()
 	switch told := os.Getenv(campaign.PlansEnv); {
+	case ctx.Err() != nil:
+		h.t.Fatalf("zootest: nothing was run: %s", noTime())
 	case inlineFor(h.t.Name()) != nil:
 		h.runInline(inlineFor(h.t.Name()))
 	case *breakFlag != "":
@@ -209,15 +211,14 @@ func (h *hunt) search(ctx context.Context) {
 	for _, a := range h.accepted {
 		a.seen(summary.Accepted[a.rule])
 	}
-	early := ""
-	if ctx.Err() != nil {
-		early = fmt.Sprintf("The test's deadline is near: it ended after %d seeds.\n", summary.Runs)
-	}
+	early := cutShort(ctx, summary)
 	switch {
 	case err != nil:
 		h.t.Fatalf("%szootest: %v", early, err)
 	case len(found) > 0:
 		h.fail(found)
+	case early != "" && summary.Runs == summary.Vacuous+summary.Unknown:
+		h.t.Errorf("%szootest: that proves nothing: %s", early, noTime())
 	case summary.Canary.Missed():
 		h.t.Errorf("%szootest: %d runs prove nothing: %v", early, summary.Runs, summary.Canary)
 	case summary.Runs == summary.Vacuous+summary.Unknown:
@@ -247,6 +248,18 @@ func (h *hunt) config(e effort) campaign.Config {
 	}
 }
 
+// cutShort says so, in a line, if a hunt has ended for want of time.
+func cutShort(ctx context.Context, s campaign.Summary) string {
+	if ctx.Err() == nil {
+		return ""
+	}
+	return fmt.Sprintf("The test's deadline is near: it ended after %d seeds.\n", s.Runs)
+}
+
+func noTime() string {
+	return fmt.Sprintf("the -timeout of %v, which is for all tests of the package, is nearly used up; give more, or hunt less in each", timeout())
+}
+
 // lastWords is what a busy machine may need to end the runs that are under way.
 const lastWords = 10 * time.Second
 
@@ -257,8 +270,8 @@ func (h *hunt) beforeDeadline() (context.Context, context.CancelFunc) {
 	if !ok {
 		return context.WithCancel(context.Background())
 	}
-	left := time.Until(deadline)
-	margin := max(left/10, min(left/2, lastWords))
+	whole := timeout() // and not what is left of it, of which hunt after hunt would leave nothing
+	margin := max(whole/10, min(whole/2, lastWords))
 	h.pool.Deadline = deadline.Add(-margin / 8) // for a run that hangs
 	return context.WithDeadline(context.Background(), deadline.Add(-margin))
 }
