@@ -46,7 +46,7 @@ func (h *hunt) tellKeptAsExpected(x examined) {
 	h.t.Helper()
 	f, reports := x.found, out(h.t)
 	f.Command = h.replayCommand(x.file)
-	name := fileName(h.t.Name()) + "-" + f.ID()
+	name := findingName(h.t.Name(), f)
 	if err := report(f, reports, name); err != nil {
 		h.t.Errorf("zootest: the report could not be written: %v", err)
 	}

@@ -2,6 +2,7 @@ package zootest
 
 import (
 	"fmt"
+	"hash/crc32"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,8 +17,26 @@ import (
 // kept is where plans of failures are kept, for the next run and for version control.
 const kept = campaign.KeptDir
 
+// odd are the characters that some file system, or some shell, does not take as they are.
+var odd = regexp.MustCompile(`[^\pL\pN/._-]`)
+
 // fileName is a test's name as a file name.
-func fileName(test string) string { return strings.ReplaceAll(test, "/", "-") }
+func fileName(test string) string {
+	return strings.ReplaceAll(odd.ReplaceAllString(test, "_"), "/", "-")
+}
+
+// findingName is what the plan and the report of a finding are called. A hash keeps those of a<b and a>b apart.
+func findingName(test string, f campaign.Found) string {
+	if odd.MatchString(test) {
+		return fmt.Sprintf("%s-%04x-%s", fileName(test), uint16(crc32.ChecksumIEEE([]byte(test))), f.ID())
+	}
+	return fileName(test) + "-" + f.ID()
+}
+
+// namedFor reports whether a file has a name that a plan of the test may have.
+func namedFor(file, test string) bool {
+	return strings.HasPrefix(fileName(filepath.Base(file)), fileName(test)+"-")
+}
 
 // savedPlans returns the plans that are kept for a test, in order. Those of a test whose
 // name begins with this one's are not among them; a file that is no plan is: to run it
@@ -25,7 +44,7 @@ func fileName(test string) string { return strings.ReplaceAll(test, "/", "-") }
 func savedPlans(test string) (files []string) {
 	all, _ := os.ReadDir(kept) // sorted; without the directory there are none
 	for _, f := range all {
-		if !strings.HasPrefix(f.Name(), fileName(test)+"-") || filepath.Ext(f.Name()) != ".json" {
+		if !namedFor(f.Name(), test) || filepath.Ext(f.Name()) != ".json" {
 			continue
 		}
 		file := filepath.Join(kept, f.Name())
@@ -57,10 +76,21 @@ func (h *hunt) replayCommand(file string) string {
 	if zoobreak := os.Getenv(campaign.CommandEnv); guest.Exact && zoobreak != "" {
 		test = zoobreak + " test"
 	}
+	test += " -run " + shellQuote(pattern(h.t.Name()))
 	if file == inlineName {
-		return fmt.Sprintf("%s -run '%s'", test, pattern(h.t.Name()))
+		return test
 	}
-	return fmt.Sprintf("%s -run '%s' -zoobreak.plan=%s", test, pattern(h.t.Name()), filepath.ToSlash(file))
+	return test + " -zoobreak.plan=" + shellQuote(filepath.ToSlash(file))
+}
+
+var shellWord = regexp.MustCompile(`^[\pL\pN/._:-]+$`)
+
+// shellQuote makes a text one argument for a shell.
+func shellQuote(text string) string {
+	if shellWord.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
 
 // thisPackage is the import path of the package under test.

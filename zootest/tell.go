@@ -18,7 +18,7 @@ func (h *hunt) fail(found []campaign.Found) {
 	h.t.Helper()
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
 	f := found[0]
-	name := fmt.Sprintf("%s-%s", fileName(h.t.Name()), f.ID())
+	name := findingName(h.t.Name(), f)
 	plan, reports := filepath.Join(kept, name+".json"), out(h.t)
 	f.Command = h.replayCommand(plan)
 	err := h.keep(f, plan, reports, name)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // victimsOnly is set for a process that runs the victims instead of the tests: most of
@@ -54,7 +55,7 @@ var victims = []testing.InternalTest{
 	{Name: "Few", F: func(t *testing.T) { Hunt(t, World{Servers: 1, Clients: 1, Duration: 3 * time.Second}, alone, Seeds(2)) }},
 	{Name: "Gap", F: func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, forgotten) }},
 	{Name: "Nested", F: func(t *testing.T) {
-		t.Run("(case 1)", func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, unlocked) })
+		t.Run("a:b (it's)", func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, unlocked) })
 	}},
 }
 
@@ -207,8 +208,9 @@ func TestSubtests(t *testing.T) {
 	passed, output := victim(t, dir, "^Nested$")
 	require.False(t, passed)
 	require.Contains(t, output, "ME-effect [")
-	require.Contains(t, output, `go test -run '^Nested$/^\(case_1\)$' -zoobreak.plan=testdata/zoobreak/Nested-(case_1)-`)
-	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/Nested-(case_1)-*.json")), 1)
+	require.Contains(t, output, `go test -run '^Nested$/^a:b_\(it'\''s\)$' -zoobreak.plan=testdata/zoobreak/Nested-a_b__it_s_-`)
+	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/Nested-a_b__it_s_-*.json")), 1)
+	require.NotEqual(t, findingName("Nested/a<b", campaign.Found{}), findingName("Nested/a>b", campaign.Found{}))
 }
 
 func TestPatternsMeanOneTest(t *testing.T) {
