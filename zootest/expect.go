@@ -21,8 +21,11 @@ const tries = 8
 // demand looks for what is expected: in the saved plans first, because one run is enough then.
 func (h *hunt) demand(ctx context.Context) {
 	h.t.Helper()
-	for _, file := range slices.Repeat(savedPlans(h.t.Name()), tries) {
-		if x := h.examine(file); x.state == campaign.Fails && h.expects(x.found.Finding) {
+	for _, file := range slices.Repeat(h.runnable(), tries) {
+		switch x := h.examine(file); {
+		case x.state == campaign.Unreadable:
+			h.tell(x)
+		case x.state == campaign.Fails && h.expects(x.found.Finding):
 			h.tellKeptAsExpected(x)
 			return
 		}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -38,21 +39,34 @@ func namedFor(file, test string) bool {
 	return strings.HasPrefix(fileName(filepath.Base(file)), fileName(test)+"-")
 }
 
-// savedPlans returns the plans that are kept for a test, in order. Those of a test whose
-// name begins with this one's are not among them; a file that is no plan is: to run it
-// says what is wrong.
-func savedPlans(test string) (files []string) {
-	all, _ := os.ReadDir(kept) // sorted; without the directory there are none
-	for _, f := range all {
-		if !namedFor(f.Name(), test) || filepath.Ext(f.Name()) != ".json" {
-			continue
+// keptPlans returns the files of the plans of all tests, in order.
+func keptPlans() []string {
+	all, _ := filepath.Glob(filepath.Join(kept, "*.json")) // the pattern is well formed
+	return slices.DeleteFunc(all, func(file string) bool { return filepath.Base(file) == campaign.AcceptedFile })
+}
+
+// savedPlans returns the plans that are kept for a test, in order. A file that is named for it is among them also if it
+// is no plan, or that of a test for which it is not named: to run it says what is wrong.
+func savedPlans(test string) []string {
+	return slices.DeleteFunc(keptPlans(), func(file string) bool {
+		r, err := campaign.LoadRepro(file)
+		if err != nil {
+			return !namedFor(file, test)
 		}
-		file := filepath.Join(kept, f.Name())
-		if r, err := campaign.LoadRepro(file); err != nil || r.Plan.Scenario == test {
-			files = append(files, file)
-		}
-	}
-	return files
+		return r.Plan.Scenario != test && (!namedFor(file, test) || namedFor(file, r.Plan.Scenario))
+	})
+}
+
+// gone reports whether the package is known not to have the function of a test. Its source tells, because this binary lacks
+// the tests that have other build tags; where it runs without its source, nothing is known.
+func gone(test string) bool {
+	function, _, _ := strings.Cut(test, "/")
+	declared := regexp.MustCompile(`\bfunc\s+` + regexp.QuoteMeta(function) + `\s*\(`)
+	sources, _ := filepath.Glob("*_test.go")
+	return len(sources) > 0 && !slices.ContainsFunc(sources, func(file string) bool {
+		source, err := os.ReadFile(file)
+		return err != nil || declared.Match(source)
+	})
 }
 
 // pattern is what -run takes to mean one test, or subtest, and no other.

@@ -33,7 +33,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	x := examined{file: file, state: campaign.Unreadable, repro: r}
 	out, err := h.pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: r.Plan.JSON(), History: true})
 	if err != nil {
-		x.says = err.Error()
+		x.says = file + ": " + err.Error()
 		return x
 	}
 	h.countAccepted(out)
@@ -65,25 +65,48 @@ func (h *hunt) countAccepted(out *outcome.Outcome) {
 func (h *hunt) runGiven(file string) {
 	h.t.Helper()
 	if r, err := campaign.LoadRepro(file); err == nil && r.Plan.Scenario != h.t.Name() && !given("plan") {
-		h.t.Skipf("zootest: %s is a plan of %s", variable("plan"), r.Plan.Scenario)
+		if r.Package == thisPackage() && gone(r.Plan.Scenario) {
+			h.t.Fatalf("zootest: %s is a plan of %s, and this package has no such test", variable("plan"), r.Plan.Scenario)
+		}
+		h.t.Skipf("zootest: %s is a plan of %s; unless that test is among those that run, nothing is tested", variable("plan"), r.Plan.Scenario)
 	}
 	h.tell(h.examine(file))
 }
 
 const onlyInTierB = "pauses or kills a client, or sets its clock, which takes zoobreak test"
 
-// runKept runs the saved plans until one fails, and reports whether there is reason to go on.
-func (h *hunt) runKept(ctx context.Context) bool {
+// runnable returns the saved plans of the test that this tier can run, and says which it cannot.
+func (h *hunt) runnable() (files []string) {
 	h.t.Helper()
+	h.refuseOrphans()
 	for _, file := range savedPlans(h.t.Name()) {
-		if ctx.Err() != nil {
-			h.t.Errorf("zootest: the test's time was nearly over before %s was run", file)
-			return false
-		}
 		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
 			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
 			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test in the place of go test")
 			continue
+		}
+		files = append(files, file)
+	}
+	return files
+}
+
+// refuseOrphans fails this test for a saved plan that has none to fail: else renaming a test would end its regression tests unnoticed.
+func (h *hunt) refuseOrphans() {
+	h.t.Helper()
+	for _, file := range keptPlans() {
+		if r, err := campaign.LoadRepro(file); err == nil && gone(r.Plan.Scenario) {
+			h.t.Fatalf(`zootest: %s is a plan of %s, and this package has no such test: write the test's name as its "scenario", or remove the file`, file, r.Plan.Scenario)
+		}
+	}
+}
+
+// runKept runs the saved plans until one fails, and reports whether there is reason to go on.
+func (h *hunt) runKept(ctx context.Context) bool {
+	h.t.Helper()
+	for _, file := range h.runnable() {
+		if ctx.Err() != nil {
+			h.t.Errorf("zootest: the test's time was nearly over before %s was run", file)
+			return false
 		}
 		if h.tell(h.examine(file)); h.t.Failed() {
 			return false

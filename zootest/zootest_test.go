@@ -186,7 +186,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 		{"^Fine$", "-zoobreak.seeds=1..2x", `zootest: -zoobreak.seeds: "1..2x" is no range; write 1..1000`},
 		{"^Fine$", "-zoobreak.seeds=7@9:1", "zootest: seed 7@9:1: scenario Fine has guests"},
 		{"^Fine$", "-zoobreak.plan=nowhere.json", "zootest: open nowhere.json: no such file or directory"},
-		{"^Fine$", "-zoobreak.plan=other.json", `zootest: the plan is of scenario "servers", not of "Fine"`},
+		{"^Fine$", "-zoobreak.plan=other.json", `zootest: other.json: the plan is of scenario "servers", not of "Fine"`},
 		{"^Fine$", "-zoobreak.seed=7", "zootest: -zoobreak.seed and -zoobreak.seeds exclude each other"},
 		{"^Fine$", "-zoobreak.plan=zb1:eJw", "zootest: zb1:...: the line is cut short"},
 		{"^Fine$", "-zoobreak.exact=true", "zootest: -zoobreak.exact: on the stock Go runtime a repeat may differ"},
@@ -235,6 +235,8 @@ func TestSavedPlansAreOfOneTest(t *testing.T) {
 	keep("TestLock-1a1a.json", "TestLock")
 	keep("TestLock-[x]-1a1a.json", "TestLock/[x]")
 	keep("TestLockTwo-1a1a.json", "TestLockTwo")
+	keep("TestLockTwo-2b2b.json", "TestLockTow")
+	keep("TestRenamed-1a1a.json", "TestLockTwo")
 	keep("TestLock-notes.txt", "TestLock")
 	require.NoError(t, os.WriteFile(filepath.Join(kept, "TestLock-edited.json"), []byte("{"), 0o666))
 	in := func(names ...string) (all []string) {
@@ -245,7 +247,7 @@ func TestSavedPlansAreOfOneTest(t *testing.T) {
 	}
 	require.Equal(t, in("TestLock-1a1a.json", "TestLock-2b2b.json", "TestLock-edited.json"), savedPlans("TestLock"), "a broken one is run, to be complained about")
 	require.Equal(t, in("TestLock-[x]-1a1a.json"), savedPlans("TestLock/[x]"))
-	require.Equal(t, in("TestLockTwo-1a1a.json"), savedPlans("TestLockTwo"))
+	require.Equal(t, in("TestLockTwo-1a1a.json", "TestLockTwo-2b2b.json", "TestRenamed-1a1a.json"), savedPlans("TestLockTwo"))
 	require.Empty(t, savedPlans("TestLo"))
 }
 

@@ -1,0 +1,53 @@
+package zootest
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// calm is a plan of a test in the small world, without faults.
+func calm(test string) *campaign.Repro {
+	p := scenario(test, small.orDefault(), nil).Draw(1)
+	p.Faults = nil
+	return &campaign.Repro{Version: campaign.ReproVersion, Package: thisPackage(), Plan: p}
+}
+
+// keeping returns the directory of a package that has saved a plan.
+func keeping(t *testing.T, file string, r *campaign.Repro) (dir string) {
+	t.Helper()
+	dir = t.TempDir()
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, kept), 0o777))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, file), r.JSON(), 0o666))
+	return dir
+}
+
+func TestAPlanOfAnotherScenarioFailsTheTestThatItIsNamedFor(t *testing.T) {
+	for _, test := range []string{"Fine", "Expected"} {
+		passed, output := victim(t, keeping(t, test+"-1.json", calm("Mistyped")), "^"+test+"$")
+		require.False(t, passed)
+		require.Contains(t, output, test+`-1.json: the plan is of scenario "Mistyped"`)
+	}
+}
+
+func TestAPlanOfATestThatIsGone(t *testing.T) {
+	dir := keeping(t, "Old-1.json", calm("Old/case"))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte("func Fine(t *testing.T) {}\nfunc Older(t *testing.T) {}\n"), 0o666))
+	passed, output := victim(t, dir, "^Fine$")
+	require.False(t, passed)
+	require.Contains(t, output, "Old-1.json is a plan of Old/case, and this package has no such test")
+
+	t.Setenv("ZOOBREAK_PLAN", filepath.Join(kept, "Old-1.json"))
+	passed, output = victim(t, dir, "^Fine$")
+	require.False(t, passed)
+	require.Contains(t, output, "ZOOBREAK_PLAN is a plan of Old/case, and this package has no such test")
+
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "b_test.go"), []byte("func Old(t *testing.T) {}\n"), 0o666))
+	passed, output = victim(t, dir, "^Fine$")
+	require.True(t, passed, output)
+	require.Contains(t, output, "unless that test is among those that run, nothing is tested")
+}
