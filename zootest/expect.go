@@ -2,7 +2,6 @@ package zootest
 
 import (
 	"context"
-	"path/filepath"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -26,7 +25,7 @@ func (h *hunt) demand(ctx context.Context) {
 		case x.state == campaign.Unreadable:
 			h.tell(x)
 		case x.state == campaign.Fails && h.expects(x.found.Finding):
-			h.tellKeptAsExpected(x)
+			h.tell(x)
 			return
 		}
 	}
@@ -43,17 +42,6 @@ func (h *hunt) demand(ctx context.Context) {
 	default:
 		h.t.Errorf("zootest: %q is expected, and none of %d runs shows it. If that is because it was mended, take the Expect out.", h.expected, summary.Runs)
 	}
-}
-
-func (h *hunt) tellKeptAsExpected(x examined) {
-	h.t.Helper()
-	f, reports := x.found, out(h.t)
-	f.Command = h.replayCommand(x.file)
-	name := findingName(h.t.Name(), f)
-	if err := report(f, reports, name); err != nil {
-		h.t.Errorf("zootest: the report could not be written: %v", err)
-	}
-	h.tellFailure(f, x.file, filepath.Join(reports, name, campaign.PageFile))
 }
 
 func (h *hunt) expects(f outcome.Finding) bool { return h.expected != "" && f.Signature == h.expected }

@@ -31,7 +31,7 @@ func (h *hunt) examine(file string) examined {
 
 func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	x := examined{file: file, state: campaign.Unreadable, repro: r}
-	out, err := h.pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: r.Plan.JSON(), History: true})
+	out, err := h.pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: r.Plan.JSON(), History: true, Trace: true})
 	if err != nil {
 		x.says = file + ": " + err.Error()
 		return x
@@ -122,7 +122,7 @@ func (h *hunt) tell(x examined) {
 	case campaign.Unreadable:
 		h.t.Fatalf("zootest: %s", x.says)
 	case campaign.Fails:
-		h.tellFailure(x.found, x.file, "")
+		h.tellFailure(x.found, x.file)
 	case campaign.Drifted:
 		h.t.Logf("%s: drifted: %s. It tests nothing now; zoobreak plans --refresh looks for another that shows the same", x.file, x.says)
 		h.annotate("warning", "zootest: a saved plan has drifted", x.file+": "+x.says)

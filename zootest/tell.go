@@ -18,11 +18,9 @@ func (h *hunt) fail(found []campaign.Found) {
 	h.t.Helper()
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
 	f := found[0]
-	name := findingName(h.t.Name(), f)
-	plan, reports := filepath.Join(kept, name+".json"), out(h.t)
-	f.Command = h.replayCommand(plan)
-	err := h.keep(f, plan, reports, name)
-	h.tellFailure(f, plan, filepath.Join(reports, name, campaign.PageFile))
+	plan := filepath.Join(kept, findingName(h.t.Name(), f)+".json")
+	err := keep(f, plan)
+	h.tellFailure(f, plan)
 	if err != nil {
 		h.t.Errorf("zootest: the finding could not be kept: %v", err)
 	}
@@ -40,45 +38,47 @@ func rank(f campaign.Found) int {
 	return 0
 }
 
-// keep writes the plan first: it is what all else can be made of.
-func (h *hunt) keep(f campaign.Found, plan, reports, name string) error {
+// keep writes the plan: it is what all else can be made of.
+func keep(f campaign.Found, plan string) error {
 	if err := os.MkdirAll(filepath.Dir(plan), 0o777); err != nil {
 		return err
 	}
-	if err := campaign.WriteFile(plan, f.Repro(thisPackage()).JSON()); err != nil {
-		return err
-	}
-	return report(f, reports, name)
+	return campaign.WriteFile(plan, f.Repro(thisPackage()).JSON())
 }
 
-// report writes all that is known of a finding, for people and machines.
-func report(f campaign.Found, reports, name string) error {
+// writeReport writes all that is known of a finding, for people and machines, and returns the page to begin with.
+func (h *hunt) writeReport(f campaign.Found) (page string, err error) {
 	f.Package = thisPackage()
+	reports, name := out(h.t), findingName(h.t.Name(), f)
 	if err := f.SaveAs(reports, name); err != nil {
-		return err
+		return "", err
 	}
 	dir := filepath.Join(reports, name)
 	saved, err := campaign.Open(dir)
 	if err != nil {
-		return err
+		return "", err
 	}
-	return campaign.Render(dir, saved)
+	return filepath.Join(dir, campaign.PageFile), campaign.Render(dir, saved)
 }
 
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
-func (h *hunt) tellFailure(f campaign.Found, plan, page string) {
+func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	h.t.Helper()
-	report := f.Report(h.replayCommand(plan))
+	f.Command = h.replayCommand(plan)
+	report := f.Report(f.Command)
 	var b strings.Builder
 	if err := reports.Text(&b, report); err != nil {
 		b.WriteString(f.Finding.Message + "\n")
 	}
 	if line, long := f.Repro(thisPackage()).Line(); !long {
 		fmt.Fprintf(&b, "  In one line:   %s\n", line)
+		report.Command += "\n# or, without any file:\n" + h.replayCommand(line) // a build server does not keep what a test has saved
 	} else {
 		fmt.Fprintf(&b, "  In one line:   it would take %d bytes; keep the file\n", len(line))
 	}
-	if page != "" {
+	if page, err := h.writeReport(f); err != nil {
+		h.t.Errorf("zootest: the report could not be written: %v", err)
+	} else {
 		fmt.Fprintf(&b, "  Report:        %s\n", page)
 	}
 	h.complain(f.Finding)("%s", b.String())

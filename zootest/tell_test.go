@@ -56,6 +56,7 @@ func TestABuildServerIsTold(t *testing.T) {
 	b, err := os.ReadFile(summary)
 	require.NoError(t, err)
 	require.Contains(t, string(b), "ME-effect")
+	require.Contains(t, string(b), "go test -run '^Broken$' -zoobreak.plan=zb1:")
 
 	passed, output = victim(t, dir, "^Needless$")
 	require.True(t, passed)

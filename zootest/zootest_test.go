@@ -136,8 +136,11 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	require.FileExists(t, filepath.Join(dir, "zoobreak-out/.gitignore"))
 
 	for _, args := range [][]string{{"-zoobreak.plan=testdata/zoobreak/" + name}, {"-zoobreak.seeds=no range"}} {
+		require.NoError(t, os.RemoveAll(filepath.Join(dir, "zoobreak-out")))
 		passed, output = victim(t, dir, "^Broken$", args...)
 		require.False(t, passed)
+		require.Contains(t, output, "Report:        "+report)
+		require.FileExists(t, filepath.Join(dir, report))
 		require.Contains(t, output, "ME-effect [", "the kept plan fails before anything is hunted")
 		require.NotContains(t, output, "is no range")
 	}
