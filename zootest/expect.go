@@ -36,7 +36,7 @@ func (h *hunt) demand(ctx context.Context) {
 	case err != nil:
 		h.t.Fatalf("zootest: %v", err)
 	case len(found) > 0:
-		h.fail(found)
+		h.fail(summary, found)
 	case ctx.Err() != nil:
 		h.t.Errorf("%szootest: %q is expected, and was not seen so far: %s", cutShort(ctx, summary), h.expected, noTime())
 	default:

@@ -2,6 +2,7 @@ package zootest
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -13,11 +14,12 @@ import (
 
 // examined is a saved plan, and what has become of it.
 type examined struct {
-	file  string
-	state campaign.State
-	says  string
-	repro *campaign.Repro
-	found campaign.Found // if it fails
+	file    string
+	state   campaign.State
+	says    string
+	repro   *campaign.Repro
+	found   campaign.Found   // if it fails
+	summary campaign.Summary // of its one run
 }
 
 // examine runs a plan in a process that has run nothing before.
@@ -37,6 +39,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 		return x
 	}
 	h.countAccepted(out)
+	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
 	switch x.state = r.State(out, h.rules()); x.state {
 	case campaign.Fails:
 		findings := campaign.NotAccepted(out, h.rules())
@@ -70,7 +73,27 @@ func (h *hunt) runGiven(file string) {
 		}
 		h.t.Skipf("zootest: %s is a plan of %s; unless that test is among those that run, nothing is tested", variable("plan"), r.Plan.Scenario)
 	}
-	h.tell(h.examine(file))
+	h.tellAlone(h.examine(file))
+}
+
+// tellAlone tells of a plan that is all that the test runs, so that no hunt says afterwards how far a pass reaches.
+func (h *hunt) tellAlone(x examined) {
+	h.t.Helper()
+	h.tell(x)
+	switch x.state {
+	case campaign.Fixed:
+		h.t.Log(verdictCard(x.summary))
+	case campaign.Drifted:
+		h.warnOfDrift(1, 1)
+	}
+}
+
+// warnOfDrift counts the plans that test nothing. It prints, because the log of a test that passes is shown under -v only.
+func (h *hunt) warnOfDrift(drifted, of int) {
+	if drifted > 0 {
+		fmt.Printf("zootest: warning: %s: plans that have drifted, and test nothing: %d of %d; see zoobreak plans\n", h.t.Name(), drifted, of)
+		h.attributes(map[string]string{"drifted": fmt.Sprint(drifted)})
+	}
 }
 
 const onlyInTierB = "pauses or kills a client, or sets its clock, which takes zoobreak test"
@@ -103,12 +126,18 @@ func (h *hunt) refuseOrphans() {
 // runKept runs the saved plans until one fails, and reports whether there is reason to go on.
 func (h *hunt) runKept(ctx context.Context) bool {
 	h.t.Helper()
-	for _, file := range h.runnable() {
+	files, drifted := h.runnable(), 0
+	defer func() { h.warnOfDrift(drifted, len(files)) }()
+	for _, file := range files {
 		if ctx.Err() != nil {
 			h.t.Errorf("zootest: the test's time was nearly over before %s was run", file)
 			return false
 		}
-		if h.tell(h.examine(file)); h.t.Failed() {
+		x := h.examine(file)
+		if x.state == campaign.Drifted {
+			drifted++
+		}
+		if h.tell(x); h.t.Failed() {
 			return false
 		}
 	}
@@ -123,6 +152,7 @@ func (h *hunt) tell(x examined) {
 		h.t.Fatalf("zootest: %s", x.says)
 	case campaign.Fails:
 		h.tellFailure(x.found, x.file)
+		h.t.Log(verdictCard(x.summary, x.found))
 	case campaign.Drifted:
 		h.t.Logf("%s: drifted: %s. It tests nothing now; zoobreak plans --refresh looks for another that shows the same", x.file, x.says)
 		h.annotate("warning", "zootest: a saved plan has drifted", x.file+": "+x.says)

@@ -51,3 +51,20 @@ func TestAPlanOfATestThatIsGone(t *testing.T) {
 	require.True(t, passed, output)
 	require.Contains(t, output, "unless that test is among those that run, nothing is tested")
 }
+
+func TestAPlanThatPassesHasACard(t *testing.T) {
+	passed, output := victim(t, keeping(t, "Fine-1.json", calm("Fine")), "^Fine$", "-zoobreak.plan="+filepath.Join(kept, "Fine-1.json"))
+	require.True(t, passed, output)
+	require.Regexp(t, `(?s)Under what each guarantee has held:.*0 violations in 1 runs`, output)
+}
+
+// The warning is seen without -v.
+func TestDriftedPlansAreCounted(t *testing.T) {
+	r := calm("Fine")
+	r.Signature, r.Fired = "ME-effect: once", []string{"a fault that is no more"}
+	dir := keeping(t, "Fine-1.json", r)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, "Fine-2.json"), calm("Fine").JSON(), 0o666))
+	passed, output := victim(t, dir, "^Fine$", "-test.v=false")
+	require.True(t, passed, output)
+	require.Contains(t, output, "zootest: warning: Fine: plans that have drifted, and test nothing: 1 of 2")
+}

@@ -68,7 +68,7 @@ func (h *hunt) runInline(x *inline) {
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	default:
-		h.tell(h.examineRepro(inlineName, x.repro))
+		h.tellAlone(h.examineRepro(inlineName, x.repro))
 	}
 }
 

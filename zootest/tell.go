@@ -14,7 +14,7 @@ import (
 )
 
 // fail keeps the most telling finding and fails the test with its story. Others are named, with their plans.
-func (h *hunt) fail(found []campaign.Found) {
+func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	h.t.Helper()
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
 	f := found[0]
@@ -28,6 +28,7 @@ func (h *hunt) fail(found []campaign.Found) {
 		line, _ := f.Repro(thisPackage()).Line()
 		h.t.Errorf("Also %s [%s]: %s\n  To reproduce:  %s", f.Finding.Rule, f.Finding.Class, f.Finding.Message, h.replayCommand(line))
 	}
+	h.t.Log(verdictCard(s, f))
 }
 
 // rank puts last that somebody waits for ever: often it comes of something else.
@@ -132,7 +133,17 @@ func clean(s campaign.Summary) string {
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
 		fmt.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
 	}
-	b.WriteString("\nUnder what each guarantee has held:\n")
-	s.VerdictCard(nil).Write(&b)
+	return b.String() + "\n" + verdictCard(s)
+}
+
+// verdictCard is that of some runs, with links to the findings that have a report.
+func verdictCard(s campaign.Summary, reported ...campaign.Found) string {
+	var told []campaign.Told
+	for _, f := range reported {
+		told = append(told, f.Told())
+	}
+	var b strings.Builder
+	b.WriteString("Under what each guarantee has held:\n")
+	s.VerdictCard(told).Write(&b)
 	return strings.TrimSuffix(b.String(), "\n")
 }

@@ -216,7 +216,7 @@ func (h *hunt) search(ctx context.Context) {
 	case err != nil:
 		h.t.Fatalf("%szootest: %v", early, err)
 	case len(found) > 0:
-		h.fail(found)
+		h.fail(summary, found)
 	case early != "" && summary.Runs == summary.Vacuous+summary.Unknown:
 		h.t.Errorf("%szootest: that proves nothing: %s", early, noTime())
 	case summary.Canary.Missed():

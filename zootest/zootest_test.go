@@ -121,10 +121,12 @@ func files(t *testing.T, pattern string) []string {
 // A failure is told as a story, kept as a plan, and reported; from then on the plan is run
 // first, until the program is fixed, and after that, too.
 func TestAFailureIsKeptAndRunFirst(t *testing.T) {
+	const breaks = `ME-effect .*breaks [0-9a-f]{4}` // in the verdict card
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Broken$")
 	require.False(t, passed, output)
 	require.Contains(t, output, "ME-effect [")
+	require.Regexp(t, breaks, output)
 	plans := files(t, filepath.Join(dir, "testdata/zoobreak/*"))
 	require.Len(t, plans, 1)
 	name := filepath.Base(plans[0])
@@ -142,6 +144,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 		require.Contains(t, output, "Report:        "+report)
 		require.FileExists(t, filepath.Join(dir, report))
 		require.Contains(t, output, "ME-effect [", "the kept plan fails before anything is hunted")
+		require.Regexp(t, breaks, output)
 		require.NotContains(t, output, "is no range")
 	}
 

@@ -223,6 +223,14 @@ func (r *Result) Summary() Summary {
 	return s
 }
 
+// SummaryOf counts one run that was no part of a hunt, such as that of a saved plan. It must have its history.
+func SummaryOf(s *scenarios.Scenario, out *outcome.Outcome, accept []string) Summary {
+	summary := newSummary(accept)
+	summary.add(recordOf(job{scenario: s}, worker.Answer{Outcome: out, Hardest: card.Hardest(out.History, out)}), accept)
+	summary.Findings = len(summary.Failing)
+	return summary
+}
+
 // missingShards names those of a hunt for a time that are not there.
 func (r *Result) missingShards() (all []string) {
 	for i, there := range r.Shards {
