@@ -75,14 +75,16 @@ func (u *underway) checker(session, settle time.Duration) checkers.Checker {
 		}
 		r.Examined(len(left))
 		waiting := map[string][]string{} // by the function: they are different failures
+		evidence := map[string][]uint64{}
 		for process, goroutine := range left {
 			function, place := whereIs(goroutine)
 			waiting[function] = append(waiting[function], fmt.Sprintf("that of %s waits at %s", process, place))
+			evidence[function] = append(evidence[function], lastRequests(e, process)...)
 		}
 		for _, function := range slices.Sorted(maps.Keys(waiting)) {
 			who := waiting[function]
 			slices.Sort(who)
-			r.Find(stuckRule.ID, "waits in "+function, outcome.Bug, []uint64{healed.Seq},
+			r.Find(stuckRule.ID, "waits in "+function, outcome.Bug, slices.Concat(evidence[function], lastTurn(e), []uint64{healed.Seq}),
 				"all faults were over at %s, and at %s programs have not ended: %s", healed.At, end, strings.Join(who, "; "))
 		}
 	})
@@ -96,6 +98,56 @@ func lastHealed(e *checkers.Evidence) (healed *history.Fact) {
 		}
 	}
 	return healed
+}
+
+// lastRequests are what a process waits on, as far as anybody can tell: the last two that it has made about nodes, since it often takes one to
+// look and one to watch, and the last deletion of the node that it asked for last.
+func lastRequests(e *checkers.Evidence, process string) (evidence []uint64) {
+	var requests []*history.Op
+	for i := range e.Ops {
+		if op := &e.Ops[i]; op.Kind == history.Wire && op.Path != "" && checkers.ClientName(op.Client) == process {
+			requests = append(requests, op)
+		}
+	}
+	if len(requests) == 0 {
+		return nil
+	}
+	for _, op := range requests[max(0, len(requests)-2):] {
+		evidence = append(evidence, op.Call)
+	}
+	if deleted := lastDeletion(e, string(requests[len(requests)-1].Path)); deleted != nil {
+		evidence = append(evidence, deleted.Seq)
+	}
+	return evidence
+}
+
+// lastDeletion is where a node was deleted last, on the first server that did it.
+func lastDeletion(e *checkers.Evidence, node string) (last *history.Fact) {
+	for i := range e.Facts {
+		if f := &e.Facts[i]; f.Kind == history.NodeDeleted && f.Note == node && (last == nil || f.Zxid > last.Zxid) {
+			last = f
+		}
+	}
+	return last
+}
+
+// lastTurn is the last grant of a lock, and its release if there was one: they say whether there is anybody to wait for.
+func lastTurn(e *checkers.Evidence) (evidence []uint64) {
+	var grant *history.Op
+	for i := range e.Ops {
+		if op := &e.Ops[i]; op.Kind == history.Acquire && op.Status == history.OK && (grant == nil || op.Return > grant.Return) {
+			grant = op
+		}
+	}
+	if grant == nil {
+		return nil
+	}
+	for i := range e.Ops {
+		if op := &e.Ops[i]; op.Kind == history.Release && op.Client == grant.Client && op.Call > grant.Return {
+			return []uint64{grant.Call, op.Call}
+		}
+	}
+	return []uint64{grant.Call}
 }
 
 // turnsOf counts grants of locks, and those for which somebody else's release had to come first.
