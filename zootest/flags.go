@@ -23,7 +23,7 @@ var (
 	planFlag  = text("plan", "run this plan, a file or a line zb1:..., instead of hunting")
 	outFlag   = text("out", "where reports of failures go; without it zoobreak-out, or where go test -artifacts keeps them")
 	breakFlag = text("break", "with a plan or a seed: stop before the event of this number, in a debugger if there is one")
-	exactFlag = text("exact", "true: fail unless guests repeat exactly, as under zoobreak test")
+	exactFlag = boolean("exact", "fail unless guests repeat exactly, as under zoobreak test")
 	wayFlag   = text("strategy", "what to run in the place of the plans of seeds: portfolio, or another strategy of zoobreak hunt")
 	orderFlag = text("schedule", "in which order goroutines run, in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 )
@@ -31,6 +31,17 @@ var (
 func text(name, usage string) *string {
 	env := variable(name)
 	return flag.String("zoobreak."+name, os.Getenv(env), usage+" ("+env+")")
+}
+
+// boolean is text that may stand alone, for true. Like the others it is parsed by the test, which can say what is wrong with a variable.
+func boolean(name, usage string) *string {
+	env := variable(name)
+	value := os.Getenv(env)
+	flag.BoolFunc("zoobreak."+name, usage+" ("+env+")", func(s string) error {
+		value = s
+		return nil
+	})
+	return &value
 }
 
 // variable names what means the same as a flag.
