@@ -36,6 +36,11 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 	if r.Zoobreak != "" {
 		versions = "zoobreak " + r.Zoobreak + ", " + r.Go
 	}
+	if o.Tier == "" { // a lost worker could not say
+		known := *o
+		known.Exact, known.Tier = r.Exact, r.Tier
+		o = &known
+	}
 	return reports.Finding{
 		Outcome: o, Finding: r.Finding, Program: program, Versions: versions,
 		Reproduced: r.Reproduced, Of: r.Of, ShrunkFrom: reports.Size(r.ShrunkFrom), ShrunkTo: reports.Size(r.ShrunkTo),

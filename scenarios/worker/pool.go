@@ -3,6 +3,7 @@ package worker
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -246,7 +247,7 @@ func (c *child) end() {
 
 // lost is the outcome of a run whose worker ended without one.
 func lost(q Request, c *child) *outcome.Outcome {
-	what, why := "crashed", firstPanic(c.stderr.String())
+	what, why := "crashed", cmp.Or(firstPanic(c.stderr.String()), c.cmd.ProcessState.String())
 	if c.gaveUp.Load() {
 		what, why = "hung", fmt.Sprintf("it had said nothing for %v", c.patience)
 	}

@@ -42,6 +42,8 @@ func findFake(name string) (*scenarios.Scenario, error) {
 	case "exit":
 		println("out of luck")
 		os.Exit(3)
+	case "silent exit":
+		os.Exit(3)
 	}
 	program, known := programs[name]
 	if !known {
@@ -256,6 +258,8 @@ func TestAnExitIsAFinding(t *testing.T) {
 	p, _ := fakePool(t, 1)
 	f := mustRun(t, p, Request{Scenario: "exit"}).Findings()[0]
 	require.Equal(t, "the process that ran this plan crashed: out of luck", f.Message)
+	f = mustRun(t, p, Request{Scenario: "silent exit"}).Findings()[0]
+	require.Equal(t, "the process that ran this plan crashed: exit status 3", f.Message)
 }
 
 // A worker that says nothing is killed, and that is a finding of its own.
