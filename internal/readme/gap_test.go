@@ -26,6 +26,10 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes /lock.*asks exists /lock`, out)
 	t.Log(out)
 
+	saved, err := os.ReadFile(filepath.Join(dir, reproduce.FindStringSubmatch(out)[2]))
+	require.NoError(t, err)
+	require.Contains(t, string(saved), `"zoobreak": "`)
+
 	handed := filepath.Join(t.TempDir(), "handed")
 	export := exec.Command(zoobreak, "export", reproduce.FindStringSubmatch(out)[2], handed)
 	export.Dir = dir

@@ -8,6 +8,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
+	"runtime"
 	"runtime/debug"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -95,8 +97,9 @@ func version() string {
 			return m.Version
 		}
 	}
-	if info.Main.Path != module {
-		return ""
+	if info.Main.Path != module { // somebody's test: such a binary lists no dependencies
+		_, file, _, _ := runtime.Caller(0)
+		return versionOfSource(file)
 	}
 	v := info.Main.Version
 	for _, s := range info.Settings {
@@ -105,4 +108,15 @@ func version() string {
 		}
 	}
 	return v
+}
+
+var cachedModule = regexp.MustCompile(regexp.QuoteMeta(module) + `@([^/]+)/`)
+
+// versionOfSource reads the version from the path that a file has in the module cache. Elsewhere, as in a folder that replaces the module,
+// it is what the go command calls that.
+func versionOfSource(file string) string {
+	if m := cachedModule.FindStringSubmatch(file); m != nil {
+		return m[1]
+	}
+	return "(devel)"
 }
