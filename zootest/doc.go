@@ -13,7 +13,7 @@
 //
 //	-zoobreak.seed     ZOOBREAK_SEED      one seed
 //	-zoobreak.seeds    ZOOBREAK_SEEDS     those from first..last
-//	-zoobreak.for      ZOOBREAK_FOR       fresh seeds, for as long as this: 10m
+//	-zoobreak.for      ZOOBREAK_FOR       fresh seeds, for as long as this: 10m; with -count=1, or a pass is cached
 //	-zoobreak.strategy ZOOBREAK_STRATEGY  portfolio, or another of zoobreak hunt: then seeds are numbers of runs
 //	-zoobreak.plan     ZOOBREAK_PLAN      a plan: a file, or the line zb1:... of a failure
 //	-zoobreak.out      ZOOBREAK_OUT       where reports of failures go
