@@ -76,11 +76,7 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	for c := 1; s.Ops != nil && c <= s.Clients; c++ {
 		p.Ops = append(p.Ops, s.Ops(key.Of("ops").Int(uint64(c)), c)...)
 	}
-	menu := s.Faults
-	for _, op := range p.Ops {
-		menu.Marks = append(menu.Marks, op.At, op.At+op.For/2)
-	}
-	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), menu)...)
+	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), s.MenuFor(p))...)
 	if s.Story != nil {
 		p.Faults = append(p.Faults, s.Story(key.Of("story"))...)
 	}
@@ -92,6 +88,15 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 		s.Fix(p)
 	}
 	return p
+}
+
+// MenuFor is what the faults of a plan are drawn from: the scenario's menu, with a mark at each operation.
+func (s *Scenario) MenuFor(p *Plan) fault.Menu {
+	m := s.Faults
+	for _, op := range p.Ops {
+		m.Marks = append(m.Marks, op.At, op.At+op.For/2)
+	}
+	return m
 }
 
 // mixedSegments is the share of writes that arrive cut or joined in half of all plans.

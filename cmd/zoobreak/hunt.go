@@ -64,7 +64,7 @@ func huntCommand() *cobra.Command {
 	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "go on after the first finding")
 	c.Flags().BoolVar(&f.resume, "resume", false, "go on where the same hunt was when it crashed or was interrupted, if --out has one")
 	c.Flags().StringVar(&f.shard, "shard", "", "run only every n-th seed, from the i-th: i/n, as in 2/4; keeps going; for merge, with --result")
-	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "what to run: swarm, the plan of each seed; uniform; priorities; crashes, branches or guided, which learn from what\ncame of the runs before; several with commas, or portfolio for all, which divide the runs by what pays")
+	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "what to run: swarm, the plan of each seed; uniform; priorities; dense; aftershocks; crashes, branches or guided, which learn from what\ncame of the runs before; several with commas, or portfolio for all, which divide the runs by what pays")
 	c.Flags().StringVar(&f.result, "result", "", "write the whole result to this file, for merge")
 	c.Flags().StringVar(&f.junit, "junit", "", "write what was found to this file, as JUnit does")
 	c.MarkFlagsMutuallyExclusive("seeds", "for")

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -46,7 +47,7 @@ func zooCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error { return runZoo(c, f) },
 	}
 	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "hunt this bug only; may be given again; see: list bugs")
-	c.Flags().StringArrayVar(&f.strategies, "strategy", []string{search.Portfolio}, "how to hunt: portfolio, swarm, uniform, priorities, crashes, branches or guided; may be given again")
+	c.Flags().StringArrayVar(&f.strategies, "strategy", []string{search.Portfolio}, "how to hunt: "+strings.Join(search.Names(), ", ")+"; may be given again")
 	c.Flags().DurationVar(&f.budget, "budget", 10*time.Second, "processor time for one hunt")
 	c.Flags().IntVar(&f.hunts, "hunts", 5, "how often each bug is hunted")
 	c.Flags().IntVar(&f.shrink, "shrink", 0, "runs to spend on shrinking the first finding of each bug")

@@ -18,6 +18,23 @@ type deck struct {
 	key       rng.Key
 }
 
+// anew returns how a strategy draws its plans, or nil if it makes them of earlier ones.
+func (d deck) anew(way string) func(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
+	switch way {
+	case Swarm:
+		return d.swarm
+	case Uniform:
+		return d.uniform
+	case Priorities:
+		return d.priorities
+	case Dense:
+		return d.dense
+	case Aftershocks:
+		return d.aftershocks
+	}
+	return nil
+}
+
 // swarm is the plan of a seed, as every hunt draws it.
 func (deck) swarm(s *scenarios.Scenario, seed uint64) *scenarios.Plan { return s.Draw(seed) }
 
@@ -29,11 +46,8 @@ func (d deck) uniform(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	if s.Story != nil {
 		story = s.Story(rng.New(seed).Of(s.Name).Of("story"))
 	}
-	menu := s.Faults
+	menu := s.MenuFor(p)
 	menu.Max = 1
-	for _, op := range p.Ops {
-		menu.Marks = append(menu.Marks, op.At, op.At+op.For/2)
-	}
 	faults := slices.Clone(story)
 	for i := uint64(0); len(faults) < len(p.Faults); i++ {
 		faults = append(faults, fault.Draw(d.key.Of("uniform").Int(seed).Int(i), menu)...)

@@ -25,10 +25,10 @@ const (
 )
 
 // worth is how many turns a strategy gets for one of another that comes to as much that is new. New states alone
-// mislead: a changed plan has many and repeats most of a run that has passed. With equal turns, 54 hunts for those
-// bugs of the zoo that may be used for tuning found theirs after more than 100 runs: 28 by priorities, 17 by swarm,
-// 6 by branches, 2 by crashes and 1 guided.
-var worth = map[string]float64{Priorities: 8, Swarm: 4, Uniform: 4, Branches: 2, Crashes: 1, Guided: 1}
+// mislead: a changed plan has many and repeats most of a run that has passed. The turns go by the hardest of those
+// bugs of the zoo that may be used for tuning. Dense plans show most of them, and aftershocks one more that is rare in all
+// others; what learns has found a sixth of what priorities and swarm have.
+var worth = map[string]float64{Dense: 16, Aftershocks: 8, Priorities: 4, Swarm: 4, Uniform: 4, Branches: 1, Crashes: 1, Guided: 1}
 
 func newPortfolio(d deck, ways []string) *portfolio {
 	p := &portfolio{deck: d, corpus: newCorpus(), ways: ways, spent: make([]spending, len(d.scenarios))}
@@ -47,16 +47,11 @@ func (p *portfolio) Next(n uint64) Try {
 	key := p.key.Int(n)
 	way, which := p.choose(n)
 	s := p.scenarios[which]
-	switch p.ways[way] {
-	case Swarm:
-	case Uniform:
-		return Try{Scenario: s, Plan: p.uniform(s, p.first+n), By: Uniform}
-	case Priorities:
-		return Try{Scenario: s, Plan: p.priorities(s, p.first+n), By: Priorities}
-	default:
-		if t, ok := p.corpus.make(p.deck, p.ways[way], s, key); ok {
-			return t
-		}
+	if draw := p.anew(p.ways[way]); draw != nil {
+		return Try{Scenario: s, Plan: draw(s, p.first+n), By: p.ways[way]}
+	}
+	if t, ok := p.corpus.make(p.deck, p.ways[way], s, key); ok {
+		return t
 	}
 	return Try{Scenario: s, Plan: p.swarm(s, p.first+n), By: Swarm, Sweep: p.ways[way] == Crashes && len(crashes(s)) > 0}
 }

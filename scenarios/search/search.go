@@ -48,18 +48,20 @@ type Strategy interface {
 
 // Names lists the strategies, the default one first.
 func Names() []string {
-	return []string{Portfolio, Swarm, Uniform, Priorities, Crashes, Branches, Guided}
+	return []string{Portfolio, Swarm, Uniform, Priorities, Dense, Aftershocks, Crashes, Branches, Guided}
 }
 
 // The strategies.
 const (
-	Portfolio  = "portfolio"  // all of the others but uniform, each as much as it pays
-	Swarm      = "swarm"      // plans as they are drawn: each leaves out most kinds of faults
-	Uniform    = "uniform"    // as many faults, each of any kind
-	Priorities = "priorities" // besides, some links and stages stay behind the others, as threads do under PCT
-	Crashes    = "crashes"    // one run again and again, with a crash at each of its disk operations and messages
-	Branches   = "branches"   // runs go on otherwise from where one came to a state that was new
-	Guided     = "guided"     // plans that came to something new, with a few changes
+	Portfolio   = "portfolio"   // all of the others but uniform, each as much as it pays
+	Swarm       = "swarm"       // plans as they are drawn: each leaves out most kinds of faults
+	Uniform     = "uniform"     // as many faults, each of any kind
+	Priorities  = "priorities"  // besides, some links and stages stay behind the others, as threads do under PCT
+	Dense       = "dense"       // besides, many short faults, and operations that come in crowds
+	Aftershocks = "aftershocks" // crash after crash, each at a step of the recovery from the one before
+	Crashes     = "crashes"     // one run again and again, with a crash at each of its disk operations and messages
+	Branches    = "branches"    // runs go on otherwise from where one came to a state that was new
+	Guided      = "guided"      // plans that came to something new, with a few changes
 )
 
 // New returns a strategy for some scenarios: one of the names, or several with commas between them, which
@@ -69,15 +71,12 @@ func New(name string, all []*scenarios.Scenario, seed uint64) (Strategy, error) 
 	if ways := strings.Split(name, ","); len(ways) > 1 {
 		return newMixture(d, ways)
 	}
+	if draw := d.anew(name); draw != nil {
+		return fresh{d, name, draw}, nil
+	}
 	switch name {
 	case Portfolio:
-		return newPortfolio(d, []string{Swarm, Priorities, Crashes, Branches, Guided}), nil
-	case Swarm:
-		return fresh{d, name, d.swarm}, nil
-	case Uniform:
-		return fresh{d, name, d.uniform}, nil
-	case Priorities:
-		return fresh{d, name, d.priorities}, nil
+		return newPortfolio(d, []string{Swarm, Priorities, Dense, Aftershocks, Crashes, Branches, Guided}), nil
 	case Crashes, Branches, Guided:
 		return newLearner(d, name), nil
 	}

@@ -4,13 +4,19 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 func some() []*scenarios.Scenario {
@@ -63,8 +69,8 @@ func TestStrategiesAskForTheSameAgain(t *testing.T) {
 		})
 	}
 	for name, says := range map[string]string{
-		"luck":            `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, crashes, branches, guided`,
-		"swarm,luck":      `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, crashes, branches, guided`,
+		"luck":            `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided`,
+		"swarm,luck":      `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided`,
 		"swarm,swarm":     "swarm cannot be one of several, or is there twice",
 		"swarm,portfolio": "portfolio cannot be one of several, or is there twice",
 	} {
@@ -97,13 +103,13 @@ func TestUniformHasTheRatesOfSwarm(t *testing.T) {
 // The members of a portfolio all have their turns, and those most that have found most bugs.
 func TestAPortfolioUsesAllItsStrategies(t *testing.T) {
 	by := map[string]int{}
-	for _, x := range hunt(t, Portfolio, 300) {
+	for _, x := range hunt(t, Portfolio, 400) {
 		by[x.By]++
 	}
-	for _, name := range []string{Swarm, Priorities, Crashes, Branches, Guided} {
-		require.Greater(t, by[name], 10, fmt.Sprint(by))
+	for _, name := range []string{Swarm, Priorities, Dense, Aftershocks, Crashes, Branches, Guided} {
+		require.Greater(t, by[name], 5, fmt.Sprint(by))
 	}
-	require.IsDecreasing(t, []int{by[Priorities], by[Swarm], by[Branches], by[Guided]})
+	require.IsDecreasing(t, []int{by[Dense], by[Aftershocks], by[Priorities], by[Guided]})
 	require.Len(t, worth, len(Names())-1, "who has no worth has no turn")
 }
 
@@ -166,6 +172,94 @@ func TestPrioritiesTakeEffect(t *testing.T) {
 	require.Empty(t, deck{}.priorities(s.WithoutFaults(), 1).Faults)
 	s.Faults.Kinds = []fault.Kind{fault.Kill}
 	require.Equal(t, s.Draw(1).Faults, deck{}.priorities(s, 1).Faults)
+}
+
+// struck runs a plan, which must pass, and counts the faults that mattered.
+func struck(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan) (log *history.Log, mattered int) {
+	t.Helper()
+	out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
+	require.Equal(t, outcome.Pass, out.Verdict, out.Findings())
+	for _, f := range out.Faults {
+		mattered += min(f.Mattered, 1)
+	}
+	return out.History, mattered
+}
+
+// Dense plans do much more to a run than those of the same seeds.
+func TestDenseFaultsTakeEffect(t *testing.T) {
+	s, dense, drawn := scenarios.Servers(), 0, 0
+	for seed := range uint64(5) {
+		_, n := struck(t, s, deck{}.dense(s, seed))
+		_, m := struck(t, s, s.Draw(seed))
+		dense, drawn = dense+n, drawn+m
+	}
+	require.Greater(t, dense, 5*drawn)
+	require.Empty(t, deck{}.dense(s.WithoutFaults(), 1).Faults)
+}
+
+// A crowd has the operations that there were, in their order, at few instants.
+func TestACrowdKeepsTheOrderOfOperations(t *testing.T) {
+	for seed := range uint64(8) {
+		drawn, p := scenarios.Wire().Draw(seed), scenarios.Wire().Draw(seed)
+		crowd(p, rng.New(seed))
+		require.Len(t, p.Ops, len(drawn.Ops))
+		for i, op := range p.Ops {
+			require.LessOrEqual(t, op.At, drawn.Ops[i].At)
+			require.Less(t, time.Duration(op.At)%(500*time.Millisecond), 40*time.Millisecond)
+			if i > 0 && drawn.Ops[i-1].At <= drawn.Ops[i].At {
+				require.LessOrEqual(t, p.Ops[i-1].At, op.At)
+			}
+		}
+	}
+}
+
+// interrupted counts the servers that ended between accepting an epoch and serving in it.
+func interrupted(log *history.Log) (n int) {
+	recovering := map[int]bool{}
+	for _, f := range log.Facts {
+		switch f.Kind {
+		case history.Promised:
+			recovering[f.Server] = true
+		case history.Stopped:
+			if recovering[f.Server] {
+				n++
+			}
+			fallthrough
+		case history.Synced, history.Established:
+			recovering[f.Server] = false
+		}
+	}
+	return n
+}
+
+// Aftershocks meet recoveries, which faults at drawn times hardly ever do.
+func TestAftershocksStrikeWhileServersRecover(t *testing.T) {
+	s, shaken, drawn := scenarios.Servers(), 0, 0
+	for seed := range uint64(5) {
+		log, _ := struck(t, s, deck{}.aftershocks(s, seed))
+		calm, _ := struck(t, s, s.Draw(seed))
+		shaken, drawn = shaken+interrupted(log), drawn+interrupted(calm)
+	}
+	require.Greater(t, shaken, 10)
+	require.LessOrEqual(t, drawn, 1)
+
+	s.Faults.Kinds = []fault.Kind{fault.Isolate}
+	require.Equal(t, s.Draw(1).Faults, deck{}.aftershocks(s, 1).Faults, "where nobody may crash there are none")
+}
+
+// Scenarios admit what the strategies make of them, also one without operations, with one server, or of a moment.
+func TestPlansThatAreDrawnAnewAreAdmitted(t *testing.T) {
+	bare := scenarios.Servers()
+	bare.Ops, bare.Faults.Stages, bare.Faults.Kinds = nil, nil, []fault.Kind{fault.Kill, fault.Pause}
+	short := scenarios.Guests("short", 1, 1, 200*time.Millisecond, 600*time.Millisecond, func(*guest.Process, []workloads.Op) {})
+	for _, s := range append(scenarios.Phases(), bare, short, scenarios.Ensemble("one", 1, 0), scenarios.ServersCore()) {
+		for seed := range uint64(6) {
+			for _, p := range []*scenarios.Plan{deck{}.dense(s, seed), deck{}.aftershocks(s, seed)} {
+				require.NoError(t, p.Validate(), "%s, %s", s.Name, p.Seed)
+				require.NoError(t, s.Admit(p), "%s, %s", s.Name, p.Seed)
+			}
+		}
+	}
 }
 
 // A run is swept to its end before the next one is begun.
