@@ -17,7 +17,8 @@ func exportCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "export FILE|zb1:... DIR", Short: "Write a small module in which go test shows a failure", Args: cobra.ExactArgs(2),
 		Long: "Export copies the test that a plan is for into a module of its own: the packages that it needs, go.mod and go.sum with the\n" +
-			"versions that it was built with, no other test, the plan, and a README. Whoever gets it types go test, and nothing else.\n" +
+			"versions that it was built with, its testdata, no other test, the plan, and a README. Modules that go.mod replaces by\n" +
+			"directories go with it, under third_party. Whoever gets it types go test, and nothing else.\n" +
 			"A plan of a built-in scenario gets a test, and the source of zoobreak, which must be in the module of the current directory.",
 		RunE: func(c *cobra.Command, args []string) error { return exportTest(c, args[0], args[1]) },
 	}
@@ -31,17 +32,16 @@ func exportTest(c *cobra.Command, path, dir string) error {
 		if err != nil {
 			return usage("%v", err)
 		}
-		return toldExport(c, r.Plan.Scenario, dir, nil)
+		return toldExport(c, r.Plan.Scenario, dir)
 	}
 	t, r, err := findTest(path)
 	if err != nil {
 		return err
 	}
-	local, err := t.Export(r, dir)
-	if err != nil {
+	if err := t.Export(r, dir); err != nil {
 		return usage("%v", err)
 	}
-	return toldExport(c, t.Name, dir, local)
+	return toldExport(c, t.Name, dir)
 }
 
 // builtIn returns what is known of a plan for a built-in scenario; of any other, nothing.
@@ -90,13 +90,10 @@ func planFile(path string) string {
 	return path
 }
 
-func toldExport(c *cobra.Command, name, dir string, local []string) error {
+func toldExport(c *cobra.Command, name, dir string) error {
 	if asJSON(c) {
-		return printJSON(c, map[string]any{"type": "export", "dir": dir, "test": name, "local": local})
+		return printJSON(c, map[string]any{"type": "export", "dir": dir, "test": name})
 	}
 	fmt.Fprintf(c.OutOrStdout(), "%s is in %s; to see it fail: go -C %s test ./...\n", name, dir, dir)
-	for _, l := range local {
-		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: go.mod names a folder of this machine, which others do not have: %s\n", l)
-	}
 	return nil
 }

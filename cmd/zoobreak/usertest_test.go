@@ -169,7 +169,7 @@ func exported(t *testing.T, dir, plan string) {
 	to := filepath.Join(t.TempDir(), "handed on")
 	r := zoobreakIn(t, dir, "export", plan, to)
 	require.Zero(t, r.code, r.err)
-	require.Contains(t, r.err, "go.mod names a folder of this machine, which others do not have: github.com/zoobreak/zoobreak => ")
+	require.Contains(t, contents(t, to, "go.mod"), "github.com/zoobreak/zoobreak => ./third_party/")
 	require.FileExists(t, filepath.Join(to, "README.md"))
 	out, err := goTestIn(to, "-v")
 	require.Error(t, err)

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,50 +14,64 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
+// thirdParty is where an export has the modules that go.mod replaces by directories.
+const thirdParty = "third_party"
+
 // Export copies the test into a directory that is not there yet: a module of the same name, which has the packages that the test
-// needs, the versions that it was built with, no other test, and the plan, so that go test shows the failure.
-// Local says which replaced modules lie in folders of this machine: elsewhere they are missing.
-func (t *Test) Export(r *campaign.Repro, dir string) (local []string, err error) {
+// needs, its testdata, the versions that it was built with, no other test, and the plan, so that go test shows the failure.
+// What go.mod takes from directories of this machine goes with it.
+func (t *Test) Export(r *campaign.Repro, dir string) error {
+	b, err := t.build()
+	if err != nil {
+		return err
+	}
+	if err := b.copy(r, dir); err != nil {
+		return err
+	}
+	return b.redirect(dir, func(m goModule, from string) (string, error) {
+		to := path.Join(thirdParty, m.Path, m.Version)
+		return "./" + to, b.copyModule(from, filepath.Join(dir, to))
+	})
+}
+
+// copy writes the test's own module, with the plan.
+func (b *build) copy(r *campaign.Repro, dir string) error {
 	if _, err := os.Stat(dir); err == nil {
-		return nil, fmt.Errorf("%s is there already", dir)
+		return fmt.Errorf("%s is there already", dir)
 	}
-	out, err := list(t.Dir, "-m", "-f", "{{.Dir}}")
+	data, err := b.testdata()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	root, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
-	packages, err := t.packages()
-	if err != nil {
-		return nil, err
-	}
-	c := copier{from: root, to: dir, keep: strings.Split(t.Name, "/")[0], names: map[string]string{}}
-	for _, p := range packages {
+	c := copier{from: b.root, to: dir, keep: strings.Split(b.Name, "/")[0], names: map[string]string{}}
+	for _, p := range b.packages {
 		c.names[p.ImportPath] = p.Name
 	}
-	for _, p := range packages {
-		if p.Module != nil && p.Module.Main && p.ForTest == "" && !strings.HasSuffix(p.ImportPath, ".test") {
-			c.copy(p, p.ImportPath == t.Path)
-		}
+	for _, p := range b.packagesIn(b.root) {
+		c.copy(p, p.ImportPath == b.Path)
+	}
+	for _, name := range data {
+		c.file(filepath.Join(b.own, name), nil)
 	}
 	c.file("go.mod", nil)
-	if _, err := os.Stat(filepath.Join(root, "go.sum")); err == nil {
-		c.file("go.sum", nil)
+	c.matching("go.sum")
+	if c.err != nil {
+		return c.err
 	}
-	own, err := filepath.Rel(root, t.Dir)
-	if err != nil || c.err != nil {
-		return nil, cmp.Or(c.err, err)
+	return writeAll(dir, map[string]string{
+		filepath.Join(b.own, b.exported()): string(r.JSON()),
+		"README.md":                        b.readme(r, filepath.ToSlash(b.own)),
+	})
+}
+
+// copyModule copies what the test needs of a module in another directory. The go command reads its go.mod even if that is nothing.
+func (b *build) copyModule(from, to string) error {
+	c := copier{from: from, to: to}
+	for _, p := range b.packagesIn(from) {
+		c.copy(p, false)
 	}
-	plan := filepath.Join(dir, own, t.exported())
-	if err := os.MkdirAll(filepath.Dir(plan), 0o777); err != nil {
-		return nil, err
-	}
-	if err := campaign.WriteFile(plan, r.JSON()); err != nil {
-		return nil, err
-	}
-	if err := os.WriteFile(filepath.Join(dir, "README.md"), t.readme(r, filepath.ToSlash(own)), 0o666); err != nil {
-		return nil, err
-	}
-	return absolute(root, dir)
+	c.matching("go.mod", "LICENSE*", "COPYING*", "NOTICE*")
+	return c.err
 }
 
 // exported is where a copy has the plan, below the package.
@@ -71,55 +87,50 @@ type Copy struct {
 
 // CopyWith exports the test, and gives it another version of a module that it uses.
 func (t *Test) CopyWith(r *campaign.Repro, dir, module, version string) (c Copy, err error) {
-	out, err := list(t.Dir, "-m", "-f", "{{.Dir}}")
+	b, err := t.build()
 	if err != nil {
 		return c, err
 	}
-	root, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
-	own, err := filepath.Rel(root, t.Dir)
-	if err == nil {
-		_, err = t.Export(r, dir)
+	err = b.copy(r, dir)
+	if err == nil { // the copy stays on this machine, and what is compiled of those directories stays good
+		err = b.redirect(dir, func(_ goModule, from string) (string, error) { return from, nil })
 	}
 	if err == nil {
 		_, err = run(dir, "get", module+"@"+version)
 	}
-	return Copy{filepath.Join(dir, own), t.Path, t.exported()}, err
+	return Copy{filepath.Join(dir, b.own), t.Path, t.exported()}, err
 }
 
-// absolute makes what go.mod replaces by a folder findable from the copy, and returns those folders.
-func absolute(root, dir string) (local []string, err error) {
+// redirect changes the go.mod of a copy: each module that it replaces by a directory is taken from where place says.
+func (b *build) redirect(dir string, place func(m goModule, from string) (string, error)) error {
 	out, err := run(dir, "mod", "edit", "-json")
 	if err != nil {
-		return nil, err
+		return err
 	}
-	var mod struct {
-		Replace []struct {
-			Old, New struct{ Path, Version string }
-		}
-	}
+	var mod struct{ Replace []struct{ Old, New goModule } }
 	if err := json.Unmarshal(out, &mod); err != nil {
-		return nil, err
+		return err
 	}
 	for _, r := range mod.Replace {
 		if r.New.Version != "" {
 			continue
 		}
-		old, folder := r.Old.Path, r.New.Path
-		if r.Old.Version != "" {
-			old += "@" + r.Old.Version
+		from := filepath.Clean(r.New.Path)
+		if !filepath.IsAbs(from) {
+			from = filepath.Join(b.root, from)
 		}
-		if !filepath.IsAbs(folder) {
-			folder = filepath.Join(root, folder)
+		to, err := place(r.Old, from)
+		if err != nil {
+			return err
 		}
-		if _, err := run(dir, "mod", "edit", "-replace="+old+"="+folder); err != nil {
-			return nil, err
+		if _, err := run(dir, "mod", "edit", "-replace="+r.Old.String()+"="+to); err != nil {
+			return err
 		}
-		local = append(local, r.Old.Path+" => "+folder)
 	}
-	return local, nil
+	return nil
 }
 
-func (t *Test) readme(r *campaign.Repro, own string) []byte {
+func (t *Test) readme(r *campaign.Repro, own string) string {
 	where := "go test"
 	if own != "." {
 		where += " ./" + own
@@ -136,7 +147,7 @@ func (t *Test) readme(r *campaign.Repro, own string) []byte {
 	if r.Go != "" {
 		fmt.Fprintf(&b, "\nIt was seen with %s. After a mend the test passes, and goes on to look for other failures.\n", r.Go)
 	}
-	return []byte(b.String())
+	return b.String()
 }
 
 // copier copies files of a module, and keeps the first error.
@@ -154,8 +165,7 @@ func (c *copier) copy(p goPackage, tested bool) {
 		c.err = cmp.Or(c.err, err)
 		return
 	}
-	elsewhere := slices.DeleteFunc(slices.Clone(p.IgnoredGoFiles), func(name string) bool { return strings.HasSuffix(name, "_test.go") }) // for other systems
-	for _, name := range slices.Concat(p.GoFiles, elsewhere, p.CgoFiles, p.CFiles, p.HFiles, p.SFiles, p.EmbedFiles) {
+	for _, name := range p.files() {
 		c.file(filepath.Join(dir, name), nil)
 	}
 	if !tested {
@@ -166,6 +176,18 @@ func (c *copier) copy(p goPackage, tested bool) {
 	}
 	for _, name := range slices.Concat(p.TestEmbedFiles, p.XTestEmbedFiles) {
 		c.file(filepath.Join(dir, name), nil)
+	}
+}
+
+// matching copies the files at the top of the module that fit a pattern, if there are any.
+func (c *copier) matching(patterns ...string) {
+	for _, pattern := range patterns {
+		names, _ := fs.Glob(os.DirFS(c.from), pattern) // only a malformed pattern fails
+		for _, name := range names {
+			if !isDir(filepath.Join(c.from, name)) {
+				c.file(name, nil)
+			}
+		}
 	}
 }
 

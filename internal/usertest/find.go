@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -54,13 +55,15 @@ func (t *Test) Pattern() string {
 
 // goModule is what it says of a module.
 type goModule struct {
-	Path, Version string
-	Main          bool
+	Path, Version, Dir string
 }
+
+// String is how the go command is told of it.
+func (m goModule) String() string { return strings.TrimSuffix(m.Path+"@"+m.Version, "@") }
 
 // goPackage is what the go command says of a package.
 type goPackage struct {
-	Dir, ImportPath, Name, ForTest                                    string
+	Dir, ImportPath, Name                                             string
 	Standard                                                          bool
 	Module                                                            *goModule
 	GoFiles, IgnoredGoFiles, CgoFiles, CFiles, HFiles, SFiles         []string
@@ -68,12 +71,15 @@ type goPackage struct {
 	TestGoFiles, XTestGoFiles, TestEmbedFiles, XTestEmbedFiles, Match []string
 }
 
-// packages are those that the test needs, its own last.
-func (t *Test) packages() ([]goPackage, error) { return packagesOf(t.Dir, "-test", ".") }
+// files are those that the package is built of, here or on other systems.
+func (p goPackage) files() []string {
+	elsewhere := slices.DeleteFunc(slices.Clone(p.IgnoredGoFiles), func(name string) bool { return strings.HasSuffix(name, "_test.go") })
+	return slices.Concat(p.GoFiles, elsewhere, p.CgoFiles, p.CFiles, p.HFiles, p.SFiles, p.EmbedFiles)
+}
 
 // packagesOf returns some packages, and those that they need.
 func packagesOf(dir string, which ...string) (all []goPackage, err error) {
-	out, err := list(dir, append([]string{"-deps", "-json=Dir,ImportPath,Name,ForTest,Standard,Module,GoFiles,IgnoredGoFiles,CgoFiles,CFiles,HFiles,SFiles,EmbedFiles,TestGoFiles,XTestGoFiles,TestEmbedFiles,XTestEmbedFiles"}, which...)...)
+	out, err := list(dir, append([]string{"-deps", "-json=Dir,ImportPath,Name,Standard,Module,GoFiles,IgnoredGoFiles,CgoFiles,CFiles,HFiles,SFiles,EmbedFiles,TestGoFiles,XTestGoFiles,TestEmbedFiles,XTestEmbedFiles"}, which...)...)
 	if err != nil {
 		return nil, err
 	}
