@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
@@ -45,6 +46,9 @@ func versions(c *cobra.Command, path, module string, all []string) error {
 	if err != nil {
 		return err
 	}
+	if err := t.Uses(module); err != nil {
+		return usage("--module: %v", err)
+	}
 	tmp, err := os.MkdirTemp("", "zoobreak-versions")
 	if err != nil {
 		return internal(err)
@@ -83,7 +87,7 @@ func try(t *usertest.Test, r *campaign.Repro, dir, module, version string) tried
 	x := tried{"version", module, version, unknownState, ""}
 	copied, err := t.CopyWith(r, dir, module, version)
 	if err != nil {
-		x.Says = err.Error()
+		x.Says = strings.Join(strings.Fields(err.Error()), " ") // a row has one line
 		return x
 	}
 	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}}.ask(false)

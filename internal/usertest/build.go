@@ -37,6 +37,18 @@ func (b *build) packagesIn(dir string) []goPackage {
 	return slices.DeleteFunc(slices.Clone(b.packages), func(p goPackage) bool { return p.Module == nil || p.Module.Dir != dir })
 }
 
+// Uses says that the test is not built of a module besides its own, if it is not.
+func (t *Test) Uses(module string) error {
+	b, err := t.build()
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(b.packages, func(p goPackage) bool { return p.Module != nil && p.Module.Path == module && p.Module.Dir != b.root }) {
+		return fmt.Errorf("%s is none of the modules that the test %s of %s depends on", module, t.Name, t.Path)
+	}
+	return nil
+}
+
 // testdata names the files that the test may read, below its package. Saved plans are not among them: they are what came of it.
 func (t *Test) testdata() ([]string, error) {
 	if !isDir(filepath.Join(t.Dir, "testdata")) {

@@ -95,10 +95,21 @@ func (t *Test) CopyWith(r *campaign.Repro, dir, module, version string) (c Copy,
 	if err == nil { // the copy stays on this machine, and what is compiled of those directories stays good
 		err = b.redirect(dir, func(_ goModule, from string) (string, error) { return from, nil })
 	}
+	c = Copy{filepath.Join(dir, b.own), t.Path, t.exported()}
 	if err == nil {
-		_, err = run(dir, "get", module+"@"+version)
+		err = c.pin(module, version)
 	}
-	return Copy{filepath.Join(dir, b.own), t.Path, t.exported()}, err
+	return c, err
+}
+
+// pin makes the copy take one version of a module. To require it would not do: a newer one that another module requires wins, and
+// so does any replacement, all of which this one overwrites.
+func (c Copy) pin(module, version string) error {
+	if _, err := run(c.Dir, "mod", "edit", "-replace="+module+"="+module+"@"+version); err != nil {
+		return err
+	}
+	_, err := packagesOf(c.Dir, "-mod=mod", "-test", ".") // which fetches it, and adds what it needs to go.mod and go.sum
+	return err
 }
 
 // redirect changes the go.mod of a copy: each module that it replaces by a directory is taken from where place says.

@@ -1,6 +1,8 @@
 package usertest
 
 import (
+	"archive/zip"
+	"bytes"
 	"os"
 	"path/filepath"
 	"testing"
@@ -49,4 +51,48 @@ func TestAnExportStandsAlone(t *testing.T) {
 	}, files)
 	_, err = packagesOf(to, "-test", "./...")
 	require.NoError(t, err)
+}
+
+// publish makes a proxy that has some versions of the shop.
+func publish(t *testing.T, versions ...string) {
+	t.Helper()
+	proxy := t.TempDir()
+	for _, v := range versions {
+		var packed bytes.Buffer
+		z := zip.NewWriter(&packed)
+		w, err := z.Create("example.org/shop@" + v + "/shop.go")
+		require.NoError(t, err)
+		w.Write([]byte("package shop\n"))
+		require.NoError(t, z.Close())
+		require.NoError(t, writeAll(filepath.Join(proxy, "example.org/shop/@v"), map[string]string{
+			v + ".info": `{"Version": "` + v + `"}`, v + ".mod": "module example.org/shop\n", v + ".zip": packed.String(),
+		}))
+	}
+	t.Setenv("GOPROXY", "file://"+proxy)
+	t.Setenv("GOMODCACHE", t.TempDir())
+	t.Setenv("GOFLAGS", "-modcacherw")
+	t.Setenv("GONOSUMDB", "*")
+}
+
+// A copy is built of the version that is asked for, though the module is replaced, and another one requires a newer version.
+func TestACopyHasTheVersionThatIsAskedFor(t *testing.T) {
+	_, test := checkout(t, map[string]string{
+		"mine/go.mod": "module example.org/mine\n\ngo 1.25.0\n\nrequire (\n\texample.org/sim v0.0.0\n\texample.org/shop v1.1.0\n)\n\n" +
+			"replace example.org/shop v1.1.0 => ../shop\n\nreplace example.org/sim => ../sim\n",
+		"sim/go.mod": "module example.org/sim\n\nrequire example.org/shop v1.1.0\n",
+	})
+	publish(t, "v1.0.0")
+	c, err := test.CopyWith(plan, filepath.Join(t.TempDir(), "old"), "example.org/shop", "v1.0.0")
+	require.NoError(t, err)
+	dir, err := list(c.Dir, "-f", "{{.Dir}}", "example.org/shop")
+	require.NoError(t, err)
+	require.Contains(t, string(dir), "shop@v1.0.0")
+
+	_, err = test.CopyWith(plan, filepath.Join(t.TempDir(), "none"), "example.org/shop", "v1.9.0")
+	require.ErrorContains(t, err, "v1.9.0")
+
+	require.NoError(t, test.Uses("example.org/shop"))
+	for _, module := range []string{"example.org/sim", "example.org/mine", "example.org/shpo"} {
+		require.ErrorContains(t, test.Uses(module), module+" is none of the modules")
+	}
 }
