@@ -3,7 +3,6 @@ package zootest
 import (
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -18,6 +17,7 @@ type examined struct {
 	state   campaign.State
 	says    string
 	repro   *campaign.Repro
+	out     *outcome.Outcome // if it could be run
 	found   campaign.Found   // if it fails
 	summary campaign.Summary // of its one run
 }
@@ -38,6 +38,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 		x.says = file + ": " + err.Error()
 		return x
 	}
+	x.out = out
 	h.countAccepted(out)
 	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
 	switch x.state = r.State(out, h.rules()); x.state {
@@ -51,7 +52,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 			x.says = "this no longer takes place: " + strings.Join(missing, "; ")
 		}
 	case campaign.Fixed:
-		x.says = "what it provokes takes place, and nothing is wrong"
+		x.says = "it passes"
 	}
 	return x
 }
@@ -157,43 +158,6 @@ func (h *hunt) tell(x examined) {
 		h.t.Logf("%s: drifted: %s. It tests nothing now; zoobreak plans --refresh looks for another that shows the same", x.file, x.says)
 		h.annotate("warning", "zootest: a saved plan has drifted", x.file+": "+x.says)
 	case campaign.Fixed:
-		h.t.Logf("%s: fixed: this plan does not fail", x.file)
+		h.t.Logf("%s: this plan does not fail", x.file)
 	}
-}
-
-// tellKept tells the command zoobreak what has become of each saved plan, and hunts nothing else.
-func (h *hunt) tellKept(ctx context.Context, into string) {
-	h.t.Helper()
-	for _, file := range savedPlans(h.t.Name()) {
-		x := h.examine(file)
-		k := campaign.Kept{File: file, Test: h.t.Name(), State: x.state, Says: x.says}
-		if x.state == campaign.Drifted && os.Getenv(campaign.RefreshEnv) != "" {
-			k.Refreshed = h.refresh(ctx, x)
-		}
-		if err := campaign.AppendKept(into, k); err != nil {
-			h.t.Fatalf("zootest: %s: %v", campaign.PlansEnv, err)
-		}
-	}
-}
-
-// refresh hunts for what a plan showed, and puts what it finds in the plan's place.
-func (h *hunt) refresh(ctx context.Context, x examined) bool {
-	h.t.Helper()
-	if x.repro.Signature == "" {
-		h.t.Logf("%s: the file does not say what the plan showed", x.file)
-		return false
-	}
-	c := h.config(h.efforts())
-	c.Wanted, c.Extra = x.repro.Signature, 0
-	_, found, err := campaign.Hunt(ctx, c)
-	if err != nil {
-		h.t.Fatalf("zootest: %v", err)
-	}
-	if len(found) == 0 || found[0].Reproduced == 0 {
-		return false
-	}
-	if err := campaign.WriteFile(x.file, found[0].Repro(thisPackage()).JSON()); err != nil {
-		h.t.Fatalf("zootest: %v", err)
-	}
-	return true
 }

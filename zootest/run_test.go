@@ -83,7 +83,7 @@ func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, "Fine-1.json"), (&campaign.Repro{Version: 1, Tier: "B", Plan: p}).JSON(), 0o666))
 	passed, output := victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
-	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: fixed"}[guest.Exact])
+	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: this plan does not fail"}[guest.Exact])
 }
 
 func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {

@@ -53,6 +53,7 @@ var victims = []testing.InternalTest{
 		Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, unlocked, Expect("ME-effect: update lost with a live session"))
 	}},
 	{Name: "Few", F: func(t *testing.T) { Hunt(t, World{Servers: 1, Clients: 1, Duration: 3 * time.Second}, alone, Seeds(2)) }},
+	{Name: "Racy", F: func(t *testing.T) { Hunt(t, World{Servers: 1, Clients: 2, Duration: time.Second}, racy) }},
 	{Name: "Gap", F: func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, forgotten) }},
 	{Name: "Nested", F: func(t *testing.T) {
 		t.Run("a:b (it's)", func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, unlocked) })
@@ -151,7 +152,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	t.Setenv("ZOOTEST_FIXED", "1")
 	passed, output = victim(t, dir, "^Broken$")
 	require.True(t, passed, output)
-	require.Contains(t, output, "testdata/zoobreak/"+name+": fixed: this plan does not fail")
+	require.Contains(t, output, "testdata/zoobreak/"+name+": this plan does not fail")
 	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure")
 	require.FileExists(t, plans[0], "it is a regression test now")
 }

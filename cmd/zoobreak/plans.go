@@ -22,12 +22,14 @@ func plansCommand() *cobra.Command {
 		Use: "plans [PACKAGE...]", Short: "Say what has become of the plans that tests have saved",
 		Long: "Plans runs the plans under testdata/zoobreak of the packages, such as ./..., and nothing else of their tests:\n\n" +
 			"  fails       it still shows something\n" +
-			"  fixed       what it provokes takes place, and nothing is wrong: it is a regression test now\n" +
-			"  drifted     what it provokes no longer takes place, so it tests nothing; --refresh hunts for another one\n" +
-			"  unreadable  it is no plan, or one that its test cannot run",
+			"  expected    it shows what its test expects or accepts\n" +
+			"  fixed       its faults take place, and what it showed does not come back, even with other latencies: a regression test\n" +
+			"  drifted     its faults no longer take place, or it shows the failure only with other latencies: it tests nothing\n" +
+			"  unreadable  it is no plan, or one that its test cannot run\n\n" +
+			"Fixed speaks of that plan alone; --refresh also hunts the test's seeds for what it showed.",
 		RunE: func(c *cobra.Command, args []string) error { return plans(c, args, refresh) },
 	}
-	c.Flags().BoolVar(&refresh, "refresh", false, "put in the place of a plan that has drifted one that shows the same, if the test's seeds have one")
+	c.Flags().BoolVar(&refresh, "refresh", false, "hunt for what a plan no longer shows, and put what is found in its place")
 	return c
 }
 
@@ -163,14 +165,14 @@ func printKept(c *cobra.Command, all []keptLine) {
 	for _, l := range all {
 		says := l.Says
 		if l.Refreshed {
-			says = "refreshed; before that " + says
+			says = "refreshed: " + says
 		}
 		counts[l.State]++
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", l.State, l.Package, filepath.Base(l.File), says)
 	}
 	w.Flush()
-	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d fixed, %d drifted, %d unreadable\n", count(len(all), "plan"),
-		counts[campaign.Fails], counts[campaign.Fixed], counts[campaign.Drifted], counts[campaign.Unreadable])
+	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d expected, %d fixed, %d drifted, %d unreadable\n", count(len(all), "plan"),
+		counts[campaign.Fails], counts[campaign.Expected], counts[campaign.Fixed], counts[campaign.Drifted], counts[campaign.Unreadable])
 }
 
 // keptError turns states into an exit code. A plan that has drifted says nothing: that is no pass.
@@ -182,7 +184,7 @@ func keptError(all []keptLine) error {
 			return exit{code: exitUsage}
 		case l.State == campaign.Fails:
 			worst = exitViolation
-		case l.State == campaign.Drifted && !l.Refreshed && worst == exitNothing:
+		case l.State == campaign.Drifted && worst == exitNothing:
 			worst = exitUnknown
 		}
 	}

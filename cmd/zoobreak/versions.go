@@ -18,9 +18,9 @@ func versionsCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "versions FILE|zb1:... --module M VERSION...", Short: "Run a saved plan with several versions of a library", Args: cobra.MinimumNArgs(2),
 		Long: "Versions runs the plan of a test with each version of a module that the test uses, in a copy, and says of each:\n\n" +
-			"  fails    it shows the failure, or another one\n" +
-			"  fixed    what it provokes takes place, and nothing is wrong\n" +
-			"  drifted  what it provokes does not take place there, so that nothing can be said\n" +
+			"  fails    it shows the failure, or another one; or a hunt finds the failure under another plan\n" +
+			"  fixed    its faults take place, and neither other latencies nor the test's seeds bring the failure back\n" +
+			"  drifted  its faults do not take place there, and the test's seeds do not bring the failure back\n" +
 			"  unknown  the test does not build with that version, or there is no such version",
 		RunE: func(c *cobra.Command, args []string) error { return versions(c, args[0], module, args[1:]) },
 	}
@@ -90,11 +90,15 @@ func try(t *usertest.Test, r *campaign.Repro, dir, module, version string) tried
 		x.Says = strings.Join(strings.Fields(err.Error()), " ") // a row has one line
 		return x
 	}
-	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}}.ask(false)
+	// Another version makes other calls, so a plan easily misses there what it hit. It is the copy that is refreshed.
+	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}}.ask(true)
 	if err != nil {
 		x.Says = err.Error()
 		return x
 	}
 	x.State, x.Says = told[0].State, told[0].Says
+	if x.State == campaign.Expected { // the question is whether the version has it, not whether the test minds
+		x.State = campaign.Fails
+	}
 	return x
 }

@@ -119,17 +119,7 @@ func (s *Subject) share(p *scenarios.Plan, from clock.Span) reports.Share {
 	shown := make([]bool, jitters)
 	var all sync.WaitGroup
 	for i := range shown {
-		all.Go(func() {
-			q := *p
-			q.Noise = nil
-			for _, n := range p.Noise {
-				if n.From < from {
-					q.Noise = append(q.Noise, n)
-				}
-			}
-			q.Noise = append(q.Noise, scenarios.NoiseInterval{From: from, Key: uint64(i + 1)})
-			shown[i] = s.shows(&q)
-		})
+		all.Go(func() { shown[i] = s.shows(redrawn(p, from, uint64(i+1))) })
 	}
 	all.Wait()
 	share := reports.Share{Of: jitters}
@@ -139,6 +129,14 @@ func (s *Subject) share(p *scenarios.Plan, from clock.Span) reports.Share {
 		}
 	}
 	return share
+}
+
+// redrawn returns the plan with the latencies of another key from an instant on.
+func redrawn(p *scenarios.Plan, from clock.Span, key uint64) *scenarios.Plan {
+	q := *p
+	q.Noise = slices.DeleteFunc(slices.Clone(p.Noise), func(n scenarios.NoiseInterval) bool { return n.From >= from })
+	q.Noise = append(q.Noise, scenarios.NoiseInterval{From: from, Key: key})
+	return &q
 }
 
 // without leaves out each part of the plan.

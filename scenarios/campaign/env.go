@@ -7,5 +7,5 @@ const (
 	ScheduleEnv = "ZOOBREAK_SCHEDULE" // of goroutines
 	CommandEnv  = "ZOOBREAK_COMMAND"  // what a person types to start zoobreak
 	PlansEnv    = "ZOOBREAK_PLANS"    // a file: run the saved plans only, and add a line to it for each, see Kept
-	RefreshEnv  = "ZOOBREAK_REFRESH"  // with PlansEnv: hunt anew what has drifted
+	RefreshEnv  = "ZOOBREAK_REFRESH"  // with PlansEnv: hunt anew for what a plan no longer shows
 )

@@ -2,12 +2,16 @@ package campaign
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"os"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // State is what has become of a plan that was saved because it failed.
@@ -16,12 +20,14 @@ type State string
 // The states.
 const (
 	Fails      State = "fails"      // it still shows something
-	Fixed      State = "fixed"      // what it provoked takes place, and nothing is wrong: a regression test
-	Drifted    State = "drifted"    // what it provoked no longer takes place: it tests nothing
+	Expected   State = "expected"   // it still shows what it showed, and its test expects or accepts that
+	Fixed      State = "fixed"      // its faults take place, and what it showed is not found again: a regression test
+	Drifted    State = "drifted"    // it no longer provokes what it did: it tests nothing
 	Unreadable State = "unreadable" // it is no plan, or one that its scenario cannot run
 )
 
-// State says what a run of the plan makes of it. Findings of accepted rules do not count.
+// State says what a run of the plan makes of it. Findings of accepted rules do not count. One run is not enough to call it
+// fixed to anybody: see Recurs.
 func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 	if len(NotAccepted(o, accepted)) > 0 {
 		return Fails
@@ -30,6 +36,27 @@ func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 		return Drifted
 	}
 	return Fixed
+}
+
+// redraws is with how many other latencies a plan must pass: a race that one run in 30 shows escapes them once in 30 times.
+const redraws = 100
+
+// Recurs runs the plan with other latencies, and returns the first variant that shows what the plan showed, or nil. That a plan passes says
+// little: any call that a program gains or loses moves all that follows, mended or not. Nor does the shape of its run tell, which a
+// mend changes as well.
+func (r *Repro) Recurs(ctx context.Context, pool *worker.Pool) (variant *scenarios.Plan, runs int, err error) {
+	for runs < redraws && ctx.Err() == nil {
+		runs++
+		p := redrawn(r.Plan, 0, uint64(runs))
+		out, err := pool.Run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
+		if err != nil {
+			return nil, runs, fmt.Errorf("with other latencies: %w", err)
+		}
+		if _, found := out.Find(r.Signature); found {
+			return p, runs, nil
+		}
+	}
+	return nil, runs, ctx.Err()
 }
 
 // NotAccepted returns the findings of a run that fail it.
@@ -68,7 +95,7 @@ type Kept struct {
 	Test  string `json:"test"`
 	State State  `json:"state"`
 	Says  string `json:"says"` // what is broken, what is missing, or what is wrong with the file
-	// Refreshed says that another plan, which shows the same, has taken its place.
+	// Refreshed says that another plan, which shows the same, has taken its place: State is that of the new one.
 	Refreshed bool `json:"refreshed,omitempty"`
 }
 

@@ -1,0 +1,107 @@
+package zootest
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// tellKept tells the command zoobreak what has become of each saved plan, and hunts for nothing but what they showed.
+func (h *hunt) tellKept(ctx context.Context, into string) {
+	h.t.Helper()
+	for _, file := range savedPlans(h.t.Name()) {
+		k, err := h.stateOf(ctx, file)
+		if err != nil {
+			h.t.Fatalf("zootest: %s: %v", file, err)
+		}
+		if err := campaign.AppendKept(into, k); err != nil {
+			h.t.Fatalf("zootest: %s: %v", campaign.PlansEnv, err)
+		}
+	}
+}
+
+// stateOf looks further than go test has to, which goes on to hunt: whether what a plan no longer shows is gone.
+func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) {
+	x := h.examine(file)
+	k := campaign.Kept{File: file, Test: h.t.Name(), State: x.state, Says: x.says}
+	switch {
+	case x.state == campaign.Unreadable, x.state == campaign.Fails && h.expected == "":
+		return k, nil
+	case h.expects(x.found.Finding):
+		k.State = campaign.Expected
+		return k, nil
+	case x.state == campaign.Fails: // which does not fail a test that expects something
+		k.State, k.Says = campaign.Drifted, "it shows something else than is expected: "+x.says
+	}
+	if x.repro.Signature == "" {
+		k.Says += "; the file does not say what it showed"
+		return k, nil
+	}
+	if f, shown := x.out.Find(x.repro.Signature); shown && h.tolerates(f.Rule, f.Signature) {
+		k.State, k.Says = campaign.Expected, f.Signature
+		return k, nil
+	}
+	variant, err := h.doubt(ctx, x.repro, &k)
+	if err == nil && os.Getenv(campaign.RefreshEnv) != "" {
+		err = h.refresh(ctx, x.repro, variant, &k)
+	}
+	return k, err
+}
+
+// tolerates reports whether the test passes with a finding.
+func (h *hunt) tolerates(rule, signature string) bool {
+	_, accepted := campaign.AcceptedAs(h.rules(), rule, signature)
+	return accepted || h.expected != ""
+}
+
+// doubt tries a plan that seems fixed with other latencies, and returns the variant that shows the same again, if one does.
+func (h *hunt) doubt(ctx context.Context, r *campaign.Repro, k *campaign.Kept) (*scenarios.Plan, error) {
+	if k.State != campaign.Fixed {
+		return nil, nil
+	}
+	variant, runs, err := r.Recurs(ctx, h.pool)
+	if variant != nil {
+		k.State, k.Says = campaign.Drifted, fmt.Sprintf("it passes, but with other latencies it still shows %q", r.Signature)
+	} else {
+		k.Says = fmt.Sprintf("it passes, and %d runs with other latencies do not show %q", runs, r.Signature)
+	}
+	return variant, err
+}
+
+// refresh puts in the place of a plan one that shows what it showed: its variant, or what the test's seeds have.
+func (h *hunt) refresh(ctx context.Context, r *campaign.Repro, variant *scenarios.Plan, k *campaign.Kept) error {
+	f, runs, err := h.findAgain(ctx, r.Signature, variant)
+	switch {
+	case err != nil:
+		return err
+	case f == nil:
+		k.Says += fmt.Sprintf("; a hunt of %d runs does not find it", runs)
+		return nil
+	case f.Reproduced == 0:
+		k.State, k.Says = campaign.Drifted, fmt.Sprintf("%q was seen again, in a run that does not repeat", r.Signature)
+		return nil
+	}
+	k.State, k.Refreshed, k.Says = campaign.Fails, true, fmt.Sprintf("%s, under another plan; of the saved one: %s", r.Signature, k.Says)
+	if h.tolerates(f.Finding.Rule, r.Signature) {
+		k.State = campaign.Expected
+	}
+	return campaign.WriteFile(k.File, f.Repro(thisPackage()).JSON())
+}
+
+// findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
+func (h *hunt) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*campaign.Found, int, error) {
+	if variant != nil {
+		f, err := campaign.TriageUntil(ctx, h.pool, h.scenario, variant, signature, shrinkRuns, confirmations)
+		return &f, 0, err
+	}
+	c := h.config(h.efforts())
+	c.Wanted, c.Extra, c.Accept = signature, 0, nil // what is accepted is looked for as well
+	summary, found, err := campaign.Hunt(ctx, c)
+	if len(found) == 0 {
+		return nil, summary.Runs, err
+	}
+	return &found[0], summary.Runs, err
+}

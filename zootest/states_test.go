@@ -1,0 +1,73 @@
+package zootest
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// racy writes without a lock under half of all noises, and under the other half once its timing has moved.
+func racy(p *Process) {
+	if p.Name() == "client A" || p.Seed().Chance(1, 2) == (os.Getenv("ZOOTEST_MOVED") == "") {
+		alone(p)
+	}
+}
+
+// stateIn asks a test about its one saved plan, as the command does.
+func stateIn(t *testing.T, dir, test, refresh string) campaign.Kept {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "told")
+	t.Setenv(campaign.PlansEnv, file)
+	t.Setenv(campaign.RefreshEnv, refresh)
+	passed, output := victim(t, dir, test)
+	require.True(t, passed, output)
+	told, err := campaign.ReadKept(file)
+	require.NoError(t, err)
+	require.Len(t, told, 1)
+	return told[0]
+}
+
+// rewrite changes the one plan that a test has saved.
+func rewrite(t *testing.T, dir string, change func(r *campaign.Repro)) {
+	t.Helper()
+	file := files(t, filepath.Join(dir, kept, "*.json"))[0]
+	r, err := campaign.LoadRepro(file)
+	require.NoError(t, err)
+	change(r)
+	require.NoError(t, campaign.WriteFile(file, r.JSON()))
+}
+
+// A plan that passes only by its timing is not fixed.
+func TestAPlanThatMissesItsRaceHasDrifted(t *testing.T) {
+	slowtest.Mark(t)
+	dir := t.TempDir()
+	passed, output := victim(t, dir, "^Racy$", "-zoobreak.seeds=1..20")
+	require.False(t, passed, output)
+	t.Setenv("ZOOTEST_MOVED", "1")
+	k := stateIn(t, dir, "^Racy$", "")
+	require.Equal(t, campaign.Drifted, k.State, k.Says)
+	require.Contains(t, k.Says, "with other latencies it still shows")
+	k = stateIn(t, dir, "^Racy$", "true")
+	require.Equal(t, campaign.Fails, k.State, k.Says)
+	require.True(t, k.Refreshed)
+	require.Equal(t, campaign.Fails, stateIn(t, dir, "^Racy$", "").State)
+}
+
+// What a test expects is no failure of its plan, and a refresh looks for it also behind a plan that seems fixed.
+func TestThePlanOfWhatIsExpected(t *testing.T) {
+	slowtest.Mark(t)
+	dir := t.TempDir()
+	passed, output := victim(t, dir, "^Expected$")
+	require.True(t, passed, output)
+	require.Equal(t, campaign.Expected, stateIn(t, dir, "^Expected$", "").State)
+	rewrite(t, dir, func(r *campaign.Repro) { r.Plan.Idle = []int{1} })
+	k := stateIn(t, dir, "^Expected$", "true")
+	require.Equal(t, campaign.Expected, k.State, k.Says)
+	require.True(t, k.Refreshed)
+	require.Contains(t, k.Says, "100 runs with other latencies do not show")
+}
