@@ -228,6 +228,13 @@ func TestTheLifeOfAFinding(t *testing.T) {
 		require.Zero(t, r.code)
 		require.Equal(t, "zoobreak: the plan does not fail: there is nothing to shrink\n", r.err)
 	})
+	t.Run("edited", func(t *testing.T) {
+		plan := filepath.Join(dir, findings[0]["dir"].(string), "plan.json")
+		edit(t, plan, func(o object) { delete(o, "bugs") })
+		r := zoobreakIn(t, dir, "replay", filepath.Dir(plan))
+		require.Contains(t, []int{0, 2}, r.code, r.err)
+		require.Contains(t, r.out, "not reproduced")
+	})
 	t.Run("doctored", func(t *testing.T) {
 		edit(t, filepath.Join(dir, lost, "finding.json"), func(o object) { o["digest"] = "0123456789abcdef" })
 		r := zoobreakIn(t, dir, "replay", lost)

@@ -93,7 +93,7 @@ func replay(c *cobra.Command, path string, until uint64, trace bool) error {
 	} else {
 		s.show(c, path, o)
 	}
-	if r := s.record; r != nil && r.Exact && until == 0 && r.Digest != o.Digest {
+	if r := s.record; r != nil && r.Exact && until == 0 && r.Digest != o.Digest && !r.Edited(s.plan) {
 		return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is exact: was the plan saved by another version?", o.Digest, r.Digest)}
 	}
 	return verdictError(o.Verdict)

@@ -27,7 +27,8 @@ type Repro struct {
 	Rule      string        `json:"rule,omitempty"`
 	Class     outcome.Class `json:"class,omitempty"`
 	Signature string        `json:"signature,omitempty"`
-	Digest    string        `json:"digest,omitempty"` // of the run that showed it
+	Digest    string        `json:"digest,omitempty"`   // of the run that showed it
+	PlanSum   string        `json:"plan_sum,omitempty"` // see Record
 	Tier      string        `json:"tier,omitempty"`
 	Fired     []string      `json:"fired,omitempty"` // the faults that took place in that run
 	Go        string        `json:"go,omitempty"`
@@ -43,7 +44,7 @@ func (f *Found) Repro(pkg string) *Repro {
 		Tier: f.Scenario.Tier(), Go: runtime.Version(), Zoobreak: version(), Plan: f.Plan,
 	}
 	if f.Outcome != nil {
-		r.Digest, r.Fired = f.Outcome.Digest, Fired(f.Outcome)
+		r.Digest, r.PlanSum, r.Fired = f.Outcome.Digest, sumOf(f.Plan), Fired(f.Outcome)
 	}
 	return r
 }
@@ -141,6 +142,6 @@ func (r *Repro) record() *Record {
 	}
 	return &Record{
 		Version: 1, Scenario: r.Plan.Scenario, Finding: outcome.Finding{Rule: r.Rule, Class: r.Class, Signature: r.Signature},
-		Digest: r.Digest, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Go: r.Go, Zoobreak: r.Zoobreak,
+		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Go: r.Go, Zoobreak: r.Zoobreak,
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"hash/fnv"
 	"os"
 	"path/filepath"
@@ -33,6 +34,7 @@ type Record struct {
 	Package    string          `json:"package,omitempty"` // of the test, if the scenario is one
 	Finding    outcome.Finding `json:"finding"`
 	Digest     string          `json:"digest"`
+	PlanSum    string          `json:"plan_sum,omitempty"` // of the plan that the digest is of: one that was edited since has another
 	Exact      bool            `json:"exact"`
 	Tier       string          `json:"tier"`
 	Reproduced int             `json:"reproduced"`
@@ -52,9 +54,14 @@ func (f *Found) Record() Record {
 	return Record{
 		Version: 1, Scenario: f.Scenario.Name, Package: f.Package, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
-		ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
+		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 	}
 }
+
+// Edited reports whether a plan is known to be another than the one that the record is of. Older records do not know.
+func (r *Record) Edited(p *scenarios.Plan) bool { return r.PlanSum != "" && r.PlanSum != sumOf(p) }
+
+func sumOf(p *scenarios.Plan) string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE(p.JSON())) }
 
 // ID is a short hash of the finding's signature.
 func (f *Found) ID() string { return idOf(f.Finding.Signature) }

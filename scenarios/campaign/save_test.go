@@ -139,10 +139,10 @@ func TestLoadPlanSaysWhatIsWrong(t *testing.T) {
 func TestTheRecordHasItsFields(t *testing.T) {
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(campaign.Encode(aFinding().Record()), &fields))
-	for _, name := range []string{"version", "scenario", "finding", "digest", "exact", "tier", "reproduced", "of", "shrunk_from", "shrunk_to", "shrink_runs", "go", "zoobreak", "notes"} {
+	for _, name := range []string{"version", "scenario", "finding", "digest", "plan_sum", "exact", "tier", "reproduced", "of", "shrunk_from", "shrunk_to", "shrink_runs", "go", "zoobreak", "notes"} {
 		require.Contains(t, fields, name)
 	}
-	require.Len(t, fields, 14)
+	require.Len(t, fields, 15)
 }
 
 // The same finding has the same name, in whatever run it is found; another has another.
