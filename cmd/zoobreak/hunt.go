@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -116,8 +117,8 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 	return cfg, nil
 }
 
-// prepare returns the campaign that the command line asks for, with its workers.
-func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, err error) {
+// prepare returns the campaign that the command line asks for, with its workers, and the test that is hunted, if one is.
+func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, test *usertest.Test, err error) {
 	first := func() {}
 	if tours(c, args) {
 		first = func() { foretaste(c, cfg.Scenarios, f.out) }
@@ -127,27 +128,38 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 	}
 	hunted, test, err := chooseOrTest(args)
 	if err != nil {
-		return cfg, err
+		return cfg, test, err
 	}
 	if test != nil && f.strategy != search.Swarm {
-		return cfg, usage("--strategy %s: only the test %s knows its faults; give it -zoobreak.strategy", f.strategy, test.Name)
+		return cfg, test, usage("--strategy %s: only the test %s knows its faults; give it -zoobreak.strategy", f.strategy, test.Name)
 	}
 	if cfg, err = f.config(hunted); err != nil {
-		return cfg, err
+		return cfg, test, err
 	}
 	if err := exactlyAfter(first, c, hunted...); err != nil {
-		return cfg, err
+		return cfg, test, err
 	}
 	if test != nil {
 		cfg.Pool, err = testPool(f.workers, test)
 	} else {
 		cfg.Pool, err = newPool(f.workers)
 	}
-	return cfg, err
+	return cfg, test, err
+}
+
+// begin returns the result of a hunt that has run nothing yet.
+func (f huntFlags) begin(cfg campaign.Config, test *usertest.Test) (r *campaign.Result, err error) {
+	v := versionOf()
+	r = campaign.Begin(cfg, v.zoobreak, v.revision)
+	r.Program.Expects = expectations(cfg.Scenarios)
+	if test != nil && f.result != "" {
+		r.Program.Source, err = test.Source()
+	}
+	return r, err
 }
 
 func hunt(c *cobra.Command, args []string, f huntFlags) error {
-	cfg, err := f.prepare(c, args)
+	cfg, test, err := f.prepare(c, args)
 	if err != nil {
 		return err
 	}
@@ -165,9 +177,10 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
-	v := versionOf()
-	result := campaign.Begin(cfg, v.zoobreak, v.revision)
-	result.Program.Expects = expectations(cfg.Scenarios)
+	result, err := f.begin(cfg, test)
+	if err != nil {
+		return internal(err)
+	}
 	b := newBoard(p, cfg)
 	cfg.Listen = campaign.Listener{Run: p.run, Closer: b.closer, Progress: func(s campaign.Summary) {
 		p.progress(s)

@@ -144,6 +144,9 @@ func huntedInShards(t *testing.T, dir, plan string) {
 		require.Contains(t, r.out, "ack-before-sync, planted in TestShop, broke ")
 	}
 	require.Regexp(t, `(?s)4 runs from 2 files.*ME-effect`, zoobreakIn(t, dir, "merge", one, two).out)
+	write(t, filepath.Join(dir, "testdata", "prices"), "higher")
+	zoobreakIn(t, dir, "hunt", plan, "--seeds", "5..5", "--result", two, "--out", out)
+	require.Contains(t, zoobreakIn(t, dir, "merge", one, two).err, "the digest of the test's source differs")
 	found, err := filepath.Glob(filepath.Join(out, "TestShop-me-effect-*"))
 	require.NoError(t, err)
 	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "TestShop: update lost")

@@ -96,3 +96,18 @@ func TestACopyHasTheVersionThatIsAskedFor(t *testing.T) {
 		require.ErrorContains(t, test.Uses(module), module+" is none of the modules")
 	}
 }
+
+// The digest of a test changes with what it is built of or reads, and not with where that lies or with the plans that it saves.
+func TestTheSourceOfATest(t *testing.T) {
+	source := func(changed map[string]string) string {
+		_, test := checkout(t, changed)
+		sum, err := test.Source()
+		require.NoError(t, err)
+		return sum
+	}
+	usual := source(nil)
+	require.Equal(t, usual, source(map[string]string{"mine/a/testdata/zoobreak/TestShop-02.json": "{}"}))
+	for file, text := range map[string]string{"mine/a/b_test.go": "package a\n", "shop/shop.go": "package shop // mended\n", "mine/a/testdata/deep/conf.txt": "y"} {
+		require.NotEqual(t, usual, source(map[string]string{file: text}), file)
+	}
+}

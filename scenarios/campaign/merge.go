@@ -60,6 +60,7 @@ func fits(a, b Program) error {
 		{"the strategy", a.Strategy, b.Strategy},
 		{"where the strategy began", a.Start, b.Start},
 		{"the digest of the scenarios' plans and tiers", a.Plans, b.Plans},
+		{"the digest of the test's source", a.Source, b.Source},
 		{"the schedule", a.Schedule.String(), b.Schedule.String()},
 	} {
 		if one, other := fmt.Sprintf("%q", x.one), fmt.Sprintf("%q", x.other); one != other {

@@ -40,6 +40,7 @@ type Program struct {
 	Strategy  string         `json:"strategy,omitempty"` // with one, seeds are numbers of runs, each of one scenario
 	Start     string         `json:"start,omitempty"`    // of a strategy: which run has a number hangs on it
 	Plans     string         `json:"plans,omitempty"`    // see Fingerprint
+	Source    string         `json:"source,omitempty"`   // a digest of that of somebody's test
 	Schedule  guest.Schedule `json:"schedule,omitzero"`
 }
 
