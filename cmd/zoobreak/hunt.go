@@ -186,7 +186,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		p.progress(s)
 		b.progress(s)
 	}, Finding: func(x campaign.Found) error {
-		result.Tell(x)
+		result.Tell(x, f.out)
 		b.found = append(b.found, x.Told())
 		return p.finding(x)
 	}}

@@ -19,7 +19,7 @@ func mergeCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, files []string) error { return merge(c, files, result, out) },
 	}
 	c.Flags().StringVar(&result, "result", "", "write the joined result to this file")
-	c.Flags().StringVar(&out, "out", defaultOut, "where the report of the whole campaign is kept")
+	c.Flags().StringVar(&out, "out", defaultOut, "where the report of the whole campaign is kept, with copies of the findings")
 	return c
 }
 
@@ -44,6 +44,11 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 	}
 	if err != nil {
 		return internal(err)
+	}
+	for _, f := range all.Table() {
+		if err := f.CopyTo(out); err != nil { // the verdict stands without it
+			fmt.Fprintf(c.ErrOrStderr(), "zoobreak: %s is not copied from its shard: %v\n", f.Dir, err)
+		}
 	}
 	leaveOverview(c, out, overviewOf(all.Program, effort(s, len(files)), s, all.Table()))
 	return expectedError(all.Program.Expects, s)

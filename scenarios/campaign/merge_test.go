@@ -120,7 +120,7 @@ func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
 		c := losing(t, 2)
 		c.Shard = shard
 		r := campaign.Begin(c, "v1", "abc")
-		c.Listen = campaign.Listener{Record: r.Add, Finding: func(f campaign.Found) error { r.Tell(f); return nil }}
+		c.Listen = campaign.Listener{Record: r.Add, Finding: func(f campaign.Found) error { r.Tell(f, ""); return nil }}
 		summary, found, err := campaign.Hunt(context.Background(), c)
 		require.NoError(t, err)
 		return r, summary, found

@@ -129,6 +129,7 @@ type Told struct {
 	Mismatches int             `json:"mismatches"`
 	Hardest    card.Class      `json:"hardest,omitempty"` // that happens in what is left of it
 	Dir        string          `json:"dir"`               // its directory, in that of the hunt
+	Out        string          `json:"out,omitempty"`     // that of the hunt; in a file, seen from the file, so that both can be moved
 
 	Shrinking []reports.ShrinkStep `json:"shrinking,omitempty"`
 }
@@ -155,9 +156,11 @@ func Begin(c Config, version, revision string) *Result {
 // Add adds a run.
 func (r *Result) Add(x Run) { r.Runs = append(r.Runs, x) }
 
-// Tell adds a finding.
-func (r *Result) Tell(f Found) {
-	r.Findings = append(r.Findings, f.Told())
+// Tell adds a finding, which is saved under out.
+func (r *Result) Tell(f Found, out string) {
+	told := f.Told()
+	told.Out = out
+	r.Findings = append(r.Findings, told)
 	r.sort()
 }
 

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 )
 
 // resultFormat is the version of the files that this code writes and reads.
@@ -39,13 +40,25 @@ func (r *Result) Save(file string) error {
 	for i := range r.Runs {
 		err = errors.Join(err, e.Encode(resultLine{Run: &r.Runs[i]}))
 	}
-	for i := range r.Findings {
-		err = errors.Join(err, e.Encode(resultLine{Finding: &r.Findings[i]}))
+	for _, f := range r.Findings {
+		f.Out = seenFrom(filepath.Dir(file), f.Out)
+		err = errors.Join(err, e.Encode(resultLine{Finding: &f}))
 	}
 	if err != nil {
 		return err
 	}
 	return WriteFile(file, b.Bytes())
+}
+
+// seenFrom returns the way from one directory to another; none if that is not known.
+func seenFrom(from, to string) string {
+	start, err := filepath.Abs(from)
+	end, err2 := filepath.Abs(to)
+	way, err3 := filepath.Rel(start, end)
+	if to == "" || errors.Join(err, err2, err3) != nil {
+		return ""
+	}
+	return filepath.ToSlash(way)
 }
 
 // LoadResult reads what Save has written, and says what is wrong with it, if anything is.
@@ -58,6 +71,11 @@ func LoadResult(file string) (*Result, error) {
 	r, err := readResult(bufio.NewReader(f))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	for i, x := range r.Findings {
+		if x.Out != "" {
+			r.Findings[i].Out = filepath.Join(filepath.Dir(file), x.Out)
+		}
 	}
 	return r, nil
 }
