@@ -341,7 +341,15 @@ func (p *printer) finding(f campaign.Found) error {
 		return printJSON(p.c, lineOf(f.Told(), dir))
 	}
 	fmt.Fprintf(p.out, "\n%s after the start: seed %s, one of %d failing runs like it\n", time.Since(p.started).Round(100*time.Millisecond), f.Original.Seed, f.Variants)
-	return reports.Text(p.out, f.Report(replayCommandLine(dir)))
+	if err := reports.Text(p.out, f.Report(replayCommandLine(dir))); err != nil {
+		return err
+	}
+	line, long := f.Repro(packageOf(f.Scenario)).Line()
+	if long {
+		line = fmt.Sprintf("it would take %d bytes; keep the directory", len(line))
+	}
+	_, err = fmt.Fprintf(p.out, "  In one line:   %s\n", line)
+	return err
 }
 
 func replayCommandLine(dir string) string { return invocation() + " replay " + dir }

@@ -325,6 +325,15 @@ func TestAnInterruptLeavesAValidResult(t *testing.T) {
 	require.Less(t, seen, 1000)
 }
 
+// The log of a hunt is enough to reproduce what it has found.
+func TestAFindingHasItsPlanInOneLine(t *testing.T) {
+	slowtest.Mark(t)
+	r := zoobreak(t, "hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..1")
+	line := regexp.MustCompile(`In one line:   (zb1:\S+)`).FindStringSubmatch(r.out)
+	require.NotNil(t, line, r.out)
+	require.Contains(t, zoobreak(t, "replay", line[1]).out, "\nreproduced:\ncommitted-log-durability")
+}
+
 // What a directory accepts is counted there, and fails no hunt; without faults the bug breaks this rule alone.
 func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
 	slowtest.Mark(t)
