@@ -2,10 +2,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"runtime"
 	"time"
 
@@ -119,6 +121,9 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 
 // prepare returns the campaign that the command line asks for, with its workers, and the test that is hunted, if one is.
 func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, test *usertest.Test, err error) {
+	if err := errors.Join(f.canWrite("--result", f.result), f.canWrite("--junit", f.junit)); err != nil {
+		return cfg, nil, usage("%v", err)
+	}
 	first := func() {}
 	if tours(c, args) {
 		first = func() { foretaste(c, cfg.Scenarios, f.out) }
@@ -145,6 +150,26 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 		cfg.Pool, err = newPool(f.workers)
 	}
 	return cfg, test, err
+}
+
+// canWrite says why a file that is written when the hunt is over could not be.
+func (f huntFlags) canWrite(flag, file string) error {
+	if file == "" {
+		return nil
+	}
+	dir := filepath.Dir(file)
+	if below, err := filepath.Rel(dir, f.out); err == nil && filepath.IsLocal(below) && !exists(dir) {
+		campaign.MakeOut(f.out) // which makes the file's directory too; if that fails the probe says so
+	}
+	if info, err := os.Stat(file); err == nil && info.IsDir() {
+		return fmt.Errorf("%s: %s is a directory", flag, file)
+	}
+	probe, err := os.CreateTemp(dir, ".zoobreak")
+	if err != nil {
+		return fmt.Errorf("%s: %s cannot be written: %w", flag, file, errors.Unwrap(err))
+	}
+	probe.Close()
+	return os.Remove(probe.Name())
 }
 
 // begin returns the result of a hunt that has run nothing yet.

@@ -220,6 +220,8 @@ func TestUsageErrors(t *testing.T) {
 		{"hunt servers --for=-1s", `--for is -1s; it must be positive`},
 		{"hunt servers --for 1s --seeds 1..2", `if any flags in the group [seeds for] are set none of the others can be; [for seeds] were all set`},
 		{"hunt servers --bug typo", `scenario servers has no bug "typo"; it has: `},
+		{"hunt servers --result no/r.json", `--result: no/r.json cannot be written: no such file or directory`},
+		{"hunt servers --junit .", `--junit: . is a directory`},
 		{"hunt servers --strategy luck", `--strategy: no strategy is called "luck"; there are portfolio, swarm, `},
 		{"hunt servers --strategy guided --seeds 1@5:2", `--strategy guided: there is only one seed, 1@5:2, and nothing to choose`},
 		{"hunt serves", `no scenario is called "serves"; there are lock, lock-calm, `},
