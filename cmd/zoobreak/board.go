@@ -76,12 +76,5 @@ func (b *board) share(past time.Duration) float64 {
 	if b.cfg.For > 0 {
 		return float64(past) / float64(b.cfg.For)
 	}
-	seeds := float64(b.cfg.To-b.cfg.From) + 1
-	if b.cfg.Only != nil {
-		seeds = 1
-	}
-	if b.cfg.Strategy == "" { // each seed is for all scenarios
-		seeds *= float64(len(b.cfg.Scenarios))
-	}
-	return float64(b.summary.Runs) / (seeds / float64(max(1, b.cfg.Shard.Of)))
+	return float64(b.summary.Runs) / float64(max(1, b.cfg.Runs()))
 }

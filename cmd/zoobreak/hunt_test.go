@@ -319,7 +319,9 @@ func TestAnInterruptLeavesAValidResult(t *testing.T) {
 			require.NoError(t, c.Process.Signal(os.Interrupt))
 		}
 	}
-	require.NoError(t, c.Wait(), "nothing was found")
+	require.Error(t, c.Wait())
+	require.Equal(t, 2, c.ProcessState.ExitCode(), "nothing was found, and not all was run")
+	require.EqualValues(t, 1000000-(seen-1), last["missing"])
 	require.Equal(t, "summary", last["type"])
 	require.EqualValues(t, seen-1, last["runs"])
 	require.Less(t, seen, 1000)

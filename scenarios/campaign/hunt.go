@@ -40,6 +40,24 @@ type Config struct {
 	Listen    Listener
 }
 
+// Runs is how many a hunt of seeds has if nothing ends it early.
+func (c Config) Runs() uint64 {
+	seeds := c.To - c.From + 1
+	switch {
+	case c.Only != nil:
+		seeds = 1
+	case c.Shard.Of > 0:
+		rest := seeds % c.Shard.Of
+		if seeds /= c.Shard.Of; c.Shard.Index <= rest {
+			seeds++
+		}
+	}
+	if c.Strategy != "" { // its seeds are numbers of runs
+		return seeds
+	}
+	return seeds * uint64(len(c.Scenarios))
+}
+
 // Shard is one of several parts of the seeds: every Of-th, from the one at Index, from 1.
 // Neighbouring seeds go to different shards, so that also hunts for a time cover what one
 // hunt would.
@@ -71,7 +89,7 @@ type Summary struct {
 	Unknown    int                       `json:"unknown"`
 	Vacuous    int                       `json:"vacuous"`
 	Mismatches int                       `json:"mismatches"`
-	Missing    uint64                    `json:"missing,omitempty"` // runs of which merged results have none
+	Missing    uint64                    `json:"missing,omitempty"` // runs that were to be, and of which an interrupted hunt or merged results have none
 	Verdicts   map[string]int            `json:"verdicts"`
 	Threats    map[string]int            `json:"threats"`
 	Measured   map[string]outcome.Spread `json:"measured,omitempty"`
@@ -130,6 +148,9 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	}
 	h.Journal.flush()
 	h.summary.Findings = len(h.first)
+	if ctx.Err() != nil && c.For == 0 && !h.enough() {
+		h.summary.Missing = c.Runs() - uint64(h.summary.Runs)
+	}
 	h.summary.hollow()
 	var found []Found
 	ranked := h.ranked()
