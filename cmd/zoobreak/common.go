@@ -48,7 +48,7 @@ func find(name string) (*scenarios.Scenario, error) {
 }
 
 // choose returns the scenarios with these names, each of which may be a pattern, such as
-// recipe-*.
+// recipe-*. One that is named twice is there once.
 func choose(names []string) (chosen []*scenarios.Scenario, err error) {
 	for _, name := range names {
 		before := len(chosen)
@@ -66,7 +66,16 @@ func choose(names []string) (chosen []*scenarios.Scenario, err error) {
 		}
 		chosen = append(chosen, s)
 	}
-	return chosen, nil
+	return distinct(chosen), nil
+}
+
+func distinct(all []*scenarios.Scenario) (first []*scenarios.Scenario) {
+	for _, s := range all {
+		if !slices.ContainsFunc(first, func(other *scenarios.Scenario) bool { return other.Name == s.Name }) {
+			first = append(first, s)
+		}
+	}
+	return first
 }
 
 // newPool makes workers out of this very program, with additions to their environment.

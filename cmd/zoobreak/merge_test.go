@@ -69,12 +69,13 @@ func TestMergeRefuses(t *testing.T) {
 	dir := t.TempDir()
 	for _, args := range [][]string{
 		{"register", "--seeds", "1..3", "--result", "a.json"},
-		{"register", "--seeds", "2..4", "--result", "b.json"},
+		{"register", "regist*", "--seeds", "2..4", "--result", "b.json"},
 		{"servers-calm", "--seeds", "1..3", "--result", "c.json"},
 	} {
 		r := zoobreakIn(t, dir, append([]string{"hunt"}, args...)...)
 		require.Contains(t, []int{0, 2}, r.code, r.err) // so few runs do not see each fault
 	}
+	require.Contains(t, zoobreakIn(t, dir, "merge", "a.json", "b.json").out, "4 runs from 2 files", "a scenario that is named twice is hunted once")
 	t.Run("nothing", func(t *testing.T) {
 		r := zoobreakIn(t, dir, "merge")
 		require.Equal(t, 64, r.code)
