@@ -73,7 +73,7 @@ func (w walker) value(path string, part []byte, at int, t reflect.Type) *Error {
 	err := json.Unmarshal(part, reflect.New(t).Interface())
 	var kind *json.UnmarshalTypeError
 	if errors.As(err, &kind) {
-		return w.fail(path, at, "it is %s, and must be %s", article(kind.Value), called(t))
+		return w.fail(path, at, "it is %s, and must be %s", article(kind.Value), wanted(t, part))
 	}
 	if err != nil {
 		return w.fail(path, at, "%w", err)
@@ -89,6 +89,19 @@ func readsItself(t reflect.Type) bool {
 func article(kind string) string {
 	kind, _, _ = strings.Cut(kind, " ")
 	return map[string]string{"bool": "true or false", "array": "a list", "object": "an object", "string": "a text", "number": "a number"}[kind]
+}
+
+// wanted says what is to be in the place of a value. A type that reads itself from a text, such as a duration, knows best what
+// is wrong with it.
+func wanted(t reflect.Type, value []byte) string {
+	reader, ok := reflect.New(t).Interface().(encoding.TextUnmarshaler)
+	if !ok {
+		return called(t)
+	}
+	if err := reader.UnmarshalText(value); err != nil {
+		return "a text: " + err.Error()
+	}
+	return "a text"
 }
 
 // called says in words what is to be there.
