@@ -362,7 +362,7 @@ func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
 	say(`[{"rule": "x"}]`)
 	r = zoobreakIn(t, dir, hunt...)
 	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, "testdata/zoobreak/accepted.json: [0]: a rule and a reason are needed")
+	require.Contains(t, r.err, "testdata/zoobreak/accepted.json: line 1, [0]: a rule and a reason are needed")
 }
 
 // A campaign that misses what it has planted itself is worth nothing, and says so, also when it is merged.

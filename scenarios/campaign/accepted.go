@@ -1,8 +1,6 @@
 package campaign
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
 )
 
 // Acceptance says that findings of a rule are no failure, and why: hunts go on behind a known limitation.
@@ -41,16 +41,14 @@ func ReadAcceptances(file string, today time.Time) (accepted, expired []Acceptan
 		return nil, nil, err
 	}
 	var all []Acceptance
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&all); err != nil {
+	if err := jsonplace.Decode(b, &all); err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", file, err)
 	}
 	for i, a := range all {
 		over, err := a.over(today)
 		switch {
 		case err != nil:
-			return nil, nil, fmt.Errorf("%s: [%d]: %w", file, i, err)
+			return nil, nil, fmt.Errorf("%s: %w", file, jsonplace.At(b, fmt.Sprintf("[%d]", i), err))
 		case over:
 			expired = append(expired, a)
 		default:
@@ -69,5 +67,8 @@ func (a Acceptance) over(today time.Time) (bool, error) {
 		return false, nil
 	}
 	last, err := time.ParseInLocation(time.DateOnly, a.Until, today.Location())
-	return !today.Before(last.AddDate(0, 0, 1)), err
+	if err != nil {
+		return false, fmt.Errorf("until is %q; it must be a day, such as 2027-01-31", a.Until)
+	}
+	return !today.Before(last.AddDate(0, 0, 1)), nil
 }
