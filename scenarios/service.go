@@ -122,7 +122,12 @@ func (s *Scenario) Admit(p *Plan) error {
 			return fmt.Errorf("ops[%d]: do is %q, which the clients of scenario %s cannot; only guests lock, and they do nothing else", i, op.Do, s.Name)
 		}
 	}
-	return s.AdmitBugs(p.Bugs)
+	for i, b := range p.Bugs {
+		if err := s.AdmitBugs([]string{b}); err != nil {
+			return fmt.Errorf("bugs[%d]: %w", i, err)
+		}
+	}
+	return nil
 }
 
 // Canary returns the bug that every campaign must find; it is empty if the service has none that shows at once.
@@ -132,7 +137,11 @@ func (s *Scenario) Canary() string { return s.service().Canary }
 func (s *Scenario) AdmitBugs(bugs []string) error {
 	known := s.service().Bugs
 	for _, b := range bugs {
-		if !slices.Contains(known, b) {
+		switch {
+		case slices.Contains(known, b):
+		case slices.Equal(known, ownService.Bugs): // more than a hundred
+			return fmt.Errorf("scenario %s has no bug %q; see: zoobreak list bugs", s.Name, b)
+		default:
 			return fmt.Errorf("scenario %s has no bug %q; it has: %s", s.Name, b, strings.Join(known, ", "))
 		}
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 
@@ -65,7 +64,7 @@ func builtIn(path string) (*campaign.Repro, error) {
 		return r, err
 	} else if r.Signature == "" { // what a hunt keeps is beside the plan
 		r.Rule, r.Class, r.Signature, r.Tier, r.Go, r.Zoobreak = record.Finding.Rule, record.Finding.Class, record.Finding.Signature, record.Tier, record.Go, record.Zoobreak
-		if o, err := campaign.LoadOutcome(filepath.Dir(planFile(path))); err == nil {
+		if o, err := campaign.LoadOutcome(filepath.Dir(campaign.PlanPath(path))); err == nil {
 			r.Digest, r.Fired = o.Digest, campaign.Fired(o)
 		}
 	}
@@ -80,14 +79,6 @@ func scenarioText(r *campaign.Repro) []byte {
 	}
 	d, _ := source(s)
 	return d.text
-}
-
-// planFile is where a plan is that is named by its directory.
-func planFile(path string) string {
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return filepath.Join(path, campaign.PlanFile)
-	}
-	return path
 }
 
 func toldExport(c *cobra.Command, name, dir string) error {

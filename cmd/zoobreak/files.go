@@ -67,7 +67,7 @@ func fromFiles() (all []*scenarios.Scenario) {
 
 // besidePlan reads the scenario that is kept beside a plan, if there is one.
 func besidePlan(path string) error {
-	file := filepath.Join(filepath.Dir(planFile(path)), scenarioFile)
+	file := filepath.Join(filepath.Dir(campaign.PlanPath(path)), scenarioFile)
 	if _, err := os.Stat(file); err != nil || campaign.IsLine(path) {
 		return nil
 	}

@@ -219,7 +219,7 @@ func TestUsageErrors(t *testing.T) {
 		{"hunt servers --workers 0", `--workers is 0; it must be at least 1`},
 		{"hunt servers --for=-1s", `--for is -1s; it must be positive`},
 		{"hunt servers --for 1s --seeds 1..2", `if any flags in the group [seeds for] are set none of the others can be; [for seeds] were all set`},
-		{"hunt servers --bug typo", `scenario servers has no bug "typo"; it has: `},
+		{"hunt servers --bug typo", `scenario servers has no bug "typo"; see: zoobreak list bugs`},
 		{"hunt servers --result no/r.json", `--result: no/r.json cannot be written: no such file or directory`},
 		{"hunt servers --junit .", `--junit: . is a directory`},
 		{"hunt servers --strategy luck", `--strategy: no strategy is called "luck"; there are portfolio, swarm, `},

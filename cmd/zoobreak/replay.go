@@ -49,7 +49,7 @@ func openSaved(c *cobra.Command, path string, workers int) (s saved, err error) 
 		return s, err
 	}
 	if err := s.scenario.Admit(s.plan); err != nil {
-		return s, usage("%s: %v", path, err)
+		return s, usage("%v", campaign.Refused(path, err))
 	}
 	s.pool, err = newPool(workers)
 	return s, err

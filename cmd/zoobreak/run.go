@@ -39,7 +39,7 @@ func runCommand() *cobra.Command {
 					p.Scenario = s.Name
 				}
 				if err := s.Admit(p); err != nil {
-					return usage("%s: %v", planFile, err)
+					return usage("%v", campaign.Refused(planFile, err))
 				}
 				q.Plan = p.JSON()
 			} else if !c.Flags().Changed("seed") {

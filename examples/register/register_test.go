@@ -92,7 +92,7 @@ func TestUnknownBugIsRefused(t *testing.T) {
 	s := Scenario()
 	p := s.Draw(1)
 	p.Bugs = []string{"lose-everything"}
-	require.EqualError(t, s.Admit(p), `scenario register has no bug "lose-everything"; it has: ack-before-sync, deposed-serves, forgets`)
+	require.EqualError(t, s.Admit(p), `bugs[0]: scenario register has no bug "lose-everything"; it has: ack-before-sync, deposed-serves, forgets`)
 }
 
 // The checkers look: each of them fails on a history that breaks its rule, and says that

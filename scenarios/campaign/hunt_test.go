@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"strconv"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -377,7 +376,7 @@ func TestAHangIsToldAtOnce(t *testing.T) {
 func TestAHuntOfTheImpossibleIsAnError(t *testing.T) {
 	cfg := campaign.Config{Scenarios: only(servers()), From: 1, To: 9, Bugs: []string{"typo"}, Pool: newPool(t, 2)}
 	_, found, err := campaign.Hunt(t.Context(), cfg)
-	require.EqualError(t, err, `scenario servers has no bug "typo"; it has: `+strings.Join(scenarios.ZooKeeper().Bugs, ", "))
+	require.EqualError(t, err, `bugs[0]: scenario servers has no bug "typo"; see: zoobreak list bugs`)
 	require.Empty(t, found)
 }
 

@@ -73,9 +73,7 @@ func LoadRepro(path string) (*Repro, error) {
 	if IsLine(path) {
 		return ParseLine(path)
 	}
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		path = filepath.Join(path, PlanFile)
-	}
+	path = PlanPath(path)
 	b, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
@@ -89,6 +87,14 @@ func LoadRepro(path string) (*Repro, error) {
 		r.Package, r.Tier = record.Package, record.Tier
 	}
 	return r, nil
+}
+
+// PlanPath is where a plan is that may be named by its directory.
+func PlanPath(path string) string {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return filepath.Join(path, PlanFile)
+	}
+	return path
 }
 
 // ParseRepro reads what Repro.JSON has written, or a plan alone.
@@ -133,6 +139,21 @@ func placed(file []byte, prefix string, whole any, err error) error {
 	}
 	says := strings.TrimPrefix(err.Error(), "plan: ")
 	return fmt.Errorf("line %d: %s", jsonplace.At(file, prefix+wrongPlace.FindString(says), err).Line, says)
+}
+
+// Refused adds to what a scenario has against a saved plan where that is, with the line if it is about a fault, an operation or a bug.
+func Refused(path string, err error) error {
+	path = PlanPath(path)
+	element := wrongPlace.FindString(err.Error())
+	b, unread := os.ReadFile(path)
+	if unread != nil || !strings.HasSuffix(element, "]") {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	var whole struct{ Plan json.RawMessage }
+	if json.Unmarshal(b, &whole) == nil && whole.Plan != nil {
+		element = "plan." + element
+	}
+	return fmt.Errorf("%s: line %d: %w", path, jsonplace.At(b, element, err).Line, err)
 }
 
 // record is what a plan says of its finding, if it says anything.

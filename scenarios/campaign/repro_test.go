@@ -2,6 +2,7 @@ package campaign_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -118,6 +119,18 @@ func TestWhatIsWrongWithARepro(t *testing.T) {
 	require.EqualError(t, err, "there is no plan in it")
 	_, err = campaign.ParseRepro([]byte(`{`))
 	require.Error(t, err)
+}
+
+// What only its scenario can have against a plan is told with the line too, whichever form the file has.
+func TestWhereAPlanIsRefused(t *testing.T) {
+	r, file := sample(), filepath.Join(t.TempDir(), "plan.json")
+	r.Plan.Scenario, r.Plan.Bugs = "servers", []string{"ack-before-sync", "typo"}
+	for _, text := range [][]byte{r.JSON(), r.Plan.JSON()} {
+		require.NoError(t, os.WriteFile(file, text, 0o666))
+		before, _, _ := strings.Cut(string(text), "typo")
+		require.EqualError(t, campaign.Refused(filepath.Dir(file), scenarios.Servers().Admit(r.Plan)),
+			fmt.Sprintf(`%s: line %d: bugs[1]: scenario servers has no bug "typo"; see: zoobreak list bugs`, file, 1+strings.Count(before, "\n")))
+	}
 }
 
 // What has become of a plan follows from a run of it.

@@ -191,9 +191,7 @@ func LoadPlan(path string) (p *scenarios.Plan, record *Record, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		path = filepath.Join(path, PlanFile)
-	}
+	path = PlanPath(path)
 	file := filepath.Join(filepath.Dir(path), FindingFile)
 	if _, err := os.Stat(file); err != nil || IsLine(path) || filepath.Base(path) != PlanFile {
 		return r.Plan, r.record(), nil
