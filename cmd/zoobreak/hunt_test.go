@@ -256,6 +256,19 @@ func TestVacuousIsCodeTwo(t *testing.T) {
 	requireRun(t, r.lines(t)[0])
 }
 
+// An operation behind the end of the run is named, and the plan run all the same.
+func TestAnOperationThatNeverBegins(t *testing.T) {
+	dir, p := t.TempDir(), scenarios.Servers().Draw(3)
+	p.Faults, p.Ops = nil, p.Ops[:3]
+	p.Ops[2].At = 500e9
+	write(t, filepath.Join(dir, "late.json"), string(p.JSON()))
+	for _, args := range [][]string{{"replay", "late.json"}, {"run", "servers", "--plan", "late.json"}} {
+		r := zoobreakIn(t, dir, args...)
+		require.NotEqual(t, 64, r.code)
+		require.Contains(t, r.err, "zoobreak: ops[2] at 8m20s never begins: the run is over at ")
+	}
+}
+
 // A plan of another scenario, or with what its scenario cannot do, is the caller's mistake.
 func TestAPlanOfAnotherScenarioIsRefused(t *testing.T) {
 	dir := t.TempDir()

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -13,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 func replayCommand() *cobra.Command {
@@ -86,6 +89,9 @@ func replay(c *cobra.Command, path string, until uint64, trace bool) error {
 	for _, line := range o.Trace {
 		fmt.Fprintln(c.OutOrStdout(), line)
 	}
+	if until == 0 {
+		warnOfLateOps(c, s.plan, o)
+	}
 	if asJSON(c) {
 		if err := printRun(c, o); err != nil {
 			return internal(err)
@@ -97,6 +103,15 @@ func replay(c *cobra.Command, path string, until uint64, trace bool) error {
 		return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is exact: was the plan saved by another version?", o.Digest, r.Digest)}
 	}
 	return verdictError(o.Verdict)
+}
+
+// warnOfLateOps names the first operation that the run did not get to. That is no reason to refuse a plan: operations may begin
+// while the world settles, and shrinking shortens a run whatever is left behind its end.
+func warnOfLateOps(c *cobra.Command, p *scenarios.Plan, o *outcome.Outcome) {
+	end := time.Duration(o.VirtualNS)
+	if i := slices.IndexFunc(p.Ops, func(op workloads.Op) bool { return op.At > p.Duration && time.Duration(op.At) > end }); i >= 0 {
+		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: ops[%d] at %v never begins: the run is over at %v; the plan's duration is %v\n", i, p.Ops[i].At, end, p.Duration)
+	}
 }
 
 // show says whether the saved finding is there again, and tells it if so.

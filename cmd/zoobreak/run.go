@@ -91,6 +91,9 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, out, agai
 	if err != nil {
 		return internal(err)
 	}
+	if p, err := scenarios.ParsePlan(q.Plan); err == nil { // a seed has none
+		warnOfLateOps(c, p, o)
+	}
 	if out != "" {
 		if err := keepRun(o, out); err != nil {
 			return internal(err)
