@@ -22,11 +22,7 @@ func (d deck) dense(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	if s.Faults.Max == 0 {
 		return p
 	}
-	m := s.MenuFor(p)
-	m.Max, m.Limits = denseFaults, nil
-	m.Session /= rng.Pick[time.Duration](key.Of("shorter"), 2, 6, 16) // which the lengths of faults go by
-	m.Session = max(m.Session, shortestSession)
-	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), m)...)
+	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))...)
 	if key.Of(Priorities).Chance(1, 2) {
 		p.Faults = slices.Concat(p.Faults, ranks(s.Faults, key), changePoints(s.Faults, key))
 	}
@@ -34,10 +30,20 @@ func (d deck) dense(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	return p
 }
 
-const (
-	denseFaults     = 80                     // at most
-	shortestSession = 100 * time.Millisecond // by which there is still a range of lengths to draw from
-)
+// denser is a menu of many short faults. In two of five plans they are all stalls: what happens between the stages of one
+// server has as many ways to go wrong as all that happens between servers, and is one kind among thirty.
+func denser(m fault.Menu, key rng.Key) fault.Menu {
+	m.Max, m.Limits = 80, nil
+	shorter := rng.Pick[time.Duration](key.Of("shorter"), 2, 6, 16)
+	if slices.Contains(m.Kinds, fault.Stall) && key.Of("stalls").Chance(2, 5) {
+		m.Kinds, m.Max, shorter = []fault.Kind{fault.Stall}, 40, min(shorter, 6)
+	}
+	m.Session = max(m.Session/shorter, shortestSession) // the lengths of faults go by it
+	return m
+}
+
+// shortestSession still leaves a range of lengths to draw from.
+const shortestSession = 100 * time.Millisecond
 
 // crowd moves the operations of each stretch of time into its first hundredth, in their order. Those of different
 // clients then overlap, and a fault that begins near one meets many.

@@ -28,7 +28,7 @@ const (
 // mislead: a changed plan has many and repeats most of a run that has passed. The turns go by the hardest of those
 // bugs of the zoo that may be used for tuning. Dense plans show most of them, and aftershocks one more that is rare in all
 // others; what learns has found a sixth of what priorities and swarm have.
-var worth = map[string]float64{Dense: 16, Aftershocks: 8, Priorities: 4, Swarm: 4, Uniform: 4, Branches: 1, Crashes: 1, Guided: 1}
+var worth = map[string]float64{Dense: 20, Aftershocks: 6, Swarm: 5, Uniform: 5, Priorities: 3, Branches: 1, Crashes: 1, Guided: 1}
 
 func newPortfolio(d deck, ways []string) *portfolio {
 	p := &portfolio{deck: d, corpus: newCorpus(), ways: ways, spent: make([]spending, len(d.scenarios))}

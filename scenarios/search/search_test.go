@@ -109,7 +109,7 @@ func TestAPortfolioUsesAllItsStrategies(t *testing.T) {
 	for _, name := range []string{Swarm, Priorities, Dense, Aftershocks, Crashes, Branches, Guided} {
 		require.Greater(t, by[name], 5, fmt.Sprint(by))
 	}
-	require.IsDecreasing(t, []int{by[Dense], by[Aftershocks], by[Priorities], by[Guided]})
+	require.IsDecreasing(t, []int{by[Dense], by[Swarm], by[Priorities], by[Guided]})
 	require.Len(t, worth, len(Names())-1, "who has no worth has no turn")
 }
 
@@ -123,7 +123,7 @@ func TestAPortfolioOfSome(t *testing.T) {
 		}
 	}
 	require.Greater(t, by[Uniform], 50, fmt.Sprint(by))
-	require.Greater(t, by[Guided], 50, fmt.Sprint(by))
+	require.Greater(t, by[Guided], 30, fmt.Sprint(by))
 	require.Zero(t, by[Crashes]+by[Branches])
 }
 
