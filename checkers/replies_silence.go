@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// expiryGrace is how much longer than its timeout a session may live on: a tick that it is
-// rounded up to, what was on its way, and the transaction that ends it.
+// expiryGrace is how much longer than its timeout a session may live on: syncLimit if its server was lost,
+// a tick that it is rounded up to, what was on its way, and the transaction that ends it.
 const expiryGrace = 3 * time.Second
 
 // judgeSilence judges that no session is left of which nobody has heard for its timeout, and
@@ -62,7 +62,8 @@ func (c *court) calm() (since, end clock.Instant) {
 	return since, end
 }
 
-// lastHeard is when the client of each session last sent anything.
+// lastHeard is when the client of each session last sent anything, or the server that it was at last took a new part, if that is later.
+// A leader that loses a learner cannot know what clients have told it, and lets their sessions begin anew. That takes no fault: a reconfig does it.
 func (c *court) lastHeard() map[wire.SessionID]clock.Instant {
 	type key struct{ client, conn int }
 	sent := map[key]clock.Instant{}
@@ -71,11 +72,26 @@ func (c *court) lastHeard() map[wire.SessionID]clock.Instant {
 			sent[key{f.Client, f.Conn}] = f.At
 		}
 	}
-	heard := map[wire.SessionID]clock.Instant{}
+	heard, last := map[wire.SessionID]clock.Instant{}, map[wire.SessionID]int{}
 	for _, d := range c.dialogues {
-		if d.session != 0 {
-			heard[d.session] = max(heard[d.session], sent[key{d.client, d.number}])
+		if at := sent[key{d.client, d.number}]; d.session != 0 && at >= heard[d.session] {
+			heard[d.session], last[d.session] = at, d.server
 		}
 	}
+	changed := c.lastChanged()
+	for s, server := range last { //tidy:order-free each session has an instant of its own
+		heard[s] = max(heard[s], changed[server])
+	}
 	return heard
+}
+
+// lastChanged is when each server last took a new part.
+func (c *court) lastChanged() map[int]clock.Instant {
+	changed := map[int]clock.Instant{}
+	for i := range c.evidence.Facts {
+		if f := &c.evidence.Facts[i]; f.Kind == history.Role {
+			changed[f.Server] = f.At
+		}
+	}
+	return changed
 }

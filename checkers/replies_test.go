@@ -352,6 +352,16 @@ func TestWhoseSessionsLastTooLong(t *testing.T) {
 	steps := func(kind history.FactKind, server int) func(*ensemble, *line) {
 		return func(s *ensemble, _ *line) { s.fact(kind, server, history.Fact{Note: "looking"}) }
 	}
+	atALearner := func(d time.Duration) func(s *ensemble) {
+		return func(s *ensemble) {
+			s.connects(1, 2)
+			s.heals()
+			s.next(s.at.Add(timeout))
+			s.fact(history.Role, 2, history.Fact{Note: "observing"})
+			s.next(s.Facts[len(s.Facts)-1].At.Add(d))
+			s.fact(history.Synced, 2, history.Fact{})
+		}
+	}
 	limit, lives := timeout+expiryGrace, []string{"O17-session-ends: lives on"}
 	readPackets(t, []packets{
 		{"not yet", until(limit, nil), nil},
@@ -360,6 +370,8 @@ func TestWhoseSessionsLastTooLong(t *testing.T) {
 		{"nobody leads", until(limit+1, steps(history.Role, 1)), nil},
 		{"nor does who is dead", until(limit+1, steps(history.Stopped, 1)), nil},
 		{"others may have a new part", until(limit+1, steps(history.Role, 2)), lives},
+		{"when its own server has one, it begins anew", atALearner(limit), nil},
+		{"and ends after that", atALearner(limit + 1), lives},
 		{"a new leader gives it its whole time", until(limit+1, func(s *ensemble, _ *line) {
 			s.fact(history.Established, 2, history.Fact{Epoch: 2})
 		}), nil},

@@ -64,6 +64,10 @@ var found = map[string]string{
 	// The last batch of a log rots, and is cut as a torn tail. The server keeps the epoch that it had entered with that
 	// batch, and wins an election with it: see txnlog.epochFile.
 	"rotten-server-leads.json": "leader-log-completeness",
+
+	// A reconfig makes an observer of the server that a silent client was at. It connects anew, and its leader lets
+	// the session outlive that, as it should. The judge knew of no such thing without a fault: see checkers.lastHeard.
+	"session-outlives-a-reconfig.json": "O17-session-ends: lives on",
 }
 
 // What was found once stays fixed; and the plans are still worth running: every fault in
