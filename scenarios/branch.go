@@ -86,7 +86,9 @@ func (p *Plan) ranFast(client int, before clock.Span) bool {
 	})
 }
 
-// takeOps joins the operations of one plan with the later ones of another, by client.
+// takeOps joins the operations of one plan with the later ones of another, by client. Where every drawn write has a value of
+// its own, checkers count on it, so one that would write such a value again is left out. To give it another would take
+// knowing what its program reads there: a number, a user, a vote.
 func (p *Plan) takeOps(earlier, later []workloads.Op, from clock.Span) {
 	written := map[string]bool{}
 	for _, op := range earlier {
@@ -94,12 +96,13 @@ func (p *Plan) takeOps(earlier, later []workloads.Op, from clock.Span) {
 			p.Ops, written[op.Value] = append(p.Ops, op), true
 		}
 	}
+	drawn := map[string]int{}
 	for _, op := range later {
-		// Where every drawn write has a value of its own, checkers count on it.
-		for op.Value != "" && written[op.Value] {
-			op.Value += "'"
-		}
-		if op.At >= from && !p.ranFast(op.Client, from) {
+		drawn[op.Value]++
+	}
+	for _, op := range later {
+		again := op.Value != "" && drawn[op.Value] == 1 && written[op.Value]
+		if op.At >= from && !again && !p.ranFast(op.Client, from) {
 			p.Ops = append(p.Ops, op)
 		}
 	}

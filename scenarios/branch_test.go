@@ -2,6 +2,7 @@ package scenarios_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -115,22 +116,34 @@ func early(s *scenarios.Scenario) *scenarios.Scenario {
 }
 
 // A value that was written before the branch is not written again after it: checkers tell
-// writes apart by their values.
+// writes apart by their values. Nor is one made up, which its program might not understand.
 func TestValuesStayUnique(t *testing.T) {
 	s := early(scenarios.Servers())
-	marked := 0
+	leftOut := 0
 	for root := range uint64(5) {
 		p := mustDraw(t, s, scenarios.Seed{Root: root, Branches: []scenarios.Branch{{After: 900, Seed: 7}, {After: 1400, Seed: 9}}})
-		values := map[string]bool{}
+		values, drawn := map[string]bool{}, slices.Concat(s.Draw(root).Ops, s.Draw(7).Ops, s.Draw(9).Ops)
 		for _, op := range p.Ops {
 			require.False(t, values[op.Value], op.Value)
 			values[op.Value] = true
-			if op.Value[len(op.Value)-1] == '\'' {
-				marked++
+			require.Contains(t, drawn, op)
+		}
+		for _, op := range s.Draw(9).Ops {
+			if op.At >= p.Noise[2].From && !slices.ContainsFunc(p.Ops, func(x workloads.Op) bool { return x.Value == op.Value && x.At == op.At }) {
+				leftOut++
 			}
 		}
 	}
-	require.NotZero(t, marked)
+	require.NotZero(t, leftOut)
+}
+
+// What many operations say is no value of its own, and stays as it is.
+func TestABranchKeepsWhatOperationsShare(t *testing.T) {
+	s := scenarios.Servers()
+	s.Ops = func(_ rng.Key, client int) []workloads.Op {
+		return []workloads.Op{{Client: client, At: 1e9, Do: "vote.cast", Value: "no"}, {Client: client, At: 3e9, Do: "vote.cast", Value: "no"}}
+	}
+	require.Equal(t, s.Draw(1).Ops, s.Draw(1).Branch(s.Draw(2), 2e9).Ops)
 }
 
 // Two branches within one instant: nothing is left of the first.
