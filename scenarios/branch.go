@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -93,18 +94,24 @@ func (p *Plan) takeOps(earlier, later []workloads.Op, from clock.Span) {
 	written := map[string]bool{}
 	for _, op := range earlier {
 		if op.At < from || p.ranFast(op.Client, from) {
-			p.Ops, written[op.Value] = append(p.Ops, op), true
+			p.Ops, written[nameOf(op)] = append(p.Ops, op), true
 		}
 	}
 	drawn := map[string]int{}
 	for _, op := range later {
-		drawn[op.Value]++
+		drawn[nameOf(op)]++
 	}
 	for _, op := range later {
-		again := op.Value != "" && drawn[op.Value] == 1 && written[op.Value]
+		again := op.Value != "" && drawn[nameOf(op)] == 1 && written[nameOf(op)]
 		if op.At >= from && !again && !p.ranFast(op.Client, from) {
 			p.Ops = append(p.Ops, op)
 		}
 	}
 	slices.SortStableFunc(p.Ops, func(a, b workloads.Op) int { return a.Client - b.Client })
+}
+
+// nameOf is what tells a write from others: the first word of its value. More may follow, such as the rank of an element.
+func nameOf(op workloads.Op) string {
+	name, _, _ := strings.Cut(op.Value, " ")
+	return name
 }

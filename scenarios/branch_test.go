@@ -146,6 +146,14 @@ func TestABranchKeepsWhatOperationsShare(t *testing.T) {
 	require.Equal(t, s.Draw(1).Ops, s.Draw(1).Branch(s.Draw(2), 2e9).Ops)
 }
 
+// An element is put once, whatever rank it has.
+func TestABranchKnowsAValueByItsFirstWord(t *testing.T) {
+	trunk, other := scenarios.Servers().Draw(1), scenarios.Servers().Draw(2)
+	trunk.Ops = []workloads.Op{{Client: 1, At: 1e9, Do: "queue.put", Value: "1005 rank 1"}}
+	other.Ops = []workloads.Op{{Client: 1, At: 3e9, Do: "queue.put", Value: "1005 rank 3"}, {Client: 1, At: 4e9, Do: "queue.put", Value: "1006 rank 1"}}
+	require.Equal(t, []workloads.Op{trunk.Ops[0], other.Ops[1]}, trunk.Branch(other, 2e9).Ops)
+}
+
 // Two branches within one instant: nothing is left of the first.
 func TestABranchWithinAnInstant(t *testing.T) {
 	s := scenarios.Servers()
