@@ -104,11 +104,18 @@ const mixedSegments = 20
 
 // JSON returns the canonical form.
 func (p *Plan) JSON() []byte {
-	b, err := json.MarshalIndent(p, "", "  ")
+	var b bytes.Buffer
+	json.Indent(&b, p.Compact(), "", "  ") // which is JSON
+	return append(b.Bytes(), '\n')
+}
+
+// Compact is the same without blanks, for plans that no person reads.
+func (p *Plan) Compact() []byte {
+	b, err := json.Marshal(p)
 	if err != nil {
 		panic("scenarios: a plan cannot be encoded: " + err.Error())
 	}
-	return append(b, '\n')
+	return b
 }
 
 // ParsePlan reads a plan and says what is wrong with it, if anything is.

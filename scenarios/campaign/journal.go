@@ -39,7 +39,7 @@ type Journal struct {
 
 	// Of the one that takes their outcomes.
 	pages   int
-	fresh   []json.RawMessage
+	fresh   [][]byte // entries, as JSON
 	written time.Time
 	failed  bool
 }
@@ -159,8 +159,9 @@ func (j *Journal) flush() {
 // write writes a page. One that an earlier hunt has left behind a gap goes first: it would not follow this one.
 func (j *Journal) write() error {
 	var packed bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed) // which is a level
-	if err := errors.Join(json.NewEncoder(w).Encode(j.fresh), w.Close(), MakeOut(j.out), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {
+	w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed)     // which is a level
+	fmt.Fprintf(w, "[%s]", bytes.Join(j.fresh, []byte(","))) // Close has its error
+	if err := errors.Join(w.Close(), MakeOut(j.out), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {
 		return err
 	}
 	j.pages, j.fresh, j.written = j.pages+1, nil, time.Now()

@@ -69,7 +69,7 @@ func (s *searcher) start(t search.Try) {
 	plan := *t.Plan
 	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(s.bugs, bug) })
 	t.Plan.Bugs = slices.Concat(plan.Bugs, s.bugs)
-	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.JSON(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep}
+	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.Compact(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep}
 	s.asked = append(s.asked, tried{try: t, result: s.journal.start(s.pool, q, func() {})})
 }
 
