@@ -187,6 +187,7 @@ func struck(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan) (log *histor
 
 // Dense plans do much more to a run than those of the same seeds.
 func TestDenseFaultsTakeEffect(t *testing.T) {
+	slowtest.Mark(t)
 	s, dense, drawn := scenarios.Servers(), 0, 0
 	for seed := range uint64(5) {
 		_, n := struck(t, s, deck{}.dense(s, seed))
@@ -234,6 +235,7 @@ func interrupted(log *history.Log) (n int) {
 
 // Aftershocks meet recoveries, which faults at drawn times hardly ever do.
 func TestAftershocksStrikeWhileServersRecover(t *testing.T) {
+	slowtest.Mark(t)
 	s, shaken, drawn := scenarios.Servers(), 0, 0
 	for seed := range uint64(5) {
 		log, _ := struck(t, s, deck{}.aftershocks(s, seed))
