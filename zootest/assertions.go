@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"reflect"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,8 +18,19 @@ const failedRule = "test-failed"
 // Package testing lets nobody read a log, or get at the test above a subtest, whose t a program may use as well. Both are read by
 // reflection; should the fields get other names, a failure of the test itself is still found, without its words.
 type assertions struct {
-	t    *testing.T
-	read map[int]int // how much of each log is of earlier runs, by the place in lineage
+	t      *testing.T
+	read   map[int]int  // how much of each log is of earlier runs, by the place in lineage
+	before map[int]bool // which tests had failed before the first run, likewise
+}
+
+// watch begins to watch a test. What was logged before the hunt, or has failed a test above, is of no run.
+func watch(t *testing.T) *assertions {
+	a := &assertions{t: t, read: map[int]int{}, before: map[int]bool{}}
+	a.unread()
+	for i, test := range lineage(t) {
+		a.before[i] = hasFailed(test)
+	}
+	return a
 }
 
 // monitor implements worker.Monitor.
@@ -38,10 +48,16 @@ func (a *assertions) monitor() *outcome.Finding {
 }
 
 func (a *assertions) failed() bool {
-	return a.t.Failed() || slices.ContainsFunc(lineage(a.t), func(test reflect.Value) bool {
-		failed := test.FieldByName("failed")
-		return failed.Kind() == reflect.Bool && failed.Bool()
-	})
+	failed := a.t.Failed()
+	for i, test := range lineage(a.t) {
+		failed = failed || hasFailed(test) && !a.before[i]
+	}
+	return failed
+}
+
+func hasFailed(test reflect.Value) bool {
+	failed := test.FieldByName("failed")
+	return failed.Kind() == reflect.Bool && failed.Bool()
 }
 
 // unread returns what was logged since it was last called.

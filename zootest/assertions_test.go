@@ -29,6 +29,10 @@ func init() {
 				}
 			}), Accept(failedRule, "known"))
 		}},
+		{Name: "Tainted", F: func(t *testing.T) {
+			t.Error("of no run")
+			t.Run("inner", func(t *testing.T) { Hunt(t, small, alone) })
+		}},
 		{Name: "Doomed", F: func(t *testing.T) { t.Fail(); Hunt(t, small, alone) }},
 	}...)
 }
@@ -57,6 +61,11 @@ func TestAFailureIsOfOneRun(t *testing.T) {
 
 	_, output = victim(t, t.TempDir(), "^Doomed$")
 	require.Contains(t, output, "nothing is hunted: the test has failed already")
+}
+
+func TestAnEarlierFailureAboveIsNoFinding(t *testing.T) {
+	_, output := victim(t, t.TempDir(), "^Tainted$")
+	require.Contains(t, output, "--- PASS: Tainted/inner")
 }
 
 func TestALogInOneLine(t *testing.T) {

@@ -139,9 +139,7 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 // serve is this test as a worker; it does not return.
 func serve(t *testing.T, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
-	a := &assertions{t: t, read: map[int]int{}}
-	a.unread() // what was logged before the hunt is of no run
-	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
+	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, watch(t).monitor)
 	if err != nil {
 		t.Log(err)
 		os.Exit(1)
