@@ -35,8 +35,9 @@ func watch(t *testing.T) *assertions {
 
 // monitor implements worker.Monitor.
 func (a *assertions) monitor() *outcome.Finding {
+	failed := a.failed() // first: to ask is what logs a race
 	log := a.unread()
-	if !a.failed() {
+	if !failed {
 		return nil
 	}
 	return &outcome.Finding{
