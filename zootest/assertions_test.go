@@ -22,6 +22,9 @@ func init() {
 		{Name: "Requiring", F: func(outer *testing.T) {
 			outer.Run("inner", func(t *testing.T) { Hunt(t, small, after(func() { require.Fail(outer, "out of luck") })) })
 		}},
+		{Name: "Panicking", F: func(t *testing.T) {
+			Hunt(t, small, after(func() { t.Error("no connection"); panic("it is nil") }))
+		}},
 		{Name: "Once", F: func(t *testing.T) {
 			Hunt(t, small, after(func() {
 				if os.Mkdir("failed", 0o777) == nil {
@@ -51,6 +54,12 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 		require.Regexp(t, `(?s)to 0 faults.*replayed 20 of 20`, output)
 		require.Len(t, files(t, filepath.Join(dir, kept, name+"-*.json")), 1)
 	}
+}
+
+func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
+	slowtest.Mark(t)
+	_, output := victim(t, t.TempDir(), "^Panicking$", "-zoobreak.seeds=1..1")
+	require.Regexp(t, `test-failed \[bug\]: assertions_test\.go:\d+: no connection`, output)
 }
 
 // A test that has failed stays so, which is not the fault of the runs that come later.

@@ -133,6 +133,9 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	}
 	tell := func(o *outcome.Outcome) {
 		told = true
+		if evidence == nil && o.Verdict == outcome.Fail { // it could not go on, so that no second opinion has asked
+			monitor.judge(o)
+		}
 		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked))}
 		if evidence != nil {
 			a.Outages = recovery.Of(evidence, time.Duration(plan.Session))
