@@ -18,25 +18,18 @@ import (
 // kept is where plans of failures are kept, for the next run and for version control.
 const kept = campaign.KeptDir
 
-// odd are the characters that some file system, or some shell, does not take as they are.
-var odd = regexp.MustCompile(`[^\pL\pN/._-]`)
-
-// fileName is a test's name as a file name.
-func fileName(test string) string {
-	return strings.ReplaceAll(odd.ReplaceAllString(test, "_"), "/", "-")
-}
-
 // findingName is what the plan and the report of a finding are called. A hash keeps those of a<b and a>b apart.
 func findingName(test string, f campaign.Found) string {
-	if odd.MatchString(test) {
-		return fmt.Sprintf("%s-%04x-%s", fileName(test), uint16(crc32.ChecksumIEEE([]byte(test))), f.ID())
+	name := campaign.FileName(test)
+	if name != strings.ReplaceAll(test, "/", "-") {
+		name += fmt.Sprintf("-%04x", uint16(crc32.ChecksumIEEE([]byte(test))))
 	}
-	return fileName(test) + "-" + f.ID()
+	return name + "-" + f.ID()
 }
 
 // namedFor reports whether a file has a name that a plan of the test may have.
 func namedFor(file, test string) bool {
-	return strings.HasPrefix(fileName(filepath.Base(file)), fileName(test)+"-")
+	return strings.HasPrefix(campaign.FileName(filepath.Base(file)), campaign.FileName(test)+"-")
 }
 
 // keptPlans returns the files of the plans of all tests, in order.

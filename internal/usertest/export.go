@@ -76,7 +76,7 @@ func (b *build) copyModule(from, to string) error {
 
 // exported is where a copy has the plan, below the package.
 func (t *Test) exported() string {
-	return filepath.Join(kept, strings.ReplaceAll(t.Name, "/", "-")+"-exported.json")
+	return filepath.Join(kept, campaign.FileName(t.Name)+"-exported.json")
 }
 
 // Copy is an exported test.

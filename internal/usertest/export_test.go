@@ -53,6 +53,10 @@ func TestAnExportStandsAlone(t *testing.T) {
 	require.NoError(t, err)
 }
 
+func TestTheExportedPlanOfAnySubtestHasASafeName(t *testing.T) {
+	require.Equal(t, "TestShop-a_b_-exported.json", filepath.Base((&Test{Name: "TestShop/a:b?"}).exported()))
+}
+
 // publish makes a proxy that has some versions of the shop.
 func publish(t *testing.T, versions ...string) {
 	t.Helper()

@@ -8,6 +8,7 @@ import (
 	"hash/fnv"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 
@@ -75,6 +76,14 @@ func idOf(signature string) string {
 // Name is a short name for the finding: the scenario, the rule and its ID.
 func (f *Found) Name() string {
 	return fmt.Sprintf("%s-%s-%s", strings.ReplaceAll(f.Scenario.Name, "/", "-"), strings.ToLower(f.Finding.Rule), f.ID())
+}
+
+// odd are the characters that some file system, or some shell, does not take as they are.
+var odd = regexp.MustCompile(`[^\pL\pN/._-]`)
+
+// FileName is a test's name as a file name.
+func FileName(test string) string {
+	return strings.ReplaceAll(odd.ReplaceAllString(test, "_"), "/", "-")
 }
 
 // Save writes the finding's directory under out, and returns it.
