@@ -3,6 +3,7 @@ package zootest
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,6 +25,14 @@ func init() {
 		}},
 		{Name: "Panicking", F: func(t *testing.T) {
 			Hunt(t, small, after(func() { t.Error("no connection"); panic("it is nil") }))
+		}},
+		{Name: "Twofold", F: func(t *testing.T) {
+			Hunt(t, small, func(p *Process) {
+				alone(p)
+				if p.Seed().Chance(1, 2) == (os.Getenv("ZOOTEST_FIXED") == "") {
+					t.Error("one assertion, and after its mend another")
+				}
+			})
 		}},
 		{Name: "Once", F: func(t *testing.T) {
 			Hunt(t, small, after(func() {
@@ -54,6 +63,28 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 		require.Regexp(t, `(?s)to 0 faults.*replayed 20 of 20`, output)
 		require.Len(t, files(t, filepath.Join(dir, kept, name+"-*.json")), 1)
 	}
+}
+
+func TestThePlanOfAMendedAssertionStays(t *testing.T) {
+	slowtest.Mark(t)
+	dir := t.TempDir()
+	plans := func() []string { return files(t, filepath.Join(dir, kept, "*.json")) }
+	_, output := victim(t, dir, "^Twofold$", "-zoobreak.seeds=1..8")
+	require.Len(t, plans(), 1, output)
+	first := plans()[0]
+	saved, err := os.ReadFile(first)
+	require.NoError(t, err)
+
+	t.Setenv("ZOOTEST_FIXED", "1")
+	_, output = victim(t, dir, "^Twofold$", "-zoobreak.seeds=1..8")
+	require.Len(t, plans(), 2, output)
+	require.NoError(t, os.Remove(slices.DeleteFunc(plans(), func(file string) bool { return file == first })[0]))
+
+	require.Contains(t, stateIn(t, dir, "^Twofold$", "true").Says, "it stays, and the other is")
+	require.Len(t, plans(), 2)
+	now, err := os.ReadFile(first)
+	require.NoError(t, err)
+	require.Equal(t, saved, now)
 }
 
 func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 // Expect turns a hunt around, for known mistakes of others: the test passes if a run shows the finding of this signature, as reports and saved
 // plans have it, and fails if none does, so that one notices when it was mended. What else is found does not matter. The story is in the
-// log (go test -v), and its report where those of failures are.
+// log (go test -v), and its report where those of failures are. All assertions of a program have one signature: to expect it is to expect any of them.
 func Expect(signature string) Option { return func(h *hunt) { h.expected = signature } }
 
 // tries is how often a saved plan may miss what is expected before another is hunted in its place. In tier A it does now and then, and

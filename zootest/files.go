@@ -24,7 +24,16 @@ func findingName(test string, f campaign.Found) string {
 	if name != strings.ReplaceAll(test, "/", "-") {
 		name += fmt.Sprintf("-%04x", uint16(crc32.ChecksumIEEE([]byte(test))))
 	}
-	return name + "-" + f.ID()
+	name += "-" + f.ID()
+	if f.Finding.Rule == failedRule { // all assertions have one signature, and the plan of one that was mended must stay
+		name += fmt.Sprintf("-%08x", crc32.ChecksumIEEE(f.Plan.JSON()))
+	}
+	return name
+}
+
+// planFile is where the plan of a finding is kept.
+func planFile(test string, f campaign.Found) string {
+	return filepath.Join(kept, findingName(test, f)+".json")
 }
 
 // namedFor reports whether a file has a name that a plan of the test may have.

@@ -72,6 +72,7 @@ func (h *hunt) efforts() effort {
 // if it never was, that too: then it hides what may come. In the place of a rule there may be a signature, which accepts only
 // what happens in just that way: "program-stuck: waits in zk.(*Conn).request". What all tests of a package are to accept stands in
 // testdata/zoobreak/accepted.json, with a last day if it has one: [{"rule": "ME-belief", "reason": "...", "until": "2027-01-31"}].
+// To accept test-failed is to accept all assertions of the program: they have one signature.
 func Accept(rule, reason string) Option {
 	return func(h *hunt) { h.accepted = append(h.accepted, acceptance{rule, reason, new(int), false}) }
 }

@@ -46,7 +46,7 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 	}
 	variant, err := h.doubt(ctx, x.repro, &k)
 	if err == nil && os.Getenv(campaign.RefreshEnv) != "" {
-		err = h.refresh(ctx, x.repro, variant, &k)
+		err = h.refresh(ctx, x, variant, &k)
 	}
 	return k, err
 }
@@ -71,8 +71,10 @@ func (h *hunt) doubt(ctx context.Context, r *campaign.Repro, k *campaign.Kept) (
 	return variant, err
 }
 
-// refresh puts in the place of a plan one that shows what it showed: its variant, or what the test's seeds have.
-func (h *hunt) refresh(ctx context.Context, r *campaign.Repro, variant *scenarios.Plan, k *campaign.Kept) error {
+// refresh puts in the place of a plan one that shows what it showed: its variant, or what the test's seeds have. A failed
+// assertion may be another than it showed, and is kept beside a plan that passes.
+func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan, k *campaign.Kept) error {
+	r := x.repro
 	f, runs, err := h.findAgain(ctx, r.Signature, variant)
 	switch {
 	case err != nil:
@@ -88,7 +90,12 @@ func (h *hunt) refresh(ctx context.Context, r *campaign.Repro, variant *scenario
 	if h.tolerates(f.Finding.Rule, r.Signature) {
 		k.State = campaign.Expected
 	}
-	return campaign.WriteFile(k.File, f.Repro(thisPackage()).JSON())
+	file := k.File
+	if x.state == campaign.Fixed && f.Finding.Rule == failedRule {
+		file = planFile(h.t.Name(), *f)
+		k.Refreshed, k.Says = false, k.Says+"; it stays, and the other is "+file
+	}
+	return keep(*f, file)
 }
 
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.

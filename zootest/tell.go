@@ -18,7 +18,7 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	h.t.Helper()
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
 	f := found[0]
-	plan := filepath.Join(kept, findingName(h.t.Name(), f)+".json")
+	plan := planFile(h.t.Name(), f)
 	err := keep(f, plan)
 	h.tellFailure(f, plan)
 	if err != nil {
