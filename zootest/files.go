@@ -63,7 +63,7 @@ func savedPlans(test string) []string {
 // the tests that have other build tags; where it runs without its source, nothing is known.
 func gone(test string) bool {
 	function, _, _ := strings.Cut(test, "/")
-	declared := regexp.MustCompile(`\bfunc\s+` + regexp.QuoteMeta(function) + `\s*\(`)
+	declared := regexp.MustCompile(`(?m)^[ \t]*func\s+` + regexp.QuoteMeta(function) + `\s*\(`)
 	sources, _ := filepath.Glob("*_test.go")
 	return len(sources) > 0 && !slices.ContainsFunc(sources, func(file string) bool {
 		source, err := os.ReadFile(file)

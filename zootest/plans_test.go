@@ -36,7 +36,7 @@ func TestAPlanOfAnotherScenarioFailsTheTestThatItIsNamedFor(t *testing.T) {
 
 func TestAPlanOfATestThatIsGone(t *testing.T) {
 	dir := keeping(t, "Old-1.json", calm("Old/case"))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte("func Fine(t *testing.T) {}\nfunc Older(t *testing.T) {}\n"), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte("func Fine(t *testing.T) {}\nfunc Older(t *testing.T) {}\n// func Old(t *testing.T) {}\n"), 0o666))
 	passed, output := victim(t, dir, "^Fine$")
 	require.False(t, passed)
 	require.Contains(t, output, "Old-1.json is a plan of Old/case, and this package has no such test")
