@@ -117,28 +117,6 @@ func (f *Found) SaveAs(out, name string) error {
 	return SaveOutcome(dir, f.Outcome)
 }
 
-// CopyTo brings the finding's directory from where its hunt has left it to out, unless that has it already.
-func (f Told) CopyTo(out string) error {
-	if f.Out == "" { // an older result does not say
-		return nil
-	}
-	if !filepath.IsLocal(f.Dir) || f.Dir != filepath.Base(f.Dir) || f.Dir == "." {
-		return fmt.Errorf("%q is no name of a finding", f.Dir)
-	}
-	from, to := filepath.Join(f.Out, f.Dir), filepath.Join(out, f.Dir)
-	record, err := os.ReadFile(filepath.Join(from, FindingFile))
-	if there, missing := os.ReadFile(filepath.Join(to, FindingFile)); missing == nil && (err != nil || bytes.Equal(record, there)) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	if err := os.RemoveAll(to); err != nil { // it is of another run with the same signature
-		return err
-	}
-	return os.CopyFS(to, os.DirFS(from))
-}
-
 // SaveOutcome writes what a run was, beside its plan. What was seen, and every event, are in files of
 // their own if they were kept, a line for each.
 func SaveOutcome(dir string, o *outcome.Outcome) error {

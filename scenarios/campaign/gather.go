@@ -1,0 +1,71 @@
+package campaign
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// CopyTo brings the finding's directory from where its hunt has left it to out, unless that has it already. It appears
+// whole or not at all. What had its name there is of another run, and is put aside with all that somebody has added to it.
+func (f Told) CopyTo(out string) error {
+	if f.Out == "" { // an older result does not say
+		return nil
+	}
+	if !filepath.IsLocal(f.Dir) || f.Dir != filepath.Base(f.Dir) || f.Dir == "." {
+		return fmt.Errorf("%q is no name of a finding", f.Dir)
+	}
+	to := filepath.Join(out, f.Dir)
+	if f.keptIn(to) == nil {
+		return nil
+	}
+	from, err := f.locate()
+	if err != nil {
+		return err
+	}
+	tmp := fmt.Sprint(to, ".", os.Getpid(), ".tmp")
+	defer os.RemoveAll(tmp)
+	if err := os.CopyFS(tmp, os.DirFS(from)); err != nil {
+		return fmt.Errorf("%s: %w", from, err)
+	}
+	if taken, free := namesOf(to); len(taken) > 0 {
+		if err := os.Rename(to, free); err != nil {
+			return err
+		}
+	}
+	return os.Rename(tmp, to)
+}
+
+// keptIn says why a directory is not that of the finding, if it is not: all runs with its signature have the same name.
+func (f Told) keptIn(dir string) error {
+	var r Record
+	if err := readJSON(filepath.Join(dir, FindingFile), &r); err != nil {
+		return err
+	}
+	if r.Digest != f.Digest {
+		return fmt.Errorf("%s is of another run: its digest is %s, not %s", dir, r.Digest, f.Digest)
+	}
+	return nil
+}
+
+// locate returns the finding's directory, which a merge may have put aside.
+func (f Told) locate() (string, error) {
+	own := filepath.Join(f.Out, f.Dir)
+	taken, _ := namesOf(own)
+	for _, dir := range taken {
+		if f.keptIn(dir) == nil {
+			return dir, nil
+		}
+	}
+	return own, f.keptIn(own)
+}
+
+// namesOf goes through dir, dir.1, dir.2 and so on, up to the first that is not there.
+func namesOf(dir string) (taken []string, free string) {
+	for free = dir; ; free = fmt.Sprint(dir, ".", len(taken)) {
+		if _, err := os.Lstat(free); err != nil {
+			return taken, free
+		}
+		taken = append(taken, free)
+	}
+}
