@@ -31,6 +31,9 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 	if err != nil {
 		return err
 	}
+	for _, err := range all.Gather(out) { // the verdict stands without them
+		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: %v\n", err)
+	}
 	if result != "" {
 		if err := all.Save(result); err != nil {
 			return internal(err)
@@ -44,11 +47,6 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 	}
 	if err != nil {
 		return internal(err)
-	}
-	for _, f := range all.Table() {
-		if err := f.CopyTo(out); err != nil { // the verdict stands without it
-			fmt.Fprintf(c.ErrOrStderr(), "zoobreak: %s is not copied from its shard: %v\n", f.Dir, err)
-		}
 	}
 	leaveOverview(c, out, overviewOf(all.Program, effort(s, len(files)), s, all.Table()))
 	return expectedError(all.Program.Expects, s)

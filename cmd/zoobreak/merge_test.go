@@ -37,14 +37,15 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	require.NotEmpty(t, table(merged.out))
 	require.Contains(t, merged.out, "180 runs from 3 files")
 	require.Regexp(t, `\nread  zoobreak-out/register-.*/report\.html\n`, merged.out)
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "1")))
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "3")))
 	require.Regexp(t, `\nread  all/register-.*/report\.html\n`, zoobreakIn(t, dir, "merge", "part.json", "--out", "all").out, "the findings are gathered")
 	require.NotContains(t, contents(t, dir, "all", "index.html"), "is not here")
 
-	require.NoError(t, os.RemoveAll(filepath.Join(dir, "1")))
-	require.NoError(t, os.RemoveAll(filepath.Join(dir, "3")))
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "zoobreak-out")))
 	part = zoobreakIn(t, dir, "merge", "part.json", "--out", "part")
 	require.Contains(t, part.out, "\nread  part/index.html\n")
-	require.Regexp(t, `is not copied from its shard: open [13]/register-`, part.err)
+	require.Regexp(t, `is not copied from its shard: open zoobreak-out/register-`, part.err)
 	require.Regexp(t, `(?s) in 120 runs.*there is no result: 60.*is not here`, contents(t, dir, "part", "index.html"))
 
 	all := zoobreakIn(t, dir, "merge", "1.json", "2.json", "part.json", "--json").lines(t)

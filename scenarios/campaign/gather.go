@@ -6,12 +6,28 @@ import (
 	"path/filepath"
 )
 
+// Gather copies the findings of the table to out, and from then on knows them there: the shards' directories may go.
+// It returns an error for each that stays where it was.
+func (r *Result) Gather(out string) (failures []error) {
+	told := map[string]bool{}
+	for i, f := range r.Findings { // in the order of runs, as for the table
+		first := !told[f.Finding.Signature]
+		told[f.Finding.Signature] = true
+		if !first || f.Out == "" { // an older result does not say where
+			continue
+		}
+		if err := f.CopyTo(out); err != nil {
+			failures = append(failures, fmt.Errorf("%s is not copied from its shard: %w", f.Dir, err))
+			continue
+		}
+		r.Findings[i].Out = out
+	}
+	return failures
+}
+
 // CopyTo brings the finding's directory from where its hunt has left it to out, unless that has it already. It appears
 // whole or not at all. What had its name there is of another run, and is put aside with all that somebody has added to it.
 func (f Told) CopyTo(out string) error {
-	if f.Out == "" { // an older result does not say
-		return nil
-	}
 	if !filepath.IsLocal(f.Dir) || f.Dir != filepath.Base(f.Dir) || f.Dir == "." {
 		return fmt.Errorf("%q is no name of a finding", f.Dir)
 	}

@@ -41,3 +41,14 @@ func TestADirectoryOfAnotherRunIsNoCopy(t *testing.T) {
 		require.ErrorContains(t, f.CopyTo(out), "is of another run: its digest is aa, not bb")
 	}
 }
+
+func TestAGatheredResultPointsAtTheCopies(t *testing.T) {
+	first, later, lost := leftBehind(t, "aa"), leftBehind(t, "bb"), campaign.Told{Out: "gone", Dir: "queue"}
+	lost.Finding.Signature = "another"
+	r, out := &campaign.Result{Findings: []campaign.Told{first, later, lost}}, t.TempDir()
+	for range 2 {
+		require.Len(t, r.Gather(out), 1)
+		require.Equal(t, []string{out, later.Out, "gone"}, []string{r.Findings[0].Out, r.Findings[1].Out, r.Findings[2].Out})
+		require.NoError(t, os.RemoveAll(first.Out))
+	}
+}
