@@ -158,7 +158,7 @@ func (f huntFlags) canWrite(flag, file string) error {
 		return nil
 	}
 	dir := filepath.Dir(file)
-	if below, err := filepath.Rel(dir, f.out); err == nil && filepath.IsLocal(below) && !exists(dir) {
+	if within(dir, f.out) && !exists(dir) {
 		campaign.MakeOut(f.out) // which makes the file's directory too; if that fails the probe says so
 	}
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
@@ -170,6 +170,14 @@ func (f huntFlags) canWrite(flag, file string) error {
 	}
 	probe.Close()
 	return os.Remove(probe.Name())
+}
+
+// within reports whether a path is a directory, or below it. Either may be absolute.
+func within(dir, path string) bool {
+	dir, err := filepath.Abs(dir)
+	path, err2 := filepath.Abs(path)
+	below, err3 := filepath.Rel(dir, path)
+	return errors.Join(err, err2, err3) == nil && filepath.IsLocal(below)
 }
 
 // begin returns the result of a hunt that has run nothing yet.

@@ -340,6 +340,14 @@ func TestAnInterruptLeavesAValidResult(t *testing.T) {
 	require.Less(t, seen, 1000)
 }
 
+func TestAResultMayLieInAnOutThatIsNotThereYet(t *testing.T) {
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	require.NoError(t, err)
+	file := filepath.Join(dir, "zoobreak-out", "r.json")
+	r := zoobreakIn(t, dir, "hunt", "servers-calm", "--seeds", "1..1", "--result", file)
+	require.FileExists(t, file, r.err)
+}
+
 // The log of a hunt is enough to reproduce what it has found.
 func TestAFindingHasItsPlanInOneLine(t *testing.T) {
 	slowtest.Mark(t)
