@@ -36,6 +36,7 @@ func TestAScenarioFromAFile(t *testing.T) {
 	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4")
 	require.Zero(t, r.code, r.err)
 	require.Contains(t, r.out, "hunting calm-pair: two servers, of which nobody expects much")
+	require.Contains(t, r.out, "In one line:   it would lack the scenario, which is from a file; keep the directory")
 	found, err := filepath.Glob(filepath.Join(dir, "zoobreak-out/calm-pair-committed-log-durability-*"))
 	require.NoError(t, err)
 	require.Len(t, found, 1)

@@ -377,12 +377,20 @@ func (p *printer) finding(f campaign.Found) error {
 	if err := reports.Text(p.out, f.Report(replayCommandLine(dir))); err != nil {
 		return err
 	}
+	_, err = fmt.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
+	return err
+}
+
+// inOneLine is the plan of a finding for a log, or why that would not do.
+func inOneLine(f campaign.Found) string {
+	if _, fromFile := source(f.Scenario); fromFile {
+		return "it would lack the scenario, which is from a file; keep the directory"
+	}
 	line, long := f.Repro(packageOf(f.Scenario)).Line()
 	if long {
-		line = fmt.Sprintf("it would take %d bytes; keep the directory", len(line))
+		return fmt.Sprintf("it would take %d bytes; keep the directory", len(line))
 	}
-	_, err = fmt.Fprintf(p.out, "  In one line:   %s\n", line)
-	return err
+	return line
 }
 
 func replayCommandLine(dir string) string { return invocation() + " replay " + dir }
