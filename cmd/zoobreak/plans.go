@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -50,7 +51,7 @@ func plans(c *cobra.Command, args []string, refresh bool) error {
 	}
 	var all []keptLine
 	for _, d := range dirs {
-		lines, err := d.ask(refresh)
+		lines, err := d.ask(refresh, c.ErrOrStderr())
 		if err != nil {
 			return err
 		}
@@ -98,15 +99,16 @@ func withPlans(patterns []string) (all []keeper, err error) {
 	return all, nil
 }
 
-// ask runs the tests that the plans are for, and lets them tell. A file of which nobody tells is of a test that is gone.
-func (k keeper) ask(refresh bool) ([]keptLine, error) {
+// ask runs the tests that the plans are for, and lets them tell. A file of which nobody tells is of a test that is gone, or
+// that has failed: then what the tests have printed goes to complaints.
+func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	dir, err := os.MkdirTemp("", "zoobreak-plans")
 	if err != nil {
 		return nil, internal(err)
 	}
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, "told")
-	test, err := goCommand(k.needsTierB(), k.dir, "test", "-count=1", "-run", k.pattern(), ".")
+	test, err := goCommand(k.needsTierB(), k.dir, "test", "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
 	if err != nil {
 		return nil, err
 	}
@@ -126,11 +128,16 @@ func (k keeper) ask(refresh bool) ([]keptLine, error) {
 	if err != nil && len(told) == 0 {
 		return nil, usage("the tests of %s did not get to their plans: %v\n%s", k.path, err, out)
 	}
+	untold := "no test runs it"
+	if err != nil && len(told) < len(k.files) {
+		untold = "no test has got to it, and one has failed"
+		fmt.Fprintf(complaints, "zoobreak: the tests of %s did not get to all their plans: %v\n%s", k.path, err, out)
+	}
 	var all []keptLine
 	for _, f := range k.files {
 		at := slices.IndexFunc(told, func(t campaign.Kept) bool { return t.File == f })
 		if at < 0 {
-			told, at = append(told, campaign.Kept{File: f, State: campaign.Unreadable, Says: "no test runs it"}), len(told)
+			told, at = append(told, campaign.Kept{File: f, State: campaign.Unreadable, Says: untold}), len(told)
 		}
 		all = append(all, keptLine{"plan", k.path, told[at]})
 	}

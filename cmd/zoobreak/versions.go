@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -91,7 +92,7 @@ func try(t *usertest.Test, r *campaign.Repro, dir, module, version string) tried
 		return x
 	}
 	// Another version makes other calls, so a plan easily misses there what it hit. It is the copy that is refreshed.
-	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}}.ask(true)
+	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}}.ask(true, io.Discard) // of one plan, all is in the error
 	if err != nil {
 		x.Says = err.Error()
 		return x

@@ -1,0 +1,39 @@
+package main_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// halfway tells of one plan, as zootest would, and fails.
+const halfway = `package a
+
+import ("os"; "testing")
+
+func TestA(t *testing.T) {
+	os.WriteFile(os.Getenv("` + campaign.PlansEnv + `"), []byte("{\"file\": \"testdata/zoobreak/TestA-1.json\", \"state\": \"fixed\"}\n"), 0o666)
+	_, limited := t.Deadline()
+	t.Fatal("out of luck; a deadline:", limited)
+}
+`
+
+func TestPlansShowsWhyATestDidNotGetToAll(t *testing.T) {
+	slowtest.Mark(t)
+	t.Setenv("GOWORK", "off")
+	dir := t.TempDir()
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, campaign.KeptDir), 0o777))
+	for name, text := range map[string]string{
+		"go.mod": "module example.org/a\n", "a_test.go": halfway, campaign.KeptDir + "/TestA-1.json": "{}", campaign.KeptDir + "/TestA-2.json": "{}",
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666))
+	}
+	r := zoobreakIn(t, dir, "plans")
+	require.Contains(t, r.err, "out of luck; a deadline: false")
+	require.Regexp(t, `TestA-2.json +no test has got to it`, r.out)
+}
