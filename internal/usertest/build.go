@@ -1,7 +1,9 @@
 package usertest
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -60,9 +62,14 @@ func (t *Test) testdata() ([]string, error) {
 	}), err
 }
 
-// filesBelow follows links, as a test that reads the files does.
+// filesBelow follows links, as a test that reads the files does. One that leads nowhere is no file.
 func filesBelow(root, name string) (all []string, err error) {
-	if !isDir(filepath.Join(root, name)) {
+	switch info, err := os.Stat(filepath.Join(root, name)); {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case !info.IsDir():
 		return []string{name}, nil
 	}
 	entries, err := os.ReadDir(filepath.Join(root, name))

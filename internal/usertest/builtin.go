@@ -27,9 +27,10 @@ const (
 // another version may draw its latencies otherwise. It needs the source, in the module of the current directory. Text is that of
 // a scenario that came from a file, or nil.
 func ExportBuiltIn(r *campaign.Repro, text []byte, dir string) error {
-	if _, err := os.Stat(dir); err == nil {
-		return fmt.Errorf("%s is there already", dir)
-	}
+	return writeWhole(dir, func() error { return writeBuiltIn(r, text, dir) })
+}
+
+func writeBuiltIn(r *campaign.Repro, text []byte, dir string) error {
 	from, call := "library", fmt.Sprintf("library.Find(%q)", r.Plan.Scenario)
 	if text != nil {
 		from, call = "spec", fmt.Sprintf("spec.Open(%q)", scenarioFile)

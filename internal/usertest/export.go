@@ -3,6 +3,7 @@ package usertest
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -25,20 +26,59 @@ func (t *Test) Export(r *campaign.Repro, dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := b.copy(r, dir); err != nil {
+	if err := b.ownsTestdata(); err != nil {
 		return err
 	}
-	return b.redirect(dir, func(m goModule, from string) (string, error) {
-		to := path.Join(thirdParty, m.Path, m.Version)
-		return "./" + to, b.copyModule(from, filepath.Join(dir, to))
+	return writeWhole(dir, func() error {
+		if err := b.copy(r, dir); err != nil {
+			return err
+		}
+		return b.redirect(dir, func(m goModule, from string) (string, error) {
+			to := path.Join(thirdParty, m.Path, m.Version)
+			return "./" + to, b.copyModule(from, filepath.Join(dir, to))
+		})
 	})
+}
+
+// ownsTestdata names a link in testdata that leads out of the module, if there is one: an export is for other people.
+func (b *build) ownsTestdata() error {
+	data, err := b.testdata()
+	if err != nil {
+		return err
+	}
+	root, err := filepath.EvalSymlinks(b.root)
+	if err != nil {
+		return err
+	}
+	for _, name := range data {
+		file := filepath.Join(b.Dir, name)
+		target, err := filepath.EvalSymlinks(file)
+		if err != nil {
+			return err
+		}
+		if below, err := filepath.Rel(root, target); err != nil || !filepath.IsLocal(below) {
+			return fmt.Errorf("%s leads out of the module, to %s: if others may have that, put a copy in the place of the link", file, target)
+		}
+	}
+	return nil
+}
+
+// writeWhole lets write make a directory that is not there yet, and leaves nothing of it if that fails.
+func writeWhole(dir string, write func() error) error {
+	switch _, err := os.Lstat(filepath.Clean(dir)); {
+	case err == nil:
+		return fmt.Errorf("%s is there already", dir)
+	case !errors.Is(err, fs.ErrNotExist):
+		return err
+	}
+	if err := write(); err != nil {
+		return errors.Join(err, os.RemoveAll(filepath.Clean(dir)))
+	}
+	return nil
 }
 
 // copy writes the test's own module, with the plan.
 func (b *build) copy(r *campaign.Repro, dir string) error {
-	if _, err := os.Stat(dir); err == nil {
-		return fmt.Errorf("%s is there already", dir)
-	}
 	data, err := b.testdata()
 	if err != nil {
 		return err
@@ -91,7 +131,7 @@ func (t *Test) CopyWith(r *campaign.Repro, dir, module, version string) (c Copy,
 	if err != nil {
 		return c, err
 	}
-	err = b.copy(r, dir)
+	err = writeWhole(dir, func() error { return b.copy(r, dir) })
 	if err == nil { // the copy stays on this machine, and what is compiled of those directories stays good
 		err = b.redirect(dir, func(_ goModule, from string) (string, error) { return from, nil })
 	}
@@ -206,7 +246,8 @@ func (c *copier) file(name string, change func([]byte) ([]byte, error)) {
 	if c.err != nil {
 		return
 	}
-	b, err := os.ReadFile(filepath.Join(c.from, name))
+	from := filepath.Join(c.from, name)
+	b, err := os.ReadFile(from)
 	if err == nil && change != nil {
 		b, err = change(b)
 	}
@@ -215,7 +256,15 @@ func (c *copier) file(name string, change func([]byte) ([]byte, error)) {
 		err = os.MkdirAll(filepath.Dir(to), 0o777)
 	}
 	if err == nil {
-		err = os.WriteFile(to, b, 0o666)
+		err = os.WriteFile(to, b, modeOf(from))
 	}
 	c.err = err
+}
+
+// modeOf is the mode for a copy of a file. A script stays one; what is of the module cache can be written again.
+func modeOf(file string) fs.FileMode {
+	if info, err := os.Stat(file); err == nil && info.Mode()&0o111 != 0 {
+		return 0o777
+	}
+	return 0o666
 }

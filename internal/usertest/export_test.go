@@ -53,6 +53,36 @@ func TestAnExportStandsAlone(t *testing.T) {
 	require.NoError(t, err)
 }
 
+func TestAnExportOfLinksAndScripts(t *testing.T) {
+	dir, test := checkout(t, nil)
+	data, to := filepath.Join(test.Dir, "testdata"), filepath.Join(t.TempDir(), "handed on")
+	require.NoError(t, os.WriteFile(filepath.Join(data, "run.sh"), nil, 0o755))
+	require.NoError(t, os.Symlink("nowhere", filepath.Join(data, "dangling")))
+	require.NoError(t, os.Symlink("deep", filepath.Join(data, "inside")))
+	require.NoError(t, os.Symlink(filepath.Join(dir, "shop"), filepath.Join(data, "outside")))
+	_, err := test.Source()
+	require.NoError(t, err)
+	require.ErrorContains(t, test.Export(plan, to), "outside/LICENSE leads out of the module")
+
+	require.NoError(t, os.Remove(filepath.Join(data, "outside")))
+	require.NoError(t, test.Export(plan, to))
+	require.FileExists(t, filepath.Join(to, "a/testdata/inside/conf.txt"))
+	info, err := os.Stat(filepath.Join(to, "a/testdata/run.sh"))
+	require.NoError(t, err)
+	require.NotZero(t, info.Mode()&0o100)
+
+	require.ErrorContains(t, test.Export(plan, to), "is there already")
+	require.DirExists(t, to)
+}
+
+func TestAnExportThatFailsLeavesNothing(t *testing.T) {
+	dir, test := checkout(t, nil)
+	require.NoError(t, os.Symlink("nowhere", filepath.Join(dir, "shop", "NOTICE")))
+	to := filepath.Join(t.TempDir(), "handed on")
+	require.ErrorContains(t, test.Export(plan, to), "NOTICE")
+	require.NoDirExists(t, to)
+}
+
 func TestTheExportedPlanOfAnySubtestHasASafeName(t *testing.T) {
 	require.Equal(t, "TestShop-a_b_-exported.json", filepath.Base((&Test{Name: "TestShop/a:b?"}).exported()))
 }
