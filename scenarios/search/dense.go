@@ -16,11 +16,11 @@ import (
 func (d deck) dense(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	p, key := s.Draw(seed), d.key.Of(Dense).Of(s.Name).Int(seed)
 	p.Seed = by(Dense, p.Seed)
+	if s.Faults.Max == 0 { // what happens there is scripted, if anything does
+		return p
+	}
 	if key.Of("crowds").Chance(1, 2) {
 		crowd(p, key.Of("crowd"))
-	}
-	if s.Faults.Max == 0 {
-		return p
 	}
 	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))...)
 	if key.Of(Priorities).Chance(1, 2) {
@@ -46,11 +46,12 @@ func denser(m fault.Menu, key rng.Key) fault.Menu {
 const shortestSession = 100 * time.Millisecond
 
 // crowd moves the operations of each stretch of time into its first hundredth, in their order. Those of different
-// clients then overlap, and a fault that begins near one meets many.
+// clients then overlap, and a fault that begins near one meets many. Those behind the faults stay: they look at what has settled.
 func crowd(p *scenarios.Plan, key rng.Key) {
 	stretch := clock.Span(500 * time.Millisecond << key.Below(4))
-	for i := range p.Ops {
-		within := p.Ops[i].At % stretch
-		p.Ops[i].At += clock.Span((time.Duration(within) / 100).Truncate(time.Millisecond)) - within
+	for i, op := range p.Ops {
+		if within := op.At % stretch; op.At < p.Duration {
+			p.Ops[i].At += clock.Span((time.Duration(within) / 100).Truncate(time.Millisecond)) - within
+		}
 	}
 }

@@ -195,7 +195,11 @@ func TestDenseFaultsTakeEffect(t *testing.T) {
 		dense, drawn = dense+n, drawn+m
 	}
 	require.Greater(t, dense, 5*drawn)
-	require.Empty(t, deck{}.dense(s.WithoutFaults(), 1).Faults)
+	for seed := range uint64(4) {
+		p, calm := deck{}.dense(s.WithoutFaults(), seed), s.WithoutFaults().Draw(seed)
+		require.Empty(t, p.Faults)
+		require.Equal(t, calm.Ops, p.Ops)
+	}
 }
 
 // A crowd has the operations that there were, in their order, at few instants.
@@ -212,6 +216,9 @@ func TestACrowdKeepsTheOrderOfOperations(t *testing.T) {
 			}
 		}
 	}
+	p := &scenarios.Plan{Duration: 20e9, Ops: []workloads.Op{{At: 23456e6}}}
+	crowd(p, rng.New(1))
+	require.EqualValues(t, 23456e6, p.Ops[0].At, "who looks when all is over does not come earlier")
 }
 
 // interrupted counts the servers that ended between accepting an epoch and serving in it.
