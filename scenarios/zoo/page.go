@@ -21,7 +21,7 @@ does not know which one it is looking for makes of them.
 The page is made by a test, from the table beside the code and from the results that %s has stored
 (testdata/zoo.jsonl). **The rules**: nothing changes but the switch. Every bug is hunted in the same %d scenarios (%s), with the seeds that come
 next. A finding counts if its plan has none without the switch. Every third bug is kept
-out of the tuning of strategies: those have a star. The stars are fixed since the turns of the portfolio were set, on 2026-12-25; before, they moved with each new bug.
+out of the tuning of strategies: those have a star. The stars are fixed since 2026-12-25; before, they moved with each new bug.
 The last ten scenarios were written when it was known which bugs hunts had missed, starred ones too;
 watches, quotas and rolling-restart set up what one bug each cannot show without. A refuted fix is two other switches together, and is found by the easier.
 
