@@ -27,7 +27,7 @@ const (
 // worth is how many turns a strategy gets for one of another that comes to as much that is new. New states alone
 // mislead: a changed plan has many and repeats most of a run that has passed. The turns go by the hardest of those
 // bugs of the zoo that may be used for tuning. Dense plans show most of them, and aftershocks one more that is rare in all
-// others; what learns has found a sixth of what priorities and swarm have.
+// others; with equal turns, those that learn found a fifth of what priorities and swarm did.
 var worth = map[string]float64{Dense: 20, Aftershocks: 6, Swarm: 5, Uniform: 5, Priorities: 3, Branches: 1, Crashes: 1, Guided: 1}
 
 func newPortfolio(d deck, ways []string) *portfolio {
