@@ -30,6 +30,9 @@ func checkCommand() *cobra.Command {
 					return err
 				}
 			}
+			if r.saved != nil {
+				return r.checkSaved(c, models)
+			}
 			judges, err := r.judges(models)
 			if err != nil {
 				return err
@@ -42,14 +45,8 @@ func checkCommand() *cobra.Command {
 	return c
 }
 
-// judges are the checkers that are named, or else those of the scenario, if it is known, or else those
-// that hold for everybody.
+// judges are the checkers that are named, or else those that hold for everybody.
 func (r *recorded) judges(models []string) (all []checkers.Checker, err error) {
-	if len(models) == 0 && r.scenario != "" {
-		if s, err := find(r.scenario); err == nil {
-			return s.Checkers, nil
-		}
-	}
 	if len(models) == 0 {
 		return forEverybody(r.log), nil
 	}
@@ -79,6 +76,11 @@ func (r *recorded) check(c *cobra.Command, judges []checkers.Checker) error {
 	if o.Verdict == outcome.Vacuous {
 		o.Reason = "nothing in it is what " + asked(judges) + " could judge"
 	}
+	return r.report(c, o)
+}
+
+// report prints the outcome and returns the error that sets the exit code.
+func (r *recorded) report(c *cobra.Command, o *outcome.Outcome) error {
 	if asJSON(c) {
 		if err := printJSON(c, checkLine{"check", r.file, o.Verdict, o.Reason, o.Ops, o.Checks}); err != nil {
 			return internal(err)

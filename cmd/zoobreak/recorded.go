@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -16,23 +15,20 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // recorded is a history from a file.
 type recorded struct {
-	file     string
-	log      *history.Log
-	scenario string // in which it was recorded, if the file says so
-	jepsen   bool   // clients are processes there, and have numbers from 0
+	file   string
+	log    *history.Log
+	saved  *outcome.Outcome // of the run that recorded it, if the file is a saved run
+	jepsen bool             // clients are processes there, and have numbers from 0
 }
 
 // openRecorded tells by its beginning what a file is. A directory is that of a finding, or of a run.
 func openRecorded(file string) (*recorded, error) {
-	if info, err := os.Stat(file); err == nil && info.IsDir() {
-		file = filepath.Join(file, campaign.OutcomeFile)
-	}
+	file = outcomePath(file)
 	b, err := os.ReadFile(file)
 	if err != nil {
 		return nil, usage("%v", err)
@@ -44,7 +40,7 @@ func openRecorded(file string) (*recorded, error) {
 	case bytes.HasPrefix(start, []byte(`{"op":`)), bytes.HasPrefix(start, []byte(`{"fact":`)), bytes.HasPrefix(start, []byte(`{"frame":`)):
 		r.log, err = history.ReadLines(bytes.NewReader(b))
 	case bytes.HasPrefix(start, []byte(`{"`)):
-		r.log, r.scenario, err = logOfOutcome(file, b)
+		err = r.readSaved(b)
 	default:
 		r.jepsen = true
 		r.log, err = edn.Read(bytes.NewReader(b))
@@ -53,24 +49,6 @@ func openRecorded(file string) (*recorded, error) {
 		return nil, usage("%s: %v", file, err)
 	}
 	return r, nil
-}
-
-// logOfOutcome finds the history of an outcome within it, or in the file beside it.
-func logOfOutcome(file string, b []byte) (*history.Log, string, error) {
-	o := &outcome.Outcome{}
-	if err := json.Unmarshal(b, o); err != nil {
-		return nil, "", fmt.Errorf("neither lines of a history nor an outcome: %w", err)
-	}
-	if o.History == nil && filepath.Base(file) == campaign.OutcomeFile {
-		var err error
-		if o, err = campaign.LoadOutcome(filepath.Dir(file)); err != nil {
-			return nil, "", err
-		}
-	}
-	if o.History == nil {
-		return nil, "", errors.New("it is JSON and has no history; the directory of a finding, and of run --out, has one")
-	}
-	return o.History, o.Scenario, nil
 }
 
 // forEverybody are the checkers whose rules hold whatever system it was. Those of recipes would have to
