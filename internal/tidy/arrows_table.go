@@ -145,6 +145,7 @@ var Arrows = []Arrow{
 	{"scenarios/library", to("scenarios scenarios/catalogue scenarios/course examples/register workloads/guest"), "has them all"},
 	{"scenarios/library", to("scenarios/campaign"), "lets guests stand still in one of them"},
 	{"cmd/zoobreak", to("scenarios/library"), "hunts them"},
+	{"internal/textfile", nil, "leaf: encodings and line ends"},
 	{"internal/jsonplace", nil, "leaf: it knows JSON, and nothing of what it says"},
 	{"scenarios/campaign", to("internal/jsonplace"), "says where a plan is wrong"},
 	{"scenarios/spec", to("internal/jsonplace"), "says where a file is wrong"},
