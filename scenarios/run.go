@@ -3,7 +3,6 @@ package scenarios
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -191,28 +190,16 @@ func (w *world) judge(log *history.Log, err error, o Options) *outcome.Outcome {
 }
 
 // check lets every checker look: beyond the budget only those of safety. In a partial
-// scenario those that had nothing to look at are left out, unless nobody had; who judges the
-// service does not count there, because there is always something of it.
+// scenario those that had nothing to look at are left out if the run exercised the program.
 func (s *Scenario) check(log *history.Log, beyond bool) (checks []outcome.Check) {
-	used, judge, ofService := 0, checkers.Court(log), serverCheckers()
+	judge := checkers.Court(log)
 	for _, c := range s.Checkers {
 		if beyond && checkers.OfLiveness(c) {
 			continue
 		}
-		x := judge(c)
-		checks = append(checks, x)
-		if !contains(ofService, c) && x.Verdict != outcome.Vacuous {
-			used++
-		}
+		checks = append(checks, judge(c))
 	}
-	if s.Partial && used > 0 {
-		checks = slices.DeleteFunc(checks, func(c outcome.Check) bool { return c.Verdict == outcome.Vacuous })
-	}
-	return checks
-}
-
-func contains(all []checkers.Checker, c checkers.Checker) bool {
-	return slices.ContainsFunc(all, func(x checkers.Checker) bool { return x.Name() == c.Name() })
+	return s.withoutUnused(checks, log)
 }
 
 // stopped is the check of a run that could not go on.

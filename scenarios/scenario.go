@@ -65,7 +65,7 @@ type Scenario struct {
 	// MinOps is how many operations must succeed for a run to say anything.
 	MinOps int
 	// Partial says that the program may use only part of what the checkers judge: a check
-	// without anything to examine is left out as long as another one had something.
+	// without anything to examine is left out if another one had something, or the service answered a guest.
 	Partial bool
 }
 

@@ -10,7 +10,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/card"
 )
 
 // fail keeps the most telling finding and fails the test with its story. Others are named, with their plans.
@@ -113,8 +112,7 @@ func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 
 func clean(s campaign.Summary) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%d runs, %d of them vacuous, no failure: one with probability above %.2g a run would have been seen with 95 %% confidence, for these faults and this program only.",
-		s.Runs, s.Vacuous, card.RuleOfThree(s.Runs-s.Vacuous-s.Unknown))
+	fmt.Fprintf(&b, "%d runs, %d of them vacuous, no failure: %s.", s.Runs, s.Vacuous, bound(s))
 	if s.Unknown > 0 {
 		fmt.Fprintf(&b, "\nUndecided, and counted for nothing: %d of the runs.", s.Unknown)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -205,7 +206,9 @@ const (
 func (h *hunt) search(ctx context.Context) {
 	h.t.Helper()
 	e := h.efforts()
-	summary, found, err := campaign.Hunt(ctx, h.config(e))
+	c, tested := h.config(e), false
+	c.Listen.Run = func(o *outcome.Outcome) { tested = tested || h.conclusive(o) }
+	summary, found, err := campaign.Hunt(ctx, c)
 	for _, a := range h.accepted {
 		a.seen(summary.Accepted[a.rule])
 	}
@@ -215,13 +218,12 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Fatalf("%szootest: %v", early, err)
 	case len(found) > 0:
 		h.fail(summary, found)
-	case early != "" && summary.Runs == summary.Vacuous+summary.Unknown:
+	case early != "" && !tested:
 		h.t.Errorf("%szootest: that proves nothing: %s", early, noTime())
 	case summary.Canary.Missed():
 		h.t.Errorf("%szootest: %d runs prove nothing: %v", early, summary.Runs, summary.Canary)
-	case summary.Runs == summary.Vacuous+summary.Unknown:
-		h.t.Errorf("%szootest: %d runs prove nothing: %d were vacuous, %d undecided. Does the program call Acquired, Released or a Counter?",
-			early, summary.Runs, summary.Vacuous, summary.Unknown)
+	case !tested:
+		h.t.Errorf("%szootest: %d runs prove nothing: %d were vacuous, %d undecided.\n%s", early, summary.Runs, summary.Runs-summary.Unknown, summary.Unknown, remedies)
 	case len(h.idle(summary)) > 0:
 		h.t.Errorf("%szootest: %d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
 			early, summary.Runs, strings.Join(h.idle(summary), ", "))

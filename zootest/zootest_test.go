@@ -161,7 +161,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, output)
-	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure: one with probability above 1 a run would have been seen")
+	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure: too few runs to bound the probability of one.")
 	require.Contains(t, output, "What could have endangered the rules, and how often it happened:")
 	require.Contains(t, output, "Faults, and how often each changed anything:")
 	require.Regexp(t, `guarantee +inter-`, output, "the verdict card")
@@ -172,7 +172,7 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Lazy$")
 	require.False(t, passed)
 	require.Contains(t, output, "zootest: 3 runs prove nothing: 3 were vacuous, 0 undecided")
-	require.Contains(t, output, "Does the program call Acquired, Released or a Counter?")
+	require.Contains(t, output, "Connect to p.Servers() through p.Dial")
 }
 
 // What is accepted is counted and does not fail the test.

@@ -150,7 +150,9 @@ func TestStatesOfASavedPlan(t *testing.T) {
 	require.Equal(t, campaign.Fixed, r.State(run(outcome.Fail, 1, "X"), []string{"X"}), "it is accepted")
 	require.Equal(t, campaign.Drifted, r.State(run(outcome.Pass, 0), nil))
 	require.Equal(t, []string{clause}, r.Missing(run(outcome.Pass, 0)))
-	require.Equal(t, campaign.Drifted, r.State(run(outcome.Vacuous, 1), nil))
+	require.Equal(t, campaign.Fixed, r.State(run(outcome.Vacuous, 1), nil))
+	require.Equal(t, campaign.Drifted, r.State(run(outcome.Vacuous, 0), nil))
+	require.Equal(t, campaign.Drifted, r.State(run(outcome.Unknown, 1), nil))
 	old := &campaign.Repro{}
 	require.Equal(t, campaign.Fixed, old.State(run(outcome.Pass, 1), nil))
 	require.Equal(t, campaign.Drifted, old.State(run(outcome.Pass, 0), nil), "a plan alone has no fault that is superfluous")

@@ -27,12 +27,13 @@ const (
 )
 
 // State says what a run of the plan makes of it. Findings of accepted rules do not count. One run is not enough to call it
-// fixed to anybody: see Recurs.
+// fixed to anybody: see Recurs. A vacuous run can be fixed: shrinking keeps only what the failure needs, which may be a client
+// that never reaches a server.
 func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 	if len(NotAccepted(o, accepted)) > 0 {
 		return Fails
 	}
-	if o.Verdict != outcome.Pass && o.Verdict != outcome.Fail || len(r.Missing(o)) > 0 {
+	if o.Verdict == outcome.Unknown || len(r.Missing(o)) > 0 {
 		return Drifted
 	}
 	return Fixed

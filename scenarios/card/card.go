@@ -200,8 +200,11 @@ func (c *Card) legend(columns []Class, rows []line) string {
 // Bound says how far a clean result reaches.
 func (c *Card) Bound() string {
 	const reach = "would have been seen with 95 % confidence,\nfor these faults and this workload only"
-	if c.Findings > 0 {
+	switch {
+	case c.Findings > 0:
 		return "what held in n runs: a bug with probability above 3/n a run " + reach
+	case RuleOfThree(c.Runs) >= 1:
+		return fmt.Sprintf("0 violations in %d runs: too few to bound the probability of a bug", c.Runs)
 	}
 	return fmt.Sprintf("0 violations in %d runs: a bug with probability above %.2g a run %s", c.Runs, RuleOfThree(c.Runs), reach)
 }
