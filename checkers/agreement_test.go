@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 func TestAgreement(t *testing.T) {

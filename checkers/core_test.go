@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // leftAlone tells of three servers of which the leader stays cut off, and the others find a new one.

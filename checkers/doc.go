@@ -5,10 +5,10 @@
 // fenced-effects, belief, phantom, orphan, lock, and replies, which drives checkers/model
 // by the committed order.
 //
-// Does not own: the evidence (history), what a verdict is (scenarios/outcome), or which
+// Does not own: the evidence (history), what a verdict is (history/outcome), or which
 // checkers a scenario asks for (scenarios).
 //
-// May import: history, wire, clock, scenarios/outcome, checkers/model, and Porcupine.
+// May import: history, wire, clock, history/outcome, checkers/model, and Porcupine.
 //
 // Start reading at: Checker, then Rules.
 package checkers

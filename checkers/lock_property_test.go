@@ -7,8 +7,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/rng"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // interleave lets rapid schedule a service for a while.

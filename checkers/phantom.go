@@ -2,7 +2,7 @@ package checkers
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Phantom judges that a lock call that said yes had left the caller's node in place.

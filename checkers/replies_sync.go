@@ -3,7 +3,7 @@ package checkers
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

@@ -3,7 +3,7 @@ package checkers
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Severity says what a broken rule costs.

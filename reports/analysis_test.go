@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 func TestSharesSayHowSureTheyAre(t *testing.T) {

@@ -1,6 +1,6 @@
 package reports
 
-import "github.com/zoobreak/zoobreak/scenarios/outcome"
+import "github.com/zoobreak/zoobreak/history/outcome"
 
 // The report of a campaign, beside the directories of its findings.
 const (

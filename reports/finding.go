@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports/correct"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // Size measures a plan.

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 const hostile = "/a|b`c\n# h\r\n<script>alert(1)</script>;end\x1b[2J@all ![x](y) *_$ %%{init}%% \u202e\xff ~~~"

@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // maxMarkdown keeps a report below what an issue tracker accepts (65,536 characters), in

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Run writes one run in a few lines: the verdict, what identifies and measures it, each

@@ -9,7 +9,7 @@
 //
 // May import: what it puts together: sim and its parts; net, disk and clock with their twins;
 // node, node/host and what their settings are made of; client, client/native and client/record;
-// workloads and workloads/wire; history and wire; checkers and its parts; scenarios/outcome.
+// workloads and workloads/wire; history and wire; checkers and its parts; history/outcome.
 // Also internal/rng and internal/invariant.
 //
 // Start reading at: Run.

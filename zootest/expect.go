@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // Expect turns a hunt around, for known mistakes of others: the test passes if a run shows the finding of this signature, as reports and saved

@@ -3,7 +3,7 @@ package zootest
 import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Promise is a rule that the program under test judges itself, because it sees at once whether it is kept: that what was written is there, say.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/card"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // remedies lists every way to make a run count.

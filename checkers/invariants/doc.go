@@ -7,7 +7,7 @@
 // Does not own: assertions within one server (package node), or judging at the end of a
 // run (package checkers), which is slower, sees everything at once, and must agree.
 //
-// May import: history, wire, clock for values, scenarios/outcome.
+// May import: history, wire, clock for values, history/outcome.
 //
 // Start reading at: Monitor.See.
 package invariants

@@ -9,8 +9,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // mostOps is how many operations a history has whose every order is tried.

@@ -8,7 +8,7 @@
 // Does not own: the evidence, and what a checker is (checkers); the direct rules of recipes
 // (checkers/recipes), which find the same mistakes in another way.
 //
-// May import: checkers, history, wire, scenarios/outcome, and Porcupine.
+// May import: checkers, history, wire, history/outcome, and Porcupine.
 //
 // Start reading at: New, then locks.go.
 package linear

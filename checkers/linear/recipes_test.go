@@ -10,9 +10,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/linear"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // Mistakes break the models, too, in the plans that are kept of them; and what does it right does not.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // adding is an object to which steps add: each knows the sum that it was told.

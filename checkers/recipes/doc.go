@@ -7,7 +7,7 @@
 // Does not own: the evidence and how it is judged (checkers), what a recipe does (recipes), or
 // which properties it claims (scenarios/catalogue).
 //
-// May import: checkers, history, scenarios/outcome, clock, wire.
+// May import: checkers, history, history/outcome, clock, wire.
 //
 // Start reading at: Live, then rules.go.
 package recipes

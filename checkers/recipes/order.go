@@ -2,7 +2,7 @@ package recipes
 
 import (
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // The checkers of locks that several share, and of numbers.

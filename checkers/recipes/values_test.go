@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/fired"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // done requires that a checker finds just this in operations of recipes on one thing, one after

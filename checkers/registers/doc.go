@@ -5,7 +5,7 @@
 // Does not own: the search for an order (checkers/linear), or how such histories are written down
 // (history/edn).
 //
-// May import: checkers, checkers/linear, history, history/edn, scenarios/outcome.
+// May import: checkers, checkers/linear, history, history/edn, history/outcome.
 //
 // Start reading at: Model.
 package registers

@@ -5,7 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/linear"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Rule is what registers promise.

@@ -22,9 +22,9 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the verdicts instead of comparing with them")

@@ -7,10 +7,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // seeds is how many there are for a test, or a few if it is to be short.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // sweepGrace is how much longer than twice the time between two looks an empty container may stay: what is on its way,

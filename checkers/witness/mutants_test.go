@@ -9,8 +9,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 func check(l *history.Log) outcome.Check {

@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // judgeSilence judges that a program that asks for nothing more, and waits, is told of a change in the end: when all faults are

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // board is where a hunt leaves word of how far it is, beside its findings, for whoever watches it.

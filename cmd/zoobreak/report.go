@@ -11,11 +11,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/explain"
 	"github.com/zoobreak/zoobreak/history/edn"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
 	"github.com/zoobreak/zoobreak/reports/plots"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // forOthers are files that report writes when it is asked to, for tools of others.

@@ -5,7 +5,7 @@
 //
 // Does not own: the rules, or the tests.
 //
-// May import: scenarios/outcome. Tests of checkers import it.
+// May import: history/outcome. Tests of checkers import it.
 //
 // Start reading at: Main.
 package fired

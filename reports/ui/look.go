@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // state is what the page shows.

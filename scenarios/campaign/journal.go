@@ -14,7 +14,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 

@@ -13,8 +13,8 @@ import (
 	"runtime/debug"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // Open reads the directory of a finding, of this version or an older one, as reports render it.

@@ -6,10 +6,10 @@ import (
 	"io"
 	"path/filepath"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/scenarios/card"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // The rendered files of a finding.

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/recipes/naive"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
 )
 
 // measure makes the measurement anew that the test of the catalogue reads, of the mistakes that

@@ -8,7 +8,7 @@
 // Does not own: the pages (docs/course), recipes and the mistakes in them (scenarios/catalogue),
 // or whether the service keeps what it does promise (scenarios, checkers).
 //
-// May import: scenarios, workloads, checkers, client, history, sim/fault, scenarios/outcome,
+// May import: scenarios, workloads, checkers, client, history, sim/fault, history/outcome,
 // internal/rng, clock.
 //
 // Start reading at: Lesson, then staleRead in reads.go, the first of them.

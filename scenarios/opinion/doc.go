@@ -8,7 +8,7 @@
 //
 // Does not own: the judges, or the run (scenarios), which asks through Options.Second.
 //
-// May import: scenarios, scenarios/outcome, checkers and its parts, history, sim/fault.
+// May import: scenarios, history/outcome, checkers and its parts, history, sim/fault.
 //
 // Start reading at: Judge.
 package opinion

@@ -1,10 +1,12 @@
-// Package outcome is the plain result of a run: verdicts, findings, counts.
+// Package outcome is the former import path of history/outcome.
 //
-// Owns: Verdict and how verdicts combine, Check, Finding, Ledger lines, Outcome.
+// Owns: aliases, so that programs that import this path keep compiling.
 //
-// Does not own: how any of it is found (checkers), or shown (reports).
+// Does not own: the result types (history/outcome).
 //
-// May import: history, for the evidence that a finding carries.
+// May import: history/outcome.
 //
-// Start reading at: Outcome.
+// Start reading at: history/outcome.
+//
+// Deprecated: import github.com/zoobreak/zoobreak/history/outcome, which has the same names.
 package outcome

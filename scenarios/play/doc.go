@@ -7,7 +7,7 @@
 // choice the whole plan is run again, and looked at up to where the person was. So nothing has to be
 // stopped, saved or taken back. Nor the terminal: lines come in, and text goes out.
 //
-// May import: scenarios, scenarios/catalogue, scenarios/outcome, sim/fault; reports with reports/travel
+// May import: scenarios, scenarios/catalogue, history/outcome, sim/fault; reports with reports/travel
 // and reports/inspect, which tell what there was at a moment; history and clock.
 //
 // Start reading at: Game.Do.

@@ -6,7 +6,7 @@
 // Does not own: any demand. That a service recovers at all is judged by checkers, which also measure, whatever the
 // cause, how long nobody led.
 //
-// May import: history, clock, wire; sim/fault, because evidence names faults by their clauses; scenarios/outcome, for
+// May import: history, clock, wire; sim/fault, because evidence names faults by their clauses; history/outcome, for
 // its distributions.
 //
 // Start reading at: Outage, then Of.

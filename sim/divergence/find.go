@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/zoobreak/zoobreak/scenarios/outcome"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Run executes one of the two runs, anew each time, up to the end of the window, with a

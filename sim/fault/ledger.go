@@ -1,6 +1,6 @@
 package fault
 
-import "github.com/zoobreak/zoobreak/scenarios/outcome"
+import "github.com/zoobreak/zoobreak/history/outcome"
 
 // Entry counts what one clause did.
 type Entry struct {
