@@ -34,6 +34,10 @@ type Detail struct {
 	TimeoutMillis int64 `json:"timeout_millis,omitempty"`
 	// HeardAt is, for a connection of the wire, when the client last heard anything on it.
 	HeardAt clock.Instant `json:"heard_at,omitempty"`
+	// Names and Entries are the values that Op.Text and ACL display. Read them with Op.Names and
+	// Detail.Grants, which also work on histories of earlier releases.
+	Names   []string `json:"names,omitempty"`
+	Entries []Grant  `json:"entries,omitempty"`
 }
 
 // Part is one operation of a multi, and its result. Of one that failed only the operation that was
@@ -46,22 +50,11 @@ type Part struct {
 	Detail
 }
 
-// Parts returns the operations of a multi. Evidence without details has the name and path of each, as
-// the text for people says them; whole is false then.
-func (op *Op) Parts() (parts []Part, whole bool) {
-	if op.Detail != nil {
-		return op.Detail.Parts, true
-	}
-	for _, text := range strings.Split(op.Text, ", ") {
-		name, path, _ := strings.Cut(text, " ")
-		switch {
-		case strings.HasPrefix(path, "/"):
-			parts = append(parts, Part{Name: name, Path: wire.Path(path)})
-		case len(parts) > 0: // a path with a comma in it
-			parts[len(parts)-1].Path += wire.Path(", " + text)
-		}
-	}
-	return parts, false
+// Grant is one entry of an ACL.
+type Grant struct {
+	Perms  int    `json:"perms"`
+	Scheme string `json:"scheme"`
+	ID     string `json:"id"`
 }
 
 // Mode is the kind of node that a create makes, or of watch that an addwatch leaves, by the name

@@ -5,8 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/wire"
@@ -40,6 +38,7 @@ const (
 	Recipe      Kind = "recipe"       // one operation of a recipe; Name is what it does, and Path on what
 	Event       Kind = "event"        // what a watch told, or what became of the session; Name says it. The event Waiting has an interval
 	Lost        Kind = "lost"         // the client was told that it may have lost what it had acquired; Name as there
+	Operation   Kind = "operation"    // one operation of a custom service: Name, Args and Result. It needs no path
 )
 
 // Op is one operation of one client, with the interval in which it took place. Call and
@@ -74,6 +73,10 @@ type Op struct {
 	// Detail is what only some judges ask of a call, or of a watch. Who knows more later replaces it,
 	// and changes none that a copy of the operation may share.
 	Detail *Detail `json:"detail,omitempty"`
+
+	Source Source `json:"source,omitempty"` // Event
+	Args   JSON   `json:"args,omitempty"`   // Operation: its input
+	Result JSON   `json:"result,omitempty"` // Operation: its output
 }
 
 // FactKind names what a replica, or the world, did.
@@ -82,31 +85,31 @@ type FactKind string
 // The facts. Those above the blank line are reported by servers as they act; those
 // below by the world, which alone knows them; the last three tell of clients of our own.
 const (
-	Role           FactKind = "role"            // Note is looking, following, leading
+	Role           FactKind = "role"            // the server has a new Role
 	Established    FactKind = "established"     // a leader may propose in Epoch; Zxid is the end of its history
 	Synced         FactKind = "synced"          // a learner has been told UPTODATE
 	Logged         FactKind = "logged"          // Zxid is durable in this server's log
-	Promising      FactKind = "epoch.promising" // it will follow no leader of an epoch before Epoch, once its disk has that; if it has chosen Epoch, Note is whom it had heard
+	Promising      FactKind = "epoch.promising" // it will follow no leader of an epoch before Epoch, once its disk has that; if it chose Epoch, Hosts are the servers it had heard from
 	Promised       FactKind = "epoch.promised"  // that is durable; Via leads it
 	Adopted        FactKind = "epoch.adopted"   // it is durable that its history is that of the leader of Epoch
 	Committed      FactKind = "committed"       // leader: a quorum has Zxid
 	Applied        FactKind = "applied"         // Zxid changed this server's tree; Hash is the tree's digest after it
-	Restored       FactKind = "restored"        // the tree was replaced, or loaded at start, up to Zxid; Hash is the tree's digest; see FromDisk
+	Restored       FactKind = "restored"        // the tree was replaced, or loaded at start, up to Zxid; Hash is the tree's digest; see Recovered
 	Merging        FactKind = "state.merging"   // a learner is about to add history to a state that it was sent; Zxid and Hash are of that state
 	Merged         FactKind = "state.merged"    // behind that: as Applied, but of a tree that is not its own until Restored, and it need not be committed
 	MergedCreated  FactKind = "merged.created"  // behind Merged: as NodeCreated
 	MergedDeleted  FactKind = "merged.deleted"  // behind Merged: as NodeDeleted
-	Reconfiguring  FactKind = "reconfiguring"   // leader: proposes the configuration of version Zxid; Note is who belongs to it
-	Configured     FactKind = "configured"      // the configuration of version Zxid is in force, as far as the server knows; Note as above
+	Reconfiguring  FactKind = "reconfiguring"   // leader: proposes the configuration of version Zxid; Hosts are its members
+	Configured     FactKind = "configured"      // the configuration of version Zxid is in force, as far as the server knows; Hosts are its members
 	ConfigKept     FactKind = "config.kept"     // that is durable
 	SessionOpening FactKind = "session.opening" // leader: the createSession is proposed
 	SessionOpened  FactKind = "session.opened"  // applied
 	SessionClosing FactKind = "session.closing" // leader: the closeSession is proposed, whatever its cause
 	SessionExpired FactKind = "session.expired" // leader: it is proposed because time ran out
 	SessionClosed  FactKind = "session.closed"  // applied
-	NodeCreated    FactKind = "node.created"    // applied; ephemeral nodes only; Note is the path
-	NodeDeleted    FactKind = "node.deleted"    // applied; ephemeral nodes only; Note is the path
-	Unexpected     FactKind = "unexpected"      // another server said what the protocol does not allow there; Note says what it does
+	NodeCreated    FactKind = "node.created"    // applied; ephemeral nodes only; see Path
+	NodeDeleted    FactKind = "node.deleted"    // applied; ephemeral nodes only; see Path
+	Unexpected     FactKind = "unexpected"      // another server said what the protocol does not allow there; Cause is the rule
 	TurnedAway     FactKind = "turned.away"     // a connection of nobody known, or one too many of another server, was closed
 	CutOff         FactKind = "cut.off"         // a client lost its connection, because more waited for it than for any other, and too much for all
 	ReadOnlyBegan  FactKind = "readonly.began"  // a server without a leader is about to let clients read; Zxid and Hash are of its tree
@@ -115,21 +118,21 @@ const (
 	Halted         FactKind = "halted" // the server stopped itself; Note says why
 
 	Started    FactKind = "started"  // the process runs
-	Stopped    FactKind = "stopped"  // killed or lost power; Note says which
-	FaultOn    FactKind = "fault.on" // Note is the clause
+	Stopped    FactKind = "stopped"  // killed or lost power; Cause says which
+	FaultOn    FactKind = "fault.on" // Fault begins, on Hosts
 	FaultOff   FactKind = "fault.off"
-	Refused    FactKind = "fault.refused" // Note is the clause, and why it is outside the budget
-	Damaged    FactKind = "disk.damaged"  // a fault has damaged what the server had synced; Note is rot, or empty for a wipe
+	Refused    FactKind = "fault.refused" // Fault is outside the budget; Note says why
+	Damaged    FactKind = "disk.damaged"  // a fault has damaged what the server had synced; Cause is BitRot or Wiped
 	Replaced   FactKind = "disk.replaced" // healing gave the server an empty disk for one that a fault had made unreadable
 	Healed     FactKind = "healed"        // no fault from here on
-	CoreHealed FactKind = "healed.core"   // nor one that reaches the servers in Note, a quorum; the others stay broken
+	CoreHealed FactKind = "healed.core"   // nor one that reaches the servers in Hosts, a quorum; the others stay broken
 
 	ClientStarted FactKind = "client.started" // a life of Client begins
-	ClientStopped FactKind = "client.stopped" // it was killed or lost power; Note says which
+	ClientStopped FactKind = "client.stopped" // it was killed or lost power; Cause says which
 	ClientDone    FactKind = "client.done"    // the program of Client has come to its end in this life: it wants nothing any more
 )
 
-// FromDisk is the Note of Restored at a start. Epoch then is the last that the server knows it has accepted.
+// FromDisk is the Note of a Restored fact whose Cause is Recovered. Its Epoch is the last that the server accepted.
 const FromDisk = "from its disk"
 
 // Fact is one thing that happened on the servers' side or to the world.
@@ -143,29 +146,29 @@ type Fact struct {
 	Zxid    wire.Zxid      `json:"zxid,omitempty"`
 	Hash    uint64         `json:"hash,omitempty"`
 	Session wire.SessionID `json:"session,omitempty"`
-	Note    string         `json:"note,omitempty"`
-	// Applied says of a transaction, besides, who asked for it (Session and Xid; no xid if a
-	// server did), and which server (Via); what it is (Note: its operation, and the path that a server deleted by
-	// itself), why it is an error, if it is one, and its time.
-	Xid    int32     `json:"xid,omitempty"`
-	Via    int       `json:"via,omitempty"`
-	Code   wire.Code `json:"code,omitempty"`
-	Millis int64     `json:"millis,omitempty"`
+	Note    string         `json:"note,omitempty"` // for display only: code reads the typed fields
+	// An Applied fact also has the request (Session and Xid; no Xid if a server made it), the server that
+	// received it (Via), its operation, its error code and its timestamp.
+	Xid    int32       `json:"xid,omitempty"`
+	Op     wire.OpCode `json:"op,omitempty"`
+	Via    int         `json:"via,omitempty"`
+	Code   wire.Code   `json:"code,omitempty"`
+	Millis int64       `json:"millis,omitempty"`
+
+	Path  wire.Path  `json:"path,omitempty"` // an ephemeral node; Applied: the container or TTL node that a server removed
+	Role  ServerRole `json:"role,omitempty"`
+	Cause Cause      `json:"cause,omitempty"`
+	Fault *Fault     `json:"fault,omitempty"`
+	Hosts *Hosts     `json:"hosts,omitempty"`
 }
 
-// Members returns who votes and who observes, of a fact about a configuration. Other notes that
-// list servers have only the first.
+// Members returns the voters and observers of a fact about a configuration, and the servers of any
+// other fact that has Hosts.
 func (f *Fact) Members() (voters, observers []int) {
-	votes, observes, _ := strings.Cut(f.Note, ", observing ")
-	list := func(s string) (ids []int) {
-		for _, word := range strings.Fields(s) {
-			if id, err := strconv.Atoi(word); err == nil {
-				ids = append(ids, id)
-			}
-		}
-		return ids
+	if f.Upgrade(); f.Hosts == nil {
+		return nil, nil
 	}
-	return list(votes), list(observes)
+	return f.Hosts.Servers, f.Hosts.Observers
 }
 
 // Direction says which way a frame went.
@@ -215,6 +218,7 @@ func (l *Log) Next() uint64 { l.seq++; return l.seq }
 // Call records the start of an operation.
 func (l *Log) Call(at clock.Instant, op Op) Handle {
 	op.Call, op.CallAt = l.Next(), l.Stamp(at)
+	op.upgrade()
 	l.Ops = append(roomy(l.Ops), op)
 	return Handle(len(l.Ops) - 1)
 }
@@ -236,6 +240,7 @@ func (l *Log) Return(h Handle, at clock.Instant, s Status, fill func(*Op)) {
 // Add records an operation of which all is known at once, with positions that came from
 // Next.
 func (l *Log) Add(op Op) {
+	op.upgrade()
 	l.Ops = append(l.Ops, op)
 	if op.Return != 0 {
 		l.told(&op)
@@ -259,6 +264,7 @@ func (l *Log) told(op *Op) {
 // Fact records a fact. Seq is set here.
 func (l *Log) Fact(f Fact) {
 	f.Seq = l.Next()
+	f.Upgrade()
 	l.Facts = append(roomy(l.Facts), f)
 	if l.WatchFact != nil {
 		l.WatchFact(&l.Facts[len(l.Facts)-1])
@@ -293,8 +299,10 @@ func (l *Log) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// resume lets positions go on after the last.
+// resume prepares a log that was read from a file: it upgrades old records, and continues positions
+// after the last.
 func (l *Log) resume() {
+	l.Upgrade()
 	for i := range l.Ops {
 		l.seq = max(l.seq, l.Ops[i].Call, l.Ops[i].Return)
 	}

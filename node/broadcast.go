@@ -196,9 +196,10 @@ func (n *Node) apply(txn *tree.Txn) tree.Result {
 func (n *Node) applied(x *tree.Txn) history.Fact {
 	f := history.Fact{
 		Kind: history.Applied, Zxid: x.Zxid, Hash: n.tree.Digest(),
-		Session: x.Session, Xid: x.Xid, Via: int(x.Asker >> 56), Code: x.Code, Millis: x.Millis, Note: x.Op.String(),
+		Session: x.Session, Xid: x.Xid, Via: int(x.Asker >> 56), Code: x.Code, Millis: x.Millis, Op: x.Op, Note: x.Op.String(),
 	}
 	if x.Op == wire.OpDeleteContainer {
+		f.Path = x.Path
 		f.Note += " " + string(x.Path)
 	}
 	return f
@@ -224,7 +225,7 @@ func (n *Node) noteEphemerals(z wire.Zxid, changes []tree.Change, created, delet
 		if c.Type == wire.NodeDeleted {
 			kind = deleted
 		}
-		n.fact(history.Fact{Kind: kind, Zxid: z, Session: c.Ephemeral, Note: string(c.Path)})
+		n.fact(history.Fact{Kind: kind, Zxid: z, Session: c.Ephemeral, Path: c.Path, Note: string(c.Path)})
 	}
 }
 

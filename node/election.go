@@ -94,7 +94,7 @@ func (n *Node) look(why string) {
 	}
 	n.role = Looking
 	n.readOnly.at = n.readOnlyFrom()
-	n.fact(history.Fact{Kind: history.Role, Note: Looking.String() + ": " + why})
+	n.fact(history.Fact{Kind: history.Role, Role: history.Looking, Note: Looking.String() + ": " + why})
 	e := &n.election
 	e.round++
 	e.restart(n, n.ownVote())

@@ -19,9 +19,26 @@ import (
 // is the proof of a bug, and a checker makes a finding of it; on a port that anybody can
 // connect to it is a line in a log. A server that stopped for it could be stopped by anybody.
 
-// unexpected reports a message that is not expected.
-func (n *Node) unexpected(sentence string) {
-	n.fact(history.Fact{Kind: history.Unexpected, Note: sentence})
+// The protocol rules. Their values are part of signatures, and must not change.
+const (
+	leaderOrder  history.Cause = "I-11" // a leader's packets fit the phase of the synchronization
+	learnerOrder history.Cause = "I-12" // so do a learner's, and it acknowledges only what it was sent
+	noGaps       history.Cause = "I-13" // transactions are decodable and arrive in order, without gaps
+	commitOrder  history.Cause = "I-14" // commits arrive in order, after their proposals
+	decodable    history.Cause = "what comes from another server can be read"
+)
+
+// unexpected reports a message that violates a protocol rule.
+func (n *Node) unexpected(rule history.Cause, what string) {
+	n.fact(history.Fact{Kind: history.Unexpected, Cause: rule, Note: string(rule) + ": " + what})
+}
+
+// violationByLeader returns the rule that a leader's packet violates and how, or an empty text.
+func (n *Node) violationByLeader(p packet) (history.Cause, string) {
+	if s := n.expectFromLeader(p); s != "" || p.typ != commit && p.typ != commitAndActivate {
+		return leaderOrder, s
+	}
+	return commitOrder, n.expectCommit(p.zxid)
 }
 
 // expected returns the sentence if what it says does not hold.
@@ -38,29 +55,24 @@ func (n *Node) expectFromLeader(p packet) string {
 	begun := f.syncing || f.acked
 	switch t {
 	case leaderInfo:
-		return expected(!begun, "I-11: LEADERINFO comes before the history, not behind it")
+		return expected(!begun, "LEADERINFO must precede the history")
 	case diff, trunc, snap:
-		return expected(f.epoch != 0 && !begun, "I-11: %v comes once, behind LEADERINFO", t)
+		return expected(f.epoch != 0 && !begun, "%v must come once, after LEADERINFO", t)
 	case snapChunk:
-		return expected(f.arriving != nil, "I-11: %v comes behind SNAP, until the state is whole", t)
-	case proposal:
-		return expected(begun && f.arriving == nil, "I-11: %v comes behind DIFF, TRUNC or SNAP", t)
-	case commit, commitAndActivate:
-		if !begun || f.arriving != nil {
-			return expected(false, "I-11: %v comes behind DIFF, TRUNC or SNAP", t)
-		}
-		return n.expectCommit(p.zxid)
+		return expected(f.arriving != nil, "%v must follow SNAP, until the snapshot is complete", t)
+	case proposal, commit, commitAndActivate:
+		return expected(begun && f.arriving == nil, "%v must follow DIFF, TRUNC or SNAP", t)
 	case newLeader:
 		return expected(f.syncing && f.arriving == nil && !f.acked && p.zxid == wire.MakeZxid(f.epoch, 0),
-			"I-11: NEWLEADER comes once, behind DIFF, TRUNC or SNAP, and of the epoch of LEADERINFO")
+			"NEWLEADER must come once, after DIFF, TRUNC or SNAP, with the epoch of LEADERINFO")
 	case upToDate:
-		return expected(f.acked && !f.serving, "I-11: UPTODATE comes once, behind NEWLEADER")
+		return expected(f.acked && !f.serving, "UPTODATE must come once, after NEWLEADER")
 	case inform, informAndActivate:
-		return expected(f.acked, "I-11: INFORM comes behind NEWLEADER")
+		return expected(f.acked, "INFORM must follow NEWLEADER")
 	case ping, revalidate, syncPacket:
 		return ""
 	}
-	return expected(false, "I-11: %v is not for a leader to say", t)
+	return expected(false, "a leader must not send %v", t)
 }
 
 // expectEpoch holds the epoch that a leader is going to propose against what it was told. A
@@ -76,14 +88,14 @@ func (ld *leader) expectEpoch(on bugs.Set) {
 func (n *Node) expectCommit(z wire.Zxid) string {
 	f := n.follower
 	if z < f.commitTo {
-		return expected(false, "I-14: commits come in order, and %v comes behind %v", z, f.commitTo)
+		return expected(false, "COMMIT of %v after that of %v", z, f.commitTo)
 	}
-	return expected(z <= f.end(n), "I-14: what is committed was proposed before, and %v is behind %v", z, f.end(n))
+	return expected(z <= f.end(n), "COMMIT of %v, but the last proposal is %v", z, f.end(n))
 }
 
 // missed reports a transaction that cannot be read, or does not follow what is here (I-13).
 func (n *Node) missed(t packetType, z, end wire.Zxid) {
-	n.unexpected(fmt.Sprintf("I-13: %v can be read, and comes in order, without gaps: this is %v, behind %v", t, z, end))
+	n.unexpected(noGaps, fmt.Sprintf("%v of %v is undecodable or does not directly follow %v", t, z, end))
 }
 
 // A leader's next epoch is later than all that it is told of, and there are 31 bits of them: with
@@ -98,37 +110,37 @@ const (
 // leader's own disk but the leader: with its id somebody else would make up a quorum.
 func (n *Node) expectInfo(id ID, p packet) string {
 	if accepted := p.zxid.Epoch(); accepted < 0 || accepted > max(plentyOfEpochs, n.acceptedEpoch+fewEpochs) {
-		return expected(false, "I-12: server %d has accepted epoch %d, and this one %d", id, accepted, n.acceptedEpoch)
+		return expected(false, "server %d has accepted epoch %d, and this one %d", id, accepted, n.acceptedEpoch)
 	}
-	return expected(id != n.cfg.ID && 1 <= id && id <= quorum.LastID, "I-12: server %d does not learn from server %d", id, n.cfg.ID)
+	return expected(id != n.cfg.ID && 1 <= id && id <= quorum.LastID, "server %d cannot be a learner of server %d", id, n.cfg.ID)
 }
 
 // expectFromLearner holds a learner's packet against the state of the conversation.
 func (n *Node) expectFromLearner(l *learner, p packet) string {
 	switch p.typ {
 	case ackEpoch:
-		return expected(n.leader.epoch != 0 && !l.ackedEpoch, "I-12: ACKEPOCH comes once, behind LEADERINFO")
+		return expected(n.leader.epoch != 0 && !l.ackedEpoch, "ACKEPOCH must come once, after LEADERINFO")
 	case ack:
 		return n.expectAck(l, p.zxid)
 	case request, revalidate, syncPacket:
-		return expected(l.serving, "I-12: %v comes from who serves", p.typ)
+		return expected(l.serving, "%v from a learner that is not serving yet", p.typ)
 	case ping:
 		return ""
 	}
-	return expected(false, "I-12: %v is not for a learner to say", p.typ)
+	return expected(false, "a learner must not send %v", p.typ)
 }
 
 // expectAck holds an ACK against what the learner was sent (I-12).
 func (n *Node) expectAck(l *learner, z wire.Zxid) string {
 	ld := n.leader
 	if !ld.begun() || !l.forwarding && (l.feed != nil || !n.cfg.Bugs.Has(bugs.ForwardedLate)) {
-		return expected(false, "I-12: server %d acknowledges %v, and was sent nothing", l.id, z)
+		return expected(false, "server %d acknowledges %v, but was sent nothing", l.id, z)
 	}
 	if z == wire.MakeZxid(ld.epoch, 0) {
 		return ""
 	}
 	if !ld.synced[l.id] {
-		return expected(false, "I-12: server %d acknowledges %v ahead of the history", l.id, z)
+		return expected(false, "server %d acknowledges %v before NEWLEADER", l.id, z)
 	}
-	return expected(z <= n.lastLogged() && !l.observer, "I-12: server %d acknowledges %v, which it was not sent", l.id, z)
+	return expected(z <= n.lastLogged() && !l.observer, "server %d acknowledges %v, which it was not sent", l.id, z)
 }

@@ -29,11 +29,12 @@ func TestMessagesAreExpectedInTheirStates(t *testing.T) {
 	for _, s := range states {
 		for _, p := range []packetType{leaderInfo, diff, trunc, snap, snapChunk, proposal, commit, inform, newLeader, upToDate, ping, ack, followerInfo} {
 			n := &Node{follower: &s.follower}
-			v := n.expectFromLeader(packet{typ: p, zxid: map[packetType]wire.Zxid{newLeader: wire.MakeZxid(1, 0)}[p]})
+			rule, v := n.violationByLeader(packet{typ: p, zxid: map[packetType]wire.Zxid{newLeader: wire.MakeZxid(1, 0)}[p]})
 			if isLegal(s.legal, p) {
 				require.Empty(t, v, "%s: %v", s.name, p)
 			} else {
-				require.Contains(t, v, "I-11: ", "%s: %v", s.name, p)
+				require.Equal(t, leaderOrder, rule)
+				require.NotEmpty(t, v, "%s: %v", s.name, p)
 			}
 		}
 	}
@@ -56,12 +57,12 @@ func TestLearnersSayWhatIsTheirsToSay(t *testing.T) {
 			if s := n.expectFromLearner(c.from, packet{typ: p}); isLegal(c.legal, p) {
 				require.Empty(t, s, "%v", p)
 			} else {
-				require.Contains(t, s, "I-12: ", "%v", p)
+				require.NotEmpty(t, s, "%v", p)
 			}
 		}
 	}
 	n.leader.epoch = 0
-	require.Contains(t, n.expectFromLearner(fresh, packet{typ: ackEpoch}), "I-12: ACKEPOCH")
+	require.Contains(t, n.expectFromLearner(fresh, packet{typ: ackEpoch}), "ACKEPOCH")
 }
 
 func isLegal(legal []packetType, p packetType) bool {
@@ -77,8 +78,8 @@ func TestCommitsAreOfWhatWasProposed(t *testing.T) {
 	z := func(c uint32) wire.Zxid { return wire.MakeZxid(1, c) }
 	n := &Node{log: []tree.Txn{{Zxid: z(1)}, {Zxid: z(2)}}, follower: &follower{commitTo: z(1)}}
 	require.Empty(t, n.expectCommit(z(2)))
-	require.Contains(t, n.expectCommit(z(3)), "I-14: what is committed was proposed before")
-	require.Contains(t, n.expectCommit(0), "I-14: commits come in order")
+	require.Contains(t, n.expectCommit(z(3)), "but the last proposal is")
+	require.Contains(t, n.expectCommit(0), "after that of")
 }
 
 func TestAcknowledgementsAreOfWhatWasSent(t *testing.T) {
@@ -86,14 +87,14 @@ func TestAcknowledgementsAreOfWhatWasSent(t *testing.T) {
 	last, history := n.lastLogged(), wire.MakeZxid(n.leader.epoch, 0)
 	sent := &learner{id: 2, forwarding: true}
 	require.Empty(t, n.expectAck(sent, history))
-	require.Contains(t, n.expectAck(sent, last), "I-12: server 2 acknowledges 0x100000006 ahead of the history")
+	require.Contains(t, n.expectAck(sent, last), "server 2 acknowledges 0x100000006 before NEWLEADER")
 	n.leader.synced = map[ID]bool{2: true}
 	require.Empty(t, n.expectAck(sent, last))
-	require.Contains(t, n.expectAck(sent, last+1), "I-12: server 2 acknowledges")
+	require.Contains(t, n.expectAck(sent, last+1), "server 2 acknowledges")
 	require.Contains(t, n.expectAck(&learner{id: 2}, history), "was sent nothing")
 	observer := &learner{id: 4, forwarding: true, observer: true}
 	require.Empty(t, n.expectAck(observer, history))
-	require.Contains(t, n.expectAck(observer, last), "I-12: server 4 acknowledges")
+	require.Contains(t, n.expectAck(observer, last), "server 4 acknowledges")
 }
 
 // The counter of an epoch never runs into the epoch (A28.34): the leader gives up, and the

@@ -50,7 +50,7 @@ func (n *Node) follow(leader ID) {
 	if n.observes() {
 		n.role = Observing
 	}
-	n.fact(history.Fact{Kind: history.Role, Note: n.role.String()})
+	n.fact(n.role.fact())
 	latest := n.now.Mono.Add(n.ticks(n.cfg.InitLimit))
 	n.follower = &follower{
 		leader: leader, dialAt: n.now.Mono, missing: n.now.Mono, deadline: latest, latest: latest,
@@ -67,9 +67,9 @@ func (f *follower) toLeader(p packet) Message { return Message{Conn: f.conn, Dat
 // hearLeader handles a packet from the leader.
 func (n *Node) hearLeader(p packet) {
 	f := n.follower
-	if s := n.expectFromLeader(p); s != "" {
-		n.unexpected(s)
-		n.look("its leader does not keep to the protocol")
+	if rule, s := n.violationByLeader(p); s != "" {
+		n.unexpected(rule, s)
+		n.look("its leader violated the protocol")
 		return
 	}
 	switch p.typ {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 
@@ -8,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/prep"
-	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -59,7 +59,7 @@ type learner struct {
 
 func (n *Node) lead() {
 	n.role = Leading
-	n.fact(history.Fact{Kind: history.Role, Note: Leading.String()})
+	n.fact(Leading.fact())
 	n.leader = &leader{
 		proposed: noSizes,
 		deadline: n.now.Mono.Add(n.ticks(n.cfg.InitLimit)), pingAt: n.now.Mono.Add(n.cfg.Tick / 2),
@@ -77,12 +77,12 @@ func (n *Node) hearLearner(c Conn, p packet) {
 		n.welcome(c, p)
 		return
 	case l == nil:
-		n.unexpected(expected(false, "I-12: %v comes before FOLLOWERINFO", p.typ))
+		n.unexpected(learnerOrder, fmt.Sprintf("%v before FOLLOWERINFO", p.typ))
 		n.hangUp(c)
 		return
 	}
 	if s := n.expectFromLearner(l, p); s != "" {
-		n.unexpected(s)
+		n.unexpected(learnerOrder, s)
 		n.hangUp(c)
 		return
 	}
@@ -120,7 +120,7 @@ func (n *Node) welcome(c Conn, p packet) {
 	d := wire.NewDecoder(p.data)
 	id := ID(d.Int32())
 	if s := n.expectInfo(id, p); s != "" {
-		n.unexpected(s)
+		n.unexpected(learnerOrder, s)
 		n.hangUp(c)
 		return
 	}
@@ -201,7 +201,7 @@ func (n *Node) chooseEpoch() {
 		// or accepts 5 once more, with another history.
 		n.persist(save{}, nil)
 	} else {
-		heard := "having heard " + quorum.List(slices.Sorted(maps.Keys(ld.accepted)))
+		heard := slices.Sorted(maps.Keys(ld.accepted))
 		n.persist(save{promised: ld.epoch, leader: n.cfg.ID, heard: heard}, []SaveOp{{Kind: SetAcceptedEpoch, Epoch: ld.epoch}})
 	}
 	for _, l := range ld.learners {

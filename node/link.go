@@ -129,7 +129,7 @@ func (n *Node) hearFrame(l *link, frame []byte) {
 // not expected.
 func (n *Node) unreadable(l *link, err error) {
 	if l.channel != ClientChannel {
-		n.unexpected(expected(false, "what comes from another server can be read: %v", err))
+		n.unexpected(decodable, err.Error())
 	}
 	n.hangUp(l.conn)
 }

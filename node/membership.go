@@ -116,7 +116,7 @@ func (n *Node) beginMembership() {
 	n.out.Config = m.inForce
 	n.tellPeers()
 	if m.inForce.Version > 0 {
-		n.fact(history.Fact{Kind: history.Configured, Zxid: m.inForce.Version, Note: m.inForce.Who()})
+		n.fact(configFact(history.Configured, m.inForce))
 	}
 	if m.kept > 0 {
 		n.fact(history.Fact{Kind: history.ConfigKept, Zxid: m.kept})
@@ -184,7 +184,7 @@ func (n *Node) putInForce(c *quorum.Config) {
 		return
 	}
 	m.inForce, m.text = c, c.String()
-	n.fact(history.Fact{Kind: history.Configured, Zxid: c.Version, Note: c.Who()})
+	n.fact(configFact(history.Configured, c))
 	n.out.Config = c
 	n.keepConfig(c)
 	n.tellPeers()

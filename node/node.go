@@ -173,7 +173,7 @@ func New(cfg Config, img Image) *Node {
 func (n *Node) Start(now clock.Now) *Effects {
 	n.now, n.life = now, rng.Mix(uint64(now.Wall), uint64(now.Mono))
 	n.out.reset()
-	n.fact(history.Fact{Kind: history.Restored, Zxid: n.tree.Last(), Hash: n.tree.Digest(), Epoch: n.acceptedEpoch, Note: history.FromDisk})
+	n.fact(history.Fact{Kind: history.Restored, Zxid: n.tree.Last(), Hash: n.tree.Digest(), Epoch: n.acceptedEpoch, Cause: history.Recovered, Note: history.FromDisk})
 	n.beginMembership()
 	n.look("starts")
 	n.run()
@@ -276,7 +276,7 @@ type save struct {
 	leading  wire.Epoch // the leader of this epoch may count itself (currentEpoch is durable)
 	promised wire.Epoch // acceptedEpoch is durable
 	leader   ID         // whose epoch that is
-	heard    string     // if this server's: who has told it which epochs they had accepted
+	heard    []ID       // if this server chose the epoch: the servers that reported their accepted epochs
 	adopted  wire.Epoch // currentEpoch is durable
 
 	configured wire.Zxid // the configuration of this version is durable, as the one in force
@@ -290,7 +290,7 @@ func (n *Node) persist(s save, ops []SaveOp, then ...Message) {
 	s.id = n.lastSave
 	n.saving.Push(s)
 	if s.promised > 0 {
-		n.fact(history.Fact{Kind: history.Promising, Epoch: s.promised, Note: s.heard})
+		n.fact(promiseFact(s.promised, s.heard))
 	}
 	n.unsaved.Push(Save{ID: s.id, Ops: ops, Then: then})
 }

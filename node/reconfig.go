@@ -238,7 +238,7 @@ func (n *Node) moveOn() bool {
 // again, and are asked for their disks: without them the change may lack a quorum, and they
 // would wait for it to be committed before they acknowledge anything.
 func (n *Node) reconfiguring(c *quorum.Config) {
-	n.fact(history.Fact{Kind: history.Reconfiguring, Zxid: c.Version, Note: c.Who()})
+	n.fact(configFact(history.Reconfiguring, c))
 	for _, l := range slices.Clone(n.leader.learners) {
 		if l.observer && c.Votes(l.id) {
 			n.hangUp(l.conn)
@@ -252,6 +252,6 @@ func (n *Node) reconfiguring(c *quorum.Config) {
 func (n *Node) hearNext(text string) {
 	if c, err := quorum.Parse(text); n.role == Observing && err == nil && c.Votes(n.cfg.ID) {
 		n.role = Following
-		n.fact(history.Fact{Kind: history.Role, Note: n.role.String()})
+		n.fact(n.role.fact())
 	}
 }

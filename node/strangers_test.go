@@ -74,7 +74,7 @@ func TestAFollowerLeavesALeaderThatSaysWhatItCannot(t *testing.T) {
 		c.out.Reset()
 		c.step(r, Event{Kind: Received, Conn: r.node.follower.conn, Data: p.encode()})
 		require.Contains(t, c.out.String(), "1: unexpected I-1", "%v", p.typ)
-		require.Contains(t, c.out.String(), "1: role looking: its leader does not keep to the protocol", "%v", p.typ)
+		require.Contains(t, c.out.String(), "1: role looking: its leader violated the protocol", "%v", p.typ)
 		c.tell("wait 3s")
 		require.True(t, r.node.serving(), "%v", p.typ)
 	}

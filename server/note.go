@@ -3,11 +3,9 @@ package server
 import (
 	"context"
 	"log/slog"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/server/gate"
 )
 
@@ -15,7 +13,7 @@ import (
 func (s *Server) note(f history.Fact) {
 	switch f.Kind {
 	case history.Role:
-		if strings.HasPrefix(f.Note, node.Looking.String()) {
+		if f.Role == history.Looking {
 			s.counts.Looking++
 		}
 		s.log("role", "role", f.Note)

@@ -26,7 +26,7 @@ func (w *World) permits(o order) bool {
 		return true
 	}
 	o.entry.Refused++
-	w.fact(0, history.Fact{Kind: history.Refused, Note: o.Clause.String() + ": " + why})
+	w.fact(0, history.Fact{Kind: history.Refused, Fault: o.Record(), Note: o.Clause.String() + ": " + why})
 	return false
 }
 
@@ -60,17 +60,17 @@ func (w *World) rotted(server int) {
 	if w.budget != nil {
 		w.budget.Rotten(server)
 	}
-	w.fact(server, history.Fact{Kind: history.Damaged, Note: "rot"})
+	w.fact(server, history.Fact{Kind: history.Damaged, Cause: history.BitRot, Note: "rot"})
 }
 
 // emptied records that a disk is empty: whatever is wrong with it from now on is the
 // server's doing.
-func (w *World) emptied(server int, kind history.FactKind) {
+func (w *World) emptied(server int, f history.Fact) {
 	delete(w.damaged, server)
 	if w.budget != nil {
 		w.budget.Damaged(server)
 	}
-	w.fact(server, history.Fact{Kind: kind})
+	w.fact(server, f)
 }
 
 // bringBack starts a server when all faults are over. If it cannot read a disk that has
@@ -81,7 +81,7 @@ func (w *World) bringBack(p *Process) {
 		return // any other error is in the evidence: liveness will name it
 	}
 	p.disk.Wipe()
-	w.emptied(p.index, history.Replaced)
+	w.emptied(p.index, history.Fact{Kind: history.Replaced})
 	p.Start() // an error is in the evidence
 }
 
@@ -90,7 +90,7 @@ func (p *Process) wipeFor(o order) (lift func(), ok bool) {
 	return p.stopFor(func() {
 		p.Kill()
 		*o.mattered += p.disk.Wipe()
-		p.world.emptied(p.index, history.Damaged)
+		p.world.emptied(p.index, history.Fact{Kind: history.Damaged, Cause: history.Wiped})
 	})
 }
 

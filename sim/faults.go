@@ -73,12 +73,26 @@ func (w *World) lift(i int) {
 	w.ended(w.ledger[i].Clause)
 }
 
-func (w *World) began(c fault.Clause) {
-	w.fact(0, history.Fact{Kind: history.FaultOn, Note: c.String()})
+func (w *World) began(o order) {
+	w.fact(0, history.Fact{Kind: history.FaultOn, Fault: o.Record(), Hosts: w.hostsOf(o.on), Note: o.Clause.String()})
 }
 
 func (w *World) ended(c fault.Clause) {
-	w.fact(0, history.Fact{Kind: history.FaultOff, Note: c.String()})
+	w.fact(0, history.Fact{Kind: history.FaultOff, Fault: c.Record(), Note: c.String()})
+}
+
+// hostsOf returns the numbers of the targets, or nil for a fault on a link.
+func (w *World) hostsOf(on []target) *history.Hosts {
+	if len(on) == 0 {
+		return nil
+	}
+	h := &history.Hosts{Servers: numbers(on)}
+	for _, t := range on {
+		if i := slices.Index(w.clients, t.Machine); i >= 0 {
+			h.Clients = append(h.Clients, i+1)
+		}
+	}
+	return h
 }
 
 // later has a step of a custom fault done.
@@ -106,7 +120,7 @@ func (w *World) HealCore(lasting []fault.Clause) {
 		core = slices.DeleteFunc(core, func(id int) bool { return slices.Contains(numbers(on), id) })
 		w.begin(i)
 	}
-	w.fact(0, history.Fact{Kind: history.CoreHealed, Note: strings.Trim(fmt.Sprint(core), "[]")})
+	w.fact(0, history.Fact{Kind: history.CoreHealed, Hosts: &history.Hosts{Servers: core}, Note: strings.Trim(fmt.Sprint(core), "[]")})
 }
 
 // endFaults is the end of all that was armed.

@@ -67,22 +67,22 @@ func (l *lodger) Start() error {
 	return nil
 }
 
-func (l *lodger) Kill() (broken int) { return l.stop("killed", l.machine.Host.Kill) }
+func (l *lodger) Kill() (broken int) { return l.stop(history.Killed, l.machine.Host.Kill) }
 
 // PowerOff spares a machine whose program has not begun, or has ended: nothing would switch it on again.
 func (l *lodger) PowerOff() (lost int) {
 	if !l.Running() && !l.killed {
 		return 0
 	}
-	return l.stop("lost power", l.machine.Host.PowerOff)
+	return l.stop(history.PowerLost, l.machine.Host.PowerOff)
 }
 
 // stop ends the life, if there is one, and then its connections. It returns how many of both there were.
-func (l *lodger) stop(how string, disconnect func()) (ended int) {
+func (l *lodger) stop(how history.Cause, disconnect func()) (ended int) {
 	if l.Running() {
 		l.guest.Kill()
 		l.killed, l.paused = true, nil
-		l.world.fact(0, history.Fact{Kind: history.ClientStopped, Client: l.client, Note: how})
+		l.world.fact(0, history.Fact{Kind: history.ClientStopped, Client: l.client, Cause: how, Note: string(how)})
 		ended++
 	}
 	ended += l.machine.Host.Connections()

@@ -70,7 +70,7 @@ func (w *World) impose(i int) (lift func(), ok bool) {
 		panic("sim: a fault of unknown kind: " + string(o.Kind))
 	}
 	if lift, ok = do(w, o); ok {
-		w.began(o.Clause)
+		w.began(o)
 	}
 	return lift, ok
 }

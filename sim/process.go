@@ -90,13 +90,13 @@ func (p *Process) note(f history.Fact) {
 }
 
 // lives records that a life begins or ends.
-func (p *Process) lives(kind history.FactKind, note string) {
+func (p *Process) lives(kind history.FactKind, cause history.Cause) {
 	if p.client == 0 {
-		p.note(history.Fact{Kind: kind, Note: note})
+		p.note(history.Fact{Kind: kind, Cause: cause, Note: string(cause)})
 		return
 	}
 	kind = map[history.FactKind]history.FactKind{history.Started: history.ClientStarted, history.Stopped: history.ClientStopped}[kind]
-	p.world.fact(0, history.Fact{Kind: kind, Client: p.client, Note: note})
+	p.world.fact(0, history.Fact{Kind: kind, Client: p.client, Cause: cause, Note: string(cause)})
 }
 
 // NetEvent implements simnet.Owner.
@@ -139,7 +139,7 @@ func (p *Process) Kill() (broken int) {
 	broken = p.Host.Connections()
 	p.Host.Kill()
 	p.disk.Kill()
-	p.lives(history.Stopped, "killed")
+	p.lives(history.Stopped, history.Killed)
 	p.down()
 	return broken
 }
@@ -152,7 +152,7 @@ func (p *Process) PowerOff() (lost int) {
 	p.Host.PowerOff()
 	lost += p.disk.PowerOff(p.crash.Key().Int(p.life))
 	if p.server != nil {
-		p.lives(history.Stopped, "lost power")
+		p.lives(history.Stopped, history.PowerLost)
 		p.down()
 	}
 	return lost

@@ -45,7 +45,7 @@ func (w *World) strike(o order) (lift func(), ok bool) {
 func (s *Strike) takesPlace() {
 	if !s.told {
 		s.told = true
-		s.world.began(s.order.Clause)
+		s.world.began(s.order)
 	}
 }
 
@@ -90,7 +90,7 @@ func (s *Strike) Do(c fault.Clause) bool {
 		return false
 	}
 	s.takesPlace()
-	s.world.began(o.Clause)
+	s.world.began(o)
 	s.AtEnd(func() {
 		lift()
 		s.world.ended(o.Clause)

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"strings"
-
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -83,7 +81,7 @@ var factEvents = map[history.FactKind]string{
 
 // eventOfFact names what a clause can wait for in a fact, if anything.
 func eventOfFact(f *history.Fact) string {
-	if f.Kind == history.Role && strings.HasPrefix(f.Note, "looking") {
+	if f.Kind == history.Role && f.Role == history.Looking {
 		return fault.OnLooking
 	}
 	return factEvents[f.Kind]

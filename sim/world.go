@@ -191,6 +191,7 @@ func (w *World) machines() []*Machine {
 // fact records what a server did, and watches for new leaders.
 func (w *World) fact(server int, f history.Fact) {
 	f.At, f.Server = w.Kernel.Now(), server
+	f.Upgrade() // a custom service may report only a note
 	if f.Kind == history.Established {
 		w.leader = server
 	}

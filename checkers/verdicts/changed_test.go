@@ -12,6 +12,12 @@ import (
 // wrong in ways that nobody has thought of.
 func changed(l *history.Log, key rng.Key) *history.Log {
 	c := &history.Log{Ops: slices.Clone(l.Ops), Facts: slices.Clone(l.Facts), Frames: slices.Clone(l.Frames)}
+	// A value and its text must change together, so only the text is changed and the value is read from it again.
+	for i := range c.Facts {
+		f := &c.Facts[i]
+		f.Op, f.Path, f.Role, f.Cause, f.Fault, f.Hosts = 0, "", "", "", nil, nil
+	}
+	defer c.Upgrade()
 	for n := range uint64(1) << key.Of("changes").Below(5) {
 		k := key.Int(n)
 		switch what := k.Of("what").Below(8); {

@@ -25,10 +25,10 @@ type format struct {
 }
 
 var formats = []format{
-	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../outcome Finding", "../../reports Table"}},
+	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../../history/outcome Finding", "../../reports Table"}},
 	{"plan.json, original.json", "One object each: what was run, after shrinking and before. `zoobreak replay` and `run --plan` take it, and it can be edited.", []string{".. Plan", "../../workloads Op", "../../sim/fault Clause"}},
-	{"outcome.json", "One object: what the run of the plan came to.", []string{"../outcome Outcome", "../outcome Check", "../outcome FaultCount"}},
-	{"history.jsonl", "A line for each thing that was seen, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Fact", "../../history Frame"}},
+	{"outcome.json", "One object: what the run of the plan came to.", []string{"../../history/outcome Outcome", "../../history/outcome Check", "../../history/outcome FaultCount"}},
+	{"history.jsonl", "A line for each thing that was seen, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history Frame"}},
 	{"trace.jsonl", "A line for each event of the run.", []string{". TraceEvent"}},
 	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding hangs on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach", "../../reports Order"}},
 	{"campaign.json", "One object, in the directory above: all that `index.html` says of the last hunt or merge.", []string{"../../reports Campaign", "../../reports Entry", "../../reports ShrinkStep", "../../reports Property", "../../reports Coverage", "../../reports Strategy", "../../reports Waits", "../../reports SlowRun", "../../reports Recovery", "../../reports Cost"}},

@@ -67,6 +67,8 @@ func (d definitions) of(t reflect.Type) schema {
 		return schema{"enum": []outcome.Verdict{outcome.Pass, outcome.Fail, outcome.Vacuous, outcome.Unknown}}
 	case scenarios.Noise:
 		return schema{"oneOf": []schema{d.of(reflect.TypeFor[uint64]()), d.ofKind(t)}}
+	case history.JSON:
+		return schema{}
 	case json.RawMessage:
 		return schema{"type": "object"}
 	case []byte:
