@@ -8,9 +8,6 @@ RACE_PACKAGES = $(addprefix ./,client client/clienttest client/dial client/realt
 	scenarios/play/web scenarios/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
 BENCH_PACKAGES = $(shell grep -rl --include='*_test.go' '^func Benchmark' . | xargs -r -n 1 dirname | sort -u)
 
-# Compiled and vetted, never run here.
-CROSS = linux/arm64 darwin/arm64 windows/amd64
-
 # The oldest release of Go that the module is for, see go.mod. The go command fetches it from
 # the module proxy.
 OLDER = go1.25.8
@@ -48,12 +45,13 @@ SEEDS = 20000
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
 	@echo 'make test    go test ./...'
-	@echo 'make check   gofmt -l . && go vet ./... && go test -count=1 ./internal/tidy; go vet also for $(CROSS), and by $(OLDER)'
+	@echo 'make check   gofmt, go vet, and staticcheck on the files added since the release'
+	@echo 'make compat  the API, flags, JSON fields, signatures and stored files of the release still work; type check for other platforms'
 	@echo 'make docs    go test ./internal/readme -run Course -rewrite: the pages of docs/course, with what their commands print'
 	@echo 'make bench   go test -run "^$$" -bench . -benchmem ./...'
 	@echo 'make bench-large   a server with a million znodes: what is resident, and how long a start after SIGKILL takes'
@@ -98,9 +96,10 @@ tier-c:
 check:
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi
 	go vet ./...
-	for p in $(CROSS); do GOOS=$${p%/*} GOARCH=$${p#*/} go vet ./... || exit 1; done
-	GOTOOLCHAIN=$(OLDER) go vet ./...
-	go test -count=1 ./internal/tidy
+	scripts/staticcheck.sh . internal/compat
+
+compat:
+	cd internal/compat && go vet . && go test -count=1 .
 
 docs:
 	go test -count=1 ./internal/readme -run=Course -rewrite

@@ -1,0 +1,90 @@
+package compat
+
+import (
+	"go/types"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/exp/apidiff"
+	"golang.org/x/tools/go/packages"
+)
+
+func TestAPIOfTheReleaseIsKept(t *testing.T) {
+	t.Parallel()
+	for _, change := range breakingChanges(loadAPI(t, releaseTree), loadAPI(t, currentTree)) {
+		t.Error(change)
+	}
+}
+
+func TestBreakingChangesAreReported(t *testing.T) {
+	t.Parallel()
+	load := func(source string) *apidiff.Module { return loadAPI(t, moduleWith(t, source)) }
+	before := load("func Hunt() {}\ntype Plan struct{ Seed int `json:\"seed\"` }")
+	grown := load("func Hunt() {}\nfunc More() {}\ntype Plan struct{ Seed int `json:\"seed,omitempty\"`; Settle int }")
+	broken := load("type Plan struct{ Seed int `json:\"number\"` }")
+
+	require.Empty(t, breakingChanges(before, grown))
+	changes := breakingChanges(before, broken)
+	require.Len(t, changes, 2)
+	require.Contains(t, changes[0], "Hunt: removed")
+	require.Contains(t, changes[1], `Plan.Seed: JSON name "seed"`)
+}
+
+// breakingChanges adds renamed JSON fields to what apidiff reports, which ignores struct tags.
+func breakingChanges(before, after *apidiff.Module) (all []string) {
+	for _, c := range apidiff.ModuleChanges(before, after).Changes {
+		if !c.Compatible {
+			all = append(all, c.Message)
+		}
+	}
+	slices.Sort(all)
+	now := jsonNames(after)
+	for _, name := range jsonNames(before) {
+		if !slices.Contains(now, name) {
+			all = append(all, name+" is gone")
+		}
+	}
+	return all
+}
+
+func jsonNames(m *apidiff.Module) (all []string) {
+	for _, p := range m.Packages {
+		for _, name := range p.Scope().Names() {
+			object, isType := p.Scope().Lookup(name).(*types.TypeName)
+			if !isType || !object.Exported() {
+				continue
+			}
+			s, isStruct := object.Type().Underlying().(*types.Struct)
+			for i := 0; isStruct && i < s.NumFields(); i++ {
+				if key, _, _ := strings.Cut(reflect.StructTag(s.Tag(i)).Get("json"), ","); key != "" && key != "-" {
+					all = append(all, p.Path()+"."+name+"."+s.Field(i).Name()+`: JSON name "`+key+`"`)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// loadAPI type-checks the packages that users can import. It compiles nothing.
+func loadAPI(t *testing.T, tree string) *apidiff.Module {
+	t.Helper()
+	loaded, err := packages.Load(&packages.Config{
+		Dir: tree, Mode: fromSource, ParseFile: parseDeclarations, Env: append(os.Environ(), "CGO_ENABLED=0"),
+	}, "./...")
+	require.NoError(t, err)
+	m := &apidiff.Module{Path: modulePath}
+	for _, p := range loaded {
+		for _, e := range p.TypeErrors {
+			require.True(t, e.Soft, "%v", e) // without bodies, imports are unused
+		}
+		if p.Name != "main" && !slices.Contains(strings.Split(p.PkgPath, "/"), "internal") {
+			m.Packages = append(m.Packages, p.Types)
+		}
+	}
+	require.NotEmpty(t, m.Packages)
+	return m
+}
