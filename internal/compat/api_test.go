@@ -34,10 +34,29 @@ func TestBreakingChangesAreReported(t *testing.T) {
 	require.Contains(t, changes[1], `Plan.Seed: JSON name "seed"`)
 }
 
+func TestMovedTypeBreaksNothingUnlessItChanges(t *testing.T) {
+	t.Parallel()
+	load := func(root, moved string) *apidiff.Module {
+		dir := moduleWith(t, root)
+		addPackage(t, dir, "moved", moved)
+		addPackage(t, dir, "user", `import "`+modulePath+`"`+"\nfunc Run(p.Plan) {}")
+		return loadAPI(t, dir)
+	}
+	const alias = `import "` + modulePath + `/moved"` + "\ntype Plan = moved.Plan"
+	before := load("type Plan struct{ Seed int }", "")
+
+	require.Empty(t, breakingChanges(before, load(alias, "type Plan struct{ Seed int }")))
+	require.Contains(t, breakingChanges(before, load(alias, "type Plan struct{ Number int }")), modulePath+".Plan.Seed: removed")
+}
+
 // breakingChanges adds renamed JSON fields to what apidiff reports, which ignores struct tags.
 func breakingChanges(before, after *apidiff.Module) (all []string) {
-	for _, c := range apidiff.ModuleChanges(before, after).Changes {
-		if !c.Compatible {
+	changes, moves := apidiff.ModuleChanges(before, after).Changes, movesBetween(before, after)
+	for _, m := range moves {
+		changes = append(changes, m.memberChanges()...)
+	}
+	for _, c := range changes {
+		if !c.Compatible && !explainedBy(moves, c) {
 			all = append(all, c.Message)
 		}
 	}
