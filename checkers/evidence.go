@@ -209,3 +209,6 @@ func inOrder(positions []uint64) []uint64 {
 	slices.Sort(kept)
 	return slices.Compact(kept)
 }
+
+// NoEnd is why a rule that needs history.End cannot be checked without one.
+const NoEnd = "the history does not record how the run ended: an earlier release saved it; replay the plan to check this"

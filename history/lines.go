@@ -10,11 +10,12 @@ import (
 	"slices"
 )
 
-// line is one record of a log: one of the three.
+// line is one record of a log: exactly one field is set.
 type line struct {
 	Op    *Op    `json:"op,omitempty"`
 	Fact  *Fact  `json:"fact,omitempty"`
 	Frame *Frame `json:"frame,omitempty"`
+	End   *End   `json:"end,omitempty"`
 }
 
 func (l *line) seq() uint64 {
@@ -41,6 +42,9 @@ func (l *Log) WriteLines(w io.Writer) error {
 		all = append(all, line{Frame: &l.Frames[i]})
 	}
 	slices.SortStableFunc(all, func(a, b line) int { return cmp.Compare(a.seq(), b.seq()) })
+	if l.End != nil {
+		all = append(all, line{End: l.End})
+	}
 	out := bufio.NewWriter(w)
 	e := json.NewEncoder(out)
 	for i := range all {
@@ -80,6 +84,10 @@ func (l *Log) readLine(b []byte) error {
 		return err
 	}
 	switch {
+	case x.End != nil && x != (line{End: x.End}):
+		return fmt.Errorf("end must be alone on its line")
+	case x.End != nil:
+		l.End = x.End
 	case x.Op != nil && x.Fact == nil && x.Frame == nil:
 		l.Ops = append(l.Ops, *x.Op)
 	case x.Fact != nil && x.Op == nil && x.Frame == nil:

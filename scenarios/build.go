@@ -22,36 +22,23 @@ type world struct {
 	guests   []*resident
 	clients  []*sim.Process // in a world without guests
 	programs *programs      // what they run, if they run any
-	healedAt clock.Instant  // when all faults were over
 	accesses accesses       // of programs to the resource outside the service
 	probe    *sim.Process
 	trace    []string
-	watcher  Watcher             // nil: nobody judges facts as they are reported
+	checkers *CheckerSet
 	sampler  *divergence.Sampler // nil: nobody looks
 }
 
 func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world {
-	w := &world{scenario: s, plan: p, bubble: b}
+	w := &world{scenario: s, plan: p, bubble: b, checkers: s.CheckersFor(p)}
 	w.World = sim.New(sim.Config{
 		Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
 		Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Beyond: p.Beyond,
 	})
-	k := p.Knobs
-	w.about = World{
-		Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), Modes: p.Modes,
-		SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
-		FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence, FirstVersion: k.FirstVersion,
-		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame,
-		Bugs: p.Bugs, Asked: asked, Log: w.Log, Marks: invariant.Collect(s.marks()...),
-	}
-	for i := 1; i <= p.Servers; i++ {
-		w.about.Servers = append(w.about.Servers, sim.ServerHost(i))
-	}
+	w.about = p.world()
+	w.about.Asked, w.about.Log, w.about.Marks = asked, w.Log, invariant.Collect(s.marks()...)
+	w.checkers.watch(w.about)
 	service := s.service()
-	if service.Watch != nil {
-		w.watcher = service.Watch(w.about)
-		w.Log.WatchFact = w.watcher.See
-	}
 	for i := 1; i <= p.Servers; i++ {
 		w.AddServer(service.Server(w.about, i))
 	}
@@ -71,6 +58,21 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 		w.clients = append(w.clients, w.AddClientProcess(boot(i)))
 	}
 	w.probe = w.AddProcess(probeHost, w.bootProbe(service))
+	return w
+}
+
+// world returns what a service may know of the plan's world, without the parts that belong to one run.
+func (p *Plan) world() World {
+	k := p.Knobs
+	w := World{
+		Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), Modes: p.Modes,
+		SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
+		FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence, FirstVersion: k.FirstVersion,
+		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, Bugs: p.Bugs,
+	}
+	for i := 1; i <= p.Servers; i++ {
+		w.Servers = append(w.Servers, sim.ServerHost(i))
+	}
 	return w
 }
 
@@ -113,7 +115,6 @@ func (w *world) demandProgress() {
 	} else {
 		w.Heal()
 	}
-	w.healedAt = w.Kernel.Now()
 	for _, g := range w.guests {
 		g.Stop()
 	}

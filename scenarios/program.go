@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/tap"
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/internal/rng"
@@ -144,49 +143,23 @@ func (ps *programs) stop() {
 	}
 }
 
-// idle is for how long a program may neither take up an operation nor end, when nothing hinders
-// it and others do not go on either: what it does may have to wait for the sessions of the dead,
-// and for its turn behind others, each of whom takes its time.
-const idle = 8 * time.Second
-
-// check judges the programs as such: that none panics, and that each comes to its end once
-// nothing hinders it any more. It must be asked before stop.
-func (ps *programs) check(ended bool) outcome.Check {
-	c := outcome.Check{Name: "programs"}
-	for i, l := range ps.lives {
-		if l == nil {
-			continue // it has nothing to do in this plan
-		}
-		c.Examined++
-		since := max(ps.began[i], ps.w.healedAt)
-		if ended && ps.panic == nil && !l.main.Done() && ps.w.Log.Quiet(since, ps.w.Kernel.Now()) > idle {
-			c.Findings = append(c.Findings, finding("program-stuck", "neither goes on nor ends", "A program ends when all faults are over and some time has passed.", ps.stuck(i+1, l)))
-		}
-	}
+// observe records the first panic, and the programs that have not ended. It must be called before stop.
+func (ps *programs) observe(end *history.End) {
 	if ps.panic != nil {
-		first, _, _ := strings.Cut(ps.panic.Error(), "\n")
-		c.Findings = append(c.Findings, finding("program-panic", Shape(first), "A program under test does not panic.", ps.panic.Error()))
+		end.Panic = ps.panic.Error()
 	}
-	c.Settle()
-	return c
-}
-
-func finding(rule, shape, quote, message string) outcome.Finding {
-	return outcome.Finding{Checker: "programs", Rule: rule, Class: outcome.Bug, Message: message, Quote: quote, Signature: rule + ": " + shape}
-}
-
-// stuck says what each task of a program waits for.
-func (ps *programs) stuck(id int, l *life) string {
-	lines := []string{fmt.Sprintf("the program of %s has not ended", clientName(id))}
-	if l.rt.Stopped() {
-		return lines[0] + ": its process is down"
-	}
-	for _, w := range l.rt.Waiting() {
-		if !strings.HasSuffix(w.Who, "/record session") {
-			lines = append(lines, fmt.Sprintf("%s waits for %s since %s", w.Who, w.For, w.Since))
+	for i, l := range ps.lives {
+		if l == nil || l.main.Done() {
+			continue
 		}
+		u := history.Unfinished{Client: i + 1, Since: ps.began[i], Down: l.rt.Stopped()}
+		for _, w := range l.rt.Waiting() {
+			if !strings.HasSuffix(w.Who, "/record session") {
+				u.Waits = append(u.Waits, fmt.Sprintf("%s waits for %s since %s", w.Who, w.For, w.Since))
+			}
+		}
+		end.Unfinished = append(end.Unfinished, u)
 	}
-	return strings.Join(lines, "\n")
 }
 
 // admitProgram says which operation the scenario's program cannot carry out, if any.

@@ -1,12 +1,9 @@
 package scenarios
 
 import (
-	"errors"
 	"fmt"
-	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/invariant"
@@ -26,12 +23,13 @@ type Options struct {
 	// where it ends.
 	Look  *divergence.Window
 	Guest guest.Options // for scenarios with guests; Key and Schedule are the plan's
-	// Ended, if set, is called when the run is over and judging begins.
-	Ended func()
-	// Second, if set, is asked for a second opinion on a run that went to its end: it gets the
-	// evidence, and the outcome with what the scenario's checkers say, before its verdict is settled.
-	// It may add checks, and say of findings who notices them. So judges take part that no scenario
-	// needs to know.
+	// CrossCheck adds the cross-checks, as every command and zootest do. Their models then search every run that fails,
+	// and one in so many of the others. 0 leaves them out.
+	CrossCheck uint64
+	// Ended, if set, is called when the run is over and checking begins; Checked, before the cross-checks begin.
+	Ended, Checked func()
+	// Second, if set, gets the history and the outcome of a run that reached its end, before the verdict is
+	// settled. It may add checks, but Recheck does not repeat them: checkers belong in the Scenario.
 	Second func(s *Scenario, p *Plan, log *history.Log, out *outcome.Outcome)
 	// Judged, if set, gets the outcome before the guests are wound down, which can fail
 	// for reasons of theirs and must not cost the result.
@@ -50,7 +48,7 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	}
 	err := guest.Run(o.Guest, func(b *guest.Bubble) { out, clean = run(s, p, o, b) })
 	if out == nil {
-		out = failed(s, p, stopped(err))
+		out = failed(s, p, abortCheck(abortOf(err)))
 	}
 	return out, clean && err == nil
 }
@@ -77,7 +75,8 @@ func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome
 		err = b.Err()
 	}
 	log := w.Log.Sorted()
-	out = w.judge(log, err, o)
+	log.End = w.end(err)
+	out = w.judge(log, o)
 	if w.programs != nil {
 		w.programs.stop()
 	}
@@ -151,76 +150,31 @@ func (w *world) watch(o Options) {
 	}
 }
 
-// judge lets every checker look at the evidence.
-func (w *world) judge(log *history.Log, err error, o Options) *outcome.Outcome {
-	if o.Ended != nil {
-		o.Ended()
-	}
+// judge checks the history, and returns the outcome of the run.
+func (w *world) judge(log *history.Log, o Options) *outcome.Outcome {
 	s := w.scenario
 	out := &outcome.Outcome{
 		Scenario: s.Name, Seed: w.plan.Seed, Exact: s.Exact(), Tier: s.Tier(),
 		Digest: fmt.Sprintf("%016x", w.Kernel.Digest()), Events: w.Kernel.Events(), VirtualNS: int64(w.Kernel.Now()),
 		Beyond: w.plan.Beyond, Faults: w.Ledger().Counts(), Checks: []outcome.Check{}, Marks: w.about.Marks.Counts(),
 	}
-	for i := range log.Ops {
-		if log.Ops[i].Status == history.OK && log.Ops[i].Kind != history.Note && log.Ops[i].Kind != history.Event && log.Ops[i].Kind != history.Lost {
-			out.Ops++
-		}
+	notify(o.Ended)
+	w.checkers.check(log, out)
+	notify(o.Checked)
+	if log.End.Complete() && o.CrossCheck > 0 {
+		w.checkers.CrossCheck(log, out, o.CrossCheck)
 	}
-	if err != nil {
-		out.Checks = append(out.Checks, stopped(err))
-	}
-	if err == nil && !w.Kernel.Stopped() {
-		out.Checks = append(out.Checks, s.check(log, w.plan.Beyond)...)
-	}
-	if w.programs != nil {
-		out.Checks = append(out.Checks, w.programs.check(err == nil && !w.Kernel.Stopped()))
-	}
-	if w.watcher != nil { // also of a run that could not go on: why may be there
-		out.Checks = append(out.Checks, w.watcher.Check())
-	}
-	if o.Second != nil && err == nil && !w.Kernel.Stopped() {
+	if log.End.Complete() && o.Second != nil {
 		o.Second(s, w.plan, log, out)
 	}
-	out.Settle(s.MinOps)
-	if err == nil && w.Kernel.Stopped() {
-		out.Verdict, out.Reason = outcome.Unknown, "stopped on request, before the end"
-	}
+	w.checkers.settle(log, out)
 	return out
 }
 
-// check lets every checker look: beyond the budget only those of safety. In a partial
-// scenario those that had nothing to look at are left out if the run exercised the program.
-func (s *Scenario) check(log *history.Log, beyond bool) (checks []outcome.Check) {
-	judge := checkers.Court(log)
-	for _, c := range s.Checkers {
-		if beyond && checkers.OfLiveness(c) {
-			continue
-		}
-		checks = append(checks, judge(c))
+func notify(f func()) {
+	if f != nil {
+		f()
 	}
-	return s.withoutUnused(checks, log)
-}
-
-// stopped is the check of a run that could not go on.
-func stopped(err error) outcome.Check {
-	f := outcome.Finding{Checker: "run", Rule: "assertion", Class: outcome.Bug, Message: err.Error(),
-		Quote: "Every assertion in the servers holds, always."}
-	var time *kernel.StuckError
-	var stuck *guest.StuckError
-	var panicked *guest.PanicError
-	switch {
-	case errors.As(err, &time), errors.As(err, &stuck):
-		f.Rule, f.Class = "stuck", outcome.Misuse
-		f.Quote = "A guest waits only for channels, timers and the simulated network, in tier B also for mutexes, and waits between tries."
-	case errors.As(err, &panicked):
-		f.Rule, f.Quote = "guest-panic", "A program under test does not panic."
-	}
-	first, _, _ := strings.Cut(f.Message, "\n")
-	f.Signature = f.Rule + ": " + Shape(first)
-	c := outcome.Check{Name: "run", Examined: 1, Findings: []outcome.Finding{f}}
-	c.Settle()
-	return c
 }
 
 // Shape is a message without its numbers, so that equal failures have equal signatures.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -60,8 +61,13 @@ type Scenario struct {
 	Program  *workloads.Program
 	Policies []client.Policy
 	// Outside says that programs have counters outside the service, for what it protects.
-	Outside  bool
+	Outside bool
+	// Checkers judge each run, together with those of the service: see CheckersFor.
 	Checkers []checkers.Checker
+	// Model, if set, is the sequential object that the program's operations must be linearizable to. It is a cross-check.
+	Model checkers.Checker
+	// AtEnd records in the history what only the running process can see at the end of a run, for a checker to read.
+	AtEnd []func(end *history.End)
 	// MinOps is how many operations must succeed for a run to say anything.
 	MinOps int
 	// Partial says that the program may use only part of what the checkers judge: a check

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/client/native"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -19,6 +20,8 @@ import (
 // Service is what stands on the machines of a world: how its servers boot, and how the
 // clients that use it do. It is the way to put a service of your own into this world.
 type Service struct {
+	// Name names the service in messages and reports. A service without one is taken to speak ZooKeeper's protocol.
+	Name string
 	// Server boots server id, from 1. What it kept in an earlier life is on its disk.
 	Server func(w World, id int) sim.Boot
 	// Client boots client id, which carries out the operations, one after the other, and
@@ -29,8 +32,12 @@ type Service struct {
 	// Probe returns the operations of the probe, which starts at an instant and has some
 	// time: a service that works must have done at least one of them.
 	Probe func(from clock.Instant, settle time.Duration) []workloads.Op
+	// Checkers judge every scenario of the service, unless the scenario has a checker of the same name.
+	Checkers []checkers.Checker
 	// Watch, if set, returns what judges the facts of a run as they are reported.
 	Watch func(w World) Watcher
+	// CrossChecks, if set, returns the cross-checks of a plan.
+	CrossChecks func(s *Scenario, p *Plan) CrossChecks
 	// Raw says that its clients carry out the raw operations of plans, and no others.
 	Raw bool
 	// Bugs names what can be switched on in its servers.
@@ -163,10 +170,15 @@ func (s *Scenario) marks() []*invariant.Mark {
 
 // service is the scenario's, or the one this project is about.
 func (s *Scenario) service() *Service {
-	if s.Service != nil {
-		return s.Service
+	switch {
+	case s.Service == nil:
+		return ownService
+	case s.Service.Name == "" && s.Service.CrossChecks == nil:
+		unnamed := *s.Service
+		unnamed.CrossChecks = ownService.CrossChecks
+		return &unnamed
 	}
-	return ownService
+	return s.Service
 }
 
 // ownService is made once, and never changed: Admit asks for it at each operation of a plan.

@@ -25,6 +25,7 @@ import (
 // ZooKeeper is the replicated service of this project, used by writers of our own.
 func ZooKeeper() *Service {
 	s := &Service{
+		Name: "ZooKeeper", CrossChecks: crossCheckZooKeeper,
 		Server: bootServer, Client: bootWriter, Probe: probeWrites, Watch: watchInvariants,
 		Marks: append(node.Marks(), txnlog.Marks()...), ClientMarks: native.Marks(), Canary: string(bugs.AckBeforeSync),
 	}

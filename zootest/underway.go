@@ -21,51 +21,54 @@ var stuckRule = checkers.Rule{
 	Quote: "A program ends when all faults are over and some time has passed: who waits for a lock that is free gets it.",
 }
 
-// underway knows which programs of a run have not returned. A program that waits says nothing, so the evidence has
-// no trace of it.
+// underway tracks the programs of a run that have not returned. A blocked program records nothing by itself.
 type underway struct {
 	mu         sync.Mutex
-	goroutines map[string]string // by the name of the process
+	goroutines map[int]string // by client
 }
 
 func (u *underway) run(p *Process, program func(*Process)) {
-	u.set(p.Name(), thisGoroutine())
-	defer u.set(p.Name(), "")
+	u.set(p.Index(), thisGoroutine())
+	defer u.set(p.Index(), "")
 	program(p)
 }
 
-func (u *underway) set(process, goroutine string) {
+func (u *underway) set(client int, goroutine string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if u.goroutines == nil {
-		u.goroutines = map[string]string{}
+		u.goroutines = map[int]string{}
 	}
-	if u.goroutines[process] = goroutine; goroutine == "" {
-		delete(u.goroutines, process)
+	if u.goroutines[client] = goroutine; goroutine == "" {
+		delete(u.goroutines, client)
 	}
 }
 
-func (u *underway) all() map[string]string {
+// observe records where each program that has not returned is blocked.
+func (u *underway) observe(end *history.End) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	all := map[string]string{}
-	for process, goroutine := range u.goroutines {
-		all[process] = goroutine
+	for _, client := range slices.Sorted(maps.Keys(u.goroutines)) {
+		function, place := whereIs(u.goroutines[client])
+		end.Unfinished = append(end.Unfinished, history.Unfinished{Client: client, Function: function, Waits: []string{place}})
 	}
-	return all
 }
 
 // patience is for how long nobody may go on until who has not ended is stuck: the session of somebody who is gone must
 // run out first, and a client connect again.
 func patience(session time.Duration) time.Duration { return session + 4*time.Second }
 
-// checker judges, at the end of a run, who has not ended.
-func (u *underway) checker(session, settle time.Duration) checkers.Checker {
+// stuckChecker checks that every program ends once the faults are over.
+func stuckChecker(session, settle time.Duration) checkers.Checker {
 	return checkers.New(stuckRule.Checker, []checkers.Rule{stuckRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		turns, waits := turnsOf(e)
 		r.Examined(turns)
 		r.Threat(stuckRule.Threat, waits)
-		left, healed := u.all(), lastHealed(e)
+		if e.End == nil {
+			r.Undecided(checkers.NoEnd)
+			return
+		}
+		left, healed := e.End.Unfinished, lastHealed(e)
 		if healed == nil || len(left) == 0 {
 			return
 		}
@@ -76,8 +79,8 @@ func (u *underway) checker(session, settle time.Duration) checkers.Checker {
 		r.Examined(len(left))
 		waiting := map[string][]string{} // by the function: they are different failures
 		evidence := map[string][]uint64{}
-		for process, goroutine := range left {
-			function, place := whereIs(goroutine)
+		for _, u := range left {
+			process, function, place := checkers.ClientName(u.Client), u.Function, strings.Join(u.Waits, ", ")
 			waiting[function] = append(waiting[function], fmt.Sprintf("that of %s waits at %s", process, place))
 			evidence[function] = append(evidence[function], lastRequests(e, process)...)
 		}

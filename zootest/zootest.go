@@ -133,7 +133,7 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 		w.trouble(s)
 	}
 	s.Settle = max(s.Settle, patience(w.Session)+w.Session)
-	s.Checkers = append(s.Checkers, u.checker(w.Session, s.Settle))
+	s.Checkers, s.AtEnd = append(s.Checkers, stuckChecker(w.Session, s.Settle)), append(s.AtEnd, u.observe)
 	return s
 }
 

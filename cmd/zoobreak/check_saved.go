@@ -9,8 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // outcomePath returns the outcome file of a finding's or a run's directory. Other paths are returned unchanged.
@@ -40,14 +43,66 @@ func (r *recorded) readSaved(b []byte) error {
 	return nil
 }
 
-// checkSaved checks the history of a saved run.
+// checkSaved gives a saved run the verdict that replay would give it, or that of the named checkers alone.
 func (r *recorded) checkSaved(c *cobra.Command, models []string) error {
-	if s, err := find(r.saved.Scenario); err == nil && len(models) == 0 {
-		return r.check(c, s.Checkers)
+	s, p, unknown := r.builtIn()
+	switch {
+	case len(models) > 0:
+		return r.checkNamed(c, s, p, models)
+	case unknown == nil:
+		return r.report(c, scenarios.Recheck(s, p, r.saved))
 	}
-	judges, err := r.judges(models)
+	test, err := openSaved(c, filepath.Dir(r.file), 1)
+	if err != nil {
+		return r.checkWithoutScenario(c, err)
+	}
+	defer test.pool.Close()
+	o, err := test.pool.Run(worker.Request{Scenario: test.scenario.Name, Plan: test.plan.JSON(), Saved: r.saved})
+	if err != nil {
+		return internal(err)
+	}
+	return r.report(c, o)
+}
+
+// builtIn returns the plan of the saved run and its scenario, unless only a test knows that scenario.
+func (r *recorded) builtIn() (*scenarios.Scenario, *scenarios.Plan, error) {
+	p, err := scenarios.ParsePlan(r.saved.Plan)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := besidePlan(r.file); err != nil {
+		return nil, nil, err
+	}
+	s, err := find(p.Scenario)
+	return s, p, err
+}
+
+// checkNamed runs the named checkers, configured as for the saved run where it had them. S is nil if it is unknown.
+func (r *recorded) checkNamed(c *cobra.Command, s *scenarios.Scenario, p *scenarios.Plan, models []string) error {
+	var all []checkers.Checker
+	for _, name := range models {
+		if s != nil {
+			if own := s.CheckersFor(p).Named(name); own != nil {
+				all = append(all, own)
+				continue
+			}
+		}
+		others, err := r.judges([]string{name})
+		if err != nil {
+			return err
+		}
+		all = append(all, others...)
+	}
+	return r.check(c, all)
+}
+
+// checkWithoutScenario applies the rules that hold for any history. They can show a failure, but never that the run passes.
+func (r *recorded) checkWithoutScenario(c *cobra.Command, why error) error {
+	general, err := r.judges(nil)
 	if err != nil {
 		return err
 	}
-	return r.check(c, judges)
+	return r.check(c, append(general, checkers.New("scenario", nil, func(_ *checkers.Evidence, result *checkers.Result) {
+		result.Undecided(fmt.Sprintf("the checkers of %s did not run: %v", r.saved.Scenario, why))
+	})))
 }

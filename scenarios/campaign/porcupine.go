@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/linear"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/travel"
-	"github.com/zoobreak/zoobreak/scenarios/opinion"
 )
 
 // Order has Porcupine draw the object that says most about the finding. It is nil if no model knows any object
@@ -17,7 +16,7 @@ func (s *Subject) Order() (*reports.Order, error) {
 	if log == nil {
 		return nil, nil
 	}
-	x, ok := linear.Choose(opinion.Models(s.Scenario, s.Plan, s.Finding.Finding), log, s.Finding.Finding.Evidence)
+	x, ok := linear.Choose(s.Scenario.CheckersFor(s.Plan).ModelsOf(s.Finding.Finding), log, s.Finding.Finding.Evidence)
 	if !ok {
 		return nil, nil
 	}

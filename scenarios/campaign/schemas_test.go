@@ -19,11 +19,12 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// historyLine is what history.Log.WriteLines writes: one of the three.
+// historyLine is what history.Log.WriteLines writes: exactly one field is set.
 type historyLine struct {
 	Op    *history.Op    `json:"op,omitempty"`
 	Fact  *history.Fact  `json:"fact,omitempty"`
 	Frame *history.Frame `json:"frame,omitempty"`
+	End   *history.End   `json:"end,omitempty"`
 }
 
 // The published schemas are those of the types that are written. Tests of cmd/zoobreak hold real files to them.

@@ -111,7 +111,7 @@ func world(draw draws, count int, judges ...checkers.Checker) *scenarios.Scenari
 // recipe is a world in which a program uses a recipe.
 func recipe(name string, in *scenarios.Scenario, p *workloads.Program) *scenarios.Scenario {
 	s := *in
-	s.Name, s.Program = "recipe-"+name, p
+	s.Name, s.Program, s.Model = "recipe-"+name, p, models[name]
 	s.Summary = fmt.Sprintf("three servers, three clients that use the recipe %s, by the policy of one library or another, under every fault", name)
 	return &s
 }

@@ -1,14 +1,11 @@
-// Package opinion asks other judges of a run than its scenario does.
+// Package opinion is the former way to cross-check a run.
 //
-// The witness (checkers/witness) compares what programs were told with the zxids that came with it.
-// The models (checkers/linear) know none: they search for one order that explains what was told, so
-// they say whether anybody can notice what another judge has found.
+// Owns: forwarding functions, so that programs that use them keep working, and the tests of the cross-checks on
+// the built-in recipes.
 //
-// Owns: who is asked of which run, and what their word means for a finding.
+// Does not own: which checkers judge a run (scenarios.Scenario.CheckersFor).
 //
-// Does not own: the judges, or the run (scenarios), which asks through Options.Second.
+// May import: scenarios, scenarios/catalogue, checkers, history and history/outcome.
 //
-// May import: scenarios, history/outcome, checkers and its parts, history, sim/fault.
-//
-// Start reading at: Judge.
+// Start reading at: scenarios.CheckerSet.
 package opinion

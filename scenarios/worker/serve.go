@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
-	"github.com/zoobreak/zoobreak/scenarios/opinion"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -29,8 +28,9 @@ type Request struct {
 	History  bool            `json:"history,omitempty"`
 	Trace    bool            `json:"trace,omitempty"`
 	Until    uint64          `json:"until,omitempty"`
-	// Sample asks judges that cost much of a few runs only, unless something is found: see
-	// scenarios/opinion.
+	// Saved, if set, is a saved run of the plan, with its history. It is judged again, and nothing is run.
+	Saved *outcome.Outcome `json:"saved,omitempty"`
+	// Sample lets the models search only a few of the runs that pass: see scenarios.Options.CrossCheck.
 	Sample bool `json:"sample,omitempty"`
 	States bool `json:"states,omitempty"` // tell in which the run was
 	Asked  bool `json:"asked,omitempty"`  // tell which bugs could have made a difference
@@ -121,6 +121,10 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		answers.Encode(answer{Error: err.Error()})
 		return true
 	}
+	if q.Saved != nil {
+		answers.Encode(answer{Answer: Answer{Outcome: scenarios.Recheck(s, plan, q.Saved)}})
+		return true
+	}
 	told := false
 	write, end := writer(answers)
 	defer end()
@@ -146,15 +150,13 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		}
 		write(a)
 	}
-	second := func(s *scenarios.Scenario, p *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
+	second := func(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
 		evidence = log
-		cost.Records, cost.Checks = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
-		q.opinion().Second(s, p, log, out)
-		cost.Second = judging.lap()
+		cost.Records, cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
 		monitor.judge(out)
 	}
-	o := scenarios.Options{History: q.History, Trace: q.Trace, Until: q.Until, Look: q.Look, Asked: asked, Second: second, Judged: tell}
-	o.Ended = func() { judging.lap() }
+	o := scenarios.Options{History: q.History, Trace: q.Trace, Until: q.Until, Look: q.Look, Asked: asked, CrossCheck: q.crossCheck(), Second: second, Judged: tell}
+	o.Ended, o.Checked = func() { judging.lap() }, func() { cost.Checks = judging.lap() }
 	out, clean := scenarios.Run(s, plan, o)
 	if !told {
 		tell(out)
@@ -184,11 +186,11 @@ func writer(answers *json.Encoder) (write func(Answer), end func()) {
 // oneIn is how many runs of a sample are searched for an order.
 const oneIn = 20
 
-func (q Request) opinion() opinion.Judge {
+func (q Request) crossCheck() uint64 {
 	if q.Sample {
-		return opinion.Judge{OneIn: oneIn}
+		return oneIn
 	}
-	return opinion.Judge{}
+	return 1
 }
 
 func (q Request) plan(s *scenarios.Scenario) (*scenarios.Plan, error) {

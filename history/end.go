@@ -1,0 +1,50 @@
+package history
+
+import "github.com/zoobreak/zoobreak/clock"
+
+// End is what only the running process could see when a run ended. With it, every rule can be checked from the
+// history alone. Histories of other systems, and those saved by earlier releases, have none.
+type End struct {
+	At clock.Instant `json:"at"`
+	// Stopped says that the run was stopped on request, before its planned end.
+	Stopped bool `json:"stopped,omitempty"`
+	// Abort is why the run could not go on. It is nil if it could.
+	Abort *Abort `json:"abort,omitempty"`
+	// Panic is the first panic of a built-in client's program, with its stack.
+	Panic string `json:"panic,omitempty"`
+	// Unfinished lists the programs that had not returned, by client.
+	Unfinished []Unfinished `json:"unfinished,omitempty"`
+}
+
+// Complete reports whether the run reached its planned end. Only then can rules about the whole history be checked.
+// A history without an End counts as complete.
+func (e *End) Complete() bool { return e == nil || !e.Stopped && e.Abort == nil }
+
+// Abort is a failure that ended a run.
+type Abort struct {
+	Kind    AbortKind `json:"kind"`
+	Message string    `json:"message"`
+}
+
+// AbortKind is the kind of an Abort, and the id of the rule that it breaks.
+type AbortKind string
+
+// The kinds of Abort.
+const (
+	AssertionFailed AbortKind = "assertion"   // an assertion of a server or a built-in client
+	TimeStuck       AbortKind = "stuck"       // virtual time could not advance
+	GuestPanicked   AbortKind = "guest-panic" // a guest's program
+)
+
+// Unfinished is a program that had not returned when the run ended.
+type Unfinished struct {
+	Client int `json:"client"`
+	// Since is when it last began an operation of the plan, if that is known.
+	Since clock.Instant `json:"since,omitempty"`
+	// Down says that its process was not running.
+	Down bool `json:"down,omitempty"`
+	// Function is the function in which a guest's program was blocked.
+	Function string `json:"function,omitempty"`
+	// Waits describes, for people, what its tasks were waiting for.
+	Waits []string `json:"waits,omitempty"`
+}

@@ -1,0 +1,197 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// CheckerSet is every checker that judges the runs of one plan. Each reads nothing but the history, so a saved
+// history gets the verdict of the run that recorded it.
+type CheckerSet struct {
+	scenario *Scenario
+	plan     *Plan
+
+	own     []checkers.Checker // the scenario's; one that examines nothing makes the run vacuous
+	service []checkers.Checker // the service's; one that examines nothing is left out
+	always  []checkers.Checker // these also judge a run that ended early, since they may show why it did
+	cross   CrossChecks
+}
+
+// CrossChecks are checkers that know nothing of a scenario, and take longer than its own. One that reaches no
+// verdict is left out.
+type CrossChecks struct {
+	// Checkers judge every run.
+	Checkers []checkers.Checker
+	// Models search for a linearization. They judge every run that fails, and a sample of the others.
+	Models []checkers.Checker
+	// Visibility, if set, returns a function that says who can notice a finding of the history.
+	Visibility func(log *history.Log) func(*outcome.Finding) outcome.Visibility
+}
+
+// CheckersFor decides which checkers judge a plan of the scenario. It is the only place that does. The result depends
+// on the scenario's fields and the plan, never on a name, so a copy of a scenario is judged like the original.
+func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
+	service, set := s.service(), &CheckerSet{scenario: s, plan: p}
+	// Faults outside the fault model void every promise of progress.
+	applies := func(c checkers.Checker) bool { return !p.Beyond || !checkers.OfLiveness(c) }
+	for _, c := range s.Checkers {
+		if applies(c) {
+			set.own = append(set.own, c)
+		}
+	}
+	for _, c := range service.Checkers {
+		if applies(c) && named(set.own, c.Name()) == nil {
+			set.service = append(set.service, c)
+		}
+	}
+	if s.Program != nil {
+		set.always = append(set.always, programsChecker{})
+	}
+	if service.Watch != nil {
+		set.always = append(set.always, &watchChecker{start: service.Watch, world: p.world()})
+	}
+	if service.CrossChecks != nil {
+		set.cross = service.CrossChecks(s, p)
+	}
+	if s.Model != nil {
+		set.cross.Models = append(slices.Clip(set.cross.Models), s.Model)
+	}
+	return set
+}
+
+// All returns the checkers, in the order of their results.
+func (set *CheckerSet) All() []checkers.Checker {
+	return slices.Concat(set.own, set.service, set.always, set.cross.Checkers, set.cross.Models)
+}
+
+// Named returns the checker with the name, or nil.
+func (set *CheckerSet) Named(name string) checkers.Checker { return named(set.All(), name) }
+
+func named(all []checkers.Checker, name string) checkers.Checker {
+	if i := slices.IndexFunc(all, func(c checkers.Checker) bool { return c.Name() == name }); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// check adds the results of everything but the cross-checks to an outcome.
+func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
+	out.Ops = succeeded(log)
+	if log.End != nil && log.End.Abort != nil {
+		out.Checks = append(out.Checks, abortCheck(log.End.Abort))
+	}
+	if log.End.Complete() {
+		var checks []outcome.Check
+		judge := checkers.Court(log)
+		for _, c := range set.own {
+			checks = append(checks, judge(c))
+		}
+		for _, c := range set.service {
+			if x := judge(c); x.Verdict != outcome.Vacuous {
+				checks = append(checks, x)
+			}
+		}
+		out.Checks = append(out.Checks, set.scenario.withoutUnused(checks, log)...)
+	}
+	for _, c := range set.always {
+		out.Checks = append(out.Checks, c.Check(log))
+	}
+}
+
+// succeeded counts the operations that took effect.
+func succeeded(log *history.Log) (n int) {
+	for i := range log.Ops {
+		if op := &log.Ops[i]; op.Status == history.OK && op.Kind != history.Note && op.Kind != history.Event && op.Kind != history.Lost {
+			n++
+		}
+	}
+	return n
+}
+
+// CrossCheck adds the results of the cross-checks to an outcome that has those of the other checkers. The models
+// search one in oneIn of the runs that pass. The plan's timing seed picks them, so a repeated run is judged alike.
+func (set *CheckerSet) CrossCheck(log *history.Log, out *outcome.Outcome, oneIn uint64) {
+	add := func(c outcome.Check) {
+		if c.Verdict == outcome.Pass || c.Verdict == outcome.Fail {
+			out.Checks = append(out.Checks, c)
+		}
+	}
+	for _, c := range set.cross.Checkers {
+		add(c.Check(log))
+	}
+	if len(out.Findings()) == 0 && oneIn > 1 && set.plan.Noise[0].Key%oneIn != 0 {
+		return
+	}
+	for _, m := range set.cross.Models {
+		add(search(m, log))
+	}
+	if set.cross.Visibility == nil || len(out.Findings()) == 0 {
+		return
+	}
+	visible := set.cross.Visibility(log)
+	for i := range out.Checks {
+		for k := range out.Checks[i].Findings {
+			f := &out.Checks[i].Findings[k]
+			f.Visible = visible(f)
+		}
+	}
+}
+
+// searchSteps bounds one search for a linearization. With more steps a run takes longer to check than to simulate, and
+// most searches that succeed take a few thousand.
+const searchSteps = 100_000
+
+// search runs a model within searchSteps, if it has a budget at all.
+func search(c checkers.Checker, log *history.Log) outcome.Check {
+	if m, ok := c.(interface {
+		Within(steps int) checkers.Checker
+	}); ok {
+		c = m.Within(searchSteps)
+	}
+	return c.Check(log)
+}
+
+// settle sets the verdict of the run.
+func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
+	out.Settle(set.scenario.MinOps)
+	if log.End != nil && log.End.Stopped {
+		out.Verdict, out.Reason = outcome.Unknown, stoppedEarly
+	}
+}
+
+const stoppedEarly = "stopped on request, before the end"
+
+// watch starts the service's Watcher for a run, which then judges facts as they are recorded.
+func (set *CheckerSet) watch(w World) {
+	for _, c := range set.always {
+		if c, ok := c.(*watchChecker); ok {
+			c.live = c.start(w)
+			w.Log.WatchFact = c.live.See
+		}
+	}
+}
+
+// watchChecker is a service's Watcher as a checker.
+type watchChecker struct {
+	start func(World) Watcher
+	world World
+	live  Watcher // it has seen the run; nil: the facts are taken from the history
+}
+
+func (c *watchChecker) Name() string { return c.Check(&history.Log{}).Name }
+
+func (c *watchChecker) Check(log *history.Log) outcome.Check {
+	if c.live != nil {
+		return c.live.Check()
+	}
+	about := c.world
+	about.Log = log
+	w := c.start(about)
+	for i := range log.Facts {
+		w.See(&log.Facts[i])
+	}
+	return w.Check()
+}

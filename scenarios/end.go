@@ -1,0 +1,115 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/kernel"
+)
+
+// end records what only this process can see of the run's end. Err is why the run could not go on, if so.
+func (w *world) end(err error) *history.End {
+	end := &history.End{At: w.Kernel.Now(), Stopped: err == nil && w.Kernel.Stopped()}
+	if err != nil {
+		end.Abort = abortOf(err)
+	}
+	if w.programs != nil {
+		w.programs.observe(end)
+	}
+	for _, observe := range w.scenario.AtEnd {
+		observe(end)
+	}
+	return end
+}
+
+func abortOf(err error) *history.Abort {
+	a := &history.Abort{Kind: history.AssertionFailed, Message: err.Error()}
+	var time *kernel.StuckError
+	var stuck *guest.StuckError
+	var panicked *guest.PanicError
+	switch {
+	case errors.As(err, &time), errors.As(err, &stuck):
+		a.Kind = history.TimeStuck
+	case errors.As(err, &panicked):
+		a.Kind = history.GuestPanicked
+	}
+	return a
+}
+
+// runChecker names the check of a run that could not go on.
+const runChecker = "run"
+
+func abortCheck(a *history.Abort) outcome.Check {
+	f := outcome.Finding{Checker: runChecker, Rule: string(a.Kind), Class: outcome.Bug, Message: a.Message,
+		Quote: "Every assertion in the servers holds, always."}
+	switch a.Kind {
+	case history.TimeStuck:
+		f.Class = outcome.Misuse
+		f.Quote = "A guest waits only for channels, timers and the simulated network, in tier B also for mutexes, and waits between tries."
+	case history.GuestPanicked:
+		f.Quote = "A program under test does not panic."
+	}
+	first, _, _ := strings.Cut(f.Message, "\n")
+	f.Signature = f.Rule + ": " + Shape(first)
+	c := outcome.Check{Name: runChecker, Examined: 1, Findings: []outcome.Finding{f}}
+	c.Settle()
+	return c
+}
+
+// idle is how long a program may neither begin an operation nor end, once the faults are over and no other program
+// makes progress. It allows for the sessions of dead clients to expire.
+const idle = 8 * time.Second
+
+// programsChecker checks that no program of a built-in client panics, and that each ends once the faults are over.
+type programsChecker struct{}
+
+func (programsChecker) Name() string { return "programs" }
+
+func (p programsChecker) Check(log *history.Log) outcome.Check {
+	c := outcome.Check{Name: p.Name()}
+	find := func(rule, shape, quote, message string) {
+		c.Findings = append(c.Findings, outcome.Finding{Checker: c.Name, Rule: rule, Class: outcome.Bug, Message: message, Quote: quote, Signature: rule + ": " + shape})
+	}
+	var started []int
+	var healed clock.Instant
+	for i := range log.Facts {
+		switch f := &log.Facts[i]; {
+		case f.Kind == history.ClientStarted && !slices.Contains(started, f.Client):
+			started = append(started, f.Client)
+		case f.Kind == history.Healed || f.Kind == history.CoreHealed:
+			healed = f.At
+		}
+	}
+	c.Examined = len(started)
+	switch end := log.End; {
+	case end == nil:
+		c.Reason = checkers.NoEnd
+	case end.Panic != "":
+		first, _, _ := strings.Cut(end.Panic, "\n")
+		find("program-panic", Shape(first), "A program under test does not panic.", end.Panic)
+	case end.Complete():
+		for _, u := range end.Unfinished {
+			if log.Quiet(max(u.Since, healed), end.At) > idle {
+				find("program-stuck", "neither goes on nor ends", "A program ends when all faults are over and some time has passed.", describeStuck(u))
+			}
+		}
+	}
+	c.Settle()
+	return c
+}
+
+func describeStuck(u history.Unfinished) string {
+	first := fmt.Sprintf("the program of %s has not ended", checkers.ClientName(u.Client))
+	if u.Down {
+		return first + ": its process is down"
+	}
+	return strings.Join(append([]string{first}, u.Waits...), "\n")
+}
