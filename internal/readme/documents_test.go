@@ -26,7 +26,7 @@ var link = regexp.MustCompile(`\]\(([^)#:]+)(?:#[^)]*)?\)`)
 var code = regexp.MustCompile("(?s)```.*?```|`[^`]*`")
 
 func TestLinksLeadSomewhere(t *testing.T) {
-	pages := []string{"README.md", "ARCHITECTURE.md", "CHANGELOG.md"}
+	pages := []string{"README.md", "ARCHITECTURE.md", "BENCHMARKS.md", "CHANGELOG.md"}
 	for _, pattern := range []string{"docs/*.md", "docs/*/*.md"} {
 		found, err := filepath.Glob(filepath.Join(root, pattern))
 		require.NoError(t, err)

@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// The subtle points of the protocol are a numbered list in ARCHITECTURE.md. The code points
-// to each of them where it is taken care of, by a comment that says A28 and its number.
+// idsPage has the numbered list of protocol invariants. A comment cites each, as A28 and its
+// number, where the code enforces it.
+const idsPage = "docs/reference/ids.md"
 
 var (
 	pointRow = regexp.MustCompile(`(?m)^\| A28\.(\d+) \| (.+) \|$`)
@@ -22,7 +23,7 @@ func checkPointers(packages []*Package, document string) (all []Complaint) {
 	rows := pointRow.FindAllStringSubmatch(document, -1)
 	for i, row := range rows {
 		if row[1] != strconv.Itoa(i+1) {
-			all = append(all, Complaint{"ARCHITECTURE.md", "pointers", fmt.Sprintf("A28.%s is row %d of the points: they are numbered from 1, without gaps", row[1], i+1)})
+			all = append(all, Complaint{idsPage, "pointers", fmt.Sprintf("A28.%s is row %d of the points: they are numbered from 1, without gaps", row[1], i+1)})
 		}
 		n, _ := strconv.Atoi(row[1])
 		points[n] = false
@@ -34,7 +35,7 @@ func checkPointers(packages []*Package, document string) (all []Complaint) {
 	}
 	for i, row := range rows {
 		if !points[i+1] {
-			all = append(all, Complaint{"ARCHITECTURE.md", "pointers", fmt.Sprintf("no comment in node points to A28.%d (%s): point to where it is taken care of", i+1, row[2])})
+			all = append(all, Complaint{idsPage, "pointers", fmt.Sprintf("no comment in node points to A28.%d (%s): point to where it is taken care of", i+1, row[2])})
 		}
 	}
 	return sorted(all)
@@ -50,7 +51,7 @@ func (p *Package) pointsTo(points map[int]bool) (all []Complaint) {
 			for _, found := range pointer.FindAllStringSubmatch(group.Text(), -1) {
 				n, _ := strconv.Atoi(found[1])
 				if _, ok := points[n]; !ok {
-					all = append(all, Complaint{f.Name, "pointers", "a comment points to A28." + found[1] + ", which ARCHITECTURE.md does not list"})
+					all = append(all, Complaint{f.Name, "pointers", "a comment points to A28." + found[1] + ", which " + idsPage + " does not list"})
 					continue
 				}
 				points[n] = true

@@ -17,25 +17,20 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write docs/naive-recipes.md and naive-reports.md anew")
+var rewrite = flag.Bool("rewrite", false, "write docs/reference/naive-recipes.md and naive-reports.md")
 
-const page = "../../docs/naive-recipes.md"
+const page = "../../docs/reference/naive-recipes.md"
 
-const opening = `# Naive recipes, and ways around them
+const opening = `# Naive recipes and their fixes
 
-Everybody who writes a lock, an election or a queue on ZooKeeper makes some of these mistakes. Each is a small
-piece of code in [recipes/naive](../recipes/naive); each breaks a promise under faults that a coordination
-service does not hide; and each has a way around it, which keeps the promise under the same faults, on the very
-schedules that broke the mistake.
-
-To see one break, and what the way around makes of the same seeds:
+These are common bugs in locks, elections and queues on ZooKeeper. Each is a short program in [recipes/naive](../../recipes/naive)
+that violates a rule under ordinary faults. Each has a fix, which passes on the same plans.
 
     zoobreak hunt naive-b13
     zoobreak hunt naive-b13-fixed
 
-The page is made by a test, from the entries beside the code and from what was measured: *first seed* is the
-first that breaks it, *of* how many of the tried seeds do, and *schedule* the smallest plan that was found: the
-faults, and the operations of all clients.
+A test generates this page. *First seed* is the first seed that fails, *failing seeds* counts failures among the seeds tried, and
+*smallest plan* is the result of shrinking.
 
 `
 
@@ -43,16 +38,16 @@ faults, and the operations of all clients.
 func TestPageOfNaiveRecipes(t *testing.T) {
 	var b strings.Builder
 	b.WriteString(opening)
-	b.WriteString("| | mistake | breaks | first seed | of | schedule | |\n|---|---|---|---|---|---|---|\n")
+	b.WriteString("| | naive recipe | violates | first seed | failing seeds | smallest plan | |\n|---|---|---|---|---|---|---|\n")
 	for _, p := range Pairs() {
 		m := loadMeasurement(t, p.ID)
 		fmt.Fprintf(&b, "| [%s](#%s) | %s | %s | %d | %d in %d | %s, %s | [report](naive-reports.md#%[2]s) |\n", p.ID, strings.ToLower(p.ID), p.Name, p.Rule, m.First, m.Broke, m.Seeds, count(m.Faults, "fault"), count(m.Ops, "operation"))
 	}
 	for _, p := range Pairs() {
 		fmt.Fprintf(&b, "\n## %s\n\n**%s.** %s\n\n", p.ID, sentence(p.Name), closed(p.Idea))
-		fmt.Fprintf(&b, "- It breaks %s when %s.\n- What one sees: %s.\n- Instead: %s.\n", p.Rule, p.Trigger, p.Symptom, p.Fix)
+		fmt.Fprintf(&b, "- Violates: %s.\n- Trigger: %s.\n- Symptom: %s.\n- Fix: %s.\n", p.Rule, p.Trigger, p.Symptom, p.Fix)
 		if p.Policy != "" {
-			fmt.Fprintf(&b, "- It takes a client that behaves as %s does.\n", p.Policy)
+			fmt.Fprintf(&b, "- Needs a client with the retry policy of %s.\n", p.Policy)
 		}
 		fmt.Fprintf(&b, "- Seen in: %s.\n", strings.Join(p.Where, "; "))
 	}
@@ -63,7 +58,7 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 func TestPageOfNaiveReports(t *testing.T) {
 	slowtest.Mark(t)
 	var b strings.Builder
-	b.WriteString("# How each naive recipe breaks\n\nThe report of the smallest plan of each of the [mistakes](naive-recipes.md), made by a test. `zoobreak shrink`, given the\nsame plan, writes one with diagrams.\n")
+	b.WriteString("# How each naive recipe fails\n\nA test generates this page: the report of the smallest plan of each [naive recipe](naive-recipes.md). `zoobreak shrink` on the\nsame plan writes a report with diagrams.\n")
 	for _, p := range Pairs() {
 		plan := p.smallest()
 		out, _ := scenarios.Run(p.Naive, plan, scenarios.Options{History: true})
@@ -74,7 +69,7 @@ func TestPageOfNaiveReports(t *testing.T) {
 		require.NoError(t, reports.Text(&b, found.Report("zoobreak replay scenarios/catalogue/testdata/naive/"+p.ID+".json")))
 		b.WriteString("```\n")
 	}
-	isPage(t, "../../docs/naive-reports.md", b.String())
+	isPage(t, "../../docs/reference/naive-reports.md", b.String())
 }
 
 func isPage(t *testing.T, page, want string) {

@@ -10,36 +10,38 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/search"
 )
 
-const opening = `# The zoo of bugs
+const opening = `# The bug zoo
 
-Bugs that can be switched on in the servers, most of them ones that ZooKeeper or another implementation had, and what a hunt that
-does not know which one it is looking for makes of them.
+These bugs can be switched on in the servers. Most are bugs that ZooKeeper or another implementation had. The zoo measures how
+quickly a hunt finds each without knowing which is on.
 
     zoobreak zoo --bug ack-before-sync
     zoobreak hunt handovers --bug ack-before-sync
 
-The page is made by a test, from the table beside the code and from the results that %s has stored
-(testdata/zoo.jsonl). **The rules**: nothing changes but the switch. Every bug is hunted in the same %d scenarios (%s), with the seeds that come
-next. A finding counts if its plan has none without the switch. Every third bug is kept
-out of the tuning of strategies: those have a star. The stars are fixed since 2026-12-25; before, they moved with each new bug.
-The last ten scenarios were written when it was known which bugs hunts had missed, starred ones too;
-watches, quotas and rolling-restart set up what one bug each cannot show without. A refuted fix is two other switches together, and is found by the easier.
+A test generates this page from the results that %s stores in testdata/zoo.jsonl.
 
-*Runs* and *CPU* are to the first finding, of any rule: the median of several hunts, with the least and the most; - is a hunt
-that found nothing within its budget. A bug is found if most hunts find it. *Wave* is how hard it was thought to be before any hunt; mistakes that ZooKeeper
-never made count with the third. *Size* is the faults and the operations that are left of the first plan after shrinking. *Faster than uniform* is over the bugs that take
-uniform 30 s or more; who misses one is taken to have found it at the end of its budget.
+**Method.** Only the switch changes. Every bug is hunted in the same %d scenarios (%s). A finding counts if its plan passes
+without the switch. A third of the bugs, marked with a star, are held out from the tuning of strategies. A refuted fix is two
+switches together, and is found through the easier one.
+
+**This is not a blind test.** The last ten scenarios were written knowing which bugs had been missed, starred ones included.
+watches, quotas and rolling-restart each set up what one bug needs.
+
+*Runs* and *CPU* are counted to the first finding of any rule: the median of several hunts, with minimum and maximum; - is a hunt
+that found nothing within its budget. A bug is *found* if most hunts find it. *Wave* is its difficulty as estimated before any hunt;
+bugs that ZooKeeper never had are in wave 3. *Size* is the faults and operations left after shrinking. *Faster than uniform* is over
+the bugs that take uniform 30 s or more; a miss counts as the whole budget.
 
 `
 
-// elsewhere is what has no switch under its own name.
+// elsewhere lists the known bugs that other switches cover.
 const elsewhere = `
-## Without a switch of their own
+## Bugs without their own switch
 
-| of ZooKeeper | here |
+| in ZooKeeper | here |
 |---|---|
 | ZOOKEEPER-5010 | no cause is known besides stale-saved-late and history-in-memory-first |
-| a read that is stamped with a zxid taken behind it | reads-show-committed: nothing comes between a read and its stamp in one step |
+| a read whose zxid is taken after the read | reads-show-committed: a read and its zxid are one atomic step |
 `
 
 // WritePage writes what is known of every bug.
@@ -54,7 +56,7 @@ func (all Results) WritePage(w io.Writer) error {
 	all.writeWaves(&b)
 	all.writeMatches(&b)
 	all.writeMissed(&b)
-	b.WriteString("\n## Each bug\n\n| bug | who had it | wave | found | runs | CPU s | rule | size |\n|---|---|---|---|---|---|---|---|\n")
+	b.WriteString("\n## Each bug\n\n| bug | reported as | wave | found | runs | CPU s | rule | size |\n|---|---|---|---|---|---|---|---|\n")
 	for _, i := range bugs.All() {
 		all.writeBug(&b, i)
 	}
@@ -73,7 +75,7 @@ func (all Results) writeTotals(b *strings.Builder) {
 	if len(totals) == 0 {
 		return
 	}
-	b.WriteString("| strategy | bugs | found | of those kept out of tuning | median CPU s | slowest | faster than uniform |\n|---|---|---|---|---|---|---|\n")
+	b.WriteString("| strategy | bugs | found | of the held-out bugs | median CPU s | slowest | faster than uniform |\n|---|---|---|---|---|---|---|\n")
 	for _, t := range totals {
 		fmt.Fprintf(b, "| %s | %d | %d | %d of %d | %.2g | %.2g | %s |\n", t.Strategy, t.Bugs, t.Found, t.KeptFound, t.KeptBugs, t.MedianCPU, t.SlowestCPU, t.Speedup())
 	}
@@ -86,8 +88,8 @@ func (all Results) writeMatches(b *strings.Builder) {
 	for _, m := range all.matches(search.Portfolio, match.hard) {
 		fmt.Fprintf(b, "| %s | %.3g | %.3g | %.1f |\n", starred(m.bug), m.uniform, m.other, m.uniform/m.other)
 	}
-	b.WriteString("\nThat is few, so here are easier ones as well. Hunts for different bugs share their seeds, so the intervals are rather too narrow.\n\n")
-	b.WriteString("| CPU s of the slower of the two | the portfolio is so many times as fast | for starred bugs |\n|---|---|---|\n")
+	b.WriteString("\nThe next table includes easier bugs. Hunts for different bugs share their seeds, so the intervals are somewhat too narrow.\n\n")
+	b.WriteString("| CPU s of the slower of the two | speedup of the portfolio | for starred bugs |\n|---|---|---|\n")
 	for _, least := range []float64{0, 1, 5} {
 		var every, kept Total
 		slow := func(m match) bool { return max(m.uniform, m.other) >= least }
@@ -150,8 +152,8 @@ func (all Results) medianSize() int {
 }
 
 func (all Results) writeMissed(b *strings.Builder) {
-	b.WriteString("\n## What most hunts miss\n\nThe reasons come from reading the servers; that a bug does no harm is not proved.\n\n")
-	b.WriteString("| bug | wave | CPU time of a hunt | runs that came to its line | why |\n|---|---|---|---|---|\n")
+	b.WriteString("\n## What most hunts miss\n\nThe reasons come from reading the servers; none is a proof that the bug is harmless.\n\n")
+	b.WriteString("| bug | wave | CPU time of a hunt | runs that reached its switch | why |\n|---|---|---|---|---|\n")
 	for _, r := range all.Where(ofPortfolio).Where(Result.Missed) {
 		why := recorded(r.Bug).missedBecause
 		fmt.Fprintf(b, "| %s | %d | %v | %d | %s |\n", r.Bug, Wave(r.Bug), r.Budget, r.Reached(), why)
@@ -159,7 +161,7 @@ func (all Results) writeMissed(b *strings.Builder) {
 }
 
 func (all Results) writeRecord(b *strings.Builder) {
-	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other draws of its latencies if its own no longer shows the bug; the link names the rule that must notice it.\n\n")
+	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other timing seeds if its own no longer shows the bug. The link names the rule that must catch it.\n\n")
 	b.WriteString("| bug | introduced | found by | last found by the bench | plan |\n|---|---|---|---|---|\n")
 	for _, i := range bugs.All() {
 		by, last, plan := "-", "-", "-"
@@ -168,7 +170,7 @@ func (all Results) writeRecord(b *strings.Builder) {
 			by, last = r.Hunts[n].By+" in "+r.Hunts[n].Scenario, fmt.Sprintf("%s, %.7s", r.Date, r.Commit)
 		}
 		if i.Found() {
-			plan = fmt.Sprintf("[%s](../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
+			plan = fmt.Sprintf("[%s](../../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
 		}
 		since := recorded(i.Bug).since
 		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n", i.Bug, since, by, last, plan)

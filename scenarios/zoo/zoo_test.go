@@ -14,10 +14,10 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/search"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write docs/bug-zoo.md anew")
+var rewrite = flag.Bool("rewrite", false, "write docs/reference/bug-zoo.md anew")
 
 const (
-	page   = "../../docs/bug-zoo.md"
+	page   = "../../docs/reference/bug-zoo.md"
 	stored = "../../testdata/zoo.jsonl"
 )
 
