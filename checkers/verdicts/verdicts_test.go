@@ -1,11 +1,8 @@
 package verdicts
 
 import (
-	"cmp"
-	"encoding/json"
 	"flag"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -103,81 +100,78 @@ func (monitor) Check(l *history.Log) outcome.Check {
 	return m.Check()
 }
 
-// compare compares what checkers say with what they have said.
+// compare checks the verdicts on all runs against a golden file.
 func compare(t *testing.T, name string, judges func(run) []checkers.Checker) {
+	t.Parallel()
+	require.False(t, *rewrite && testing.Short(), "-rewrite needs all runs")
+	var got strings.Builder
+	for run := range recorded(t) {
+		got.WriteString(judged(run, judges))
+	}
 	file := filepath.Join("testdata", name+".txt")
 	if *rewrite {
-		require.False(t, testing.Short(), "-rewrite needs all runs")
-		var all strings.Builder
-		for run := range recorded(t) {
-			all.WriteString(judged(run, judges))
-		}
-		require.NoError(t, os.WriteFile(file, []byte(all.String()), 0o666))
-		return
+		require.NoError(t, os.WriteFile(file, []byte(got.String()), 0o666))
 	}
-	text, err := os.ReadFile(file)
+	golden, err := os.ReadFile(file)
 	require.NoError(t, err)
-	rest := string(text)
-	for run := range recorded(t) { // one by one, so that the first difference ends it
-		is := judged(run, judges)
-		was := rest[:min(len(is), len(rest))]
-		require.Equal(t, was, is, "another verdict than before: if that is meant, go test ./checkers/verdicts -rewrite")
-		rest = rest[len(is):]
+	want, heading := strings.SplitAfter(string(golden), "\n"), ""
+	for i, line := range slices.Collect(strings.Lines(got.String())) {
+		if line[0] != '\t' {
+			heading = line
+		}
+		require.Equal(t, want[i], line, "%s:%d, under %sIf the change is intended: go test ./checkers/verdicts -rewrite", file, i+1, heading)
 	}
-	require.True(t, rest == "" || testing.Short(), "verdicts of runs that are not there: %s", rest)
+	require.True(t, got.Len() == len(golden) || testing.Short(), "%s has verdicts on runs that no longer exist", file)
 }
 
-// judged is what checkers say of a run, a line for each. Who finds nothing to look at is not asked about its copies.
+// judged lists each checker's verdict on a run and its findings, then how the verdict on each mutated copy differs.
+// It leaves out checkers that have nothing to examine in the run.
 func judged(run run, judges func(run) []checkers.Checker) string {
-	court := checkers.Court(run.log)
-	asked := slices.DeleteFunc(judges(run), func(c checkers.Checker) bool { return court(c).Verdict == outcome.Vacuous })
-	said := make([]verdicts, len(asked))
-	for n := range copies + 1 {
-		l := run.log
-		if len(asked) == 0 {
-			break
+	courts := []func(checkers.Checker) outcome.Check{checkers.Court(run.log)}
+	var out strings.Builder
+	for _, c := range judges(run) {
+		original := courts[0](c)
+		if original.Verdict == outcome.Vacuous {
+			continue
 		}
-		if n > 0 {
-			l = changed(l, rng.New(uint64(n)).Of(run.name))
+		threats := 0
+		for _, n := range original.Threats {
+			threats += n
 		}
-		court := checkers.Court(l)
-		for i, c := range asked {
-			said[i].add(court(c))
+		fmt.Fprintf(&out, "%s, %s: %s (%d examined, %d threats)\n", run.name, c.Name(), original.Verdict, original.Examined, threats)
+		was := findings(original)
+		for _, f := range was {
+			fmt.Fprintf(&out, "\t%s\n", f)
+		}
+		for n := 1; n <= copies; n++ {
+			if n == len(courts) {
+				courts = append(courts, checkers.Court(changed(run.log, rng.New(uint64(n)).Of(run.name))))
+			}
+			mutated := courts[n](c)
+			is := findings(mutated)
+			if diff := missing(" +", is, was) + missing(" -", was, is); diff != "" || mutated.Verdict != original.Verdict {
+				fmt.Fprintf(&out, "\tcopy %d: %s%s\n", n, mutated.Verdict, diff)
+			}
 		}
 	}
-	var lines strings.Builder
-	for i, c := range asked {
-		fmt.Fprintf(&lines, "%s, %s: %s\n", run.name, c.Name(), &said[i])
-	}
-	return lines.String()
+	return out.String()
 }
 
-// verdicts are those of one checker on a run and its copies: how many there are of each, how often each rule is broken,
-// and a digest of every word.
-type verdicts struct {
-	counts map[string]int
-	words  uint64
-}
-
-func (v *verdicts) add(c outcome.Check) {
-	if v.counts == nil {
-		v.counts = map[string]int{}
-	}
-	v.counts[c.Verdict.String()]++
+// findings are the signature (which begins with the rule), class and positions of each finding. Messages are
+// left out, so that rewording one changes no golden file.
+func findings(c outcome.Check) (all []string) {
 	for _, f := range c.Findings {
-		v.counts[f.Rule]++
+		all = append(all, fmt.Sprintf("%s (%s) %v", f.Signature, f.Class, f.Evidence))
 	}
-	words, err := json.Marshal(c)
-	if err != nil {
-		panic(err) // it is written into every report
-	}
-	v.words = rng.Mix(v.words, rng.HashBytes(words))
+	return all
 }
 
-func (v *verdicts) String() string {
-	var words []string
-	for _, name := range slices.SortedFunc(maps.Keys(v.counts), func(a, b string) int { return cmp.Compare(strings.ToLower(a), strings.ToLower(b)) }) {
-		words = append(words, fmt.Sprint(v.counts[name], " ", name))
+// missing lists, each after the sign, the findings of a that b lacks.
+func missing(sign string, a, b []string) (list string) {
+	for _, f := range a {
+		if !slices.Contains(b, f) {
+			list += sign + f
+		}
 	}
-	return fmt.Sprintf("%s (%016x)", strings.Join(words, ", "), v.words)
+	return list
 }
