@@ -99,7 +99,7 @@ func TestClientsAreNamedByLetterAsFarAsTheAlphabetGoes(t *testing.T) {
 	require.Equal(t, "client A", ClientName(1))
 	require.Equal(t, "client Z", ClientName(26))
 	require.Equal(t, "client 27", ClientName(27))
-	require.Equal(t, "client 0", ClientName(0))
+	require.Equal(t, "probe", ClientName(0))
 }
 
 func TestWhenAnOperationIsShown(t *testing.T) {

@@ -50,7 +50,9 @@ func (v *core) judge() {
 }
 
 // takesPart reports whether a server leads or follows, and has a tree.
-func (r *replica) takesPart() bool { return r.loaded && (r.role == "leading" || r.role == "following") }
+func (r *replica) takesPart() bool {
+	return r.loaded && (r.role == history.Leading || r.role == history.Following)
+}
 
 func (v *core) pending(shape, what string) {
 	v.find(progressCore, shape, fmt.Sprintf("nothing hindered servers %s from %s on, yet %s", v.healed.Note, v.healed.At, what))

@@ -40,17 +40,17 @@ func (n *Ephemeral) end(c *change, withSession bool) {
 // deletion itself; why that node went, nobody knows.
 func (e *Evidence) Ephemerals() []*Ephemeral {
 	var all []*Ephemeral
-	there := map[string]*Ephemeral{}
+	there := map[wire.Path]*Ephemeral{}
 	closing := closings(e.Facts)
 	for _, c := range changes(e.Facts) {
 		made := c.Kind == history.NodeCreated
-		if n := there[c.Note]; n != nil {
+		if n := there[c.Path]; n != nil {
 			n.end(&c, !made && closing[c.Zxid])
-			delete(there, c.Note)
+			delete(there, c.Path)
 		}
 		if made {
-			n := &Ephemeral{Path: c.Note, Session: c.Session, Zxid: c.Zxid, Ended: Unended, Created: c.by, Deleted: Endless, Leftover: true}
-			there[c.Note], all = n, append(all, n)
+			n := &Ephemeral{Path: string(c.Path), Session: c.Session, Zxid: c.Zxid, Ended: Unended, Created: c.by, Deleted: Endless, Leftover: true}
+			there[c.Path], all = n, append(all, n)
 		}
 	}
 	return all
@@ -70,14 +70,14 @@ type change struct {
 func changes(facts []history.Fact) []change {
 	type id struct {
 		kind history.FactKind
-		path string
+		path wire.Path
 		zxid wire.Zxid
 	}
 	var all []change
 	var shown frontier
 	seen := map[id]bool{}
 	add := func(f *history.Fact) {
-		if this := (id{f.Kind, f.Note, f.Zxid}); !seen[this] {
+		if this := (id{f.Kind, f.Path, f.Zxid}); !seen[this] {
 			seen[this] = true
 			all = append(all, change{f, min(f.Seq, shown.by(f.Zxid))})
 		}
@@ -136,7 +136,7 @@ func (f frontier) by(z wire.Zxid) uint64 {
 func closings(facts []history.Fact) map[wire.Zxid]bool {
 	all := map[wire.Zxid]bool{}
 	for _, f := range facts {
-		if f.Kind == history.SessionClosed || f.Kind == history.Merged && f.Note == wire.OpCloseSession.String() {
+		if f.Kind == history.SessionClosed || f.Kind == history.Merged && f.Op == wire.OpCloseSession {
 			all[f.Zxid] = true
 		}
 	}

@@ -26,6 +26,7 @@ type Evidence struct {
 }
 
 func gather(l *history.Log) (*Evidence, error) {
+	l.Upgrade()
 	if err := wellFormed(l); err != nil {
 		return nil, err
 	}
@@ -195,13 +196,8 @@ func When(op *history.Op) clock.Instant {
 // failed reports whether the caller of a returned operation was told of an error.
 func failed(op *history.Op) bool { return op.Status == history.Fail || op.Status == history.Unknown }
 
-// ClientName is "client A" for 1. Beyond the alphabet numbers are easier to read.
-func ClientName(id int) string {
-	if 1 <= id && id <= 26 {
-		return "client " + string(rune('A'+id-1))
-	}
-	return fmt.Sprintf("client %d", id)
-}
+// ClientName is history.ClientName: "client A" for 1.
+func ClientName(id int) string { return history.ClientName(id) }
 
 // inOrder sorts positions and drops those that never were.
 func inOrder(positions []uint64) []uint64 {

@@ -91,7 +91,7 @@ func (v *liveness) judge() {
 func (v *liveness) leaders() int {
 	n := 0
 	for _, r := range v.servers {
-		if r.role == "leading" {
+		if r.role == history.Leading {
 			n++
 		}
 	}

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -23,7 +24,8 @@ type replica struct {
 	seq    uint64 // of the fact that put it there
 	loaded bool   // since its last start it has had a tree; at is older otherwise
 	down   string // why it does not run; empty while it does
-	role   string
+	role   history.ServerRole
+	took   *history.Fact // the fact by which it took the role
 }
 
 // replay shows every fact of a server to see, together with that server as it was just
@@ -60,7 +62,7 @@ func (r *replica) follow(f *history.Fact) {
 	case history.Halted:
 		r.role, r.down = "", fmt.Sprintf("halted (%s)", f.Note)
 	case history.Role:
-		r.role = f.Note
+		r.role, r.took = f.Role, f
 	case history.Restored, history.Applied:
 		r.at, r.seq, r.loaded = stateOf(f), f.Seq, true
 	}
@@ -73,7 +75,7 @@ func (r *replica) String() string {
 	case r.down != "":
 		doing = r.down
 	case r.role != "":
-		doing = r.role
+		doing = cmp.Or(r.took.Note, string(r.role)) // the note also says why
 	}
 	return fmt.Sprintf("server %d is %s at zxid %s", r.id, doing, r.at.zxid)
 }

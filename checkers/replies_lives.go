@@ -1,8 +1,6 @@
 package checkers
 
 import (
-	"strings"
-
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -26,7 +24,7 @@ func (c *court) judgeLives() {
 		if t.ask != nil {
 			touched[s] = max(touched[s], t.ask.frame.At)
 		}
-		if t.fact.Note == wire.OpCloseSession.String() {
+		if t.fact.Op == wire.OpCloseSession {
 			closed[s] = t
 			if t.ask == nil && timeouts[s] > 0 {
 				c.judgeExpiry(t, touched[s], timeouts[s])
@@ -56,7 +54,7 @@ func (c *court) judgeExpiry(t *txn, touched clock.Instant, timeoutMillis int32) 
 	var expired *history.Fact
 	for i := range c.evidence.Facts {
 		f := &c.evidence.Facts[i]
-		if f.Seq > t.fact.Seq || f.Kind == history.FaultOn && strings.Contains(f.Note, " clock") {
+		if f.Seq > t.fact.Seq || f.Kind == history.FaultOn && f.Fault.AffectsClock() {
 			break
 		}
 		if f.Kind == history.SessionExpired && f.Session == t.fact.Session && c.led(f) == t.zxid.Epoch() {

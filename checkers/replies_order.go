@@ -3,7 +3,6 @@ package checkers
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
@@ -54,7 +53,7 @@ func (c *court) order() {
 		case f.Kind == history.Applied:
 			applying[f.Server] = nil // as another has, or as it has before it was restarted
 		case f.Kind == history.NodeDeleted && t != nil:
-			t.deletes = append(t.deletes, f.Note)
+			t.deletes = append(t.deletes, string(f.Path))
 		}
 	}
 	c.addMerged(known)
@@ -106,7 +105,7 @@ func (c *court) knowsAll() bool {
 
 // asked judges that a transaction was asked for, once.
 func (c *court) asked(t *txn) {
-	own := t.fact.Xid == 0 && (t.fact.Note != wire.OpError.String() || t.bySession())
+	own := t.fact.Xid == 0 && (t.fact.Op != wire.OpError || t.bySession())
 	switch before := c.byAsk[t.ask]; {
 	case t.ask == nil && own:
 		return
@@ -148,7 +147,7 @@ func (c *court) apply(t *txn) {
 // writeOf is a transaction as a request to a state.
 func (c *court) writeOf(f *history.Fact, s *model.State) (w model.Write, ok bool) {
 	w = model.Write{Zxid: f.Zxid, Millis: f.Millis, Session: f.Session, Local: !s.Knows(f.Session)}
-	switch op, path, _ := strings.Cut(f.Note, " "); {
+	switch {
 	case f.Code == wire.SessionExpired || f.Code == wire.SessionMoved:
 		return w, false
 	case c.asks[askKey{f.Session, f.Xid, f.Via}] != nil:
@@ -157,12 +156,8 @@ func (c *court) writeOf(f *history.Fact, s *model.State) (w model.Write, ok bool
 		if a.Op == wire.OpReconfig && (f.Code == wire.ReconfigInProgress || f.Code == wire.NewConfigNoQuorum) {
 			w.Refused = f.Code
 		}
-	case op == wire.OpCreateSession.String():
-		w.Request.Op = wire.OpCreateSession
-	case op == wire.OpCloseSession.String():
-		w.Request.Op = wire.OpCloseSession
-	case op == wire.OpDeleteContainer.String():
-		w.Request = wire.Request{Op: wire.OpDeleteContainer, Path: wire.Path(path)}
+	case f.Op == wire.OpCreateSession || f.Op == wire.OpCloseSession || f.Op == wire.OpDeleteContainer:
+		w.Request = wire.Request{Op: f.Op, Path: f.Path}
 	default:
 		return w, false
 	}
@@ -186,7 +181,7 @@ func (c *court) threatsOf(t *txn) {
 		c.Threat(writeRefused, 1)
 	case failed:
 		c.Threat(multiFailed, 1)
-	case t.fact.Note == wire.OpCloseSession.String():
+	case t.fact.Op == wire.OpCloseSession:
 		c.Threat(sessionEnded, 1)
 	}
 }

@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"math"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -55,7 +54,7 @@ func (c *court) partEnds(d *dialogue) uint64 {
 		case history.Stopped, history.Started, history.ReadOnlyEnded:
 			return f.Seq
 		case history.Role:
-			if strings.HasPrefix(f.Note, "looking") {
+			if f.Role == history.Looking {
 				return f.Seq
 			}
 		case history.SessionExpired:
@@ -90,7 +89,7 @@ func (c *court) judgeOwnTxns(owns map[wire.SessionID]*own) {
 	known := map[wire.SessionID]bool{}
 	for _, t := range c.txns {
 		s := t.fact.Session
-		known[s] = known[s] || t.fact.Note == wire.OpCreateSession.String()
+		known[s] = known[s] || t.fact.Op == wire.OpCreateSession
 		o := owns[s]
 		if o != nil && !o.by.readOnly {
 			c.Threat(ownSessionUsed, 1)

@@ -28,7 +28,7 @@ func (c *court) judgeSilence(closed map[wire.SessionID]*txn, timeouts map[wire.S
 	heard := c.lastHeard()
 	for _, t := range c.txns {
 		s := t.fact.Session
-		if t.fact.Note != wire.OpCreateSession.String() || t.fact.Code != wire.OK || closed[s] != nil {
+		if t.fact.Op != wire.OpCreateSession || t.fact.Code != wire.OK || closed[s] != nil {
 			continue
 		}
 		c.Examined(1)

@@ -315,7 +315,7 @@ func TestWhenSessionsEnd(t *testing.T) {
 			s.commits(wire.Request{Op: wire.OpCreateSession}, history.Fact{Session: a.session})
 		}, []string{"O17-session-life: revived"}},
 		{"by a clock that is wrong", silent(timeout-1, create("/a", 0), func(s *ensemble) {
-			s.fact(history.FaultOn, 0, history.Fact{Note: "at 1s step the clock of server 1"})
+			s.fact(history.FaultOn, 0, history.Fact{Fault: &history.Fault{Kind: "clockrate"}})
 		}), nil},
 		{"which leaves a node behind", func(s *ensemble) {
 			a := s.connects(1, 1)
@@ -407,7 +407,7 @@ func TestSessionsOfOneServer(t *testing.T) {
 			s.fact(history.SessionOpening, 1, history.Fact{Session: session})
 			a.moves(3)
 		}), nil},
-		{"it ends with the server's part", behind(history.Role, 2, history.Fact{Note: "looking for a leader"}), outlived},
+		{"it ends with the server's part", behind(history.Role, 2, history.Fact{Role: history.Looking}), outlived},
 		{"which goes on when it is told whom it follows", behind(history.Role, 2, history.Fact{Note: "following"}), nil},
 		{"or with its process", behind(history.Stopped, 2, history.Fact{}), outlived},
 		{"not with that of another", behind(history.Stopped, 3, history.Fact{}), nil},

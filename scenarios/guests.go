@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -30,7 +31,7 @@ func (w *world) addGuest(i int) {
 	m := w.AddClient()
 	g := &resident{w: w, client: i}
 	g.Process = w.bubble.NewProcess(guest.Spec{
-		Index: i, Name: fmt.Sprintf("client %c", 'A'+i-1), Host: m.Host, Log: w.Log, Servers: servers,
+		Index: i, Name: history.ClientName(i), Host: m.Host, Log: w.Log, Servers: servers,
 		Resource: net.MakeAddr(resourceHost, resource.Port), Seed: w.plan.Noise.first().Of("guest").Int(uint64(i)),
 	})
 	m.Hold = func(on bool) {

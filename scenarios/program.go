@@ -63,7 +63,7 @@ func (ps *programs) boot(id int) sim.Boot {
 		key := ps.w.plan.Noise.first().Of("program").Int(uint64(id)).Int(lives)
 		l := &life{Hub: native.NewHub(env.Net, env.Alarm), book: record.NewBook(ps.w.Log, id, processes)}
 		l.rt = proc.New(ps.w.Kernel, proc.Config{
-			Name: clientName(id), Random: key.Of("program"), Machine: env.Time,
+			Name: history.ClientName(id), Random: key.Of("program"), Machine: env.Time,
 			Failed: func(err error) { ps.failed(err, env.Halted) },
 		})
 		ps.lives[id-1] = l
@@ -92,9 +92,6 @@ func (ps *programs) counters(l *life, id int, lives uint64) (c *workloads.Counte
 	})
 	return c
 }
-
-// clientName is how reports name a client.
-func clientName(id int) string { return fmt.Sprintf("client %c", 'A'+id-1) }
 
 // opener returns what opens clients of the service on a machine.
 func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {

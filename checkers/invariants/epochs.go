@@ -67,7 +67,7 @@ func (m *Monitor) upToDate(f *history.Fact) {
 // remembers judges that a server which starts knows what it has promised. One that cannot read
 // that must not start: only an operator can know that the others make up for it (ZOOKEEPER-261).
 func (m *Monitor) remembers(s *server, f *history.Fact) {
-	if f.Note != history.FromDisk {
+	if f.Cause != history.Recovered {
 		return
 	}
 	m.check.Examined++

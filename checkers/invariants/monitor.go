@@ -56,7 +56,7 @@ type server struct {
 
 type session struct {
 	closed bool
-	nodes  map[string]*history.Fact
+	nodes  map[wire.Path]*history.Fact
 }
 
 // config is which sets of servers are enough to commit what comes behind a transaction.
@@ -114,6 +114,7 @@ func majority(servers []int) func(has func(int) bool) bool {
 
 // See takes in a fact as it is reported.
 func (m *Monitor) See(f *history.Fact) {
+	f.Upgrade()
 	s := m.servers[f.Server]
 	if s == nil {
 		s = &server{}
@@ -157,13 +158,12 @@ func (m *Monitor) See(f *history.Fact) {
 		m.sessionFact(f)
 	case history.Damaged, history.Replaced: // what the old disk had promised is nobody's any more
 		s.promised, s.adopted = 0, 0
-		s.rotten = f.Note != "" // by rot; a disk that was wiped is a new one
+		s.rotten = f.Cause == history.BitRot // a wiped disk counts as a new one
 		if !s.rotten {
 			s.written = 0
 		}
 	case history.Unexpected:
-		shape, _, _ := strings.Cut(f.Note, ":")
-		m.broken(legalMessages, shape, []*history.Fact{f}, "server %d was told at %s what it could not be told: %s", f.Server, f.At, f.Note)
+		m.broken(legalMessages, string(f.Cause), []*history.Fact{f}, "server %d was told at %s what it could not be told: %s", f.Server, f.At, f.Note)
 	case history.FaultOn, history.FaultOff:
 		m.fault(f)
 	}
@@ -350,13 +350,19 @@ func (m *Monitor) inForceAt(z wire.Zxid) config {
 	return m.configs[i]
 }
 
+func sameMembers(a, b *history.Fact) bool {
+	aVoters, aObservers := a.Members()
+	bVoters, bObservers := b.Members()
+	return slices.Equal(aVoters, bVoters) && slices.Equal(aObservers, bObservers)
+}
+
 // configured judges a configuration that a server takes to be in force. The one that an
 // ensemble begins with gets a version when somebody leads, and no transaction.
 func (m *Monitor) configured(f *history.Fact) {
 	m.check.Examined++
 	i, known := slices.BinarySearchFunc(m.configs, f.Zxid, func(c config, v wire.Zxid) int { return cmp.Compare(c.version, v) })
 	if known {
-		if first := m.configs[i].of; first.Note != f.Note {
+		if first := m.configs[i].of; !sameMembers(first, f) {
 			m.broken(configAgreement, "two of a version", []*history.Fact{first, f}, "server %d has %s in force as the configuration %s at %s, and server %d has %s",
 				f.Server, f.Note, f.Zxid, f.At, first.Server, first.Note)
 		}
@@ -366,7 +372,7 @@ func (m *Monitor) configured(f *history.Fact) {
 	switch {
 	case !proposed && f.Zxid.Counter() != 0:
 		m.broken(configAgreement, "never proposed", []*history.Fact{f}, "server %d has %s in force as the configuration %s at %s, which nobody has proposed", f.Server, f.Note, f.Zxid, f.At)
-	case proposed && next.of.Note != f.Note:
+	case proposed && !sameMembers(next.of, f):
 		m.broken(configAgreement, "another was proposed", []*history.Fact{next.of, f}, "server %d has %s in force as the configuration %s at %s, and %s was proposed", f.Server, f.Note, f.Zxid, f.At, next.of.Note)
 	case proposed && !m.durable(f.Zxid):
 		m.broken(configAgreement, "not on both quorums", []*history.Fact{next.of, f}, "server %d has %s in force as the configuration %s at %s, but not both a quorum of the one before and one of its own had it on disk: %s",
@@ -475,7 +481,7 @@ func (m *Monitor) sessionFact(f *history.Fact) {
 		if s != nil {
 			m.broken(sessionOnce, "opened again", []*history.Fact{f}, "session %v is opened again by %s", f.Session, f.Zxid)
 		}
-		m.sessions[f.Session] = &session{nodes: map[string]*history.Fact{}}
+		m.sessions[f.Session] = &session{nodes: map[wire.Path]*history.Fact{}}
 	case history.SessionClosed:
 		if s == nil && m.skipped {
 			return // it may have been opened by one of those
@@ -491,13 +497,13 @@ func (m *Monitor) sessionFact(f *history.Fact) {
 			return
 		}
 		if s == nil || s.closed {
-			m.broken(ephemeralOwner, "no session", []*history.Fact{f}, "%s is created by %s for session %v, which is not open", f.Note, f.Zxid, f.Session)
+			m.broken(ephemeralOwner, "no session", []*history.Fact{f}, "%s is created by %s for session %v, which is not open", f.Path, f.Zxid, f.Session)
 			return
 		}
-		s.nodes[f.Note] = keep(f)
+		s.nodes[f.Path] = keep(f)
 	case history.NodeDeleted:
 		if s != nil {
-			delete(s.nodes, f.Note)
+			delete(s.nodes, f.Path)
 		}
 	}
 }
@@ -506,7 +512,7 @@ func (m *Monitor) sessionFact(f *history.Fact) {
 // acknowledgements leave without it. A server is doubted until it reports again after that.
 func (m *Monitor) fault(f *history.Fact) {
 	switch {
-	case !strings.Contains(f.Note, " stage synced"):
+	case !f.Fault.Is("stall") || f.Fault.Stage != "synced":
 	case f.Kind == history.FaultOff:
 		m.late--
 	default:

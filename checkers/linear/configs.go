@@ -3,7 +3,6 @@ package linear
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -45,7 +44,7 @@ func published(op *history.Op) func(publication) (publication, bool) {
 	case "publish":
 		return func(publication) (publication, bool) { return publication{op.Value, op.Version}, true }
 	case "read":
-		entries := strings.Fields(op.Text)
+		entries := op.Names()
 		return func(p publication) (publication, bool) {
 			id := strconv.FormatInt(p.ID, 10)
 			return p, len(entries) == int(p.Entries) && !slices.ContainsFunc(entries, func(of string) bool { return of != id })

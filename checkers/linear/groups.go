@@ -2,7 +2,6 @@ package linear
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -85,7 +84,7 @@ func leaves(join *history.Op) func(set) (set, bool) {
 
 // sees is whether the members are those that an operation was shown.
 func sees(op *history.Op) func(set) (set, bool) {
-	names := strings.Fields(op.Text)
+	names := op.Names()
 	return func(s set) (set, bool) {
 		var there []string
 		for _, m := range s.values() {

@@ -340,8 +340,8 @@ func (n *nodes) tidied() {
 	seen := map[wire.Zxid]bool{}
 	for i := range n.Facts {
 		f := &n.Facts[i]
-		path, idle := strings.CutPrefix(f.Note, wire.OpDeleteContainer.String()+" ")
-		if f.Kind != history.Applied && f.Kind != history.Merged || !idle || seen[f.Zxid] || n.steps[wire.Path(path)] == nil {
+		path, idle := f.Path, f.Op == wire.OpDeleteContainer
+		if f.Kind != history.Applied && f.Kind != history.Merged || !idle || seen[f.Zxid] || n.steps[path] == nil {
 			continue
 		}
 		seen[f.Zxid] = true

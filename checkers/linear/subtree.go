@@ -48,7 +48,7 @@ func listed(op *history.Op) (all []wire.Path) {
 	if !isList(op) || op.Status != history.OK {
 		return nil
 	}
-	for _, name := range strings.Fields(op.Text) {
+	for _, name := range op.Names() {
 		all = append(all, join(op.Path, name))
 	}
 	return all

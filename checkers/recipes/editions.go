@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -110,7 +109,7 @@ func Config() checkers.Checker {
 
 // whole judges what was read. Nothing is what there is before anybody publishes.
 func whole(r *checkers.Result, op *history.Op, published map[string]*history.Op) {
-	entries := strings.Fields(op.Text)
+	entries := op.Names()
 	if len(entries) == 0 {
 		return
 	}
@@ -122,7 +121,7 @@ func whole(r *checkers.Result, op *history.Op, published map[string]*history.Op)
 		}
 	}
 	switch {
-	case len(slices.Compact(entries)) > 1, of != nil && len(strings.Fields(op.Text)) != int(of.Version):
+	case slices.Min(entries) != slices.Max(entries), of != nil && len(entries) != int(of.Version):
 		r.Find(ConfigRule, "parts of several", outcome.Bug, evidence, "%s reads %s at %s, whose entries are of the publications %s", checkers.ClientName(op.Client), op.Path, op.ReturnAt, op.Text)
 	case of == nil || of.Status == history.Fail:
 		r.Find(ConfigRule, "not published", outcome.Bug, evidence, "%s reads publication %s of %s, of which its publisher was told that it was not made", checkers.ClientName(op.Client), entries[0], op.Path)
@@ -138,7 +137,7 @@ func Ring() checkers.Checker {
 					continue
 				}
 				r.Examined(1)
-				if around, nodes := lap(strings.Fields(op.Text)); around != nodes {
+				if around, nodes := lap(op.Names()); around != nodes {
 					r.Find(RingRule, "no ring", outcome.Bug, []uint64{op.Return}, "%s reads %s at %s: the nodes lead to %s, and who begins at 0 is back after %d of %d",
 						checkers.ClientName(op.Client), op.Path, op.ReturnAt, op.Text, around, nodes)
 				}

@@ -67,20 +67,14 @@ func entries(holds []*checkers.Hold) (first func(h *checkers.Hold) clock.Instant
 // interval is virtual time, from and to.
 type interval struct{ from, to clock.Instant }
 
-// delusions are when programs stood still, or clocks were wrong.
+// delusions are the intervals in which programs were paused or clocks were wrong, in order.
 func delusions(e *checkers.Evidence) []interval { return intervals(e, deludes) }
 
-// intervals returns when the faults were there that are asked for, in order.
-func intervals(e *checkers.Evidence, asked func(f *history.Fact) bool) (all []interval) {
-	current := map[string]int{} // by clause, its number in all
-	for i := range e.Facts {
-		switch f := &e.Facts[i]; {
-		case !asked(f):
-		case f.Kind == history.FaultOn:
-			all = append(all, interval{f.At, clock.Never})
-			current[f.Note] = len(all)
-		case f.Kind == history.FaultOff && current[f.Note] > 0: // otherwise the evidence begins later
-			all[current[f.Note]-1].to = f.At
+// intervals returns when the selected faults were active, in order.
+func intervals(e *checkers.Evidence, selected func(*history.Fact) bool) (all []interval) {
+	for _, s := range e.FaultSpans() {
+		if selected(s.On) {
+			all = append(all, interval{s.On.At, s.End()})
 		}
 	}
 	return all

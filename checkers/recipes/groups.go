@@ -80,7 +80,7 @@ func (v *views) past(op *history.Op) {
 	if len(v.Facts) == 0 {
 		return // who was there only the servers can tell
 	}
-	if were := v.members(op.Path, op.Zxid); !slices.Equal(were, strings.Fields(op.Text)) {
+	if were := v.members(op.Path, op.Zxid); !slices.Equal(were, op.Names()) {
 		v.Find(PastRule, "a view that never was", outcome.Bug, []uint64{op.Call},
 			"%s sees [%s] in %s at zxid %s, when there were %v", checkers.ClientName(op.Client), op.Text, op.Path, op.Zxid, were)
 	}
@@ -114,7 +114,7 @@ func (v *views) settled() {
 			continue
 		}
 		v.Examined(1)
-		if seen := strings.Fields(op.Text); !slices.Equal(seen, members) {
+		if seen := op.Names(); !slices.Equal(seen, members) {
 			v.Find(SettledRule, "not who is there", outcome.Bug, []uint64{op.Call},
 				"%s after the last fault %s sees %v in %s, and those who believe that they are members are %v", end.Sub(healed), checkers.ClientName(client), seen, op.Path, members)
 		}

@@ -2,7 +2,6 @@ package recipes
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -89,7 +88,7 @@ func countHazards(e *checkers.Evidence, r *checkers.Result) {
 			r.Threat(RanOut, 1)
 		case f.Kind == history.FaultOn && deludes(f):
 			r.Threat(Paused, 1)
-		case f.Kind == history.NodeCreated && strings.Contains(f.Note, "--"):
+		case f.Kind == history.NodeCreated && strings.Contains(string(f.Path), "--"):
 			r.Threat(RanOver, 1)
 		case f.Kind == history.FaultOn && misdates(f):
 			r.Threat(Misdated, 1)
@@ -132,19 +131,9 @@ func countAsked(e *checkers.Evidence, r *checkers.Result, op *history.Op, asked 
 
 // deludes reports whether a fault makes a program, or a server, believe in another time than
 // the others: it stands still, is late, or has a wrong clock.
-func deludes(f *history.Fact) bool { return isOf(f, "pause", "slowcpu", "clockrate", "clockfreeze") }
+func deludes(f *history.Fact) bool { return f.Fault.Is("pause", "slowcpu", "clockrate", "clockfreeze") }
 
 // misdates reports whether a fault gives a client another date than the others have.
 func misdates(f *history.Fact) bool {
-	return isOf(f, "clockstep", "clockjump") && strings.Contains(f.Note, "client")
-}
-
-// isOf reports whether a fault is of one of the kinds.
-func isOf(f *history.Fact, kinds ...string) bool {
-	for word := range strings.SplitSeq(f.Note, " ") {
-		if slices.Contains(kinds, word) {
-			return true
-		}
-	}
-	return false
+	return f.Fault.Is("clockstep", "clockjump") && (f.Fault.Who.Kind == "client" || f.Hosts != nil && len(f.Hosts.Clients) > 0)
 }

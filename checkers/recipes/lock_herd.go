@@ -2,7 +2,6 @@ package recipes
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -18,7 +17,7 @@ func Herd(most int) checkers.Checker {
 		h := &herd{Result: r, Evidence: e, most: most, queues: queues(e), told: map[int]*release{}, releases: map[*checkers.Ephemeral]*release{}}
 		for i := range e.Ops {
 			switch op := &e.Ops[i]; {
-			case op.Kind == history.Event && strings.HasPrefix(op.Name, "watch "):
+			case op.Kind == history.Event && op.Source == history.FromWatch:
 				h.tell(op)
 			case op.Kind == history.Call && reads(op.Name):
 				h.look(op)

@@ -1,8 +1,6 @@
 package recipes
 
 import (
-	"strings"
-
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -24,7 +22,7 @@ func Several() checkers.Checker {
 		grants := map[grant]*moment{}
 		for i := range e.Ops {
 			op := &e.Ops[i]
-			if op.Kind != history.Acquire || op.Status != history.OK || !strings.HasPrefix(op.Text, allOf) {
+			if op.Kind != history.Acquire || op.Status != history.OK || len(op.Names()) == 0 {
 				continue
 			}
 			r.Examined(1)
@@ -37,9 +35,6 @@ func Several() checkers.Checker {
 		}
 	})
 }
-
-// allOf is how the evidence begins what it says of locks that are held as one.
-const allOf = "all of "
 
 // grant names several locks that were granted as one.
 type grant struct {

@@ -54,7 +54,7 @@ func (p *division) owned(dir string, parts []string) {
 	healed, end := calm(p.Evidence)
 	changed := healed
 	for i := range p.Facts {
-		if f := &p.Facts[i]; (f.Kind == history.NodeCreated || f.Kind == history.NodeDeleted) && strings.HasPrefix(f.Note, dir+"/members/") {
+		if f := &p.Facts[i]; (f.Kind == history.NodeCreated || f.Kind == history.NodeDeleted) && strings.HasPrefix(string(f.Path), dir+"/members/") {
 			p.Threat(MembersChanged, 1)
 			changed = max(changed, f.At)
 		}

@@ -3,7 +3,6 @@ package witness
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
@@ -23,7 +22,7 @@ type states map[int][]*history.Op
 func statesOf(e *checkers.Evidence) states {
 	all := states{}
 	for i := range e.Ops {
-		if op := &e.Ops[i]; op.Kind == history.Event && strings.HasPrefix(op.Name, "session ") {
+		if op := &e.Ops[i]; op.Kind == history.Event && op.Source == history.FromSession {
 			all[op.Client] = append(all[op.Client], op)
 		}
 	}
@@ -80,33 +79,18 @@ func (s states) cutOff(client int, from clock.Instant) *history.Op {
 	return s[client][i]
 }
 
-// spans are times at which something went on, each with what.
-type spans []span
+// spans are the intervals of some faults.
+type spans []history.FaultSpan
 
-type span struct {
-	what     string
-	from, to clock.Instant
-}
-
-// standstills are when programs stood still, or had a wrong clock: they notice nothing in time.
-func (w *replay) standstills() (all spans) {
-	for i := range w.evidence.Facts {
-		switch f := &w.evidence.Facts[i]; f.Kind {
-		case history.FaultOn:
-			if strings.Contains(f.Note, "clock") || strings.Contains(f.Note, "pause") || strings.Contains(f.Note, "slowcpu") {
-				all = append(all, span{f.Note, f.At, clock.Never})
-			}
-		case history.FaultOff:
-			if i := slices.IndexFunc(all, func(s span) bool { return s.what == f.Note && s.to == clock.Never }); i >= 0 {
-				all[i].to = f.At
-			}
-		}
-	}
-	return all
+// standstills are the faults that pause or slow a program, or change its clock, so that it notices nothing in time.
+func (w *replay) standstills() spans {
+	return slices.DeleteFunc(w.evidence.FaultSpans(), func(s history.FaultSpan) bool {
+		return !s.On.Fault.AffectsClock() && !s.On.Fault.Is("pause", "slowcpu")
+	})
 }
 
 func (s spans) touch(from, to clock.Instant) bool {
-	return slices.ContainsFunc(s, func(x span) bool { return x.from <= to && from <= x.to })
+	return slices.ContainsFunc(s, func(x history.FaultSpan) bool { return x.On.At <= to && from <= x.End() })
 }
 
 // lastInstant is the last of which the evidence tells.

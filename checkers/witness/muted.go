@@ -2,8 +2,6 @@ package witness
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
@@ -30,9 +28,9 @@ func mutedIn(ops []history.Op) *muted {
 		if at := (watchAt{op.Client, op.Path}); leaves[op.Name] && !slices.ContainsFunc(m.left[at], func(o *history.Op) bool { return sameMode(o, op) }) {
 			m.left[at] = append(m.left[at], op)
 		}
-		m.guard(op.Path, op.Detail.ACL)
+		m.guard(op.Path, op.Detail.Grants())
 		for _, p := range op.Detail.Parts {
-			m.guard(p.Path, p.ACL)
+			m.guard(p.Path, p.Grants())
 		}
 	}
 	return m
@@ -42,11 +40,10 @@ func sameMode(a, b *history.Op) bool {
 	return (a.Name == "addwatch") == (b.Name == "addwatch") && a.Detail.Mode == b.Detail.Mode
 }
 
-// guard notes a node whose ACL, as history.Detail has it, does not let everybody read.
-func (m *muted) guard(path wire.Path, acl string) {
-	if acl != "" && !slices.ContainsFunc(strings.Split(acl, ", "), func(entry string) bool {
-		perms, err := strconv.Atoi(strings.TrimSuffix(entry, " world:anyone"))
-		return err == nil && perms&int(wire.PermRead) != 0
+// guard records a node whose ACL does not let everybody read.
+func (m *muted) guard(path wire.Path, acl []history.Grant) {
+	if len(acl) > 0 && !slices.ContainsFunc(acl, func(g history.Grant) bool {
+		return g.Scheme == "world" && g.ID == "anyone" && g.Perms&int(wire.PermRead) != 0
 	}) {
 		m.hidden = append(m.hidden, path)
 	}

@@ -3,7 +3,6 @@ package witness
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -53,9 +52,9 @@ func (w *replay) transactions() (order []*txn) {
 			}
 		case t == nil:
 		case f.Kind == history.NodeCreated:
-			t.made = append(t.made, wire.Path(f.Note))
+			t.made = append(t.made, f.Path)
 		case f.Kind == history.NodeDeleted:
-			t.gone = append(t.gone, wire.Path(f.Note))
+			t.gone = append(t.gone, f.Path)
 		}
 	}
 	slices.SortFunc(order, func(a, b *txn) int { return cmp.Compare(a.fact.Zxid, b.fact.Zxid) })
@@ -137,13 +136,12 @@ func (w *replay) resolve(order []*txn) {
 
 // adopt makes a step of a transaction that no answer tells of.
 func (w *replay) adopt(t *txn, l *loose) {
-	name, path, _ := strings.Cut(t.fact.Note, " ")
-	s := step{session: t.fact.Session, xid: t.fact.Xid, verb: verbOf(name), path: wire.Path(path)}
+	s := step{session: t.fact.Session, xid: t.fact.Xid, verb: verbOf(t.fact.Op.String()), path: t.fact.Path}
 	switch {
 	case l != nil && t.fact.Xid != 0:
 		l.txn = t
 		s = l.step
-	case t.fact.Code != wire.OK || name == wire.OpError.String():
+	case t.fact.Code != wire.OK || t.fact.Op == wire.OpError:
 		return // it was refused, whoever asked
 	case s.verb != openSession && s.verb != endSession && s.verb != removeIdle:
 		s.verb = unknownWrite

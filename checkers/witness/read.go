@@ -56,14 +56,15 @@ func (w *replay) compare(s *step, n *node, x sight) {
 
 // list judges a list of children.
 func (w *replay) list(s *step, n *node) {
-	if n.unclear == 0 && n.lists(s.op.Text) {
+	names := s.op.Names()
+	if n.unclear == 0 && slices.EqualFunc(n.children, names, func(child *node, name string) bool { return child.name() == name }) {
 		return
 	}
-	if strings.Contains(s.op.Text, "  ") || n.hasSpaces() {
-		return // nobody can tell where a name ends
+	if exact := s.op.Detail != nil && s.op.Detail.Names != nil; !exact && (strings.Join(names, " ") != s.op.Text || n.hasSpaces()) {
+		return // the list was recorded as text, in which a space may be part of a name
 	}
 	listed := map[string]bool{}
-	for _, name := range strings.Fields(s.op.Text) {
+	for _, name := range names {
 		listed[name] = true
 		w.compare(s, w.at(n.below(name)), present)
 	}
@@ -72,21 +73,6 @@ func (w *replay) list(s *step, n *node) {
 			w.compare(s, child, absent)
 		}
 	}
-}
-
-// lists reports whether a text is the names of the children.
-func (n *node) lists(text string) bool {
-	for i, child := range n.children {
-		rest, ok := strings.CutPrefix(text, child.name())
-		if ok && i < len(n.children)-1 {
-			rest, ok = strings.CutPrefix(rest, " ")
-		}
-		if !ok {
-			return false
-		}
-		text = rest
-	}
-	return text == ""
 }
 
 func (n *node) hasSpaces() bool {

@@ -3,7 +3,6 @@ package witness
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -90,7 +89,7 @@ func (w *replay) expired() map[wire.SessionID]*history.Fact {
 		case history.Established:
 			leaders[f.Epoch] = f
 		case history.FaultOn:
-			clocks = clocks && !strings.Contains(f.Note, "clock")
+			clocks = clocks && !f.Fault.AffectsClock()
 		case history.SessionExpired:
 			w.Threat(ranOut, 1)
 			if clocks {

@@ -2,7 +2,6 @@ package witness
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -140,8 +139,7 @@ func (s *step) answeredAt() uint64 {
 // name is what was asked for.
 func (s *step) name() string {
 	if s.op == nil {
-		name, _, _ := strings.Cut(s.txn.fact.Note, " ")
-		return name
+		return s.txn.fact.Op.String()
 	}
 	return s.op.Name
 }

@@ -122,19 +122,19 @@ func (c *Client) Children(ctx context.Context, path client.Path) ([]string, clie
 
 func listed(names []string, s client.Stat) func(*history.Op) {
 	return func(op *history.Op) {
-		op.Text = list(names)
 		saw(op, s)
+		op.Text, op.Detail.Names = list(names)
 	}
 }
 
-// list is names or paths, which come in no order.
-func list[S ~string](names []S) string {
-	words := make([]string, len(names))
+// list sorts names or paths, which come in no order, and returns them as text and as values.
+func list[S ~string](names []S) (text string, words []string) {
+	words = make([]string, len(names))
 	for i, n := range names {
 		words[i] = string(n)
 	}
 	slices.Sort(words)
-	return strings.Join(words, " ")
+	return strings.Join(words, " "), words
 }
 
 // ChildrenW implements client.Client.
@@ -151,14 +151,14 @@ func (c *Client) ACL(ctx context.Context, path client.Path) ([]client.ACL, clien
 	acl, stat, err := c.inner.ACL(ctx, path)
 	x.end(err, func(op *history.Op) {
 		saw(op, stat)
-		op.Detail.ACL = permitted(acl)
+		op.Detail.ACL, op.Detail.Entries = permitted(acl), grants(acl)
 	})
 	return acl, stat, err
 }
 
 // SetACL implements client.Client.
 func (c *Client) SetACL(ctx context.Context, path client.Path, acl []client.ACL, old int32) (client.Stat, error) {
-	ctx, x := c.begin(ctx, history.Op{Name: "setacl", Path: path, Version: int64(old), Detail: &history.Detail{Needs: old, ACL: permitted(acl)}})
+	ctx, x := c.begin(ctx, history.Op{Name: "setacl", Path: path, Version: int64(old), Detail: &history.Detail{Needs: old, ACL: permitted(acl), Entries: grants(acl)}})
 	stat, err := c.inner.SetACL(ctx, path, acl, old)
 	x.end(err, changed(stat))
 	return stat, err
@@ -171,6 +171,13 @@ func permitted(acl []client.ACL) string {
 		words[i] = fmt.Sprintf("%d %s:%s", a.Perms, a.Scheme, a.ID)
 	}
 	return strings.Join(words, ", ")
+}
+
+func grants(acl []client.ACL) (all []history.Grant) {
+	for _, a := range acl {
+		all = append(all, history.Grant{Perms: int(a.Perms), Scheme: a.Scheme, ID: a.ID})
+	}
+	return all
 }
 
 // Sync implements client.Client.
@@ -193,7 +200,7 @@ func (c *Client) AddWatch(ctx context.Context, path client.Path, mode client.Wat
 func (c *Client) Ephemerals(ctx context.Context, prefix client.Path) ([]client.Path, error) {
 	ctx, x := c.begin(ctx, history.Op{Name: "ephemerals", Path: prefix})
 	paths, err := c.inner.Ephemerals(ctx, prefix)
-	x.end(err, func(op *history.Op) { op.Text = list(paths) })
+	x.end(err, func(op *history.Op) { op.Text, _ = list(paths) })
 	return paths, err
 }
 

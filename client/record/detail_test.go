@@ -82,9 +82,9 @@ func TestDetails(t *testing.T) {
 	require.Equal(t, []string{
 		`event session connected  0x0 ok {"timeout_millis":1000}`,
 		`call create /q/n-0000000007 0x0 ok {"asked":"/q/n-","mode":"ephemeral sequential","stat":{"czxid":9,"owner":7}}`,
-		`call create /t 0x0 ok {"mode":"persistent ttl","ttl_millis":2000,"acl":"1 ip:10.0.0.1","stat":{"czxid":9,"owner":7}}`,
+		`call create /t 0x0 ok {"mode":"persistent ttl","ttl_millis":2000,"acl":"1 ip:10.0.0.1","stat":{"czxid":9,"owner":7},"entries":[{"perms":1,"scheme":"ip","id":"10.0.0.1"}]}`,
 		`call set /q 0x0 ok {"needs":3,"stat":{"mzxid":11,"version":4}}`,
-		`call acl /q 0x0 ok {"acl":"31 world:anyone","stat":{"aversion":2}}`,
+		`call acl /q 0x0 ok {"acl":"31 world:anyone","stat":{"aversion":2},"entries":[{"perms":31,"scheme":"world","id":"anyone"}]}`,
 		`call multi  0x0 ok {"parts":[{"name":"create","path":"/m-0000000001","text":"x","asked":"/m-","mode":"persistent sequential"},{"name":"set","path":"/s","text":"y","needs":-1,"stat":{"version":1}}]}`,
 		`call multi  0x0 fail {"parts":[{"name":"check","path":"/s","code":-103,"needs":8},{"name":"delete","path":"/d","needs":1}]}`,
 		`call addwatch /w 0x0 ok {"mode":"recursive"}`,

@@ -12,7 +12,7 @@ import (
 
 // created is the detail of a create.
 func created(o client.Op) history.Detail {
-	return history.Detail{Mode: history.Mode(o.Mode.String()), TTLMillis: o.TTL.Milliseconds(), ACL: permitted(o.ACL)}
+	return history.Detail{Mode: history.Mode(o.Mode.String()), TTLMillis: o.TTL.Milliseconds(), ACL: permitted(o.ACL), Entries: grants(o.ACL)}
 }
 
 // named returns the path of a node that was made, and the one that was asked for if that is another.
@@ -89,6 +89,6 @@ func answer(p *history.Part, r client.Result) {
 	case "get":
 		p.Text = string(r.Data)
 	case "children":
-		p.Text = list(r.Children)
+		p.Text, p.Names = list(r.Children)
 	}
 }

@@ -153,7 +153,7 @@ func (c *Client) follow() {
 		changed := s.Changed()
 		if state := s.State(); state != last {
 			last = state
-			c.event(history.Op{Name: "session " + state.String(), Session: s.ID(), Detail: &history.Detail{TimeoutMillis: s.Timeout().Milliseconds()}})
+			c.event(history.Op{Name: "session " + state.String(), Source: history.FromSession, Session: s.ID(), Detail: &history.Detail{TimeoutMillis: s.Timeout().Milliseconds()}})
 		}
 		if now := c.inner.Session(); now != s {
 			s, last = now, client.State(255)

@@ -38,7 +38,7 @@ func (w *watch) Wait(ctx context.Context) (client.Event, error) {
 		if ev.Type == client.SessionChanged {
 			name = "watch session " + ev.State.String()
 		}
-		w.c.event(history.Op{Name: name, Path: ev.Path, Session: w.c.inner.Session().ID(), Zxid: ev.Zxid, Detail: w.left})
+		w.c.event(history.Op{Name: name, Source: history.FromWatch, Path: ev.Path, Session: w.c.inner.Session().ID(), Zxid: ev.Zxid, Detail: w.left})
 	}
 	return ev, err
 }

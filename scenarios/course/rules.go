@@ -2,7 +2,6 @@ package course
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -199,7 +198,7 @@ func once() checkers.Checker {
 		for i, list := range lists {
 			f.Examined(1)
 			f.threat(len(slices.DeleteFunc(slices.Clone(asked), func(op *history.Op) bool { return op.Status != history.Unknown })))
-			there := strings.Fields(list.Text)
+			there := list.Names()
 			if len(there) == 0 && i == len(lists)-1 { // before that, somebody may look whether it has to be done
 				f.find("never done", []uint64{list.Call}, "%s finds nothing, and one was wanted", who(list))
 			}
@@ -222,7 +221,7 @@ func noGap() checkers.Checker {
 		made := done(e, "create")
 		for _, list := range done(e, "children") {
 			f.Examined(1)
-			there := strings.Fields(list.Text)
+			there := list.Names()
 			for _, lost := range calls(e, "create") {
 				if lost.Status == history.OK {
 					continue

@@ -2,7 +2,6 @@ package coverage
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -81,8 +80,8 @@ func (o *observer) see(s *server, f *history.Fact) bool {
 	case history.Stopped, history.Halted:
 		s.role, s.serves = down, false
 	case history.Role:
-		name, _, _ := strings.Cut(f.Note, ":") // and why
-		s.role, s.serves = roles[name], false
+		f.Upgrade()
+		s.role, s.serves = roles[string(f.Role)], false
 	case history.Established, history.Synced:
 		s.serves = true
 	case history.Promised:

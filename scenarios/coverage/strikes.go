@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // Phase is the state of the ensemble in a word or two: few enough for a person to see which of them no fault has met.
@@ -37,6 +36,7 @@ func Strikes(log *history.Log) (all []Strike) {
 	if !slices.ContainsFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.Role }) {
 		return nil
 	}
+	log.Upgrade()
 	var o observer
 	seen := 0
 	for i := range log.Facts {
@@ -46,9 +46,7 @@ func Strikes(log *history.Log) (all []Strike) {
 		for first := onset(log.Facts, i); seen < first; seen++ {
 			o.follow(&log.Facts[seen])
 		}
-		if c, err := fault.Parse(log.Facts[i].Note); err == nil {
-			all = append(all, Strike{string(c.Kind), o.phase()})
-		}
+		all = append(all, Strike{log.Facts[i].Fault.Kind, o.phase()})
 	}
 	return all
 }

@@ -43,19 +43,16 @@ type faults []imposed
 
 type imposed struct {
 	clause   fault.Clause
-	note     string
 	from, to clock.Instant
 }
 
 func (all *faults) see(f *history.Fact) {
-	switch f.Kind {
+	switch f.Upgrade(); f.Kind {
 	case history.FaultOn:
-		if c, err := fault.Parse(f.Note); err == nil {
-			*all = append(*all, imposed{c, f.Note, f.At, clock.Never})
-		}
+		*all = append(*all, imposed{fault.Recorded(f.Fault), f.At, clock.Never})
 	case history.FaultOff:
 		for i := range *all {
-			if x := &(*all)[i]; x.note == f.Note && x.to == clock.Never {
+			if x := &(*all)[i]; x.to == clock.Never && x.clause == fault.Recorded(f.Fault) {
 				x.to = f.At
 			}
 		}

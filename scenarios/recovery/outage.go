@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -69,7 +68,7 @@ func (o *observer) see(f *history.Fact) {
 	case history.SessionExpired:
 		o.expires(f)
 	case history.Role:
-		if !strings.HasPrefix(f.Note, "leading") {
+		if f.Role != history.Leading {
 			o.goes(f.At)
 		}
 	}

@@ -62,11 +62,11 @@ func DrawPublish(key rng.Key, client, count int, over time.Duration) []workloads
 	return ops
 }
 
-// readConfig reads. In the evidence, Text is what was read of each entry.
+// readConfig reads. In the evidence, Names is what was read of each entry.
 func readConfig(o *opened[Config], op workloads.Op) error {
 	return o.using(history.Op{Name: "read", Path: op.Path}, op.Within, func(ctx context.Context, c Config, done *history.Op) error {
 		entries, err := c.Read(ctx)
-		done.Text = inOrder(entries)
+		sawList(done, inOrder(entries))
 		return err
 	})
 }
@@ -82,11 +82,17 @@ func publish(o *opened[Config], op workloads.Op) error {
 	return o.using(on, op.Within, func(ctx context.Context, c Config, _ *history.Op) error { return c.Publish(ctx, entries) })
 }
 
-// inOrder returns the values of entries, in the order of their names.
-func inOrder(entries map[string][]byte) string {
-	var values []string
+// sawList records the list that an operation read.
+func sawList(op *history.Op, list []string) {
+	op.Text, op.Detail = strings.Join(list, " "), &history.Detail{Names: list}
+}
+
+// inOrder returns the non-empty values of entries, in the order of their names.
+func inOrder(entries map[string][]byte) (values []string) {
 	for _, name := range slices.Sorted(maps.Keys(entries)) {
-		values = append(values, string(entries[name]))
+		if value := entries[name]; len(value) > 0 {
+			values = append(values, string(value))
+		}
 	}
-	return strings.Join(values, " ")
+	return values
 }

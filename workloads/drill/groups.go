@@ -134,7 +134,8 @@ func (m *member) watch(ctx context.Context, c client.Client) {
 		}
 		last = seen
 		m.Began(history.Op{Kind: history.Recipe, Name: "see", Path: m.dir, Process: line})(history.OK, func(op *history.Op) {
-			op.Text, op.Zxid = strings.Join(seen.Who, " "), seen.At
+			op.Zxid = seen.At
+			sawList(op, slices.Clone(seen.Who))
 		})
 	}
 }

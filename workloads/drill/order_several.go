@@ -78,19 +78,19 @@ func (t *transfers) ask(ctx context.Context, dirs, rest []client.Path) (held *Se
 	return held, t.did(history.Op{Kind: history.Acquire, Name: string(rest[0])}, 0, func(_ context.Context, done *history.Op) error {
 		if held, err = t.ask(ctx, dirs, rest[1:]); err == nil {
 			t.tell(done, &Held{Token: held.Token(rest[0])})
-			done.Text = together(dirs)
+			together(done, dirs)
 		}
 		return err
 	})
 }
 
-// together is what the evidence says of locks that are held as one (checkers/recipes).
-func together(dirs []client.Path) string {
+// together records in an acquire which locks are held as one.
+func together(op *history.Op, dirs []client.Path) {
 	names := make([]string, len(dirs))
 	for i, dir := range dirs {
 		names[i] = string(dir)
 	}
-	return "all of " + strings.Join(names, " ")
+	op.Text, op.Detail = "all of "+strings.Join(names, " "), &history.Detail{Names: names}
 }
 
 // work adds one to each counter, unless a lock may be lost.
