@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/prep"
+	"github.com/zoobreak/zoobreak/node/sasl"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -37,9 +38,10 @@ type client struct {
 	session wire.SessionID
 	timeout int32 // milliseconds
 	who     []acl.Identity
-	began   bool // here, as a session that this server alone knows
-	old     bool // it expects no read-only byte
-	open    bool // the handshake is done
+	sasl    *sasl.Exchange // nil before the first SASL request
+	began   bool           // here, as a session that this server alone knows
+	old     bool           // it expects no read-only byte
+	open    bool           // the handshake is done
 	queue   []pending
 	room    []pending // memory for it
 	waiting int       // bytes of requests in queue
@@ -126,6 +128,8 @@ func (n *Node) hearRequest(c *client, frame []byte) {
 	switch {
 	case req.Op == wire.OpAuth:
 		n.authenticate(c, q)
+	case req.Op == wire.OpSASL:
+		n.stepSASL(c, q)
 	case n.readOnly.open() && needsLeader(req.Op):
 		q.done, q.reply = true, wire.Reply{Xid: req.Xid, Zxid: n.shown(), Err: wire.NotReadOnly}
 		n.enqueue(c, q)
@@ -347,7 +351,7 @@ func (n *Node) replyTo(req *wire.Request, txn *tree.Txn, stats []wire.Stat) wire
 	case wire.OpError:
 		r.Err = txn.Code
 	case wire.OpMulti:
-		r.Results = resultsOf(req.Ops, txn.Ops, stats)
+		r.Results = resultsOf(n.cfg.Version, req.Ops, txn.Ops, stats)
 	default:
 		if txn.Op == wire.OpReconfig {
 			r.Data = txn.Data
@@ -360,10 +364,10 @@ func (n *Node) replyTo(req *wire.Request, txn *tree.Txn, stats []wire.Stat) wire
 }
 
 // resultsOf makes the results of a multi, which are all errors if it failed.
-func resultsOf(asked []wire.Op, done []tree.Txn, stats []wire.Stat) []wire.Result {
+func resultsOf(v wire.Version, asked []wire.Op, done []tree.Txn, stats []wire.Stat) []wire.Result {
 	results := make([]wire.Result, len(done))
 	for i := range done {
-		results[i] = wire.Result{Type: asked[i].Effective(), Path: done[i].Path, Stat: stats[i]}
+		results[i] = wire.Result{Type: v.ResultType(&asked[i]), Path: done[i].Path, Stat: stats[i]}
 		if done[i].Op == wire.OpError {
 			results[i] = wire.Result{Type: wire.OpError, Err: done[i].Code}
 		}

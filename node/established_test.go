@@ -37,7 +37,7 @@ func TestTheFirstMembersDoNotWinOverAChangeInTheHistory(t *testing.T) {
 // Nobody counts for a leader's own disk but the leader, and nobody counts whom no
 // configuration can name.
 func TestALeaderIsNoLearnerOfItself(t *testing.T) {
-	for _, id := range []ID{3, 0, -1, 255, 1 << 20} {
+	for _, id := range []ID{3, 0, -1, 1<<30 + 1} {
 		c := newCluster(t)
 		c.reconfigurable()
 		c.tell("elect")

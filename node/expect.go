@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/node/bugs"
-	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -112,7 +111,7 @@ func (n *Node) expectInfo(id ID, p packet) string {
 	if accepted := p.zxid.Epoch(); accepted < 0 || accepted > max(plentyOfEpochs, n.acceptedEpoch+fewEpochs) {
 		return expected(false, "server %d has accepted epoch %d, and this one %d", id, accepted, n.acceptedEpoch)
 	}
-	return expected(id != n.cfg.ID && 1 <= id && id <= quorum.LastID, "server %d cannot be a learner of server %d", id, n.cfg.ID)
+	return expected(id != n.cfg.ID && id.Valid(), "server %d cannot be a learner of server %d", id, n.cfg.ID)
 }
 
 // expectFromLearner holds a learner's packet against the state of the conversation.

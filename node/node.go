@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/quorum"
+	"github.com/zoobreak/zoobreak/node/sasl"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/watch"
 	"github.com/zoobreak/zoobreak/wire"
@@ -42,6 +43,16 @@ type Config struct {
 	// counted up from, which shows what clients make of counts that run out. 0 as a rule; the
 	// first is at most 2147483646.
 	FirstSequence, FirstVersion int32
+
+	Version wire.Version // which ZooKeeper release to behave like
+	// AuthorityFirst makes a reconfig without authority fail with NoAuth before its arguments are
+	// checked. Real servers set it, because they refuse some arguments that ZooKeeper accepts.
+	// Simulated ones check it last, as ZooKeeper does; the digests of saved plans depend on that.
+	AuthorityFirst bool
+
+	SASL          bool        // ACLs may use the scheme sasl
+	SASLUsers     *sasl.Users // nil: no client can authenticate with SASL
+	SASLSuperUser string      // the SASL user whom ACLs do not restrict; empty: nobody
 
 	Standalone      bool          // Ensemble is this server alone, and there is no ensemble to join
 	ExtendedTypes   bool          // TTL nodes may be made
@@ -144,7 +155,7 @@ type Node struct {
 
 // New returns a server that starts from what it kept.
 func New(cfg Config, img Image) *Node {
-	invariant.That(0 < cfg.ID && cfg.ID <= quorum.LastID, "server ids are 1 to %d, not %d", quorum.LastID, cfg.ID)
+	invariant.That(cfg.ID.Valid(), "server ids are 1 to %d, not %d", quorum.LastID, cfg.ID)
 	n := &Node{
 		cfg: cfg, acceptedEpoch: img.AcceptedEpoch, currentEpoch: img.CurrentEpoch,
 		log: img.Log, base: img.Tree.Last(), tree: img.Tree, committed: img.Tree.Last(), processed: img.Tree.Last(),
@@ -155,6 +166,7 @@ func New(cfg Config, img Image) *Node {
 		n.committed = n.lastLogged() // Z23: (1) the state has the whole log; (2) others have committed something else
 	}
 	n.tree.Bugs, n.watches.Bugs = cfg.Bugs, cfg.Bugs
+	n.watches.Version = cfg.Version
 	n.snapshots.from(n.base, &n.cfg)
 	n.snapshots.count(img.Log...)
 	n.logBytes = n.snapshots.bytes

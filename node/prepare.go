@@ -15,13 +15,13 @@ type source struct {
 }
 
 func (c *Config) policy() acl.Policy {
-	return acl.Policy{Skip: c.SkipACL, SuperDigest: c.SuperDigest, X509: c.X509, SuperSubject: c.SuperSubject}
+	return acl.Policy{Skip: c.SkipACL, SuperDigest: c.SuperDigest, X509: c.X509, SuperSubject: c.SuperSubject, SASL: c.SASL, SASLSuperUser: c.SASLSuperUser}
 }
 
 func (c *Config) prep() prep.Config {
 	return prep.Config{
 		ACL: c.policy(), ExtendedTypes: c.ExtendedTypes, EnforceQuota: c.EnforceQuota, Standalone: c.Standalone, Reconfig: c.ReconfigEnabled,
-		NeverUsedMillis: c.neverUsedMillis(), Bugs: c.Bugs, FirstSequence: c.FirstSequence, FirstVersion: c.FirstVersion,
+		NeverUsedMillis: c.neverUsedMillis(), Bugs: c.Bugs, FirstSequence: c.FirstSequence, FirstVersion: c.FirstVersion, AuthorityFirst: c.AuthorityFirst,
 	}
 }
 

@@ -95,8 +95,6 @@ func (x *reading) do(req *wire.Request) {
 		x.reply.Xid = wire.XidPing
 	case wire.OpCloseSession:
 		x.local.forget(x.client.session) // of others the leader decides
-	case wire.OpSASL:
-		x.reply.Zxid = 0 // nobody is asked to authenticate in this way: there is no next token
 	case wire.OpExists:
 		x.exists(req)
 	case wire.OpGetData, wire.OpGetChildren, wire.OpGetChildren2, wire.OpGetAllChildrenNumber:
@@ -120,16 +118,21 @@ func (x *reading) do(req *wire.Request) {
 	}
 }
 
-// exists needs no permission: 3.8 asks for none.
+// exists needs READ in 3.9 (ZOOKEEPER-2590), and no permission in 3.8.0.
 func (x *reading) exists(req *wire.Request) {
 	if strings.IndexByte(string(req.Path), 0) >= 0 {
 		x.reply.Err = wire.BadArguments
 		return
 	}
+	node := x.tree.Node(req.Path)
+	if node != nil && x.cfg.Version.Is39() && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+		x.reply.Err = wire.NoAuth
+		return
+	}
 	if req.Watch {
 		x.watches.Data(req.Path, x.watcher()) // also on a missing node
 	}
-	if node := x.tree.Node(req.Path); node != nil {
+	if node != nil {
 		x.reply.Stat = node.Stat()
 	} else {
 		x.reply.Err = wire.NoNode

@@ -28,6 +28,9 @@ func (s *sessionIDs) next(now clock.Wall) wire.SessionID {
 		// From April 2022 on the top bit of the 40 is set, and such a shift copies it over the server.
 		fresh = wire.SessionID(int64(s.server)<<56 | now.Millis()<<24>>8 | int64(s.life))
 	}
+	if tree.OwnerOf(int64(fresh)) != fresh {
+		fresh |= 1 << 40 // as the owner of a node it would read as a TTL or a container
+	}
 	if s.last == 0 {
 		s.last = fresh
 	} else {

@@ -7,9 +7,8 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// fireWatches tells those who watch what a transaction did. Whoever may not read a node is
-// not told of it (ZOOKEEPER-4799), and its watch is used up all the same. The header has no
-// zxid: from 3.9 on it does, and clients took it for more than it is.
+// fireWatches notifies the watchers of what the last applied transaction changed. A client that may
+// not read a node gets no event for it (ZOOKEEPER-4799), but its watch is used up.
 func (n *Node) fireWatches(changes []tree.Change) {
 	if n.readOnly.open() {
 		return // who reads here has been shown what comes only now
@@ -20,7 +19,7 @@ func (n *Node) fireWatches(changes []tree.Change) {
 			// The event names the path: that a node exists is what READ on it hides (Z62).
 			everybody := n.cfg.Bugs.Has(bugs.EventsForEverybody)
 			if cl != nil && (everybody || n.policy.Allowed(ev.ACL, wire.PermRead, cl.who)) {
-				n.tellClient(cl, wire.Notification{Zxid: -1, Type: ev.Type, Path: ev.Path})
+				n.tellClient(cl, wire.Notification{Zxid: n.cfg.Version.EventZxid(n.tree.Last()), Type: ev.Type, Path: ev.Path})
 			}
 		}
 	}
@@ -122,7 +121,7 @@ func (x *reading) addWatch(req *wire.Request) {
 // lookUpWatches says whether there is a watch of the type, and removes it if asked to.
 func (x *reading) lookUpWatches(req *wire.Request) {
 	switch {
-	case req.WatcherType < wire.WatcherChildren || req.WatcherType > wire.WatcherAny:
+	case !x.cfg.Version.KnowsWatcherType(req.WatcherType):
 		x.reply.Err = wire.MarshallingError
 	case !x.watches.Watches(req.Path, x.watcher(), req.WatcherType):
 		x.reply.Err = wire.NoWatcher

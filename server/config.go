@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/net/tcp"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/quorum"
+	"github.com/zoobreak/zoobreak/node/sasl"
 	"github.com/zoobreak/zoobreak/server/faults"
 	"github.com/zoobreak/zoobreak/server/status"
 	"github.com/zoobreak/zoobreak/wire"
@@ -41,7 +42,7 @@ type Config struct {
 	MinSession time.Duration // 0: 2 ticks
 	MaxSession time.Duration // 0: 20 ticks
 	SnapEvery  int           // transactions between snapshots, at most
-	SnapKiB    int           // bytes of them; 0: 4 GiB
+	SnapKiB    int           // bytes of them; 0: 4 GiB; negative: no limit
 
 	KeepSnapshots int // with the logs behind the oldest of them
 	PreallocKiB   int // room is made for so much of the log at a time; 0: 1024. ZooKeeper's default is 65536
@@ -55,9 +56,16 @@ type Config struct {
 	LocalSessions   bool          // sessions begin as ones that this server alone knows
 	UpgradeSessions bool          // and become global for their first ephemeral node
 	NeverUsed       time.Duration // after which a container goes that never had a child; 0: never
-	SuperDigest     string        // "super:hash" of who is above all ACLs; empty: nobody
+	SuperDigest     string        // "user:hash" of the user whom ACLs do not restrict; empty: nobody
 	SuperSubject    string        // of the certificate of who is, too, as ACLs of x509 name it
 	ContainerCheck  time.Duration // between looks for containers and TTL nodes that are due
+
+	Version wire.Version // which ZooKeeper release to behave like
+
+	// SASL with DIGEST-MD5. zoocfg.ReadJAAS reads the users from a JAAS file.
+	SASLUsers     map[string]string // passwords by user name; nil: no client can authenticate
+	SASLScheme    bool              // ACLs may use the scheme sasl even without SASLUsers
+	SASLSuperUser string            // the SASL user whom ACLs do not restrict; empty: nobody
 
 	// Limits. Negative is none.
 	PerAddress  int // connections of clients from one address
@@ -79,7 +87,10 @@ type Config struct {
 const sessionless = 10 * time.Second
 
 // complete puts the defaults in, or says what cannot be.
-func (c Config) complete() (Config, error) {
+func (c Config) complete() (_ Config, err error) {
+	if c.Version, err = wire.ParseVersion(string(c.Version)); err != nil {
+		return c, fmt.Errorf("server: %w", err)
+	}
 	c.Tick = cmp.Or(c.Tick, 2*time.Second)
 	c.InitLimit, c.SyncLimit = cmp.Or(c.InitLimit, 10), cmp.Or(c.SyncLimit, 5)
 	c.MinSession, c.MaxSession = cmp.Or(c.MinSession, 2*c.Tick), cmp.Or(c.MaxSession, 20*c.Tick)
@@ -108,7 +119,7 @@ func (c Config) place() (Config, error) {
 		return c, errors.New("server: there is no address for clients")
 	case c.SecureClient != "" && c.ClientTLS == nil:
 		return c, errors.New("server: clients are to use TLS, and there is no certificate")
-	case c.ID < 1 || c.ID > quorum.LastID:
+	case !c.ID.Valid():
 		return c, fmt.Errorf("server: the id is %d; ids are 1 to %d", c.ID, quorum.LastID)
 	case c.MinSession > c.MaxSession:
 		return c, fmt.Errorf("server: the shortest session timeout, %v, is longer than the longest, %v", c.MinSession, c.MaxSession)
@@ -116,7 +127,7 @@ func (c Config) place() (Config, error) {
 		return c, nil
 	}
 	if !c.Ensemble.Has(c.ID) && !c.ReconfigEnabled {
-		return c, fmt.Errorf("server: this is server %d, and the ensemble has no server.%d", c.ID, c.ID)
+		return c, fmt.Errorf("server: this is server %v, and the ensemble has no server.%v", c.ID, c.ID)
 	}
 	return c, nil
 }
@@ -137,10 +148,11 @@ func (c *Config) ensemble() *quorum.Config {
 func (c *Config) nodeConfig() node.Config {
 	return node.Config{
 		ID: c.ID, Ensemble: c.ensemble(), Tick: c.Tick, InitLimit: c.InitLimit, SyncLimit: c.SyncLimit,
-		MinSession: c.MinSession, MaxSession: c.MaxSession, SnapEvery: c.SnapEvery, SnapBytes: c.SnapKiB << 10, MaxFrame: c.MaxFrame,
+		MinSession: c.MinSession, MaxSession: c.MaxSession, SnapEvery: c.SnapEvery, SnapBytes: max(c.SnapKiB, 0) << 10, MaxFrame: c.MaxFrame,
 		Standalone: c.alone(), NeverAlone: c.NeverAlone, ExtendedTypes: c.ExtendedTypes, EnforceQuota: c.EnforceQuota, SkipACL: c.SkipACL,
 		X509: c.SecureClient != "", SuperSubject: c.SuperSubject,
 		SuperDigest: c.SuperDigest, ReconfigEnabled: c.ReconfigEnabled, ContainerCheck: c.ContainerCheck,
+		Version: c.Version, AuthorityFirst: true, SASL: c.SASLScheme || c.SASLUsers != nil, SASLUsers: sasl.NewUsers(c.SASLUsers), SASLSuperUser: c.SASLSuperUser,
 		Life:     uint16(rand.Uint32()),
 		ReadOnly: c.ReadOnly, LocalSessions: c.LocalSessions, UpgradeSessions: c.UpgradeSessions, NeverUsed: c.NeverUsed,
 	}

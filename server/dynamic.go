@@ -6,9 +6,11 @@ import (
 	stdnet "net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/properties"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node/host"
 	"github.com/zoobreak/zoobreak/node/quorum"
@@ -22,13 +24,13 @@ func (s *Server) configured(c *quorum.Config) {
 	if c.Version == 0 {
 		return // it says what the server was started with
 	}
-	s.cfg.Log.Info("configuration", "server", s.cfg.ID, "version", strconv.FormatUint(uint64(c.Version), 16), "members", c.Who())
+	s.cfg.Log.Info("configuration", "server", s.cfg.ID.Number(), "version", strconv.FormatUint(uint64(c.Version), 16), "members", c.Who())
 	m, ok := c.Member(s.cfg.ID)
 	if !ok {
-		s.cfg.Log.Warn("this server is no member of the ensemble: it follows without a vote", "server", s.cfg.ID)
+		s.cfg.Log.Warn("this server is no member of the ensemble: it follows without a vote", "server", s.cfg.ID.Number())
 	}
 	if s.cfg.File != "" {
-		if err := writeDynamic(s.cfg.File, c, ok && m.Client != ""); err != nil {
+		if err := writeDynamic(s.cfg.File, c, m.Client); err != nil {
 			s.cfg.Log.Warn("the file about the members could not be written; the data directory has them", "file", s.cfg.File, "error", err)
 		}
 	}
@@ -54,7 +56,7 @@ func (s *Server) rebind(p net.Port, bound *string, at string) {
 		return
 	}
 	if err := s.net.Rebind(p, at); err != nil {
-		s.cfg.Log.Error("cannot listen where the configuration says", "server", s.cfg.ID, "address", at, "error", err)
+		s.cfg.Log.Error("cannot listen where the configuration says", "server", s.cfg.ID.Number(), "address", at, "error", err)
 		return
 	}
 	s.net.Listen(p)
@@ -69,7 +71,7 @@ func portOf(addr string) string {
 // writeDynamic writes the members to a file of their own, whose name ends in the version,
 // and lets the zoo.cfg name it in place of what it says of members itself. The first time
 // the zoo.cfg as it was is kept.
-func writeDynamic(file string, c *quorum.Config, hasClient bool) error {
+func writeDynamic(file string, c *quorum.Config, client string) error {
 	file, err := filepath.Abs(file)
 	if err != nil {
 		return err
@@ -82,7 +84,11 @@ func writeDynamic(file string, c *quorum.Config, hasClient bool) error {
 	if err := replaceFile(dynamic, c.Lines()); err != nil {
 		return err
 	}
-	now := withDynamic(string(was), dynamic, hasClient)
+	parsed, err := properties.Parse(file, was)
+	if err != nil {
+		return err
+	}
+	now := withDynamic(parsed, dynamic, client)
 	if now == string(was) {
 		return nil
 	}
@@ -94,25 +100,25 @@ func writeDynamic(file string, c *quorum.Config, hasClient bool) error {
 	return replaceFile(file, now)
 }
 
-// withDynamic returns a zoo.cfg without members. Where clients connect goes as well, if the
-// members say so.
-func withDynamic(text, dynamic string, hasClient bool) string {
-	var b strings.Builder
-	for line := range strings.Lines(text) {
-		key, _, _ := strings.Cut(strings.TrimSpace(line), "=")
-		kind, _, _ := strings.Cut(strings.TrimSpace(key), ".")
-		switch kind {
-		case "server", "group", "weight", "dynamicConfigFile", "peerType":
-		case "clientPort", "clientPortAddress":
-			if !hasClient {
-				b.WriteString(line)
-			}
-		default:
-			b.WriteString(line)
+// withDynamic returns a zoo.cfg that names the dynamic file instead of the members. client is
+// the address after the ";" of this server's line, if any; it replaces clientPort. It replaces
+// clientPortAddress only if it names a host, or the next start would listen on every interface.
+func withDynamic(cfg properties.File, dynamic, client string) string {
+	host, _, _ := stdnet.SplitHostPort(client)
+	namesHost := host != "" && !stdnet.ParseIP(host).IsUnspecified()
+	lines := cfg.Lines
+	for _, e := range slices.Backward(cfg.Entries) {
+		switch kind, _, _ := strings.Cut(e.Key, "."); {
+		case slices.Contains([]string{"server", "group", "weight", "dynamicConfigFile", "peerType"}, kind),
+			kind == "clientPort" && client != "", kind == "clientPortAddress" && namesHost:
+			lines = slices.Delete(lines, e.First-1, e.Last)
 		}
 	}
-	text = strings.TrimRight(b.String(), "\n")
-	return text + "\ndynamicConfigFile=" + dynamic + "\n"
+	text := strings.TrimRight(strings.Join(lines, "\n"), "\n")
+	if strings.HasSuffix(text, `\`) {
+		text += "\n" // or the new line would continue the last one
+	}
+	return text + "\ndynamicConfigFile=" + properties.Escape(dynamic) + "\n"
 }
 
 // replaceFile writes a file whole, or not at all.

@@ -27,21 +27,21 @@ func (s *Server) note(f history.Fact) {
 	case history.Unexpected:
 		s.counts.Unexpected++
 		s.cfg.Log.Warn("another server said what it cannot say, and its connection was closed; is it of another version, or no server?",
-			"server", s.cfg.ID, "rule", f.Note)
+			"server", s.cfg.ID.Number(), "rule", f.Note)
 	case history.TurnedAway:
 		s.counts.TurnedAway++
 	case history.CutOff:
 		s.counts.CutOff++
 		s.cfg.Log.Warn("too many replies wait to be taken, and the client for whom most do lost its connection; does it read what it asks for?",
-			"server", s.cfg.ID, slog.Any("session", f.Session))
+			"server", s.cfg.ID.Number(), slog.Any("session", f.Session))
 	case history.SessionExpired:
 		s.counts.Expired++
-		s.cfg.Log.Debug("session expires", "server", s.cfg.ID, slog.Any("session", f.Session))
+		s.cfg.Log.Debug("session expires", "server", s.cfg.ID.Number(), slog.Any("session", f.Session))
 	}
 }
 
 func (s *Server) log(what string, args ...any) {
-	s.cfg.Log.Info(what, append([]any{"server", s.cfg.ID}, args...)...)
+	s.cfg.Log.Info(what, append([]any{"server", s.cfg.ID.Number()}, args...)...)
 }
 
 // refused logs who did not finish a handshake of TLS. Of clients there may be any number.
@@ -50,5 +50,5 @@ func (s *Server) refused(p net.Port, from net.Addr, why error) {
 	if p == gate.SecurePort {
 		level = slog.LevelDebug
 	}
-	s.cfg.Log.Log(context.Background(), level, "a connection is refused", "server", s.cfg.ID, "from", from, "why", why)
+	s.cfg.Log.Log(context.Background(), level, "a connection is refused", "server", s.cfg.ID.Number(), "from", from, "why", why)
 }

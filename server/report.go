@@ -12,9 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/server/status"
 )
 
-// compatible is the ZooKeeper whose protocol this server speaks; clients look at it.
-const compatible = "3.8.0-zoobreak"
-
 // built is when the sources that this program was built from were committed, if the build
 // knows.
 func built() time.Time {
@@ -28,7 +25,15 @@ func built() time.Time {
 	return time.Unix(0, 0)
 }
 
-var version = status.Version{Name: compatible, Built: built()}
+var builtAt = built()
+
+// version is what the server reports. Client libraries parse its three numbers to choose features.
+func (c *Config) version() status.Version {
+	if c.Version.Is39() {
+		return status.Version{Name: "3.9.5-zoobreak", Built: builtAt}
+	}
+	return status.Version{Name: "3.8.0-zoobreak", Built: builtAt}
+}
 
 // word answers a four-letter word.
 func (s *Server) word(name string, _ net.Conn) (answer string, ok bool) {
@@ -50,7 +55,7 @@ func (s *Server) word(name string, _ net.Conn) (answer string, ok bool) {
 
 func (s *Server) report() *status.Report {
 	return &status.Report{
-		Version: version, Now: s.clock.Now(), Started: s.began, Node: s.host.Node().Status(), Traffic: s.gate.Stats(), Counts: s.counts,
+		Version: s.cfg.version(), Now: s.clock.Now(), Started: s.began, Node: s.host.Node().Status(), Traffic: s.gate.Stats(), Counts: s.counts,
 		Clients: s.gate.Clients, Tree: s.host.Node().Tree(), Watches: s.host.Node().Watches(),
 		Digests: s.host.Node().Digests(), Members: s.host.Node().Members(), Local: s.host.Node().LocalSessions(), Conf: s.cfg.settings(s.addrs, s.dataDir()), Environ: environment(), DirBytes: s.dirBytes,
 	}
@@ -86,14 +91,14 @@ func (c *Config) settings(at Addrs, dir string) []status.Setting {
 		{Key: "maxClientCnxns", Value: strconv.Itoa(max(c.PerAddress, 0))},
 		{Key: "minSessionTimeout", Value: strconv.FormatInt(c.MinSession.Milliseconds(), 10)},
 		{Key: "maxSessionTimeout", Value: strconv.FormatInt(c.MaxSession.Milliseconds(), 10)},
-		{Key: "serverId", Value: strconv.Itoa(int(c.ID))},
+		{Key: "serverId", Value: c.ID.String()},
 	}
 	if c.alone() {
 		return all
 	}
 	all = append(all, status.Setting{Key: "initLimit", Value: strconv.Itoa(c.InitLimit)}, status.Setting{Key: "syncLimit", Value: strconv.Itoa(c.SyncLimit)})
 	for _, m := range c.Ensemble.Members() {
-		all = append(all, status.Setting{Key: "server." + strconv.Itoa(int(m.ID)), Value: m.Address()})
+		all = append(all, status.Setting{Key: "server." + m.ID.String(), Value: m.Address()})
 	}
 	return all
 }

@@ -173,7 +173,7 @@ func (s *Server) begin() error {
 		<-s.ended
 		return err
 	}
-	s.cfg.Log.Info("running", "server", s.cfg.ID, "clients", s.addrs.Client, "secure", s.addrs.SecureClient, "admin", s.addrs.Admin, "dir", s.cfg.Dir)
+	s.cfg.Log.Info("running", "server", s.cfg.ID.Number(), "clients", s.addrs.Client, "secure", s.addrs.SecureClient, "admin", s.addrs.Admin, "dir", s.cfg.Dir)
 	s.admin.serve()
 	return nil
 }
@@ -262,7 +262,7 @@ func (t timed) Submit(id uint64, ops []disk.Op) {
 // halted ends the server, which has stopped itself.
 func (s *Server) halted(why string) {
 	s.failed = errors.New("server: stopped itself: " + why)
-	s.cfg.Log.Error("stopped itself", "server", s.cfg.ID, "why", why)
+	s.cfg.Log.Error("stopped itself", "server", s.cfg.ID.Number(), "why", why)
 	s.box.Close()
 }
 
@@ -286,7 +286,7 @@ func (s *Server) Err() error {
 func (s *Server) Stop() error {
 	s.once.Do(func() { close(s.stopping) })
 	s.box.Post(func() {
-		s.cfg.Log.Info("stopping", "server", s.cfg.ID, "running", s.clock.Now().Mono.Sub(s.began.Mono).Round(time.Millisecond))
+		s.cfg.Log.Info("stopping", "server", s.cfg.ID.Number(), "running", s.clock.Now().Mono.Sub(s.began.Mono).Round(time.Millisecond))
 		s.box.Close()
 	})
 	return s.Err()

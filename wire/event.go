@@ -69,7 +69,7 @@ const (
 
 // Notification is a watch event as a server pushes it.
 type Notification struct {
-	Zxid  Zxid // of the change; -1 up to 3.8, and when setWatches found it
+	Zxid  Zxid // of the change; -1 in 3.8, and when setWatches found it
 	Type  EventType
 	State KeeperState // Disconnected, which nobody can be told, is sent as SyncConnected
 	Path  Path

@@ -35,8 +35,9 @@ func (r *Reply) Encode(e *Encoder, op OpCode) {
 
 // hasBody reports whether a body follows the header. ZooKeeper sends the results that it
 // has so far, with MarshallingError, when a multiRead meets a write, or a multi a null path.
+// A failed SASL exchange has a null token, which the Java client reads before it looks at the code.
 func (r *Reply) hasBody(op OpCode) bool {
-	return r.Err == OK || r.Results != nil && (op == OpMulti || op == OpMultiRead)
+	return r.Err == OK || op == OpSASL && r.Err == AuthFailed || r.Results != nil && (op == OpMulti || op == OpMultiRead)
 }
 
 func (r *Reply) encodeBody(e *Encoder, op OpCode) {

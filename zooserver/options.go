@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/server"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Option changes what is started.
@@ -35,6 +36,17 @@ func TLS(cfg *tls.Config) Option {
 	return Configure(func(c *server.Config) {
 		c.SecureClient, c.Client, c.ClientTLS = c.Client, "", cfg
 	})
+}
+
+// Version selects the ZooKeeper release that the servers behave like: "3.8.0" (the default) or "3.9".
+func Version(v string) Option {
+	return Configure(func(c *server.Config) { c.Version = wire.Version(v) })
+}
+
+// SASLUsers lets clients authenticate with SASL DIGEST-MD5, and enables the ACL scheme sasl. The
+// map holds passwords by user name; zoocfg.ReadJAAS reads one from a JAAS file.
+func SASLUsers(passwords map[string]string) Option {
+	return Configure(func(c *server.Config) { c.SASLUsers = passwords })
 }
 
 // Log takes what the servers have to say. Without it nobody does.

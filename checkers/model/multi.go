@@ -23,12 +23,14 @@ func (s *State) multi(w Write) (Answer, []Change) {
 	t := &transaction{State: s, Write: w}
 	results := []wire.Result{}
 	for i, op := range w.Request.Ops {
-		r := t.do(op.Request(0))
+		part := op.Request(0)
+		part.Op = s.cfg.Version.ResultType(&op)
+		r := t.do(part)
 		if r.Err != wire.OK {
 			s.nodes = before.nodes
 			return answer(wire.Reply{Results: failure(len(w.Request.Ops), i, r.Err)}), nil
 		}
-		results = append(results, wire.Result{Type: op.Effective(), Path: r.Path, Stat: r.Stat})
+		results = append(results, wire.Result{Type: part.Op, Path: r.Path, Stat: r.Stat})
 	}
 	return answer(wire.Reply{Results: results}), t.changes
 }

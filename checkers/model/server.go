@@ -21,19 +21,8 @@ type Conn struct {
 	ID      int
 	Session wire.SessionID
 	who     []Identity
-	data    map[string]mode // watches of a node itself
-	child   map[string]mode // watches of its children
+	watches watches
 }
-
-// mode is how long and how far a watch sees. A path has one mode in each of a connection's
-// two tables: what is registered last counts.
-type mode int
-
-const (
-	once mode = iota
-	lasting
-	recursive
-)
 
 // Event is what a connection is told of a change.
 type Event struct {
@@ -47,7 +36,7 @@ func NewServer(s *State) *Server { return &Server{State: s, conns: map[int]*Conn
 
 // Connect adds a connection of a session, from an address.
 func (v *Server) Connect(id int, session wire.SessionID, address string) *Conn {
-	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, data: map[string]mode{}, child: map[string]mode{}}
+	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, watches: watches{set: map[watch]bool{}, coexist: v.cfg.Version.Is39()}}
 	v.conns[id] = c
 	return c
 }
@@ -80,34 +69,18 @@ func (v *Server) fire(c Change) (events []Event) {
 				events = append(events, Event{id, t, path})
 			}
 		}
-		told := trigger(conn.data, c.Path, c.Type)
+		told := conn.watches.trigger(dataTable, c.Path, c.Type)
 		if c.Type == wire.NodeDeleted {
-			told = trigger(conn.child, c.Path, c.Type) || told
+			told = conn.watches.trigger(childTable, c.Path, c.Type) || told
 		}
 		if told {
 			tell(c.Type, c.Path, c.acl)
 		}
-		if c.Type != wire.NodeDataChanged && trigger(conn.child, parent(c.Path), wire.NodeChildrenChanged) {
+		if c.Type != wire.NodeDataChanged && conn.watches.trigger(childTable, parent(c.Path), wire.NodeChildrenChanged) {
 			tell(wire.NodeChildrenChanged, parent(c.Path), c.parent)
 		}
 	}
 	return events
-}
-
-// trigger reports whether a table sees a change of a path, and removes what sees once.
-func trigger(table map[string]mode, path string, t wire.EventType) bool {
-	m, here := table[path]
-	sees := here && (m != recursive || t != wire.NodeChildrenChanged)
-	if here && m == once {
-		delete(table, path)
-	}
-	for p := path; p != "/" && t != wire.NodeChildrenChanged; {
-		p = parent(p)
-		if m, ok := table[p]; ok && m == recursive {
-			sees = true
-		}
-	}
-	return sees
 }
 
 // Read answers a request that changes nothing but the connection. Events are what it is
@@ -142,7 +115,7 @@ func (v *Server) Read(c *Conn, op wire.Request) (r Answer, events []Event) {
 	case wire.OpAddWatch:
 		return c.addWatch(op), nil
 	case wire.OpCheckWatches, wire.OpRemoveWatches:
-		return c.lookUpWatches(op), nil
+		return v.lookUpWatches(c, op), nil
 	}
 	panic(fmt.Sprintf("model: %v is no read", op.Op))
 }
@@ -164,8 +137,11 @@ func (v *Server) exists(c *Conn, op wire.Request) Answer {
 	if strings.ContainsRune(path, 0) {
 		return refuse(wire.BadArguments)
 	}
+	if _, code := v.readable(c, path); code == wire.NoAuth && v.cfg.Version.Is39() {
+		return refuse(code)
+	}
 	if op.Watch {
-		c.data[path] = once // also where there is no node yet
+		c.watches.add(watch{dataTable, path, once}) // also where there is no node yet
 	}
 	if v.find(path) == nil {
 		return refuse(wire.NoNode)
@@ -180,7 +156,7 @@ func (v *Server) getData(c *Conn, op wire.Request) Answer {
 		return refuse(code)
 	}
 	if op.Watch {
-		c.data[path] = once
+		c.watches.add(watch{dataTable, path, once})
 	}
 	return answer(wire.Reply{Data: n.data, Stat: v.stat(path)})
 }
@@ -207,7 +183,7 @@ func (v *Server) getChildren(c *Conn, op wire.Request) Answer {
 		return refuse(code)
 	}
 	if op.Watch {
-		c.child[path] = once
+		c.watches.add(watch{childTable, path, once})
 	}
 	if path == "" {
 		path = "/"
@@ -306,14 +282,14 @@ func (v *Server) setWatches(c *Conn, op wire.Request) (a Answer, events []Event)
 			case n.mzxid > op.RelativeZxid:
 				tell(wire.NodeDataChanged, p)
 			default:
-				c.data[p] = once
+				c.watches.add(watch{dataTable, p, once})
 			}
 		}},
 		{op.ExistWatches, func(p string) {
 			if v.find(p) != nil {
 				tell(wire.NodeCreated, p)
 			} else {
-				c.data[p] = once
+				c.watches.add(watch{dataTable, p, once})
 			}
 		}},
 		{op.ChildWatches, func(p string) {
@@ -323,11 +299,11 @@ func (v *Server) setWatches(c *Conn, op wire.Request) (a Answer, events []Event)
 			case n.pzxid > op.RelativeZxid:
 				tell(wire.NodeChildrenChanged, p)
 			default:
-				c.child[p] = once
+				c.watches.add(watch{childTable, p, once})
 			}
 		}},
-		{op.PersistentWatches, func(p string) { c.data[p], c.child[p] = lasting, lasting }},
-		{op.RecursiveWatches, func(p string) { c.data[p], c.child[p] = recursive, recursive }},
+		{op.PersistentWatches, func(p string) { c.watches.addPersistent(p, persistentWatch) }},
+		{op.RecursiveWatches, func(p string) { c.watches.addPersistent(p, recursive) }},
 	}
 	if op.Op == wire.OpSetWatches {
 		lists = lists[:3]
@@ -347,34 +323,27 @@ func (c *Conn) addWatch(op wire.Request) Answer {
 	if op.Mode != wire.AddPersistent && op.Mode != wire.AddPersistentRecursive {
 		return refuse(wire.MarshallingError)
 	}
-	m := lasting
+	m := persistentWatch
 	if op.Mode == wire.AddPersistentRecursive {
 		m = recursive
 	}
-	c.data[string(op.Path)], c.child[string(op.Path)] = m, m
+	c.watches.addPersistent(string(op.Path), m)
 	return Answer{}
 }
 
 // lookUpWatches answers whether there is a watch of the type, and removes it if asked to.
-func (c *Conn) lookUpWatches(op wire.Request) Answer {
-	if op.WatcherType < wire.WatcherChildren || op.WatcherType > wire.WatcherAny {
+func (v *Server) lookUpWatches(c *Conn, op wire.Request) Answer {
+	if !v.cfg.Version.KnowsWatcherType(op.WatcherType) {
 		return refuse(wire.MarshallingError)
 	}
-	found := false
-	for _, x := range []struct {
-		table map[string]mode
-		asked bool
-	}{{c.child, op.WatcherType != wire.WatcherData}, {c.data, op.WatcherType != wire.WatcherChildren}} {
-		if _, ok := x.table[string(op.Path)]; !ok || !x.asked {
-			continue
-		}
-		found = true
-		if op.Op == wire.OpRemoveWatches {
-			delete(x.table, string(op.Path))
-		}
-	}
-	if !found {
+	found := c.watches.ofType(string(op.Path), op.WatcherType)
+	if len(found) == 0 {
 		return refuse(wire.NoWatcher)
+	}
+	if op.Op == wire.OpRemoveWatches {
+		for _, w := range found {
+			delete(c.watches.set, w)
+		}
 	}
 	return Answer{}
 }

@@ -11,11 +11,12 @@ import (
 
 // Config is what changes the answers of a server.
 type Config struct {
-	ExtendedTypes bool   // TTL nodes may be made
-	EnforceQuota  bool   // hard limits refuse writes
-	SkipACL       bool   // everybody may do everything
-	SuperDigest   string // "super:hash": who is above all ACLs; empty: nobody
-	Reconfig      bool   // reconfig is not refused as such
+	Version       wire.Version // which ZooKeeper release the servers behave like
+	ExtendedTypes bool         // TTL nodes may be made
+	EnforceQuota  bool         // hard limits refuse writes
+	SkipACL       bool         // everybody may do everything
+	SuperDigest   string       // "super:hash": who is above all ACLs; empty: nobody
+	Reconfig      bool         // reconfig is not refused as such
 	// Members are those of the ensemble to begin with, "server.1=host:2888:3888:participant;2181";
 	// none: one server alone. LeastVoters is how few may be left.
 	Members     []string

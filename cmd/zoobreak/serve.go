@@ -26,6 +26,7 @@ type serveFlags struct {
 	dev, faults      bool
 	data, client, id string
 	admin, log       string
+	version, jaas    string
 	servers, set     []string
 }
 
@@ -33,8 +34,8 @@ func serveCommand() *cobra.Command {
 	var f serveFlags
 	c := &cobra.Command{
 		Use: "serve [FILE]", Short: "Run a server of the service on this machine", Args: cobra.MaximumNArgs(1),
-		Long: "Serve runs one server, alone or as one of an ensemble, until SIGTERM or Ctrl-C. FILE is a zoo.cfg as ZooKeeper has\n" +
-			"it; flags count more than what it says. When clients are served, the address for them is printed.",
+		Long: "Serve runs one server, alone or as one of an ensemble, until SIGTERM or Ctrl-C. FILE is a zoo.cfg;\n" +
+			"flags override it. The client address is printed once the server is ready.",
 		Example: "  zoobreak serve --dev\n  zoobreak serve zoo.cfg\n  zoobreak serve --data d1 --client 127.0.0.1:2181 --id 1 --server 1=127.0.0.1:2888:3888 --server 2=127.0.0.1:2889:3889 --server 3=127.0.0.1:2890:3890",
 		RunE:    func(c *cobra.Command, files []string) error { return serve(c, f, files) },
 	}
@@ -46,6 +47,8 @@ func serveCommand() *cobra.Command {
 	c.Flags().StringArrayVar(&f.servers, "server", nil, "N=HOST:QUORUMPORT:ELECTIONPORT, once for each server of the ensemble (server.N)")
 	c.Flags().StringArrayVar(&f.set, "set", nil, "KEY=VALUE, any setting of a zoo.cfg")
 	c.Flags().StringVar(&f.admin, "admin", "", "HOST:PORT for metrics and commands over HTTP (admin.serverAddress, admin.serverPort); without it there are none")
+	c.Flags().StringVar(&f.version, "zookeeper-version", "", "behave like this ZooKeeper release: 3.8.0 (the default) or 3.9 (zookeeperVersion)")
+	c.Flags().StringVar(&f.jaas, "jaas", "", "JAAS file with the users for SASL DIGEST-MD5 (jaas)")
 	c.Flags().StringVar(&f.log, "log", "text", "what is logged on standard error: text, json or none")
 	return c
 }
@@ -79,11 +82,13 @@ func (f *serveFlags) settings(files []string) (all []zoocfg.Setting, err error) 
 		}
 		add("--set", before(s), after(s))
 	}
-	if f.data != "" {
-		add("--data", "dataDir", f.data)
-	}
-	if f.id != "" {
-		add("--id", "myid", f.id)
+	for _, s := range []zoocfg.Setting{
+		{Where: "--data", Key: "dataDir", Value: f.data}, {Where: "--id", Key: "myid", Value: f.id},
+		{Where: "--zookeeper-version", Key: "zookeeperVersion", Value: f.version}, {Where: "--jaas", Key: "jaas", Value: f.jaas},
+	} {
+		if s.Value != "" {
+			all = append(all, s)
+		}
 	}
 	for _, at := range []struct{ flag, value, host, port string }{
 		{"--client", f.client, "clientPortAddress", "clientPort"}, {"--admin", f.admin, "admin.serverAddress", "admin.serverPort"},

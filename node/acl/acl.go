@@ -17,6 +17,7 @@ const (
 	ip     = "ip"
 	super  = "super"
 	x509   = "x509"
+	sasl   = "sasl"
 )
 
 // Identity is one thing that a connection has shown to be. The first of a connection is
@@ -34,6 +35,9 @@ type Policy struct {
 	// X509 says that clients may show certificates, and lists may name whom those are for.
 	X509         bool
 	SuperSubject string // of the certificate of who is above all lists; empty: nobody
+
+	SASL          bool   // lists may name SASL users
+	SASLSuperUser string // the SASL user whom lists do not restrict; empty: nobody
 }
 
 // Allowed reports whether somebody has one of the permissions. A node without a list is
@@ -65,11 +69,16 @@ func grants(a *wire.ACL, who []Identity) bool {
 		return true
 	}
 	for i := range who {
-		if who[i].Scheme == a.Scheme && (who[i].ID == a.ID || a.Scheme == ip && contains(a.ID, who[i].ID)) {
+		if who[i].Scheme == a.Scheme && matches(who[i], a.ID) {
 			return true
 		}
 	}
 	return false
+}
+
+// matches compares within one scheme. As in ZooKeeper, the SASL user "super" matches every sasl entry.
+func matches(who Identity, id string) bool {
+	return who.ID == id || who.Scheme == ip && contains(id, who.ID) || who == Identity{sasl, super}
 }
 
 func everybody(a *wire.ACL) bool { return a.Scheme == world && a.ID == "anyone" }
@@ -120,7 +129,7 @@ func (p Policy) Fix(list []wire.ACL, who []Identity) (fixed []wire.ACL, ok bool)
 
 func appendAuthenticated(list []wire.ACL, perms int32, who []Identity) []wire.ACL {
 	for _, id := range who {
-		if id.Scheme == digest || id.Scheme == x509 {
+		if id.Scheme == digest || id.Scheme == x509 || id.Scheme == sasl {
 			list = append(list, wire.ACL{Perms: perms, Scheme: id.Scheme, ID: id.ID})
 		}
 	}
@@ -138,8 +147,16 @@ func (p Policy) valid(a *wire.ACL) bool {
 		return ok
 	case x509:
 		return p.X509 && isName(a.ID)
+	case sasl:
+		return p.SASL && isPrincipal(a.ID)
 	}
 	return false
+}
+
+// isPrincipal accepts what ZooKeeper's KerberosName does: any text without "@", or NAME[/HOST]@REALM.
+func isPrincipal(id string) bool {
+	name, realm, hasRealm := strings.Cut(id, "@")
+	return !hasRealm || strings.Count(name, "/") <= 1 && !strings.ContainsAny(realm, "/@")
 }
 
 // Masked hides the hashes in a list, which stand for passwords, from those who may not

@@ -39,6 +39,15 @@ func (p Policy) Authenticate(who []Identity, scheme string, credential []byte) (
 	return who, false
 }
 
+// WithSASLUser adds the user that a SASL exchange has authenticated.
+func (p Policy) WithSASLUser(who []Identity, user string) []Identity {
+	who = with(who, Identity{sasl, user})
+	if user == p.SASLSuperUser {
+		who = with(who, Identity{super, ""})
+	}
+	return who
+}
+
 // with returns who with one more. The old list stays as it is: requests under way have it.
 func with(who []Identity, id Identity) []Identity {
 	if slices.Contains(who, id) {

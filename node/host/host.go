@@ -110,7 +110,7 @@ func Boot(cfg node.Config, env Env, now clock.Now) (*Host, error) {
 		err = img.Believe()
 	}
 	if err != nil {
-		return nil, fmt.Errorf("server %d does not start: %w", cfg.ID, err)
+		return nil, fmt.Errorf("server %v does not start: %w", cfg.ID, err)
 	}
 	if env.Found != nil {
 		env.Found(img)
@@ -119,7 +119,7 @@ func Boot(cfg node.Config, env Env, now clock.Now) (*Host, error) {
 	start := node.Image{AcceptedEpoch: img.AcceptedEpoch, CurrentEpoch: img.CurrentEpoch, Tree: img.Tree, Log: img.Log}
 	if img.Configuration != "" {
 		if start.Config, err = quorum.Parse(img.Configuration); err != nil {
-			return nil, fmt.Errorf("server %d does not start: the configuration that it has kept: %w", cfg.ID, err)
+			return nil, fmt.Errorf("server %v does not start: the configuration that it has kept: %w", cfg.ID, err)
 		}
 	}
 	h.node = node.New(cfg, start)

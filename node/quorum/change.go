@@ -91,7 +91,7 @@ func (c *Config) changed(r Request) ([]Member, error) {
 	}
 	members := c.Members()
 	for _, text := range r.Leaving {
-		id, err := parseID(strings.TrimSpace(text))
+		id, err := ParseID(strings.TrimSpace(text))
 		if err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrMalformed, err)
 		}
@@ -132,7 +132,7 @@ func (c *Config) distinct() error {
 		for _, port := range []uint16{m.Quorum, m.Election} {
 			at := fmt.Sprintf("%s:%d", hostText(m.Host), port)
 			if other, taken := seen[at]; taken && port != 0 {
-				return fmt.Errorf("%w: server.%d and server.%d would both listen at %s", ErrArguments, other, m.ID, at)
+				return fmt.Errorf("%w: server.%v and server.%v would both listen at %s", ErrArguments, other, m.ID, at)
 			}
 			seen[at] = m.ID
 		}

@@ -11,12 +11,23 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// ID names a server of the ensemble: 1 to LastID.
+// ID names a server of the ensemble: 1 to LastID, or ServerZero. The value 0 means no server.
 type ID int
 
-// LastID is the greatest. With 255 in the top byte, a session's id would be what tells a TTL
-// node from an ephemeral one (A5).
-const LastID ID = 254
+const (
+	// LastID is the greatest number of a server.
+	LastID ID = 1<<30 - 1
+	// ServerZero is the ID of the server that a configuration calls server.0.
+	ServerZero = LastID + 1
+)
+
+// Valid reports whether id can name a server.
+func (id ID) Valid() bool { return 1 <= id && id <= ServerZero }
+
+// Number returns the N of server.N.
+func (id ID) Number() int { return int(id % ServerZero) }
+
+func (id ID) String() string { return strconv.Itoa(id.Number()) }
 
 // Role is what a member does.
 type Role uint8
@@ -57,15 +68,19 @@ func New(version wire.Zxid, members []Member) (*Config, error) {
 	c := &Config{Version: version, members: slices.Clone(members)}
 	slices.SortFunc(c.members, func(a, b Member) int { return cmp.Compare(a.ID, b.ID) })
 	grouped := 0
+	var byLowByte [256]ID
 	for i, m := range c.members {
 		switch {
-		case m.ID < 1 || m.ID > LastID:
+		case !m.ID.Valid():
 			return nil, fmt.Errorf("quorum: server.%d: ids are 1 to %d", m.ID, LastID)
 		case i > 0 && c.members[i-1].ID == m.ID:
-			return nil, fmt.Errorf("quorum: server.%d is there twice", m.ID)
+			return nil, fmt.Errorf("quorum: server.%v is there twice", m.ID)
+		case byLowByte[uint8(m.ID)] != 0:
+			return nil, fmt.Errorf("quorum: server.%v and server.%v would give out the same session ids, which hold only one byte of the server's id; use ids up to 255", byLowByte[uint8(m.ID)], m.ID)
 		case m.Weight < 0:
-			return nil, fmt.Errorf("quorum: weight.%d is %d; it must not be negative", m.ID, m.Weight)
+			return nil, fmt.Errorf("quorum: weight.%v is %d; it must not be negative", m.ID, m.Weight)
 		}
+		byLowByte[uint8(m.ID)] = m.ID
 		if m.Role == Participant && m.Group != 0 {
 			grouped++
 		}
@@ -170,7 +185,7 @@ func (c *Config) MayLead(id ID) bool {
 func (c *Config) String() string {
 	var b strings.Builder
 	for _, m := range c.members {
-		fmt.Fprintf(&b, "server.%d=%s\n", m.ID, m.Address())
+		fmt.Fprintf(&b, "server.%v=%s\n", m.ID, m.Address())
 	}
 	c.writeGroups(&b)
 	fmt.Fprintf(&b, "version=%x", uint64(c.Version))
@@ -185,7 +200,7 @@ func (c *Config) writeGroups(b *strings.Builder) {
 	byGroup := map[int][]string{}
 	for _, m := range c.members {
 		if m.Role == Participant {
-			byGroup[m.Group] = append(byGroup[m.Group], strconv.Itoa(int(m.ID)))
+			byGroup[m.Group] = append(byGroup[m.Group], m.ID.String())
 		}
 	}
 	for _, group := range slices.Sorted(maps.Keys(byGroup)) {
@@ -193,7 +208,7 @@ func (c *Config) writeGroups(b *strings.Builder) {
 	}
 	for _, m := range c.members {
 		if m.Role == Participant {
-			fmt.Fprintf(b, "weight.%d=%d\n", m.ID, m.Weight)
+			fmt.Fprintf(b, "weight.%v=%d\n", m.ID, m.Weight)
 		}
 	}
 }

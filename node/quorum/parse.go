@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -74,10 +75,10 @@ func (r *reader) line(line string) error {
 func apply(members []Member, settings [][2]string) error {
 	weighed := map[ID]bool{}
 	find := func(text string) (*Member, error) {
-		id, err := parseID(text)
+		id, err := ParseID(text)
 		i := slices.IndexFunc(members, func(m Member) bool { return m.ID == id })
 		if err == nil && i < 0 {
-			err = fmt.Errorf("there is no server.%d", id)
+			err = fmt.Errorf("there is no server.%v", id)
 		}
 		if err != nil {
 			return nil, err
@@ -122,19 +123,20 @@ func setGroup(number, list string, find func(string) (*Member, error)) error {
 			return err
 		}
 		if m.Group != 0 && m.Group != group {
-			return fmt.Errorf("server.%d is in group %d already", m.ID, m.Group)
+			return fmt.Errorf("server.%v is in group %d already", m.ID, m.Group)
 		}
 		m.Group = group
 	}
 	return nil
 }
 
-func parseID(text string) (ID, error) {
+// ParseID reads the N of server.N, or the content of a myid file.
+func ParseID(text string) (ID, error) {
 	n, err := strconv.Atoi(text)
-	if err != nil || n < 1 || n > int(LastID) {
-		return 0, fmt.Errorf("%q is no id from 1 to %d", text, LastID)
+	if err != nil || n < 0 || n > int(LastID) {
+		return 0, fmt.Errorf("%q is not a server id, which is a number from 0 to %d", text, LastID)
 	}
-	return ID(n), nil
+	return cmp.Or(ID(n), ServerZero), nil
 }
 
 // ParseMember reads "server.1=host:2888:3888[:role][;client]".
@@ -149,7 +151,7 @@ func ParseMember(text string) (Member, error) {
 	}
 	m := Member{}
 	var err error
-	if m.ID, err = parseID(number); err != nil {
+	if m.ID, err = ParseID(number); err != nil {
 		return fail("%v", err)
 	}
 	peers, client, _ := strings.Cut(value, ";")
@@ -170,7 +172,7 @@ func ParseMember(text string) (Member, error) {
 		*port = uint16(n)
 	}
 	if len(parts) == 3 {
-		role := slices.Index(roleNames[:], parts[2])
+		role := slices.Index(roleNames[:], strings.ToLower(parts[2]))
 		if role < 0 {
 			return fail("a server is a participant or an observer, not a %q", parts[2])
 		}

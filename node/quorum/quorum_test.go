@@ -44,8 +44,8 @@ func TestBadConfigurationsAreNamed(t *testing.T) {
 	for text, sentence := range map[string]string{
 		"":                                          `quorum: there is no participant`,
 		"server.1=h:1:2:observer":                   `quorum: there is no participant`,
-		"server.0=h:1:2":                            `quorum: "server.0=h:1:2": "0" is no id from 1 to 254`,
-		"server.255=h:1:2":                          `quorum: "server.255=h:1:2": "255" is no id from 1 to 254`,
+		"server.-1=h:1:2":                           `quorum: "server.-1=h:1:2": "-1" is not a server id, which is a number from 0 to 1073741823`,
+		"server.1=h:1:2\nserver.257=i:1:2":          `quorum: server.1 and server.257 would give out the same session ids, which hold only one byte of the server's id; use ids up to 255`,
 		"server.1=h:1:2\nserver.1=h:3:4":            `quorum: server.1 is there twice`,
 		"server.1=h:1":                              `quorum: "server.1=h:1": it must say host:quorumPort:electionPort, and may add :participant or :observer and ;clientPort`,
 		"server.1=:1:2":                             `quorum: "server.1=:1:2": it must say host:quorumPort:electionPort, and may add :participant or :observer and ;clientPort`,

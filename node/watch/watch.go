@@ -11,9 +11,9 @@ import (
 // Mode is how long and how far a watch sees.
 type Mode uint8
 
-// The modes. A watcher has one in each table for a path: what is registered last counts,
-// as in ZooKeeper 3.8, where a getData with a watch makes a persistent watch one that sees
-// once (ZOOKEEPER-4466 and 4475 changed it later).
+// The modes. In ZooKeeper 3.8 a watcher has one mode per path in each table, and the last one
+// registered wins: a getData with a watch turns a persistent watch into a one-time watch. In 3.9
+// it can have all of them at once (ZOOKEEPER-4466).
 const (
 	Once Mode = iota
 	Persistent
@@ -22,9 +22,10 @@ const (
 
 // Table is all watches of one server. A watcher is a connection: watches die with it.
 type Table struct {
-	Bugs  bugs.Set // switched on
-	data  watches
-	child watches
+	Bugs    bugs.Set // switched on
+	Version wire.Version
+	data    watches
+	child   watches
 }
 
 // watches is one of the two tables.
@@ -36,8 +37,17 @@ type watches struct {
 
 type armed struct {
 	watcher uint64
-	mode    Mode
+	modes   modes
 }
+
+// modes is a set of Mode.
+type modes uint8
+
+const anyMode modes = 1<<Once | 1<<Persistent | 1<<Recursive
+
+func (m Mode) set() modes { return 1 << m }
+
+func (s modes) has(m Mode) bool { return s&m.set() != 0 }
 
 // New returns a table without watches.
 func New() *Table { return &Table{data: newWatches(), child: newWatches()} }
@@ -47,32 +57,58 @@ func newWatches() watches {
 }
 
 // Data registers a watcher for creation, deletion and data changes of a path, once.
-func (t *Table) Data(p wire.Path, watcher uint64) { t.data.add(p, watcher, Once) }
+func (t *Table) Data(p wire.Path, watcher uint64) { t.add(&t.data, p, watcher, Once) }
 
 // Child registers a watcher for deletion of a path and for changes of its children, once.
-func (t *Table) Child(p wire.Path, watcher uint64) { t.child.add(p, watcher, Once) }
+func (t *Table) Child(p wire.Path, watcher uint64) { t.add(&t.child, p, watcher, Once) }
 
-// Add registers a watcher for all that happens to a path, in both tables.
+// Add registers a persistent or recursive watch. In 3.9 a recursive one is only in the data table.
 func (t *Table) Add(p wire.Path, watcher uint64, m Mode) {
-	t.data.add(p, watcher, m)
-	t.child.add(p, watcher, m)
+	t.add(&t.data, p, watcher, m)
+	if m != Recursive || !t.Version.Is39() {
+		t.add(&t.child, p, watcher, m)
+	}
 }
 
-// Watches reports whether a watcher has a watch of the type. Only the two tables can be
-// asked for: that is what there was before persistent watches.
+func (t *Table) add(to *watches, p wire.Path, watcher uint64, m Mode) {
+	if t.Version.Is39() {
+		to.set(p, watcher, to.get(p, watcher)|m.set())
+	} else {
+		to.set(p, watcher, m.set())
+	}
+}
+
+// selected returns the modes that a watcher type means in each table. 3.8 selects whole tables.
+func (t *Table) selected(typ wire.WatcherType) (data, child modes) {
+	standard := anyMode
+	if t.Version.Is39() {
+		standard = Once.set()
+	}
+	switch typ {
+	case wire.WatcherData:
+		return standard, 0
+	case wire.WatcherChildren:
+		return 0, standard
+	case wire.WatcherPersistent:
+		return Persistent.set(), Persistent.set()
+	case wire.WatcherPersistentRecursive:
+		return Recursive.set(), 0
+	}
+	return anyMode, anyMode
+}
+
+// Watches reports whether a watcher has a watch of the type. This deliberately differs from
+// ZooKeeper 3.8.0, which also answers yes if only another connection watches the path. 3.9 does not.
 func (t *Table) Watches(p wire.Path, watcher uint64, typ wire.WatcherType) bool {
-	return typ != wire.WatcherData && t.child.find(p, watcher) >= 0 ||
-		typ != wire.WatcherChildren && t.data.find(p, watcher) >= 0
+	data, child := t.selected(typ)
+	return t.data.get(p, watcher)&data != 0 || t.child.get(p, watcher)&child != 0
 }
 
-// Remove removes the watches of the type, whatever their mode.
+// Remove removes the watches of the type.
 func (t *Table) Remove(p wire.Path, watcher uint64, typ wire.WatcherType) {
-	if typ != wire.WatcherData {
-		t.child.remove(p, watcher)
-	}
-	if typ != wire.WatcherChildren {
-		t.data.remove(p, watcher)
-	}
+	data, child := t.selected(typ)
+	t.data.set(p, watcher, t.data.get(p, watcher)&^data)
+	t.child.set(p, watcher, t.child.get(p, watcher)&^child)
 }
 
 // Forget removes everything that a watcher registered.
@@ -137,17 +173,17 @@ func (t *Table) Fire(c tree.Change) []Event {
 func (m *watches) trigger(p wire.Path, typ wire.EventType) (seen []uint64) {
 	children := typ == wire.NodeChildrenChanged
 	for _, a := range slices.Clone(m.on[p]) {
-		if a.mode == Once {
-			m.remove(p, a.watcher)
+		if a.modes.has(Once) {
+			m.set(p, a.watcher, a.modes&^Once.set())
 		}
-		if a.mode != Recursive || !children {
+		if a.modes != Recursive.set() || !children {
 			seen = append(seen, a.watcher)
 		}
 	}
 	for above := p; m.recursive > 0 && !children && above != "/"; {
 		above = above.Parent()
 		for _, a := range m.on[above] {
-			if a.mode == Recursive {
+			if a.modes.has(Recursive) {
 				seen = append(seen, a.watcher)
 			}
 		}
@@ -159,22 +195,34 @@ func (m *watches) find(p wire.Path, watcher uint64) int {
 	return slices.IndexFunc(m.on[p], func(a armed) bool { return a.watcher == watcher })
 }
 
-func (m *watches) add(p wire.Path, watcher uint64, mode Mode) {
+func (m *watches) get(p wire.Path, watcher uint64) modes {
 	if i := m.find(p, watcher); i >= 0 {
-		m.recursive += count(mode) - count(m.on[p][i].mode)
-		m.on[p][i].mode = mode
+		return m.on[p][i].modes
+	}
+	return 0
+}
+
+// set replaces the modes of a watcher on a path. The empty set removes it.
+func (m *watches) set(p wire.Path, watcher uint64, to modes) {
+	if to == 0 {
+		m.remove(p, watcher)
 		return
 	}
-	m.on[p] = append(m.on[p], armed{watcher, mode})
-	m.recursive += count(mode)
+	m.recursive += count(to)
+	if i := m.find(p, watcher); i >= 0 {
+		m.recursive -= count(m.on[p][i].modes)
+		m.on[p][i].modes = to
+		return
+	}
+	m.on[p] = append(m.on[p], armed{watcher, to})
 	if m.paths[watcher] == nil {
 		m.paths[watcher] = map[wire.Path]struct{}{}
 	}
 	m.paths[watcher][p] = struct{}{}
 }
 
-func count(m Mode) int {
-	if m == Recursive {
+func count(s modes) int {
+	if s.has(Recursive) {
 		return 1
 	}
 	return 0
@@ -185,7 +233,7 @@ func (m *watches) remove(p wire.Path, watcher uint64) {
 	if i < 0 {
 		return
 	}
-	m.recursive -= count(m.on[p][i].mode)
+	m.recursive -= count(m.on[p][i].modes)
 	if m.on[p] = slices.Delete(m.on[p], i, i+1); len(m.on[p]) == 0 {
 		delete(m.on, p)
 	}

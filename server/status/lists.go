@@ -24,7 +24,7 @@ func (r *Report) votingView() map[string]any {
 	voters := map[string]any{}
 	for _, m := range r.Members {
 		if m.Role == quorum.Participant {
-			voters[strconv.Itoa(int(m.ID))] = map[string]any{
+			voters[m.ID.String()] = map[string]any{
 				"server_addresses": []string{m.Host + ":" + strconv.Itoa(int(m.Quorum))}, "election_addresses": []string{m.Host + ":" + strconv.Itoa(int(m.Election))},
 				"client_address": m.Client, "learner_type": "PARTICIPANT",
 			}

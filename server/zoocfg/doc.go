@@ -6,7 +6,8 @@
 //
 // Does not own: what the settings do (package server).
 //
-// May import: server, node/quorum, server/status for the four-letter words.
+// May import: server, node/quorum, server/status for the four-letter words,
+// internal/properties for the syntax.
 //
 // Start reading at: Build.
 package zoocfg

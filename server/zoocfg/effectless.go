@@ -12,6 +12,8 @@ var effectless = map[string]string{
 	"dynamicConfigFile": "", // ReadFile follows it
 	"serverCnxnFactory": "", "clientPortListenBacklog": "", "electionAlg": "", "fsync.warningthresholdms": "", "jute.maxbuffer.extrasize": "",
 	"electionPortBindRetry": "", "nio.": "", "netty.": "", "commitProcessor.": "", "admin.idleTimeout": "",
+	"jvm.pause.": "", "multiAddress.": "", "quorum.cnxn.threads.size": "", "connectToLearnerMasterLimit": "", "tcpKeepAlive": "",
+	"oraclePath":              "there is no oracle: two servers need each other for a quorum",
 	"autopurge.purgeInterval": "", // old snapshots and logs are always deleted
 	"syncEnabled":             "", // observers always keep a log
 	"emulate353TTLNodes":      "", // is about files of an older ZooKeeper
@@ -28,7 +30,7 @@ var effectless = map[string]string{
 	"audit.":                  "there is no audit log",
 	"metricsProvider.":        "metrics are at the admin endpoint: admin.enableServer, then /metrics",
 
-	"authProvider.":                "there are the schemes world, auth, digest, ip and, with TLS, x509, and no others",
+	"authProvider.":                "only the schemes world, auth, digest, ip, sasl and x509 are supported",
 	"quorum.auth.":                 "servers know each other by certificates: sslQuorum",
 	"enforce.auth.":                "nobody has to authenticate",
 	"sessionRequireClientSASLAuth": "nobody has to authenticate",

@@ -1,25 +1,29 @@
 package zoocfg
 
 import (
+	"fmt"
+	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/server/status"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // keys is every setting that has an effect.
 var keys = map[string]func(*builder, Setting) error{
 	"dataDir":                   text(func(b *builder) *string { return &b.cfg.Dir }),
 	"tickTime":                  millis(func(b *builder) *time.Duration { return &b.cfg.Tick }, 1),
-	"minSessionTimeout":         millis(func(b *builder) *time.Duration { return &b.cfg.MinSession }, -1),
+	"minSessionTimeout":         minSessionTimeout,
 	"maxSessionTimeout":         millis(func(b *builder) *time.Duration { return &b.cfg.MaxSession }, -1),
-	"initLimit":                 number(func(b *builder) *int { return &b.cfg.InitLimit }, 1),
-	"syncLimit":                 number(func(b *builder) *int { return &b.cfg.SyncLimit }, 1),
-	"snapCount":                 number(func(b *builder) *int { return &b.cfg.SnapEvery }, 2),
-	"snapSizeLimitInKb":         number(func(b *builder) *int { return &b.cfg.SnapKiB }, 1),
+	"initLimit":                 number(func(b *builder) *int { return &b.cfg.InitLimit }, 0),
+	"syncLimit":                 number(func(b *builder) *int { return &b.cfg.SyncLimit }, 0),
+	"snapCount":                 raised(func(b *builder) *int { return &b.cfg.SnapEvery }, 2),
+	"snapSizeLimitInKb":         limit(func(b *builder) *int { return &b.cfg.SnapKiB }),
 	"preAllocSize":              number(func(b *builder) *int { return &b.cfg.PreallocKiB }, 1),
-	"autopurge.snapRetainCount": number(func(b *builder) *int { return &b.cfg.KeepSnapshots }, 3),
+	"autopurge.snapRetainCount": raised(func(b *builder) *int { return &b.cfg.KeepSnapshots }, 3),
 	"jute.maxbuffer":            number(func(b *builder) *int { return &b.cfg.MaxFrame }, 1024),
 	"maxClientCnxns":            limit(func(b *builder) *int { return &b.cfg.PerAddress }),
 	"maxCnxns":                  limit(func(b *builder) *int { return &b.cfg.Total }),
@@ -39,6 +43,12 @@ var keys = map[string]func(*builder, Setting) error{
 	"X509AuthenticationProvider.superUser":     text(func(b *builder) *string { return &b.cfg.SuperSubject }),
 	"DigestAuthenticationProvider.superDigest": superDigest,
 
+	"zookeeperVersion":                version,
+	"jaas":                            whole(func(b *builder) *Setting { return &b.jaas }),
+	"java.security.auth.login.config": whole(func(b *builder) *Setting { return &b.jaas }),
+	"sasl.serverconfig":               text(func(b *builder) *string { return &b.jaasSection }),
+	"superUser":                       text(func(b *builder) *string { return &b.cfg.SASLSuperUser }),
+
 	"clientPort":              whole(func(b *builder) *Setting { return &b.client }),
 	"clientPortAddress":       whole(func(b *builder) *Setting { return &b.clientHost }),
 	"secureClientPort":        whole(func(b *builder) *Setting { return &b.secure }),
@@ -54,14 +64,14 @@ var keys = map[string]func(*builder, Setting) error{
 	"ssl.keyStore.location":           whole(func(b *builder) *Setting { return &b.client509.key }),
 	"ssl.trustStore.location":         whole(func(b *builder) *Setting { return &b.client509.trust }),
 	"ssl.clientAuth":                  whole(func(b *builder) *Setting { return &b.client509.auth }),
-	"ssl.keyStore.type":               pemOnly,
-	"ssl.trustStore.type":             pemOnly,
+	"ssl.keyStore.type":               whole(func(b *builder) *Setting { return &b.client509.keyType }),
+	"ssl.trustStore.type":             whole(func(b *builder) *Setting { return &b.client509.trustType }),
 	"ssl.quorum.keyStore.location":    whole(func(b *builder) *Setting { return &b.quorum509.key }),
 	"ssl.quorum.trustStore.location":  whole(func(b *builder) *Setting { return &b.quorum509.trust }),
 	"ssl.quorum.clientAuth":           whole(func(b *builder) *Setting { return &b.quorum509.auth }),
-	"ssl.quorum.keyStore.type":        pemOnly,
+	"ssl.quorum.keyStore.type":        whole(func(b *builder) *Setting { return &b.quorum509.keyType }),
 	"ssl.quorum.hostnameVerification": yes(func(b *builder) *bool { return &b.peerNames }),
-	"ssl.quorum.trustStore.type":      pemOnly,
+	"ssl.quorum.trustStore.type":      whole(func(b *builder) *Setting { return &b.quorum509.trustType }),
 }
 
 func whole(at func(*builder) *Setting) func(*builder, Setting) error {
@@ -80,10 +90,23 @@ func text(at func(*builder) *string) func(*builder, Setting) error {
 	}
 }
 
+// decoded are the keys that ZooKeeper reads with Java's Integer.decode, for which a leading zero
+// means octal. In all others it means nothing.
+var decoded = []string{"jute.maxbuffer", "snapSizeLimitInKb", "maxCnxns", "znode.container.checkIntervalMs", "znode.container.maxNeverUsedIntervalMs"}
+
+func (s Setting) integer() (n int64, ok bool) {
+	base := 10
+	if slices.Contains(decoded, s.Key) || strings.HasPrefix(strings.ToLower(s.Value), "0x") {
+		base = 0
+	}
+	n, err := strconv.ParseInt(s.Value, base, 64)
+	return n, err == nil
+}
+
 func number(at func(*builder) *int, least int) func(*builder, Setting) error {
 	return func(b *builder, s Setting) error {
-		n, err := strconv.ParseInt(s.Value, 0, 32)
-		if err != nil || int(n) < least {
+		n, ok := s.integer()
+		if !ok || n < int64(least) || n > math.MaxInt32 {
 			return s.wrong("it must be a number, and at least %d", least)
 		}
 		*at(b) = int(n)
@@ -91,15 +114,38 @@ func number(at func(*builder) *int, least int) func(*builder, Setting) error {
 	}
 }
 
-// limit reads a number of which 0 is no limit.
+// raised reads a number that ZooKeeper raises to a minimum instead of refusing it.
+func raised(at func(*builder) *int, least int) func(*builder, Setting) error {
+	return func(b *builder, s Setting) error {
+		if n, ok := s.integer(); ok && n < int64(least) {
+			b.warn(s, fmt.Sprintf("%d is below the minimum; %d is used", n, least))
+			*at(b) = least
+			return nil
+		}
+		return number(at, least)(b, s)
+	}
+}
+
+// limit reads a number for which 0 or less means no limit.
 func limit(at func(*builder) *int) func(*builder, Setting) error {
 	return func(b *builder, s Setting) error {
-		err := number(at, 0)(b, s)
-		if err == nil && *at(b) == 0 {
+		n, ok := s.integer()
+		if !ok {
+			return s.wrong("it must be a number")
+		}
+		if *at(b) = int(min(n, math.MaxInt32)); n <= 0 {
 			*at(b) = -1
 		}
-		return err
+		return nil
 	}
+}
+
+// minSessionTimeout keeps an explicit 0 apart from the default, which server.Config writes as 0.
+func minSessionTimeout(b *builder, s Setting) error {
+	if n, ok := s.integer(); ok && n == 0 {
+		s.Value = "1"
+	}
+	return millis(func(b *builder) *time.Duration { return &b.cfg.MinSession }, -1)(b, s)
 }
 
 // millis reads milliseconds. Where the least is -1, that means the default.
@@ -137,9 +183,16 @@ func no(at func(*builder) *bool) func(*builder, Setting) error {
 	}
 }
 
+func version(b *builder, s Setting) (err error) {
+	if b.cfg.Version, err = wire.ParseVersion(s.Value); err != nil {
+		return s.wrong("%v", err)
+	}
+	return nil
+}
+
 func superDigest(b *builder, s Setting) error {
-	if !strings.HasPrefix(s.Value, "super:") {
-		return s.wrong("it must be super: and a hash")
+	if s.Value != "" && !strings.Contains(s.Value, ":") {
+		return s.wrong("it must be USER:HASH")
 	}
 	b.cfg.SuperDigest = s.Value
 	return nil
@@ -153,7 +206,7 @@ func whitelist(b *builder, s Setting) error {
 		case w == "*" || status.Known(w):
 			b.cfg.Words = append(b.cfg.Words, w)
 		default:
-			b.warnings = append(b.warnings, s.Where+": "+s.Key+": there is no four-letter word "+w)
+			b.warn(s, "there is no four-letter word "+w)
 		}
 	}
 	return nil

@@ -4,8 +4,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/properties"
+	"github.com/zoobreak/zoobreak/internal/textfile"
 )
 
 // Setting is one key with its value, and where it is said: "zoo.cfg:12", "--set".
@@ -21,15 +25,14 @@ func ReadFile(name string) ([]Setting, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range all {
-		if s.Key != "dynamicConfigFile" {
-			continue
+	for _, s := range slices.Backward(all) {
+		if s.Key == "dynamicConfigFile" {
+			more, err := readMembers(s)
+			if err != nil {
+				return nil, err
+			}
+			return append(all, more...), nil
 		}
-		more, err := readMembers(s)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, more...)
 	}
 	return all, nil
 }
@@ -54,39 +57,44 @@ func versionOf(file string) (hex string, ok bool) {
 	return hex, err == nil && strings.HasSuffix(strings.TrimSuffix(file, filepath.Ext(file)), ".dynamic")
 }
 
-// Parse reads lines "key=value". Lines that are blank, or begin with # or !, are skipped,
-// and one that ends in a backslash goes on in the next, as in Java's properties.
+// Parse reads a zoo.cfg as Java properties, and trims keys and values as ZooKeeper does.
 func Parse(name, text string) (all []Setting, err error) {
-	lines := strings.Split(text, "\n")
-	for i := 0; i < len(lines); i++ {
-		where, line := fmt.Sprintf("%s:%d", name, i+1), strings.TrimSpace(lines[i])
-		if line == "" || strings.ContainsAny(line[:1], "#!") {
-			continue
-		}
-		for strings.HasSuffix(line, `\`) && i+1 < len(lines) {
-			i++
-			line = strings.TrimSuffix(line, `\`) + strings.TrimSpace(lines[i])
-		}
-		key, value, ok := strings.Cut(line, "=")
-		if !ok {
-			return nil, fmt.Errorf("%s: %q is no setting; write KEY=VALUE", where, line)
-		}
-		all = append(all, Setting{strings.TrimSpace(key), strings.TrimSpace(value), where})
+	file, err := properties.Parse(name, []byte(text))
+	for _, e := range file.Entries {
+		all = append(all, Setting{strings.TrimSpace(e.Key), strings.TrimSpace(e.Value), fmt.Sprintf("%s:%d", name, e.First)})
 	}
-	return all, nil
+	return all, err
 }
 
-// wrong is what is said of a setting that cannot be.
+// fromFlag reports whether the setting is from the command line.
+func (s Setting) fromFlag() bool { return strings.HasPrefix(s.Where, "--") }
+
+// wrong returns the error for an invalid setting.
 func (s Setting) wrong(why string, args ...any) error {
-	return fmt.Errorf("%s: %s=%s: %s", s.Where, s.Key, s.Value, fmt.Sprintf(why, args...))
+	return fmt.Errorf("%s: %s=%s: %s", s.Where, printable(s.Key), printable(s.Value), printable(fmt.Sprintf(why, args...)))
 }
 
-// readID reads the file myid; no file is no id.
+// printable quotes text with control characters, which escapes can put into any key or value.
+func printable(text string) string {
+	if strings.ContainsFunc(text, func(r rune) bool { return !strconv.IsPrint(r) }) {
+		return strconv.Quote(text)
+	}
+	return text
+}
+
+// readID reads the first line of the file myid. The id is empty if there is no such file.
 func readID(dir string) (id, where string, err error) {
 	where = filepath.Join(dir, "myid")
 	text, err := os.ReadFile(where)
 	if os.IsNotExist(err) {
 		return "", where, nil
 	}
-	return strings.TrimSpace(string(text)), where, err
+	if err != nil {
+		return "", where, err
+	}
+	if text, err = textfile.Decode(text); err != nil {
+		return "", where, fmt.Errorf("%s: %w", where, err)
+	}
+	id, _, _ = strings.Cut(strings.TrimSpace(string(text)), "\n")
+	return strings.TrimSpace(id), where, nil
 }

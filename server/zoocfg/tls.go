@@ -4,21 +4,15 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"os"
+	"strings"
 )
 
 // certificates is what is said about the certificates of one kind of connection. Files are
 // in PEM: ZooKeeper's ssl.keyStore.type=PEM, with certificate and key in one file.
-type certificates struct{ key, trust, auth Setting }
-
-func pemOnly(_ *builder, s Setting) error {
-	if s.Value != "PEM" {
-		return s.wrong("only PEM files can be read here: certificate and key in one file")
-	}
-	return nil
-}
+type certificates struct{ key, keyType, trust, trustType, auth Setting }
 
 func (b *builder) certificates() (err error) {
-	if b.secure.Value != "" {
+	if b.cfg.SecureClient != "" {
 		if b.cfg.ClientTLS, err = b.client509.load(b.secure); err != nil {
 			return err
 		}
@@ -37,6 +31,11 @@ var clientAuth = map[string]tls.ClientAuthType{
 // load reads the files. Whoever connects must show a certificate unless it is said that
 // it need not.
 func (c certificates) load(why Setting) (*tls.Config, error) {
+	for _, format := range []Setting{c.keyType, c.trustType} {
+		if format.Value != "" && !strings.EqualFold(format.Value, "PEM") {
+			return nil, format.wrong("only PEM files can be read here: certificate and key in one file")
+		}
+	}
 	if c.key.Value == "" {
 		return nil, why.wrong("ssl.keyStore.location (for servers ssl.quorum.keyStore.location) must name a PEM file with certificate and key")
 	}
@@ -44,7 +43,7 @@ func (c certificates) load(why Setting) (*tls.Config, error) {
 	if err != nil {
 		return nil, c.key.wrong("%v", err)
 	}
-	auth, ok := clientAuth[c.auth.Value]
+	auth, ok := clientAuth[strings.ToLower(c.auth.Value)]
 	if !ok {
 		return nil, c.auth.wrong("it must be need, want or none")
 	}

@@ -162,12 +162,15 @@ quorumListenOnAllIPs=true
 		"ssl.quorum.trustStore.passwordPath=/x": "files in PEM are read without a password",
 		"ssl.crl=true":                          "whether a certificate is revoked is not looked up",
 		"quorum.auth.enableSasl=true":           "servers know each other by certificates: sslQuorum",
-		"authProvider.sasl=a.b.C":               "there are the schemes world, auth, digest, ip and, with TLS, x509, and no others",
+		"authProvider.1=a.b.C":                  "only the schemes world, auth, digest, ip, sasl and x509 are supported",
 		"enforce.auth.enabled=true":             "nobody has to authenticate",
 		"zookeeper.forceSync=no":                "what is acknowledged is always synced first",
 		"leaderServes=no":                       "a leader serves clients like the others",
 		"metricsProvider.className=a.b.C":       "metrics are at the admin endpoint: admin.enableServer, then /metrics",
 		"ssl.keyStorr.location=x":               "there is no such setting; it is ignored",
+		"clientportaddress=127.0.0.1":           "there is no such setting; it is ignored (keys are case-sensitive: write clientPortAddress)",
+		"autopurge.snapRetainCount=1":           "1 is below the minimum; 3 is used",
+		"server.1=a:1:2|b:1:2":                  "multiple addresses are not supported; only the first is used",
 		"ssl.crl=false":                         "",
 		"nio.numSelectorThreads=4":              "",
 		"quorum.auth.enableSasl=false":          "",
@@ -186,28 +189,28 @@ quorumListenOnAllIPs=true
 
 func TestBadSettingsAreRefused(t *testing.T) {
 	for text, sentence := range map[string]string{
-		"tickTime=fast":                  `zoo.cfg:1: tickTime=fast: it must be a number, and at least 1`,
-		"\ntickTime=0":                   `zoo.cfg:2: tickTime=0: it must be a number, and at least 1`,
-		"initLimit=99999999999":          `zoo.cfg:1: initLimit=99999999999: it must be a number, and at least 1`,
-		"clientPort=70000":               `zoo.cfg:1: clientPort=70000: a port is a number from 0 to 65535`,
-		"clientPort=0":                   `zoo.cfg:1: clientPort=0: port 0 is no place to find a server; leave the setting out`,
-		"maxCnxns=-1":                    `zoo.cfg:1: maxCnxns=-1: it must be a number, and at least 0`,
-		"sslQuorum=maybe":                `zoo.cfg:1: sslQuorum=maybe: it must be true or false`,
-		"superDigest=super":              `zoo.cfg:1: superDigest=super: it must be super: and a hash`,
-		"dataDir=":                       `zoo.cfg:1: dataDir=: it must not be empty`,
-		"myid=255":                       `zoo.cfg:1: myid=255: an id is a number from 1 to 254`,
-		"server.1=a:1":                   `zoo.cfg:1: quorum: "server.1=a:1": it must say host:quorumPort:electionPort, and may add :participant or :observer and ;clientPort`,
-		"server.1=a:1:2\nserver.1=a:1:2": `zoo.cfg:1: quorum: server.1 is there twice`,
-		"server.1=a:1:2\nserver.2=b:1:2": `zoo.cfg:1: which of the servers is this? There is no file myid in the dataDir, and no --id`,
-		"secureClientPort=1":             `zoo.cfg:1: secureClientPort=1: ssl.keyStore.location (for servers ssl.quorum.keyStore.location) must name a PEM file with certificate and key`,
-		"ssl.keyStore.type=JKS":          `zoo.cfg:1: ssl.keyStore.type=JKS: only PEM files can be read here: certificate and key in one file`,
+		"tickTime=fast":                             `zoo.cfg:1: tickTime=fast: it must be a number, and at least 1`,
+		"\ntickTime=0":                              `zoo.cfg:2: tickTime=0: it must be a number, and at least 1`,
+		"initLimit=99999999999":                     `zoo.cfg:1: initLimit=99999999999: it must be a number, and at least 0`,
+		"clientPort=70000":                          `zoo.cfg:1: clientPort=70000: a port is a number from 0 to 65535`,
+		"sslQuorum=maybe":                           `zoo.cfg:1: sslQuorum=maybe: it must be true or false`,
+		"superDigest=super":                         `zoo.cfg:1: superDigest=super: it must be USER:HASH`,
+		"clientPort=3\nserver.1=a:1:2;4":            `zoo.cfg:1: clientPort=3: it differs from the client address 4 in server.1; remove one of the two`,
+		`tickTime=\u001b[2J`:                        `zoo.cfg:1: tickTime="\x1b[2J": it must be a number, and at least 1`,
+		`server.1=a:1:2\nserver.2=b:1:2`:            `zoo.cfg:1: server.1="a:1:2\nserver.2=b:1:2": it contains a line break`,
+		"dataDir=":                                  `zoo.cfg:1: dataDir=: it must not be empty`,
+		"myid=-2":                                   `zoo.cfg:1: myid=-2: an id is a number from 0 to 1073741823`,
+		"server.1=a:1":                              `zoo.cfg:1: quorum: "server.1=a:1": it must say host:quorumPort:electionPort, and may add :participant or :observer and ;clientPort`,
+		"server.1=a:1:2\nserver.2=b:1:2":            `zoo.cfg:1: which of the servers is this? There is no file myid in the dataDir, and no --id`,
+		"secureClientPort=1":                        `zoo.cfg:1: secureClientPort=1: ssl.keyStore.location (for servers ssl.quorum.keyStore.location) must name a PEM file with certificate and key`,
+		"ssl.keyStore.type=JKS\nsecureClientPort=1": `zoo.cfg:1: ssl.keyStore.type=JKS: only PEM files can be read here: certificate and key in one file`,
 		"secureClientPort=1\nssl.keyStore.location=/none": `zoo.cfg:2: ssl.keyStore.location=/none: open /none: no such file or directory`,
 	} {
 		_, _, err := build(t, text)
 		require.EqualError(t, err, sentence, text)
 	}
-	_, err := zoocfg.Parse("zoo.cfg", "dataDir=/d\nhello\n")
-	require.EqualError(t, err, `zoo.cfg:2: "hello" is no setting; write KEY=VALUE`)
+	_, err := zoocfg.Parse("zoo.cfg", "tickTime=1\ndataDir=C:\\users\n")
+	require.ErrorContains(t, err, `zoo.cfg:2: \u must be followed by four hexadecimal digits`)
 	_, err = zoocfg.ReadFile("/none/zoo.cfg")
 	require.ErrorContains(t, err, "/none/zoo.cfg")
 }

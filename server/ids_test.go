@@ -1,0 +1,41 @@
+package server_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/node/quorum"
+	"github.com/zoobreak/zoobreak/server"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// Sessions of server 255 have the top byte that marks a TTL node; 0 is the ID of no server.
+func TestUnusualServerIDs(t *testing.T) {
+	t.Parallel()
+	all := members(t, 3).Members()
+	all[0].ID, all[1].ID, all[2].ID = quorum.ServerZero, 255, 1001
+	ensemble, err := quorum.New(0, all)
+	require.NoError(t, err)
+	var servers []*server.Server
+	for _, m := range all {
+		servers = append(servers, start(t, server.Config{ID: m.ID, Ensemble: ensemble, Tick: 200 * time.Millisecond, InitLimit: 100, SyncLimit: 50, ReconfigEnabled: true}))
+	}
+	ready(t, servers...)
+	for i, s := range servers {
+		c, path := connect(t, s.Addrs().Client), fmt.Sprint("/e", i)
+		_, err := c.Create(path, nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll))
+		require.NoError(t, err)
+		_, stat, err := c.Get(path)
+		require.NoError(t, err)
+		require.Equal(t, c.SessionID(), stat.EphemeralOwner)
+		require.Equal(t, uint8(all[i].ID.Number()), uint8(c.SessionID()>>56))
+	}
+	c := dialRaw(t, servers[0].Addrs().Client)
+	require.Contains(t, string(c.call(wire.Request{Op: wire.OpGetData, Path: "/zookeeper/config"}).Data), "server.0=")
+	garbage := &wire.Reconfig{Joining: "garbage", Leaving: wire.NullString, NewMembers: wire.NullString, Config: -1}
+	require.Equal(t, wire.NoAuth, c.call(wire.Request{Op: wire.OpReconfig, Reconfig: garbage}).Err, "authority is checked before the arguments")
+}

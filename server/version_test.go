@@ -1,0 +1,86 @@
+package server_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/server"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// observed is what a client sees of each difference between the versions.
+type observed struct {
+	ExistsWithoutRead      wire.Code
+	EventHasZxid           bool
+	ChildEvents            int // under a recursive watch, after a getData with a watch on the same path
+	RemovePersistent       wire.Code
+	RemoveRecursive        wire.Code
+	RemoveDataOfPersistent wire.Code
+	Create2Result          wire.OpCode
+	Create2HasStat         bool
+}
+
+func observe(c *rawClient) (o observed) {
+	watch := func(p wire.Path, mode wire.AddWatchMode) {
+		c.create(p, wire.PermAll)
+		c.call(wire.Request{Op: wire.OpAddWatch, Path: p, Mode: mode})
+	}
+	remove := func(p wire.Path, typ wire.WatcherType) wire.Code {
+		return c.call(wire.Request{Op: wire.OpRemoveWatches, Path: p, WatcherType: typ}).Err
+	}
+	c.create("/secret", wire.PermAll&^wire.PermRead)
+	o.ExistsWithoutRead = c.call(wire.Request{Op: wire.OpExists, Path: "/secret"}).Err
+
+	watch("/p", wire.AddPersistent)
+	set := c.call(wire.Request{Op: wire.OpSetData, Path: "/p", Version: -1})
+	o.EventHasZxid = c.takeEvents()[0].Zxid == set.Zxid
+	o.RemoveDataOfPersistent = remove("/p", wire.WatcherData)
+	o.RemovePersistent = remove("/p", wire.WatcherPersistent)
+
+	watch("/r", wire.AddPersistentRecursive)
+	c.call(wire.Request{Op: wire.OpGetData, Path: "/r", Watch: true})
+	c.create("/r/child", wire.PermAll)
+	o.ChildEvents = len(c.takeEvents())
+	o.RemoveRecursive = remove("/r", wire.WatcherPersistentRecursive)
+	c.create("/r/unwatched", wire.PermAll)
+	require.Empty(c.t, c.takeEvents())
+
+	multi := c.call(wire.Request{Op: wire.OpMulti, Ops: []wire.Op{{Type: wire.OpCreate2, Path: "/m", ACL: wire.WorldACL(wire.PermAll)}}})
+	o.Create2Result, o.Create2HasStat = multi.Results[0].Type, multi.Results[0].Stat.Czxid == multi.Zxid
+	return o
+}
+
+func TestVersions(t *testing.T) {
+	t.Parallel()
+	old := observed{RemovePersistent: wire.MarshallingError, RemoveRecursive: wire.MarshallingError, Create2Result: wire.OpCreate}
+	for _, c := range []struct {
+		version wire.Version
+		reports string
+		want    observed
+	}{
+		{"", "3.8.0", old},
+		{"3.8.0", "3.8.0", old},
+		{"3.9.2", "3.9.", observed{
+			ExistsWithoutRead: wire.NoAuth, EventHasZxid: true, ChildEvents: 1, RemoveDataOfPersistent: wire.NoWatcher,
+			Create2Result: wire.OpCreate2, Create2HasStat: true,
+		}},
+	} {
+		addr := start(t, server.Config{Version: c.version}).Addrs().Client
+		require.Equal(t, c.want, observe(dialRaw(t, addr)), c.version)
+		require.Contains(t, ask(t, addr, "srvr"), "version: "+c.reports)
+	}
+	_, err := server.Start(server.Config{Version: "4"})
+	require.ErrorContains(t, err, `unsupported ZooKeeper version "4"`)
+}
+
+// ZooKeeper 3.8.0 answers OK here, because it looks only at whether anybody watches the path.
+func TestCheckWatchesIgnoresOtherConnections(t *testing.T) {
+	t.Parallel()
+	addr := start(t, server.Config{}).Addrs().Client
+	watcher, other := dialRaw(t, addr), dialRaw(t, addr)
+	watcher.call(wire.Request{Op: wire.OpGetData, Path: "/", Watch: true})
+	check := wire.Request{Op: wire.OpCheckWatches, Path: "/", WatcherType: wire.WatcherData}
+	require.Equal(t, wire.OK, watcher.call(check).Err)
+	require.Equal(t, wire.NoWatcher, other.call(check).Err)
+}
