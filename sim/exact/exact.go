@@ -3,13 +3,9 @@
 package exact
 
 import (
-	"math/rand"
-	_ "unsafe" // for linkname
+	_ "math/rand" // defines forgetSeeds
+	_ "unsafe"    // for linkname
 )
-
-// At its first use math/rand looks up a setting, under a mutex. If that were a guest's doing, a fine schedule
-// would be asked once more in the first run of a process than in all others.
-func init() { rand.Int() }
 
 // Begin makes the caller's bubble exact from now on: the random numbers that programs see hang
 // on data, and the order in which they run on schedule and on a policy, which exact.go.txt of
@@ -40,6 +36,13 @@ func Resume(process int) (late int) { return resume(int32(process)) }
 
 // Now returns the true time of the caller's bubble. Programs see that of their machine.
 func Now() (nanoseconds int64) { return now() }
+
+// Quiet reports whether synctest.Wait would return at once.
+func Quiet() bool { return quiet() }
+
+// Advance moves the time of the bubble to its next timer, or to limit if that is earlier, and fires the timers
+// that are due. All other goroutines must be blocked; those that wake run when the caller next blocks.
+func Advance(limit int64) { advance(limit) }
 
 // Turn sets the clocks of a machine: they run at a rate from now on, in millionths of true time, and the
 // calendar is wrong by fixed, and by slewed more, which is slowly corrected from now on. It reports
@@ -80,3 +83,9 @@ func turn(machine int32, rate, fixed, slewed int64) bool
 
 //go:linkname readings runtime.exactReadings
 func readings(machine int32) int
+
+//go:linkname quiet runtime.exactQuiet
+func quiet() bool
+
+//go:linkname advance runtime.exactAdvance
+func advance(limit int64)

@@ -30,6 +30,10 @@ func TestMain(m *testing.M) {
 		printSeeds(which)
 		return
 	}
+	if os.Getenv(programOnly) != "" {
+		printProgram()
+		return
+	}
 	if schedule := os.Getenv(digestOnly); schedule != "" {
 		fmt.Print(digest(schedule))
 		return

@@ -17,8 +17,8 @@ import (
 // the bubble's main goroutine, on which the kernel runs.
 type Bubble struct {
 	k         *kernel.Kernel
-	start     int64 // the bubble's time at instant 0, in nanoseconds
-	timer     *time.Timer
+	start     int64       // the bubble's time at instant 0, in nanoseconds
+	timer     *time.Timer // for sleepUntil in tier A
 	inbox     inbox
 	processes []*Process
 	clocks    []*Clock // of machines, by index
@@ -92,9 +92,11 @@ func (b *Bubble) Settle() {
 // quiesce returns when no program can go on at this instant. It reports false if
 // something happened that ends the run.
 func (b *Bubble) quiesce() bool {
-	b.turn.begin()
-	synctest.Wait()
-	b.turn.end()
+	if !quiet() {
+		b.turn.begin()
+		synctest.Wait()
+		b.turn.end()
+	}
 	if b.Err() != nil {
 		b.k.Stop()
 		return false
@@ -115,17 +117,7 @@ func (b *Bubble) deliver() bool {
 // AdvanceTo implements kernel.Driver. Programs that wake at the instant reached act
 // before the kernel's events of that instant.
 func (b *Bubble) AdvanceTo(t clock.Instant) clock.Instant {
-	if b.Err() == nil && b.inbox.sleep() {
-		b.turn.begin()
-		b.timer.Reset(t.Sub(b.now()))
-		select { // if both are ready the choice does not matter: both look again
-		case <-b.timer.C:
-		case <-b.inbox.kick:
-		}
-		b.timer.Stop()
-		b.turn.end()
-		b.inbox.wake(b.now() > b.k.Now())
-	}
+	b.sleepUntil(t)
 	b.quiesce()
 	return b.now()
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
@@ -16,8 +17,11 @@ type inbox struct {
 	calls  []call
 	asleep bool          // the driver waits for time to pass
 	kick   chan struct{} // wakes it
-	count  int           // calls at this instant
+	count  atomic.Int64  // calls at this instant
 	err    error         // the first reason to end the run
+
+	// pending is set while there is a call or an error. The driver reads it after every event, without mu.
+	pending atomic.Bool
 }
 
 // call is one thing asked for.
@@ -38,8 +42,7 @@ func (in *inbox) post(p *Process, conn uint64, do func()) {
 // offer adds a call, unless there were too many at this instant.
 func (in *inbox) offer(p *Process, conn uint64, do func()) bool {
 	in.mu.Lock()
-	in.count++
-	flood := in.count > kernel.MaxPerInstant
+	flood := in.count.Add(1) > kernel.MaxPerInstant
 	if flood && in.err == nil {
 		in.err = &StuckError{fmt.Sprintf("more than %d calls at the single instant %v, the last by %s: it retries without waiting; add a back-off", kernel.MaxPerInstant, p.b.now(), p.spec.Name)}
 	}
@@ -52,6 +55,7 @@ func (in *inbox) offer(p *Process, conn uint64, do func()) bool {
 }
 
 func (in *inbox) rouse() {
+	in.pending.Store(true)
 	if in.asleep {
 		in.asleep = false
 		in.kick <- struct{}{}
@@ -69,6 +73,9 @@ func (in *inbox) fail(err error) {
 }
 
 func (in *inbox) trouble() error {
+	if !in.pending.Load() {
+		return nil
+	}
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	return in.err
@@ -77,10 +84,14 @@ func (in *inbox) trouble() error {
 // take removes all calls, sorted by process and connection; the order within one
 // connection is the program's own.
 func (in *inbox) take() []call {
+	if !in.pending.Load() {
+		return nil
+	}
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	calls := in.calls
 	in.calls = nil
+	in.pending.Store(in.err != nil)
 	slices.SortStableFunc(calls, func(a, b call) int {
 		return cmp.Or(cmp.Compare(a.process, b.process), cmp.Compare(a.conn, b.conn))
 	})
@@ -105,6 +116,13 @@ func (in *inbox) wake(passed bool) {
 	default:
 	}
 	if passed {
-		in.count = 0
+		in.newInstant()
+	}
+}
+
+// newInstant restarts the count of calls.
+func (in *inbox) newInstant() {
+	if in.count.Load() != 0 {
+		in.count.Store(0)
 	}
 }

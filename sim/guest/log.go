@@ -5,6 +5,7 @@ import (
 	"io"
 	"log"
 	"log/slog"
+	"regexp"
 	"runtime"
 	"strings"
 
@@ -114,7 +115,7 @@ func (p *Process) note(line string) {
 	if p.b.over.Load() {
 		return
 	}
-	p.b.k.Fold(rng.HashString(line))
+	p.b.k.Fold(rng.HashString(withoutAddresses(line)))
 	evidence, now := p.spec.Log, p.b.k.Now()
 	op := history.Op{Client: p.spec.Index, Kind: history.Note, Name: line, Status: history.OK, CallAt: now, ReturnAt: now}
 	op.Call, op.Return = evidence.Next(), evidence.Next()
@@ -122,4 +123,15 @@ func (p *Process) note(line string) {
 	if p.b.echo != nil {
 		p.b.echo(p.spec.Name, line)
 	}
+}
+
+// pointer matches an address as %p and %v print it. Shorter numbers are data: no code or heap lies that low.
+var pointer = regexp.MustCompile(`0x[0-9a-f]{6,}`)
+
+// withoutAddresses is the form in which a logged line enters the digest: addresses differ between equal runs.
+func withoutAddresses(line string) string {
+	if !strings.Contains(line, "0x") {
+		return line
+	}
+	return pointer.ReplaceAllLiteralString(line, "0x")
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
 )
 
 // Exact says that equal options give equal runs, always. That is tier B; in tier A it is so
@@ -73,3 +75,22 @@ func (c *Clock) turn(time.Duration) bool { panic(stock) }
 
 // count has nothing to count.
 func (c *Clock) count() {}
+
+// quiet reports whether all programs are known to be blocked. The stock runtime does not say.
+func quiet() bool { return false }
+
+// sleepUntil lets time pass until t, or until a program posts a call or the run fails.
+func (b *Bubble) sleepUntil(t clock.Instant) {
+	if b.Err() != nil || !b.inbox.sleep() {
+		return
+	}
+	b.turn.begin()
+	b.timer.Reset(t.Sub(b.now()))
+	select { // if both are ready the choice does not matter: both look again
+	case <-b.timer.C:
+	case <-b.inbox.kick:
+	}
+	b.timer.Stop()
+	b.turn.end()
+	b.inbox.wake(b.now() > b.k.Now())
+}

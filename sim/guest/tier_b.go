@@ -5,8 +5,10 @@ package guest
 import (
 	"fmt"
 	"slices"
+	"testing/synctest"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/sim/exact"
 )
 
@@ -79,5 +81,27 @@ func (c *Clock) count() {
 	n := exact.Readings(c.machine)
 	for _, f := range c.faults {
 		*f.mattered += n
+	}
+}
+
+// quiet reports whether all programs are blocked and none has a timer that is due.
+func quiet() bool { return exact.Quiet() }
+
+// sleepUntil lets time pass until t, or until a program posts a call or the run fails. The driver moves the
+// clock itself, so an event for which no program wakes costs no goroutine switch.
+func (b *Bubble) sleepUntil(t clock.Instant) {
+	b.turn.begin()
+	for {
+		if !quiet() {
+			synctest.Wait()
+		}
+		if b.now() >= t || b.inbox.pending.Load() {
+			break
+		}
+		exact.Advance(b.start + int64(min(t, clock.Never-clock.Instant(b.start))))
+	}
+	b.turn.end()
+	if b.now() > b.k.Now() {
+		b.inbox.newInstant()
 	}
 }

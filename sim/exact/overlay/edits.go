@@ -3,42 +3,21 @@ package overlay
 import (
 	_ "embed"
 	"fmt"
+	"slices"
 	"strings"
 )
 
 // additions are files that the standard library gets.
 var additions = map[string]string{
-	"runtime/zoobreak_exact.go":  scheduler,
-	"runtime/zoobreak_clocks.go": clocks,
-	"sync/zoobreak_exact.go": `package sync
-
-import _ "unsafe" // for linkname
-
-//go:linkname runtime_exactPoint
-func runtime_exactPoint()
-`,
-	"math/rand/zoobreak_exact.go": `package rand
-
-import _ "unsafe" // for linkname
-
-//go:linkname exactProcess runtime.exactCurrent
-func exactProcess() int32
-
-func (g *exactGenerators) Load() *Rand { return g[exactProcess()].Load() }
-
-func (g *exactGenerators) CompareAndSwap(old, r *Rand) bool {
-	return g[exactProcess()].CompareAndSwap(old, r)
-}
-
-// exactForget undoes what processes have seeded.
-//
-//go:linkname exactForget
-func exactForget() {
-	for i := range globalRandGenerator[1:] {
-		globalRandGenerator[1+i].Store(nil)
-	}
-}
-`,
+	"runtime/zoobreak_exact.go":                 scheduler,
+	"runtime/zoobreak_clocks.go":                clocks,
+	"runtime/zoobreak_random.go":                streams,
+	mapsDir + "zoobreak_exact.go":               mapOrder,
+	"internal/sync/zoobreak_exact.go":           syncMapOrder,
+	"sync/zoobreak_exact.go":                    pools,
+	"math/rand/zoobreak_exact.go":               mathRand,
+	"math/rand/v2/zoobreak_exact.go":            mathRandV2,
+	"crypto/internal/sysrand/zoobreak_exact.go": sysRand,
 }
 
 // scheduler is what this is about.
@@ -55,6 +34,7 @@ var clocks string
 // or the file is not the one that the edit was made for.
 type edit struct {
 	file  string // below src
+	older string // where earlier releases have the same code; empty if it has not moved
 	forms []form // of the releases that differ there; the first that fits is used
 	all   bool   // every occurrence, of every form; at least one
 }
@@ -66,24 +46,21 @@ func once(file, old, new string) edit { return edit{file: file, forms: []form{{o
 // after adds text behind what is there.
 func after(file, old, added string) edit { return once(file, old, old+added) }
 
-// edits are all that changes besides: exact.go.txt has the rules of the turn, and these are the
-// places to which they apply.
-var edits = []edit{
+// orIn names the file in which earlier releases have the code.
+func (e edit) orIn(older string) edit {
+	e.older = older
+	return e
+}
+
+// edits are all changes to existing files.
+var edits = slices.Concat(schedulerEdits, randomEdits)
+
+// schedulerEdits call the functions of exact.go.txt and clocks.go.txt.
+var schedulerEdits = []edit{
 	// Where the state is.
 	after("runtime/synctest.go", "type synctestBubble struct {\n", "\texact   exactBubble\n"),
 	after("runtime/runtime2.go", "\tbubble  *synctestBubble\n", "\texactPriority uint64\n\texactProcess int32\n"),
 	after("runtime/time.go", "\trand    uint32 // randomizes order of timers at same instant; only set when isFake\n", "\texactProcess int32 // who set it\n"),
-
-	// Randomness that a program can see: maps, math/rand, select, timers of one instant. The
-	// runtime's own must not be taken from there: threads are made whenever it pleases.
-	after("runtime/rand.go", "func rand() uint64 {\n", "\tif gp := getg(); gp.bubble != nil && gp.bubble.exact.on {\n\t\treturn exactRand(gp)\n\t}\n"),
-	after("runtime/rand.go", "func randn(n uint32) uint32 {\n", "\tif b := getg().bubble; raceenabled && b != nil && b.exact.on {\n\t\treturn cheaprandn(n) // sync.Pool asks only under the race detector: programs see the same without it\n\t}\n"),
-	once("runtime/rand.go", "mp.cheaprand = rand()", "mp.cheaprand = bootstrapRand()"),
-	once("runtime/select.go", "cheaprandn(uint32(norder + 1))", "exactRandn(uint32(norder + 1))"),
-	once("runtime/time.go", "t.rand = cheaprand()", "t.rand = exactTimerRand()"),
-	{file: "runtime/alg.go", all: true, forms: []form{{"= bootstrapRand()", "= exactHashKey(i)"}, {"= uintptr(bootstrapRand())", "= uintptr(exactHashKey(i))"}}},
-
-	once("math/rand/rand.go", "var globalRandGenerator atomic.Pointer[Rand]\n", "var globalRandGenerator exactGenerators\n\n// exactGenerators are one for each process, and one for everybody else.\ntype exactGenerators [128]atomic.Pointer[Rand]\n"),
 
 	// Mutexes: who waits for one waits within the bubble, how long is virtual time, and nobody
 	// spins.
@@ -124,9 +101,9 @@ var edits = []edit{
 	once("runtime/chan.go", "\treturn chansend(c, elem, false, sys.GetCallerPC())\n", "\texactPoint()\n\treturn chansend(c, elem, false, sys.GetCallerPC())\n"),
 	once("runtime/chan.go", "\treturn chanrecv(c, elem, false)\n", "\texactPoint()\n\treturn chanrecv(c, elem, false)\n"),
 	once("runtime/select.go", "(int, bool) {\n\tgp := getg()\n", "(int, bool) {\n\texactPoint()\n\tgp := getg()\n"),
-	once("sync/mutex.go", "func (m *Mutex) Lock() {\n", "func (m *Mutex) Lock() {\n\truntime_exactPoint()\n"),
-	once("sync/pool.go", "\tallPoolsMu.Lock()\n", "\tallPoolsMu.mu.Lock() // no such place: who comes here hangs on the collector\n"),
-	once("sync/rwmutex.go", "func (rw *RWMutex) RLock() {\n", "func (rw *RWMutex) RLock() {\n\truntime_exactPoint()\n"),
+	once("sync/mutex.go", "func (m *Mutex) Lock() {\n", "func (m *Mutex) Lock() {\n\texactLockPoint(m)\n"),
+	once("sync/once.go", "\to.m.Lock()\n", "\to.m.mu.Lock() // not a preemption point: a later run does not come here\n"),
+	once("sync/rwmutex.go", "func (rw *RWMutex) RLock() {\n", "func (rw *RWMutex) RLock() {\n\texactLockPoint(&rw.w)\n"),
 
 	// What time it is for a process, and when its timers fire.
 	after("runtime/time.go", "func time_runtimeNow() (sec int64, nsec int32, mono int64) {\n", "\tif gp := getg(); gp.bubble != nil {\n\t\treturn exactNow(gp)\n\t}\n"),

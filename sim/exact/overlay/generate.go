@@ -4,13 +4,15 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"go/format"
 	"os"
 	"path/filepath"
 	"strings"
 )
 
-// UnfitError says that a Go release is not one that can be made exact.
+// supported are the Go releases that the overlay is tested on. Another one is used if every edit fits it.
+const supported = "Go 1.25, 1.26 and 1.27"
+
+// UnfitError says that the overlay does not fit a Go release.
 type UnfitError struct {
 	Release string // "go1.26.8"
 	File    string // of the standard library
@@ -19,40 +21,41 @@ type UnfitError struct {
 
 // Error implements error.
 func (e *UnfitError) Error() string {
-	return fmt.Sprintf("%s cannot be made exact: its %s is not as expected: %v", e.Release, e.File, e.Why)
+	return fmt.Sprintf("%s is not supported: tier B works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1.27.0 (%s: %v)", e.Release, supported, e.File, e.Why)
 }
 
 // Unwrap returns why.
 func (e *UnfitError) Unwrap() error { return e.Why }
 
 // patch returns the changed files of the standard library, by name. Dir is where the originals are.
+// It does not parse them: they may use syntax that is newer than the Go that built this program.
 func patch(release, dir string) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for name, source := range additions {
 		files[name] = []byte(source)
 	}
 	for _, e := range edits {
-		source, changed := files[e.file]
-		if !changed {
-			var err error
-			if source, err = os.ReadFile(filepath.Join(dir, e.file)); err != nil {
-				return nil, &UnfitError{release, e.file, err}
-			}
-		}
-		after, err := e.apply(string(source))
-		if err != nil {
+		err := e.applyIn(files, dir, e.file)
+		if err != nil && (e.older == "" || e.applyIn(files, dir, e.older) != nil) {
 			return nil, &UnfitError{release, e.file, err}
 		}
-		files[e.file] = []byte(after)
-	}
-	for name, source := range files {
-		tidy, err := format.Source(source)
-		if err != nil {
-			return nil, &UnfitError{release, name, err}
-		}
-		files[name] = tidy
 	}
 	return files, nil
+}
+
+// applyIn applies the edit to one file, which is read from dir unless it has been changed already.
+func (e edit) applyIn(files map[string][]byte, dir, file string) (err error) {
+	source, changed := files[file]
+	if !changed {
+		if source, err = os.ReadFile(filepath.Join(dir, file)); err != nil {
+			return err
+		}
+	}
+	edited, err := e.apply(string(source))
+	if err == nil {
+		files[file] = []byte(edited)
+	}
+	return err
 }
 
 // fingerprint tells changes of what patch does apart.

@@ -28,20 +28,25 @@ func TestTheInstalledReleaseFits(t *testing.T) {
 // would be worse than none.
 func TestAnUnknownRuntimeIsRefused(t *testing.T) {
 	from, dir := originals(t), t.TempDir()
-	for _, e := range edits {
-		source, err := os.ReadFile(filepath.Join(from, e.file))
+	files, err := patch(runtime.Version(), from)
+	require.NoError(t, err)
+	for file := range files {
+		source, err := os.ReadFile(filepath.Join(from, file))
+		if os.IsNotExist(err) {
+			continue // an addition
+		}
 		require.NoError(t, err)
-		if e.file == "runtime/sema.go" {
+		if file == "runtime/sema.go" {
 			source = append(source, "\nfunc internal_sync_nanotime() int64 {\n"...)
 		}
-		require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(e.file)), 0o777))
-		require.NoError(t, os.WriteFile(filepath.Join(dir, e.file), source, 0o666))
+		require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, file), source, 0o666))
 	}
-	_, err := patch("go1.99", dir)
-	require.EqualError(t, err, `go1.99 cannot be made exact: its runtime/sema.go is not as expected: "func internal_sync_nanotime() int64 {\n" is not there exactly once`)
+	_, err = patch("go1.99", dir)
+	require.EqualError(t, err, `go1.99 is not supported: tier B works with Go 1.25, 1.26 and 1.27; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1.27.0 (runtime/sema.go: "func internal_sync_nanotime() int64 {\n" is not there exactly once)`)
 	require.NoError(t, os.Remove(filepath.Join(dir, "runtime/time.go")))
 	_, err = patch("go1.99", dir)
-	require.ErrorContains(t, err, "go1.99 cannot be made exact: its runtime/time.go is not as expected: open ")
+	require.ErrorContains(t, err, "(runtime/time.go: open ")
 }
 
 // What GOFLAGS says already stays in force.
