@@ -24,10 +24,10 @@ const (
 
 // The labels of details that several kinds have.
 const (
-	breaks   = "It breaks"
-	takes    = "It takes"
-	brokenBy = "Broken by"
-	right    = "Right would be"
+	breaks   = "Violates"
+	takes    = "Trigger"
+	brokenBy = "Violated by"
+	right    = "Expected"
 	lesson   = "Lesson"
 )
 
@@ -35,17 +35,17 @@ func (b *Book) addMistakes() {
 	for _, m := range naive.Catalogue() {
 		scenario := "naive-" + strings.ToLower(m.ID)
 		e := &Entry{Kind: mistake, Name: m.ID, Summary: m.Name, aliases: []string{scenario, scenario + "-fixed"}}
-		e.Text = append([]string{"The idea: " + m.Idea}, comments[key(mistake, m.ID)].Text...)
+		e.Text = append([]string{"The assumption: " + m.Idea}, comments[key(mistake, m.ID)].Text...)
 		e.detail(takes, m.Trigger)
 		if m.Policy != "" {
-			e.detail("With a client", "that behaves as "+m.Policy+" does")
+			e.detail("With a client", "that retries as "+m.Policy+" does")
 		}
 		e.detail(breaks, promise(m.Rule))
-		e.detail("One sees", m.Symptom)
-		e.detail("Instead", m.Fix)
+		e.detail("Symptom", m.Symptom)
+		e.detail("Fix", m.Fix)
 		e.detail("Seen in", strings.Join(m.Where, "; "))
 		e.Fix = fixes[m.ID]
-		e.Commands = []Command{{"zoobreak hunt " + scenario, "breaks it"}, {"zoobreak hunt " + scenario + "-fixed", "runs the way around, in the same world"}}
+		e.Commands = []Command{{"zoobreak hunt " + scenario, "breaks it"}, {"zoobreak hunt " + scenario + "-fixed", "runs the fix, under the same faults"}}
 		b.add(e)
 	}
 }
@@ -74,9 +74,9 @@ func (b *Book) addBugs() {
 // RegisterBugs returns the bugs of the service in examples/register.
 func RegisterBugs() []Named {
 	return []Named{
-		{register.AckBeforeSync, "a server says that it has a value when it has only begun to write it"},
-		{register.DeposedServes, "a primary answers reads without asking whether it still is the primary"},
-		{register.Forgets, "a primary says that it has set a value, and keeps the one that it had"},
+		{register.AckBeforeSync, "a server acknowledges a value before it is synced to disk"},
+		{register.DeposedServes, "a primary answers reads without confirming that it is still the primary"},
+		{register.Forgets, "a primary acknowledges a write and keeps the old value"},
 	}
 }
 

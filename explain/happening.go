@@ -16,14 +16,14 @@ import (
 
 func (b *Book) addHazards() {
 	for _, h := range recipes.Hazards() {
-		e := &Entry{Kind: hazard, Name: h, Summary: cmp.Or(strings.Join(comments[key(hazard, h)].Text, " "), "it happens, and a recipe must survive it")}
+		e := &Entry{Kind: hazard, Name: h, Summary: cmp.Or(strings.Join(comments[key(hazard, h)].Text, " "), "a situation that a recipe must survive")}
 		var by []*Entry
 		for _, m := range naive.Catalogue() {
 			if m.Hazard == h {
 				by = append(by, b.Find(m.ID)...)
 			}
 		}
-		e.detail("It breaks", names(by)...)
+		e.detail(breaks, names(by)...)
 		if len(by) == 0 {
 			e.Commands = []Command{{"zoobreak hunt " + occurs(h), "counts how often it occurs"}}
 		}
@@ -42,10 +42,10 @@ func occurs(h string) string {
 func (b *Book) addFaults() {
 	for _, k := range fault.Kinds() {
 		e := &Entry{Kind: faultKind, Name: string(k.Kind), Summary: k.Summary}
-		e.detail("It happens to", targets(k.Can)...)
+		e.detail("Targets", targets(k.Can)...)
 		e.detail("In a plan", example(k).String())
 		if k.Kind.Damages() {
-			e.detail("Refused", "where it would be more than the servers promise to survive, unless the plan says beyond")
+			e.detail("Refused", "if it is outside the fault model, unless the plan sets beyond")
 		}
 		e.Commands = b.drawing(func(s *scenarios.Scenario) bool { return slices.Contains(s.Faults.Kinds, k.Kind) })
 		b.add(e)
@@ -58,14 +58,14 @@ func targets(can fault.Targets) (all []string) {
 		said string
 	}{
 		{fault.AServer, "a server"}, {fault.Group, "some servers"}, {fault.Ensemble, "all servers"},
-		{fault.AClient, "a client"}, {fault.ALink, "what lies between two hosts"},
+		{fault.AClient, "a client"}, {fault.ALink, "a link between two hosts"},
 	} {
 		if can&t.is != 0 {
 			all = append(all, t.said)
 		}
 	}
 	if can&fault.Own != 0 {
-		all = append(all, "but no client that is somebody else's program")
+		all = append(all, "but not a guest")
 	}
 	return all
 }
@@ -112,14 +112,14 @@ func (b *Book) drawing(has func(s *scenarios.Scenario) bool) []Command {
 func (b *Book) addTriggers() {
 	for _, x := range fault.Events() {
 		e := &Entry{Kind: trigger, Name: x.Name, Summary: x.Summary}
-		e.Text = []string{"A fault can wait for it, and so hit where it hurts."}
+		e.Text = []string{"A fault can wait for this event, and so strike in a narrow window."}
 		c := fault.Clause{On: x.Name, Nth: 3, For: clock.Span(5 * time.Second), Kind: fault.Isolate, Who: fault.It()}
-		e.detail("In a plan", fmt.Sprintf("%s (the third time, it happens to who did it)", c))
+		e.detail("In a plan", fmt.Sprintf("%s (at the third occurrence, to the process that caused it)", c))
 		switch {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case x.By == fault.AClient:
-			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that has it; none that is drawn does"}}
+			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}
 		default:
 			e.Commands = b.drawing(func(s *scenarios.Scenario) bool { return slices.Contains(s.Faults.Events, x.Name) })
 		}

@@ -36,10 +36,10 @@ func (b *Book) addLessons() {
 	for _, l := range course.Lessons() {
 		e := &Entry{Kind: rule, Name: l.Rule.ID, Summary: l.Rule.Quote, aliases: []string{l.Rule.Checker, l.Naive.Name, l.Fixed.Name}}
 		e.Text = []string{"The service does not promise that. " + sentence(l.Choice)}
-		e.detail("Endangered by", l.Rule.Threat)
+		e.detail("Precondition", l.Rule.Threat)
 		e.detail(right, correct.Answer(l.Rule.ID))
-		e.detail("Instead", l.Instead)
-		e.Commands = []Command{{"zoobreak hunt " + l.Naive.Name, "breaks it"}, {"zoobreak hunt " + l.Fixed.Name, "runs the way around, in the same world"}}
+		e.detail("Fix", l.Instead)
+		e.Commands = []Command{{"zoobreak hunt " + l.Naive.Name, "breaks it"}, {"zoobreak hunt " + l.Fixed.Name, "runs the fix, under the same faults"}}
 		b.add(e)
 	}
 }
@@ -52,6 +52,6 @@ func (b *Book) addOfRegister() {
 
 	progress := &Entry{Kind: rule, Name: "register-progress", Summary: "When all faults are over, writes succeed again."}
 	progress.detail(right, correct.Answer(progress.Name))
-	progress.Commands = []Command{{"zoobreak hunt register", "puts it to the test"}}
+	progress.Commands = []Command{{"zoobreak hunt register", "checks it"}}
 	b.add(progress)
 }

@@ -99,7 +99,7 @@ var severities = map[checkers.Severity]string{
 	checkers.Safety:   "something wrong has happened",
 	checkers.Progress: "something right never happens",
 	checkers.Weakness: "what the documentation warns of has happened",
-	checkers.Metadata: "what comes beside the answers is wrong, which programs seldom look at",
+	checkers.Metadata: "metadata of a reply is wrong, which few programs read",
 }
 
 // entryOf tells what stands in the tables of a rule, whoever judges it.
@@ -108,11 +108,11 @@ func entryOf(r checkers.Rule) *Entry {
 	for _, p := range rulebook.BehindRule(r.ID) {
 		e.detail("Promised", fmt.Sprintf("%q (%s)", p.Said, p.Where))
 	}
-	e.detail("If broken", severities[r.Severity])
-	e.detail("Endangered by", r.Threat)
+	e.detail("If violated", severities[r.Severity])
+	e.detail("Precondition", r.Threat)
 	e.detail(right, correct.Answer(r.ID))
 	e.detail(lesson, lessonOf(r.ID))
-	e.detail("Fires in", rulebook.Test(r.ID))
+	e.detail("Tested by", rulebook.Test(r.ID))
 	return e
 }
 
@@ -133,7 +133,7 @@ func (b *Book) addRules() {
 		by := b.breakers(r.Name)
 		e.detail(brokenBy, names(by)...)
 		if len(by) == 0 {
-			e.Commands = []Command{{"zoobreak replay DIR", "runs the plan again of a finding that names it"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
 		}
 		b.add(e, by...)
 	}
@@ -159,7 +159,7 @@ func (b *Book) judged(checker string) []Command {
 		return nil
 	}
 	plainest := slices.MinFunc(all, func(a, b *scenarios.Scenario) int { return len(a.Name) - len(b.Name) })
-	return []Command{{"zoobreak hunt " + plainest.Name, "puts it to the test"}}
+	return []Command{{"zoobreak hunt " + plainest.Name, "checks it"}}
 }
 
 // point is the number of a point in the project's documents, which says nothing by itself.
@@ -168,13 +168,13 @@ var point = regexp.MustCompile(`(, )?\b[AO]\d+(\.\d+)?\b|\bI-\d+ `)
 func (b *Book) addInvariants() {
 	for _, x := range invariants.All() {
 		e := &Entry{Kind: invariant, Name: x.Name, Summary: x.Meaning, aliases: []string{"invariants"}}
-		e.Text = []string{"It is judged at every moment of every run with servers of this project, over all of them."}
+		e.Text = []string{"It is checked across all built-in servers, at every event of every run."}
 		e.detail(right, correct.Answer(x.Name))
 		e.detail("Known as", strings.Trim(point.ReplaceAllString(x.Source, ""), "; "))
 		by := b.breakers(x.Name)
 		e.detail(brokenBy, names(by)...)
 		if len(by) == 0 {
-			e.Commands = []Command{{"zoobreak hunt " + where(x.Name), "puts it to the test"}}
+			e.Commands = []Command{{"zoobreak hunt " + where(x.Name), "checks it"}}
 		}
 		b.add(e, by...)
 	}
@@ -221,7 +221,7 @@ func (b *Book) addRecipe(s *scenarios.Scenario, short, typ string) {
 		e.detail("In code", "recipes."+typ)
 		is := regexp.MustCompile(`\brecipes\.` + typ + `\b`)
 		for _, m := range b.Of(mistake) {
-			if slices.ContainsFunc(m.Details, func(d Detail) bool { return d.Label == "Instead" && is.MatchString(d.Text) }) {
+			if slices.ContainsFunc(m.Details, func(d Detail) bool { return d.Label == "Fix" && is.MatchString(d.Text) }) {
 				instead = append(instead, m)
 			}
 		}

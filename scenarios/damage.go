@@ -13,7 +13,7 @@ import (
 // two mostly repair it before it has a say. So this one tries what fault.Budget promises.
 func Damage() *Scenario {
 	s := Handovers()
-	s.Name, s.Summary = "damage", "three servers of which one has its disk damaged, and must then elect a leader with one that was away"
+	s.Name, s.Summary = "damage", "three servers; one has its disk damaged, and must then elect a leader together with one that was down"
 	s.Story = eachRound(damagedAndNeeded)
 	return s
 }

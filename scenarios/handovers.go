@@ -15,7 +15,7 @@ import (
 func Handovers() *Scenario {
 	s := Servers()
 	s.Name = "handovers"
-	s.Summary = "three servers whose leader fails with writes that nobody else has, or when it has only begun to lead, and comes back"
+	s.Summary = "three servers whose leader fails with unreplicated writes, or just after its election, and then returns"
 	s.Faults.Max = 2
 	s.Ops = drawBursts
 	s.Story = eachRound(handover)

@@ -20,7 +20,7 @@ import (
 // connections break, and what the clients have to set again is more than one packet may hold.
 func Watches() *Scenario {
 	s := Calls()
-	s.Name, s.Summary = "watches", "three programs with more watches than fit into a packet, which lose their connections again and again"
+	s.Name, s.Summary = "watches", "three programs that have more watches than fit in a packet, and repeatedly lose their connections"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		return workloads.DrawWatching(key, client, 16, s.Duration-4*time.Second)
@@ -47,7 +47,7 @@ func Quotas() *Scenario {
 // may rest on clocks, so it must commit nothing and vouch for nothing meanwhile.
 func Deposed() *Scenario {
 	s := Wire()
-	s.Name, s.Summary = "deposed", "three servers whose leader is replaced without noticing, and goes on answering raw clients"
+	s.Name, s.Summary = "deposed", "three servers whose leader is replaced without noticing, and keeps answering raw clients"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawRestless(key, client, 30, s.Duration) }
 	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
@@ -91,7 +91,7 @@ func Outages() *Scenario {
 // disagree about who belongs to them, and bring each other up to date.
 func RollingRestart() *Scenario {
 	s := Wire()
-	s.Name, s.Summary = "rolling-restart", "three servers that are started again one by one with other members, and raw clients that ask who those are"
+	s.Name, s.Summary = "rolling-restart", "three servers that restart one by one with a new configuration, and raw clients that read it"
 	s.Faults.Max, s.Modes = 2, false
 	s.Service = rawZooKeeper(func(c *node.Config) { c.Ensemble = edited(c.Ensemble.Members(), 1+int(c.Life/lifeStep)) })
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawMembers(key, client, 30, s.Duration) }

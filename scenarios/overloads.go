@@ -32,7 +32,7 @@ func ReconnectStorm() *Scenario {
 // WatchHerd is a crowd that watches one node. Each change wakes all of them, and they read and
 // watch again while the next changes are made: every one must be told once, and in order.
 func WatchHerd() *Scenario {
-	s := crowded(Wire(), "watch-herd", "fifteen raw clients that watch the node which one more changes, on three slow servers")
+	s := crowded(Wire(), "watch-herd", "fifteen raw clients that watch a node while another client changes it, on three slow servers")
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawHerd(key, client, 10, s.Duration) }
 	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause { return []fault.Clause{overloaded(k, at)} })
 	return s

@@ -23,7 +23,7 @@ func Phases() []*Scenario {
 // and leaders of different epochs are at work at one time. A third of the plans have observers besides.
 func Elections() *Scenario {
 	s := Servers()
-	s.Name, s.Summary = "elections", "three servers that lose their leader again and again, and fail while they find the next"
+	s.Name, s.Summary = "elections", "three servers that repeatedly lose their leader, with failures during the elections"
 	s.Faults.Max, s.MinOps = 2, 6
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return workloads.DrawWrites(key, client, 16, s.Duration) }
 	meanwhile := s.flurry(6, fault.Kill, fault.Restart, fault.PowerLoss, fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.SlowDisk, fault.Stall)
@@ -43,7 +43,7 @@ func Elections() *Scenario {
 // and that may break in the middle. Then servers start again, and show what their disks have.
 func Syncs() *Scenario {
 	s := Wire()
-	s.Name, s.Summary = "syncs", "three servers of which one falls behind, and is brought up to date over a narrow link that breaks"
+	s.Name, s.Summary = "syncs", "three servers; one lags, and is synchronized over a slow link that breaks"
 	s.Faults.Max, s.MinOps, s.Modes = 2, 6, false
 	s.Ops = func(key rng.Key, client int) (ops []workloads.Op) {
 		for r := range uint64(rounds) {
@@ -99,7 +99,7 @@ func Recovery() *Scenario {
 // is silent for about as long as its session lasts.
 func Sessions() *Scenario {
 	s := Wire()
-	s.Name, s.Summary = "sessions", "three servers that are slow, and raw clients whose sessions move, end and expire all the time"
+	s.Name, s.Summary = "sessions", "three slow servers, and raw clients whose sessions constantly move, close and expire"
 	s.Faults.Max = 3
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawRestless(key, client, 40, s.Duration) }
 	slow := s.flurry(4, fault.SlowLink, fault.Throttle, fault.SlowDisk, fault.Cut, fault.Halves, fault.Stall, fault.Pause, fault.ClockFreeze)
@@ -118,7 +118,7 @@ func Sessions() *Scenario {
 // is a leader again.
 func ReadOnly() *Scenario {
 	s := Wire()
-	s.Name, s.Summary = "read-only", "three servers that lose their quorum again and again, and let raw clients read meanwhile"
+	s.Name, s.Summary = "read-only", "three servers that repeatedly lose their quorum, and serve raw clients in read-only mode"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 30, s.Duration) }
 	s.Story = eachRound(func(k rng.Key, at time.Duration) (others []fault.Clause) {

@@ -35,7 +35,7 @@ func Reconfig() *Scenario {
 func WireReconfig() *Scenario {
 	s := Reconfig()
 	s.Name = "wire-reconfig"
-	s.Summary = "three servers, two that may join, three raw clients of which two change the members: every reply, Stat and event is judged against the reference model, under every fault"
+	s.Summary = "three servers, two that may join, three raw clients of which two change the members: every reply, Stat and event is checked against the reference model, under every fault"
 	clients := rawZooKeeper()
 	s.Service.Raw, s.Service.ClientMarks, s.Service.Client, s.Service.Probe = true, nil, clients.Client, clients.Probe
 	s.Ops = func(key rng.Key, client int) []workloads.Op {

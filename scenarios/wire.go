@@ -21,7 +21,7 @@ import (
 func Wire() *Scenario {
 	s := Servers()
 	s.Name = "wire"
-	s.Summary = "three servers, three raw clients that use all of the protocol: every reply, Stat and event is judged against the reference model, under every fault"
+	s.Summary = "three servers, three raw clients that use all of the protocol: every reply, Stat and event is checked against the reference model, under every fault"
 	s.Service = rawZooKeeper()
 	s.Modes = true
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 120, s.Duration) }
@@ -37,7 +37,7 @@ func Edges() *Scenario {
 	// An epoch that runs out of zxids has no leader for a moment, and every session gets its whole
 	// timeout anew: this long it takes until none is left that ends, and nobody writes any more.
 	s.Settle = 16 * time.Second
-	s.Summary = "as wire, where things end: epochs that run out of zxids, and requests behind the end of their session"
+	s.Summary = "wire at its limits: epochs that run out of zxids, and requests after their session has closed"
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawEdges(key, client, 120, s.Duration) }
 	return s
 }

@@ -21,7 +21,7 @@ func Scenario() *scenarios.Scenario {
 	const duration, session = 5 * time.Second, 1 * time.Second
 	return &scenarios.Scenario{
 		Name:    "register",
-		Summary: "examples/register: a replicated register with a primary and backups, put into this world as your own service would be",
+		Summary: "examples/register: a primary-backup register, as an example of a custom service",
 		Servers: 3, Clients: 3, Duration: duration, Settle: 4 * time.Second, Session: session, MinOps: 5, Knobs: true,
 		Service: &scenarios.Service{Server: bootServer, Client: bootClient, Probe: probe, Bugs: []string{AckBeforeSync, DeposedServes, Forgets}, Canary: Forgets},
 		Faults: fault.Menu{

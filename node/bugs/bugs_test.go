@@ -48,6 +48,6 @@ func TestEveryBugIsDescribed(t *testing.T) {
 		require.Regexp(t, `^(ZOOKEEPER-\d+(, \d+)*|ClickHouse#\d+)?$`, i.Jira, i.Bug)
 	}
 	require.Equal(t, "a; not found yet", Info{Summary: "a"}.String())
-	require.Equal(t, "ZOOKEEPER-4799: whoever watches is told, also of nodes that it may not read; hunt wire-calm shows it as O10-watch-contract",
+	require.Equal(t, "ZOOKEEPER-4799: watch events are sent to clients that may not read the node; hunt wire-calm shows it as O10-watch-contract",
 		All()[slices.IndexFunc(All(), func(i Info) bool { return i.Bug == EventsForEverybody })].String())
 }

@@ -27,8 +27,8 @@ func (b Bug) Switches() []Bug {
 }
 
 var ofFixes = []Info{
-	{RefutedFix1848, "ZOOKEEPER-3023", "as pull request 1848 leaves it, a learner logs and applies the history before it acknowledges it, and still enters the epoch first", "integrity", "servers"},
-	{RefutedFix1930, "ZOOKEEPER-4394", "as pull request 1930 leaves it, a learner keeps the proposals that are not committed, and still lets its logger race with its acknowledgement of the history", "epoch-quorum", "servers"},
-	{RefutedFix1993, "ZOOKEEPER-4646", "as pull request 1993 leaves it, a learner acknowledges the history when its disk has it, and still enters the epoch first, and serves before it has applied it", "O7-reply-zxid", "syncs"},
-	{RefutedFix2111, "ZOOKEEPER-4785", "as pull request 2111 leaves it, a learner logs the history before it enters the epoch, and still drops what is not committed, and serves before it has applied it", "legal-messages", "reconfig"},
+	{RefutedFix1848, "ZOOKEEPER-3023", "as in pull request 1848, a learner logs and applies the history before acknowledging it, but still persists the epoch first", "integrity", "servers"},
+	{RefutedFix1930, "ZOOKEEPER-4394", "as in pull request 1930, a learner keeps uncommitted proposals, but its logger still races with the acknowledgement of NEWLEADER", "epoch-quorum", "servers"},
+	{RefutedFix1993, "ZOOKEEPER-4646", "as in pull request 1993, a learner acknowledges the history after syncing it, but still persists the epoch first and serves before applying it", "O7-reply-zxid", "syncs"},
+	{RefutedFix2111, "ZOOKEEPER-4785", "as in pull request 2111, a learner logs the history before the epoch, but still drops uncommitted proposals and serves before applying it", "legal-messages", "reconfig"},
 }

@@ -17,8 +17,8 @@ import (
 func lostAnswer() Lesson {
 	return stage{once(), answerLost()}.lesson(Lesson{
 		Name:    "lost-answer",
-		Choice:  "a call whose connection breaks may have been carried out, and nobody says",
-		Instead: "put a name of one's own into the node, and look for it before asking again",
+		Choice:  "a call whose connection breaks may or may not have taken effect",
+		Instead: "put a unique id in the node's name, and look for it before retrying",
 		Rule:    onceRule,
 	}, []actor{ordersAgain, clerk}, []actor{ordersOnce, clerk})
 }
@@ -82,8 +82,8 @@ func lostMiddle() Lesson {
 	}
 	return stage{noGap(), faults}.lesson(Lesson{
 		Name:    "lost-middle",
-		Choice:  "the calls of a client take effect in their order, but one can fail, and those behind it not",
-		Instead: "go on only when a call is done",
+		Choice:  "a client's calls take effect in order, but one can fail while later ones succeed",
+		Instead: "continue only after a call has succeeded",
 		Rule:    noGapRule,
 	}, []actor{writesOn, reader}, []actor{writesOneByOne, reader})
 }

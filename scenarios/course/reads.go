@@ -15,7 +15,7 @@ func staleRead() Lesson {
 	late := fault.Clause{Kind: fault.Stall, Who: fault.Minority(), Stage: "commit", At: clock.Span(2800 * time.Millisecond), For: clock.Span(2 * time.Second)}
 	return stage{fresh(), []fault.Clause{late}}.lesson(Lesson{
 		Name:    "stale-read",
-		Choice:  "each server answers reads from its own copy, which may be behind",
+		Choice:  "each server answers reads from its own replica, which may be stale",
 		Instead: "sync, and then read",
 		Rule:    freshRule,
 	}, []actor{sellerCalls, buyerLooks}, []actor{sellerCalls, buyerSyncs})

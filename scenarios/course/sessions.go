@@ -16,7 +16,7 @@ func outlived() Lesson {
 	death := fault.Clause{Kind: fault.Kill, Who: fault.Client(1), At: clock.Span(at3s), For: clock.Span(15 * time.Second)}
 	return stage{ownerLives(), []fault.Clause{death}}.lesson(Lesson{
 		Name:    "outlived",
-		Choice:  "an ephemeral node stays until its session has timed out, since silence may be the network's",
+		Choice:  "an ephemeral node remains until its session expires, because a silent client may only be partitioned",
 		Instead: "close the session before the process ends; after a crash nothing helps but the timeout",
 		Rule:    ownerLivesRule,
 	}, []actor{serverOfPages, balancer}, []actor{serverThatSaysGoodbye, balancer})
@@ -46,8 +46,8 @@ func deposed() Lesson {
 	alone := fault.Clause{Kind: fault.Cut, Who: fault.Client(1), At: clock.Span(at3s), For: clock.Span(10 * time.Second)}
 	return stage{knows(), []fault.Clause{alone}}.lesson(Lesson{
 		Name:    "deposed",
-		Choice:  "the service ends a session, and tells its client when that comes back",
-		Instead: "stop by a clock of one's own, before the session can have ended",
+		Choice:  "the service expires a session, and its client learns of it only when it reconnects",
+		Instead: "stop by the local clock, before the session can have expired",
 		Rule:    knowsRule,
 	}, []actor{leads(untilExpired), leads(untilExpired)}, []actor{leads(untilLost), leads(untilLost)})
 }

@@ -13,8 +13,8 @@ import (
 func missedValue() Lesson {
 	return stage{eachValue(), nil}.lesson(Lesson{
 		Name:    "missed-value",
-		Choice:  "a watch tells of one change; what follows before the next read is not told",
-		Instead: "make each value a node of its own, and read all that are new",
+		Choice:  "a watch reports one change; further changes before the next read are not reported",
+		Instead: "store each value in its own node, and read all new ones",
 		Rule:    eachValueRule,
 	}, []actor{tickerSets, traderWatches}, []actor{tickerAdds, traderCatchesUp})
 }
@@ -74,8 +74,8 @@ func traderCatchesUp(p *workloads.Process, ctx context.Context) {
 func herd() Lesson {
 	return stage{oneWakes(), nil}.lesson(Lesson{
 		Name:    "herd",
-		Choice:  "a change is told to everybody who watches, whoever can make use of it",
-		Instead: "stand in line, and watch only who is before",
+		Choice:  "a change notifies every watcher, although only one can use it",
+		Instead: "create a sequential node, and watch only its predecessor",
 		Rule:    oneWakesRule,
 	}, slices.Repeat([]actor{takesWhenFree}, 5), slices.Repeat([]actor{standsInLine}, 5))
 }

@@ -27,7 +27,7 @@ func Main() []*scenarios.Scenario {
 // lockWithPauses is the lock, under what breaks locks in practice.
 func lockWithPauses() *scenarios.Scenario {
 	s := scenarios.Lock(guest.Lock)
-	s.Name, s.Summary = "lock-pauses", s.Summary+"; the clients also stand still for a while, which tier B alone can do"
+	s.Name, s.Summary = "lock-pauses", s.Summary+"; the clients are also paused (tier B only)"
 	campaign.Pauses(s)
 	return s
 }
@@ -35,7 +35,7 @@ func lockWithPauses() *scenarios.Scenario {
 // lockWithCrashes is the lock, on machines that are no better than those of the servers.
 func lockWithCrashes() *scenarios.Scenario {
 	s := scenarios.Lock(guest.Lock)
-	s.Name, s.Summary = "lock-crashes", s.Summary+"; the clients also die and have wrong clocks, which tier B alone can do"
+	s.Name, s.Summary = "lock-crashes", s.Summary+"; the clients also crash and have wrong clocks (tier B only)"
 	s.KillGuests()
 	s.SkewGuests()
 	return s

@@ -31,21 +31,21 @@ const (
 )
 
 var events = []Event{
-	{OnAcquire, "a client was told that it holds a lock; what comes next is what that is for", AClient},
-	{OnRelease, "a client was told that it has released a lock", AClient},
+	{OnAcquire, "a client has acquired a lock, and is about to use it", AClient},
+	{OnRelease, "a client has released a lock", AClient},
 	{OnRead, "a client has read a resource outside the service; a write may follow", AClient},
 	{OnWrite, "a client has written to a resource outside the service", AClient},
-	{OnUnsynced, "a server has written what it has not synced: its disk begins a sync", AServer},
+	{OnUnsynced, "a server has unsynced data, and its disk starts a sync", AServer},
 	{OnLogged, "a transaction is durable in a server's log", AServer},
 	{OnCommitted, "a leader learns that a quorum has a transaction", AServer},
-	{OnUnapplied, "a transaction is committed that the server has not applied", AServer},
+	{OnUnapplied, "a transaction is committed but not yet applied by the server", AServer},
 	{OnApplied, "a transaction has changed a server's tree", AServer},
 	{OnLooking, "a server begins an election", AServer},
 	{OnEstablished, "a server has become leader, and may propose", AServer},
 	{OnSynced, "a server has caught up with its leader, and serves", AServer},
 	{OnRestored, "a server's tree is loaded at start, or replaced by its leader's", AServer},
-	{OnExpired, "a leader ends a session whose time ran out", AServer},
-	{OnStarted, "a server's process begins a life", AServer},
+	{OnExpired, "a leader expires a session", AServer},
+	{OnStarted, "a server's process starts", AServer},
 	{OnStopped, "a server's process ends", AServer},
 }
 
