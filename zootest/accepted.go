@@ -3,6 +3,7 @@ package zootest
 import (
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -14,7 +15,7 @@ func (h *hunt) acceptStanding() {
 		h.t.Fatalf("zootest: %v", err)
 	}
 	for _, a := range expired {
-		h.t.Logf("%s: the acceptance of %s has expired", campaign.Acceptances, a.Rule)
+		h.t.Logf("%s: the acceptance of %s has expired", campaign.Acceptances, printable.Line(a.Rule))
 	}
 	for _, a := range accepted {
 		h.accepted = append(h.accepted, acceptance{a.Rule, a.Reason, new(int), true})

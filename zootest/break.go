@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -31,7 +32,7 @@ func (h *hunt) stopBefore(event string) {
 	if out.Events < n-1 {
 		h.t.Fatalf("zootest: -zoobreak.break: the run has only %d events", out.Events)
 	}
-	h.t.Logf("before event %d, after\n%s\n\n%s", n, strings.Join(last, "\n"), stacks)
+	h.t.Logf("before event %d, after\n%s\n\n%s", n, printable.Lines(strings.Join(last, "\n")), stacks)
 }
 
 // planToLookAt is the one that is given, or that of the seed that is.

@@ -16,7 +16,7 @@ func TestWhatIsExpected(t *testing.T) {
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)
 	require.Contains(t, output, "ME-effect [bug]")
-	require.Contains(t, output, "To reproduce:  go test -run '^Expected$'")
+	require.Regexp(t, `To reproduce:  go test .*-run '\^Expected\$'`, output)
 	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/Expected-*.json")), 1)
 
 	passed, output = victim(t, dir, "^Expected$", "-zoobreak.seeds=no range")

@@ -7,12 +7,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // kept is where plans of failures are kept, for the next run and for version control.
@@ -71,49 +70,8 @@ func gone(test string) bool {
 	})
 }
 
-// pattern is what -run takes to mean one test, or subtest, and no other.
-func pattern(test string) string {
-	parts := strings.Split(test, "/")
-	for i, part := range parts {
-		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
-	}
-	return strings.Join(parts, "/")
-}
-
 // command makes the command line of a worker: this test binary, with this test alone.
 func command(test string) func() *exec.Cmd {
-	args := append([]string{"-test.run=" + pattern(test), "-test.count=1", "-test.timeout=0"}, forwarded()...)
+	args := append([]string{"-test.run=" + cmdline.RunPattern(test), "-test.count=1", "-test.timeout=0"}, forwarded()...)
 	return func() *exec.Cmd { return exec.Command(os.Args[0], args...) }
-}
-
-// replayCommand is what a person types to run a plan again.
-func (h *hunt) replayCommand(file string) string {
-	test := "go test"
-	if zoobreak := os.Getenv(campaign.CommandEnv); guest.Exact && zoobreak != "" {
-		test = zoobreak + " test"
-	}
-	test += " -run " + shellQuote(pattern(h.t.Name()))
-	if file == inlineName {
-		return test
-	}
-	return test + " -zoobreak.plan=" + shellQuote(filepath.ToSlash(file))
-}
-
-var shellWord = regexp.MustCompile(`^[\pL\pN/._:-]+$`)
-
-// shellQuote makes a text one argument for a shell.
-func shellQuote(text string) string {
-	if shellWord.MatchString(text) {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
-}
-
-// thisPackage is the import path of the package under test.
-func thisPackage() string {
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return ""
-	}
-	return strings.TrimSuffix(info.Path, ".test")
 }

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -47,7 +48,7 @@ func (h *hunt) annotate(level, title, message string) {
 		here = "."
 	}
 	file := filepath.ToSlash(filepath.Join(here, h.caller.file))
-	fmt.Printf("\n::%s file=%s,line=%d,title=%s::%s\n", level, property.Replace(file), h.caller.line, property.Replace(title), data.Replace(message))
+	fmt.Printf("\n::%s file=%s,line=%d,title=%s::%s\n", level, property.Replace(file), h.caller.line, property.Replace(printable.Line(title)), data.Replace(printable.Lines(message)))
 }
 
 // How workflow commands are escaped.

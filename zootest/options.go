@@ -1,12 +1,12 @@
 package zootest
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/card"
@@ -110,14 +110,14 @@ func (h *hunt) acceptances() string {
 	var b strings.Builder
 	for _, a := range h.accepted {
 		if *a.runs > 0 {
-			fmt.Fprintf(&b, "\nAccepted: %s, broken in %d runs: %s", a.rule, *a.runs, a.reason)
+			printable.Fprintf(&b, "\nAccepted: %s, broken in %d runs: %s", a.rule, *a.runs, a.reason)
 			continue
 		}
 		if a.standing {
-			fmt.Fprintf(&b, "\nNot needed by this test: %s, which %s accepts. If no test needs it, take it out.", a.rule, campaign.AcceptedFile)
+			printable.Fprintf(&b, "\nNot needed by this test: %s, which %s accepts. If no test needs it, take it out.", a.rule, campaign.AcceptedFile)
 			continue
 		}
-		fmt.Fprintf(&b, "\nAccepted for nothing: %s was never broken here. Take the acceptance out, or it hides what may come. (%s)", a.rule, a.reason)
+		printable.Fprintf(&b, "\nAccepted for nothing: %s was never broken here. Take the acceptance out, or it hides what may come. (%s)", a.rule, a.reason)
 		h.annotate("warning", "zootest: accepted for nothing", a.rule+" was never broken here")
 	}
 	return b.String()

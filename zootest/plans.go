@@ -3,10 +3,12 @@ package zootest
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -70,9 +72,9 @@ func (h *hunt) runGiven(file string) {
 	h.t.Helper()
 	if r, err := campaign.LoadRepro(file); err == nil && r.Plan.Scenario != h.t.Name() && !given("plan") {
 		if r.Package == thisPackage() && gone(r.Plan.Scenario) {
-			h.t.Fatalf("zootest: %s is a plan of %s, and this package has no such test", variable("plan"), r.Plan.Scenario)
+			h.t.Fatalf("zootest: %s is a plan of %s, and this package has no such test", variable("plan"), printable.Line(r.Plan.Scenario))
 		}
-		h.t.Skipf("zootest: %s is a plan of %s; unless that test is among those that run, nothing is tested", variable("plan"), r.Plan.Scenario)
+		h.t.Skipf("zootest: %s is a plan of %s; unless that test is among those that run, nothing is tested", variable("plan"), printable.Line(r.Plan.Scenario))
 	}
 	h.tellAlone(h.examine(file))
 }
@@ -92,7 +94,7 @@ func (h *hunt) tellAlone(x examined) {
 // warnOfDrift counts the plans that test nothing. It prints, because the log of a test that passes is shown under -v only.
 func (h *hunt) warnOfDrift(drifted, of int) {
 	if drifted > 0 {
-		fmt.Printf("zootest: warning: %s: plans that have drifted, and test nothing: %d of %d; see zoobreak plans\n", h.t.Name(), drifted, of)
+		printable.Fprintf(os.Stdout, "zootest: warning: %s: plans that have drifted, and test nothing: %d of %d; see: %s\n", h.t.Name(), drifted, of, plansCommand())
 		h.attributes(map[string]string{"drifted": fmt.Sprint(drifted)})
 	}
 }
@@ -119,7 +121,7 @@ func (h *hunt) refuseOrphans() {
 	h.t.Helper()
 	for _, file := range keptPlans() {
 		if r, err := campaign.LoadRepro(file); err == nil && gone(r.Plan.Scenario) {
-			h.t.Fatalf(`zootest: %s is a plan of %s, and this package has no such test: write the test's name as its "scenario", or remove the file`, file, r.Plan.Scenario)
+			h.t.Fatalf(`zootest: %s is a plan of %s, and this package has no such test: write the test's name as its "scenario", or remove the file`, printable.Line(file), printable.Line(r.Plan.Scenario))
 		}
 	}
 }
@@ -150,12 +152,12 @@ func (h *hunt) tell(x examined) {
 	h.t.Helper()
 	switch x.state {
 	case campaign.Unreadable:
-		h.t.Fatalf("zootest: %s", x.says)
+		h.t.Fatalf("zootest: %s", printable.Line(x.says))
 	case campaign.Fails:
 		h.tellFailure(x.found, x.file)
 		h.t.Log(verdictCard(x.summary, x.found))
 	case campaign.Drifted:
-		h.t.Logf("%s: drifted: %s. It tests nothing now; zoobreak plans --refresh looks for another that shows the same", x.file, x.says)
+		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.file, x.says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.file+": "+x.says)
 	case campaign.Fixed:
 		h.t.Logf("%s: this plan does not fail", x.file)

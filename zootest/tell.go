@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -24,8 +25,8 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 		h.t.Errorf("zootest: the finding could not be kept: %v", err)
 	}
 	for _, f := range found[1:] {
-		line, _ := f.Repro(thisPackage()).Line()
-		h.t.Errorf("Also %s [%s]: %s\n  To reproduce:  %s", f.Finding.Rule, f.Finding.Class, f.Finding.Message, h.replayCommand(line))
+		line, _ := repro(f).Line()
+		h.t.Error(printable.Sprintf("Also %s [%s]: %s\n  To reproduce:  %s", f.Finding.Rule, f.Finding.Class, f.Finding.Message, h.replayCommand(line)))
 	}
 	h.t.Log(verdictCard(s, f))
 }
@@ -38,18 +39,28 @@ func rank(f campaign.Found) int {
 	return 0
 }
 
+// repro returns the finding's plan, with what it takes to build this test again.
+func repro(f campaign.Found) *campaign.Repro {
+	f.Tags = buildTags()
+	return f.Repro(thisPackage())
+}
+
 // keep writes the plan: it is what all else can be made of.
 func keep(f campaign.Found, plan string) error {
 	if err := os.MkdirAll(filepath.Dir(plan), 0o777); err != nil {
 		return err
 	}
-	return campaign.WriteFile(plan, f.Repro(thisPackage()).JSON())
+	return campaign.WriteFile(plan, repro(f).JSON())
 }
 
 // writeReport writes all that is known of a finding, for people and machines, and returns the page to begin with.
 func (h *hunt) writeReport(f campaign.Found) (page string, err error) {
-	f.Package = thisPackage()
-	reports, name := out(h.t), findingName(h.t.Name(), f)
+	f.Package, f.Tags = thisPackage(), buildTags()
+	reports, err := filepath.Abs(out(h.t)) // the reader need not be in the package's directory
+	if err != nil {
+		return "", err
+	}
+	name := findingName(h.t.Name(), f)
 	if err := f.SaveAs(reports, name); err != nil {
 		return "", err
 	}
@@ -64,22 +75,22 @@ func (h *hunt) writeReport(f campaign.Found) (page string, err error) {
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
 func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	h.t.Helper()
-	f.Command = h.replayCommand(plan)
+	f.Command = h.replayCommand(plan).String()
 	report := f.Report(f.Command)
 	var b strings.Builder
 	if err := reports.Text(&b, report); err != nil {
-		b.WriteString(f.Finding.Message + "\n")
+		b.WriteString(printable.Line(f.Finding.Message) + "\n")
 	}
-	if line, long := f.Repro(thisPackage()).Line(); !long {
-		fmt.Fprintf(&b, "  In one line:   %s\n", line)
-		report.Command += "\n# or, without any file:\n" + h.replayCommand(line) // a build server does not keep what a test has saved
+	if line, long := repro(f).Line(); !long {
+		printable.Fprintf(&b, "  In one line:   %s\n", line)
+		report.Command += "\n# or, without any file:\n" + h.replayCommand(line).String() // a build server does not keep what a test has saved
 	} else {
-		fmt.Fprintf(&b, "  In one line:   it would take %d bytes; keep the file\n", len(line))
+		printable.Fprintf(&b, "  In one line:   it would take %d bytes; keep the file\n", len(line))
 	}
 	if page, err := h.writeReport(f); err != nil {
 		h.t.Errorf("zootest: the report could not be written: %v", err)
 	} else {
-		fmt.Fprintf(&b, "  Report:        %s\n", page)
+		printable.Fprintf(&b, "  Report:        %s\n", page)
 	}
 	h.complain(f.Finding)("%s", b.String())
 	h.attributes(map[string]string{"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature})
@@ -93,7 +104,7 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 // attributes are for who reads the output of go test -json.
 func (h *hunt) attributes(all map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		h.t.Attr("zoobreak."+name, strings.ReplaceAll(all[name], "\n", " "))
+		h.t.Attr("zoobreak."+name, printable.Line(all[name]))
 	}
 }
 
@@ -112,24 +123,24 @@ func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 
 func clean(s campaign.Summary) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%d runs, %d of them vacuous, no failure: %s.", s.Runs, s.Vacuous, bound(s))
+	printable.Fprintf(&b, "%d runs, %d of them vacuous, no failure: %s.", s.Runs, s.Vacuous, bound(s))
 	if s.Unknown > 0 {
-		fmt.Fprintf(&b, "\nUndecided, and counted for nothing: %d of the runs.", s.Unknown)
+		printable.Fprintf(&b, "\nUndecided, and counted for nothing: %d of the runs.", s.Unknown)
 	}
 	if s.Canary != nil {
-		fmt.Fprintf(&b, "\nCanary: %v.", s.Canary)
+		printable.Fprintf(&b, "\nCanary: %v.", s.Canary)
 	}
 	b.WriteString("\nWhat could have endangered the rules, and how often it happened:")
 	occurred, never := s.Endangered()
 	for _, name := range occurred {
-		fmt.Fprintf(&b, "\n  %6d  %s", s.Threats[name], name)
+		printable.Fprintf(&b, "\n  %6d  %s", s.Threats[name], name)
 	}
 	if len(never) > 0 {
-		fmt.Fprintf(&b, "\n   never  %s", strings.Join(never, "; "))
+		printable.Fprintf(&b, "\n   never  %s", strings.Join(never, "; "))
 	}
 	b.WriteString("\nFaults, and how often each changed anything:")
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
-		fmt.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
+		printable.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
 	}
 	return b.String() + "\n" + verdictCard(s)
 }

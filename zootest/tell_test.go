@@ -56,7 +56,7 @@ func TestABuildServerIsTold(t *testing.T) {
 	b, err := os.ReadFile(summary)
 	require.NoError(t, err)
 	require.Contains(t, string(b), "ME-effect")
-	require.Contains(t, string(b), "go test -run '^Broken$' -zoobreak.plan=zb1:")
+	require.Contains(t, string(b), "-run '^Broken$' github.com/zoobreak/zoobreak/zootest -zoobreak.plan=zb1:")
 
 	passed, output = victim(t, dir, "^Needless$")
 	require.True(t, passed)
@@ -112,7 +112,7 @@ func TestAHuntWithoutTimeFails(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Together$", "-zoobreak.seeds=1..1000000", "-test.timeout=2s")
 	require.False(t, passed, output)
 	require.Contains(t, output, "nothing was run: the -timeout of 2s, which is for all tests of the package, is nearly used up")
-	require.NotContains(t, output, "Does the program call")
+	require.NotContains(t, output, "prove nothing")
 	require.NotContains(t, output, "panic: test timed out")
 }
 

@@ -132,9 +132,9 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	require.Len(t, plans, 1)
 	name := filepath.Base(plans[0])
 	require.Regexp(t, `^Broken-[0-9a-f]{4}\.json$`, name)
-	require.Contains(t, output, "go test -run '^Broken$' -zoobreak.plan=testdata/zoobreak/"+name)
+	require.Contains(t, output, "-run '^Broken$' github.com/zoobreak/zoobreak/zootest -zoobreak.plan=testdata/zoobreak/"+name)
 	report := filepath.Join("zoobreak-out", name[:len(name)-len(".json")], "report.html")
-	require.Contains(t, output, "Report:        "+report)
+	require.Contains(t, output, "Report:        "+filepath.Join(dir, report))
 	require.FileExists(t, filepath.Join(dir, report))
 	require.FileExists(t, filepath.Join(dir, "zoobreak-out/.gitignore"))
 
@@ -142,7 +142,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 		require.NoError(t, os.RemoveAll(filepath.Join(dir, "zoobreak-out")))
 		passed, output = victim(t, dir, "^Broken$", args...)
 		require.False(t, passed)
-		require.Contains(t, output, "Report:        "+report)
+		require.Contains(t, output, "Report:        "+filepath.Join(dir, report))
 		require.FileExists(t, filepath.Join(dir, report))
 		require.Contains(t, output, "ME-effect [", "the kept plan fails before anything is hunted")
 		require.Regexp(t, breaks, output)
@@ -216,14 +216,12 @@ func TestSubtests(t *testing.T) {
 	passed, output := victim(t, dir, "^Nested$")
 	require.False(t, passed)
 	require.Contains(t, output, "ME-effect [")
-	require.Contains(t, output, `go test -run '^Nested$/^a:b_\(it'\''s\)$' -zoobreak.plan=testdata/zoobreak/Nested-a_b__it_s_-`)
+	require.Contains(t, output, `-run '^Nested$/^a:b_\(it'\''s\)$' github.com/zoobreak/zoobreak/zootest -zoobreak.plan=testdata/zoobreak/Nested-a_b__it_s_-`)
 	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/Nested-a_b__it_s_-*.json")), 1)
 	require.NotEqual(t, findingName("Nested/a<b", campaign.Found{}), findingName("Nested/a>b", campaign.Found{}))
 }
 
 func TestPatternsMeanOneTest(t *testing.T) {
-	require.Equal(t, "^TestLock$", pattern("TestLock"))
-	require.Equal(t, `^TestLock$/^a\+b$/^#01$`, pattern("TestLock/a+b/#01"))
 	c := command("TestLock/x")()
 	require.Equal(t, os.Args[0], c.Args[0])
 	require.Equal(t, []string{"-test.run=^TestLock$/^x$", "-test.count=1", "-test.timeout=0"}, c.Args[1:4])

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -64,9 +65,9 @@ func tellAnalysis(c *cobra.Command, dir string, a *reports.Analysis) error {
 		return printJSON(c, analysisLine{"analysis", dir, a})
 	}
 	for _, s := range a.Sentences() {
-		fmt.Fprintln(c.OutOrStdout(), s)
+		fmt.Fprintln(c.OutOrStdout(), printable.Line(s))
 	}
-	fmt.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", count(a.Runs, "run"), filepath.Join(dir, campaign.PageFile))
+	printable.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", count(a.Runs, "run"), filepath.Join(dir, campaign.PageFile))
 	return nil
 }
 

@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -44,7 +43,7 @@ func find(name string) (*scenarios.Scenario, error) {
 	for _, s := range listed() {
 		names = append(names, s.Name)
 	}
-	return nil, usage("no scenario is called %q; there are %s, those of recipes and of mistakes, which list recipes names, and those of list lessons; the plan of a go test is run by: go test -run '^Name$' -zoobreak.plan=FILE", name, strings.Join(names, ", "))
+	return nil, usage("no scenario is called %q; there are %s, those of recipes and of mistakes, which list recipes names, and those of list lessons; the plan of a go test is run by: go test -run '^Name$' PACKAGE -zoobreak.plan=FILE", name, strings.Join(names, ", "))
 }
 
 // choose returns the scenarios with these names, each of which may be a pattern, such as
@@ -80,12 +79,12 @@ func distinct(all []*scenarios.Scenario) (first []*scenarios.Scenario) {
 
 // newPool makes workers out of this very program, with additions to their environment.
 func newPool(n int, env ...string) (*worker.Pool, error) {
-	self, err := os.Executable()
+	program, err := os.Executable()
 	if err != nil {
 		return nil, internal(err)
 	}
 	return worker.NewPool(n, func() *exec.Cmd {
-		c := exec.Command(self)
+		c := exec.Command(program)
 		c.Env = env
 		return c
 	}), nil
@@ -123,19 +122,6 @@ func verdictError(v outcome.Verdict) error {
 		return exit{code: exitViolation}
 	}
 	return exit{code: exitUnknown}
-}
-
-// invocation is how a person starts this program again: as go run, if that is how it was
-// started, since the binary is then gone afterwards.
-func invocation() string {
-	if command := os.Getenv(campaign.CommandEnv); command != "" {
-		return command
-	}
-	self, err := os.Executable()
-	if err == nil && strings.Contains(self, string(filepath.Separator)+"go-build") {
-		return "go run ./cmd/zoobreak"
-	}
-	return os.Args[0]
 }
 
 // parseShard reads "I/N".

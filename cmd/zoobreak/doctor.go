@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -131,13 +132,13 @@ func (d *examiner) locate(s *scenarios.Scenario, seed scenarios.Seed, odd int) e
 	var unsteady *divergence.UnsteadyError
 	switch {
 	case errors.As(err, &unsteady):
-		fmt.Fprintf(out, "%s, seed %v: %v\n", s.Name, seed, unsteady)
+		printable.Fprintf(out, "%s, seed %v: %v\n", s.Name, seed, unsteady)
 	case err != nil:
 		return err
 	case p == nil:
-		fmt.Fprintf(out, "%s, seed %v: two runs differed, and another two do not\n", s.Name, seed)
+		printable.Fprintf(out, "%s, seed %v: two runs differed, and another two do not\n", s.Name, seed)
 	default:
-		fmt.Fprintf(out, "%s, seed %v, run 1 %s and run 2 %s: ", s.Name, seed, d.ways[0].name, d.ways[odd].name)
+		printable.Fprintf(out, "%s, seed %v, run 1 %s and run 2 %s: ", s.Name, seed, d.ways[0].name, d.ways[odd].name)
 		p.Write(out)
 	}
 	return nil
@@ -151,7 +152,7 @@ func (d *examiner) tell(l doctorLine) error {
 	if !l.Exact {
 		promise = "tier A, which promises no more than most"
 	}
-	_, err := fmt.Fprintf(d.c.OutOrStdout(), "%s: %s, each run in separate processes %s: %s (%s)\n",
+	_, err := printable.Fprintf(d.c.OutOrStdout(), "%s: %s, each run in separate processes %s: %s (%s)\n",
 		l.Scenario, count(l.Runs, "seed"), enumerate(l.Ways), count(l.Mismatches, "mismatch"), promise)
 	return err
 }

@@ -2,11 +2,13 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/explain"
+	"github.com/zoobreak/zoobreak/internal/self"
 )
 
 func explainCommand() *cobra.Command {
@@ -30,7 +32,7 @@ func explainCommand() *cobra.Command {
 
 func suggest(near []string) string {
 	if len(near) == 0 {
-		return "; zoobreak explain lists what there is"
+		return "; see: zoobreak explain"
 	}
 	return "; did you mean " + strings.Join(near, ", ") + "?"
 }
@@ -43,6 +45,7 @@ type entryLine struct {
 
 func printEntries(c *cobra.Command, all []*explain.Entry) error {
 	for i, e := range all {
+		e = withProgram(e)
 		if asJSON(c) {
 			if err := printJSON(c, entryLine{"explanation", e}); err != nil {
 				return internal(err)
@@ -57,6 +60,18 @@ func printEntries(c *cobra.Command, all []*explain.Entry) error {
 		}
 	}
 	return nil
+}
+
+// withProgram returns the entry with commands that start zoobreak as the user does.
+func withProgram(e *explain.Entry) *explain.Entry {
+	own := *e
+	own.Commands = slices.Clone(e.Commands)
+	for i, c := range own.Commands {
+		if args, found := strings.CutPrefix(c.Line, "zoobreak "); found {
+			own.Commands[i].Line = string(self.Program()) + " " + args
+		}
+	}
+	return &own
 }
 
 func printIndex(c *cobra.Command, book *explain.Book) error {

@@ -7,6 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -31,7 +34,7 @@ func exportTest(c *cobra.Command, path, dir string) error {
 		if err != nil {
 			return usage("%v", err)
 		}
-		return toldExport(c, r.Plan.Scenario, dir)
+		return toldExport(c, r, dir)
 	}
 	t, r, err := findTest(path)
 	if err != nil {
@@ -40,7 +43,7 @@ func exportTest(c *cobra.Command, path, dir string) error {
 	if err := t.Export(r, dir); err != nil {
 		return usage("%v", err)
 	}
-	return toldExport(c, t.Name, dir)
+	return toldExport(c, r, dir)
 }
 
 // builtIn returns what is known of a plan for a built-in scenario; of any other, nothing.
@@ -81,10 +84,14 @@ func scenarioText(r *campaign.Repro) []byte {
 	return d.text
 }
 
-func toldExport(c *cobra.Command, name, dir string) error {
+func toldExport(c *cobra.Command, r *campaign.Repro, dir string) error {
 	if asJSON(c) {
-		return printJSON(c, map[string]any{"type": "export", "dir": dir, "test": name})
+		return printJSON(c, map[string]any{"type": "export", "dir": dir, "test": r.Plan.Scenario})
 	}
-	fmt.Fprintf(c.OutOrStdout(), "%s is in %s; to see it fail: go -C %s test ./...\n", name, dir, dir)
+	show := cmdline.GoTest{Build: cmdline.Build{Dir: dir, Tags: r.Tags}, Package: "./..."}
+	if r.NeedsTierB() {
+		show.Zoobreak = self.Program()
+	}
+	printable.Fprintf(c.OutOrStdout(), "%s is in %s; to see it fail: %s\n", r.Plan.Scenario, dir, show.Command())
 	return nil
 }

@@ -14,6 +14,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -182,8 +184,8 @@ func within(dir, path string) bool {
 
 // begin returns the result of a hunt that has run nothing yet.
 func (f huntFlags) begin(cfg campaign.Config, test *usertest.Test) (r *campaign.Result, err error) {
-	v := versionOf()
-	r = campaign.Begin(cfg, v.zoobreak, v.revision)
+	v := self.Version()
+	r = campaign.Begin(cfg, v.Version, v.Revision)
 	r.Program.Expects = expectations(cfg.Scenarios)
 	if test != nil && f.result != "" {
 		r.Program.Source, err = test.Source()
@@ -209,7 +211,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
+	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
 	result, err := f.begin(cfg, test)
 	if err != nil {
 		return internal(err)
@@ -281,6 +283,7 @@ type printer struct {
 	c       *cobra.Command
 	out     io.Writer
 	dir     string
+	test    *usertest.Test // that is hunted; nil for scenarios
 	json    bool
 	live    bool // a terminal: the progress line is rewritten in place
 	started time.Time
@@ -293,15 +296,15 @@ func (p *printer) begin(cfg campaign.Config) {
 		return
 	}
 	for _, s := range cfg.Scenarios {
-		fmt.Fprintf(p.out, "hunting %s: %s\n", s.Name, s.Summary)
+		printable.Fprintf(p.out, "hunting %s: %s\n", s.Name, s.Summary)
 	}
 	if cfg.Shard.Of > 0 {
-		fmt.Fprintf(p.out, "shard %d of %d: every seed is in one of them\n", cfg.Shard.Index, cfg.Shard.Of)
+		printable.Fprintf(p.out, "shard %d of %d: every seed is in one of them\n", cfg.Shard.Index, cfg.Shard.Of)
 	}
 	if cfg.Strategy != "" {
-		fmt.Fprintf(p.out, "strategy %s: what is run next hangs on what came of the runs before, and seeds are numbers of runs\n", cfg.Strategy)
+		printable.Fprintf(p.out, "strategy %s: what is run next hangs on what came of the runs before, and seeds are numbers of runs\n", cfg.Strategy)
 	}
-	fmt.Fprintf(p.out, "determinism: tier %s, %d workers, reports under %s\n", cfg.Scenarios[0].Tier(), cfg.Pool.Size(), p.dir)
+	printable.Fprintf(p.out, "determinism: tier %s, %d workers, reports under %s\n", cfg.Scenarios[0].Tier(), cfg.Pool.Size(), p.dir)
 }
 
 // accepts says what is no failure here, by the file that tests have too.
@@ -310,10 +313,10 @@ func (p *printer) accepts(accepted, expired []campaign.Acceptance) {
 		return
 	}
 	for _, a := range accepted {
-		fmt.Fprintf(p.out, "%s accepts %s: %s\n", campaign.Acceptances, a.Rule, a.Reason)
+		printable.Fprintf(p.out, "%s accepts %s: %s\n", campaign.Acceptances, a.Rule, a.Reason)
 	}
 	for _, a := range expired {
-		fmt.Fprintf(p.out, "%s no longer accepts %s: %s was its last day\n", campaign.Acceptances, a.Rule, a.Until)
+		printable.Fprintf(p.out, "%s no longer accepts %s: %s was its last day\n", campaign.Acceptances, a.Rule, a.Until)
 	}
 }
 
@@ -336,7 +339,7 @@ func (p *printer) progress(s campaign.Summary) {
 	if p.live {
 		end = "\033[K\r"
 	}
-	fmt.Fprintf(os.Stderr, "%s%s", p.speed(s, time.Since(p.started)), end)
+	fmt.Fprint(os.Stderr, p.speed(s, time.Since(p.started)), end)
 }
 
 func (p *printer) speed(s campaign.Summary, d time.Duration) string {
@@ -366,6 +369,9 @@ func lineOf(f campaign.Told, dir string) findingLine {
 
 // finding saves a finding first and then shows it.
 func (p *printer) finding(f campaign.Found) error {
+	if p.test != nil {
+		f.Tags = p.test.Tags
+	}
 	dir, err := saveFound(f, p.dir)
 	if err != nil {
 		return err
@@ -373,11 +379,11 @@ func (p *printer) finding(f campaign.Found) error {
 	if p.json {
 		return printJSON(p.c, lineOf(f.Told(), dir))
 	}
-	fmt.Fprintf(p.out, "\n%s after the start: seed %s, one of %d failing runs like it\n", time.Since(p.started).Round(100*time.Millisecond), f.Original.Seed, f.Variants)
-	if err := reports.Text(p.out, f.Report(replayCommandLine(dir))); err != nil {
+	printable.Fprintf(p.out, "\n%s after the start: seed %s, one of %d failing runs like it\n", time.Since(p.started).Round(100*time.Millisecond), f.Original.Seed, f.Variants)
+	if err := reports.Text(p.out, f.Report(replayOf(dir, f.Scenario.Tier()).String())); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
+	_, err = printable.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
 	return err
 }
 
@@ -392,8 +398,6 @@ func inOneLine(f campaign.Found) string {
 	}
 	return line
 }
-
-func replayCommandLine(dir string) string { return invocation() + " replay " + dir }
 
 // saveFound writes a finding's directory, its data before anything is rendered from it.
 func saveFound(f campaign.Found, out string) (dir string, err error) {

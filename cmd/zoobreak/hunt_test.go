@@ -281,7 +281,7 @@ func TestAPlanOfAnotherScenarioIsRefused(t *testing.T) {
 	r = zoobreakIn(t, dir, "replay", plan)
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, `no scenario is called "TestLock"`)
-	require.Contains(t, r.err, `go test -run '^Name$' -zoobreak.plan=FILE`)
+	require.Contains(t, r.err, `go test -run '^Name$' PACKAGE -zoobreak.plan=FILE`)
 }
 
 // What cannot be kept is an internal failure, and is said.

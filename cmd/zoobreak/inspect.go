@@ -57,7 +57,7 @@ func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error)
 		return f, exit{exitNothing, "the plan does not fail: there is nothing to inspect"}
 	}
 	found := campaign.Found{Scenario: s.scenario, Finding: campaign.Telling(o.Findings()), Original: s.plan, Plan: s.plan, Outcome: o}
-	return found.Report(replayCommandLine(path)), nil
+	return found.Report(replayOf(path, s.scenario.Tier()).String()), nil
 }
 
 // talk answers commands, one a line, until one of them is the last.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -11,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/invariants"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/explain"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -75,7 +75,7 @@ func printItems(c *cobra.Command, items []item) error {
 			}
 			continue
 		}
-		fmt.Fprintf(w, "%s\t%s\n", i.Name, i.Summary)
+		printable.Fprintf(w, "%s\t%s\n", i.Name, i.Summary)
 	}
 	return internal(w.Flush())
 }

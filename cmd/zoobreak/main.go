@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -38,19 +39,30 @@ func internal(err error) error {
 	}
 	var refused *worker.RefusedError
 	if errors.As(err, &refused) {
-		return exit{exitUsage, refused.Why}
+		return exit{exitUsage, printable.Line(refused.Why)}
 	}
 	return exit{exitInternal, err.Error()}
 }
 
-func usage(format string, args ...any) error { return exit{exitUsage, fmt.Sprintf(format, args...)} }
+// usage is a mistake of the caller. Each argument stays on one line: it may be text from a user's file.
+func usage(format string, args ...any) error {
+	return exit{exitUsage, printable.Sprintf(format, args...)}
+}
+
+// usageWithOutput is usage, followed by what a tool has printed.
+func usageWithOutput(output []byte, format string, args ...any) error {
+	return exit{exitUsage, printable.Sprintf(format, args...) + "\n" + strings.TrimSpace(string(output))}
+}
 
 func main() {
 	if os.Getenv(worker.Env) != "" {
 		work()
 		return
 	}
-	err := root().Execute()
+	c := root()
+	c.SetOut(printable.NewWriter(os.Stdout))
+	c.SetErr(printable.NewWriter(os.Stderr))
+	err := c.Execute()
 	if err == nil {
 		return
 	}
@@ -59,7 +71,7 @@ func main() {
 		e = exit{exitUsage, err.Error()} // cobra's own complaints are about the command line
 	}
 	if e.sentence != "" {
-		fmt.Fprintln(os.Stderr, "zoobreak:", e.sentence)
+		fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", withProgramName(e.sentence))
 	}
 	os.Exit(e.code)
 }
@@ -84,38 +96,4 @@ func root() *cobra.Command {
 	c.AddCommand(runCommand(), huntCommand(), replayCommand(), shrinkCommand(), reportCommand(), inspectCommand(), playCommand(), uiCommand(), analyseCommand(), testCommand(), envCommand(), plansCommand(), exportCommand(), versionsCommand(), mergeCommand(), doctorCommand(), soakCommand(), zooCommand(), listCommand(), explainCommand(), checkCommand(), serveCommand(), fsckCommand(), versionCommand())
 	c.CompletionOptions.DisableDefaultCmd = true
 	return c
-}
-
-func versionCommand() *cobra.Command {
-	return &cobra.Command{
-		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			v := versionOf()
-			if asJSON(c) {
-				return printJSON(c, map[string]string{"type": "version", "version": v.zoobreak, "revision": v.revision, "go": v.goVersion})
-			}
-			fmt.Fprintf(c.OutOrStdout(), "zoobreak %s %s %s\n", v.zoobreak, v.revision, v.goVersion)
-			return nil
-		},
-	}
-}
-
-type version struct{ zoobreak, revision, goVersion string }
-
-func versionOf() version {
-	v := version{zoobreak: "(devel)", revision: "unknown"}
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return v
-	}
-	v.goVersion = info.GoVersion
-	if info.Main.Version != "" {
-		v.zoobreak = info.Main.Version
-	}
-	for _, s := range info.Settings {
-		if s.Key == "vcs.revision" {
-			v.revision = s.Value
-		}
-	}
-	return v
 }

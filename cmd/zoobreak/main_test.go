@@ -38,6 +38,7 @@ func TestMain(m *testing.M) {
 	dir, err := os.MkdirTemp("", "zoobreak")
 	if err == nil {
 		binary = filepath.Join(dir, "zoobreak")
+		os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH")) // as if installed
 		err = build()
 	}
 	code := 1
@@ -197,7 +198,9 @@ func TestVersion(t *testing.T) {
 	require.Equal(t, []string{"go", "revision", "type", "version"}, v.fields())
 	require.Equal(t, "version", v["type"])
 	require.Contains(t, v["go"], "go1.")
-	require.Equal(t, fmt.Sprintf("zoobreak %s %s %s\n", v["version"], v["revision"], v["go"]), zoobreak(t, "version").out)
+	text := zoobreak(t, "version").out
+	require.True(t, strings.HasPrefix(text, fmt.Sprintf("zoobreak %s %s %s\n", v["version"], v["revision"], v["go"])), text)
+	require.Contains(t, text, "\ntier B: available, with go1.")
 }
 
 // Bad input gets one sentence, code 64, and nothing half-written.
@@ -251,7 +254,7 @@ func TestUsageErrors(t *testing.T) {
 		{"check nowhere.edn", `open nowhere.edn: no such file or directory`},
 		{"check bad.json", `bad.json: it is JSON and has no history; the directory of a finding, and of run --out, has one`},
 		{"explain naive-c13", `nothing is called "naive-c13"; did you mean B13`},
-		{"explain nothing of the kind", `nothing is called "nothing of the kind"; zoobreak explain lists what there is`},
+		{"explain nothing of the kind", `nothing is called "nothing of the kind"; see: zoobreak explain`},
 	} {
 		r := zoobreakIn(t, dir, strings.Fields(c.args)...)
 		require.Equal(t, 64, r.code, c.args)

@@ -3,10 +3,12 @@ package main
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -32,8 +34,9 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 		return err
 	}
 	for _, err := range all.Gather(out) { // the verdict stands without them
-		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: %v\n", err)
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: %v\n", err)
 	}
+	renderCopies(c, all.Table(), out)
 	if result != "" {
 		if err := all.Save(result); err != nil {
 			return internal(err)
@@ -50,6 +53,18 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 	}
 	leaveOverview(c, out, overviewOf(all.Program, effort(s, len(files)), s, all.Table()))
 	return expectedError(all.Program.Expects, s)
+}
+
+// renderCopies writes the reports of gathered findings again, because their commands name the shard's directory.
+func renderCopies(c *cobra.Command, found []campaign.Told, out string) {
+	for _, f := range found {
+		if f.Out != out { // it could not be copied, which was reported
+			continue
+		}
+		if _, err := render(filepath.Join(out, f.Dir)); err != nil {
+			printable.Fprintf(c.ErrOrStderr(), "zoobreak: %v\n", err)
+		}
+	}
 }
 
 func mergeFiles(files []string) (all *campaign.Result, err error) {

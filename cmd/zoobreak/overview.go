@@ -2,13 +2,14 @@ package main
 
 import (
 	"bytes"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -33,12 +34,12 @@ func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
 	}
 	switch file := filepath.Join(dir, reports.CampaignPage); {
 	case err != nil:
-		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: the report of the campaign is not written: %v; choose another --out\n", err)
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: the report of the campaign is not written: %v; choose another --out\n", err)
 	case asJSON(c):
 	case len(o.Findings) == 0 || o.Findings[0].Absent:
-		fmt.Fprintf(c.OutOrStdout(), "\nread  %s\n", file)
+		printable.Fprintf(c.OutOrStdout(), "\nread  %s\n", file)
 	default:
-		fmt.Fprintf(c.OutOrStdout(), "\nread  %s\nall   %s\nopen  %s ui %s\n", filepath.Join(dir, o.Findings[0].Dir, campaign.PageFile), file, invocation(), dir)
+		printable.Fprintf(c.OutOrStdout(), "\nread  %s\nall   %s\nopen  %s\n", filepath.Join(dir, o.Findings[0].Dir, campaign.PageFile), file, zoobreak("ui", cmdline.Path(dir)))
 	}
 }
 

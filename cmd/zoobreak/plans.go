@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -69,34 +72,60 @@ func plans(c *cobra.Command, args []string, refresh bool) error {
 	return keptError(all)
 }
 
-// keeper is a package that has saved plans.
+// keeper is a package, and those of its saved plans that one build of its tests can run.
 type keeper struct {
 	dir, path string
 	files     []string // below dir
+	tags      []string // with which the tests of these plans are built
 }
 
 func withPlans(patterns []string) (all []keeper, err error) {
+	if err := self.NeedGo(); err != nil {
+		return nil, usage("plans runs tests: %v", err)
+	}
 	var complaint bytes.Buffer
-	list := exec.Command("go", append([]string{"list", "-find", "-f", "{{.Dir}}\t{{.ImportPath}}"}, patterns...)...)
+	// With -e a package is listed even if all of its files need build tags.
+	list := exec.Command("go", append([]string{"list", "-e", "-find", "-json=Dir,ImportPath,Error"}, patterns...)...)
 	list.Stderr = &complaint
 	out, err := list.Output()
 	if err != nil {
 		return nil, usage("%v: %s", err, strings.TrimSpace(complaint.String()))
 	}
-	for line := range strings.Lines(string(out)) {
-		k := keeper{}
-		k.dir, k.path, _ = strings.Cut(strings.TrimSpace(line), "\t")
-		files, _ := os.ReadDir(filepath.Join(k.dir, campaign.KeptDir)) // without it there are none
-		for _, f := range files {
-			if filepath.Ext(f.Name()) == ".json" && f.Name() != campaign.AcceptedFile {
-				k.files = append(k.files, filepath.Join(campaign.KeptDir, f.Name()))
-			}
+	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
+		var p struct {
+			Dir, ImportPath string
+			Error           *struct{ Err string }
 		}
-		if len(k.files) > 0 {
-			all = append(all, k)
+		if err := d.Decode(&p); err != nil {
+			return nil, internal(err)
 		}
+		keepers := keepersOf(p.Dir, p.ImportPath)
+		if p.Error != nil && (p.Dir == "" || len(keepers) == 0) {
+			return nil, usage("%s", p.Error.Err)
+		}
+		all = append(all, keepers...)
 	}
 	return all, nil
+}
+
+// keepersOf groups the saved plans of a package by their build tags.
+func keepersOf(dir, path string) (all []keeper) {
+	files, _ := os.ReadDir(filepath.Join(dir, campaign.KeptDir)) // without it there are none
+	for _, f := range files {
+		if filepath.Ext(f.Name()) != ".json" || f.Name() == campaign.AcceptedFile {
+			continue
+		}
+		file, k := filepath.Join(campaign.KeptDir, f.Name()), keeper{dir: dir, path: path}
+		if r, err := campaign.LoadRepro(filepath.Join(dir, file)); err == nil {
+			k.tags = r.Tags
+		}
+		i := slices.IndexFunc(all, func(other keeper) bool { return slices.Equal(other.tags, k.tags) })
+		if i < 0 {
+			i, all = len(all), append(all, k)
+		}
+		all[i].files = append(all[i].files, file)
+	}
+	return all
 }
 
 // ask runs the tests that the plans are for, and lets them tell. A file of which nobody tells is of a test that is gone, or
@@ -108,7 +137,7 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	}
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, "told")
-	test, err := goCommand(k.needsTierB(), k.dir, "test", "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
+	test, err := goTestIn(k.dir, k.needsTierB(), k.tags, "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +155,7 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 		return nil, internal(wrong)
 	}
 	if err != nil && len(told) == 0 {
-		return nil, usage("the tests of %s did not get to their plans: %v\n%s", k.path, err, out)
+		return nil, usageWithOutput(out, "the tests of %s did not get to their plans: %v", k.path, err)
 	}
 	untold := "no test runs it"
 	if err != nil && len(told) < len(k.files) {
@@ -175,7 +204,7 @@ func printKept(c *cobra.Command, all []keptLine) {
 			says = "refreshed: " + says
 		}
 		counts[l.State]++
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", l.State, l.Package, filepath.Base(l.File), says)
+		printable.Fprintf(w, "%s\t%s\t%s\t%s\n", l.State, l.Package, filepath.Base(l.File), says)
 	}
 	w.Flush()
 	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d expected, %d fixed, %d drifted, %d unreadable\n", count(len(all), "plan"),

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/play"
@@ -42,7 +43,7 @@ func playScenario(c *cobra.Command, name string, seed uint64, out string, browse
 		return err
 	}
 	defer pool.Close()
-	with := &player{scenario: s, pool: pool, out: out}
+	with := &player{scenario: s, named: name, pool: pool, out: out}
 	stage, err := play.Set(s, seed, with.program())
 	if err != nil {
 		return internal(err)
@@ -71,6 +72,7 @@ func (p *player) serve(c *cobra.Command, game *play.Game) error {
 // player runs and keeps the plans of a game.
 type player struct {
 	scenario *scenarios.Scenario
+	named    string // how the user named it, which may be a file
 	pool     *worker.Pool
 	out      string
 	report   string // of what was broken last, from the page of the game
@@ -92,7 +94,11 @@ func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.
 		if err := campaign.MakeOut(p.out); err != nil {
 			return "", err
 		}
-		return replayCommandLine(file), campaign.WriteFile(file, plan.JSON())
+		again := replayOf(file, p.scenario.Tier())
+		if isScenarioFile(p.named) {
+			again = inTier(zoobreak("run", cmdline.Path(p.named), "--plan", file), p.scenario.Tier())
+		}
+		return again.String(), campaign.WriteFile(file, plan.JSON())
 	}
 	found := campaign.Found{Scenario: p.scenario, Finding: *broken, Original: plan, Plan: plan, Outcome: o}
 	if err := found.SaveAs(p.out, name+"-"+found.ID()); err != nil {
@@ -100,6 +106,9 @@ func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.
 	}
 	dir := filepath.Join(p.out, name+"-"+found.ID())
 	p.report = "../" + filepath.Base(dir) + "/" + campaign.PageFile
+	if err := keepScenario(p.scenario, dir); err != nil {
+		return "", err
+	}
 	_, err = render(dir)
-	return replayCommandLine(dir), err
+	return replayOf(dir, p.scenario.Tier()).String(), err
 }

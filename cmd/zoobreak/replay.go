@@ -10,6 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cmdline"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -87,7 +89,7 @@ func replay(c *cobra.Command, path string, until uint64, trace bool) error {
 		return internal(err)
 	}
 	for _, line := range o.Trace {
-		fmt.Fprintln(c.OutOrStdout(), line)
+		fmt.Fprintln(c.OutOrStdout(), printable.Line(line))
 	}
 	if until == 0 {
 		warnOfLateOps(c, s.plan, o)
@@ -116,10 +118,10 @@ func warnOfLateOps(c *cobra.Command, p *scenarios.Plan, o *outcome.Outcome) {
 
 // show says whether the saved finding is there again, and tells it if so.
 func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome) {
-	w := c.OutOrStdout()
+	w, command := c.OutOrStdout(), replayOf(filepath.Clean(path), s.scenario.Tier())
 	reports.Run(w, o)
 	if s.record == nil {
-		tellWorst(w, s.scenario, s.plan, o, replayCommandLine(filepath.Clean(path)))
+		tellWorst(w, s.scenario, s.plan, o, command)
 		return
 	}
 	f, again := o.Find(s.record.Finding.Signature)
@@ -129,14 +131,14 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome) {
 	}
 	found := campaign.Found{Scenario: s.scenario, Finding: f, Original: s.plan, Plan: s.plan, Outcome: o, Reproduced: 1, Of: 1}
 	fmt.Fprintln(w, "\nreproduced:")
-	reports.Text(w, found.Report(replayCommandLine(filepath.Clean(path))))
+	reports.Text(w, found.Report(command.String()))
 }
 
 // tellWorst tells the finding that says most about a run, if it has any. Command repeats the run.
-func tellWorst(w io.Writer, s *scenarios.Scenario, p *scenarios.Plan, o *outcome.Outcome, command string) {
+func tellWorst(w io.Writer, s *scenarios.Scenario, p *scenarios.Plan, o *outcome.Outcome, command cmdline.Command) {
 	if all := o.Findings(); len(all) > 0 {
 		found := campaign.Found{Scenario: s, Finding: campaign.Telling(all), Original: p, Plan: p, Outcome: o}
 		fmt.Fprintln(w)
-		reports.Text(w, found.Report(command))
+		reports.Text(w, found.Report(command.String()))
 	}
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -12,6 +11,8 @@ import (
 	"github.com/zoobreak/zoobreak/explain"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cmdline"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -88,7 +89,7 @@ func tellReport(c *cobra.Command, title, dir, file string) error {
 	if asJSON(c) {
 		return printJSON(c, reportLine{"report", title, dir, page})
 	}
-	fmt.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", title, page)
+	printable.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", title, page)
 	return nil
 }
 
@@ -107,10 +108,10 @@ func render(dir string) (reports.Finding, error) {
 		return f, err
 	}
 	if f.Command == "" {
-		f.Command = replayCommandLine(dir)
+		f.Command = replayOf(dir, f.Outcome.Tier).String()
 	}
 	if r, err := builtIn(dir); err == nil && r != nil {
-		f.Export = invocation() + " export " + dir + " repro"
+		f.Export = zoobreak("export", cmdline.Path(dir), "repro").String()
 	}
 	explainFinding(&f)
 	if err := campaign.Render(dir, f); err != nil {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -16,13 +17,13 @@ func openJournal(say io.Writer, cfg campaign.Config, f huntFlags) (*campaign.Jou
 		return nil, err
 	}
 	j, err := campaign.OpenJournal(f.out, build, cfg, f.resume)
-	j.Failed = func(err error) { fmt.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
+	j.Failed = func(err error) { printable.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
 	switch {
 	case err != nil || !f.resume:
 	case j.Resumes():
-		fmt.Fprintf(say, "resuming: what was run before is read from %s\n", f.out)
+		printable.Fprintf(say, "resuming: what was run before is read from %s\n", f.out)
 	default:
-		fmt.Fprintf(say, "beginning: %s has no unfinished hunt of this build with these arguments\n", f.out)
+		printable.Fprintf(say, "beginning: %s has no unfinished hunt of this build with these arguments\n", f.out)
 	}
 	return j, err
 }

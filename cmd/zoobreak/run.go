@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -48,11 +49,13 @@ func runCommand() *cobra.Command {
 				}
 				seed.Root, q.Seed.Root = 1, 1 // who writes a scenario wants to see it run
 			}
-			again := "--seed " + seed.String()
+			again := zoobreak("run", cmdline.Path(args[0]))
 			if planFile != "" {
-				again = "--plan " + planFile
+				again = again.With("--plan", planFile)
+			} else {
+				again = again.With("--seed", seed.String())
 			}
-			return runOne(c, s, q, out, again)
+			return runOne(c, s, q, out, inTier(again, s.Tier()))
 		},
 	}
 	c.Flags().TextVar(&seed, "seed", scenarios.Seed{}, "draws the plan; the `seed` 42@1500:7 goes on with 7 after event 1500")
@@ -81,7 +84,7 @@ func loadPlan(path string) (*scenarios.Plan, *campaign.Record, error) {
 	return p, record, nil
 }
 
-func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, out, again string) error {
+func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, out string, again cmdline.Command) error {
 	pool, err := newPool(1)
 	if err != nil {
 		return err
@@ -111,14 +114,14 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, out, agai
 	return verdictError(o.Verdict)
 }
 
-// tellRun tells what went wrong in a run, if anything has. Again is the flag that repeats it.
-func tellRun(c *cobra.Command, s *scenarios.Scenario, o *outcome.Outcome, again string) error {
+// tellRun tells what went wrong in a run, if anything has. Again repeats it.
+func tellRun(c *cobra.Command, s *scenarios.Scenario, o *outcome.Outcome, again cmdline.Command) error {
 	if len(o.Findings()) == 0 || o.Plan == nil {
 		return nil
 	}
 	p, err := scenarios.ParsePlan(o.Plan)
 	if err == nil {
-		tellWorst(c.OutOrStdout(), s, p, o, invocation()+" run "+s.Name+" "+again)
+		tellWorst(c.OutOrStdout(), s, p, o, again)
 	}
 	return err
 }

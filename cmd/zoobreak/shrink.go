@@ -47,7 +47,7 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 	if err != nil {
 		return err
 	}
-	shown := &printer{c: c, out: c.OutOrStdout(), dir: flags.out, json: asJSON(c), started: time.Now()}
+	shown := &printer{c: c, out: c.OutOrStdout(), dir: flags.out, test: s.test, json: asJSON(c), started: time.Now()}
 	if err = shown.finding(f); err == nil && flags.test != "" {
 		err = s.writeTest(f, flags.test)
 	}
@@ -82,6 +82,7 @@ func (s saved) writeTest(f campaign.Found, file string) error {
 	if s.test == nil {
 		return campaign.WriteFile(file, usertest.InlineBuiltIn(f.Repro(""), f.ID()))
 	}
+	f.Tags = s.test.Tags
 	text, err := s.test.Inline(f.Repro(s.test.Path), f.ID())
 	if err != nil {
 		return err

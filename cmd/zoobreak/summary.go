@@ -8,6 +8,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -20,7 +21,7 @@ func printSummary(w io.Writer, speed string, s campaign.Summary, found []campaig
 
 // printAccount shows all of it but what was found.
 func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaign.Told) {
-	fmt.Fprintf(w, "\n%s\n", speed)
+	printable.Fprintf(w, "\n%s\n", speed)
 	t := tabwriter.NewWriter(w, 2, 0, 2, ' ', 0)
 	printVerdicts(t, s)
 	printAccepted(t, s)
@@ -34,10 +35,10 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 	fmt.Fprintln(w)
 	s.VerdictCard(found).Write(w)
 	if s.Missing > 0 {
-		fmt.Fprintf(w, "incomplete: of %d runs there is no result\n", s.Missing)
+		printable.Fprintf(w, "incomplete: of %d runs there is no result\n", s.Missing)
 	}
 	for _, h := range s.Hollow {
-		fmt.Fprintln(w, "vacuous:", h)
+		printable.Fprintf(w, "vacuous: %s\n", h)
 	}
 }
 
@@ -46,11 +47,11 @@ func printVerdicts(w io.Writer, s campaign.Summary) {
 		{"pass", "pass"}, {"fail", "fail"}, {"accepted", "break only what is accepted"}, {"vacuous", "are vacuous"}, {"unknown", "are undecided"},
 	} {
 		if n := s.Verdicts[v.verdict]; n > 0 {
-			fmt.Fprintf(w, "runs that %s\t%d\n", v.told, n)
+			printable.Fprintf(w, "runs that %s\t%d\n", v.told, n)
 		}
 	}
 	if s.Canary != nil {
-		fmt.Fprintf(w, "canary\t%s\n", s.Canary)
+		printable.Fprintf(w, "canary\t%s\n", s.Canary)
 	}
 }
 
@@ -58,29 +59,29 @@ func printVerdicts(w io.Writer, s campaign.Summary) {
 func printAccepted(w io.Writer, s campaign.Summary) {
 	for _, rule := range slices.Sorted(maps.Keys(s.Accepted)) {
 		if n := s.Accepted[rule]; n > 0 {
-			fmt.Fprintf(w, "accepted %s\tbroken in %s\n", rule, count(n, "run"))
+			printable.Fprintf(w, "accepted %s\tbroken in %s\n", rule, count(n, "run"))
 		} else {
-			fmt.Fprintf(w, "accepted %s\tfor nothing: it was never broken here; take it out, or it hides what may come\n", rule)
+			printable.Fprintf(w, "accepted %s\tfor nothing: it was never broken here; take it out, or it hides what may come\n", rule)
 		}
 	}
 }
 
 func printChecks(w io.Writer, s campaign.Summary) {
-	fmt.Fprintf(w, "\ncheck\texamined\n")
+	printable.Fprintf(w, "\ncheck\texamined\n")
 	for _, name := range slices.Sorted(maps.Keys(s.Examined)) {
-		fmt.Fprintf(w, "%s\t%d\n", name, s.Examined[name])
+		printable.Fprintf(w, "%s\t%d\n", name, s.Examined[name])
 	}
 }
 
 // printThreats shows what endangered the rules, and names what never did.
 func printThreats(w io.Writer, s campaign.Summary) {
 	occurred, never := s.Endangered()
-	fmt.Fprintf(w, "\nthreat\toccurred\n")
+	printable.Fprintf(w, "\nthreat\toccurred\n")
 	for _, name := range occurred {
-		fmt.Fprintf(w, "%s\t%d\n", name, s.Threats[name])
+		printable.Fprintf(w, "%s\t%d\n", name, s.Threats[name])
 	}
 	if len(never) > 0 {
-		fmt.Fprintf(w, "\n%s", wrapped("threats that never occurred: "+strings.Join(never, "; ")))
+		fmt.Fprint(w, "\n", wrapped(printable.Line("threats that never occurred: "+strings.Join(never, "; "))))
 	}
 }
 
@@ -104,10 +105,10 @@ func printMeasured(w io.Writer, s campaign.Summary) {
 	if len(s.Measured) == 0 {
 		return
 	}
-	fmt.Fprintf(w, "\nmeasured\ttimes\thalf within\t99 %% within\tall within\n")
+	printable.Fprintf(w, "\nmeasured\ttimes\thalf within\t99 %% within\tall within\n")
 	for _, name := range slices.Sorted(maps.Keys(s.Measured)) {
 		m := s.Measured[name]
-		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", name, m.Count(), m.Within(50), m.Within(99), m.Within(100))
+		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", name, m.Count(), m.Within(50), m.Within(99), m.Within(100))
 	}
 }
 
@@ -115,10 +116,10 @@ func printFaults(w io.Writer, s campaign.Summary) {
 	if len(s.Faults) == 0 {
 		return
 	}
-	fmt.Fprintf(w, "\nfault\tarmed\tfired\tmattered\trefused\n")
+	printable.Fprintf(w, "\nfault\tarmed\tfired\tmattered\trefused\n")
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
 		t := s.Faults[kind]
-		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", kind, t.Armed, t.Fired, t.Mattered, t.Refused)
+		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", kind, t.Armed, t.Fired, t.Mattered, t.Refused)
 	}
 }
 
@@ -128,9 +129,9 @@ func printMarks(w io.Writer, s campaign.Summary) {
 		return
 	}
 	never := s.NeverReached()
-	fmt.Fprintf(w, "\nrare branches reached\t%d of %d\n", len(s.Marks)-len(never), len(s.Marks))
+	printable.Fprintf(w, "\nrare branches reached\t%d of %d\n", len(s.Marks)-len(never), len(s.Marks))
 	for _, name := range never {
-		fmt.Fprintf(w, "never reached\t%s\n", name)
+		printable.Fprintf(w, "never reached\t%s\n", name)
 	}
 }
 
@@ -168,13 +169,13 @@ func printFindings(w io.Writer, groups ...group) {
 	}
 	var table strings.Builder
 	t := tabwriter.NewWriter(&table, 2, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "finding\tclass\truns\tsize\treplayed\tdirectory\n")
+	printable.Fprintf(t, "finding\tclass\truns\tsize\treplayed\tdirectory\n")
 	for _, g := range groups {
 		if g.title != "" {
-			fmt.Fprintf(t, "\t\t\t\t\t\n%s:\t\t\t\t\t\n", g.title) // cells, or the columns below would have widths of their own
+			printable.Fprintf(t, "\t\t\t\t\t\n%s:\t\t\t\t\t\n", g.title) // cells, or the columns below would have widths of their own
 		}
 		for _, f := range g.found {
-			fmt.Fprintf(t, "%s\t%s\t%d\t%s, %s\t%d of %d\t%s\n",
+			printable.Fprintf(t, "%s\t%s\t%d\t%s, %s\t%d of %d\t%s\n",
 				f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
 		}
 	}

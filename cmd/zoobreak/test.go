@@ -10,9 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/sim/exact/overlay"
+	"github.com/zoobreak/zoobreak/sim/exact"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -75,11 +77,13 @@ func goTest(own map[string]string, args []string) error {
 	if err != nil {
 		return err
 	}
+	if err := self.NeedGo(); err != nil {
+		return usage("test runs go test: %v", err)
+	}
 	c := exec.Command("go", append([]string{"test"}, args...)...)
 	if t != tierA {
-		exact, err := overlay.Prepare("")
-		if err == nil {
-			c = exact.Command("", c.Args[1:]...)
+		if inTierB, err := exactGoTest(args); err == nil {
+			c = inTierB
 		} else if err := fallBack(t, err); err != nil {
 			return err
 		}
@@ -93,6 +97,20 @@ func goTest(own map[string]string, args []string) error {
 		return usage("%v", err)
 	}
 	return nil
+}
+
+// exactGoTest returns go test in tier B. That tier's tag and overlay are in GOFLAGS, which flags of the same names replace.
+func exactGoTest(args []string) (*exec.Cmd, error) {
+	build, rest := cmdline.ParseBuild(args)
+	if build.Overlay != "" {
+		return nil, errors.New("-overlay would replace the overlay of the Go runtime")
+	}
+	toolchain, err := exactToolchain(build.Dir)
+	if err != nil {
+		return nil, err
+	}
+	build = build.KeepingTag(exact.Tag)
+	return toolchain.Command("", slices.Concat([]string{"test"}, build.Args(), rest)...), nil
 }
 
 // testEnv is what the tests are told.
@@ -109,7 +127,7 @@ func testEnv(own map[string]string) (env []string, err error) {
 		}
 		env = append(env, campaign.ScheduleEnv+"="+schedule)
 	}
-	return append(env, campaign.CommandEnv+"="+invocation()), nil
+	return append(env, self.CommandEnv+"="+string(self.Program())), nil
 }
 
 func envCommand() *cobra.Command {
@@ -118,7 +136,7 @@ func envCommand() *cobra.Command {
 		Long: "Env prints what makes go test, dlv test and editors build programs whose guests repeat exactly:\n\n" +
 			"  eval \"$(zoobreak env)\"",
 		RunE: func(c *cobra.Command, _ []string) error {
-			t, err := overlay.Prepare("")
+			t, err := exactToolchain("")
 			if err != nil {
 				return usage("%v", err)
 			}

@@ -10,13 +10,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/exact/overlay"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-const mainPackage = "github.com/zoobreak/zoobreak/cmd/zoobreak"
+const mainPackage = self.Main
 
 // tier is how exactly guests are to be run.
 type tier string
@@ -68,13 +69,21 @@ func fallBack(t tier, err error) error {
 	if t == tierB {
 		return usage("--tier B: %v", err)
 	}
-	fmt.Fprintf(os.Stderr, "zoobreak: GUESTS RUN IN TIER A, where a repeat may differ, because tier B is not possible: %v\n", err)
+	printable.Fprintf(os.Stderr, "zoobreak: GUESTS RUN IN TIER A, where a repeat may differ, because tier B is not possible: %v\n", err)
 	return nil
+}
+
+// exactToolchain returns the go command of a directory, set up to build for tier B.
+func exactToolchain(dir string) (*overlay.Toolchain, error) {
+	if err := self.NeedGo(); err != nil {
+		return nil, fmt.Errorf("tier B needs Go to build its runtime, and %w", err)
+	}
+	return overlay.Prepare(dir)
 }
 
 // becomeExact returns only if it fails.
 func becomeExact(first func()) error {
-	t, err := overlay.Prepare("")
+	t, err := exactToolchain("")
 	if err != nil {
 		return err
 	}
@@ -85,7 +94,7 @@ func becomeExact(first func()) error {
 	if err != nil {
 		return err
 	}
-	os.Setenv(campaign.CommandEnv, invocation())
+	os.Setenv(self.CommandEnv, string(self.Program()))
 	syscall.Exec(file, append([]string{file}, os.Args[1:]...), os.Environ())
 	return runInstead(file)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -36,7 +37,7 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	}
 	defer pool.Close()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: dir, started: time.Now()}
-	fmt.Fprintf(p.out, "a first look at %s: %s\n", lock[0].Name, lock[0].Summary)
+	printable.Fprintf(p.out, "a first look at %s: %s\n", lock[0].Name, lock[0].Summary)
 	campaign.Hunt(context.Background(), campaign.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
 		Confirm: confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
@@ -49,7 +50,7 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, err error) {
 	taught = group{title: "planted for teaching", failing: map[string]int{}}
 	pairs := catalogue.Pairs()
-	fmt.Fprintf(p.out, "\nplanted for teaching: %d of the %d mistakes that everybody makes at first\n", len(lessons), len(pairs))
+	printable.Fprintf(p.out, "\nplanted for teaching: %d of the %d mistakes that everybody makes at first\n", len(lessons), len(pairs))
 	for _, m := range pairs {
 		if !slices.Contains(lessons, m.ID) || ctx.Err() != nil {
 			continue
@@ -72,8 +73,8 @@ func (p *printer) lesson(m catalogue.Pair) func(campaign.Found) error {
 	return func(f campaign.Found) error {
 		_, err := saveFound(f, p.dir)
 		size := f.Plan.Size()
-		fmt.Fprintf(p.out, "\n%s, %s: seed %s, shrunk to %s and %s\n", m.ID, m.Name, f.Seed, count(size.Faults, "fault"), count(size.Ops, "operation"))
-		fmt.Fprintf(p.out, "  %s [%s]: %s\n  Instead: %s\n", f.Finding.Rule, f.Finding.Class, f.Finding.Message, m.Fix)
+		printable.Fprintf(p.out, "\n%s, %s: seed %s, shrunk to %s and %s\n", m.ID, m.Name, f.Seed, count(size.Faults, "fault"), count(size.Ops, "operation"))
+		printable.Fprintf(p.out, "  %s [%s]: %s\n  Instead: %s\n", f.Finding.Rule, f.Finding.Class, f.Finding.Message, m.Fix)
 		return err
 	}
 }

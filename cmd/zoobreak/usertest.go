@@ -6,13 +6,15 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/sim/exact/overlay"
+	"github.com/zoobreak/zoobreak/sim/exact"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -87,35 +89,40 @@ func buildTest(t *usertest.Test) (binary string, err error) {
 	if err != nil {
 		cache = os.TempDir()
 	}
-	binary = filepath.Join(cache, "zoobreak", "tests", fmt.Sprintf("%x.test", sha256.Sum256(fmt.Append(nil, t.Dir, guest.Exact))))
+	binary = filepath.Join(cache, "zoobreak", "tests", fmt.Sprintf("%x.test", sha256.Sum256(fmt.Append(nil, t.Dir, t.Tags, guest.Exact))))
 	built := fmt.Sprint(binary, ".", os.Getpid()) // other shards may be running the last one
-	c, err := goCommand(guest.Exact, t.Dir, "test", "-c", "-o", built, ".")
+	c, err := goTestIn(t.Dir, guest.Exact, t.Tags, "-c", "-o", built, ".")
 	if err != nil {
 		return "", err
 	}
 	if out, err := c.CombinedOutput(); err != nil {
-		return "", usage("the test %s of %s does not build: %v\n%s", t.Name, t.Path, err, out)
+		return "", usageWithOutput(out, "the test %s of %s does not build: %v", t.Name, t.Path, err)
+	}
+	function, _, _ := strings.Cut(t.Name, "/")
+	missing := usage("the package %s has no test %s; if the test needs build tags, set GOFLAGS=-tags=...", t.Path, function)
+	if !exists(built) { // go test -c succeeds, and writes nothing, if the package has no test files
+		return "", missing
 	}
 	if err := os.Rename(built, binary); err != nil {
 		return "", internal(err)
 	}
-	function, _, _ := strings.Cut(t.Name, "/")
 	if out, err := exec.Command(binary, "-test.list=^"+function+"$").Output(); err != nil || strings.TrimSpace(string(out)) != function {
-		return "", usage("the package %s has no test %s", t.Path, function)
+		return "", missing
 	}
 	return binary, nil
 }
 
-// goCommand is the go command in a directory, with the stock runtime or with that of tier B.
-func goCommand(exact bool, dir string, args ...string) (*exec.Cmd, error) {
-	if !exact {
-		c := exec.Command("go", args...)
+// goTestIn returns a run of go test in a directory, in tier B or on the stock runtime.
+func goTestIn(dir string, inTierB bool, tags []string, args ...string) (*exec.Cmd, error) {
+	build := cmdline.Build{Tags: tags}
+	if !inTierB {
+		c := exec.Command("go", slices.Concat([]string{"test"}, build.Args(), args)...)
 		c.Dir = dir
 		return c, nil
 	}
-	toolchain, err := overlay.Prepare("")
+	toolchain, err := exactToolchain("")
 	if err != nil {
 		return nil, usage("%v", err)
 	}
-	return toolchain.Command(dir, args...), nil
+	return toolchain.Command(dir, slices.Concat([]string{"test"}, build.KeepingTag(exact.Tag).Args(), args)...), nil
 }

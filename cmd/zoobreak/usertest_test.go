@@ -164,7 +164,7 @@ func shrunkToATest(t *testing.T, dir, plan string) {
 	require.Contains(t, r.out, "other latencies")
 	out, err := goTestIn(dir, "-run", "TestShop_")
 	require.Error(t, err)
-	require.Regexp(t, `(?s)ME-effect \[.*go test -run '\^TestShop_\w+\$'\n`, out)
+	require.Regexp(t, `(?s)ME-effect \[.*go test -run '\^TestShop_\w+\$' example.org/shopping\n`, out)
 }
 
 // The exported module shows the failure by go test alone.

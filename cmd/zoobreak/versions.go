@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -71,7 +72,7 @@ func versions(c *cobra.Command, path, module string, all []string) error {
 		if asJSON(c) {
 			err = printJSON(c, x)
 		} else {
-			_, err = fmt.Fprintf(w, "%s\t%s\t%s\n", v, x.State, x.Says)
+			_, err = printable.Fprintf(w, "%s\t%s\t%s\n", v, x.State, x.Says)
 		}
 		if err != nil {
 			return internal(err)
@@ -92,7 +93,7 @@ func try(t *usertest.Test, r *campaign.Repro, dir, module, version string) tried
 		return x
 	}
 	// Another version makes other calls, so a plan easily misses there what it hit. It is the copy that is refreshed.
-	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}}.ask(true, io.Discard) // of one plan, all is in the error
+	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}, tags: t.Tags}.ask(true, io.Discard) // of one plan, all is in the error
 	if err != nil {
 		x.Says = err.Error()
 		return x

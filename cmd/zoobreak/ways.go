@@ -97,7 +97,7 @@ func (d *examiner) buildRace() (file string, err error) {
 	}
 	out, err := build.CombinedOutput()
 	if err != nil {
-		return "", usage("--race builds zoobreak anew, and must be called where its module, the go command and a C compiler are: %v\n%s", err, out)
+		return "", usageWithOutput(out, "--race builds zoobreak anew, and must be called where its module, the go command and a C compiler are: %v", err)
 	}
 	return file, nil
 }

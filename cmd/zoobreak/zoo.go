@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -164,7 +165,7 @@ func (f zooFlags) failed(err error) error {
 	if cannot != nil {
 		return internal(cannot)
 	}
-	return exit{exitInternal, fmt.Sprintf("%v; see: %s replay %s", err, invocation(), file)}
+	return exit{exitInternal, fmt.Sprintf("%v; see: %s", err, zoobreak("replay", cmdline.Path(file)))}
 }
 
 // zooPrinter prints a row as soon as there is one.

@@ -120,7 +120,7 @@ func goBlock(t *testing.T, text, marker string) string {
 
 var (
 	finding   = regexp.MustCompile(`lock_test\.go:\d+: (ME-(?:effect|belief) \[limitation\]|program-stuck \[bug\].*LockWithData)`)
-	reproduce = regexp.MustCompile(`To reproduce:  go test -run '(\S+)' -zoobreak\.plan=(\S+)`)
+	reproduce = regexp.MustCompile(`To reproduce:  go test .*-run '(\S+)' \S+ -zoobreak\.plan=(\S+)`)
 )
 
 // failure returns the rule and the class that a failing test names.

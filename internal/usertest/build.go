@@ -19,7 +19,7 @@ type build struct {
 }
 
 func (t *Test) build() (*build, error) {
-	all, err := packagesOf(t.Dir, "-test", ".")
+	all, err := packagesOf(t.Dir, t.flags("-test", ".")...)
 	if err != nil {
 		return nil, err
 	}

@@ -2,7 +2,6 @@ package usertest
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -10,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -24,7 +24,7 @@ const (
 )
 
 // ExportBuiltIn writes a module in which go test runs the plan of a built-in scenario, with the simulator as it is here, because
-// another version may draw its latencies otherwise. It needs the source, in the module of the current directory. Text is that of
+// another version may draw its latencies otherwise. Text is that of
 // a scenario that came from a file, or nil.
 func ExportBuiltIn(r *campaign.Repro, text []byte, dir string) error {
 	return writeWhole(dir, func() error { return writeBuiltIn(r, text, dir) })
@@ -66,12 +66,15 @@ type source struct {
 
 // sourceOf finds it for a test that takes its scenario from a package.
 func sourceOf(from string) (s source, err error) {
-	out, err := list(".", "-m", "-f", "{{.Dir}}\n{{.GoVersion}}", simulator)
-	s.root, s.version, _ = strings.Cut(strings.TrimSpace(string(out)), "\n")
-	if err != nil || s.root == "" {
-		return s, errors.New("the source of zoobreak, which goes with the plan, is not in the module here")
+	if s.root, err = self.Source(); err != nil {
+		return s, err
 	}
-	all, err := packagesOf(".", simulator+"/scenarios/"+from, simulator+"/zootest")
+	out, err := list(s.root, "-m", "-f", "{{.GoVersion}}", simulator)
+	if err != nil {
+		return s, err
+	}
+	s.version = strings.TrimSpace(string(out))
+	all, err := packagesOf(s.root, simulator+"/scenarios/"+from, simulator+"/zootest")
 	if err != nil {
 		return s, err
 	}

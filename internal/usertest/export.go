@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -137,18 +138,18 @@ func (t *Test) CopyWith(r *campaign.Repro, dir, module, version string) (c Copy,
 	}
 	c = Copy{filepath.Join(dir, b.own), t.Path, t.exported()}
 	if err == nil {
-		err = c.pin(module, version)
+		err = t.pin(c, module, version)
 	}
 	return c, err
 }
 
 // pin makes the copy take one version of a module. To require it would not do: a newer one that another module requires wins, and
 // so does any replacement, all of which this one overwrites.
-func (c Copy) pin(module, version string) error {
+func (t *Test) pin(c Copy, module, version string) error {
 	if _, err := run(c.Dir, "mod", "edit", "-replace="+module+"="+module+"@"+version); err != nil {
 		return err
 	}
-	_, err := packagesOf(c.Dir, "-mod=mod", "-test", ".") // which fetches it, and adds what it needs to go.mod and go.sum
+	_, err := packagesOf(c.Dir, t.flags("-mod=mod", "-test", ".")...) // which fetches it, and adds what it needs to go.mod and go.sum
 	return err
 }
 
@@ -182,9 +183,13 @@ func (b *build) redirect(dir string, place func(m goModule, from string) (string
 }
 
 func (t *Test) readme(r *campaign.Repro, own string) string {
-	where := "go test"
+	where := cmdline.Go.With("test")
+	if r.NeedsTierB() {
+		where = cmdline.Program("zoobreak").With("test", "--tier", "B")
+	}
+	where = where.With(t.flags()...)
 	if own != "." {
-		where += " ./" + own
+		where = where.With("./" + own)
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s fails\n\n    %s\n\nshows it: `%s`", t.Name, where, r.Signature)
@@ -196,7 +201,7 @@ func (t *Test) readme(r *campaign.Repro, own string) string {
 		b.WriteString("\nOn the stock Go runtime a run nearly always repeats, not always: if it passes, run it again with `-count=5`.\n")
 	}
 	if r.Go != "" {
-		fmt.Fprintf(&b, "\nIt was seen with %s. After a mend the test passes, and goes on to look for other failures.\n", r.Go)
+		fmt.Fprintf(&b, "\nIt was seen with %s. After a fix the test passes, and goes on to look for other failures.\n", r.Go)
 	}
 	return b.String()
 }

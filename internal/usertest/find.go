@@ -8,18 +8,20 @@ import (
 	"io"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
+	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // Test is a test function, in a package that is here.
 type Test struct {
 	Name string
-	Dir  string // of its package
-	Path string // of its package, for import
+	Dir  string   // of its package
+	Path string   // of its package, for import
+	Tags []string // that it is built with; nil leaves them to GOFLAGS
 }
 
 // kept is where package zootest keeps plans, below the directory of a package.
@@ -28,7 +30,10 @@ var kept = filepath.FromSlash(campaign.KeptDir)
 // Find returns the test that a plan is for. A file that lies where its test has put it says by that where the test is; of others, and
 // of lines, the package is looked for from the working directory on.
 func Find(from string, r *campaign.Repro) (*Test, error) {
-	t := &Test{Name: r.Plan.Scenario, Path: r.Package}
+	if err := self.NeedGo(); err != nil {
+		return nil, fmt.Errorf("the plan is for the test %s, which must be built: %w", r.Plan.Scenario, err)
+	}
+	t := &Test{Name: r.Plan.Scenario, Path: r.Package, Tags: r.Tags}
 	where, pkg := ".", r.Package
 	if file, err := filepath.Abs(from); err == nil && !campaign.IsLine(from) && strings.HasSuffix(filepath.Dir(file), string(filepath.Separator)+kept) {
 		where, pkg = strings.TrimSuffix(filepath.Dir(file), kept), "."
@@ -36,7 +41,7 @@ func Find(from string, r *campaign.Repro) (*Test, error) {
 	if pkg == "" {
 		pkg = "."
 	}
-	out, err := list(where, "-find", "-f", "{{.Dir}}\n{{.ImportPath}}", pkg)
+	out, err := list(where, t.flags("-find", "-f", "{{.Dir}}\n{{.ImportPath}}", "--", pkg)...)
 	if err != nil {
 		return nil, fmt.Errorf("the plan is for the test %s of the package %s, which is not in the module here: %w", t.Name, r.Package, err)
 	}
@@ -45,12 +50,11 @@ func Find(from string, r *campaign.Repro) (*Test, error) {
 }
 
 // Pattern is what go test -run takes to mean the test, or subtest, and no other.
-func (t *Test) Pattern() string {
-	parts := strings.Split(t.Name, "/")
-	for i, part := range parts {
-		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
-	}
-	return strings.Join(parts, "/")
+func (t *Test) Pattern() string { return cmdline.RunPattern(t.Name) }
+
+// flags puts the test's build flags before other arguments of the go command.
+func (t *Test) flags(args ...string) []string {
+	return append(cmdline.Build{Tags: t.Tags}.Args(), args...)
 }
 
 // goModule is what it says of a module.

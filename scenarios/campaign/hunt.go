@@ -117,11 +117,12 @@ type Found struct {
 	Outcome    *outcome.Outcome // of the shrunk plan, with history
 	Reproduced int
 	Of         int
-	Mismatches int    // repeats of an exact scenario with another digest
-	Runs       int    // that shrinking took
-	Variants   int    // runs of the campaign with this signature
-	Package    string // of the test that it is of; empty: of a scenario
-	Command    string // what replays it, if zoobreak replay does not
+	Mismatches int      // repeats of an exact scenario with another digest
+	Runs       int      // that shrinking took
+	Variants   int      // runs of the campaign with this signature
+	Package    string   // of the test that it is of; empty: of a scenario
+	Tags       []string // the build tags of that test
+	Command    string   // what replays it, if zoobreak replay does not
 
 	Shrinking []reports.ShrinkStep
 	Card      reports.Table // of the hunt that found it

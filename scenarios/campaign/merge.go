@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -26,7 +27,7 @@ type MismatchError struct {
 }
 
 func (e *MismatchError) Error() string {
-	return fmt.Sprintf("%s, seed %v: an exact scenario ran differently: %s; see: zoobreak doctor %s --seeds %v", e.Scenario, e.Seed, e.What, e.Scenario, e.Seed.Alone())
+	return fmt.Sprintf("%s, seed %v: an exact scenario ran differently: %s; see: zoobreak doctor %s --seeds %v", e.Scenario, e.Seed, e.What, cmdline.Quote(e.Scenario), e.Seed.Alone())
 }
 
 // Merge joins two results as sets: what is in both counts once. Merging is idempotent,

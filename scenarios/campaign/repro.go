@@ -24,6 +24,7 @@ const ReproVersion = 1
 type Repro struct {
 	Version   int           `json:"repro"`
 	Package   string        `json:"package,omitempty"` // of the test that the plan is for; empty: the scenario is built in
+	Tags      []string      `json:"tags,omitempty"`    // the build tags of that test
 	Rule      string        `json:"rule,omitempty"`
 	Class     outcome.Class `json:"class,omitempty"`
 	Signature string        `json:"signature,omitempty"`
@@ -40,7 +41,7 @@ type Repro struct {
 // Repro returns what is kept of the finding for a test of a package.
 func (f *Found) Repro(pkg string) *Repro {
 	r := &Repro{
-		Version: ReproVersion, Package: pkg, Rule: f.Finding.Rule, Class: f.Finding.Class, Signature: f.Finding.Signature,
+		Version: ReproVersion, Package: pkg, Tags: f.Tags, Rule: f.Finding.Rule, Class: f.Finding.Class, Signature: f.Finding.Signature,
 		Tier: f.Scenario.Tier(), Go: runtime.Version(), Zoobreak: version(), Plan: f.Plan,
 	}
 	if f.Outcome != nil {
@@ -84,7 +85,7 @@ func LoadRepro(path string) (*Repro, error) {
 	}
 	var record Record
 	if filepath.Base(path) == PlanFile && readJSON(filepath.Join(filepath.Dir(path), FindingFile), &record) == nil && record.Package != "" {
-		r.Package, r.Tier = record.Package, record.Tier
+		r.Package, r.Tags, r.Tier = record.Package, record.Tags, record.Tier
 	}
 	return r, nil
 }

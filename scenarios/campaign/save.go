@@ -33,6 +33,7 @@ type Record struct {
 	Scenario   string          `json:"scenario"`
 	Program    string          `json:"program,omitempty"` // a test function of somebody else's module
 	Package    string          `json:"package,omitempty"` // of the test, if the scenario is one
+	Tags       []string        `json:"tags,omitempty"`    // the build tags of that test
 	Finding    outcome.Finding `json:"finding"`
 	Digest     string          `json:"digest"`
 	PlanSum    string          `json:"plan_sum,omitempty"` // of the plan that the digest is of: one that was edited since has another
@@ -53,7 +54,7 @@ type Record struct {
 // Record returns what is kept about the finding.
 func (f *Found) Record() Record {
 	return Record{
-		Version: 1, Scenario: f.Scenario.Name, Package: f.Package, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
+		Version: 1, Scenario: f.Scenario.Name, Package: f.Package, Tags: f.Tags, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 	}

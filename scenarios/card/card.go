@@ -6,6 +6,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/printable"
 )
 
 // Card is a tally with what a hunt has made of it.
@@ -72,7 +74,7 @@ func table(lines []line) string {
 	}
 	var b strings.Builder
 	for _, l := range lines {
-		text := fmt.Sprintf("%-*s", name, l.name)
+		text := fmt.Sprintf("%-*s", name, printable.Line(l.name))
 		for i, cell := range l.cells {
 			text += fmt.Sprintf("  %-*s", wide[i], cell)
 		}
