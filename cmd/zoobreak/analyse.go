@@ -17,11 +17,13 @@ import (
 func analyseCommand() *cobra.Command {
 	workers := runtime.NumCPU()
 	c := &cobra.Command{
-		Use: "analyse DIR", Short: "Find out what a finding hangs on", Args: cobra.ExactArgs(1),
-		Long: "Analyse runs variants of a finding's plan: with other latencies, without each of its parts, with its faults moved,\nand, for a mistake, with the way around it. It writes what it finds into the finding's directory, and its reports again.\nIt also repeats the plan in fresh processes, and keeps Porcupine's drawing of the history as porcupine.html.",
+		Use: "analyse DIR", Short: "Find the faults and operations that a failure depends on", Args: cobra.ExactArgs(1),
+		Long: `Analyse runs variants of a finding's plan: with other timings, without each of its parts, with its faults
+moved, and with the fixed recipe if the finding is of a naive one. It also replays the plan in new processes.
+It adds the results to the finding's reports, and saves Porcupine's view of the history as porcupine.html.`,
 		RunE: func(c *cobra.Command, args []string) error { return analyse(c, filepath.Clean(args[0]), workers) },
 	}
-	c.Flags().IntVar(&workers, "workers", workers, "processes to run them on")
+	c.Flags().IntVar(&workers, "workers", workers, "number of worker processes")
 	addTier(c)
 	return c
 }

@@ -17,17 +17,16 @@ import (
 func doctorCommand() *cobra.Command {
 	var f doctorFlags
 	c := &cobra.Command{
-		Use: "doctor [SCENARIO...]", Short: "Check that equal seeds give equal runs on this machine",
-		Long: "Doctor runs each seed twice, in separate processes on one processor and on two, and compares the digests.\n" +
-			"Where they differ it shows the first event that does. Without arguments it takes the exact scenarios; for\n" +
-			"one with guests it counts, and promises nothing. It can compare with other builds of this version, too: with\n" +
-			"the race detector, by another release of Go, or for another architecture, if the command runs it here.",
+		Use: "doctor [SCENARIO...]", Short: "Check that runs are deterministic on this machine",
+		Long: `Doctor runs each seed in separate processes, with one CPU and with two, and compares the digests of the runs.
+If they differ, it shows the first event that does. Without arguments it checks every deterministic scenario.
+In tier A, differences are counted and are not an error.`,
 		RunE: func(c *cobra.Command, args []string) error { return doctor(c, args, f) },
 	}
-	c.Flags().BoolVar(&f.race, "race", false, "compare also with a build with the race detector, which the go command makes here")
-	c.Flags().StringArrayVar(&f.against, "against", nil, "compare also with what this command runs, such as another build of zoobreak, or \"qemu-aarch64 FILE\"")
+	c.Flags().BoolVar(&f.race, "race", false, "also compare with a race-detector build; needs the source and a C compiler")
+	c.Flags().StringArrayVar(&f.against, "against", nil, "also compare with this `command`, such as another build or \"qemu-aarch64 FILE\"; repeatable")
 	addTier(c)
-	c.Flags().StringVar(&f.seeds, "seeds", "1..100", "seeds to run, first..last, or one that branches, 42@1500:7")
+	c.Flags().StringVar(&f.seeds, "seeds", "1..100", "the `seeds` to run: FIRST..LAST, or one branching seed such as 42@1500:7")
 	return c
 }
 

@@ -13,8 +13,10 @@ import (
 
 func explainCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "explain [NAME]", Short: "Tell what a rule, bug, mistake, recipe, hazard, fault or trigger is about",
-		Long: "Explain tells in plain words what a name means that zoobreak uses: what happens, step by step, what breaks,\nthe way around, and the command that shows it. Names are those of the lists and of findings; without one, it\nlists all of them.",
+		Use: "explain [NAME]", Short: "Explain a rule, bug, recipe, hazard, fault or trigger",
+		Long: `Explain describes a name from a finding or a list: what happens, what breaks, the fix, and a command that
+shows it. Without a name it lists all of them.`,
+		Example: `  zoobreak explain ME-belief`,
 		RunE: func(c *cobra.Command, args []string) error {
 			book := explain.Open(listed())
 			if len(args) == 0 {

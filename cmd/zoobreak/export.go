@@ -17,11 +17,12 @@ import (
 
 func exportCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "export FILE|zb1:... DIR", Short: "Write a small module in which go test shows a failure", Args: cobra.ExactArgs(2),
-		Long: "Export copies the test that a plan is for into a module of its own: the packages that it needs, go.mod and go.sum with the\n" +
-			"versions that it was built with, its testdata, no other test, the plan, and a README. Modules that go.mod replaces by\n" +
-			"directories go with it, under third_party. Whoever gets it types go test, and nothing else.\n" +
-			"A plan of a built-in scenario gets a test, and the source of zoobreak, which must be in the module of the current directory.",
+		Use: "export FILE|DIR|zb1:... DIR", Short: "Write a standalone module in which go test shows a failure", Args: cobra.ExactArgs(2),
+		Long: `Export writes a new module to DIR, in which go test reproduces the failure of a plan.
+
+For the plan of a test, the module holds that test alone, the packages and testdata that it needs, go.mod,
+go.sum, the plan and a README. Modules that go.mod replaces with directories are copied to third_party.
+For the plan of a built-in scenario, it holds a generated test and the source of this version of zoobreak.`,
 		RunE: func(c *cobra.Command, args []string) error { return exportTest(c, args[0], args[1]) },
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -13,11 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/internal/self"
 	"github.com/zoobreak/zoobreak/internal/usertest"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -47,31 +43,39 @@ type huntFlags struct {
 	strategy  string
 	result    string
 	junit     string
+	verbose   bool
 }
 
 func huntCommand() *cobra.Command {
 	var f huntFlags
 	c := &cobra.Command{
 		Use:   "hunt [SCENARIO|FILE.json...|PLAN]",
-		Short: "Run many seeds, and confirm, shrink and report what fails",
-		Long: "Hunt runs many seeds of the scenarios and confirms, shrinks and reports each distinct failure.\n" +
-			"Without arguments it hunts the scenario \"lock\" through all its seeds, and then some of the mistakes that everybody\n" +
-			"makes at first; with arguments it stops at the first seed that fails, unless told to keep going.\n" +
-			"Given a plan that a go test has saved, it hunts that test.",
+		Short: "Run many seeds, then shrink and report each distinct failure",
+		Long: `Hunt runs each scenario with many seeds. A seed determines the plan of a run: its operations, faults and
+timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, and saved with a report.
+
+The arguments are built-in scenarios, patterns such as 'recipe-*', or scenario files. A plan that a go test
+saved stands for that test. The hunt stops at the first finding unless --keep-going is given.
+
+Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then six naive recipes.`,
+		Example: `  zoobreak hunt
+  zoobreak hunt servers --bug ack-before-sync
+  zoobreak hunt 'recipe-*' --for 10m --strategy portfolio`,
 		RunE: func(c *cobra.Command, args []string) error { return hunt(c, args, f) },
 	}
-	c.Flags().StringVar(&f.seeds, "seeds", defaultSeeds, "seeds to run, first..last, or one that branches, 42@1500:7")
-	c.Flags().DurationVar(&f.duration, "for", 0, "run seeds for this long instead")
-	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "processes to run them on")
-	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "switch on a bug in the servers; see: list bugs")
-	c.Flags().StringVar(&f.schedule, "schedule", "", "in which order guests' goroutines run, in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7; without it another one in each run")
-	c.Flags().StringVar(&f.out, "out", defaultOut, "where findings are kept")
-	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "go on after the first finding")
-	c.Flags().BoolVar(&f.resume, "resume", false, "go on where the same hunt was when it crashed or was interrupted, if --out has one")
-	c.Flags().StringVar(&f.shard, "shard", "", "run only every n-th seed, from the i-th: i/n, as in 2/4; keeps going; for merge, with --result")
-	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "what to run: swarm, the plan of each seed; uniform; priorities; dense; aftershocks; crashes, branches or guided, which learn from what\ncame of the runs before; several with commas, or portfolio for all, which divide the runs by what pays")
-	c.Flags().StringVar(&f.result, "result", "", "write the whole result to this file, for merge")
-	c.Flags().StringVar(&f.junit, "junit", "", "write what was found to this file, as JUnit does")
+	c.Flags().StringVar(&f.seeds, "seeds", defaultSeeds, "the `seeds` to run: FIRST..LAST, or one branching seed such as 42@1500:7")
+	c.Flags().DurationVar(&f.duration, "for", 0, "run seeds for this long, instead of --seeds")
+	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "number of worker processes")
+	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "enable the server bug with this `name`; repeatable; list bugs names them")
+	c.Flags().StringVar(&f.schedule, "schedule", "", "goroutine `order` in tier B: fifo, random:N, pct:N, random-fine:N or pct-fine:N (default: varies by seed)")
+	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for findings and reports")
+	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "continue after the first finding")
+	c.Flags().BoolVar(&f.resume, "resume", false, "continue the same hunt from where it was interrupted, if --out has its journal")
+	c.Flags().StringVar(&f.shard, "shard", "", "run only part `I/N` of the seeds, such as 2/4; implies --keep-going; use with --result")
+	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "`name` of the way to choose plans: swarm (one per seed), uniform, priorities, dense,\naftershocks, crashes, branches, guided; several with commas; or portfolio")
+	c.Flags().StringVar(&f.result, "result", "", "write the full result to this `file`, for merge")
+	c.Flags().StringVar(&f.junit, "junit", "", "write a JUnit report to this `file`")
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every finding in full, and the counts, coverage and results matrix")
 	c.MarkFlagsMutuallyExclusive("seeds", "for")
 	addTier(c)
 	return c
@@ -211,7 +215,8 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
+	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), started: time.Now(),
+		verbose: f.verbose, status: newStatusLine(), inFull: os.Getenv(previewedEnv) != ""}
 	result, err := f.begin(cfg, test)
 	if err != nil {
 		return internal(err)
@@ -276,183 +281,4 @@ func huntError(s campaign.Summary) error {
 		return exit{code: exitUnknown}
 	}
 	return nil
-}
-
-// printer shows a hunt as it goes: lines for people, or JSON lines.
-type printer struct {
-	c       *cobra.Command
-	out     io.Writer
-	dir     string
-	test    *usertest.Test // that is hunted; nil for scenarios
-	json    bool
-	live    bool // a terminal: the progress line is rewritten in place
-	started time.Time
-	shown   time.Time
-	err     error
-}
-
-func (p *printer) begin(cfg campaign.Config) {
-	if p.json {
-		return
-	}
-	for _, s := range cfg.Scenarios {
-		printable.Fprintf(p.out, "hunting %s: %s\n", s.Name, s.Summary)
-	}
-	if cfg.Shard.Of > 0 {
-		printable.Fprintf(p.out, "shard %d of %d: every seed is in one of them\n", cfg.Shard.Index, cfg.Shard.Of)
-	}
-	if cfg.Strategy != "" {
-		printable.Fprintf(p.out, "strategy %s: what is run next hangs on what came of the runs before, and seeds are numbers of runs\n", cfg.Strategy)
-	}
-	printable.Fprintf(p.out, "determinism: tier %s, %d workers, reports under %s\n", cfg.Scenarios[0].Tier(), cfg.Pool.Size(), p.dir)
-}
-
-// accepts says what is no failure here, by the file that tests have too.
-func (p *printer) accepts(accepted, expired []campaign.Acceptance) {
-	if p.json {
-		return
-	}
-	for _, a := range accepted {
-		printable.Fprintf(p.out, "%s accepts %s: %s\n", campaign.Acceptances, a.Rule, a.Reason)
-	}
-	for _, a := range expired {
-		printable.Fprintf(p.out, "%s no longer accepts %s: %s was its last day\n", campaign.Acceptances, a.Rule, a.Until)
-	}
-}
-
-func (p *printer) run(o *outcome.Outcome) {
-	if p.json {
-		p.err = printRun(p.c, o)
-	}
-}
-
-func (p *printer) progress(s campaign.Summary) {
-	every := 5 * time.Second
-	if p.live {
-		every = 200 * time.Millisecond
-	}
-	if p.json || time.Since(p.shown) < every {
-		return
-	}
-	p.shown = time.Now()
-	end := "\n"
-	if p.live {
-		end = "\033[K\r"
-	}
-	fmt.Fprint(os.Stderr, p.speed(s, time.Since(p.started)), end)
-}
-
-func (p *printer) speed(s campaign.Summary, d time.Duration) string {
-	sec := max(d.Seconds(), 1e-3)
-	return fmt.Sprintf("%s in %.1fs (%.0f/s), %.0f events/s, %.0f checked client operations/s, %.0f virtual seconds/s, %s",
-		count(s.Runs, "run"), sec, float64(s.Runs)/sec, float64(s.Events)/sec, float64(s.Ops)/sec, float64(s.VirtualNS)/1e9/sec, count(s.Findings, "distinct finding"))
-}
-
-// findingLine is the JSON line of a finding.
-type findingLine struct {
-	Type       string        `json:"type"`
-	Scenario   string        `json:"scenario"`
-	Seed       string        `json:"seed"`
-	Checker    string        `json:"checker"`
-	Rule       string        `json:"rule"`
-	Class      outcome.Class `json:"class"`
-	Signature  string        `json:"signature"`
-	Reproduced int           `json:"reproduced"`
-	Of         int           `json:"of"`
-	Dir        string        `json:"dir"`
-}
-
-func lineOf(f campaign.Told, dir string) findingLine {
-	return findingLine{"finding", f.Scenario, f.Seed.String(), f.Finding.Checker, f.Finding.Rule,
-		f.Finding.Class, f.Finding.Signature, f.Reproduced, f.Of, dir}
-}
-
-// finding saves a finding first and then shows it.
-func (p *printer) finding(f campaign.Found) error {
-	if p.test != nil {
-		f.Tags = p.test.Tags
-	}
-	dir, err := saveFound(f, p.dir)
-	if err != nil {
-		return err
-	}
-	if p.json {
-		return printJSON(p.c, lineOf(f.Told(), dir))
-	}
-	printable.Fprintf(p.out, "\n%s after the start: seed %s, one of %d failing runs like it\n", time.Since(p.started).Round(100*time.Millisecond), f.Original.Seed, f.Variants)
-	if err := reports.Text(p.out, f.Report(replayOf(dir, f.Scenario.Tier()).String())); err != nil {
-		return err
-	}
-	_, err = printable.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
-	return err
-}
-
-// inOneLine is the plan of a finding for a log, or why that would not do.
-func inOneLine(f campaign.Found) string {
-	if _, fromFile := source(f.Scenario); fromFile {
-		return "it would lack the scenario, which is from a file; keep the directory"
-	}
-	line, long := f.Repro(packageOf(f.Scenario)).Line()
-	if long {
-		return fmt.Sprintf("it would take %d bytes; keep the directory", len(line))
-	}
-	return line
-}
-
-// saveFound writes a finding's directory, its data before anything is rendered from it.
-func saveFound(f campaign.Found, out string) (dir string, err error) {
-	f.Package = packageOf(f.Scenario)
-	if dir, err = f.Save(out); err != nil {
-		return "", err
-	}
-	if err := keepScenario(f.Scenario, dir); err != nil {
-		return "", err
-	}
-	_, err = render(dir)
-	return dir, err
-}
-
-// summaryLine is the last JSON line of a hunt.
-type summaryLine struct {
-	Type string `json:"type"`
-	campaign.Summary
-}
-
-func told(found []campaign.Found) (all []campaign.Told) {
-	for _, f := range found {
-		all = append(all, f.Told())
-	}
-	return all
-}
-
-func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
-	if p.json {
-		printJSON(p.c, summaryLine{"summary", s})
-		return
-	}
-	if interrupted {
-		fmt.Fprintln(p.out, "\ninterrupted: what follows covers the seeds that were finished")
-	}
-	own := group{found: found, failing: s.Failing}
-	if len(taught.found) > 0 {
-		own.title = "library as published"
-		fmt.Fprintln(p.out, "\nThe hunt of the library in figures:")
-	}
-	printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
-	printFindings(p.out, own, taught)
-}
-
-// overview leaves the report of the campaign.
-func (p *printer) overview(program campaign.Program, s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
-	o := overviewOf(program, p.speed(s, time.Duration(s.WallNS)), s, found)
-	o.Planted = taught.entries()
-	if interrupted {
-		o.Doubts = append(o.Doubts, "it was interrupted")
-	}
-	leaveOverview(p.c, p.dir, o)
-}
-
-func isTerminal(f *os.File) bool {
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }

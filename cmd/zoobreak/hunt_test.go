@@ -307,7 +307,10 @@ func TestTheLockIsHuntedInChildProcesses(t *testing.T) {
 // People get words instead: what is hunted, how fast, and how far a clean result reaches.
 func TestAHuntForPeople(t *testing.T) {
 	slowtest.Mark(t)
-	r := zoobreak(t, "hunt", "servers", "--seeds", "1..20")
+	brief := zoobreak(t, "hunt", "servers", "--seeds", "1..20").out
+	require.Regexp(t, `\n20 runs in [0-9.]+s: 20 passed\n0 violations in 20 runs: `, brief)
+	require.Less(t, strings.Count(brief, "\n"), 12, brief)
+	r := zoobreak(t, "hunt", "servers", "--seeds", "1..20", "-v")
 	require.Zero(t, r.code, r.err)
 	require.True(t, strings.HasPrefix(r.out, "hunting servers: three servers, three native clients"), r.out)
 	for _, part := range []string{"runs that pass  20\n", "agreement ", "leader changed ", "powerloss ", "never reached          log: snapshot abandoned\n", "\nguarantee ", "\nacked-write-durable ", "0 violations in 20 runs: a bug with probability above 0.15 a run"} {
@@ -361,7 +364,7 @@ func TestAFindingHasItsPlanInOneLine(t *testing.T) {
 func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
 	slowtest.Mark(t)
 	dir := t.TempDir()
-	hunt := []string{"hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..3"}
+	hunt := []string{"hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..3", "-v"}
 	require.Equal(t, 1, zoobreakIn(t, dir, hunt...).code)
 
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, "testdata/zoobreak"), 0o777))

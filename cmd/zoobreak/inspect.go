@@ -17,8 +17,9 @@ import (
 
 func inspectCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: "inspect DIR|FILE|zb1:...", Short: "Walk through a finding, event by event", Args: cobra.ExactArgs(1),
-		Long: "Inspect reads commands, one a line, and shows what there was at each moment of a finding: what each client\nbelieved, what each server had, and the znodes. It is what report.html shows, in a terminal. \"help\" lists the commands.\nA plan is run first.",
+		Use: "inspect DIR|FILE|zb1:...", Short: "Step through a finding in the terminal, event by event", Args: cobra.ExactArgs(1),
+		Long: `Inspect shows the state of the clients, the servers and the znodes at each event of a finding, as report.html
+does. It reads one command per line; "help" lists them. Given a plan, it runs that first.`,
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := inspected(c, args[0])
 			if err != nil {

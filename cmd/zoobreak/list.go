@@ -51,7 +51,7 @@ func listCommand() *cobra.Command {
 		names = append(names, l.name)
 	}
 	return &cobra.Command{
-		Use: "list [" + strings.Join(names, "|") + "]", Short: "List what there is", Args: cobra.MaximumNArgs(1),
+		Use: "list [" + strings.Join(names, "|") + "]", Short: "List scenarios, recipes, bugs, faults, rules and more", Args: cobra.MaximumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				args = []string{"scenarios"}

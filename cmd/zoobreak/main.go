@@ -87,13 +87,31 @@ func work() {
 }
 
 func root() *cobra.Command {
+	cobra.EnableCommandSorting = false // each group is in the order of use
 	c := &cobra.Command{
-		Use:           "zoobreak",
-		Short:         "Break coordination, deterministically: locks and more on a ZooKeeper-like service in a simulated world",
+		Use: "zoobreak",
+		Long: `zoobreak tests ZooKeeper clients, recipes and servers by deterministic simulation with fault injection.
+A seed determines a whole run, so each failure comes back as a small plan that replays.
+
+Start with: zoobreak hunt`,
 		SilenceErrors: true, SilenceUsage: true,
 	}
-	c.PersistentFlags().Bool("json", false, "print JSON lines")
-	c.AddCommand(runCommand(), huntCommand(), replayCommand(), shrinkCommand(), reportCommand(), inspectCommand(), playCommand(), uiCommand(), analyseCommand(), testCommand(), envCommand(), plansCommand(), exportCommand(), versionsCommand(), mergeCommand(), doctorCommand(), soakCommand(), zooCommand(), listCommand(), explainCommand(), checkCommand(), serveCommand(), fsckCommand(), versionCommand())
+	c.PersistentFlags().Bool("json", false, "print JSON lines instead of text")
+	addGroup(c, "Everyday:", huntCommand(), testCommand(), replayCommand(), runCommand(), plansCommand(), checkCommand(), mergeCommand(),
+		listCommand(), explainCommand(), envCommand(), versionCommand())
+	c.SetHelpCommandGroupID("Everyday:")
+	addGroup(c, "Inspecting a finding:", uiCommand(), inspectCommand(), shrinkCommand(), analyseCommand(), reportCommand(), exportCommand(),
+		versionsCommand(), playCommand())
+	addGroup(c, "Running a server:", serveCommand(), fsckCommand())
+	addGroup(c, "For maintainers:", doctorCommand(), soakCommand(), zooCommand())
 	c.CompletionOptions.DisableDefaultCmd = true
 	return c
+}
+
+func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: title, Title: title})
+	for _, c := range commands {
+		c.GroupID = title
+		root.AddCommand(c)
+	}
 }

@@ -15,13 +15,13 @@ import (
 func mergeCommand() *cobra.Command {
 	var result, out string
 	c := &cobra.Command{
-		Use: "merge FILE...", Short: "Join the results of the shards of a hunt",
-		Long: "Merge joins what hunt --result has written into one result, prints the table that one hunt of all the seeds\n" +
-			"would have printed, and exits with its code. Files may overlap, and be merged again: a run counts once.",
+		Use: "merge FILE...", Short: "Combine the results of a sharded hunt",
+		Long: `Merge combines files from hunt --result. It prints the summary, and exits with the code, of one hunt over all
+their seeds. Files may overlap and may be merged again: each run counts once.`,
 		RunE: func(c *cobra.Command, files []string) error { return merge(c, files, result, out) },
 	}
-	c.Flags().StringVar(&result, "result", "", "write the joined result to this file")
-	c.Flags().StringVar(&out, "out", defaultOut, "where the report of the whole campaign is kept, with copies of the findings")
+	c.Flags().StringVar(&result, "result", "", "write the combined result to this `file`")
+	c.Flags().StringVar(&out, "out", defaultOut, "`directory` for the combined report and copies of the findings")
 	return c
 }
 

@@ -15,7 +15,7 @@ import (
 func TestShardsMergeToOneHunt(t *testing.T) {
 	long(t)
 	dir := t.TempDir()
-	hunt := []string{"hunt", "register", "--bug", "deposed-serves", "--seeds", "1..180"}
+	hunt := []string{"hunt", "register", "--bug", "deposed-serves", "--seeds", "1..180", "-v"}
 	whole := zoobreakIn(t, dir, append(hunt, "--keep-going")...)
 	require.Equal(t, 1, whole.code, whole.err)
 	for _, shard := range []string{"1", "2", "3"} {

@@ -103,6 +103,7 @@ func TestUsersTextStaysOnItsLine(t *testing.T) {
 	write(t, filepath.Join(dir, "testdata/zoobreak/accepted.json"), `[{"rule":"`+hostile+`","reason":"`+hostile+`"}]`)
 	for _, args := range [][]string{
 		{"hunt", "s.json", "--seeds", "1..1"},
+		{"hunt", "s.json", "--seeds", "1..1", "-v"},
 		{"replay", "x\x1b[2J\n::error::forged"},
 	} {
 		r := zoobreakIn(t, dir, args...)

@@ -23,17 +23,19 @@ import (
 func plansCommand() *cobra.Command {
 	refresh := false
 	c := &cobra.Command{
-		Use: "plans [PACKAGE...]", Short: "Say what has become of the plans that tests have saved",
-		Long: "Plans runs the plans under testdata/zoobreak of the packages, such as ./..., and nothing else of their tests:\n\n" +
-			"  fails       it still shows something\n" +
-			"  expected    it shows what its test expects or accepts\n" +
-			"  fixed       its faults take place, and what it showed does not come back, even with other latencies: a regression test\n" +
-			"  drifted     its faults no longer take place, or it shows the failure only with other latencies: it tests nothing\n" +
-			"  unreadable  it is no plan, or one that its test cannot run\n\n" +
-			"Fixed speaks of that plan alone; --refresh also hunts the test's seeds for what it showed.",
+		Use: "plans [PACKAGE...]", Short: "Run the plans that tests have saved, and classify each",
+		Long: `Plans runs the plans under testdata/zoobreak of the given packages (default: .) and prints the state of each:
+
+  fails       it still fails
+  expected    it shows what its test expects or accepts
+  fixed       its faults fire and the failure is gone, also with other timings: it is a regression test
+  drifted     its faults no longer fire, or it fails only with other timings: it tests nothing
+  unreadable  it is not a plan, or its test cannot run it
+
+"Fixed" is about that plan only. --refresh also searches the test's seeds for the same failure.`,
 		RunE: func(c *cobra.Command, args []string) error { return plans(c, args, refresh) },
 	}
-	c.Flags().BoolVar(&refresh, "refresh", false, "hunt for what a plan no longer shows, and put what is found in its place")
+	c.Flags().BoolVar(&refresh, "refresh", false, "search for the failure that a plan no longer shows, and replace the plan if it is found")
 	return c
 }
 

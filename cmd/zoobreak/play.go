@@ -19,13 +19,15 @@ func playCommand() *cobra.Command {
 	var out string
 	var browser bool
 	c := &cobra.Command{
-		Use: "play SCENARIO", Short: "Be the adversary: choose what goes wrong, and when", Args: cobra.ExactArgs(1),
-		Long: "Play stops a world between two events, and shows what everybody has, believes and waits for. You say what\ngoes wrong next, until a promise is broken or the world has come to its end. Your choices are kept as a plan,\nwith the reports of what they broke. Begin with naive-b13; \"zoobreak list recipes\" names others.",
-		RunE: func(c *cobra.Command, args []string) error { return playScenario(c, args[0], seed, out, browser) },
+		Use: "play SCENARIO", Short: "Inject faults by hand, one event at a time", Args: cobra.ExactArgs(1),
+		Long: `Play pauses a scenario between events and shows the state of each client and server. You choose the next
+fault, until a rule is violated or the run ends. Your choices are saved as a plan, with a report.`,
+		Example: `  zoobreak play naive-b13`,
+		RunE:    func(c *cobra.Command, args []string) error { return playScenario(c, args[0], seed, out, browser) },
 	}
-	c.Flags().Uint64Var(&seed, "seed", 0, "play in the world that this seed draws, not in the smallest one that is known")
-	c.Flags().StringVar(&out, "out", defaultOut, "where plans and reports are kept")
-	c.Flags().BoolVar(&browser, "ui", false, "play in a browser, at the address that is printed")
+	c.Flags().Uint64Var(&seed, "seed", 0, "start from the plan of this seed, instead of the smallest known one")
+	c.Flags().StringVar(&out, "out", defaultOut, "`directory` for plans and reports")
+	c.Flags().BoolVar(&browser, "ui", false, "play in a browser, at the URL that is printed")
 	addTier(c)
 	return c
 }

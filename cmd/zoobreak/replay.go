@@ -24,10 +24,12 @@ func replayCommand() *cobra.Command {
 	var until uint64
 	var trace bool
 	c := &cobra.Command{
-		Use: "replay FILE|DIR|zb1:...", Short: "Run a saved plan again, in a new process", Args: cobra.ExactArgs(1),
+		Use: "replay FILE|DIR|zb1:...", Short: "Run a saved plan again", Args: cobra.ExactArgs(1),
+		Long: `Replay runs a saved plan in a new process and says whether its failure occurs again. The plan is a file,
+a finding's directory, or a zb1: line from a log. For the plan of a go test, run it in that test's module.`,
 		RunE: func(c *cobra.Command, args []string) error { return replay(c, args[0], until, trace) },
 	}
-	c.Flags().Uint64Var(&until, "until", 0, "stop after this event")
+	c.Flags().Uint64Var(&until, "until", 0, "stop after the event with this `number`")
 	c.Flags().BoolVar(&trace, "trace", false, "print every event")
 	addTier(c)
 	return c

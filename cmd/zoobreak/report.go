@@ -24,11 +24,11 @@ var forOthers = []struct {
 	flag, file, about string
 	write             func(io.Writer, reports.Finding) error
 }{
-	{"perfetto", "perfetto.json", "which ui.perfetto.dev and chrome://tracing show", export.Perfetto},
-	{"shiviz", "shiviz.log", "every event with its vector clock, which bestchai.github.io/shiviz draws", export.ShiViz},
-	{"graphviz", "happens-before.dot", "which step of the story can have influenced which, for dot -Tsvg", export.Graphviz},
-	{"mermaid", "story.mmd", "the sequence diagram of report.md by itself", reports.Mermaid},
-	{"edn", "history.edn", "the operations that Jepsen's checkers have names for", writeEDN},
+	{"perfetto", "perfetto.json", "a trace for ui.perfetto.dev", export.Perfetto},
+	{"shiviz", "shiviz.log", "events with vector clocks, for ShiViz", export.ShiViz},
+	{"graphviz", "happens-before.dot", "the happens-before graph of the timeline, for Graphviz", export.Graphviz},
+	{"mermaid", "story.mmd", "the timeline as a Mermaid sequence diagram", reports.Mermaid},
+	{"edn", "history.edn", "the history in Jepsen's format", writeEDN},
 }
 
 func writeEDN(w io.Writer, f reports.Finding) (err error) {
@@ -41,8 +41,9 @@ func writeEDN(w io.Writer, f reports.Finding) (err error) {
 func reportCommand() *cobra.Command {
 	wanted := make([]bool, len(forOthers))
 	c := &cobra.Command{
-		Use: "report DIR...", Short: "Write the reports of a finding again, from its data", Args: cobra.MinimumNArgs(1),
-		Long: "Report reads the JSON files of a finding, as hunt, shrink and go test leave them, and writes from them what\npeople read: report.html, report.md and report.txt, and timeline and measures as svg and png. It runs nothing.\nIn the directory of a hunt it writes index.html from campaign.json, and each plot of that page as svg and png.",
+		Use: "report DIR...", Short: "Regenerate the reports of a finding, or export it for other tools", Args: cobra.MinimumNArgs(1),
+		Long: `Report reads a finding's JSON files and writes report.html, report.md, report.txt, and the timeline and
+measures plots as SVG and PNG. It runs nothing. For a hunt's directory it writes index.html and its plots.`,
 		RunE: func(c *cobra.Command, args []string) error {
 			for _, dir := range args {
 				if err := report(c, filepath.Clean(dir), wanted); err != nil {

@@ -19,9 +19,11 @@ func runCommand() *cobra.Command {
 	var seed scenarios.Seed
 	var planFile, out string
 	c := &cobra.Command{
-		Use: "run SCENARIO|FILE.json --seed S", Short: "Run one seed, or one plan, of a scenario and judge it", Args: cobra.ExactArgs(1),
-		Long: "Run draws the plan of a seed, or takes another one, runs it, and judges it. A scenario is a built-in one, or a file that says\n" +
-			"what is otherwise than in one of those; see scenarios/spec. Of a file, seed 1 is run if none is named.",
+		Use: "run SCENARIO|FILE.json --seed S", Short: "Run and check one seed or one plan of a scenario", Args: cobra.ExactArgs(1),
+		Long: `Run runs one plan, drawn from a seed or read from a file, and prints the verdict of each checker.
+The scenario is a built-in one or a scenario file. For a file, the seed defaults to 1.`,
+		Example: `  zoobreak run servers --seed 42
+  zoobreak run mine.json`,
 		RunE: func(c *cobra.Command, args []string) error {
 			s, err := find(args[0])
 			if err == nil {
@@ -58,9 +60,9 @@ func runCommand() *cobra.Command {
 			return runOne(c, s, q, out, inTier(again, s.Tier()))
 		},
 	}
-	c.Flags().TextVar(&seed, "seed", scenarios.Seed{}, "draws the plan; the `seed` 42@1500:7 goes on with 7 after event 1500")
-	c.Flags().StringVar(&planFile, "plan", "", "run this plan instead of drawing one")
-	c.Flags().StringVar(&out, "out", "", "keep plan and outcome in this directory")
+	c.Flags().TextVar(&seed, "seed", scenarios.Seed{}, "the `seed` that draws the plan; 42@1500:7 runs seed 42 up to event 1500, then seed 7")
+	c.Flags().StringVar(&planFile, "plan", "", "run the plan in this `file` instead")
+	c.Flags().StringVar(&out, "out", "", "save the plan and the outcome under this `directory`")
 	c.MarkFlagsMutuallyExclusive("seed", "plan")
 	addTier(c)
 	return c

@@ -23,13 +23,13 @@ type shrinkFlags struct {
 func shrinkCommand() *cobra.Command {
 	var f shrinkFlags
 	c := &cobra.Command{
-		Use: "shrink FILE", Short: "Make a failing plan small", Args: cobra.ExactArgs(1),
+		Use: "shrink FILE|DIR|zb1:...", Short: "Reduce a failing plan to the faults and operations that it needs", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error { return shrink(c, args[0], f) },
 	}
-	c.Flags().StringVar(&f.out, "out", defaultOut, "where the result is kept")
-	c.Flags().IntVar(&f.runs, "runs", shrinkRuns, "runs that shrinking may take")
-	c.Flags().BoolVar(&f.analyse, "analyse", false, "also say which of what is left is necessary, and how far each fault can move")
-	c.Flags().StringVar(&f.test, "test", "", "write a Go test with the plan inline to this file: beside the test that the plan is of, or in a package of its own")
+	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for the shrunk finding")
+	c.Flags().IntVar(&f.runs, "runs", shrinkRuns, "the most runs to spend on shrinking")
+	c.Flags().BoolVar(&f.analyse, "analyse", false, "also run analyse on the result")
+	c.Flags().StringVar(&f.test, "test", "", "also write a Go test with the plan inline to this `file`")
 	addTier(c)
 	return c
 }

@@ -35,17 +35,16 @@ type soakFlags struct {
 func soakCommand() *cobra.Command {
 	var f soakFlags
 	c := &cobra.Command{
-		Use: "soak [SCENARIO...]", Short: "Run many more seeds than before, each twice, and keep account of them in a ledger",
-		Long: "Soak goes on where the ledger ends: it runs the next seeds of each scenario twice, in separate processes on one\n" +
-			"processor and on two, and adds a line with what it has seen. Lines count as long as the source that the runs\n" +
-			"depend on is the same; so it must be called in the module's checkout, and be built of it, as by go run.\n" +
-			"Without arguments it takes the exact scenarios that have faults.",
+		Use: "soak [SCENARIO...]", Short: "Run new seeds twice each, and record the totals in a ledger",
+		Long: `Soak runs the seeds that follow those in the ledger, each twice as doctor does, and appends the result.
+Ledger lines count only while the source that the runs depend on is unchanged, so run it in a checkout of
+zoobreak, built from that checkout. Without arguments it runs every deterministic scenario that has faults.`,
 		RunE: func(c *cobra.Command, args []string) error { return soak(c, args, f) },
 	}
-	c.Flags().StringVar(&f.ledger, "ledger", filepath.Join("testdata", "soak.jsonl"), "the ledger")
-	c.Flags().Uint64Var(&f.seeds, "seeds", 1000, "how many seeds of each scenario to add")
-	c.Flags().StringVar(&f.out, "out", defaultOut, "where findings are kept")
-	c.Flags().BoolVar(&f.report, "report", false, "run nothing, and show what the ledger says about this source")
+	c.Flags().StringVar(&f.ledger, "ledger", filepath.Join("testdata", "soak.jsonl"), "the ledger `file`")
+	c.Flags().Uint64Var(&f.seeds, "seeds", 1000, "`number` of seeds to add for each scenario")
+	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for findings")
+	c.Flags().BoolVar(&f.report, "report", false, "print the ledger's totals for this source, and run nothing")
 	return c
 }
 
@@ -105,7 +104,7 @@ func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, co
 	defer stop()
 	at := commit()
 	for i, s := range chosen {
-		p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), live: isTerminal(os.Stderr) && !asJSON(c), started: time.Now()}
+		p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), status: newStatusLine(), verbose: true, started: time.Now()}
 		cfg := campaign.Config{Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, Listen: campaign.Listener{Progress: p.progress, Finding: p.finding}}
 		first := l.Next(s.Name)
 		line, err := campaign.Soak(ctx, s, first, first+f.seeds-1, [2]*worker.Pool{one, two}, cfg)

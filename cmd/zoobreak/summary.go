@@ -1,12 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -34,6 +36,41 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 	printRecovery(w, s)
 	fmt.Fprintln(w)
 	s.VerdictCard(found).Write(w)
+	printGaps(w, s)
+}
+
+// printBrief is the summary without -v: the verdicts, and whatever limits what they prove. Subject names what was hunted, if
+// the table above it has other findings too.
+func printBrief(w io.Writer, s campaign.Summary, subject string) {
+	if s.Findings > 0 {
+		fmt.Fprintln(w, "class: a bug breaks a documented promise; a limitation is documented or inherent; misuse relies on what was never promised")
+	}
+	var verdicts []string
+	for _, v := range []struct{ verdict, meaning string }{
+		{"pass", "passed"}, {"fail", "failed"}, {"accepted", "had only accepted findings"},
+		{"vacuous", "vacuous (nothing to check, or no fault fired)"}, {"unknown", "undecided"},
+	} {
+		if n := s.Verdicts[v.verdict]; n > 0 {
+			verdicts = append(verdicts, fmt.Sprint(n, " ", v.meaning))
+		}
+	}
+	runs := count(s.Runs, "run")
+	if subject != "" {
+		runs += " of " + subject
+	}
+	printable.Fprintf(w, "\n%s in %.1fs: %s\n", runs, time.Duration(s.WallNS).Seconds(), cmp.Or(strings.Join(verdicts, ", "), "no verdict"))
+	t := tabwriter.NewWriter(w, 2, 0, 2, ' ', 0)
+	printAccepted(t, s)
+	t.Flush()
+	if s.Findings == 0 {
+		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
+	}
+	printGaps(w, s)
+	fmt.Fprintln(w, "Counts, coverage and the results matrix are in the hunt's report, and under -v.")
+}
+
+// printGaps says what was to be tested and was not.
+func printGaps(w io.Writer, s campaign.Summary) {
 	if s.Missing > 0 {
 		printable.Fprintf(w, "incomplete: of %d runs there is no result\n", s.Missing)
 	}
@@ -169,7 +206,7 @@ func printFindings(w io.Writer, groups ...group) {
 	}
 	var table strings.Builder
 	t := tabwriter.NewWriter(&table, 2, 0, 2, ' ', 0)
-	printable.Fprintf(t, "finding\tclass\truns\tsize\treplayed\tdirectory\n")
+	printable.Fprintf(t, "finding\tclass\truns\tshrunk to\treplayed\tdirectory\n")
 	for _, g := range groups {
 		if g.title != "" {
 			printable.Fprintf(t, "\t\t\t\t\t\n%s:\t\t\t\t\t\n", g.title) // cells, or the columns below would have widths of their own

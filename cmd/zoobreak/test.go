@@ -20,14 +20,18 @@ import (
 
 func testCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "test [--seeds 1..1000] [--schedule pct:7] [--tier A|B] [what go test takes]",
-		Short: "Run go test so that guests repeat exactly",
-		Long: "Test runs go test with a Go runtime in which the seed decides what is otherwise left to chance: the order of\n" +
-			"goroutines, of maps, of ready cases of a select. Failures of zootest.Hunt then repeat always. The runtime is made\n" +
-			"of the installed one, in the user's cache; the first build takes a while. All other arguments are for go test.\n\n" +
-			"  --seeds first..last  the seeds that each Hunt runs\n" +
-			"  --schedule S         the order of goroutines, in all of them: fifo, random:7, pct:7, random-fine:7 or pct-fine:7\n" +
-			"  --tier A|B           B: fail if this is not possible; A: the stock runtime",
+		Use:   "test [--seeds FIRST..LAST] [--schedule ORDER] [--tier A|B] [go test arguments]",
+		Short: "Run go test deterministically (tier B)",
+		Long: `Test runs go test on a patched Go runtime in which the seed decides the order of goroutines, map iteration
+and select, so that failures of zootest.Hunt replay exactly. The patch is applied to a cached overlay, not to
+your Go installation. The first build takes about a minute.
+
+  --seeds FIRST..LAST  the seeds that each zootest.Hunt runs
+  --schedule ORDER     goroutine order: fifo, random:N, pct:N, random-fine:N or pct-fine:N
+  --tier A|B           B fails if the patched runtime is unavailable; A uses the stock runtime
+
+All other arguments go to go test, including -tags.`,
+		Example:            `  zoobreak test -tags integration ./...`,
 		DisableFlagParsing: true,
 		RunE: func(c *cobra.Command, args []string) error {
 			own, rest, err := split(args, "--seeds", "--schedule", "--tier")
@@ -110,6 +114,7 @@ func exactGoTest(args []string) (*exec.Cmd, error) {
 		return nil, err
 	}
 	build = build.KeepingTag(exact.Tag)
+	prebuild(toolchain, "", build)
 	return toolchain.Command("", slices.Concat([]string{"test"}, build.Args(), rest)...), nil
 }
 
@@ -132,9 +137,12 @@ func testEnv(own map[string]string) (env []string, err error) {
 
 func envCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "env", Short: "Print the environment in which the go command builds for tier B", Args: cobra.NoArgs,
-		Long: "Env prints what makes go test, dlv test and editors build programs whose guests repeat exactly:\n\n" +
-			"  eval \"$(zoobreak env)\"",
+		Use: "env", Short: "Print the shell environment that makes go build for tier B", Args: cobra.NoArgs,
+		Long: `Env prints the variables that make go test, dlv test and editors build for tier B:
+
+  eval "$(zoobreak env)"
+
+They put the build tag zoobreak_exact into GOFLAGS. If you pass -tags yourself, include that tag.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			t, err := exactToolchain("")
 			if err != nil {

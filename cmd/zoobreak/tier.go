@@ -32,7 +32,7 @@ const (
 
 // addTier gives a command the flag.
 func addTier(c *cobra.Command) {
-	c.Flags().String("tier", os.Getenv(tierEnv), "how guests run: `tier` B is exact, and needs the go command; A is the stock Go runtime; without the flag it is B where possible")
+	c.Flags().String("tier", os.Getenv(tierEnv), "`tier` for unmodified Go clients: B is deterministic and needs Go; A uses the stock runtime (default: B if possible)")
 }
 
 func parseTier(text string) (tier, error) {
@@ -69,7 +69,7 @@ func fallBack(t tier, err error) error {
 	if t == tierB {
 		return usage("--tier B: %v", err)
 	}
-	printable.Fprintf(os.Stderr, "zoobreak: GUESTS RUN IN TIER A, where a repeat may differ, because tier B is not possible: %v\n", err)
+	printable.Fprintf(os.Stderr, "zoobreak: warning: running in tier A, where a replay may differ: %v\n", err)
 	return nil
 }
 
@@ -87,10 +87,14 @@ func becomeExact(first func()) error {
 	if err != nil {
 		return err
 	}
+	progress := watchBuild("for tier B")
+	t.Progress = progress
 	file, err := t.Copy(mainPackage, func() {
 		first()
-		fmt.Fprintf(os.Stderr, "zoobreak: building an exact copy of this program, by %s; this is done once\n", t.Release)
+		fmt.Fprintf(os.Stderr, "zoobreak: building a copy of zoobreak for tier B with %s; this is done once, and takes about a minute\n", t.Release)
+		progress.restart()
 	})
+	progress.done()
 	if err != nil {
 		return err
 	}

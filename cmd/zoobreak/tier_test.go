@@ -11,11 +11,12 @@ import (
 
 // Where guests cannot run exactly, they run all the same, and it is said; unless nothing else will do.
 func TestTierBIsNotGivenUpSilently(t *testing.T) {
-	why := "its source is not here, in the module of the current directory"
+	why := "tier B needs Go to build its runtime, and the go command is not on PATH"
+	t.Setenv("PATH", filepath.Dir(binary))
 	t.Setenv("ZOOBREAK_TIER", "")
 	r := zoobreak(t, "run", "lock-calm", "--seed", "1")
 	require.Equal(t, 0, r.code, r.err)
-	require.Equal(t, "zoobreak: GUESTS RUN IN TIER A, where a repeat may differ, because tier B is not possible: "+why+"\n", r.err)
+	require.Equal(t, "zoobreak: warning: running in tier A, where a replay may differ: "+why+"\n", r.err)
 	require.Contains(t, r.out, "tier A")
 	r = zoobreak(t, "run", "lock-calm", "--seed", "1", "--tier", "B")
 	require.Equal(t, 64, r.code)
@@ -25,7 +26,7 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	require.Empty(t, r.err)
 }
 
-// The first hunt tells a finding before it builds its exact copy, which here has no place to go.
+// The first hunt prints a finding before it builds its tier B copy, which here has no place to go.
 func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 	long(t)
 	built, err := exec.Command("go", "env", "GOCACHE").Output()
@@ -34,9 +35,9 @@ func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 	t.Setenv("GOCACHE", strings.TrimSpace(string(built)))
 	t.Setenv("XDG_CACHE_HOME", cache)
 	write(t, filepath.Join(cache, "zoobreak", "bin"), "")
-	r := zoobreakIn(t, "../..", "hunt", "--tier", "B", "--out", t.TempDir())
-	require.Contains(t, r.err, "building an exact copy")
-	require.Regexp(t, `(?s)^a first look at lock: .*\nME-effect \[limitation\].*tier A`, r.out)
+	r := zoobreak(t, "hunt", "--tier", "B") // outside the checkout
+	require.Contains(t, r.err, "building a copy of zoobreak for tier B")
+	require.Regexp(t, `(?s)^previewing lock in tier A: .*\nME-effect \[limitation\].*tier A`, r.out)
 }
 
 func TestMistakesAboutTiers(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -28,29 +30,36 @@ func tours(c *cobra.Command, args []string) bool {
 	return len(args) == 0 && !slices.ContainsFunc([]string{"for", "bug", "schedule", "shard", "strategy", "result", "junit", "json"}, c.Flags().Changed)
 }
 
-// foretaste tells one lost update, on the stock runtime, so that who has just waited for one build has something to read
-// during the next. If that fails nothing is lost: the hunt behind it finds the same, or says what is wrong.
+// previewedEnv tells the tier B copy that a finding was already printed in full.
+const previewedEnv = "ZOOBREAK_PREVIEWED"
+
+// foretaste prints one lost update from tier A, so that the user has something to read during the second build. It is saved
+// apart, because the hunt that follows saves the same finding with a tier B plan. If it fails, that hunt says why.
 func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	pool, err := newPool(1)
 	if err != nil {
 		return
 	}
 	defer pool.Close()
-	p := &printer{c: c, out: c.OutOrStdout(), dir: dir, started: time.Now()}
-	printable.Fprintf(p.out, "a first look at %s: %s\n", lock[0].Name, lock[0].Summary)
+	p := &printer{c: c, out: c.OutOrStdout(), dir: filepath.Join(dir, "preview"), started: time.Now()}
+	printable.Fprintf(p.out, "previewing %s in tier A: %s\n", lock[0].Name, lock[0].Summary)
 	campaign.Hunt(context.Background(), campaign.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
 		Confirm: confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
 	})
 	fmt.Fprintln(p.out)
+	if p.inFull {
+		os.Setenv(previewedEnv, "true")
+	}
 }
 
 // teach hunts each of the lessons until it shows what it is known to break. It says nothing of a library, so it is no
 // part of the hunt before it, and adds nothing to what that has counted.
 func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, err error) {
-	taught = group{title: "planted for teaching", failing: map[string]int{}}
+	taught = group{title: "naive recipes, written to fail", failing: map[string]int{}}
 	pairs := catalogue.Pairs()
-	printable.Fprintf(p.out, "\nplanted for teaching: %d of the %d mistakes that everybody makes at first\n", len(lessons), len(pairs))
+	p.clearProgress()
+	printable.Fprintf(p.out, "\nhunting %d of the %d naive recipes, each a common mistake\n", len(lessons), len(pairs))
 	for _, m := range pairs {
 		if !slices.Contains(lessons, m.ID) || ctx.Err() != nil {
 			continue
@@ -68,10 +77,13 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 	return taught, nil
 }
 
-// lesson saves and tells what a mistake led to, and the way around it. The story is in the report.
+// lesson saves the finding of a naive recipe and, under -v, prints it with its fix. The timeline is in the report.
 func (p *printer) lesson(m catalogue.Pair) func(campaign.Found) error {
 	return func(f campaign.Found) error {
 		_, err := saveFound(f, p.dir)
+		if !p.verbose {
+			return err
+		}
 		size := f.Plan.Size()
 		printable.Fprintf(p.out, "\n%s, %s: seed %s, shrunk to %s and %s\n", m.ID, m.Name, f.Seed, count(size.Faults, "fault"), count(size.Ops, "operation"))
 		printable.Fprintf(p.out, "  %s [%s]: %s\n  Instead: %s\n", f.Finding.Rule, f.Finding.Class, f.Finding.Message, m.Fix)

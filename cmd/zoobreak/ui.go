@@ -19,13 +19,12 @@ import (
 func uiCommand() *cobra.Command {
 	address := "127.0.0.1:0"
 	c := &cobra.Command{
-		Use: "ui [DIR]", Short: "Watch a hunt, and read its findings, in a browser", Args: cobra.MaximumNArgs(1),
-		Long: "Ui shows a directory of findings in a browser: how far the hunt there is, what it finds as it finds it, and all reports.\n" +
-			"Without DIR that is " + defaultOut + ", where hunt keeps them. The address that it prints has a token in it: who knows it may\n" +
-			"read the findings, and nothing else. It runs until SIGTERM or Ctrl-C.",
+		Use: "ui [DIR]", Short: "Watch a hunt and read its findings in a browser", Args: cobra.MaximumNArgs(1),
+		Long: `Ui serves a directory of findings (default: zoobreak-out), with the progress of a hunt that is running there.
+The URL that it prints contains a token, which gives read-only access. It runs until Ctrl-C or SIGTERM.`,
 		RunE: func(c *cobra.Command, args []string) error { return watch(c, args, address) },
 	}
-	c.Flags().StringVar(&address, "address", address, "HOST:PORT to listen at, HOST as a number; port 0 takes a free one")
+	c.Flags().StringVar(&address, "address", address, "`IP:PORT` to listen on; port 0 picks a free port")
 	return c
 }
 

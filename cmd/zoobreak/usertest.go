@@ -124,5 +124,7 @@ func goTestIn(dir string, inTierB bool, tags []string, args ...string) (*exec.Cm
 	if err != nil {
 		return nil, usage("%v", err)
 	}
-	return toolchain.Command(dir, slices.Concat([]string{"test"}, build.KeepingTag(exact.Tag).Args(), args)...), nil
+	build = build.KeepingTag(exact.Tag)
+	prebuild(toolchain, dir, build)
+	return toolchain.Command(dir, slices.Concat([]string{"test"}, build.Args(), args)...), nil
 }

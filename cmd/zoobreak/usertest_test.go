@@ -139,7 +139,7 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	out := t.TempDir()
 	one, two := filepath.Join(out, "1.json"), filepath.Join(out, "2.json")
 	for shard, file := range map[string]string{"1/2": one, "2/2": two} {
-		r := zoobreakIn(t, dir, "hunt", plan, "--seeds", "1..4", "--shard", shard, "--result", file, "--out", out)
+		r := zoobreakIn(t, dir, "hunt", plan, "--seeds", "1..4", "--shard", shard, "--result", file, "--out", out, "-v")
 		require.Equal(t, 1, r.code, r.err)
 		require.Contains(t, r.out, "ack-before-sync, planted in TestShop, broke ")
 	}

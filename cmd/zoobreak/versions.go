@@ -18,15 +18,16 @@ import (
 func versionsCommand() *cobra.Command {
 	module := ""
 	c := &cobra.Command{
-		Use: "versions FILE|zb1:... --module M VERSION...", Short: "Run a saved plan with several versions of a library", Args: cobra.MinimumNArgs(2),
-		Long: "Versions runs the plan of a test with each version of a module that the test uses, in a copy, and says of each:\n\n" +
-			"  fails    it shows the failure, or another one; or a hunt finds the failure under another plan\n" +
-			"  fixed    its faults take place, and neither other latencies nor the test's seeds bring the failure back\n" +
-			"  drifted  its faults do not take place there, and the test's seeds do not bring the failure back\n" +
-			"  unknown  the test does not build with that version, or there is no such version",
+		Use: "versions FILE|zb1:... --module M VERSION...", Short: "Run a saved plan against several versions of a library", Args: cobra.MinimumNArgs(2),
+		Long: `Versions runs the plan of a test against each version of a module that the test uses, in a temporary copy:
+
+  fails    the plan fails, or the test's seeds show the same failure
+  fixed    its faults fire, and neither other timings nor the test's seeds bring the failure back
+  drifted  its faults do not fire, and the test's seeds do not bring the failure back
+  unknown  that version does not exist, or the test does not build with it`,
 		RunE: func(c *cobra.Command, args []string) error { return versions(c, args[0], module, args[1:]) },
 	}
-	c.Flags().StringVar(&module, "module", "", "the `path` of the module whose versions are tried")
+	c.Flags().StringVar(&module, "module", "", "import `path` of the module to vary")
 	c.MarkFlagRequired("module")
 	return c
 }

@@ -41,21 +41,21 @@ type zooFlags struct {
 func zooCommand() *cobra.Command {
 	var f zooFlags
 	c := &cobra.Command{
-		Use: "zoo", Short: "Measure how long hunts take to find the bugs that can be switched on", Args: cobra.NoArgs,
-		Long: "Zoo hunts each bug of the servers several times, without knowing which it is: in the same scenarios, with the seeds\n" +
-			"that come next, until something is found or the budget is used up. It prints whether, by which rule, after how many\n" +
-			"runs and how much processor time, as the median of the hunts with the least and the most.",
+		Use: "zoo", Short: "Measure how quickly hunts find the built-in server bugs", Args: cobra.NoArgs,
+		Long: `Zoo enables each server bug in turn and hunts it several times, always in the same scenarios, until a
+failure is found or the budget is spent. It prints the rule that caught the bug, and the median, minimum
+and maximum of the runs and CPU time that this took.`,
 		RunE: func(c *cobra.Command, _ []string) error { return runZoo(c, f) },
 	}
-	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "hunt this bug only; may be given again; see: list bugs")
-	c.Flags().StringArrayVar(&f.strategies, "strategy", []string{search.Portfolio}, "how to hunt: "+strings.Join(search.Names(), ", ")+"; may be given again")
-	c.Flags().DurationVar(&f.budget, "budget", 10*time.Second, "processor time for one hunt")
-	c.Flags().IntVar(&f.hunts, "hunts", 5, "how often each bug is hunted")
+	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "hunt only the bug with this `name`; repeatable; list bugs names them")
+	c.Flags().StringArrayVar(&f.strategies, "strategy", []string{search.Portfolio}, "`name` of a search strategy, repeatable: "+strings.Join(search.Names(), ", "))
+	c.Flags().DurationVar(&f.budget, "budget", 10*time.Second, "CPU time for one hunt")
+	c.Flags().IntVar(&f.hunts, "hunts", 5, "hunts per bug")
 	c.Flags().IntVar(&f.shrink, "shrink", 0, "runs to spend on shrinking the first finding of each bug")
-	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "processes to run them on")
-	c.Flags().StringVar(&f.results, "results", "", "keep the results in this file, and replace what it has of the same bugs")
-	c.Flags().StringVar(&f.plot, "plot", "", "draw how many bugs were found in which time: an .svg or .png file, also of what --results has")
-	c.Flags().StringVar(&f.out, "out", defaultOut, "where plans are kept: those that were shrunk, and one that fails without any bug")
+	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "number of worker processes")
+	c.Flags().StringVar(&f.results, "results", "", "save the results in this `file`, replacing those of the same bugs")
+	c.Flags().StringVar(&f.plot, "plot", "", "plot bugs found over time to this .svg or .png `file`, including those in --results")
+	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for shrunk plans, and for any plan that fails without a bug")
 	return c
 }
 

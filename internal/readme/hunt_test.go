@@ -1,7 +1,6 @@
 package readme
 
 import (
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -10,39 +9,21 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var (
-	lesson = regexp.MustCompile(`(?m)^(B\d+), ([^:\n]+): seed`)
-	row    = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* (\S+)$`)
-)
+var row = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* of 20 +(\S+)$`)
 
-// The first hunt finds what docs/hunting.md shows: in the library as published, and in mistakes that are planted. Under
-// -short these are only looked up.
+// The first hunt finds what docs/hunting.md shows, and says so in at most 70 lines.
 func TestTheFirstHunt(t *testing.T) {
-	text := document(t, "docs/hunting.md")
-	published, planted, found := strings.Cut(text, "\nplanted for teaching:\n")
-	require.True(t, found)
-	_, published, found = strings.Cut(published, "\nlibrary as published:\n")
-	require.True(t, found)
-	planted, _, _ = strings.Cut(planted, "\n\n")
-	require.GreaterOrEqual(t, len(row.FindAllString(planted, -1)), 5)
-	if testing.Short() {
-		for _, m := range lesson.FindAllStringSubmatch(text, -1) {
-			out, _ := call(t, "explain", m[1])
-			require.Contains(t, out, m[2])
-		}
-		return
-	}
-	t.Setenv("ZOOBREAK_TIER", "A") // the other one would build a copy first
+	long(t)
+	documented := row.FindAllStringSubmatch(document(t, "docs/hunting.md"), -1)
+	require.GreaterOrEqual(t, len(documented), 9)
 	dir := t.TempDir()
-	out, code := call(t, "hunt", "--out", dir)
+	out, code := call(t, "hunt", "--out", dir, "--tier", "A") // tier B would build a copy first
 	require.Equal(t, 1, code, out)
-	_, tables, _ := strings.Cut(out, "\nlibrary as published:\n")
-	for _, m := range row.FindAllStringSubmatch(published+planted, -1) {
-		require.Regexp(t, `(?m)^`+regexp.QuoteMeta(m[1])+` +`+m[2]+` .* `+m[3]+`$`, tables)
+	for _, m := range documented {
+		require.Regexp(t, `(?m)^`+regexp.QuoteMeta(m[1])+` +`+m[2]+` .* `+m[3]+`$`, out)
 		require.FileExists(t, filepath.Join(dir, m[3], "report.html"))
 	}
 	require.Contains(t, out, "\nopen ")
-	plans, err := os.ReadDir(dir)
-	require.NoError(t, err)
-	require.Greater(t, len(plans), 9)
+	require.Equal(t, 1, strings.Count(out, "To reproduce:"), out)
+	require.LessOrEqual(t, strings.Count(out, "\n"), 70, out)
 }

@@ -1,6 +1,7 @@
 package overlay
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -9,19 +10,21 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"runtime/debug"
+	"regexp"
 	"strings"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/self"
 )
 
 // Copy returns the calling program, whose package main this is, built by the toolchain from
 // the same source. It is built once for each program; building is called before that.
 func (t *Toolchain) Copy(main string, building func()) (file string, err error) {
-	self, err := os.Executable()
+	program, err := os.Executable()
 	if err != nil {
 		return "", err
 	}
-	sum, err := hash(self)
+	sum, err := hash(program)
 	if err != nil {
 		return "", err
 	}
@@ -30,7 +33,7 @@ func (t *Toolchain) Copy(main string, building func()) (file string, err error) 
 	if _, err := os.Stat(file); err == nil {
 		return file, nil
 	}
-	steps, err := recipe(self, main)
+	from, target, err := recipe(program, main)
 	if err != nil {
 		return "", err
 	}
@@ -44,9 +47,9 @@ func (t *Toolchain) Copy(main string, building func()) (file string, err error) 
 		return "", err
 	}
 	defer os.RemoveAll(draft)
-	c := t.Command("", steps...)
+	c := t.Command(from, "install", "-v", target)
 	c.Env = append(c.Env, "GOBIN="+draft)
-	if err := output(c); err != nil {
+	if err := output(c, t.Progress); err != nil {
 		return "", err
 	}
 	return file, os.Rename(filepath.Join(draft, path.Base(main)+suffix()), file)
@@ -75,37 +78,53 @@ func prune(dir string) {
 	}
 }
 
-// recipe is how the go command builds the program again: from the module proxy, if it was installed
-// from there, or else from the module in whose directory it was called.
-func recipe(self, main string) (args []string, err error) {
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Sum != "" {
-		return []string{"install", main + "@" + info.Main.Version}, nil
+// recipe returns where and what the go command must install to build the program again from the same source. The module of
+// the current directory comes first if go run or go tool took the program from there: that needs no network.
+func recipe(program, main string) (dir, target string, err error) {
+	if self.StartedByGo() {
+		if _, ok := self.InModule(); ok {
+			return "", main, nil
+		}
 	}
-	return []string{"install", main}, sameSource(self, main)
-}
-
-// sameSource complains if the program was not built from the source that is here. What go run has
-// built was.
-func sameSource(self, main string) error {
-	if strings.Contains(self, string(filepath.Separator)+"go-build") {
-		return nil
+	if v := self.Version(); v.Published {
+		return "", main + "@" + v.Version, nil
 	}
-	steps, err := exec.Command("go", "build", "-n", "-o", self, main).CombinedOutput()
+	if builtFrom("", program, main) {
+		return "", main, nil
+	}
+	dir, ok := self.BuiltIn()
 	switch {
-	case err != nil:
-		return fmt.Errorf("its source is not here, in the module of the current directory")
-	case strings.Contains(string(steps), "/link"):
-		return fmt.Errorf("it was not built from the source that is here: build it again")
+	case !ok:
+		return "", "", errors.New("the source of this zoobreak is neither in the current module nor where it was built")
+	case !builtFrom(dir, program, main):
+		return "", "", fmt.Errorf("the source in %s has changed since this zoobreak was built: build it again", dir)
 	}
-	return nil
+	return dir, main, nil
 }
 
-// output runs a command, whose output is for the case that it fails.
-func output(c *exec.Cmd) error {
-	out, err := c.CombinedOutput()
+// builtFrom reports whether the program is up to date with the source that a directory's module has.
+func builtFrom(dir, program, main string) bool {
+	c := exec.Command("go", "build", "-n", "-o", program, main)
+	c.Dir, c.Env = dir, append(os.Environ(), "GOPROXY=off")
+	steps, err := c.CombinedOutput()
+	return err == nil && !strings.Contains(string(steps), "/link")
+}
+
+// compiled matches the lines in which go install -v names a package.
+var compiled = regexp.MustCompile(`(?m)^\S+\n`)
+
+// output runs a command, copies what it prints to progress if that is set, and returns its complaints if it fails.
+func output(c *exec.Cmd, progress io.Writer) error {
+	var out bytes.Buffer
+	c.Stdout = &out
+	if progress != nil {
+		c.Stdout = io.MultiWriter(&out, progress)
+	}
+	c.Stderr = c.Stdout
+	err := c.Run()
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
-		return fmt.Errorf("%s: %s", strings.Join(c.Args[:2], " "), strings.TrimSpace(string(out)))
+		return fmt.Errorf("%s: %s", strings.Join(c.Args[:2], " "), bytes.TrimSpace(compiled.ReplaceAll(out.Bytes(), nil)))
 	}
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,7 +19,9 @@ type Toolchain struct {
 	Release string   // "go1.26.8"
 	Go      string   // the go command
 	Env     []string // what it needs in its environment: GOROOT, GOTOOLCHAIN, GOFLAGS, and to be first in PATH
-	cache   string
+	// Progress, if set, receives a line for each package that Copy compiles.
+	Progress io.Writer
+	cache    string
 }
 
 // Command returns a run of the go command, in a directory; "" is the current one.

@@ -1,0 +1,219 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/internal/usertest"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// printer shows a hunt as it goes: lines for people, or JSON lines.
+type printer struct {
+	c       *cobra.Command
+	out     io.Writer
+	dir     string
+	test    *usertest.Test // that is hunted; nil for scenarios
+	json    bool
+	verbose bool
+	inFull  bool        // a finding was printed with its timeline; unless verbose, the others get only their row in the table
+	status  *statusLine // nil shows no progress
+	started time.Time
+	err     error
+}
+
+func (p *printer) begin(cfg campaign.Config) {
+	if p.json {
+		return
+	}
+	for _, s := range cfg.Scenarios {
+		printable.Fprintf(p.out, "hunting %s: %s\n", s.Name, s.Summary)
+	}
+	if cfg.Shard.Of > 0 {
+		printable.Fprintf(p.out, "shard %d of %d: each seed belongs to one shard\n", cfg.Shard.Index, cfg.Shard.Of)
+	}
+	if cfg.Strategy != "" {
+		printable.Fprintf(p.out, "strategy %s: each run depends on the results of earlier ones, and seeds are run numbers\n", cfg.Strategy)
+	}
+	printable.Fprintf(p.out, "determinism: %s, %s, reports under %s\n", determinism(cfg.Scenarios), count(cfg.Pool.Size(), "worker"), p.dir)
+}
+
+// determinism says what a replay of these scenarios guarantees.
+func determinism(all []*scenarios.Scenario) string {
+	i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Guest != nil })
+	switch {
+	case i < 0:
+		return "full (every replay is identical)"
+	case all[i].Exact():
+		return "tier B (the seed also schedules goroutines, so every replay is identical)"
+	}
+	return "tier A (stock Go runtime, so a replay may differ)"
+}
+
+// accepts says what is no failure here, by the file that tests have too.
+func (p *printer) accepts(accepted, expired []campaign.Acceptance) {
+	if p.json {
+		return
+	}
+	for _, a := range accepted {
+		printable.Fprintf(p.out, "%s accepts %s: %s\n", campaign.Acceptances, a.Rule, a.Reason)
+	}
+	for _, a := range expired {
+		printable.Fprintf(p.out, "%s no longer accepts %s: %s was its last day\n", campaign.Acceptances, a.Rule, a.Until)
+	}
+}
+
+func (p *printer) run(o *outcome.Outcome) {
+	if p.json {
+		p.err = printRun(p.c, o)
+	}
+}
+
+func (p *printer) progress(s campaign.Summary) {
+	if !p.json && p.status != nil {
+		p.status.show(time.Now(), func(elapsed time.Duration) string {
+			return fmt.Sprintf("%s in %.0fs, %s", count(s.Runs, "run"), elapsed.Seconds(), count(s.Findings, "distinct finding"))
+		})
+	}
+}
+
+// clearProgress must precede other output, which would otherwise end in the rest of the progress line.
+func (p *printer) clearProgress() {
+	if p.status != nil {
+		p.status.clear()
+	}
+}
+
+func (p *printer) speed(s campaign.Summary, d time.Duration) string {
+	sec := max(d.Seconds(), 1e-3)
+	return fmt.Sprintf("%s in %.1fs (%.0f/s), %.0f events/s, %.0f checked client operations/s, %.0f virtual seconds/s, %s",
+		count(s.Runs, "run"), sec, float64(s.Runs)/sec, float64(s.Events)/sec, float64(s.Ops)/sec, float64(s.VirtualNS)/1e9/sec, count(s.Findings, "distinct finding"))
+}
+
+// findingLine is the JSON line of a finding.
+type findingLine struct {
+	Type       string        `json:"type"`
+	Scenario   string        `json:"scenario"`
+	Seed       string        `json:"seed"`
+	Checker    string        `json:"checker"`
+	Rule       string        `json:"rule"`
+	Class      outcome.Class `json:"class"`
+	Signature  string        `json:"signature"`
+	Reproduced int           `json:"reproduced"`
+	Of         int           `json:"of"`
+	Dir        string        `json:"dir"`
+}
+
+func lineOf(f campaign.Told, dir string) findingLine {
+	return findingLine{"finding", f.Scenario, f.Seed.String(), f.Finding.Checker, f.Finding.Rule,
+		f.Finding.Class, f.Finding.Signature, f.Reproduced, f.Of, dir}
+}
+
+// finding saves a finding first and then shows it.
+func (p *printer) finding(f campaign.Found) error {
+	if p.test != nil {
+		f.Tags = p.test.Tags
+	}
+	dir, err := saveFound(f, p.dir)
+	if err != nil {
+		return err
+	}
+	if p.json {
+		return printJSON(p.c, lineOf(f.Told(), dir))
+	}
+	if p.inFull && !p.verbose {
+		return nil
+	}
+	p.inFull = true
+	p.clearProgress()
+	printable.Fprintf(p.out, "\nseed %s failed (%s with this failure):\n", f.Original.Seed, count(f.Variants, "run"))
+	if err := reports.Text(p.out, f.Report(replayOf(dir, f.Scenario.Tier()).String())); err != nil {
+		return err
+	}
+	_, err = printable.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
+	return err
+}
+
+// inOneLine is the plan of a finding for a log, or why that would not do.
+func inOneLine(f campaign.Found) string {
+	if _, fromFile := source(f.Scenario); fromFile {
+		return "it would lack the scenario, which is from a file; keep the directory"
+	}
+	line, long := f.Repro(packageOf(f.Scenario)).Line()
+	if long {
+		return fmt.Sprintf("it would take %d bytes; keep the directory", len(line))
+	}
+	return line
+}
+
+// saveFound writes a finding's directory, its data before anything is rendered from it.
+func saveFound(f campaign.Found, out string) (dir string, err error) {
+	f.Package = packageOf(f.Scenario)
+	if dir, err = f.Save(out); err != nil {
+		return "", err
+	}
+	if err := keepScenario(f.Scenario, dir); err != nil {
+		return "", err
+	}
+	_, err = render(dir)
+	return dir, err
+}
+
+// summaryLine is the last JSON line of a hunt.
+type summaryLine struct {
+	Type string `json:"type"`
+	campaign.Summary
+}
+
+func told(found []campaign.Found) (all []campaign.Told) {
+	for _, f := range found {
+		all = append(all, f.Told())
+	}
+	return all
+}
+
+func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
+	if p.json {
+		printJSON(p.c, summaryLine{"summary", s})
+		return
+	}
+	p.clearProgress()
+	if interrupted {
+		fmt.Fprintln(p.out, "\ninterrupted: the results cover the seeds that finished")
+	}
+	own := group{found: found, failing: s.Failing}
+	if len(taught.found) > 0 {
+		own.title = "go-zookeeper/zk's Lock"
+	}
+	if p.verbose {
+		printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
+		printFindings(p.out, own, taught)
+		return
+	}
+	printFindings(p.out, own, taught)
+	printBrief(p.out, s, own.title)
+}
+
+// overview leaves the report of the campaign.
+func (p *printer) overview(program campaign.Program, s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
+	o := overviewOf(program, p.speed(s, time.Duration(s.WallNS)), s, found)
+	o.Planted = taught.entries()
+	if interrupted {
+		o.Doubts = append(o.Doubts, "it was interrupted")
+	}
+	leaveOverview(p.c, p.dir, o)
+}
+
+func isTerminal(f *os.File) bool {
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
