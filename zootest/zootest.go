@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -215,7 +216,7 @@ func (h *hunt) search(ctx context.Context) {
 	early := cutShort(ctx, summary)
 	switch {
 	case err != nil:
-		h.t.Fatalf("%szootest: %v", early, err)
+		h.t.Fatalf("%szootest: %s", early, printable.Lines(err.Error()))
 	case len(found) > 0:
 		h.fail(summary, found)
 	case early != "" && !tested:
@@ -226,7 +227,7 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Errorf("%szootest: %d runs prove nothing: %d were vacuous, %d undecided.\n%s", early, summary.Runs, summary.Runs-summary.Unknown, summary.Unknown, remedies)
 	case len(h.idle(summary)) > 0:
 		h.t.Errorf("%szootest: %d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
-			early, summary.Runs, strings.Join(h.idle(summary), ", "))
+			early, summary.Runs, printable.Line(strings.Join(h.idle(summary), ", ")))
 	default:
 		h.pass(early, e, summary)
 	}

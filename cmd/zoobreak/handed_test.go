@@ -38,6 +38,6 @@ func TestAFindingOfABuiltInScenarioIsHandedOn(t *testing.T) {
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, "is there already")
 	r = zoobreakIn(t, tmp, "export", found[0], filepath.Join(tmp, "again"))
-	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, "the source of zoobreak, which goes with the plan, is not in the module here")
+	require.Zero(t, r.code, "outside the checkout it finds the source where it was built: %s", r.err)
+	require.FileExists(t, filepath.Join(tmp, "again", "zoobreak", "go.mod"))
 }

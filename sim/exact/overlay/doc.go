@@ -5,7 +5,7 @@
 //
 // Does not own: how a program asks the runtime for anything (sim/exact).
 //
-// May import: the standard library, sim/exact. It lies outside the pure zone: it reads the files of
+// May import: the standard library, sim/exact, internal/self. It lies outside the pure zone: it reads the files of
 // a Go release, and runs the go command.
 //
 // The changed files are made on the user's machine from the user's own GOROOT, and never
