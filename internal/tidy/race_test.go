@@ -17,6 +17,8 @@ var unraced = map[string]string{
 	"docs/course/exercises": "its tests run it in other builds",
 	"internal/mutants":      "it starts the go command",
 	"internal/readme":       "it starts the go command",
+	"internal/cmdline":      "it has no goroutines",
+	"internal/self":         "it starts the go command",
 	"internal/testport":     "it asks the machine once",
 	"internal/tidy":         "it starts the go command",
 	"internal/usertest":     "it starts the go command",
