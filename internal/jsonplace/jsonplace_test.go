@@ -1,6 +1,7 @@
 package jsonplace
 
 import (
+	"encoding/json"
 	"errors"
 	"testing"
 	"time"
@@ -64,4 +65,32 @@ func TestAt(t *testing.T) {
 		require.Equal(t, line, e.Line, path)
 		require.ErrorIs(t, e, wrong)
 	}
+}
+
+func TestDuplicateKeysAndNullsAreRefused(t *testing.T) {
+	t.Parallel()
+	type file struct {
+		outer
+		Counts map[string]int  `json:"counts"`
+		Raw    json.RawMessage `json:"raw"`
+	}
+	for text, says := range map[string]string{
+		"{\"faults\": [],\n \"faults\": []}":      "line 2, faults: duplicate key",
+		`{"only": {"at": "1s", "\u0061t": "2s"}}`: "line 1, only.at: duplicate key",
+		`{"counts": {"a": 1, "a": 2}}`:            "line 1, counts.a: duplicate key",
+		`{"counts": {"a": "1"}}`:                  "line 1, counts.a: it is a text, and must be a whole number",
+		`{"raw": [{"a": 1, "a": 2}]}`:             "line 1, raw[0].a: duplicate key",
+		`{"size": null}`:                          "line 1, size: it is null, and must be a whole number from 0, below 2^8",
+		"\uFEFF{\r\n\"faults\": [\r\nnull]}":      "line 3, faults[0]: it is null, and must be an object",
+	} {
+		require.EqualError(t, Decode([]byte(text), &file{}), says, text)
+	}
+}
+
+func TestDecoderOptions(t *testing.T) {
+	t.Parallel()
+	d, v := Decoder{IgnoreCase: true, IgnoreUnknown: true}, outer{}
+	require.NoError(t, d.Decode([]byte(`{"SIZE": 3, "new": {"a": [1, "\"]"]}, "faults": null}`), &v))
+	require.EqualValues(t, 3, v.Size)
+	require.EqualError(t, d.DecodeAt(7, []byte(`{"size": 3, "Size": 4}`), &v), "line 7, Size: duplicate key")
 }
