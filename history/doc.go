@@ -5,7 +5,7 @@
 //
 // Does not own: any judgement. checkers reads a Log and never writes one.
 //
-// May import: clock and wire, for values.
+// May import: clock and wire, for values; internal/jsonplace and internal/textfile, for reading files.
 //
 // Start reading at: Log.
 package history

@@ -28,10 +28,10 @@ func (c content) String() string {
 }
 
 // Model judges each register by itself.
-func Model() checkers.Checker { return model(narrow) }
+func Model() checkers.Checker { return bySize{model(narrow)} }
 
 // model returns a model of which each register's steps are prepared for the search.
-func model(prepare func([]*linear.Step[content]) []*linear.Step[content]) checkers.Checker {
+func model(prepare func([]*linear.Step[content]) []*linear.Step[content]) *linear.Model {
 	return linear.New(Rule, func(e *checkers.Evidence) (all []*linear.Object[content]) {
 		byName := map[string]*linear.Object[content]{}
 		for i := range e.Ops {

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,57 +10,104 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/jepsen/models"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
+// checkFlags are the options of check.
+type checkFlags struct {
+	models  []string
+	keys    *bool // nil: guess
+	initial string
+	out     string
+}
+
+const checkHelp = `Check checks a recorded history: a finding's directory, JSON lines as this project writes them, or a Jepsen
+history (EDN, JSON, history.txt, a log, or a store directory). A history that is only partly understood gets no verdict.
+
+A --model is a checker (zoobreak list checkers), a scenario, or one of the models for Jepsen histories:
+  `
+
 func checkCommand() *cobra.Command {
-	var models []string
-	var out string
+	var f checkFlags
+	var keys bool
 	c := &cobra.Command{
-		Use: "check FILE", Short: "Judge a recorded history of any system", Args: cobra.ExactArgs(1),
-		Long: "Check judges a history that is in a file: JSON lines as this project writes them, a history.edn of Jepsen's, or\nthat of a finding, by its directory. What is recorded of registers and locks is judged by itself; a --model is one of\nlist checkers, or a scenario, whose judges are then asked.",
+		Use: "check FILE", Short: "Check a recorded history of any system", Args: cobra.ExactArgs(1),
+		Long: checkHelp + strings.Join(models.Names(), ", "),
 		RunE: func(c *cobra.Command, args []string) error {
-			r, err := openRecorded(args[0])
-			if err != nil {
-				return err
+			if c.Flags().Changed("keys") {
+				f.keys = &keys
 			}
-			if out != "" {
-				if err := r.convert(c, out); err != nil {
-					return err
-				}
-			}
-			if r.saved != nil {
-				return r.checkSaved(c, models)
-			}
-			judges, err := r.judges(models)
-			if err != nil {
-				return err
-			}
-			return r.check(c, judges)
+			return runCheck(c, args[0], f)
 		},
 	}
-	c.Flags().StringArrayVar(&models, "model", nil, "ask this `judge`, and no other but those named as well")
-	c.Flags().StringVar(&out, "out", "", "also write the history to this `file`: .edn for Jepsen's notation, or else JSON lines")
+	c.Flags().StringArrayVar(&f.models, "model", nil, "check against this `model` only (repeatable); default: guess from the operations")
+	c.Flags().BoolVar(&keys, "keys", false, "values of a Jepsen history are [key value], with independent keys; default: guess")
+	c.Flags().StringVar(&f.initial, "initial", "", "the initial `value` in a Jepsen history, as EDN, or any")
+	c.Flags().StringVar(&f.out, "out", "", "also write the history to this `file`: EDN if it ends in .edn, else JSON lines")
 	return c
 }
 
+func runCheck(c *cobra.Command, path string, f checkFlags) error {
+	r, err := openRecorded(path)
+	if err != nil {
+		return err
+	}
+	if r.jepsen == nil && (f.keys != nil || f.initial != "") {
+		return usage("--keys and --initial apply to Jepsen histories; --out FILE.edn converts %s to one", r.file)
+	}
+	if f.out != "" && r.jepsen != nil {
+		err = r.convertJepsen(f)
+	}
+	if f.out != "" && err == nil {
+		err = r.convert(c, f.out)
+	}
+	switch {
+	case err != nil:
+		return err
+	case r.saved != nil:
+		return r.checkSaved(c, f.models)
+	case r.jepsen != nil:
+		return r.checkJepsen(c, f)
+	}
+	return r.checkLines(c, f.models)
+}
+
 // judges are the checkers that are named, or else those that hold for everybody.
-func (r *recorded) judges(models []string) (all []checkers.Checker, err error) {
-	if len(models) == 0 {
+func (r *recorded) judges(names []string) (all []checkers.Checker, err error) {
+	if len(names) == 0 {
 		return forEverybody(r.log), nil
 	}
-	for _, name := range models {
-		if i := slices.IndexFunc(rulebook.Checkers(), func(c checkers.Checker) bool { return c.Name() == name }); i >= 0 {
-			all = append(all, rulebook.Checkers()[i])
+	for _, name := range names {
+		if c := namedChecker(name); c != nil {
+			all = append(all, c)
 			continue
 		}
 		s, err := find(name)
+		if err != nil && models.Has(name) {
+			return nil, usage("--model %s applies to Jepsen histories, and cannot be combined with checkers", name)
+		}
 		if err != nil {
-			return nil, usage("--model %q is neither a checker nor a scenario; see: zoobreak list checkers", name)
+			return nil, usage("--model %q is neither a checker nor a scenario; see: zoobreak list checkers. Models for Jepsen histories: %s", name, strings.Join(models.Names(), ", "))
 		}
 		all = append(all, s.Checkers...)
 	}
 	return all, nil
+}
+
+// namedChecker returns nil if no checker has the name.
+func namedChecker(name string) checkers.Checker {
+	for _, c := range rulebook.Checkers() {
+		if c.Name() == name {
+			return c
+		}
+	}
+	return nil
+}
+
+// notUnderstood reports a history that no checker may examine, because it would ignore a part.
+func (r *recorded) notUnderstood(c *cobra.Command, reason string) error {
+	return r.report(c, &outcome.Outcome{Verdict: outcome.Unknown, Reason: reason, Checks: []outcome.Check{}, Ops: r.operations()})
 }
 
 // check prints what the judges say who had something to look at.
@@ -82,7 +128,7 @@ func (r *recorded) check(c *cobra.Command, judges []checkers.Checker) error {
 // report prints the outcome and returns the error that sets the exit code.
 func (r *recorded) report(c *cobra.Command, o *outcome.Outcome) error {
 	if asJSON(c) {
-		if err := printJSON(c, checkLine{"check", r.file, o.Verdict, o.Reason, o.Ops, o.Checks}); err != nil {
+		if err := printJSON(c, checkLine{"check", r.file, o.Verdict, o.Reason, o.Ops, o.Checks, r.notes}); err != nil {
 			return internal(err)
 		}
 		return verdictError(o.Verdict)
@@ -108,6 +154,7 @@ type checkLine struct {
 	Reason  string          `json:"reason,omitempty"`
 	Ops     int             `json:"ops"`
 	Checks  []outcome.Check `json:"checks"`
+	Notes   []string        `json:"notes,omitempty"`
 }
 
 // print tells the verdict, how much was looked at, and each finding with its story.
@@ -124,11 +171,18 @@ func (r *recorded) print(w io.Writer, o *outcome.Outcome) error {
 		}
 		b.WriteString("\n")
 	}
+	for _, note := range r.notes {
+		fmt.Fprintf(&b, "  note   %s\n", note)
+	}
 	for _, f := range o.Findings() {
 		fmt.Fprintf(&b, "\n%s [%s]: %s\n  Broken: %q\n", f.Rule, f.Class, f.Message, f.Quote)
-		tell(&b, reports.Story(reports.Finding{Outcome: o, Finding: f}))
+		if o.History == nil && r.jepsen != nil {
+			r.listJepsen(&b, f)
+		} else {
+			tell(&b, reports.Story(reports.Finding{Outcome: o, Finding: f}))
+		}
 	}
-	if r.jepsen && len(o.Findings()) > 0 {
+	if r.jepsen != nil && o.History != nil && len(o.Findings()) > 0 {
 		b.WriteString("\nClient A is process 0, client B process 1, and so on.\n")
 	}
 	_, err := io.WriteString(w, b.String())

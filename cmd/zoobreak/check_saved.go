@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -15,14 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
-
-// outcomePath returns the outcome file of a finding's or a run's directory. Other paths are returned unchanged.
-func outcomePath(path string) string {
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return filepath.Join(path, campaign.OutcomeFile)
-	}
-	return path
-}
 
 // readSaved reads an outcome, and its history from the same file or from the file beside it.
 func (r *recorded) readSaved(b []byte) error {

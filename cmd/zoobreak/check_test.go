@@ -58,10 +58,10 @@ func TestCheckOfHardCases(t *testing.T) {
 // A history is judged alike in whichever notation it is.
 func TestCheckOfAConvertedHistory(t *testing.T) {
 	dir, first := t.TempDir(), filepath.Join(histories(t), "register-stale-read.edn")
-	want, _, _ := strings.Cut(zoobreakIn(t, dir, "check", first, "--out", "lines.jsonl").out, "\nClient A is process 0")
-	got := zoobreakIn(t, dir, "check", "lines.jsonl", "--out", "again.edn")
+	require.Contains(t, zoobreakIn(t, dir, "check", first, "--out", "lines.jsonl", "--json").out, `"signature":"LIN-register: register.read"`)
+	got := zoobreakIn(t, dir, "check", "lines.jsonl", "--out", "again.edn", "--json")
 	require.Equal(t, 1, got.code)
-	require.Equal(t, strings.Replace(want, first, "lines.jsonl", 1), got.out)
+	require.Contains(t, got.out, `"signature":"LIN-register: register.read"`)
 	before, err := os.ReadFile(first)
 	require.NoError(t, err)
 	after, err := os.ReadFile(filepath.Join(dir, "again.edn"))
@@ -110,14 +110,54 @@ func TestCheckOfRecordedCalls(t *testing.T) {
 
 func TestCheckOfNothing(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "x.edn"), []byte("{:type :invoke :f :txn :process 0}"), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "x.edn"), []byte("{:type :info :f :start :process :nemesis}"), 0o666))
 	r := zoobreakIn(t, dir, "check", "x.edn")
 	require.Equal(t, 2, r.code)
-	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because nothing in it is what any of 9 checkers could judge\n", r.out)
+	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it has no operations of clients\n", r.out)
 
 	r = zoobreakIn(t, dir, "check", "x.edn", "--model", "belief")
 	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because nothing in it is what belief could judge\n", r.out)
 	r = zoobreakIn(t, dir, "check", "x.edn", "--model", "belive")
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, `--model "belive" is neither a checker nor a scenario; see: zoobreak list checkers`)
+}
+
+func TestCheckNeverJudgesAPartOfAHistory(t *testing.T) {
+	t.Parallel()
+	const (
+		write = `{"op":{"client":1,"kind":"register.write","name":"r","status":"ok","call":1,"return":2,"text":"1"}}` + "\n"
+		read  = `{"op":{"client":1,"kind":"register.read","name":"r","status":"ok","call":3,"return":4,"text":"2"}}` + "\n"
+		pairs = "0\t:invoke\t:write\t[1 5]\n0\t:ok\t:write\t[1 5]\n0\t:invoke\t:read\t[2 nil]\n0\t:ok\t:read\t[2 7]\n"
+		adds  = `{"type":"invoke","f":"add","value":1,"process":0}{"type":"ok","f":"add","value":1,"process":0}`
+	)
+	for _, c := range []struct {
+		file, text, flags string
+		code              int
+		says              string
+	}{
+		{"h.jsonl", "\uFEFF" + write + "\r\n" + read + "\n", "", 1, "LIN-register"},
+		{"h.jsonl", write + read, "--model register", 1, "register-linearizable"},
+		{"h.jsonl", write + strings.Replace(read, `"r"`, `"s"`, 1), "--model register", 0, "linear-register"},
+		{"h.jsonl", write + strings.Replace(read, ".read", ".Read", 1), "", 2, `"register.Read" (line 2, 1 in all)`},
+		{"h.jsonl", write + read + `{"fact":{"seq":5,"kind":"Applied"}}`, "", 2, `"Applied" (line 3, 1 in all)`},
+		{"h.jsonl", write + strings.Replace(read, `"text":"2"`, `"value":2`, 1), "", 64, `line 2: the value of register.read belongs in "text"`},
+		{"h.jsonl", write + read, "--initial 0", 64, "apply to Jepsen histories"},
+		{"history.txt", pairs, "", 1, "guessed that values are [key value]"},
+		{"latest/history.txt", pairs, "--keys --initial 7", 0, "PASS"},
+		{"history.txt", pairs, "--keys=false --initial 7", 1, "FAIL"},
+		{"history.json", adds, "", 2, "choose with --model"},
+		{"history.json", adds, "--model counter", 0, "never read"},
+		{"history.json", adds, "--model linear-register", 2, ":add (line 1"},
+		{"history.json", adds, "--model belief", 2, ":add (line 1)"},
+	} {
+		dir, path := t.TempDir(), c.file
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, c.file)), 0o777))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, c.file), []byte(c.text), 0o666))
+		if strings.Contains(c.file, "history") {
+			path = "."
+		}
+		r := zoobreakIn(t, dir, append([]string{"check", path}, strings.Fields(c.flags)...)...)
+		require.Equal(t, c.code, r.code, "%v: %s%s", c, r.out, r.err)
+		require.Contains(t, r.out+r.err, c.says)
+	}
 }

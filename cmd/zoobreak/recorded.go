@@ -2,11 +2,14 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -16,39 +19,83 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/jepsen"
+	"github.com/zoobreak/zoobreak/internal/textfile"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // recorded is a history from a file.
 type recorded struct {
 	file   string
-	log    *history.Log
+	text   []byte
+	log    *history.Log     // nil for a Jepsen history, unless it was converted
 	saved  *outcome.Outcome // of the run that recorded it, if the file is a saved run
-	jepsen bool             // clients are processes there, and have numbers from 0
+	jepsen *jepsen.History
+	notes  []string // what was guessed or assumed
 }
 
-// openRecorded tells by its beginning what a file is. A directory is that of a finding, or of a run.
-func openRecorded(file string) (*recorded, error) {
-	file = outcomePath(file)
+func (r *recorded) operations() int {
+	if r.jepsen != nil {
+		return len(r.jepsen.Ops) + len(r.jepsen.Nemesis)
+	}
+	return len(r.log.Ops)
+}
+
+// ownLine is how a line of our own format begins.
+var ownLine = regexp.MustCompile(`^\s*\{\s*"(?i:op|fact|frame|end)"\s*:\s*\{`)
+
+// openRecorded recognizes a file's format by its beginning.
+func openRecorded(path string) (*recorded, error) {
+	file, err := historyPath(path)
+	if err != nil {
+		return nil, usage("%v", err)
+	}
 	b, err := os.ReadFile(file)
 	if err != nil {
 		return nil, usage("%v", err)
 	}
 	r := &recorded{file: file}
-	switch start := bytes.Join(bytes.Fields(b[:min(len(b), 100)]), nil); {
-	case len(start) == 0:
+	switch r.text, err = textfile.Decode(b); {
+	case err != nil:
+	case len(bytes.TrimSpace(r.text)) == 0:
 		err = errors.New("it is empty")
-	case bytes.HasPrefix(start, []byte(`{"op":`)), bytes.HasPrefix(start, []byte(`{"fact":`)), bytes.HasPrefix(start, []byte(`{"frame":`)):
-		r.log, err = history.ReadLines(bytes.NewReader(b))
-	case bytes.HasPrefix(start, []byte(`{"`)):
-		err = r.readSaved(b)
+	case ownLine.Match(r.text):
+		r.log, err = history.ReadLines(bytes.NewReader(r.text))
+	case filepath.Base(file) == campaign.OutcomeFile || isOtherJSON(r.text):
+		err = r.readSaved(r.text)
 	default:
-		r.jepsen = true
-		r.log, err = edn.Read(bytes.NewReader(b))
+		r.jepsen, err = jepsen.Read(r.text)
 	}
 	if err != nil {
 		return nil, usage("%s: %v", file, err)
 	}
 	return r, nil
+}
+
+// isOtherJSON reports whether a text begins with a JSON object that is no operation of Jepsen's.
+func isOtherJSON(text []byte) bool {
+	var first struct{ Process, F json.RawMessage }
+	return bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) &&
+		json.NewDecoder(bytes.NewReader(text)).Decode(&first) == nil && first.Process == nil && first.F == nil
+}
+
+// historyFiles are the files of a directory that hold its history, the most complete first.
+var historyFiles = []string{campaign.OutcomeFile, "history.edn", "history.json", "history.jsonl", "history.txt", "jepsen.log"}
+
+// historyPath finds the history in the directory of a finding, a run or a Jepsen test. In Jepsen's store, the link
+// "latest" leads to the last test. Other paths are returned unchanged.
+func historyPath(path string) (string, error) {
+	if info, err := os.Stat(path); err != nil || !info.IsDir() {
+		return path, nil
+	}
+	for _, dir := range []string{path, filepath.Join(path, "latest")} {
+		for _, name := range historyFiles {
+			if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+				return filepath.Join(dir, name), nil
+			}
+		}
+	}
+	return "", fmt.Errorf("%s has none of %s; name the directory of one run", path, strings.Join(historyFiles, ", "))
 }
 
 // forEverybody are the checkers whose rules hold whatever system it was. Those of recipes would have to

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/jepsen"
 )
 
 // The operations on registers. Name is the register, and Text the value that was read or written,
@@ -68,16 +69,9 @@ func unnamed(op *history.Op) bool {
 
 // Change returns what must be there for a CompareAndSet, and what is there then: "3 -> 4".
 func Change(text string) (before, after string) {
-	s := scanner{rest: text, line: 1}
-	var parts []string
-	for range 3 {
-		f, _, err := s.next()
-		if err != nil {
-			return text, ""
-		}
-		parts = append(parts, f.String())
+	parts, err := jepsen.ParseValues(text)
+	if err != nil || len(parts) < 3 {
+		return text, ""
 	}
-	return parts[0], parts[2]
+	return parts[0].String(), parts[2].String()
 }
-
-func change(before, after Form) string { return before.String() + " -> " + after.String() }

@@ -6,10 +6,10 @@ import (
 	"io"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/jepsen"
 )
 
 // Write writes a history for others to judge: what clients asked of registers and locks, and of
@@ -31,7 +31,7 @@ func Write(w io.Writer, l *history.Log) (left int, err error) {
 	}
 	for i := range l.Facts {
 		if f := &l.Facts[i]; f.Kind == history.FaultOn || f.Kind == history.FaultOff {
-			t.nemesis(f.Seq, f.At, ":"+string(f.Kind), Form{kind: quoted, text: f.Note}.String())
+			t.nemesis(f.Seq, f.At, ":"+string(f.Kind), jepsen.Quote(f.Note).String())
 		}
 	}
 	return left, t.write(w)
@@ -76,33 +76,33 @@ func (t *teller) operation(op *history.Op) {
 
 // values returns what an operation asks for, and what it is answered.
 func (t *teller) values(op *history.Op) (asked, answered string) {
-	text := valueOf(cmp.Or(op.Text, null.text)).String()
+	text := valueOf(cmp.Or(op.Text, "nil")).String()
 	switch op.Kind {
 	case RegisterRead:
-		asked, answered = null.text, text
+		asked, answered = "nil", text
 	case CompareAndSet:
 		before, after := Change(op.Text)
-		asked = vectorOf(valueOf(before), valueOf(after)).String()
+		asked = pair(valueOf(before).String(), valueOf(after).String())
 		answered = asked
 	case history.EffectRead:
-		asked, answered = null.text, strconv.FormatInt(op.Value, 10)
+		asked, answered = "nil", strconv.FormatInt(op.Value, 10)
 	case history.EffectWrite:
 		asked = strconv.FormatInt(op.Value, 10)
 		answered = asked
 	case history.Acquire, history.Release:
-		asked, answered = null.text, null.text
+		asked, answered = "nil", "nil"
 		if op.Kind == history.Acquire && op.Token > 0 {
-			answered = numberOf(op.Token).String()
+			answered = strconv.FormatInt(op.Token, 10)
 		}
 	default:
 		asked, answered = text, text
 	}
 	if t.keyed {
 		on := valueOf(op.Name)
-		if _, isNumber := on.number(); !isNumber && !(on.kind == word && strings.HasPrefix(on.text, ":")) {
-			on = Form{kind: quoted, text: op.Name}
+		if _, isNumber := on.Int(); !isNumber && !on.IsKeyword() {
+			on = jepsen.Quote(op.Name)
 		}
-		return vectorOf(on, wordOf(asked)).String(), vectorOf(on, wordOf(answered)).String()
+		return pair(on.String(), asked), pair(on.String(), answered)
 	}
 	return asked, answered
 }
@@ -137,7 +137,7 @@ func (t *teller) write(w io.Writer) error {
 		out.WriteString("{:index " + strconv.Itoa(i) + ", :time " + strconv.FormatInt(int64(x.at), 10) +
 			", :type " + x.typ + ", :process " + t.process(x) + ", :f " + x.f + ", :value " + x.value)
 		if x.op != nil && x.op.Error != "" && x.typ != ":invoke" {
-			out.WriteString(", :error " + Form{kind: quoted, text: x.op.Error}.String())
+			out.WriteString(", :error " + jepsen.Quote(x.op.Error).String())
 		}
 		out.WriteString("}\n")
 	}

@@ -1,0 +1,99 @@
+package history
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/textfile"
+)
+
+// ReadLines reads what WriteLines writes, in any order of lines and in any usual text encoding. Unknown fields and
+// statuses, duplicate keys, and whatever Validate rejects are errors that name their line.
+func ReadLines(r io.Reader) (*Log, error) {
+	file, err := io.ReadAll(r)
+	if err != nil {
+		return nil, fmt.Errorf("history: %w", err)
+	}
+	l, err := readLines(file)
+	if err != nil {
+		return l, fmt.Errorf("history: %w", err)
+	}
+	return l, nil
+}
+
+// readLines returns the log even if it is not valid, so that it can still be shown.
+func readLines(file []byte) (*Log, error) {
+	text, err := textfile.Decode(file)
+	if err != nil {
+		return nil, err
+	}
+	l, d := &Log{}, jsonplace.Decoder{IgnoreCase: true}
+	lineOfCall := map[uint64]int{}
+	for n, b := range textfile.Lines(text) {
+		var x line
+		if err := d.DecodeAt(n, b, &x); err != nil {
+			return nil, err
+		}
+		if err := l.addLine(x); err != nil {
+			return nil, fmt.Errorf("line %d: %w", n, err)
+		}
+		if x.Op != nil {
+			lineOfCall[x.Op.Call] = n
+		}
+	}
+	slices.SortStableFunc(l.Ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
+	l.resume()
+	v := validator{deaths: l.Deaths(), clients: map[int]*latest{}}
+	for i := range l.Ops {
+		op := &l.Ops[i]
+		if err := v.see(op); err != nil {
+			return l, fmt.Errorf("line %d: %s %w", lineOfCall[op.Call], who(op), err)
+		}
+	}
+	return l, nil
+}
+
+func (l *Log) addLine(x line) error {
+	switch {
+	case x.Op != nil && x == (line{Op: x.Op}):
+		l.Ops = append(roomy(l.Ops), *x.Op)
+		return x.Op.Status.check()
+	case x.Fact != nil && x == (line{Fact: x.Fact}):
+		l.Facts = append(roomy(l.Facts), *x.Fact)
+	case x.Frame != nil && x == (line{Frame: x.Frame}):
+		l.Frames = append(l.Frames, *x.Frame)
+		if x.Frame.Way != Sent && x.Frame.Way != Got {
+			return fmt.Errorf("way is %q; it must be sent or got", x.Frame.Way)
+		}
+	case x.End != nil && x == (line{End: x.End}):
+		if l.End != nil {
+			return errors.New("there is a second end")
+		}
+		l.End = x.End
+	default:
+		return errors.New("it must be one of op, fact, frame and end")
+	}
+	return nil
+}
+
+func (s Status) check() error {
+	if s != Pending && s != OK && s != Fail && s != Unknown {
+		return fmt.Errorf("status is %q; it must be ok, fail or unknown", s)
+	}
+	return nil
+}
+
+// Known reports whether this release defines the kind.
+func (k FactKind) Known() bool { return slices.Contains(factKinds, k) }
+
+var factKinds = []FactKind{
+	Role, Established, Synced, Logged, Promising, Promised, Adopted, Committed, Applied, Restored, Merging, Merged,
+	MergedCreated, MergedDeleted, Reconfiguring, Configured, ConfigKept, SessionOpening, SessionOpened, SessionClosing,
+	SessionExpired, SessionClosed, NodeCreated, NodeDeleted, Unexpected, TurnedAway, CutOff, ReadOnlyBegan, Shown,
+	ReadOnlyEnded, Halted, Started, Stopped, FaultOn, FaultOff, Refused, Damaged, Replaced, Healed, CoreHealed,
+	ClientStarted, ClientStopped, ClientDone,
+}
