@@ -66,6 +66,7 @@ type Op struct {
 	Tries   int            `json:"tries,omitempty"` // calls: how often the request was sent
 	Token   int64          `json:"token,omitempty"`
 	Fenced  bool           `json:"fenced,omitempty"`  // effects: the resource checks tokens
+	Watches bool           `json:"watches,omitempty"` // wire, of a guest: the request asks for a watch
 	Value   int64          `json:"value,omitempty"`   // effects: what was read or written
 	Text    string         `json:"text,omitempty"`    // calls, and services of your own: what was read or written
 	Version int64          `json:"version,omitempty"` // effects: of the resource after the operation; set when it took effect, even if no answer arrived. Calls: of the node
@@ -160,6 +161,7 @@ type Fact struct {
 	Cause Cause      `json:"cause,omitempty"`
 	Fault *Fault     `json:"fault,omitempty"`
 	Hosts *Hosts     `json:"hosts,omitempty"`
+	Guest *Guest     `json:"guest,omitempty"`
 }
 
 // Members returns the voters and observers of a fact about a configuration, and the servers of any

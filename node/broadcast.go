@@ -214,6 +214,7 @@ func (n *Node) note(txn *tree.Txn, changes []tree.Change) {
 		n.fact(history.Fact{Kind: history.SessionClosed, Zxid: txn.Zxid, Session: txn.Session})
 	}
 	n.noteEphemerals(txn.Zxid, changes, history.NodeCreated, history.NodeDeleted)
+	n.reportChanges(n.tree, txn.Zxid, changes)
 }
 
 func (n *Node) noteEphemerals(z wire.Zxid, changes []tree.Change, created, deleted history.FactKind) {

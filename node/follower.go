@@ -362,6 +362,7 @@ func (n *Node) completeRestore() {
 		merged.Kind, merged.Hash = history.Merged, f.restore.Digest()
 		n.fact(merged)
 		n.noteEphemerals(merged.Zxid, result.Changes, history.MergedCreated, history.MergedDeleted)
+		n.reportChanges(f.restore, merged.Zxid, result.Changes)
 	}
 }
 

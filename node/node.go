@@ -70,6 +70,8 @@ type Config struct {
 	UpgradeSessions bool          // and become global when they are to own something
 	Life            uint16        // another number in each life of the server, as far as possible
 
+	ReportChanges bool // each change of a node is a fact, so that what guests declare can be checked
+
 	Bugs  bugs.Set
 	Marks *invariant.Marks // of the run; nil: nobody counts
 }

@@ -12,6 +12,7 @@ import (
 type Tap struct {
 	log     *history.Log
 	client  int
+	guest   bool // see ForGuest
 	out, in wire.Framer
 	session wire.SessionID
 	connect *history.Handle // the ConnectRequest, until it is answered
@@ -79,12 +80,15 @@ func (t *Tap) sent(at clock.Instant, frame []byte) error {
 	}
 	var r wire.Request
 	err := r.Decode(frame) // the data, which is not looked at, is not copied
-	if err != nil || r.Op == wire.OpPing || r.Xid < 0 {
+	if err != nil || r.Op == wire.OpPing || r.Xid < 0 && !t.guest {
 		return err // pings say nothing, and special xids are answered out of order
 	}
 	op := history.Op{Client: t.client, Kind: history.Wire, Name: r.Op.String(), Session: t.session, Xid: r.Xid}
 	if r.Path != wire.NullString {
 		op.Path = r.Path
+	}
+	if t.guest {
+		describe(&op, &r)
 	}
 	t.pending = append(t.pending, request{t.log.Call(at, op), r.Xid, r.Op})
 	return nil
@@ -96,7 +100,7 @@ func (t *Tap) hello(at clock.Instant, frame []byte) error {
 	if err != nil {
 		return err
 	}
-	h := t.log.Call(at, history.Op{Client: t.client, Kind: history.Wire, Name: "connect", Session: r.Session})
+	h := t.log.Call(at, history.Op{Client: t.client, Kind: history.Wire, Name: history.Handshake, Session: r.Session})
 	t.connect = &h
 	return nil
 }
@@ -107,8 +111,11 @@ func (t *Tap) got(at clock.Instant, frame []byte) error {
 	}
 	d := wire.NewDecoder(frame)
 	header := wire.DecodeReplyHeader(d)
-	if d.Err() != nil || header.Xid < 0 {
-		return d.Err() // notifications, pings, and what else answers no numbered request
+	if d.Err() != nil {
+		return d.Err()
+	}
+	if t.guest && header.Xid == wire.XidNotification {
+		return t.notified(at, frame)
 	}
 	for i, r := range t.pending {
 		if r.xid == header.Xid {
