@@ -14,7 +14,7 @@ type Deaths map[int][]uint64
 func (l *Log) Deaths() Deaths {
 	d := Deaths{}
 	for i := range l.Facts {
-		if f := &l.Facts[i]; f.Kind == ClientStopped {
+		if f := &l.Facts[i]; f.Kind == ClientStopped || f.Kind == Stopped && f.Client != 0 {
 			d[f.Client] = append(d[f.Client], f.Seq)
 		}
 	}

@@ -13,6 +13,8 @@ func ClientName(id int) string {
 	switch {
 	case id == 0:
 		return "probe"
+	case id < 0:
+		return "server " + strconv.Itoa(-id) // see ServerAsClient
 	case 1 <= id && id <= 26:
 		return "client " + string(rune('A'+id-1))
 	}
@@ -38,6 +40,7 @@ type Cause string
 const (
 	Killed    Cause = "killed"     // Stopped, ClientStopped
 	PowerLost Cause = "lost power" // Stopped, ClientStopped
+	Exited    Cause = "exited"     // Stopped: the program of a guest server returned
 	BitRot    Cause = "rot"        // Damaged
 	Wiped     Cause = "wipe"       // Damaged
 	Recovered Cause = "recovered"  // Restored: the server read the state from its own disk at startup

@@ -15,31 +15,33 @@ import (
 // world is a sim.World that is filled from a plan.
 type world struct {
 	*sim.World
-	scenario *Scenario
-	plan     *Plan
-	about    World // what the service knows
-	bubble   *guest.Bubble
-	guests   []*resident
-	clients  []*sim.Process // in a world without guests
-	programs *programs      // what they run, if they run any
-	accesses accesses       // of programs to the resource outside the service
-	probe    *sim.Process
-	trace    []string
-	checkers *CheckerSet
-	sampler  *divergence.Sampler // nil: nobody looks
+	scenario     *Scenario
+	plan         *Plan
+	about        World // what the service knows
+	bubble       *guest.Bubble
+	guests       []*resident
+	guestServers []*guestServer
+	guestProbe   *guest.Process // nil: the probe is built in, or there is none
+	clients      []*sim.Process // in a world without guests
+	programs     *programs      // what they run, if they run any
+	accesses     accesses       // of programs to the resource outside the service
+	probe        *sim.Process
+	trace        []string
+	checkers     *CheckerSet
+	sampler      *divergence.Sampler // nil: nobody looks
 }
 
 func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world {
 	w := &world{scenario: s, plan: p, bubble: b, checkers: s.CheckersFor(p)}
 	w.World = sim.New(sim.Config{
 		Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
-		Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Beyond: p.Beyond,
+		Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Survives: s.service().Survives, Beyond: p.Beyond,
 	})
 	w.about = p.world()
 	w.about.Asked, w.about.Log, w.about.Marks = asked, w.Log, invariant.Collect(s.marks()...)
 	w.checkers.watch(w.about)
 	service := s.service()
-	for i := 1; i <= p.Servers; i++ {
+	for i := 1; i <= p.Servers && !service.guestServers(); i++ {
 		w.AddServer(service.Server(w.about, i))
 	}
 	if b != nil {
@@ -57,7 +59,12 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 	for i := 1; b == nil && i <= p.Clients; i++ {
 		w.clients = append(w.clients, w.AddClientProcess(boot(i)))
 	}
-	w.probe = w.AddProcess(probeHost, w.bootProbe(service))
+	switch {
+	case service.GuestProbe != nil && b != nil:
+		w.addGuestProbe()
+	case service.Probe != nil:
+		w.probe = w.AddProcess(probeHost, w.bootProbe(service))
+	}
 	return w
 }
 
@@ -90,6 +97,9 @@ func (w *world) bootProbe(s *Service) sim.Boot {
 }
 
 func (w *world) startServers() {
+	for _, g := range w.guestServers {
+		g.start()
+	}
 	for _, p := range w.Servers() {
 		if err := p.Start(); err != nil {
 			panic("scenarios: a server does not start on an empty disk: " + err.Error())
@@ -118,7 +128,12 @@ func (w *world) demandProgress() {
 	for _, g := range w.guests {
 		g.Stop()
 	}
-	mustStart(w.probe)
+	switch {
+	case w.guestProbe != nil:
+		w.guestProbe.Probe(w.scenario.service().GuestProbe)
+	case w.probe != nil:
+		mustStart(w.probe)
+	}
 }
 
 func mustStart(p *sim.Process) {

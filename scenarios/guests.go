@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/resource"
@@ -21,19 +22,33 @@ func (w *world) addGuests(n int) {
 	for i := 1; i <= n; i++ {
 		w.addGuest(i)
 	}
+	for i := 1; i <= w.plan.Servers && w.scenario.service().guestServers(); i++ {
+		w.addGuestServer(i)
+	}
+}
+
+// guestSpec describes the guest that has a number in the history.
+func (w *world) guestSpec(index int, m *sim.Machine) guest.Spec {
+	service := w.scenario.service()
+	spec := guest.Spec{
+		Index: index, Name: history.ClientName(index), Host: m.Host, Log: w.Log, Roles: w.scenario.roleHosts(), Decode: service.Decode,
+		Resource: net.MakeAddr(resourceHost, resource.Port), Seed: w.plan.Noise.first().Of("guest").Int(uint64(index)),
+	}
+	if spec.Decode == nil {
+		spec.Decode = func(*history.Log, int, net.Port) guest.Tap { return nil }
+	}
+	for i := 0; i < len(w.about.Servers) && service.Port != 0; i++ {
+		spec.Servers = append(spec.Servers, string(net.MakeAddr(w.about.Servers[i], service.Port)))
+	}
+	return spec
 }
 
 func (w *world) addGuest(i int) {
-	var servers []string
-	for _, a := range serverAddrs(w.about.Servers) {
-		servers = append(servers, string(a))
-	}
 	m := w.AddClient()
-	g := &resident{w: w, client: i}
-	g.Process = w.bubble.NewProcess(guest.Spec{
-		Index: i, Name: history.ClientName(i), Host: m.Host, Log: w.Log, Servers: servers,
-		Resource: net.MakeAddr(resourceHost, resource.Port), Seed: w.plan.Noise.first().Of("guest").Int(uint64(i)),
-	})
+	g, spec := &resident{w: w, client: i}, w.guestSpec(i, m)
+	role, instance := roleOf(w.scenario.Roles, i)
+	spec.Role, spec.Instance = role.Name, instance
+	g.Process = w.bubble.NewProcess(spec)
 	m.Hold = func(on bool) {
 		if on {
 			g.Hold()
@@ -126,9 +141,14 @@ func (s *Scenario) admitToGuests(c fault.Clause) error {
 // admitLives refuses more deaths of guests than the runtime of tier B has room for.
 func (s *Scenario) admitLives(p *Plan) error {
 	lives := p.Clients
+	if p.GuestServers {
+		lives += p.Servers*(1+sim.MaxRestarts) + 1 // and the probe
+	}
 	for _, c := range p.Faults {
 		if c.NeedsOwnClient() && slices.Contains(deaths, c.Kind) {
 			lives++
+		} else if p.GuestServers && slices.Contains(deaths, c.Kind) {
+			lives += p.Servers
 		}
 	}
 	if s.Guest != nil && lives > guest.MaxLives {

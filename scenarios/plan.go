@@ -24,27 +24,29 @@ const PlanVersion = 1
 // Plan is one drawn instance of a scenario: everything that a run depends on, as data.
 // Equal plans of an exact scenario run alike, event for event. Plans can be edited.
 type Plan struct {
-	Version   int            `json:"version"`
-	Scenario  string         `json:"scenario"`
-	Seed      string         `json:"seed"` // the plan was drawn from it; only a label from then on
-	Noise     Noise          `json:"noise"`
-	Servers   int            `json:"servers"`
-	Observers int            `json:"observers,omitempty"` // the last ones of the servers: they have no vote
-	Spares    int            `json:"spares,omitempty"`    // the last ones before them: no members, until a reconfig makes them so
-	Clients   int            `json:"clients"`
-	Idle      []int          `json:"idle,omitempty"` // clients that do nothing
-	Duration  clock.Span     `json:"duration"`
-	Session   clock.Span     `json:"session_timeout"`
-	Mixed     int            `json:"mixed_segments,omitempty"` // percent of writes to the network that arrive cut or joined
-	Knobs     Knobs          `json:"knobs,omitzero"`
-	Modes     Modes          `json:"modes,omitzero"`
-	Policy    string         `json:"policy,omitempty"`  // by which clients that run a program behave; empty is the default
-	Schedule  guest.Schedule `json:"schedule,omitzero"` // of the guests' goroutines, in tier B; without one the noise decides
-	Bugs      []string       `json:"bugs,omitempty"`    // switched on in the servers
-	Beyond    bool           `json:"beyond,omitempty"`  // faults may be more than the service promises to survive; only safety is judged then
-	Faults    []fault.Clause `json:"faults"`
-	Lasting   []fault.Clause `json:"lasting,omitempty"` // begin when the others are over, from when their times count, and stay: the quorum that they spare must make progress
-	Ops       []workloads.Op `json:"ops"`
+	Version      int            `json:"version"`
+	Scenario     string         `json:"scenario"`
+	Service      string         `json:"service,omitempty"` // a custom one, which defines the operations
+	GuestServers bool           `json:"guest_servers,omitempty"`
+	Seed         string         `json:"seed"` // the plan was drawn from it; only a label from then on
+	Noise        Noise          `json:"noise"`
+	Servers      int            `json:"servers"`
+	Observers    int            `json:"observers,omitempty"` // the last ones of the servers: they have no vote
+	Spares       int            `json:"spares,omitempty"`    // the last ones before them: no members, until a reconfig makes them so
+	Clients      int            `json:"clients"`
+	Idle         []int          `json:"idle,omitempty"` // clients that do nothing
+	Duration     clock.Span     `json:"duration"`
+	Session      clock.Span     `json:"session_timeout"`
+	Mixed        int            `json:"mixed_segments,omitempty"` // percent of writes to the network that arrive cut or joined
+	Knobs        Knobs          `json:"knobs,omitzero"`
+	Modes        Modes          `json:"modes,omitzero"`
+	Policy       string         `json:"policy,omitempty"`  // by which clients that run a program behave; empty is the default
+	Schedule     guest.Schedule `json:"schedule,omitzero"` // of the guests' goroutines, in tier B; without one the noise decides
+	Bugs         []string       `json:"bugs,omitempty"`    // switched on in the servers
+	Beyond       bool           `json:"beyond,omitempty"`  // faults may be more than the service promises to survive; only safety is judged then
+	Faults       []fault.Clause `json:"faults"`
+	Lasting      []fault.Clause `json:"lasting,omitempty"` // begin when the others are over, from when their times count, and stay: the quorum that they spare must make progress
+	Ops          []workloads.Op `json:"ops"`
 }
 
 // Draw draws the plan of a seed.
@@ -54,6 +56,9 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 		Version: PlanVersion, Scenario: s.Name, Seed: strconv.FormatUint(seed, 10), Noise: noise(key.Of("noise").Uint64()),
 		Servers: s.Servers, Observers: s.Observers, Spares: s.Spares, Clients: s.Clients, Duration: clock.Span(s.Duration), Session: clock.Span(s.Session),
 		Faults: []fault.Clause{}, Ops: []workloads.Op{},
+	}
+	if service := s.service(); len(service.Operations) > 0 || service.guestServers() {
+		p.Service, p.GuestServers = cmp.Or(service.Name, "custom"), service.guestServers()
 	}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Mixed = mixedSegments
@@ -204,6 +209,9 @@ func (p *Plan) Validate() error {
 	for i, op := range p.Ops {
 		if op.Client < 1 || op.Client > p.Clients {
 			return fmt.Errorf("ops[%d]: client is %d; the plan has clients 1 to %d", i, op.Client, p.Clients)
+		}
+		if p.Service != "" {
+			continue // only the service knows its operations: see Scenario.Admit
 		}
 		if err := op.Validate(); err != nil {
 			return fmt.Errorf("ops[%d]: %w", i, err)

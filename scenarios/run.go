@@ -65,7 +65,9 @@ func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome
 	if err == nil {
 		err = w.phase(w.startClients, time.Duration(p.Duration)-warmUp)
 	}
-	if err == nil && !w.Kernel.Stopped() {
+	if err == nil && !w.Kernel.Stopped() && w.guestProbe != nil {
+		err = w.awaitRecovery()
+	} else if err == nil && !w.Kernel.Stopped() {
 		err = w.phase(w.demandProgress, s.Settle)
 	}
 	if err == nil {
@@ -157,6 +159,7 @@ func (w *world) judge(log *history.Log, o Options) *outcome.Outcome {
 		Scenario: s.Name, Seed: w.plan.Seed, Exact: s.Exact(), Tier: s.Tier(),
 		Digest: fmt.Sprintf("%016x", w.Kernel.Digest()), Events: w.Kernel.Events(), VirtualNS: int64(w.Kernel.Now()),
 		Beyond: w.plan.Beyond, Faults: w.Ledger().Counts(), Checks: []outcome.Check{}, Marks: w.about.Marks.Counts(),
+		Processes: s.processes(w.plan),
 	}
 	notify(o.Ended)
 	w.checkers.check(log, out)

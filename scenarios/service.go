@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,18 +13,34 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/invariant"
+	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Service is what stands on the machines of a world: how its servers boot, and how the
-// clients that use it do. It is the way to put a service of your own into this world.
+// Service is a system under test: its servers, what clients may ask of it, what it promises, and how it is judged.
+// ZooKeeper returns the built-in one.
 type Service struct {
-	// Name names the service in messages and reports. A service without one is taken to speak ZooKeeper's protocol.
+	// Name names the service in plans and reports. A service without one is taken to speak ZooKeeper's protocol, and
+	// gets its Port, Decode and CrossChecks.
 	Name string
+	// Roles say what the servers are, in order, for reports. If Server is nil the servers are guests that run these programs.
+	Roles []Role
 	// Server boots server id, from 1. What it kept in an earlier life is on its disk.
 	Server func(w World, id int) sim.Boot
+	// Operations are what plans may ask of its clients. Without any, plans have ZooKeeper's operations.
+	Operations []Operation
+	// Port is where servers listen for clients: guests find the addresses in Process.Servers.
+	Port net.Port
+	// Decode, if set, records the traffic of guests in the history.
+	Decode guest.Decoder
+	// Survives is the loss of synced data that the service promises to survive.
+	Survives fault.Tolerance
+	// GuestProbe is Client and Probe for a service whose clients are guests. When the faults are over it is called until
+	// it returns nil.
+	GuestProbe func(p *guest.Process) error
 	// Client boots client id, which carries out the operations, one after the other, and
 	// records them. Client 0 is the probe that demands progress when all faults are over.
 	// A client that was killed boots again, for a new life: what it has begun in an earlier
@@ -48,6 +65,13 @@ type Service struct {
 	// Marks and ClientMarks are the rare branches of its servers and of its clients that a
 	// campaign must reach. They are counted in the Marks of the World.
 	Marks, ClientMarks []*invariant.Mark
+}
+
+// Operation is one kind of request that a plan may give to a client of a custom service.
+type Operation struct {
+	Name string
+	// Validate, if set, says what is wrong with an operation's arguments, so that an edited plan is refused before it runs.
+	Validate func(op workloads.Op) error
 }
 
 // Watcher judges facts one by one, at the event that produced them.
@@ -105,6 +129,9 @@ func (s *Scenario) Admit(p *Plan) error {
 	if s.Guest == nil && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}
+	if err := s.admitRoles(p); err != nil {
+		return err
+	}
 	if err := s.admitLives(p); err != nil {
 		return err
 	}
@@ -119,20 +146,50 @@ func (s *Scenario) Admit(p *Plan) error {
 		}
 	}
 	for i, op := range p.Ops {
-		if err := s.admitProgram(op); err != nil {
+		if err := s.admitOp(op); err != nil {
 			return fmt.Errorf("ops[%d]: %w", i, err)
-		}
-		if op.Raw() != s.service().Raw {
-			return fmt.Errorf("ops[%d]: do is %q, which the clients of scenario %s cannot: raw clients do nothing but raw operations, and others do none", i, op.Do, s.Name)
-		}
-		if (op.Do == "lock") != (s.Guest != nil) {
-			return fmt.Errorf("ops[%d]: do is %q, which the clients of scenario %s cannot; only guests lock, and they do nothing else", i, op.Do, s.Name)
 		}
 	}
 	for i, b := range p.Bugs {
 		if err := s.AdmitBugs([]string{b}); err != nil {
 			return fmt.Errorf("bugs[%d]: %w", i, err)
 		}
+	}
+	return nil
+}
+
+// admitOp says why the scenario's clients cannot carry out an operation, if they cannot.
+func (s *Scenario) admitOp(op workloads.Op) error {
+	service := s.service()
+	if len(service.Operations) > 0 || service.guestServers() {
+		return service.admitOp(op)
+	}
+	if err := cmp.Or(op.Validate(), s.admitProgram(op)); err != nil {
+		return err
+	}
+	if op.Raw() != service.Raw {
+		return fmt.Errorf("do is %q, which the clients of scenario %s cannot: raw clients do nothing but raw operations, and others do none", op.Do, s.Name)
+	}
+	if (op.Do == "lock") != (s.Guest != nil) {
+		return fmt.Errorf("do is %q, which the clients of scenario %s cannot; only guests lock, and they do nothing else", op.Do, s.Name)
+	}
+	return nil
+}
+
+func (s *Service) admitOp(op workloads.Op) error {
+	var names []string
+	for _, known := range s.Operations {
+		names = append(names, known.Name)
+	}
+	i := slices.Index(names, op.Do)
+	switch {
+	case i < 0:
+		return fmt.Errorf("do is %q; the operations of %s are: %s", op.Do, s.Name, cmp.Or(strings.Join(names, ", "), "none"))
+	case s.Operations[i].Validate == nil:
+		return nil
+	}
+	if err := s.Operations[i].Validate(op); err != nil {
+		return fmt.Errorf("%s: %w", op.Do, err)
 	}
 	return nil
 }
@@ -173,12 +230,22 @@ func (s *Scenario) service() *Service {
 	switch {
 	case s.Service == nil:
 		return ownService
-	case s.Service.Name == "" && s.Service.CrossChecks == nil:
-		unnamed := *s.Service
-		unnamed.CrossChecks = ownService.CrossChecks
-		return &unnamed
+	case s.Service.Name == "":
+		return s.Service.likeZooKeeper()
 	}
 	return s.Service
+}
+
+// likeZooKeeper returns the service with ZooKeeper's values where it has none.
+func (s Service) likeZooKeeper() *Service {
+	s.Port = cmp.Or(s.Port, ownService.Port)
+	if s.Decode == nil {
+		s.Decode = ownService.Decode
+	}
+	if s.CrossChecks == nil {
+		s.CrossChecks = ownService.CrossChecks
+	}
+	return &s
 }
 
 // ownService is made once, and never changed: Admit asks for it at each operation of a plan.

@@ -149,8 +149,11 @@ func (s *shrinker) tail() {
 const fewVoters = 3
 
 // servers takes away the last ones: observers one by one, and voters by twos, so that majorities
-// stay what they are. Spares stay, because operations name them.
+// stay what they are. Spares stay, because operations name them, and so do guests, which have roles.
 func (s *shrinker) servers() {
+	if s.best.GuestServers {
+		return
+	}
 	for s.best.Spares == 0 && s.best.Observers > 0 && s.try(func(p *Plan) { p.Servers, p.Observers = p.Servers-1, p.Observers-1 }) {
 	}
 	for s.best.Spares+s.best.Observers == 0 && s.best.Servers-2 >= fewVoters && s.try(func(p *Plan) { p.Servers -= 2 }) {

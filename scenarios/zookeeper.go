@@ -18,6 +18,8 @@ import (
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/node/txnlog"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -25,7 +27,7 @@ import (
 // ZooKeeper is the replicated service of this project, used by writers of our own.
 func ZooKeeper() *Service {
 	s := &Service{
-		Name: "ZooKeeper", CrossChecks: crossCheckZooKeeper,
+		Name: "ZooKeeper", Port: host.ClientPort, Decode: guest.DecodeZooKeeper, Survives: fault.WhileReplicated, CrossChecks: crossCheckZooKeeper,
 		Server: bootServer, Client: bootWriter, Probe: probeWrites, Watch: watchInvariants,
 		Marks: append(node.Marks(), txnlog.Marks()...), ClientMarks: native.Marks(), Canary: string(bugs.AckBeforeSync),
 	}

@@ -10,18 +10,18 @@ import (
 // drawBudget begins to watch what servers make durable, if a clause may take it from them.
 func (w *World) drawBudget(clauses []fault.Clause) {
 	damages := func(c fault.Clause) bool { return c.Kind.Damages() }
-	if !w.cfg.Beyond && slices.ContainsFunc(clauses, damages) {
-		w.budget = fault.NewBudget(len(w.servers), len(w.servers)-w.cfg.Observers-w.cfg.Spares)
+	if !w.cfg.Beyond && w.cfg.Survives == fault.WhileReplicated && slices.ContainsFunc(clauses, damages) {
+		w.budget = fault.NewBudget(len(w.serverHosts), len(w.serverHosts)-w.cfg.Observers-w.cfg.Spares)
 	}
 }
 
 // permits reports whether a clause is inside the budget now. One that is not is counted,
 // and the evidence says why it did not happen.
 func (w *World) permits(o order) bool {
-	if w.budget == nil || !o.Kind.Damages() {
+	if w.cfg.Beyond || !o.Kind.Damages() {
 		return true
 	}
-	why := w.budget.Refusal(numbers(o.on))
+	why := w.refusal(numbers(o.on))
 	if why == "" {
 		return true
 	}
@@ -30,11 +30,28 @@ func (w *World) permits(o order) bool {
 	return false
 }
 
+// refusal says why the disks of these servers must not be damaged now. It is empty if they may be.
+func (w *World) refusal(servers []int) string {
+	switch {
+	case w.cfg.Survives == fault.NoDamage:
+		return "the service does not promise to survive the loss of synced data"
+	case w.cfg.Survives == fault.AnyMinority:
+		all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(w.spent, servers))))
+		if len(all) > (len(w.serverHosts)-1)/2 {
+			return "more than a minority of the servers would have lost synced data"
+		}
+		w.spent = all
+	case w.budget != nil:
+		return w.budget.Refusal(servers)
+	}
+	return ""
+}
+
 // numbers returns the numbers of the servers among the targets.
 func numbers(on []target) (servers []int) {
 	for _, t := range on {
-		if t.process != nil && t.process.index > 0 {
-			servers = append(servers, t.process.index)
+		if t.serverID > 0 {
+			servers = append(servers, t.serverID)
 		}
 	}
 	return servers

@@ -12,11 +12,13 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Events of the world in the kernel: clause arg begins, or ends, or a custom fault goes on.
+// Events of the world in the kernel: clause arg begins, or ends, or a custom fault goes on; guest server arg exits, or restarts.
 const (
 	faultBegins int32 = iota
 	faultEnds
 	faultGoesOn
+	serverExits
+	serverRestarts
 )
 
 // Arm schedules the clauses of a plan.
@@ -44,6 +46,12 @@ func (w *World) Fire(kind int32, arg uint64) {
 		return
 	case kind == faultGoesOn:
 		w.steps[i]()
+		return
+	case kind == serverExits:
+		w.serverHosts[i-1].guestServer.exit()
+		return
+	case kind == serverRestarts:
+		w.serverHosts[i-1].guestServer.restart()
 		return
 	case w.healed:
 		return
@@ -141,6 +149,10 @@ func (w *World) Describe(kind int32, arg uint64) string {
 		return "ends: " + w.ledger[arg].Clause.String()
 	case faultGoesOn:
 		return "a custom fault goes on"
+	case serverExits:
+		return fmt.Sprintf("server %d exits", arg)
+	case serverRestarts:
+		return fmt.Sprintf("server %d is restarted", arg)
 	}
 	return "begins: " + w.ledger[arg].Clause.String()
 }

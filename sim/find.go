@@ -25,9 +25,9 @@ func (w *World) find(i int) (on []target, links []direction, ok bool) {
 	case "follower":
 		on = pick(w.chance(c), w.followers(), 1)
 	case "minority":
-		on = w.some(c, 1, (len(w.servers)-1)/2)
+		on = w.some(c, 1, (len(w.serverHosts)-1)/2)
 	case "majority":
-		on = w.some(c, len(w.servers)/2+1, len(w.servers))
+		on = w.some(c, len(w.serverHosts)/2+1, len(w.serverHosts))
 	case "servers":
 		on = w.serverTargets()
 	default:
@@ -45,7 +45,7 @@ func (w *World) chance(c fault.Clause) rng.Key {
 // ends returns the host that an end names, if there is one now.
 func (w *World) ends(e fault.End) []target {
 	switch {
-	case e.Kind == "server" && e.Index <= len(w.servers):
+	case e.Kind == "server" && e.Index <= len(w.serverHosts):
 		return []target{w.serverTarget(e.Index)}
 	case e.Kind == "leader" && w.leader > 0:
 		return []target{w.serverTarget(w.leader)}
@@ -56,11 +56,11 @@ func (w *World) ends(e fault.End) []target {
 }
 
 func (w *World) serverTarget(i int) target {
-	return target{&w.servers[i-1].Machine, w.servers[i-1]}
+	return target{w.serverHosts[i-1], w.serverHosts[i-1].process}
 }
 
 func (w *World) serverTargets() (found []target) {
-	for i := range w.servers {
+	for i := range w.serverHosts {
 		found = append(found, w.serverTarget(i+1))
 	}
 	return found
@@ -68,8 +68,8 @@ func (w *World) serverTargets() (found []target) {
 
 // followers are the servers that run while another one leads.
 func (w *World) followers() (found []target) {
-	for i, p := range w.servers {
-		if w.leader > 0 && w.leader != i+1 && p.Running() {
+	for i, m := range w.serverHosts {
+		if w.leader > 0 && w.leader != i+1 && (m.tenant == nil || m.tenant.Running()) {
 			found = append(found, w.serverTarget(i+1))
 		}
 	}

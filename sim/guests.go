@@ -47,12 +47,14 @@ func (w *World) Lodge(client int, g Guest, c Clocks) {
 
 // lodger is a guest as a tenant.
 type lodger struct {
-	world   *World
-	machine *Machine
-	client  int
-	guest   Guest
-	killed  bool
-	paused  *int // the counter of the pause that this life is in
+	world      *World
+	machine    *Machine
+	client     int // 0: it is a server
+	guest      Guest
+	killed     bool
+	exited     bool // a server's program has returned, and its process is about to be ended
+	supervised bool // it is down because it exited, and a restart is due
+	paused     *int // the counter of the pause that this life is in
 }
 
 func (l *lodger) Running() bool { return l.guest.Alive() }
@@ -60,11 +62,20 @@ func (l *lodger) Running() bool { return l.guest.Alive() }
 // Start brings back who was killed. A program that has come to its end is not run again.
 func (l *lodger) Start() error {
 	if l.killed && !l.machine.dark {
-		l.killed = false
-		l.world.fact(0, history.Fact{Kind: history.ClientStarted, Client: l.client})
+		l.killed, l.supervised = false, false
+		l.record(history.Started, history.ClientStarted, "")
 		l.guest.Restart()
 	}
 	return nil
+}
+
+// record writes the fact that an incarnation begins or ends, in the kind for a server or for a client.
+func (l *lodger) record(ofServer, ofClient history.FactKind, how history.Cause) {
+	f := history.Fact{Kind: ofClient, Client: l.client, Cause: how, Note: string(how)}
+	if id := l.machine.serverID; id > 0 {
+		f.Kind, f.Client = ofServer, history.ServerAsClient(id)
+	}
+	l.world.fact(l.machine.serverID, f)
 }
 
 func (l *lodger) Kill() (broken int) { return l.stop(history.Killed, l.machine.Host.Kill) }
@@ -81,8 +92,8 @@ func (l *lodger) PowerOff() (lost int) {
 func (l *lodger) stop(how history.Cause, disconnect func()) (ended int) {
 	if l.Running() {
 		l.guest.Kill()
-		l.killed, l.paused = true, nil
-		l.world.fact(0, history.Fact{Kind: history.ClientStopped, Client: l.client, Cause: how, Note: string(how)})
+		l.killed, l.exited, l.paused = true, false, nil
+		l.record(history.Stopped, history.ClientStopped, how)
 		ended++
 	}
 	ended += l.machine.Host.Connections()

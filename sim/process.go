@@ -69,6 +69,7 @@ func (p *Process) Start() error {
 	p.lives(history.Started, "")
 	s, err := p.boot(Env{
 		Net: p.Host, Disk: p.disk, Alarm: p.clock, Time: p, Evidence: p.note,
+		Leads:  func(term uint64) { p.note(history.Leadership(term)) },
 		Halted: func(string) { p.halted = life == p.life },
 	}, p.clock.Now())
 	if err != nil {

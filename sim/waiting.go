@@ -4,7 +4,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/fault"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // waiting is the clauses that wait for something to happen. Where none does, it costs one
@@ -12,7 +11,7 @@ import (
 type waiting struct {
 	on      map[string][]int  // indices of clauses, by event
 	who     map[int]fault.End // whom the event of a clause happened to, once it has
-	applied []wire.Zxid       // by server; kept only if somebody waits for unapplied
+	applied []int64           // by server; kept only if somebody waits for unapplied
 }
 
 func newWaiting(clauses []fault.Clause) waiting {
@@ -45,7 +44,7 @@ func (w *World) watch() {
 		w.Log.Watch = w.returned
 	}
 	if w.waiting.any(fault.OnUnapplied) {
-		w.waiting.applied = make([]wire.Zxid, len(w.servers)+1)
+		w.waiting.applied = make([]int64, len(w.serverHosts)+1)
 	}
 	if w.waiting.any(fault.OnUnsynced) {
 		for _, p := range w.servers {
@@ -101,10 +100,10 @@ func (w *World) reported(server int, f history.Fact) {
 func (w *World) compareApplied(server int, f history.Fact) {
 	switch f.Kind {
 	case history.Applied, history.Restored:
-		w.waiting.applied[server] = f.Zxid
+		w.waiting.applied[server] = int64(f.Zxid)
 	case history.Committed:
 		for i, p := range w.servers {
-			if p.Running() && w.waiting.applied[i+1] < f.Zxid {
+			if p.Running() && w.waiting.applied[i+1] < int64(f.Zxid) {
 				w.happened(fault.OnUnapplied, fault.End{Kind: "server", Index: i + 1})
 			}
 		}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -57,7 +58,8 @@ type Env struct {
 	Alarm    clock.Alarm
 	Time     Timebase
 	Evidence func(history.Fact)
-	Halted   func(why string) // the process ends itself
+	Leads    func(term uint64) // the server has become the leader, so that faults can aim at it
+	Halted   func(why string)  // the process ends itself
 }
 
 // Boot starts a process.
@@ -74,6 +76,8 @@ type Config struct {
 	// Spares is how many of those before them are no members to begin with.
 	Spares int
 	Mixed  int // percent of writes to the network that arrive cut or joined
+	// Survives is the damage to synced data that is inside the budget.
+	Survives fault.Tolerance
 	// Beyond lifts the budget: what is synced may be damaged as the plan says.
 	Beyond bool
 }
@@ -91,20 +95,22 @@ type World struct {
 	Net    *simnet.Net
 	Log    *history.Log
 
-	cfg     Config
-	servers []*Process
-	clients []*Machine
-	others  []*Machine
-	ledger  fault.Ledger
-	waiting waiting
-	budget  *fault.Budget  // nil where nothing can be refused
-	damaged map[int]bool   // servers whose disk a fault has damaged
-	choices *kernel.Stream // what clauses leave open
-	active  map[int]func() // lifts, by index of the clause
-	steps   []func()       // of custom faults, in the order in which they were asked for
-	actor   kernel.Actor
-	leader  int  // the server that last became leader
-	healed  bool // no fault begins any more
+	cfg         Config
+	servers     []*Process // the built-in ones
+	serverHosts []*Machine // of all servers, built-in or guest
+	clients     []*Machine
+	others      []*Machine
+	ledger      fault.Ledger
+	waiting     waiting
+	budget      *fault.Budget  // nil where nothing can be refused
+	spent       []int          // servers whose disk was ever damaged
+	damaged     map[int]bool   // servers whose disk a fault has damaged
+	choices     *kernel.Stream // what clauses leave open
+	active      map[int]func() // lifts, by index of the clause
+	steps       []func()       // of custom faults, in the order in which they were asked for
+	actor       kernel.Actor
+	leader      int  // the server that last became leader
+	healed      bool // no fault begins any more
 }
 
 // Machine is a host of the world, with or without a Process of ours on it.
@@ -114,10 +120,12 @@ type Machine struct {
 	// calls wait with their bytes.
 	Hold func(on bool)
 
-	process *Process // of ours; nil on the machine of a guest
-	tenant  tenant   // that process, or a guest; nil if only the network reaches who is there
-	clocks  Clocks   // of the tenant
-	dark    bool     // the machine has no power
+	serverID    int          // 0: not a server's
+	guestServer *GuestServer // nil unless the machine is one's
+	process     *Process     // of ours; nil on the machine of a guest
+	tenant      tenant       // that process, or a guest; nil if only the network reaches who is there
+	clocks      Clocks       // of the tenant
+	dark        bool         // the machine has no power
 }
 
 // New returns a world without machines.
@@ -144,9 +152,10 @@ func ClientHost(i int) string { return fmt.Sprintf("10.0.1.%d", i) }
 
 // AddServer adds the next server, on a machine of its own with a disk. It is not running.
 func (w *World) AddServer(boot Boot) *Process {
-	i := len(w.servers) + 1
+	i := len(w.serverHosts) + 1
 	p := w.newProcess(ServerHost(i), i, boot)
-	w.servers = append(w.servers, p)
+	p.serverID = i
+	w.servers, w.serverHosts = append(w.servers, p), append(w.serverHosts, &p.Machine)
 	return p
 }
 
@@ -173,15 +182,17 @@ func (w *World) AddProcess(host string, boot Boot) *Process {
 	return p
 }
 
-// Servers returns the servers, in order.
+// AddMachine adds a machine, for a guest, that no fault of a plan selects.
+func (w *World) AddMachine(host string) *Machine {
+	m := &Machine{Host: w.Net.AddHost(host)}
+	w.others = append(w.others, m)
+	return m
+}
+
+// Servers returns the built-in servers, in order.
 func (w *World) Servers() []*Process { return w.servers }
 
-func (w *World) serverMachines() (all []*Machine) {
-	for _, p := range w.servers {
-		all = append(all, &p.Machine)
-	}
-	return all
-}
+func (w *World) serverMachines() []*Machine { return slices.Clone(w.serverHosts) }
 
 // machines returns all machines in a fixed order.
 func (w *World) machines() []*Machine {

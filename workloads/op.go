@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -21,6 +22,8 @@ type Op struct {
 	For    clock.Span `json:"for,omitempty"`    // lock, and programs: how long what was gained is kept
 	Within clock.Span `json:"within,omitempty"` // programs: when to give up what has not come about; 0 is never
 	Send   []Send     `json:"send,omitempty"`   // send, resend, close: requests that leave as one write
+	// Args are the arguments of a custom service's operation, which Do names.
+	Args history.JSON `json:"args,omitempty"`
 }
 
 // Raw are the verbs of clients that speak the protocol by themselves (workloads/wire): send
@@ -43,6 +46,9 @@ func (o Op) Programmed() bool { return strings.Contains(o.Do, ".") }
 
 // Validate says what is wrong with the operation, if anything is.
 func (o Op) Validate() error {
+	if o.Args != "" {
+		return fmt.Errorf("%s: only the operations of a custom service have args", o.Do)
+	}
 	if o.Raw() {
 		return o.validateRaw()
 	}

@@ -167,7 +167,12 @@ func (h *hunt) admit() {
 	if h.t.Failed() {
 		h.t.Fatal("zootest: nothing is hunted: the test has failed already, and would in every run")
 	}
-	if err := h.scenario.Draw(1).Validate(); err != nil {
+	p := h.scenario.Draw(1)
+	err := p.Validate()
+	if p.Service != "" {
+		err = h.scenario.Admit(p)
+	}
+	if err != nil {
 		h.t.Fatalf("zootest: the world is impossible: %v", err)
 	}
 	h.admitAcceptances()

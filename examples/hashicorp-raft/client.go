@@ -24,8 +24,8 @@ type client struct {
 
 var errNoAnswer = errors.New("no answer")
 
-// do is one operation. It reports whether it succeeded.
-func (c *client) do(n int) bool {
+// do is the n-th operation: a write if n is even, else a read.
+func (c *client) do(n int) error {
 	op, method, value := history.Op{Kind: edn.RegisterRead, Name: "register"}, "Register.Read", ""
 	if n%2 == 0 {
 		value = fmt.Sprintf("%s %d", c.p.Name(), n)
@@ -39,14 +39,14 @@ func (c *client) do(n int) bool {
 	switch {
 	case err == nil:
 		end(history.OK, value)
-		return true
+		return nil
 	case err.Error() == raft.ErrNotLeader.Error():
 		end(history.Fail, "")
 	default:
 		end(history.Unknown, "")
 	}
 	c.move()
-	return false
+	return err
 }
 
 // move goes to the next server.

@@ -64,13 +64,34 @@ func (s *server) live(done <-chan struct{}) error {
 	if err := raft.BootstrapCluster(c, s.log, s.log, s.snapshots, transport, all); err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
 		return err
 	}
+	leads := make(chan bool)
+	c.NotifyCh = leads
 	s.register = &register{}
 	s.caughtUp.Store(0)
 	if s.raft, err = raft.NewRaft(c, s.register, s.log, s.log, s.snapshots, transport); err != nil {
 		return err
 	}
+	stopped := make(chan struct{})
+	defer close(stopped)
+	go s.announce(s.raft, leads, stopped)
 	defer func() { s.raft.Shutdown().Error() }()
 	return s.serve(done)
+}
+
+// announce passes changes of leadership on to the simulator, so that faults can aim at the leader.
+func (s *server) announce(r *raft.Raft, leads <-chan bool, stopped <-chan struct{}) {
+	for {
+		select {
+		case leader := <-leads:
+			if leader {
+				s.p.Leads(r.CurrentTerm())
+			} else {
+				s.p.Follows()
+			}
+		case <-stopped:
+			return
+		}
+	}
 }
 
 // serve answers clients.

@@ -1,6 +1,7 @@
 package register
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"time"
@@ -64,22 +65,24 @@ func (c *Client) Wake(now clock.Now) {
 
 func (c *Client) begin(now clock.Now, op workloads.Op) {
 	c.busy, c.ask = true, Message{Kind: Get, From: int64(op.At)}
-	record := history.Op{Client: c.id, Kind: Read, Name: string(op.Path)}
+	record := history.Op{Client: c.id, Kind: Read, Name: "register"}
 	if op.Do == "set" {
-		c.ask.Kind, c.ask.Value = Set, number(op.Value)
-		record.Kind, record.Text = Write, op.Value
+		c.ask.Kind = Set
+		c.ask.Value, _ = number(op) // the plan was admitted
+		record.Kind, record.Text = Write, strconv.FormatInt(c.ask.Value, 10)
 	}
 	c.handle = c.log.Call(now.Mono, record)
 	c.try(now)
 }
 
-// number reads what a plan wants to be written.
-func number(text string) int64 {
+// number returns the argument of a set. Plans of earlier releases have it in Value.
+func number(op workloads.Op) (int64, error) {
+	text := cmp.Or(string(op.Args), op.Value)
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		panic(fmt.Sprintf("register: the plan sets %q, and the register holds whole numbers", text))
+		return 0, fmt.Errorf("args is %q; it must be a whole number", text)
 	}
-	return n
+	return n, nil
 }
 
 // try asks the server to which there is a connection, or else dials the next.

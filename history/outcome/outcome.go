@@ -167,12 +167,21 @@ type Outcome struct {
 	Faults    []FaultCount `json:"faults"`
 	// Marks counts how often the run reached each rare branch that a campaign must reach.
 	Marks map[string]int `json:"marks,omitempty"`
+	// Processes names the roles of the servers and clients, if they have any.
+	Processes *Processes `json:"processes,omitempty"`
 
 	// Plan is what was run, and History what was seen; both only when asked for.
 	Plan    json.RawMessage `json:"plan,omitempty"`
 	History *history.Log    `json:"history,omitempty"`
 	Trace   []string        `json:"trace,omitempty"`
 	Samples []Sample        `json:"samples,omitempty"`
+}
+
+// Processes says what the servers and clients of a run are.
+type Processes struct {
+	Service string   `json:"service"`
+	Servers []string `json:"servers,omitempty"` // the role of server i at i-1
+	Clients []string `json:"clients,omitempty"`
 }
 
 // Sample is an event of a run that another run is compared with.

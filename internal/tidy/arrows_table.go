@@ -122,7 +122,6 @@ var Arrows = []Arrow{
 	{"clock/simclock", to("clock sim/kernel"), "a twin keeps its interface on the kernel's time"},
 	{"net/simnet", to("net clock sim/kernel"), "a twin keeps its interface with the kernel's events"},
 	{"disk/simdisk", to("disk clock sim/kernel"), "a twin keeps its interface with the kernel's events"},
-	{"sim", to("wire"), "a clause can wait for a transaction that is committed and not applied"},
 	{"sim", to("sim/kernel sim/fault"), "the world is a kernel and what goes wrong in it"},
 	{"sim", to("clock net disk clock/simclock net/simnet disk/simdisk"), "each process gets the twins, behind their interfaces"},
 	{"sim", to("history"), "the world reports what it did, and triggers read what replicas did"},
@@ -229,7 +228,6 @@ var Arrows = []Arrow{
 
 	// For people.
 	{"examples/register", to("net disk clock"), "a service of your own knows the interfaces, and no world"},
-	{"examples/register", to("wire"), "its scenario tells the world who leads, which is a fact about an epoch"},
 	{"examples/register", to("sim sim/fault scenarios history/outcome workloads checkers history"), "its scenario puts it into one"},
 	{"examples/register", to("github.com/anishathalye/porcupine"), "judges it"},
 	{"examples/go-zookeeper", nil, "is tests, as users write them"},

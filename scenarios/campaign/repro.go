@@ -8,13 +8,11 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // ReproVersion is the version of Repro that this code writes.
@@ -62,7 +60,7 @@ func Fired(o *outcome.Outcome) (clauses []string) {
 
 // NeedsTierB reports whether the plan does to guests what the stock Go runtime cannot.
 func (r *Repro) NeedsTierB() bool {
-	return r.Tier == "B" && slices.ContainsFunc(r.Plan.Faults, fault.Clause.NeedsOwnClient)
+	return r.Tier == "B" && r.Plan.FaultsGuestProcesses()
 }
 
 // JSON returns the form for files.

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/history/tap"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 )
@@ -38,7 +37,7 @@ type Conn struct {
 
 	// The rest belongs to the driver.
 	conn net.Conn // 0: not in the network
-	tap  *tap.Tap // nil: what is said here is not the ZooKeeper protocol
+	tap  Tap      // nil: nothing of this connection is recorded
 }
 
 func newConn(p *Process, to net.Addr) *Conn {

@@ -10,7 +10,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/history/tap"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -96,9 +95,7 @@ func (c *Conn) dial(port net.Port) {
 		c.fail(io.EOF)
 		return
 	}
-	if port == clientPort {
-		c.tap = tap.New(c.p.spec.Log, c.p.spec.Index)
-	}
+	c.tap = c.p.decode(port)
 	c.conn = c.p.spec.Host.Dial(c.remote)
 	c.p.open = append(c.p.open, c)
 }

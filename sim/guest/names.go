@@ -27,6 +27,9 @@ func errNoHost(name string) error {
 }
 
 func (p *Process) named(name string) []string {
+	if hosts := p.ofRole(name); len(hosts) > 0 {
+		return hosts
+	}
 	switch name {
 	case "localhost":
 		return []string{p.Host()}

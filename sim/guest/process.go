@@ -1,6 +1,7 @@
 package guest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"runtime/debug"
@@ -24,6 +25,13 @@ type Spec struct {
 	Servers  []string // "10.0.0.1:2181"
 	Resource net.Addr // where the counters are; empty if the world has none
 	Seed     rng.Key
+
+	Machine    int                 // numbers the clocks, from 1; 0: Index
+	Role       string              // empty: the world has no roles
+	Instance   int                 // of the role, from 1
+	Roles      map[string][]string // the hosts of each role
+	Supervisor Supervisor          // nil: it is not a server
+	Decode     Decoder             // nil: connections to port 2181 are decoded as ZooKeeper's protocol
 }
 
 // Process is one operating system process on a host of its own, as the program in it
@@ -57,7 +65,7 @@ func (b *Bubble) NewProcess(spec Spec) *Process {
 	if b.k == nil {
 		panic("guest: a process needs a kernel: call Use before NewProcess")
 	}
-	c := &Clock{machine: spec.Index}
+	c := &Clock{machine: cmp.Or(spec.Machine, spec.Index)}
 	b.clocks = append(b.clocks, c)
 	return b.newLife(spec, c, 1)
 }

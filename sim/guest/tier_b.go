@@ -31,7 +31,7 @@ func (p *Process) enter() {
 	if p.number > exact.Most {
 		panic(fmt.Sprintf("guest: more than %d lives of programs in one world", exact.Most))
 	}
-	exact.Enter(p.number, p.spec.Index, p)
+	exact.Enter(p.number, p.clock.machine, p)
 }
 
 // lineage has nothing to keep: the runtime knows the process of each goroutine.

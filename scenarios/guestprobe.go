@@ -1,0 +1,61 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// addGuestProbe adds the guest that checks, on a host that no fault selects, that the service recovers.
+func (w *world) addGuestProbe() {
+	spec := w.guestSpec(probeClient, w.AddMachine(probeHost))
+	spec.Machine = w.plan.Clients + w.plan.Servers + 1
+	w.guestProbe = w.bubble.NewProcess(spec)
+}
+
+// recoveryStep is how often awaitRecovery looks.
+const recoveryStep = 100 * time.Millisecond
+
+// awaitRecovery ends the faults, and runs until the probe has succeeded and all clients have returned, or the time to
+// settle is over. Real servers are costly to simulate, also when they are idle.
+func (w *world) awaitRecovery() error {
+	busy := func() bool { return w.guestProbe.Alive() || slices.ContainsFunc(w.guests, (*resident).Alive) }
+	err := w.phase(w.demandProgress, 0)
+	for left := w.scenario.Settle; left > 0 && err == nil && !w.Kernel.Stopped() && busy(); left -= recoveryStep {
+		err = w.phase(func() {}, min(left, recoveryStep))
+	}
+	return err
+}
+
+var recoversRule = checkers.Rule{
+	ID: "service-recovers", Checker: "service-recovers", Class: outcome.Bug, Severity: checkers.Progress, Threat: "fault before healing",
+	Quote: "Once all faults are over, the service works again.",
+}
+
+// recovers checks that an attempt of the guest probe succeeded.
+func recovers() checkers.Checker {
+	return checkers.New(recoversRule.Checker, []checkers.Rule{recoversRule}, func(e *checkers.Evidence, r *checkers.Result) {
+		for i := range e.Facts {
+			if e.Facts[i].Kind == history.FaultOn {
+				r.Threat(recoversRule.Threat, 1)
+			}
+		}
+		attempts := slices.DeleteFunc(slices.Clone(e.Ops), func(op history.Op) bool { return op.Kind != history.Probe })
+		r.Examined(len(attempts))
+		if len(attempts) == 0 || attempts[len(attempts)-1].Status == history.OK {
+			return
+		}
+		last, result := attempts[len(attempts)-1], "its only attempt never returned"
+		if last.Status == history.Pending && len(attempts) > 1 {
+			last = attempts[len(attempts)-2]
+		}
+		if last.Status != history.Pending {
+			result = "its last error was: " + last.Error
+		}
+		r.Find(recoversRule.ID, "the probe never succeeds", outcome.Bug, []uint64{last.Call},
+			"all faults were over at %s, and the probe did not succeed before the run ended; %s", attempts[0].CallAt, result)
+	})
+}

@@ -1,0 +1,186 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+// Role is a number of processes that do the same job.
+type Role struct {
+	// Name appears in reports. For guests it is a host name too: "etcd" resolves to all of them, "etcd2" to the second.
+	Name  string
+	Count int
+	// Run is the program of a guest. The roles of built-in servers have none.
+	Run func(p *guest.Process)
+	// RunOps replaces Run for a client that carries out operations of the plan.
+	RunOps Program
+}
+
+// roleOf returns the role of the n-th process, and which instance of it that is; both from 1.
+func roleOf(roles []Role, n int) (r Role, instance int) {
+	for _, r := range roles {
+		if n <= r.Count {
+			return r, n
+		}
+		n -= r.Count
+	}
+	return Role{}, 0
+}
+
+func count(roles []Role) (n int) {
+	for _, r := range roles {
+		n += r.Count
+	}
+	return n
+}
+
+// guestServers reports whether the servers of the service are guests.
+func (s *Service) guestServers() bool { return s.Server == nil && len(s.Roles) > 0 }
+
+// Cluster is a world without ZooKeeper, whose servers and clients are all guests. Faults are drawn for the duration,
+// with lengths around the timeout at which the service gives a peer up. The network fails in every way; in tier B
+// servers are also killed, lose power and pause.
+func Cluster(service *Service, timeout, duration time.Duration, clients ...Role) *Scenario {
+	own := *service
+	own.Checkers = append(slices.Clip(own.Checkers), checkers.Effects(), checkers.FencedEffects(), checkers.Belief())
+	s := &Scenario{
+		Name: own.Name, Summary: "unmodified Go servers and clients under faults",
+		Service: &own, Roles: clients, Servers: count(own.Roles), Clients: count(clients),
+		Duration: duration, Settle: max(10*time.Second, 10*timeout), Session: timeout, MinOps: 1,
+		Guest: func(p *guest.Process, ops []workloads.Op) {
+			if r, _ := roleOf(clients, p.Index()); r.RunOps != nil {
+				r.RunOps(p, ops)
+			} else {
+				r.Run(p)
+			}
+		},
+	}
+	s.Faults = fault.Menu{
+		Servers: s.Servers, Clients: s.Clients, Guests: true, Max: 6, From: duration / 10, Until: duration * 4 / 5, Session: timeout,
+		Kinds:  []fault.Kind{fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.Reset, fault.Halves, fault.Scatter},
+		Events: []string{fault.OnEstablished},
+	}
+	if s.Servers >= 3 {
+		s.Faults.Kinds = append(s.Faults.Kinds, fault.Bridge, fault.Ring)
+	}
+	if guest.Exact {
+		s.Faults.Kinds = append(s.Faults.Kinds, fault.Kill, fault.Restart, fault.PowerLoss, fault.Pause)
+	}
+	if own.GuestProbe != nil {
+		s.Checkers = []checkers.Checker{recovers()}
+	}
+	return s
+}
+
+var roleName = regexp.MustCompile(`^[a-z]([a-z0-9-]*[a-z])?$`)
+
+// admitRoles says what is wrong with the roles of the scenario, or with a plan that does not fit them.
+func (s *Scenario) admitRoles(p *Plan) error {
+	service := s.service()
+	if p.GuestServers != service.guestServers() {
+		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, service.guestServers(), s.Name)
+	}
+	if !p.GuestServers {
+		return nil
+	}
+	var names []string
+	for i, r := range slices.Concat(service.Roles, s.Roles) {
+		switch server := i < len(service.Roles); {
+		case !roleName.MatchString(r.Name) || r.Name == "localhost":
+			return fmt.Errorf("role %q: the name must be a host name of lower-case letters, digits and dashes that begins and ends with a letter", r.Name)
+		case slices.Contains(names, r.Name):
+			return fmt.Errorf("role %q is declared twice", r.Name)
+		case r.Count < 1:
+			return fmt.Errorf("role %q: Count is %d; it must be at least 1", r.Name, r.Count)
+		case (r.Run == nil) == (r.RunOps == nil), server && r.Run == nil:
+			return fmt.Errorf("role %q: a server needs Run, and a client either Run or RunOps", r.Name)
+		}
+		names = append(names, r.Name)
+	}
+	if servers, clients := count(service.Roles), count(s.Roles); p.Servers != servers || p.Clients != clients {
+		return fmt.Errorf("servers is %d and clients is %d; the roles of scenario %s have %d and %d", p.Servers, p.Clients, s.Name, servers, clients)
+	}
+	if !guest.Exact && p.FaultsGuestProcesses() {
+		return errors.New("faults: guests can be killed, paused or given wrong clocks in tier B only; run the test with zoobreak test")
+	}
+	return nil
+}
+
+// FaultsGuestProcesses reports whether the plan, if its clients are guests, has a fault that only tier B can do to a guest.
+func (p *Plan) FaultsGuestProcesses() bool {
+	return slices.ContainsFunc(p.Faults, func(c fault.Clause) bool {
+		i, _ := fault.Describe(c.Kind)
+		return c.NeedsOwnClient() || p.GuestServers && i.Can&fault.Own != 0
+	})
+}
+
+// processes names the processes of a plan for reports. It is nil if they have no roles.
+func (s *Scenario) processes(p *Plan) *outcome.Processes {
+	service := s.service()
+	if len(service.Roles)+len(s.Roles) == 0 {
+		return nil
+	}
+	names := func(roles []Role, n int) (all []string) {
+		for i := 1; i <= min(n, count(roles)); i++ {
+			r, _ := roleOf(roles, i)
+			all = append(all, r.Name)
+		}
+		return all
+	}
+	return &outcome.Processes{Service: service.Name, Servers: names(service.Roles, p.Servers), Clients: names(s.Roles, p.Clients)}
+}
+
+// roleHosts returns the hosts of each role of guests.
+func (s *Scenario) roleHosts() map[string][]string {
+	hosts := map[string][]string{}
+	add := func(roles []Role, host func(int) string) {
+		for i := 1; i <= count(roles); i++ {
+			r, _ := roleOf(roles, i)
+			hosts[r.Name] = append(hosts[r.Name], host(i))
+		}
+	}
+	add(s.service().Roles, sim.ServerHost)
+	add(s.Roles, sim.ClientHost)
+	return hosts
+}
+
+// guestServer is the guest of a server's machine, in its latest incarnation.
+type guestServer struct {
+	*guest.Process
+	machine *sim.GuestServer
+	run     func(*guest.Process)
+}
+
+func (w *world) addGuestServer(i int) {
+	role, instance := roleOf(w.scenario.service().Roles, i)
+	g := &guestServer{machine: w.AddGuestServer(), run: role.Run}
+	spec := w.guestSpec(history.ServerAsClient(i), g.machine.Machine)
+	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, g.machine
+	g.Process = w.bubble.NewProcess(spec)
+	if guest.Exact {
+		g.machine.Lodge(g, g.Clock())
+	}
+	w.guestServers = append(w.guestServers, g)
+}
+
+func (g *guestServer) start() {
+	g.machine.Started()
+	g.Serve(g.run)
+}
+
+// Restart implements sim.Guest.
+func (g *guestServer) Restart() {
+	g.Process = g.Next()
+	g.Serve(g.run)
+}

@@ -1,0 +1,80 @@
+package sim
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// GuestServer is a server whose program is a guest. Faults select it like any other server. Those of the network always
+// reach it; those of processes and clocks do once it is lodged.
+type GuestServer struct {
+	*Machine
+	world  *World
+	lodger *lodger // nil until Lodge
+	exits  int
+}
+
+// AddGuestServer adds the next server, on a machine of its own.
+func (w *World) AddGuestServer() *GuestServer {
+	i := len(w.serverHosts) + 1
+	s := &GuestServer{Machine: &Machine{Host: w.Net.AddHost(ServerHost(i)), serverID: i}, world: w}
+	s.guestServer = s
+	w.serverHosts = append(w.serverHosts, s.Machine)
+	return s
+}
+
+// Lodge lets faults of processes and of clocks reach the guest.
+func (s *GuestServer) Lodge(g Guest, c Clocks) {
+	s.lodger = &lodger{world: s.world, machine: s.Machine, guest: g}
+	s.tenant, s.clocks = s.lodger, c
+}
+
+// Started records the first start of the program.
+func (s *GuestServer) Started() { s.world.fact(s.serverID, history.Fact{Kind: history.Started}) }
+
+// Leads records that the server has become the leader.
+func (s *GuestServer) Leads(term uint64) {
+	s.world.fact(s.serverID, history.Fact{Kind: history.Role, Role: history.Leading, Note: string(history.Leading)})
+	s.world.fact(s.serverID, history.Leadership(term))
+}
+
+// Follows records that it does not lead.
+func (s *GuestServer) Follows() {
+	s.world.fact(s.serverID, history.Fact{Kind: history.Role, Role: history.Following, Note: string(history.Following)})
+}
+
+// A server that exits is restarted after RestartDelay, as by an init system, at most MaxRestarts times in a run.
+const (
+	RestartDelay = time.Second
+	MaxRestarts  = 8
+)
+
+// Exited records that the program has returned, and ends the process in an event of its own. A guest that is not
+// lodged cannot be ended, and so is not restarted.
+func (s *GuestServer) Exited() {
+	w := s.world
+	w.fact(s.serverID, history.Fact{Kind: history.Halted, Note: "its program returned"})
+	if s.lodger != nil {
+		s.lodger.exited = true
+		w.Kernel.At(w.Kernel.Now(), w.actor, serverExits, uint64(s.serverID))
+	}
+}
+
+func (s *GuestServer) exit() {
+	if !s.lodger.exited { // a fault has ended that incarnation first
+		return
+	}
+	s.lodger.stop(history.Exited, s.Host.Kill)
+	if s.exits++; s.exits <= MaxRestarts {
+		s.world.Kernel.At(s.world.Kernel.Now().Add(RestartDelay), s.world.actor, serverRestarts, uint64(s.serverID))
+		s.lodger.supervised = true
+	}
+}
+
+// restart starts the server again, unless a fault has done so since it exited.
+func (s *GuestServer) restart() {
+	if s.lodger.supervised {
+		s.lodger.Start()
+	}
+}

@@ -1,0 +1,66 @@
+package zootest
+
+import (
+	"cmp"
+	"testing"
+	"time"
+
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+)
+
+// Role is a number of processes that run one program.
+type Role = scenarios.Role
+
+// Cluster is a world of your own servers and their clients, with no ZooKeeper in it.
+type Cluster struct {
+	// Servers start first. Each runs until p.Context() ends, which is when the run does. One that returns earlier has
+	// exited, and in tier B is restarted a second later. It calls p.Leads so that faults can aim at the leader.
+	Servers []Role
+	// Clients start 500ms later, and return soon after p.Running() is false.
+	Clients []Role
+	// Probe, if set, uses the service once. When the faults are over it is called, on a host that no fault selects,
+	// until it returns nil; if it never does, the rule service-recovers is broken. It must not block for ever.
+	Probe func(p *Process) error
+	// Operations are those that plans may give to clients with RunOps. The option Operations draws them.
+	Operations []scenarios.Operation
+
+	Timeout  time.Duration // after which the servers give a peer up; faults are drawn around it; default 1s
+	Duration time.Duration // virtual time in which faults happen; default 10s
+	Settle   time.Duration // in which the service must then recover; default 10s, or 10 Timeouts if that is longer
+
+	ClientPauses bool // in tier B, clients pause too
+	ClientKills  bool // in tier B, clients are killed or lose power too, and run again
+	Clocks       bool // in tier B, the clocks of servers and clients run fast or slow, stop, and are set
+}
+
+// Scenario returns the cluster as a scenario, to be changed and given to HuntScenario.
+func (c Cluster) Scenario() *scenarios.Scenario {
+	service := &scenarios.Service{Name: "cluster", Roles: c.Servers, GuestProbe: c.Probe, Operations: c.Operations, Survives: fault.NoDamage}
+	if len(c.Servers) > 0 {
+		service.Name = c.Servers[0].Name
+	}
+	s := scenarios.Cluster(service, cmp.Or(c.Timeout, time.Second), cmp.Or(c.Duration, 10*time.Second), c.Clients...)
+	s.Settle = cmp.Or(c.Settle, s.Settle)
+	if guest.Exact && s.Clients > 0 {
+		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.Clocks}.trouble(s)
+	}
+	if guest.Exact && c.Clocks {
+		s.Faults.Kinds = append(s.Faults.Kinds, fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump)
+	}
+	return s
+}
+
+// HuntCluster is Hunt for servers of your own. The network fails in every way, and in tier B servers are also killed,
+// lose power and pause. Clients record what they saw with p.Invoke, for the checkers that Judge adds.
+func HuntCluster(t *testing.T, c Cluster, options ...Option) {
+	t.Helper()
+	if len(c.Servers) == 0 {
+		t.Fatal("zootest: the cluster has no Servers")
+	}
+	if !guest.Exact {
+		t.Log("zootest: only the network fails in tier A: run this test with zoobreak test to also kill and pause servers")
+	}
+	HuntScenario(t, c.Scenario(), options...)
+}
