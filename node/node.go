@@ -45,10 +45,6 @@ type Config struct {
 	FirstSequence, FirstVersion int32
 
 	Version wire.Version // which ZooKeeper release to behave like
-	// AuthorityFirst makes a reconfig without authority fail with NoAuth before its arguments are
-	// checked. Real servers set it, because they refuse some arguments that ZooKeeper accepts.
-	// Simulated ones check it last, as ZooKeeper does; the digests of saved plans depend on that.
-	AuthorityFirst bool
 
 	SASL          bool        // ACLs may use the scheme sasl
 	SASLUsers     *sasl.Users // nil: no client can authenticate with SASL

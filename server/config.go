@@ -62,6 +62,10 @@ type Config struct {
 
 	Version wire.Version // which ZooKeeper release to behave like
 
+	// Import is a dataDir of Apache ZooKeeper. A server without data starts from its znodes, and
+	// never writes to it. ImportLog is that ZooKeeper's dataLogDir, if it has one.
+	Import, ImportLog string
+
 	// SASL with DIGEST-MD5. zoocfg.ReadJAAS reads the users from a JAAS file.
 	SASLUsers     map[string]string // passwords by user name; nil: no client can authenticate
 	SASLScheme    bool              // ACLs may use the scheme sasl even without SASLUsers
@@ -115,6 +119,8 @@ func (c Config) place() (Config, error) {
 	switch {
 	case c.Dir == "" && c.Files == nil:
 		return c, errors.New("server: there is no directory for the data")
+	case c.ImportLog != "" && c.Import == "":
+		return c, errors.New("server: the directory with the logs to import is set, but not the one with the snapshots")
 	case c.Client == "" && c.SecureClient == "":
 		return c, errors.New("server: there is no address for clients")
 	case c.SecureClient != "" && c.ClientTLS == nil:
@@ -152,7 +158,7 @@ func (c *Config) nodeConfig() node.Config {
 		Standalone: c.alone(), NeverAlone: c.NeverAlone, ExtendedTypes: c.ExtendedTypes, EnforceQuota: c.EnforceQuota, SkipACL: c.SkipACL,
 		X509: c.SecureClient != "", SuperSubject: c.SuperSubject,
 		SuperDigest: c.SuperDigest, ReconfigEnabled: c.ReconfigEnabled, ContainerCheck: c.ContainerCheck,
-		Version: c.Version, AuthorityFirst: true, SASL: c.SASLScheme || c.SASLUsers != nil, SASLUsers: sasl.NewUsers(c.SASLUsers), SASLSuperUser: c.SASLSuperUser,
+		Version: c.Version, SASL: c.SASLScheme || c.SASLUsers != nil, SASLUsers: sasl.NewUsers(c.SASLUsers), SASLSuperUser: c.SASLSuperUser,
 		Life:     uint16(rand.Uint32()),
 		ReadOnly: c.ReadOnly, LocalSessions: c.LocalSessions, UpgradeSessions: c.UpgradeSessions, NeverUsed: c.NeverUsed,
 	}

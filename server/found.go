@@ -4,11 +4,16 @@ import "github.com/zoobreak/zoobreak/node/txnlog"
 
 // files is how the disk is used.
 func (c *Config) files() txnlog.Config {
-	return txnlog.Config{KeepSnapshots: c.KeepSnapshots, Preallocate: int64(c.PreallocKiB) << 10}
+	files := txnlog.Config{KeepSnapshots: c.KeepSnapshots, Preallocate: int64(c.PreallocKiB) << 10}
+	if c.Import != "" {
+		files.Seed = importer{c}
+	}
+	return files
 }
 
 // found reports what is not as it should be in the data directory, and harms nobody.
 func (s *Server) found(img txnlog.Image) {
+	s.cfg.warnOfUnreadData(img.Seeded)
 	if t := img.Torn; t != nil {
 		s.cfg.Log.Warn("log: a torn tail is cut off", "file", t.File, "at", t.At, "bytes", t.Bytes, "after", t.After)
 	}

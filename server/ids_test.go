@@ -36,6 +36,6 @@ func TestUnusualServerIDs(t *testing.T) {
 	}
 	c := dialRaw(t, servers[0].Addrs().Client)
 	require.Contains(t, string(c.call(wire.Request{Op: wire.OpGetData, Path: "/zookeeper/config"}).Data), "server.0=")
-	garbage := &wire.Reconfig{Joining: "garbage", Leaving: wire.NullString, NewMembers: wire.NullString, Config: -1}
-	require.Equal(t, wire.NoAuth, c.call(wire.Request{Op: wire.OpReconfig, Reconfig: garbage}).Err, "authority is checked before the arguments")
+	join := &wire.Reconfig{Joining: "server.999=127.0.0.1:1:2:observer;3", Leaving: wire.NullString, NewMembers: wire.NullString, Config: -1}
+	require.Equal(t, wire.NoAuth, c.call(wire.Request{Op: wire.OpReconfig, Reconfig: join}).Err, "only the authority is missing")
 }

@@ -49,6 +49,12 @@ func SASLUsers(passwords map[string]string) Option {
 	return Configure(func(c *server.Config) { c.SASLUsers = passwords })
 }
 
+// Import starts the servers from the znodes in a data directory of Apache ZooKeeper, which is only
+// read. dataLogDir is empty if the transaction logs are in dataDir. Ephemeral nodes are left out.
+func Import(dataDir, dataLogDir string) Option {
+	return Configure(func(c *server.Config) { c.Import, c.ImportLog = dataDir, dataLogDir })
+}
+
 // Log takes what the servers have to say. Without it nobody does.
 func Log(l *slog.Logger) Option { return Configure(func(c *server.Config) { c.Log = l }) }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/disk/osdisk"
+	"github.com/zoobreak/zoobreak/internal/zkdata"
 	"github.com/zoobreak/zoobreak/node/txnlog"
 	"github.com/zoobreak/zoobreak/server"
 )
@@ -17,14 +18,18 @@ func fsckCommand() *cobra.Command {
 		Use: "fsck DIR", Short: "Check the data directory of a server, and explain what is in it", Args: cobra.ExactArgs(1),
 		Long: "Fsck reads all of the data directory (dataDir) of a server, also what a start would not read, and changes nothing. Run\n" +
 			"it while the server is down: it does not wait for what is being written. It exits with 0 if nothing is wrong, or nothing but\n" +
-			"what a crash may leave; with 1 if something that was durable is damaged; with 2 if the directory cannot be read.",
+			"what a crash may leave; with 1 if something that was durable is damaged; with 2 if the directory cannot be read,\n" +
+			"or holds only files of Apache ZooKeeper.",
 		RunE: func(c *cobra.Command, args []string) error { return fsck(c, args[0]) },
 	}
 }
 
 func fsck(c *cobra.Command, dir string) error {
+	apache, hasApache := zkdata.Find(dir)
 	if in, err := os.Stat(server.FilesDir(dir)); err == nil && in.IsDir() {
 		dir = server.FilesDir(dir)
+	} else if hasApache {
+		return exit{exitUnknown, fmt.Sprintf("%s holds files of Apache ZooKeeper, which were not checked; to load them, run: zoobreak serve --dev --import DIR", apache)}
 	}
 	files, err := osdisk.Look(dir)
 	if err != nil {
@@ -34,6 +39,9 @@ func fsck(c *cobra.Command, dir string) error {
 	r, err := txnlog.Check(files)
 	if err != nil {
 		return exit{exitUnknown, err.Error()}
+	}
+	if hasApache {
+		r.Findings = append(r.Findings, txnlog.Finding{File: apache, Severity: txnlog.Unchecked, Text: "holds files of Apache ZooKeeper"})
 	}
 	if err := printReport(c, r); err != nil {
 		return err

@@ -142,3 +142,19 @@ func TestFsckOfTheDirectoryOfAServer(t *testing.T) {
 	require.Zero(t, r.code, r.err)
 	golden(t, "fsck-whole.golden", r.out)
 }
+
+func TestFsckDoesNotVouchForApacheZooKeepersFiles(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("../../testdata/apache-zookeeper")))
+	for _, at := range []string{dir, filepath.Join(dir, "version-2")} {
+		r := zoobreak(t, "fsck", at)
+		require.Equal(t, 2, r.code)
+		require.Contains(t, r.err, "files of Apache ZooKeeper, which were not checked")
+		require.Empty(t, r.out)
+	}
+	require.NoError(t, os.Rename(string(written(t)), filepath.Join(dir, "zoobreak")))
+	r := zoobreak(t, "fsck", dir)
+	require.Zero(t, r.code, r.err)
+	require.Regexp(t, `version-2 +unchecked`, r.out)
+}

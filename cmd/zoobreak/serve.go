@@ -23,11 +23,12 @@ import (
 
 // serveFlags is what the command line says.
 type serveFlags struct {
-	dev, faults      bool
-	data, client, id string
-	admin, log       string
-	version, jaas    string
-	servers, set     []string
+	dev, faults          bool
+	data, client, id     string
+	admin, log           string
+	importDir, importLog string
+	version, jaas        string
+	servers, set         []string
 }
 
 func serveCommand() *cobra.Command {
@@ -49,6 +50,8 @@ func serveCommand() *cobra.Command {
 	c.Flags().StringVar(&f.admin, "admin", "", "HOST:PORT for metrics and commands over HTTP (admin.serverAddress, admin.serverPort); without it there are none")
 	c.Flags().StringVar(&f.version, "zookeeper-version", "", "behave like this ZooKeeper release: 3.8.0 (the default) or 3.9 (zookeeperVersion)")
 	c.Flags().StringVar(&f.jaas, "jaas", "", "JAAS file with the users for SASL DIGEST-MD5 (jaas)")
+	c.Flags().StringVar(&f.importDir, "import", "", "start from the znodes in this dataDir of Apache ZooKeeper, which is only read (importDir)")
+	c.Flags().StringVar(&f.importLog, "import-log", "", "with --import: that ZooKeeper's dataLogDir, if it has one (importLogDir)")
 	c.Flags().StringVar(&f.log, "log", "text", "what is logged on standard error: text, json or none")
 	return c
 }
@@ -85,6 +88,7 @@ func (f *serveFlags) settings(files []string) (all []zoocfg.Setting, err error) 
 	for _, s := range []zoocfg.Setting{
 		{Where: "--data", Key: "dataDir", Value: f.data}, {Where: "--id", Key: "myid", Value: f.id},
 		{Where: "--zookeeper-version", Key: "zookeeperVersion", Value: f.version}, {Where: "--jaas", Key: "jaas", Value: f.jaas},
+		{Where: "--import", Key: "importDir", Value: f.importDir}, {Where: "--import-log", Key: "importLogDir", Value: f.importLog},
 	} {
 		if s.Value != "" {
 			all = append(all, s)

@@ -19,6 +19,7 @@ var unraced = map[string]string{
 	"internal/readme":       "it starts the go command",
 	"internal/cmdline":      "it has no goroutines",
 	"internal/self":         "it starts the go command",
+	"internal/zkdata":       "it reads files, and starts no goroutine",
 	"internal/testport":     "it asks the machine once",
 	"internal/tidy":         "it starts the go command",
 	"internal/usertest":     "it starts the go command",

@@ -21,6 +21,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/inbox", "joins those goroutines to their owner's thread"},
 	{"internal/conformance/overtcp", "is sockets and real time"},
 	{"bench/zookeeper", "is a program that measures, in real time"},
+	{"internal/zkdata", "reads files"},
 	{"internal/apachezk", "runs Java"},
 	{"internal/testport", "asks the machine what is free"},
 	{"internal/slowtest", "reads the environment"},

@@ -126,22 +126,20 @@ func failures(n, failed int, c wire.Code) []tree.Txn {
 	return ops
 }
 
-// reconfig checks the caller's authority last, as ZooKeeper does, or first with AuthorityFirst.
+// reconfig looks at who asks last, as in ZooKeeper: whoever may not change the members is
+// told first what else is wrong with the change.
 func (v *View) reconfig(x tree.Txn, q Request) tree.Txn {
-	authorized := v.allowed(v.at(tree.ConfigPath), wire.PermWrite, q)
 	switch {
 	case !v.cfg.Reconfig:
 		return refused(x, wire.ReconfigDisabled)
 	case v.cfg.Standalone:
 		return refused(x, wire.Unimplemented)
-	case !authorized && v.cfg.AuthorityFirst:
-		return refused(x, wire.NoAuth)
 	}
 	text, c := v.cfg.Ensemble.Reconfigure(q.Reconfig)
 	switch {
 	case c != wire.OK:
 		return refused(x, c)
-	case !authorized && !v.cfg.Bugs.Has(bugs.AnybodyReconfigures):
+	case !v.allowed(v.at(tree.ConfigPath), wire.PermWrite, q) && !v.cfg.Bugs.Has(bugs.AnybodyReconfigures):
 		return refused(x, wire.NoAuth)
 	}
 	x.Op, x.Path, x.Data, x.Version = wire.OpReconfig, tree.ConfigPath, []byte(text), -1

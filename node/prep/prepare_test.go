@@ -155,7 +155,6 @@ func TestReconfigAndContainers(t *testing.T) {
 		{prep.Config{}, wire.ReconfigDisabled},
 		{prep.Config{Reconfig: true, Standalone: true}, wire.Unimplemented},
 		{prep.Config{Reconfig: true, Ensemble: members{c: wire.BadVersion}}, wire.BadVersion},
-		{prep.Config{Reconfig: true, Ensemble: members{c: wire.BadArguments}, AuthorityFirst: true}, wire.NoAuth},
 		{prep.Config{Reconfig: true, Ensemble: members{}}, wire.NoAuth}, // the last thing that is looked at
 		{prep.Config{Reconfig: true, Ensemble: members{}, ACL: acl.Policy{Skip: true}}, wire.OK},
 	} {

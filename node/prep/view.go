@@ -9,8 +9,6 @@ import (
 
 // Config is what changes the answers.
 type Config struct {
-	AuthorityFirst bool // a reconfig without authority gets NoAuth whatever its arguments are
-
 	ACL           acl.Policy
 	ExtendedTypes bool // TTL nodes may be made
 	EnforceQuota  bool // hard limits refuse writes

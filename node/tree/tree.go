@@ -47,9 +47,13 @@ func New() *Tree {
 	t.put(Root, root, nil)
 	t.put(OwnRoot, own, root)
 	t.put(QuotaRoot, &Node{Data: []byte{}, acl: t.acls.take(open)}, own)
-	// Its ACL was set once by the server itself, from -1: that is where its aversion stands.
-	t.put(ConfigPath, &Node{Data: []byte{}, acl: t.acls.take(wire.WorldACL(wire.PermRead)), aversion: -1}, own)
+	t.putConfig()
 	return t
+}
+
+// putConfig adds an empty /zookeeper/config. ZooKeeper sets its ACL itself, with version -1.
+func (t *Tree) putConfig() {
+	t.put(ConfigPath, &Node{Data: []byte{}, acl: t.acls.take(wire.WorldACL(wire.PermRead)), aversion: -1}, t.Node(OwnRoot))
 }
 
 func empty() *Tree {

@@ -15,6 +15,7 @@ type Config struct {
 	Preallocate   int64 // room is made for so many bytes at a time; 0: none
 	KeepSnapshots int   // with the logs behind the oldest of them; 0: 3
 	ChunkBytes    int   // of a snapshot that are written at a time; 0: 1 MiB
+	Seed          Seed  // the state of a new directory; nil: an empty tree
 	Bugs          bugs.Set
 	Marks         *invariant.Marks
 }

@@ -17,9 +17,11 @@ const (
 	Fine   Severity = iota // as it should be
 	Crash                  // what a crash may leave; a start repairs it, and nobody misses anything
 	Damage                 // something that was durable is not as it was written
+	// Unchecked is a file of another program. It does not count for Report.Worst.
+	Unchecked
 )
 
-var severityNames = [...]string{"fine", "crash", "damage"}
+var severityNames = [...]string{"fine", "crash", "damage", "unchecked"}
 
 func (s Severity) String() string { return severityNames[s] }
 
@@ -43,7 +45,9 @@ type Report struct {
 
 func (r *Report) say(file string, s Severity, format string, args ...any) {
 	r.Findings = append(r.Findings, Finding{file, s, fmt.Sprintf(format, args...)})
-	r.Worst = max(r.Worst, s)
+	if s != Unchecked {
+		r.Worst = max(r.Worst, s)
+	}
 }
 
 // Check reads all of a data directory, also what a start would not read, and changes nothing.
@@ -192,7 +196,7 @@ func (c *checker) others() {
 		case strings.HasSuffix(name, tmpSuffix) && ours(name):
 			c.say(name, Crash, "was being written; a start removes it")
 		case !ours(name):
-			c.say(name, Fine, "is none of the log's files")
+			c.say(name, Unchecked, "is not one of zoobreak's files")
 		case c.known && !slices.Contains([]string{acceptedEpochFile, currentEpochFile, configFile, manifestFile}, name) && !c.manifest.names(name):
 			c.say(name, Crash, "is no part of the history: the manifest does not name it; a start removes it")
 		}

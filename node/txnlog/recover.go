@@ -18,6 +18,7 @@ type Image struct {
 	Tree          *tree.Tree // as of the newest snapshot that can be read
 	Log           []tree.Txn // what was logged after it, in order, without holes
 	Configuration string     // of the ensemble; empty: none was kept
+	Seeded        bool       // the directory is new, and Tree is from Config.Seed
 
 	// What is to be reported, and harms nobody.
 	Torn     *Torn           // cut from the end of the log; nil: nothing
@@ -61,7 +62,11 @@ func Recover(d disk.Reader, cfg Config) (Image, *Files, []disk.Op, error) {
 		return img, f, nil, err
 	}
 	s := &source{disk: d, names: names}
-	for _, read := range []func(*source, *Files) error{img.readEpochs, img.readConfiguration, img.readManifest, img.readSnapshot, img.readLogs} {
+	steps := []func(*source, *Files) error{img.readEpochs, img.readConfiguration, img.readManifest, img.readSnapshot, img.readLogs}
+	if cfg.Seed != nil && !s.has(manifestFile) {
+		steps = []func(*source, *Files) error{img.seed}
+	}
+	for _, read := range steps {
 		err := read(s, f)
 		if err != nil && f.cfg.Bugs.Has(bugs.StartsEmpty) {
 			// Z29: (1) one disk of three is damaged; (2) that server, and one that was away, are a quorum, and
@@ -187,10 +192,14 @@ func (img *Image) readManifest(s *source, f *Files) error {
 	f.manifest.next = 1
 	for _, name := range s.names {
 		if ours(name) && !strings.HasSuffix(name, tmpSuffix) {
-			return &CorruptError{File: manifestFile, Why: fmt.Sprintf("it is missing, and %s is here", name)}
+			return errNoManifest(name)
 		}
 	}
 	return nil
+}
+
+func errNoManifest(found string) error {
+	return &CorruptError{File: manifestFile, Why: fmt.Sprintf("it is missing, and %s is here", found)}
 }
 
 // ours reports whether a file is one that this package makes. Others are left alone.
@@ -316,7 +325,7 @@ func (img *Image) removeLeftOver(s *source, f *Files) (ops []disk.Op) {
 		part := strings.HasSuffix(name, tmpSuffix)
 		_, isLog := zxidOf(name, logPrefix)
 		_, isSnapshot := zxidOf(name, snapshotPrefix)
-		if part && ours(name) || (isLog || isSnapshot) && !f.manifest.names(name) {
+		if part && ours(name) && !img.Seeded || (isLog || isSnapshot) && !f.manifest.names(name) {
 			img.LeftOver = append(img.LeftOver, name)
 			ops = append(ops, disk.Op{Kind: disk.Remove, Name: name})
 		}

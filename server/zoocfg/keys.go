@@ -44,6 +44,8 @@ var keys = map[string]func(*builder, Setting) error{
 	"DigestAuthenticationProvider.superDigest": superDigest,
 
 	"zookeeperVersion":                version,
+	"importDir":                       text(func(b *builder) *string { return &b.cfg.Import }),
+	"importLogDir":                    text(func(b *builder) *string { return &b.cfg.ImportLog }),
 	"jaas":                            whole(func(b *builder) *Setting { return &b.jaas }),
 	"java.security.auth.login.config": whole(func(b *builder) *Setting { return &b.jaas }),
 	"sasl.serverconfig":               text(func(b *builder) *string { return &b.jaasSection }),

@@ -1,0 +1,129 @@
+package zkdata
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/node/tree"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// Data is what a ZooKeeper would serve after a restart, once all its sessions have expired.
+type Data struct {
+	Last       wire.Zxid
+	Nodes      []tree.Stored // sorted by path
+	Ephemerals int           // how many were left out
+	Warnings   []string      // about anything that may make the data older than expected
+}
+
+// Read loads the newest readable snapshot in dataDir and replays the logs after it. dataLogDir
+// is empty if the logs are in dataDir. It fails if transactions are missing or damaged.
+func Read(dataDir, dataLogDir string) (*Data, error) {
+	snapshots, err := list(dataDir)
+	if err != nil {
+		return nil, err
+	}
+	logs, err := list(cmp.Or(dataLogDir, dataDir))
+	if err != nil {
+		return nil, err
+	}
+	s, err := newestSnapshot(snapshots, logs)
+	if err != nil {
+		return nil, err
+	}
+	if len(logs.logs) == 0 {
+		s.warn("%s has no transaction log, so changes after the snapshot are missing; if ZooKeeper has a dataLogDir, name it too", logs.dir)
+	}
+	for i, f := range logs.logs {
+		newest := i == len(logs.logs)-1
+		if !newest && logs.logs[i+1].zxid <= s.last+1 {
+			continue // the snapshot has all of it
+		}
+		content, err := os.ReadFile(f.path)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.replay(f.path, content); err != nil {
+			return nil, fmt.Errorf("%s: %w", f.path, err)
+		}
+	}
+	data, err := s.finish()
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w; the snapshot and the logs do not fit together", snapshots.dir, err)
+	}
+	return data, nil
+}
+
+// newestSnapshot falls back to older snapshots, as ZooKeeper does.
+func newestSnapshot(snapshots, logs listing) (*state, error) {
+	var failures []error
+	for _, f := range slices.Backward(snapshots.snapshots) {
+		s, err := readSnapshot(f)
+		if err != nil {
+			failures = append(failures, fmt.Errorf("%s: %w", f.path, err))
+			continue
+		}
+		for _, err := range failures {
+			s.warn("%v; an older snapshot is used", err)
+		}
+		return s, nil
+	}
+	switch {
+	case len(failures) > 0:
+		return nil, failures[0]
+	case len(logs.logs) > 0 && (logs.logs[0].zxid == 1 || logs.logs[0].zxid == wire.MakeZxid(1, 1)):
+		return newState(), nil // ZooKeeper 3.4 writes no snapshot of an empty tree
+	}
+	return nil, fmt.Errorf("%s has no snapshot of Apache ZooKeeper; name its dataDir, which contains version-2/snapshot.*", snapshots.dir)
+}
+
+// state is a flat set of nodes. A fuzzy snapshot need not be a tree until the log is replayed.
+type state struct {
+	last     wire.Zxid
+	nodes    map[wire.Path]*tree.Stored
+	owned    map[wire.SessionID]map[wire.Path]bool // the paths at which each has created an ephemeral node
+	warnings []string
+}
+
+func newState() *state {
+	s := &state{nodes: map[wire.Path]*tree.Stored{}, owned: map[wire.SessionID]map[wire.Path]bool{}}
+	for _, p := range []wire.Path{tree.Root, tree.OwnRoot, tree.QuotaRoot} {
+		s.nodes[p] = &tree.Stored{Path: p, Data: []byte{}, ACL: wire.WorldACL(wire.PermAll)}
+	}
+	return s
+}
+
+func (s *state) warn(format string, args ...any) {
+	s.warnings = append(s.warnings, fmt.Sprintf(format, args...))
+}
+
+func (s *state) finish() (*Data, error) {
+	d := &Data{Last: s.last, Warnings: s.warnings}
+	for _, p := range slices.Sorted(maps.Keys(s.nodes)) {
+		n := s.nodes[p]
+		d.Last = max(d.Last, n.Czxid, n.Mzxid, n.Pzxid)
+		switch parent := s.nodes[p.Parent()]; {
+		case tree.OwnerOf(n.Owner) != 0 && p != tree.Root:
+			d.Ephemerals++
+		case parent == nil || tree.OwnerOf(parent.Owner) != 0:
+			return nil, fmt.Errorf("the znode %q has no parent", p)
+		case n.ACL == nil:
+			return nil, fmt.Errorf("the ACL of the znode %q is missing", p)
+		default:
+			d.Nodes = append(d.Nodes, *n)
+		}
+	}
+	if d.Last > s.last && s.last > 0 {
+		d.Warnings = append(d.Warnings, fmt.Sprintf("the log ends at %v, but the snapshot has changes up to %v; others between the two may be missing", s.last, d.Last))
+	}
+	return d, nil
+}
+
+// validPath is more lenient than wire.Path.Valid, because old versions allowed more characters.
+func validPath(p wire.Path) bool {
+	return p == tree.Root || strings.HasPrefix(string(p), "/") && !strings.Contains(string(p)+"/", "//")
+}
