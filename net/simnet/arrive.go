@@ -95,6 +95,8 @@ func (n *Net) deliver(e *end, s segment) {
 	case s.flag == bytes:
 		n.tell(e, net.Event{Kind: net.Received, Conn: e.id, Data: s.data})
 		n.take(e, len(s.data))
+	case s.flag == half:
+		n.halfClosed(e)
 	default:
 		n.ended(e, s.flag)
 	}

@@ -18,9 +18,10 @@ const (
 	rst    flag = 3 // breaks one; in answer to a SYN: refuses
 	synAck flag = 6 // answers a SYN,
 	ack    flag = 7 // and answers that
+	half   flag = 8 // ends one direction; the sender still reads
 )
 
-var flagNames = [...]string{bytes: "bytes", syn: "SYN", fin: "FIN", rst: "RST", synAck: "SYN-ACK", ack: "ACK"}
+var flagNames = [...]string{bytes: "bytes", syn: "SYN", fin: "FIN", rst: "RST", synAck: "SYN-ACK", ack: "ACK", half: "FIN (half-close)"}
 
 // segment is what travels.
 type segment struct {

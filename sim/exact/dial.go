@@ -5,7 +5,10 @@ package exact
 import (
 	"context"
 	"net"
+	"os"
 	"sync/atomic"
+	"syscall"
+	"time"
 	_ "unsafe" // for linkname
 )
 
@@ -20,50 +23,6 @@ type World interface {
 // worlds are those of the processes.
 var worlds [128]atomic.Pointer[World]
 
-// Package net asks these, and has real connections where nothing is simulated.
-//
-//go:linkname netDial net.exactDial
-var netDial func(ctx context.Context, network, address string) (c net.Conn, err error, simulated bool)
-
-//go:linkname netListen net.exactListen
-var netListen func(network, address string) (l net.Listener, err error, simulated bool)
-
-//go:linkname netListenPacket net.exactListenPacket
-var netListenPacket func(network, address string) (c net.PacketConn, err error, simulated bool)
-
-//go:linkname netResolver net.exactResolver
-var netResolver func() (lookup func(ctx context.Context, name string) ([]string, error))
-
-func init() {
-	netResolver = func() func(context.Context, string) ([]string, error) {
-		if w := Current(); w != nil {
-			return w.LookupHost
-		}
-		return nil
-	}
-	netDial = func(ctx context.Context, network, address string) (c net.Conn, err error, simulated bool) {
-		if w := Current(); w != nil {
-			c, err = w.DialContext(ctx, network, address)
-			return c, err, true
-		}
-		return nil, nil, false
-	}
-	netListen = func(network, address string) (l net.Listener, err error, simulated bool) {
-		if w := Current(); w != nil {
-			l, err = w.Listen(network, address)
-			return l, err, true
-		}
-		return nil, nil, false
-	}
-	netListenPacket = func(network, address string) (c net.PacketConn, err error, simulated bool) {
-		if w := Current(); w != nil {
-			c, err = w.ListenPacket(network, address)
-			return c, err, true
-		}
-		return nil, nil, false
-	}
-}
-
 // Current returns the world of the calling goroutine; nil for who is of no process.
 func Current() World {
 	if process := current(); process != 0 {
@@ -71,3 +30,60 @@ func Current() World {
 	}
 	return nil
 }
+
+// Network answers the calls that a guest makes to package net. Errors of DialTCP and ListenTCP are
+// bare causes, which package net wraps. Control, if not nil, is the caller's chance to set options.
+//
+// Network, Conn and Listener cross a linkname, so each must be identical to its twin in
+// overlay/net.go.txt.
+type Network = interface {
+	DialTCP(ctx context.Context, laddr, raddr *net.TCPAddr, control func(syscall.RawConn) error) (Conn, error)
+	ListenTCP(laddr *net.TCPAddr, control func(syscall.RawConn) error) (Listener, error)
+	Refuse(what string) error
+	LookupHost(ctx context.Context, name string) ([]string, error)
+	LookupAddr(ctx context.Context, addr string) ([]string, error)
+	LookupCNAME(ctx context.Context, name string) (string, error)
+	LookupMX(ctx context.Context, name string) ([]*net.MX, error)
+	LookupNS(ctx context.Context, name string) ([]*net.NS, error)
+	LookupSRV(ctx context.Context, service, proto, name string) (string, []*net.SRV, error)
+	LookupTXT(ctx context.Context, name string) ([]string, error)
+	Interfaces() []net.Interface
+	InterfaceAddrs(of *net.Interface) []net.Addr // nil: of all
+}
+
+// Conn implements the methods of a simulated *net.TCPConn.
+type Conn = interface {
+	net.Conn
+	CloseRead() error
+	CloseWrite() error
+	SetOption(name string, value int) error
+	SyscallConn() (syscall.RawConn, error)
+	File() (*os.File, error)
+}
+
+// Listener implements the methods of a simulated *net.TCPListener.
+type Listener = interface {
+	net.Listener
+	AcceptTCP() (*net.TCPConn, error)
+	SetDeadline(t time.Time) error
+	SyscallConn() (syscall.RawConn, error)
+	File() (*os.File, error)
+}
+
+// HookNetwork sets the function that returns the calling goroutine's network, or nil for the real one.
+func HookNetwork(ofCaller func() Network) { networkHook = ofCaller }
+
+// TCPConn returns a *net.TCPConn whose methods call c.
+func TCPConn(c Conn) *net.TCPConn { return tcpConn(c) }
+
+// TCPListener returns a *net.TCPListener whose methods call l.
+func TCPListener(l Listener) *net.TCPListener { return tcpListener(l) }
+
+//go:linkname networkHook net.exactNetworkHook
+var networkHook func() Network
+
+//go:linkname tcpConn net.exactTCPConn
+func tcpConn(c Conn) *net.TCPConn
+
+//go:linkname tcpListener net.exactTCPListener
+func tcpListener(l Listener) *net.TCPListener

@@ -3,6 +3,7 @@ package guest
 import (
 	"io"
 	stdnet "net"
+	"net/netip"
 	"os"
 	"slices"
 	"sync"
@@ -28,6 +29,8 @@ type Conn struct {
 	buf       []byte
 	err       error // why no more bytes will come; io.EOF, or an error number
 	closed    bool  // by the program
+	drain     bool  // one side has shut the reading direction: after buf comes end of file
+	mute      bool  // the program has shut the writing direction
 	read      deadline
 	write     deadline
 	writing   bool // a Write is under way; others wait, as on a socket
@@ -50,10 +53,15 @@ func newConn(p *Process, to net.Addr) *Conn {
 // Read implements net.Conn.
 func (c *Conn) Read(b []byte) (int, error) {
 	n, err := c.await(b)
+	c.reopenWindow()
+	return n, err
+}
+
+// reopenWindow lets the network deliver again once the program has read enough.
+func (c *Conn) reopenWindow() {
 	if c.readsOn() {
 		c.p.b.inbox.post(c.p, c.id, func() { c.p.spec.Host.Resume(c.conn) })
 	}
-	return n, err
 }
 
 // await waits for bytes, or for a reason why there are none.
@@ -70,7 +78,7 @@ func (c *Conn) await(b []byte) (int, error) {
 			n := copy(b, c.buf)
 			c.buf = c.buf[n:]
 			return n, nil
-		case c.err == io.EOF:
+		case c.err == io.EOF || c.drain:
 			return 0, io.EOF
 		case c.err != nil:
 			return 0, c.failure("read", os.NewSyscallError("read", c.err))
@@ -112,11 +120,19 @@ type address string
 func (address) Network() string  { return "tcp" }
 func (a address) String() string { return string(a) }
 
+// tcpAddr returns a *net.TCPAddr, which libraries assert, unless a is not numeric.
+func tcpAddr(a net.Addr) stdnet.Addr {
+	if numeric, err := netip.ParseAddrPort(string(a)); err == nil {
+		return stdnet.TCPAddrFromAddrPort(numeric)
+	}
+	return address(a)
+}
+
 // LocalAddr implements net.Conn.
-func (c *Conn) LocalAddr() stdnet.Addr { return address(c.local) }
+func (c *Conn) LocalAddr() stdnet.Addr { return tcpAddr(c.local) }
 
 // RemoteAddr implements net.Conn.
-func (c *Conn) RemoteAddr() stdnet.Addr { return address(c.remote) }
+func (c *Conn) RemoteAddr() stdnet.Addr { return tcpAddr(c.remote) }
 
 // fail says that nothing more will come.
 func (c *Conn) fail(err error) {

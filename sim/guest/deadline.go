@@ -70,3 +70,20 @@ func (c *Conn) fired() {
 		c.read.arm(c.fired)
 	}
 }
+
+// SetDeadline is that of a *net.TCPListener. Its timer runs only while an Accept waits.
+func (l *listener) SetDeadline(t time.Time) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.accept.at = t
+	l.changed.Broadcast()
+	return nil
+}
+
+// fired wakes Accept, which arms the timer again if the deadline has moved.
+func (l *listener) fired() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.accept.armed = time.Time{}
+	l.changed.Broadcast()
+}

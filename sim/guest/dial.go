@@ -1,6 +1,8 @@
 package guest
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	stdnet "net"
@@ -20,45 +22,64 @@ const clientPort = 2181
 // Dial connects to a server. Its type is that of a dialer of go-zookeeper/zk. A timeout
 // of 0 is none.
 func (p *Process) Dial(network, to string, timeout time.Duration) (stdnet.Conn, error) {
-	c := newConn(p, p.resolve(net.Addr(to)))
-	if err := c.connect(network, timeout); err != nil {
-		return nil, &stdnet.OpError{Op: "dial", Net: network, Addr: c.RemoteAddr(), Err: err}
+	ctx := context.Background()
+	if timeout > 0 {
+		var cancel func()
+		ctx, cancel = context.WithTimeoutCause(ctx, timeout, os.ErrDeadlineExceeded)
+		defer cancel()
 	}
-	return c, nil
+	return p.DialContext(ctx, network, to)
+}
+
+// DialContext connects to a server, or to what a program listens on. It has the form that HTTP and gRPC clients want.
+func (p *Process) DialContext(ctx context.Context, network, to string) (stdnet.Conn, error) {
+	if !simulates(network) {
+		return nil, &stdnet.OpError{Op: "dial", Net: network, Addr: address(to), Err: errNotSimulated(network)}
+	}
+	remote, err := p.resolve(ctx, net.Addr(to))
+	var c *Conn
+	if err == nil {
+		c, err = p.connect(ctx, remote)
+	}
+	if err != nil {
+		return nil, &stdnet.OpError{Op: "dial", Net: network, Addr: tcpAddr(remote), Err: err}
+	}
+	return c.public(), nil
+}
+
+// ListenPacket is there to refuse: a world has no datagrams.
+func (p *Process) ListenPacket(network, at string) (stdnet.PacketConn, error) {
+	return nil, &stdnet.OpError{Op: "listen", Net: network, Addr: address(at), Err: errNotSimulated(network)}
 }
 
 // simulates reports whether connections of a kind are: those over TCP.
 func simulates(network string) bool { return strings.HasPrefix(network, "tcp") }
 
-func errLeaves(at net.Addr) error {
-	return fmt.Errorf("zoobreak simulates tcp only, and %s is to leave the world", at)
+// errNotSimulated refuses a network or a function by name.
+func errNotSimulated(what string) error {
+	return fmt.Errorf("zoobreak simulates tcp only, not %s: %w", what, errors.ErrUnsupported)
 }
 
-func (c *Conn) connect(network string, timeout time.Duration) error {
-	if !simulates(network) {
-		return errLeaves(c.remote)
-	}
-	host, port, err := c.remote.Split()
-	if c.p.b.over.Load() {
+// connect opens a connection to a numeric address.
+func (p *Process) connect(ctx context.Context, to net.Addr) (*Conn, error) {
+	c := newConn(p, to)
+	host, port, err := to.Split()
+	if p.b.over.Load() {
 		time.Sleep(epilogueLatency)
 		if c.last = port == clientPort; !c.last {
-			return os.NewSyscallError("connect", syscall.ECONNREFUSED)
+			return nil, os.NewSyscallError("connect", syscall.ECONNREFUSED)
 		}
-		return nil
+		return c, nil
 	}
-	if err != nil || !c.p.knows(host) {
-		return errNoHost(string(c.remote))
+	if err != nil || !p.knows(host) {
+		return nil, errNoHost(string(to))
 	}
-	if timeout > 0 {
-		c.SetReadDeadline(time.Now().Add(timeout))
-	}
-	c.p.b.inbox.post(c.p, c.id, func() { c.dial(port) })
-	if err := c.awaitConnected(); err != nil {
+	p.b.inbox.post(p, c.id, func() { c.dial(port) })
+	if err := c.awaitConnected(ctx); err != nil {
 		c.Close()
-		return err
+		return nil, err
 	}
-	c.SetReadDeadline(time.Time{})
-	return nil
+	return c, nil
 }
 
 // knows reports whether the world has the host: the network takes an unknown one for a
@@ -72,7 +93,12 @@ func (p *Process) knows(host string) bool {
 	return slices.Contains(p.Hosts(), host)
 }
 
-func (c *Conn) awaitConnected() error {
+func (c *Conn) awaitConnected(ctx context.Context) error {
+	defer context.AfterFunc(ctx, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.changed.Broadcast()
+	})()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for !c.connected {
@@ -81,8 +107,10 @@ func (c *Conn) awaitConnected() error {
 			return io.ErrUnexpectedEOF
 		case c.err != nil:
 			return os.NewSyscallError("connect", c.err)
-		case c.read.passed():
+		case context.Cause(ctx) == os.ErrDeadlineExceeded: // the timeout of Dial
 			return os.ErrDeadlineExceeded
+		case ctx.Err() != nil:
+			return ctx.Err()
 		}
 		c.changed.Wait()
 	}

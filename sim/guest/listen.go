@@ -31,7 +31,7 @@ func (p *Process) Listen(network, at string) (stdnet.Listener, error) {
 	if err != nil {
 		return nil, &stdnet.OpError{Op: "listen", Net: network, Addr: address(at), Err: err}
 	}
-	return l, nil
+	return l.public(), nil
 }
 
 func (p *Process) listen(network string, at net.Addr) (*listener, error) {
@@ -40,8 +40,8 @@ func (p *Process) listen(network string, at net.Addr) (*listener, error) {
 	case err != nil:
 		return nil, err
 	case !simulates(network):
-		return nil, errLeaves(at)
-	case !slices.Contains([]string{"", "0.0.0.0", "[::]", "localhost", "127.0.0.1", p.Host()}, host):
+		return nil, errNotSimulated(network)
+	case !p.isLocal(host):
 		return nil, os.NewSyscallError("bind", syscall.EADDRNOTAVAIL)
 	case p.b.over.Load():
 		time.Sleep(epilogueLatency)
@@ -119,28 +119,47 @@ type listener struct {
 	changed sync.Cond
 	backlog []*Conn
 	closed  bool
+	accept  deadline
 }
 
 // Accept implements net.Listener.
 func (l *listener) Accept() (stdnet.Conn, error) {
+	c, err := l.next()
+	if err != nil {
+		return nil, err
+	}
+	return c.public(), nil
+}
+
+// next waits for a connection.
+func (l *listener) next() (*Conn, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for len(l.backlog) == 0 && !l.closed {
+	for {
+		switch {
+		case l.closed:
+			return nil, l.failure("accept", stdnet.ErrClosed)
+		case l.accept.passed():
+			return nil, l.failure("accept", os.ErrDeadlineExceeded)
+		case len(l.backlog) > 0:
+			c := l.backlog[0]
+			l.backlog = l.backlog[1:]
+			return c, nil
+		}
+		l.accept.set(l.accept.at, l.fired)
 		l.changed.Wait()
 	}
-	if l.closed {
-		return nil, &stdnet.OpError{Op: "accept", Net: "tcp", Addr: l.Addr(), Err: stdnet.ErrClosed}
-	}
-	c := l.backlog[0]
-	l.backlog = l.backlog[1:]
-	return c, nil
+}
+
+func (l *listener) failure(op string, err error) error {
+	return &stdnet.OpError{Op: op, Net: "tcp", Addr: l.Addr(), Err: err}
 }
 
 // Close implements net.Listener. Who dials from now on is refused.
 func (l *listener) Close() error {
 	waiting, first := l.shut()
 	if !first {
-		return &stdnet.OpError{Op: "close", Net: "tcp", Addr: l.Addr(), Err: stdnet.ErrClosed}
+		return l.failure("close", stdnet.ErrClosed)
 	}
 	for _, c := range waiting {
 		c.Close()
@@ -162,12 +181,13 @@ func (l *listener) shut() (waiting []*Conn, first bool) {
 		return nil, false
 	}
 	waiting, l.backlog, l.closed = l.backlog, nil, true
+	l.accept.stop()
 	l.changed.Broadcast()
 	return waiting, true
 }
 
 // Addr implements net.Listener.
-func (l *listener) Addr() stdnet.Addr { return address(net.MakeAddr(l.p.Host(), l.port)) }
+func (l *listener) Addr() stdnet.Addr { return tcpAddr(net.MakeAddr(l.p.Host(), l.port)) }
 
 // accepted is for the driver: somebody has dialed a port of the process.
 func (p *Process) accepted(ev net.Event) {

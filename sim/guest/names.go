@@ -2,6 +2,7 @@ package guest
 
 import (
 	"context"
+	"errors"
 	stdnet "net"
 	"net/netip"
 	"strconv"
@@ -12,6 +13,8 @@ import (
 
 // LookupHost is that of a net.Resolver, for the names of this world: "zk1" is the first server and "zookeeper" all of
 // them, "client1" the first program, "localhost" this one. An address stands for itself. It takes no time.
+//
+// Every lookup of a guest comes here: those of Dial, and in tier B those of package net.
 func (p *Process) LookupHost(_ context.Context, name string) ([]string, error) {
 	if _, err := netip.ParseAddr(name); err == nil {
 		return []string{name}, nil
@@ -58,15 +61,29 @@ func (p *Process) serverHosts() (all []string) {
 	return all
 }
 
-// resolve puts the first host of that name in the place of a name. What it cannot resolve it leaves to the dial to refuse.
-func (p *Process) resolve(to net.Addr) net.Addr {
+// isLocal reports whether the host part of an address means this process's own machine.
+func (p *Process) isLocal(host string) bool {
+	ip, _ := netip.ParseAddr(strings.Trim(host, "[]"))
+	return host == "" || host == "localhost" || host == p.Host() || ip.IsLoopback() || ip.IsUnspecified()
+}
+
+// resolve replaces a name by its first host, and a loopback address by the process's own. It leaves
+// a malformed address or an unknown name for connect to refuse, and returns only other failures.
+func (p *Process) resolve(ctx context.Context, to net.Addr) (net.Addr, error) {
 	name, port, err := to.Split()
 	if err != nil {
-		return to
+		return to, nil
 	}
-	hosts, err := p.LookupHost(context.Background(), name)
-	if err != nil {
-		return to
+	if p.isLocal(name) {
+		return net.MakeAddr(p.Host(), port), nil
 	}
-	return net.MakeAddr(hosts[0], port)
+	hosts, err := p.LookupHost(ctx, name)
+	var dns *stdnet.DNSError
+	switch {
+	case err == nil:
+		return net.MakeAddr(hosts[0], port), nil
+	case errors.As(err, &dns) && dns.IsNotFound:
+		return to, nil
+	}
+	return to, err
 }

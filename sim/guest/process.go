@@ -48,6 +48,7 @@ type Process struct {
 	began  bool
 	conns  atomic.Uint64 // connections that it ever had
 	ports  ports
+	lent   lentSockets
 
 	// The rest belongs to the driver.
 	open   []*Conn // with an end in the network, oldest first

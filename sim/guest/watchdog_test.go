@@ -150,7 +150,9 @@ func hang(name string) {
 }
 
 // harmless reports whether a program stops nothing in this tier.
-func harmless(name string) bool { return guest.Exact && strings.HasSuffix(name, "mutex") }
+func harmless(name string) bool {
+	return guest.Exact && (strings.HasSuffix(name, "mutex") || name == "outside")
+}
 
 func TestTheWatchdogExplainsWhyNothingMoves(t *testing.T) {
 	slowtest.Mark(t)
@@ -161,7 +163,7 @@ func TestTheWatchdogExplainsWhyNothingMoves(t *testing.T) {
 			cmd.Env = append(os.Environ(), hangVariable+"="+name)
 			out, _ := cmd.CombinedOutput()
 			if harmless(name) {
-				require.Equal(t, 4, cmd.ProcessState.ExitCode(), "in tier B a mutex stops nobody but who waits for it: "+string(out))
+				require.Equal(t, 4, cmd.ProcessState.ExitCode(), "in tier B a mutex or channel blocks only the goroutine that waits for it: "+string(out))
 				return
 			}
 			require.Equal(t, 3, cmd.ProcessState.ExitCode(), string(out))

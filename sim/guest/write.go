@@ -61,7 +61,7 @@ func (c *Conn) room(size int) (int, error) {
 		if err := c.refusal(); err != nil {
 			return 0, err
 		}
-		if !c.full && c.ahead < buffered {
+		if c.hasRoom() {
 			size = min(size, buffered)
 			c.ahead += size
 			return size, nil
@@ -69,6 +69,8 @@ func (c *Conn) room(size int) (int, error) {
 		c.awaitChange()
 	}
 }
+
+func (c *Conn) hasRoom() bool { return !c.full && c.ahead < buffered }
 
 // awaitChange waits for a change, or for the deadline of writing.
 func (c *Conn) awaitChange() {
@@ -83,7 +85,7 @@ func (c *Conn) refusal() error {
 		return c.failure("write", stdnet.ErrClosed)
 	case c.write.passed():
 		return c.failure("write", os.ErrDeadlineExceeded)
-	case c.err == io.EOF:
+	case c.err == io.EOF || c.mute:
 		return c.failure("write", os.NewSyscallError("write", syscall.EPIPE))
 	case c.err != nil:
 		return c.failure("write", os.NewSyscallError("write", c.err))
