@@ -12,6 +12,9 @@ BENCH_PACKAGES = $(shell grep -rl --include='*_test.go' '^func Benchmark' . | xa
 # the module proxy.
 OLDER = go1.25.8
 
+# The Go releases that make overlay tries: one of each that tier B supports.
+RELEASE = $(OLDER) go1.26.8 go1.27.5
+
 # Other builds, which must give the digests that this one gives.
 BUILDS = bin/zoobreak-$(OLDER) bin/zoobreak-arm64
 
@@ -45,7 +48,7 @@ SEEDS = 20000
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -58,6 +61,7 @@ help:
 	@echo 'make examples   go test -short ./... in each module below examples/ but grpc: they need what zoobreak does not'
 	@echo 'make grpc    go test in examples/grpc'
 	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
+	@echo 'make overlay RELEASE=go1.28rc1   try tier B on a Go release or release candidate; without RELEASE, on $(RELEASE)'
 	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
 	@echo 'make race    SLOW_TESTS=1 go test -race -short $(RACE_PACKAGES)'
 	@echo 'make fuzz    $(FUZZ); then histories full of lost answers, and rows of crashes'
@@ -89,6 +93,10 @@ grpc:
 
 readme-exact:
 	go test -count=1 -run=InTierB ./internal/readme -soak.exact
+
+# Lists every edit that does not fit. If all do, it runs the tests of tier B on that release.
+overlay:
+	for release in $(RELEASE); do GOTOOLCHAIN=$$release go test -count=1 -failfast -timeout=30m ./sim/exact/overlay || exit 1; done
 
 tier-c:
 	cd internal/wasi && go test -count=1 -v .
@@ -172,7 +180,7 @@ bin/zoobreak-$(OLDER):
 bin/zoobreak-arm64:
 	GOOS=linux GOARCH=arm64 go build -o $@ ./cmd/zoobreak
 
-soak-guests: repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy
+soak-guests: overlay repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy
 
 # The digests that these three print must be the same.
 repeat:

@@ -9,9 +9,6 @@ import (
 	"strings"
 )
 
-// supported are the Go releases that the overlay is tested on. Another one is used if every edit fits it.
-const supported = "Go 1.25, 1.26 and 1.27"
-
 // UnfitError says that the overlay does not fit a Go release.
 type UnfitError struct {
 	Release string // "go1.26.8"
@@ -21,7 +18,7 @@ type UnfitError struct {
 
 // Error implements error.
 func (e *UnfitError) Error() string {
-	return fmt.Sprintf("%s is not supported: tier B works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1.27.0 (%s: %v)", e.Release, supported, e.File, e.Why)
+	return fmt.Sprintf("%s is not supported: tier B works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1.27.0 (%s: %v)", e.Release, supported(), e.File, e.Why)
 }
 
 // Unwrap returns why.
@@ -35,12 +32,20 @@ func patch(release, dir string) (map[string][]byte, error) {
 		files[name] = []byte(source)
 	}
 	for _, e := range edits {
-		err := e.applyIn(files, dir, e.file)
-		if err != nil && (e.older == "" || e.applyIn(files, dir, e.older) != nil) {
+		if err := e.applyTo(files, dir); err != nil {
 			return nil, &UnfitError{release, e.file, err}
 		}
 	}
 	return files, nil
+}
+
+// applyTo applies the edit to the file in which this release has the code.
+func (e edit) applyTo(files map[string][]byte, dir string) error {
+	err := e.applyIn(files, dir, e.file)
+	if err != nil && e.older != "" && e.applyIn(files, dir, e.older) == nil {
+		return nil
+	}
+	return err
 }
 
 // applyIn applies the edit to one file, which is read from dir unless it has been changed already.

@@ -17,11 +17,22 @@ func originals(t *testing.T) string {
 	return filepath.Join(s.GOROOT, "src")
 }
 
+// Every edit that does not fit is reported, so that a new release can be ported in one go.
 func TestTheInstalledReleaseFits(t *testing.T) {
-	files, err := patch(runtime.Version(), originals(t))
-	require.NoError(t, err)
-	require.Contains(t, files, "runtime/zoobreak_exact.go")
+	files, dir := map[string][]byte{}, originals(t)
+	for _, e := range edits {
+		if err := e.applyTo(files, dir); err != nil {
+			t.Errorf("%s: %s: %v", runtime.Version(), e.file, err)
+		}
+	}
 	require.Greater(t, len(files), 10)
+}
+
+func TestAnUntestedReleaseMustCompile(t *testing.T) {
+	broken := Toolchain{Release: "go1.27rc1", Go: "go", Env: []string{"GOFLAGS=-overlay=" + filepath.Join(t.TempDir(), "missing.json")}}
+	require.NoError(t, broken.verify(), "a tested release is not compiled")
+	broken.Release = "go1.99.0"
+	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: tier B works with Go 1.25, 1.26 and 1.27")
 }
 
 // A release that is not as expected is refused, with the name of the file: half of a scheduler
@@ -64,7 +75,7 @@ func TestEqualSeedsGiveEqualRuns(t *testing.T) {
 	}
 	exact, err := Prepare("")
 	require.NoError(t, err)
-	out, err := exact.Command("", "test", "-count=1", "-v", "github.com/zoobreak/zoobreak/sim/exact", "github.com/zoobreak/zoobreak/sim/guest").CombinedOutput()
+	out, err := exact.Command("", "test", "-count=1", "-v", "github.com/zoobreak/zoobreak/sim/exact", "github.com/zoobreak/zoobreak/sim/guest", "github.com/zoobreak/zoobreak/scenarios/worker").CombinedOutput()
 	require.NoError(t, err, string(out))
 	require.Regexp(t, `200 runs, each [0-9a-f]{16} after \d+ events`, string(out))
 	t.Log(string(out))

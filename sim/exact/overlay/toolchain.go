@@ -63,9 +63,13 @@ func Prepare(dir string) (*Toolchain, error) {
 		}
 	}
 	flags := merge(s.GOFLAGS, exact.Tag, filepath.Join(made, listName))
-	return &Toolchain{Release: s.GOVERSION, Go: filepath.Join(root, "bin", "go"+suffix()), cache: cache,
+	t := &Toolchain{Release: s.GOVERSION, Go: filepath.Join(root, "bin", "go"+suffix()), cache: cache,
 		Env: []string{"GOROOT=" + root, "GOTOOLCHAIN=local", "GOFLAGS=" + flags,
-			"PATH=" + filepath.Join(root, "bin") + string(os.PathListSeparator) + os.Getenv("PATH")}}, nil
+			"PATH=" + filepath.Join(root, "bin") + string(os.PathListSeparator) + os.Getenv("PATH")}}
+	if err := t.verify(); err != nil {
+		return nil, err
+	}
+	return t, nil
 }
 
 func suffix() string {
