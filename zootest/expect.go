@@ -31,7 +31,7 @@ func (h *hunt) demand(ctx context.Context) {
 	}
 	c := h.config(h.efforts())
 	c.Wanted, c.Extra = h.expected, 0
-	summary, found, err := campaign.Hunt(ctx, c)
+	summary, found, err := h.huntWith(ctx, c)
 	switch {
 	case err != nil:
 		h.t.Fatalf("zootest: %v", err)

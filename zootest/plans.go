@@ -18,6 +18,7 @@ type examined struct {
 	file    string
 	state   campaign.State
 	says    string
+	note    string // set if it was judged by its signature: see campaign.Replay
 	repro   *campaign.Repro
 	out     *outcome.Outcome // if it could be run
 	found   campaign.Found   // if it fails
@@ -35,18 +36,19 @@ func (h *hunt) examine(file string) examined {
 
 func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	x := examined{file: file, state: campaign.Unreadable, repro: r}
-	out, err := h.pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: r.Plan.JSON(), History: true, Trace: true})
+	replayed, err := r.Replay(context.Background(), h.pool, worker.Request{Scenario: h.scenario.Name, History: true, Trace: true})
 	if err != nil {
 		x.says = file + ": " + err.Error()
 		return x
 	}
-	x.out = out
+	out := replayed.Outcome
+	x.out, x.note = out, replayed.Note
 	h.countAccepted(out)
 	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
 	switch x.state = r.State(out, h.rules()); x.state {
 	case campaign.Fails:
 		findings := campaign.NotAccepted(out, h.rules())
-		x.found = campaign.Found{Scenario: h.scenario, Finding: h.telling(findings), Original: r.Plan, Plan: r.Plan, Outcome: out, Reproduced: 1, Of: 1}
+		x.found = campaign.Found{Scenario: h.scenario, Finding: h.telling(findings), Original: r.Plan, Plan: replayed.Plan, Outcome: out, Reproduced: 1, Of: 1}
 		x.says = x.found.Finding.Signature
 	case campaign.Drifted:
 		x.says = "the run is " + out.Verdict.String()
@@ -150,6 +152,9 @@ func (h *hunt) runKept(ctx context.Context) bool {
 // tell says in the test's log what has become of a plan. One that no longer fails is kept, as a regression test.
 func (h *hunt) tell(x examined) {
 	h.t.Helper()
+	if x.note != "" {
+		h.t.Log(printable.Sprintf("%s: note: %s", x.file, x.note))
+	}
 	switch x.state {
 	case campaign.Unreadable:
 		h.t.Fatalf("zootest: %s", printable.Line(x.says))

@@ -19,7 +19,13 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
 	f := found[0]
 	plan := planFile(h.t.Name(), f)
-	err := keep(f, plan)
+	var err error
+	if f.Unconfirmed() { // as a regression test it would pass, and so claim that the bug is fixed
+		f.Notes = append(f.Notes, "The plan was not saved in "+kept+": no new process showed the failure again.")
+		plan, _ = repro(f).Line()
+	} else {
+		err = keep(f, plan)
+	}
 	h.tellFailure(f, plan)
 	if err != nil {
 		h.t.Errorf("zootest: the finding could not be kept: %v", err)

@@ -68,6 +68,7 @@ func builtIn(path string) (*campaign.Repro, error) {
 		return r, err
 	} else if r.Signature == "" { // what a hunt keeps is beside the plan
 		r.Rule, r.Class, r.Signature, r.Tier, r.Go, r.Zoobreak = record.Finding.Rule, record.Finding.Class, record.Finding.Signature, record.Tier, record.Go, record.Zoobreak
+		r.Engine = record.Engine
 		if o, err := campaign.LoadOutcome(filepath.Dir(campaign.PlanPath(path))); err == nil {
 			r.Digest, r.Fired = o.Digest, campaign.Fired(o)
 		}

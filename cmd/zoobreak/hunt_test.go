@@ -239,7 +239,7 @@ func TestTheLifeOfAFinding(t *testing.T) {
 		edit(t, filepath.Join(dir, lost, "finding.json"), func(o object) { o["digest"] = "0123456789abcdef" })
 		r := zoobreakIn(t, dir, "replay", lost)
 		require.Equal(t, 70, r.code)
-		require.Contains(t, r.err, "the saved run had 0123456789abcdef, and the scenario is exact: was the plan saved by another version?")
+		require.Contains(t, r.err, "the saved run had 0123456789abcdef, and the scenario is deterministic: was the plan saved by another version?")
 	})
 }
 

@@ -50,10 +50,11 @@ func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error)
 		return f, err
 	}
 	defer s.pool.Close()
-	o, err := s.pool.Run(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON(), History: true, Trace: true})
+	x, err := s.replay(c, worker.Request{History: true, Trace: true})
 	if err != nil {
-		return f, internal(err)
+		return f, err
 	}
+	o := x.Outcome
 	if len(o.Findings()) == 0 {
 		return f, exit{exitNothing, "the plan does not fail: there is nothing to inspect"}
 	}

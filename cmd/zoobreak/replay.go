@@ -86,10 +86,11 @@ func replay(c *cobra.Command, path string, until uint64, trace bool) error {
 		return err
 	}
 	defer s.pool.Close()
-	o, err := s.pool.Run(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON(), History: true, Trace: trace, Until: until})
+	x, err := s.replay(c, worker.Request{History: true, Trace: trace, Until: until})
 	if err != nil {
-		return internal(err)
+		return err
 	}
+	o := x.Outcome
 	for _, line := range o.Trace {
 		fmt.Fprintln(c.OutOrStdout(), printable.Line(line))
 	}
@@ -103,10 +104,26 @@ func replay(c *cobra.Command, path string, until uint64, trace bool) error {
 	} else {
 		s.show(c, path, o)
 	}
-	if r := s.record; r != nil && r.Exact && until == 0 && r.Digest != o.Digest && !r.Edited(s.plan) {
-		return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is exact: was the plan saved by another version?", o.Digest, r.Digest)}
+	if r := s.record; r != nil && r.Exact && r.Mismatches == 0 && until == 0 && x.Note == "" && r.Digest != o.Digest && !r.Edited(s.plan) {
+		if s.test == nil {
+			return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is deterministic: was the plan saved by another version?", o.Digest, r.Digest)}
+		}
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: this replay has digest %s and the saved run had %s: the test or the code under test has changed\n", o.Digest, r.Digest)
 	}
 	return verdictError(o.Verdict)
+}
+
+// replay runs the plan in a new process. If only a timing variant shows a finding of another engine, that variant becomes the plan.
+func (s *saved) replay(c *cobra.Command, options worker.Request) (campaign.Replayed, error) {
+	x, err := campaign.Replay(c.Context(), s.pool, s.plan, s.record, options)
+	if err != nil {
+		return x, internal(err)
+	}
+	if x.Note != "" {
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s\n", x.Note)
+	}
+	s.plan = x.Plan
+	return x, nil
 }
 
 // warnOfLateOps names the first operation that the run did not get to. That is no reason to refuse a plan: operations may begin

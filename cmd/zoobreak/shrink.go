@@ -43,7 +43,7 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 	if _, fromFile := source(s.scenario); fromFile && flags.test != "" {
 		return usage("--test: scenario %s is a file, which must go with the test; see: zoobreak help export", s.scenario.Name)
 	}
-	f, err := s.shrink(flags.runs)
+	f, err := s.shrink(c, flags.runs)
 	if err != nil {
 		return err
 	}
@@ -63,8 +63,8 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 	return exit{code: exitViolation}
 }
 
-func (s saved) shrink(runs int) (f campaign.Found, err error) {
-	signature, err := s.signature()
+func (s saved) shrink(c *cobra.Command, runs int) (f campaign.Found, err error) {
+	signature, err := s.signature(c)
 	if err != nil {
 		return f, err
 	}
@@ -92,15 +92,15 @@ func (s saved) writeTest(f campaign.Found, file string) error {
 
 // signature returns what the shrunk plan must show: what the saved finding says, or the
 // most telling thing that the plan shows.
-func (s saved) signature() (string, error) {
+func (s *saved) signature(c *cobra.Command) (string, error) {
+	x, err := s.replay(c, worker.Request{})
+	if err != nil {
+		return "", err
+	}
 	if s.record != nil {
 		return s.record.Finding.Signature, nil
 	}
-	o, err := s.pool.Run(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON()})
-	if err != nil {
-		return "", internal(err)
-	}
-	all := o.Findings()
+	all := x.Outcome.Findings()
 	if len(all) == 0 {
 		return "", exit{exitNothing, "the plan does not fail: there is nothing to shrink"}
 	}

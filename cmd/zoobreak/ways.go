@@ -74,11 +74,13 @@ func (d *examiner) add(f doctorFlags) error {
 }
 
 func (d *examiner) addWay(name string, args []string, env ...string) {
-	d.ways = append(d.ways, way{name, worker.NewPool(1, func() *exec.Cmd {
+	pool := worker.NewPool(1, func() *exec.Cmd {
 		c := exec.Command(args[0], args[1:]...)
 		c.Env = env
 		return c
-	})})
+	})
+	pool.NoAudits = true // an audit would hide the differences that doctor looks for
+	d.ways = append(d.ways, way{name, pool})
 }
 
 // buildRace builds this program again, from the source in whose module doctor was called.

@@ -126,6 +126,7 @@ type Found struct {
 
 	Shrinking []reports.ShrinkStep
 	Card      reports.Table // of the hunt that found it
+	Notes     []string      // about how it was run or replayed, for its report
 }
 
 // Hunt runs plans until its seeds or its time are used up, or, unless it is to keep

@@ -30,6 +30,9 @@ func IsLine(text string) bool { return strings.HasPrefix(text, LinePrefix) }
 // Line returns the plan, whose it is and what it shows in one line; long says that it is more than a log should have.
 func (r *Repro) Line() (line string, long bool) {
 	short := Repro{Version: r.Version, Package: r.Package, Tags: r.Tags, Rule: r.Rule, Class: r.Class, Signature: r.Signature, Fired: r.Fired, Plan: r.Plan}
+	if r.Tier != "exact" { // a run without guests is the same with every engine and Go release
+		short.Engine, short.Go = r.Engine, r.Go
+	}
 	b, err := json.Marshal(short)
 	if err != nil {
 		panic("campaign: a plan cannot be encoded: " + err.Error())

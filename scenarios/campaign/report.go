@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
@@ -50,13 +51,15 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 
 // notes are the caveats that a reader must know.
 func (f *Found) notes() (notes []string) {
-	if f.Reproduced < f.Of {
-		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: tier A cannot promise that a schedule repeats.", f.Of-f.Reproduced, f.Of))
-	}
-	if f.Mismatches > 0 && f.Scenario.Guest != nil {
-		notes = append(notes, fmt.Sprintf("%d of %d replays ran differently: something in the program hangs on what no seed decides; docs/exact.md lists what that can be.", f.Mismatches, f.Of))
-	} else if f.Mismatches > 0 {
-		notes = append(notes, fmt.Sprintf("%d of %d replays of an exact scenario ran differently: that is a bug in zoobreak.", f.Mismatches, f.Of))
+	notes = slices.Clone(f.Notes)
+	switch differ := max(f.Mismatches, f.Of-f.Reproduced); {
+	case differ == 0:
+	case !f.Scenario.Exact():
+		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: tier A cannot promise that a schedule repeats.", differ, f.Of))
+	case f.Scenario.Guest != nil:
+		notes = append(notes, fmt.Sprintf("%d of %d replays ran differently: the program depends on something that no seed decides; docs/exact.md lists what that can be.", differ, f.Of))
+	default:
+		notes = append(notes, fmt.Sprintf("%d of %d replays of a deterministic scenario ran differently: that is a bug in zoobreak.", differ, f.Of))
 	}
 	if !f.Scenario.Exact() {
 		notes = append(notes, "In tier A an isolated client's bytes and marked calls are held while its own timers run on; a client is not paused.")

@@ -29,7 +29,8 @@ type Repro struct {
 	Digest    string        `json:"digest,omitempty"`   // of the run that showed it
 	PlanSum   string        `json:"plan_sum,omitempty"` // see Record
 	Tier      string        `json:"tier,omitempty"`
-	Fired     []string      `json:"fired,omitempty"` // the faults that took place in that run
+	Fired     []string      `json:"fired,omitempty"`  // the faults that took place in that run
+	Engine    int           `json:"engine,omitempty"` // scenarios.Engine; absent means 1
 	Go        string        `json:"go,omitempty"`
 	Zoobreak  string        `json:"zoobreak,omitempty"`
 
@@ -40,7 +41,7 @@ type Repro struct {
 func (f *Found) Repro(pkg string) *Repro {
 	r := &Repro{
 		Version: ReproVersion, Package: pkg, Tags: f.Tags, Rule: f.Finding.Rule, Class: f.Finding.Class, Signature: f.Finding.Signature,
-		Tier: f.Scenario.Tier(), Go: runtime.Version(), Zoobreak: version(), Plan: f.Plan,
+		Tier: f.Scenario.Tier(), Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Plan: f.Plan,
 	}
 	if f.Outcome != nil {
 		r.Digest, r.PlanSum, r.Fired = f.Outcome.Digest, sumOf(f.Plan), Fired(f.Outcome)
@@ -162,6 +163,6 @@ func (r *Repro) record() *Record {
 	}
 	return &Record{
 		Version: 1, Scenario: r.Plan.Scenario, Finding: outcome.Finding{Rule: r.Rule, Class: r.Class, Signature: r.Signature},
-		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Go: r.Go, Zoobreak: r.Zoobreak,
+		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Engine: r.Engine, Go: r.Go, Zoobreak: r.Zoobreak,
 	}
 }

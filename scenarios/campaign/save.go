@@ -41,9 +41,11 @@ type Record struct {
 	Tier       string          `json:"tier"`
 	Reproduced int             `json:"reproduced"`
 	Of         int             `json:"of"`
+	Mismatches int             `json:"mismatches,omitempty"` // replays that differed from the first
 	ShrunkFrom scenarios.Size  `json:"shrunk_from"`
 	ShrunkTo   scenarios.Size  `json:"shrunk_to"`
 	ShrinkRuns int             `json:"shrink_runs"`
+	Engine     int             `json:"engine,omitempty"` // scenarios.Engine; absent means 1
 	Go         string          `json:"go"`
 	Zoobreak   string          `json:"zoobreak,omitempty"` // its version, and revision if known
 	Notes      []string        `json:"notes,omitempty"`    // caveats that a reader must know
@@ -55,8 +57,8 @@ type Record struct {
 func (f *Found) Record() Record {
 	return Record{
 		Version: 1, Scenario: f.Scenario.Name, Package: f.Package, Tags: f.Tags, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
-		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
-		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
+		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
+		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 	}
 }
 

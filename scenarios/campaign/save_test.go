@@ -61,7 +61,7 @@ func TestSaveKeepsEverything(t *testing.T) {
 	require.Equal(t, string(f.Original.JSON()), read(t, dir, "original.json"))
 	require.Contains(t, read(t, dir, "outcome.json"), `"acked-write: <lost>"`, "people read it: nothing is escaped")
 	require.Contains(t, read(t, dir, "report.txt"), "zoobreak replay here")
-	require.Contains(t, read(t, dir, "report.txt"), "1 of 3 replays of an exact scenario ran differently: that is a bug in zoobreak.")
+	require.Contains(t, read(t, dir, "report.txt"), "1 of 3 replays of a deterministic scenario ran differently: that is a bug in zoobreak.")
 }
 
 // Saving again replaces the files and leaves the ignore file of the directory alone.
@@ -139,10 +139,10 @@ func TestLoadPlanSaysWhatIsWrong(t *testing.T) {
 func TestTheRecordHasItsFields(t *testing.T) {
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(campaign.Encode(aFinding().Record()), &fields))
-	for _, name := range []string{"version", "scenario", "finding", "digest", "plan_sum", "exact", "tier", "reproduced", "of", "shrunk_from", "shrunk_to", "shrink_runs", "go", "zoobreak", "notes"} {
+	for _, name := range []string{"version", "scenario", "finding", "digest", "plan_sum", "exact", "tier", "reproduced", "of", "mismatches", "shrunk_from", "shrunk_to", "shrink_runs", "engine", "go", "zoobreak", "notes"} {
 		require.Contains(t, fields, name)
 	}
-	require.Len(t, fields, 15)
+	require.Len(t, fields, 17)
 }
 
 // The same finding has the same name, in whatever run it is found; another has another.

@@ -1,6 +1,8 @@
 package campaign
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -51,6 +53,20 @@ func Triage(pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signatu
 // TriageUntil is Triage for who has no time left when ctx ends: what is not shrunk by then stays as it is, and what is not
 // repeated does not count.
 func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signature string, budget, repeats int) (Found, error) {
+	reusing := pool.Isolation(s.Name) == nil
+	f, err := shrinkAndConfirm(ctx, pool, s, p, signature, budget, repeats)
+	isolation := pool.Isolation(s.Name)
+	if isolation == nil {
+		return f, err
+	}
+	if reusing && err == nil && ctx.Err() == nil { // shrinking has trusted reused workers, which turned out to be wrong
+		f, err = shrinkAndConfirm(ctx, pool, s, p, signature, budget, repeats)
+	}
+	f.Notes = append(f.Notes, "Each run had its own process: "+isolation.Reason+".")
+	return f, err
+}
+
+func shrinkAndConfirm(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signature string, budget, repeats int) (Found, error) {
 	f := Found{Scenario: s, Original: p, Of: repeats}
 	f.shrunkTo(p)
 	var broken error
@@ -80,7 +96,13 @@ func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, 
 	if broken != nil {
 		return f, fmt.Errorf("shrinking: %w", broken)
 	}
-	return f, f.confirm(ctx, pool, signature)
+	err := f.confirm(ctx, pool, signature)
+	if err == nil && f.Unconfirmed() && !bytes.Equal(f.Plan.JSON(), p.JSON()) { // shrinking was misled by a run that does not repeat
+		f.Plan, f.Outcome, f.Of, f.Mismatches = p, nil, repeats, 0
+		f.shrunkTo(p)
+		err = f.confirm(ctx, pool, signature)
+	}
+	return f, err
 }
 
 // shrunkTo notes how far shrinking has come.
@@ -101,27 +123,35 @@ func (f *Found) anchor(pool *worker.Pool, fails func(*scenarios.Plan) bool, left
 	return err
 }
 
-// confirm repeats the plan. For an exact scenario every repeat must have the same digest.
+// Unconfirmed reports whether the plan was replayed, and never showed the finding in a new process.
+func (f *Found) Unconfirmed() bool { return f.Of > 0 && f.Reproduced == 0 }
+
+// confirm replays the plan, in new processes until one shows the finding. In a deterministic scenario every replay must
+// have the digest of the first.
 func (f *Found) confirm(ctx context.Context, pool *worker.Pool, signature string) error {
-	digest := ""
+	q := worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true, Trace: true}
+	var first *outcome.Outcome
 	for i := range f.Of {
 		if ctx.Err() != nil {
 			f.Of = i
 			return nil
 		}
-		q := worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true, Trace: true}
 		run := pool.Run
-		if i == 0 {
+		if f.Reproduced == 0 {
 			run = pool.RunFresh
 		}
 		out, err := run(q)
 		if err != nil {
 			return fmt.Errorf("confirming: %w", err)
 		}
-		if digest != "" && digest != out.Digest && f.Scenario.Exact() {
-			f.Mismatches++
+		first = cmp.Or(first, out)
+		if f.Scenario.Exact() && !worker.Agree(first, out) {
+			if f.Mismatches++; f.Scenario.Guest != nil && pool.Isolation(q.Scenario) == nil {
+				if _, err := pool.Audit(q, out); err != nil {
+					return fmt.Errorf("confirming: %w", err)
+				}
+			}
 		}
-		digest = out.Digest
 		f.keep(out, signature)
 	}
 	return nil

@@ -1,7 +1,8 @@
 // Package worker runs plans in child processes.
 //
 // Owns: the protocol between a campaign and its workers (JSON lines), serving it in the
-// child, starting, recycling and killing children in the parent.
+// child, starting, recycling and killing children in the parent, and checking that
+// a reused child gives the results of a new one.
 //
 // Does not own: what is run (scenarios), or what is made of the outcome
 // (scenarios/campaign).

@@ -41,6 +41,10 @@ type Pool struct {
 	Patience time.Duration
 	// Deadline, if it is set before the first run, ends what is under way then with ErrDeadline.
 	Deadline time.Time
+	// Notices gets one line when the pool stops reusing workers for a scenario. The default is standard error.
+	Notices io.Writer
+	// NoAudits keeps the pool from checking reused workers, for a caller that compares processes itself.
+	NoAudits bool
 
 	command func() *exec.Cmd
 	way     string      // to talk with them
@@ -49,11 +53,13 @@ type Pool struct {
 	mu      sync.Mutex
 	busy    map[*child]bool
 	aborted bool
+	audits  map[string]*audit // by scenario
 }
 
 // NewPool makes a pool. Command makes the command line of a worker.
 func NewPool(n int, command func() *exec.Cmd) *Pool {
 	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: make(chan *child, n), busy: map[*child]bool{}}
+	p.Notices, p.audits = os.Stderr, map[string]*audit{}
 	for range n {
 		p.idle <- nil
 	}
@@ -87,30 +93,37 @@ var ErrDeadline = errors.New("a run had not ended when the time was over")
 // that says so: that is a finding about the guest, or about us. An error means that the
 // request is refused, or that no worker can be started.
 func (p *Pool) Run(q Request) (*outcome.Outcome, error) {
-	a, err := p.run(q, false)
+	a, err := p.Ask(q)
 	return a.Outcome, err
 }
 
 // RunFresh runs a request in a process that has run nothing before.
 func (p *Pool) RunFresh(q Request) (*outcome.Outcome, error) {
-	a, err := p.run(q, true)
+	a, _, err := p.run(q, true)
 	return a.Outcome, err
 }
 
-// Ask is Run, and tells more.
-func (p *Pool) Ask(q Request) (Answer, error) { return p.run(q, false) }
+// Ask is Run with the whole answer.
+func (p *Pool) Ask(q Request) (Answer, error) {
+	a, reused, err := p.run(q, p.Isolation(q.Scenario) != nil)
+	if err == nil && reused && p.due(q, a.Outcome) {
+		return p.Audit(q, a.Outcome)
+	}
+	return a, err
+}
 
-func (p *Pool) run(q Request, fresh bool) (Answer, error) {
+// run gives a request to a worker. Reused reports whether that worker had run something before.
+func (p *Pool) run(q Request, fresh bool) (_ Answer, reused bool, _ error) {
 	c := <-p.idle
 	if c != nil && (fresh || !c.ready()) {
 		c.end()
 		c = nil
 	}
-	if c == nil {
+	if reused = c != nil; !reused {
 		var err error
 		if c, err = start(p.command(), p.way, p.Patience); err != nil {
 			p.idle <- nil
-			return Answer{}, err
+			return Answer{}, reused, err
 		}
 		c.deadline = p.Deadline
 	}
@@ -121,16 +134,16 @@ func (p *Pool) run(q Request, fresh bool) (Answer, error) {
 		c.end()
 		p.idle <- nil
 		if c.left() <= 0 {
-			return Answer{}, ErrDeadline
+			return Answer{}, reused, ErrDeadline
 		}
 		o := lost(q, c)
-		return Answer{Outcome: o, Hardest: card.Hardest(nil, o)}, nil
+		return Answer{Outcome: o, Hardest: card.Hardest(nil, o)}, reused, nil
 	}
 	p.idle <- c
 	if a.Error != "" {
-		return Answer{}, &RefusedError{a.Error}
+		return Answer{}, reused, &RefusedError{a.Error}
 	}
-	return a.Answer, nil
+	return a.Answer, reused, nil
 }
 
 // Abort ends the runs that are under way, and all later ones, at once: each gives the

@@ -71,3 +71,26 @@ func TestHuntsWithKillsAndClocks(t *testing.T) {
 		})
 	}
 }
+
+// issued counts the runs of a process.
+var issued int
+
+// The bug needs a rare seed and a new process. Reused workers would hide it.
+func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
+	if os.Getenv(worker.Env) == "" {
+		t.Chdir(t.TempDir())
+	}
+	zootest.Hunt(t, zootest.World{Servers: 1, Clients: 1, Duration: time.Second}, func(p *zootest.Process) {
+		issued++
+		p.Printf("run %d", issued)
+		if issued == 1 && p.Seed().Chance(1, 30) {
+			issue(p, func() int64 { return 0 })
+		}
+	}, zootest.Judge(growing.Checker()), zootest.Expect("ID-grows: seen by a program"))
+	reports, _ := filepath.Glob("zoobreak-out/*/report.txt")
+	require.Len(t, reports, 1)
+	report, err := os.ReadFile(reports[0])
+	require.NoError(t, err)
+	require.Contains(t, string(report), "deterministic, replayed 20 of 20")
+	require.Contains(t, string(report), "Each run had its own process: package-level state")
+}

@@ -1,0 +1,76 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"runtime"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// Replayed is the result of replaying a saved plan.
+type Replayed struct {
+	Plan    *scenarios.Plan // the saved plan, or the timing variant of it that shows the finding
+	Outcome *outcome.Outcome
+	// Note is set if the finding was judged by its signature alone, and says why. The saved digest does not apply then.
+	Note string
+}
+
+// Replay runs a saved plan in a new process. Options says what to keep of the run; record is what the plan showed, or nil.
+//
+// Another engine, Go release or tier turns the same plan into a slightly different run. A finding from one of those is
+// judged by its signature, and if the plan does not show that, its timing variants are tried.
+func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *Record, options worker.Request) (Replayed, error) {
+	run := func(p *scenarios.Plan) (*outcome.Outcome, error) {
+		options.Scenario, options.Plan = cmp.Or(options.Scenario, p.Scenario), p.JSON()
+		return pool.RunFresh(options)
+	}
+	out, err := run(p)
+	x := Replayed{Plan: p, Outcome: out}
+	if err != nil || record == nil || options.Until != 0 || record.Edited(p) {
+		return x, err
+	}
+	origin := record.otherOrigin(out)
+	if origin == "" {
+		return x, nil
+	}
+	x.Note = origin + ", so it is judged by its signature and not by its digest"
+	if _, shown := out.Find(record.Finding.Signature); shown {
+		return x, nil
+	}
+	variant, runs, err := (&Repro{Plan: p, Signature: record.Finding.Signature}).Recurs(ctx, pool)
+	if variant == nil {
+		x.Note += fmt.Sprintf("; neither the plan nor %d timing variants show it", runs)
+		return x, err
+	}
+	x.Note += fmt.Sprintf("; the plan itself does not show it, but timing variant %d does", runs)
+	x.Plan = variant
+	x.Outcome, err = run(variant)
+	return x, err
+}
+
+// Replay runs the plan as the function Replay does, with what the file says about its finding.
+func (r *Repro) Replay(ctx context.Context, pool *worker.Pool, options worker.Request) (Replayed, error) {
+	return Replay(ctx, pool, r.Plan, r.record(), options)
+}
+
+// otherOrigin says how the build that saved the finding differs from the one that made a replay. It is empty if they
+// do not differ, or if that had no effect.
+func (r *Record) otherOrigin(replay *outcome.Outcome) string {
+	guests := replay.Tier != "exact"
+	if r.Digest == "" && !guests || r.Digest != "" && r.Digest == replay.Digest {
+		return ""
+	}
+	switch engine := cmp.Or(r.Engine, 1); {
+	case engine != scenarios.Engine:
+		return fmt.Sprintf("the finding was saved by engine %d and this is engine %d", engine, scenarios.Engine)
+	case r.Go != "" && r.Go != runtime.Version():
+		return fmt.Sprintf("the finding was saved with %s and this is %s", r.Go, runtime.Version())
+	case r.Tier != "" && replay.Tier != "" && r.Tier != replay.Tier:
+		return fmt.Sprintf("the finding was saved in tier %s and this is tier %s", r.Tier, replay.Tier)
+	}
+	return ""
+}

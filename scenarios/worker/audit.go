@@ -1,0 +1,147 @@
+package worker
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/sim/guest"
+)
+
+// The result of a request is defined as its result in a new process. Workers are reused because that is faster, but
+// guests can keep state in package-level variables. So the pool audits some runs of reused workers: it repeats
+// them in a new process, and stops reusing workers for the scenario at the first difference.
+
+// audit is what the pool knows about one scenario.
+type audit struct {
+	reused     int             // runs on a worker that had run something before
+	unaudited  int             // those whose results were returned without an audit
+	signatures map[string]bool // that have passed an audit
+	isolation  *Isolation      // nil while workers are reused
+}
+
+// Isolation says why each run of a scenario gets its own process.
+type Isolation struct {
+	Reason string // one sentence
+	// Unaudited is how many earlier results came from reused workers, and may differ from those of new processes.
+	Unaudited int
+}
+
+// Isolation returns nil as long as workers are reused for the scenario.
+func (p *Pool) Isolation(scenario string) *Isolation {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.auditOf(scenario).isolation
+}
+
+// auditOf must be called with p.mu held.
+func (p *Pool) auditOf(scenario string) *audit {
+	if p.audits[scenario] == nil {
+		p.audits[scenario] = &audit{signatures: map[string]bool{}}
+	}
+	return p.audits[scenario]
+}
+
+// sampled reports whether the nth run on a reused worker is audited. Most carried-over state shows at once, so
+// audits are dense at first; later they cost about one percent of a hunt.
+func sampled(n int) bool { return n <= 8 || n <= 256 && n%32 == 0 || n%256 == 0 }
+
+// due reports whether the outcome of a reused worker must be audited: a sample of all runs, and each new signature.
+func (p *Pool) due(q Request, o *outcome.Outcome) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	a := p.auditOf(q.Scenario)
+	switch {
+	case p.NoAudits || p.aborted:
+		return false
+	case a.isolation != nil: // since this run began
+		return true
+	case !auditable(o):
+		return false
+	}
+	a.reused++
+	if sampled(a.reused) || slices.ContainsFunc(signatures(o), func(s string) bool { return !a.signatures[s] }) {
+		return true
+	}
+	a.unaudited++
+	return false
+}
+
+// auditable reports whether a difference from a new process would mean anything. Runs without guests keep no state.
+// Tier A runs may differ anyway, so they count only if they crashed on a channel or timer of an earlier run's bubble.
+func auditable(o *outcome.Outcome) bool {
+	return o.Tier == "B" || slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool {
+		return f.Rule == "worker-crashed" && (guest.Exact || strings.Contains(f.Signature, "synctest"))
+	})
+}
+
+// Audit repeats a request in a new process and returns that answer. If it differs from reused, which a reused
+// worker gave, every later run of the scenario gets its own process.
+func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
+	fresh, _, err := p.run(q, true)
+	if err != nil || p.Isolation(q.Scenario) != nil {
+		return fresh, err
+	}
+	differs := difference(reused, fresh.Outcome)
+	if differs == "" {
+		p.passed(q.Scenario, signatures(reused))
+		return fresh, nil
+	}
+	again, _, err := p.run(q, true)
+	if err != nil {
+		return again, err
+	}
+	reason := fmt.Sprintf("package-level state carries over between runs: seed %s ran differently in a reused process and in a new one (%s)", reused.Seed, differs)
+	if differs := difference(fresh.Outcome, again.Outcome); differs != "" {
+		reason = fmt.Sprintf("seed %s ran differently even in two new processes (%s), so the program depends on something that no seed decides", reused.Seed, differs)
+	}
+	p.isolate(q.Scenario, reason)
+	return fresh, nil
+}
+
+func (p *Pool) passed(scenario string, signatures []string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, s := range signatures {
+		p.auditOf(scenario).signatures[s] = true
+	}
+}
+
+func (p *Pool) isolate(scenario, reason string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if a := p.auditOf(scenario); a.isolation == nil && !p.aborted { // runs that Abort kills differ too
+		a.isolation = &Isolation{Reason: reason, Unaudited: a.unaudited}
+		fmt.Fprintf(p.Notices, "zoobreak: %s: using one process per run: %s\n", scenario, reason)
+	}
+}
+
+// Agree reports whether two runs of one request have the same findings and, if both are deterministic, the same digest.
+func Agree(a, b *outcome.Outcome) bool { return difference(a, b) == "" }
+
+// difference describes how two runs of one request differ; it is empty if they do not.
+func difference(a, b *outcome.Outcome) string {
+	switch x, y := signatures(a), signatures(b); {
+	case !slices.Equal(x, y):
+		return fmt.Sprintf("%s, then %s", listed(x), listed(y))
+	case a.Exact && b.Exact && a.Digest != b.Digest:
+		return fmt.Sprintf("digest %s, then %s", a.Digest, b.Digest)
+	}
+	return ""
+}
+
+func signatures(o *outcome.Outcome) (all []string) {
+	for _, f := range o.Findings() {
+		all = append(all, f.Signature)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func listed(signatures []string) string {
+	if len(signatures) == 0 {
+		return "no finding"
+	}
+	return fmt.Sprintf("%q", strings.Join(signatures, ", "))
+}
