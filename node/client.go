@@ -160,7 +160,7 @@ func (n *Node) touch(c *client) {
 	if n.isLocal(c.session) {
 		n.local.touch(n, c.session, c.timeout)
 	} else if n.leader != nil {
-		n.leader.sessions.touch(n, c.session, c.timeout)
+		n.leader.sessions.heard(n, c.session, c.timeout, source{client: c.conn})
 	} else if !n.cfg.Bugs.Has(bugs.OnlyWritesKeepAlive) {
 		n.follower.touched[c.session] = c.timeout
 	}

@@ -176,6 +176,17 @@ func (s *sessions) again(n *Node, id wire.SessionID) {
 	}
 }
 
+// heard touches a session whose client a server has heard from. Only the server that the client is
+// attached to knows its timeout. One that it has left still reports the old one, which would end
+// the session before the time that the client was granted.
+func (s *sessions) heard(n *Node, id wire.SessionID, ms int32, from source) {
+	if x := s.known[id]; x != nil && x.owner != (source{}) && x.owner != from {
+		s.again(n, id)
+		return
+	}
+	s.touch(n, id, ms)
+}
+
 // attach makes from the one who may write for the session.
 func (s *sessions) attach(n *Node, id wire.SessionID, ms int32, from source) bool {
 	if !s.touch(n, id, ms) {
@@ -327,7 +338,7 @@ func (ld *leader) hearOfClients(n *Node, l *learner, data []byte) {
 		if d.Err() != nil || ld.sessions == nil {
 			return
 		}
-		ld.sessions.touch(n, wire.SessionID(d.Int64()), d.Int32())
+		ld.sessions.heard(n, wire.SessionID(d.Int64()), d.Int32(), source{learner: l.id})
 	}
 }
 
