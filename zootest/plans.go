@@ -48,7 +48,8 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	switch x.state = r.State(out, h.rules()); x.state {
 	case campaign.Fails:
 		findings := campaign.NotAccepted(out, h.rules())
-		x.found = campaign.Found{Scenario: h.scenario, Finding: h.telling(findings), Original: r.Plan, Plan: replayed.Plan, Outcome: out, Reproduced: 1, Of: 1}
+		x.found = campaign.Seen(h.scenario, replayed.Plan, out, h.telling(findings))
+		x.found.Original, x.found.Reproduced, x.found.Of = r.Plan, 1, 1
 		x.says = x.found.Finding.Signature
 	case campaign.Drifted:
 		x.says = "the run is " + out.Verdict.String()

@@ -58,7 +58,7 @@ func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error)
 	if len(o.Findings()) == 0 {
 		return f, exit{exitNothing, "the plan does not fail: there is nothing to inspect"}
 	}
-	found := campaign.Found{Scenario: s.scenario, Finding: campaign.Telling(o.Findings()), Original: s.plan, Plan: s.plan, Outcome: o}
+	found := campaign.Seen(s.scenario, s.plan, o, campaign.Telling(o.Findings()))
 	return found.Report(replayOf(path, s.scenario.Tier()).String()), nil
 }
 

@@ -102,7 +102,7 @@ func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.
 		}
 		return again.String(), campaign.WriteFile(file, plan.JSON())
 	}
-	found := campaign.Found{Scenario: p.scenario, Finding: *broken, Original: plan, Plan: plan, Outcome: o}
+	found := campaign.Seen(p.scenario, plan, o, *broken)
 	if err := found.SaveAs(p.out, name+"-"+found.ID()); err != nil {
 		return "", err
 	}

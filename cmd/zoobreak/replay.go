@@ -148,7 +148,8 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome) {
 		fmt.Fprintf(w, "\nnot reproduced: this run does not show %q\n", s.record.Finding.Signature)
 		return
 	}
-	found := campaign.Found{Scenario: s.scenario, Finding: f, Original: s.plan, Plan: s.plan, Outcome: o, Reproduced: 1, Of: 1}
+	found := campaign.Seen(s.scenario, s.plan, o, f)
+	found.Reproduced, found.Of = 1, 1
 	fmt.Fprintln(w, "\nreproduced:")
 	reports.Text(w, found.Report(command.String()))
 }
@@ -156,7 +157,7 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome) {
 // tellWorst tells the finding that says most about a run, if it has any. Command repeats the run.
 func tellWorst(w io.Writer, s *scenarios.Scenario, p *scenarios.Plan, o *outcome.Outcome, command cmdline.Command) {
 	if all := o.Findings(); len(all) > 0 {
-		found := campaign.Found{Scenario: s, Finding: campaign.Telling(all), Original: p, Plan: p, Outcome: o}
+		found := campaign.Seen(s, p, o, campaign.Telling(all))
 		fmt.Fprintln(w)
 		reports.Text(w, found.Report(command.String()))
 	}

@@ -10,5 +10,5 @@
 // real time and files. Its results do not depend on them: outcomes are taken in the order
 // of seeds, whatever the number of workers, and so is what a strategy learns (explore.go).
 //
-// Start reading at: Hunt; then Merge.
+// Start reading at: Hunt; then Found, and Merge.
 package campaign

@@ -17,29 +17,25 @@ import (
 
 // triage shrinks a finding and confirms what is left, unless the caller is in a hurry or
 // each run would cost seconds.
-func (h *hunt) triage(ctx context.Context, s sighting) (Found, error) {
-	p := s.plan
-	if p == nil {
-		var err error
-		if p, err = h.draw(s.scenario, s.seed); err != nil {
-			return Found{}, err
+func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
+	if seen.Plan == nil {
+		if seen.Plan, err = h.draw(seen.Scenario, seen.Seed); err != nil {
+			return f, err
 		}
 	}
-	seen := Found{Scenario: s.scenario, Finding: s.finding, Seed: s.seed, Original: p, Plan: p, Outcome: s.outcome, Variants: h.summary.Failing[s.finding.Signature]}
-	if ctx.Err() != nil || costly(s.finding) {
+	seen.Original, seen.Variants = seen.Plan, h.summary.Failing[seen.Finding.Signature]
+	if ctx.Err() != nil || costly(seen.Finding) {
 		return seen, nil
 	}
-	f, err := TriageUntil(ctx, h.Pool, s.scenario, p, s.finding.Signature, h.Shrink, h.Confirm)
+	f, err = TriageUntil(ctx, h.Pool, seen.Scenario, seen.Plan, seen.Finding.Signature, h.Shrink, h.Confirm)
 	if errors.Is(err, worker.ErrDeadline) {
 		return seen, nil
 	}
-	if f.Finding.Signature == "" { // seen once and never again: tier A allows that
-		f.Finding = s.finding
+	if f.Finding.Signature == "" { // no replay showed it, which tier A allows
+		f.Finding = seen.Finding
 	}
-	if f.Outcome == nil { // there was no time for a single repeat
-		f.Outcome = s.outcome
-	}
-	f.Seed, f.Variants = s.seed, h.summary.Failing[s.finding.Signature]
+	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
+	f.Seed, f.Variants = seen.Seed, seen.Variants
 	return f, err
 }
 

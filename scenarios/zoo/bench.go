@@ -79,7 +79,7 @@ func (b *Bench) Measure(ctx context.Context, bug bugs.Bug, strategy string) (r R
 		if !h.Found || r.Size != nil || b.Shrink == 0 {
 			continue
 		}
-		shrunk, err := campaign.Triage(b.Pool, f.try.Scenario, f.try.Plan, f.finding.Signature, b.Shrink, 1)
+		shrunk, err := campaign.Triage(b.Pool, f.Scenario, f.Plan, f.Finding.Signature, b.Shrink, 1)
 		if err != nil {
 			return r, err
 		}
@@ -89,13 +89,7 @@ func (b *Bench) Measure(ctx context.Context, bug bugs.Bug, strategy string) (r R
 	return r, nil
 }
 
-// found is the run that ends a hunt.
-type found struct {
-	try     search.Try
-	finding outcome.Finding
-}
-
-func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed uint64) (h Hunt, f found, err error) {
+func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed uint64) (h Hunt, f campaign.Found, err error) {
 	h.Seed = seed
 	s, err := search.New(strategy, Scenarios(), seed)
 	if err != nil {
@@ -108,8 +102,8 @@ func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed ui
 			h.Reached++
 		}
 		if all := a.Outcome.Findings(); len(all) > 0 {
-			f = found{t, campaign.Telling(all)}
-			h.Found, h.Rule, h.Scenario, h.By = true, f.finding.Rule, t.Scenario.Name, t.By
+			f = campaign.Seen(t.Scenario, t.Plan, a.Outcome, campaign.Telling(all))
+			h.Found, h.Rule, h.Scenario, h.By = true, f.Finding.Rule, t.Scenario.Name, t.By
 		}
 		return h.Found || h.CPU >= b.Budget
 	})
@@ -130,8 +124,8 @@ func (e *FalseAlarmError) Error() string {
 }
 
 // control runs the plan without the switch.
-func (b *Bench) control(f found) error {
-	p := *f.try.Plan
+func (b *Bench) control(f campaign.Found) error {
+	p := *f.Plan
 	p.Bugs = nil
 	out, err := b.Pool.Run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
 	if err != nil {

@@ -1,0 +1,66 @@
+package campaign
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+)
+
+// Found is a finding on its way from a run to a report. Every command and zootest take it through the same stages:
+//
+//	Seen      the run that showed it
+//	Triage    shrinks the plan, and confirms the result in a new process
+//	SaveAs    writes its directory
+//	Open      reads the directory back, so that a report shows only what was saved
+//	Render    writes the reports
+//
+// Record, Repro and Told are what the formats of a directory, a saved plan and a campaign's result keep of it.
+type Found struct {
+	Scenario   *scenarios.Scenario
+	Finding    outcome.Finding
+	Seed       scenarios.Seed // of the first run that showed it
+	Original   *scenarios.Plan
+	Plan       *scenarios.Plan
+	Outcome    *outcome.Outcome // of the shrunk plan, with history
+	Reproduced int
+	Of         int
+	Mismatches int      // repeats of an exact scenario with another digest
+	Runs       int      // that shrinking took
+	Variants   int      // runs of the campaign with this signature
+	Package    string   // of the test that it is of; empty: of a scenario
+	Tags       []string // the build tags of that test
+	Command    string   // what replays it, if zoobreak replay does not
+
+	Shrinking []reports.ShrinkStep
+	Card      reports.Table // of the hunt that found it
+	Notes     []string      // about how it was run or replayed, for its report
+}
+
+// Seen returns a finding as one run of a plan showed it: neither shrunk nor replayed.
+func Seen(s *scenarios.Scenario, p *scenarios.Plan, out *outcome.Outcome, f outcome.Finding) Found {
+	return Found{Scenario: s, Finding: f, Original: p, Plan: p, Outcome: out}
+}
+
+// costly reports whether time stood still in the run that shows the finding. Most such
+// runs take seconds of real time, until a watchdog gives up, so the finding ends the hunt
+// and is told as it was seen.
+func costly(f outcome.Finding) bool { return f.Rule == "stuck" || f.Rule == "worker-hung" }
+
+// Telling returns the finding that says most about a run that has several.
+func Telling(all []outcome.Finding) outcome.Finding {
+	return slices.MinFunc(all, func(a, b outcome.Finding) int { return weight(a) - weight(b) })
+}
+
+func weight(f outcome.Finding) int {
+	switch {
+	case costly(f):
+		return -1 // nothing else can be found before this is out of the way
+	case f.Checker == "effects" || f.Checker == "fenced-effects":
+		return 0
+	case f.Class == outcome.Bug:
+		return 1
+	}
+	return 2
+}

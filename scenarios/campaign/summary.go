@@ -1,0 +1,176 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/card"
+	"github.com/zoobreak/zoobreak/scenarios/recovery"
+)
+
+// Summary counts a campaign.
+type Summary struct {
+	Runs       int                       `json:"runs"`
+	Events     uint64                    `json:"events"`
+	Ops        int                       `json:"ops"`
+	VirtualNS  int64                     `json:"virtual_ns"`
+	WallNS     int64                     `json:"wall_ns"`
+	Findings   int                       `json:"findings"` // distinct signatures
+	Unknown    int                       `json:"unknown"`
+	Vacuous    int                       `json:"vacuous"`
+	Mismatches int                       `json:"mismatches"`
+	Missing    uint64                    `json:"missing,omitempty"` // runs that were to be, and of which an interrupted hunt or merged results have none
+	Verdicts   map[string]int            `json:"verdicts"`
+	Threats    map[string]int            `json:"threats"`
+	Measured   map[string]outcome.Spread `json:"measured,omitempty"`
+	Faults     map[string]outcome.Totals `json:"faults"` // by kind
+	Examined   map[string]int            `json:"examined"`
+	Failing    map[string]int            `json:"failing"`  // runs with each signature
+	Accepted   map[string]int            `json:"accepted"` // runs with what is accepted, each
+	Marks      map[string]int            `json:"marks"`    // runs that reached each mark, zeros included
+	Card       card.Tally                `json:"card"`
+	Canary     *Canary                   `json:"canary,omitempty"`
+	Recovery   recovery.Tally            `json:"recovery"`
+	Survey     *Survey                   `json:"-"`
+	// Hollow says what makes the campaign vacuous as a whole: a kind of fault that was
+	// armed and never fired, a check that never had anything to examine.
+	Hollow []string `json:"hollow,omitempty"`
+}
+
+// newSummary has all accepted rules, also those that nothing will break.
+func newSummary(accept []string) Summary {
+	s := Summary{
+		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
+		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
+		Survey: newSurvey(),
+	}
+	for _, rule := range accept {
+		s.Accepted[rule] = 0
+	}
+	return s
+}
+
+// add counts a run. A finding of an accepted rule is counted as such, and does not fail it.
+func (s *Summary) add(x Run, accept []string) {
+	s.Runs++
+	s.Events += x.Events
+	s.Ops += x.Ops
+	s.VirtualNS += x.VirtualNS
+	s.Verdicts[x.verdict(accept)]++
+	switch x.Verdict {
+	case outcome.Unknown:
+		s.Unknown++
+	case outcome.Vacuous:
+		s.Vacuous++
+	}
+	addUp(s.Examined, x.Examined)
+	addUp(s.Threats, x.Threats)
+	joinUp(s.Measured, x.Measured)
+	for kind, n := range x.Faults {
+		t := s.Faults[kind]
+		s.Faults[kind] = outcome.Totals{Armed: t.Armed + n.Armed, Fired: t.Fired + n.Fired, Mattered: t.Mattered + n.Mattered, Refused: t.Refused + n.Refused}
+	}
+	for name, n := range x.Marks {
+		s.Marks[name] += min(n, 1)
+	}
+	s.Recovery.Add(x.Outages...)
+	for _, f := range x.Seen {
+		if which, ok := AcceptedAs(accept, f.Rule, f.Signature); ok {
+			s.Accepted[which]++
+		} else {
+			s.Failing[f.Signature]++
+		}
+	}
+	s.judged(x)
+	s.Survey.add(x, accept)
+}
+
+// judged enters a run into the card, if it says anything.
+func (s *Summary) judged(x Run) {
+	if x.Verdict == outcome.Vacuous || x.Verdict == outcome.Unknown {
+		return
+	}
+	r := card.Run{Hardest: x.Hardest, Examined: x.Examined, Threats: x.Threats, Endangered: x.Endangered}
+	for _, f := range x.Seen {
+		r.Broken = append(r.Broken, card.Breach{Rule: f.Rule, Checker: f.Checker})
+	}
+	s.Card.Add(r)
+}
+
+// VerdictCard says under what each guarantee has held, and where it breaks.
+func (s *Summary) VerdictCard(found []Told) *card.Card {
+	c := &card.Card{Tally: s.Card.ByRule(), Accepted: map[string]int{}, Runs: s.Runs - s.Vacuous - s.Unknown, Findings: s.Findings}
+	for which, n := range s.Accepted {
+		rule, _, _ := strings.Cut(which, ": ") // which a signature begins with
+		c.Accepted[rule] += n
+	}
+	for _, f := range found {
+		c.Links = append(c.Links, card.Link{Rule: f.Finding.Rule, Hardest: f.Hardest, ID: idOf(f.Finding.Signature)})
+	}
+	return c
+}
+
+func addUp(sum, more map[string]int) {
+	for name, n := range more {
+		sum[name] += n
+	}
+}
+
+// joinUp adds distributions to those of the same name.
+func joinUp(all, more map[string]outcome.Spread) {
+	for name, spread := range more {
+		if all[name] == nil {
+			all[name] = outcome.Spread{}
+		}
+		all[name].Join(spread)
+	}
+}
+
+// Endangered splits the threats into those that occurred and those that never did: of the rules that only these are about,
+// a clean result says nothing.
+func (s *Summary) Endangered() (occurred, never []string) {
+	for name, n := range s.Threats {
+		if n > 0 {
+			occurred = append(occurred, name)
+		} else {
+			never = append(never, name)
+		}
+	}
+	slices.Sort(occurred)
+	slices.Sort(never)
+	return occurred, never
+}
+
+// NeverReached names the marks that no run has reached: what they are about was not tested.
+func (s *Summary) NeverReached() (names []string) {
+	for name, n := range s.Marks {
+		if n == 0 {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (s *Summary) hollow() {
+	for kind, t := range s.Faults {
+		if t.Armed > 0 && t.Fired == 0 {
+			why := ""
+			if t.Refused > 0 {
+				why = fmt.Sprintf("; %d times it was outside the budget", t.Refused)
+			}
+			s.Hollow = append(s.Hollow, fmt.Sprintf("%s was armed %d times and never fired%s", kind, t.Armed, why))
+		}
+	}
+	for name, n := range s.Examined {
+		if n == 0 {
+			s.Hollow = append(s.Hollow, name+" never had anything to examine")
+		}
+	}
+	if s.Runs == 0 {
+		s.Hollow = append(s.Hollow, "nothing was run")
+	}
+	slices.Sort(s.Hollow)
+}
