@@ -15,11 +15,13 @@ import (
 
 func fsckCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "fsck DIR", Short: "Check the data directory of a server, and explain what is in it", Args: cobra.ExactArgs(1),
-		Long: "Fsck reads all of the data directory (dataDir) of a server, also what a start would not read, and changes nothing. Run\n" +
-			"it while the server is down: it does not wait for what is being written. It exits with 0 if nothing is wrong, or nothing but\n" +
-			"what a crash may leave; with 1 if something that was durable is damaged; with 2 if the directory cannot be read,\n" +
-			"or holds only files of Apache ZooKeeper.",
+		Use: "fsck DIR", Short: "Check a stopped server's data directory", Args: cobra.ExactArgs(1),
+		Long: `Fsck reads every file of a server's data directory (dataDir), explains what it holds, and changes nothing.
+Stop the server first: fsck does not wait for writes in progress. Exit codes:
+
+  0  nothing is wrong, beyond what a crash may leave
+  1  durable data is damaged
+  2  the directory is unreadable, or holds only Apache ZooKeeper's files`,
 		RunE: func(c *cobra.Command, args []string) error { return fsck(c, args[0]) },
 	}
 }

@@ -175,11 +175,16 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	return all, nil
 }
 
-// needsTierB reports whether the stock Go runtime cannot run one of the plans.
+// needsTierB reports whether the stock Go runtime cannot run one of the plans, or one was saved in tier B and that tier is
+// available: tier A may stall where tier B does not, and would call a fixed plan failing.
 func (k keeper) needsTierB() bool {
 	return slices.ContainsFunc(k.files, func(f string) bool {
 		r, err := campaign.LoadRepro(filepath.Join(k.dir, f))
-		return err == nil && r.NeedsTierB()
+		if err != nil || tier(r.Tier) != tierB {
+			return false
+		}
+		_, unavailable := exactToolchain("")
+		return r.NeedsTierB() || unavailable == nil && tier(os.Getenv(tierEnv)) != tierA
 	})
 }
 

@@ -34,25 +34,25 @@ type serveFlags struct {
 func serveCommand() *cobra.Command {
 	var f serveFlags
 	c := &cobra.Command{
-		Use: "serve [FILE]", Short: "Run a server of the service on this machine", Args: cobra.MaximumNArgs(1),
+		Use: "serve [FILE]", Short: "Run a ZooKeeper-compatible server on this machine", Args: cobra.MaximumNArgs(1),
 		Long: "Serve runs one server, alone or as one of an ensemble, until SIGTERM or Ctrl-C. FILE is a zoo.cfg;\n" +
 			"flags override it. The client address is printed once the server is ready.",
 		Example: "  zoobreak serve --dev\n  zoobreak serve zoo.cfg\n  zoobreak serve --data d1 --client 127.0.0.1:2181 --id 1 --server 1=127.0.0.1:2888:3888 --server 2=127.0.0.1:2889:3889 --server 3=127.0.0.1:2890:3890",
 		RunE:    func(c *cobra.Command, files []string) error { return serve(c, f, files) },
 	}
-	c.Flags().BoolVar(&f.dev, "dev", false, "one server for development: on loopback, with all four-letter words and the admin endpoint, in a directory that goes with it unless there is --data")
-	c.Flags().BoolVar(&f.faults, "faults", false, "with --dev: let tests lose replies, expire sessions and more, over HTTP on loopback, with the token that is printed (docs/other-languages.md)")
-	c.Flags().StringVar(&f.data, "data", "", "directory for the data (dataDir)")
-	c.Flags().StringVar(&f.client, "client", "", "HOST:PORT for clients (clientPortAddress, clientPort); port 0 takes a free one")
-	c.Flags().StringVar(&f.id, "id", "", "number of this server (the file myid)")
+	c.Flags().BoolVar(&f.dev, "dev", false, "run one development server on loopback, with all four-letter words and the admin\nendpoint; its data is temporary unless --data is given")
+	c.Flags().BoolVar(&f.faults, "faults", false, "with --dev: let tests inject faults over HTTP on loopback, using the printed token")
+	c.Flags().StringVar(&f.data, "data", "", "data directory (dataDir)")
+	c.Flags().StringVar(&f.client, "client", "", "HOST:PORT for clients (clientPortAddress, clientPort); port 0 picks a free port")
+	c.Flags().StringVar(&f.id, "id", "", "id of this server (the myid file)")
 	c.Flags().StringArrayVar(&f.servers, "server", nil, "N=HOST:QUORUMPORT:ELECTIONPORT, once for each server of the ensemble (server.N)")
 	c.Flags().StringArrayVar(&f.set, "set", nil, "KEY=VALUE, any setting of a zoo.cfg")
-	c.Flags().StringVar(&f.admin, "admin", "", "HOST:PORT for metrics and commands over HTTP (admin.serverAddress, admin.serverPort); without it there are none")
+	c.Flags().StringVar(&f.admin, "admin", "", "HOST:PORT for metrics and commands over HTTP (admin.serverAddress, admin.serverPort); off by default")
 	c.Flags().StringVar(&f.version, "zookeeper-version", "", "behave like this ZooKeeper release: 3.8.0 (the default) or 3.9 (zookeeperVersion)")
 	c.Flags().StringVar(&f.jaas, "jaas", "", "JAAS file with the users for SASL DIGEST-MD5 (jaas)")
 	c.Flags().StringVar(&f.importDir, "import", "", "start from the znodes in this dataDir of Apache ZooKeeper, which is only read (importDir)")
 	c.Flags().StringVar(&f.importLog, "import-log", "", "with --import: that ZooKeeper's dataLogDir, if it has one (importLogDir)")
-	c.Flags().StringVar(&f.log, "log", "text", "what is logged on standard error: text, json or none")
+	c.Flags().StringVar(&f.log, "log", "text", "log format on standard error: text, json or none")
 	return c
 }
 

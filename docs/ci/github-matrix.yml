@@ -1,5 +1,5 @@
-# Every night: one hunt in four shards, and one verdict and one report of all. HUNT is what `zoobreak hunt` is to be told:
-# scenarios, or a plan that your own test has saved, which stands for that test.
+# Nightly: one hunt in four shards, merged into one verdict and one report. HUNT holds the arguments of `zoobreak hunt`:
+# scenarios, or a plan that your own test saved, which stands for that test.
 name: one hunt on four machines
 on:
   schedule:
@@ -8,7 +8,7 @@ on:
 permissions:
   contents: read
 env:
-  HUNT: recipe-lock --seeds ${{ github.run_number }}000001..${{ github.run_number }}200000 # other seeds each night
+  HUNT: recipe-lock --seeds ${{ github.run_number }}000001..${{ github.run_number }}200000 # new seeds each night
 jobs:
   hunt:
     runs-on: ubuntu-latest
@@ -24,8 +24,8 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
-      # A shard that has a verdict, whichever, has done its job.
+      # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
+      # A shard succeeds if it wrote a result; the merge job gives the verdict.
       - run: mkdir -p shards && go tool zoobreak hunt $HUNT --shard "$SHARD/4" --result "shards/$SHARD.json" || [ -e "shards/$SHARD.json" ]
       - uses: actions/upload-artifact@v4
         with:

@@ -1,6 +1,6 @@
-# Every night: seeds that nobody has run, on four machines. What they find is put together: a plan is named after what it
-# shows, so the same finding of two machines is one file. Commit those files, and each pull request runs them.
-name: coordination, at night
+# Nightly: new seeds on four machines. A plan is named after its finding, so the same finding from two machines is one
+# file. Commit the collected plans, and every pull request runs them.
+name: coordination, nightly
 on:
   schedule:
     - cron: "17 2 * * *"
@@ -49,7 +49,7 @@ jobs:
         with:
           pattern: plans-*
           merge-multiple: true
-      # Once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
+      # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
       - run: go tool zoobreak plans ./...
       - uses: actions/upload-artifact@v4
         if: always()

@@ -1,5 +1,5 @@
-# For each pull request: the plans that have failed before, and the same 200 seeds every time. The verdict is that of the
-# commit. A failure is shown beside the line that hunts, and its report is among the artifacts.
+# For each pull request: the saved plans and the same 200 seeds, so the verdict depends only on the commit.
+# A failure is annotated at the test's line, and its report is uploaded as an artifact.
 name: coordination
 on: pull_request
 permissions:

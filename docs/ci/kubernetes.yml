@@ -17,11 +17,11 @@ spec:
           image: example.org/zoobreak
           workingDir: /hunt
           env:
-            - {name: SHARDS, value: "4"} # as completions
+            - {name: SHARDS, value: "4"} # must equal completions
           command:
             - sh
             - -c
-            # A pod that replaces an evicted one goes on where that was. One that has a verdict, whichever, is not run again.
+            # A pod resumes the work of the evicted pod that it replaces. A pod that wrote a result is not retried.
             - |
               i=$((JOB_COMPLETION_INDEX + 1))
               mkdir -p shards && rm -f "shards/$i.json"

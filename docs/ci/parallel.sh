@@ -1,5 +1,5 @@
 #!/bin/sh
-# One hunt by GNU parallel, merged into shards/report.txt, with what `zoobreak hunt` is to be told:
+# Runs one hunt with GNU parallel and merges it into shards/report.txt. The arguments are those of `zoobreak hunt`:
 #
 #     SHARDS=16 sh parallel.sh 'recipe-*' --seeds 1..20000
 #
@@ -7,8 +7,8 @@
 set -eu
 : "${SHARDS:=4}"
 mkdir -p shards
-rm -f shards/*.json # of an earlier hunt
+rm -f shards/*.json # from an earlier hunt
 
-# A shard that finds something fails, and merge says which are missing. Its exit code is this script's.
+# A shard with a finding fails. Merge reports missing shards, and its exit code is this script's.
 seq "$SHARDS" | parallel --quote zoobreak hunt "$@" --shard "{}/$SHARDS" --workers 1 --resume --out 'shards/{}' --result 'shards/{}.json' >shards/hunts.txt || true
 zoobreak merge shards/*.json >shards/report.txt

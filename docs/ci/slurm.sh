@@ -1,14 +1,14 @@
 #!/bin/sh
-# One hunt as a job array of Slurm, and a job behind it that merges the shards into shards/report.txt. Call it in a
-# directory that all nodes share, with what `zoobreak hunt` is to be told:
+# Runs one hunt as a Slurm job array, then a job that merges the shards into shards/report.txt. Call it in a
+# directory that all nodes share, with the arguments of `zoobreak hunt`:
 #
 #     SHARDS=100 sh slurm.sh 'recipe-*' --seeds 1..20000
 #
-# A task that is preempted and requeued goes on where it was.
+# A task that is preempted and requeued resumes its work.
 set -eu
 : "${SHARDS:=4}"
 mkdir -p shards
-rm -f shards/*.json # of an earlier hunt
+rm -f shards/*.json # from an earlier hunt
 
 array=$(sbatch --parsable --requeue --array="1-$SHARDS" --job-name=zoobreak --output=shards/%a.txt /dev/stdin "$@" <<'TASK'
 #!/bin/sh
@@ -17,5 +17,5 @@ exec zoobreak hunt "$@" --shard "$i/$SLURM_ARRAY_TASK_COUNT" --workers "${SLURM_
 TASK
 )
 
-# After any end: a shard that finds something fails, and merge says which are missing. Its exit code is this script's.
+# afterany, because a shard with a finding fails. Merge reports missing shards, and its exit code is this script's.
 sbatch --wait --dependency="afterany:${array%%;*}" --job-name=zoobreak-merge --output=shards/report.txt --wrap='zoobreak merge shards/*.json'
