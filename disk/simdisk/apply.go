@@ -43,7 +43,7 @@ func (d *Disk) applyTo(f *file, op disk.Op) error {
 		f.truncate(int(op.Size))
 		return nil
 	case disk.Sync:
-		return d.sync(op, f.sync, func() { f.drop(d.luck()) })
+		return d.sync(op, f.sync, func() { f.platter.FailSync(d.luck(), f.content) })
 	case disk.Rename:
 		return d.rename(f, op)
 	}
@@ -62,7 +62,7 @@ func (d *Disk) create(op disk.Op) error {
 	if count(d.faults.full) {
 		return refuse(op, disk.NoSpace, "")
 	}
-	d.change(change{name: op.Name, f: &file{sector: d.config.Sector, life: d.life}})
+	d.change(change{name: op.Name, f: newFile(d.config.Sector, d.life, nil)})
 	return nil
 }
 

@@ -67,7 +67,7 @@ func (d *Disk) proceed(b *batch) {
 
 // tell reports a sync that begins while there is something to lose.
 func (d *Disk) tell(op disk.Op) {
-	if f := d.names[op.Name]; d.watch != nil && op.Kind == disk.Sync && f != nil && len(f.steps) > 0 {
+	if f := d.names[op.Name]; d.watch != nil && op.Kind == disk.Sync && f != nil && f.platter.Unsynced() {
 		d.watch()
 	}
 }

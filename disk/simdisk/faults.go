@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/crashmodel"
 	"github.com/zoobreak/zoobreak/internal/rng"
 )
 
@@ -98,25 +99,7 @@ func (d *Disk) mustBeDown(what string) {
 // dropChanges is a sync of the directory that fails: some of the changes are on the
 // platter, and nobody will write the others.
 func (d *Disk) dropChanges() {
-	d.settle(int(d.luck().Of("directory").Below(uint64(len(d.changes)) + 1)))
-}
-
-// drop is a sync of the file that fails.
-func (f *file) drop(key rng.Key) {
-	c := f.choose(key)
-	f.dropped = map[int][]byte{}
-	for sector, content := range c.sectors { //tidy:order-free it goes into a map again
-		if !sameSector(content, f.content(sector)) {
-			f.dropped[sector] = content
-		}
-	}
-	f.size = c.size
-	f.settle()
-}
-
-// sameSector compares without the zeroes at the end.
-func sameSector(a, b []byte) bool {
-	return bytes.Equal(bytes.TrimRight(a, "\x00"), bytes.TrimRight(b, "\x00"))
+	d.settle(crashmodel.SurvivingNames(d.luck(), len(d.changes)))
 }
 
 // Rot damages synced data of some file: bits of a byte flip, or a whole sector is zeroes.
@@ -135,7 +118,7 @@ func (d *Disk) Rot(key rng.Key) (damaged int) {
 	f := all[key.Of("file").Below(uint64(len(all)))]
 	sectors := f.settled()
 	at := sectors[key.Of("sector").Below(uint64(len(sectors)))] * f.sector
-	b := f.data[at:min(at+f.sector, f.size, f.end)]
+	b := f.data[at:min(at+f.sector, f.platter.DurableSize(), f.end)]
 	if before := slices.Clone(b); key.Of("zeroed").Chance(1, 2) {
 		if clear(b); !bytes.Equal(b, before) {
 			return differing(before, b)
@@ -147,9 +130,9 @@ func (d *Disk) Rot(key rng.Key) (damaged int) {
 
 // settled returns the sectors with bytes that are on the platter as the process sees them.
 func (f *file) settled() (sectors []int) {
-	dirty := f.dirty()
-	for at := 0; at < min(f.size, f.end); at += f.sector {
-		if _, isDirty := dirty[at/f.sector]; !isDirty {
+	dirty := f.platter.Dirty()
+	for at := 0; at < min(f.platter.DurableSize(), f.end); at += f.sector {
+		if !dirty(at / f.sector) {
 			sectors = append(sectors, at/f.sector)
 		}
 	}

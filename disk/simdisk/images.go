@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/crashmodel"
 )
 
 // Image is the files of a disk and their bytes as one comparable value: a line for each
@@ -82,24 +84,9 @@ func (e *enumeration) combine(names map[string]*file, left []string, chosen map[
 // remains returns everything that a crash may leave of the file, sorted.
 func (e *enumeration) remains(f *file) []string {
 	all := map[string]bool{}
-	dirty := f.dirty()
-	sectors := slices.Sorted(maps.Keys(dirty))
-	for at := range len(f.steps) + 1 {
-		f.eachChoice(choice{f.sizeAt(at), map[int][]byte{}}, dirty, sectors, at, func(c choice) {
-			e.try()
-			all[string(f.on(c))] = true
-		})
-	}
+	f.platter.EachChoice(f.content, func(c crashmodel.Choice) {
+		e.try()
+		all[string(f.on(c))] = true
+	})
 	return slices.Sorted(maps.Keys(all))
-}
-
-func (f *file) eachChoice(c choice, dirty map[int][]touch, left []int, at int, visit func(choice)) {
-	if len(left) == 0 {
-		visit(c)
-		return
-	}
-	for _, v := range f.versions(left[0], dirty[left[0]], at) {
-		c.sectors[left[0]] = v.content
-		f.eachChoice(c, dirty, left[1:], at, visit)
-	}
 }
