@@ -48,6 +48,7 @@ func (w *world) addGuest(i int) {
 	g, spec := &resident{w: w, client: i}, w.guestSpec(i, m)
 	role, instance := roleOf(w.scenario.Roles, i)
 	spec.Role, spec.Instance = role.Name, instance
+	w.equip(&spec, role, m)
 	g.Process = w.bubble.NewProcess(spec)
 	m.Hold = func(on bool) {
 		if on {
@@ -147,7 +148,7 @@ func (s *Scenario) admitLives(p *Plan) error {
 	for _, c := range p.Faults {
 		if c.NeedsOwnClient() && slices.Contains(deaths, c.Kind) {
 			lives++
-		} else if p.GuestServers && slices.Contains(deaths, c.Kind) {
+		} else if p.GuestServers && (slices.Contains(deaths, c.Kind) || slices.Contains(diskErrors, c.Kind)) {
 			lives += p.Servers
 		}
 	}

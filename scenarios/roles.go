@@ -25,6 +25,12 @@ type Role struct {
 	Run func(p *guest.Process)
 	// RunOps replaces Run for a client that carries out operations of the plan.
 	RunOps Program
+	// Disk gives each process a simulated disk at p.Dir(), and makes all other paths read-only. It needs tier B on
+	// Linux. Without it a guest uses the real file system.
+	Disk bool
+	// SyncCommitsName makes the sync of a new file persist its directory entry too, as ext4 and XFS do. By default
+	// only a sync of the directory does, which is all that POSIX promises.
+	SyncCommitsName bool
 }
 
 // roleOf returns the role of the n-th process, and which instance of it that is; both from 1.
@@ -76,6 +82,7 @@ func Cluster(service *Service, timeout, duration time.Duration, clients ...Role)
 	}
 	if guest.Exact {
 		s.Faults.Kinds = append(s.Faults.Kinds, fault.Kill, fault.Restart, fault.PowerLoss, fault.Pause)
+		addServerFaults(&s.Faults, own.Roles)
 	}
 	if own.GuestProbe != nil {
 		s.Checkers = []checkers.Checker{recovers()}
@@ -91,8 +98,13 @@ func (s *Scenario) admitRoles(p *Plan) error {
 	if p.GuestServers != service.guestServers() {
 		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, service.guestServers(), s.Name)
 	}
-	if !p.GuestServers {
-		return nil
+	for _, r := range slices.Concat(service.Roles, s.Roles) {
+		if err := r.admitDisk(); err != nil {
+			return err
+		}
+	}
+	if err := s.admitCrashPoints(p); err != nil || !p.GuestServers {
+		return err
 	}
 	var names []string
 	for i, r := range slices.Concat(service.Roles, s.Roles) {
@@ -121,7 +133,7 @@ func (s *Scenario) admitRoles(p *Plan) error {
 func (p *Plan) FaultsGuestProcesses() bool {
 	return slices.ContainsFunc(p.Faults, func(c fault.Clause) bool {
 		i, _ := fault.Describe(c.Kind)
-		return c.NeedsOwnClient() || p.GuestServers && i.Can&fault.Own != 0
+		return c.NeedsOwnClient() || c.AtCrashPoint() || p.GuestServers && i.Can&fault.Own != 0
 	})
 }
 
@@ -167,6 +179,7 @@ func (w *world) addGuestServer(i int) {
 	g := &guestServer{machine: w.AddGuestServer(), run: role.Run}
 	spec := w.guestSpec(history.ServerAsClient(i), g.machine.Machine)
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, g.machine
+	w.equip(&spec, role, g.machine.Machine)
 	g.Process = w.bubble.NewProcess(spec)
 	if guest.Exact {
 		g.machine.Lodge(g, g.Clock())

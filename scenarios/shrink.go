@@ -193,6 +193,9 @@ func (s *shrinker) clients() {
 func (s *shrinker) triggers() {
 	for i := range s.best.Faults {
 		for nth := 1; nth < s.best.Faults[i].Nth; nth++ {
+			if s.best.Faults[i].AtCrashPoint() && nth > 8 { // their counts are large, and few of them fail alike
+				nth = min(2*nth, s.best.Faults[i].Nth-1)
+			}
 			if s.try(func(p *Plan) { p.Faults[i].Nth = nth }) {
 				break
 			}

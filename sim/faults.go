@@ -53,10 +53,10 @@ func (w *World) Fire(kind int32, arg uint64) {
 	case kind == serverRestarts:
 		w.serverHosts[i-1].guestServer.restart()
 		return
-	case w.healed:
-		return
+	case !w.healed:
+		w.begin(i)
 	}
-	w.begin(i)
+	w.waiting.held[i].letGo()
 }
 
 // begin imposes clause i until its time is over.

@@ -85,7 +85,8 @@ func (l *lodger) PowerOff() (lost int) {
 	if !l.Running() && !l.killed {
 		return 0
 	}
-	return l.stop(history.PowerLost, l.machine.Host.PowerOff)
+	lost = l.stop(history.PowerLost, l.machine.Host.PowerOff)
+	return lost + l.machine.guestDisk.powerOff()
 }
 
 // stop ends the life, if there is one, and then its connections. It returns how many of both there were.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
+	"github.com/zoobreak/zoobreak/internal/guestfs"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -12,7 +13,8 @@ type order struct {
 	fault.Clause
 	on       []target // whom the clause selects; of a link, nobody
 	links    []direction
-	it       fault.End // who did what the clause has waited for, if it has
+	it       fault.End      // who did what the clause has waited for, if it has
+	held     *heldGoroutine // at the crash point that the clause has waited for, if it has
 	entry    *fault.Entry
 	mattered *int
 }
@@ -27,11 +29,11 @@ var imposers = map[fault.Kind]imposer{
 	fault.Restart:   eachTenant((*Machine).restart),
 	fault.PowerLoss: eachTenant((*Machine).powerOffFor),
 	fault.Pause:     eachTenant((*Machine).pause),
-	fault.SlowDisk:  eachProcess((*Process).slowDiskFor),
-	fault.Stall:     eachProcess((*Process).stallFor),
-	fault.FailSync:  eachProcess((*Process).failSyncFor),
-	fault.FailWrite: eachProcess((*Process).failWriteFor),
-	fault.Fill:      eachProcess((*Process).fillFor),
+	fault.SlowDisk:  eachDisk(guestfs.Slow, (*Process).slowDiskFor),
+	fault.Stall:     (*World).stall,
+	fault.FailSync:  eachDisk(guestfs.FailSyncs, (*Process).failSyncFor),
+	fault.FailWrite: eachDisk(guestfs.FailWrites, (*Process).failWriteFor),
+	fault.Fill:      eachDisk(guestfs.Full, (*Process).fillFor),
 	fault.Wipe:      eachProcess((*Process).wipeFor),
 	fault.Rot:       eachProcess((*Process).rotFor),
 	fault.SlowCPU:   eachProcess((*Process).slowCPUFor),
@@ -58,7 +60,7 @@ var imposers = map[fault.Kind]imposer{
 // impose begins clause i.
 func (w *World) impose(i int) (lift func(), ok bool) {
 	e := w.ledger[i]
-	o := order{Clause: e.Clause, it: w.waiting.who[i], entry: e, mattered: &e.Mattered}
+	o := order{Clause: e.Clause, it: w.waiting.who[i], held: w.waiting.held[i], entry: e, mattered: &e.Mattered}
 	if o.on, o.links, ok = w.find(i); !ok || !w.permits(o) {
 		return nil, false
 	}

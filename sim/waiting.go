@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -9,9 +11,10 @@ import (
 // waiting is the clauses that wait for something to happen. Where none does, it costs one
 // comparison for each fact, and nothing for each operation.
 type waiting struct {
-	on      map[string][]int  // indices of clauses, by event
-	who     map[int]fault.End // whom the event of a clause happened to, once it has
-	applied []int64           // by server; kept only if somebody waits for unapplied
+	on      map[string][]int       // indices of clauses, by event
+	who     map[int]fault.End      // whom the event of a clause happened to, once it has
+	held    map[int]*heldGoroutine // by clause: the goroutine that reached its crash point
+	applied []int64                // by server; kept only if somebody waits for unapplied
 }
 
 func newWaiting(clauses []fault.Clause) waiting {
@@ -21,7 +24,7 @@ func newWaiting(clauses []fault.Clause) waiting {
 			continue
 		}
 		if v.on == nil {
-			v.on = map[string][]int{}
+			v.on, v.held = map[string][]int{}, map[int]*heldGoroutine{}
 		}
 		v.on[c.On] = append(v.on[c.On], i)
 	}
@@ -131,13 +134,16 @@ func (w *World) concerns(c fault.Clause, it fault.End) bool {
 	if of == (fault.Who{}) && it.Kind == "client" && c.Who.Kind == "client" {
 		of = c.Who // the client that the fault selects
 	}
+	if of == (fault.Who{}) && c.AtCrashPoint() && slices.Contains([]string{"server", "client", "leader"}, c.Who.Kind) {
+		of = c.Who // a crash point is one of the process that the fault selects
+	}
 	switch of.Kind {
 	case "":
 		return true
 	case "leader":
-		return it.Index == w.leader
+		return it.Kind == "server" && it.Index == w.leader
 	case "follower":
-		return w.leader > 0 && it.Index != w.leader
+		return it.Kind == "server" && w.leader > 0 && it.Index != w.leader
 	}
 	return of == fault.Who{Kind: it.Kind, Index: it.Index}
 }

@@ -2,6 +2,7 @@ package zootest
 
 import (
 	"cmp"
+	"slices"
 	"testing"
 	"time"
 
@@ -32,6 +33,7 @@ type Cluster struct {
 
 	ClientPauses bool // in tier B, clients pause too
 	ClientKills  bool // in tier B, clients are killed or lose power too, and run again
+	DiskErrors   bool // the disks of servers fail with EIO and ENOSPC; a server that then exits or panics is restarted
 	Clocks       bool // in tier B, the clocks of servers and clients run fast or slow, stop, and are set
 }
 
@@ -49,6 +51,9 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	if guest.Exact && c.Clocks {
 		s.Faults.Kinds = append(s.Faults.Kinds, fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump)
 	}
+	if c.DiskErrors {
+		s.Faults.Kinds = append(s.Faults.Kinds, fault.FailWrite, fault.FailSync, fault.Fill)
+	}
 	return s
 }
 
@@ -59,8 +64,15 @@ func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	if len(c.Servers) == 0 {
 		t.Fatal("zootest: the cluster has no Servers")
 	}
+	if !guest.Exact && slices.ContainsFunc(slices.Concat(c.Servers, c.Clients), func(r Role) bool { return r.Disk }) {
+		t.Skip("zootest: a role has a Disk, which only tier B simulates: run this test with zoobreak test")
+	}
+	s := c.Scenario()
+	if err := s.Admit(s.Draw(1)); err != nil {
+		t.Fatal("zootest: ", err)
+	}
 	if !guest.Exact {
 		t.Log("zootest: only the network fails in tier A: run this test with zoobreak test to also kill and pause servers")
 	}
-	HuntScenario(t, c.Scenario(), options...)
+	HuntScenario(t, s, options...)
 }

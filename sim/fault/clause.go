@@ -57,6 +57,9 @@ func (c Clause) Validate() error {
 	if err := c.validateTrigger(); err != nil {
 		return err
 	}
+	if err := c.validateCrashPoint(); err != nil {
+		return err
+	}
 	if e, _ := event(c.On); c.Who.Kind == "it" && e.By&i.Can == 0 {
 		return i.admit(map[Targets]Who{AServer: Leader(), AClient: Client(1)}[e.By])
 	}
@@ -125,5 +128,5 @@ func (i Info) admitParams(c Clause) error {
 func (c Clause) NeedsOwnClient() bool {
 	i, _ := Describe(c.Kind)
 	e, _ := event(c.On)
-	return i.Can&Own != 0 && (c.Who.Kind == "client" || c.Who.Kind == "it" && e.By == AClient)
+	return i.Can&Own != 0 && (c.Who.Kind == "client" || c.Who.Kind == "it" && (e.By == AClient || c.Of.Kind == "client"))
 }

@@ -42,7 +42,9 @@ var clauses = rapid.Custom(func(t *rapid.T) Clause {
 
 // triggered makes a clause wait for any event that goes with it.
 func triggered(t *rapid.T, i Info, c *Clause) {
-	e := rapid.SampledFrom(Events()).Filter(func(e Event) bool { return c.Who.Kind != "it" || e.By&i.Can != 0 }).Draw(t, "on")
+	e := rapid.SampledFrom(Events()).Filter(func(e Event) bool {
+		return e.Name != OnSyncPoint && (c.Who.Kind != "it" || e.By&i.Can != 0)
+	}).Draw(t, "on")
 	c.On, c.Nth = e.Name, rapid.IntRange(1, 99).Draw(t, "nth")
 	of := []Who{{}, Server(2), Leader(), Follower()}
 	if e.By == AClient {
@@ -210,7 +212,7 @@ func TestEveryKindIsDescribedAndHasATarget(t *testing.T) {
 	}
 	for _, e := range Events() {
 		require.NotEmpty(t, e.Summary, e.Name)
-		require.Contains(t, []Targets{AServer, AClient}, e.By, e.Name)
+		require.Contains(t, []Targets{AServer, AClient, AServer | AClient}, e.By, e.Name)
 	}
 }
 

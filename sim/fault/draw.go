@@ -21,7 +21,7 @@ func Draw(key rng.Key, m Menu) []Clause {
 		k := key.Int(uint64(i))
 		out[i] = s.clause(k, s.kinds[k.Of("kind").Below(uint64(len(s.kinds)))])
 	}
-	return out
+	return append(out, s.crashPoints(key.Of("crash points"))...)
 }
 
 func (s swarm) clause(key rng.Key, k Kind) Clause {

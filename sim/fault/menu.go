@@ -27,6 +27,8 @@ type Menu struct {
 	Acquires bool
 	// Events are what clauses against servers wait for, in some plans.
 	Events []string
+	// Points are the crash points of guest servers at which further faults are drawn, in half of the plans.
+	Points []string
 	// Guests says that the clients are no processes of ours.
 	Guests bool
 	// ClientsOnly spares the servers. Every kind must then be one that can happen to a client.

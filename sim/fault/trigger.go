@@ -47,6 +47,9 @@ var events = []Event{
 	{OnExpired, "a leader expires a session", AServer},
 	{OnStarted, "a server's process starts", AServer},
 	{OnStopped, "a server's process ends", AServer},
+	{OnDiskCall, "crash point: a guest is about to change or sync its disk (tier B)", AServer | AClient},
+	{OnNetWrite, "crash point: a guest is about to write to a connection (tier B)", AServer | AClient},
+	{OnSyncPoint, "crash point: a guest server is about to lock a mutex or use a channel; only for stall with stage goroutine (tier B)", AServer | AClient},
 }
 
 // Events lists what a clause can wait for.

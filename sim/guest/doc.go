@@ -9,7 +9,7 @@
 // any judgement. It knows no client library.
 //
 // May import: clock, clock/simclock, net, net/simnet, history, history/tap, wire, sim/kernel,
-// sim/resource, sim/exact, internal/rng. It is outside the pure zone, because programs are
+// sim/resource, sim/exact, internal/guestfs, internal/rng. It is outside the pure zone, because programs are
 // goroutines and read clocks; nothing of theirs reaches the kernel but through the inbox.
 //
 // How exact that is depends on the build. Tier A is the stock toolchain: goroutines that are

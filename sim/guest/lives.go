@@ -17,10 +17,14 @@ func (p *Process) Alive() bool { return p.began && !p.ended.Load() && !p.dead.Lo
 // Kill ends the life of the program: none of its goroutines runs again before all is over. What it was
 // doing stays pending. Its connections are the host's to close. Only tier B can. For the driver.
 func (p *Process) Kill() {
+	p.leaveSyncPoints()
 	p.kill()
 	p.b.deliver() // what it has asked for at this very instant it did while it lived
 	p.dead.Store(true)
 	p.marks.die()
+	if p.files != nil {
+		p.files.Detach()
+	}
 	for _, c := range p.open {
 		c.conn, c.tap = 0, nil
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/guestfs"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
@@ -25,6 +26,9 @@ type Spec struct {
 	Servers  []string // "10.0.0.1:2181"
 	Resource net.Addr // where the counters are; empty if the world has none
 	Seed     rng.Key
+
+	Disk   *guestfs.Disk // nil: the program uses the real file system
+	Points CrashPoints   // nil: no fault waits for one
 
 	Machine    int                 // numbers the clocks, from 1; 0: Index
 	Role       string              // empty: the world has no roles
@@ -49,9 +53,11 @@ type Process struct {
 	conns  atomic.Uint64 // connections that it ever had
 	ports  ports
 	lent   lentSockets
+	files  *guestfs.Session // nil: it has no disk
 
 	// The rest belongs to the driver.
 	open   []*Conn // with an end in the network, oldest first
+	held   []heldGoroutine
 	marks  marks
 	tasks  tasks
 	client client
@@ -79,6 +85,7 @@ func (b *Bubble) newLife(spec Spec, c *Clock, life int) *Process {
 	p.client = client{p: p, actor: b.k.Register(lifeName("process "+spec.Name, life), redialer{p}), caller: resource.NewCaller(spec.Host, spec.Resource)}
 	b.processes = append(b.processes, p)
 	spec.Host.Run(owner{p})
+	p.mount()
 	return p
 }
 
@@ -99,7 +106,7 @@ func (p *Process) Start(program func(*Process)) {
 }
 
 func (p *Process) caught() {
-	if v := recover(); v != nil && !p.dead.Load() {
+	if v := recover(); v != nil && !p.dead.Load() && !p.exitOnDiskError(fmt.Sprint(v)) {
 		p.b.inbox.fail(&PanicError{p.spec.Name, fmt.Sprintf("%v\n%s", v, debug.Stack())})
 	}
 }

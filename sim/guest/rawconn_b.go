@@ -147,6 +147,7 @@ func (c *Conn) tryRead(b []byte, peek bool) (n int, errno syscall.Errno) {
 
 // tryWrite is a write that does not wait, and so may be short.
 func (c *Conn) tryWrite(b []byte) (int, syscall.Errno) {
+	c.p.reachPoint(netWrite)
 	n, errno := c.reserve(len(b))
 	if n > 0 {
 		c.pass(b[:n])

@@ -11,7 +11,7 @@ import (
 
 func init() { exact.HookSyscalls(systemCall) }
 
-// systemCall handles the system calls of guests that concern simulated sockets.
+// systemCall handles the system calls of guests that concern simulated sockets or their disk.
 func systemCall(call exact.Syscall) (r int, errno syscall.Errno, handled bool) {
 	p, ok := exact.Current().(*Process)
 	if !ok {
@@ -22,6 +22,9 @@ func systemCall(call exact.Syscall) (r int, errno syscall.Errno, handled bool) {
 			r, errno = socketCall(s.c, call)
 			return r, errno, true
 		}
+	}
+	if p.files != nil {
+		return p.files.Syscall(call)
 	}
 	return 0, 0, false
 }

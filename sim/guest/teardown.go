@@ -19,7 +19,9 @@ const (
 func (b *Bubble) Teardown() (clean bool) {
 	if !b.torn {
 		b.torn = true
-		b.clean = b.teardown()
+		if b.clean = b.teardown(); b.clean {
+			b.unmountAll()
+		}
 	}
 	return b.clean
 }
@@ -51,6 +53,7 @@ func (b *Bubble) teardown() bool {
 func (p *Process) tearDown() {
 	p.Stop()
 	p.wake()
+	p.releaseHeld(func(heldGoroutine) bool { return true })
 	p.marks.flush()
 	p.end()
 	for _, c := range p.open {

@@ -16,6 +16,7 @@ const buffered = 64 << 10
 // Write implements net.Conn. It blocks while there is no room; if that ends in an error it
 // says how much of b went before.
 func (c *Conn) Write(b []byte) (n int, err error) {
+	c.p.reachPoint(netWrite)
 	if err := c.beginWrite(); err != nil {
 		return 0, err
 	}

@@ -1,0 +1,35 @@
+//go:build zoobreak_exact
+
+package guest
+
+import (
+	"fmt"
+	"runtime"
+	"runtime/debug"
+
+	"github.com/zoobreak/zoobreak/sim/exact"
+)
+
+func init() {
+	exact.HookExit(func(code int) { crashed(fmt.Sprintf("os.Exit(%d)", code)) })
+	exact.HookPanic(func(value any) { crashed(fmt.Sprint(value)) })
+	exact.HookSyncPoints(func() {
+		if p, ok := exact.Current().(*Process); ok && p.spec.Supervisor != nil {
+			p.reachPoint(syncPoint)
+		}
+	})
+}
+
+// crashed is called when a goroutine is about to end the operating system's process. For a server,
+// and for what is left of a killed guest, it ends only the guest, and does not return.
+func crashed(why string) {
+	p, ok := exact.Current().(*Process)
+	if !ok || p.spec.Supervisor == nil && !p.dead.Load() {
+		return
+	}
+	if !p.b.over.Load() && !p.exitOnDiskError(why) {
+		p.b.inbox.fail(&PanicError{Process: p.spec.Name, Stack: fmt.Sprintf("%s\n%s", why, debug.Stack())})
+		<-p.ctx.Done()
+	}
+	runtime.Goexit()
+}
