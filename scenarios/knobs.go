@@ -105,9 +105,15 @@ func (k Knobs) validate() error {
 		return fmt.Errorf("knobs: first_sequence is %d; it must be 1 to %d, or be left out", k.FirstSequence, math.MaxInt32-1)
 	}
 	for _, x := range []struct {
-		name  string
-		value clock.Span
-	}{{"retransmission", k.Retransmission}, {"connect", k.Connect}, {"append", k.Append}, {"container_check", k.ContainerCheck}} {
+		name         string
+		value, least clock.Span
+	}{
+		{"retransmission", k.Retransmission, minTimeout}, {"connect", k.Connect, minTimeout}, {"append", k.Append, 0},
+		{"container_check", k.ContainerCheck, minPeriod},
+	} {
+		if x.value != 0 && x.value < x.least {
+			return fmt.Errorf("knobs: %s is %v; it must be at least %v, or be left out", x.name, x.value, x.least)
+		}
 		if x.value > maxDuration {
 			return fmt.Errorf("knobs: %s is %v; it must be at most %v", x.name, x.value, maxDuration)
 		}

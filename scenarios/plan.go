@@ -4,14 +4,13 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -123,38 +122,19 @@ func (p *Plan) Compact() []byte {
 	return b
 }
 
-// ParsePlan reads a plan and says what is wrong with it, if anything is.
+// ParsePlan reads a plan in any usual text encoding, and says what is wrong with it, if anything is.
 func ParsePlan(b []byte) (*Plan, error) {
-	p := &Plan{}
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	if err := d.Decode(p); err != nil {
-		return nil, fmt.Errorf("plan%s: %w", placeOf(err, b), err)
+	if n := bytes.Count(b, []byte("{")); n > maxObjects {
+		return nil, fmt.Errorf("plan: it has %d JSON objects; at most %d are allowed", n, maxObjects)
 	}
-	if _, err := d.Token(); err != io.EOF {
-		return nil, fmt.Errorf("plan, line %d: something follows the plan", lineOf(b, d.InputOffset()))
+	p, d := &Plan{}, jsonplace.Decoder{IgnoreCase: true}
+	if err := d.Decode(b, p); err != nil {
+		return nil, fmt.Errorf("plan: %w", err)
 	}
 	if err := p.Validate(); err != nil {
 		return nil, fmt.Errorf("plan: %w", err)
 	}
 	return p, nil
-}
-
-// placeOf names the line of an error, if the error says where it is.
-func placeOf(err error, b []byte) string {
-	var syntax *json.SyntaxError
-	var value *json.UnmarshalTypeError
-	switch {
-	case errors.As(err, &syntax):
-		return fmt.Sprintf(", line %d", lineOf(b, syntax.Offset))
-	case errors.As(err, &value):
-		return fmt.Sprintf(", line %d", lineOf(b, value.Offset))
-	}
-	return ""
-}
-
-func lineOf(b []byte, offset int64) int {
-	return 1 + bytes.Count(b[:min(int(offset), len(b))], []byte("\n"))
 }
 
 // The sizes of worlds that make sense, and that a machine can hold.
@@ -181,8 +161,9 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("duration is %v; it must be more than 0 and at most %v", p.Duration, maxDuration)
 	case p.Mixed < 0 || p.Mixed > 100:
 		return fmt.Errorf("mixed_segments is %d; it is a percentage", p.Mixed)
-	case p.Session <= 0:
-		return fmt.Errorf("session_timeout is %v; it must be more than 0", p.Session)
+	}
+	if err := p.validateSpans(); err != nil {
+		return err
 	}
 	if err := p.Noise.validate(); err != nil {
 		return err

@@ -167,5 +167,8 @@ func (s *Scenario) admitProgram(op workloads.Op) error {
 	if s.Program != nil && !slices.Contains(s.Program.Verbs, op.Do) {
 		return fmt.Errorf("do is %q, which the program of scenario %s cannot; it can: %s", op.Do, s.Name, strings.Join(s.Program.Verbs, ", "))
 	}
+	if s.Program != nil && s.Program.Validate != nil {
+		return s.Program.Validate(op)
+	}
 	return nil
 }

@@ -21,6 +21,8 @@ type Program struct {
 	// when there is nothing left to do: a program that has not returned when all faults are over
 	// and some time has passed is a finding, as one that panics is.
 	Run func(p *Process)
+	// Validate, if set, refuses an operation of a plan whose arguments the program cannot use.
+	Validate func(op Op) error
 }
 
 // Process is one life of a client that runs a program.

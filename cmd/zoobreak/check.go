@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/jepsen/models"
+	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -160,22 +161,22 @@ type checkLine struct {
 // print tells the verdict, how much was looked at, and each finding with its story.
 func (r *recorded) print(w io.Writer, o *outcome.Outcome) error {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s  %s, %s\n", strings.ToUpper(o.Verdict.String()), r.file, count(o.Ops, "operation"))
+	printable.Fprintf(&b, "%s  %s, %s\n", strings.ToUpper(o.Verdict.String()), r.file, count(o.Ops, "operation"))
 	if o.Reason != "" {
-		fmt.Fprintf(&b, "  because %s\n", o.Reason)
+		printable.Fprintf(&b, "  because %s\n", o.Reason)
 	}
 	for _, x := range o.Checks {
-		fmt.Fprintf(&b, "  check  %-16s  %-7s  %d examined", x.Name, x.Verdict, x.Examined)
+		printable.Fprintf(&b, "  check  %-16s  %-7s  %d examined", x.Name, x.Verdict, x.Examined)
 		if x.Reason != "" {
-			fmt.Fprintf(&b, " (%s)", x.Reason)
+			printable.Fprintf(&b, " (%s)", x.Reason)
 		}
 		b.WriteString("\n")
 	}
 	for _, note := range r.notes {
-		fmt.Fprintf(&b, "  note   %s\n", note)
+		printable.Fprintf(&b, "  note   %s\n", note)
 	}
 	for _, f := range o.Findings() {
-		fmt.Fprintf(&b, "\n%s [%s]: %s\n  Broken: %q\n", f.Rule, f.Class, f.Message, f.Quote)
+		printable.Fprintf(&b, "\n%s [%s]: %s\n  Broken: %q\n", f.Rule, f.Class, f.Message, f.Quote)
 		if o.History == nil && r.jepsen != nil {
 			r.listJepsen(&b, f)
 		} else {

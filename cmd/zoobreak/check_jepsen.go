@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/jepsen"
 	"github.com/zoobreak/zoobreak/internal/jepsen/models"
+	"github.com/zoobreak/zoobreak/internal/printable"
 )
 
 // checkJepsen checks a Jepsen history against models, or with checkers of our own histories if any of those is named.
@@ -89,7 +90,7 @@ func (r *recorded) listJepsen(b *strings.Builder, f outcome.Finding) {
 	concurrent := 0
 	for i := 0; last != nil && i < len(r.jepsen.Ops); i++ {
 		op := &r.jepsen.Ops[i]
-		line := fmt.Sprintf("  %-7s  %s", op.Outcome, op)
+		line := printable.Sprintf("  %-7s  %s", op.Outcome.String(), op.String())
 		switch {
 		case slices.Contains(f.Evidence, op.Call):
 			fmt.Fprintf(b, "%-78s <- contradiction\n", line)

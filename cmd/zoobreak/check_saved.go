@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -18,7 +18,7 @@ import (
 // readSaved reads an outcome, and its history from the same file or from the file beside it.
 func (r *recorded) readSaved(b []byte) error {
 	o := &outcome.Outcome{}
-	if err := json.Unmarshal(b, o); err != nil {
+	if err := (&jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}).Decode(b, o); err != nil {
 		return fmt.Errorf("neither lines of a history nor an outcome: %w", err)
 	}
 	if filepath.Base(r.file) == campaign.OutcomeFile {

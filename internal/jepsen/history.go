@@ -3,6 +3,7 @@ package jepsen
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -70,11 +71,9 @@ func Read(file []byte) (*History, error) {
 		return nil, err
 	}
 	h, err := pair(o, others)
-	if err != nil && o.ties {
-		// A clock that was set back can put a completion before its invocation.
+	if doubt := doubtOnTime(o, clients, h, err); doubt != "" {
 		if inFile, fileErr := pair(order{events: clients}, others); fileErr == nil {
-			h, err = inFile, nil
-			o.note = ":time contradicts the order of a process's own events, so events stay in the file's order"
+			h, err, o.note = inFile, nil, doubt+", so events stay in the file's order"
 		}
 	}
 	if err != nil {
@@ -84,6 +83,25 @@ func Read(file []byte) (*History, error) {
 		h.Notes = append(h.Notes, o.note)
 	}
 	return h, nil
+}
+
+// doubtOnTime says why :time cannot be the real time of the events, given the result of pairing them in its order.
+func doubtOnTime(o order, inFile []*event, h *History, err error) string {
+	switch {
+	case !o.ties:
+		return ""
+	case err != nil:
+		return ":time contradicts the order of a process's own events"
+	case slices.ContainsFunc(h.Ops, func(op Op) bool { return op.To > op.From }):
+		return ""
+	}
+	// If the file has no overlap either, it may be a concatenation of instantaneous operations.
+	for i := 1; i < len(inFile); i++ {
+		if inFile[i].typ != Invoke && inFile[i].process != inFile[i-1].process {
+			return "each completion only repeats the :time of its invocation"
+		}
+	}
+	return ""
 }
 
 // readEvents recognizes the syntax by the beginning of the text.

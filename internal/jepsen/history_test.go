@@ -130,3 +130,10 @@ func TestErrorsNameTheLine(t *testing.T) {
 		require.EqualError(t, err, want)
 	}
 }
+
+func TestATimeThatCompletionsOnlyCopyDoesNotOrder(t *testing.T) {
+	t.Parallel()
+	h := read(t, `{:process 0 :type :invoke :f :read :time 1} {:process 1 :type :invoke :f :write :value 1 :time 2}
+		{:process 1 :type :ok :f :write :value 1 :time 2} {:process 0 :type :ok :f :read :value 1 :time 1}`)
+	require.Equal(t, []string{"0 read nil :ok 1 1-4", "1 write 1 :ok 1 2-3"}, summary(h))
+}

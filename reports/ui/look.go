@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -98,7 +99,7 @@ func (s *Server) progress() *reports.Progress {
 
 func (s *Server) read(name string, into any) bool {
 	b, err := s.root.ReadFile(name)
-	return err == nil && json.Unmarshal(b, into) == nil
+	return err == nil && (&jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}).Decode(b, into) == nil
 }
 
 // record is what is shown of recordFile, which docs/findings.md describes.

@@ -78,6 +78,8 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case !byNumber(r.Host):
 		http.Error(w, "zoobreak ui: ask by the address that was printed, not by a name", http.StatusMisdirectedRequest)
+	case !sameOrigin(r):
+		http.Error(w, "zoobreak ui: a page of another origin may not ask", http.StatusForbidden)
 	case subtle.ConstantTimeCompare([]byte(token), []byte(s.token)) != 1:
 		http.Error(w, "zoobreak ui: the address that was printed has a token in it, and this one has not", http.StatusForbidden)
 	case inside && s.beside[first] != nil:
@@ -104,6 +106,19 @@ func byNumber(host string) bool {
 	}
 	_, err := netip.ParseAddr(strings.Trim(host, "[]"))
 	return err == nil || host == "localhost"
+}
+
+// sameOrigin reports whether a request comes from one of our pages, or from no page. Our referrer policy makes some
+// browsers send "null", as sandboxed pages also do; Sec-Fetch-Site, which no page can set, tells the two apart.
+func sameOrigin(r *http.Request) bool {
+	switch origin := r.Header.Get("Origin"); origin {
+	case "":
+		return true
+	case "null":
+		return r.Header.Get("Sec-Fetch-Site") == "same-origin"
+	default:
+		return origin == "http://"+r.Host
+	}
 }
 
 func (s *Server) answer(w http.ResponseWriter, r *http.Request, what string) {

@@ -250,3 +250,24 @@ func TestOnlyTheIndexOfACampaign(t *testing.T) {
 	require.NoError(t, campaign.SaveOverview(w.dir, &reports.Campaign{}))
 	require.Equal(t, "the page", w.ask("GET", "localhost", "/"+w.token+"/index.html").Body.String())
 }
+
+func TestOnlyOurOwnOriginMayAsk(t *testing.T) {
+	t.Parallel()
+	w := watch(t)
+	w.Add("play", http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	for _, c := range []struct {
+		origin, site string
+		code         int
+	}{
+		{"", "", 200}, {"http://127.0.0.1:7", "same-origin", 200}, {"null", "same-origin", 200},
+		{"http://127.0.0.1:8", "same-site", 403}, {"https://other.example", "", 403}, {"null", "cross-site", 403}, {"null", "", 403},
+	} {
+		for path, method := range map[string]string{"/": "GET", "/play/do": "POST"} {
+			r, answer := httptest.NewRequest(method, "http://127.0.0.1:7/"+w.token+path, nil), httptest.NewRecorder()
+			r.Header.Set("Origin", c.origin)
+			r.Header.Set("Sec-Fetch-Site", c.site)
+			w.ServeHTTP(answer, r)
+			require.Equal(t, c.code, answer.Code, "%v %s", c, path)
+		}
+	}
+}

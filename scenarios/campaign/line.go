@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode"
 )
 
 // LinePrefix is how a plan in one line begins: such a line survives a log, and a chat.
@@ -24,8 +25,13 @@ const LineLimit = 1000
 //go:embed line1.dict
 var dictionary []byte
 
-// IsLine reports whether a text is a plan in one line.
-func IsLine(text string) bool { return strings.HasPrefix(text, LinePrefix) }
+// IsLine reports whether a text is a plan in one line, with or without blanks before it.
+func IsLine(text string) bool {
+	return strings.HasPrefix(strings.TrimLeftFunc(text, isBlank), LinePrefix)
+}
+
+// isBlank includes the invisible characters that chats and editors insert.
+func isBlank(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
 
 // Line returns the plan, whose it is and what it shows in one line; long says that it is more than a log should have.
 func (r *Repro) Line() (line string, long bool) {
@@ -52,11 +58,13 @@ func (r *Repro) Line() (line string, long bool) {
 	return line, len(line) > LineLimit
 }
 
-// maxUnpacked is more than any plan has.
-const maxUnpacked = 16 << 20
+// maxUnpacked admits the largest plan that a built-in scenario can draw: 1.3 MB, with 64 clients.
+const maxUnpacked = 2 << 20
 
-// ParseLine reads what Line has written. Its checksum tells a line that was cut or copied wrongly.
+// ParseLine reads what Line has written. Its checksum tells a line that was cut or copied wrongly. Blanks and
+// line breaks are ignored.
 func ParseLine(line string) (*Repro, error) {
+	line = strings.Join(strings.FieldsFunc(line, isBlank), "")
 	packed, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(line, LinePrefix))
 	if err != nil {
 		return nil, fmt.Errorf("%s...: this is no whole line: %w", LinePrefix, err)
@@ -64,15 +72,17 @@ func ParseLine(line string) (*Repro, error) {
 	var b []byte
 	r, err := zlib.NewReaderDict(bytes.NewReader(packed), dictionary)
 	if err == nil {
-		b, err = io.ReadAll(io.LimitReader(r, maxUnpacked))
+		b, err = io.ReadAll(io.LimitReader(r, maxUnpacked+1))
 	}
 	switch {
 	case errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF):
 		return nil, fmt.Errorf("%s...: the line is cut short", LinePrefix)
 	case err != nil:
 		return nil, fmt.Errorf("%s...: the line was not copied as it was: %w", LinePrefix, err)
+	case len(b) > maxUnpacked:
+		return nil, fmt.Errorf("%s...: it unpacks to more than %d MiB; pass so large a plan as a file", LinePrefix, maxUnpacked>>20)
 	}
-	repro, err := ParseRepro(b)
+	repro, err := parseRepro(b)
 	if err != nil {
 		return nil, fmt.Errorf("%s...: %w", LinePrefix, err)
 	}

@@ -236,12 +236,12 @@ func TestBadResultFiles(t *testing.T) {
 	require.NoError(t, err)
 	head, run, _ := strings.Cut(string(good), "\n")
 	for want, content := range map[string]string{
-		"line 1: not the result of a hunt, which hunt --result writes": run,
-		"line 1: format is 2; this zoobreak reads 1":                   strings.Replace(string(good), `"format":1`, `"format":2`, 1),
-		"line 2: the line has no end: unexpected EOF":                  string(good[:len(good)-9]),
-		"line 3: neither a run nor a finding":                          string(good) + "{}\n",
-		`line 2: json: unknown field "sight"`:                          head + "\n" + `{"sight":1}` + "\n",
-		"seed 3 of scenario servers is there twice":                    string(good) + run,
+		"line 1: not the result of a hunt, which hunt --result writes":  run,
+		"line 1: format is 2; this zoobreak reads 1":                    strings.Replace(string(good), `"format":1`, `"format":2`, 1),
+		"line 2: unexpected end of JSON input":                          string(good[:len(good)-9]),
+		"line 3: it must be either a run or a finding":                  string(good) + "{}\n",
+		`line 2, sight: there is no such field; there are run, finding`: head + "\n" + `{"sight":1}` + "\n",
+		"seed 3 of scenario servers is there twice":                     string(good) + run,
 	} {
 		require.NoError(t, os.WriteFile(file, []byte(content), 0o666))
 		_, err := campaign.LoadResult(file)

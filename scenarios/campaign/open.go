@@ -2,7 +2,6 @@ package campaign
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -77,7 +77,9 @@ func readJSON(file string, into any) error {
 	if err != nil {
 		return err
 	}
-	if err := json.Unmarshal(b, into); err != nil {
+	// A later release may have added fields.
+	d := jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}
+	if err := d.Decode(b, into); err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
 	return nil

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/textfile"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -97,8 +99,19 @@ func PlanPath(path string) string {
 	return path
 }
 
-// ParseRepro reads what Repro.JSON has written, or a plan alone.
-func ParseRepro(b []byte) (*Repro, error) {
+// ParseRepro reads what Repro.JSON has written, a plan alone, or a line that begins with LinePrefix.
+func ParseRepro(file []byte) (*Repro, error) {
+	b, err := textfile.Decode(file)
+	if err != nil {
+		return nil, err
+	}
+	if IsLine(string(b)) {
+		return ParseLine(string(b))
+	}
+	return parseRepro(b)
+}
+
+func parseRepro(b []byte) (*Repro, error) {
 	var parts struct {
 		Version *int            `json:"repro"`
 		Plan    json.RawMessage `json:"plan"`
@@ -121,7 +134,7 @@ func ParseRepro(b []byte) (*Repro, error) {
 		return nil, placed(b, "plan.", &Repro{}, err)
 	}
 	r := &Repro{}
-	if err := jsonplace.Decode(b, r); err != nil {
+	if err := (&jsonplace.Decoder{IgnoreCase: true}).Decode(b, r); err != nil {
 		return nil, err
 	}
 	r.Plan = p
@@ -134,8 +147,8 @@ var wrongPlace = regexp.MustCompile(`^[a-z_]+(\[[0-9]+\])?`)
 // placed says in which line of a file a plan is wrong. Prefix is the path of the plan in the file, and whole something like
 // all that the file has.
 func placed(file []byte, prefix string, whole any, err error) error {
-	if err := jsonplace.Decode(file, whole); err != nil { // it cannot even be read
-		return err
+	if errors.As(err, new(*jsonplace.Error)) { // its line counts from the beginning of the plan
+		return cmp.Or((&jsonplace.Decoder{IgnoreCase: true}).Decode(file, whole), err)
 	}
 	says := strings.TrimPrefix(err.Error(), "plan: ")
 	return fmt.Errorf("line %d: %s", jsonplace.At(file, prefix+wrongPlace.FindString(says), err).Line, says)
@@ -146,7 +159,10 @@ func Refused(path string, err error) error {
 	path = PlanPath(path)
 	element := wrongPlace.FindString(err.Error())
 	b, unread := os.ReadFile(path)
-	if unread != nil || !strings.HasSuffix(element, "]") {
+	if unread == nil {
+		b, unread = textfile.Decode(b)
+	}
+	if unread != nil || !json.Valid(b) || !strings.HasSuffix(element, "]") {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	var whole struct{ Plan json.RawMessage }

@@ -9,6 +9,9 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/textfile"
 )
 
 // resultFormat is the version of the files that this code writes and reads.
@@ -63,12 +66,11 @@ func seenFrom(from, to string) string {
 
 // LoadResult reads what Save has written, and says what is wrong with it, if anything is.
 func LoadResult(file string) (*Result, error) {
-	f, err := os.Open(file)
+	b, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	defer f.Close()
-	r, err := readResult(bufio.NewReader(f))
+	r, err := readResult(b)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
@@ -80,32 +82,58 @@ func LoadResult(file string) (*Result, error) {
 	return r, nil
 }
 
-func readResult(in *bufio.Reader) (*Result, error) {
-	var head resultHead
-	if err := readLine(in, &head); err != nil || head.Type != "campaign" {
-		return nil, fmt.Errorf("line 1: not the result of a hunt, which hunt --result writes")
+func readResult(file []byte) (*Result, error) {
+	text, err := textfile.Decode(file)
+	if err != nil {
+		return nil, err
 	}
-	if head.Format != resultFormat {
-		return nil, fmt.Errorf("line 1: format is %d; this zoobreak reads %d", head.Format, resultFormat)
-	}
-	r := &Result{Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary}
-	for n := 2; ; n++ {
-		var l resultLine
-		err := readLine(in, &l)
-		switch {
-		case err == io.EOF:
-			r.sort()
-			return r, r.unique()
-		case err != nil:
-			return nil, fmt.Errorf("line %d: %w", n, err)
-		case l.Run != nil:
-			r.Runs = append(r.Runs, *l.Run)
-		case l.Finding != nil:
-			r.Findings = append(r.Findings, *l.Finding)
-		default:
-			return nil, fmt.Errorf("line %d: neither a run nor a finding", n)
+	var r *Result
+	d := &jsonplace.Decoder{IgnoreCase: true}
+	for n, line := range textfile.Lines(text) {
+		if r == nil {
+			r, err = readHead(d, n, line)
+		} else {
+			err = r.readEntry(d, n, line)
+		}
+		if err != nil {
+			return nil, err
 		}
 	}
+	if r == nil {
+		return nil, errors.New("it is empty")
+	}
+	r.sort()
+	return r, r.unique()
+}
+
+func readHead(d *jsonplace.Decoder, n int, line []byte) (*Result, error) {
+	var kind struct{ Type string }
+	if json.Unmarshal(line, &kind) != nil || kind.Type != "campaign" {
+		return nil, fmt.Errorf("line %d: not the result of a hunt, which hunt --result writes", n)
+	}
+	var head resultHead
+	if err := d.DecodeAt(n, line, &head); err != nil {
+		return nil, err
+	}
+	if head.Format != resultFormat {
+		return nil, fmt.Errorf("line %d: format is %d; this zoobreak reads %d", n, head.Format, resultFormat)
+	}
+	return &Result{Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary}, nil
+}
+
+func (r *Result) readEntry(d *jsonplace.Decoder, n int, line []byte) error {
+	var l resultLine
+	switch err := d.DecodeAt(n, line, &l); {
+	case err != nil:
+		return err
+	case (l.Run == nil) == (l.Finding == nil):
+		return fmt.Errorf("line %d: it must be either a run or a finding", n)
+	case l.Run != nil:
+		r.Runs = append(r.Runs, *l.Run)
+	default:
+		r.Findings = append(r.Findings, *l.Finding)
+	}
+	return nil
 }
 
 // unique says which run the result has twice, if any: it would count twice.

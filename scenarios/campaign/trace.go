@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/textfile"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -56,11 +58,16 @@ func encodeTrace(lines []string) []byte {
 	return b.Bytes()
 }
 
-func decodeTrace(b []byte) (all []TraceEvent, err error) {
-	for i, line := range bytes.Split(bytes.TrimSpace(b), []byte("\n")) {
+func decodeTrace(file []byte) (all []TraceEvent, err error) {
+	text, err := textfile.Decode(file)
+	if err != nil {
+		return nil, err
+	}
+	d := jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}
+	for n, line := range textfile.Lines(text) {
 		var e TraceEvent
-		if err := json.Unmarshal(line, &e); err != nil {
-			return nil, fmt.Errorf("line %d: %w", i+1, err)
+		if err := d.DecodeAt(n, line, &e); err != nil {
+			return nil, err
 		}
 		all = append(all, e)
 	}

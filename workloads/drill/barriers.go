@@ -69,7 +69,7 @@ type Meet func(c client.Client, dir client.Path) func(ctx context.Context, round
 
 // Phases is a program that does what all begin together and end together.
 func Phases(meet Meet) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"phase.do"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"phase.do"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		u := use(p)
 		u.each(func(op workloads.Op) {
 			u.renewed()

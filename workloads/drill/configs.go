@@ -26,7 +26,7 @@ func Publish(config func(c client.Client, dir client.Path) Config) *workloads.Pr
 	open := func(_ context.Context, c client.Client, dir client.Path) (Opened[Config], error) {
 		return Opened[Config]{Use: config(c, dir)}, nil
 	}
-	return &workloads.Program{Verbs: []string{"config.publish", "config.read", "config.settle"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"config.publish", "config.read", "config.settle"}, Validate: naturalValue, Run: func(p *workloads.Process) {
 		o := opening(p, open)
 		o.each(func(op workloads.Op) {
 			switch op.Do {

@@ -18,7 +18,7 @@ type Counter interface {
 
 // Count is a program that adds to counters, and reads them.
 func Count(open Open[Counter]) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"counter.add", "counter.read"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"counter.add", "counter.read"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		opening(p, open).all(count)
 	}}
 }
@@ -50,7 +50,7 @@ func count(o *opened[Counter], op workloads.Op) {
 	})
 }
 
-// number is the value of an operation that is one; 0, if it is none.
+// number is the value of an operation, which was validated; 0 if it has none.
 func number(op workloads.Op) int64 {
 	n, _ := strconv.ParseInt(op.Value, 10, 64)
 	return n

@@ -13,7 +13,7 @@ import (
 
 // Edit is a program that reads a value, thinks, and replaces it if nobody has meanwhile.
 func Edit(open Open[*recipes.Value]) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"value.set", "value.get"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"value.set", "value.get"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		opening(p, open).all(edit)
 	}}
 }

@@ -45,7 +45,7 @@ func Items(open Queues) *workloads.Program {
 
 // DatedItems is Items, with queues that look at the time of day.
 func DatedItems(queues func(now func() time.Time) Queues) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"queue.put", "queue.take", "queue.drain", "queue.litter"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"queue.put", "queue.take", "queue.drain", "queue.litter"}, Validate: queueValue, Run: func(p *workloads.Process) {
 		w := &worker{user: use(p), queues: map[client.Path]*Queue{}}
 		w.open = queues(w.timeOfDay)
 		w.each(w.do)

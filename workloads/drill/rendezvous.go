@@ -17,7 +17,7 @@ import (
 
 // Meeting is a program that opens rendezvous, fills them in, and meets others there.
 func Meeting() *workloads.Program {
-	return &workloads.Program{Verbs: []string{"meet.open", "meet.fill", "meet.meet"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"meet.open", "meet.fill", "meet.meet"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		m := &meeting{use(p)}
 		m.each(func(op workloads.Op) {
 			m.renewed()

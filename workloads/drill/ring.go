@@ -23,7 +23,7 @@ const ringSize = 5
 //
 // Change is what does it: client.Client.Multi, unless it is a mistake.
 func Ring(change func(c client.Client, ctx context.Context, ops ...client.Op) ([]client.Result, error)) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"ring.turn", "ring.read"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"ring.turn", "ring.read"}, Validate: valueBetween(0, ringSize-1), Run: func(p *workloads.Process) {
 		r := &ring{use(p), change}
 		r.each(r.do)
 	}}

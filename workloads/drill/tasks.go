@@ -28,7 +28,7 @@ type Pools func(c client.Client, dir client.Path) *Pool
 // Tasks is a program that has tasks done, and is a worker and a candidate for the master besides,
 // from its first task on.
 func Tasks(pools Pools) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"task.do"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"task.do"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		t := &tasks{user: use(p), pools: pools}
 		t.each(t.do)
 	}}
