@@ -40,7 +40,7 @@ func (n *Noise) UnmarshalJSON(b []byte) error {
 		return d.Decode((*[]NoiseInterval)(n))
 	}
 	var key uint64
-	if json.Unmarshal(b, &key) != nil {
+	if json.Unmarshal(b, &key) != nil || string(b) == "null" {
 		return fmt.Errorf("noise is %s; it must be a whole number below 2^64, or a list of intervals", b)
 	}
 	*n = noise(key)

@@ -168,6 +168,7 @@ func TestImpossiblePlansAreNamed(t *testing.T) {
 		{`"noise": 1,`, `"nosie": 1,`, `plan: line 5, nosie: there is no such field`},
 		{`"kind": "isolate",`, `"kind": "isolate", "why": "x",`, `faults[0].why: there is no such field`},
 		{`"noise": 1,`, `"noise": -1,`, `plan: line 5, noise: noise is -1; it must be a whole number below 2^64, or a list of intervals`},
+		{`"noise": 1,`, `"noise": null,`, `noise is null; it must be a whole number`},
 		{`"noise": 1,`, `"noise": [],`, `plan: noise: the first interval must begin at 0s`},
 		{`"noise": 1,`, `"noise": [{"from": "1s", "key": 1}],`, `plan: noise: the first interval must begin at 0s`},
 		{`"noise": 1,`, `"noise": [{"from": "0s", "key": 1}, {"from": "0s", "key": 2}],`, `plan: noise[1] begins at 0s; it must begin after the one before it, at 0s`},

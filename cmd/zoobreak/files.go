@@ -29,7 +29,7 @@ type described struct {
 var read = map[string]described{}
 
 // isScenarioFile reports whether an argument names a file, and no scenario.
-func isScenarioFile(name string) bool { return strings.HasSuffix(name, ".json") }
+func isScenarioFile(name string) bool { return strings.EqualFold(filepath.Ext(name), ".json") }
 
 // readScenario reads a scenario from a file, and remembers it for whoever looks for its name.
 func readScenario(name string) (*scenarios.Scenario, error) {

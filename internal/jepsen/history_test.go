@@ -120,6 +120,7 @@ func TestErrorsNameTheLine(t *testing.T) {
 		"[{:process 0 :type :invoke :f :read}\n":                        "line 1: expected ] for what is opened here, but the text ends",
 		"{:process 0 :type :invoke :f :read :value 1\n:value 2}":        "line 2: duplicate key :value",
 		text + "0\t:okay\t:read\t1":                                     "line 2: expected :type :invoke, :ok, :fail or :info, found :okay",
+		"title\n" + text + "0\t:okay\t:read\t1":                         "line 3: expected :type :invoke, :ok, :fail or :info, found :okay",
 		text + "0 ok read 1":                                            `line 2: expected a process, a type, an operation and a value, such as 0 :invoke :read nil, found "0 ok read 1"`,
 		text + "0\t:ok\t:read\t1 2":                                     `line 2: expected one value, found "1 2"`,
 		"INFO jepsen.util - " + text + "INFO jepsen.util - 0\t:ok\t:re": "line 2: expected a value, but the text ends",

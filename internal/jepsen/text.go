@@ -66,8 +66,8 @@ func startsWithProcess(message string) bool {
 
 // operationIn returns a line without the logger's prefix.
 func operationIn(line string, isLog bool) (message string, ok bool) {
-	if !isLog {
-		return line, startsWithProcess(line)
+	if ok := startsWithProcess(line); ok || !isLog {
+		return line, ok
 	}
 	if at := opLogger.FindStringIndex(line); at != nil && startsWithProcess(line[at[1]:]) {
 		return line[at[1]:], true
