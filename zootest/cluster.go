@@ -31,10 +31,11 @@ type Cluster struct {
 	Duration time.Duration // virtual time in which faults happen; default 10s
 	Settle   time.Duration // in which the service must then recover; default 10s, or 10 Timeouts if that is longer
 
+	ServerClocks bool // in tier B, the clocks of servers also run fast or slow, stop, and are set
 	ClientPauses bool // in tier B, clients pause too
 	ClientKills  bool // in tier B, clients are killed or lose power too, and run again
 	DiskErrors   bool // the disks of servers fail with EIO and ENOSPC; a server that then exits or panics is restarted
-	Clocks       bool // in tier B, the clocks of servers and clients run fast or slow, stop, and are set
+	ClientClocks bool // in tier B, the clocks of clients fail too
 }
 
 // Scenario returns the cluster as a scenario, to be changed and given to HuntScenario.
@@ -46,9 +47,9 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	s := scenarios.Cluster(service, cmp.Or(c.Timeout, time.Second), cmp.Or(c.Duration, 10*time.Second), c.Clients...)
 	s.Settle = cmp.Or(c.Settle, s.Settle)
 	if guest.Exact && s.Clients > 0 {
-		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.Clocks}.trouble(s)
+		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.ClientClocks}.trouble(s)
 	}
-	if guest.Exact && c.Clocks {
+	if guest.Exact && c.ServerClocks {
 		s.Faults.Kinds = append(s.Faults.Kinds, fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump)
 	}
 	if c.DiskErrors {
