@@ -50,7 +50,7 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 	s.Marks = append(s.Marks, node.ModeMarks()...)
 	s.Server = func(w World, id int) sim.Boot {
 		return bootServerWith(w, id, func(c *node.Config) {
-			c.ExtendedTypes, c.ContainerCheck = true, 2*time.Second
+			c.ExtendedTypes, c.ContainerCheck = true, rawSweep
 			c.ReadOnly, c.LocalSessions, c.UpgradeSessions = w.Modes.ReadOnly, w.Modes.LocalSessions, w.Modes.UpgradeSessions
 			for _, set := range settings {
 				set(c)
@@ -58,8 +58,18 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 		})
 	}
 	s.Client, s.Probe = bootRaw, probeRaw
+	s.CrossChecks = func(in *Scenario, p *Plan) CrossChecks {
+		cross := crossCheckZooKeeper(in, p)
+		if !p.Beyond {
+			cross.Checkers = append(cross.Checkers, checkers.Containers(model.Config{ExtendedTypes: true}, clientAddress, rawSweep))
+		}
+		return cross
+	}
 	return s
 }
+
+// rawSweep is how often the servers of raw clients look for empty containers.
+const rawSweep = 2 * time.Second
 
 // clientAddress is from where a client speaks.
 func clientAddress(client int) string {
