@@ -4,20 +4,30 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
+
 	"github.com/zoobreak/zoobreak/checkers/registers"
+	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 const servers = 3
 
-// disks outlive the servers' processes.
-type disks [servers]disk
+// storesOf opens real files in tier B, and stores in memory in tier A.
+func storesOf(p *zootest.Process) func(hclog.Logger) (stores, error) {
+	return func(logger hclog.Logger) (stores, error) {
+		if guest.Exact {
+			return openFiles(p.Dir(), logger)
+		}
+		return zootest.Shared[[servers]memory](p)[p.Instance()-1].open(), nil
+	}
+}
 
 // cluster is three servers and two clients. With local, servers answer reads from their own copy.
 func cluster(local bool) zootest.Cluster {
 	return zootest.Cluster{
-		Servers: []zootest.Role{{Name: "raft", Count: servers, Run: func(p *zootest.Process) {
-			serve(&server{p: p, members: p.HostsOf("raft"), disk: zootest.Shared[disks](p)[p.Instance()-1].mount(), local: local})
+		Servers: []zootest.Role{{Name: "raft", Count: servers, Disk: guest.Exact, Run: func(p *zootest.Process) {
+			serve(&server{p: p, members: p.HostsOf("raft"), open: storesOf(p), local: local})
 		}}},
 		Clients: []zootest.Role{{Name: "client", Count: 2, Run: func(p *zootest.Process) {
 			c := &client{p: p, servers: p.HostsOf("raft"), spread: local}

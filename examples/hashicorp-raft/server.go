@@ -25,8 +25,8 @@ const (
 type server struct {
 	p       *zootest.Process
 	members []string // hosts
-	*disk
-	local bool // the mistake: it answers reads from its own copy, whoever leads
+	open    func(hclog.Logger) (stores, error)
+	local   bool // the mistake: it answers reads from its own copy, whoever leads
 
 	raft     *raft.Raft
 	register *register
@@ -53,6 +53,11 @@ func (s *server) live(done <-chan struct{}) error {
 	logger := hclog.New(&hclog.LoggerOptions{Output: s.p.Output(), Level: hclog.Warn, DisableTime: true})
 	transport := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Stream: streams{l, s.p}, MaxPool: 3, Timeout: patience, Logger: logger})
 	defer transport.Close()
+	st, err := s.open(logger)
+	if err != nil {
+		return err
+	}
+	defer st.close()
 	c := raft.DefaultConfig()
 	c.LocalID, c.Logger = raft.ServerID(s.p.Host()), logger
 	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = 300*time.Millisecond, 300*time.Millisecond, 200*time.Millisecond
@@ -61,14 +66,14 @@ func (s *server) live(done <-chan struct{}) error {
 	for _, host := range s.members {
 		all.Servers = append(all.Servers, raft.Server{ID: raft.ServerID(host), Address: raft.ServerAddress(host + raftPort)})
 	}
-	if err := raft.BootstrapCluster(c, s.log, s.log, s.snapshots, transport, all); err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
+	if err := raft.BootstrapCluster(c, st.log, st.log, st.snapshots, transport, all); err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
 		return err
 	}
 	leads := make(chan bool)
 	c.NotifyCh = leads
 	s.register = &register{}
 	s.caughtUp.Store(0)
-	if s.raft, err = raft.NewRaft(c, s.register, s.log, s.log, s.snapshots, transport); err != nil {
+	if s.raft, err = raft.NewRaft(c, s.register, st.log, st.log, st.snapshots, transport); err != nil {
 		return err
 	}
 	stopped := make(chan struct{})

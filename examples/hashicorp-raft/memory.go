@@ -7,19 +7,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// disk is what a server keeps. It outlives its lives, as files would.
-type disk struct {
+// memory stands in for a server's files in tier A, which has no simulated disk.
+type memory struct {
 	log       *raft.InmemStore
 	snapshots *snapshots
 }
 
-// mount makes it ready, in the first life.
-func (d *disk) mount() *disk {
-	if d.log == nil {
-		d.log, d.snapshots = raft.NewInmemStore(), &snapshots{}
-		d.snapshots.last.Store(raft.NewInmemSnapshotStore())
+// open returns the stores, which are empty the first time.
+func (m *memory) open() stores {
+	if m.log == nil {
+		m.log, m.snapshots = raft.NewInmemStore(), &snapshots{}
+		m.snapshots.last.Store(raft.NewInmemSnapshotStore())
 	}
-	return d
+	return stores{m.log, m.snapshots, func() error { return nil }}
 }
 
 // snapshots keeps the last one that is complete. The library's store in memory gives that up as soon as the next is
