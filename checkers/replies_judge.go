@@ -3,7 +3,6 @@ package checkers
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
@@ -94,8 +93,12 @@ func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 	if x.ask.Op == wire.OpMulti {
 		rule = multiAtomic
 	}
+	before := len(c.check.Findings)
 	c.wrong(d, rule, fmt.Sprint(x.ask.Op), []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s %q (xid %d) was answered %s at %s, behind transaction %s; the answer is %s",
 		x.ask.Op, x.ask.Path, x.ask.Xid, replyText(got, err), x.frame.At, c.last, replyText(want.Reply, nil))
+	if len(c.check.Findings) > before && err == nil {
+		c.check.Findings[before].Mismatches = mismatches(got, want.Reply)
+	}
 }
 
 // judgeOwnConfig judges a read of the configuration that a server was started with. When it wrote
@@ -120,24 +123,6 @@ func (c *court) starts(server int, before uint64) (n int) {
 		}
 	}
 	return n
-}
-
-func replyText(r wire.Reply, err error) string {
-	if err != nil {
-		return fmt.Sprintf("with bytes that are no reply (%v)", err)
-	}
-	return brief(fmt.Sprintf("%+v", r))
-}
-
-// unset is a field, as fmt prints it, that says nothing. A reply has those of all kinds of replies.
-var unset = regexp.MustCompile(` (?:\w+:(?:0|0x0|\[\]|\{Czxid:0x0\})?|AddWatch:ok)([ }])`)
-
-// brief leaves them out.
-func brief(reply string) string {
-	for unset.MatchString(reply) {
-		reply = unset.ReplaceAllString(reply, "$1")
-	}
-	return reply
 }
 
 // judgeEvents judges that those came which the model fired, in order, and each when its

@@ -1,7 +1,6 @@
 package checkers
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -550,5 +549,9 @@ func TestATransactionThatCameWithinAState(t *testing.T) {
 
 func TestAReplyIsToldWithoutWhatIsUnset(t *testing.T) {
 	r := wire.Reply{Xid: 7, Zxid: 16, Results: []wire.Result{{Type: wire.OpError, Err: wire.NoNode}}}
-	require.Equal(t, "{Xid:7 Zxid:0x10 Err:ok Results:[{Type:error Err:no node}]}", brief(fmt.Sprintf("%+v", r)))
+	require.Equal(t, "{Xid:7 Zxid:0x10 Results:[{Type:error Err:no node}]}", replyText(r, nil))
+
+	want := r
+	want.Data, want.Stat.Version = []byte("a b:{"), 3
+	require.Equal(t, []outcome.Mismatch{{Field: "Data", Got: "null", Want: `"a b:{"`}, {Field: "Stat.Version", Got: "0", Want: "3"}}, mismatches(r, want))
 }

@@ -1,8 +1,9 @@
 package reports
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
 )
 
 // effects say what each kind of fault does. In them WHO is whom it happens to, PATHS what leads there, and HOW the
@@ -38,54 +39,42 @@ var effects = map[string]string{
 	"rot":         "WHO goes down, and synced bytes of its disk change",
 }
 
-var (
-	// occasion is how a clause says when its fault begins, and for how long it lasts: a story and a drawing show that.
-	occasion = regexp.MustCompile(`^at \S+( on \S+( of ((server|client) )?\S+)? \d+)?( for \S+)? `)
-	// parts of what is left of a clause: the kind, to whom, and how much.
-	parts = regexp.MustCompile(`^(\S+) (.+?)(?: (?:by|to|stage) (\S+))?$`)
-	link  = regexp.MustCompile(`^link (.+) ([->]) (.+)$`)
-)
-
-// ShortClause is a clause without when, and with the names that the rest of a story uses.
-func ShortClause(note string) string { return Clause(occasion.ReplaceAllString(note, "")) }
-
-// faultText says what a fault does to whom, for people who have never seen a clause, and then its kind, by which
-// more can be found.
-func faultText(note string) string {
-	short := ShortClause(note)
-	p := parts.FindStringSubmatch(short)
-	if p == nil || effects[p[1]] == "" {
-		return short
+// faultText says what a fault does to whom, followed by its kind, which zoobreak explain takes.
+func faultText(f *history.Fault) string {
+	if effects[f.Kind] == "" {
+		return f.Short()
 	}
-	who, paths := victim(p[2])
-	if p[1] == "cut" && strings.HasPrefix(p[2], "client ") {
+	who := victim(f.Who)
+	paths := "from and to " + who
+	switch {
+	case f.OneWay:
+		paths = "from " + victim(f.From) + " to " + victim(f.To)
+		who = "the link " + paths
+	case f.Who.Kind == "link":
+		paths = "between " + victim(f.From) + " and " + victim(f.To)
+		who = "the link " + paths
+	case f.Kind == "cut":
 		paths = "between " + who + " and the servers"
 	}
-	return strings.NewReplacer("WHO", who, "PATHS", paths, "HOW", p[3]).Replace(effects[p[1]]) + " (" + p[1] + ")"
+	how := ""
+	for _, p := range f.Params() {
+		how = p.Value
+	}
+	return strings.NewReplacer("WHO", who, "PATHS", paths, "HOW", how).Replace(effects[f.Kind]) + " (" + f.Kind + ")"
 }
 
-// victim names whom a clause selects, and the paths that lead there.
-func victim(who string) (name, paths string) {
-	if l := link.FindStringSubmatch(who); l != nil {
-		a, _ := victim(l[1])
-		b, _ := victim(l[3])
-		if l[2] == ">" {
-			return "the link from " + a + " to " + b, "from " + a + " to " + b
-		}
-		return "the link between " + a + " and " + b, "between " + a + " and " + b
-	}
-	name = who
-	switch who {
+func victim(t history.Target) string {
+	switch t.Kind {
 	case "leader":
-		name = "the leader"
+		return "the leader"
 	case "follower":
-		name = "a follower"
+		return "a follower"
 	case "minority", "majority":
-		name = "a " + who + " of the servers"
+		return "a " + t.Kind + " of the servers"
 	case "servers":
-		name = "every server"
+		return "every server"
 	case "it":
-		name = "the host that this has waited for"
+		return "the host that this has waited for"
 	}
-	return name, "from and to " + name
+	return t.String()
 }

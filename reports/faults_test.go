@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/history"
 )
 
 func TestWhatFaultsDoInWords(t *testing.T) {
@@ -16,8 +18,9 @@ func TestWhatFaultsDoInWords(t *testing.T) {
 		"at 1s for 1s isolate minority":                        "nothing gets from and to a minority of the servers (isolate)",
 		"at 1s for 1s stall follower stage commit":             "the stage commit of a follower does nothing (stall)",
 		"at 1s for 1s test.stutter client 1":                   "test.stutter client A",
-		"what nobody can read":                                 "what nobody can read",
 	} {
-		require.Equal(t, want, faultText(clause))
+		f := history.Fact{Kind: history.FaultOn, Note: clause}
+		f.Upgrade()
+		require.Equal(t, want, faultText(f.Fault))
 	}
 }

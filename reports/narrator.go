@@ -28,6 +28,7 @@ type narrator struct {
 
 func newNarrator(f Finding) *narrator {
 	log := f.Outcome.History
+	log.Upgrade()
 	n := &narrator{log: log, class: f.Finding.Class, evidence: map[uint64]bool{}, relied: map[uint64]bool{}, clients: map[int]bool{}, owner: Owners(log.Ops)}
 	for _, p := range f.Finding.Evidence {
 		n.evidence[p] = true

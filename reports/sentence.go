@@ -2,8 +2,6 @@ package reports
 
 import (
 	"fmt"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -17,25 +15,8 @@ const servers = "servers"
 // long is a delay that a reader must be told of.
 const long = 100 * time.Millisecond
 
-// ClientName names client n as checkers do: 1 is "client A". Client 0 is the one that
-// demands progress when all faults are over.
-func ClientName(n int) string {
-	if n == 0 {
-		return "probe"
-	}
-	return "client " + letters(n)
-}
-
-func letters(n int) string {
-	if n < 1 {
-		return fmt.Sprint(n)
-	}
-	s := ""
-	for ; n > 0; n = (n - 1) / 26 {
-		s = string(rune('A'+(n-1)%26)) + s
-	}
-	return s
-}
+// ClientName is history.ClientName: "client A" for 1.
+func ClientName(n int) string { return history.ClientName(n) }
 
 // name bounds a name that the program under test chose.
 func name(s string) string { return clip(s, maxName) }
@@ -168,9 +149,9 @@ func because(op *history.Op) string {
 
 func endText(s wire.SessionID, owner int, expired bool) string {
 	if expired {
-		return fmt.Sprintf("expire %s's session %s", letters(owner), s)
+		return fmt.Sprintf("expire %s's session %s", ClientName(owner), s)
 	}
-	return fmt.Sprintf("close %s's session %s", letters(owner), s)
+	return fmt.Sprintf("close %s's session %s", ClientName(owner), s)
 }
 
 func actor(f *history.Fact) string {
@@ -188,17 +169,17 @@ func actor(f *history.Fact) string {
 func factText(f *history.Fact, owner map[wire.SessionID]int) string {
 	switch f.Kind {
 	case history.FaultOn:
-		return "begins: " + name(faultText(f.Note))
+		return "begins: " + name(faultText(f.Fault))
 	case history.FaultOff:
-		return "ends: " + name(ShortClause(f.Note))
+		return "ends: " + name(f.Fault.Short())
 	case history.NodeCreated:
-		return "creates " + name(f.Note) + coordinates(f)
+		return "creates " + name(string(f.Path)) + coordinates(f)
 	case history.NodeDeleted:
-		return "deletes " + name(f.Note) + coordinates(f)
+		return "deletes " + name(string(f.Path)) + coordinates(f)
 	case history.ClientStarted:
 		return "starts"
 	case history.ClientStopped:
-		return noted("stops", f.Note)
+		return noted("stops", string(f.Cause))
 	case history.ClientDone:
 		return "has nothing more to do"
 	case history.Healed:
@@ -214,20 +195,6 @@ func factText(f *history.Fact, owner map[wire.SessionID]int) string {
 		return text
 	}
 	return noted(string(f.Kind), f.Note) + coordinates(f)
-}
-
-// clientOfClause finds the clients in a fault clause, which counts them.
-var clientOfClause = regexp.MustCompile(`\bclient (\d+)\b`)
-
-// Clause names the clients of a clause as the rest of a story does.
-func Clause(note string) string {
-	return clientOfClause.ReplaceAllStringFunc(note, func(s string) string {
-		n, err := strconv.Atoi(s[len("client "):])
-		if err != nil {
-			return s
-		}
-		return ClientName(n)
-	})
 }
 
 func noted(text, note string) string {

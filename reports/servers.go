@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -14,11 +15,11 @@ func serverText(f *history.Fact, owner map[wire.SessionID]int) string {
 	case history.Started:
 		return "starts"
 	case history.Stopped:
-		return noted("stops", f.Note)
+		return noted("stops", string(f.Cause))
 	case history.Halted:
 		return noted("stops itself", f.Note)
 	case history.Role:
-		return "is " + name(f.Note)
+		return "is " + name(cmp.Or(f.Note, string(f.Role)))
 	case history.Established:
 		return fmt.Sprintf("leads epoch %d from zxid %s", f.Epoch, f.Zxid)
 	case history.Synced:

@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -168,12 +167,6 @@ func TestTheLivesOfClientsHaveSentences(t *testing.T) {
 		s := &script{}
 		seq := s.fact(history.Fact{Client: 2, Kind: kind, Note: "killed"})
 		require.Equal(t, []string{want}, sentences(Story(about(&s.log, seq))))
-	}
-}
-
-func TestClientsAreNamedAsCheckersNameThem(t *testing.T) {
-	for n, want := range map[int]string{1: "A", 26: "Z", 27: "AA", 52: "AZ", 703: "AAA", 0: "0", -3: "-3"} {
-		require.Equal(t, want, letters(n), fmt.Sprint(n))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // batch is a submitted list of operations; next is the first that is not done.
@@ -144,6 +145,9 @@ func (r *repeats) distinguish(cause uint64) uint64 {
 	slot.count++
 	return rng.Mix(cause, slot.count)
 }
+
+// Locate implements kernel.Locator.
+func (d *Disk) Locate(int32, uint64) kernel.Site { return kernel.Site{Disk: d.host} }
 
 // Describe implements kernel.Describer.
 func (d *Disk) Describe(kind int32, life uint64) string {

@@ -31,6 +31,7 @@ const usualSector = 512
 // Disk is one host's disk. It implements disk.Disk.
 type Disk struct {
 	k      *kernel.Kernel
+	host   string
 	actor  kernel.Actor
 	noise  *kernel.Stream
 	config Config
@@ -50,7 +51,7 @@ func New(k *kernel.Kernel, name string, c Config) *Disk {
 	if c.Sector == 0 {
 		c.Sector = usualSector
 	}
-	d := &Disk{k: k, noise: k.Stream("disk " + name), config: c, directory: newDirectory()}
+	d := &Disk{k: k, host: name, noise: k.Stream("disk " + name), config: c, directory: newDirectory()}
 	d.actor = k.Register("disk "+name, d)
 	return d
 }

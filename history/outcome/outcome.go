@@ -87,6 +87,15 @@ type Finding struct {
 	Evidence []uint64 `json:"evidence,omitempty"`
 	// Visible is what a second opinion says of the run.
 	Visible Visibility `json:"visible,omitempty"`
+	// Mismatches are the fields in which a reply differs from the one that the reference model expects.
+	Mismatches []Mismatch `json:"mismatches,omitempty"`
+}
+
+// Mismatch is a field of a reply that has the wrong value.
+type Mismatch struct {
+	Field string `json:"field"`
+	Got   string `json:"got"`
+	Want  string `json:"want"`
 }
 
 // Check is one checker's result. A check that examined nothing is not a pass.
@@ -173,7 +182,8 @@ type Outcome struct {
 	// Plan is what was run, and History what was seen; both only when asked for.
 	Plan    json.RawMessage `json:"plan,omitempty"`
 	History *history.Log    `json:"history,omitempty"`
-	Trace   []string        `json:"trace,omitempty"`
+	Trace   []string        `json:"trace,omitempty"` // Records, printed
+	Records []TraceEvent    `json:"records,omitempty"`
 	Samples []Sample        `json:"samples,omitempty"`
 }
 

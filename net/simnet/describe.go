@@ -1,6 +1,10 @@
 package simnet
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/zoobreak/zoobreak/sim/kernel"
+)
 
 // Describe implements kernel.Describer.
 func (n *Net) Describe(kind int32, arg uint64) string {
@@ -13,6 +17,20 @@ func (n *Net) Describe(kind int32, arg uint64) string {
 		return fmt.Sprintf("%s conn %d %s", e.host.name, e.id, what)
 	}
 	return n.describeArrival(e)
+}
+
+// Locate implements kernel.Locator. Only a segment that is really delivered has a site.
+func (n *Net) Locate(kind int32, arg uint64) kernel.Site {
+	e := &n.slots[arg>>1].ends[arg&1]
+	if kind != arrive || e.due != n.k.Now() || len(e.peer.out.blocks) > 0 || !e.host.powered {
+		return kernel.Site{}
+	}
+	s := e.in.at(e.waiting)
+	site := kernel.Site{From: e.peer.host.name, To: e.host.name, Sent: s.left}
+	if s.flag == bytes {
+		site.Bytes = len(s.data)
+	}
+	return site
 }
 
 // describeArrival also says when what arrives was sent: so a reader of the trace knows what its sender

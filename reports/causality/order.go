@@ -2,11 +2,10 @@ package causality
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/travel"
 )
@@ -116,12 +115,13 @@ func (o *Order) run(messages []reports.Message, all []occurrence) {
 // for something there hangs on what they did before.
 func (o *Order) happen(event int, knows []Clock) {
 	here := o.host[event]
+	f := o.Events[event].Fact
 	var concerned []int
 	if o.Hosts[here] == travel.Faults {
-		concerned = o.named(o.Events[event].Text)
+		concerned = o.named(f.Fault)
 	}
 	for _, h := range concerned {
-		if o.Events[event].Nth > 0 && strings.Contains(o.Events[event].Text, " on ") { // it begins now
+		if f.Kind == history.FaultOn && f.Fault.On != "" {
 			knows[here].learn(knows[h])
 		}
 	}
@@ -137,12 +137,10 @@ func (c Clock) learn(of Clock) {
 	}
 }
 
-var name = regexp.MustCompile(`\b(client [A-Z]+|server \d+)\b`)
-
 // named returns the hosts that a fault names, or all: it may say leader, or majority.
-func (o *Order) named(fault string) (all []int) {
-	for _, host := range name.FindAllString(fault, -1) {
-		if i := slices.Index(o.Hosts, host); i >= 0 {
+func (o *Order) named(fault *history.Fault) (all []int) {
+	for _, host := range fault.Named() {
+		if i := slices.Index(o.Hosts, host.String()); i >= 0 {
 			all = append(all, i)
 		}
 	}

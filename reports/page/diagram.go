@@ -1,10 +1,10 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/travel"
 )
@@ -131,7 +131,8 @@ func (d *diagram) bars(moments []travel.Moment) []bar {
 		}
 		b := bar{Lane: lane, Kind: kind, From: s.From, To: s.To, Text: d.say(s.Now)}
 		if kind == "fault" {
-			b.Text, b.On, b.Row = d.say(reports.ShortClause(s.What)), d.targets(s.What), faults.take(s)
+			fault := moments[s.From].Fact.Fault
+			b.Text, b.On, b.Row = d.say(fault.Short()), d.targets(fault), faults.take(s)
 		}
 		all = append(all, b)
 	}
@@ -182,13 +183,11 @@ func roleKind(role string) string {
 	return "looking"
 }
 
-var target = regexp.MustCompile(`\b(client [A-Z]+|server \d+)\b`)
-
 // targets are the lanes that a fault names. One that names a role is about all servers.
-func (d *diagram) targets(clause string) []int {
+func (d *diagram) targets(fault *history.Fault) []int {
 	on := []int{}
-	for _, host := range target.FindAllString(clause, -1) {
-		if lane := d.laneOf(host); lane >= 0 {
+	for _, host := range fault.Named() {
+		if lane := d.laneOf(host.String()); lane >= 0 {
 			on = append(on, lane)
 		}
 	}

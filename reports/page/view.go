@@ -8,6 +8,7 @@ import (
 	"maps"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/travel"
 )
@@ -23,7 +24,7 @@ type view struct {
 	Content []string // those that looked, and did not
 	Steps   []step
 	Why     []reason
-	Answer  []field // what a client was told, where that is wrong, and what it should have been
+	Answer  []outcome.Mismatch // what a client was told, where that is wrong, and what it should have been
 	Plan    string
 	Diagram diagram
 	Cone    *cone
@@ -49,7 +50,7 @@ type changed struct{ Of, What, Before, After string }
 
 func look(f reports.Finding) view {
 	moments := travel.Moments(f)
-	v := view{F: f, Answer: answerOf(f.Finding.Message), Plan: indented(f.Outcome.Plan), Diagram: draw(f, moments)}
+	v := view{F: f, Answer: f.Finding.Mismatches, Plan: indented(f.Outcome.Plan), Diagram: draw(f, moments)}
 	for _, c := range f.Outcome.Checks {
 		switch {
 		case len(c.Findings) > 0:

@@ -28,13 +28,14 @@ func (b *builder) add(k kind, who source, from, to clock.Instant) {
 // faults pairs the start of each clause with its end, or with the healing, or with the
 // end of the run.
 func (b *builder) faults(facts []history.Fact) {
-	open := newIntervals[string]()
+	open := newIntervals[history.Fault]()
 	for i := range facts {
-		switch f := &facts[i]; f.Kind {
+		f := &facts[i]
+		switch f.Upgrade(); f.Kind {
 		case history.FaultOn:
-			open.begin(f.Note, f.At)
+			open.begin(*f.Fault, f.At)
 		case history.FaultOff:
-			open.end(f.Note, f.At)
+			open.end(*f.Fault, f.At)
 		case history.Healed:
 			open.endAll(f.At)
 			b.add(healed, source{}, f.At, f.At)
@@ -60,7 +61,7 @@ func (b *builder) servers(facts []history.Fact) {
 			leads.end(who, f.At)
 		case history.Role:
 			leads.end(who, f.At)
-			if f.Note == "leading" {
+			if f.Upgrade(); f.Role == history.Leading {
 				leads.begin(who, f.At)
 			}
 		}

@@ -1,6 +1,7 @@
 package travel
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -48,8 +49,8 @@ func (t *traveller) server(f *history.Fact) {
 	case history.Stopped, history.Halted:
 		t.stops(f)
 	case history.Role:
-		t.set(who, Role, f.Note)
-		if f.Note != Leading {
+		t.set(who, Role, cmp.Or(f.Note, string(f.Role)))
+		if f.Role != history.Leading {
 			t.set(who, committed, "") // what it knew as a leader
 		}
 	case history.Promised:

@@ -13,6 +13,7 @@ type Moment struct {
 	reports.Step
 	Host    string // where it happens: "server 1", "client A", Faults
 	Changes []Change
+	Fact    *history.Fact // nil if the event is an operation
 }
 
 // Change is one thing that has another value now. Without one it is gone.
@@ -117,7 +118,7 @@ func Moments(f reports.Finding) []Moment {
 			at++
 		}
 		if all[at].Pos == r.pos {
-			all[at].Host = r.host()
+			all[at].Host, all[at].Fact = r.host(), r.fact
 		}
 		t.changes = nil
 		t.record(r)
@@ -201,9 +202,9 @@ func (t *traveller) record(r record) {
 func (t *traveller) world(f *history.Fact) {
 	switch f.Kind {
 	case history.FaultOn:
-		t.set(Faults, reports.Clause(f.Note), "since "+f.At.String())
+		t.set(Faults, f.Fault.String(), "since "+f.At.String())
 	case history.FaultOff:
-		t.set(Faults, reports.Clause(f.Note), "")
+		t.set(Faults, f.Fault.String(), "")
 	case history.ClientStarted:
 		t.set(reports.ClientName(f.Client), Program, "runs")
 	case history.ClientStopped:

@@ -95,10 +95,10 @@ func (t *trees) stop(server int) { delete(t.of, server) }
 func (t *trees) apply(f *history.Fact) []change {
 	v := &version{before: t.of[f.Server]}
 	v.changes = t.changes(v, f)
-	switch f.Note {
-	case "createSession":
+	switch f.Op {
+	case wire.OpCreateSession:
 		v.opened = f.Session
-	case "closeSession":
+	case wire.OpCloseSession:
 		v.closed = f.Session
 	}
 	t.of[f.Server] = v
@@ -141,26 +141,26 @@ func (v *version) whole() tree {
 func (t *trees) changes(v *version, f *history.Fact) []change {
 	var all []change
 	for _, e := range t.ephemerals[place{f.Server, f.Zxid}] {
-		c := change{path: e.Note}
+		c := change{path: string(e.Path)}
 		if e.Kind == history.NodeCreated {
 			c.now = &znode{owner: e.Session, data: t.dataOf(f)}
 		}
 		all = append(all, c)
 	}
-	op, path, _ := strings.Cut(f.Note, " ")
+	op, path := f.Op, string(f.Path)
 	if asker := t.asker(f); path == "" && asker != nil {
 		path = string(asker.Path)
 	}
 	switch {
-	case op == "multi":
+	case op == wire.OpMulti:
 		return append(all, t.parts(v, f)...)
 	case len(all) > 0 || path == "":
 		return all
-	case strings.HasPrefix(op, "create"):
+	case op == wire.OpCreate || op == wire.OpCreate2 || op == wire.OpCreateContainer || op == wire.OpCreateTTL:
 		return []change{{path, &znode{data: t.dataOf(f)}}}
-	case strings.HasPrefix(op, "delete"):
+	case op == wire.OpDelete || op == wire.OpDeleteContainer:
 		return []change{{path, nil}}
-	case op == "setData":
+	case op == wire.OpSetData:
 		return []change{v.written(path, t.dataOf(f))}
 	}
 	return nil

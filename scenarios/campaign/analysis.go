@@ -144,7 +144,7 @@ func (s *Subject) without() (all []reports.Part) {
 	for i, c := range s.Plan.Faults {
 		q := *s.Plan
 		q.Faults = slices.Delete(slices.Clone(q.Faults), i, i+1)
-		all = append(all, reports.Part{What: "the fault " + reports.Clause(c.String()), Share: s.share(&q, 0)})
+		all = append(all, reports.Part{What: "the fault " + c.Record().String(), Share: s.share(&q, 0)})
 	}
 	for i, op := range s.Plan.Ops {
 		if len(all) == maxParts {
@@ -170,7 +170,7 @@ func (s *Subject) window(i int) reports.Window {
 		q.Faults[i].At, q.Faults[i].For = at, lasts
 		return s.shows(&q)
 	}
-	w := reports.Window{Fault: reports.Clause(c.String())}
+	w := reports.Window{Fault: c.Record().String()}
 	w.Earliest = c.At - furthest(c.At, func(d clock.Span) bool { return moved(c.At-d, c.For) })
 	w.Latest = c.At + furthest(s.Plan.Duration-c.At, func(d clock.Span) bool { return moved(c.At+d, c.For) })
 	if c.For > 0 {

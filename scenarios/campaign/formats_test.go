@@ -25,7 +25,7 @@ type format struct {
 }
 
 var formats = []format{
-	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../../history/outcome Finding", "../../reports Table"}},
+	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../../history/outcome Finding", "../../history/outcome Mismatch", "../../reports Table"}},
 	{"plan.json, original.json", "One object each: what was run, after shrinking and before. `zoobreak replay` and `run --plan` take it, and it can be edited.", []string{".. Plan", "../../workloads Op", "../../sim/fault Clause"}},
 	{"outcome.json", "One object: what the run of the plan came to.", []string{"../../history/outcome Outcome", "../../history/outcome Check", "../../history/outcome FaultCount"}},
 	{"history.jsonl", "A line for each thing that was seen, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history Frame"}},

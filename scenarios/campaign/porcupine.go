@@ -38,7 +38,7 @@ func annotations(f reports.Finding) (all []linear.Annotation) {
 		case s.Now == "":
 			continue
 		case s.Of == travel.Faults: // a lane for each, since they overlap
-			a.Lane, a.Text = "fault: "+reports.ShortClause(s.What), reports.Clause(s.What)
+			a.Lane, a.Text = "fault: "+from.Fact.Fault.Short(), s.What
 		case s.What == travel.Session:
 			a.Lane = "session of " + s.Of
 		case s.What != travel.Role:

@@ -48,7 +48,7 @@ func (g *Game) compare(b *strings.Builder) {
 	list := func(whose string, p *scenarios.Plan) {
 		fmt.Fprintf(b, "%s: %s\n", whose, strikes(p))
 		for _, c := range faultsOf(p) {
-			fmt.Fprintf(b, "  %s\n", fit(reports.Clause(c.String()), columns-2))
+			fmt.Fprintf(b, "  %s\n", fit(c.Record().String(), columns-2))
 		}
 	}
 	now, known := g.now(), g.stage.Known

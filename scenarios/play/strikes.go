@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -135,7 +136,7 @@ func (g *Game) host(name string) (host, problem string) {
 	case who.Index == 0:
 		return "", fmt.Sprintf("Whoever is %s may change; write a client (A) or a server (2).\n", name)
 	}
-	return reports.Clause(who.String()), ""
+	return history.Target{Kind: who.Kind, Index: who.Index}.String(), ""
 }
 
 func lasting(k fault.Kind) blow {
