@@ -145,7 +145,7 @@ func (a *agreement) judgeStands() {
 	for _, s := range a.stands {
 		if !a.known[s.on] {
 			a.Find(prefixAgreement, "unknown-state", outcome.Bug, []uint64{s.loaded, s.action},
-				"server %d took part at %s with a tree restored at zxid %s that no server ever applied and no leader started from",
+				"server %d was active at %s with a tree restored at zxid %s, a state that no server ever applied and no leader started from",
 				s.fact.Server, s.fact.At, s.on.zxid)
 		}
 	}

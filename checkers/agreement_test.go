@@ -72,7 +72,7 @@ func TestAgreement(t *testing.T) {
 			s.restores(2, 7, 666)
 			s.fact(history.Synced, 2, history.Fact{})
 		}, verdict: outcome.Fail, examined: 3, found: []string{"prefix-agreement: unknown-state"},
-			says: "server 2 took part at 0.500000s with a tree restored at zxid 0x7"},
+			says: "server 2 was active at 0.500000s with a tree restored at zxid 0x7"},
 
 		{name: "a tree that nobody applied is built upon", log: func(s *story) {
 			s.restores(2, 7, 666)

@@ -44,9 +44,9 @@ func (b *belief) overlap(earlier, later *Hold) {
 	proof := []uint64{first.Call, second.Call}
 	if ended := b.excuse(first, second); ended != nil {
 		class, shape = outcome.Limitation, "overlap after session loss"
-		how = fmt.Sprintf("; the session %s of %s had begun to end at %s", ended.Session, ClientName(b.owner[ended.Session]), ended.At)
+		how = fmt.Sprintf("; session %s of %s had begun to close at %s", ended.Session, ClientName(b.owner[ended.Session]), ended.At)
 		proof = append(proof, ended.Seq)
 	}
-	b.Find(meBelief, shape, class, proof, "%s has held %s since %s and has not let go when %s is told at %s that it holds it%s",
+	b.Find(meBelief, shape, class, proof, "%s had held %s since %s without releasing it when %s also acquired it at %s%s",
 		ClientName(first.Client), first.Name, first.ReturnAt, ClientName(second.Client), second.ReturnAt, how)
 }

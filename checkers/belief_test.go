@@ -36,7 +36,7 @@ func TestBelief(t *testing.T) {
 			s.closing(1)
 			s.acquire(2, 2)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{excused}, classes: limitation,
-			says: "client A has held /lock since 0.200000s and has not let go when client B is told at 0.500000s that it holds it; the session 0xa1 of client A had begun to end at 0.300000s"},
+			says: "client A had held /lock since 0.200000s without releasing it when client B also acquired it at 0.500000s; session 0xa1 of client A had begun to close at 0.300000s"},
 
 		{name: "who is dead believes nothing", log: func(s *story) {
 			s.acquire(1, 1)
@@ -77,7 +77,7 @@ func TestBelief(t *testing.T) {
 			s.acquire(2, 2)
 			s.end(late, history.OK, nil)
 		}, verdict: outcome.Fail, examined: 2, found: []string{excused}, classes: limitation,
-			says: "client B has held /lock since 0.400000s and has not let go when client A is told at 0.500000s that it holds it; the session 0xa1 of client A had"},
+			says: "client B had held /lock since 0.400000s without releasing it when client A also acquired it at 0.500000s; session 0xa1 of client A had"},
 
 		{name: "without tokens either may have been first", log: func(s *story) {
 			late := s.call(lockOp(history.Acquire, 1, 0))
@@ -135,7 +135,7 @@ func TestPhantom(t *testing.T) {
 			s.closing(2)
 			s.end(asking, history.OK, nil)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{"U6-phantom-acquire: granted without its node"},
-			says: "client B asked for /lock at 0.300000s and was told at 0.500000s that it holds it, but its own node was not there"},
+			says: "client B requested /lock at 0.300000s and acquired it at 0.500000s, but its own lock node did not exist"},
 
 		{name: "a session lost while an acquire fails is a threat that was met", log: func(s *story) {
 			asking := s.call(lockOp(history.Acquire, 1, 0))

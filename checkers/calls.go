@@ -58,12 +58,12 @@ func judgeCall(r *Result, op *history.Op, effect *history.Fact) {
 		r.Threat(outcomeUnknown, 1)
 	case op.Status == history.OK && effect == nil:
 		r.Find(definiteOutcome, "succeeded without effect", outcome.Bug, []uint64{op.Call},
-			"%s was told at %s that its %s of %q succeeded, but no server has applied a transaction for it", ClientName(op.Client), When(op), op.Name, op.Path)
+			"%s got a success at %s for its %s of %q, but no server applied a transaction for it", ClientName(op.Client), When(op), op.Name, op.Path)
 	case op.Status == history.OK && effect.Zxid != op.Zxid:
 		r.Find(definiteOutcome, "another transaction", outcome.Bug, []uint64{op.Call, effect.Seq},
-			"%s was told at %s that its %s of %q is %s, but the servers have applied it as %s", ClientName(op.Client), When(op), op.Name, op.Path, op.Zxid, effect.Zxid)
+			"%s got a reply at %s that gave its %s of %q the zxid %s, but the servers applied it as %s", ClientName(op.Client), When(op), op.Name, op.Path, op.Zxid, effect.Zxid)
 	case op.Status == history.Fail && effect != nil && !refusedMulti(op, effect):
 		r.Find(definiteOutcome, "failed with effect", outcome.Bug, []uint64{op.Call, effect.Seq},
-			"%s was told at %s that its %s of %q has definitely failed (%s), but the servers have applied it as %s", ClientName(op.Client), When(op), op.Name, op.Path, op.Error, effect.Zxid)
+			"%s got a definite failure at %s for its %s of %q (%s), but the servers applied it as %s", ClientName(op.Client), When(op), op.Name, op.Path, op.Error, effect.Zxid)
 	}
 }

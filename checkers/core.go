@@ -45,7 +45,7 @@ func (v *core) judge() {
 	case v.succeeded == 0:
 		v.pending("no-write-committed", fmt.Sprintf("none of the %d writes that the probe called since then succeeded", v.called))
 	case out >= 0:
-		v.pending("server-left-out", fmt.Sprintf("server %d takes no part at the end, or lacks the write of zxid %s", v.members[out].id, v.first))
+		v.pending("server-left-out", fmt.Sprintf("server %d is neither leading nor following at the end, or lacks the write with zxid %s", v.members[out].id, v.first))
 	}
 }
 
@@ -55,5 +55,5 @@ func (r *replica) takesPart() bool {
 }
 
 func (v *core) pending(shape, what string) {
-	v.find(progressCore, shape, fmt.Sprintf("nothing hindered servers %s from %s on, yet %s", v.healed.Note, v.healed.At, what))
+	v.find(progressCore, shape, fmt.Sprintf("no fault affected servers %s after %s, but %s", v.healed.Note, v.healed.At, what))
 }

@@ -38,7 +38,7 @@ func TestCoreLiveness(t *testing.T) {
 			s.role(1, "looking")
 			s.role(2, "looking")
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{"progress-of-quorum: no-leader"},
-			says: "nothing hindered servers 1 2 from 0.900000s on, yet none of them has a leader at the end: server 1 is looking at zxid 0x0, server 2 is looking at zxid 0x0, server 3 is leading at zxid 0x0"},
+			says: "no fault affected servers 1 2 after 0.900000s, but none of them has a leader at the end: server 1 is looking at zxid 0x0, server 2 is looking at zxid 0x0, server 3 is leading at zxid 0x0"},
 
 		{name: "they have a leader, and commit nothing", log: func(s *story) {
 			leftAlone(s)
@@ -52,7 +52,7 @@ func TestCoreLiveness(t *testing.T) {
 			s.applies(1, 1)
 			s.writesWire(probe, 1)
 		}, verdict: outcome.Fail, examined: 3, threat: 1, found: []string{"progress-of-quorum: server-left-out"},
-			says: "server 2 takes no part at the end, or lacks the write of zxid 0x1"},
+			says: "server 2 is neither leading nor following at the end, or lacks the write with zxid 0x1"},
 
 		{name: "one of them looks for a leader that the others have", log: func(s *story) {
 			leftAlone(s)

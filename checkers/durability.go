@@ -82,7 +82,7 @@ func (d *durability) judge(op *history.Op) {
 		case s.zxids[op.Zxid]:
 			d.Examined(1)
 		case op.Zxid <= s.origin:
-			d.Undecided(fmt.Sprintf("the evidence does not show how server %d came to zxid %s", s.id, s.origin))
+			d.Undecided(fmt.Sprintf("the history does not show how server %d reached zxid %s", s.id, s.origin))
 		default:
 			d.Examined(1)
 			missing = append(missing, s)
@@ -99,10 +99,10 @@ func (d *durability) report(op *history.Op, missing []lastEnd) {
 		trails := !d.healed && s.at.zxid < op.Zxid
 		if everywhere {
 			d.Find(ackedDurable, "write lost", outcome.Bug, []uint64{op.Call, s.seq},
-				"%s, but no server that runs at the end has it: server %d ended at zxid %s", acknowledgement(op), s.id, s.at.zxid)
+				"%s, but no server that is running at the end has it: server %d ended at zxid %s", acknowledgement(op), s.id, s.at.zxid)
 		} else if !trails {
 			d.Find(ackedDurable, "write missing from a server", outcome.Bug, []uint64{op.Call, s.seq},
-				"%s, but server %d, which runs at the end at zxid %s, does not have it", acknowledgement(op), s.id, s.at.zxid)
+				"%s, but server %d, which is at zxid %s at the end, does not have it", acknowledgement(op), s.id, s.at.zxid)
 		}
 	}
 }

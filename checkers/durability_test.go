@@ -30,7 +30,7 @@ func TestDurability(t *testing.T) {
 			s.restores(1, 1, treeAt(1))
 			s.applies(1, wire.MakeZxid(1, 1))
 		}, verdict: outcome.Fail, examined: 1, threat: 1, found: []string{lost},
-			says: "client A's create of /n (zxid 0x2) was acknowledged at 0.600000s, but no server that runs at the end has it: server 1 ended at zxid 0x100000001"},
+			says: "client A's create of /n (zxid 0x2) was acknowledged at 0.600000s, but no server that is running at the end has it: server 1 ended at zxid 0x100000001"},
 
 		{name: "one server went on without it", log: func(s *story) {
 			s.boots(1)
@@ -40,7 +40,7 @@ func TestDurability(t *testing.T) {
 			s.fact(history.Applied, 2, history.Fact{Zxid: 3, Hash: 666})
 			s.writesWire(2, 2)
 		}, verdict: outcome.Fail, examined: 2, found: []string{missing},
-			says: "client B's create of /n (zxid 0x2) was acknowledged at 1.100000s, but server 2, which runs at the end at zxid 0x3, does not have it"},
+			says: "client B's create of /n (zxid 0x2) was acknowledged at 1.100000s, but server 2, which is at zxid 0x3 at the end, does not have it"},
 
 		{name: "a server that trails a run that was never healed", log: func(s *story) {
 			s.boots(1)
@@ -89,7 +89,7 @@ func TestDurability(t *testing.T) {
 			s.fact(history.Merged, 2, history.Fact{Zxid: 4, Hash: 666})
 			s.restores(2, 4, 666)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{lost},
-			says: "client A's create of /n (zxid 0x3) was acknowledged at 1.200000s, but no server that runs at the end has it: server 2 ended at zxid 0x4"},
+			says: "client A's create of /n (zxid 0x3) was acknowledged at 1.200000s, but no server that is running at the end has it: server 2 ended at zxid 0x4"},
 
 		{name: "a log that was read further than it had been applied continues it", log: func(s *story) {
 			s.boots(1)

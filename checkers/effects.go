@@ -155,13 +155,13 @@ func (f *effects) updateLost(w, lost accepted) {
 	}
 	if ended := f.letIn(w, lost); ended != nil {
 		class, shape = outcome.Limitation, "update lost after session loss"
-		how = fmt.Sprintf("; session %s of %s had begun to end at %s, which let the other in", ended.Session, ClientName(f.owner[ended.Session]), ended.At)
+		how = fmt.Sprintf("; session %s of %s had begun to close at %s, which freed the lock", ended.Session, ClientName(f.owner[ended.Session]), ended.At)
 		proof = append(proof, ended.Seq)
 	}
 	if f.fenced {
 		class, shape = outcome.Bug, "update lost"
 	}
-	f.Find(f.rule, shape, class, proof, "%s read %s = %d (version %d) at %s, %s wrote %d (version %d) at %s, and %s overwrote that unseen with %d (version %d) at %s%s",
+	f.Find(f.rule, shape, class, proof, "%s read %s = %d (version %d) at %s, %s wrote %d (version %d) at %s, then %s overwrote that with %d (version %d) at %s based on the stale read%s",
 		ClientName(w.Client), w.Name, w.read.Value, w.read.Version, w.read.ReturnAt,
 		ClientName(lost.Client), lost.Value, lost.Version, When(lost.Op),
 		ClientName(w.Client), w.Value, w.Version, When(w.Op), how)
@@ -184,7 +184,7 @@ func (f *effects) judgeTokens(writes []accepted) {
 	for _, w := range writes[1:] {
 		if w.Token < newest.Token {
 			f.Find(f.rule, "stale token accepted", outcome.Bug, []uint64{newest.Call, w.Call},
-				"%s accepted a write of %s with token %d at %s, after it had accepted token %d of %s at %s",
+				"%s accepted a write from %s with token %d at %s, after it had accepted the newer token %d from %s at %s",
 				w.Name, ClientName(w.Client), w.Token, When(w.Op), newest.Token, ClientName(newest.Client), When(newest.Op))
 			continue
 		}

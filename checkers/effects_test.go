@@ -63,7 +63,7 @@ func TestEffects(t *testing.T) {
 			cutOff(s)
 			s.writes(1, 5, 5)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{lostAfterSession}, classes: limitation,
-			says: "client A read db = 4 (version 3) at 0.400000s, client B wrote 5 (version 4) at 1.200000s, and client A overwrote that unseen with 5 (version 5) at 1.400000s; session 0xa1 of client A had begun to end at 0.500000s, which let the other in"},
+			says: "client A read db = 4 (version 3) at 0.400000s, client B wrote 5 (version 4) at 1.200000s, then client A overwrote that with 5 (version 5) at 1.400000s based on the stale read; session 0xa1 of client A had begun to close at 0.500000s, which freed the lock"},
 
 		{name: "a stale write that was on its way all the time", log: func(s *story) {
 			s.acquire(1, 1)
@@ -89,7 +89,7 @@ func TestEffects(t *testing.T) {
 			s.writes(1, 5, 4)
 			s.writes(2, 5, 5)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{lostAfterSession}, classes: limitation,
-			says: "client B overwrote that unseen with 5 (version 5) at 1.300000s; session 0xa1 of client A had begun to end"},
+			says: "client B overwrote that with 5 (version 5) at 1.300000s based on the stale read; session 0xa1 of client A had begun to close"},
 
 		{name: "both sessions alive", log: func(s *story) {
 			s.acquire(1, 1)
@@ -179,7 +179,7 @@ func TestFencedEffects(t *testing.T) {
 			s.writesFenced(2, 2, 7)
 			s.writesFenced(1, 3, 5)
 		}, verdict: outcome.Fail, examined: 3, found: []string{"ME-effect-fenced: stale token accepted"},
-			says: "db accepted a write of client A with token 5 at 0.600000s, after it had accepted token 7 of client B at 0.400000s"},
+			says: "db accepted a write from client A with token 5 at 0.600000s, after it had accepted the newer token 7 from client B at 0.400000s"},
 
 		{name: "an update is lost in spite of the token, and no lost session excuses it", log: func(s *story) {
 			s.acquire(1, 5)
@@ -188,7 +188,7 @@ func TestFencedEffects(t *testing.T) {
 			s.writesFenced(2, 4, 5)
 			s.writesFenced(1, 5, 5)
 		}, verdict: outcome.Fail, examined: 2, found: []string{"ME-effect-fenced: update lost"},
-			says: "; session 0xa1 of client A had begun to end at 0.500000s, which let the other in"},
+			says: "; session 0xa1 of client A had begun to close at 0.500000s, which freed the lock"},
 
 		{name: "nothing took effect", log: func(s *story) { s.writesFenced(1, 0, 5) }, verdict: outcome.Vacuous, threat: 1},
 

@@ -108,7 +108,7 @@ func (v *liveness) caughtUp() bool {
 }
 
 func (v *liveness) pending(shape, what string) {
-	v.find(progressHealed, shape, fmt.Sprintf("all faults were over at %s, yet %s", v.healed.At, what))
+	v.find(progressHealed, shape, fmt.Sprintf("all faults ended at %s, but %s", v.healed.At, what))
 }
 
 // find says besides what every server is doing: that is what progress waits for.

@@ -40,7 +40,7 @@ func TestLiveness(t *testing.T) {
 			s.role(1, "looking")
 			s.fact(history.Halted, 2, history.Fact{Note: "fsync failed"})
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{"progress-after-heal: no-leader"},
-			says: "all faults were over at 0.600000s, yet no server leads at the end: server 1 is looking at zxid 0x0, server 2 is halted (fsync failed) at zxid 0x0"},
+			says: "all faults ended at 0.600000s, but no server leads at the end: server 1 is looking at zxid 0x0, server 2 is halted (fsync failed) at zxid 0x0"},
 
 		{name: "a leader that was killed leads no more", log: func(s *story) {
 			recovered(s)

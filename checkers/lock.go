@@ -204,7 +204,7 @@ type lock struct {
 func (l *lock) judge() {
 	switch search(operationsUntil(l.entries, Endless-1), l.budget) {
 	case exhausted:
-		l.Undecided(fmt.Sprintf("no order of the %d operations on %s was found within %d steps", len(l.entries), l.name, l.budget))
+		l.Undecided(fmt.Sprintf("the search for a linearization of the %d operations on %s gave up after %d steps", len(l.entries), l.name, l.budget))
 	case unordered:
 		l.blame(l.firstUnplaced())
 	}
@@ -225,7 +225,7 @@ func (l *lock) firstUnplaced() *lockEntry {
 func (l *lock) blame(e *lockEntry) {
 	if e.action == release {
 		l.Find(linearizable, "released but not held", outcome.Bug, []uint64{e.op.Call},
-			"%s released %s (token %d) with success at %s, but it had released it before and its session had not ended",
+			"%s successfully released %s (token %d) at %s, but it had already released it and its session had not ended",
 			ClientName(e.client), l.name, e.token, e.op.ReturnAt)
 		return
 	}
@@ -256,11 +256,11 @@ func (l *lock) heldTwice(e *lockEntry) {
 	what := fmt.Sprintf("%s acquired %s at %s with token %d", ClientName(e.client), l.name, e.op.ReturnAt, e.token)
 	g := l.neighbour(e)
 	if g == nil {
-		l.Find(linearizable, "granted while held", outcome.Bug, []uint64{e.op.Call}, "%s, which no order of all operations allows", what)
+		l.Find(linearizable, "granted while held", outcome.Bug, []uint64{e.op.Call}, "%s, which no linearization allows", what)
 		return
 	}
 	l.Find(linearizable, "granted while held", outcome.Bug, []uint64{g.op.Call, e.op.Call},
-		"%s, but %s had it with token %d, granted by %s, and neither a release nor the end of a session fits between the two",
+		"%s, but %s held it with token %d since %s, and no release or session end can be ordered between the two",
 		what, ClientName(g.client), g.token, g.op.ReturnAt)
 }
 

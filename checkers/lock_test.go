@@ -42,7 +42,7 @@ func TestLock(t *testing.T) {
 			s.release(1)
 			s.release(2)
 		}, verdict: outcome.Fail, examined: 4, found: []string{grantedWhileHeld},
-			says: "client B acquired /lock at 0.400000s with token 2, but client A had it with token 1, granted by 0.200000s, and neither a release nor the end of a session fits"},
+			says: "client B acquired /lock at 0.400000s with token 2, but client A held it with token 1 since 0.200000s, and no release or session end can be ordered"},
 
 		{name: "two holders whose calls overlap", log: func(s *story) {
 			first := s.call(lockOp(history.Acquire, 1, 1))
@@ -50,7 +50,7 @@ func TestLock(t *testing.T) {
 			s.release(2)
 			s.end(first, history.OK, nil)
 		}, verdict: outcome.Fail, examined: 3, found: []string{grantedWhileHeld},
-			says: "client A acquired /lock at 0.600000s with token 1, but client B had it with token 2"},
+			says: "client A acquired /lock at 0.600000s with token 1, but client B held it with token 2"},
 
 		{name: "of several that came between, the next is named", log: func(s *story) {
 			first := s.call(lockOp(history.Acquire, 1, 1))
@@ -59,7 +59,7 @@ func TestLock(t *testing.T) {
 			s.acquire(3, 3)
 			s.end(first, history.OK, nil)
 		}, verdict: outcome.Fail, examined: 4, found: []string{grantedWhileHeld},
-			says: "with token 1, but client B had it with token 2"},
+			says: "with token 1, but client B held it with token 2"},
 
 		{name: "whatever the order in which they had asked", log: func(s *story) {
 			first := s.call(lockOp(history.Acquire, 1, 1))
@@ -69,7 +69,7 @@ func TestLock(t *testing.T) {
 			s.end(third, history.OK, nil)
 			s.end(first, history.OK, nil)
 		}, verdict: outcome.Fail, examined: 4, found: []string{grantedWhileHeld},
-			says: "with token 1, but client B had it with token 2"},
+			says: "with token 1, but client B held it with token 2"},
 
 		{name: "nor does it matter of those that came before", log: func(s *story) {
 			second := s.call(lockOp(history.Acquire, 2, 2))
@@ -78,7 +78,7 @@ func TestLock(t *testing.T) {
 			s.end(second, history.OK, nil)
 			s.acquire(3, 3)
 		}, verdict: outcome.Fail, examined: 4, found: []string{grantedWhileHeld},
-			says: "with token 3, but client B had it with token 2"},
+			says: "with token 3, but client B held it with token 2"},
 
 		{name: "death does not free the lock, the end of the session does", log: func(s *story) {
 			s.acquire(1, 1)
@@ -170,7 +170,7 @@ func TestLock(t *testing.T) {
 			s.release(1)
 			s.release(1)
 		}, verdict: outcome.Fail, examined: 3, found: []string{"lock-linearizable: released but not held"},
-			says: "client A released /lock (token 1) with success at 0.600000s, but it had released it before and its session had not ended"},
+			says: "client A successfully released /lock (token 1) at 0.600000s, but it had already released it and its session had not ended"},
 
 		{name: "a token that does not grow", log: func(s *story) {
 			s.acquire(1, 5)
@@ -202,7 +202,7 @@ func TestASearchThatRunsOutOfStepsDecidesNothing(t *testing.T) {
 	})
 	got := lockWithin(1).Check(&s.Log)
 	require.Equal(t, outcome.Unknown, got.Verdict)
-	require.Equal(t, "no order of the 2 operations on /lock was found within 1 steps", got.Reason)
+	require.Equal(t, "the search for a linearization of the 2 operations on /lock gave up after 1 steps", got.Reason)
 	require.Equal(t, outcome.Pass, lockWithin(2).Check(&s.Log).Verdict)
 }
 

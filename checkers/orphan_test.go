@@ -52,7 +52,7 @@ func TestOrphanOfAFailedLock(t *testing.T) {
 		{name: "a failed call leaves its node", log: func(s *story) {
 			s.asks(1, "/lock/n-0", 1, history.Unknown, nil)
 		}, verdict: outcome.Fail, examined: 1, threat: 1, found: found,
-			says: "client A's Lock of /lock failed at 0.400000s (zk: connection closed), and left its node /lock/n-0 (zxid 0x1)"},
+			says: "client A's Lock of /lock failed at 0.400000s (zk: connection closed) but left its node /lock/n-0 (zxid 0x1)"},
 
 		{name: "even if its session takes the node away later", log: func(s *story) {
 			s.asks(1, "/lock/n-0", 1, history.Fail, nil)
@@ -127,7 +127,7 @@ func TestOrphanOfAFailedUnlock(t *testing.T) {
 			held(s, 1)
 			s.did(lockOp(history.Release, 1, 0), history.Fail)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: found, classes: []outcome.Class{outcome.Limitation},
-			says: "client A's Unlock of /lock failed at 0.600000s (status fail), and left its node /lock/n-0"},
+			says: "client A's Unlock of /lock failed at 0.600000s (status fail) but left its node /lock/n-0"},
 
 		{name: "a second life knows no node of the first", log: func(s *story) {
 			held(s, 1)

@@ -24,7 +24,7 @@ func judgeAcquire(r *Result, op *history.Op) {
 	}
 	if op.Kind == history.Phantom {
 		r.Find(phantomAcquire, "granted without its node", outcome.Bug, []uint64{op.Call},
-			"%s asked for %s at %s and was told at %s that it holds it, but its own node was not there",
+			"%s requested %s at %s and acquired it at %s, but its own lock node did not exist",
 			ClientName(op.Client), op.Name, op.CallAt, When(op))
 	}
 }

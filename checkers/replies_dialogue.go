@@ -80,7 +80,7 @@ func (c *court) listen() (all []*dialogue) {
 	}
 	for _, d := range all {
 		if d.hello == nil && d.welcome != nil {
-			c.Undecided(fmt.Sprintf("%s was greeted by server %d at %s, and the evidence has nothing that it had said before", ClientName(d.client), d.server, d.welcome.At))
+			c.Undecided(fmt.Sprintf("%s got a connect response from server %d at %s, but the history has no connect request", ClientName(d.client), d.server, d.welcome.At))
 			return nil
 		}
 		d.identify(c)
@@ -111,7 +111,7 @@ func (c *court) got(d *dialogue, f *history.Frame) {
 	if h.Xid == wire.XidNotification {
 		n, err := wire.DecodeNotification(f.Bytes)
 		if err != nil || n.Zxid != -1 || n.State != wire.StateSyncConnected {
-			c.wrong(d, watchContract, "form", []uint64{f.Seq}, "it got a notification that is none, %x", f.Bytes)
+			c.wrong(d, watchContract, "form", []uint64{f.Seq}, "it received a malformed notification: %x", f.Bytes)
 		}
 		d.rest = append(d.rest, notice{f, n})
 		return
@@ -144,9 +144,9 @@ func (c *court) judgeXids() {
 			c.Examined(1)
 			switch {
 			case x.ask == nil || x.ask.frame.Seq > x.frame.Seq:
-				c.wrong(d, replyOrder, "unasked", []uint64{x.frame.Seq}, "it got a reply with xid %d at %s, and had asked for nothing more", x.xid, x.frame.At)
+				c.wrong(d, replyOrder, "unasked", []uint64{x.frame.Seq}, "it received a reply with xid %d at %s, with no request outstanding", x.xid, x.frame.At)
 			case x.xid != x.ask.Xid && (x.ask.Op != wire.OpPing || x.xid != wire.XidPing):
-				c.wrong(d, replyOrder, "xid", []uint64{x.ask.frame.Seq, x.frame.Seq}, "it got a reply with xid %d at %s, where that to its %s with xid %d was due", x.xid, x.frame.At, x.ask.Op, x.ask.Xid)
+				c.wrong(d, replyOrder, "xid", []uint64{x.ask.frame.Seq, x.frame.Seq}, "it received a reply with xid %d at %s, but the reply to its %s with xid %d was next", x.xid, x.frame.At, x.ask.Op, x.ask.Xid)
 			}
 			if d.over {
 				break
@@ -166,7 +166,7 @@ func (c *court) judgeMonotony() {
 		before := max(c.seen[h.d.session], h.d.last)
 		c.Examined(1)
 		if h.x.zxid < before && !h.d.over {
-			c.wrong(h.d, sessionMonotonic, "back", []uint64{h.x.frame.Seq}, "its %s was answered at %s behind %s, and the session had seen %s", h.x.ask.Op, h.x.frame.At, h.x.zxid, before)
+			c.wrong(h.d, sessionMonotonic, "back", []uint64{h.x.frame.Seq}, "its %s returned at %s with zxid %s, but the session had already seen %s", h.x.ask.Op, h.x.frame.At, h.x.zxid, before)
 		}
 		c.seen[h.d.session] = max(before, h.x.zxid)
 	}

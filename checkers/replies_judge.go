@@ -48,11 +48,11 @@ func (c *court) answer(d *dialogue, x *reply) (want model.Answer, fired []model.
 	}
 	t := c.byAsk[x.ask]
 	if t == nil || t.zxid != x.zxid {
-		c.wrong(d, replyZxid, "write", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s, xid %d, was answered with zxid %s at %s, which is not its transaction", x.ask.Op, x.ask.Xid, x.zxid, x.frame.At)
+		c.wrong(d, replyZxid, "write", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s (xid %d) returned zxid %s at %s, which is not its transaction", x.ask.Op, x.ask.Xid, x.zxid, x.frame.At)
 		return want, nil, false
 	}
 	if t.fact.Code == wire.SessionMoved {
-		c.wrong(d, sessionOwner, "answered", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s, xid %d, was answered at %s with the word that the session has moved; its connection had to end", x.ask.Op, x.ask.Xid, x.frame.At)
+		c.wrong(d, sessionOwner, "answered", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s (xid %d) returned \"session moved\" at %s; the server should have closed the connection", x.ask.Op, x.ask.Xid, x.frame.At)
 		return want, nil, false
 	}
 	return t.answer, nil, true
@@ -66,7 +66,7 @@ func (c *court) judgePlace(d *dialogue, x *reply) bool {
 	least, most := c.at(d.server, x.ask.frame.Seq).zxid, c.at(d.server, x.frame.Seq).most
 	// The beginning of an epoch is shown before it has a transaction.
 	if x.zxid < least || c.last > most || x.zxid > c.last && x.zxid.Counter() != 0 {
-		c.wrong(d, replyZxid, "read", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s was answered with zxid %s at %s; the server's tree was at %s when it asked, and at %s then",
+		c.wrong(d, replyZxid, "read", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s returned zxid %s at %s, but the server was at %s when the request was sent and at %s when it replied",
 			x.ask.Op, x.zxid, x.frame.At, least, most)
 		return false
 	}
@@ -94,7 +94,7 @@ func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 		rule = multiAtomic
 	}
 	before := len(c.check.Findings)
-	c.wrong(d, rule, fmt.Sprint(x.ask.Op), []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s %q (xid %d) was answered %s at %s, behind transaction %s; the answer is %s",
+	c.wrong(d, rule, fmt.Sprint(x.ask.Op), []uint64{x.ask.frame.Seq, x.frame.Seq}, "its %s %q (xid %d) returned %s at %s, after transaction %s; expected %s",
 		x.ask.Op, x.ask.Path, x.ask.Xid, replyText(got, err), x.frame.At, c.last, replyText(want.Reply, nil))
 	if len(c.check.Findings) > before && err == nil {
 		c.check.Findings[before].Mismatches = mismatches(got, want.Reply)
@@ -111,7 +111,7 @@ func (c *court) judgeOwnConfig(d *dialogue, x *reply) {
 	got, err := wire.DecodeReply(x.frame.Bytes, x.ask.Op)
 	shown, _, _ := bytes.Cut(got.Data, []byte("\nversion="))
 	if want := c.file(len(c.applied), c.starts(d.server, d.hello.Seq)); string(shown) != want {
-		c.wrong(d, semanticModel, "members", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its read of the members was answered %s at %s, and that server was started with %q", replyText(got, err), x.frame.At, want)
+		c.wrong(d, semanticModel, "members", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its read of the configuration returned %s at %s, but that server was started with %q", replyText(got, err), x.frame.At, want)
 	}
 }
 
@@ -136,17 +136,17 @@ func (c *court) judgeEvents(d *dialogue, came []notice, before *reply) bool {
 			if i < len(d.expect) {
 				want = fmt.Sprintf("%s %q (transaction %s)", d.expect[i].Type, d.expect[i].Path, d.expect[i].zxid)
 			}
-			c.wrong(d, watchContract, "other", []uint64{n.frame.Seq}, "it was told %s %q at %s; due was %s", n.Type, n.Path, n.frame.At, want)
+			c.wrong(d, watchContract, "other", []uint64{n.frame.Seq}, "it was notified of %s %q at %s; expected %s", n.Type, n.Path, n.frame.At, want)
 			return false
 		}
 		if z := d.expect[i].zxid; z > c.at(d.server, n.frame.Seq).most {
-			c.wrong(d, watchContract, "premature", []uint64{n.frame.Seq}, "it was told %s %q at %s, before the server had applied %s", n.Type, n.Path, n.frame.At, z)
+			c.wrong(d, watchContract, "premature", []uint64{n.frame.Seq}, "it was notified of %s %q at %s, before the server had applied %s", n.Type, n.Path, n.frame.At, z)
 			return false
 		}
 	}
 	if before != nil && len(came) < len(d.expect) {
 		lost := d.expect[len(came)]
-		c.wrong(d, watchContract, "lost", []uint64{before.frame.Seq}, "it was not told %s %q, of transaction %s, before its %s was answered behind %s at %s",
+		c.wrong(d, watchContract, "lost", []uint64{before.frame.Seq}, "it was not notified of %s %q (transaction %s) before its %s returned zxid %s at %s",
 			lost.Type, lost.Path, lost.zxid, before.ask.Op, before.zxid, before.frame.At)
 		return false
 	}

@@ -19,7 +19,7 @@ func (c *court) judgeLives() {
 	for _, t := range c.txns {
 		s := t.fact.Session
 		if end := closed[s]; end != nil && t.fact.Code == wire.OK {
-			c.Find(sessionLife, "revived", outcome.Bug, []uint64{end.fact.Seq, t.fact.Seq}, "session %s ended with transaction %s, and transaction %s (%s) is its own", s, end.zxid, t.zxid, t.fact.Note)
+			c.Find(sessionLife, "revived", outcome.Bug, []uint64{end.fact.Seq, t.fact.Seq}, "session %s was closed by transaction %s, but the later transaction %s (%s) belongs to it", s, end.zxid, t.zxid, t.fact.Note)
 		}
 		if t.ask != nil {
 			touched[s] = max(touched[s], t.ask.frame.At)
@@ -40,7 +40,7 @@ func (c *court) judgeLives() {
 			c.judgeBehindEnd(d, t)
 			c.judgeClosing(d, t)
 		default:
-			c.Find(sessionLife, "attached", outcome.Bug, []uint64{t.fact.Seq, d.welcome.Seq}, "%s attached to session %s at %s, at server %d, which had applied its end, %s, before it was asked",
+			c.Find(sessionLife, "attached", outcome.Bug, []uint64{t.fact.Seq, d.welcome.Seq}, "%s resumed session %s at %s on server %d, which had already applied its close (%s)",
 				ClientName(d.client), d.session, d.welcome.At, d.server, t.zxid)
 		}
 	}
@@ -67,7 +67,7 @@ func (c *court) judgeExpiry(t *txn, touched clock.Instant, timeoutMillis int32) 
 	c.Threat(sessionRanOut, 1)
 	c.judgeNeglect(expired, timeoutMillis)
 	if due := touched + clock.Instant(timeoutMillis)*1e6; touched > 0 && expired.At < due {
-		c.Find(sessionLife, "early", outcome.Bug, []uint64{expired.Seq, t.fact.Seq}, "session %s with a timeout of %dms was expired at %s by server %d, and had written at %s", t.fact.Session, timeoutMillis, expired.At, expired.Server, touched)
+		c.Find(sessionLife, "early", outcome.Bug, []uint64{expired.Seq, t.fact.Seq}, "session %s (timeout %dms) was expired at %s by server %d, although it had written at %s", t.fact.Session, timeoutMillis, expired.At, expired.Server, touched)
 	}
 }
 

@@ -96,7 +96,7 @@ func (c *court) knowsAll() bool {
 			continue
 		}
 		if takenOver(c.evidence.Facts, f.Zxid) {
-			c.Undecided(fmt.Sprintf("transaction %s came to all servers within a state, and none has said what it was", f.Zxid))
+			c.Undecided(fmt.Sprintf("transaction %s reached every server in a snapshot, so none recorded what it was", f.Zxid))
 			return false
 		}
 	}
@@ -110,10 +110,10 @@ func (c *court) asked(t *txn) {
 	case t.ask == nil && own:
 		return
 	case t.ask == nil:
-		c.Find(askedOnce, "unasked", outcome.Bug, []uint64{t.fact.Seq}, "server %d applied transaction %s (%s of session %s, xid %d) at %s, and no client had asked for it",
+		c.Find(askedOnce, "unasked", outcome.Bug, []uint64{t.fact.Seq}, "server %d applied transaction %s (%s of session %s, xid %d) at %s, but no client had requested it",
 			t.fact.Server, t.zxid, t.fact.Note, t.fact.Session, t.fact.Xid, t.fact.At)
 	case before != nil:
-		c.Find(askedOnce, "twice", outcome.Bug, []uint64{before.fact.Seq, t.fact.Seq}, "the %s of session %s, xid %d, is transaction %s and also %s",
+		c.Find(askedOnce, "twice", outcome.Bug, []uint64{before.fact.Seq, t.fact.Seq}, "the %s of session %s (xid %d) was applied twice, as transactions %s and %s",
 			t.ask.Op, t.fact.Session, t.fact.Xid, before.zxid, t.zxid)
 	default:
 		c.byAsk[t.ask] = t
@@ -169,7 +169,7 @@ func (c *court) writeOf(f *history.Fact, s *model.State) (w model.Write, ok bool
 func (c *court) ends(t *txn) []string {
 	owned := slices.Sorted(slices.Values(c.state.Owned(t.fact.Session)))
 	if taken := slices.Sorted(slices.Values(t.deletes)); !slices.Equal(taken, owned) {
-		c.Find(ephemeralContract, "close", outcome.Bug, []uint64{t.fact.Seq}, "the end of session %s, transaction %s, took the nodes %v; it owned %v", t.fact.Session, t.zxid, taken, owned)
+		c.Find(ephemeralContract, "close", outcome.Bug, []uint64{t.fact.Seq}, "closing session %s (transaction %s) deleted the nodes %v, but it owned %v", t.fact.Session, t.zxid, taken, owned)
 		return nil
 	}
 	return append([]string{}, t.deletes...)
@@ -191,6 +191,6 @@ func (c *court) judgeCode(t *txn, r wire.Request) {
 	if t.fact.Code == t.answer.Err {
 		return
 	}
-	c.Find(semanticModel, fmt.Sprintf("%s ends otherwise", r.Op), outcome.Bug, []uint64{t.fact.Seq}, "transaction %s, the %s of %q by session %s, ended with %q; it had to be %q",
+	c.Find(semanticModel, fmt.Sprintf("%s ends otherwise", r.Op), outcome.Bug, []uint64{t.fact.Seq}, "transaction %s (%s of %q by session %s) had the result %q; expected %q",
 		t.zxid, r.Op, r.Path, t.fact.Session, t.fact.Code, t.answer.Err)
 }

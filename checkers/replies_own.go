@@ -75,10 +75,10 @@ func (c *court) judgeAgain(d *dialogue, o *own) {
 	}
 	switch {
 	case d.server != o.by.server:
-		c.Find(ownSession, "elsewhere", outcome.Bug, []uint64{o.by.welcome.Seq, d.welcome.Seq}, "%s goes on with session %s at server %d, at %s; only server %d knows it",
+		c.Find(ownSession, "elsewhere", outcome.Bug, []uint64{o.by.welcome.Seq, d.welcome.Seq}, "%s resumed the local session %s on server %d at %s, but that session exists only on server %d",
 			ClientName(d.client), d.session, d.server, d.welcome.At, o.by.server)
 	case o.ended < d.hello.Seq:
-		c.Find(ownSession, "outlived", outcome.Bug, []uint64{o.by.welcome.Seq, o.ended, d.welcome.Seq}, "%s goes on with session %s at %s, which has ended with the part that server %d had",
+		c.Find(ownSession, "outlived", outcome.Bug, []uint64{o.by.welcome.Seq, o.ended, d.welcome.Seq}, "%s resumed the local session %s at %s, but it ended when server %d left its role or expired it",
 			ClientName(d.client), d.session, d.welcome.At, d.server)
 	}
 }
@@ -97,9 +97,9 @@ func (c *court) judgeOwnTxns(owns map[wire.SessionID]*own) {
 		switch {
 		case s == 0 || t.fact.Code != wire.OK:
 		case o != nil && o.by.readOnly:
-			c.Find(ownSession, "read-only", outcome.Bug, []uint64{o.by.welcome.Seq, t.fact.Seq}, "session %s was made by server %d while it was read-only, and transaction %s (%s) is its own", s, o.by.server, t.zxid, t.fact.Note)
+			c.Find(ownSession, "read-only", outcome.Bug, []uint64{o.by.welcome.Seq, t.fact.Seq}, "session %s was created by server %d in read-only mode, but transaction %s (%s) belongs to it", s, o.by.server, t.zxid, t.fact.Note)
 		case o == nil && !known[s] && t.ask != nil:
-			c.Find(ownSession, "unknown", outcome.Bug, []uint64{t.fact.Seq}, "transaction %s (%s) is of session %s, which nobody has made", t.zxid, t.fact.Note, s)
+			c.Find(ownSession, "unknown", outcome.Bug, []uint64{t.fact.Seq}, "transaction %s (%s) belongs to session %s, which was never created", t.zxid, t.fact.Note, s)
 		}
 	}
 }

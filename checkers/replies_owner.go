@@ -22,7 +22,7 @@ func (c *court) judgeOwners() {
 			c.judgeMoved(t)
 			continue
 		case before != nil && before.ask.frame.Seq > t.ask.frame.Seq:
-			c.Find(sessionOwner, "late", outcome.Bug, []uint64{t.ask.frame.Seq, before.ask.frame.Seq, t.fact.Seq}, "the %s that %s sent to server %d at %s is transaction %s of session %s; the %s that it sent to server %d later, at %s, is transaction %s",
+			c.Find(sessionOwner, "late", outcome.Bug, []uint64{t.ask.frame.Seq, before.ask.frame.Seq, t.fact.Seq}, "the %s that %s sent to server %d at %s became transaction %s of session %s, but the %s that it sent later to server %d, at %s, became the earlier transaction %s",
 				t.ask.Op, ClientName(t.ask.of.client), t.ask.of.server, t.ask.frame.At, t.zxid, t.fact.Session, before.ask.Op, before.ask.of.server, before.ask.frame.At, before.zxid)
 		}
 		last[t.fact.Session] = t
@@ -40,7 +40,7 @@ func (c *court) judgeMoved(t *txn) {
 			return
 		}
 	}
-	c.Find(sessionOwner, "refused", outcome.Bug, []uint64{d.hello.Seq, t.ask.frame.Seq, t.fact.Seq}, "the %s that %s sent to server %d at %s was refused, transaction %s, because session %s had moved; nobody had gone on with it since %s",
+	c.Find(sessionOwner, "refused", outcome.Bug, []uint64{d.hello.Seq, t.ask.frame.Seq, t.fact.Seq}, "the %s that %s sent to server %d at %s was rejected (transaction %s) because session %s had moved, but no client had resumed it elsewhere since %s",
 		t.ask.Op, ClientName(d.client), d.server, t.ask.frame.At, t.zxid, t.fact.Session, d.hello.At)
 }
 
@@ -52,7 +52,7 @@ func (c *court) judgeClosing(d *dialogue, end *txn) {
 			return
 		}
 		if f.Kind == history.SessionClosing && f.Session == d.session && c.led(f) == end.zxid.Epoch() {
-			c.Find(sessionLife, "closing", outcome.Bug, []uint64{f.Seq, d.hello.Seq, d.welcome.Seq, end.fact.Seq}, "%s went on with session %s at %s, which server %d had begun to end at %s, and has ended with transaction %s",
+			c.Find(sessionLife, "closing", outcome.Bug, []uint64{f.Seq, d.hello.Seq, d.welcome.Seq, end.fact.Seq}, "%s resumed session %s at %s, but server %d had begun to close it at %s, and transaction %s closed it",
 				ClientName(d.client), d.session, d.welcome.At, f.Server, f.At, end.zxid)
 		}
 	}
@@ -64,7 +64,7 @@ func (c *court) judgeBehindEnd(d *dialogue, end *txn) {
 	for i := range d.replies {
 		x := &d.replies[i]
 		if x.ask != nil && c.at(d.server, x.ask.frame.Seq).zxid >= end.zxid {
-			c.Find(sessionLife, "answered", outcome.Bug, []uint64{end.fact.Seq, x.ask.frame.Seq, x.frame.Seq}, "the %s that %s asked for at %s was answered by server %d, which had applied the end of session %s, %s, before",
+			c.Find(sessionLife, "answered", outcome.Bug, []uint64{end.fact.Seq, x.ask.frame.Seq, x.frame.Seq}, "the %s that %s sent at %s was served by server %d, which had already applied the close of session %s (%s)",
 				x.ask.Op, ClientName(d.client), x.ask.frame.At, d.server, d.session, end.zxid)
 			return
 		}
@@ -80,9 +80,9 @@ func (c *court) judgeHandshakes() {
 		switch {
 		case d.again == 0 || d.session == 0:
 		case d.session != d.again:
-			c.Find(sessionLife, "another", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s asked server %d to go on with session %s, and was given session %s at %s", ClientName(d.client), d.server, d.again, d.session, d.welcome.At)
+			c.Find(sessionLife, "another", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s asked server %d to resume session %s, but was given session %s at %s", ClientName(d.client), d.server, d.again, d.session, d.welcome.At)
 		case !bytes.Equal(d.shown, d.given):
-			c.Find(sessionOwner, "no password", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s went on with session %s at server %d at %s, and had not shown its password", ClientName(d.client), d.session, d.server, d.welcome.At)
+			c.Find(sessionOwner, "no password", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s resumed session %s on server %d at %s without its password", ClientName(d.client), d.session, d.server, d.welcome.At)
 		}
 	}
 }
@@ -106,7 +106,7 @@ func (c *court) judgeNeglect(expired *history.Fact, timeoutMillis int32) {
 				continue
 			}
 			if silent := int64(expired.At - x.ask.frame.At); silent < timeout && silent > timeout*2/3 {
-				c.Find(sessionLife, "neglected", outcome.Bug, []uint64{x.ask.frame.Seq, x.frame.Seq, expired.Seq}, "session %s with a timeout of %dms was expired at %s by server %d, and server %d had answered the %s that its client asked for at %s",
+				c.Find(sessionLife, "neglected", outcome.Bug, []uint64{x.ask.frame.Seq, x.frame.Seq, expired.Seq}, "session %s (timeout %dms) was expired at %s by server %d, although server %d had served the %s that its client sent at %s",
 					d.session, timeoutMillis, expired.At, expired.Server, d.server, x.ask.Op, x.ask.frame.At)
 				return
 			}

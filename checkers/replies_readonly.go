@@ -68,11 +68,11 @@ func (c *court) judgeReadOnly() {
 		c.Examined(1)
 		switch {
 		case d.readOnly && s == nil:
-			c.wrong(d, readOnlyRule, "says so", []uint64{d.welcome.Seq}, "it was told at %s that the server is read-only, which it is not", d.welcome.At)
+			c.wrong(d, readOnlyRule, "says so", []uint64{d.welcome.Seq}, "the connect response at %s said that the server is read-only, but it is not", d.welcome.At)
 		case !d.readOnly && s != nil && s.from < d.hello.Seq && s.until > d.welcome.Seq:
-			c.wrong(d, readOnlyRule, "says nothing", []uint64{s.from, d.welcome.Seq}, "it was not told at %s that the server is read-only", d.welcome.At)
+			c.wrong(d, readOnlyRule, "says nothing", []uint64{s.from, d.welcome.Seq}, "the connect response at %s did not say that the server is read-only", d.welcome.At)
 		case d.readOnly && !d.wantsReadOnly:
-			c.wrong(d, readOnlyRule, "let in", []uint64{d.hello.Seq, d.welcome.Seq}, "it was let in at %s by a server that is read-only, and had not asked for that", d.welcome.At)
+			c.wrong(d, readOnlyRule, "let in", []uint64{d.hello.Seq, d.welcome.Seq}, "a read-only server accepted it at %s, although it had not asked for read-only mode", d.welcome.At)
 		case d.readOnly:
 			d.span = s
 		}
@@ -114,7 +114,7 @@ func (c *court) shown(s *span) *model.Server {
 // judgeShown judges a connection from its first to its last reply.
 func (c *court) judgeShown(d *dialogue, v *model.Server) {
 	if v.Knows(d.session) {
-		c.wrong(d, ownSession, "global", []uint64{d.span.from, d.welcome.Seq}, "it goes on with the session at %s, which is one of all servers, at a server that is read-only", d.welcome.At)
+		c.wrong(d, ownSession, "global", []uint64{d.span.from, d.welcome.Seq}, "it resumed a global session at %s on a read-only server", d.welcome.At)
 		return
 	}
 	stamp := d.span.last()
@@ -122,7 +122,7 @@ func (c *court) judgeShown(d *dialogue, v *model.Server) {
 		x := &d.replies[i]
 		if x.ask.Op != wire.OpAuth { // the beginning of an epoch is shown before it has a transaction
 			if x.zxid != stamp && (x.zxid.Counter() != 0 || x.zxid < stamp) {
-				c.wrong(d, readOnlyRule, "zxid", []uint64{d.span.from, x.frame.Seq}, "its %s was answered with zxid %s at %s; the server's log ends at %s", x.ask.Op, x.zxid, x.frame.At, stamp)
+				c.wrong(d, readOnlyRule, "zxid", []uint64{d.span.from, x.frame.Seq}, "its %s returned zxid %s at %s, but the server's log ends at %s", x.ask.Op, x.zxid, x.frame.At, stamp)
 				return
 			}
 			stamp = x.zxid

@@ -34,7 +34,7 @@ func TestAGreetingWithoutWhatWasSaidBefore(t *testing.T) {
 	l.Frame(0, history.Frame{Client: 1, Conn: 1, Server: 2, Way: history.Got, Bytes: e.Buf})
 	c := Replies(model.Config{}, func(int) string { return "" }).Check(l)
 	require.Equal(t, outcome.Unknown, c.Verdict)
-	require.Equal(t, "client A was greeted by server 2 at 0.000000s, and the evidence has nothing that it had said before", c.Reason)
+	require.Equal(t, "client A got a connect response from server 2 at 0.000000s, but the history has no connect request", c.Reason)
 }
 
 // A session that only its server knew ends without a transaction, and its client is told so.

@@ -34,7 +34,7 @@ func (c *court) judgeSilence(closed map[wire.SessionID]*txn, timeouts map[wire.S
 		c.Examined(1)
 		from := max(since, heard[s], t.fact.At)
 		if due := from.Add(time.Duration(longest)*time.Millisecond + expiryGrace); end > due {
-			c.Find(sessionEnds, "lives on", outcome.Bug, []uint64{t.fact.Seq}, "session %s, opened by transaction %s, was last heard of at %s, and is still open at %s", s, t.zxid, from, end)
+			c.Find(sessionEnds, "lives on", outcome.Bug, []uint64{t.fact.Seq}, "session %s, opened by transaction %s, was last active at %s but is still open at %s", s, t.zxid, from, end)
 		}
 	}
 }

@@ -48,7 +48,7 @@ func (c *court) judgeSyncs() {
 		c.Examined(1)
 		i, _ := slices.BinarySearchFunc(all, h.x.ask.frame.Seq, func(s shown, seq uint64) int { return int(s.seq) - int(seq) })
 		if i > 0 && h.x.zxid < all[i-1].most {
-			c.Find(syncFresh, "stale", outcome.Bug, []uint64{h.x.ask.frame.Seq, h.x.frame.Seq}, "the sync that %s asked server %d for at %s was answered behind %s; a client had been shown %s before",
+			c.Find(syncFresh, "stale", outcome.Bug, []uint64{h.x.ask.frame.Seq, h.x.frame.Seq}, "the sync that %s sent to server %d at %s returned zxid %s, but a client had already seen %s",
 				ClientName(h.d.client), h.d.server, h.x.ask.frame.At, h.x.zxid, all[i-1].most)
 		}
 	}

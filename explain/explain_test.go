@@ -40,6 +40,7 @@ func TestEveryRuleHasACorrectAnswer(t *testing.T) {
 	require.ElementsMatch(t, rules, slices.Collect(maps.Keys(told)))
 	for name, answer := range told {
 		require.Equal(t, sentence(answer), answer, name)
+		require.NotEmpty(t, correct.Title(name), name)
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"text/tabwriter"
+
+	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
 // width is where lines end, if a word does.
@@ -13,7 +15,11 @@ const width = 100
 // Write prints an entry for people.
 func (e *Entry) Write(w io.Writer) error {
 	var b strings.Builder
-	fmt.Fprint(&b, wrap(e.Kind+" "+e.Name+": "+e.Summary, "", ""))
+	heading := e.Kind + " " + e.Name
+	if title := correct.Title(e.Name); title != "" && (e.Kind == rule || e.Kind == invariant) {
+		heading = title + ", " + heading
+	}
+	fmt.Fprint(&b, wrap(heading+": "+e.Summary, "", ""))
 	for _, p := range e.Text {
 		b.WriteString("\n")
 		if strings.HasPrefix(p, "\t") {

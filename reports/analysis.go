@@ -35,14 +35,14 @@ type Order struct {
 }
 
 func (o *Order) String() string {
-	finds, so := "gives up its search for an order", ""
+	finds, so := "gives up its search for a linearization", ""
 	switch o.Verdict {
 	case outcome.Pass:
-		finds, so = "finds an order", ": what is broken lies outside of that model"
+		finds, so = "finds a linearization", ", so the violation is outside that model"
 	case outcome.Fail:
-		finds = "finds no order"
+		finds = "finds no linearization"
 	}
-	return fmt.Sprintf("Porcupine %s that explains what clients were told of %s, by the model %s%s.", finds, name(o.Object), o.Model, so)
+	return fmt.Sprintf("Porcupine %s of the operations on %s under the model %s%s.", finds, name(o.Object), o.Model, so)
 }
 
 // Cone is what can have influenced the events that contradict each other: those from which a chain of messages
@@ -88,11 +88,11 @@ type Around struct {
 }
 
 func (a *Around) String() string {
-	came := "passes the very same plan"
+	came := "passes the same plan"
 	if a.Verdict != outcome.Pass {
-		came = fmt.Sprintf("comes to %q on the very same plan", a.Verdict)
+		came = fmt.Sprintf("has the verdict %q on the same plan", a.Verdict)
 	}
-	return fmt.Sprintf("The way around it, %s, %s. With other latencies it shows the finding in %s.", a.What, came, a.Share)
+	return fmt.Sprintf("The fixed version, %s, %s. With other latencies it shows the finding in %s.", a.What, came, a.Share)
 }
 
 // Window is how far a fault may be moved, and how long it must last, for the finding to stay.
@@ -171,21 +171,21 @@ func (c *Cone) sentences() (all []string) {
 	if c == nil {
 		return nil
 	}
-	all = []string{fmt.Sprintf("Of the %s of the run, %d can have influenced those that contradict each other.", count(c.Of, "event"), c.Events)}
+	all = []string{fmt.Sprintf("Of the run's %s, %d can have influenced the contradicting events.", count(c.Of, "event"), c.Events)}
 	for _, p := range c.Pasts {
 		for _, other := range p.Unaware {
-			all = append(all, fmt.Sprintf("When %s, at %s, nothing can have told it of this: %s.", p.Text, p.At, other))
+			all = append(all, fmt.Sprintf("When %s, at %s, no message can have informed it of this: %s.", p.Text, p.At, other))
 		}
 	}
 	return all
 }
 
 func (t *Turn) String() string {
-	return fmt.Sprintf("It became likely at %s, when %s: other latencies from there on leave it in %s, and from just before that in %s.", t.At, t.Event, t.Behind, t.Before)
+	return fmt.Sprintf("It became likely at %s, when %s: with other latencies after that point it appears in %s, and with other latencies from just before it in %s.", t.At, t.Event, t.Behind, t.Before)
 }
 
 func (w Window) String() string {
-	s := fmt.Sprintf("The fault %s may be planned for any time from %v to %v", w.Fault, w.Earliest, w.Latest)
+	s := fmt.Sprintf("The fault %s may begin at any time from %v to %v", w.Fault, w.Earliest, w.Latest)
 	if w.Shortest > clock.Span(time.Millisecond) {
 		s += fmt.Sprintf(", and must last %v", w.Shortest)
 	}

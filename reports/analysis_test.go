@@ -33,14 +33,14 @@ func TestAnAnalysisInSentences(t *testing.T) {
 	require.Equal(t, []string{
 		"With other latencies, the plan shows it in 6 of 40 runs (7 to 29 %).",
 		"Without the fault pause server 1, in 0 of 40 runs (0 to 9 %).",
-		"The fault pause server 1 may be planned for any time from 1s to 2s, and must last 500ms.",
-		"The fault reset server 1 may be planned for any time from 1s to 1s.",
-		"It became likely at 9.291000s, when fault begins: pause server 1: other latencies from there on leave it in 40 of 40 runs (91 to 100 %), and from just before that in 7 of 40 runs (9 to 32 %).",
-		"The way around it, naive-b07-fixed, passes the very same plan. With other latencies it shows the finding in 0 of 40 runs (0 to 9 %).",
-		"Of the 30 events of the run, 12 can have influenced those that contradict each other.",
-		"When client A asks to write db = 1, at 3.000000s, nothing can have told it of this: client B writes db = 1, at 2.100000s.",
+		"The fault pause server 1 may begin at any time from 1s to 2s, and must last 500ms.",
+		"The fault reset server 1 may begin at any time from 1s to 1s.",
+		"It became likely at 9.291000s, when fault begins: pause server 1: with other latencies after that point it appears in 40 of 40 runs (91 to 100 %), and with other latencies from just before it in 7 of 40 runs (9 to 32 %).",
+		"The fixed version, naive-b07-fixed, passes the same plan. With other latencies it shows the finding in 0 of 40 runs (0 to 9 %).",
+		"Of the run's 30 events, 12 can have influenced the contradicting events.",
+		"When client A asks to write db = 1, at 3.000000s, no message can have informed it of this: client B writes db = 1, at 2.100000s.",
 	}, a.Sentences())
 	a.Around.Verdict = outcome.Vacuous
-	require.Contains(t, a.Around.String(), `comes to "vacuous" on the very same plan`)
+	require.Contains(t, a.Around.String(), `has the verdict "vacuous" on the same plan`)
 	require.Empty(t, (*Analysis)(nil).Sentences(), "nobody has looked")
 }

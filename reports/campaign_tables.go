@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"fmt"
+	"github.com/zoobreak/zoobreak/reports/correct"
 	"maps"
 	"math"
 	"slices"
@@ -45,7 +46,7 @@ func (c *Campaign) PropertyTable(s Standing) Table {
 	t := Table{Head: []string{"rule", "runs", "threatened", "broken", "threat"}}
 	for _, p := range c.Properties {
 		if p.Standing == s {
-			t.add(p.Rule, p.Runs, p.Threatened, p.Broken, cmp.Or(p.Threat, "none is counted"))
+			t.add(correct.Name(p.Rule), p.Runs, p.Threatened, p.Broken, cmp.Or(p.Threat, "none is counted"))
 		}
 	}
 	return t
@@ -104,7 +105,7 @@ func (c *Campaign) FindabilityTable() Table {
 	for _, f := range c.Findings {
 		if f.Rate.Shown > 0 {
 			low, _ := f.Rate.Interval()
-			t.add(f.ID, f.Finding.Rule, f.Rate, cleanRuns(f.Rate.Fraction()), cleanRuns(low))
+			t.add(f.ID, correct.Name(f.Finding.Rule), f.Rate, cleanRuns(f.Rate.Fraction()), cleanRuns(low))
 		}
 	}
 	if c.Strategy != "" {
@@ -134,3 +135,6 @@ func took(ns int64) time.Duration {
 	}
 	return time.Duration(ns).Round(100 * time.Microsecond)
 }
+
+// RuleName is the title of the violated rule, followed by its id.
+func (e Entry) RuleName() string { return correct.Name(e.Finding.Rule) }

@@ -75,17 +75,17 @@ func (t *teller) begins(op *history.Op) Step {
 func beginText(op *history.Op) string {
 	switch op.Kind {
 	case history.Acquire:
-		return "asks for " + name(op.Name)
+		return "requests " + name(op.Name)
 	case history.Release:
 		return "begins to release " + name(op.Name)
 	case history.EffectRead:
-		return "asks to read " + name(op.Name)
+		return "begins to read " + name(op.Name)
 	case history.EffectWrite:
-		return fmt.Sprintf("asks to write %s = %d", name(op.Name), op.Value)
+		return fmt.Sprintf("begins to write %s = %d", name(op.Name), op.Value)
 	case history.Event:
-		return "waits for a watch of" + onPath(op)
+		return "waits for a watch on" + onPath(op)
 	case history.Wire, history.Call:
-		return "asks " + name(op.Name) + onPath(op)
+		return "sends " + name(op.Name) + onPath(op)
 	}
 	return "begins " + name(op.Name) + onPath(op)
 }

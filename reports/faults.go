@@ -10,33 +10,33 @@ import (
 // clause's number. A kind that is not here is somebody else's, or new: then the clause has to do.
 var effects = map[string]string{
 	"kill":        "WHO is killed",
-	"restart":     "WHO is killed, and starts again at once",
-	"powerloss":   "WHO loses power, and what it had not synced",
-	"pause":       "WHO stands still",
-	"isolate":     "nothing gets PATHS",
-	"cut":         "nothing gets PATHS",
-	"oneway":      "nothing that WHO sends arrives",
-	"halve":       "the servers fall into two halves that hear nothing of each other",
-	"bridge":      "the servers fall into two groups that meet in one server only",
-	"ring":        "each server hears a majority, and no two hear the same one",
-	"scatter":     "one in three ways between two hosts is cut",
-	"slowlink":    "what gets PATHS takes HOW longer",
-	"throttle":    "no more than HOW gets PATHS",
+	"restart":     "WHO is killed and restarts at once",
+	"powerloss":   "WHO loses power and its unsynced data",
+	"pause":       "WHO is paused",
+	"isolate":     "traffic PATHS is blocked",
+	"cut":         "traffic PATHS is blocked",
+	"oneway":      "outgoing traffic of WHO is blocked",
+	"halve":       "the servers are partitioned into two halves",
+	"bridge":      "the servers are partitioned into two groups that share one server",
+	"ring":        "each server reaches a different majority",
+	"scatter":     "a third of the one-way links between hosts are blocked",
+	"slowlink":    "traffic PATHS is delayed by HOW",
+	"throttle":    "traffic PATHS is limited to HOW",
 	"refuse":      "WHO refuses new connections",
-	"halfopen":    "the connections of WHO cease, and nobody is told",
-	"reset":       "the connections of WHO break",
-	"slowdisk":    "each sync of the disk of WHO takes HOW longer",
-	"slowcpu":     "each event takes WHO HOW longer",
-	"clockrate":   "the clocks of WHO run at HOW of true time",
-	"clockfreeze": "the clocks of WHO stand still",
-	"clockstep":   "the calendar of WHO is wrong by HOW",
-	"clockjump":   "the calendar of WHO jumps by HOW",
-	"stall":       "the stage HOW of WHO does nothing",
-	"failsync":    "every sync of the disk of WHO fails",
-	"failwrite":   "every write to the disk of WHO fails",
+	"halfopen":    "the connections of WHO are silently dropped",
+	"reset":       "the connections of WHO are reset",
+	"slowdisk":    "each fsync on WHO takes HOW longer",
+	"slowcpu":     "WHO takes HOW longer for each event",
+	"clockrate":   "the clocks of WHO run at HOW of normal speed",
+	"clockfreeze": "the clocks of WHO are frozen",
+	"clockstep":   "the wall clock of WHO is off by HOW",
+	"clockjump":   "the wall clock of WHO jumps by HOW",
+	"stall":       "the HOW stage of WHO is stalled",
+	"failsync":    "every fsync on WHO fails",
+	"failwrite":   "every disk write on WHO fails",
 	"fill":        "the disk of WHO is full",
-	"wipe":        "WHO goes down, and its disk is replaced by an empty one",
-	"rot":         "WHO goes down, and synced bytes of its disk change",
+	"wipe":        "WHO crashes and its disk is wiped",
+	"rot":         "WHO crashes and synced data on its disk is corrupted",
 }
 
 // faultText says what a fault does to whom, followed by its kind, which zoobreak explain takes.
@@ -45,7 +45,7 @@ func faultText(f *history.Fault) string {
 		return f.Short()
 	}
 	who := victim(f.Who)
-	paths := "from and to " + who
+	paths := "to and from " + who
 	switch {
 	case f.OneWay:
 		paths = "from " + victim(f.From) + " to " + victim(f.To)
@@ -74,7 +74,7 @@ func victim(t history.Target) string {
 	case "servers":
 		return "every server"
 	case "it":
-		return "the host that this has waited for"
+		return "the host that triggered the fault"
 	}
 	return t.String()
 }

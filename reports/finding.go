@@ -68,8 +68,21 @@ type Message struct {
 const Outside = "outside"
 
 func (f Finding) heading() string {
-	return fmt.Sprintf("%s [%s]: %s", f.Finding.Rule, f.Kind(), f.Finding.Message)
+	return fmt.Sprintf("%s: %s", f.Label(), f.Finding.Message)
 }
+
+// Label names the violated rule by its title and id, with the class of the finding:
+// "Lost update under a lock, rule ME-effect [limitation]". A custom rule has no title.
+func (f Finding) Label() string {
+	label := fmt.Sprintf("%s [%s]", f.Finding.Rule, f.Kind())
+	if title := correct.Title(f.Finding.Rule); title != "" {
+		return title + ", rule " + label
+	}
+	return label
+}
+
+// RuleName is the title of the violated rule, followed by its id.
+func (f Finding) RuleName() string { return correct.Name(f.Finding.Rule) }
 
 // Kind is the class of the finding, and who can notice it if that is known.
 func (f Finding) Kind() string {
@@ -90,12 +103,14 @@ func (f Finding) Headline() string {
 	return f.Outcome.Scenario + ": " + f.Shape()
 }
 
-// Shape is what happened, without names and times.
+// Shape is what happened, without names and times: the title of the rule, and the case that the signature names.
 func (f Finding) Shape() string {
 	_, shape, _ := strings.Cut(f.Finding.Signature, ": ")
-	switch {
+	switch title := correct.Title(f.Finding.Rule); {
 	case shape == "":
-		return f.Finding.Rule
+		return f.RuleName()
+	case title != "":
+		return title + " (" + shape + ")"
 	case !strings.Contains(shape, " "): // a word says little by itself
 		return f.Finding.Rule + ", " + shape
 	}

@@ -57,7 +57,7 @@ func staleHolder() (*history.Log, []uint64) {
 	s.op(acquire(clientA, sessionA, 0x100000007))
 	aRead := s.op(effectOp(clientA, history.EffectRead, 4, 4))
 	s.at(2110)
-	s.fact(history.Fact{Kind: history.FaultOn, Note: "isolate client A"})
+	s.fact(history.Fact{Kind: history.FaultOn, Note: "isolate client 1"})
 	late := s.log.Call(s.now, effectOp(clientA, history.EffectWrite, 5, 0))
 	s.at(6400)
 	s.fact(history.Fact{Server: 2, Kind: history.SessionExpired, Session: sessionA})
@@ -73,7 +73,7 @@ func staleHolder() (*history.Log, []uint64) {
 	s.at(6500)
 	s.op(history.Op{Client: clientB, Kind: history.Release, Name: "/lock", Status: history.OK, Session: sessionB})
 	s.at(8410)
-	s.fact(history.Fact{Kind: history.FaultOff, Note: "isolate client A"})
+	s.fact(history.Fact{Kind: history.FaultOff, Note: "isolate client 1"})
 	refused := effectOp(clientA, history.EffectWrite, 5, 0)
 	s.log.Return(late, s.now, history.OK, func(o *history.Op) { o.Version = 6 })
 	refused.Name, refused.Fenced, refused.Token, refused.Status, refused.Error = "db-fenced", true, 0x100000007, history.Fail, "stale token"

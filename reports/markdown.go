@@ -28,10 +28,10 @@ func Markdown(w io.Writer, f Finding) error {
 		{"Reproduce", reproduction(f)},
 		{"What happened", narrative(f)},
 		{"Diagram", chart(f)},
-		{"What it hangs on", list(f.Analysis.Sentences())},
-		{"What it is about", meaning(f.Explained)},
+		{"What it depends on", list(f.Analysis.Sentences())},
+		{"Background", meaning(f.Explained)},
 		{"The fix", fix(f.Explained)},
-		{"Verdict card of the hunt", verdictCard(f.Card)},
+		{"Results matrix of the hunt", verdictCard(f.Card)},
 		{"Where it holds and breaks", list(f.Conditions())},
 		{"What this does not show", list(f.Caveats())},
 		{"Checks", checkTable(f.Outcome.Checks)},
@@ -63,7 +63,7 @@ func introduction(f Finding) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n\n", markdown(f.Headline()))
 	fmt.Fprintf(&b, "**%s**, class *%s*, found by the checker %s: %s\n\n",
-		markdown(f.Finding.Rule), markdown(f.Kind()), markdown(f.Finding.Checker), markdown(f.Finding.Message))
+		markdown(f.RuleName()), markdown(f.Kind()), markdown(f.Finding.Checker), markdown(f.Finding.Message))
 	if f.Finding.Quote != "" {
 		fmt.Fprintf(&b, "> %s\n\n", markdown(f.Finding.Quote))
 	}
@@ -77,7 +77,7 @@ func introduction(f Finding) string {
 func reproduction(f Finding) string {
 	text := fenced("sh", f.Command)
 	if f.Export != "" {
-		text += "\nAs a module of its own, in which `go test` shows it:\n\n" + fenced("sh", f.Export)
+		text += "\nAs a standalone module that shows it under `go test`:\n\n" + fenced("sh", f.Export)
 	}
 	if f.Versions != "" {
 		text += "\nFound with " + markdown(f.Versions) + ".\n"
@@ -99,7 +99,7 @@ func verdictCard(t Table) string {
 func narrative(f Finding) string {
 	steps, leftOut := story(f)
 	if len(steps) == 0 {
-		return "No history was kept, so there is no story to tell.\n"
+		return "No history was recorded, so there is no timeline.\n"
 	}
 	var b strings.Builder
 	for i, s := range steps {
@@ -110,10 +110,10 @@ func narrative(f Finding) string {
 		b.WriteString("\n")
 	}
 	if leftOut > 0 {
-		fmt.Fprintf(&b, "\n%s of less weight left out.\n", count(leftOut, "event"))
+		fmt.Fprintf(&b, "\n%s of less relevance omitted.\n", count(leftOut, "event"))
 	}
 	if right := f.Correct(); right != "" {
-		fmt.Fprintf(&b, "\nWhat would have been right: %s\n", markdown(right))
+		fmt.Fprintf(&b, "\nExpected: %s\n", markdown(right))
 	}
 	return b.String()
 }
@@ -218,20 +218,20 @@ func plan(raw json.RawMessage) string {
 func (f Finding) Caveats() []string {
 	all := append([]string{}, f.Notes...)
 	if !f.Outcome.Exact {
-		all = append(all, "The run is not exact: code outside the simulator's control took part, so a replay may differ.")
+		all = append(all, "The run is not deterministic: it includes code outside the simulator's control, so a replay may differ.")
 	}
 	if f.Reproduced < f.Of {
 		all = append(all, fmt.Sprintf("%d of %d replays did not show it.", f.Of-f.Reproduced, f.Of))
 	}
 	for _, c := range f.Outcome.Checks {
 		if c.Verdict == outcome.Unknown || c.Verdict == outcome.Vacuous {
-			all = append(all, fmt.Sprintf("The check %s says nothing (%s): %s.", name(c.Name), c.Verdict, c.Reason))
+			all = append(all, fmt.Sprintf("The check %s is inconclusive (%s): %s.", name(c.Name), c.Verdict, c.Reason))
 		}
 	}
 	for _, c := range f.Outcome.Faults {
 		if c.Fired == 0 {
-			all = append(all, fmt.Sprintf("The fault %s never fired, so it explains nothing.", name(c.Clause)))
+			all = append(all, fmt.Sprintf("The fault %s never fired, so it is not a cause.", name(c.Clause)))
 		}
 	}
-	return append(all, "One run that breaks a rule proves that it can be broken, not how often it would be.")
+	return append(all, "One failing run proves that the rule can be violated, not how often.")
 }

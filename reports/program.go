@@ -14,19 +14,19 @@ const sessionExpired = "session expired"
 func programText(op *history.Op) string {
 	switch op.Kind {
 	case history.Call:
-		return ended(op, "calls "+operation(op), "calls "+operation(op)+", and is refused")
+		return ended(op, "calls "+operation(op), "calls "+operation(op)+", which fails")
 	case history.Recipe:
 		return ended(op, "does "+operation(op), "fails to do "+operation(op))
 	case history.Event:
 		if op.Name == history.Waiting {
-			return ended(op, "has waited for a watch of"+onPath(op), "gives up waiting for a watch of"+onPath(op))
+			return ended(op, "finishes waiting for a watch on"+onPath(op), "gives up waiting for a watch on"+onPath(op))
 		}
-		return "hears: " + name(op.Name) + onPath(op)
+		return "is notified: " + name(op.Name) + onPath(op)
 	case history.Lost:
-		return "is told that it may have lost " + name(op.Name)
+		return "is notified that it may have lost " + name(op.Name)
 	}
 	service := name(string(op.Kind)) + " of " + operation(op)
-	return ended(op, "does "+service, "is refused "+service)
+	return ended(op, "does "+service, "fails to do "+service)
 }
 
 // operation names what was done, on what, and what was read or written.

@@ -21,7 +21,7 @@ func Run(w io.Writer, o *outcome.Outcome) {
 	fmt.Fprintf(&b, "  digest %s, %s, %s, %s of virtual time\n", oneLine(o.Digest),
 		count(int(o.Events), "event"), count(o.Ops, "operation"), clock.Instant(o.VirtualNS))
 	if o.Beyond {
-		b.WriteString("  faults go beyond what is promised to be survived: only safety is checked\n")
+		b.WriteString("  the faults are outside the fault model: only safety is checked\n")
 	}
 	runChecks(&b, o.Checks)
 	runFaults(&b, o.Faults)

@@ -59,7 +59,7 @@ func target(op *history.Op) string {
 func opText(op *history.Op) string {
 	text := opAction(op)
 	if op.Kind != history.Release && op.Return != 0 && op.ReturnAt.Sub(op.CallAt) >= long {
-		text += " (asked at " + op.CallAt.String() + ")"
+		text += " (called at " + op.CallAt.String() + ")"
 	}
 	return text
 }
@@ -73,13 +73,13 @@ func opAction(op *history.Op) string {
 	case history.EffectRead:
 		value := fmt.Sprintf("reads %s = %d (version %d)", name(op.Name), op.Value, op.Version)
 		if op.Status != history.OK {
-			value = "asks to read " + name(op.Name)
+			value = "tries to read " + name(op.Name)
 		}
-		return ended(op, value, "is refused a read of "+name(op.Name))
+		return ended(op, value, "fails to read "+name(op.Name))
 	case history.EffectWrite:
 		return writeText(op)
 	case history.Phantom:
-		return "is told that it holds " + name(op.Name) + ", but its own node is not there"
+		return "believes that it acquired " + name(op.Name) + ", but its own lock node does not exist"
 	case history.Note:
 		return "logs: " + name(op.Name)
 	case history.Wire:
@@ -90,7 +90,7 @@ func opAction(op *history.Op) string {
 
 func acquireText(op *history.Op) string {
 	if op.Status != history.OK {
-		return ended(op, "asks for "+name(op.Name), "fails to acquire "+name(op.Name))
+		return ended(op, "requests "+name(op.Name), "fails to acquire "+name(op.Name))
 	}
 	if op.Token == 0 {
 		return "acquires " + name(op.Name) + " (no token)"
@@ -105,15 +105,15 @@ func writeText(op *history.Op) string {
 	}
 	switch {
 	case op.Status == history.Fail:
-		return "tries to write " + what + ": refused" + because(op)
+		return "tries to write " + what + ": rejected" + because(op)
 	case op.Version == 0:
-		return ended(op, "asks to write "+what, "")
+		return ended(op, "tries to write "+what, "")
 	}
 	return ended(op, fmt.Sprintf("writes %s (version %d)", what, op.Version), "")
 }
 
 func wireText(op *history.Op) string {
-	asks := "asks " + name(op.Name)
+	asks := "sends " + name(op.Name)
 	if op.Path != "" {
 		asks += " " + name(string(op.Path))
 	}
@@ -124,7 +124,7 @@ func wireText(op *history.Op) string {
 }
 
 // Unanswered ends the sentence of a question that nobody ever answers.
-const Unanswered = "; no answer ever arrives"
+const Unanswered = "; no reply ever arrives"
 
 // ended adds to what a client did how it came out.
 func ended(op *history.Op, done, failed string) string {
@@ -134,7 +134,7 @@ func ended(op *history.Op, done, failed string) string {
 	case history.Fail:
 		return failed + because(op)
 	case history.Unknown:
-		return done + "; the outcome is unknown to it" + because(op)
+		return done + "; outcome unknown" + because(op)
 	}
 	return done + Unanswered
 }
@@ -163,7 +163,7 @@ func actor(f *history.Fact) string {
 	case f.Client > 0:
 		return ClientName(f.Client)
 	}
-	return "the world"
+	return "the simulator"
 }
 
 func factText(f *history.Fact, owner map[wire.SessionID]int) string {
@@ -181,11 +181,11 @@ func factText(f *history.Fact, owner map[wire.SessionID]int) string {
 	case history.ClientStopped:
 		return noted("stops", string(f.Cause))
 	case history.ClientDone:
-		return "has nothing more to do"
+		return "finishes its program"
 	case history.Healed:
-		return "heals: no fault from here on"
+		return "ends all faults"
 	case history.CoreHealed:
-		return "heals servers " + f.Note + ": no fault reaches them from here on, and the others stay broken"
+		return "ends all faults on servers " + f.Note + "; the other servers stay faulty"
 	case history.SessionClosing:
 		return endText(f.Session, owner[f.Session], false)
 	case history.SessionExpired:

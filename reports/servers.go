@@ -17,7 +17,7 @@ func serverText(f *history.Fact, owner map[wire.SessionID]int) string {
 	case history.Stopped:
 		return noted("stops", string(f.Cause))
 	case history.Halted:
-		return noted("stops itself", f.Note)
+		return noted("halts", f.Note)
 	case history.Role:
 		return "is " + name(cmp.Or(f.Note, string(f.Role)))
 	case history.Established:
@@ -25,17 +25,17 @@ func serverText(f *history.Fact, owner map[wire.SessionID]int) string {
 	case history.Synced:
 		return fmt.Sprintf("is up to date with the leader of epoch %d", f.Epoch)
 	case history.Promising:
-		return fmt.Sprintf("is about to promise epoch %d", f.Epoch)
+		return fmt.Sprintf("is about to accept epoch %d", f.Epoch)
 	case history.Promised:
-		return fmt.Sprintf("promises to follow no leader before epoch %d", f.Epoch)
+		return fmt.Sprintf("accepts epoch %d and will follow no earlier leader", f.Epoch)
 	case history.Adopted:
-		return fmt.Sprintf("has the history of epoch %d's leader on its disk", f.Epoch)
+		return fmt.Sprintf("has persisted the history of the leader of epoch %d", f.Epoch)
 	case history.Logged:
-		return fmt.Sprintf("has zxid %s on its disk", f.Zxid)
+		return fmt.Sprintf("has persisted zxid %s", f.Zxid)
 	case history.Committed:
 		return fmt.Sprintf("commits zxid %s: a quorum has it", f.Zxid)
 	case history.Restored:
-		return fmt.Sprintf("has a whole tree, up to zxid %s (digest %016x)", f.Zxid, f.Hash)
+		return fmt.Sprintf("loads a full tree at zxid %s (digest %016x)", f.Zxid, f.Hash)
 	case history.Applied:
 		return appliedText(f, owner)
 	case history.SessionOpening:
@@ -52,7 +52,7 @@ func appliedText(f *history.Fact, owner map[wire.SessionID]int) string {
 	if what == "" {
 		what = "a transaction"
 	}
-	return fmt.Sprintf("applies %s%s (zxid %s, tree then %016x)", what, of(f.Session, owner), f.Zxid, f.Hash)
+	return fmt.Sprintf("applies %s%s (zxid %s, new digest %016x)", what, of(f.Session, owner), f.Zxid, f.Hash)
 }
 
 // of says whose a session is, if that is known.

@@ -25,16 +25,16 @@ func TestStoryOfAStaleHolder(t *testing.T) {
 	require.Equal(t, []string{
 		"client A acquires /lock (token 0x100000007)",
 		"client A reads db = 4 (version 4)",
-		"fault begins: nothing gets from and to client A (isolate)",
-		"the servers expire A's session 0x1000001",
+		"fault begins: traffic to and from client A is blocked (isolate)",
+		"the servers expire client A's session 0x1000001",
 		"client B acquires /lock (token 0x10000000a)",
 		"client B reads db = 4 (version 4)",
 		"client B writes db = 5 (version 5)",
 		"client B writes db-fenced = 5 with token 0x10000000a (version 5)",
 		"client B releases /lock",
 		"fault ends: isolate client A",
-		"client A writes db = 5 (version 6) (asked at 2.110000s), still believing that it holds /lock",
-		"client A tries to write db-fenced = 5 with token 0x100000007: refused (stale token), still believing that it holds /lock",
+		"client A writes db = 5 (version 6) (called at 2.110000s), still believing that it holds /lock",
+		"client A tries to write db-fenced = 5 with token 0x100000007: rejected (stale token), still believing that it holds /lock",
 	}, sentences(steps), "client C, wire requests and what servers repeat are no part of it")
 	require.True(t, steps[2].Fault)
 	require.True(t, steps[10].Contradiction)
@@ -52,7 +52,7 @@ func TestStoryBeginsAtTheGrantReliedOn(t *testing.T) {
 	write := s.op(effectOp(clientA, history.EffectWrite, 1, 1))
 	s.op(effectOp(clientA, history.EffectWrite, 2, 2))
 	require.Equal(t, []string{
-		"fault begins: server 1 stands still (pause)", "fault ends: pause server 1",
+		"fault begins: server 1 is paused (pause)", "fault ends: pause server 1",
 		"client A acquires /lock (token 0x2)", "client A writes db = 1 (version 1)",
 	}, sentences(Story(about(&s.log, write))), "an earlier fault may be the cause; an earlier grant is not")
 }
@@ -78,9 +78,9 @@ func TestStoryOfServers(t *testing.T) {
 	s.fact(history.Fact{Kind: history.Healed})
 	require.Equal(t, []string{
 		"server 1 leads epoch 2 from zxid 0x100000003",
-		"server 1 applies a transaction (zxid 0x200000001, tree then 0000000000000abc)",
+		"server 1 applies a transaction (zxid 0x200000001, new digest 0000000000000abc)",
 		"server 2 stops: power",
-		"server 2 applies a transaction (zxid 0x200000001, tree then 0000000000000def)",
+		"server 2 applies a transaction (zxid 0x200000001, new digest 0000000000000def)",
 	}, sentences(Story(about(&s.log, one, two))))
 }
 
@@ -91,9 +91,9 @@ func TestSessionEndIsToldOnce(t *testing.T) {
 		evidence int // index of the fact that is evidence
 		want     string
 	}{
-		{"expired", []history.FactKind{history.SessionExpired, history.SessionClosing, history.SessionClosed}, 1, "the servers expire A's session 0x1000001"},
-		{"expired, other order", []history.FactKind{history.SessionClosing, history.SessionExpired}, 1, "the servers expire A's session 0x1000001"},
-		{"closed", []history.FactKind{history.SessionClosing, history.SessionClosed}, 0, "the servers close A's session 0x1000001"},
+		{"expired", []history.FactKind{history.SessionExpired, history.SessionClosing, history.SessionClosed}, 1, "the servers expire client A's session 0x1000001"},
+		{"expired, other order", []history.FactKind{history.SessionClosing, history.SessionExpired}, 1, "the servers expire client A's session 0x1000001"},
+		{"closed", []history.FactKind{history.SessionClosing, history.SessionClosed}, 0, "the servers close client A's session 0x1000001"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, seqs := &script{}, []uint64{}
@@ -113,13 +113,13 @@ func TestStoryKeepsTheMostTelling(t *testing.T) {
 	for i := range 100 {
 		s.op(effectOp(clientA, history.EffectRead, int64(i), 1))
 	}
-	s.fact(history.Fact{Kind: history.FaultOn, Note: "isolate client A"})
+	s.fact(history.Fact{Kind: history.FaultOn, Note: "isolate client 1"})
 	last := s.op(effectOp(clientA, history.EffectWrite, 2, 2))
 	steps, leftOut := story(about(&s.log, first, last))
 	require.Len(t, steps, maxSteps)
 	require.Equal(t, 104-maxSteps, leftOut)
 	require.Equal(t, "client A acquires /lock (token 0x1)", steps[0].Sentence())
-	require.Equal(t, "fault begins: nothing gets from and to client A (isolate)", steps[maxSteps-2].Sentence())
+	require.Equal(t, "fault begins: traffic to and from client A is blocked (isolate)", steps[maxSteps-2].Sentence())
 	require.Equal(t, 2, steps[maxSteps-1].Nth)
 }
 
@@ -132,16 +132,16 @@ func TestHowOperationsEnd(t *testing.T) {
 		want string
 	}{
 		{op(history.Acquire, history.Fail, 0, "no node"), "fails to acquire x (no node)"},
-		{op(history.Acquire, history.Unknown, 0, "closed"), "asks for x; the outcome is unknown to it (closed)"},
-		{op(history.Acquire, history.Pending, 0, ""), "asks for x; no answer ever arrives"},
+		{op(history.Acquire, history.Unknown, 0, "closed"), "requests x; outcome unknown (closed)"},
+		{op(history.Acquire, history.Pending, 0, ""), "requests x; no reply ever arrives"},
 		{op(history.Release, history.Fail, 0, ""), "fails to release x"},
-		{op(history.EffectRead, history.Fail, 0, ""), "is refused a read of x"},
-		{op(history.EffectWrite, history.Fail, 0, ""), "tries to write x = 7: refused"},
-		{op(history.EffectWrite, history.Pending, 0, ""), "asks to write x = 7; no answer ever arrives"},
-		{op(history.EffectWrite, history.Pending, 3, ""), "writes x = 7 (version 3); no answer ever arrives"},
-		{op(history.Phantom, history.OK, 0, ""), "is told that it holds x, but its own node is not there"},
+		{op(history.EffectRead, history.Fail, 0, ""), "fails to read x"},
+		{op(history.EffectWrite, history.Fail, 0, ""), "tries to write x = 7: rejected"},
+		{op(history.EffectWrite, history.Pending, 0, ""), "tries to write x = 7; no reply ever arrives"},
+		{op(history.EffectWrite, history.Pending, 3, ""), "writes x = 7 (version 3); no reply ever arrives"},
+		{op(history.Phantom, history.OK, 0, ""), "believes that it acquired x, but its own lock node does not exist"},
 		{op(history.Note, history.OK, 0, ""), "logs: x"},
-		{op(history.Wire, history.Pending, 0, ""), "asks x; no answer ever arrives"},
+		{op(history.Wire, history.Pending, 0, ""), "sends x; no reply ever arrives"},
 	} {
 		s := &script{}
 		pos := s.op(c.op)
@@ -151,8 +151,8 @@ func TestHowOperationsEnd(t *testing.T) {
 
 func TestEveryFactHasASentence(t *testing.T) {
 	for kind, want := range map[history.FactKind]string{
-		history.Role: "server 1 is n", history.Healed: "server 1 heals: no fault from here on",
-		history.Halted: "server 1 stops itself: n", history.NodeCreated: "server 1 creates n zxid 0x5",
+		history.Role: "server 1 is n", history.Healed: "server 1 ends all faults",
+		history.Halted: "server 1 halts: n", history.NodeCreated: "server 1 creates n zxid 0x5",
 	} {
 		s := &script{}
 		seq := s.fact(history.Fact{Server: 1, Kind: kind, Zxid: 5, Note: "n"})
@@ -162,7 +162,7 @@ func TestEveryFactHasASentence(t *testing.T) {
 
 func TestTheLivesOfClientsHaveSentences(t *testing.T) {
 	for kind, want := range map[history.FactKind]string{
-		history.ClientStarted: "client B starts", history.ClientStopped: "client B stops: killed", history.ClientDone: "client B has nothing more to do",
+		history.ClientStarted: "client B starts", history.ClientStopped: "client B stops: killed", history.ClientDone: "client B finishes its program",
 	} {
 		s := &script{}
 		seq := s.fact(history.Fact{Client: 2, Kind: kind, Note: "killed"})
@@ -181,7 +181,7 @@ func TestPacketsAreToldAsTheirRequests(t *testing.T) {
 	s.op(history.Op{Client: clientA, Kind: history.Wire, Name: "exists", Path: "/a", Xid: 5, Status: history.OK})
 	s.op(history.Op{Client: clientA, Kind: history.Wire, Name: "exists", Path: "/b", Xid: 6, Status: history.OK})
 	s.log.Frame(s.now, history.Frame{Client: clientA, Way: history.Got, Bytes: []byte{0, 0, 0, 6, 0, 0}})
-	require.Equal(t, []string{"client A asks exists /b: ok (zxid 0x0)"}, sentences(Story(about(&s.log, s.log.Frames[0].Seq))))
+	require.Equal(t, []string{"client A sends exists /b: ok (zxid 0x0)"}, sentences(Story(about(&s.log, s.log.Frames[0].Seq))))
 }
 
 func TestWhoWasToldOfALossDoesNotBelieveAnyMore(t *testing.T) {
@@ -191,8 +191,8 @@ func TestWhoWasToldOfALossDoesNotBelieveAnyMore(t *testing.T) {
 	s.op(history.Op{Client: clientA, Kind: history.Lost, Name: "/lock", Status: history.OK})
 	write := s.op(effectOp(clientA, history.EffectWrite, 1, 1))
 	require.Equal(t, []string{
-		"client A acquires /lock (token 0x1)", "the servers expire A's session 0x1000001",
-		"client A is told that it may have lost /lock", "client A writes db = 1 (version 1)",
+		"client A acquires /lock (token 0x1)", "the servers expire client A's session 0x1000001",
+		"client A is notified that it may have lost /lock", "client A writes db = 1 (version 1)",
 	}, sentences(Story(about(&s.log, write))))
 }
 

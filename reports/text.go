@@ -14,10 +14,10 @@ func Text(w io.Writer, f Finding) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n", oneLine(f.heading()))
 	if f.Finding.Quote != "" {
-		fmt.Fprintf(&b, "  Broken: %q\n", oneLine(f.Finding.Quote))
+		fmt.Fprintf(&b, "  Guarantee: %q\n", oneLine(f.Finding.Quote))
 	}
 	if right := f.Correct(); right != "" {
-		fmt.Fprintf(&b, "  Right would be: %s\n", oneLine(right))
+		fmt.Fprintf(&b, "  Expected: %s\n", oneLine(right))
 	}
 	writeStory(&b, f)
 	fmt.Fprintf(&b, "  %s\n", f.Shrunk())
@@ -47,7 +47,7 @@ func writeCaveats(b *strings.Builder, f Finding) {
 func writeStory(b *strings.Builder, f Finding) {
 	steps, leftOut := story(f)
 	if len(steps) == 0 {
-		b.WriteString("  (No history was kept, so there is no story to tell.)\n")
+		b.WriteString("  (No history was recorded, so there is no timeline.)\n")
 		return
 	}
 	width := 0
@@ -62,7 +62,7 @@ func writeStory(b *strings.Builder, f Finding) {
 		b.WriteString(line + "\n")
 	}
 	if leftOut > 0 {
-		fmt.Fprintf(b, "  (%s of less weight left out.)\n", count(leftOut, "event"))
+		fmt.Fprintf(b, "  (%s of less relevance omitted.)\n", count(leftOut, "event"))
 	}
 }
 

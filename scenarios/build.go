@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -26,7 +27,7 @@ type world struct {
 	programs     *programs      // what they run, if they run any
 	accesses     accesses       // of programs to the resource outside the service
 	probe        *sim.Process
-	trace        []string
+	trace        []outcome.TraceEvent
 	checkers     *CheckerSet
 	sampler      *divergence.Sampler // nil: nobody looks
 }

@@ -49,15 +49,15 @@ const runChecker = "run"
 
 func abortCheck(a *history.Abort) outcome.Check {
 	f := outcome.Finding{Checker: runChecker, Rule: string(a.Kind), Class: outcome.Bug, Message: a.Message,
-		Quote: "Every assertion in the servers holds, always."}
+		Quote: "The internal assertions of the servers always hold."}
 	switch a.Kind {
 	case history.TimeStuck:
 		f.Class = outcome.Misuse
-		f.Quote = "A guest waits only for channels, timers and the simulated network, in tier B also for mutexes, and waits between tries."
+		f.Quote = "A guest blocks only on channels, timers and the simulated network (in tier B also on mutexes), and backs off between retries."
 	case history.GuestPanicked:
 		f.Quote = "A program under test does not panic."
 	}
-	first, _, _ := strings.Cut(f.Message, "\n")
+	first, _, _ := strings.Cut(a.Message, "\n")
 	f.Signature = f.Rule + ": " + Shape(first)
 	c := outcome.Check{Name: runChecker, Examined: 1, Findings: []outcome.Finding{f}}
 	c.Settle()
@@ -98,7 +98,7 @@ func (p programsChecker) Check(log *history.Log) outcome.Check {
 	case end.Complete():
 		for _, u := range end.Unfinished {
 			if log.Quiet(max(u.Since, healed), end.At) > idle {
-				find("program-stuck", "neither goes on nor ends", "A program ends when all faults are over and some time has passed.", describeStuck(u))
+				find("program-stuck", "neither goes on nor ends", "A program ends within a bounded time after the last fault.", describeStuck(u))
 			}
 		}
 	}

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -69,24 +68,6 @@ func (w *world) startGuests() {
 			g.run(w.plan.opsOf(g.client))
 		}
 	}
-}
-
-// traceLines puts what guests log below the last event, so that a trace still has one entry for each.
-func (w *world) traceLines() {
-	var entry strings.Builder // a guest may log very much between two events
-	events := 0
-	w.bubble.Echo(func(process, line string) {
-		if len(w.trace) == 0 {
-			return
-		}
-		if events != len(w.trace) {
-			events = len(w.trace)
-			entry.Reset()
-			entry.WriteString(w.trace[events-1])
-		}
-		fmt.Fprintf(&entry, "\n%7s %12v  %-18s logs %q", "", w.Kernel.Now(), process, line)
-		w.trace[events-1] = entry.String()
-	})
 }
 
 // resident is the guest of one machine, in its latest life.

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // Options says how to run, and what to keep. None of it changes what happens.
@@ -85,7 +84,7 @@ func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome
 	if o.History {
 		out.Plan, out.History = p.JSON(), log
 	}
-	out.Trace = w.trace
+	out.Records, out.Trace = w.trace, traceLines(w.trace)
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}
@@ -145,9 +144,9 @@ func (w *world) watch(o Options) {
 		w.Kernel.StopAfter(o.Look.To)
 		w.sampler = divergence.Watch(w.Kernel, *o.Look)
 	case o.Trace:
-		w.Kernel.Trace(func(r kernel.Record, what string) { w.trace = append(w.trace, divergence.Line(r, what)) })
+		w.Kernel.Trace(w.record)
 		if w.bubble != nil {
-			w.traceLines()
+			w.bubble.Echo(w.recordLogLine)
 		}
 	}
 }

@@ -32,7 +32,7 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	}
 	for _, f := range found[1:] {
 		line, _ := repro(f).Line()
-		h.t.Error(printable.Sprintf("Also %s [%s]: %s\n  To reproduce:  %s", f.Finding.Rule, f.Finding.Class, f.Finding.Message, h.replayCommand(line)))
+		h.t.Error(printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, h.replayCommand(line)))
 	}
 	h.t.Log(verdictCard(s, f))
 }
@@ -103,7 +103,7 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	if h.expects(f.Finding) {
 		return
 	}
-	h.annotate("error", fmt.Sprintf("%s [%s]", f.Finding.Rule, f.Finding.Class), b.String())
+	h.annotate("error", reports.Finding{Finding: f.Finding}.Label(), b.String())
 	h.summarise(report)
 }
 

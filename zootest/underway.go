@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 var stuckRule = checkers.Rule{
@@ -119,16 +118,16 @@ func lastRequests(e *checkers.Evidence, process string) (evidence []uint64) {
 	for _, op := range requests[max(0, len(requests)-2):] {
 		evidence = append(evidence, op.Call)
 	}
-	if deleted := lastDeletion(e, requests[len(requests)-1].Path); deleted != nil {
+	if deleted := lastDeletion(e, string(requests[len(requests)-1].Path)); deleted != nil {
 		evidence = append(evidence, deleted.Seq)
 	}
 	return evidence
 }
 
 // lastDeletion is where a node was deleted last, on the first server that did it.
-func lastDeletion(e *checkers.Evidence, node wire.Path) (last *history.Fact) {
+func lastDeletion(e *checkers.Evidence, node string) (last *history.Fact) {
 	for i := range e.Facts {
-		if f := &e.Facts[i]; f.Kind == history.NodeDeleted && f.Path == node && (last == nil || f.Zxid > last.Zxid) {
+		if f := &e.Facts[i]; f.Kind == history.NodeDeleted && string(f.Path) == node && (last == nil || f.Zxid > last.Zxid) {
 			last = f
 		}
 	}

@@ -18,7 +18,7 @@ func (m *Monitor) chosen(f *history.Fact) {
 	}
 	m.check.Examined++
 	if !m.enough(func(id int) bool { return slices.Contains(heard, id) }) {
-		m.broken(epochQuorum, "chosen too early", []*history.Fact{f}, "server %d chose epoch %d at %s, %s, who are no quorum", f.Server, f.Epoch, f.At, f.Note)
+		m.broken(epochQuorum, "chosen too early", []*history.Fact{f}, "server %d chose epoch %d at %s, %s, which is not a quorum", f.Server, f.Epoch, f.At, f.Note)
 	}
 }
 
@@ -26,7 +26,7 @@ func (m *Monitor) chosen(f *history.Fact) {
 func (m *Monitor) promised(f *history.Fact, last *wire.Epoch, what string) {
 	m.check.Examined++
 	if f.Epoch < *last {
-		m.broken(epochPromise, "taken back", []*history.Fact{f}, "server %d has %s epoch %d at %s, after it had %s epoch %d", f.Server, what, f.Epoch, f.At, what, *last)
+		m.broken(epochPromise, "taken back", []*history.Fact{f}, "server %d %s epoch %d at %s, after it had %s epoch %d", f.Server, what, f.Epoch, f.At, what, *last)
 	}
 	*last = f.Epoch
 }
@@ -34,7 +34,7 @@ func (m *Monitor) promised(f *history.Fact, last *wire.Epoch, what string) {
 // acceptedOnce judges that a server is with one leader of an epoch only: each could have a quorum.
 func (m *Monitor) acceptedOnce(s *server, f *history.Fact) {
 	if f.Epoch == s.promised && f.Via != s.follows {
-		m.broken(epochAccepted, "of two leaders", []*history.Fact{f}, "server %d has accepted epoch %d of server %d at %s, and had accepted it of server %d", f.Server, f.Epoch, f.Via, f.At, s.follows)
+		m.broken(epochAccepted, "of two leaders", []*history.Fact{f}, "server %d accepted epoch %d from server %d at %s, but had already accepted it from server %d", f.Server, f.Epoch, f.Via, f.At, s.follows)
 	}
 	s.follows = f.Via
 }
@@ -47,7 +47,7 @@ func (m *Monitor) adopted(f *history.Fact) {
 		return s != nil && (s.doubted || s.pledged >= f.Epoch)
 	}
 	if !m.enough(promised) {
-		m.broken(epochQuorum, "no quorum", []*history.Fact{f}, "server %d took over epoch %d at %s, which no quorum had accepted", f.Server, f.Epoch, f.At)
+		m.broken(epochQuorum, "no quorum", []*history.Fact{f}, "server %d adopted the history of epoch %d at %s, before a quorum had accepted the epoch", f.Server, f.Epoch, f.At)
 	}
 }
 
@@ -60,7 +60,7 @@ func (m *Monitor) upToDate(f *history.Fact) {
 		return s != nil && (s.doubted || s.entered >= f.Epoch)
 	}
 	if !m.enough(entered) {
-		m.broken(epochQuorum, "served too early", []*history.Fact{f}, "server %d began to serve epoch %d at %s, whose history no quorum had taken over", f.Server, f.Epoch, f.At)
+		m.broken(epochQuorum, "served too early", []*history.Fact{f}, "server %d began to serve epoch %d at %s, before a quorum had adopted its history", f.Server, f.Epoch, f.At)
 	}
 }
 
@@ -72,6 +72,6 @@ func (m *Monitor) remembers(s *server, f *history.Fact) {
 	}
 	m.check.Examined++
 	if f.Epoch < s.written {
-		m.broken(epochPromise, "forgotten", []*history.Fact{f}, "server %d starts at %s as one that has accepted epoch %d, with the disk on which it had accepted epoch %d", f.Server, f.At, f.Epoch, s.written)
+		m.broken(epochPromise, "forgotten", []*history.Fact{f}, "server %d restarted at %s with accepted epoch %d, but had persisted epoch %d on the same disk", f.Server, f.At, f.Epoch, s.written)
 	}
 }

@@ -163,7 +163,7 @@ func (m *Monitor) See(f *history.Fact) {
 			s.written = 0
 		}
 	case history.Unexpected:
-		m.broken(legalMessages, string(f.Cause), []*history.Fact{f}, "server %d was told at %s what it could not be told: %s", f.Server, f.At, f.Note)
+		m.broken(legalMessages, string(f.Cause), []*history.Fact{f}, "server %d received a message at %s that violates the protocol: %s", f.Server, f.At, f.Note)
 	case history.FaultOn, history.FaultOff:
 		m.fault(f)
 	}
@@ -217,7 +217,7 @@ func (m *Monitor) halted(s *server, f *history.Fact) {
 	if s.loaded || s.rotten {
 		return
 	}
-	m.broken(recoverability, "does not start", []*history.Fact{f}, "server %d does not start at %s: %s", f.Server, f.At, f.Note)
+	m.broken(recoverability, "does not start", []*history.Fact{f}, "server %d failed to start at %s: %s", f.Server, f.At, f.Note)
 }
 
 func (m *Monitor) established(f *history.Fact) {
@@ -311,14 +311,14 @@ func (m *Monitor) holds(end, z wire.Zxid) bool {
 func (m *Monitor) commits(f *history.Fact) {
 	m.check.Examined++
 	if l := m.leaders[f.Zxid.Epoch()]; l == nil || l.Server != f.Server {
-		m.broken(leadership, "commits in the epoch of another", []*history.Fact{f}, "server %d committed %s at %s, and is not the leader of epoch %d", f.Server, f.Zxid, f.At, f.Zxid.Epoch())
+		m.broken(leadership, "commits in the epoch of another", []*history.Fact{f}, "server %d committed %s at %s, but is not the leader of epoch %d", f.Server, f.Zxid, f.At, f.Zxid.Epoch())
 	}
 	expected := wire.MakeZxid(f.Zxid.Epoch(), m.first)
 	if last := m.committed[f.Zxid.Epoch()]; last != nil {
 		expected = last.Zxid + 1
 	}
 	if f.Zxid != expected {
-		m.broken(commitOrder, "gap", []*history.Fact{f}, "server %d committed %s at %s, where %s is next", f.Server, f.Zxid, f.At, expected)
+		m.broken(commitOrder, "gap", []*history.Fact{f}, "server %d committed %s at %s, but %s was next", f.Server, f.Zxid, f.At, expected)
 	}
 	m.committed[f.Zxid.Epoch()] = keep(f)
 	if l := m.leaderAfter(f.Zxid.Epoch()); l != nil && !m.holds(l.Zxid, f.Zxid) {
@@ -363,7 +363,7 @@ func (m *Monitor) configured(f *history.Fact) {
 	i, known := slices.BinarySearchFunc(m.configs, f.Zxid, func(c config, v wire.Zxid) int { return cmp.Compare(c.version, v) })
 	if known {
 		if first := m.configs[i].of; !sameMembers(first, f) {
-			m.broken(configAgreement, "two of a version", []*history.Fact{first, f}, "server %d has %s in force as the configuration %s at %s, and server %d has %s",
+			m.broken(configAgreement, "two of a version", []*history.Fact{first, f}, "server %d activated the members %s as configuration %s at %s, but server %d has %s",
 				f.Server, f.Note, f.Zxid, f.At, first.Server, first.Note)
 		}
 		return
@@ -371,11 +371,11 @@ func (m *Monitor) configured(f *history.Fact) {
 	next, proposed := m.next[f.Zxid]
 	switch {
 	case !proposed && f.Zxid.Counter() != 0:
-		m.broken(configAgreement, "never proposed", []*history.Fact{f}, "server %d has %s in force as the configuration %s at %s, which nobody has proposed", f.Server, f.Note, f.Zxid, f.At)
+		m.broken(configAgreement, "never proposed", []*history.Fact{f}, "server %d activated the members %s as configuration %s at %s, which was never proposed", f.Server, f.Note, f.Zxid, f.At)
 	case proposed && !sameMembers(next.of, f):
-		m.broken(configAgreement, "another was proposed", []*history.Fact{next.of, f}, "server %d has %s in force as the configuration %s at %s, and %s was proposed", f.Server, f.Note, f.Zxid, f.At, next.of.Note)
+		m.broken(configAgreement, "another was proposed", []*history.Fact{next.of, f}, "server %d activated the members %s as configuration %s at %s, but %s was proposed", f.Server, f.Note, f.Zxid, f.At, next.of.Note)
 	case proposed && !m.durable(f.Zxid):
-		m.broken(configAgreement, "not on both quorums", []*history.Fact{next.of, f}, "server %d has %s in force as the configuration %s at %s, but not both a quorum of the one before and one of its own had it on disk: %s",
+		m.broken(configAgreement, "not on both quorums", []*history.Fact{next.of, f}, "server %d activated the members %s as configuration %s at %s, before quorums of both the old and the new configuration had it on disk: %s",
 			f.Server, f.Note, f.Zxid, f.At, m.disks())
 	}
 	m.check.Threats[configChanged]++
@@ -419,7 +419,7 @@ func (m *Monitor) applies(s *server, f *history.Fact) {
 func (m *Monitor) follows(s *server, f *history.Fact) {
 	sameEpoch := f.Zxid.Epoch() == s.at.Epoch() && s.at != 0
 	if f.Zxid <= s.at || sameEpoch && f.Zxid != s.at+1 || !sameEpoch && f.Zxid.Counter() != m.first {
-		m.broken(localPrimaryOrder, "gap", []*history.Fact{f}, "server %d applied %s at %s right after %s", f.Server, f.Zxid, f.At, s.at)
+		m.broken(localPrimaryOrder, "gap", []*history.Fact{f}, "server %d applied %s at %s directly after %s, leaving a gap", f.Server, f.Zxid, f.At, s.at)
 	}
 	if s.at == 0 {
 		return // it began with nothing, like everybody
@@ -427,7 +427,7 @@ func (m *Monitor) follows(s *server, f *history.Fact) {
 	if next, known := m.behind[s.at]; !known {
 		m.behind[s.at] = f.Zxid
 	} else if next != f.Zxid {
-		m.broken(totalOrder, "fork", []*history.Fact{m.applied[next], f}, "server %d applied %s after %s at %s, and server %d had applied %s there",
+		m.broken(totalOrder, "fork", []*history.Fact{m.applied[next], f}, "server %d applied %s after %s at %s, but server %d had applied %s in that position",
 			f.Server, f.Zxid, s.at, f.At, m.applied[next].Server, next)
 	}
 }
@@ -454,7 +454,7 @@ func (m *Monitor) judgeEnds() {
 	for _, id := range m.closing {
 		nodes := m.sessions[id].nodes
 		for _, path := range slices.Sorted(maps.Keys(nodes)) {
-			m.broken(ephemeralEnd, "left behind", []*history.Fact{nodes[path]}, "session %v has ended with %s, and its node %s is still there", id, m.frontier, path)
+			m.broken(ephemeralEnd, "left behind", []*history.Fact{nodes[path]}, "session %v was closed by transaction %s, but its ephemeral node %s still exists", id, m.frontier, path)
 		}
 	}
 	m.closing = nil
@@ -479,7 +479,7 @@ func (m *Monitor) sessionFact(f *history.Fact) {
 	switch f.Kind {
 	case history.SessionOpened:
 		if s != nil {
-			m.broken(sessionOnce, "opened again", []*history.Fact{f}, "session %v is opened again by %s", f.Session, f.Zxid)
+			m.broken(sessionOnce, "opened again", []*history.Fact{f}, "session %v was opened a second time by transaction %s", f.Session, f.Zxid)
 		}
 		m.sessions[f.Session] = &session{nodes: map[wire.Path]*history.Fact{}}
 	case history.SessionClosed:
@@ -487,7 +487,7 @@ func (m *Monitor) sessionFact(f *history.Fact) {
 			return // it may have been opened by one of those
 		}
 		if s == nil || s.closed {
-			m.broken(sessionOnce, "closed again", []*history.Fact{f}, "session %v is closed by %s, and was not open", f.Session, f.Zxid)
+			m.broken(sessionOnce, "closed again", []*history.Fact{f}, "session %v was closed by transaction %s, but was not open", f.Session, f.Zxid)
 			return
 		}
 		s.closed = true
@@ -497,7 +497,7 @@ func (m *Monitor) sessionFact(f *history.Fact) {
 			return
 		}
 		if s == nil || s.closed {
-			m.broken(ephemeralOwner, "no session", []*history.Fact{f}, "%s is created by %s for session %v, which is not open", f.Path, f.Zxid, f.Session)
+			m.broken(ephemeralOwner, "no session", []*history.Fact{f}, "the ephemeral node %s was created by transaction %s for session %v, which is not open", f.Path, f.Zxid, f.Session)
 			return
 		}
 		s.nodes[f.Path] = keep(f)

@@ -31,5 +31,5 @@ func ExampleNew() {
 		l.Return(l.Call(0, op), 0, history.OK, nil)
 	}
 	fmt.Println(judge.Check(&l).Findings[0].Message)
-	// Output: "read" of client C on register ("a") at 0.000000s fits into no order of what had happened by then; one that leaves it out ends with b, by "write" of client B on register ("b") at 0.000000s
+	// Output: "read" by client C on register ("a") at 0.000000s cannot be linearized with the operations before it; a linearization without it ends in the state b, after "write" by client B on register ("b") at 0.000000s
 }

@@ -51,11 +51,11 @@ type stay struct {
 func (m *monitor) stays(x *element) *stay {
 	if len(x.takes) > 1 {
 		first, second := x.takes[0], x.takes[1]
-		m.Find(queueRule.ID, "taken twice", outcome.Bug, []uint64{first.Call, second.Call}, "%s was given element %d of %s at %s, and %s at %s",
+		m.Find(queueRule.ID, "taken twice", outcome.Bug, []uint64{first.Call, second.Call}, "%s took element %d of %s at %s, and %s took it again at %s",
 			checkers.ClientName(first.Client), first.Value, m.name, first.ReturnAt, checkers.ClientName(second.Client), second.ReturnAt)
 	}
 	if len(x.takes) > 0 && (x.put == nil || x.put.Call > x.takes[0].Return) {
-		m.Find(queueRule.ID, "taken before it is put", outcome.Bug, []uint64{x.takes[0].Call}, "%s was given element %d of %s at %s, and nobody had put it",
+		m.Find(queueRule.ID, "taken before it is put", outcome.Bug, []uint64{x.takes[0].Call}, "%s took element %d of %s at %s, but that element was never put",
 			checkers.ClientName(x.takes[0].Client), x.takes[0].Value, m.name, x.takes[0].ReturnAt)
 		return nil
 	}
@@ -104,7 +104,7 @@ func (m *monitor) overtaken(there []*stay) {
 
 func (m *monitor) outOfOrder(s, by *stay) {
 	m.Find(queueRule.ID, "taken out of order", outcome.Bug, []uint64{s.element.put.Call, by.element.put.Call, by.takes[0].Call},
-		"element %d of %s was there at %s, before element %d was put; but that was taken at %s, when nobody had asked for what became the other",
+		"element %d of %s was queued by %s, before element %d was put, but the later one was taken at %s, before the take of the earlier one began",
 		s.element.put.Value, m.name, checkers.When(s.element.put), by.element.put.Value, by.takes[0].ReturnAt)
 }
 
@@ -127,7 +127,7 @@ func (m *monitor) empties(there []*stay) {
 		}
 		if full >= op.Return {
 			m.Find(queueRule.ID, "empty with something in it", outcome.Bug, []uint64{op.Call},
-				"%s finds nothing in %s at %s, and at every moment since it asked something was there", checkers.ClientName(op.Client), m.name, op.ReturnAt)
+				"%s found %s empty at %s, but it held an element during the whole call", checkers.ClientName(op.Client), m.name, op.ReturnAt)
 		}
 	}
 }

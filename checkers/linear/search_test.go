@@ -38,7 +38,7 @@ func TestASearchEndsWithItsBudget(t *testing.T) {
 	steps = append(steps, add(200, 201, 0, 7)) // they add up to something else
 	got := judgeObject(1000, adding(steps...))
 	require.Equal(t, outcome.Unknown, got.Verdict)
-	require.Contains(t, got.Reason, "no order of the 21 operations on /sum was found within 1000 steps")
+	require.Contains(t, got.Reason, "the search for a linearization of the 21 operations on /sum gave up after 1000 steps")
 }
 
 func TestAStepThatReturnsBeforeItsCallIsNotJudged(t *testing.T) {
@@ -80,7 +80,7 @@ func TestWithoutAQuietMomentALongHistoryIsNotJudged(t *testing.T) {
 	}
 	got := judgeObject(stepBudget, adding(steps...))
 	require.Equal(t, outcome.Unknown, got.Verdict)
-	require.Contains(t, got.Reason, "there is no quiet moment on /sum within 10000 operations")
+	require.Contains(t, got.Reason, "the history of /sum has no point without pending calls within 10000 operations")
 }
 
 func TestHistoriesAreDrawn(t *testing.T) {
@@ -89,7 +89,7 @@ func TestHistoriesAreDrawn(t *testing.T) {
 		s.did(acquire(1, 1), release(client), acquire(2, 2))
 		var page bytes.Buffer
 		require.NoError(t, Lock().Draw(&page, &s.Log, "/it"))
-		require.Contains(t, page.String(), "of client A on /it (token 1)")
+		require.Contains(t, page.String(), "by client A on /it (token 1)")
 	}
 	require.ErrorContains(t, Lock().Draw(nil, &(&story{}).Log, "/other"), "linear: draw /other: linear-lock finds nothing about it in the log")
 	backwards := &history.Log{Ops: []history.Op{{Kind: history.Acquire, Client: 1, Name: "/it", Call: 2, Return: 1, Status: history.OK}}}

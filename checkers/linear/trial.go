@@ -31,7 +31,7 @@ func (t *trial) judge() {
 	for rest := t.inOrder(); len(rest) > 0; {
 		n := untilQuiet(rest, mostSteps)
 		if n == 0 {
-			t.Undecided(fmt.Sprintf("there is no quiet moment on %s within %d operations", t.Name, mostSteps))
+			t.Undecided(fmt.Sprintf("the history of %s has no point without pending calls within %d operations", t.Name, mostSteps))
 			return
 		}
 		steps := rest[:n]
@@ -39,7 +39,7 @@ func (t *trial) judge() {
 		to, a := t.through(from, steps, len(rest) > 0)
 		switch a {
 		case exhausted:
-			t.Undecided(fmt.Sprintf("no order of the %d operations on %s was found within %d steps", n, t.Name, t.budget))
+			t.Undecided(fmt.Sprintf("the search for a linearization of the %d operations on %s gave up after %d steps", n, t.Name, t.budget))
 			return
 		case unordered:
 			t.blame(from, steps)
@@ -101,9 +101,9 @@ func (t *trial) blame(from []any, steps []*anyStep) {
 	evidence, others := []uint64{culprit.position()}, ""
 	if last, state := t.before(from, steps, culprit); last != nil {
 		evidence = append(evidence, last.position())
-		others = fmt.Sprintf("; one that leaves it out ends with %s, by %s", show(state), last.tell(t.Name))
+		others = fmt.Sprintf("; a linearization without it ends in the state %s, after %s", show(state), last.tell(t.Name))
 	}
-	t.Find(t.rule, culprit.Does, outcome.Bug, evidence, "%s fits into no order of what had happened by then%s", culprit.tell(t.Name), others)
+	t.Find(t.rule, culprit.Does, outcome.Bug, evidence, "%s cannot be linearized with the operations before it%s", culprit.tell(t.Name), others)
 }
 
 // until is the history as it was at a position: of what had not returned, the outcome is open.
@@ -173,7 +173,7 @@ func (s *anyStep) tell(on string) string {
 	if len(with) > 0 {
 		on += " (" + strings.Join(with, ", ") + ")"
 	}
-	return fmt.Sprintf("%q of %s on %s at %s", s.Does, checkers.ClientName(s.Op.Client), on, checkers.When(s.Op))
+	return fmt.Sprintf("%q by %s on %s at %s", s.Does, checkers.ClientName(s.Op.Client), on, checkers.When(s.Op))
 }
 
 // show prints a state.

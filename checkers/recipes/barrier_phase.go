@@ -82,7 +82,7 @@ func (p *phase) begins() {
 		}
 		p.Examined(1)
 		if most := crowd(there, op.Return); most < int(op.Version) {
-			p.Find(EnterRule, "too few were there", outcome.Bug, []uint64{op.Return}, "%s has entered round %d of %s at %s; it takes %d, and no more than %d can have been there at one time",
+			p.Find(EnterRule, "too few were there", outcome.Bug, []uint64{op.Return}, "%s entered round %d of %s at %s; the round needs %d participants, but at most %d can have been present at once",
 				checkers.ClientName(op.Client), op.Value, op.Path, op.ReturnAt, op.Version, most)
 		}
 	}
@@ -133,7 +133,7 @@ func (p *phase) ends() {
 			}
 		}
 		if occupied > op.Return {
-			p.Find(LeaveRule, "others were inside", outcome.Bug, []uint64{op.Call, op.Return}, "%s has left round %d of %s at %s, and at every moment since it asked to, somebody was inside",
+			p.Find(LeaveRule, "others were inside", outcome.Bug, []uint64{op.Call, op.Return}, "%s left round %d of %s at %s, but another participant was inside during the whole call",
 				checkers.ClientName(op.Client), op.Value, op.Path, op.ReturnAt)
 		}
 	}
@@ -167,13 +167,13 @@ func (p *phase) meets(healed clock.Instant) {
 		}
 		switch {
 		case first != checkers.Endless && op.ReturnAt.Sub(since) > told:
-			p.Find(TellRule, "waits for what has been", outcome.Bug, []uint64{first, op.Return}, "%s still waited for round %d of %s at %s, which began because it was there, and others had entered at %s",
+			p.Find(TellRule, "waits for what has been", outcome.Bug, []uint64{first, op.Return}, "%s was still waiting for round %d of %s at %s, although the round had counted it and others had entered at %s",
 				checkers.ClientName(op.Client), op.Value, op.Path, op.ReturnAt, since)
 		case first != checkers.Endless:
-			p.Find(TogetherRule, "left outside", outcome.Bug, []uint64{first, op.Return}, "%s has given up waiting for round %d of %s at %s, which began because it was there",
+			p.Find(TogetherRule, "left outside", outcome.Bug, []uint64{first, op.Return}, "%s gave up waiting for round %d of %s at %s, although the round had counted it and begun",
 				checkers.ClientName(op.Client), op.Value, op.Path, op.ReturnAt)
 		case p.patient() && op.ReturnAt.Sub(together) > begun:
-			p.Find(TogetherRule, "never begins", outcome.Bug, []uint64{op.Return}, "%s has given up waiting for round %d of %s at %s, and all have been there since %s",
+			p.Find(TogetherRule, "never begins", outcome.Bug, []uint64{op.Return}, "%s gave up waiting for round %d of %s at %s, although all participants had been present since %s",
 				checkers.ClientName(op.Client), op.Value, op.Path, op.ReturnAt, together)
 		}
 	}

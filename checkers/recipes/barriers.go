@@ -21,11 +21,11 @@ const (
 )
 
 var barrierRules = []checkers.Rule{
-	{ID: GateRule, Checker: gateChecker, Quote: "Nobody passes a gate that is shut from before the call until after it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: CutWhileAsked},
-	{ID: EnterRule, Checker: phaseChecker, Quote: "Who has entered a round has done so after as many were there as must be.", Class: outcome.Bug, Severity: checkers.Safety, Threat: GaveUp},
-	{ID: LeaveRule, Checker: phaseChecker, Quote: "Who has left a round has done so after a moment at which nobody was in it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileAsked},
-	{ID: TogetherRule, Checker: phaseChecker, Quote: "When as many are there as must be, the round begins for all of them.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileAsked},
-	{ID: TellRule, Checker: phaseChecker, Quote: "Who waits for a round that has begun with it is told so.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileAsked},
+	{ID: GateRule, Checker: gateChecker, Quote: "No client passes a barrier that is closed during its whole call.", Class: outcome.Bug, Severity: checkers.Safety, Threat: CutWhileAsked},
+	{ID: EnterRule, Checker: phaseChecker, Quote: "A client enters a round only after the required number of participants has arrived.", Class: outcome.Bug, Severity: checkers.Safety, Threat: GaveUp},
+	{ID: LeaveRule, Checker: phaseChecker, Quote: "A client leaves a round only after all participants have left it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileAsked},
+	{ID: TogetherRule, Checker: phaseChecker, Quote: "When the required number of participants has arrived, the round begins for all of them.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileAsked},
+	{ID: TellRule, Checker: phaseChecker, Quote: "A client that a round has counted is notified that the round began.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileAsked},
 }
 
 func ofBarriers() []checkers.Checker { return []checkers.Checker{Gate(), Phase()} }
@@ -57,7 +57,7 @@ func Gate() checkers.Checker {
 				}
 				r.Examined(1)
 				if by := shutAllAlong(ops, pass); by != nil {
-					r.Find(GateRule, "passed a shut gate", outcome.Bug, []uint64{by.Return, pass.Return}, "%s has passed %s at %s, and nobody has opened it since %s shut it at %s",
+					r.Find(GateRule, "passed a shut gate", outcome.Bug, []uint64{by.Return, pass.Return}, "%s passed %s at %s, but the barrier had not been opened since %s closed it at %s",
 						checkers.ClientName(pass.Client), pass.Path, pass.ReturnAt, checkers.ClientName(by.Client), by.ReturnAt)
 				}
 			}

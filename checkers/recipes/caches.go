@@ -17,8 +17,8 @@ const (
 )
 
 var cacheRules = []checkers.Rule{
-	{ID: CacheRule, Checker: cachesChecker, Quote: "When nothing changes and nothing hinders it, a cache shows what is there.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileIn},
-	{ID: CachePastRule, Checker: cachesChecker, Quote: "What a cache shows of a node was there, and it never goes back to what was there before.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Crashed},
+	{ID: CacheRule, Checker: cachesChecker, Quote: "Once changes and faults stop, a cache converges to the state on the servers.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileIn},
+	{ID: CachePastRule, Checker: cachesChecker, Quote: "A cache shows only values that existed, and never returns to an older one.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Crashed},
 }
 
 // Caches judges what clients are shown by caches. Programs write each value once (operations
@@ -104,12 +104,12 @@ func (c *caches) past(op *history.Op) {
 	w := c.written[value{op.Path, op.Text}]
 	switch {
 	case w == nil:
-		c.Find(CachePastRule, "a value that nobody wrote", outcome.Bug, []uint64{op.Call}, "%s is shown %q in %s, which nobody had written", checkers.ClientName(op.Client), op.Text, op.Path)
+		c.Find(CachePastRule, "a value that nobody wrote", outcome.Bug, []uint64{op.Call}, "%s's cache showed %q for %s, a value that was never written", checkers.ClientName(op.Client), op.Text, op.Path)
 		return
 	case w.Version > 1:
 		return
 	case s.data[op.Text] || w.Status == history.OK && 0 < w.Zxid && w.Zxid < s.at:
-		c.Find(CachePastRule, "an older value", outcome.Bug, []uint64{w.Call, op.Call}, "%s is shown %q in %s again, or after a later one", checkers.ClientName(op.Client), op.Text, op.Path)
+		c.Find(CachePastRule, "an older value", outcome.Bug, []uint64{w.Call, op.Call}, "%s's cache showed %q for %s a second time, or after a newer value", checkers.ClientName(op.Client), op.Text, op.Path)
 	}
 	s.data[op.Text] = true
 	if w.Status == history.OK {
@@ -128,6 +128,6 @@ func (c *caches) compare(op *history.Op) {
 	c.Examined(1)
 	if l.cached.Text != op.Text {
 		c.Find(CacheRule, "not what is there", outcome.Bug, []uint64{l.there.Call, l.cached.Call, op.Call},
-			"%s is shown [%s] at %s, and there is [%s] since %s at least", checkers.ClientName(op.Client), l.cached.Text, l.cached.CallAt, op.Text, l.there.ReturnAt)
+			"%s's cache showed [%s] at %s, but the servers had held [%s] since %s or earlier", checkers.ClientName(op.Client), l.cached.Text, l.cached.CallAt, op.Text, l.there.ReturnAt)
 	}
 }

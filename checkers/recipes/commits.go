@@ -20,9 +20,9 @@ const (
 )
 
 var commitRules = []checkers.Rule{
-	{ID: AgreementRule, Checker: commitChecker, Quote: "Whoever is told a decision is told the same.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
-	{ID: ValidityRule, Checker: commitChecker, Quote: "It is to commit only if every site has said that it can.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileAsked},
-	{ID: WorkRule, Checker: commitChecker, Quote: "It is to commit if every site says in time that it can, and nothing fails.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: AgreementRule, Checker: commitChecker, Quote: "All participants learn the same decision.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
+	{ID: ValidityRule, Checker: commitChecker, Quote: "A transaction commits only if every participant voted yes.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileAsked},
+	{ID: WorkRule, Checker: commitChecker, Quote: "A transaction commits if every participant votes yes in time and nothing fails.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
 }
 
 // transaction is what was said of one.
@@ -81,7 +81,7 @@ func (t *transaction) add(op *history.Op) {
 func (t *transaction) judge(e *checkers.Evidence, r *checkers.Result) {
 	if t.committed != nil && t.aborted != nil {
 		r.Find(AgreementRule, "two decisions", outcome.Bug, []uint64{t.committed.Call, t.aborted.Call},
-			"%s was told at %s that %s is committed, and %s at %s that it is not", checkers.ClientName(t.committed.Client), t.committed.ReturnAt,
+			"%s learned at %s that %s committed, but %s learned at %s that it aborted", checkers.ClientName(t.committed.Client), t.committed.ReturnAt,
 			t.committed.Path, checkers.ClientName(t.aborted.Client), t.aborted.ReturnAt)
 	}
 	if t.committed != nil {
@@ -93,13 +93,13 @@ func (t *transaction) judge(e *checkers.Evidence, r *checkers.Result) {
 		}
 		if said < int(t.committed.Value) {
 			r.Find(ValidityRule, "committed without a site", outcome.Bug, []uint64{t.committed.Call},
-				"%s was told at %s that %s is committed, when %d of its %d sites had said that they can",
+				"%s learned at %s that %s committed, but only %d of its %d participants had voted yes",
 				checkers.ClientName(t.committed.Client), t.committed.ReturnAt, t.committed.Path, said, t.committed.Value)
 		}
 	}
 	if t.aborted != nil && t.inTime() && !t.cannot && !faultBefore(e, t.aborted.Return) {
 		r.Find(WorkRule, "aborted without a reason", outcome.Bug, []uint64{t.aborted.Call},
-			"%s was told at %s that %s is not committed; all its sites had said within a second that they can, and nothing had failed",
+			"%s learned at %s that %s aborted, although all participants had voted yes within a second and nothing had failed",
 			checkers.ClientName(t.aborted.Client), t.aborted.ReturnAt, t.aborted.Path)
 	}
 }

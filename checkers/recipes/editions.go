@@ -41,7 +41,7 @@ func (v *editions) changes(ops []*history.Op) {
 		}
 		if other := v.replaced[op.Token]; other != nil {
 			v.Find(ValueRule, "a change is lost", outcome.Bug, []uint64{other.Return, op.Return},
-				"%s and %s have both replaced edition %d of %s", checkers.ClientName(other.Client), checkers.ClientName(op.Client), op.Token, op.Path)
+				"%s and %s both replaced version %d of %s", checkers.ClientName(other.Client), checkers.ClientName(op.Client), op.Token, op.Path)
 		}
 		v.replaced[op.Token] = op
 	}
@@ -66,12 +66,12 @@ func (v *editions) reads(ops []*history.Op) {
 		switch {
 		case op.Token < oldest:
 			v.Find(ValueRule, "an old edition is read", outcome.Bug, []uint64{since, op.Return},
-				"%s reads edition %d of %s, and %d or a later one was known before it asked", checkers.ClientName(op.Client), op.Token, op.Path, oldest)
+				"%s read version %d of %s, but version %d or later was known before the read began", checkers.ClientName(op.Client), op.Token, op.Path, oldest)
 		case by == nil && op.Value != 0:
-			v.Find(ValueRule, "nobody has written it", outcome.Bug, []uint64{op.Return}, "%s reads %d of %s", checkers.ClientName(op.Client), op.Value, op.Path)
+			v.Find(ValueRule, "nobody has written it", outcome.Bug, []uint64{op.Return}, "%s read %d from %s, a value that was never written", checkers.ClientName(op.Client), op.Value, op.Path)
 		case by != nil && by.Status == history.Fail:
 			v.Find(ValueRule, "a refused change was made", outcome.Bug, []uint64{by.Return, op.Return},
-				"%s was told that it has not written %d to %s, and %s reads it", checkers.ClientName(by.Client), op.Value, op.Path, checkers.ClientName(op.Client))
+				"%s's write of %d to %s definitely failed, but %s read that value", checkers.ClientName(by.Client), op.Value, op.Path, checkers.ClientName(op.Client))
 		}
 	}
 }
@@ -122,9 +122,9 @@ func whole(r *checkers.Result, op *history.Op, published map[string]*history.Op)
 	}
 	switch {
 	case slices.Min(entries) != slices.Max(entries), of != nil && len(entries) != int(of.Version):
-		r.Find(ConfigRule, "parts of several", outcome.Bug, evidence, "%s reads %s at %s, whose entries are of the publications %s", checkers.ClientName(op.Client), op.Path, op.ReturnAt, op.Text)
+		r.Find(ConfigRule, "parts of several", outcome.Bug, evidence, "%s read %s at %s and got a partial or mixed configuration, with entries from the publications %s", checkers.ClientName(op.Client), op.Path, op.ReturnAt, op.Text)
 	case of == nil || of.Status == history.Fail:
-		r.Find(ConfigRule, "not published", outcome.Bug, evidence, "%s reads publication %s of %s, of which its publisher was told that it was not made", checkers.ClientName(op.Client), entries[0], op.Path)
+		r.Find(ConfigRule, "not published", outcome.Bug, evidence, "%s read publication %s of %s, which was never published or definitely failed", checkers.ClientName(op.Client), entries[0], op.Path)
 	}
 }
 
@@ -138,7 +138,7 @@ func Ring() checkers.Checker {
 				}
 				r.Examined(1)
 				if around, nodes := lap(op.Names()); around != nodes {
-					r.Find(RingRule, "no ring", outcome.Bug, []uint64{op.Return}, "%s reads %s at %s: the nodes lead to %s, and who begins at 0 is back after %d of %d",
+					r.Find(RingRule, "no ring", outcome.Bug, []uint64{op.Return}, "%s read %s at %s and got the links %s, which are not one ring: the cycle from 0 has %d of the %d nodes",
 						checkers.ClientName(op.Client), op.Path, op.ReturnAt, op.Text, around, nodes)
 				}
 			}

@@ -42,11 +42,11 @@ const (
 )
 
 var electionRules = []checkers.Rule{
-	{ID: EpochRule, Checker: reignChecker, Quote: "Nothing that a leader does within the service takes effect after a later leader has done something.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
-	{ID: HandOnRule, Checker: reignChecker, Quote: "A leader goes on from where the one before it has stopped.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Succeeded},
-	{ID: ObserveRule, Checker: observerChecker, Quote: "Who asks who leads is not told of an earlier leader than anybody knew of before; and who waits for the next one sees them in order.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Succeeded},
-	{ID: StableRule, Checker: tenureChecker, Quote: "A connection that breaks and comes back costs nobody the leadership: as long as the session is alive for certain, its owner leads on.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileIn},
-	{ID: KnowsEndRule, Checker: tenureChecker, Quote: "A leader whose node is gone is told so in a bounded time.", Class: outcome.Bug, Severity: checkers.Safety, Threat: NodeGone},
+	{ID: EpochRule, Checker: reignChecker, Quote: "No write of a leader takes effect after a later leader has written.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: HandOnRule, Checker: reignChecker, Quote: "A new leader continues from the state that the previous leader left.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Succeeded},
+	{ID: ObserveRule, Checker: observerChecker, Quote: "An observer never sees an older leader than one that was already known, and sees successive leaders in order.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Succeeded},
+	{ID: StableRule, Checker: tenureChecker, Quote: "A brief disconnection does not cost a leader its leadership while its session is certainly alive.", Class: outcome.Bug, Severity: checkers.Progress, Threat: CutWhileIn},
+	{ID: KnowsEndRule, Checker: tenureChecker, Quote: "A leader whose node is deleted finds out within a bounded time.", Class: outcome.Bug, Severity: checkers.Safety, Threat: NodeGone},
 }
 
 // Reigns judges what leaders do within the service.
@@ -98,11 +98,11 @@ func judgeCount(r *checkers.Result, last, op *history.Op) (bad bool) {
 	switch {
 	case op.Token < last.Token:
 		r.Find(EpochRule, "former leader writes", outcome.Bug, proof,
-			"%s, leader with token %d, has written %d at zxid %s, behind what %s wrote, leader with token %d, at zxid %s",
+			"%s (leader token %d) wrote %d at zxid %s, after a write of the later leader %s (token %d) at zxid %s",
 			checkers.ClientName(op.Client), op.Token, op.Value, op.Zxid, checkers.ClientName(last.Client), last.Token, last.Zxid)
 	case op.Value <= last.Value:
 		r.Find(HandOnRule, "count lost", outcome.Bug, proof,
-			"%s counts to %d at zxid %s, where %s had counted to %d at zxid %s already",
+			"%s counted to %d at zxid %s, but %s had already counted to %d at zxid %s",
 			checkers.ClientName(op.Client), op.Value, op.Zxid, checkers.ClientName(last.Client), last.Value, last.Zxid)
 	default:
 		return false
@@ -157,7 +157,7 @@ func judgeSeen(r *checkers.Result, before, op *history.Op) {
 	}
 	if op.Token < before.Token {
 		r.Find(ObserveRule, op.Name+" goes back", outcome.Bug, []uint64{before.Call, op.Call},
-			"%s is told at %s that the leader with token %d leads %s, although %s knew at %s of the one with token %d",
+			"%[1]s saw token %[3]d as the leader of %[4]s at %[2]s, although %[5]s had already seen the later token %[7]d at %[6]s",
 			checkers.ClientName(op.Client), op.ReturnAt, op.Token, op.Path, checkers.ClientName(before.Client), before.ReturnAt, before.Token)
 	}
 }

@@ -18,7 +18,7 @@ func Exclusion() checkers.Checker {
 			if len(earlier) > 0 {
 				first, second := earlier[0].Acquire, h.Acquire
 				r.Find(MELiveRule, "two holders", outcome.Bug, []uint64{first.Call, second.Call},
-					"%s has held %s since %s, runs, and has not let go when %s is told at %s that it holds it",
+					"%s had held %s since %s, was not paused, and had not released it when %s also acquired it at %s",
 					checkers.ClientName(first.Client), first.Name, first.ReturnAt, checkers.ClientName(second.Client), second.ReturnAt)
 			}
 		})

@@ -24,8 +24,8 @@ const (
 var groupRules = slices.Concat(viewRules, cacheRules, partRules, meetingRules)
 
 var viewRules = []checkers.Rule{
-	{ID: PastRule, Checker: viewsChecker, Quote: "Whoever looks at a group sees who was there at one moment, and never goes back to an earlier one.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
-	{ID: SettledRule, Checker: viewsChecker, Quote: "Some time after all faults are over, who has joined is seen by everybody, and who has left or died by nobody.", Class: outcome.Bug, Severity: checkers.Progress, Threat: LostWhileHeld},
+	{ID: PastRule, Checker: viewsChecker, Quote: "A view of a group shows its members at one moment, and a client's views never go back in time.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: SettledRule, Checker: viewsChecker, Quote: "Some time after the last fault, every view contains all members and none that left or crashed.", Class: outcome.Bug, Severity: checkers.Progress, Threat: LostWhileHeld},
 }
 
 func ofGroups() []checkers.Checker {
@@ -75,14 +75,14 @@ func (v *views) past(op *history.Op) {
 	v.Examined(1)
 	if before := v.last[line{op.Client, op.Process}]; before != nil && before.Zxid >= op.Zxid {
 		v.Find(PastRule, "an older view", outcome.Bug, []uint64{before.Call, op.Call},
-			"%s has seen %s of zxid %s, and then of %s", checkers.ClientName(op.Client), op.Path, before.Zxid, op.Zxid)
+			"%s saw %s as of zxid %s, and later as of the older zxid %s", checkers.ClientName(op.Client), op.Path, before.Zxid, op.Zxid)
 	}
 	if len(v.Facts) == 0 {
 		return // who was there only the servers can tell
 	}
 	if were := v.members(op.Path, op.Zxid); !slices.Equal(were, op.Names()) {
 		v.Find(PastRule, "a view that never was", outcome.Bug, []uint64{op.Call},
-			"%s sees [%s] in %s at zxid %s, when there were %v", checkers.ClientName(op.Client), op.Text, op.Path, op.Zxid, were)
+			"%s saw the members [%s] in %s at zxid %s, but they were %v", checkers.ClientName(op.Client), op.Text, op.Path, op.Zxid, were)
 	}
 }
 
@@ -116,7 +116,7 @@ func (v *views) settled() {
 		v.Examined(1)
 		if seen := op.Names(); !slices.Equal(seen, members) {
 			v.Find(SettledRule, "not who is there", outcome.Bug, []uint64{op.Call},
-				"%s after the last fault %s sees %v in %s, and those who believe that they are members are %v", end.Sub(healed), checkers.ClientName(client), seen, op.Path, members)
+				"%s after the last fault, %s sees the members %v in %s, but the clients that consider themselves members are %v", end.Sub(healed), checkers.ClientName(client), seen, op.Path, members)
 		}
 	}
 }

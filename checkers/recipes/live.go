@@ -44,7 +44,7 @@ func Live() checkers.Checker {
 			hot := e.Quiet(from, to)
 			if r.Measure(Temperature, int(hot.Milliseconds())); op.Return == 0 && hot > Patience {
 				r.Find(LiveRule, what(op)+" never ends", outcome.Bug, []uint64{op.Call},
-					"%s asked for %s of %s at %s, and still waits at %s, %s after the last fault",
+					"%s called %s on %s at %s and is still waiting at %s, %s after the last fault",
 					checkers.ClientName(op.Client), what(op), Subject(op), op.CallAt, end, end.Sub(healed))
 			}
 		}

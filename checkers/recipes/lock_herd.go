@@ -104,7 +104,7 @@ func (h *herd) look(read *history.Op) {
 	h.Threat(Contended, 1)
 	if len(r.looked) > h.most {
 		h.Find(HerdRule, "many look at a release", outcome.Bug, []uint64{r.node.Deleted, read.Call},
-			"%s is gone, and %d clients look at %s because of that, the last of them %s at %s",
+			"the deletion of %s woke %d clients to read %s, the last of them %s at %s",
 			wire.Path(r.node.Path), len(r.looked), r.dir, checkers.ClientName(read.Client), read.CallAt)
 	}
 }

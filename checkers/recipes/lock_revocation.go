@@ -57,7 +57,7 @@ func (v *revocation) meant(a *history.Op) {
 		return r.Path == a.Path && r.Call < a.Call && node.Created < checkers.End(r)
 	}) {
 		v.Find(RevokeRule, "who came later is told", outcome.Bug, []uint64{node.Created, a.Call},
-			"%s is told at %s that somebody asks for %s, and nobody has since its node %s was made",
+			"%s was asked at %s to give up %s, but no client had requested that since its node %s was created",
 			checkers.ClientName(a.Client), a.CallAt, a.Path, node.Path)
 	}
 }
@@ -74,7 +74,7 @@ func (v *revocation) told(h *checkers.Hold) {
 			continue
 		}
 		v.Find(RevokeRule, "the holder is not told", outcome.Bug, []uint64{h.Acquire.Call, r.Call},
-			"%s asks for %s at %s, and %s, who holds it since %s, is not told",
+			"%s requested the revocation of %s at %s, but %s, the holder since %s, was not notified",
 			checkers.ClientName(r.Client), r.Path, r.CallAt, checkers.ClientName(h.Acquire.Client), h.Acquire.ReturnAt)
 	}
 }

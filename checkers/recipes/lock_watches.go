@@ -39,7 +39,7 @@ func Leaks() checkers.Checker {
 			r.Threat(Contended, 1)
 			if removed[watch{op.Client, op.Path}] < op.Return && lasts(e, op) {
 				r.Find(LeakRule, "watch left behind", outcome.Bug, []uint64{op.Call},
-					"%s asks at %s whether %s exists, and leaves a watch for it; it does not, and never will", checkers.ClientName(op.Client), op.CallAt, op.Path)
+					"%s set an exists watch at %s on %s, a sequential node that is gone and can never be created again", checkers.ClientName(op.Client), op.CallAt, op.Path)
 			}
 		}
 	})

@@ -31,11 +31,11 @@ const (
 )
 
 var lockRules = []checkers.Rule{
-	{ID: FIFORule, Checker: fifoChecker, Quote: "Grants follow the order of places: when somebody is told that it holds a lock, nobody who came before it is there any more.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
-	{ID: GraceRule, Checker: graceChecker, Quote: "When the holder of a lock has failed, the next one holds it only after the grace period.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
-	{ID: RevokeRule, Checker: revokeChecker, Quote: "Who holds a lock is told soon when somebody asks for it, and nobody is told who has come since.", Class: outcome.Bug, Severity: checkers.Progress, Threat: AskedFor},
-	{ID: LeakRule, Checker: leakChecker, Quote: "A client leaves no watch for a node that will never be.", Class: outcome.Bug, Severity: checkers.Progress, Threat: Contended},
-	{ID: HerdRule, Checker: herdChecker, Quote: "When a lock becomes free, only who is next looks at it.", Class: outcome.Bug, Severity: checkers.Progress, Threat: Contended},
+	{ID: FIFORule, Checker: fifoChecker, Quote: "Locks are granted in queue order: when a client acquires a lock, no earlier waiter remains.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: GraceRule, Checker: graceChecker, Quote: "After the holder of a lock fails, the next holder waits for the grace period.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: RevokeRule, Checker: revokeChecker, Quote: "A revocation request reaches the current holder promptly, and no later holder.", Class: outcome.Bug, Severity: checkers.Progress, Threat: AskedFor},
+	{ID: LeakRule, Checker: leakChecker, Quote: "A client leaves no watch on a node that can never exist.", Class: outcome.Bug, Severity: checkers.Progress, Threat: Contended},
+	{ID: HerdRule, Checker: herdChecker, Quote: "When a lock is released, only the next waiter wakes up.", Class: outcome.Bug, Severity: checkers.Progress, Threat: Contended},
 }
 
 // FIFO judges that nobody is overtaken. A grant is a place, if its token is the zxid of its node.
@@ -59,7 +59,7 @@ func FIFO() checkers.Checker {
 				if n.Deleted > told.Return {
 					overtaken++
 					r.Find(FIFORule, "overtaken", outcome.Bug, []uint64{n.Created, told.Call},
-						"%s is told at %s that it holds %s, by its place of zxid %d; %s, of zxid %s, came before it and is still there",
+						"%[1]s acquired %[3]s at %[2]s with token %[4]d, but the earlier node %[5]s (zxid %[6]s) still exists",
 						checkers.ClientName(told.Client), told.ReturnAt, told.Name, told.Token, n.Path, n.Zxid)
 				}
 			}
@@ -111,7 +111,7 @@ func (g *grace) between(before, next *history.Op) {
 	failed := when(g.Evidence, node.Deleted)
 	if since := next.ReturnAt.Sub(failed); since < g.period && !during(g.deluded, failed, next.ReturnAt) {
 		g.Find(GraceRule, "granted too early", outcome.Bug, []uint64{before.Call, node.Deleted, next.Call},
-			"%s failed at %s while it held %s, and %s holds it %s later, at %s; the grace period is %s",
+			"%s failed at %s while holding %s, and %s acquired it %s later, at %s; the grace period is %s",
 			checkers.ClientName(before.Client), failed, next.Name, checkers.ClientName(next.Client), since, next.ReturnAt, g.period)
 	}
 }

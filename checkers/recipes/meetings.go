@@ -15,7 +15,7 @@ const (
 )
 
 var meetingRules = []checkers.Rule{
-	{ID: MeetRule, Checker: meetingsChecker, Quote: "All who meet in one place are told the same, and that is what somebody has filled in.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: MeetRule, Checker: meetingsChecker, Quote: "All clients at a rendezvous get the same value, and some client set that value.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
 }
 
 // Meetings judges what is told to those who meet: operations "fill" and "meet" of a recipe, with
@@ -43,11 +43,11 @@ func Meetings() checkers.Checker {
 			if first := told[op.Path]; first == nil {
 				told[op.Path] = op
 			} else if first.Value != op.Value {
-				r.Find(MeetRule, "two answers", outcome.Bug, []uint64{first.Call, op.Call}, "%s is told %d in %s, and %s %d",
+				r.Find(MeetRule, "two answers", outcome.Bug, []uint64{first.Call, op.Call}, "%s got %d from the rendezvous %s, but %s got %d",
 					checkers.ClientName(first.Client), first.Value, op.Path, checkers.ClientName(op.Client), op.Value)
 			}
 			if !offered[answer{op.Path, op.Value}] {
-				r.Find(MeetRule, "nobody's answer", outcome.Bug, []uint64{op.Call}, "%s is told %d in %s, which nobody has filled in", checkers.ClientName(op.Client), op.Value, op.Path)
+				r.Find(MeetRule, "nobody's answer", outcome.Bug, []uint64{op.Call}, "%s got %d from the rendezvous %s, a value that was never set", checkers.ClientName(op.Client), op.Value, op.Path)
 			}
 		}
 	})

@@ -36,14 +36,14 @@ const (
 )
 
 var orderRules = []checkers.Rule{
-	{ID: RWRule, Checker: sharingChecker, Quote: "As long as programs run and clocks are right, nobody believes that it may write while another believes that it may read or write.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
-	{ID: RWEffectRule, Checker: sharingChecker, Quote: "What a reader has read, or has written before it downgraded its lock, nobody changes before it lets go.", Class: outcome.Bug, Severity: checkers.Safety, Threat: ReadAgain},
-	{ID: RWOrderRule, Checker: sharingChecker, Quote: "Nobody who comes later gets what another waits for, unless they may have it together.", Class: outcome.Bug, Severity: checkers.Progress, Threat: Queued},
-	{ID: PermitsRule, Checker: permitsChecker, Quote: "As long as programs run and clocks are right, no more believe at one time that they have a permit than there are.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
-	{ID: RoomRule, Checker: permitsChecker, Quote: "No more are in the room at one time than there are permits, whatever they believe: to enter checks the permit.", Class: outcome.Bug, Severity: checkers.Safety, Threat: RoomFull},
-	{ID: AllRule, Checker: severalChecker, Quote: "Whoever is told that it has several locks had all of them at one moment.", Class: outcome.Bug, Severity: checkers.Safety, Threat: ManyAtOnce},
-	{ID: NumbersRule, Checker: numbersChecker, Quote: "No number is given twice, and who asks when another has its number gets a greater one.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Drawn},
-	{ID: ServedRule, Checker: servedChecker, Quote: "Nothing that is asked of a recipe fails because a node is missing, or is there: to see to that is what the recipe is for.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Swept},
+	{ID: RWRule, Checker: sharingChecker, Quote: "Without pauses or clock faults, no client holds the write lock while another holds the read or write lock.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: RWEffectRule, Checker: sharingChecker, Quote: "Data that a reader has read, or wrote before downgrading its lock, does not change until it releases the lock.", Class: outcome.Bug, Severity: checkers.Safety, Threat: ReadAgain},
+	{ID: RWOrderRule, Checker: sharingChecker, Quote: "A later request does not overtake an earlier one, unless the two can share the lock.", Class: outcome.Bug, Severity: checkers.Progress, Threat: Queued},
+	{ID: PermitsRule, Checker: permitsChecker, Quote: "Without pauses or clock faults, a semaphore never has more holders than permits.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: RoomRule, Checker: permitsChecker, Quote: "The protected resource never has more users than there are permits, because entering it checks the permit.", Class: outcome.Bug, Severity: checkers.Safety, Threat: RoomFull},
+	{ID: AllRule, Checker: severalChecker, Quote: "A client that acquires several locks together held all of them at one moment.", Class: outcome.Bug, Severity: checkers.Safety, Threat: ManyAtOnce},
+	{ID: NumbersRule, Checker: numbersChecker, Quote: "No number is issued twice, and a later request gets a greater number.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Drawn},
+	{ID: ServedRule, Checker: servedChecker, Quote: "No recipe call fails because a node is missing or already exists: the recipe handles both cases.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Swept},
 }
 
 func ofOrder() []checkers.Checker {

@@ -39,7 +39,7 @@ func twice(r *checkers.Result, given []*history.Op) {
 	for _, op := range given {
 		if first := by[op.Value]; first != nil {
 			r.Find(NumbersRule, "given twice", outcome.Bug, []uint64{first.Call, op.Call},
-				"%s gets the number %d of %s at %s, which %s got at %s",
+				"%s got the number %d from %s at %s, which %s had got at %s",
 				checkers.ClientName(op.Client), op.Value, op.Path, op.ReturnAt, checkers.ClientName(first.Client), first.ReturnAt)
 		}
 		by[op.Value] = op
@@ -61,7 +61,7 @@ func growing(r *checkers.Result, given []*history.Op) {
 		}
 		if greatest != nil && greatest.Value > op.Value {
 			r.Find(NumbersRule, "smaller than before", outcome.Bug, []uint64{greatest.Call, op.Call},
-				"%s asks for a number of %s at %s and gets %d, and %s had got %d at %s",
+				"%s requested a number from %s at %s and got %d, but %s had already got %d at %s",
 				checkers.ClientName(op.Client), op.Path, op.CallAt, op.Value, checkers.ClientName(greatest.Client), greatest.Value, greatest.ReturnAt)
 		}
 	}

@@ -17,7 +17,7 @@ func Permits(max int) checkers.Checker {
 				for _, o := range earlier {
 					proof = append(proof, o.Acquire.Call)
 				}
-				r.Find(PermitsRule, "too many permits", outcome.Bug, proof, "%s is told at %s that it has a permit of %s; %d others run and have not given theirs back, and there are %d",
+				r.Find(PermitsRule, "too many permits", outcome.Bug, proof, "%[1]s acquired a permit of %[3]s at %[2]s, but %[4]d other running clients held one and there are only %[5]d",
 					checkers.ClientName(h.Acquire.Client), h.Acquire.ReturnAt, h.Acquire.Name, len(earlier), max)
 			}
 		})
@@ -43,7 +43,7 @@ func visitors(e *checkers.Evidence, r *checkers.Result, max int) {
 			r.Threat(RoomFull, 1)
 		case len(in) > max:
 			r.Find(RoomRule, "too many in the room", outcome.Bug, []uint64{in[0].Created, n.Created},
-				"%s of session %s is the node of guest %d in %s at zxid %s, and there are %d permits", n.Path, n.Session, len(in), at, n.Zxid, max)
+				"%s (session %s) makes %d users of %s at zxid %s, but there are only %d permits", n.Path, n.Session, len(in), at, n.Zxid, max)
 		}
 	}
 }

@@ -23,7 +23,7 @@ func Served() checkers.Checker {
 				r.Examined(1)
 				if op.Status != history.OK && slices.Contains(ofNodes, op.Code) {
 					r.Find(ServedRule, what(op)+" is refused", outcome.Bug, []uint64{op.Call},
-						"%s asks for %s of %s at %s, and is told at %s: %s",
+						"%s called %s on %s at %s, which failed at %s: %s",
 						checkers.ClientName(op.Client), what(op), Subject(op), op.CallAt, op.ReturnAt, op.Error)
 				}
 			}

@@ -55,7 +55,7 @@ func (c *moment) narrow(r *checkers.Result, op *history.Op, n *checkers.Ephemera
 	}
 	if n == nil || c.from >= c.to {
 		r.Find(AllRule, "never all of them", outcome.Bug, []uint64{c.first.Call, op.Call},
-			"%s is told at %s that it has %s, and never had a node in each at one time: that in %s, of token %d, is not beside the others",
+			"%[1]s acquired %[3]s at %[2]s, but never had a node in every lock at once: its node in %[4]s (token %[5]d) did not overlap with the others",
 			checkers.ClientName(op.Client), op.ReturnAt, op.Text, op.Name, op.Token)
 	}
 }

@@ -17,7 +17,7 @@ func Sharing() checkers.Checker {
 			for _, o := range earlier {
 				if first, second := o.Acquire, h.Acquire; !together(first, second) {
 					r.Find(RWRule, "a writer beside another", outcome.Bug, []uint64{first.Call, second.Call},
-						"%s has %s since %s%s, runs, and has not let go when %s is told at %s that it has it%s",
+						"%s had held %s since %s%s, was not paused, and had not released it when %s acquired it at %s%s",
 						checkers.ClientName(first.Client), first.Name, first.ReturnAt, mode(first), checkers.ClientName(second.Client), second.ReturnAt, mode(second))
 				}
 			}
@@ -35,9 +35,9 @@ func together(a, b *history.Op) bool { return a.Text == shared && b.Text == shar
 
 func mode(op *history.Op) string {
 	if op.Text == shared {
-		return " to read"
+		return " for reading"
 	}
-	return " to write"
+	return " for writing"
 }
 
 // readTwice judges what clients see under a lock, from one access to the next. Counters that
@@ -64,7 +64,7 @@ func readTwice(e *checkers.Evidence, r *checkers.Result) {
 			r.Threat(ReadAgain, 1)
 			if before.Version != op.Version {
 				r.Find(RWEffectRule, "changed under a reader", outcome.Bug, []uint64{before.Call, op.Call},
-					"%s has let go of nothing since it saw %s = %d (version %d) at %s, and reads %d (version %d) at %s",
+					"%s held its lock since it saw %s = %d (version %d) at %s, but then read %d (version %d) at %s",
 					checkers.ClientName(op.Client), op.Name, before.Value, before.Version, before.ReturnAt, op.Value, op.Version, op.ReturnAt)
 			}
 		}
@@ -91,7 +91,7 @@ func overtakers(e *checkers.Evidence, r *checkers.Result) {
 				continue
 			}
 			r.Find(RWOrderRule, "overtaken", outcome.Bug, []uint64{first.Call, second.Call},
-				"%s asked for %s%s at %s, and waits until %s; %s asked at %s, and has it%s at %s",
+				"%s requested %s%s at %s and waited until %s, but %s requested it later, at %s, and acquired it%s at %s",
 				checkers.ClientName(first.Client), first.Name, mode(first), first.CallAt, first.ReturnAt,
 				checkers.ClientName(second.Client), second.CallAt, mode(second), second.ReturnAt)
 		}

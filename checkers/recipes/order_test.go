@@ -39,7 +39,7 @@ func TestWhoWritesBesideAnother(t *testing.T) {
 	const beside = "RW-ME: a writer beside another"
 	judged(t, Sharing(), "A shares /lock 1\n B shares /lock 2\n A releases /lock\n B releases /lock\n C acquires /lock 3")
 	got := judged(t, Sharing(), "A shares /lock 1\n B acquires /lock 2", beside)
-	require.Contains(t, got.Findings[0].Message, "client A has /lock since 0.110000s to read, runs, and has not let go when client B is told at 0.220000s that it has it to write")
+	require.Contains(t, got.Findings[0].Message, "client A had held /lock since 0.110000s for reading, was not paused, and had not released it when client B acquired it at 0.220000s for writing")
 	judged(t, Sharing(), "A acquires /lock 1\n B shares /lock 2", beside)
 	judged(t, Sharing(), "A acquires /lock 1\n A downgrades /lock 1\n B shares /lock 2")
 	judged(t, Sharing(), "A shares /lock 1\n fault pause client 1\n A expires\n B acquires /lock 2\n fault over pause client 1")

@@ -35,7 +35,7 @@ func Orphan() checkers.Checker {
 				continue
 			case there && !busy[client]:
 				r.Find(OrphanRule, "node left behind", outcome.Bug, []uint64{n.Created},
-					"%s wants nothing any more, and its session %s lives; its node %s, of zxid %s, is still there",
+					"%s is idle and its session %s is alive, but its node %s (zxid %s) still exists",
 					checkers.ClientName(client), n.Session, n.Path, n.Zxid)
 			}
 			r.Examined(1)

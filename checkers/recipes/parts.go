@@ -19,8 +19,8 @@ const (
 )
 
 var partRules = []checkers.Rule{
-	{ID: OwnedRule, Checker: partsChecker, Quote: "Some time after the members have last changed, each part is had by one of them.", Class: outcome.Bug, Severity: checkers.Progress, Threat: MembersChanged},
-	{ID: MovesRule, Checker: partsChecker, Quote: "Nobody hands over a part before it has known the same members for a while: who is gone for a moment moves nothing.", Class: outcome.Bug, Severity: checkers.Progress, Threat: MembersChanged},
+	{ID: OwnedRule, Checker: partsChecker, Quote: "Some time after the last membership change, each partition has an owner.", Class: outcome.Bug, Severity: checkers.Progress, Threat: MembersChanged},
+	{ID: MovesRule, Checker: partsChecker, Quote: "No partition is handed over until the membership has been stable for a while, so a brief absence moves nothing.", Class: outcome.Bug, Severity: checkers.Progress, Threat: MembersChanged},
 }
 
 // Parts judges how a set is divided. Members hold a name below DIR/members, and parts below DIR, as
@@ -74,7 +74,7 @@ func (p *division) owned(dir string, parts []string) {
 	for _, part := range parts {
 		p.Examined(1)
 		if !held[dir+"/"+part] {
-			p.Find(OwnedRule, "a part that nobody has", outcome.Bug, members, "%s after the last change nobody has %s/%s, and there are %d members", end.Sub(changed), dir, part, len(members))
+			p.Find(OwnedRule, "a part that nobody has", outcome.Bug, members, "%s after the last membership change, %s/%s has no owner, although there are %d members", end.Sub(changed), dir, part, len(members))
 		}
 	}
 }
@@ -89,7 +89,7 @@ func (p *division) stable(op *history.Op, settle time.Duration) {
 		}
 	}
 	if op.CallAt.Sub(since) < settle {
-		p.Find(MovesRule, "a part moves at once", outcome.Bug, []uint64{op.Call}, "%s hands over %s %s after it has heard of other members",
+		p.Find(MovesRule, "a part moves at once", outcome.Bug, []uint64{op.Call}, "%s handed over %s only %s after it saw the membership change",
 			checkers.ClientName(op.Client), op.Path, op.CallAt.Sub(since))
 	}
 }

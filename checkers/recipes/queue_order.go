@@ -18,7 +18,7 @@ func Order() checkers.Checker {
 		for _, x := range q.taken() {
 			r.Examined(1)
 			if first := x.first(); x.put == nil || x.put.Call > first.Return || x.put.Status == history.Fail {
-				r.Find(InventedRule, "taken, and not put", outcome.Bug, []uint64{first.Call}, "%s was given element %d of %s at %s, which nobody had put, or of which that had failed",
+				r.Find(InventedRule, "taken, and not put", outcome.Bug, []uint64{first.Call}, "%s took element %d from %s at %s, but that element was never put, or its put failed",
 					checkers.ClientName(first.Client), first.Value, first.Path, first.ReturnAt)
 				continue
 			}
@@ -46,7 +46,7 @@ func (q *queue) judgeFIFO(r *checkers.Result, elements []*element) {
 		}
 		if last != nil && x.first().Return < last.first().Call {
 			r.Find(QueueOrderRule, "taken out of order", outcome.Bug, []uint64{last.put.Call, x.put.Call, x.first().Call, last.first().Call},
-				"element %d of %s was put at %s, before element %d; but that was taken at %s, when nobody had asked yet for what became the other",
+				"element %d of %s was put at %s, before element %d, but the later one was taken at %s, before the take of the earlier one began",
 				last.put.Value, last.put.Path, last.put.ReturnAt, x.put.Value, x.first().ReturnAt)
 		}
 	}
@@ -67,7 +67,7 @@ func Priority(bound int) checkers.Checker {
 			if passed := q.passed(x); len(passed) > bound {
 				first := x.first()
 				r.Find(PriorityRule, "more urgent ones passed", outcome.Bug, append(passed, first.Call),
-					"%s was given element %d of %s, of rank %d, at %s, when %d of smaller rank were there since before it asked",
+					"%s took element %d from %s (rank %d) at %s, although %d elements of lower rank were queued before the take began",
 					checkers.ClientName(first.Client), first.Value, first.Path, x.put.Version, first.ReturnAt, len(passed))
 			}
 		}
@@ -93,7 +93,7 @@ func Due() checkers.Checker {
 			r.Examined(1)
 			if t := x.first(); x.put != nil && t.Version < x.put.Version {
 				r.Find(DueRule, "too early", outcome.Bug, []uint64{x.put.Call, t.Call},
-					"%s was given element %d of %s when its clock was at %d ms; it is due at %d ms",
+					"%s took element %d from %s when its clock read %d ms, but the element was not due until %d ms",
 					checkers.ClientName(t.Client), t.Value, t.Path, t.Version, x.put.Version)
 			}
 		}

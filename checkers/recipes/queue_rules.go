@@ -25,14 +25,14 @@ const (
 )
 
 var queueRules = []checkers.Rule{
-	{ID: OnceRule, Checker: onceChecker, Quote: "No element is given to two.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
-	{ID: LossRule, Checker: onceChecker, Quote: "An element whose put succeeded is given to who waits for one.", Class: outcome.Bug, Severity: checkers.Safety, Threat: PutterGone},
-	{ID: DoneRule, Checker: keptChecker, Quote: "An element whose put succeeded is given to who waits for one, until somebody has said that it is done, and not after that.", Class: outcome.Bug, Severity: checkers.Safety, Threat: DiedWhileHeld},
-	{ID: OwnerRule, Checker: keptChecker, Quote: "Only who has an element can say that it is done.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
-	{ID: InventedRule, Checker: orderChecker, Quote: "What is taken was put.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
-	{ID: QueueOrderRule, Checker: orderChecker, Quote: "Of two elements of one rank the one that was put first is taken first.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
-	{ID: PriorityRule, Checker: priorityChecker, Quote: "No element is taken while one of smaller rank is there that was put before the take began.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
-	{ID: DueRule, Checker: dueChecker, Quote: "No element is taken before it is due, by the clock of who takes it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Misdated},
+	{ID: OnceRule, Checker: onceChecker, Quote: "No element is delivered twice.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
+	{ID: LossRule, Checker: onceChecker, Quote: "An element whose put succeeded is delivered to a waiting consumer.", Class: outcome.Bug, Severity: checkers.Safety, Threat: PutterGone},
+	{ID: DoneRule, Checker: keptChecker, Quote: "An element whose put succeeded is delivered until a consumer acknowledges it, and never after that.", Class: outcome.Bug, Severity: checkers.Safety, Threat: DiedWhileHeld},
+	{ID: OwnerRule, Checker: keptChecker, Quote: "Only the consumer that currently holds an element can acknowledge it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: InventedRule, Checker: orderChecker, Quote: "Every element that is taken was put.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
+	{ID: QueueOrderRule, Checker: orderChecker, Quote: "Of two elements with the same rank, the one put first is taken first.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: PriorityRule, Checker: priorityChecker, Quote: "No element is taken while one of lower rank, put before the take began, is still queued.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: DueRule, Checker: dueChecker, Quote: "No element is taken before it is due by the consumer's clock.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Misdated},
 }
 
 func ofQueues() []checkers.Checker {
@@ -59,7 +59,7 @@ func Once() checkers.Checker {
 			switch {
 			case len(x.takes) > 1:
 				first, second := x.takes[0], x.takes[1]
-				r.Find(OnceRule, "taken twice", outcome.Bug, []uint64{first.Call, second.Call}, "element %d of %s was given to %s at %s, and to %s at %s",
+				r.Find(OnceRule, "taken twice", outcome.Bug, []uint64{first.Call, second.Call}, "element %d of %s was delivered twice: to %s at %s, and to %s at %s",
 					first.Value, first.Path, checkers.ClientName(first.Client), first.ReturnAt, checkers.ClientName(second.Client), second.ReturnAt)
 			case len(x.takes) == 0 && q.waited(e, x) != nil:
 				missing = append(missing, x)
@@ -75,7 +75,7 @@ func Once() checkers.Checker {
 func findLost(e *checkers.Evidence, r *checkers.Result, rule string, q *queue, x *element) {
 	put, waiter := x.put, q.waited(e, x)
 	r.Find(rule, "lost", outcome.Bug, []uint64{put.Call, waiter.Call},
-		"%s put element %d into %s at %s; %s waited from %s to %s, without faults, and was not given it",
+		"%s put element %d into %s at %s; %s waited from %s to %s without faults, but never received it",
 		checkers.ClientName(put.Client), put.Value, put.Path, put.ReturnAt, checkers.ClientName(waiter.Client), waiter.CallAt, waiter.ReturnAt)
 }
 
@@ -119,11 +119,11 @@ func (x *element) judgeDone(r *checkers.Result, done *history.Op) {
 		switch {
 		case t.Call > done.Return:
 			r.Find(DoneRule, "given after it was done", outcome.Bug, []uint64{done.Call, t.Call},
-				"element %d of %s was done at %s, and %s, which asked at %s, was given it",
+				"element %d of %s was acknowledged at %s, but was delivered again to %s, whose take began at %s",
 				done.Value, done.Path, done.ReturnAt, checkers.ClientName(t.Client), t.CallAt)
 		case own != nil && t.Return < done.Call && later(t, own):
 			r.Find(OwnerRule, "done by who does not have it any more", outcome.Bug, []uint64{own.Call, t.Call, done.Call},
-				"%s was given element %d of %s at %s, and %s after it, at %s; yet the former could say that it is done, at %s",
+				"%s took element %d of %s at %s and %s took it over at %s, but the first consumer could still acknowledge it at %s",
 				checkers.ClientName(own.Client), done.Value, done.Path, own.ReturnAt, checkers.ClientName(t.Client), t.ReturnAt, done.ReturnAt)
 		}
 	}

@@ -22,9 +22,9 @@ const (
 )
 
 var rules = []checkers.Rule{
-	{ID: LiveRule, Checker: liveChecker, Quote: "When all faults are over, whatever is asked of a recipe comes about, or fails, in a bounded time.", Class: outcome.Bug, Severity: checkers.Progress, Threat: OutcomeUnknown},
-	{ID: OrphanRule, Checker: orphanChecker, Quote: "A client that wants nothing any more leaves no node behind, for which others would wait.", Class: outcome.Bug, Severity: checkers.Progress, Threat: OutcomeUnknown},
-	{ID: MELiveRule, Checker: meChecker, Quote: "As long as programs run and clocks are right, no two clients believe at one time that they hold the same thing.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
+	{ID: LiveRule, Checker: liveChecker, Quote: "After the last fault, every recipe call succeeds or fails within a bounded time.", Class: outcome.Bug, Severity: checkers.Progress, Threat: OutcomeUnknown},
+	{ID: OrphanRule, Checker: orphanChecker, Quote: "An idle client leaves no node that blocks other clients.", Class: outcome.Bug, Severity: checkers.Progress, Threat: OutcomeUnknown},
+	{ID: MELiveRule, Checker: meChecker, Quote: "Without pauses or clock faults, no two clients hold the same lock or leadership at once.", Class: outcome.Bug, Severity: checkers.Safety, Threat: LostWhileHeld},
 }
 
 // Rules returns every rule.

@@ -21,7 +21,7 @@ const (
 )
 
 var taskRules = []checkers.Rule{
-	{ID: ExecutedRule, Checker: taskChecker, Quote: "Who is told that a task is done is told the result of a worker that has done it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: DoneAgain},
+	{ID: ExecutedRule, Checker: taskChecker, Quote: "A task's reported result comes from a worker that completed it.", Class: outcome.Bug, Severity: checkers.Safety, Threat: DoneAgain},
 }
 
 // Tasks judges what is said to be done. That nothing is lost judges Live: a task that nobody does
@@ -50,7 +50,7 @@ func Tasks() checkers.Checker {
 			r.Examined(1)
 			if at, known := done[job{op.Path, op.Value, op.Token}]; !known || at > op.Return {
 				r.Find(ExecutedRule, "said to be done", outcome.Bug, []uint64{op.Call},
-					"%s is told at %s that task %d of %s is done, by the worker with token %d, which has not done it",
+					"%s learned at %s that task %d of %s was completed by the worker with token %d, but that worker did not complete it",
 					checkers.ClientName(op.Client), op.ReturnAt, op.Value, op.Path, op.Token)
 			}
 		}

@@ -80,7 +80,7 @@ func (t *tenure) tooLate(h *checkers.Hold, n *checkers.Ephemeral) {
 	gone, until := t.when(n.Deleted), t.when(h.Until)
 	if told := t.calm(gone); told < until {
 		t.Find(KnowsEndRule, "believes on without a node", outcome.Bug, []uint64{h.Acquire.Call, n.Deleted},
-			"%s leads %s with the node %s, which was deleted at %s; it believes so until %s, although nothing has hindered it for %s",
+			"%s led %s with the node %s, which was deleted at %s, but considered itself leader until %s, although no fault had affected it for %s",
 			checkers.ClientName(h.Acquire.Client), h.Acquire.Name, n.Path, gone, until, notice)
 	}
 }
@@ -107,7 +107,7 @@ func (t *tenure) tooEarly(h *checkers.Hold) {
 		return
 	}
 	t.Find(StableRule, "leadership given up", outcome.Bug, []uint64{h.Acquire.Call, answered.Call, told.Call},
-		"%s gives up the leadership of %s at %s, although its node is there, and its session was alive at %s",
+		"%s gave up the leadership of %s at %s, although its node exists and its session was alive at %s",
 		checkers.ClientName(told.Client), told.Name, told.CallAt, answered.CallAt)
 }
 

@@ -25,10 +25,10 @@ const (
 )
 
 var valueRules = []checkers.Rule{
-	{ID: CounterRule, Checker: counterChecker, Quote: "A counter is the sum of all additions that were made, each once: those that were answered, and perhaps those of unknown outcome.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
-	{ID: ValueRule, Checker: valueChecker, Quote: "A value is what the last change has made of it; who is told that nothing was changed has changed nothing.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
-	{ID: ConfigRule, Checker: configChecker, Quote: "A configuration that is read is one that was published, whole.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
-	{ID: RingRule, Checker: ringChecker, Quote: "Changes that belong together are seen together: nodes that form a ring do so at every instant.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: CounterRule, Checker: counterChecker, Quote: "A counter is the sum of all acknowledged additions, each counted once, and possibly of those with an unknown outcome.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
+	{ID: ValueRule, Checker: valueChecker, Quote: "A read returns the value of the last write, and a write that definitely failed has no effect.", Class: outcome.Bug, Severity: checkers.Safety, Threat: OutcomeUnknown},
+	{ID: ConfigRule, Checker: configChecker, Quote: "A reader gets one complete published configuration.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
+	{ID: RingRule, Checker: ringChecker, Quote: "The changes of a transaction become visible together: nodes that form a ring do so at every instant.", Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended},
 }
 
 func ofValues() []checkers.Checker {
@@ -110,7 +110,7 @@ func (c *counter) goesOn() {
 		}
 		if before, _ := saw(op); least != nil && before < sumAfter(least) {
 			c.Find(CounterRule, "an addition is lost", outcome.Bug, []uint64{least.Return, op.Return},
-				"%s was answered %d of %s at %s; %s asks afterwards, and it is %d", checkers.ClientName(least.Client), sumAfter(least), op.Path, least.ReturnAt, checkers.ClientName(op.Client), before)
+				"%s got the sum %d from %s at %s, but a later call of %s saw only %d", checkers.ClientName(least.Client), sumAfter(least), op.Path, least.ReturnAt, checkers.ClientName(op.Client), before)
 		}
 	}
 }
@@ -126,7 +126,7 @@ func (c *counter) addsUp() {
 		}
 		if before, after := saw(op); last != nil && before < last.Version {
 			c.Find(CounterRule, "an addition is lost", outcome.Bug, []uint64{last.Return, op.Return},
-				"%s has made %d of %s, and %s %d of %d: one addition wipes out the other", checkers.ClientName(last.Client), last.Version, op.Path, checkers.ClientName(op.Client), after, before)
+				"lost update on %[3]s: %[1]s wrote %[2]d, then %[4]s wrote %[5]d based on the stale value %[6]d", checkers.ClientName(last.Client), last.Version, op.Path, checkers.ClientName(op.Client), after, before)
 		}
 		last = op
 	}
@@ -143,7 +143,7 @@ func (c *counter) addsOnce() {
 		}
 		if sumAfter(op) > added {
 			c.Find(CounterRule, "more than was added", outcome.Bug, []uint64{op.Return},
-				"%s is answered %d of %s at %s, and no more than %d can have been added by then", checkers.ClientName(op.Client), sumAfter(op), op.Path, op.ReturnAt, added)
+				"%s got the sum %d from %s at %s, but at most %d can have been added by then", checkers.ClientName(op.Client), sumAfter(op), op.Path, op.ReturnAt, added)
 		}
 	}
 }

@@ -40,7 +40,7 @@ func TestRegisters(t *testing.T) {
 		says    string
 	}{
 		"a read of what was written last": {"A write 1, A ok 1, B read, B ok 1", outcome.Pass, ""},
-		"a stale read":                    {"A write 1, A ok 1, A write 2, A ok 2, B read, B ok 1", outcome.Fail, `"register.read" of client B on register ("1")`},
+		"a stale read":                    {"A write 1, A ok 1, A write 2, A ok 2, B read, B ok 1", outcome.Fail, `"register.read" by client B on register ("1")`},
 		"a read beside a write":           {"A write 1, A ok 1, A write 2, B read, B ok 1, B read, B ok 2, A ok 2", outcome.Pass, ""},
 		"a read that goes back":           {"A write 1, A ok 1, A write 2, B read, B ok 2, B read, B ok 1, A ok 2", outcome.Fail, "client B"},
 		"what it held first":              {"B read, B ok 7, A read, A ok 7", outcome.Pass, ""},
@@ -54,7 +54,7 @@ func TestRegisters(t *testing.T) {
 		"a write that nobody saw, of what was there first": {
 			"C read, B write 2, B ok 2, A write 1, C ok 1, A info 1, B read, B ok 2", outcome.Pass, ""},
 		"a change":                   {"A write 1, A ok 1, B cas [1 2], B ok [1 2], A read, A ok 2", outcome.Pass, ""},
-		"a change of something else": {"A write 1, A ok 1, B cas [3 2], B ok [3 2]", outcome.Fail, `"register.cas" of client B on register ("3 -> 2")`},
+		"a change of something else": {"A write 1, A ok 1, B cas [3 2], B ok [3 2]", outcome.Fail, `"register.cas" by client B on register ("3 -> 2")`},
 		"two changes of the same":    {"A write 1, A ok 1, B cas [1 2], A cas [1 3], B ok [1 2], A ok [1 3]", outcome.Fail, "register.cas"},
 		"a change that was refused":  {"A write 1, A ok 1, B cas [3 2], B fail [3 2], A read, A ok 1", outcome.Pass, ""},
 		"reads without an answer":    {"A read, A info", outcome.Vacuous, ""},

@@ -75,7 +75,7 @@ func (w *replay) appealed(s *step, n *node) bool {
 		}
 	}
 	if a.steps < 0 {
-		w.Undecided("too many writes of unknown outcome to " + string(n.path) + " may explain the answer with zxid " + s.zxid.String())
+		w.Undecided("too many writes with an unknown outcome to " + string(n.path) + " could explain the reply with zxid " + s.zxid.String())
 	}
 	return true
 }

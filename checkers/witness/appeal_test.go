@@ -86,7 +86,7 @@ func TestTooManyExplanationsLeaveTheVerdictOpen(t *testing.T) {
 	again.tries = 1e6
 	got := check(tell(made, again, gets("never", 5, 1e7)))
 	require.Equal(t, outcome.Unknown, got.Verdict)
-	require.Contains(t, got.Reason, "too many writes of unknown outcome to /a")
+	require.Contains(t, got.Reason, "too many writes with an unknown outcome to /a")
 }
 
 // What is dropped from a long trail is not forgiven.

@@ -64,7 +64,7 @@ func (w *replay) judgeOutages() {
 		w.Examined(1)
 		w.Threat(silence, 1)
 		if told := w.states.cutOff(op.Client, heard); told == nil || told.CallAt > due {
-			w.Find(OutageNoticed, "not noticed", outcome.Bug, []uint64{op.Call, cmp.Or(told, last).Call}, "%s has heard nothing since %s on its connection of %s, and %s later it was not told that it is disconnected; it had to be told",
+			w.Find(OutageNoticed, "not noticed", outcome.Bug, []uint64{op.Call, cmp.Or(told, last).Call}, "%s received nothing after %s on the connection opened at %s, but %s later it had still not reported a disconnection",
 				checkers.ClientName(op.Client), heard, op.ReturnAt, w.cfg.Behind)
 		}
 	}
@@ -119,7 +119,7 @@ func (v *watchers) judgeAway(r *registration) {
 			continue
 		}
 		e := r.events[i]
-		v.Find(SilentAway, "told", outcome.Bug, []uint64{r.left.seq(), cut.Call, e.Call}, "%s was told at %s that %s is %s, and is disconnected since %s; it had to be told nothing until it is connected again",
+		v.Find(SilentAway, "told", outcome.Bug, []uint64{r.left.seq(), cut.Call, e.Call}, "%s was notified at %s that %s had the event %s, although it had been disconnected since %s",
 			checkers.ClientName(e.Client), e.CallAt, e.Path, told[e.Name], cut.CallAt)
 	}
 }

@@ -11,15 +11,15 @@ import (
 // broken depends on who had made the node what it is.
 func (w *replay) contradicted(s *step, n *node, x sight) {
 	id, shape := w.broken(s, n, x)
-	by := "nobody has changed it"
+	by := "no write had changed it"
 	if n.changed != nil {
-		by = w.tell(n.changed) + ", with zxid " + n.changed.zxid.String() + ", had made it so"
+		by = w.tell(n.changed) + " with zxid " + n.changed.zxid.String() + " and produced that state"
 	}
-	says := "finds"
+	says := "found"
 	if s.verb.writes() {
-		says = "supposes"
+		says = "implied"
 	}
-	w.Find(id, shape, outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "%s, with zxid %s, and %s %s at %s; it had to be %s: %s", w.tell(s), s.zxid, says, x, n.path, n.state, by)
+	w.Find(id, shape, outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "%s with zxid %s and %s %s at %s; expected %s: %s", w.tell(s), s.zxid, says, x, n.path, n.state, by)
 }
 
 // broken names the rule that an answer breaks, and how.

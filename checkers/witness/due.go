@@ -65,7 +65,7 @@ func (v *watchers) judgeDue(r *registration, answers []answer) {
 	if away {
 		id = ToldWhenBack
 	}
-	v.Find(id, shape, outcome.Bug, []uint64{r.left.seq(), c.by.seq(), s.seq()}, "%s, with zxid %s, while it waited for the watch that its %s had left; %s was %s with zxid %s, and it had to be told of that first",
+	v.Find(id, shape, outcome.Bug, []uint64{r.left.seq(), c.by.seq(), s.seq()}, "%s with zxid %s while the watch set by its %s was pending; %s had the event %s at zxid %s, and that notification should have come first",
 		v.tell(s), s.zxid, r.left.op.Name+quoted(r.left.path), c.path, c.typ, c.by.zxid)
 }
 

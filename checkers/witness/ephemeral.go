@@ -20,7 +20,7 @@ func (w *replay) takeOwned(s *step) {
 	}
 	for _, n := range w.session(s.session).owned {
 		if n.there == yes && n.ephemeral == yes && n.owner == s.session && !w.mayHave(removing, n, s) {
-			w.Find(Ephemerals, "left behind", outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "session %s ended with zxid %s, and left its ephemeral node %s behind; it had to go", s.session, s.zxid, n.path)
+			w.Find(Ephemerals, "left behind", outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "session %s was closed at zxid %s, but its ephemeral node %s was not deleted", s.session, s.zxid, n.path)
 		}
 	}
 }
@@ -61,6 +61,6 @@ func (w *replay) madeToStay(s *step, path wire.Path) bool {
 // judgeTaken judges that an ephemeral node went with its own session, or because somebody asked for that.
 func (w *replay) judgeTaken(s *step, n *node) {
 	if others := n.owner != 0 && n.owner != s.session || n.ephemeral == no; others && s.verb != multi && !w.mayHave(making, n, s) {
-		w.Find(Ephemerals, "taken", outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "transaction %s, the %s of session %s, deleted the ephemeral node %s of session %s; it had to stay", s.zxid, s.name(), s.session, n.path, n.owner)
+		w.Find(Ephemerals, "taken", outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "transaction %s (%s of session %s) wrongly deleted the ephemeral node %s of session %s", s.zxid, s.name(), s.session, n.path, n.owner)
 	}
 }

@@ -75,11 +75,11 @@ func (v *watchers) judgeTold(r *registration) {
 		v.Threat(eventTold, 1)
 		switch {
 		case i > 0 && !r.stays():
-			v.Find(WatchOnce, "told again", outcome.Bug, []uint64{r.left.seq(), r.events[0].Call, e.Call}, "%s was told at %s that %s is %s, by a watch that its %s had left and that had told at %s: it had to be told once",
+			v.Find(WatchOnce, "told again", outcome.Bug, []uint64{r.left.seq(), r.events[0].Call, e.Call}, "%s was notified at %s that %s had the event %s, but the one-time watch set by its %s had already fired at %s",
 				checkers.ClientName(e.Client), e.CallAt, e.Path, typ, r.left.op.Name, r.events[0].CallAt)
 		case v.muted.hides(r): // what an older watch was not told comes when its client is back, and goes to all at that path
 		case !v.excused(e.Path, typ) && !v.caused(e, typ, r.left.zxid):
-			v.Find(WatchCause, typ.String(), outcome.Bug, []uint64{r.left.seq(), e.Call}, "%s was told at %s that %s is %s, and there had been no such change since its %s left the watch for that; it had to be told nothing",
+			v.Find(WatchCause, typ.String(), outcome.Bug, []uint64{r.left.seq(), e.Call}, "%s was notified at %s that %s had the event %s, but no such change had happened since its %s set the watch",
 				checkers.ClientName(e.Client), e.CallAt, e.Path, typ, r.left.op.Name)
 		}
 	}

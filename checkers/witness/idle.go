@@ -31,7 +31,7 @@ func (w *replay) judgeIdle() {
 		if end <= since.Add(2*w.cfg.Sweep+sweepGrace) {
 			continue
 		}
-		w.Find(IdleRemoved, "stays", outcome.Bug, []uint64{n.changed.seq(), n.emptied.seq()}, "the container %s has lost its last child with zxid %s, and is still there at %s; servers look for such nodes every %s, and it had to go",
+		w.Find(IdleRemoved, "stays", outcome.Bug, []uint64{n.changed.seq(), n.emptied.seq()}, "the container %s lost its last child at zxid %s but still exists at %s, although servers check for empty containers every %s",
 			path, n.emptied.zxid, end, w.cfg.Sweep)
 	}
 }

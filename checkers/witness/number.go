@@ -58,7 +58,7 @@ func (w *replay) judgeNumber(s *step, n *node) {
 	}
 	w.Threat(numbered, 1)
 	if number <= p.number && !w.mayBeAnew(p, s) {
-		w.Find(SequenceGrows, "used again", outcome.Bug, []uint64{p.numbered.seq(), s.seq()}, "%s, with zxid %s; but %s, with zxid %s, had the number %d before: it had to be higher", w.tell(s), s.zxid, w.tell(p.numbered), p.numbered.zxid, p.number)
+		w.Find(SequenceGrows, "used again", outcome.Bug, []uint64{p.numbered.seq(), s.seq()}, "%s with zxid %s, but earlier %s with zxid %s and the sequence number %d; expected a higher number", w.tell(s), s.zxid, w.tell(p.numbered), p.numbered.zxid, p.number)
 		return
 	}
 	p.number, p.numbered = number, s

@@ -83,7 +83,7 @@ func (w *replay) judgeZxids(order []*txn) {
 		case logged[next]:
 			w.unseen = true
 		default:
-			w.Find(ZxidOrder, "gap", outcome.Bug, []uint64{a.Seq, b.Seq}, "server %d applied transaction %s at %s, and the next one of its epoch is %s, at %s; it had to be %s, of which no server has heard",
+			w.Find(ZxidOrder, "gap", outcome.Bug, []uint64{a.Seq, b.Seq}, "server %d applied transaction %s at %s, and the next one of that epoch is %s, at %s; expected %s, which no server has seen",
 				a.Server, a.Zxid, a.At, b.Zxid, b.At, next)
 		}
 	}
@@ -96,11 +96,11 @@ func (w *replay) confirm(s *step) {
 	case t == nil && (s.code != wire.OK || w.unseen):
 		return
 	case t == nil:
-		w.Find(Persists, "never applied", outcome.Bug, []uint64{s.seq()}, "%s, and no server has applied a transaction %s: what was acknowledged had to be there", w.tell(s), s.zxid)
+		w.Find(Persists, "never applied", outcome.Bug, []uint64{s.seq()}, "%s, but no server applied its transaction %s: an acknowledged write is lost", w.tell(s), s.zxid)
 		s.verb = nothing // it has changed nothing
 		return
 	case t.fact.Xid != 0 && !t.by(s):
-		w.Find(OneZxid, "another's", outcome.Bug, []uint64{s.seq(), t.fact.Seq}, "%s, but transaction %s is the %s of session %s, xid %d; each must have a zxid of its own",
+		w.Find(OneZxid, "another's", outcome.Bug, []uint64{s.seq(), t.fact.Seq}, "%s, but transaction %s is the %s of session %s (xid %d): two writes share a zxid",
 			w.tell(s), s.zxid, t.fact.Note, t.fact.Session, t.fact.Xid)
 		return
 	}
@@ -119,7 +119,7 @@ func (w *replay) resolve(order []*txn) {
 		who := request{t.fact.Session, t.fact.Xid}
 		if t.fact.Code == wire.OK && who.xid != 0 {
 			if before := became[who]; before != nil {
-				w.Find(AtMostOnce, "two transactions", outcome.Bug, []uint64{before.fact.Seq, t.fact.Seq}, "the %s of session %s, xid %d, is transaction %s, and also %s; it may be one",
+				w.Find(AtMostOnce, "two transactions", outcome.Bug, []uint64{before.fact.Seq, t.fact.Seq}, "the %s of session %s (xid %d) was applied twice, as transactions %s and %s",
 					t.fact.Note, who.session, who.xid, before.fact.Zxid, t.fact.Zxid)
 			}
 			became[who] = t

@@ -80,7 +80,7 @@ func (w *replay) judgeOrder(s *step) {
 
 func (w *replay) judgeUnique(s *step) {
 	if b := w.lastWrite; b != nil && b.zxid == s.zxid {
-		w.Find(OneZxid, "shared", outcome.Bug, []uint64{b.seq(), s.seq()}, "%s, and %s: both with zxid %s; each must have one of its own", w.tell(b), w.tell(s), s.zxid)
+		w.Find(OneZxid, "shared", outcome.Bug, []uint64{b.seq(), s.seq()}, "%s and %s, both with zxid %s: two writes share a zxid", w.tell(b), w.tell(s), s.zxid)
 	}
 }
 
@@ -96,11 +96,11 @@ func (w *replay) judgeFuture(s *step) {
 	if b.asked() < s.answeredAt() {
 		return
 	}
-	id, shape, due := NoFuture, "seen early", "it could show no change that was asked for later"
+	id, shape, due := NoFuture, "seen early", "a reply cannot show a change that was requested later"
 	if s.verb.writes() {
-		id, shape, due = RealTime, "late", "the one that was answered first had to come first"
+		id, shape, due = RealTime, "late", "the write that returned first must be ordered first"
 	}
-	w.Find(id, shape, outcome.Bug, []uint64{s.seq(), b.seq()}, "%s, with zxid %s; but %s, which was asked for after that, has the earlier zxid %s: %s", w.tell(s), s.zxid, w.tell(b), b.zxid, due)
+	w.Find(id, shape, outcome.Bug, []uint64{s.seq(), b.seq()}, "%s with zxid %s, but %s; it was sent after that, yet has the earlier zxid %s: %s", w.tell(s), s.zxid, w.tell(b), b.zxid, due)
 }
 
 // judgeEnd judges that nothing happens in a session that is over.
@@ -108,7 +108,7 @@ func (w *replay) judgeEnd(x *session, s *step) {
 	if x.ended == nil || x.ended.zxid >= s.zxid || s.op == nil || s.code != wire.OK {
 		return
 	}
-	w.Find(OverIsOver, "served", outcome.Bug, []uint64{x.ended.seq(), s.seq()}, "%s, with zxid %s, in session %s; but that had ended with zxid %s: it had to be refused", w.tell(s), s.zxid, s.session, x.ended.zxid)
+	w.Find(OverIsOver, "served", outcome.Bug, []uint64{x.ended.seq(), s.seq()}, "%s with zxid %s in session %s, but that session was closed at zxid %s; expected a rejection", w.tell(s), s.zxid, s.session, x.ended.zxid)
 }
 
 // judgeSession judges the answer by those of the same session.
@@ -135,14 +135,14 @@ func (w *replay) judgeSession(x *session, s *step) {
 // misplaced names the rule by which of two answers one cannot stand behind the other: the service
 // had its request first.
 func (w *replay) misplaced(b, s *step) {
-	id, shape, due := OneImage, "back in time", "it had to be answered with zxid %s or a later one"
+	id, shape, due := OneImage, "back in time", "expected zxid %s or later"
 	switch {
 	case b.verb.writes() && s.verb.writes():
-		id, shape, due = ClientOrder, "overtaken", "it had to have a later zxid than %s"
+		id, shape, due = ClientOrder, "overtaken", "expected a zxid after %s"
 	case s.verb.writes():
-		id, shape, due = OwnWrites, "not seen", "it had to show what was written with zxid %s"
+		id, shape, due = OwnWrites, "not seen", "expected it to see the write with zxid %s"
 	}
-	w.Find(id, shape, outcome.Bug, []uint64{s.seq(), b.seq()}, "%s, with zxid %s (xid %d); its session had sent that after this: %s, zxid %s (xid %d): "+due,
+	w.Find(id, shape, outcome.Bug, []uint64{s.seq(), b.seq()}, "%s with zxid %s (xid %d), but earlier in the same session %s with zxid %s (xid %d); "+due,
 		w.tell(b), b.zxid, b.xid, w.tell(s), s.zxid, s.xid, s.zxid)
 }
 
@@ -154,7 +154,7 @@ func (w *replay) judgeSync(x *session, s *step) {
 	}
 	w.Threat(readAfterSync, 1)
 	if x.fresh != nil && s.zxid < x.fresh.zxid {
-		w.Find(SyncThenRead, "stale", outcome.Limitation, []uint64{x.fresh.seq(), x.sync.seq(), s.seq()}, "%s, with zxid %s, behind a sync that it had called at %s; before that %s, with zxid %s, which the read had to show",
+		w.Find(SyncThenRead, "stale", outcome.Limitation, []uint64{x.fresh.seq(), x.sync.seq(), s.seq()}, "%s with zxid %s, after a sync called at %s, but missed an earlier write: %s with zxid %s",
 			w.tell(s), s.zxid, x.sync.op.CallAt, w.tell(x.fresh), x.fresh.zxid)
 	}
 }
@@ -171,13 +171,13 @@ func (w *replay) end(x *session, s *step) {
 func (w *replay) tell(s *step) string {
 	switch {
 	case s.op == nil:
-		return "the service's own " + s.txn.fact.Note + " at " + s.txn.fact.At.String()
+		return "the server-initiated " + s.txn.fact.Note + " at " + s.txn.fact.At.String()
 	case !s.told:
-		return checkers.ClientName(s.op.Client) + "'s " + s.op.Name + quoted(s.path) + ", asked for at " + s.op.CallAt.String() + " and of unknown outcome"
+		return checkers.ClientName(s.op.Client) + "'s " + s.op.Name + quoted(s.path) + ", sent at " + s.op.CallAt.String() + ", had an unknown outcome"
 	case s.code != wire.OK:
-		return checkers.ClientName(s.op.Client) + "'s " + s.op.Name + quoted(s.path) + " was refused at " + s.op.ReturnAt.String() + " (" + s.code.String() + ")"
+		return checkers.ClientName(s.op.Client) + "'s " + s.op.Name + quoted(s.path) + " was rejected at " + s.op.ReturnAt.String() + " (" + s.code.String() + ")"
 	}
-	return checkers.ClientName(s.op.Client) + "'s " + s.op.Name + quoted(s.path) + " was answered at " + s.op.ReturnAt.String()
+	return checkers.ClientName(s.op.Client) + "'s " + s.op.Name + quoted(s.path) + " returned at " + s.op.ReturnAt.String()
 }
 
 func quoted(p wire.Path) string {

@@ -40,12 +40,12 @@ func (w *replay) refusedWrite(s *step) {
 		w.judgeVersion(s, n)
 	case wire.NotEmpty:
 		if len(n.children) == 0 && len(n.births) == 0 {
-			w.Find(LegalAnswer, "not empty", outcome.Bug, []uint64{s.seq(), n.changed.seq()}, "%s, with zxid %s; but there the node has no children: it had to succeed", w.tell(s), s.zxid)
+			w.Find(LegalAnswer, "not empty", outcome.Bug, []uint64{s.seq(), n.changed.seq()}, "%s with zxid %s, but the node had no children then; expected success", w.tell(s), s.zxid)
 		}
 	case wire.NoChildrenForEphemerals:
 		w.demand(s, n.parent, present)
 		if n.parent.ephemeral == no && !w.mayHave(making, n.parent, s) {
-			w.Find(LegalAnswer, "no ephemeral", outcome.Bug, []uint64{s.seq(), n.parent.changed.seq()}, "%s, with zxid %s; but its parent is not ephemeral: it had to succeed", w.tell(s), s.zxid)
+			w.Find(LegalAnswer, "no ephemeral", outcome.Bug, []uint64{s.seq(), n.parent.changed.seq()}, "%s with zxid %s, but its parent is not ephemeral; expected success", w.tell(s), s.zxid)
 		}
 	}
 }
@@ -63,13 +63,13 @@ func (w *replay) judgeVersion(s *step, n *node) {
 	if s.verb == setACL || asked != -1 && w.fits(s, n, otherVersion, s.needed()) {
 		return
 	}
-	w.Find(LegalAnswer, "version", outcome.Bug, []uint64{s.seq(), n.changed.seq()}, "%s, with zxid %s, for version %d; but that is the node's version there: it had to succeed", w.tell(s), s.zxid, asked)
+	w.Find(LegalAnswer, "version", outcome.Bug, []uint64{s.seq(), n.changed.seq()}, "%s with zxid %s for version %d, but that was the node's version then; expected success", w.tell(s), s.zxid, asked)
 }
 
 // judgePath judges that a node which is made has a name that a node may have.
 func (w *replay) judgePath(s *step) {
 	if err := s.path.Validate(); err != nil {
 		w.Threat(noPath, 1)
-		w.Find(PathRefused, "accepted", outcome.Bug, []uint64{s.seq()}, "%s, with zxid %s, and that is no path: %v; it had to be refused (%s)", w.tell(s), s.zxid, err, wire.BadArguments)
+		w.Find(PathRefused, "accepted", outcome.Bug, []uint64{s.seq()}, "%s with zxid %s, but the path is invalid: %v; expected an error (%s)", w.tell(s), s.zxid, err, wire.BadArguments)
 	}
 }

@@ -32,9 +32,9 @@ func (v *watchers) judgeSequence(r *registration) {
 		switch {
 		case at == len(due):
 		case slices.ContainsFunc(events[i:], due[at].toldBy):
-			v.misheard(WatchOrder, "out of order", r.left, due[at], e, "and of that only later: the first had to be told first")
+			v.misheard(WatchOrder, "out of order", r.left, due[at], e, "and that notification came later, out of order")
 		case slices.ContainsFunc(due, func(c change) bool { return c.toldBy(e) }):
-			v.misheard(NothingMissed, "missed", r.left, due[at], e, "and of that never: it had to be told of both")
+			v.misheard(NothingMissed, "missed", r.left, due[at], e, "and that notification never came")
 		}
 		return
 	}
@@ -57,7 +57,7 @@ func follow(due []change, places []int, e *history.Op) (next []int) {
 }
 
 func (v *watchers) misheard(id, shape string, watch *step, c change, e *history.Op, due string) {
-	v.Find(id, shape, outcome.Bug, []uint64{watch.seq(), c.by.seq(), e.Call}, "%s watched %s, and was told at %s: %s, %s; before that, with zxid %s, %s was %s, %s",
+	v.Find(id, shape, outcome.Bug, []uint64{watch.seq(), c.by.seq(), e.Call}, "%s watched %s and was notified at %s that %s had the event %s; but earlier, at zxid %s, %s had the event %s, %s",
 		checkers.ClientName(e.Client), watch.path, e.CallAt, e.Path, told[e.Name], c.by.zxid, c.path, c.typ, due)
 }
 

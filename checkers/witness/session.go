@@ -54,7 +54,7 @@ func (w *replay) judgeReplies() {
 		}
 		w.Examined(1)
 		if before := last[op.Session]; before != nil && op.Return < before.Return {
-			w.Find(ReplyOrder, "overtaken", outcome.Bug, []uint64{before.Call, op.Call}, "%s had its %s (xid %d) answered at %s, before the %s (xid %d) that it had sent first, at %s; the first had to be answered first",
+			w.Find(ReplyOrder, "overtaken", outcome.Bug, []uint64{before.Call, op.Call}, "%s's %s (xid %d) returned at %s, but its earlier %s (xid %d) returned after it, at %s",
 				checkers.ClientName(op.Client), op.Name, op.Xid, op.ReturnAt, before.Name, before.Xid, before.ReturnAt)
 			continue
 		}
@@ -133,7 +133,7 @@ func (w *replay) judgeExpiries(ranOutOf map[wire.SessionID]*history.Fact) {
 		}
 		w.Examined(1)
 		if silent := f.At.Sub(s.op.CallAt); silent < w.cfg.SessionTimeout {
-			w.Find(NoEarlyEnd, "heard of", outcome.Bug, []uint64{s.seq(), f.Seq}, "server %d let session %s run out of time at %s, %s after %s had asked for the %s that is transaction %s; with a timeout of %s it had to live on",
+			w.Find(NoEarlyEnd, "heard of", outcome.Bug, []uint64{s.seq(), f.Seq}, "server %d expired session %s at %s, only %s after %s sent the %s that became transaction %s, although the timeout is %s",
 				f.Server, f.Session, f.At, silent.Round(time.Millisecond), checkers.ClientName(s.op.Client), s.op.Name, s.zxid, w.cfg.SessionTimeout)
 		}
 	}
@@ -144,12 +144,12 @@ func (w *replay) judgeTold(op *history.Op, end *history.Fact) {
 	if w.unseen || end != nil && end.Seq < op.Call {
 		return
 	}
-	class, shape, evidence, how := outcome.Bug, "it lives", []uint64{op.Call}, "it had to be let in"
+	class, shape, evidence, how := outcome.Bug, "it lives", []uint64{op.Call}, "the server should have resumed it"
 	if led := w.deposed(op); led != nil {
 		class, shape, evidence = outcome.Limitation, "by a deposed leader", []uint64{led.Seq, op.Call}
-		how = fmt.Sprintf("server %d, which led epoch %d, had heard neither of the next one nor of the session", led.Server, led.Epoch)
+		how = fmt.Sprintf("server %d, the leader of epoch %d, knew of neither the next epoch nor the session", led.Server, led.Epoch)
 	}
-	w.Find(ToldOfEnd, shape, class, evidence, "%s was told at %s that session %s has expired, and no server had ended it by then; %s", checkers.ClientName(op.Client), op.CallAt, op.Session, how)
+	w.Find(ToldOfEnd, shape, class, evidence, "%s was notified at %s that session %s had expired, but no server had closed it by then; %s", checkers.ClientName(op.Client), op.CallAt, op.Session, how)
 }
 
 // deposed returns since when a server led that may have told a client in good faith that its session is over:

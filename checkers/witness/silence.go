@@ -25,7 +25,7 @@ func (v *watchers) judgeSilence(r *registration, c *change) {
 			continue
 		}
 		v.Threat(pick(away, changedAway, changeAwaited), 1)
-		v.Find(pick(away, ToldWhenBack, NothingMissed), "never told", outcome.Bug, []uint64{r.left.seq(), c.by.seq(), now.Call}, "%s waits for the watch that its %s has left, and is connected since %s; %s was %s with zxid %s, and at %s it has not been told of that: it had to be",
+		v.Find(pick(away, ToldWhenBack, NothingMissed), "never told", outcome.Bug, []uint64{r.left.seq(), c.by.seq(), now.Call}, "%s is waiting for the watch set by its %s and has been connected since %s; %s had the event %s at zxid %s, but by %s no notification has arrived",
 			checkers.ClientName(w.Client), r.left.op.Name+quoted(r.left.path), now.CallAt, c.path, c.typ, c.by.zxid, end)
 	}
 }

@@ -300,7 +300,7 @@ func TestEveryRuleFiresInASmallHistory(t *testing.T) {
 			f, fired := fires(small[rule.ID](true), rule.ID)
 			require.True(t, fired, "%v", judge.Check(small[rule.ID](true)))
 			require.Equal(t, rule.Quote, f.Quote)
-			require.Regexp(t, "had to|must|could", f.Message)
+			require.Regexp(t, `\b(but|although|expected|should|must|share|twice|wrongly)\b`, f.Message)
 			require.LessOrEqual(t, len(f.Evidence), 3, f.Message)
 			require.Equal(t, slices.Contains(alone, rule.ID), len(f.Evidence) < 2, f.Message)
 		})

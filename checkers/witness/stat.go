@@ -67,7 +67,7 @@ func (w *replay) allTold() bool { return w.txns != nil && !w.unseen }
 func (w *replay) compareStat(s *step, n *node, fields []field) {
 	for _, f := range fields {
 		if is, due := f.of(&s.op.Detail.Stat), f.of(&n.Stat); is != due {
-			w.Find(StatFields, f.name, outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "%s, with zxid %s, and says that %s has the %s %s; it had to be %s", w.tell(s), s.zxid, n.path, f.name, number(is), number(due))
+			w.Find(StatFields, f.name, outcome.Bug, []uint64{n.changed.seq(), s.seq()}, "%s with zxid %s and a Stat of %s with %s %s; expected %s", w.tell(s), s.zxid, n.path, f.name, number(is), number(due))
 		}
 	}
 }

@@ -171,7 +171,7 @@ func TestAFindingSaysWhatWasDue(t *testing.T) {
 	l := tell(told{client: 1, op: "create", path: "/a", text: "x", zxid: 1}, told{client: 1, op: "set", path: "/a", text: "y", zxid: 2, version: 1},
 		told{client: 2, op: "get", path: "/a", text: "x", zxid: 2})
 	f := check(l).Findings[0]
-	require.Equal(t, `client B's get of /a was answered at 0.000000s, with zxid 0x2, and finds version 0 with "x" at /a; it had to be version 1 with "y": client A's set of /a was answered at 0.000000s, with zxid 0x2, had made it so`, f.Message)
+	require.Equal(t, `client B's get of /a returned at 0.000000s with zxid 0x2 and found version 0 with "x" at /a; expected version 1 with "y": client A's set of /a returned at 0.000000s with zxid 0x2 and produced that state`, f.Message)
 	require.Equal(t, []uint64{3, 5}, f.Evidence)
 	require.Equal(t, "R2-state-of-zxid: older than its zxid", f.Signature)
 }
@@ -239,7 +239,7 @@ func TestAStrangerLeavesTheVerdictOpen(t *testing.T) {
 	applied(l, history.Fact{Zxid: 1, Session: 1, Xid: 1, Note: "create"}, history.Fact{Zxid: 2, Session: 9, Xid: 1, Note: "setData"})
 	c := check(l)
 	require.Equal(t, outcome.Unknown, c.Verdict)
-	require.Equal(t, "transaction 0x2 was asked for by somebody whose calls are not in the evidence", c.Reason)
+	require.Equal(t, "transaction 0x2 was requested by a client whose calls are not in the history", c.Reason)
 }
 
 // A leader that has not heard of the next one knows none of its sessions.

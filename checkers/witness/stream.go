@@ -64,7 +64,7 @@ func (w *stream) settle(count int) {
 	}
 	for _, s := range w.waiting[:count] {
 		if s.zxid < w.passed {
-			w.Undecided("the answer with zxid " + s.zxid.String() + " comes too late in the stream to be judged")
+			w.Undecided("the reply with zxid " + s.zxid.String() + " comes too late in the stream to be checked")
 			continue
 		}
 		w.passed = s.zxid

@@ -55,5 +55,5 @@ func TestAStreamForgets(t *testing.T) {
 	l.Ops = append(l.Ops, late)
 	c = witness.Stream(witness.Config{}, 200, each(l))
 	require.Equal(t, outcome.Unknown, c.Verdict)
-	require.Contains(t, c.Reason, "comes too late in the stream to be judged")
+	require.Contains(t, c.Reason, "comes too late in the stream to be checked")
 }

@@ -22,7 +22,7 @@ func (w *replay) judgeGranted() {
 		w.Examined(1)
 		w.Threat(sessionBegun, 1)
 		if d := time.Duration(op.Detail.TimeoutMillis) * time.Millisecond; d < least || d > most {
-			w.Find(TimeoutGranted, "out of range", outcome.Bug, []uint64{op.Call}, "%s was granted a timeout of %s for session %s at %s; with a tick of %s it had to be %s to %s",
+			w.Find(TimeoutGranted, "out of range", outcome.Bug, []uint64{op.Call}, "%s was granted a timeout of %s for session %s at %s; with a tick of %s it must be between %s and %s",
 				checkers.ClientName(op.Client), d, op.Session, op.CallAt, w.cfg.Tick, least, most)
 		}
 	}
@@ -46,7 +46,7 @@ func (w *replay) judgeWaits() {
 		}
 		w.Threat(sessionOverAwaited, 1)
 		if _, died := w.evidence.Died.After(op.Client, op.Call); op.Return == 0 && !died {
-			w.Find(WaitersTold, "nobody said so", outcome.Bug, []uint64{op.Call, end.Call}, "%s has waited since %s for what a watch of %s tells, and session %s is over since %s; it had to be told that",
+			w.Find(WaitersTold, "nobody said so", outcome.Bug, []uint64{op.Call, end.Call}, "%s has waited since %s for a watch on %s, but was not notified that session %s ended at %s",
 				checkers.ClientName(op.Client), op.CallAt, op.Path, op.Session, end.CallAt)
 		}
 	}
@@ -81,7 +81,7 @@ func (w *replay) judgeSilent() {
 		w.Threat(clientDied, 1)
 		from := max(calm, died[at])
 		if w.session(s.session).ended == nil && end > from.Add(w.cfg.SessionTimeout+expiryGrace) {
-			w.Find(SilentEnds, "lives on", outcome.Bug, []uint64{s.seq(), at}, "%s has died at %s, and its session %s is still open at %s; with a timeout of %s it had to end",
+			w.Find(SilentEnds, "lives on", outcome.Bug, []uint64{s.seq(), at}, "%s crashed at %s, but its session %s is still open at %s; the timeout is %s",
 				checkers.ClientName(client), died[at], s.session, end, w.cfg.SessionTimeout)
 		}
 	}
@@ -121,7 +121,7 @@ func (w *replay) judgeMoves() {
 		if b != nil && b.txn.fact.Via != f.Via {
 			w.Threat(sessionMoved, 1)
 			if f.Xid < b.txn.fact.Xid {
-				w.Find(MovedRefused, "served", outcome.Bug, []uint64{b.txn.fact.Seq, f.Seq}, "the %s of session %s that came by server %d, xid %d, is transaction %s; but the session had moved to server %d, by which xid %d had come before: it had to be refused (%s)",
+				w.Find(MovedRefused, "served", outcome.Bug, []uint64{b.txn.fact.Seq, f.Seq}, "the %s of session %s through server %d (xid %d) became transaction %s, but the session had already moved to server %d and sent xid %d there; expected an error (%s)",
 					f.Note, s.session, f.Via, f.Xid, f.Zxid, b.txn.fact.Via, b.txn.fact.Xid, wire.SessionMoved)
 			}
 		}
@@ -166,7 +166,7 @@ func (w *replay) judgeAge() {
 		n := sort.Search(len(w.order), func(i int) bool { return w.order[i].fact.At > old })
 		if n > 0 && w.order[n-1].fact.Zxid > s.zxid {
 			f := w.order[n-1].fact
-			w.Find(Timely, "too old", outcome.Bug, []uint64{s.seq(), f.Seq}, "%s, with zxid %s; but transaction %s had been applied at %s, and a client may be behind by %s: it had to show that, or be cut off",
+			w.Find(Timely, "too old", outcome.Bug, []uint64{s.seq(), f.Seq}, "%s with zxid %s, but transaction %s had been applied at %s; a client that lags by more than %s must be disconnected",
 				w.tell(s), s.zxid, f.Zxid, f.At, w.cfg.Behind)
 		}
 	}

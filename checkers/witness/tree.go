@@ -172,7 +172,7 @@ func (s state) String() string {
 	case s.there == no:
 		return "no node"
 	case s.there == unclear:
-		return "perhaps a node"
+		return "possibly a node"
 	case s.counted && s.read:
 		return fmt.Sprintf("version %d with %q", s.version, s.data)
 	case s.counted:

@@ -122,5 +122,5 @@ func (w *replay) judgeState(s *step) {
 // lose gives the tree up: somebody has changed it, and nobody says how.
 func (w *replay) lose(s *step) {
 	w.lost = true
-	w.Undecided("transaction " + s.zxid.String() + " was asked for by somebody whose calls are not in the evidence")
+	w.Undecided("transaction " + s.zxid.String() + " was requested by a client whose calls are not in the history")
 }

@@ -108,7 +108,7 @@ func (w *replay) create(s *step, n *node) {
 	w.demand(s, n.parent, present)
 	w.demand(s, n, absent)
 	if n.parent.ephemeral == yes && !w.mayHave(making, n.parent, s) {
-		w.Find(Ephemerals, "child", outcome.Bug, []uint64{n.parent.changed.seq(), s.seq()}, "%s, and its parent is ephemeral; it had to be refused (%s)", w.tell(s), wire.NoChildrenForEphemerals)
+		w.Find(Ephemerals, "child", outcome.Bug, []uint64{n.parent.changed.seq(), s.seq()}, "%s, but its parent is ephemeral; expected an error (%s)", w.tell(s), wire.NoChildrenForEphemerals)
 	}
 	w.judgeNumber(s, n)
 	is := fresh
@@ -173,7 +173,7 @@ func (w *replay) judgeNeeded(s *step, found sight) {
 		return
 	}
 	if x := s.needed(); !x.shows(found) && !(w.cfg.Aged && x.version == 0) {
-		w.Find(LegalAnswer, "another version", outcome.Bug, []uint64{s.seq()}, "%s, with zxid %s: it was for %s, and has found %s; it had to be refused (%s)", w.tell(s), s.zxid, x, found, wire.BadVersion)
+		w.Find(LegalAnswer, "another version", outcome.Bug, []uint64{s.seq()}, "%s with zxid %s: it required %s but found %s; expected an error (%s)", w.tell(s), s.zxid, x, found, wire.BadVersion)
 	}
 }
 
@@ -209,5 +209,5 @@ func (w *replay) leftBehind(s *step, child *node) {
 	if s.verb == removeIdle {
 		id = ContainerIdle
 	}
-	w.Find(id, "with children", outcome.Bug, []uint64{child.changed.seq(), s.seq()}, "%s, with zxid %s, and there was a node %s; it had to be refused (%s)", w.tell(s), s.zxid, child.path, wire.NotEmpty)
+	w.Find(id, "with children", outcome.Bug, []uint64{child.changed.seq(), s.seq()}, "%s with zxid %s, but the child %s existed; expected an error (%s)", w.tell(s), s.zxid, child.path, wire.NotEmpty)
 }

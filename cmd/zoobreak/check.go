@@ -176,7 +176,7 @@ func (r *recorded) print(w io.Writer, o *outcome.Outcome) error {
 		printable.Fprintf(&b, "  note   %s\n", note)
 	}
 	for _, f := range o.Findings() {
-		printable.Fprintf(&b, "\n%s [%s]: %s\n  Broken: %q\n", f.Rule, f.Class, f.Message, f.Quote)
+		printable.Fprintf(&b, "\n%s: %s\n  Guarantee: %q\n", reports.Finding{Finding: f}.Label(), f.Message, f.Quote)
 		if o.History == nil && r.jepsen != nil {
 			r.listJepsen(&b, f)
 		} else {

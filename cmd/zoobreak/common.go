@@ -109,7 +109,7 @@ type runLine struct {
 
 func printRun(c *cobra.Command, o *outcome.Outcome) error {
 	short := *o
-	short.Plan, short.History, short.Trace, short.Samples = nil, nil, nil, nil
+	short.Plan, short.History, short.Trace, short.Records, short.Samples = nil, nil, nil, nil, nil
 	return printJSON(c, runLine{"run", &short})
 }
 

@@ -17,7 +17,7 @@ func TestInspectInATerminal(t *testing.T) {
 	x := open(t, 120, 40, binary+" inspect "+finding)
 	x.shows("client B writes /lock = 1 (version 2)")
 	x.types("previous")
-	x.shows("client B is told that it may have lost /lock")
+	x.shows("client B is notified that it may have lost /lock")
 	x.types("print 3")
 	x.shows("leading")
 	x.types("quit")

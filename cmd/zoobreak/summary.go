@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -206,14 +207,14 @@ func printFindings(w io.Writer, groups ...group) {
 	}
 	var table strings.Builder
 	t := tabwriter.NewWriter(&table, 2, 0, 2, ' ', 0)
-	printable.Fprintf(t, "finding\tclass\truns\tshrunk to\treplayed\tdirectory\n")
+	printable.Fprintf(t, "finding\tsignature\tclass\truns\tshrunk to\treplayed\tdirectory\n")
 	for _, g := range groups {
 		if g.title != "" {
-			printable.Fprintf(t, "\t\t\t\t\t\n%s:\t\t\t\t\t\n", g.title) // cells, or the columns below would have widths of their own
+			printable.Fprintf(t, "\t\t\t\t\t\t\n%s:\t\t\t\t\t\t\n", g.title) // cells, or the columns below would have widths of their own
 		}
 		for _, f := range g.found {
-			printable.Fprintf(t, "%s\t%s\t%d\t%s, %s\t%d of %d\t%s\n",
-				f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
+			printable.Fprintf(t, "%s\t%s\t%s\t%d\t%s, %s\t%d of %d\t%s\n",
+				cmp.Or(correct.Title(f.Finding.Rule), f.Finding.Rule), f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
 		}
 	}
 	t.Flush()

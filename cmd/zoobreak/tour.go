@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -86,7 +87,7 @@ func (p *printer) lesson(m catalogue.Pair) func(campaign.Found) error {
 		}
 		size := f.Plan.Size()
 		printable.Fprintf(p.out, "\n%s, %s: seed %s, shrunk to %s and %s\n", m.ID, m.Name, f.Seed, count(size.Faults, "fault"), count(size.Ops, "operation"))
-		printable.Fprintf(p.out, "  %s [%s]: %s\n  Instead: %s\n", f.Finding.Rule, f.Finding.Class, f.Finding.Message, m.Fix)
+		printable.Fprintf(p.out, "  %s: %s\n  Instead: %s\n", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, m.Fix)
 		return err
 	}
 }

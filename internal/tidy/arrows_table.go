@@ -289,7 +289,7 @@ var Arrows = []Arrow{
 	{"scenarios/campaign", to("sim/guest sim/fault internal/rng"), "knows in which order goroutines can be run, and draws pauses of guests"},
 	{"cmd/zoobreak", to("sim/guest sim/exact/overlay"), "runs guests exactly, where that is possible"},
 	{"cmd/zoobreak", to("workloads/guest"), "hands the built-in programs for guests to scenarios"},
-	{"cmd/zoobreak", to("reports reports/plots reports/page reports/inspect reports/export reports/ui"), "writes the report's directory"},
+	{"cmd/zoobreak", to("reports reports/correct reports/plots reports/page reports/inspect reports/export reports/ui"), "writes the report's directory"},
 	{"cmd/zoobreak", to("github.com/spf13/cobra"), "flags and help"},
 }
 

@@ -16,6 +16,14 @@ func TestEachLineIsAnAnswer(t *testing.T) {
 		}
 	}
 	require.Len(t, Answers(), lines)
+	titles := map[string]bool{}
+	for rule, answer := range Answers() {
+		require.NotEmpty(t, answer, "%s needs a title, a bar, and a sentence", rule)
+		require.False(t, titles[Title(rule)], "%s shares its title", rule)
+		titles[Title(rule)] = true
+	}
+	require.Equal(t, "Lost update under a lock (ME-effect)", Name("ME-effect"))
+	require.Equal(t, "mine", Name("mine"))
 	require.Contains(t, Answer("ME-effect"), "fencing token")
 	require.Empty(t, Answer("a rule of somebody else's"))
 }

@@ -1,10 +1,10 @@
-// Package correct knows what would have been right where a rule is broken.
+// Package correct has the words that reports use for each built-in rule.
 //
-// Owns: one sentence for each rule of this project (correct.txt).
+// Owns: a title for each rule, and one sentence on what a correct run does instead (correct.txt).
 //
-// Does not own: the rules, or what happened: a sentence is the same for every run that breaks its rule.
+// Does not own: the rules, or what happened: these texts are the same for every run that violates a rule.
 //
-// May import: nothing. Reports of every kind show its sentences, those of go test too.
+// May import: nothing. Every kind of report shows these texts, including those of go test.
 //
-// Start reading at: Answer.
+// Start reading at: Title and Answer.
 package correct

@@ -53,15 +53,15 @@ func commands() []command {
 	return []command{
 		{"next", "", "to the next event; an empty line does the last command again", (*Walk).next},
 		{"back", "", "to the event before", func(w *Walk, _ string) string { return w.seek(-1, anything) }},
-		{"step", "", "to the next step of the story", func(w *Walk, _ string) string { return w.seek(1, w.told) }},
+		{"step", "", "to the next step of the timeline", func(w *Walk, _ string) string { return w.seek(1, w.told) }},
 		{"fault", "", "to where the next fault begins or ends", func(w *Walk, _ string) string { return w.next("fault") }},
-		{"of", "HOST", "to the next event of somebody: of server 2, of 2, of client A, of A", (*Walk).nextOf},
+		{"of", "HOST", "to the next event of a host: of server 2, of 2, of client A, of A", (*Walk).nextOf},
 		{"to", "WORDS", "to the next event whose text has these words", (*Walk).nextWith},
 		{"go", "TIME|N", "to a time, such as 5.2s, or to an event by its number", (*Walk).jump},
-		{"print", "HOST|tree PATH", "what somebody has: print 2, print A, print tree /lock; all of it without a word", (*Walk).print},
-		{"messages", "", "those that are in flight", (*Walk).inFlight},
-		{"previous", "", "to the step of the story before", func(w *Walk, _ string) string { return w.seek(-1, w.told) }},
-		{"story", "", "the whole story, and where in it this is", func(w *Walk, _ string) string { return w.tell() }},
+		{"print", "HOST|tree PATH", "a host's state: print 2, print A, print tree /lock; without an argument, all of it", (*Walk).print},
+		{"messages", "", "the messages in flight", (*Walk).inFlight},
+		{"previous", "", "to the previous step of the timeline", func(w *Walk, _ string) string { return w.seek(-1, w.told) }},
+		{"story", "", "the whole timeline, with the current position", func(w *Walk, _ string) string { return w.tell() }},
 		{"help", "", "this", func(*Walk, string) string { return help() }},
 		{"quit", "", "ends", nil},
 	}
@@ -102,6 +102,6 @@ func help() string {
 	for _, c := range commands() {
 		fmt.Fprintf(&b, "  %-24s %s\n", strings.TrimSpace(c.name+" "+c.argument), c.does)
 	}
-	b.WriteString("The first letters are enough; of several commands that begin so, the first in this list is meant.\n")
+	b.WriteString("A prefix of a command is enough; if several match, the first in this list is used.\n")
 	return b.String()
 }

@@ -80,7 +80,7 @@ func (w *Walk) host(who string) (host, problem string) {
 		}
 		all = append(all, of)
 	}
-	return "", fmt.Sprintf("Nobody is called %q; there are %s.\n", reports.Printable(who), strings.Join(all, ", "))
+	return "", fmt.Sprintf("There is no host %q; the hosts are %s.\n", reports.Printable(who), strings.Join(all, ", "))
 }
 
 // everybody has something at some time.
@@ -227,7 +227,7 @@ func tree(state travel.State, under string) string {
 		b.WriteString(line + at + "\n")
 	}
 	if len(lines) == 0 {
-		return "No znode there that this history saw being made.\n"
+		return "This history created no znode there.\n"
 	}
 	return "znodes\n" + b.String()
 }

@@ -71,7 +71,7 @@ func TestTimeTravel(t *testing.T) {
 
 	require.NoError(t, p.Ask(`document.getElementById("moment").focus()`, nil))
 	require.NoError(t, p.Press("PageUp"))
-	require.Contains(t, ask[string](t, p, eventText), "client B is told that it may have lost /lock")
+	require.Contains(t, ask[string](t, p, eventText), "client B is notified that it may have lost /lock")
 	require.NotContains(t, ask[string](t, p, stateText), "1 (version 2)")
 	before := ask[string](t, p, eventText)
 	require.NoError(t, p.Press("ArrowLeft"))

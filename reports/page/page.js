@@ -243,7 +243,7 @@ function tree({ now, before }) {
   const owners = [...now.keys()].filter(of => of.startsWith("tree of ")).sort();
   const paths = new Set(owners.flatMap(of => [...now.get(of).keys(), ...[...before.keys()].filter(k => k.startsWith(of + "\n")).map(k => k.slice(of.length + 1))]));
   const table = element("table"), titles = element("tr");
-  table.append(element("caption", "The znodes that this history saw being made, as each server has them"), titles);
+  table.append(element("caption", "The znodes created in this history, on each server"), titles);
   titles.append(element("th", "znode"), ...owners.map(of => element("th", of.replace("tree of ", ""))));
   for (const path of [...paths].sort()) {
     const row = element("tr");

@@ -94,7 +94,7 @@ func reasonOf(s step, m travel.Moment, before travel.State) reason {
 			r.Changed = append(r.Changed, changed{c.Of, c.What, before[c.Of][c.What], c.Now})
 		}
 	}
-	for _, b := range []struct{ what, label string }{{travel.Holds, "it believes that it holds"}, {travel.Session, "its session"}} {
+	for _, b := range []struct{ what, label string }{{travel.Holds, "believes that it holds"}, {travel.Session, "its session"}} {
 		if now := then[m.Host][b.what]; now != "" {
 			r.Believes = append(r.Believes, changed{What: b.label, After: now})
 		}

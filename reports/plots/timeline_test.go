@@ -40,7 +40,7 @@ func busyRun() *outcome.Outcome {
 	l.Fact(history.Fact{At: ms(200), Server: 1, Kind: history.SessionOpened, Session: 7})
 	l.Fact(history.Fact{At: ms(210), Server: 2, Kind: history.SessionOpened, Session: 7})
 	l.Fact(history.Fact{At: ms(400), Server: 2, Kind: history.Role, Note: "leading"})
-	l.Fact(history.Fact{At: ms(2110), Kind: history.FaultOn, Note: "isolate client A"})
+	l.Fact(history.Fact{At: ms(2110), Kind: history.FaultOn, Note: "isolate client 1"})
 	for i := range 60 {
 		done(l, 300+i*430, 305+i*430, history.Op{Client: 1 + i%3, Kind: history.Wire, Name: "create", Status: history.OK, Session: wire.SessionID(7 + i%3)})
 	}
@@ -55,7 +55,7 @@ func busyRun() *outcome.Outcome {
 	holder(3, 9000, 10000, history.Fail, 0)
 	holder(2, 12000, 14000, history.Unknown, 0)
 	done(l, 16000, 16500, history.Op{Client: 1, Kind: history.Phantom, Name: "/lock", Status: history.OK})
-	l.Fact(history.Fact{At: ms(8400), Kind: history.FaultOff, Note: "isolate client A"})
+	l.Fact(history.Fact{At: ms(8400), Kind: history.FaultOff, Note: "isolate client 1"})
 	l.Fact(history.Fact{At: ms(11000), Kind: history.FaultOn, Note: "crash server 2"})
 	l.Fact(history.Fact{At: ms(11000), Server: 2, Kind: history.Stopped, Note: "killed"})
 	l.Fact(history.Fact{At: ms(12500), Server: 3, Kind: history.Role, Note: "leading"})

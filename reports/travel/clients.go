@@ -22,7 +22,7 @@ const (
 )
 
 // Overdue is what a client believes of a session that the servers have ended.
-const Overdue = "the servers have ended it, and it does not know"
+const Overdue = "expired on the servers, but the client does not know yet"
 
 func (t *traveller) called(op *history.Op) {
 	who := reports.ClientName(op.Client)
@@ -103,7 +103,7 @@ func (t *traveller) heard(who string, op *history.Op) {
 	switch {
 	case op.Name == "session expired" || op.Error == "session expired":
 		delete(t.sessions.latest, who)
-		t.set(who, Session, "over, and it knows")
+		t.set(who, Session, "expired, and the client knows")
 	case op.Kind == history.Wire && op.Name != "closeSession" && op.Status == history.OK && op.Session != 0:
 		t.sessions.latest[who] = op.Session
 		t.believes(who)

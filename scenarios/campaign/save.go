@@ -132,13 +132,13 @@ func SaveOutcome(dir string, o *outcome.Outcome) error {
 			return err
 		}
 	}
-	if len(o.Trace) > 0 {
-		if err := WriteFile(filepath.Join(dir, TraceFile), encodeTrace(o.Trace)); err != nil {
+	if len(o.Records) > 0 {
+		if err := WriteFile(filepath.Join(dir, TraceFile), encodeTrace(o.Records)); err != nil {
 			return err
 		}
 	}
 	short := *o
-	short.Plan, short.History, short.Trace = nil, nil, nil
+	short.Plan, short.History, short.Trace, short.Records = nil, nil, nil, nil
 	return WriteFile(filepath.Join(dir, OutcomeFile), Encode(short))
 }
 

@@ -93,21 +93,15 @@ func (s *searcher) next() {
 // seen is what the strategy is told.
 func (x tried) seen() search.Seen {
 	out := x.answer.Outcome
-	return search.Seen{Events: out.Events, Ops: out.Ops, Marks: out.Marks, States: x.answer.States, Points: points(out.Trace)}
+	return search.Seen{Events: out.Events, Ops: out.Ops, Marks: out.Marks, States: x.answer.States, Points: points(out.Records)}
 }
 
 // points are the disk operations and messages of servers in a trace.
-func points(trace []string) (all []search.Point) {
-	for _, line := range trace {
-		e, ok := parseTrace(line)
-		if !ok {
-			continue
-		}
-		host := ""
-		if a, ok := arrivalOf(e); ok && a.bytes > 0 {
-			host = a.to
-		} else if _, err := fmt.Sscanf(e.Actor, "disk %s", &host); err != nil {
-			continue
+func points(trace []TraceEvent) (all []search.Point) {
+	for _, e := range trace {
+		host := e.Disk
+		if e.Packet.Bytes > 0 {
+			host = e.Packet.To
 		}
 		var server int
 		if n, _ := fmt.Sscanf(host, "10.0.0.%d", &server); n == 1 {

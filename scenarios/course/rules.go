@@ -11,13 +11,13 @@ import (
 // What one would like to count on, and cannot: the documentation says so. Each is judged from what
 // the clients of a run asked for and were told.
 var (
-	freshRule      = weakness("FRESH", "fresh", "A read shows every change that was answered before it.", "read after a change")
-	momentRule     = weakness("ONE-MOMENT", "one-moment", "Two reads, one after the other, show what belongs together.", "change between two reads")
-	eachValueRule  = weakness("EACH-VALUE", "each-value", "Who watches is shown every value that there was.", "value written to who watches")
-	oneWakesRule   = weakness("ONE-WAKES", "one-wakes", "A change wakes only who can make use of it.", "change told")
-	ownerLivesRule = weakness("OWNER-LIVES", "owner-lives", "Who has an ephemeral node is alive.", "owner of an ephemeral node died, or said goodbye")
-	knowsRule      = weakness("KNOWS", "knows", "Who does not lead any more knows it.", "session of a leader ended")
-	onceRule       = weakness("ONCE", "once", "What is asked for until it is answered is done once.", "outcome unknown")
+	freshRule      = weakness("FRESH", "fresh", "A read sees every change that was acknowledged before it.", "read after a change")
+	momentRule     = weakness("ONE-MOMENT", "one-moment", "Two consecutive reads see a consistent state.", "change between two reads")
+	eachValueRule  = weakness("EACH-VALUE", "each-value", "A watcher sees every value.", "value written to who watches")
+	oneWakesRule   = weakness("ONE-WAKES", "one-wakes", "A change wakes only a client that can make use of it.", "change told")
+	ownerLivesRule = weakness("OWNER-LIVES", "owner-lives", "The owner of an ephemeral node is alive.", "owner of an ephemeral node died, or said goodbye")
+	knowsRule      = weakness("KNOWS", "knows", "A deposed leader knows that it no longer leads.", "session of a leader ended")
+	onceRule       = weakness("ONCE", "once", "A request that is retried until it succeeds takes effect once.", "outcome unknown")
 	noGapRule      = weakness("NO-GAP", "no-gap", "If a call has taken effect, so have those that its client made before it.", "call failed")
 )
 
@@ -69,7 +69,7 @@ func fresh() checkers.Checker {
 				}
 				f.threat(1)
 				if read.Detail.Stat.Mzxid < set.Detail.Stat.Mzxid {
-					f.find("an older value is read", []uint64{set.Call, read.Call}, "%s reads %s of %s at %s, which has been %s since %s", who(read), read.Text, read.Path, read.ReturnAt, set.Text, set.ReturnAt)
+					f.find("an older value is read", []uint64{set.Call, read.Call}, "%s read %s from %s at %s, but the value had been %s since %s", who(read), read.Text, read.Path, read.ReturnAt, set.Text, set.ReturnAt)
 				}
 			}
 		}
@@ -89,7 +89,7 @@ func moment() checkers.Checker {
 				case old != nil && read.Call > change.Return:
 					f.threat(1)
 					if read.Name == "get" && read.Path != old.Path && read.Detail.Stat.Mzxid == change.Zxid {
-						f.find("half of a change is read", []uint64{old.Call, change.Call, read.Call}, "%s reads %s = %s from before a change of both, and %s = %s from behind it", who(read), old.Path, old.Text, read.Path, read.Text)
+						f.find("half of a change is read", []uint64{old.Call, change.Call, read.Call}, "%s read %s = %s from before an update of both nodes, and %s = %s from after it", who(read), old.Path, old.Text, read.Path, read.Text)
 					}
 				}
 			}
@@ -114,7 +114,7 @@ func eachValue() checkers.Checker {
 				f.Examined(1)
 				f.threat(1)
 				if !slices.ContainsFunc(reads, func(r *history.Op) bool { return r.Client == watch.Client && r.Text == write.Text }) {
-					f.find("a value is never seen", []uint64{watch.Call, write.Call, next(reads, write).Call}, "%s watches %s, and never learns that it was %s at %s", who(watch), watch.Path, write.Text, write.ReturnAt)
+					f.find("a value is never seen", []uint64{watch.Call, write.Call, next(reads, write).Call}, "%s watched %s, but never saw that it was %s at %s", who(watch), watch.Path, write.Text, write.ReturnAt)
 				}
 			}
 		}
@@ -149,7 +149,7 @@ func oneWakes() checkers.Checker {
 				}
 			}
 			if awake := len(evidence) - 1; awake > 1 {
-				f.find("many are woken for one", evidence, "%d clients are told that %s is free, and one of them can have it", awake, d.Path)
+				f.find("many are woken for one", evidence, "%d clients were notified that %s is free, but only one can acquire it", awake, d.Path)
 			}
 		}
 	})
@@ -166,7 +166,7 @@ func ownerLives() checkers.Checker {
 			for _, look := range done(e, "exists") {
 				f.Examined(1)
 				if look.Path == made.Path && look.Call > end && look.Text == "true" {
-					f.find("the node of a dead process is there", []uint64{made.Call, end, look.Call}, "%s finds %s at %s, though %s is dead", who(look), look.Path, look.ReturnAt, who(made))
+					f.find("the node of a dead process is there", []uint64{made.Call, end, look.Call}, "%s found %s at %s, although %s had crashed", who(look), look.Path, look.ReturnAt, who(made))
 				}
 			}
 		}
@@ -183,7 +183,7 @@ func knows() checkers.Checker {
 			f.threat(min(1, len(ended)))
 			for _, new := range holds {
 				if len(ended) > 0 && new.Acquire.Return > ended[0].Seq && new.Acquire.Return < old.Until && new.Acquire.Client != old.Acquire.Client {
-					f.find("two lead", []uint64{old.Acquire.Call, ended[0].Seq, new.Acquire.Call}, "%s leads since %s, and %s still believes that it does: its session ended at %s", who(new.Acquire), new.Acquire.ReturnAt, who(old.Acquire), ended[0].At)
+					f.find("two lead", []uint64{old.Acquire.Call, ended[0].Seq, new.Acquire.Call}, "%s has led since %s, but %s, whose session ended at %s, still considers itself leader", who(new.Acquire), new.Acquire.ReturnAt, who(old.Acquire), ended[0].At)
 				}
 			}
 		}
@@ -200,10 +200,10 @@ func once() checkers.Checker {
 			f.threat(len(slices.DeleteFunc(slices.Clone(asked), func(op *history.Op) bool { return op.Status != history.Unknown })))
 			there := list.Names()
 			if len(there) == 0 && i == len(lists)-1 { // before that, somebody may look whether it has to be done
-				f.find("never done", []uint64{list.Call}, "%s finds nothing, and one was wanted", who(list))
+				f.find("never done", []uint64{list.Call}, "%s found no node; expected one", who(list))
 			}
 			if len(there) > 1 {
-				f.find("done twice", append(places(asked), list.Call), "%s finds %d of what %s wanted once: %s", who(list), len(there), who(asked[0]), list.Text)
+				f.find("done twice", append(places(asked), list.Call), "%s found %d nodes, but %s wanted one: %s", who(list), len(there), who(asked[0]), list.Text)
 			}
 		}
 	})
@@ -229,7 +229,7 @@ func noGap() checkers.Checker {
 				f.threat(1)
 				later := slices.IndexFunc(made, func(op *history.Op) bool { return op.Client == lost.Client && op.Call > lost.Return })
 				if later >= 0 && !slices.Contains(there, lost.Path.Base()) {
-					f.find("a call is missing between others", []uint64{lost.Call, made[later].Call, list.Call}, "%s finds %s, and not %s, which %s had asked for before", who(list), made[later].Path, lost.Path, who(lost))
+					f.find("a call is missing between others", []uint64{lost.Call, made[later].Call, list.Call}, "%s found %s but not %s, which %s had requested earlier", who(list), made[later].Path, lost.Path, who(lost))
 				}
 			}
 		}

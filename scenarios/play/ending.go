@@ -31,7 +31,7 @@ func (g *Game) ending() string {
 func (t turn) tellBroken(b *strings.Builder) {
 	f := t.broken
 	fmt.Fprintf(b, "\nBROKEN, with %s.\n\n", strikes(t.plan))
-	fmt.Fprintf(b, "%s\n\n", wrap(fmt.Sprintf("%s [%s]: %s", f.Rule, f.Class, f.Message)))
+	fmt.Fprintf(b, "%s\n\n", wrap(reports.Finding{Finding: *f}.Label()+": "+f.Message))
 	fmt.Fprintf(b, "%s\n", wrap(fmt.Sprintf("It breaks %q What led to it; * contradict each other:", f.Quote)))
 	for _, s := range reports.Story(reports.Finding{Outcome: t.out, Finding: *f}) {
 		mark := " "

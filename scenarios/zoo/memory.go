@@ -46,7 +46,7 @@ func (m *memory) Ask(q worker.Request) (worker.Answer, error) {
 	defer m.mu.Unlock()
 	if len(m.known) < most {
 		kept := a
-		kept.Outcome = &outcome.Outcome{Scenario: a.Outcome.Scenario, Events: a.Outcome.Events, Ops: a.Outcome.Ops, Marks: a.Outcome.Marks, Trace: a.Outcome.Trace}
+		kept.Outcome = &outcome.Outcome{Scenario: a.Outcome.Scenario, Events: a.Outcome.Events, Ops: a.Outcome.Ops, Marks: a.Outcome.Marks, Records: a.Outcome.Records}
 		m.known[key] = kept
 	}
 	return a, nil
