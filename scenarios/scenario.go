@@ -21,6 +21,8 @@ type Program func(p *guest.Process, ops []workloads.Op)
 type Scenario struct {
 	Name    string
 	Summary string
+	// Test is set if the scenario only stands in for a user's test. Then only that test's process can draw and run its plans.
+	Test    *UserTest
 	Servers int
 	// Observers is how many of them, the last ones, have no vote.
 	Observers int

@@ -44,7 +44,7 @@ func TestAScenarioFromAFile(t *testing.T) {
 	require.NoError(t, os.Remove(file))
 	r = zoobreakIn(t, dir, "replay", found[0])
 	require.Equal(t, 1, r.code, r.err)
-	require.Contains(t, r.out, "reproduced:\ncommitted-log-durability [bug]")
+	require.Contains(t, r.out, "reproduced:\nCommit without a durable quorum, rule committed-log-durability [bug]")
 
 	write(t, file, strings.Replace(calmPair, `"fixed": {"bugs": ["ack-before-sync"]},`, "", 1))
 	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4")

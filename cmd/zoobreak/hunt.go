@@ -84,7 +84,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {
 	cfg = campaign.Config{Scenarios: hunted, For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, From: 1}
 	for _, s := range cfg.Scenarios {
-		if err := s.AdmitBugs(f.bugs); err != nil && packageOf(s) == "" { // a test says so itself
+		if err := s.AdmitBugs(f.bugs); err != nil && s.Test == nil { // a test says so itself
 			return cfg, usage("%v", err)
 		}
 	}

@@ -200,7 +200,7 @@ func TestTheLifeOfAFinding(t *testing.T) {
 		}
 		told := zoobreakIn(t, dir, "replay", lost)
 		require.Equal(t, 1, told.code)
-		require.Contains(t, told.out, "\nreproduced:\nacked-write-durable [bug]: ")
+		require.Contains(t, told.out, "\nreproduced:\nAcknowledged write lost, rule acked-write-durable [bug]: ")
 	})
 	t.Run("stopped on the way", func(t *testing.T) {
 		r := zoobreakIn(t, dir, "replay", lost, "--until", "5", "--trace")
@@ -357,7 +357,7 @@ func TestAFindingHasItsPlanInOneLine(t *testing.T) {
 	r := zoobreak(t, "hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..1")
 	line := regexp.MustCompile(`In one line:   (zb1:\S+)`).FindStringSubmatch(r.out)
 	require.NotNil(t, line, r.out)
-	require.Contains(t, zoobreak(t, "replay", line[1]).out, "\nreproduced:\ncommitted-log-durability")
+	require.Contains(t, zoobreak(t, "replay", line[1]).out, "\nreproduced:\nCommit without a durable quorum, rule committed-log-durability")
 }
 
 // What a directory accepts is counted there, and fails no hunt; without faults the bug breaks this rule alone.

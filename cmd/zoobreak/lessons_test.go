@@ -11,7 +11,7 @@ import (
 func TestRunTellsWhatWentWrong(t *testing.T) {
 	r := zoobreak(t, "run", "lesson-deposed", "--seed", "1")
 	require.Equal(t, 1, r.code, r.err)
-	require.Contains(t, r.out, "\nKNOWS [limitation]: client B leads since ")
+	require.Contains(t, r.out, "\nDeposed leader keeps leading, rule KNOWS [limitation]: client B has led since ")
 	require.Contains(t, r.out, " run lesson-deposed --seed 1\n")
 	require.Contains(t, r.out, "The plan has 1 fault, 0 operations and 2 clients.\n")
 
@@ -32,5 +32,5 @@ func TestPlansOfMistakesAreForTheirTwins(t *testing.T) {
 	require.Contains(t, r.err, `the plan is of scenario "naive-b13", not of "naive-b14-fixed"`)
 
 	told := zoobreak(t, "replay", plan)
-	require.Contains(t, told.out, "\nME-effect [limitation]: ")
+	require.Contains(t, told.out, "\nLost update under a lock, rule ME-effect [limitation]: ")
 }

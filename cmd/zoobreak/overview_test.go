@@ -43,7 +43,7 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.Equal(t, found.Size, found.Shrinking[len(found.Shrinking)-1].Size)
 	requireReported(t, filepath.Join(out, found.Dir), "Verdict card", "breaks "+found.ID)
 	dir := aRace(t)
-	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no order")
+	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no linearization")
 	requireATurn(t, dir)
 	requireSchemas(t, out)
 	requireReported(t, dir, "Severity: safety", "reproduced 20 of 20 in fresh processes", " export "+dir, "The fix")

@@ -57,13 +57,13 @@ func TestTheCommandOfEveryReportReproduces(t *testing.T) {
 	require.Equal(t, command, printed(t, toReproduce, contents(t, dir, out, name, "report.txt")))
 	require.Equal(t, command, printed(t, "```sh\n(.*)", contents(t, dir, out, name, "report.md")))
 	require.Equal(t, command, html.UnescapeString(printed(t, `<code id="command">(.*?)</code>`, contents(t, dir, out, name, "report.html"))))
-	again := requireReproduces(t, dir, command, "reproduced:\nCOUNTER")
+	again := requireReproduces(t, dir, command, "reproduced:\nWrong counter value, rule COUNTER")
 	require.Equal(t, command, printed(t, toReproduce, again.out))
 	require.Equal(t, "ui\n./"+out+"\n", paste(t, dir, `zoobreak() { printf '%s\n' "$@"; }; `+printed(t, `(?m)^open  (.*)`, r.out)).out)
 
 	require.Equal(t, 1, zoobreakIn(t, dir, "merge", "r.json", "--out", "merged").code)
 	require.NoError(t, os.RemoveAll(filepath.Join(dir, out)))
-	requireReproduces(t, dir, printed(t, toReproduce, contents(t, dir, "merged", name, "report.txt")), "reproduced:\nCOUNTER")
+	requireReproduces(t, dir, printed(t, toReproduce, contents(t, dir, "merged", name, "report.txt")), "reproduced:\nWrong counter value, rule COUNTER")
 }
 
 func TestTheCommandOfARunReproduces(t *testing.T) {
@@ -173,7 +173,7 @@ func TestCommandsInAUsersModule(t *testing.T) {
 
 	plan := matches(t, filepath.Join(dir, "sub/testdata/zoobreak"), "*.json")[0]
 	for _, saved := range []string{plan, printed(t, `(zb1:\S+)`, r.out), filepath.Dir(printed(t, `Report: +(.*)`, r.out))} {
-		require.Contains(t, zoobreakIn(t, dir, "replay", saved).out, "reproduced:\nME-effect", "it knows its tags")
+		require.Contains(t, zoobreakIn(t, dir, "replay", saved).out, "reproduced:\nLost update under a lock, rule ME-effect", "it knows its tags")
 	}
 	require.Regexp(t, `^fails +example.org/mine/sub`, zoobreakIn(t, dir, "plans", "./...").out)
 	exported := zoobreakIn(t, dir, "export", plan, "../handed on")

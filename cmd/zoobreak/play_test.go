@@ -38,5 +38,5 @@ func TestPlayInATerminal(t *testing.T) {
 	require.FileExists(t, filepath.Join(dirs[0], "report.html"))
 	again := zoobreak(t, "replay", dirs[0])
 	require.Equal(t, 1, again.code)
-	require.Regexp(t, `(?s)\nreproduced:\nME-effect`, again.out)
+	require.Regexp(t, `(?s)\nreproduced:\nLost update under a lock, rule ME-effect`, again.out)
 }

@@ -110,9 +110,9 @@ func TestAnalyse(t *testing.T) {
 	require.Equal(t, 0.0, a["around"].(map[string]any)["shown"])
 	require.Nil(t, a["turn"], "it is likely from the beginning")
 	page := contents(t, dir, "report.html")
-	require.Contains(t, page, "The way around it, naive-b13-fixed, passes the same plan. With other latencies it shows the finding in 0 of 40 runs")
-	require.Contains(t, page, "When client B asks to write /lock = 1, at 6.327000s, nothing can have told it of this: client A writes /lock = 1")
-	require.Contains(t, contents(t, dir, "report.md"), "## What it hangs on")
+	require.Contains(t, page, "The fixed version, naive-b13-fixed, passes the same plan. With other latencies it shows the finding in 0 of 40 runs")
+	require.Contains(t, page, "When client B begins to write /lock = 1, at 6.327000s, no message can have informed it of this: client A writes /lock = 1")
+	require.Contains(t, contents(t, dir, "report.md"), "## What it depends on")
 }
 
 // A race is lost at some event: before it the finding is rare, and behind it certain.

@@ -37,7 +37,7 @@ func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 	write(t, filepath.Join(cache, "zoobreak", "bin"), "")
 	r := zoobreak(t, "hunt", "--tier", "B") // outside the checkout
 	require.Contains(t, r.err, "building a copy of zoobreak for tier B")
-	require.Regexp(t, `(?s)^previewing lock in tier A: .*\nME-effect \[limitation\].*tier A`, r.out)
+	require.Regexp(t, `(?s)^previewing lock in tier A: .*\nLost update under a lock, rule ME-effect \[limitation\].*tier A`, r.out)
 }
 
 func TestMistakesAboutTiers(t *testing.T) {

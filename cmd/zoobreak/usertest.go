@@ -53,21 +53,19 @@ func chooseOrTest(args []string) ([]*scenarios.Scenario, *usertest.Test, error) 
 
 // ofTest stands for a scenario that only the test knows, and which its process therefore judges.
 func ofTest(r *campaign.Repro) *scenarios.Scenario {
-	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: aTestOf + r.Package}
+	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: "a test of " + r.Package, Test: &scenarios.UserTest{Package: r.Package}}
 	if r.Tier != "exact" {
 		s.Guest = func(*guest.Process, []workloads.Op) {}
 	}
 	return s
 }
 
-const aTestOf = "a test of "
-
 // packageOf returns that of the test which a scenario stands for; "" if it is a scenario itself.
 func packageOf(s *scenarios.Scenario) string {
-	if s.Servers > 0 {
+	if s.Test == nil {
 		return ""
 	}
-	return strings.TrimPrefix(s.Summary, aTestOf)
+	return s.Test.Package
 }
 
 // testPool makes workers of the test: its binary is one, if it is told so.

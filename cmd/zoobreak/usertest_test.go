@@ -118,7 +118,7 @@ func TestPlansOfSomebodysTest(t *testing.T) {
 	for _, plan := range []string{plans[0], line} {
 		r := zoobreakIn(t, dir, "replay", plan)
 		require.Equal(t, 1, r.code, r.err)
-		require.Contains(t, r.out, "reproduced:\nME-effect")
+		require.Contains(t, r.out, "reproduced:\nLost update under a lock, rule ME-effect")
 	}
 	r := zoobreak(t, "replay", line)
 	require.Equal(t, 64, r.code)
@@ -151,7 +151,7 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	require.NoError(t, err)
 	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "TestShop: update lost")
 	require.Contains(t, zoobreakIn(t, dir, "inspect", plan).out, "TestShop: update lost")
-	require.Contains(t, zoobreakIn(t, filepath.Join(dir, "testdata"), "replay", found[0]).out, "reproduced:\nME-effect", "a finding knows its package")
+	require.Contains(t, zoobreakIn(t, filepath.Join(dir, "testdata"), "replay", found[0]).out, "reproduced:\nLost update under a lock, rule ME-effect", "a finding knows its package")
 	require.Equal(t, 64, zoobreakIn(t, dir, "hunt", plan, "--strategy", "guided").code)
 }
 

@@ -54,7 +54,7 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 		with, without, err := h.pair(s, c.Bug, h.From+uint64(c.Runs))
 		var refused *worker.RefusedError
 		switch {
-		case errors.As(err, &refused) && s.Servers == 0 && without != nil:
+		case errors.As(err, &refused) && s.Test != nil && without != nil:
 			return &Canary{Skipped: "only the test knows which bugs its service has"}, nil
 		case err != nil:
 			return nil, err

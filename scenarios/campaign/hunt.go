@@ -201,7 +201,7 @@ func (h *hunt) request(s *scenarios.Scenario, seed scenarios.Seed) worker.Reques
 // draw returns the plan of a seed. Of somebody's test only the name is known here: its worker draws it.
 func (h *hunt) draw(s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
 	q := h.request(s, seed)
-	if s.Servers > 0 {
+	if s.Test == nil {
 		return q.Draw(s)
 	}
 	q.History, q.Until = true, 1

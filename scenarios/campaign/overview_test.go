@@ -67,7 +67,7 @@ func TestOverviewPassesOnlyWhatWasThreatened(t *testing.T) {
 	} {
 		rows := c.PropertyTable(want).Rows
 		require.NotEmpty(t, rows, want)
-		require.Equal(t, durable, rows[0][0], want)
+		require.Equal(t, "Acknowledged write lost ("+durable+")", rows[0][0], want)
 	}
 }
 

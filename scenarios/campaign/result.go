@@ -51,7 +51,7 @@ func Fingerprint(all ...*scenarios.Scenario) string {
 	h := sha256.New()
 	for _, s := range all {
 		fmt.Fprintln(h, s.Tier())
-		for seed := uint64(1); seed <= plans && s.Servers > 0; seed++ {
+		for seed := uint64(1); seed <= plans && s.Test == nil; seed++ {
 			h.Write(s.Draw(seed).JSON())
 		}
 	}
