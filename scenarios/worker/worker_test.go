@@ -190,7 +190,7 @@ func TestWorkersOnStandardInputAndOutput(t *testing.T) {
 		digests := map[string]string{}
 		for _, way := range []string{descriptors, standard} {
 			p, starts := fakePool(t, 1)
-			p.way = way
+			p.way, p.NoAudits = way, true
 			for range 2 {
 				out := mustRun(t, p, Request{Scenario: name, Seed: scenarios.Seed{Root: 5}})
 				require.Equal(t, outcome.Pass, out.Verdict, out.Reason)
@@ -207,6 +207,7 @@ func TestWorkersOnStandardInputAndOutput(t *testing.T) {
 // One process runs one request after the other, as long as nothing is left of the last.
 func TestAWorkerIsUsedAgain(t *testing.T) {
 	p, starts := fakePool(t, 1)
+	p.NoAudits = true
 	first := mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}})
 	require.Equal(t, outcome.Pass, first.Verdict, first.Reason)
 	mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 2}})

@@ -37,7 +37,7 @@ func TestTheWatchdogIsOffInADebugger(t *testing.T) {
 	t.Parallel()
 	require.False(t, guest.Traced())
 	c := exec.Command(os.Args[0])
-	c.Env = append(os.Environ(), hangVariable+"=outside", dots+"=1")
+	c.Env = append(os.Environ(), hangVariable+"=spin", dots+"=1")
 	in, err := c.StdinPipe()
 	require.NoError(t, err)
 	out, err := c.StdoutPipe()
