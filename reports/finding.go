@@ -30,6 +30,7 @@ type Finding struct {
 	Export  string // the command that writes a module in which go test shows it, if one can
 
 	Reproduced, Of       int  // replays that showed it again; Of is 0 if nobody tried
+	Mismatches           int  // replays that differed from the first
 	ShrunkFrom, ShrunkTo Size // of the plan; equal if it was not shrunk
 	ShrinkRuns           int
 	Holds, Breaks        []string // conditions tried around the finding
@@ -134,16 +135,21 @@ func (f Finding) Shrunk() string {
 	return fmt.Sprintf("Shrunk from %s to %s, in %s.", f.ShrunkFrom, f.ShrunkTo, count(f.ShrinkRuns, "run"))
 }
 
-// Confirmed says how surely the run repeats.
+// Confirmed says how the replays went. It calls the run deterministic only if all of them agreed.
 func (f Finding) Confirmed() string {
-	how := precision(f.Outcome)
+	agreed, replays := f.Mismatches == 0 && f.Reproduced == f.Of, fmt.Sprintf("replayed %d of %d", f.Reproduced, f.Of)
 	if a := f.Analysis; a != nil && a.Fresh.Of > 0 {
-		return fmt.Sprintf("%s, reproduced %d of %d in fresh processes", how, a.Fresh.Shown, a.Fresh.Of)
+		agreed, replays = agreed && a.Fresh.Shown == a.Fresh.Of, fmt.Sprintf("reproduced %d of %d in fresh processes", a.Fresh.Shown, a.Fresh.Of)
+	} else if f.Of == 0 {
+		return precision(f.Outcome) + ", not replayed yet"
 	}
-	if f.Of == 0 {
-		return how + ", not replayed yet"
+	switch {
+	case !f.Outcome.Exact:
+		return precision(f.Outcome) + ", " + replays
+	case agreed:
+		return "deterministic, " + replays
 	}
-	return fmt.Sprintf("%s, replayed %d of %d", how, f.Reproduced, f.Of)
+	return "replays differ, " + replays
 }
 
 // precision says how far a replay of the run can be trusted to repeat it.

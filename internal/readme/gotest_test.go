@@ -57,7 +57,7 @@ func TestGoTestOfTheREADMEInTierB(t *testing.T) {
 		return string(out)
 	}
 	found := exactly()
-	require.Contains(t, found, "exact, replayed 20 of 20")
+	require.Contains(t, found, "deterministic, replayed 20 of 20")
 	plan, digest := regexp.MustCompile(`-zoobreak\.plan=testdata\S+`).FindString(found), regexp.MustCompile(`zoobreak\.digest \w+`).FindString(found)
 	require.NotEmpty(t, plan, found)
 	require.NotEmpty(t, digest, found)

@@ -109,6 +109,7 @@ type record struct {
 	Finding    outcome.Finding `json:"finding"`
 	Exact      bool            `json:"exact"`
 	Tier       string          `json:"tier"`
+	Mismatches int             `json:"mismatches"`
 	Reproduced int             `json:"reproduced"`
 	Of         int             `json:"of"`
 	ShrunkFrom reports.Size    `json:"shrunk_from"`
@@ -127,7 +128,7 @@ func (s *Server) finding(dir string) (f finding, ok bool) {
 	}
 	x := reports.Finding{
 		Outcome: &outcome.Outcome{Scenario: r.Scenario, Exact: r.Exact, Tier: r.Tier}, Finding: r.Finding, Program: r.Program,
-		Reproduced: r.Reproduced, Of: r.Of, ShrunkFrom: r.ShrunkFrom, ShrunkTo: r.ShrunkTo, ShrinkRuns: r.ShrinkRuns,
+		Reproduced: r.Reproduced, Of: r.Of, Mismatches: r.Mismatches, ShrunkFrom: r.ShrunkFrom, ShrunkTo: r.ShrunkTo, ShrinkRuns: r.ShrinkRuns,
 	}
 	return finding{
 		Dir: dir, Found: info.ModTime(), Signature: r.Finding.Signature, Files: s.files(dir),

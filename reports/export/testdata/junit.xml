@@ -22,7 +22,7 @@ Lost update under a lock, rule ME-effect [limitation]: client B read /lock = 0 (
   10. 6.327000s  client B is notified that it may have lost /lock
   11. 6.329951s  client B writes /lock = 1 (version 2)                         <- contradiction, 5 of 5
   Shrunk from 3 faults, 36 operations and 3 clients to 1 fault, 2 operations and 2 clients, in 103 runs.
-  naive-b13, seed 7: exact, replayed 20 of 20.
+  naive-b13, seed 7: deterministic, replayed 20 of 20.
   To reproduce:  zoobreak replay lost-update
 ]]></failure>
     </testcase>
@@ -45,7 +45,7 @@ Lost update under a lock, rule ME-effect [limitation]: client B read /lock = 0 (
   10. 6.327000s  client B is notified that it may have lost /lock
   11. 6.329951s  client B writes /lock = 1 (version 2)                         <- contradiction, 5 of 5
   Shrunk from 3 faults, 36 operations and 3 clients to 1 fault, 2 operations and 2 clients, in 103 runs.
-  naive-b13, seed 7: exact, replayed 20 of 20.
+  naive-b13, seed 7: deterministic, replayed 20 of 20.
   To reproduce:  zoobreak replay lost-update
 
 Lost update under a lock, rule ME-effect [limitation]: client B read /lock = 0 (version 0) at 0.560406s, client A wrote 1 (version 1) at 5.194027s, and client B overwrote that unseen with 1 (version 2) at 6.329951s; session 0x19b76daa9f60000 of client B had begun to end at 5.000000s, which let the other in
@@ -63,7 +63,7 @@ Lost update under a lock, rule ME-effect [limitation]: client B read /lock = 0 (
   10. 6.327000s  client B is notified that it may have lost /lock
   11. 6.329951s  client B writes /lock = 1 (version 2)                         <- contradiction, 5 of 5
   Shrunk from 3 faults, 36 operations and 3 clients to 1 fault, 2 operations and 2 clients, in 103 runs.
-  naive-b13, seed 7: exact, replayed 20 of 20.
+  naive-b13, seed 7: deterministic, replayed 20 of 20.
   To reproduce:  zoobreak replay lost-update
 ]]></failure>
     </testcase>
