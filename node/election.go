@@ -86,12 +86,7 @@ func (n *Node) look(why string) {
 	n.sometimes(n.leader != nil && len(n.leader.outstanding) > 0, leftWithProposals)
 	n.leaveStale()
 	n.leaveRole()
-	if n.cfg.Bugs.Has(bugs.TailForgotten) {
-		// Z01: the disk has the tail, and memory goes on without it. (1) This server votes, and is
-		// synchronised, as if it had no tail; (2) others commit something else; (3) it restarts,
-		// and the tail is back, in front of that.
-		n.cutLog(n.committed)
-	}
+	n.forgetTailWrongly()
 	n.role = Looking
 	n.readOnly.at = n.readOnlyFrom()
 	n.fact(history.Fact{Kind: history.Role, Role: history.Looking, Note: Looking.String() + ": " + why})
@@ -381,16 +376,6 @@ func (n *Node) better(x notification, b vote) vote {
 		return x.vote
 	}
 	return b
-}
-
-// beats is vote.beats, and what it once was.
-func (n *Node) beats(v, w vote) bool {
-	if n.cfg.Bugs.Has(bugs.VoteOrderNotTotal) {
-		// Z39: (1) votes have one zxid, and epochs 2 and 3, of leaders that fell before they proposed
-		// anything; (2) the one with the higher id beats the one with the later epoch, and is beaten by it.
-		return v.beats(w) || v.zxid == w.zxid && v.leader > w.leader
-	}
-	return v.beats(w)
 }
 
 // othersMayLead reports whether somebody has logged a change of members that this server has

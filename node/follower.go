@@ -140,11 +140,7 @@ func (n *Node) stageCut(z wire.Zxid) {
 	}
 	f := n.follower
 	f.syncing, f.cutting, f.cut = true, true, z
-	if n.cfg.Bugs.Has(bugs.CutInMemoryFirst) {
-		// Z13: (1) the connection ends here; (2) this server says that its log ends at the cut, and is sent
-		// what is behind that; (3) it restarts, and what was cut is back, in front of it.
-		n.cutLog(z)
-	}
+	n.truncateWrongly(z)
 }
 
 // stageSnapshot keeps a chunk of the leader's state aside. The whole of it takes effect at
@@ -304,11 +300,7 @@ func (n *Node) acknowledgeHistory(z wire.Zxid) {
 	f.acked, f.cutting, f.restore, f.staged = true, false, nil, nil
 	n.adoptWrongly(&a, before)
 	n.persist(a.saved, a.ops, a.then...)
-	if n.cfg.Bugs.Has(bugs.AppliedBeforeQuorum) {
-		// (1) The leader, which alone has the end of its history, sends it with the word that it is committed;
-		// (2) this server applies it before UPTODATE, which never comes; (3) others lead on without it.
-		n.commitUpTo(min(f.commitTo, n.lastLogged()))
-	}
+	n.applyWrongly()
 }
 
 // adoption is what a learner saves when a leader's history becomes its own, and says when it is saved.
@@ -333,11 +325,7 @@ func (n *Node) takeHistory() (ops []SaveOp) {
 		n.cutLog(f.cut)
 		ops = append(ops, SaveOp{Kind: TruncateLog, Zxid: f.cut})
 	}
-	if n.cfg.Bugs.Has(bugs.ProposalsDropped) {
-		// Z07: what is committed by now is the history, and the COMMIT of what is behind that, which
-		// comes next, finds nothing.
-		f.staged = slices.DeleteFunc(f.staged, func(x tree.Txn) bool { return x.Zxid > f.commitTo })
-	}
+	n.dropWrongly()
 	for i := range f.staged {
 		ops = append(ops, SaveOp{Kind: AppendTxn, Txn: f.staged[i]})
 	}
@@ -389,25 +377,8 @@ func (n *Node) restore(t *tree.Tree) {
 func (n *Node) logAndAck(txn tree.Txn) {
 	ops := []SaveOp{{Kind: AppendTxn, Txn: txn}}
 	msg := n.follower.toLeader(packet{typ: ack, zxid: txn.Zxid})
-	if n.cfg.Bugs.Has(bugs.AckBeforeSync) {
-		// The bug: the acknowledgement leaves now. (1) The leader commits and tells the
-		// client; (2) this server and the leader lose power before their disks have it;
-		// (3) they come back without it, elect one of themselves, and the write is gone.
-		n.out.Sends = append(n.out.Sends, msg)
-		n.persist(save{logged: txn.Zxid}, ops)
+	if n.ackWrongly(txn.Zxid, ops, msg) {
 		return
-	}
-	if f := n.follower; !f.serving {
-		switch {
-		case n.cfg.Bugs.Has(bugs.HistoryLoggedLate):
-			f.late = append(f.late, ops...)
-			return
-		case n.cfg.Bugs.Has(bugs.SetAsideUnlogged):
-			// Z37: what comes between NEWLEADER and UPTODATE is acknowledged and applied, and the log that
-			// the next start reads does not have it.
-			n.persist(save{}, nil, msg)
-			return
-		}
 	}
 	n.persist(save{logged: txn.Zxid}, ops, msg)
 }
@@ -420,22 +391,8 @@ func (n *Node) serve() {
 	f.deadline = n.now.Mono.Add(n.ticks(n.cfg.SyncLimit))
 	n.fact(history.Fact{Kind: history.Synced, Epoch: f.epoch})
 	n.updateVote(f.leader, f.epoch)
-	if len(f.late) > 0 { // HistoryLoggedLate
-		n.persist(save{logged: n.lastLogged()}, f.late, f.toLeader(packet{typ: ack, zxid: n.lastLogged()}))
-	}
-	if n.cfg.Bugs.Has(bugs.EpochEnteredLate) {
-		n.currentEpoch = f.epoch
-		n.persist(save{adopted: f.epoch}, []SaveOp{{Kind: SetCurrentEpoch, Epoch: f.epoch}})
-	}
-	if n.cfg.Bugs.Has(bugs.UpToDateCommitsAll) {
-		f.commitTo = n.lastLogged() // also what came behind NEWLEADER, and is on no quorum yet
-	}
 	n.serveFrom = f.commitTo
-	if n.tree.Last() < f.commitTo && n.cfg.Bugs.Has(bugs.ServesUnapplied) {
-		// Z08: (1) the history waits for the commit stage; (2) a client that has seen its end is let in; (3) it
-		// reads a tree from before.
-		n.serveFrom = 0
-	}
+	n.serveWrongly()
 	n.commitUpTo(f.commitTo)
 	n.learnConfig(f.config)
 	n.reached()

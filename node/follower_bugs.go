@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/node/bugs"
+	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -73,4 +74,73 @@ func splitAppends(ops []SaveOp) (appends, others []SaveOp) {
 		}
 	}
 	return appends, others
+}
+
+// ackWrongly acknowledges or logs a proposal as a buggy follower does, and reports whether it did.
+func (n *Node) ackWrongly(z wire.Zxid, ops []SaveOp, ack Message) bool {
+	switch f := n.follower; {
+	case n.cfg.Bugs.Has(bugs.AckBeforeSync):
+		// The ack leaves now. (1) The leader commits and replies to the client; (2) this server and the leader
+		// lose power before their disks have the write; (3) they restart, elect one of themselves, and it is gone.
+		n.out.Sends = append(n.out.Sends, ack)
+		n.persist(save{logged: z}, ops)
+	case !f.serving && n.cfg.Bugs.Has(bugs.HistoryLoggedLate):
+		f.late = append(f.late, ops...)
+	case !f.serving && n.cfg.Bugs.Has(bugs.SetAsideUnlogged):
+		// Z37: what arrives between NEWLEADER and UPTODATE is acknowledged and applied, but never logged.
+		n.persist(save{}, nil, ack)
+	default:
+		return false
+	}
+	return true
+}
+
+// serveWrongly is what buggy followers do at UPTODATE, before they commit the leader's history.
+func (n *Node) serveWrongly() {
+	f := n.follower
+	if len(f.late) > 0 { // HistoryLoggedLate
+		n.persist(save{logged: n.lastLogged()}, f.late, f.toLeader(packet{typ: ack, zxid: n.lastLogged()}))
+	}
+	if n.cfg.Bugs.Has(bugs.EpochEnteredLate) {
+		n.currentEpoch = f.epoch
+		n.persist(save{adopted: f.epoch}, []SaveOp{{Kind: SetCurrentEpoch, Epoch: f.epoch}})
+	}
+	if n.cfg.Bugs.Has(bugs.UpToDateCommitsAll) {
+		f.commitTo = n.lastLogged() // including proposals after NEWLEADER, which no quorum has yet
+		n.serveFrom = f.commitTo
+	}
+	if n.tree.Last() < f.commitTo && n.cfg.Bugs.Has(bugs.ServesUnapplied) {
+		// Z08: (1) the history waits for the commit stage; (2) a client that has seen its end is accepted;
+		// (3) it reads an older tree.
+		n.serveFrom = 0
+	}
+}
+
+// truncateWrongly truncates the log in memory at TRUNC, before the disk follows at NEWLEADER.
+func (n *Node) truncateWrongly(z wire.Zxid) {
+	if n.cfg.Bugs.Has(bugs.CutInMemoryFirst) {
+		// Z13: (1) the connection ends here; (2) this server says that its log ends at the cut, and is sent
+		// what is behind that; (3) it restarts, and what was cut is back, in front of it.
+		n.cutLog(z)
+	}
+}
+
+// applyWrongly applies the leader's history at NEWLEADER, before a quorum has it.
+func (n *Node) applyWrongly() {
+	f := n.follower
+	if n.cfg.Bugs.Has(bugs.AppliedBeforeQuorum) {
+		// (1) The leader, which alone has the end of its history, sends it with the word that it is committed;
+		// (2) this server applies it before UPTODATE, which never comes; (3) others lead on without it.
+		n.commitUpTo(min(f.commitTo, n.lastLogged()))
+	}
+}
+
+// dropWrongly drops the uncommitted proposals that arrived during the synchronization.
+func (n *Node) dropWrongly() {
+	f := n.follower
+	if n.cfg.Bugs.Has(bugs.ProposalsDropped) {
+		// Z07: what is committed by now is the history, and the COMMIT of what is behind that, which
+		// comes next, finds nothing.
+		f.staged = slices.DeleteFunc(f.staged, func(x tree.Txn) bool { return x.Zxid > f.commitTo })
+	}
 }

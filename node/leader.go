@@ -196,14 +196,8 @@ func (n *Node) chooseEpoch() {
 	}
 	ld.expectEpoch(n.cfg.Bugs)
 	n.acceptedEpoch, n.acceptedFrom = ld.epoch, n.cfg.ID
-	if n.cfg.Bugs.Has(bugs.ProposedEpochUnkept) {
-		// Z42: (1) this server proposes epoch 5, and loses power; (2) it comes back at 4, and proposes
-		// or accepts 5 once more, with another history.
-		n.persist(save{}, nil)
-	} else {
-		heard := slices.Sorted(maps.Keys(ld.accepted))
-		n.persist(save{promised: ld.epoch, leader: n.cfg.ID, heard: heard}, []SaveOp{{Kind: SetAcceptedEpoch, Epoch: ld.epoch}})
-	}
+	heard := slices.Sorted(maps.Keys(ld.accepted))
+	n.persist(n.saveEpochWrongly(save{promised: ld.epoch, leader: n.cfg.ID, heard: heard}, []SaveOp{{Kind: SetAcceptedEpoch, Epoch: ld.epoch}}))
 	for _, l := range ld.learners {
 		n.sendLeaderInfo(l)
 	}
@@ -254,16 +248,7 @@ func (ld *leader) begun() bool { return ld.changes != nil }
 // it, is the history that the epoch starts from.
 func (n *Node) beginEpoch() {
 	ld := n.leader
-	promised := n.quorum(func(id ID) bool { return ld.acked[id] })
-	if n.cfg.Bugs.Has(bugs.FirstEpochAckCounts) {
-		// Z43: with the first alone, (1) the leader, which has accepted its own epoch, takes its log
-		// for the history; (2) the others still follow, and acknowledge writes to, whoever
-		// comes; (3) one of them answers with a longer history, and nobody looks at it.
-		promised = len(ld.acked) > 0
-	}
-	if n.cfg.Bugs.Has(bugs.ObserversAccept) {
-		promised = n.countsEverybody(func(id ID) bool { return ld.acked[id] })
-	}
+	promised := n.countPromisesWrongly(n.quorum(func(id ID) bool { return ld.acked[id] }))
 	if ld.begun() || !promised {
 		return
 	}
@@ -278,13 +263,7 @@ func (n *Node) beginEpoch() {
 	cfg.Ensemble = ensemble{n}
 	ld.changes = prep.NewView(cfg, n.tree)
 	n.currentEpoch = ld.epoch
-	if n.cfg.Bugs.Has(bugs.LedEpochUnkept) {
-		// (1) This server leads epoch 5, and loses power; (2) it votes as one of epoch 4, behind whoever
-		// has less of epoch 5 than it has.
-		n.persist(save{leading: ld.epoch}, nil)
-	} else {
-		n.persist(save{leading: ld.epoch, adopted: ld.epoch}, []SaveOp{{Kind: SetCurrentEpoch, Epoch: ld.epoch}})
-	}
+	n.persist(n.saveEpochWrongly(save{leading: ld.epoch, adopted: ld.epoch}, []SaveOp{{Kind: SetCurrentEpoch, Epoch: ld.epoch}}))
 	for _, l := range append([]*learner(nil), ld.learners...) {
 		if l.ackedEpoch {
 			n.synchronise(l)
@@ -334,16 +313,7 @@ func (n *Node) hearAck(l *learner, z wire.Zxid) {
 // show clients what another leader may yet replace (A28.20, A28.22, Z26).
 func (n *Node) activate() {
 	ld := n.leader
-	has := ld.synced
-	if n.cfg.Bugs.Has(bugs.LeadsBeforeAcks) {
-		// Z26: (1) a quorum accepts the epoch; (2) this server, alone with the end of its log, shows it
-		// as committed; (3) it is cut off, the others lead on without it.
-		has = ld.acked
-	}
-	enough := n.quorum(func(id ID) bool { return has[id] })
-	if n.cfg.Bugs.Has(bugs.ObserversActivate) {
-		enough = n.countsEverybody(func(id ID) bool { return has[id] })
-	}
+	enough := n.countSyncedWrongly(n.quorum(func(id ID) bool { return ld.synced[id] }))
 	if ld.active || !ld.begun() || !enough || n.keepsNext(ld.history) {
 		return
 	}

@@ -54,15 +54,7 @@ func (w window) remedy(peer, uncut wire.Zxid) (packetType, wire.Zxid) {
 	switch {
 	case peer == w.before || peer == w.last():
 		return diff, peer
-	case peer < w.before && w.bugs.Has(bugs.DiffAcrossGap):
-		return diff, w.before // Z12: the learner never hears of what is between the two
-	case peer == 0 && w.bugs.Has(bugs.DiffForEmpty):
-		// Z21: (1) this log begins behind a snapshot; (2) a server with an empty disk joins; (3) it is sent the
-		// log, and never what is in the snapshot.
-		return diff, w.before
-	case w.replaced[0] <= peer && peer < w.before && w.before == w.replaced[1] && w.bugs.Has(bugs.DiffAcrossState):
-		// Z20: (1) this log ended at 10 when a state of 50 came, and goes on with 51; (2) this server leads; (3) a
-		// learner at 10 is sent 51.
+	case peer < w.before && w.diffsWrongly(peer):
 		return diff, w.before
 	case peer < w.before:
 		return snap, 0
