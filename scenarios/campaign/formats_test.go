@@ -25,22 +25,22 @@ type format struct {
 }
 
 var formats = []format{
-	{"finding.json", "One object: what was found, and how surely.", []string{". Record", "../../history/outcome Finding", "../../history/outcome Mismatch", "../../reports Table"}},
+	{"finding.json", "One object: the finding, and how reliably it replays.", []string{". Record", "../../history/outcome Finding", "../../history/outcome Mismatch", "../../reports Table"}},
 	{"plan.json, original.json", "One object each: what was run, after shrinking and before. `zoobreak replay` and `run --plan` take it, and it can be edited.", []string{".. Plan", "../../workloads Op", "../../sim/fault Clause"}},
-	{"outcome.json", "One object: what the run of the plan came to.", []string{"../../history/outcome Outcome", "../../history/outcome Check", "../../history/outcome FaultCount"}},
-	{"history.jsonl", "A line for each thing that was seen, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history Frame"}},
+	{"outcome.json", "One object: the result of running the plan.", []string{"../../history/outcome Outcome", "../../history/outcome Check", "../../history/outcome FaultCount"}},
+	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history Frame"}},
 	{"trace.jsonl", "A line for each event of the run.", []string{"../../history/outcome TraceEvent", "../../history/outcome Packet"}},
-	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding hangs on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach", "../../reports Order"}},
-	{"campaign.json", "One object, in the directory above: all that `index.html` says of the last hunt or merge.", []string{"../../reports Campaign", "../../reports Entry", "../../reports ShrinkStep", "../../reports Property", "../../reports Coverage", "../../reports Strategy", "../../reports Waits", "../../reports SlowRun", "../../reports Recovery", "../../reports Cost"}},
-	{"hunt.json", "One object, in the directory above: how far the hunt is, or was, that writes there. `zoobreak ui` shows it.", []string{"../../reports Progress"}},
+	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding depends on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach", "../../reports Order"}},
+	{"campaign.json", "One object, in the directory above: the data of `index.html`, for the last hunt or merge.", []string{"../../reports Campaign", "../../reports Entry", "../../reports ShrinkStep", "../../reports Property", "../../reports Coverage", "../../reports Strategy", "../../reports Waits", "../../reports SlowRun", "../../reports Recovery", "../../reports Cost"}},
+	{"hunt.json", "One object, in the directory above: the progress of the hunt that writes there. `zoobreak ui` shows it.", []string{"../../reports Progress"}},
 }
 
 const formatsHead = `# The files of a finding
 
-Everything that zoobreak knows of a finding lies in its directory, as JSON; the reports are made from it, and
-` + "`zoobreak report DIR`" + ` makes them again. A field that has nothing to say is left out. This page is made from the
+A finding's directory holds all its data as JSON. The reports are rendered from these files, and
+` + "`zoobreak report DIR`" + ` renders them again. Empty fields are omitted. This page is generated from the
 comments of the types that are written: ` + "`go test ./scenarios/campaign -run Formats -rewrite`" + `.
-So are the JSON Schemas in [schemas/](schemas), one for each file; that of a .jsonl file is of one line.
+So are the JSON Schemas in [schemas/](schemas), one for each file; for a .jsonl file, the schema describes one line.
 `
 
 // What other programs read is written down, field by field, as the code has it.
