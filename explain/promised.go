@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/invariants"
 	"github.com/zoobreak/zoobreak/checkers/linear"
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
@@ -19,7 +20,7 @@ import (
 )
 
 // ofRuns are the rules that findings name when a run could not go on, or a program did not.
-var ofRuns = []Named{
+var ofRuns = append([]Named{
 	{"assertion", "Every assertion in the servers holds, always."},
 	{"stuck", "A guest waits only for channels, timers and the simulated network, in tier B also for mutexes, and waits between tries."},
 	{"guest-panic", "A program under test does not panic."},
@@ -28,6 +29,16 @@ var ofRuns = []Named{
 	{"test-failed", "What a test asserts holds in every run."},
 	{"worker-crashed", "A program under test does not take its process down."},
 	{"worker-hung", "A program under test does not take its process down."},
+}, ofGuests()...)
+
+// ofGuests are the rules that only guests can break.
+func ofGuests() (all []Named) {
+	for _, r := range programs.Rules() {
+		if r.ID != programs.Stuck {
+			all = append(all, Named{r.ID, r.Quote})
+		}
+	}
+	return all
 }
 
 // promise is a rule or an invariant, with what it says.

@@ -31,9 +31,11 @@ type AbortKind string
 
 // The kinds of Abort.
 const (
-	AssertionFailed AbortKind = "assertion"   // an assertion of a server or a built-in client
-	TimeStuck       AbortKind = "stuck"       // virtual time could not advance
-	GuestPanicked   AbortKind = "guest-panic" // a guest's program
+	AssertionFailed AbortKind = "assertion"    // an assertion of a server or a built-in client
+	TimeStuck       AbortKind = "stuck"        // virtual time could not advance
+	BusyLoop        AbortKind = "busy-loop"    // the history has a Spinning fact
+	NeedsTierB      AbortKind = "needs-tier-b" // a guest waited for a mutex in tier A, which breaks no rule
+	GuestPanicked   AbortKind = "guest-panic"  // a guest's program
 )
 
 // Unfinished is a program that had not returned when the run ended.
@@ -43,8 +45,6 @@ type Unfinished struct {
 	Since clock.Instant `json:"since,omitempty"`
 	// Down says that its process was not running.
 	Down bool `json:"down,omitempty"`
-	// Function is the function in which a guest's program was blocked.
-	Function string `json:"function,omitempty"`
 	// Waits describes, for people, what its tasks were waiting for.
 	Waits []string `json:"waits,omitempty"`
 }

@@ -111,5 +111,5 @@ func repeats(f *history.Fact) bool {
 	case history.NodeCreated, history.NodeDeleted, history.SessionOpened, history.SessionClosed:
 		return true
 	}
-	return false
+	return f.Kind == history.NodeChanged && f.Server > 1 // one report of it is enough
 }

@@ -21,6 +21,8 @@ type narrator struct {
 	owner    map[wire.SessionID]int
 	relied   map[uint64]bool // places of the grants under which the evidence happened
 	servers  bool            // it is about servers, so what happened to them matters
+	guest    bool            // it is about something that a guest did on its own
+	proof    []*history.Fact // the facts that are evidence
 	from, to uint64
 	doubtful []*history.Op // operations of recipes that are evidence
 	after    uint64        // refusals count until here: they show what fencing kept out
@@ -44,6 +46,7 @@ func newNarrator(f Finding) *narrator {
 	if n.endless() {
 		n.to = math.MaxUint64
 	}
+	n.guest = n.aboutGuest()
 	n.after = n.nextGrant(n.to)
 	return n
 }
@@ -98,10 +101,12 @@ func (n *narrator) placeFacts() {
 		if !n.evidence[f.Seq] {
 			continue
 		}
-		n.places = append(n.places, f.Seq)
+		n.places, n.proof = append(n.places, f.Seq), append(n.proof, f)
 		if client, ok := n.owner[f.Session]; ok {
 			n.clients[client] = true
-		} else if f.Server > 0 {
+		} else if f.Client > 0 && f.Guest != nil {
+			n.clients[f.Client] = true
+		} else if f.Server > 0 && f.Kind != history.NodeChanged {
 			n.servers = true
 		}
 	}

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -113,9 +114,15 @@ func writeText(op *history.Op) string {
 }
 
 func wireText(op *history.Op) string {
+	if op.Name == history.Handshake {
+		return handshakeText(op)
+	}
 	asks := "sends " + name(op.Name)
 	if op.Path != "" {
 		asks += " " + name(string(op.Path))
+	}
+	if op.Watches {
+		asks += " with a watch"
 	}
 	if op.Return != 0 && op.Status != history.Unknown {
 		asks += fmt.Sprintf(": %s (zxid %s)", op.Code, op.Zxid)
@@ -160,6 +167,8 @@ func actor(f *history.Fact) string {
 		return "the servers"
 	case f.Server > 0:
 		return fmt.Sprintf("server %d", f.Server)
+	case f.Client == 0 && (f.Kind == history.TestFailed || f.Kind == history.Blocked || f.Kind == history.Spinning):
+		return "a client"
 	case f.Client > 0:
 		return ClientName(f.Client)
 	}
@@ -191,7 +200,7 @@ func factText(f *history.Fact, owner map[wire.SessionID]int) string {
 	case history.SessionExpired:
 		return endText(f.Session, owner[f.Session], true)
 	}
-	if text := serverText(f, owner); text != "" {
+	if text := cmp.Or(guestText(f), serverText(f, owner)); text != "" {
 		return text
 	}
 	return noted(string(f.Kind), f.Note) + coordinates(f)

@@ -43,6 +43,7 @@ func story(f Finding) (steps []Step, leftOut int) {
 	}
 	n := newNarrator(f)
 	events := slices.Concat(n.faults(), n.facts(), n.ops())
+	events = append(events, n.context(events)...)
 	kept := n.mostTelling(events)
 	markStaleBelief(kept)
 	for _, e := range kept {
@@ -75,6 +76,7 @@ const (
 	effect
 	grant
 	refusal
+	context // what a guest did last
 	faultEnd
 	faultStart
 	sessionEnd
@@ -88,7 +90,11 @@ func (n *narrator) mostTelling(events []event) []event {
 	slices.SortStableFunc(events, func(a, b event) int {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(n.distance(a.pos), n.distance(b.pos)), cmp.Compare(a.pos, b.pos))
 	})
-	events = events[:min(len(events), maxSteps)]
+	most := maxSteps
+	if n.guest {
+		most = maxGuestSteps
+	}
+	events = events[:min(len(events), most)]
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.pos, b.pos) })
 	return events
 }

@@ -181,7 +181,7 @@ func TestPacketsAreToldAsTheirRequests(t *testing.T) {
 	s.op(history.Op{Client: clientA, Kind: history.Wire, Name: "exists", Path: "/a", Xid: 5, Status: history.OK})
 	s.op(history.Op{Client: clientA, Kind: history.Wire, Name: "exists", Path: "/b", Xid: 6, Status: history.OK})
 	s.log.Frame(s.now, history.Frame{Client: clientA, Way: history.Got, Bytes: []byte{0, 0, 0, 6, 0, 0}})
-	require.Equal(t, []string{"client A sends exists /b: ok (zxid 0x0)"}, sentences(Story(about(&s.log, s.log.Frames[0].Seq))))
+	require.Equal(t, []string{"client A sends exists /a: ok (zxid 0x0)", "client A sends exists /b: ok (zxid 0x0)"}, sentences(Story(about(&s.log, s.log.Frames[0].Seq))))
 }
 
 func TestWhoWasToldOfALossDoesNotBelieveAnyMore(t *testing.T) {

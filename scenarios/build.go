@@ -29,6 +29,8 @@ type world struct {
 	probe        *sim.Process
 	trace        []outcome.TraceEvent
 	checkers     *CheckerSet
+	writers      writers
+	finished     bool                // it has been judged
 	sampler      *divergence.Sampler // nil: nobody looks
 }
 
@@ -40,6 +42,7 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 	})
 	w.about = p.world()
 	w.about.Asked, w.about.Log, w.about.Marks = asked, w.Log, invariant.Collect(s.marks()...)
+	w.about.Guests, w.writers = b != nil, writers{w: w, key: p.Noise.first().Of("writer")}
 	w.checkers.watch(w.about)
 	service := s.service()
 	for i := 1; i <= p.Servers && !service.guestServers(); i++ {
@@ -47,6 +50,8 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 	}
 	if b != nil {
 		w.addGuests(p.Clients)
+		b.Divide(time.Duration(p.Duration) / history.Periods)
+		b.WatchTest(s.GuestChecks.Failed)
 	}
 	boot := func(i int) sim.Boot { return service.Client(w.about, i, p.opsOf(i)) }
 	if s.Outside {
@@ -127,7 +132,9 @@ func (w *world) demandProgress() {
 		w.Heal()
 	}
 	for _, g := range w.guests {
-		g.Stop()
+		if !g.Declares() { // the others run until their declarations have been checked
+			g.Stop()
+		}
 	}
 	switch {
 	case w.guestProbe != nil:

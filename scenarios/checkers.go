@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
@@ -42,7 +43,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 			set.own = append(set.own, c)
 		}
 	}
-	for _, c := range service.Checkers {
+	for _, c := range slices.Concat(service.Checkers, s.guestCheckers()) {
 		if applies(c) && named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -60,6 +61,17 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		set.cross.Models = append(slices.Clip(set.cross.Models), s.Model)
 	}
 	return set
+}
+
+// guestCheckers are those that need no code in the guests.
+func (s *Scenario) guestCheckers() []checkers.Checker {
+	switch {
+	case s.Guest == nil:
+		return nil
+	case s.GuestChecks.Patience == 0:
+		return []checkers.Checker{guestchecks.Clients(), guestchecks.Declarations()}
+	}
+	return []checkers.Checker{guestchecks.Clients(), guestchecks.Declarations(), guestchecks.Hangs()}
 }
 
 // All returns the checkers, in the order of their results.
@@ -81,7 +93,7 @@ func named(all []checkers.Checker, name string) checkers.Checker {
 func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 	out.Ops = succeeded(log)
 	if log.End != nil && log.End.Abort != nil {
-		out.Checks = append(out.Checks, abortCheck(log.End.Abort))
+		out.Checks = append(out.Checks, checkAborted(log))
 	}
 	if log.End.Complete() {
 		var checks []outcome.Check

@@ -36,6 +36,10 @@ func abortOf(err error) *history.Abort {
 	var stuck *guest.StuckError
 	var panicked *guest.PanicError
 	switch {
+	case errors.As(err, &stuck) && stuck.Loop != nil:
+		a.Kind = history.BusyLoop
+	case errors.As(err, &stuck) && stuck.NeedsTierB:
+		a.Kind, a.Message = history.NeedsTierB, stuck.Report
 	case errors.As(err, &time), errors.As(err, &stuck):
 		a.Kind = history.TimeStuck
 	case errors.As(err, &panicked):

@@ -19,11 +19,10 @@ func (w *world) addGuestProbe() {
 // recoveryStep is how often awaitRecovery looks.
 const recoveryStep = 100 * time.Millisecond
 
-// awaitRecovery ends the faults, and runs until the probe has succeeded and all clients have returned, or the time to
+// awaitRecovery runs until the probe has succeeded and all clients have returned, or the time to
 // settle is over. Real servers are costly to simulate, also when they are idle.
-func (w *world) awaitRecovery() error {
+func (w *world) awaitRecovery() (err error) {
 	busy := func() bool { return w.guestProbe.Alive() || slices.ContainsFunc(w.guests, (*resident).Alive) }
-	err := w.phase(w.demandProgress, 0)
 	for left := w.scenario.Settle; left > 0 && err == nil && !w.Kernel.Stopped() && busy(); left -= recoveryStep {
 		err = w.phase(func() {}, min(left, recoveryStep))
 	}

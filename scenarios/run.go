@@ -22,6 +22,8 @@ type Options struct {
 	// where it ends.
 	Look  *divergence.Window
 	Guest guest.Options // for scenarios with guests; Key and Schedule are the plan's
+	// KnownLoops are the signatures of busy loops that other runs had. These are reported without the usual patience.
+	KnownLoops []string
 	// CrossCheck adds the cross-checks, as every command and zootest do. Their models then search every run that fails,
 	// and one in so many of the others. 0 leaves them out.
 	CrossCheck uint64
@@ -39,13 +41,21 @@ type Options struct {
 // another: guests that cannot be wound down stay in it.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	if s.Guest == nil {
-		return run(s, p, o, nil)
+		return build(s, p, o.Asked, nil).run(o)
 	}
 	o.Guest.Key, o.Guest.Schedule = p.Noise.first().Of("guests"), p.Schedule
 	if o.History {
 		o.Guest.Lines = max(o.Guest.Lines, reportedLines)
 	}
-	err := guest.Run(o.Guest, func(b *guest.Bubble) { out, clean = run(s, p, o, b) })
+	o.Guest.KnownLoop = knownLoop(o.KnownLoops)
+	var w *world
+	err := guest.Run(o.Guest, func(b *guest.Bubble) {
+		w = build(s, p, o.Asked, b)
+		out, clean = w.run(o)
+	})
+	if w != nil && !w.finished { // the watchdog has ended the run, and left its history to this goroutine
+		out = w.finish(err, o)
+	}
 	if out == nil {
 		out = failed(s, p, abortCheck(abortOf(err)))
 	}
@@ -56,25 +66,44 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 const reportedLines = 20_000
 
 // run is the whole program on one screen.
-func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome, clean bool) {
-	w := build(s, p, o.Asked, b)
+func (w *world) run(o Options) (out *outcome.Outcome, clean bool) {
 	w.watch(o)
-	w.Arm(p.Faults)
+	w.Arm(w.plan.Faults)
 	err := w.phase(w.startServers, warmUp)
 	if err == nil {
-		err = w.phase(w.startClients, time.Duration(p.Duration)-warmUp)
-	}
-	if err == nil && !w.Kernel.Stopped() && w.guestProbe != nil {
-		err = w.awaitRecovery()
-	} else if err == nil && !w.Kernel.Stopped() {
-		err = w.phase(w.demandProgress, s.Settle)
+		err = w.writers.start()
 	}
 	if err == nil {
-		err = w.letCommitsArrive()
+		err = w.phase(w.startClients, time.Duration(w.plan.Duration)-max(warmUp, time.Duration(w.Kernel.Now())))
 	}
-	if b != nil && b.Err() != nil {
-		err = b.Err()
+	if err == nil && !w.Kernel.Stopped() {
+		err = w.settle()
 	}
+	if w.bubble != nil && w.bubble.Err() != nil {
+		err = w.bubble.Err()
+	}
+	out = w.finish(err, o)
+	if o.Judged != nil {
+		o.Judged(out)
+	}
+	return out, w.bubble == nil || w.bubble.Teardown()
+}
+
+// settle is the part of a run after the faults.
+func (w *world) settle() error {
+	if w.bubble != nil {
+		return w.settleGuests()
+	}
+	if err := w.phase(w.demandProgress, w.scenario.Settle); err != nil {
+		return err
+	}
+	return w.letCommitsArrive()
+}
+
+// finish judges the run. Err is why it could not go on, if so.
+func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
+	w.finished = true
+	w.recordLoop(err)
 	log := w.Log.Sorted()
 	log.End = w.end(err)
 	out = w.judge(log, o)
@@ -82,16 +111,13 @@ func run(s *Scenario, p *Plan, o Options, b *guest.Bubble) (out *outcome.Outcome
 		w.programs.stop()
 	}
 	if o.History {
-		out.Plan, out.History = p.JSON(), log
+		out.Plan, out.History = w.plan.JSON(), log
 	}
 	out.Records, out.Trace = w.trace, traceLines(w.trace)
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}
-	if o.Judged != nil {
-		o.Judged(out)
-	}
-	return out, b == nil || b.Teardown()
+	return out
 }
 
 // warmUp is how long the servers run before the first client: programs are started when

@@ -58,6 +58,8 @@ type Scenario struct {
 	// Guest is the clients' program; nil makes them the service's own, and the scenario
 	// exact in every build: the same seed gives the same digest, everywhere.
 	Guest Program
+	// GuestChecks adjusts the checks that every guest gets.
+	GuestChecks GuestChecks
 	// Roles say what the clients are, in order, for reports. Cluster sets them.
 	Roles []Role
 	// Program is what clients of our own run, by one of the Policies; nil makes them the

@@ -103,11 +103,13 @@ type World struct {
 	SendAhead int
 	// MaxFrame is how many bytes a request may have; 0 is up to the service.
 	MaxFrame int
-	Modes    Modes
-	Bugs     []string
-	Asked    map[string]bool // takes the names of the bugs whose switches a server comes to; nil: nobody wants to know
-	Log      *history.Log
-	Marks    *invariant.Marks
+	// Guests says that the clients are guests. Servers then report each change of a node as history.NodeChanged.
+	Guests bool
+	Modes  Modes
+	Bugs   []string
+	Asked  map[string]bool // takes the names of the bugs whose switches a server comes to; nil: nobody wants to know
+	Log    *history.Log
+	Marks  *invariant.Marks
 }
 
 // Has reports whether a bug is switched on.

@@ -60,7 +60,7 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
 		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame,
-		MinSession: 2 * Tick, MaxSession: 20 * Tick, Bugs: set.Noting(w.Asked), Marks: w.Marks,
+		MinSession: 2 * Tick, MaxSession: 20 * Tick, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
 	}
 	if w.SnapshotEvery > 0 {
 		c.SnapEvery = w.SnapshotEvery

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,17 +19,19 @@ const failedRule = "test-failed"
 // Package testing lets nobody read a log, or get at the test above a subtest, whose t a program may use as well. Both are read by
 // reflection; should the fields get other names, a failure of the test itself is still found, without its words.
 type assertions struct {
-	t      *testing.T
-	read   map[int]int  // how much of each log is of earlier runs, by the place in lineage
-	before map[int]bool // which tests had failed before the first run, likewise
+	t     *testing.T
+	read  map[int]int     // how much of each log is of earlier runs, by the place in lineage
+	above []reflect.Value // the field "failed" of each test that had not failed before the first run
 }
 
 // watch begins to watch a test. What was logged before the hunt, or has failed a test above, is of no run.
 func watch(t *testing.T) *assertions {
-	a := &assertions{t: t, read: map[int]int{}, before: map[int]bool{}}
+	a := &assertions{t: t, read: map[int]int{}}
 	a.unread()
-	for i, test := range lineage(t) {
-		a.before[i] = hasFailed(test)
+	for _, test := range lineage(t) {
+		if failed := test.FieldByName("failed"); failed.Kind() == reflect.Bool && !failed.Bool() {
+			a.above = append(a.above, failed)
+		}
 	}
 	return a
 }
@@ -48,17 +51,9 @@ func (a *assertions) monitor() *outcome.Finding {
 	}
 }
 
+// failed is called after every event of a run, so it must be cheap.
 func (a *assertions) failed() bool {
-	failed := a.t.Failed()
-	for i, test := range lineage(a.t) {
-		failed = failed || hasFailed(test) && !a.before[i]
-	}
-	return failed
-}
-
-func hasFailed(test reflect.Value) bool {
-	failed := test.FieldByName("failed")
-	return failed.Kind() == reflect.Bool && failed.Bool()
+	return a.t.Failed() || slices.ContainsFunc(a.above, reflect.Value.Bool)
 }
 
 // unread returns what was logged since it was last called.

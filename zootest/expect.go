@@ -8,10 +8,12 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// Expect turns a hunt around, for known mistakes of others: the test passes if a run shows the finding of this signature, as reports and saved
-// plans have it, and fails if none does, so that one notices when it was mended. What else is found does not matter. The story is in the
-// log (go test -v), and its report where those of failures are. All assertions of a program have one signature: to expect it is to expect any of them.
-func Expect(signature string) Option { return func(h *hunt) { h.expected = signature } }
+// Expect reverses a hunt, for known bugs in other people's code: the test passes if a run shows a finding that matches the pattern, as in
+// Accept, and fails if none does, so that a fix is noticed. Other findings are ignored. The timeline is in the log (go test -v), and the report
+// is where those of failures are. All assertions of a program have one signature. Expect implies FailOnKnownDefects.
+func Expect(signature string) Option {
+	return func(h *hunt) { h.expected, h.scenario.GuestChecks.Strict = signature, true }
+}
 
 // tries is how often a saved plan may miss what is expected before another is hunted in its place. In tier A it does now and then, and
 // often under the race detector, which shuffles goroutines.
@@ -44,7 +46,9 @@ func (h *hunt) demand(ctx context.Context) {
 	}
 }
 
-func (h *hunt) expects(f outcome.Finding) bool { return h.expected != "" && f.Signature == h.expected }
+func (h *hunt) expects(f outcome.Finding) bool {
+	return h.expected != "" && outcome.Matches(h.expected, f.Rule, f.Signature)
+}
 
 // telling is the finding to tell of a run that has several.
 func (h *hunt) telling(all []outcome.Finding) outcome.Finding {

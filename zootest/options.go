@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -69,8 +70,9 @@ func (h *hunt) efforts() effort {
 // Accept counts findings of a rule, such as ME-belief, instead of failing the test with
 // them, for a stated reason: that a client may believe in a lock that it has lost is true
 // of every lease lock, and harmless where a fencing token is checked. How often it was needed is in the test's log, and
-// if it never was, that too: then it hides what may come. In the place of a rule there may be a signature, which accepts only
-// what happens in just that way: "program-stuck: waits in zk.(*Conn).request". What all tests of a package are to accept stands in
+// if it never was, that too: then it hides what may come. In place of a rule there may be a signature, which accepts only
+// that failure; its first parts, up to a "; ", which accept all finer ones; or the rule and one later part:
+// "program-stuck: the handshake is not answered". What all tests of a package are to accept stands in
 // testdata/zoobreak/accepted.json, with a last day if it has one: [{"rule": "ME-belief", "reason": "...", "until": "2027-01-31"}].
 // To accept test-failed is to accept all assertions of the program: they have one signature.
 func Accept(rule, reason string) Option {
@@ -96,10 +98,10 @@ func (h *hunt) rules() (rules []string) {
 // that a standing acceptance may be for.
 func (h *hunt) admitAcceptances() {
 	h.t.Helper()
-	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) && c.Name() != stuckRule.Checker })
+	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.accepted {
 		rule, _, _ := strings.Cut(a.rule, ": ") // which a signature begins with
-		if !foreign && !a.standing && !card.Claims(rule) && rule != stuckRule.ID && rule != failedRule {
+		if !foreign && !a.standing && !card.Claims(rule) && rule != string(history.TimeStuck) && rule != failedRule {
 			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
 		}
 	}

@@ -64,7 +64,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 
 func (h *hunt) countAccepted(out *outcome.Outcome) {
 	for _, a := range h.accepted {
-		if slices.ContainsFunc(out.Findings(), func(f outcome.Finding) bool { return f.Rule == a.rule || f.Signature == a.rule }) {
+		if slices.ContainsFunc(out.Findings(), func(f outcome.Finding) bool { return outcome.Matches(a.rule, f.Rule, f.Signature) }) {
 			a.seen(1)
 		}
 	}

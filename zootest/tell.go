@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -39,7 +40,7 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 
 // rank puts last that somebody waits for ever: often it comes of something else.
 func rank(f campaign.Found) int {
-	if f.Finding.Rule == stuckRule.ID {
+	if f.Finding.Rule == programs.Stuck {
 		return 1
 	}
 	return 0
@@ -123,7 +124,7 @@ func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 	if *wayFlag != "" {
 		early += fmt.Sprintf("Seeds are numbers of runs of -zoobreak.strategy=%s.\n", *wayFlag)
 	}
-	h.t.Log(early + clean(s) + h.acceptances())
+	h.t.Log(early + clean(s) + h.acceptances() + knownDefects(s))
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }
 

@@ -91,7 +91,7 @@ func TestAProgramThatNeverEnds(t *testing.T) {
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Gap$")
 	require.False(t, passed)
-	require.Regexp(t, `program-stuck \[bug\]: .* that of client B waits at zootest_test\.go:\d+ \(zootest\.forgotten\)`, output)
+	require.Regexp(t, `program-stuck \[bug\]: .* client B is blocked \(chan receive\) at zootest_test\.go:\d+ \(zootest\.forgotten\)`, output)
 	t.Setenv("ZOOTEST_FIXED", "1")
 	passed, output = victim(t, dir, "^Gap$")
 	require.True(t, passed, output)

@@ -16,7 +16,7 @@ func init() {
 	victims = append(victims,
 		testing.InternalTest{Name: "Reader", F: func(t *testing.T) { Hunt(t, world, readRoot) }},
 		testing.InternalTest{Name: "Unconnected", F: func(t *testing.T) {
-			Hunt(t, world, func(*Process) { <-make(chan bool) }, Accept(stuckRule.ID, "it waits for a dead server"))
+			Hunt(t, world, func(*Process) { <-make(chan bool) }, Accept("program-stuck", "it waits for a dead server"))
 		}},
 	)
 }

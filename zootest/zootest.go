@@ -34,9 +34,12 @@ type World struct {
 	Clients  int           // processes that run the program; default 3
 	Session  time.Duration // about what the program asks for; faults are drawn around it; default 4s
 	Duration time.Duration // virtual time in which faults happen; default 10s
-	Pauses   bool          // in tier B, processes also stand still now and then, as garbage collections make them
-	Kills    bool          // in tier B, they are also killed or lose power, and the program is run again: see p.Life
-	Clocks   bool          // in tier B, their clocks also run fast or slow, stand still, and are set
+	// Settle is how long programs have after the faults to make their declarations true, and then to return. By default they
+	// have 30s plus 8 sessions for the first, and 4s plus 2 sessions, at least 10s, for the second. That is never shortened.
+	Settle time.Duration
+	Pauses bool // in tier B, processes also stand still now and then, as garbage collections make them
+	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
+	Clocks bool // in tier B, their clocks also run fast or slow, stand still, and are set
 }
 
 // trouble adds the faults that only tier B has.
@@ -74,15 +77,19 @@ func (w World) orDefault() World {
 // others. It fails the test at the first failure that it finds, shrunk and replayed.
 // Plans that failed before and were kept under testdata/zoobreak are run first.
 //
-// The program must return soon once p.Running() is false, which it is when all faults are over: one that
-// then waits for ever, as for a lock that nobody holds, is a finding as well. So is a run in which it fails
-// the test, by t.Error, t.Fatal or a library of assertions.
+// The program must return soon once p.Running() is false, which it is when all faults are over and its
+// declarations (see Process.View) have had time to come true. A hang, a busy loop, a leak, lost credentials
+// and a client that never recovers are findings without any code in the test. So is a run in which the
+// program fails the test, by t.Error, t.Fatal or a library of assertions.
 //
 // Runs happen in child processes, which execute the test function up to this call; do
 // nothing before it that must not happen more than once, and call it once in a test or subtest. Tests that hunt in parallel take turns. At least the last tenth of
 // go test's -timeout is left to say what was found; a hunt for which no time is left fails.
 func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	t.Helper()
+	if w.Settle < 0 {
+		t.Fatalf("zootest: the world is impossible: Settle is %v; it must not be negative", w.Settle)
+	}
 	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact {
 		t.Log("zootest: Pauses, Kills and Clocks are left out in tier A: run this test by zoobreak test to have them")
 	}
@@ -128,20 +135,20 @@ func onlyOnce(t *testing.T) {
 var turn sync.Mutex
 
 func scenario(name string, w World, program func(p *Process)) *scenarios.Scenario {
-	u := &underway{}
-	s := scenarios.Guests(name, w.Servers, w.Clients, w.Session, w.Duration, func(p *Process, _ []workloads.Op) { u.run(p, program) })
+	s := scenarios.Guests(name, w.Servers, w.Clients, w.Session, w.Duration, func(p *Process, _ []workloads.Op) { program(p) })
 	if guest.Exact {
 		w.trouble(s)
 	}
-	s.Settle = max(s.Settle, patience(w.Session)+w.Session)
-	s.Checkers, s.AtEnd = append(s.Checkers, stuckChecker(w.Session, s.Settle)), append(s.AtEnd, u.observe)
+	w.settle(s)
 	return s
 }
 
 // serve is this test as a worker; it does not return.
 func serve(t *testing.T, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
-	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, watch(t).monitor)
+	a := watch(t)
+	s.GuestChecks.Failed = a.failed
+	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
 	if err != nil {
 		t.Log(err)
 		os.Exit(1)
@@ -213,7 +220,11 @@ func (h *hunt) search(ctx context.Context) {
 	h.t.Helper()
 	e := h.efforts()
 	c, tested := h.config(e), false
-	c.Listen.Run = func(o *outcome.Outcome) { tested = tested || h.conclusive(o) }
+	var stalled mutexStalls
+	c.Listen.Run = func(o *outcome.Outcome) {
+		tested = tested || h.conclusive(o)
+		stalled.count(o)
+	}
 	summary, found, err := campaign.Hunt(ctx, c)
 	for _, a := range h.accepted {
 		a.seen(summary.Accepted[a.rule])
@@ -224,6 +235,8 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Fatalf("%szootest: %s", early, printable.Lines(err.Error()))
 	case len(found) > 0:
 		h.fail(summary, found)
+	case 2*stalled.runs > summary.Runs:
+		h.t.Errorf("%szootest: %s", early, stalled.describe(summary))
 	case early != "" && !tested:
 		h.t.Errorf("%szootest: that proves nothing: %s", early, noTime())
 	case summary.Canary.Missed():
@@ -234,6 +247,7 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Errorf("%szootest: %d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
 			early, summary.Runs, printable.Line(strings.Join(h.idle(summary), ", ")))
 	default:
+		h.warnOfStalls(stalled, summary)
 		h.pass(early, e, summary)
 	}
 }

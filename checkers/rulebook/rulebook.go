@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/linear"
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/witness"
@@ -41,12 +42,12 @@ func BehindRule(id string) (all []Promise) {
 
 // Rules returns every rule that a checker judges by.
 func Rules() []checkers.Rule {
-	return slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules())
+	return slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules(), programs.Rules())
 }
 
 // Checkers returns every checker, each with the settings that fit most services.
 func Checkers() []checkers.Checker {
-	return slices.Concat(checkers.All(), recipes.All(), linear.All(), []checkers.Checker{registers.Model(), Witness()})
+	return slices.Concat(checkers.All(), recipes.All(), linear.All(), []checkers.Checker{registers.Model(), Witness()}, programs.All())
 }
 
 // Witness is that for services of any age: many plans of this project begin with nodes whose counts are

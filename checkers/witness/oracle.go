@@ -114,11 +114,13 @@ func (w *replay) resolve(order []*txn) {
 	for i := range w.loose {
 		open[request{w.loose[i].session, w.loose[i].xid}] = &w.loose[i]
 	}
-	became := map[request]*txn{}
+	became, spare := map[request]*txn{}, reusedXids(w.evidence.Ops)
 	for _, t := range order {
 		who := request{t.fact.Session, t.fact.Xid}
 		if t.fact.Code == wire.OK && who.xid != 0 {
-			if before := became[who]; before != nil {
+			if before := became[who]; before != nil && spare[who] > 0 {
+				spare[who]--
+			} else if before != nil {
 				w.Find(AtMostOnce, "two transactions", outcome.Bug, []uint64{before.fact.Seq, t.fact.Seq}, "the %s of session %s (xid %d) was applied twice, as transactions %s and %s",
 					t.fact.Note, who.session, who.xid, before.fact.Zxid, t.fact.Zxid)
 			}

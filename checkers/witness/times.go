@@ -111,7 +111,7 @@ func (w *replay) calm() (since, end clock.Instant) {
 
 // judgeMoves judges that a server which a session has left carries out nothing more that it was sent there.
 func (w *replay) judgeMoves() {
-	newest := map[wire.SessionID]*step{}
+	newest, unordered := map[wire.SessionID]*step{}, unorderedXids(w.evidence.Ops)
 	for i := range w.steps {
 		s := &w.steps[i]
 		if s.txn == nil || s.txn.fact.Xid <= 0 || s.txn.fact.Via == 0 || s.txn.fact.Code != wire.OK {
@@ -120,7 +120,7 @@ func (w *replay) judgeMoves() {
 		f, b := s.txn.fact, newest[s.session]
 		if b != nil && b.txn.fact.Via != f.Via {
 			w.Threat(sessionMoved, 1)
-			if f.Xid < b.txn.fact.Xid {
+			if f.Xid < b.txn.fact.Xid && !unordered[s.session] {
 				w.Find(MovedRefused, "served", outcome.Bug, []uint64{b.txn.fact.Seq, f.Seq}, "the %s of session %s through server %d (xid %d) became transaction %s, but the session had already moved to server %d and sent xid %d there; expected an error (%s)",
 					f.Note, s.session, f.Via, f.Xid, f.Zxid, b.txn.fact.Via, b.txn.fact.Xid, wire.SessionMoved)
 			}

@@ -211,14 +211,17 @@ func (o *Outcome) Findings() []Finding {
 	return all
 }
 
-// Find returns the finding with the signature, if the run has it.
-func (o *Outcome) Find(signature string) (Finding, bool) {
+// Find returns the finding with the signature, or else one whose signature is finer: see Finer.
+func (o *Outcome) Find(signature string) (finer Finding, found bool) {
 	for _, f := range o.Findings() {
 		if f.Signature == signature {
 			return f, true
 		}
+		if !found && inFamily(f.Signature, signature) {
+			finer, found = f, true
+		}
 	}
-	return Finding{}, false
+	return finer, found
 }
 
 // Settle sets the verdict of the run: the worst of its checks, and vacuous if faults

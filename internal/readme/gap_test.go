@@ -23,7 +23,7 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	out, err := inModule(dir, "test", "-count=1")
 	require.Error(t, err, out)
 	require.Regexp(t, `(?s)program-stuck \[bug\].*lock_test\.go:17 .* to [0-4] faults?, 0 operations .* replayed [1-9]\d* of 20`, out)
-	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes /lock.*asks exists /lock`, out)
+	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes /lock.*sends exists /lock`, out)
 	t.Log(out)
 
 	saved, err := os.ReadFile(filepath.Join(dir, reproduce.FindStringSubmatch(out)[2]))
@@ -39,8 +39,14 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	require.Error(t, err, out)
 	require.Contains(t, out, "program-stuck [bug]")
 
-	fix := regexp.MustCompile("```diff\n-(.*)\n\\+(.*)\n").FindStringSubmatch(text)
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(strings.Replace(block, fix[1], fix[2], 1)), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixedBlock(t, text, gap)), 0o666))
 	out, err = inModule(dir, "test", "-count=1")
 	require.NoError(t, err, out)
+}
+
+// fixedBlock returns the Go block after a marker, with the next diff applied.
+func fixedBlock(t *testing.T, text, marker string) string {
+	_, rest, _ := strings.Cut(text, marker)
+	fix := regexp.MustCompile("```diff\n-(.*)\n\\+(.*)\n").FindStringSubmatch(rest)
+	return strings.Replace(goBlock(t, text, marker), fix[1], fix[2], 1)
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/jsonplace"
 )
 
@@ -24,7 +25,7 @@ var Acceptances = filepath.Join(KeptDir, AcceptedFile)
 
 // AcceptedAs returns which of the acceptances a finding is covered by, if it is by any.
 func AcceptedAs(accept []string, rule, signature string) (which string, ok bool) {
-	i := slices.IndexFunc(accept, func(a string) bool { return a == rule || a == signature })
+	i := slices.IndexFunc(accept, func(a string) bool { return outcome.Matches(a, rule, signature) })
 	if i < 0 {
 		return "", false
 	}

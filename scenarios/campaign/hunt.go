@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -222,7 +223,8 @@ func (h *hunt) seeds() scenarios.Seeds {
 
 // enough reports whether there is a finding, and no reason to look for a better one.
 func (h *hunt) enough() bool {
-	return h.stuck() || !h.KeepGoing && slices.ContainsFunc(h.seen, func(f Found) bool {
+	loops := func(f Found) bool { return f.Finding.Rule == programs.BusyLoop } // each new one costs seconds
+	return h.stuck() || slices.ContainsFunc(h.seen, loops) || !h.KeepGoing && slices.ContainsFunc(h.seen, func(f Found) bool {
 		return weight(f.Finding) == 0 || h.summary.Runs-h.firstRun[f.Finding.Signature] >= h.Extra
 	})
 }
@@ -239,7 +241,7 @@ func (h *hunt) take(j job, a worker.Answer) {
 	x := recordOf(j, a)
 	h.summary.add(x, h.Accept)
 	for _, f := range out.Findings() {
-		if _, accepted := AcceptedAs(h.Accept, f.Rule, f.Signature); accepted || h.Wanted != "" && f.Signature != h.Wanted && f.Rule != h.Wanted {
+		if _, accepted := AcceptedAs(h.Accept, f.Rule, f.Signature); accepted || h.Wanted != "" && !outcome.Matches(h.Wanted, f.Rule, f.Signature) {
 			continue
 		}
 		if _, known := h.firstRun[f.Signature]; !known {

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/invariants"
 	"github.com/zoobreak/zoobreak/checkers/linear"
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/witness"
 )
@@ -28,7 +29,7 @@ const (
 var claims = known()
 
 func known() (all []claim) {
-	for _, r := range slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), witness.Rules()) {
+	for _, r := range slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), witness.Rules(), programs.Rules()) {
 		all = append(all, claim{r.ID, r.Checker, r.Threat, r.Severity})
 	}
 	for _, x := range invariants.All() {

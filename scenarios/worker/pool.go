@@ -54,6 +54,7 @@ type Pool struct {
 	busy    map[*child]bool
 	aborted bool
 	audits  map[string]*audit // by scenario
+	loops   []string          // the signatures of the busy loops seen so far
 }
 
 // NewPool makes a pool. Command makes the command line of a worker.
@@ -128,8 +129,10 @@ func (p *Pool) run(q Request, fresh bool) (_ Answer, reused bool, _ error) {
 		c.deadline = p.Deadline
 	}
 	p.set(c, true)
+	q.Loops = p.knownLoops()
 	a, err := c.ask(q)
 	p.set(c, false)
+	p.noteLoops(a.Outcome)
 	if err != nil {
 		c.end()
 		p.idle <- nil

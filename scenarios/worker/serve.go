@@ -35,6 +35,9 @@ type Request struct {
 	States bool `json:"states,omitempty"` // tell in which the run was
 	Asked  bool `json:"asked,omitempty"`  // tell which bugs could have made a difference
 
+	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
+	Loops []string `json:"loops,omitempty"`
+
 	Look *divergence.Window `json:"look,omitempty"` // instead of Trace and Until
 }
 
@@ -68,11 +71,19 @@ func Serve(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, 
 // is judged, and again when its guests are wound down. What it finds cannot be undone, so the worker runs no other.
 type Monitor func() *outcome.Finding
 
-// judge puts what it finds before what the checkers have found, which may well come of it.
-func (m Monitor) judge(out *outcome.Outcome) {
-	if f := m(); f != nil {
-		out.Checks = slices.Insert(out.Checks, 0, failedCheck(*f))
+// judge puts what it finds before what the checkers have found, which may well come of it. The log may be nil.
+func (m Monitor) judge(out *outcome.Outcome, log *history.Log) {
+	f := m()
+	if f == nil {
+		return
 	}
+	for i := 0; log != nil && i < len(log.Facts); i++ {
+		if log.Facts[i].Kind == history.TestFailed {
+			f.Evidence = append(f.Evidence, log.Facts[i].Seq)
+		}
+	}
+	out.Checks = slices.Insert(out.Checks, 0, failedCheck(*f))
+	out.Verdict, out.Reason = outcome.Fail, ""
 }
 
 // ServeMonitored is Serve with a monitor.
@@ -137,8 +148,8 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	}
 	tell := func(o *outcome.Outcome) {
 		told = true
-		if evidence == nil && o.Verdict == outcome.Fail { // it could not go on, so that no second opinion has asked
-			monitor.judge(o)
+		if evidence == nil && (o.Verdict == outcome.Fail || scenarios.NeedsTierB(o) != "") { // it could not go on, so second was not called
+			monitor.judge(o, o.History)
 		}
 		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked))}
 		if evidence != nil {
@@ -153,9 +164,10 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	second := func(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
 		evidence = log
 		cost.Records, cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
-		monitor.judge(out)
+		monitor.judge(out, log)
 	}
 	o := scenarios.Options{History: q.History, Trace: q.Trace, Until: q.Until, Look: q.Look, Asked: asked, CrossCheck: q.crossCheck(), Second: second, Judged: tell}
+	o.KnownLoops = q.Loops
 	o.Ended, o.Checked = func() { judging.lap() }, func() { cost.Checks = judging.lap() }
 	out, clean := scenarios.Run(s, plan, o)
 	if !told {

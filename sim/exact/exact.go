@@ -34,6 +34,11 @@ func Kill(process int) { kill(int32(process)) }
 // many there are.
 func Resume(process int) (late int) { return resume(int32(process)) }
 
+// Each calls f with the id and the process of each goroutine that guests have started in a bubble. Any goroutine may call it.
+func Each(bubble int, f func(goroutine, process int)) {
+	each(uint64(bubble), func(goroutine uint64, process int32) { f(int(goroutine), int(process)) })
+}
+
 // Now returns the true time of the caller's bubble. Programs see that of their machine.
 func Now() (nanoseconds int64) { return now() }
 
@@ -74,6 +79,9 @@ func resume(process int32) int
 
 //go:linkname kill runtime.exactKill
 func kill(process int32)
+
+//go:linkname each runtime.exactEach
+func each(bubble uint64, f func(goroutine uint64, process int32))
 
 //go:linkname now runtime.exactTrue
 func now() int64

@@ -32,10 +32,16 @@ type Bubble struct {
 	lines     int                        // that are kept of each process
 	echo      func(process, line string) // nil: nobody listens
 	lineage   lineage
+	periods   periods
+	failure   failure
+	dialers   map[callers]*dialer
 	residents map[int]bool // goroutines of the bubble that are not of programs
 }
 
-func newBubble() *Bubble { return &Bubble{} }
+// newBubble is called outside the bubble.
+func newBubble() *Bubble {
+	return &Bubble{dialers: map[callers]*dialer{}, periods: periods{ask: make(chan struct{}), answer: make(chan int)}}
+}
 
 // live is the life of the bubble's main goroutine.
 func (b *Bubble) live(o Options, body func(*Bubble)) error {
@@ -87,6 +93,7 @@ func (b *Bubble) Settle() {
 	}
 	b.c.notice(b)
 	b.collector.atQuiescence()
+	b.periods.advance(b.k.Now())
 }
 
 // quiesce returns when no program can go on at this instant. It reports false if
@@ -97,6 +104,7 @@ func (b *Bubble) quiesce() bool {
 		synctest.Wait()
 		b.turn.end()
 	}
+	b.failure.poll(b)
 	if b.Err() != nil {
 		b.k.Stop()
 		return false

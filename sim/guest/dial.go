@@ -1,6 +1,7 @@
 package guest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,6 +42,7 @@ func (p *Process) DialContext(ctx context.Context, network, to string) (stdnet.C
 	if err == nil {
 		c, err = p.connect(ctx, remote)
 	}
+	p.recordDial(cmp.Or(remote, net.Addr(to)), c, err)
 	if err != nil {
 		return nil, &stdnet.OpError{Op: "dial", Net: network, Addr: tcpAddr(remote), Err: err}
 	}

@@ -8,22 +8,65 @@ import (
 	"time"
 )
 
-// explain says why programs stand still, from a few snapshots of their goroutines.
-func explain(samples [][]goroutine, patience time.Duration) string {
+// explain says why virtual time cannot pass, from a few snapshots of the programs' goroutines.
+func (b *Bubble) explain(samples [][]goroutine, patience time.Duration) *StuckError {
 	lasting := lasting(samples)
 	if g, ok := first(lasting, spins); ok {
-		return fmt.Sprintf("%s spins without blocking: for %v of real time it has neither returned nor waited for anything, so virtual time cannot pass. "+
-			"Let it wait for what it polls (a channel, a watch), or sleep between two looks.", g.culprit().place(), patience)
+		return &StuckError{Loop: b.findLoop(samples), Report: fmt.Sprintf("%s spins without blocking, so virtual time cannot pass. "+
+			"Let it wait for what it polls (a channel, a watch), or sleep between two tries.", g.culprit().place())}
 	}
-	if g, ok := first(lasting, waitsForMutex); ok {
+	if g, ok := first(lasting, waitsForMutex); ok && !g.durable {
 		return explainMutex(g, lasting)
 	}
 	if g, ok := first(lasting, waitsOutside); ok {
-		return fmt.Sprintf("%s waits (%s) for something outside the simulation, which virtual time cannot bring. "+
-			"Give the program the simulated connection (Dial), and let it make its channels itself.", g.culprit().place(), g.state)
+		return &StuckError{Report: fmt.Sprintf("%s waits (%s) for something outside the simulation, which virtual time cannot bring. "+
+			"Give the program the simulated connection (Dial), and let it make its channels itself.", g.culprit().place(), g.state)}
 	}
-	return fmt.Sprintf("the programs kept waking each other for %v of real time without virtual time reaching the next event: look for a timer of nearly no duration. They were at: %s",
-		patience, strings.Join(places(samples[len(samples)-1]), "; "))
+	return &StuckError{Loop: b.findLoop(samples), Report: fmt.Sprintf("the programs kept waking each other for %v of real time without virtual time reaching the next event: "+
+		"look for a timer of nearly no duration. They were at: %s", patience, strings.Join(places(samples[len(samples)-1]), "; "))}
+}
+
+// explainEarly returns an error only for what needs no patience: a wait for a mutex while no goroutine can run, or a busy
+// loop that is known already.
+func (b *Bubble) explainEarly(turn uint64, known func(*Loop) bool, patience time.Duration) *StuckError {
+	if known != nil {
+		if err := b.explain(b.turn.samples(turn, loopSamples), patience); err.Loop != nil && known(err.Loop) {
+			return err
+		}
+	}
+	if Exact { // a mutex stops nobody but its waiter there
+		return nil
+	}
+	samples := b.turn.samples(turn, blockedSamples)
+	if slices.ContainsFunc(slices.Concat(samples...), func(g goroutine) bool { return !g.durable && !waitsForMutex(g) }) {
+		return nil
+	}
+	if g, ok := first(lasting(samples), waitsForMutex); ok {
+		if err := explainMutex(g, lasting(samples)); err.NeedsTierB {
+			return err
+		}
+	}
+	return nil
+}
+
+// findLoop returns nil if no goroutine of a program was seen running.
+func (b *Bubble) findLoop(samples [][]goroutine) *Loop {
+	seen := spinner(samples)
+	if seen == nil {
+		return nil
+	}
+	var stacks [][]frame
+	for _, g := range seen {
+		stacks = append(stacks, g.frames)
+	}
+	loop := &Loop{Stack: loopIn(stacks)}
+	if p := b.owners(slices.Concat(samples...))[seen[0].id]; p != nil {
+		loop.Client = p.spec.Index
+	}
+	if len(loop.Stack) == 0 {
+		return nil
+	}
+	return loop
 }
 
 // lasting returns the goroutines of the last snapshot that were in the same state in all.
@@ -68,15 +111,18 @@ func places(list []goroutine) (out []string) {
 	return out
 }
 
-func explainMutex(waiter goroutine, all []goroutine) string {
-	return fmt.Sprintf("%s waits for a mutex, %s. A mutex is held across a blocking call, and the stock toolchain cannot see that the waiter is blocked, so virtual time cannot pass. "+
-		"Release the mutex before the call, or use a channel of capacity 1 as the lock.", waiter.culprit().place(), findHolder(waiter, all))
+// explainMutex is for tier A. If the holder is blocked, the program may well be correct: the holder would go on when
+// virtual time passes.
+func explainMutex(waiter goroutine, all []goroutine) *StuckError {
+	holder, found := findHolder(waiter, all)
+	return &StuckError{NeedsTierB: found, Report: fmt.Sprintf("%s waits for a mutex, %s. In tier A virtual time cannot pass while a goroutine waits for a mutex. "+
+		"Tier B can run this: use zoobreak test in place of go test. Release the mutex before the blocking call to run it in both.", waiter.culprit().place(), holder)}
 }
 
-// findHolder guesses who holds the mutex: a goroutine, blocked elsewhere, that has the
-// mutex, or the struct it is in, as an argument; else one in the same function or method
-// set; else one in the same file.
-func findHolder(waiter goroutine, all []goroutine) string {
+// findHolder guesses who holds the mutex: a goroutine, blocked elsewhere, that is further on in the waiter's own
+// function; else one that has the mutex, or the struct it is in, as an argument; else one in the same
+// method set; else one in the same file.
+func findHolder(waiter goroutine, all []goroutine) (text string, found bool) {
 	best, close, holder, at := 0, 0, goroutine{}, frame{}
 	for _, g := range all {
 		if g.id == waiter.id || waitsForMutex(g) {
@@ -92,11 +138,11 @@ func findHolder(waiter goroutine, all []goroutine) string {
 	}
 	switch {
 	case best == 0:
-		return "whose holder could not be found"
-	case close == 1:
-		return fmt.Sprintf("held by a goroutine that waits (%s) at %s", holder.state, at.place())
+		return "whose holder could not be found", false
+	case close == 1 || best == sameCall:
+		return fmt.Sprintf("held by a goroutine that waits (%s) at %s", holder.state, at.place()), true
 	}
-	return fmt.Sprintf("most likely held by a goroutine that waits (%s) at %s", holder.state, at.place())
+	return fmt.Sprintf("most likely held by a goroutine that waits (%s) at %s", holder.state, at.place()), true
 }
 
 // How well a goroutine fits as the holder.
@@ -105,6 +151,7 @@ const (
 	sameMethods
 	nearAddress
 	sameAddress
+	sameCall // as when two goroutines call one sync.Once
 )
 
 // likeness returns the best fit among the frames of g, and that frame.
@@ -113,11 +160,19 @@ func likeness(waiter, g goroutine) (best int, at frame) {
 		if f.ours() {
 			continue
 		}
-		if s := f.likeness(waiter.culprit(), mutexAddress(waiter)); s > best {
+		s := f.likeness(waiter.culprit(), mutexAddress(waiter))
+		if f.function == waiter.culprit().function && (s >= nearAddress || inOnce(waiter) && inOnce(g)) {
+			s = sameCall
+		}
+		if s > best {
 			best, at = s, f
 		}
 	}
 	return best, at
+}
+
+func inOnce(g goroutine) bool {
+	return slices.ContainsFunc(g.frames, func(f frame) bool { return f.function == "sync.(*Once).doSlow" })
 }
 
 func (f frame) likeness(waiter frame, mutex uint64) int {

@@ -19,6 +19,7 @@ type inbox struct {
 	kick   chan struct{} // wakes it
 	count  atomic.Int64  // calls at this instant
 	err    error         // the first reason to end the run
+	flood  []goroutine   // the callers just before the limit of calls at one instant
 
 	// pending is set while there is a call or an error. The driver reads it after every event, without mu.
 	pending atomic.Bool
@@ -26,7 +27,7 @@ type inbox struct {
 
 // call is one thing asked for.
 type call struct {
-	process int
+	process *Process
 	conn    uint64 // of the process; 0 is the process itself
 	do      func() // on the driver's goroutine
 }
@@ -42,16 +43,45 @@ func (in *inbox) post(p *Process, conn uint64, do func()) {
 // offer adds a call, unless there were too many at this instant.
 func (in *inbox) offer(p *Process, conn uint64, do func()) bool {
 	in.mu.Lock()
-	flood := in.count.Add(1) > kernel.MaxPerInstant
-	if flood && in.err == nil {
-		in.err = &StuckError{fmt.Sprintf("more than %d calls at the single instant %v, the last by %s: it retries without waiting; add a back-off", kernel.MaxPerInstant, p.b.now(), p.spec.Name)}
+	left := kernel.MaxPerInstant - in.count.Add(1)
+	flood := left < 0
+	if left < loopSamples && in.err == nil {
+		in.sampleFlood(p, flood)
 	}
 	if !flood {
-		in.calls = append(in.calls, call{p.spec.Index, conn, do})
+		in.calls = append(in.calls, call{p, conn, do})
 	}
 	in.rouse()
 	in.mu.Unlock()
 	return !flood
+}
+
+// sampleFlood keeps the stacks of the last calls before the limit, and ends the run at the first call over it.
+func (in *inbox) sampleFlood(p *Process, over bool) {
+	g := thisGoroutine()
+	if in.flood = append(in.flood, g); !over {
+		return
+	}
+	var stacks [][]frame
+	for _, h := range in.flood {
+		if h.id == g.id {
+			stacks = append(stacks, h.frames)
+		}
+	}
+	in.err = &StuckError{
+		Loop:   &Loop{p.spec.Index, loopIn(stacks)},
+		Report: fmt.Sprintf("more than %d calls at the single instant %v, the last by %s: it retries without waiting; add a back-off", kernel.MaxPerInstant, p.b.now(), p.spec.Name),
+	}
+}
+
+// callers returns the process of each call that waits.
+func (in *inbox) callers() (all []*Process) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	for _, c := range in.calls {
+		all = append(all, c.process)
+	}
+	return all
 }
 
 func (in *inbox) rouse() {
@@ -93,7 +123,7 @@ func (in *inbox) take() []call {
 	in.calls = nil
 	in.pending.Store(in.err != nil)
 	slices.SortStableFunc(calls, func(a, b call) int {
-		return cmp.Or(cmp.Compare(a.process, b.process), cmp.Compare(a.conn, b.conn))
+		return cmp.Or(cmp.Compare(a.process.spec.Index, b.process.spec.Index), cmp.Compare(a.conn, b.conn))
 	})
 	return calls
 }

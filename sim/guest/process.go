@@ -50,6 +50,7 @@ type Process struct {
 	ended  atomic.Bool // the program has returned
 	dead   atomic.Bool // it was killed
 	began  bool
+	main   atomic.Int64  // the goroutine that runs the program
 	conns  atomic.Uint64 // connections that it ever had
 	ports  ports
 	lent   lentSockets
@@ -65,6 +66,9 @@ type Process struct {
 	clock  *Clock
 	number int // of the process in the bubble
 	life   int // on its machine, from 1
+
+	declared declarations
+	outgoing []outgoing
 }
 
 // NewProcess makes a process and gives it to its host. For the driver.
@@ -78,7 +82,7 @@ func (b *Bubble) NewProcess(spec Spec) *Process {
 }
 
 func (b *Bubble) newLife(spec Spec, c *Clock, life int) *Process {
-	p := &Process{b: b, spec: spec, clock: c, number: len(b.processes) + 1, life: life}
+	p := &Process{b: b, spec: spec, clock: c, number: len(b.processes) + 1, life: life, declared: declarations{}}
 	p.stopAt.Store(int64(clock.Never))
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	p.marks = marks{p: p, lock: defaultLock}
@@ -99,7 +103,9 @@ func (p *Process) Start(program func(*Process)) {
 	p.marks.idle()
 	go func() {
 		defer p.ended.Store(true) // after runtime.Goexit too
+		defer p.b.inbox.offer(p, 0, func() { p.fact(history.Fact{Kind: history.Returned}) })
 		defer p.caught()
+		p.main.Store(int64(thisGoroutine().id))
 		p.enter()
 		program(p)
 	}()
@@ -147,6 +153,7 @@ type owner struct{ p *Process }
 
 // NetEvent implements simnet.Owner.
 func (o owner) NetEvent(ev net.Event) {
+	o.p.b.failure.noteActive(o.p)
 	if o.p.b.over.Load() || o.p.client.netEvent(ev) {
 		return
 	}

@@ -25,7 +25,7 @@ func DecodeZooKeeper(log *history.Log, client int, port net.Port) Tap {
 	if port != clientPort {
 		return nil
 	}
-	return tap.New(log, client)
+	return tap.ForGuest(log, client)
 }
 
 func (p *Process) decode(port net.Port) Tap {

@@ -22,10 +22,17 @@ type Options struct {
 	Panicked func(process, stack string) // likewise, when a program panicked
 	Lines    int                         // how many of the last lines that a process logs are kept; 0 means 2,000
 	Patience time.Duration               // real time without progress; 0 means 8s
+	// KnownLoop, if set, reports whether an earlier run had this busy loop. It is then reported after a fraction of the patience.
+	KnownLoop func(*Loop) bool
 }
 
-// StuckError says that programs made the simulation stand still.
-type StuckError struct{ Report string }
+// StuckError says that programs kept virtual time from passing.
+type StuckError struct {
+	Report string
+	Loop   *Loop // nil unless the cause is a busy loop
+	// NeedsTierB says that the cause is a wait for a mutex whose holder is blocked, which only tier A cannot run.
+	NeedsTierB bool
+}
 
 func (e *StuckError) Error() string { return "guest: the simulation stands still: " + e.Report }
 
@@ -67,24 +74,18 @@ func Run(o Options, body func(*Bubble)) error {
 	defer own(o.Key)()
 	b := newBubble()
 	ended := make(chan ending, 1)
-	go enter(o, b, body, ended)
-	stuck := make(chan string, 1)
+	stuck := make(chan *StuckError, 1)
 	quit := make(chan struct{})
 	defer close(quit)
-	go b.turn.watch(patience(o), quit, stuck)
+	go b.periods.serve(quit)
+	go enter(o, b, body, ended)
+	go b.watch(o, quit, stuck)
 	select {
 	case e := <-ended:
 		return e.tell(o)
-	case report := <-stuck:
-		return ending{err: &StuckError{report}}.tell(o)
+	case err := <-stuck:
+		return ending{err: err}.tell(o)
 	}
-}
-
-func patience(o Options) time.Duration {
-	if o.Patience > 0 {
-		return o.Patience
-	}
-	return 8 * time.Second // so that a report comes within ten
 }
 
 // ending is how a bubble's main goroutine ended.

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -24,6 +25,7 @@ type frame struct {
 	args     []uint64 // as printed; unreliable, but good for a guess
 	file     string
 	line     int
+	offset   string // of the instruction in the function
 }
 
 // allGoroutines takes a snapshot. It stops the world while it does.
@@ -54,7 +56,7 @@ func thisGoroutine() goroutine {
 
 func parseGoroutines(text string) (list []goroutine) {
 	for _, block := range strings.Split(strings.TrimSpace(text), "\n\n") {
-		lines := strings.Split(block, "\n")
+		lines := slices.DeleteFunc(strings.Split(block, "\n"), func(l string) bool { return strings.HasSuffix(l, " frames elided...") })
 		g := parseHeader(lines[0])
 		for i := 1; i+1 < len(lines); i += 2 {
 			if strings.HasPrefix(lines[i], "created by ") {
@@ -96,7 +98,7 @@ func parseFrame(call, place string) (f frame) {
 			f.args = append(f.args, n)
 		}
 	}
-	place, _, _ = strings.Cut(strings.TrimSpace(place), " ")
+	place, f.offset, _ = strings.Cut(strings.TrimSpace(place), " +0x")
 	colon := strings.LastIndexByte(place, ':')
 	if colon > 0 {
 		f.file = place[:colon]

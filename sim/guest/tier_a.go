@@ -3,6 +3,7 @@
 package guest
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"time"
@@ -18,7 +19,7 @@ const Exact = false
 func takeOver(Options) {}
 
 // enter says that the calling goroutine, and all that it starts, is of the process.
-func (p *Process) enter() { p.b.lineage.known.Store(thisGoroutine().id, p) }
+func (p *Process) enter() { p.b.lineage.known.Store(int(p.main.Load()), p) }
 
 // lineage finds the process of a goroutine by who has started whom: the stock runtime tells no more.
 type lineage struct {
@@ -38,6 +39,21 @@ func (l *lineage) of(g goroutine) (p *Process) {
 		p = l.of(all[i])
 	}
 	l.known.Store(g.id, p)
+	return p
+}
+
+// owners returns the process of each goroutine, by its id, as far as its ancestors are known or among the others.
+func (b *Bubble) owners(all []goroutine) map[int]*Process {
+	owners := map[int]*Process{}
+	for _, g := range slices.SortedFunc(slices.Values(all), func(g, h goroutine) int { return g.id - h.id }) { // parents first
+		owners[g.id] = cmp.Or(b.lineage.lookUp(g.id), owners[g.parent], b.lineage.lookUp(g.parent))
+	}
+	return owners
+}
+
+func (l *lineage) lookUp(id int) *Process {
+	v, _ := l.known.Load(id)
+	p, _ := v.(*Process)
 	return p
 }
 

@@ -37,6 +37,13 @@ func (p *Process) enter() {
 // lineage has nothing to keep: the runtime knows the process of each goroutine.
 type lineage struct{}
 
+// owners returns the process of each goroutine, by its id.
+func (b *Bubble) owners([]goroutine) map[int]*Process {
+	owners := map[int]*Process{}
+	exact.Each(b.turn.bubble, func(goroutine, process int) { owners[goroutine] = b.processes[process-1] })
+	return owners
+}
+
 // callersOutput is where the calling goroutine logs, if it is of a program.
 func (b *Bubble) callersOutput() (output, bool) {
 	p, ok := exact.Current().(*Process)

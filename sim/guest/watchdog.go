@@ -1,6 +1,7 @@
 package guest
 
 import (
+	"cmp"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -14,8 +15,20 @@ type turn struct {
 	ignore []int // goroutines that are not of programs
 }
 
+// abandoned is the count of a run that the watchdog has ended.
+const abandoned = 1 << 63
+
 func (t *turn) begin() { t.count.Add(1) }
-func (t *turn) end()   { t.count.Add(1) }
+
+// end never returns once the watchdog has ended the run: the caller of Run then owns the kernel and the history.
+func (t *turn) end() {
+	if t.count.Add(1) > abandoned {
+		<-never
+	}
+}
+
+// never is made outside any bubble, so a bubble that waits for it is not deadlocked.
+var never = make(chan struct{})
 
 // enter notes which bubble it is. It is called in the bubble.
 func (t *turn) enter() int {
@@ -23,40 +36,61 @@ func (t *turn) enter() int {
 	return t.bubble
 }
 
-// watch runs outside the bubble, in real time, until quit is closed. It sends one report
+// The watchdog's times.
+const (
+	defaultPatience = 8 * time.Second // so that a report comes within ten
+	shortestTick    = 100 * time.Millisecond
+	earlyTick       = 2 // at which it looks for what needs no patience
+)
+
+// watch runs outside the bubble, in real time, until quit is closed. It sends one error
 // if the programs' turn lasts longer than the patience. It counts ticks, and not time, because
 // the whole process may be stopped meanwhile, and says nothing to who steps through it in a debugger.
-func (t *turn) watch(patience time.Duration, quit <-chan struct{}, stuck chan<- string) {
-	tick := time.NewTicker(patience / 8)
+func (b *Bubble) watch(o Options, quit <-chan struct{}, stuck chan<- *StuckError) {
+	patience := cmp.Or(o.Patience, defaultPatience)
+	period := max(patience/80, min(patience/8, shortestTick))
+	tick := time.NewTicker(period)
 	defer tick.Stop()
-	last, ticks := uint64(0), 0
+	last, ticks := uint64(0), time.Duration(0)
 	for {
 		select {
 		case <-quit:
 			return
 		case <-tick.C:
 		}
-		if n := t.count.Load(); n%2 == 0 || n != last {
+		n := b.turn.count.Load()
+		if n%2 == 0 || n != last {
 			last, ticks = n, 0
-		} else if ticks++; ticks >= 8 && !Traced() {
-			// On a starved machine the turn may end while the snapshots are taken: then nobody is stuck.
-			if samples := t.samples(); t.count.Load() == n {
-				stuck <- explain(samples, patience)
-				return
-			}
+			continue
+		}
+		var err *StuckError
+		switch ticks++; {
+		case ticks*period >= patience && !Traced():
+			err = b.explain(b.turn.samples(n, loopSamples), patience)
+		case ticks == earlyTick && !Traced():
+			err = b.explainEarly(n, o.KnownLoop, patience)
+		}
+		// On a starved machine the turn may end while the snapshots are taken: then nobody is stuck.
+		if err != nil && b.turn.count.CompareAndSwap(n, abandoned) {
+			stuck <- err
+			return
 		}
 	}
 }
 
-// samples takes a few snapshots of the programs' goroutines, so that one which happens
-// to run is told from one which always does.
-func (t *turn) samples() [][]goroutine {
-	var samples [][]goroutine
-	for range 9 {
+// How many snapshots show that nobody can run, and where a goroutine loops.
+const (
+	blockedSamples = 3
+	loopSamples    = 9
+)
+
+// samples takes snapshots of the programs' goroutines, so that one which happens to run is distinguished from one which
+// always does. It stops early if the turn with that count ends.
+func (t *turn) samples(count uint64, n int) (samples [][]goroutine) {
+	for len(samples) == 0 || len(samples) < n && t.count.Load() == count {
+		time.Sleep(5 * time.Millisecond)
 		list := bubbleGoroutines(t.bubble)
-		list = slices.DeleteFunc(list, func(g goroutine) bool { return slices.Contains(t.ignore, g.id) })
-		samples = append(samples, list)
-		time.Sleep(20 * time.Millisecond)
+		samples = append(samples, slices.DeleteFunc(list, func(g goroutine) bool { return slices.Contains(t.ignore, g.id) }))
 	}
 	return samples
 }

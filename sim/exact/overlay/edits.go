@@ -11,6 +11,7 @@ import (
 var additions = map[string]string{
 	"runtime/zoobreak_exact.go":                 scheduler,
 	"runtime/zoobreak_clocks.go":                clocks,
+	"runtime/zoobreak_fairness.go":              fairness,
 	"runtime/zoobreak_random.go":                streams,
 	mapsDir + "zoobreak_exact.go":               mapOrder,
 	"internal/sync/zoobreak_exact.go":           syncMapOrder,
@@ -24,6 +25,11 @@ var additions = map[string]string{
 //
 //go:embed exact.go.txt
 var scheduler string
+
+// fairness keeps a polling goroutine from starving the others.
+//
+//go:embed fairness.go.txt
+var fairness string
 
 // clocks are those of the machines on which programs run.
 //
@@ -86,8 +92,8 @@ var schedulerEdits = []edit{
 
 	// The turn: who yields, and who is only preempted.
 	{file: "runtime/proc.go", forms: []form{
-		{"\tif preempted && sched.gcwaiting.Load() {\n", "\tif !preempted && exactYields(gp) {\n\t} else if preempted && sched.gcwaiting.Load() {\n"},
-		{"\tdropg()\n\tlock(&sched.lock)\n\tglobrunqput(gp)\n\tunlock(&sched.lock)\n\n\tif mainStarted {", "\tdropg()\n\tif preempted || !exactYields(gp) {\n\t\tlock(&sched.lock)\n\t\tglobrunqput(gp)\n\t\tunlock(&sched.lock)\n\t}\n\n\tif mainStarted {"}, // before 1.26
+		{"\tif preempted && sched.gcwaiting.Load() {\n", "\tif (!preempted || exactOverruns(gp)) && exactYields(gp) {\n\t} else if preempted && sched.gcwaiting.Load() {\n"},
+		{"\tdropg()\n\tlock(&sched.lock)\n\tglobrunqput(gp)\n\tunlock(&sched.lock)\n\n\tif mainStarted {", "\tdropg()\n\tif preempted && !exactOverruns(gp) || !exactYields(gp) {\n\t\tlock(&sched.lock)\n\t\tglobrunqput(gp)\n\t\tunlock(&sched.lock)\n\t}\n\n\tif mainStarted {"}, // before 1.26
 	}},
 	once("runtime/proc.go", "\tdropg()\n\trunqput(pp, gp, false)\n\tschedule()\n", "\tdropg()\n\tif !exactYields(gp) {\n\t\trunqput(pp, gp, false)\n\t}\n\tschedule()\n"),
 	once("runtime/proc.go", "\t\tgogo(&gp.sched) // never return\n\t}\n\tgoschedImpl(gp, false)\n", "\t\tgogo(&gp.sched) // never return\n\t}\n\tgoschedImpl(gp, true) // while clearing much memory\n"),

@@ -1,0 +1,135 @@
+package programs
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// cause is what a hanging ZooKeeper client waits for, as far as its traffic shows. The zero value is unknown.
+type cause struct {
+	shape    string // the last part of the signature
+	text     string
+	evidence []uint64
+}
+
+const unansweredHandshake = "the handshake is not answered"
+
+// recently is how long ago a client that is still trying to connect can have failed for the last time.
+const recently = 5 * time.Second
+
+func (x *run) causeOfHang(g *guest, c *census) cause {
+	dial := last(g.dials, func(f *history.Fact) bool { return f.Guest.ZooKeeper && f.Seq < c.Seq })
+	if dial == nil {
+		return cause{}
+	}
+	requests := x.requests(g, c.Seq)
+	hello := last(requests, isHandshake)
+	switch {
+	case hello != nil && checkers.End(hello) > c.Seq && c.At.Sub(hello.CallAt) > time.Second:
+		return cause{unansweredHandshake, fmt.Sprintf("%s has not answered its handshake of %s", dial.Guest.Address, hello.CallAt), []uint64{hello.Call}}
+	case c.At.Sub(dial.At) < recently && (dial.Guest.Error != "" || hello == nil || hello.Status != history.OK):
+		return cause{"the client cannot reconnect", "its client keeps failing to connect", []uint64{dial.Seq}}
+	case slices.ContainsFunc(c.connections, func(f *history.Fact) bool { return f.Client == g.client && f.Guest.ZooKeeper }):
+		return x.causeInWatch(g, c)
+	case hello == nil:
+	default:
+		if bye := last(requests, isClose); bye != nil && bye.Call > hello.Call && bye.Status == history.OK {
+			return cause{"after the session was closed", fmt.Sprintf("it closed its session at %s", bye.CallAt), []uint64{bye.Call}}
+		}
+	}
+	return cause{"after the client stopped reconnecting", fmt.Sprintf("its client has no connection, and last dialed at %s", dial.At), []uint64{dial.Seq}}
+}
+
+func isClose(op *history.Op) bool { return op.Name == wire.OpCloseSession.String() }
+
+// causeInWatch explains the hang of a connected client whose last request left a watch that never fired.
+func (x *run) causeInWatch(g *guest, c *census) cause {
+	watch := x.awaitedWatch(g, c)
+	if watch == nil {
+		return cause{}
+	}
+	nodes := x.ephemeralsAt(c.Seq)
+	if nodes[watch.Path] != nil {
+		return x.causeInQueue(watch, nodes, c)
+	}
+	why := cause{"on a watch that never fires", fmt.Sprintf("its watch of %s, set at %s, has not fired", watch.Path, watch.ReturnAt), []uint64{watch.Call}}
+	if gone := x.deletionBefore(watch); gone != nil && watch.Code == wire.NoNode {
+		why.shape, why.evidence = "on a watch of a node that was already deleted", append(why.evidence, gone.Seq)
+		why.text = fmt.Sprintf("it watches %s since %s, but that was deleted at %s", watch.Path, watch.ReturnAt, gone.At)
+	}
+	return why
+}
+
+// causeInQueue follows the clients that watch each other's ephemeral nodes, and blames the oldest node on the way.
+func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact, c *census) cause {
+	head, seen := nodes[watch.Path], map[*history.Fact]bool{}
+	for next := head; next != nil && !seen[next]; {
+		if seen[next] = true; next.Zxid < head.Zxid {
+			head = next
+		}
+		owner, _ := x.Owner(next.Session)
+		w := x.awaitedWatch(x.guest(owner), c)
+		if next = nil; w != nil {
+			next = nodes[w.Path]
+		}
+	}
+	owner, _ := x.Owner(head.Session)
+	shape, how := "behind a node whose create reply was lost", "never got the reply to its create"
+	evidence := []uint64{head.Seq, watch.Call}
+	for _, op := range x.requests(x.guest(owner), c.Seq) {
+		if op.Session == head.Session && op.Zxid == head.Zxid && op.Path == head.Path && op.Status == history.OK && isCreate(op) {
+			shape, how = "behind a node that its owner did not delete", "has not deleted it"
+		}
+		if op.Path == head.Path && op.Name == wire.OpDelete.String() {
+			evidence = append(evidence, op.Call)
+		}
+	}
+	return cause{shape, fmt.Sprintf("it waits behind %s, which %s owns and %s", head.Path, who(owner), how), evidence}
+}
+
+func isCreate(op *history.Op) bool {
+	return op.Name == wire.OpCreate.String() || op.Name == wire.OpCreate2.String()
+}
+
+// awaitedWatch returns a client's last request about a node, if that left a watch which has not fired.
+func (x *run) awaitedWatch(g *guest, c *census) *history.Op {
+	op := last(x.requests(g, c.Seq), func(op *history.Op) bool { return op.Path != "" })
+	if op == nil || !op.Watches || op.Return == 0 || op.Status == history.Unknown {
+		return nil
+	}
+	for i := range x.Facts {
+		if f := &x.Facts[i]; f.Kind == history.WatchFired && f.Client == g.client && f.Path == op.Path && f.Seq > op.Return {
+			return nil
+		}
+	}
+	return op
+}
+
+// ephemeralsAt returns the creation of each ephemeral node that exists at a position, as the first server applied it.
+func (x *run) ephemeralsAt(position uint64) map[wire.Path]*history.Fact {
+	latest := map[wire.Path]*history.Fact{}
+	for i := range x.Facts {
+		f := &x.Facts[i]
+		if (f.Kind == history.NodeCreated || f.Kind == history.NodeDeleted) && f.Seq < position && (latest[f.Path] == nil || f.Zxid > latest[f.Path].Zxid) {
+			latest[f.Path] = f
+		}
+	}
+	maps.DeleteFunc(latest, func(_ wire.Path, f *history.Fact) bool { return f.Kind == history.NodeDeleted })
+	return latest
+}
+
+// deletionBefore returns the last deletion of an ephemeral node before a request about it was answered.
+func (x *run) deletionBefore(op *history.Op) (gone *history.Fact) {
+	for i := range x.Facts {
+		if f := &x.Facts[i]; f.Kind == history.NodeDeleted && f.Path == op.Path && f.Seq < op.Return && (gone == nil || f.Zxid > gone.Zxid) {
+			gone = f
+		}
+	}
+	return gone
+}

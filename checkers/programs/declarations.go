@@ -1,0 +1,218 @@
+package programs
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// ledger replays a history, and knows at each fact what the programs declare and what is true.
+type ledger struct {
+	truth    *truth
+	standing []*history.Fact // the declarations in force, oldest first
+	states   []state         // each true state so far
+	owners   map[wire.SessionID]int
+	existed  map[content]bool
+}
+
+// state is the true tree from an instant on.
+type state struct {
+	from clock.Instant
+	tree *tree
+}
+
+// content is data that a node has had, or with anyData set, that the node has existed.
+type content struct {
+	path    wire.Path
+	data    string
+	anyData bool
+}
+
+// mismatch is a declaration that is false in one state.
+type mismatch struct {
+	rule, shape, text string
+	evidence          []uint64
+}
+
+func newLedger(l *history.Log) *ledger {
+	d := &ledger{truth: newTruth(), states: []state{{}}, owners: map[wire.SessionID]int{}, existed: map[content]bool{}}
+	for i := range l.Ops {
+		if op := &l.Ops[i]; op.Session != 0 && op.Status == history.OK && isHandshake(op) {
+			d.owners[op.Session] = op.Client
+		}
+	}
+	return d
+}
+
+// see takes in the next fact, and reports whether it is a declaration that can be checked.
+func (d *ledger) see(f *history.Fact) bool {
+	d.truth.see(f)
+	if now := d.truth.now(); now != d.states[len(d.states)-1].tree {
+		d.states = append(d.states, state{f.At, now})
+	}
+	switch f.Kind {
+	case history.NodeChanged:
+		d.noteChange(f)
+	case history.Returned, history.ClientStopped:
+		d.drop(func(o *history.Fact) bool { return o.Client == f.Client })
+	case history.Retracted:
+		d.drop(func(o *history.Fact) bool { return o.Client == f.Client && o.Path == f.Path })
+	case history.DeclaredNotLeader:
+		d.drop(func(o *history.Fact) bool {
+			return o.Client == f.Client && o.Path == f.Path && o.Kind == history.DeclaredLeader
+		})
+	case history.DeclaredData, history.DeclaredChildren, history.DeclaredRegistered, history.DeclaredLeader:
+		return d.declare(f)
+	}
+	return false
+}
+
+func (d *ledger) noteChange(f *history.Fact) {
+	if f.Guest == nil {
+		return
+	}
+	d.existed[content{path: f.Path, anyData: true}] = true
+	if !f.Guest.Missing {
+		d.existed[content{path: f.Path, data: f.Guest.Data}] = true
+	}
+}
+
+// owner returns the client that owns the node of a change, or 0. A service without ZooKeeper's handshake names it in the fact.
+func (d *ledger) owner(change *history.Fact) int {
+	if change.Client != 0 {
+		return change.Client
+	}
+	return d.owners[change.Session]
+}
+
+func (d *ledger) drop(is func(*history.Fact) bool) { d.standing = slices.DeleteFunc(d.standing, is) }
+
+func (d *ledger) declare(f *history.Fact) bool {
+	if isView(f) && (f.Guest == nil || isBuiltIn(f)) {
+		return false
+	}
+	i := slices.IndexFunc(d.standing, func(o *history.Fact) bool { return o.Client == f.Client && o.Path == f.Path && o.Kind == f.Kind })
+	switch {
+	case i < 0:
+		d.standing = append(d.standing, f)
+	case isView(f) && !sameView(d.standing[i].Guest, f.Guest):
+		d.standing = append(slices.Delete(d.standing, i, i+1), f)
+	}
+	return true
+}
+
+// check compares a declaration with a tree. It returns nil if it is true there, or if the tree is not known.
+func (d *ledger) check(f *history.Fact, t *tree) *mismatch {
+	switch {
+	case t != nil && t.unknown:
+		return nil
+	case f.Kind == history.DeclaredData:
+		return checkData(f, t)
+	case f.Kind == history.DeclaredChildren:
+		return checkChildren(f, t)
+	case f.Kind == history.DeclaredRegistered:
+		return d.checkRegistered(f, t)
+	}
+	return d.checkLeader(f, t)
+}
+
+// checkSince returns a mismatch only if the declaration is older than an instant, and has been false ever since.
+func (d *ledger) checkSince(f *history.Fact, since clock.Instant) (m *mismatch) {
+	if f.At > since {
+		return nil
+	}
+	for _, s := range slices.Backward(d.states) {
+		older := d.check(f, s.tree)
+		if older == nil {
+			return nil
+		}
+		if m = cmp.Or(m, older); s.from <= since {
+			break
+		}
+	}
+	if m == nil || m.shape != twoLeaders || d.rival(f).At <= since {
+		return m
+	}
+	return nil
+}
+
+// DeclarationsHold reports whether all declarations are true at the end of a history.
+func DeclarationsHold(l *history.Log) bool {
+	d := newLedger(l)
+	for i := range l.Facts {
+		d.see(&l.Facts[i])
+	}
+	return !slices.ContainsFunc(d.standing, func(f *history.Fact) bool { return d.check(f, d.truth.now()) != nil })
+}
+
+// midpoint is halfway through a settle time. What has been false since then is a finding, so a program that follows
+// a node which is still changing is not blamed for a short lag.
+func midpoint(settled *history.Fact) clock.Instant {
+	return settled.Guest.Since.Add(settled.At.Sub(settled.Guest.Since) / 2)
+}
+
+func checkDeclarations(x *run, r *checkers.Result) {
+	if !slices.ContainsFunc(x.Facts, func(f history.Fact) bool { return f.Kind.Declares() }) {
+		return
+	}
+	d := newLedger(x.Log)
+	var invented []*mismatch
+	for i := range x.Facts {
+		f := &x.Facts[i]
+		if d.see(f) && isView(f) {
+			r.Examined(1)
+			invented = append(invented, d.checkExisted(f))
+		}
+		d.countThreats(f, r)
+		if f.Kind == history.Settled && f.Guest != nil && x.answeredBy(f) {
+			x.checkSettled(d, f, r)
+		}
+	}
+	for _, m := range invented {
+		if m != nil && !d.truth.gaps {
+			r.Find(m.rule, m.shape, outcome.Bug, m.evidence, "%s", m.text)
+		}
+	}
+}
+
+// answeredBy reports whether the service was back in the first half of a settle time. A world without a probe client is taken to be.
+func (x *run) answeredBy(settled *history.Fact) bool {
+	if up := x.serviceBack(); up != nil {
+		return up.ReturnAt <= midpoint(settled)
+	}
+	return !slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isProbe(&op) })
+}
+
+func (x *run) checkSettled(d *ledger, settled *history.Fact, r *checkers.Result) {
+	for _, f := range d.standing {
+		r.Examined(1)
+		switch m := d.checkSince(f, midpoint(settled)); {
+		case m == nil:
+		case !settled.Guest.Strict && x.delayedByHandshake(x.guest(f.Client), settled):
+			r.Threat(slowHandshake.ID, 1)
+		default:
+			r.Find(m.rule, m.shape, outcome.Bug, append(m.evidence, f.Seq, settled.Seq), "at %s, after %s without faults, %s", settled.At, settled.At.Sub(settled.Guest.Since), m.text)
+		}
+	}
+}
+
+func (d *ledger) countThreats(f *history.Fact, r *checkers.Result) {
+	if f.Kind != history.SessionExpired && (f.Kind != history.NodeChanged || f.Server != d.truth.leader) {
+		return
+	}
+	for _, o := range d.standing {
+		switch expired := f.Kind == history.SessionExpired && d.owners[f.Session] == o.Client; {
+		case f.Kind == history.NodeChanged && concerns(f, o):
+			r.Threat(viewedChanged, 1)
+		case expired && o.Kind == history.DeclaredRegistered:
+			r.Threat(registeredLost, 1)
+		case expired && o.Kind == history.DeclaredLeader:
+			r.Threat(leaderLost, 1)
+		}
+	}
+}

@@ -1,0 +1,134 @@
+package programs_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+func (s *script) view(data string) { s.tell(1, history.DeclaredData, "/c", &history.Guest{Data: data}) }
+
+func (s *script) viewChildren(names ...string) {
+	s.tell(1, history.DeclaredChildren, "/c", &history.Guest{Children: names})
+}
+
+// staleView has client 1 miss the second value of /c.
+func staleView() *script {
+	s := begin()
+	s.change("/c", 0, "old")
+	s.view("old")
+	s.change("/c", 0, "new")
+	return s
+}
+
+func TestViewConverges(t *testing.T) {
+	s := staleView().heal()
+	require.False(t, programs.DeclarationsHold(&s.log))
+	s.settle()
+	s.finds(t, "view-converges: stale data")
+
+	for name, then := range map[string]func(s *script){
+		"it catches up":    func(s *script) { s.view("new") },
+		"it retracts":      func(s *script) { s.tell(1, history.Retracted, "/c", nil) },
+		"it returns":       func(s *script) { s.tell(1, history.Returned, "", nil) },
+		"it is killed":     func(s *script) { s.tell(1, history.ClientStopped, "", nil) },
+		"the data go back": func(s *script) { s.fact(history.Fact{Kind: history.Restored, Server: 1, Zxid: 1, Hash: 1}) },
+	} {
+		s := staleView().heal()
+		then(s)
+		require.True(t, programs.DeclarationsHold(&s.log), name)
+		s.settle()
+		s.finds(t)
+	}
+}
+
+func TestAViewMayLagANodeThatStillChanges(t *testing.T) {
+	s := staleView().heal()
+	s.view("new")
+	s.at(end-time.Second).change("/c", 0, "newer")
+	s.settle()
+	s.finds(t)
+}
+
+func TestViewOfChildren(t *testing.T) {
+	s := begin()
+	s.change("/c/a", 0, "")
+	s.change("/c/a/below", 0, "")
+	s.change("/c/b", 0, "")
+	s.change("/cc", 0, "")
+	s.viewChildren("a", "b")
+	require.True(t, programs.DeclarationsHold(&s.log))
+	s.change("/c/b", 0)
+	s.heal().settle()
+	s.finds(t, "view-converges: stale children")
+}
+
+func TestViewExisted(t *testing.T) {
+	s := staleView()
+	s.view("invented")
+	s.viewChildren("nobody")
+	s.finds(t, "view-existed: data that the node never had", "view-existed: a child that never existed")
+
+	s.fact(history.Fact{Kind: history.Restored, Server: 1, Zxid: 9, Hash: 9})
+	s.heal().settle()
+	s.finds(t) // transactions that no server reported may have written anything
+}
+
+func TestStaleViewDuringASlowHandshakeIsKnown(t *testing.T) {
+	s := staleView()
+	s.send(1, history.Op{Name: history.Handshake}, history.Pending)
+	s.heal().settle()
+	s.finds(t)
+	require.Equal(t, 1, s.knownDefects(t))
+}
+
+func TestRegisteredOnce(t *testing.T) {
+	expires := func(again ...func(s *script)) *script {
+		s := begin()
+		s.change("/svc/0", 1, "")
+		s.change("/svc/1", 2, "")
+		s.tell(1, history.DeclaredRegistered, "/svc", nil)
+		s.change("/svc/0", 1)
+		s.connect(1, 3)
+		for _, do := range again {
+			do(s)
+		}
+		s.heal().settle()
+		return s
+	}
+	once, twice := func(s *script) { s.change("/svc/2", 3, "") }, func(s *script) { s.change("/svc/3", 3, "") }
+	expires().finds(t, "registered-once: not registered")
+	expires(once).finds(t)
+	expires(once, twice).finds(t, "registered-once: registered more than once")
+}
+
+func TestLeaderNotified(t *testing.T) {
+	deposed := func(then func(s *script)) *script {
+		s := begin()
+		s.change("/e/0", 1, "")
+		s.tell(1, history.DeclaredLeader, "/e", nil)
+		s.change("/e/0", 1)
+		s.change("/e/1", 2, "")
+		s.tell(2, history.DeclaredLeader, "/e", nil)
+		then(s.heal())
+		s.settle()
+		return s
+	}
+	deposed(func(*script) {}).finds(t, "leader-notified: its node is gone")
+	deposed(func(s *script) { s.change("/e/2", 1, "") }).finds(t, "leader-notified: two leaders")
+	deposed(func(s *script) { s.tell(1, history.DeclaredNotLeader, "/e", nil) }).finds(t)
+}
+
+// A service without ZooKeeper's facts reports the true state itself.
+func TestViewOfAnotherService(t *testing.T) {
+	s := &script{}
+	s.tell(0, history.NodeChanged, "/c", &history.Guest{Data: "old"})
+	s.view("old")
+	s.tell(0, history.NodeChanged, "/c", &history.Guest{Data: "new"})
+	s.settle()
+	s.finds(t, "view-converges: stale data")
+}

@@ -1,0 +1,119 @@
+package programs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// A group piles up if it has at least pileSize members, created in at least pilePeriods of the history.Periods. For
+// goroutines that are blocked in a send the limits are lower, since that is no way to wait for work.
+const (
+	pileSize, pilePeriods         = 8, 4
+	sendPileSize, sendPilePeriods = 3, 2
+)
+
+// leak is a finding, if it is still there at the last census.
+type leak struct {
+	rule, shape, text string
+	group             *history.Fact
+}
+
+// LeakSuspected reports whether the last census of a history shows a leak. The run should then go on for a while and
+// take another, because a goroutine that waits for a timer looks like one that waits for ever.
+func LeakSuspected(l *history.Log) bool {
+	return len(newRun(&checkers.Evidence{Log: l}).leaks()) > 0
+}
+
+func checkLeaks(x *run, r *checkers.Result) {
+	for _, g := range x.guests {
+		if slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return !f.Guest.ZooKeeper && f.Guest.Error == "" }) {
+			r.Examined(1) // checkSessions counts the clients of ZooKeeper
+		}
+	}
+	for _, l := range x.leaks() {
+		r.Examined(1)
+		r.Find(l.rule, l.shape, outcome.Bug, []uint64{l.group.Seq}, "%s", l.text)
+	}
+}
+
+func (x *run) leaks() (all []leak) {
+	if len(x.censuses) == 0 {
+		return nil
+	}
+	c := x.censuses[len(x.censuses)-1]
+	for _, f := range c.connections {
+		if g := f.Guest.Group; g.Count >= pileSize && g.Periods >= pilePeriods {
+			all = append(all, leak{ConnectionLeak, "dialed in " + g.Top().Name(),
+				fmt.Sprintf("%s kept opening connections, and has %d open at %s, dialed at %s", who(f.Client), g.Count, c.At, where(g)), f})
+		}
+	}
+	for _, f := range c.goroutines {
+		switch g := f.Guest.Group; {
+		case g.Main:
+		case x.pilesUp(g):
+			all = append(all, leak{GoroutineLeak, "piles up in " + g.Top().Name(),
+				fmt.Sprintf("%s kept starting goroutines, and at %s %d of them are blocked (%s) at %s", who(f.Client), c.At, g.Count, g.State, where(g)), f})
+		case x.leftAfterClose(f, c):
+			all = append(all, leak{GoroutineLeak, "left in " + g.Top().Name() + " after close",
+				fmt.Sprintf("%s has closed its connections and returned, and at %s a goroutine is still blocked (%s) at %s", who(f.Client), c.At, g.State, where(g)), f})
+		}
+	}
+	return all
+}
+
+// pilesUp allows for one idle goroutine per node, which a cache of a growing tree needs.
+func (x *run) pilesUp(g *history.Group) bool {
+	if g.State == "chan send" {
+		return g.Count >= sendPileSize && g.Periods >= sendPilePeriods
+	}
+	return g.Count >= pileSize && g.Periods >= pilePeriods && g.Count >= pileSize+x.nodesAtEnd()
+}
+
+// nodesAtEnd counts the nodes whose last change was no deletion.
+func (x *run) nodesAtEnd() (n int) {
+	exists := map[wire.Path]bool{}
+	for i := len(x.Facts) - 1; i >= 0; i-- {
+		f := &x.Facts[i]
+		if _, later := exists[f.Path]; f.Kind == history.NodeChanged && f.Guest != nil && !later {
+			if exists[f.Path] = !f.Guest.Missing; exists[f.Path] {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// leftAfterClose reports whether goroutines are blocked in a library although their program has closed all connections and
+// returned. The library that dialed has been closed, so any wait in it is a leak. Another library may just not have been
+// stopped, or keep a goroutine for the whole process, so there only a blocked send is one.
+func (x *run) leftAfterClose(f *history.Fact, c *census) bool {
+	g := f.Guest.Group
+	if g.Top().Origin != history.InLibrary {
+		return false
+	}
+	blamed := false
+	for _, owner := range x.guests {
+		if f.Client != 0 && f.Client != owner.client {
+			continue
+		}
+		if !c.hasClosed(owner) {
+			return false
+		}
+		blamed = blamed || slices.ContainsFunc(owner.dials, func(d *history.Fact) bool {
+			return d.Guest.Error == "" && (g.State == "chan send" || d.Guest.Library == g.Top().Package)
+		})
+	}
+	return blamed
+}
+
+// hasClosed reports whether a program has returned, has no connection, and is not trying to get one.
+func (c *census) hasClosed(g *guest) bool {
+	return g.returned != nil && g.returned.Seq < c.Seq &&
+		!slices.ContainsFunc(c.connections, func(f *history.Fact) bool { return f.Client == g.client }) &&
+		!slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.At > g.returned.At.Add(recently) })
+}

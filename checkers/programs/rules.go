@@ -1,0 +1,107 @@
+package programs
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// The rules.
+const (
+	Stuck           = "program-stuck"
+	BusyLoop        = "busy-loop"
+	Recovers        = "client-recovers"
+	Rests           = "client-rests"
+	KeepsCredential = "credentials-kept"
+	GoroutineLeak   = "goroutine-leak"
+	ConnectionLeak  = "connection-leak"
+	ViewConverges   = "view-converges"
+	ViewExisted     = "view-existed"
+	RegisteredOnce  = "registered-once"
+	LeaderNotified  = "leader-notified"
+)
+
+// The checkers.
+const (
+	hangsName        = "programs"
+	loopsName        = "busy-loops"
+	clientsName      = "clients"
+	declarationsName = "declarations"
+)
+
+// The threats.
+const (
+	waited           = "waited for another client"
+	reconnected      = "client reconnected"
+	reauthenticating = "client with credentials reconnected"
+	viewedChanged    = "viewed node changed"
+	registeredLost   = "session lost while registered"
+	leaderLost       = "session lost while leading"
+)
+
+func rule(id, checker string, severity checkers.Severity, threat, quote string) checkers.Rule {
+	return checkers.Rule{ID: id, Checker: checker, Class: outcome.Bug, Severity: severity, Threat: threat, Quote: quote}
+}
+
+var rules = []checkers.Rule{
+	rule(Stuck, hangsName, checkers.Progress, waited, "A program returns once the faults are over and it has been told to stop."),
+	rule(BusyLoop, loopsName, checkers.Progress, reconnected, "A goroutine blocks or sleeps between two tries."),
+	rule(Recovers, clientsName, checkers.Progress, reconnected, "Once the faults are over, a client that tries to connect gets a working session."),
+	rule(Rests, clientsName, checkers.Progress, reconnected, "Once the faults are over, a client stops reconnecting and retrying."),
+	rule(KeepsCredential, clientsName, checkers.Safety, reauthenticating, "A client that had credentials still has them after a reconnect."),
+	rule(GoroutineLeak, clientsName, checkers.Progress, reconnected, "Goroutines do not pile up, and none stays blocked in a library that the program has closed."),
+	rule(ConnectionLeak, clientsName, checkers.Progress, reconnected, "Open connections do not pile up."),
+	rule(ViewConverges, declarationsName, checkers.Progress, viewedChanged, "Once the faults are over, a program's view of a node becomes the node's true state."),
+	rule(ViewExisted, declarationsName, checkers.Safety, viewedChanged, "A view shows only data and children that the node has had."),
+	rule(RegisteredOnce, declarationsName, checkers.Progress, registeredLost, "Once the faults are over, a registered program owns exactly one ephemeral node at its path."),
+	rule(LeaderNotified, declarationsName, checkers.Progress, leaderLost, "A leader that has been deposed is notified within the settle time."),
+}
+
+// Rules returns the rules of this package.
+func Rules() []checkers.Rule { return slices.Clone(rules) }
+
+// All returns the checkers. Each examines nothing in a history without guests.
+func All() []checkers.Checker { return []checkers.Checker{Clients(), Declarations(), Hangs(), Loops()} }
+
+// Clients checks that clients recover, come to rest, keep their credentials, and leak neither goroutines nor connections.
+func Clients() checkers.Checker {
+	return checker(clientsName, checkSessions, checkCredentials, checkLeaks)
+}
+
+// Declarations checks what programs declare against the true state of the nodes.
+func Declarations() checkers.Checker { return checker(declarationsName, checkDeclarations) }
+
+// Hangs checks that programs return.
+func Hangs() checkers.Checker { return checker(hangsName, checkHangs) }
+
+func checker(name string, parts ...func(*run, *checkers.Result)) checkers.Checker {
+	own := slices.DeleteFunc(Rules(), func(r checkers.Rule) bool { return r.Checker != name })
+	return checkers.New(name, own, func(e *checkers.Evidence, r *checkers.Result) {
+		x := newRun(e)
+		for _, part := range parts {
+			part(x, r)
+		}
+	})
+}
+
+// Loops reports the busy loop that has ended a run.
+func Loops() checkers.Checker {
+	return checker(loopsName, func(x *run, r *checkers.Result) {
+		for i := range x.Facts {
+			if f := &x.Facts[i]; f.Kind == history.Spinning && f.Guest != nil && f.Guest.Group != nil {
+				r.Examined(1)
+				r.Find(BusyLoop, loopShape(f.Guest.Group), outcome.Bug, []uint64{f.Seq}, "at %s a goroutine of %s loops without blocking at %s",
+					f.At, who(f.Client), where(f.Guest.Group))
+			}
+		}
+	})
+}
+
+func loopShape(g *history.Group) string { return "in " + g.Top().Name() }
+
+// LoopSignature returns the signature of a busy loop with this stack.
+func LoopSignature(stack []history.Site) string {
+	return BusyLoop + ": " + loopShape(&history.Group{Stack: stack})
+}

@@ -1,0 +1,146 @@
+package programs
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// The limits for a client of a healthy service.
+const (
+	// maxAttempts is how many connection attempts may fail in a row, and how many sessions may be dropped.
+	maxAttempts = 4
+	// rejoinTime is how long a server that was down may still refuse clients when the service already answers.
+	rejoinTime = 5 * time.Second
+	// A retry storm has stormLength requests or more, lasts stormTime, and sends each within stormGap of the last reply.
+	stormLength = 200
+	stormTime   = 3 * time.Second
+	stormGap    = 500 * time.Microsecond
+)
+
+// checkSessions checks that each ZooKeeper client gets a session and comes to rest, from when the service answers again
+// to the end of the settle time.
+func checkSessions(x *run, r *checkers.Result) {
+	up := x.serviceBack()
+	for _, g := range x.guests {
+		for _, op := range x.requests(g, checkers.Endless) {
+			if isHandshake(op) && op.Status == history.OK {
+				r.Examined(1)
+			}
+		}
+		r.Threat(reconnected, min(max(len(g.dials)-1, 0), 1))
+		if up == nil || len(x.censuses) == 0 {
+			continue
+		}
+		end := x.censuses[0]
+		requests := slices.DeleteFunc(x.requests(g, end.Seq), func(op *history.Op) bool { return op.Call < up.Return })
+		checkRecovery(r, g, up, failedAttempts(g, requests, up.Return, end.Seq))
+		checkReconnects(r, g, requests, end)
+		checkRetries(r, g, requests, end)
+	}
+}
+
+// serviceBack returns the first request of the probe client that succeeded after the faults, or nil.
+func (x *run) serviceBack() *history.Op {
+	for i := range x.Ops {
+		if op := &x.Ops[i]; x.healed != nil && isProbe(op) && op.Status == history.OK && op.Call > x.healed.Seq {
+			return op
+		}
+	}
+	return nil
+}
+
+func isProbe(op *history.Op) bool {
+	return op.Client == probe && (op.Kind == history.Wire || op.Kind == history.Probe)
+}
+
+// attempt is a dial or a handshake that failed.
+type attempt struct {
+	position uint64
+	at       clock.Instant
+	shape    string
+	text     string
+}
+
+// failedAttempts returns those between two positions that no successful handshake follows.
+func failedAttempts(g *guest, requests []*history.Op, from, to uint64) (all []attempt) {
+	if ok := last(requests, func(op *history.Op) bool { return isHandshake(op) && op.Status == history.OK }); ok != nil {
+		from = ok.Return
+	}
+	for _, f := range g.dials {
+		if f.Guest.ZooKeeper && f.Guest.Error != "" && from < f.Seq && f.Seq < to {
+			all = append(all, attempt{f.Seq, f.At, "its dials fail", "dial " + f.Guest.Address + ": " + f.Guest.Error})
+		}
+	}
+	for _, op := range requests {
+		switch {
+		case !isHandshake(op) || op.Call < from:
+		case op.Status == history.Fail:
+			all = append(all, attempt{op.Call, op.CallAt, "it keeps offering an expired session", "session " + op.Session.String() + " has expired"})
+		case op.Status == history.Unknown:
+			all = append(all, attempt{op.Call, op.CallAt, "its handshakes fail", "the connection ended during the handshake"})
+		}
+	}
+	slices.SortFunc(all, func(a, b attempt) int { return cmp.Compare(a.position, b.position) })
+	return all
+}
+
+func checkRecovery(r *checkers.Result, g *guest, up *history.Op, failed []attempt) {
+	if len(failed) <= maxAttempts {
+		return
+	}
+	first, latest := failed[0], failed[len(failed)-1]
+	if latest.at.Sub(first.at) < rejoinTime {
+		return
+	}
+	r.Examined(1)
+	r.Find(Recovers, latest.shape, outcome.Bug, []uint64{up.Call, first.position, latest.position},
+		"the service answers again since %s, but all %d attempts of %s to connect from %s to %s failed (%s)", up.ReturnAt, len(failed), who(g.client), first.at, latest.at, latest.text)
+}
+
+// checkReconnects finds a client that keeps dropping connections. One that closes each session properly only polls.
+func checkReconnects(r *checkers.Result, g *guest, requests []*history.Op, end *census) {
+	closed := map[wire.SessionID]bool{}
+	var dropped []*history.Op
+	for _, op := range slices.Backward(requests) {
+		closed[op.Session] = closed[op.Session] || isClose(op)
+		if isHandshake(op) && op.Status == history.OK && !closed[op.Session] && op.CallAt.Sub(end.Guest.Since) > recently {
+			dropped = append(dropped, op)
+		}
+	}
+	if len(dropped) > maxAttempts && end.At.Sub(dropped[0].CallAt) < recently {
+		first, latest := dropped[len(dropped)-1], dropped[0]
+		r.Find(Rests, "it keeps reconnecting", outcome.Bug, []uint64{first.Call, latest.Call},
+			"%s connected %d times from %s to %s, without any fault, and closed none of the sessions", who(g.client), len(dropped), first.CallAt, latest.CallAt)
+	}
+}
+
+// checkRetries finds a client that sends requests back to back until the end, long after it was told to stop, and changes nothing.
+func checkRetries(r *checkers.Result, g *guest, requests []*history.Op, end *census) {
+	if len(requests) < stormLength || end.At.Sub(requests[len(requests)-1].CallAt) > time.Second {
+		return
+	}
+	i := len(requests) - 1
+	for i > 0 && requests[i].CallAt.Sub(checkers.When(requests[i-1])) <= stormGap && !changesState(requests[i-1]) {
+		i--
+	}
+	storm := requests[i:]
+	first, latest := storm[0], storm[len(storm)-1]
+	if len(storm) < stormLength || latest.CallAt.Sub(max(first.CallAt, end.Guest.Since)) < stormTime {
+		return
+	}
+	name := slices.MinFunc(storm[len(storm)-stormLength:], func(a, b *history.Op) int { return cmp.Compare(a.Name, b.Name) }).Name
+	r.Find(Rests, "a storm of "+name, outcome.Bug, []uint64{first.Call, latest.Call},
+		"%s sent %d requests without a pause from %s to %s; the last is %s %s", who(g.client), len(storm), first.CallAt, latest.CallAt, latest.Name, latest.Path)
+}
+
+func changesState(op *history.Op) bool {
+	code, known := wire.ParseOpCode(op.Name)
+	return known && code.IsWrite() && op.Status == history.OK
+}

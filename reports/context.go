@@ -1,0 +1,168 @@
+package reports
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// maxGuestSteps is maxSteps for a finding about a guest, whose timeline has several kinds of context.
+const maxGuestSteps = 28
+
+// How many events of each kind precede a finding about a guest.
+const (
+	lastRequests    = 4
+	lastWatchEvents = 2
+	lastHandshakes  = 3
+	lastSessionEnds = 2
+	lastWrites      = 3
+	lastLogLines    = 3
+)
+
+// aboutGuest reports whether the evidence is something that a guest did on its own: neither a lock nor a rule of the servers.
+func (n *narrator) aboutGuest() bool {
+	dialed := false
+	for i := range n.log.Facts {
+		f := &n.log.Facts[i]
+		if n.evidence[f.Seq] && f.Guest != nil && f.Server == 0 {
+			return true
+		}
+		dialed = dialed || f.Kind == history.Dialed
+	}
+	return dialed && !n.servers && n.onlyRequests()
+}
+
+// onlyRequests reports whether there is evidence, and none of it is an operation of a lock or a recipe.
+func (n *narrator) onlyRequests() bool {
+	return len(n.places) > 0 && !slices.ContainsFunc(n.log.Ops, func(op history.Op) bool {
+		return n.evidence[op.Call] && op.Kind != history.Wire && op.Kind != history.Call && op.Kind != history.Event
+	})
+}
+
+// context returns what the evidence does not name and a reader needs, without the events that the timeline has already.
+func (n *narrator) context(have []event) (more []event) {
+	switch {
+	case n.guest:
+		more = n.guestContext()
+	case n.onlyRequests():
+		more = n.plannedOps()
+	}
+	return slices.DeleteFunc(more, func(e event) bool {
+		return slices.ContainsFunc(have, func(h event) bool { return h.pos == e.pos || h.op != nil && h.op == e.op })
+	})
+}
+
+// plannedOps returns the requests that clients made before the last of the evidence. In a shrunk plan each of them is needed
+// for the failure. A request is shown where it was sent, so that it comes before what it caused.
+func (n *narrator) plannedOps() (events []event) {
+	calls := map[int]bool{} // clients whose requests are recorded as calls too
+	for i := range n.log.Ops {
+		calls[n.log.Ops[i].Client] = calls[n.log.Ops[i].Client] || n.log.Ops[i].Kind == history.Call
+	}
+	for i := range n.log.Ops {
+		op := &n.log.Ops[i]
+		request := op.Kind == history.Call || op.Kind == history.Operation || op.Kind == history.Wire && !calls[op.Client] && op.Name != history.Handshake
+		if request && op.Client != 0 && op.Call < n.to {
+			events = append(events, event{pos: op.Call, weight: inner, op: op, Step: Step{
+				At: op.CallAt, Who: ClientName(op.Client), Text: opAction(op), To: target(op), Refused: op.Status == history.Fail}})
+		}
+	}
+	return events
+}
+
+// guestContext returns what the clients concerned did last, and the last writes to the nodes involved.
+func (n *narrator) guestContext() []event {
+	var requests, handshakes, lines []event
+	for i := range n.log.Ops {
+		op := &n.log.Ops[i]
+		pos, at := place(op)
+		if op.Call > n.to || op.Client == 0 || len(n.clients) > 0 && !n.clients[op.Client] {
+			continue
+		}
+		if pos > n.to {
+			pos, at = op.Call, op.CallAt
+		}
+		e := event{pos: pos, weight: context, op: op, Step: Step{At: at, Who: ClientName(op.Client), To: target(op), Refused: op.Status == history.Fail}}
+		switch {
+		case op.Kind == history.Note:
+			lines = append(lines, e)
+		case op.Kind == history.Wire && op.Name == history.Handshake:
+			handshakes = append(handshakes, e)
+		case op.Kind == history.Wire || op.Kind == history.Operation:
+			requests = append(requests, e)
+		}
+	}
+	requests = latest(requests, lastRequests)
+	return slices.Concat(requests, latest(handshakes, lastHandshakes), latest(lines, lastLogLines), n.guestFacts(n.pathsOf(requests)))
+}
+
+// latest returns the last few operations, in the order of the timeline. Of several in a row that are alike it keeps the first, which
+// shows since when a client has been repeating itself.
+func latest(events []event, most int) []event {
+	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.pos, b.pos) })
+	events = slices.CompactFunc(events, func(a, b event) bool {
+		x, y := a.op, b.op
+		return x.Client == y.Client && x.Name == y.Name && x.Path == y.Path && x.Status == y.Status && x.Code == y.Code && x.Session == y.Session && x.Watches == y.Watches &&
+			(!x.Watches || x.Zxid == y.Zxid)
+	})
+	events = tail(events, most)
+	for i := range events {
+		events[i].Text = opText(events[i].op)
+	}
+	return events
+}
+
+func tail(events []event, most int) []event { return events[max(0, len(events)-most):] }
+
+// pathsOf returns the nodes that the evidence names, or else those of the requests.
+func (n *narrator) pathsOf(requests []event) map[wire.Path]bool {
+	paths := map[wire.Path]bool{}
+	for i := range n.log.Facts {
+		if f := &n.log.Facts[i]; n.evidence[f.Seq] && f.Path != "" {
+			paths[f.Path] = true
+		}
+	}
+	if len(paths) > 0 {
+		return paths
+	}
+	for _, e := range requests {
+		paths[e.op.Path] = true
+	}
+	return paths
+}
+
+// guestFacts returns the last watch events and session ends of the clients, and the last changes of some nodes and their children.
+func (n *narrator) guestFacts(paths map[wire.Path]bool) []event {
+	var fired, ends, writes []event
+	type change struct {
+		zxid wire.Zxid
+		path wire.Path
+	}
+	reported, expired := map[change]bool{}, map[wire.SessionID]bool{}
+	for i := range n.log.Facts {
+		f := &n.log.Facts[i]
+		if f.Seq > n.to {
+			break
+		}
+		step := func() event {
+			return event{pos: f.Seq, weight: context, Step: Step{At: f.At, Who: actor(f), Text: factText(f, n.owner)}}
+		}
+		concerns := func(client int) bool { return client != 0 && (len(n.clients) == 0 || n.clients[client]) }
+		switch c := (change{f.Zxid, f.Path}); {
+		case f.Kind == history.WatchFired && concerns(f.Client):
+			fired = append(fired, step())
+		case f.Kind == history.SessionExpired && concerns(n.owner[f.Session]) && !expired[f.Session] && f.Seq < n.from:
+			expired[f.Session], ends = true, append(ends, step()) // later ones are in every timeline
+		case f.Kind == history.NodeChanged && !reported[c] && !n.hasChange(f) && (paths[f.Path] || f.Path != "/" && paths[f.Path.Parent()]):
+			reported[c], writes = true, append(writes, step())
+		}
+	}
+	return slices.Concat(tail(fired, lastWatchEvents), tail(ends, lastSessionEnds), tail(writes, lastWrites))
+}
+
+// hasChange reports whether some server's report of this change is evidence.
+func (n *narrator) hasChange(f *history.Fact) bool {
+	return slices.ContainsFunc(n.proof, func(e *history.Fact) bool { return e.Zxid == f.Zxid && e.Path == f.Path })
+}

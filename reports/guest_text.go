@@ -1,0 +1,96 @@
+package reports
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// guestText describes a fact that only runs with guests have. It returns "" for any other.
+func guestText(f *history.Fact) string {
+	path := name(string(f.Path))
+	switch f.Kind {
+	case history.Returned:
+		return "returns"
+	case history.DeclaredRegistered:
+		return "declares that it is registered at " + path
+	case history.DeclaredLeader:
+		return "declares that it leads " + path
+	case history.DeclaredNotLeader:
+		return "declares that it does not lead " + path
+	case history.Retracted:
+		return "retracts its declarations about " + path
+	}
+	switch {
+	case f.Guest == nil:
+		return ""
+	case f.Guest.Group != nil:
+		return groupText(f.Kind, f.Guest.Group)
+	}
+	return detailText(f, path)
+}
+
+func detailText(f *history.Fact, path string) string {
+	switch g := f.Guest; f.Kind {
+	case history.NodeChanged:
+		return changeText(g, path) + " (zxid " + f.Zxid.String() + ")"
+	case history.WatchFired:
+		return fmt.Sprintf("gets the watch event %s %s", g.Event, path)
+	case history.Dialed:
+		if g.Error != "" {
+			return fmt.Sprintf("fails to dial %s (%s)", name(g.Address), name(g.Error))
+		}
+		return "dials " + name(g.Address)
+	case history.DeclaredData:
+		return fmt.Sprintf("sees %s as %s", path, name(g.Content()))
+	case history.DeclaredChildren:
+		return fmt.Sprintf("sees the children of %s as [%s]", path, name(strings.Join(g.Children, " ")))
+	case history.TestFailed:
+		if g.Since < f.At {
+			return fmt.Sprintf("fails an assertion (after %s)", g.Since)
+		}
+		return "fails an assertion"
+	case history.Settled:
+		return "checks the declarations"
+	case history.Census:
+		return "lists the goroutines and connections that are left"
+	}
+	return ""
+}
+
+func changeText(g *history.Guest, path string) string {
+	switch g.Event {
+	case wire.NodeCreated:
+		return fmt.Sprintf("creates %s with %s", path, name(g.Content()))
+	case wire.NodeDeleted:
+		return "deletes " + path
+	}
+	return fmt.Sprintf("sets %s to %s", path, name(g.Content()))
+}
+
+func groupText(kind history.FactKind, g *history.Group) string {
+	switch {
+	case kind == history.Spinning:
+		return fmt.Sprintf("loops without blocking at %s", g.Top())
+	case kind == history.LeftOpen:
+		return fmt.Sprintf("has %s open, dialed at %s", count(g.Count, "connection"), g.Top())
+	case g.Main:
+		return fmt.Sprintf("is blocked (%s) at %s", g.State, g.Top())
+	}
+	return fmt.Sprintf("has %s blocked (%s) at %s", count(g.Count, "goroutine"), g.State, g.Top())
+}
+
+// handshakeText describes the request that opens or resumes a session.
+func handshakeText(op *history.Op) string {
+	switch {
+	case op.Status == history.OK:
+		return "is connected in session " + op.Session.String()
+	case op.Status == history.Fail:
+		return "learns that its session " + op.Session.String() + " has expired"
+	case op.Session == 0:
+		return ended(op, "requests a new session", "")
+	}
+	return ended(op, "tries to resume session "+op.Session.String(), "")
+}

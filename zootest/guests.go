@@ -1,0 +1,86 @@
+package zootest
+
+import (
+	"cmp"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// Writes adds a background writer, so that a test of a watcher needs none of its own. It creates the node and its parents before the
+// programs start, and then keeps setting its data, often twice within milliseconds. No fault selects the writer. If a program has
+// declared a view, the writer makes a last change after the faults, to see whether the program still follows.
+func Writes(path string) Option { return writes(scenarios.Write{Path: wire.Path(path)}) }
+
+// WritesChildren is Writes for the children of a node: the writer creates, changes and deletes child-0 to child-3.
+func WritesChildren(path string) Option {
+	return writes(scenarios.Write{Path: wire.Path(path), Children: true})
+}
+
+func writes(w scenarios.Write) Option {
+	return func(h *hunt) {
+		h.t.Helper()
+		if err := w.Path.Validate(); err != nil {
+			h.t.Fatalf("zootest: Writes: %s", printable.Line(err.Error()))
+		}
+		if s := h.scenario.Service; s != nil && s.Name != "" && s.Name != scenarios.ZooKeeper().Name {
+			h.t.Fatalf("zootest: Writes needs ZooKeeper, and this world has %s; write from one of its clients", printable.Line(s.Name))
+		}
+		checks := &h.scenario.GuestChecks
+		checks.Writes = append(slices.Clip(checks.Writes), w)
+	}
+}
+
+// FailOnKnownDefects makes the known defects of the current go-zookeeper/zk fail the test. Without it they are only counted in the
+// test's log, since a user of the library cannot fix them.
+func FailOnKnownDefects() Option { return func(h *hunt) { h.scenario.GuestChecks.Strict = true } }
+
+// settle sets the times after the faults. A program is stuck if no program has made progress for the patience: the session of a client
+// that is gone must first expire, and another client reconnect.
+func (w World) settle(s *scenarios.Scenario) {
+	patience := max(w.Session+4*time.Second, w.Settle-w.Session)
+	s.Settle = max(s.Settle, patience+w.Session)
+	s.GuestChecks.Patience, s.GuestChecks.Converge = patience, w.Settle
+}
+
+// knownDefects lists those that the runs have shown.
+func knownDefects(s campaign.Summary) string {
+	var b strings.Builder
+	for _, d := range programs.KnownDefects() {
+		if n := s.Threats[d.ID]; n > 0 {
+			printable.Fprintf(&b, "\nSeen %d times, and not a failure: %s: %s. FailOnKnownDefects makes it one.", n, d.ID, d.Text)
+		}
+	}
+	return b.String()
+}
+
+// mutexStalls counts the runs that tier A could not finish.
+type mutexStalls struct {
+	runs int
+	why  string // of the first
+}
+
+func (m *mutexStalls) count(o *outcome.Outcome) {
+	if why := scenarios.NeedsTierB(o); why != "" {
+		m.runs, m.why = m.runs+1, cmp.Or(m.why, why)
+	}
+}
+
+func (m mutexStalls) describe(s campaign.Summary) string {
+	return printable.Sprintf("%d of %d runs could not be finished: %s", m.runs, s.Runs, m.why)
+}
+
+// warnOfStalls prints, because the log of a test that passes is shown under -v only.
+func (h *hunt) warnOfStalls(m mutexStalls, s campaign.Summary) {
+	if m.runs > 0 {
+		printable.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", h.t.Name(), m.describe(s))
+	}
+}
