@@ -153,7 +153,7 @@ type Node struct {
 
 // New returns a server that starts from what it kept.
 func New(cfg Config, img Image) *Node {
-	invariant.That(cfg.ID.Valid(), "server ids are 1 to %d, not %d", quorum.LastID, cfg.ID)
+	invariant.That(cfg.ID.Valid(), "server ids are 1 to %d, not %d", quorum.MaxID, cfg.ID)
 	n := &Node{
 		cfg: cfg, acceptedEpoch: img.AcceptedEpoch, currentEpoch: img.CurrentEpoch,
 		log: img.Log, base: img.Tree.Last(), tree: img.Tree, committed: img.Tree.Last(), processed: img.Tree.Last(),

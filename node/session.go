@@ -23,13 +23,10 @@ type sessionIDs struct {
 }
 
 func (s *sessionIDs) next(now clock.Wall) wire.SessionID {
-	fresh := wire.SessionID(int64(s.server)<<56 | int64(uint64(now.Millis())<<24>>8) | int64(s.life))
+	fresh := wire.SessionID(s.prefix() ^ int64(uint64(now.Millis())<<24>>8) | int64(s.life))
 	if s.bugs.Has(bugs.IDsLoseServer) {
 		// From April 2022 on the top bit of the 40 is set, and such a shift copies it over the server.
 		fresh = wire.SessionID(int64(s.server)<<56 | now.Millis()<<24>>8 | int64(s.life))
-	}
-	if tree.OwnerOf(int64(fresh)) != fresh {
-		fresh |= 1 << 40 // as the owner of a node it would read as a TTL or a container
 	}
 	if s.last == 0 {
 		s.last = fresh
@@ -37,6 +34,15 @@ func (s *sessionIDs) next(now clock.Wall) wire.SessionID {
 		s.last = max(s.last+1, fresh)
 	}
 	return s.last
+}
+
+// prefix returns the bits that identify the server. A top byte of 255 marks a TTL node, so server 255
+// uses 0 and inverts the top bit of the time, which keeps its ids 17 years away from those of server 0.
+func (s *sessionIDs) prefix() int64 {
+	if uint8(s.server) == 255 {
+		return 1 << 55
+	}
+	return int64(s.server) << 56
 }
 
 // freshSession returns an id that no session of the state has. Without a look at the state:

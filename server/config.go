@@ -126,7 +126,7 @@ func (c Config) place() (Config, error) {
 	case c.SecureClient != "" && c.ClientTLS == nil:
 		return c, errors.New("server: clients are to use TLS, and there is no certificate")
 	case !c.ID.Valid():
-		return c, fmt.Errorf("server: the id is %d; ids are 1 to %d", c.ID, quorum.LastID)
+		return c, fmt.Errorf("server: the id is %d; ids are 1 to %d", c.ID, quorum.MaxID)
 	case c.MinSession > c.MaxSession:
 		return c, fmt.Errorf("server: the shortest session timeout, %v, is longer than the longest, %v", c.MinSession, c.MaxSession)
 	case c.Ensemble == nil:

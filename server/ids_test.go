@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// Sessions of server 255 have the top byte that marks a TTL node; 0 is the ID of no server.
+// A top byte of 255 would mark a TTL node; 0 is the ID of no server.
 func TestUnusualServerIDs(t *testing.T) {
 	t.Parallel()
 	all := members(t, 3).Members()
@@ -32,7 +32,7 @@ func TestUnusualServerIDs(t *testing.T) {
 		_, stat, err := c.Get(path)
 		require.NoError(t, err)
 		require.Equal(t, c.SessionID(), stat.EphemeralOwner)
-		require.Equal(t, uint8(all[i].ID.Number()), uint8(c.SessionID()>>56))
+		require.Equal(t, uint8(all[i].ID.Number())%255, uint8(c.SessionID()>>56))
 	}
 	c := dialRaw(t, servers[0].Addrs().Client)
 	require.Contains(t, string(c.call(wire.Request{Op: wire.OpGetData, Path: "/zookeeper/config"}).Data), "server.0=")

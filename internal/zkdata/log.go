@@ -126,7 +126,7 @@ func (s *state) apply(h header, op wire.OpCode, d *wire.Decoder) error {
 		}
 	case wire.OpCloseSession:
 		for p := range s.owned[h.session] {
-			if n := s.nodes[p]; n != nil && tree.OwnerOf(n.Owner) == h.session {
+			if n := s.nodes[p]; n != nil && sessionOf(n.Owner) == h.session {
 				s.delete(h, p)
 			}
 		}
@@ -160,7 +160,7 @@ func (s *state) create(h header, op wire.OpCode, d *wire.Decoder) error {
 
 func (s *state) put(n *tree.Stored) {
 	s.nodes[n.Path] = n
-	if session := tree.OwnerOf(n.Owner); session != 0 {
+	if session := sessionOf(n.Owner); session != 0 {
 		if s.owned[session] == nil {
 			s.owned[session] = map[wire.Path]bool{}
 		}

@@ -107,9 +107,9 @@ func (s *state) finish() (*Data, error) {
 		n := s.nodes[p]
 		d.Last = max(d.Last, n.Czxid, n.Mzxid, n.Pzxid)
 		switch parent := s.nodes[p.Parent()]; {
-		case tree.OwnerOf(n.Owner) != 0 && p != tree.Root:
+		case sessionOf(n.Owner) != 0 && p != tree.Root:
 			d.Ephemerals++
-		case parent == nil || tree.OwnerOf(parent.Owner) != 0:
+		case parent == nil || sessionOf(parent.Owner) != 0:
 			return nil, fmt.Errorf("the znode %q has no parent", p)
 		case n.ACL == nil:
 			return nil, fmt.Errorf("the ACL of the znode %q is missing", p)
@@ -126,4 +126,13 @@ func (s *state) finish() (*Data, error) {
 // validPath is more lenient than wire.Path.Valid, because old versions allowed more characters.
 func validPath(p wire.Path) bool {
 	return p == tree.Root || strings.HasPrefix(string(p), "/") && !strings.Contains(string(p)+"/", "//")
+}
+
+// sessionOf returns the session in a znode's ephemeralOwner, or 0 if the znode is not ephemeral. In ZooKeeper,
+// the sessions of server 255 have the top byte of a TTL, but the 16 bits after it are zero only in a TTL.
+func sessionOf(owner int64) wire.SessionID {
+	if owner>>56 == -1 && uint16(owner>>40) != 0 {
+		return wire.SessionID(owner)
+	}
+	return tree.OwnerOf(owner)
 }

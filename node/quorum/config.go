@@ -11,14 +11,16 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// ID names a server of the ensemble: 1 to LastID, or ServerZero. The value 0 means no server.
+// ID names a server of the ensemble: 1 to MaxID, or ServerZero. The value 0 means no server.
 type ID int
 
 const (
-	// LastID is the greatest number of a server.
-	LastID ID = 1<<30 - 1
+	// LastID is the greatest ID that is also the top byte of its server's session ids. MaxID is the limit.
+	LastID ID = 254
+	// MaxID is the greatest number of a server.
+	MaxID ID = 1<<30 - 1
 	// ServerZero is the ID of the server that a configuration calls server.0.
-	ServerZero = LastID + 1
+	ServerZero = MaxID + 1
 )
 
 // Valid reports whether id can name a server.
@@ -72,7 +74,7 @@ func New(version wire.Zxid, members []Member) (*Config, error) {
 	for i, m := range c.members {
 		switch {
 		case !m.ID.Valid():
-			return nil, fmt.Errorf("quorum: server.%d: ids are 1 to %d", m.ID, LastID)
+			return nil, fmt.Errorf("quorum: server.%d: ids are 1 to %d", m.ID, MaxID)
 		case i > 0 && c.members[i-1].ID == m.ID:
 			return nil, fmt.Errorf("quorum: server.%v is there twice", m.ID)
 		case byLowByte[uint8(m.ID)] != 0:

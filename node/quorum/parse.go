@@ -133,8 +133,8 @@ func setGroup(number, list string, find func(string) (*Member, error)) error {
 // ParseID reads the N of server.N, or the content of a myid file.
 func ParseID(text string) (ID, error) {
 	n, err := strconv.Atoi(text)
-	if err != nil || n < 0 || n > int(LastID) {
-		return 0, fmt.Errorf("%q is not a server id, which is a number from 0 to %d", text, LastID)
+	if err != nil || n < 0 || n > int(MaxID) {
+		return 0, fmt.Errorf("%q is not a server id, which is a number from 0 to %d", text, MaxID)
 	}
 	return cmp.Or(ID(n), ServerZero), nil
 }

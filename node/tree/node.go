@@ -21,7 +21,7 @@ type Node struct {
 // What ephemeralOwner says of nodes without an owner, as in ZooKeeper's files (A5).
 const (
 	containerOwner = -1 << 63
-	ttlMask        = int64(-1) << 56 // a TTL is in the low 40 bits, and the 16 between are zero
+	ttlMask        = int64(-1) << 56 // 0xff in the top byte, which is no server's number
 )
 
 // Owner returns the session that an ephemeral node lives with, or 0.
@@ -32,14 +32,11 @@ func (n *Node) StoredOwner() int64 { return n.owner }
 
 // OwnerOf returns the session in a stored owner, or 0 if the node is not ephemeral.
 func OwnerOf(stored int64) wire.SessionID {
-	if stored == containerOwner || isTTL(stored) {
+	if stored == containerOwner || stored&ttlMask == ttlMask {
 		return 0
 	}
 	return wire.SessionID(stored)
 }
-
-// isTTL tells a TTL from a session id of server 255, which has the same top byte.
-func isTTL(stored int64) bool { return stored&^wire.MaxTTLMillis == ttlMask }
 
 // Container reports whether the node goes when its last child has gone.
 func (n *Node) Container() bool { return n.owner == containerOwner }
@@ -48,7 +45,7 @@ func (n *Node) Container() bool { return n.owner == containerOwner }
 func (n *Node) TTLMillis() int64 { return ttlOf(n.owner) }
 
 func ttlOf(stored int64) int64 {
-	if !isTTL(stored) {
+	if stored&ttlMask != ttlMask {
 		return 0
 	}
 	return stored &^ ttlMask

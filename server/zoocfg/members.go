@@ -66,7 +66,7 @@ func (b *builder) identity() (err error) {
 	}
 	if s.Value != "" {
 		if b.cfg.ID, err = quorum.ParseID(s.Value); err != nil {
-			return s.wrong("an id is a number from 0 to %d", quorum.LastID)
+			return s.wrong("an id is a number from 0 to %d", quorum.MaxID)
 		}
 	}
 	if b.cfg.Ensemble == nil {
