@@ -235,7 +235,7 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Fatalf("%szootest: %s", early, printable.Lines(err.Error()))
 	case len(found) > 0:
 		h.fail(summary, found)
-	case 2*stalled.runs > summary.Runs:
+	case stalled.runs > 0 && !tested:
 		h.t.Errorf("%szootest: %s", early, stalled.describe(summary))
 	case early != "" && !tested:
 		h.t.Errorf("%szootest: that proves nothing: %s", early, noTime())
