@@ -225,7 +225,7 @@ func (h *hunt) search(ctx context.Context) {
 		tested = tested || h.conclusive(o)
 		stalled.count(o)
 	}
-	summary, found, err := campaign.Hunt(ctx, c)
+	summary, found, err := h.huntWith(ctx, c)
 	for _, a := range h.accepted {
 		a.seen(summary.Accepted[a.rule])
 	}
