@@ -118,6 +118,8 @@ func (b *Book) addTriggers() {
 		switch {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
+		case x.Name == fault.OnDiskCall, x.Name == fault.OnNetWrite, x.Name == fault.OnSyncPoint:
+			e.Commands = []Command{{"zoobreak replay FILE", "runs a plan that uses it; zootest.HuntCluster draws it in tier B"}}
 		case x.By == fault.AClient:
 			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}
 		default:
