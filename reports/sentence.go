@@ -131,7 +131,7 @@ func wireText(op *history.Op) string {
 }
 
 // Unanswered ends the sentence of a question that nobody ever answers.
-const Unanswered = "; no reply ever arrives"
+const Unanswered = "; no answer ever arrives"
 
 // ended adds to what a client did how it came out.
 func ended(op *history.Op, done, failed string) string {

@@ -16,7 +16,7 @@ func TestPlayInATerminal(t *testing.T) {
 	x := open(t, 80, 24, binary+" play naive-b13 --out "+out)
 	x.shows("| ?")
 	x.types("next A")
-	for _, seen := range []string{"asks create2", "asks createContainer", "asks create2 /lock/017889aaf119d8cd-lock-", "asks getChildren2", "acquires /lock"} {
+	for _, seen := range []string{"sends create2", "sends createContainer", "sends create2 /lock/017889aaf119d8cd-lock-", "sends getChildren2", "acquires /lock"} {
 		x.types("next A")
 		x.shows(seen)
 	}

@@ -33,11 +33,11 @@ func TestReport(t *testing.T) {
 	dir := kept(t)
 	r := zoobreak(t, "report", dir)
 	require.Zero(t, r.code, r.err)
-	require.Equal(t, "Mistake B13, a lock without a fencing token: update lost after session loss\nread  "+dir+"/report.html\n", r.out)
+	require.Equal(t, "Mistake B13, a lock without a fencing token: Lost update under a lock (update lost after session loss)\nread  "+dir+"/report.html\n", r.out)
 	for _, name := range []string{"report.txt", "report.md", "report.html", "timeline.svg", "timeline.png"} {
 		require.NotEmpty(t, contents(t, dir, name))
 	}
-	require.Contains(t, contents(t, dir, "report.md"), "- Instead: recipes.Lock, and send its Token")
+	require.Contains(t, contents(t, dir, "report.md"), "- Fix: recipes.Lock: send its Token")
 	first := contents(t, dir, "report.html")
 	require.NoError(t, os.Remove(filepath.Join(dir, "report.html")))
 	require.Equal(t, []string{"dir", "page", "title", "type"}, zoobreak(t, "report", dir, "--json").lines(t)[0].fields())
@@ -62,7 +62,7 @@ func TestHuntForJUnit(t *testing.T) {
 	r := zoobreakIn(t, dir, "hunt", "naive-b13", "naive-b13-fixed", "--seeds", "7..7", "--keep-going", "--junit", "junit.xml")
 	require.Equal(t, 1, r.code, r.err)
 	xml := contents(t, dir, "junit.xml")
-	require.Contains(t, xml, `<failure message="naive-b13: update lost after session loss">`)
+	require.Contains(t, xml, `<failure message="naive-b13: Lost update under a lock (update lost after session loss)">`)
 	require.Contains(t, xml, "replay zoobreak-out/naive-b13-me-effect-789b")
 	_, fixed, _ := strings.Cut(xml, `<testsuite name="naive-b13-fixed"`)
 	require.NotContains(t, fixed, "<failure")

@@ -149,8 +149,8 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	require.Contains(t, zoobreakIn(t, dir, "merge", one, two).err, "the digest of the test's source differs")
 	found, err := filepath.Glob(filepath.Join(out, "TestShop-me-effect-*"))
 	require.NoError(t, err)
-	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "TestShop: update lost")
-	require.Contains(t, zoobreakIn(t, dir, "inspect", plan).out, "TestShop: update lost")
+	require.Contains(t, zoobreakIn(t, dir, "inspect", found[0]).out, "TestShop: Lost update under a lock (update lost")
+	require.Contains(t, zoobreakIn(t, dir, "inspect", plan).out, "TestShop: Lost update under a lock (update lost")
 	require.Contains(t, zoobreakIn(t, filepath.Join(dir, "testdata"), "replay", found[0]).out, "reproduced:\nLost update under a lock, rule ME-effect", "a finding knows its package")
 	require.Equal(t, 64, zoobreakIn(t, dir, "hunt", plan, "--strategy", "guided").code)
 }
