@@ -91,8 +91,8 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 		return "clients", fmt.Errorf("%d is not 0 to 64", f.Clients)
 	case f.Duration == 0 || f.Session == 0:
 		return map[bool]string{true: "duration", false: "session_timeout"}[f.Duration == 0], errors.New("it must be more than 0")
-	case span(f.Settle) < leastSettle(base) || span(f.Settle) > mostSettle:
-		return "settle", fmt.Errorf("it is %v; it must be %v to %v", f.Settle, leastSettle(base), mostSettle)
+	case span(f.Settle) < minSettle || span(f.Settle) > maxSettle:
+		return "settle", fmt.Errorf("it is %v; it must be %v to %v", f.Settle, minSettle, maxSettle)
 	case f.Faults.Max < 0 || f.Faults.Max > mostFaults:
 		return "faults.max", fmt.Errorf("%d is not 0 to %d", f.Faults.Max, mostFaults)
 	case f.Faults.From >= f.Faults.Until && f.Faults.Max > 0:
@@ -105,17 +105,6 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 		return "policies", fmt.Errorf("the clients of %s run no program, and have none", base.Name)
 	}
 	return f.unknown(base)
-}
-
-const mostSettle = time.Hour
-
-// leastSettle is the time that correct servers may need to recover. With less, the checks of progress and durability
-// report bugs that are not there.
-func leastSettle(base *scenarios.Scenario) time.Duration {
-	if base.Core {
-		return base.Settle
-	}
-	return min(base.Settle, 7*time.Second) // to notice that a leader is gone (syncLimit), and to sync with the next (initLimit)
 }
 
 // mostFaults is more than anybody can follow.
@@ -224,6 +213,7 @@ func (f *File) scenario(base *scenarios.Scenario) *scenarios.Scenario {
 			s.Checkers = append(s.Checkers, c)
 		}
 	}
+	allowForSettle(&s, recoveryTime(base))
 	s.Ops, s.Fix = stretched(base, s.Duration), f.Fixed.fix(base.Fix)
 	return &s
 }
