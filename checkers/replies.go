@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -20,7 +21,9 @@ import (
 // have been there at all.
 func Replies(cfg model.Config, address func(client int) string) Checker {
 	return builtIn(repliesChecker, func(e *Evidence, r *Result) {
-		c := &court{Result: r, evidence: e, address: address, file: cfg.File, state: model.NewServer(model.New(cfg)), applied: appliedBy(e.Facts), spans: spansOf(e.Facts), seen: map[wire.SessionID]wire.Zxid{}}
+		cfg := cfg
+		cfg.Version = cmp.Or(e.ZooKeeperVersion(), cfg.Version)
+		c := &court{version: cfg.Version, Result: r, evidence: e, address: address, file: cfg.File, state: model.NewServer(model.New(cfg)), applied: appliedBy(e.Facts), spans: spansOf(e.Facts), seen: map[wire.SessionID]wire.Zxid{}}
 		if c.dialogues = c.listen(); len(c.dialogues) == 0 {
 			return
 		}
@@ -44,6 +47,7 @@ func Replies(cfg model.Config, address func(client int) string) Checker {
 type court struct {
 	*Result
 	evidence  *Evidence
+	version   wire.Version
 	address   func(client int) string
 	file      func(servers, start int) string // see model.Config
 	state     *model.Server

@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -137,6 +138,10 @@ func (c *court) judgeEvents(d *dialogue, came []notice, before *reply) bool {
 				want = fmt.Sprintf("%s %q (transaction %s)", d.expect[i].Type, d.expect[i].Path, d.expect[i].zxid)
 			}
 			c.wrong(d, watchContract, "other", []uint64{n.frame.Seq}, "it was notified of %s %q at %s; expected %s", n.Type, n.Path, n.frame.At, want)
+			return false
+		}
+		if want := c.version.EventZxid(cmp.Or(d.expect[i].zxid, -1)); n.Zxid != want {
+			c.wrong(d, watchContract, "zxid", []uint64{n.frame.Seq}, "got the event %s %q at %s with zxid %s, want %s", n.Type, n.Path, n.frame.At, n.Zxid, want)
 			return false
 		}
 		if z := d.expect[i].zxid; z > c.at(d.server, n.frame.Seq).most {

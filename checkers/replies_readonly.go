@@ -147,8 +147,8 @@ func (c *court) judgeShown(d *dialogue, v *model.Server) {
 			return
 		}
 	}
-	if len(d.rest) > 0 {
-		c.judgeEvents(d, d.rest, nil)
+	if rest := d.restOfTransactions(); len(rest) > 0 {
+		c.judgeEvents(d, rest, nil)
 	}
 	d.over = true
 }

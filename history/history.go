@@ -197,10 +197,11 @@ type Frame struct {
 // Log is the evidence of one run. It is written by the single thread of a world and
 // read afterwards.
 type Log struct {
-	Ops    []Op
-	Facts  []Fact
-	Frames []Frame `json:",omitempty"`
-	End    *End    `json:",omitempty"` // nil until a run is over
+	Initial *Initial `json:",omitempty"`
+	Ops     []Op
+	Facts   []Fact
+	Frames  []Frame `json:",omitempty"`
+	End     *End    `json:",omitempty"` // nil until a run is over
 	// Watch, if set, is told of each operation when it has returned.
 	Watch func(*Op) `json:"-"`
 	// WatchFact, if set, is told of each fact as it is recorded. It must not change it, and who
@@ -323,5 +324,5 @@ func (l *Log) resume() {
 func (l *Log) Sorted() *Log {
 	ops := slices.Clone(l.Ops)
 	slices.SortFunc(ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
-	return &Log{Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), End: l.End, seq: l.seq}
+	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), End: l.End, seq: l.seq}
 }

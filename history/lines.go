@@ -15,6 +15,8 @@ type line struct {
 	Fact  *Fact  `json:"fact,omitempty"`
 	Frame *Frame `json:"frame,omitempty"`
 	End   *End   `json:"end,omitempty"`
+
+	Initial *Initial `json:"initial,omitempty"`
 }
 
 func (l *line) seq() uint64 {
@@ -41,6 +43,9 @@ func (l *Log) WriteLines(w io.Writer) error {
 		all = append(all, line{Frame: &l.Frames[i]})
 	}
 	slices.SortStableFunc(all, func(a, b line) int { return cmp.Compare(a.seq(), b.seq()) })
+	if l.Initial != nil {
+		all = slices.Insert(all, 0, line{Initial: l.Initial})
+	}
 	if l.End != nil {
 		all = append(all, line{End: l.End})
 	}

@@ -74,8 +74,13 @@ func (l *Log) addLine(x line) error {
 			return errors.New("there is a second end")
 		}
 		l.End = x.End
+	case x.Initial != nil && x == (line{Initial: x.Initial}):
+		if l.Initial != nil {
+			return errors.New("there is a second initial state")
+		}
+		l.Initial = x.Initial
 	default:
-		return errors.New("it must be one of op, fact, frame and end")
+		return errors.New("it must be one of op, fact, frame, initial and end")
 	}
 	return nil
 }

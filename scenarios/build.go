@@ -43,6 +43,7 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 	w.about = p.world()
 	w.about.Asked, w.about.Log, w.about.Marks = asked, w.Log, invariant.Collect(s.marks()...)
 	w.about.Guests, w.writers = b != nil, writers{w: w, key: p.Noise.first().Of("writer")}
+	w.about.initial, w.Log.Initial = s.initial, s.initialOf(p)
 	w.checkers.watch(w.about)
 	service := s.service()
 	for i := 1; i <= p.Servers && !service.guestServers(); i++ {

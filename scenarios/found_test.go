@@ -15,6 +15,10 @@ import (
 // found says what the plans under testdata/found once showed. Each was hunted with the
 // line that repairs it taken out of the server, shrunk, and kept.
 var found = map[string]string{
+	// A read-only server sends the event of a setWatches, and the connection ends before the reply.
+	// The server was right; the checker did not expect the event: see checkers.restOfTransactions.
+	"read-only-event-without-its-reply.json": "O10-watch-contract: other",
+
 	// All servers are killed between a write and its sync; their next lives read the bytes
 	// from the cache of the machine and count on them; then the power fails. Unless
 	// txnlog.Recover has them written again the write is lost, although it was acknowledged.

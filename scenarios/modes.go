@@ -1,12 +1,19 @@
 package scenarios
 
-import "github.com/zoobreak/zoobreak/internal/rng"
+import (
+	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/wire"
+)
 
 // Modes are ways to set a service up that its clients notice.
 type Modes struct {
 	ReadOnly        bool `json:"read_only,omitempty"`        // servers that find no leader let clients read that ask for it, and some do
 	LocalSessions   bool `json:"local_sessions,omitempty"`   // sessions begin as ones that one server alone knows
 	UpgradeSessions bool `json:"upgrade_sessions,omitempty"` // and become global when they are to own something
+
+	// No seed draws these two, and shrinking keeps them.
+	ZooKeeper wire.Version `json:"zookeeper,omitempty"` // the release that the servers behave like; empty is 3.8.0
+	Import    string       `json:"import,omitempty"`    // hash of the znodes that the run starts from; see Scenario.StartFrom
 }
 
 // drawModes leaves each alone in two of three plans.

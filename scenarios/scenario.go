@@ -74,6 +74,8 @@ type Scenario struct {
 	Model checkers.Checker
 	// AtEnd records in the history what only the running process can see at the end of a run, for a checker to read.
 	AtEnd []func(end *history.End)
+	// initial is the tree that StartFrom has set; nil is an empty one.
+	initial *initialTree
 	// MinOps is how many operations must succeed for a run to say anything.
 	MinOps int
 	// Partial says that the program may use only part of what the checkers judge: a check

@@ -110,6 +110,8 @@ type World struct {
 	Asked  map[string]bool // takes the names of the bugs whose switches a server comes to; nil: nobody wants to know
 	Log    *history.Log
 	Marks  *invariant.Marks
+
+	initial *initialTree
 }
 
 // Has reports whether a bug is switched on.
@@ -132,6 +134,9 @@ func (s *Scenario) Admit(p *Plan) error {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}
 	if err := s.admitRoles(p); err != nil {
+		return err
+	}
+	if err := s.admitModes(p.Modes); err != nil {
 		return err
 	}
 	if err := s.admitLives(p); err != nil {

@@ -59,7 +59,7 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 	c := node.Config{
 		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
-		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame,
+		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame, Version: w.Modes.ZooKeeper,
 		MinSession: 2 * Tick, MaxSession: 20 * Tick, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
 	}
 	if w.SnapshotEvery > 0 {
@@ -126,7 +126,7 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 		lives++
 		set(&cfg)
 		h, err := host.Boot(cfg, host.Env{
-			Net: env.Net, Disk: env.Disk, Log: smallFiles, Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted,
+			Net: env.Net, Disk: env.Disk, Log: w.initial.files(), Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted,
 		}, now)
 		return server{h}, err
 	}

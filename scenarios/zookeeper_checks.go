@@ -78,7 +78,7 @@ func asksForTTL(op history.Op) bool {
 
 // ofClients is the history without the servers' facts.
 func ofClients(log *history.Log) *history.Log {
-	own := &history.Log{Ops: log.Ops}
+	own := &history.Log{Initial: log.Initial, Ops: log.Ops}
 	for _, f := range log.Facts {
 		if f.Client != 0 {
 			own.Facts = append(own.Facts, f)

@@ -40,6 +40,13 @@ type World struct {
 	Pauses bool // in tier B, processes also stand still now and then, as garbage collections make them
 	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
 	Clocks bool // in tier B, their clocks also run fast or slow, stand still, and are set
+
+	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default) or "3.9".
+	ZooKeeper string
+	// Import is a dataDir of Apache ZooKeeper, which is only read. Every run starts from its znodes, without the
+	// ephemeral ones. Findings replay as long as it holds the same znodes, so use a copy, such as one in testdata.
+	// ImportLog is that ZooKeeper's dataLogDir, if it has one.
+	Import, ImportLog string
 }
 
 // trouble adds the faults that only tier B has.
@@ -93,7 +100,11 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact {
 		t.Log("zootest: Pauses, Kills and Clocks are left out in tier A: run this test by zoobreak test to have them")
 	}
-	HuntScenario(t, scenario(t.Name(), w.orDefault(), program), options...)
+	s := scenario(t.Name(), w.orDefault(), program)
+	if err := w.setUpZooKeeper(t, s); err != nil {
+		t.Fatalf("zootest: %s", printable.Line(err.Error()))
+	}
+	HuntScenario(t, s, options...)
 }
 
 // HuntScenario is Hunt in a world of your own, which has the test's name there. See package scenarios for what it can have.

@@ -13,8 +13,16 @@ type subtree struct {
 	Forms string
 }
 
-// bare is a plant before there is anything.
-func (p *plant) bare() subtree { return subtree{p, strings.Repeat("\x00", len(p.paths)*width)} }
+// atFirst is a plant before the run.
+func (p *plant) atFirst(n *nodes) subtree {
+	t := subtree{p, strings.Repeat("\x00", len(p.paths)*width)}
+	for place, path := range p.paths {
+		if first := n.atFirst(path); first.There {
+			t = t.with(place, first)
+		}
+	}
+	return t
+}
 
 func (t subtree) at(place int) node {
 	return t.forms[binary.BigEndian.Uint64([]byte(t.Forms[place*width:(place+1)*width]))]

@@ -1,6 +1,7 @@
 package linear
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -34,15 +35,19 @@ func OldNode(first int32) *Model {
 		n.read()
 		for _, path := range n.paths {
 			if path != system+"/config" { // servers change that by themselves
-				all = append(all, ofThePast(string(path), atFirst(path), n.steps[path]))
+				all = append(all, ofThePast(string(path), n.atFirst(path), n.steps[path]))
 			}
 		}
 		return all
 	})
 }
 
-// atFirst is what a new service has at a path.
-func atFirst(path wire.Path) node {
+// atFirst is what the service has at a path before the run.
+func (n *nodes) atFirst(path wire.Path) node {
+	initial := n.InitialZnodes()
+	if i, found := slices.BinarySearchFunc(initial, path, func(z history.Znode, p wire.Path) int { return cmp.Compare(z.Path, p) }); found {
+		return node{There: true, Blind: true, Version: initial[i].Version}
+	}
 	there := path == "/" || path == system || path == system+"/quota"
 	return node{There: there, Blind: there}
 }

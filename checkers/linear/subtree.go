@@ -23,13 +23,16 @@ func OldSubtree(first int32) *Model {
 				n.touch(child)
 			}
 		}
+		for _, z := range e.InitialZnodes() { // a node that no call names still keeps its parent from being deleted
+			n.touch(z.Path)
+		}
 		n.read()
 		for _, p := range plants(n) {
 			p.grow(n)
 			for i := range e.Ops {
 				p.look(&e.Ops[i])
 			}
-			all = append(all, ofThePast(string(p.top), p.bare(), p.steps))
+			all = append(all, ofThePast(string(p.top), p.atFirst(n), p.steps))
 		}
 		return all
 	})

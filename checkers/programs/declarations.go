@@ -46,7 +46,24 @@ func newLedger(l *history.Log) *ledger {
 			d.owners[op.Session] = op.Client
 		}
 	}
+	d.addInitial(l.InitialZnodes())
 	return d
+}
+
+// addInitial treats the nodes that existed before the run as created before its first fact.
+func (d *ledger) addInitial(znodes []history.Znode) {
+	if len(znodes) == 0 {
+		return
+	}
+	t := &tree{}
+	for _, z := range znodes {
+		if z.Path != "/" && !within(z.Path, builtIn) {
+			f := &history.Fact{Kind: history.NodeChanged, Path: z.Path, Guest: &history.Guest{Data: history.Abridge(z.Data), Event: wire.NodeCreated}}
+			t.changes = append(t.changes, f)
+			d.noteChange(f)
+		}
+	}
+	d.truth.initial = t
 }
 
 // see takes in the next fact, and reports whether it is a declaration that can be checked.

@@ -49,6 +49,7 @@ func within(p, dir wire.Path) bool {
 // truth follows the true state through a history: the tree of the latest leader. A tree that a server loads is recognized by its
 // digest, so the truth goes back when the whole ensemble loses data.
 type truth struct {
+	initial  *tree // the imported nodes; nil if there are none
 	leader   int
 	trees    map[int]*tree // of each server
 	merging  map[int]*tree // what a learner is adding history to
@@ -87,7 +88,10 @@ func (t *truth) see(f *history.Fact) {
 }
 
 func (t *truth) load(f *history.Fact) *tree {
-	if known := t.byDigest[f.Hash]; known != nil || f.Zxid == 0 {
+	if f.Zxid == 0 {
+		return t.initial
+	}
+	if known := t.byDigest[f.Hash]; known != nil {
 		return known
 	}
 	t.gaps = true

@@ -169,6 +169,7 @@ func callsOf(frame *history.Op, v verb, again []*history.Op) (calls []*history.O
 
 // begin sorts the answers, and prepares what is compared with them.
 func (w *replay) begin() {
+	w.plantInitial()
 	arrange(w.steps, (*step).compare)
 	behind := nothingBehind
 	for i := range slices.Backward(w.steps) {

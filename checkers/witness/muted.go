@@ -18,10 +18,15 @@ type watchAt struct {
 	path   wire.Path
 }
 
-func mutedIn(ops []history.Op) *muted {
+func mutedIn(log *history.Log) *muted {
 	m := &muted{left: map[watchAt][]*history.Op{}}
-	for i := range ops {
-		op := &ops[i]
+	for _, z := range log.InitialZnodes() {
+		if z.Restricted {
+			m.hidden = append(m.hidden, z.Path)
+		}
+	}
+	for i := range log.Ops {
+		op := &log.Ops[i]
 		if op.Kind != history.Call || op.Detail == nil || op.Status == history.Fail {
 			continue
 		}

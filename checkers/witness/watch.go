@@ -43,7 +43,7 @@ func (w *replay) judgeWatches() {
 	if !w.watched || w.lost {
 		return
 	}
-	v := &watchers{w, map[wire.Path][]int32{}, map[wire.Path][]int32{}, mutedIn(w.evidence.Ops)}
+	v := &watchers{w, map[wire.Path][]int32{}, map[wire.Path][]int32{}, mutedIn(w.evidence.Log)}
 	for i, c := range w.changes {
 		v.byPath[c.path] = append(v.byPath[c.path], int32(i))
 		if c.typ != wire.NodeDataChanged {

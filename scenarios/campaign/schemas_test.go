@@ -25,6 +25,8 @@ type historyLine struct {
 	Fact  *history.Fact  `json:"fact,omitempty"`
 	Frame *history.Frame `json:"frame,omitempty"`
 	End   *history.End   `json:"end,omitempty"`
+
+	Initial *history.Initial `json:"initial,omitempty"`
 }
 
 // The published schemas are those of the types that are written. Tests of cmd/zoobreak hold real files to them.

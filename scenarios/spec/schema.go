@@ -88,6 +88,8 @@ func ofFields(t reflect.Type) object {
 			properties[name] = reference("span")
 		case f.Type.Kind() == reflect.Bool:
 			properties[name] = object{"type": "boolean"}
+		case f.Type.Kind() == reflect.String:
+			properties[name] = text()
 		default:
 			properties[name] = object{"type": "integer"}
 		}
