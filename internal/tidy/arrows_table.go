@@ -178,6 +178,7 @@ var Arrows = []Arrow{
 	{"scenarios/campaign", to("internal/jsonplace"), "says where a plan is wrong"},
 	{"scenarios/spec", to("internal/jsonplace"), "says where a file is wrong"},
 	{"scenarios/spec", to("scenarios scenarios/library checkers client sim/fault workloads internal/rng clock"), "makes a scenario of one that is built in, and of what a file says"},
+	{"scenarios/spec", to("history history/outcome"), "a short settle time turns some failures into Unknown"},
 	{"cmd/zoobreak", to("scenarios/spec"), "runs files"},
 	{"docs/course/exercises", to("client"), "functions that somebody writes on a client, to be mended"},
 	{"workloads", to("sim/resource"), "speaks the protocol of what a lock protects"},
@@ -301,6 +302,17 @@ var Arrows = []Arrow{
 	{"cmd/zoobreak", to("workloads/guest"), "hands the built-in programs for guests to scenarios"},
 	{"cmd/zoobreak", to("reports reports/correct reports/plots reports/page reports/inspect reports/export reports/ui"), "writes the report's directory"},
 	{"cmd/zoobreak", to("github.com/spf13/cobra"), "flags and help"},
+
+	// Printed commands and users' text.
+	{"internal/printable", nil, "leaf: which characters are safe in a terminal"},
+	{"internal/cmdline", nil, "leaf: commands as values, and shell quoting"},
+	{"internal/self", to("internal/cmdline"), "says how the user starts zoobreak"},
+	{"cmd/zoobreak", to("internal/cmdline internal/self internal/printable sim/exact"), "prints commands and users' text, and keeps tier B's build tag"},
+	{"zootest", to("internal/cmdline internal/self internal/printable sim/exact"), "prints commands and users' text, and keeps tier B's build tag"},
+	{"internal/usertest", to("internal/cmdline internal/self"), "builds a test with its tags, and finds zoobreak's source"},
+	{"sim/exact/overlay", to("internal/self"), "builds the running program again, from wherever its source is"},
+	{"scenarios/campaign", to("internal/cmdline"), "quotes a name in the command that an error suggests"},
+	{"scenarios/card", to("internal/printable"), "users name rules"},
 }
 
 // Nevers is what no row may bring about.
