@@ -9,7 +9,8 @@
 // keeps; fixes.txt is one of the code of mistakes, and of recipes that avoid them.
 //
 // May import: checkers and the packages below it that have rules, node/bugs, recipes/naive,
-// sim/fault, scenarios, scenarios/catalogue, scenarios/course, examples/register, clock; reports/correct.
+// sim/fault, scenarios, scenarios/catalogue, scenarios/course, examples/register, clock; reports/correct,
+// internal/jepsen/models.
 //
 // Start reading at: Entry, then Book.
 package explain

@@ -65,6 +65,7 @@ func Open(library []*scenarios.Scenario) *Book {
 	b.addLessons()
 	b.addOfRegister()
 	b.addOfRecorded() // which borrow steps from all of these
+	b.addOfModels()
 	b.addRecipes()
 	b.addHazards()
 	b.addFaults()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/jepsen/models"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
@@ -43,7 +44,7 @@ func TestEverythingThatIsNamedIsExplained(t *testing.T) {
 		mistake := strings.ToLower(strings.TrimPrefix(name, "naive-"))
 		require.True(t, called[name] || called[strings.ToUpper(mistake[:1])+mistake[1:]], name)
 	}
-	judges := names("checkers")
+	judges := append(names("checkers"), models.Names()...)
 	there := append(append(names("scenarios"), names("recipes")...), append(names("lessons"), names("bugs")...)...)
 	for _, e := range told {
 		require.NotEmpty(t, e["commands"], e["name"])

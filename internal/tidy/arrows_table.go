@@ -262,6 +262,7 @@ var Arrows = []Arrow{
 	{"reports", to("history/outcome history clock wire"), "renders outcomes with the standard library alone, so that zootest can use it"},
 	{"reports/correct", nil, "leaf: a sentence for each rule"},
 	{"reports", to("reports/correct"), "says what would have been right"},
+	{"explain", to("internal/jepsen/models"), "explains the rules of the models for Jepsen's histories"},
 	{"explain", to("reports/correct"), "says so of every rule"},
 	{"explain", to("scenarios/course"), "names the lesson that is about a rule"},
 	{"reports/travel", to("reports history wire"), "says what there was behind each event that reports tells"},

@@ -1,0 +1,17 @@
+package explain
+
+import (
+	"github.com/zoobreak/zoobreak/internal/jepsen/models"
+	"github.com/zoobreak/zoobreak/reports/correct"
+)
+
+// addOfModels adds the rules of the models for Jepsen's histories.
+func (b *Book) addOfModels() {
+	for _, r := range models.Rules() {
+		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote}
+		e.Text = []string{"The model " + r.Model + " checks it in histories that Jepsen has recorded."}
+		e.detail(right, correct.Answer(r.ID))
+		e.Commands = []Command{{"zoobreak check FILE --model " + r.Model, "checks a Jepsen history against it"}}
+		b.add(e)
+	}
+}
