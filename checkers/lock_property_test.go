@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // interleave lets rapid schedule a service for a while.
@@ -171,10 +172,38 @@ func smallHistory(t *rapid.T) *story {
 	return s
 }
 
+// lockState is the sequential lock, written independently of the checker's model.
+type lockState struct {
+	holder wire.SessionID
+	token  int64
+}
+
+type plainStep struct {
+	action  int
+	session wire.SessionID
+	token   int64
+}
+
+const (
+	acquire = iota
+	release
+	expire
+)
+
+func (s lockState) apply(in plainStep) (bool, lockState) {
+	switch {
+	case in.action == acquire && s.holder == 0 && in.token > s.token:
+		return true, lockState{in.session, in.token}
+	case in.action == release && s == lockState{in.session, in.token}, in.action == expire && s.holder == in.session:
+		return true, lockState{0, s.token}
+	}
+	return false, s
+}
+
 // possibility is a step and the interval in which it may happen; unless it must, it may
 // also not happen.
 type possibility struct {
-	lockStep
+	plainStep
 	call, ret uint64
 	must      bool
 }
@@ -187,13 +216,13 @@ func definition(l *history.Log) []possibility {
 		g, held := latest[op.Client]
 		switch ok := op.Status == history.OK; {
 		case op.Kind == history.Acquire && ok:
-			p := possibility{lockStep{action: acquire, session: op.Session, token: op.Token}, op.Call, op.Return, true}
+			p := possibility{plainStep{action: acquire, session: op.Session, token: op.Token}, op.Call, op.Return, true}
 			latest[op.Client], unsure[op.Client] = p, false
 			all = append(all, p)
 		case op.Kind == history.Acquire:
 			delete(latest, op.Client)
 		case held:
-			p := possibility{lockStep{action: release, session: g.session, token: g.token}, op.Call, Endless, false}
+			p := possibility{plainStep{action: release, session: g.session, token: g.token}, op.Call, Endless, false}
 			if ok {
 				p.ret, p.must = op.Return, !unsure[op.Client] && !closesBefore(l, g, op.Return)
 			}
@@ -217,7 +246,7 @@ func closesBefore(l *history.Log, g possibility, position uint64) bool {
 func expiries(l *history.Log) []possibility {
 	var all []possibility
 	for client := 1; client <= 3; client++ {
-		p := possibility{lockStep{action: expire, session: sessionOf(client)}, 0, Endless, false}
+		p := possibility{plainStep{action: expire, session: sessionOf(client)}, 0, Endless, false}
 		for _, f := range l.Facts {
 			switch {
 			case f.Session != p.session:
@@ -255,7 +284,7 @@ func tryOrders(all []possibility, placed int, state lockState, tried map[attempt
 			continue
 		}
 		complete = complete && !p.must
-		if ok, next := state.apply(p.lockStep); ok && mayComeNext(all, placed, p) && tryOrders(all, placed|1<<i, next, tried) {
+		if ok, next := state.apply(p.plainStep); ok && mayComeNext(all, placed, p) && tryOrders(all, placed|1<<i, next, tried) {
 			return true
 		}
 	}

@@ -1,7 +1,6 @@
 package checkers
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -237,21 +236,6 @@ func TestManyWhoWaitDoNotHideTheFirstGrantThatDoesNotFit(t *testing.T) {
 	got := lockWithin(2000).Check(&s.Log)
 	require.Equal(t, []string{grantedWhileHeld}, signatures(got), got.Reason)
 	require.Equal(t, []uint64{21, 23}, got.Findings[0].Evidence)
-}
-
-// A session's end can free the lock until the next grant has returned; later ones say no more of it.
-func TestUntilWhenTheEndOfASessionMatters(t *testing.T) {
-	s := &story{}
-	s.acquire(1, 1)
-	s.closing(1)
-	s.acquire(2, 2)
-	s.release(2)
-	s.acquire(3, 3)
-	e, err := gather(&s.Log)
-	require.NoError(t, err)
-	entries := lockHistories(e)[0].entries
-	i := slices.IndexFunc(entries, func(e *lockEntry) bool { return e.action == expire })
-	require.Equal(t, s.Ops[1].Return, entries[i].ret)
 }
 
 // Of several grants that forbid a token, the finding names the newest.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/grants"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -12,7 +13,7 @@ import (
 // views, whose text is the names of the members, which are those of the clients.
 func Group() *Model {
 	return New(groupRule, func(e *checkers.Evidence) (all []*Object[past[set]]) {
-		closing, closed := sessionEnds(e)
+		closing, closed := grants.SessionEnds(e.Log)
 		names, about := subjects(e)
 		for _, name := range names {
 			g := &group{Evidence: e, sessions: callsOf(e), closing: closing, closed: closed, joined: map[int]*history.Op{}}

@@ -2,46 +2,34 @@ package linear
 
 import (
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/grants"
 	"github.com/zoobreak/zoobreak/history"
 )
 
-// held is a thing that one client has at a time.
-type held struct {
-	By     int64 // the token of who has it; 0: nobody
-	Newest int64 // the greatest token so far
+type held = grants.Held
+
+// ofGrants returns the model of a thing that clients acquire.
+func ofGrants[S comparable](rule checkers.Rule, k grants.Kind[S]) *Model {
+	return New(rule, func(e *checkers.Evidence) (all []*Object[S]) {
+		for _, o := range k.Objects(e.Log, e.Died) {
+			object := &Object[S]{Name: o.Name}
+			for _, s := range o.Steps {
+				object.Steps = append(object.Steps, (*Step[S])(s))
+			}
+			all = append(all, object)
+		}
+		return all
+	})
 }
 
-func (h held) acquire(token int64) (held, bool) {
-	return held{token, token}, h.By == 0 && token > h.Newest
-}
+// Lock judges locks whose grants have tokens. It has the model of checkers.Lock, and can draw it.
+func Lock() *Model { return ofGrants(lockRule, grants.Lock()) }
 
-// release frees the grant with a token and no other, so that one that takes effect late cannot free what was
-// granted since.
-func (h held) release(token int64) (held, bool) { return held{0, h.Newest}, h.By == token }
-
-func (h held) evict() (held, bool) { return held{0, h.Newest}, h.By != 0 }
-
-// always is alone for what one client has at a time.
-func always(*history.Op) bool { return true }
-
-// Lock judges locks whose grants have tokens: checkers.Lock, by the engine of all models.
-func Lock() *Model { return locks(lockRule).model() }
-
-// HandedLock is Lock for a recipe that hands out what is locked: who gets something has not asked for it.
+// HandedLock is Lock for a recipe that hands out what is locked, without being asked.
 func HandedLock() *Model {
-	k := locks(lockRule)
-	k.handed = true
-	return k.model()
-}
-
-func locks(rule checkers.Rule) kind[held] {
-	return kind[held]{
-		rule:    rule,
-		acquire: func(s held, op *history.Op) (held, bool) { return s.acquire(op.Token) },
-		release: held.release,
-		evict:   held.evict,
-		alone:   always,
-	}
+	k := grants.Lock()
+	k.Handed = true
+	return ofGrants(lockRule, k)
 }
 
 // deep is a lock that its holder may acquire again.
@@ -53,29 +41,28 @@ type deep struct {
 // Reentrant judges re-entrant locks. An inner grant has the token of the outer one, and is released as it is;
 // or it has none, and then its release is not in the evidence either.
 func Reentrant() *Model {
-	return kind[deep]{
-		rule: reentrantRule,
-		acquire: func(s deep, op *history.Op) (deep, bool) {
+	return ofGrants(reentrantRule, grants.Kind[deep]{
+		Acquire: func(s deep, op *history.Op) (deep, bool) {
 			if s.By == op.Token {
 				return deep{s.held, s.Depth + 1}, true
 			}
-			h, free := s.held.acquire(op.Token)
+			h, free := s.held.Acquire(op.Token)
 			return deep{h, 1}, free
 		},
-		release: func(s deep, token int64) (deep, bool) {
+		Release: func(s deep, token int64) (deep, bool) {
 			if s.By == token && s.Depth > 1 {
 				return deep{s.held, s.Depth - 1}, true
 			}
 			return s.end(token)
 		},
-		end:   deep.end,
-		alone: always,
-		again: func(s deep, token int64) (deep, bool) { return s, s.By == token },
-	}.model()
+		End:   deep.end,
+		Alone: grants.Always,
+		Again: func(s deep, token int64) (deep, bool) { return s, s.By == token },
+	})
 }
 
 func (s deep) end(token int64) (deep, bool) {
-	h, was := s.held.release(token)
+	h, was := s.held.Release(token)
 	return deep{h, 0}, was
 }
 
@@ -91,35 +78,33 @@ type reading struct {
 
 // ReadWrite judges read-write locks. Who has written and goes on as a reader keeps its token.
 func ReadWrite() *Model {
-	return kind[reading]{
-		rule: rwRule,
-		acquire: func(s reading, op *history.Op) (reading, bool) {
+	return ofGrants(rwRule, grants.Kind[reading]{
+		Acquire: func(s reading, op *history.Op) (reading, bool) {
 			newest := max(s.Newest, op.Token)
 			if op.Text == shared {
-				return reading{held{0, newest}, s.Readers.with(op.Token), s.Writer}, s.By == op.Token || s.By == 0 && op.Token > s.Writer && !s.Readers.has(op.Token)
+				return reading{held{Newest: newest}, s.Readers.with(op.Token), s.Writer}, s.By == op.Token || s.By == 0 && op.Token > s.Writer && !s.Readers.has(op.Token)
 			}
-			return reading{held{op.Token, newest}, "", op.Token}, s.By == 0 && s.Readers == "" && op.Token > s.Newest
+			return reading{held{By: op.Token, Newest: newest}, "", op.Token}, s.By == 0 && s.Readers == "" && op.Token > s.Newest
 		},
-		release: func(s reading, token int64) (reading, bool) {
+		Release: func(s reading, token int64) (reading, bool) {
 			if s.Readers.has(token) {
 				return reading{s.held, s.Readers.without(token), s.Writer}, true
 			}
-			h, was := s.held.release(token)
+			h, was := s.held.Release(token)
 			return reading{h, s.Readers, s.Writer}, was
 		},
-		alone: func(op *history.Op) bool { return op.Text != shared },
-	}.model()
+		Alone: func(op *history.Op) bool { return op.Text != shared },
+	})
 }
 
 // Semaphore judges semaphores with a number of permits.
 func Semaphore(permits int) *Model {
-	return kind[set]{
-		rule: permitsRule,
-		acquire: func(s set, op *history.Op) (set, bool) {
+	return ofGrants(permitsRule, grants.Kind[set]{
+		Acquire: func(s set, op *history.Op) (set, bool) {
 			return s.with(op.Token), s.size() < permits && !s.has(op.Token)
 		},
-		release: func(s set, token int64) (set, bool) { return s.without(token), s.has(token) },
-	}.model()
+		Release: func(s set, token int64) (set, bool) { return s.without(token), s.has(token) },
+	})
 }
 
 // reign is leadership, and a number within the service that leaders hand on to each other.
@@ -132,19 +117,18 @@ type reign struct {
 
 // Election judges elections, what leaders count, and what is said of who leads.
 func Election() *Model {
-	return kind[reign]{
-		rule:    electionRule,
-		acquire: func(s reign, op *history.Op) (reign, bool) { return s.lead(op.Token, false) },
-		release: func(s reign, token int64) (reign, bool) {
-			h, was := s.held.release(token)
+	return ofGrants(electionRule, grants.Kind[reign]{
+		Acquire: func(s reign, op *history.Op) (reign, bool) { return s.lead(op.Token, false) },
+		Release: func(s reign, token int64) (reign, bool) {
+			h, was := s.held.Release(token)
 			return reign{held: h, Count: s.Count}, was
 		},
-		evict: func(s reign) (reign, bool) {
-			h, was := s.held.evict()
+		Evict: func(s reign) (reign, bool) {
+			h, was := s.held.Evict()
 			return reign{held: h, Count: s.Count}, was
 		},
-		alone: always,
-		also: func(op *history.Op, token int64, granted bool) func(reign) (reign, bool) {
+		Alone: grants.Always,
+		Also: func(op *history.Op, token int64, granted bool) func(reign) (reign, bool) {
 			switch op.Name {
 			case "count":
 				return func(s reign) (reign, bool) { return s.count(op, token) }
@@ -153,7 +137,7 @@ func Election() *Model {
 			}
 			return nil
 		},
-	}.model()
+	})
 }
 
 // lead begins a reign. A leader that was never told so may have gone at any time.
@@ -161,7 +145,7 @@ func (s reign) lead(token int64, unseen bool) (reign, bool) {
 	if s.Unseen {
 		s.By = 0
 	}
-	h, free := s.held.acquire(token)
+	h, free := s.held.Acquire(token)
 	return reign{h, s.Count, unseen}, free
 }
 
@@ -177,7 +161,7 @@ func (s reign) seen(token int64, granted bool) (reign, bool) {
 	case s.By == token:
 		return s, true
 	case token == 0 && s.Unseen:
-		return reign{held: held{0, s.Newest}, Count: s.Count}, true
+		return reign{held: held{Newest: s.Newest}, Count: s.Count}, true
 	case token == 0 || granted:
 		return s, false
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/grants"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -81,7 +82,7 @@ type joint struct {
 
 func newNodes(e *checkers.Evidence, first int32) *nodes {
 	n := &nodes{Evidence: e, first: first, ephemeral: e.Ephemerals(), steps: map[wire.Path][]told[node]{}, joint: map[*Step[node]]joint{}}
-	n.closing, n.closed = sessionEnds(e)
+	n.closing, n.closed = grants.SessionEnds(e.Log)
 	return n
 }
 

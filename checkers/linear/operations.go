@@ -5,17 +5,14 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/grants"
 	"github.com/zoobreak/zoobreak/history"
 )
 
 // asked is the step, or one of the steps, of an operation that has not failed. Where nobody knows whether it took
 // effect, it may do so at any time, or never.
 func asked[S comparable](op *history.Op, does string, do func(S) (S, bool)) *Step[S] {
-	s := &Step[S]{Does: does, Op: op, Call: op.Call, Return: checkers.End(op), Do: do}
-	if op.Status != history.OK {
-		s.Return, s.Maybe = checkers.Endless, true
-	}
-	return s
+	return (*Step[S])(grants.Asked(op, does, do))
 }
 
 // repeated is the steps of an operation that its recipe makes again if an answer is lost, and that replaces then what others

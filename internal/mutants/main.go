@@ -12,7 +12,7 @@ import (
 
 // checkers are the packages in which mistakes are made; their tests have to notice, and those of all together.
 var (
-	checkers = []string{"checkers", "checkers/witness", "checkers/linear", "checkers/registers", "checkers/recipes", "checkers/invariants"}
+	checkers = []string{"checkers", "checkers/witness", "checkers/linear", "checkers/internal/grants", "checkers/registers", "checkers/recipes", "checkers/invariants"}
 	together = []string{"checkers/verdicts"}
 )
 

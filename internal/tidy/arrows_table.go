@@ -192,6 +192,9 @@ var Arrows = []Arrow{
 	// Judging and composing.
 	{"checkers", to("history wire clock"), "judges read evidence and its values"},
 	{"checkers", to("history/outcome"), "what a judge returns is the plain result type, a leaf"},
+	{"checkers/internal/grants", to("history wire"), "turns acquires, releases and session ends into the steps of a model"},
+	{"checkers", to("checkers/internal/grants"), "the one model of a lock"},
+	{"checkers/linear", to("checkers/internal/grants"), "the same model, and those built on it"},
 	{"checkers", to("checkers/model"), "what every answer must be"},
 	{"checkers", to("github.com/anishathalye/porcupine"), "the independent linearizability checker"},
 	{"checkers/invariants", to("history wire clock history/outcome"), "judges facts as they are reported, and returns a plain result"},

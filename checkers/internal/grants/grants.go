@@ -1,46 +1,37 @@
-package linear
+package grants
 
 import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// kind says how something changes that clients acquire and release, and lose with their sessions. A grant is
-// known by its token.
-type kind[S comparable] struct {
-	rule    checkers.Rule
-	initial S
-	acquire func(s S, op *history.Op) (S, bool)
-	release func(s S, token int64) (S, bool)
-	// end is what becomes of a grant when its session ends; nil: as if it were released.
-	end func(s S, token int64) (S, bool)
-	// alone reports whether who was granted this is told so only when all earlier grants are over; nil: never.
-	alone func(op *history.Op) bool
-	// handed says that nobody asks for a grant: programs are told of it when they come to that, which may be long after.
-	handed bool
-	// again is what it means that who has a grant acquires the same thing, without a token; nil: nothing.
-	again func(s S, token int64) (S, bool)
-	// evict takes it from whoever has it; nil: nobody can.
-	evict func(s S) (S, bool)
-	// also returns what another operation about the same thing does, or nil; nil: there is none. A client that died while it
-	// made one has not said under which grant; so the token is that of its latest.
-	also func(op *history.Op, token int64, granted bool) func(S) (S, bool)
+// Kind says how a thing changes that clients acquire, release, and lose with their sessions. A token identifies a grant.
+type Kind[S comparable] struct {
+	Acquire func(s S, op *history.Op) (S, bool)
+	Release func(s S, token int64) (S, bool)
+	// End is what happens to a grant when its session ends; nil: as if it were released.
+	End func(s S, token int64) (S, bool)
+	// Alone reports whether this grant returns only when all earlier ones are over; nil: never.
+	Alone func(op *history.Op) bool
+	// Handed says that clients do not ask for grants, and may learn of one long after it was made.
+	Handed bool
+	// Again is the step of a holder that acquires the same thing without a token; nil: there is none.
+	Again func(s S, token int64) (S, bool)
+	// Evict takes the thing from its holder; nil: no client can.
+	Evict func(s S) (S, bool)
+	// Also returns the step of any other operation on the thing, or nil. If the client died during the operation, the token
+	// is that of its latest grant.
+	Also func(op *history.Op, token int64, granted bool) func(S) (S, bool)
 }
 
-// model returns the model of a kind.
-func (k kind[S]) model() *Model {
-	if k.end == nil {
-		k.end = k.release
+// Objects splits the history by what is acquired, in the order of first use.
+func (k Kind[S]) Objects(e *history.Log, died history.Deaths) (all []*Object[S]) {
+	if k.End == nil {
+		k.End = k.Release
 	}
-	return New(k.rule, k.objects)
-}
-
-// objects splits the log by what is acquired, in the order of first use.
-func (k kind[S]) objects(e *checkers.Evidence) (all []*Object[S]) {
 	byName := map[string]*tenancy[S]{}
 	var inUse []*tenancy[S]
 	for i := range e.Ops {
@@ -55,13 +46,13 @@ func (k kind[S]) objects(e *checkers.Evidence) (all []*Object[S]) {
 		}
 		t := byName[name]
 		if t == nil {
-			t = &tenancy[S]{kind: k, Evidence: e, latest: map[int]*grant{}, granted: map[int64]*history.Op{}}
-			t.object = &Object[S]{Name: name, Initial: k.initial}
+			t = &tenancy[S]{Kind: k, log: e, died: died, latest: map[int]*grant{}, granted: map[int64]*history.Op{}}
+			t.object = &Object[S]{Name: name}
 			byName[name], inUse = t, append(inUse, t)
 		}
 		t.ops = append(t.ops, op)
 	}
-	closing, closed := sessionEnds(e)
+	closing, closed := SessionEnds(e)
 	expired := toldExpired(e)
 	for _, t := range inUse {
 		t.closing, t.closed, t.expired = closing, closed, expired
@@ -73,8 +64,8 @@ func (k kind[S]) objects(e *checkers.Evidence) (all []*Object[S]) {
 	return all
 }
 
-// sessionEnds returns where the end of each session was first proposed, and where it was first applied then.
-func sessionEnds(e *checkers.Evidence) (closing, closed map[wire.SessionID]uint64) {
+// SessionEnds returns where the end of each session was first proposed, and where it was first applied then.
+func SessionEnds(e *history.Log) (closing, closed map[wire.SessionID]uint64) {
 	closing, closed = map[wire.SessionID]uint64{}, map[wire.SessionID]uint64{}
 	for i := range e.Facts {
 		switch f := &e.Facts[i]; {
@@ -88,7 +79,7 @@ func sessionEnds(e *checkers.Evidence) (closing, closed map[wire.SessionID]uint6
 }
 
 // toldExpired returns where clients were told that their sessions have expired.
-func toldExpired(e *checkers.Evidence) map[wire.SessionID]uint64 {
+func toldExpired(e *history.Log) map[wire.SessionID]uint64 {
 	at := map[wire.SessionID]uint64{}
 	for i := range e.Ops {
 		if op := &e.Ops[i]; op.Kind == history.Event && op.Name == "session expired" && at[op.Session] == 0 {
@@ -100,8 +91,9 @@ func toldExpired(e *checkers.Evidence) map[wire.SessionID]uint64 {
 
 // tenancy is who has had one thing.
 type tenancy[S comparable] struct {
-	kind[S]
-	*checkers.Evidence
+	Kind[S]
+	log             *history.Log
+	died            history.Deaths
 	object          *Object[S]
 	ops             []*history.Op
 	closing, closed map[wire.SessionID]uint64
@@ -129,14 +121,14 @@ type loose[S comparable] struct {
 func (t *tenancy[S]) read() {
 	for _, op := range t.ops {
 		switch {
-		case op.Kind == history.Acquire && op.Status == history.OK && t.granted[op.Token] == nil:
+		case op.Kind == history.Acquire && op.Status == history.OK && (t.granted[op.Token] == nil || op.Return < t.granted[op.Token].Return):
 			t.granted[op.Token] = op
 		case op.Kind == history.Recipe && op.Name == evicts && op.Status != history.Fail:
 			t.evictions = append(t.evictions, op)
 		}
 	}
 	for _, op := range t.ops {
-		if g := t.latest[op.Client]; g != nil && t.Died.Between(op.Client, g.Call, op.Call) {
+		if g := t.latest[op.Client]; g != nil && t.died.Between(op.Client, g.Call, op.Call) {
 			delete(t.latest, op.Client)
 		}
 		t.see(op)
@@ -158,9 +150,9 @@ func (t *tenancy[S]) see(op *history.Op) {
 		t.latest[op.Client] = &grant{Op: op, unsure: g != nil && g.Token == op.Token && g.unsure}
 		t.all = append(t.all, t.latest[op.Client])
 		t.add(t.grants(op))
-	case op.Kind == history.Acquire && g != nil && !g.released && t.again != nil:
+	case op.Kind == history.Acquire && g != nil && !g.released && t.Again != nil:
 		if op.Status == history.OK {
-			s := asked(op, "acquire again", func(s S) (S, bool) { return t.again(s, g.Token) })
+			s := Asked(op, "acquire again", func(s S) (S, bool) { return t.Again(s, g.Token) })
 			s.Maybe = t.mayBeOver(g, op)
 			t.add(s)
 		}
@@ -176,17 +168,17 @@ const evicts = "evict"
 func (t *tenancy[S]) other(op *history.Op) {
 	switch {
 	case op.Status == history.Fail:
-	case op.Name == evicts && t.evict != nil:
-		s := asked(op, op.Name, t.evict)
+	case op.Name == evicts && t.Evict != nil:
+		s := Asked(op, op.Name, t.Evict)
 		s.Maybe = true // perhaps nobody had it
 		t.add(s)
-	case t.also != nil:
+	case t.Also != nil:
 		token := op.Token
 		if g := t.latest[op.Client]; op.Return == 0 && g != nil {
 			token = g.Token
 		}
-		if do := t.also(op, token, t.granted[token] != nil); do != nil {
-			t.add(asked(op, op.Name, do))
+		if do := t.Also(op, token, t.granted[token] != nil); do != nil {
+			t.add(Asked(op, op.Name, do))
 		}
 	}
 }
@@ -198,18 +190,18 @@ func (t *tenancy[S]) acquires(op *history.Op) func(S) (S, bool) {
 	if first := t.granted[op.Token]; first.Client != op.Client || first.Session != op.Session {
 		return func(s S) (S, bool) { return s, false }
 	}
-	return func(s S) (S, bool) { return t.acquire(s, op) }
+	return func(s S) (S, bool) { return t.Acquire(s, op) }
 }
 
 // grants is the step of a grant. Of one that was handed out it is known that it came behind the transaction that is its token.
 func (t *tenancy[S]) grants(op *history.Op) *Step[S] {
-	s := asked(op, "acquire", t.acquires(op))
-	if !t.handed {
+	s := Asked(op, "acquire", t.acquires(op))
+	if !t.Handed {
 		return s
 	}
 	s.Call = 0
-	if i := slices.IndexFunc(t.Facts, func(f history.Fact) bool { return f.Kind == history.Applied && f.Zxid == wire.Zxid(op.Token) }); i >= 0 {
-		s.Call = min(t.Facts[i].Seq, op.Call)
+	if i := slices.IndexFunc(t.log.Facts, func(f history.Fact) bool { return f.Kind == history.Applied && f.Zxid == wire.Zxid(op.Token) }); i >= 0 {
+		s.Call = min(t.log.Facts[i].Seq, op.Call)
 	}
 	return s
 }
@@ -225,9 +217,9 @@ func (t *tenancy[S]) releases(op *history.Op, g *grant) {
 		g.released, g.unsure = true, true
 		return
 	}
-	s := asked(op, "release", func(state S) (S, bool) { return t.release(state, g.Token) })
+	s := Asked(op, "release", func(state S) (S, bool) { return t.Release(state, g.Token) })
 	if told != 0 && told < op.Return { // nobody knows whether it had given it back by then
-		s.Return = checkers.Endless
+		s.Return = endless
 	}
 	s.Maybe = s.Maybe || t.mayBeOver(g, op)
 	g.released, g.unsure = true, g.unsure || op.Status != history.OK
@@ -259,14 +251,14 @@ func (t *tenancy[S]) expire() {
 				tokens = append(tokens, other.Token)
 			}
 		}
-		s := &Step[S]{Does: "the end of session " + g.Session.String(), Call: t.closing[g.Session], Return: checkers.Endless, Maybe: true}
+		s := &Step[S]{Does: "the end of session " + g.Session.String(), Call: t.closing[g.Session], Return: endless, Maybe: true}
 		if closed := t.closed[g.Session]; closed != 0 {
 			s.Return = closed
 		}
 		s.Do = func(state S) (S, bool) {
 			ended := false
 			for _, token := range tokens {
-				if next, held := t.end(state, token); held {
+				if next, held := t.End(state, token); held {
 					state, ended = next, true
 				}
 			}
@@ -281,7 +273,7 @@ func (t *tenancy[S]) expire() {
 // all earlier grants are over, whatever ended them. The answer stays the same, and steps without an end, which make
 // the search explode, are rare.
 func (t *tenancy[S]) narrow() {
-	if t.alone == nil {
+	if t.Alone == nil {
 		return
 	}
 	type returned struct {
@@ -290,7 +282,7 @@ func (t *tenancy[S]) narrow() {
 	}
 	var over []returned
 	for _, g := range t.all {
-		if t.alone(g.Op) {
+		if t.Alone(g.Op) {
 			over = append(over, returned{g.Token, g.Return})
 		}
 	}
