@@ -13,4 +13,6 @@ func (l *listener) public() stdnet.Listener { return l }
 func outsideWakes() uint64 { return 0 }
 
 // lentSockets is empty: in tier A sockets have no descriptors.
+//
+//lint:ignore U1000 Process has a field of this type, which only tier B uses.
 type lentSockets struct{}
