@@ -102,7 +102,7 @@ func TestEveryKnobIsTurnedInSomePlans(t *testing.T) {
 
 // What a finding does not need is put back.
 func TestShrinkingPutsKnobsBack(t *testing.T) {
-	p := rough(t, scenarios.Knobs{Window: 64, Connect: 1, Sector: 16, Append: 1, SnapshotEvery: 5, Retransmission: 1})
+	p := rough(t, scenarios.Knobs{Window: 64, Connect: clock.Span(time.Second), Sector: 16, Append: 1, SnapshotEvery: 5, Retransmission: clock.Span(time.Second)})
 	small, _ := scenarios.Shrink(p, func(p *scenarios.Plan) bool { return p.Knobs.Sector == 16 }, 1000)
 	require.Equal(t, scenarios.Knobs{Sector: 16}, small.Knobs)
 }

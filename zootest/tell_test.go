@@ -52,7 +52,7 @@ func TestABuildServerIsTold(t *testing.T) {
 	for _, name := range []string{"seed [0-9]+", "tier A", "digest [0-9a-f]{16}", "signature ME-effect: .*"} {
 		require.Regexp(t, `=== ATTR +Broken zoobreak\.`+name, output)
 	}
-	require.Regexp(t, `(?m)^::error file=`+filepath.Base(dir)+`/zootest_test.go,line=\d+,title=ME-effect \[\w+\]::ME-effect .*%0A.*zb1:`, output)
+	require.Regexp(t, `(?m)^::error file=`+filepath.Base(dir)+`/zootest_test.go,line=\d+,title=Lost update under a lock%2C rule ME-effect \[\w+\]::Lost update under a lock, rule ME-effect .*%0A.*zb1:`, output)
 	b, err := os.ReadFile(summary)
 	require.NoError(t, err)
 	require.Contains(t, string(b), "ME-effect")

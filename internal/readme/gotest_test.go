@@ -88,7 +88,7 @@ func TestProgramOfOurs(t *testing.T) {
 	long(t)
 	out, err := inModule(moduleOf(t, goBlock(t, document(t, "docs/recipes.md"), ours)), "test", "-count=1", "-v")
 	require.NoError(t, err, out)
-	require.Regexp(t, `what the lock protects is told the token 0x\w+`, out)
+	require.Regexp(t, `send this token with every protected write: 0x\w+`, out)
 }
 
 // Every scenario that there is has a word in docs/commands.md.
@@ -119,7 +119,7 @@ func goBlock(t *testing.T, text, marker string) string {
 }
 
 var (
-	finding   = regexp.MustCompile(`lock_test\.go:\d+: (ME-(?:effect|belief) \[limitation\]|program-stuck \[bug\].*LockWithData)`)
+	finding   = regexp.MustCompile(`lock_test\.go:\d+: [^\n]*, rule (ME-(?:effect|belief) \[limitation\]|program-stuck \[bug\].*LockWithData)`)
 	reproduce = regexp.MustCompile(`To reproduce:  go test .*-run '(\S+)' \S+ -zoobreak\.plan=(\S+)`)
 )
 

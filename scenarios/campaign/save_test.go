@@ -132,7 +132,7 @@ func TestLoadPlanSaysWhatIsWrong(t *testing.T) {
 	require.NoError(t, os.WriteFile(plan, aFinding().Plan.JSON(), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "finding.json"), []byte("{"), 0o666))
 	_, _, err = campaign.LoadPlan(dir)
-	require.EqualError(t, err, filepath.Join(dir, "finding.json")+": unexpected end of JSON input")
+	require.EqualError(t, err, filepath.Join(dir, "finding.json")+": line 1: unexpected end of JSON input")
 }
 
 // The record's JSON is what other programs read; its fields stay.
