@@ -45,6 +45,16 @@ func withLock(p *zootest.Process, client *clientv3.Client, work func(*zootest.Pr
 	return mutex.Unlock(ctx)
 }
 
+// A holder that is paused or cut off loses its lease, and then overwrites the next holder's update.
+func TestMutexWithoutFencingLosesUpdates(t *testing.T) {
+	etcd.HuntCluster(t, locking(func(p *zootest.Process, _ int64) {
+		counter := p.Counter("counter")
+		n := counter.Read()
+		time.Sleep(criticalSection)
+		counter.Write(n + 1)
+	}), zootest.Expect("ME-effect: update lost with a live session"))
+}
+
 func TestMutexFencedByRevision(t *testing.T) {
 	etcd.HuntCluster(t, locking(func(p *zootest.Process, revision int64) {
 		counter := p.FencedCounter("counter", revision)
