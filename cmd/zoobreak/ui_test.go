@@ -25,7 +25,7 @@ func TestUIShowsAHunt(t *testing.T) {
 	s := begin(t, c)
 	require.Regexp(t, `^http://127\.0\.0\.1:\d+/[A-Z2-7]{26}/$`, s.connect)
 
-	r := zoobreakIn(t, dir, "hunt", "naive-b13", "--seeds", "7..7")
+	r := zoobreakIn(t, dir, "hunt", "naive-b13", "-v", "--seeds", "7..7")
 	require.Equal(t, 1, r.code, r.err)
 	b, err := os.ReadFile(filepath.Join(dir, "zoobreak-out", reports.ProgressFile))
 	require.NoError(t, err)

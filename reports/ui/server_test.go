@@ -198,7 +198,7 @@ func TestALiveHunt(t *testing.T) {
 	w.find(t, "one", func(r *campaign.Record) { r.Finding.Message, r.Program = hostile, hostile+"\u202e" })
 	x = until(func(x told) bool { return len(x.Findings) == 1 && len(x.Findings[0].Files) == 8 })
 	require.Equal(t, hostile, x.Findings[0].Message)
-	require.Equal(t, hostile+"\ufffd: update lost after session loss", x.Findings[0].Headline)
+	require.Equal(t, hostile+"\ufffd: Lost update under a lock (update lost after session loss)", x.Findings[0].Headline)
 	require.Equal(t, "report.html", x.Findings[0].Files[0])
 
 	w.find(t, "another", func(*campaign.Record) {})
