@@ -40,7 +40,7 @@ func occurs(h string) string {
 }
 
 func (b *Book) addFaults() {
-	for _, k := range fault.Kinds() {
+	for _, k := range slices.Concat(fault.Kinds(), fault.Optional()) {
 		e := &Entry{Kind: faultKind, Name: string(k.Kind), Summary: k.Summary}
 		e.detail("Targets", targets(k.Can)...)
 		e.detail("In a plan", example(k).String())
@@ -48,6 +48,9 @@ func (b *Book) addFaults() {
 			e.detail("Refused", "if it is outside the fault model, unless the plan sets beyond")
 		}
 		e.Commands = b.drawing(func(s *scenarios.Scenario) bool { return slices.Contains(s.Faults.Kinds, k.Kind) })
+		if k.Kind.IsOptional() {
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that has it; a field of zootest.World draws it: see docs/faults.md"}}
+		}
 		b.add(e)
 	}
 }
@@ -119,7 +122,9 @@ func (b *Book) addTriggers() {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case x.Name == fault.OnDiskCall, x.Name == fault.OnNetWrite, x.Name == fault.OnSyncPoint:
-			e.Commands = []Command{{"zoobreak replay FILE", "runs a plan that uses it; zootest.HuntCluster draws it in tier B"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; zootest.HuntCluster draws it in tier B"}}
+		case slices.Contains([]string{fault.OnRequest, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; Breaks and Expiries of zootest.World draw it"}}
 		case x.By == fault.AClient:
 			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}
 		default:

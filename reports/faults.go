@@ -37,6 +37,12 @@ var effects = map[string]string{
 	"fill":        "the disk of WHO is full",
 	"wipe":        "WHO crashes and its disk is wiped",
 	"rot":         "WHO crashes and synced data on its disk is corrupted",
+	"move":        "WHO is killed, and will restart at a new address",
+	"redeploy":    "WHO is killed, and will restart with an empty disk",
+	"restore":     "WHO is killed, and will restart from a backup that is HOW old",
+	"expire":      "the sessions of WHO are expired on purpose",
+	"dnsfail":     "the DNS lookups of WHO fail",
+	"dnsslow":     "the DNS lookups of WHO take HOW longer",
 }
 
 // faultText says what a fault does to whom, followed by its kind, which zoobreak explain takes.

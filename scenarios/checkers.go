@@ -60,6 +60,9 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	if s.Model != nil {
 		set.cross.Models = append(slices.Clip(set.cross.Models), s.Model)
 	}
+	if slices.ContainsFunc(p.Faults, losesData) {
+		set.excuseDataLoss()
+	}
 	return set
 }
 

@@ -48,6 +48,7 @@ func (w *world) addGuest(i int) {
 	role, instance := roleOf(w.scenario.Roles, i)
 	spec.Role, spec.Instance = role.Name, instance
 	w.equip(&spec, role, m)
+	w.connect(&spec)
 	g.Process = w.bubble.NewProcess(spec)
 	m.Hold = func(on bool) {
 		if on {

@@ -103,6 +103,9 @@ func (s *Scenario) admitRoles(p *Plan) error {
 			return err
 		}
 	}
+	if err := s.admitOptional(p); err != nil {
+		return err
+	}
 	if err := s.admitCrashPoints(p); err != nil || !p.GuestServers {
 		return err
 	}

@@ -26,6 +26,7 @@ func (w *World) Arm(clauses []fault.Clause) {
 	w.ledger = fault.NewLedger(clauses)
 	w.waiting = newWaiting(clauses)
 	for i, c := range clauses {
+		w.scheduleBackup(w.ledger[i])
 		if !c.Waits() {
 			w.Kernel.At(clock.Instant(c.At), w.actor, faultBegins, uint64(i))
 		}

@@ -55,6 +55,13 @@ var imposers = map[fault.Kind]imposer{
 	fault.Refuse:   (*World).refuse,
 	fault.HalfOpen: (*World).halfOpen,
 	fault.Reset:    (*World).reset,
+
+	fault.Move:     eachProcess((*Process).moveFor),
+	fault.Redeploy: eachProcess((*Process).rollBackFor),
+	fault.Restore:  eachProcess((*Process).rollBackFor),
+	fault.Expire:   (*World).expire,
+	fault.DNSFail:  (*World).disturbLookups,
+	fault.DNSSlow:  (*World).disturbLookups,
 }
 
 // impose begins clause i.

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
@@ -27,6 +28,9 @@ type Process struct {
 	halted bool // it wants to end
 	ended  bool // it is down because it ended itself, or could not start
 	stalls int  // stages that stand still in this life
+
+	moves   int                             // how often it has got a new address
+	backups map[*fault.Entry]simdisk.Backup // for the clauses that restore one
 }
 
 func (w *World) newProcess(host string, index int, boot Boot) *Process {

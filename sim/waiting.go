@@ -43,7 +43,7 @@ func (v *waiting) any(events ...string) bool {
 
 // watch asks to be told of what somebody waits for, and of nothing else.
 func (w *World) watch() {
-	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite) {
+	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching) {
 		w.Log.Watch = w.returned
 	}
 	if w.waiting.any(fault.OnUnapplied) {
@@ -73,6 +73,7 @@ func (w *World) returned(op *history.Op) {
 	if on := eventOfOperation(op); on != "" {
 		w.happened(on, fault.End{Kind: "client", Index: op.Client})
 	}
+	w.replied(op)
 }
 
 var factEvents = map[history.FactKind]string{

@@ -94,6 +94,7 @@ type World struct {
 	Kernel *kernel.Kernel
 	Net    *simnet.Net
 	Log    *history.Log
+	DNS    DNS // nil: no fault changes names or addresses
 
 	cfg         Config
 	servers     []*Process // the built-in ones

@@ -38,7 +38,9 @@ func Faults(draw func(r *rand.Rand) []fault.Clause) Option {
 
 // Kinds adds kinds of faults to those that are drawn, such as one of your own, which sim.Register has made.
 func Kinds(kinds ...fault.Kind) Option {
-	return func(h *hunt) { h.scenario.Faults.Kinds = slices.Concat(h.scenario.Faults.Kinds, kinds) }
+	return func(h *hunt) {
+		h.scenario.Faults.Kinds, h.kinds = slices.Concat(h.scenario.Faults.Kinds, kinds), append(h.kinds, kinds...)
+	}
 }
 
 // Operations replaces what the clients of a scenario do: draw returns the operations of one of them, from 1, which its

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -37,6 +38,15 @@ type World struct {
 	// Settle is how long programs have after the faults to make their declarations true, and then to return. By default they
 	// have 30s plus 8 sessions for the first, and 4s plus 2 sessions, at least 10s, for the second. That is never shortened.
 	Settle time.Duration
+
+	// Each of these adds its fault to half of the runs, in both tiers. See docs/faults.md.
+	Moves           bool // servers restart at new addresses under the same names; the program must connect by name
+	DataLoss        bool // the ensemble comes back empty, or from an old backup; rules of servers and locks do not judge such a run
+	Expiries        bool // a session expires while its client holds a lock, waits, authenticates or restores its watches
+	Breaks          bool // a connection breaks after the n-th request, reply or commit
+	RollingRestarts bool // the servers restart one after the other
+	DNS             bool // a client's lookups fail or are slow
+
 	Pauses bool // in tier B, processes also stand still now and then, as garbage collections make them
 	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
 	Clocks bool // in tier B, their clocks also run fast or slow, stand still, and are set
@@ -150,6 +160,7 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 	if guest.Exact {
 		w.trouble(s)
 	}
+	w.optIn(s)
 	w.settle(s)
 	return s
 }
@@ -174,9 +185,10 @@ type hunt struct {
 	caller   place // who called Hunt
 	pool     *worker.Pool
 	accepted []acceptance
-	judges   []string // the names of the caller's own
-	seeds    uint64   // at most; 0 is as many as usual
-	expected string   // the signature of what is to be found; empty is nothing
+	judges   []string     // the names of the caller's own
+	kinds    []fault.Kind // given to Kinds
+	seeds    uint64       // at most; 0 is as many as usual
+	expected string       // the signature of what is to be found; empty is nothing
 }
 
 // admit fails the test if what is asked for cannot be.
@@ -232,7 +244,9 @@ func (h *hunt) search(ctx context.Context) {
 	e := h.efforts()
 	c, tested := h.config(e), false
 	var stalled mutexStalls
+	asked := newAskedFaults(h.scenario, h.kinds)
 	c.Listen.Run = func(o *outcome.Outcome) {
+		asked.count(o)
 		tested = tested || h.conclusive(o)
 		stalled.count(o)
 	}
@@ -259,6 +273,7 @@ func (h *hunt) search(ctx context.Context) {
 			early, summary.Runs, printable.Line(strings.Join(h.idle(summary), ", ")))
 	default:
 		h.warnOfStalls(stalled, summary)
+		h.warnOfUnfired(asked)
 		h.pass(early, e, summary)
 	}
 }

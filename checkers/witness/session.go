@@ -84,15 +84,17 @@ func (w *replay) judgeSessions() {
 // expired returns when the time of each session ran out that ended so, while all clocks were right.
 func (w *replay) expired() map[wire.SessionID]*history.Fact {
 	said, leaders, clocks := map[wire.SessionID][]*history.Fact{}, map[wire.Epoch]*history.Fact{}, true
+	forced := map[wire.SessionID]bool{}
 	for i := range w.evidence.Facts {
 		switch f := &w.evidence.Facts[i]; f.Kind {
 		case history.Established:
 			leaders[f.Epoch] = f
 		case history.FaultOn:
 			clocks = clocks && !f.Fault.AffectsClock()
+			w.addForced(forced, f)
 		case history.SessionExpired:
 			w.Threat(ranOut, 1)
-			if clocks {
+			if clocks && !forced[f.Session] {
 				said[f.Session] = append(said[f.Session], f)
 			}
 		}
@@ -106,6 +108,18 @@ func (w *replay) expired() map[wire.SessionID]*history.Fact {
 		}
 	}
 	return ranOutOf
+}
+
+// addForced adds the sessions that a fault expires on purpose. Their timeout promises nothing.
+func (w *replay) addForced(forced map[wire.SessionID]bool, f *history.Fact) {
+	if !f.Fault.Is("expire") || f.Hosts == nil {
+		return
+	}
+	for i := range w.evidence.Ops {
+		if op := &w.evidence.Ops[i]; op.Call < f.Seq && slices.Contains(f.Hosts.Clients, op.Client) {
+			forced[op.Session] = true
+		}
+	}
 }
 
 // endedBy returns which of several words that a session's time has run out has ended it: that of the leader in

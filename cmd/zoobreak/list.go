@@ -125,7 +125,7 @@ func listBugs() (items []item) {
 }
 
 func listFaults() (items []item) {
-	for _, k := range fault.Kinds() {
+	for _, k := range slices.Concat(fault.Kinds(), fault.Optional()) {
 		items = append(items, item{Name: string(k.Kind), Summary: k.Summary})
 	}
 	return items

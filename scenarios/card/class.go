@@ -70,6 +70,12 @@ var kinds = map[fault.Kind]Class{
 	fault.ClockRate: ClockSkew, fault.ClockFreeze: ClockSkew, fault.ClockStep: ClockSkew, fault.ClockJump: ClockSkew,
 }
 
+// optionalKinds are the classes of the opt-in faults.
+var optionalKinds = map[fault.Kind]Class{
+	fault.DNSSlow: Interleavings, fault.DNSFail: ShortCut, fault.Move: ServerCrash, fault.Expire: SessionExpiry,
+	fault.Redeploy: Beyond, fault.Restore: Beyond,
+}
+
 // Hardest returns the class of the hardest that happened in a run: that was planned is not enough.
 // Without the evidence, as of a run that could not go on, it is that of the faults alone.
 func Hardest(log *history.Log, out *outcome.Outcome) Class {
@@ -80,7 +86,7 @@ func Hardest(log *history.Log, out *outcome.Outcome) Class {
 	for _, f := range out.Faults {
 		if f.Mattered > 0 {
 			for _, like := range fault.Kind(f.Kind).Like() {
-				c = max(c, kinds[like])
+				c = max(c, kinds[like], optionalKinds[like])
 			}
 		}
 	}

@@ -97,6 +97,8 @@ func delay(key rng.Key, k Kind) clock.Span {
 	switch k {
 	case SlowDisk:
 		return between(key, 10*time.Millisecond, time.Second)
+	case Restore, DNSSlow:
+		return between(key, 100*time.Millisecond, 5*time.Second)
 	case SlowCPU:
 		return between(key, time.Millisecond, 40*time.Millisecond)
 	}

@@ -111,14 +111,16 @@ func (k Kind) Damages() bool {
 	return slices.ContainsFunc(k.Like(), func(k Kind) bool { return k == Wipe || k == Rot })
 }
 
-// Kinds lists all kinds that are built in.
+// Kinds lists the built-in kinds, except the opt-in ones: see Optional.
 func Kinds() []Info { return kinds }
 
 // Describe returns what is known of a kind.
 func Describe(k Kind) (Info, bool) {
-	for _, i := range kinds {
-		if i.Kind == k {
-			return i, true
+	for _, table := range [][]Info{kinds, optional} {
+		for _, i := range table {
+			if i.Kind == k {
+				return i, true
+			}
 		}
 	}
 	c, ok := custom(k)

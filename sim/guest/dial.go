@@ -73,10 +73,14 @@ func (p *Process) connect(ctx context.Context, to net.Addr) (*Conn, error) {
 		}
 		return c, nil
 	}
-	if err != nil || !p.knows(host) {
+	if err != nil {
 		return nil, errNoHost(string(to))
 	}
-	p.b.inbox.post(p, c.id, func() { c.dial(port) })
+	target, err := p.route(host, port)
+	if err != nil {
+		return nil, err
+	}
+	p.b.inbox.post(p, c.id, func() { c.dial(target, port) })
 	if err := c.awaitConnected(ctx); err != nil {
 		c.Close()
 		return nil, err
@@ -87,7 +91,7 @@ func (p *Process) connect(ctx context.Context, to net.Addr) (*Conn, error) {
 // knows reports whether the world has the host: the network takes an unknown one for a
 // mistake of the simulator.
 func (p *Process) knows(host string) bool {
-	for _, a := range append(p.Servers(), string(p.spec.Resource)) {
+	for _, a := range append(slices.Clip(p.spec.Servers), string(p.spec.Resource)) {
 		if h, _, err := net.Addr(a).Split(); err == nil && h == host {
 			return true
 		}
@@ -120,13 +124,13 @@ func (c *Conn) awaitConnected(ctx context.Context) error {
 }
 
 // dial is for the driver.
-func (c *Conn) dial(port net.Port) {
+func (c *Conn) dial(target net.Addr, port net.Port) {
 	if c.p.b.over.Load() {
 		c.fail(io.EOF)
 		return
 	}
 	c.tap = c.p.decode(port)
-	c.conn = c.p.spec.Host.Dial(c.remote)
+	c.conn = c.p.spec.Host.Dial(target)
 	c.p.open = append(c.p.open, c)
 }
 

@@ -12,14 +12,21 @@ import (
 )
 
 // LookupHost is that of a net.Resolver, for the names of this world: "zk1" is the first server and "zookeeper" all of
-// them, "client1" the first program, "localhost" this one. An address stands for itself. It takes no time.
+// them, "client1" the first program, "localhost" this one. An address stands for itself. It takes no time,
+// and fails only for an unknown name, unless a fault disturbs it.
 //
 // Every lookup of a guest comes here: those of Dial, and in tier B those of package net.
-func (p *Process) LookupHost(_ context.Context, name string) ([]string, error) {
+func (p *Process) LookupHost(ctx context.Context, name string) ([]string, error) {
 	if _, err := netip.ParseAddr(name); err == nil {
 		return []string{name}, nil
 	}
-	if hosts := p.named(strings.ToLower(strings.TrimSuffix(name, "."))); len(hosts) > 0 {
+	canonical := strings.ToLower(strings.TrimSuffix(name, "."))
+	if canonical != "localhost" { // which needs no name server
+		if err := p.queryDNS(ctx, name); err != nil {
+			return nil, err
+		}
+	}
+	if hosts := p.named(canonical); len(hosts) > 0 {
 		return hosts, nil
 	}
 	return nil, errNoHost(name)
@@ -55,7 +62,7 @@ func numbered(name, prefix string, hosts []string) []string {
 func (p *Process) serverHosts() (all []string) {
 	for _, a := range p.spec.Servers {
 		if host, _, err := net.Addr(a).Split(); err == nil {
-			all = append(all, host)
+			all = append(all, p.spec.DNS.addressOf(host))
 		}
 	}
 	return all

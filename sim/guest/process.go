@@ -29,6 +29,7 @@ type Spec struct {
 
 	Disk   *guestfs.Disk // nil: the program uses the real file system
 	Points CrashPoints   // nil: no fault waits for one
+	DNS    *DNS          // nil: no fault changes names or addresses
 
 	Machine    int                 // numbers the clocks, from 1; 0: Index
 	Role       string              // empty: the world has no roles
@@ -142,8 +143,16 @@ func (p *Process) Elapsed() time.Duration { return time.Duration(p.b.now()) }
 // Name returns the name of the process.
 func (p *Process) Name() string { return p.spec.Name }
 
-// Servers returns the addresses of the servers.
-func (p *Process) Servers() []string { return append([]string(nil), p.spec.Servers...) }
+// Servers returns the addresses that the servers have now. Only the fault move changes them.
+func (p *Process) Servers() []string {
+	all := append([]string(nil), p.spec.Servers...)
+	for i, a := range all {
+		if host, port, err := net.Addr(a).Split(); err == nil {
+			all[i] = string(net.MakeAddr(p.spec.DNS.addressOf(host), port))
+		}
+	}
+	return all
+}
 
 // Seed returns the key from which the program may draw randomness.
 func (p *Process) Seed() rng.Key { return p.spec.Seed }

@@ -1,0 +1,87 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+func isOptional(c fault.Clause) bool { return c.Kind.IsOptional() }
+
+func losesData(c fault.Clause) bool { return c.Kind.LosesData() }
+
+func awaitsRequest(c fault.Clause) bool {
+	return c.On == fault.OnRequest || c.On == fault.OnAuthenticating || c.On == fault.OnRewatching
+}
+
+// admitOptional refuses the opt-in faults and triggers that the scenario's world cannot have.
+func (s *Scenario) admitOptional(p *Plan) error {
+	for i, c := range p.Faults {
+		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
+		switch {
+		case s.Guest == nil && (isOptional(c) || awaitsRequest(c) || c.On == fault.OnWatching):
+			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
+		case p.GuestServers && isOptional(c) && !ofDNS:
+			return fmt.Errorf("faults[%d]: %s needs the built-in servers, and those of scenario %s are guests", i, c.Kind, s.Name)
+		}
+	}
+	return nil
+}
+
+// connect gives a guest what the plan's opt-in faults need. Without any it changes nothing, so other plans keep their digests.
+func (w *world) connect(spec *guest.Spec) {
+	if slices.ContainsFunc(w.plan.Faults, isOptional) {
+		if w.DNS == nil {
+			w.DNS = &guest.DNS{}
+		}
+		spec.DNS, _ = w.DNS.(*guest.DNS)
+	}
+	if decode := spec.Decode; slices.ContainsFunc(w.plan.Faults, awaitsRequest) {
+		spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {
+			if t := decode(log, client, port); t != nil {
+				return requestCounter{t, w}
+			}
+			return nil
+		}
+	}
+}
+
+// requestCounter reports the requests that a tap records to the clauses that wait for them.
+type requestCounter struct {
+	guest.Tap
+	w *world
+}
+
+// Sent implements guest.Tap.
+func (c requestCounter) Sent(at clock.Instant, b []byte) {
+	before := len(c.w.Log.Ops)
+	c.Tap.Sent(at, b)
+	for _, op := range c.w.Log.Ops[before:] {
+		c.w.ClientDid(op.Client, fault.OnRequest)
+		switch op.Name {
+		case wire.OpAuth.String(), wire.OpSASL.String():
+			c.w.ClientDid(op.Client, fault.OnAuthenticating)
+		case wire.OpSetWatches.String(), wire.OpSetWatches2.String():
+			c.w.ClientDid(op.Client, fault.OnRewatching)
+		}
+	}
+}
+
+// ExpireSession implements sim.Expirer.
+func (s server) ExpireSession(now clock.Now, session int64) { s.Expire(now, wire.SessionID(session)) }
+
+// excuseDataLoss leaves out the checkers that assume that committed transactions last: those of the servers, and those
+// of locks, whose nodes and fencing tokens are lost too. The checks of guests and the user's own checkers remain.
+func (set *CheckerSet) excuseDataLoss() {
+	void := lockCheckers()
+	isVoid := func(c checkers.Checker) bool { return named(void, c.Name()) != nil }
+	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
+	set.always, set.cross = nil, CrossChecks{}
+}

@@ -1,0 +1,43 @@
+package fault
+
+import "slices"
+
+// The opt-in kinds. They need guests as clients and the built-in ZooKeeper servers. A correct program need
+// not survive each of them, so no scenario draws one unless it is asked to.
+const (
+	Move     Kind = "move"     // the server dies, and restarts after For at a new address under the same name
+	Redeploy Kind = "redeploy" // all servers die, and restart after For with empty disks
+	Restore  Kind = "restore"  // all servers die, and restart after For with the disks that they had Extra before At
+	Expire   Kind = "expire"   // the leader expires the client's sessions now, whatever their timeout
+	DNSFail  Kind = "dnsfail"  // the client's name lookups fail
+	DNSSlow  Kind = "dnsslow"  // the client's name lookups take Extra longer
+)
+
+var optional = []Info{
+	{Move, "opt-in: the server is killed, and restarts later at a new address under the same name", AServer | Group | Ensemble, Time},
+	{Redeploy, "opt-in: all servers are killed, and restart later with empty disks", Ensemble, Time},
+	{Restore, "opt-in: all servers are killed, and restart later from an old backup", Ensemble, Time | Delay},
+	{Expire, "opt-in: the leader expires the client's sessions at once, as when an operator closes them", AClient, 0},
+	{DNSFail, "opt-in: the client's DNS lookups fail with a temporary error", AClient, Time},
+	{DNSSlow, "opt-in: the client's DNS lookups take longer", AClient, Time | Delay},
+}
+
+// Optional lists the opt-in kinds. Kinds leaves them out, so that a menu made from it keeps its seeds.
+func Optional() []Info { return optional }
+
+// IsOptional reports whether the kind is one of Optional.
+func (k Kind) IsOptional() bool {
+	return slices.ContainsFunc(optional, func(i Info) bool { return i.Kind == k })
+}
+
+// LosesData reports whether the kind makes the whole ensemble forget committed transactions.
+func (k Kind) LosesData() bool { return k == Redeploy || k == Restore }
+
+// The events of a guest's ZooKeeper connections. Pings do not count.
+const (
+	OnRequest        = "request"
+	OnReply          = "reply"
+	OnWatching       = "watching"
+	OnAuthenticating = "authenticating"
+	OnRewatching     = "rewatching"
+)
