@@ -49,7 +49,7 @@ func (b *Book) addFaults() {
 		}
 		e.Commands = b.drawing(func(s *scenarios.Scenario) bool { return slices.Contains(s.Faults.Kinds, k.Kind) })
 		if k.Kind.IsOptional() {
-			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that has it; a field of zootest.World draws it: see docs/faults.md"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that has it; see docs/faults.md"}}
 		}
 		b.add(e)
 	}
@@ -122,9 +122,9 @@ func (b *Book) addTriggers() {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case x.Name == fault.OnDiskCall, x.Name == fault.OnNetWrite, x.Name == fault.OnSyncPoint:
-			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; zootest.HuntCluster draws it in tier B"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it in tier B"}}
 		case slices.Contains([]string{fault.OnRequest, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
-			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; Breaks and Expiries of zootest.World draw it"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
 		case x.By == fault.AClient:
 			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}
 		default:
