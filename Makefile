@@ -48,7 +48,7 @@ SEEDS = 20000
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: etcd installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -58,7 +58,9 @@ help:
 	@echo 'make docs    go test ./internal/readme -run Course -rewrite: the pages of docs/course, with what their commands print'
 	@echo 'make bench   go test -run "^$$" -bench . -benchmem ./...'
 	@echo 'make bench-large   a server with a million znodes: what is resident, and how long a start after SIGKILL takes'
-	@echo 'make examples   go test -short ./... in each module below examples/ but grpc: they need what zoobreak does not'
+	@echo 'make examples   go test -short ./... in each module below examples/, except grpc and etcd'
+	@echo 'make etcd    a few seeds of examples/etcd, in tier B'
+	@echo 'make installing   go install and go get -tool, from a local git URL and a file-based module proxy'
 	@echo 'make grpc    go test in examples/grpc'
 	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
 	@echo 'make overlay RELEASE=go1.28rc1   try tier B on a Go release or release candidate; without RELEASE, on $(RELEASE)'
@@ -85,9 +87,16 @@ test:
 	go test ./...
 
 examples:
-	@for module in $(filter-out examples/grpc/%,$(wildcard examples/*/go.mod)); do (cd $$(dirname $$module) && go vet ./... && go test -short ./...) || exit 1; done
+	@for module in $(filter-out examples/grpc/% examples/etcd/%,$(wildcard examples/*/go.mod)); do (cd $$(dirname $$module) && go vet ./... && go test -short ./...) || exit 1; done
+
+# go vet runs in tier B too, so that etcd is compiled once.
+etcd:
+	cd examples/etcd && eval "$$(go tool zoobreak env)" && go vet ./... && go test -count=1 ./...
 
 # These take long, and are left to soak.
+installing:
+	go test -count=1 -timeout=30m -run=Installing ./cmd/zoobreak -install
+
 grpc:
 	cd examples/grpc && go test -count=1 ./...
 
@@ -167,7 +176,7 @@ soak:
 	$(SOAK_FIRE)
 	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register elections syncs recovery sessions read-only watches quotas handovers damage deposed outages rolling-restart
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig reconnect-storm watch-herd retry-storm
-	$(MAKE) soak-builds tier-c grpc readme-exact
+	$(MAKE) soak-builds tier-c grpc readme-exact installing
 
 # The same digests in every build. Exact scenarios only: guests promise none.
 soak-builds: $(BUILDS)
