@@ -102,7 +102,7 @@ func (s *Server) read(name string, into any) bool {
 	return err == nil && (&jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}).Decode(b, into) == nil
 }
 
-// record is what is shown of recordFile, which docs/findings.md describes.
+// record is what is shown of recordFile, which docs/reference/findings.md describes.
 type record struct {
 	Scenario   string          `json:"scenario"`
 	Program    string          `json:"program"`

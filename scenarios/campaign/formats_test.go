@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var rewriteFormats = flag.Bool("rewrite", false, "write docs/findings.md instead of comparing with it")
+var rewriteFormats = flag.Bool("rewrite", false, "write docs/reference/findings.md instead of comparing with it")
 
 // format is a file of a finding, and the types that its JSON comes from.
 type format struct {
@@ -40,7 +40,7 @@ const formatsHead = `# The files of a finding
 A finding's directory holds all its data as JSON. The reports are rendered from these files, and
 ` + "`zoobreak report DIR`" + ` renders them again. Empty fields are omitted. This page is generated from the
 comments of the types that are written: ` + "`go test ./scenarios/campaign -run Formats -rewrite`" + `.
-So are the JSON Schemas in [schemas/](schemas), one for each file; for a .jsonl file, the schema describes one line.
+So are the JSON Schemas in [docs/schemas](../schemas), one for each file; for a .jsonl file, the schema describes one line.
 `
 
 // What other programs read is written down, field by field, as the code has it.
@@ -54,7 +54,7 @@ func TestFormatsAreWrittenDown(t *testing.T) {
 			fmt.Fprintf(&b, "\n**%s**\n\n| field | type | |\n|---|---|---|\n%s", typ, fields(t, dir, typ))
 		}
 	}
-	file := filepath.Join("..", "..", "docs", "findings.md")
+	file := filepath.Join("..", "..", "docs", "reference", "findings.md")
 	if *rewriteFormats {
 		require.NoError(t, os.WriteFile(file, []byte(b.String()), 0o644))
 	}

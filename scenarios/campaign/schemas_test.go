@@ -40,7 +40,7 @@ func TestFormatsHaveSchemas(t *testing.T) {
 		defs := definitions{}
 		s := defs.fields(reflect.TypeOf(value))
 		s["$schema"], s["$defs"], s["title"] = "https://json-schema.org/draft/2020-12/schema", defs, "zoobreak's "+file
-		s["description"] = "docs/findings.md says what the fields mean."
+		s["description"] = "docs/reference/findings.md says what the fields mean."
 		if kind == "jsonl" {
 			s["title"] = "A line of zoobreak's " + file
 		}
