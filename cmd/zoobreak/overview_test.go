@@ -81,7 +81,7 @@ func readPages(t *testing.T, p *browser.Page, out, dir string) {
 	require.NoError(t, p.Go("file://"+filepath.Join(dir, "porcupine.html")))
 	var drawn string
 	require.NoError(t, p.Ask(`document.getElementById("canvas").textContent`, &drawn))
-	for _, text := range []string{"fault: ", "server 1", "session of client", `"add" of client`} {
+	for _, text := range []string{"fault: ", "server 1", "session of client", `"add" by client`} {
 		require.Contains(t, drawn, text)
 	}
 	require.NoError(t, p.Keep(*pictures, "porcupine"))
