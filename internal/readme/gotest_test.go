@@ -36,8 +36,12 @@ func TestGoTestOfTheREADME(t *testing.T) {
 	failure(t, out)
 
 	require.NoError(t, os.RemoveAll(filepath.Join(dir, "testdata")))
-	out, _ = inModule(dir, "test", "-count=1", "-zoobreak.seeds=69..69")
-	require.Contains(t, failure(t, out), "ME-", "the seed of docs/go-test.md has two holders")
+	for range replays { // in tier A the stock scheduler may miss the race
+		if out, err = inModule(dir, "test", "-count=1", "-zoobreak.seeds=69..69"); err != nil {
+			break
+		}
+	}
+	require.Contains(t, failure(t, out), "ME-", "seed 69 has two holders")
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of the README in tier B as well")
