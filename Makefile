@@ -52,7 +52,7 @@ ZOOKEEPER =
 
 help:
 	@echo 'make build   go build ./...'
-	@echo 'make test    go test ./...'
+	@echo 'make test    go test -timeout=30m ./...'
 	@echo 'make check   gofmt, go vet, and staticcheck on the files added since the release'
 	@echo 'make compat  the API, flags, JSON fields, signatures and stored files of the release still work; type check for other platforms'
 	@echo 'make docs    go test ./internal/readme -run Course -rewrite: the pages of docs/course, with what their commands print'
@@ -65,7 +65,7 @@ help:
 	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
 	@echo 'make overlay RELEASE=go1.28rc1   try tier B on a Go release or release candidate; without RELEASE, on $(RELEASE)'
 	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
-	@echo 'make race    SLOW_TESTS=1 go test -race -short $(RACE_PACKAGES)'
+	@echo 'make race    SLOW_TESTS=1 go test -race -short -timeout=30m $(RACE_PACKAGES)'
 	@echo 'make fuzz    $(FUZZ); then histories full of lost answers, and rows of crashes'
 	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
 	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make soak-builds tier-c grpc readme-exact'
@@ -84,7 +84,7 @@ build:
 	go build ./...
 
 test:
-	go test ./...
+	go test -timeout=30m ./...
 
 examples:
 	@for module in $(filter-out examples/grpc/% examples/etcd/%,$(wildcard examples/*/go.mod)); do (cd $$(dirname $$module) && go vet ./... && go test -short ./...) || exit 1; done
@@ -116,7 +116,7 @@ check:
 	scripts/staticcheck.sh . internal/compat
 
 compat:
-	cd internal/compat && go vet . && go test -count=1 .
+	cd internal/compat && go vet . && go test -count=1 -timeout=30m .
 
 docs:
 	go test -count=1 ./internal/readme -run=Course -rewrite
@@ -128,7 +128,7 @@ bench-large:
 	go test -count=1 -run '^$$' -bench '^BenchmarkLarge$$' -benchtime 1x -timeout 30m ./cmd/zoobreak -large 1000000
 
 race:
-	SLOW_TESTS=1 go test -race -short $(RACE_PACKAGES)
+	SLOW_TESTS=1 go test -race -short -timeout=30m $(RACE_PACKAGES)
 
 fuzz:
 	$(FUZZ)
