@@ -124,7 +124,7 @@ type Machine struct {
 	serverID    int          // 0: not a server's
 	guestServer *GuestServer // nil unless the machine is one's
 	guestDisk   *guestDisk   // nil unless a guest has a disk here
-	process     *Process     // of ours; nil on the machine of a guest
+	process     *Process     // the built-in process; nil on the machine of a guest
 	tenant      tenant       // that process, or a guest; nil if only the network reaches who is there
 	clocks      Clocks       // of the tenant
 	dark        bool         // the machine has no power

@@ -47,9 +47,9 @@ type World struct {
 	RollingRestarts bool // the servers restart one after the other
 	DNS             bool // a client's lookups fail or are slow
 
-	Pauses bool // in tier B, processes also stand still now and then, as garbage collections make them
+	Pauses bool // in tier B, processes are also paused, as by a long garbage collection
 	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
-	Clocks bool // in tier B, their clocks also run fast or slow, stand still, and are set
+	Clocks bool // in tier B, their clocks also run fast or slow, freeze, and jump
 
 	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default) or "3.9".
 	ZooKeeper string
