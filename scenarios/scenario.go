@@ -21,6 +21,9 @@ type Program func(p *guest.Process, ops []workloads.Op)
 type Scenario struct {
 	Name    string
 	Summary string
+	// FoldedInto names the general scenario that draws what this one does. A folded scenario still runs by its name, so
+	// that its saved plans replay, but lists and hunts of all scenarios leave it out.
+	FoldedInto string
 	// Test is set if the scenario only stands in for a user's test. Then only that test's process can draw and run its plans.
 	Test    *UserTest
 	Servers int
