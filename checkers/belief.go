@@ -1,15 +1,13 @@
 package checkers
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
-// Belief judges that no two clients believe at one time that they hold the same lock. No
-// lock can keep that promise to a client that is cut off while its session ends: that
-// overlap is a limitation.
+// Belief checks that no two clients believe at one time that they hold the same lock. No lock can guarantee that to a
+// client whose session or lease ends while it is partitioned or paused: that overlap is a limitation.
 func Belief() Checker {
 	return builtIn(beliefChecker, func(e *Evidence, r *Result) {
 		b := &belief{r, e}
@@ -40,13 +38,11 @@ func (b *belief) sweep(holds []*Hold) {
 
 func (b *belief) overlap(earlier, later *Hold) {
 	first, second := earlier.Acquire, later.Acquire
-	class, shape, how := outcome.Bug, "overlap with a live session", ""
-	proof := []uint64{first.Call, second.Call}
-	if ended := b.excuse(first, second); ended != nil {
-		class, shape = outcome.Limitation, "overlap after session loss"
-		how = fmt.Sprintf("; session %s of %s had begun to close at %s", ended.Session, ClientName(b.owner[ended.Session]), ended.At)
-		proof = append(proof, ended.Seq)
+	class, proof := outcome.Bug, []uint64{first.Call, second.Call}
+	shape, how := b.unexcused(first.Client, second.Client)
+	if x := b.excuse(first, second); x != nil {
+		class, shape, how, proof = outcome.Limitation, x.shape, x.how, append(proof, x.proof...)
 	}
-	b.Find(meBelief, shape, class, proof, "%s had held %s since %s without releasing it when %s also acquired it at %s%s",
+	b.Find(meBelief, "overlap "+shape, class, proof, "%s had held %s since %s without releasing it when %s also acquired it at %s%s",
 		ClientName(first.Client), first.Name, first.ReturnAt, ClientName(second.Client), second.ReturnAt, how)
 }

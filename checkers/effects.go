@@ -2,15 +2,14 @@ package checkers
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
-// Effects judges the resources that do not check tokens. An update that was lost because
-// a stale writer's session had ended is a limitation of every lock without fencing.
+// Effects checks the resources that ignore tokens. An update that was lost because a stale writer's session or lease had
+// ended is a limitation of every lock without fencing.
 func Effects() Checker {
 	return builtIn(effectsChecker, func(e *Evidence, r *Result) {
 		f := &effects{Result: r, Evidence: e, rule: meEffect}
@@ -148,17 +147,15 @@ func between(writes []accepted, w accepted) (accepted, bool) {
 
 // updateLost tells the story in the order in which it happened.
 func (f *effects) updateLost(w, lost accepted) {
-	class, shape, how := outcome.Bug, "update lost with a live session", ""
-	proof := []uint64{w.read.Call, lost.Call, w.Call}
+	class, proof := outcome.Bug, []uint64{w.read.Call, lost.Call, w.Call}
+	shape, how := f.unexcused(w.Client, lost.Client)
 	if w.acquire != nil {
 		proof = append(proof, w.acquire.Call)
 	}
-	if ended := f.letIn(w, lost); ended != nil {
-		class, shape = outcome.Limitation, "update lost after session loss"
-		how = fmt.Sprintf("; session %s of %s had begun to close at %s, which freed the lock", ended.Session, ClientName(f.owner[ended.Session]), ended.At)
-		proof = append(proof, ended.Seq)
+	if x := f.letIn(w, lost); x != nil {
+		class, shape, how, proof = outcome.Limitation, x.shape, x.how+", which freed the lock", append(proof, x.proof...)
 	}
-	if f.fenced {
+	if shape = "update lost " + shape; f.fenced {
 		class, shape = outcome.Bug, "update lost"
 	}
 	f.Find(f.rule, shape, class, proof, "%s read %s = %d (version %d) at %s, %s wrote %d (version %d) at %s, then %s overwrote that with %d (version %d) at %s based on the stale read%s",
@@ -167,14 +164,16 @@ func (f *effects) updateLost(w, lost accepted) {
 		ClientName(w.Client), w.Value, w.Version, When(w.Op), how)
 }
 
-// letIn returns the session end that let both clients in. Usually the one that overwrites
+// letIn returns the expiry that let both clients in. Usually the one that overwrites
 // is stale, but a stale write may also slip in between its successor's read and write.
-func (f *effects) letIn(w, lost accepted) *history.Fact {
+func (f *effects) letIn(w, lost accepted) *expiry {
 	switch {
 	case w.acquire == nil:
 		return nil
+	case lost.acquire == nil && End(w.Op) < End(lost.Op):
+		return f.expiredBefore(w.acquire, w.Op)
 	case lost.acquire == nil:
-		return f.firstLost(w.Client, w.acquire.Call, min(End(w.Op), End(lost.Op)))
+		return f.expiredBefore(w.acquire, lost.Op)
 	}
 	return f.excuse(w.acquire, lost.acquire)
 }

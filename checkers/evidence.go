@@ -23,6 +23,10 @@ type Evidence struct {
 	owner    map[wire.SessionID]int            // the client of each session
 	closings map[wire.SessionID][]history.Fact // SessionClosing, in order
 	cuts     map[int][]uint64                  // where clients were disconnected, in order
+	leases   map[int][]*history.Fact           // LeaseGranted, in order
+	holds    []*Hold                           // set by the first endOfHold
+
+	guestServers bool // the service has no sessions that the history knows of
 }
 
 func gather(l *history.Log) (*Evidence, error) {
@@ -30,7 +34,10 @@ func gather(l *history.Log) (*Evidence, error) {
 	if err := wellFormed(l); err != nil {
 		return nil, err
 	}
-	e := &Evidence{l, l.Deaths(), map[int][]wire.SessionID{}, map[wire.SessionID]int{}, map[wire.SessionID][]history.Fact{}, map[int][]uint64{}}
+	e := &Evidence{
+		Log: l, Died: l.Deaths(), sessions: map[int][]wire.SessionID{}, owner: map[wire.SessionID]int{},
+		closings: map[wire.SessionID][]history.Fact{}, cuts: map[int][]uint64{}, leases: map[int][]*history.Fact{},
+	}
 	for i := range l.Ops {
 		e.claim(&l.Ops[i])
 		if op := &l.Ops[i]; op.Kind == history.Event && op.Name == "session disconnected" {
@@ -38,8 +45,13 @@ func gather(l *history.Log) (*Evidence, error) {
 		}
 	}
 	for i := range l.Facts {
-		if f := &l.Facts[i]; f.Kind == history.SessionClosing {
+		switch f := &l.Facts[i]; {
+		case f.Kind == history.SessionClosing:
 			e.closings[f.Session] = append(e.closings[f.Session], *f)
+		case f.Kind == history.LeaseGranted && f.Guest != nil:
+			e.leases[f.Client] = append(e.leases[f.Client], f)
+		case f.Kind == history.Started && f.Client < 0:
+			e.guestServers = true
 		}
 	}
 	return e, nil
@@ -101,28 +113,6 @@ func (e *Evidence) Lost(client int, from, to uint64) []history.Fact {
 	return all
 }
 
-// excuse returns the session end that let a second client in: that of the client which was
-// granted the lock first, between its request and the moment the other was told. Tokens
-// tell who was first; without them it may have been either, because a client that is cut
-// off can be told of its grant long after it has lost it.
-func (e *Evidence) excuse(a, b *history.Op) *history.Fact {
-	tokens := a.Token > 0 && b.Token > 0 && a.Token != b.Token
-	if tokens && b.Token < a.Token {
-		a, b = b, a
-	}
-	if f := e.firstLost(a.Client, a.Call, End(b)); f != nil || tokens {
-		return f
-	}
-	return e.firstLost(b.Client, b.Call, End(a))
-}
-
-func (e *Evidence) firstLost(client int, from, to uint64) *history.Fact {
-	if all := e.Lost(client, from, to); len(all) > 0 {
-		return &all[0]
-	}
-	return nil
-}
-
 // Hold is the time in which a client believes that it holds a lock: from the return of its
 // acquire to the call of its release, or of the acquire with which it starts again, or to when
 // it is told that it is lost; or to its death: who is dead believes nothing.
@@ -166,15 +156,6 @@ func (e *Evidence) endOfLife(op *history.Op) uint64 {
 		return at
 	}
 	return Endless
-}
-
-// lostHolds counts the session ends that fell into a belief.
-func (e *Evidence) lostHolds() int {
-	n := 0
-	for _, h := range e.Holds() {
-		n += len(e.Lost(h.Acquire.Client, h.from(), h.Until))
-	}
-	return n
 }
 
 // End is the position by which an operation had taken effect, if it ever did.

@@ -273,5 +273,5 @@ func TestOneTokenTellsNoOrder(t *testing.T) {
 	}).Log
 	e, err := gather(l)
 	require.NoError(t, err)
-	require.Equal(t, sessionOf(1), e.excuse(&l.Ops[0], &l.Ops[1]).Session)
+	require.Contains(t, e.excuse(&l.Ops[0], &l.Ops[1]).how, sessionOf(1).String())
 }

@@ -67,6 +67,7 @@ type Guest struct {
 	Library string `json:"library,omitempty"`
 
 	Since clock.Instant `json:"since,omitempty"`
+	TTL   time.Duration `json:"ttl,omitempty"`
 	Group *Group        `json:"group,omitempty"`
 	// Patience is set in a Census if programs must return. It is how long all of them may be without progress.
 	Patience time.Duration `json:"patience,omitempty"`

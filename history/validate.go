@@ -63,7 +63,7 @@ func (v *validator) see(op *Op) error {
 		return fmt.Errorf("is %s but never returned", op.Status)
 	case v.deaths.Between(op.Client, op.Call, op.Return):
 		return fmt.Errorf("is called at %d and returns at %d, but the client died between", op.Call, op.Return)
-	case op.Kind == Wire || op.Kind == Note || op.Kind == Event || op.Kind == Lost:
+	case op.Kind == Wire || op.Kind == Note || op.Kind == Event || op.Kind == Lost || op.Kind == Observation:
 		return nil
 	}
 	return v.sequential(op)

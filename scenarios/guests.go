@@ -50,11 +50,14 @@ func (w *world) addGuest(i int) {
 	w.equip(&spec, role, m)
 	w.connect(&spec)
 	g.Process = w.bubble.NewProcess(spec)
-	m.Hold = func(on bool) {
-		if on {
-			g.Hold()
-		} else {
-			g.Unhold()
+	// In a cluster an isolated client goes on recording: one that gives up its lock in time must not count as a holder.
+	if !w.plan.GuestServers {
+		m.Hold = func(on bool) {
+			if on {
+				g.Hold()
+			} else {
+				g.Unhold()
+			}
 		}
 	}
 	if guest.Exact {

@@ -31,7 +31,9 @@ func (s *GuestServer) Lodge(g Guest, c Clocks) {
 }
 
 // Started records the first start of the program.
-func (s *GuestServer) Started() { s.world.fact(s.serverID, history.Fact{Kind: history.Started}) }
+func (s *GuestServer) Started() {
+	s.world.fact(s.serverID, history.Fact{Kind: history.Started, Client: history.ServerAsClient(s.serverID)})
+}
 
 // Leads records that the server has become the leader.
 func (s *GuestServer) Leads(term uint64) {

@@ -14,12 +14,9 @@ type Promise struct {
 	Class outcome.Class // whose problem it is if it is broken
 }
 
-// looked is the operation that a program records when it has looked.
-const looked history.Kind = "a look"
-
-// Looked says that the program has looked whether the promise is kept, and what was wrong; empty is nothing.
+// Looked records one check of the promise, and what was wrong. Pass "" if it held. Any goroutine may call it at any time.
 func (r Promise) Looked(p *Process, wrong string) {
-	p.Begin(history.Op{Kind: looked, Name: r.ID})(history.OK, wrong)
+	p.Begin(history.Op{Kind: history.Observation, Name: r.ID, Text: wrong})(history.OK, "")
 }
 
 // Checker turns what programs saw into findings, of the signature "ID: seen by a program".
@@ -33,7 +30,7 @@ func (r Promise) Checker() checkers.Checker {
 		}
 		for i := range e.Ops {
 			op := &e.Ops[i]
-			if op.Kind != looked || op.Name != r.ID {
+			if op.Kind != history.Observation || op.Name != r.ID {
 				continue
 			}
 			found.Examined(1)

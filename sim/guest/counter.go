@@ -2,6 +2,7 @@ package guest
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
@@ -88,6 +89,8 @@ type client struct {
 	caller  *resource.Caller
 	ids     uint64
 	pending *pending
+	// abandoned are the writes that were canceled without an answer. They may still arrive.
+	abandoned []*pending
 }
 
 // pending is the request that has no answer yet.
@@ -108,6 +111,28 @@ func (c *client) request(q resource.Request, into *resource.Reply, about *row) {
 	}
 	c.pending = &pending{q, c.p.spec.Log.Call(c.p.b.k.Now(), op), into, about}
 	c.caller.Ask(q)
+}
+
+// abandon gives up the pending request, and its connection, as a database driver does.
+func (c *client) abandon() {
+	w, status := c.pending, history.Fail
+	if c.pending = nil; w.request.Write {
+		c.abandoned, status = append(c.abandoned, w), history.Unknown
+	}
+	c.caller.Abandon()
+	c.p.spec.Log.Return(w.handle, c.p.b.k.Now(), status, func(op *history.Op) { op.Error = "canceled" })
+	c.p.marks.idle()
+}
+
+// sent returns the request with the id, if its effect is still of interest.
+func (c *client) sent(id uint64) *pending {
+	if w := c.pending; w != nil && w.request.ID == id {
+		return w
+	}
+	if i := slices.IndexFunc(c.abandoned, func(w *pending) bool { return w.request.ID == id }); i >= 0 {
+		return c.abandoned[i]
+	}
+	return nil
 }
 
 // netEvent reports whether the event was of this connection.
@@ -167,8 +192,8 @@ func (c *client) answered(r resource.Reply) {
 // even if the program never gets the answer. For the driver; give it to resource.New.
 func (b *Bubble) Effect(q resource.Request, r resource.Reply) {
 	for _, p := range b.processes {
-		w := p.client.pending
-		if p.spec.Index != q.Client || w == nil || w.request.ID != q.ID {
+		w := p.client.sent(q.ID)
+		if p.spec.Index != q.Client || w == nil {
 			continue
 		}
 		if op := &p.spec.Log.Ops[w.handle]; w.row != nil {

@@ -1,5 +1,10 @@
 package guest
 
+import (
+	"context"
+	"slices"
+)
+
 // tasks are what a process's program has asked for and waits for: marks and accesses to
 // counters, one at a time, because a history has one client do one thing at a time. A
 // program with several goroutines finds that its second waits for its first. For the
@@ -15,16 +20,47 @@ type task struct {
 	do   func() // an access calls finish later; a mark is finished when do returns
 	mark bool
 	done chan struct{}
+
+	canceled bool // set before done is closed
 }
 
 // ask makes the program's goroutine wait until the task is done, or everything is over.
 func (p *Process) ask(t *task) {
+	p.submit(t)
+	<-t.done
+}
+
+// askUntil is ask for an access that is canceled when ctx ends.
+func (p *Process) askUntil(ctx context.Context, t *task) {
+	p.submit(t)
+	select {
+	case <-t.done:
+	case <-ctx.Done():
+		p.b.inbox.post(p, 0, func() { p.withdraw(t) })
+		<-t.done
+	}
+}
+
+func (p *Process) submit(t *task) {
 	t.done = make(chan struct{})
 	p.b.inbox.post(p, 0, func() {
 		p.tasks.queue = append(p.tasks.queue, t)
 		p.proceed()
 	})
-	<-t.done
+}
+
+// withdraw ends an access, unless it has finished meanwhile.
+func (p *Process) withdraw(t *task) {
+	q := &p.tasks
+	if i := slices.Index(q.queue, t); i >= 0 {
+		q.queue, t.canceled = slices.Delete(q.queue, i, i+1), true
+		close(t.done)
+	} else if q.running == t && !p.b.over.Load() && !p.dead.Load() {
+		p.client.abandon()
+		t.canceled = true
+		q.finish()
+		p.proceed()
+	}
 }
 
 // proceed does what can be done.

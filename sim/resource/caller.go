@@ -60,6 +60,14 @@ func (c *Caller) Redial() {
 	c.Retry()
 }
 
+// Abandon forgets the request that has no answer yet, and closes the connection. What was sent may still arrive.
+func (c *Caller) Abandon() {
+	if c.conn != 0 {
+		c.net.Close(c.conn)
+	}
+	*c = Caller{net: c.net, to: c.to}
+}
+
 // Owns reports whether an event is of the caller's connection.
 func (c *Caller) Owns(ev net.Event) bool { return c.conn != 0 && ev.Conn == c.conn }
 
