@@ -2,7 +2,6 @@ package disk
 
 import (
 	"fmt"
-	"strings"
 )
 
 // Cause is why an operation failed, as a value: errors.Is(err, disk.NoSpace).
@@ -60,8 +59,13 @@ func (e *Error) Unwrap() error { return e.Cause }
 // CheckName accepts the name of a file in the directory, and nothing that leads anywhere
 // else on any system.
 func CheckName(name string) error {
-	if name == "" || name == "." || name == ".." || strings.ContainsAny(name, "/\\:\x00") {
+	if name == "" || name == "." || name == ".." {
 		return BadName
+	}
+	for i := range len(name) {
+		if c := name[i]; c == '/' || c == '\\' || c == ':' || c == 0 {
+			return BadName
+		}
 	}
 	return nil
 }

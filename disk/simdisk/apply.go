@@ -11,23 +11,26 @@ func (d *Disk) apply(op disk.Op) error {
 	if op.Kind == disk.SyncDir {
 		return d.sync(op, func() { d.settle(len(d.changes)) }, d.dropChanges)
 	}
-	if disk.CheckName(op.Name) != nil {
-		return refuse(op, disk.BadName, "")
-	}
-	switch op.Kind {
-	case disk.Create:
-		return d.create(op)
-	case disk.Remove:
-		if d.names[op.Name] != nil {
-			d.change(change{name: op.Name})
-		}
-		return nil
+	if op.Kind == disk.Create || op.Kind == disk.Remove {
+		return d.changeName(op)
 	}
 	f, err := d.find(op)
 	if err != nil {
 		return err
 	}
 	return d.applyTo(f, op)
+}
+
+func (d *Disk) changeName(op disk.Op) error {
+	switch {
+	case disk.CheckName(op.Name) != nil:
+		return refuse(op, disk.BadName, "")
+	case op.Kind == disk.Create:
+		return d.create(op)
+	case d.names[op.Name] != nil:
+		d.change(change{name: op.Name})
+	}
+	return nil
 }
 
 func (d *Disk) applyTo(f *file, op disk.Op) error {
@@ -37,8 +40,8 @@ func (d *Disk) applyTo(f *file, op disk.Op) error {
 	case disk.Preallocate:
 		return d.preallocate(f, op)
 	case disk.Truncate:
-		if op.Size < 0 || op.Size > int64(len(f.data)) {
-			return refuse(op, disk.BadArgument, fmt.Sprintf("cannot cut %d bytes to %d", len(f.data), op.Size))
+		if op.Size < 0 || op.Size > int64(f.size) {
+			return refuse(op, disk.BadArgument, fmt.Sprintf("cannot cut %d bytes to %d", f.size, op.Size))
 		}
 		f.truncate(int(op.Size))
 		return nil
@@ -71,7 +74,7 @@ func (d *Disk) rename(f *file, op disk.Op) error {
 		return refuse(op, disk.BadName, fmt.Sprintf("%q", op.To))
 	}
 	if op.To != op.Name {
-		d.change(change{name: op.To, f: f, moved: true})
+		d.change(change{name: op.To, f: f, from: op.Name})
 	}
 	return nil
 }
@@ -85,7 +88,7 @@ func (d *Disk) append(f *file, op disk.Op) error {
 		f.append(op.Data[:d.luck().Of("prefix").Below(uint64(len(op.Data)))])
 		return refuse(op, disk.IOError, "")
 	}
-	if room := len(f.data) - f.end; room < len(op.Data) && count(d.faults.full) {
+	if room := f.size - len(f.data); room < len(op.Data) && count(d.faults.full) {
 		f.append(op.Data[:room+int(d.luck().Of("prefix").Below(uint64(len(op.Data)-room)))])
 		return refuse(op, disk.NoSpace, "")
 	}
@@ -97,7 +100,7 @@ func (d *Disk) preallocate(f *file, op disk.Op) error {
 	switch {
 	case op.Size < 0:
 		return refuse(op, disk.BadArgument, fmt.Sprintf("cannot make room for %d bytes", op.Size))
-	case op.Size <= int64(len(f.data)):
+	case op.Size <= int64(f.size):
 		return nil
 	case count(d.faults.writes):
 		return refuse(op, disk.IOError, "")

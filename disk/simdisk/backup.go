@@ -22,7 +22,7 @@ func copyFiles(files map[string]*file) map[string]*file {
 	copies := map[string]*file{}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		f := files[name]
-		copies[name] = newFile(f.sector, f.life, slices.Clone(f.data))
+		copies[name] = newFile(f.sector, f.life, slices.Clone(f.bytes()))
 	}
 	return copies
 }

@@ -68,7 +68,10 @@ func (d *Disk) proceed(b *batch) {
 
 // tell reports a sync that begins while there is something to lose.
 func (d *Disk) tell(op disk.Op) {
-	if f := d.names[op.Name]; d.watch != nil && op.Kind == disk.Sync && f != nil && f.platter.Unsynced() {
+	if d.watch == nil || op.Kind != disk.Sync {
+		return
+	}
+	if f := d.names[op.Name]; f != nil && f.platter.Unsynced() {
 		d.watch()
 	}
 }

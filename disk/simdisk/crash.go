@@ -24,11 +24,11 @@ func (d *Disk) PowerOff(key rng.Key) (lost int) {
 
 // crash makes the file what is on the platter, and returns how many bytes that changes.
 func (f *file) crash(key rng.Key) (lost int) {
-	if f.platter.Durable(len(f.data)) {
+	if f.platter.Durable(f.size) {
 		return 0
 	}
 	left := f.on(f.platter.Choose(key, f.content))
-	lost = differing(f.data, left)
+	lost = differing(f.bytes(), left)
 	*f = *newFile(f.sector, f.life, left)
 	return lost
 }
@@ -46,7 +46,7 @@ func differing(a, b []byte) (n int) {
 // on returns the bytes that the file then has.
 func (f *file) on(c crashmodel.Choice) []byte {
 	b := make([]byte, c.Size)
-	copy(b, f.data[:f.end])
+	copy(b, f.data)
 	for sector, content := range c.Sectors { //tidy:order-free each writes to its own place
 		if at := sector * f.sector; at < c.Size {
 			clear(b[at:min(at+f.sector, c.Size)])

@@ -15,16 +15,19 @@ func newDirectory() directory {
 	return directory{names: map[string]*file{}, durable: map[string]*file{}}
 }
 
-// change is one atomic step of the directory: name now refers to f, or to nothing; what
-// else was called f is no longer.
+// change is one atomic step of the directory: name now refers to f, or to nothing.
 type change struct {
-	name  string
-	f     *file
-	moved bool // rename only: f had a name
+	name string
+	f    *file
+	from string // rename only: the name that f had
 }
 
 func (c change) on(names map[string]*file) {
-	if c.moved {
+	switch {
+	case c.from == "":
+	case names[c.from] == c.f:
+		delete(names, c.from)
+	default: // a failed sync dropped an earlier rename of the file
 		maps.DeleteFunc(names, func(_ string, f *file) bool { return f == c.f })
 	}
 	if c.f == nil {

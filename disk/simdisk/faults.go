@@ -118,7 +118,7 @@ func (d *Disk) Rot(key rng.Key) (damaged int) {
 	f := all[key.Of("file").Below(uint64(len(all)))]
 	sectors := f.settled()
 	at := sectors[key.Of("sector").Below(uint64(len(sectors)))] * f.sector
-	b := f.data[at:min(at+f.sector, f.platter.DurableSize(), f.end)]
+	b := f.data[at:min(at+f.sector, f.platter.DurableSize(), len(f.data))]
 	if before := slices.Clone(b); key.Of("zeroed").Chance(1, 2) {
 		if clear(b); !bytes.Equal(b, before) {
 			return differing(before, b)
@@ -131,7 +131,7 @@ func (d *Disk) Rot(key rng.Key) (damaged int) {
 // settled returns the sectors with bytes that are on the platter as the process sees them.
 func (f *file) settled() (sectors []int) {
 	dirty := f.platter.Dirty()
-	for at := 0; at < min(f.platter.DurableSize(), f.end); at += f.sector {
+	for at := 0; at < min(f.platter.DurableSize(), len(f.data)); at += f.sector {
 		if !dirty(at / f.sector) {
 			sectors = append(sectors, at/f.sector)
 		}

@@ -1,48 +1,56 @@
 package simdisk
 
-import "github.com/zoobreak/zoobreak/internal/crashmodel"
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/crashmodel"
+)
 
 // file is what a name refers to; renaming moves the name, not the file. The process sees data, which
 // is in the machine's cache. Platter says how the disk may differ from that.
 type file struct {
 	sector  int
-	data    []byte
-	end     int    // data[end:] is reserved, and zeroes
-	life    uint64 // of the process that knows end
+	data    []byte // what has been written
+	size    int    // the bytes after data are reserved, and read as zeros
+	life    uint64 // of the process that knows where data ends
 	platter crashmodel.File
 }
 
 // newFile returns a file whose data is durable.
 func newFile(sector int, life uint64, data []byte) *file {
-	return &file{sector: sector, data: data, end: len(data), life: life, platter: crashmodel.NewFile(sector, len(data))}
+	return &file{sector: sector, data: data, size: len(data), life: life, platter: crashmodel.NewFile(sector, len(data))}
 }
+
+// bytes returns the whole file, with its reserved zeros.
+func (f *file) bytes() []byte { return append(f.data, make([]byte, f.size-len(f.data))...) }
 
 // touch remembers the sector as it is, for the step that is about to be made.
 func (f *file) touch(sector int, how crashmodel.How) { f.platter.Touch(sector, how, f.content(sector)) }
 
-func (f *file) step() { f.platter.Step(len(f.data)) }
+func (f *file) step() { f.platter.Step(f.size) }
 
-// content is what the process sees of a sector, without the zeroes behind what has been
-// written. It stays as it is: nothing is ever written in front of end into the same
-// memory.
+// content is what the process sees of a sector, without the reserved zeros. It stays valid, because
+// written bytes are never overwritten in the same memory.
 func (f *file) content(sector int) []byte {
 	at := sector * f.sector
-	if at >= f.end {
+	if at >= len(f.data) {
 		return nil
 	}
-	return f.data[at:min(at+f.sector, f.end)]
+	return f.data[at:min(at+f.sector, len(f.data))]
 }
 
-// append writes behind what has been written, sector by sector: the size may get to the
-// platter at any boundary.
+// append writes after what has been written, sector by sector: the size may reach the platter at any boundary.
 func (f *file) append(b []byte) {
+	if len(f.data)+len(b) > cap(f.data) {
+		f.data = slices.Grow(f.data, max(len(b), len(f.data)))
+	}
+	sectors := (len(f.data)%f.sector + len(b) + f.sector - 1) / f.sector
+	f.platter.Expect(sectors, sectors)
 	for len(b) > 0 {
-		n := min(len(b), f.sector-f.end%f.sector)
-		f.touch(f.end/f.sector, crashmodel.Written)
-		room := min(n, len(f.data)-f.end)
-		copy(f.data[f.end:], b[:room])
-		f.data = append(f.data, b[room:n]...)
-		f.end += n
+		n := min(len(b), f.sector-len(f.data)%f.sector)
+		f.touch(len(f.data)/f.sector, crashmodel.Written)
+		f.data = append(f.data, b[:n]...)
+		f.size = max(f.size, len(f.data))
 		f.step()
 		b = b[n:]
 	}
@@ -50,26 +58,27 @@ func (f *file) append(b []byte) {
 
 // reserve makes the file longer by zeroes.
 func (f *file) reserve(size int) {
-	if size > len(f.data) {
-		f.data = append(f.data, make([]byte, size-len(f.data))...)
+	if size > f.size {
+		f.size = size
 		f.step()
 	}
 }
 
-// truncate leaves the memory behind the cut alone: it is what sectors held before.
+// truncate leaves the memory after the cut alone: it is what the sectors held before.
 func (f *file) truncate(size int) {
-	if size == len(f.data) {
+	if size == f.size {
 		return
 	}
+	f.platter.Expect((f.size-size)/f.sector+2, 1)
 	at := size / f.sector
 	if size%f.sector > 0 {
 		f.touch(at, crashmodel.Cut)
 		at++
 	}
-	for ; at*f.sector < len(f.data); at++ {
+	for ; at*f.sector < f.size; at++ {
 		f.touch(at, crashmodel.Freed)
 	}
-	f.data, f.end = f.data[:size:size], min(f.end, size)
+	f.data, f.size = slices.Clip(f.data[:min(len(f.data), size)]), size
 	f.step()
 }
 

@@ -38,7 +38,7 @@ func (i Image) Files() map[string][]byte {
 func (d *Disk) Image() Image {
 	files := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(d.names)) {
-		files[name] = string(d.names[name].data)
+		files[name] = string(d.names[name].bytes())
 	}
 	return imageOf(files)
 }

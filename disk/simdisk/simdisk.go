@@ -72,7 +72,7 @@ func (d *Disk) Size(name string) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return int64(len(f.data)), nil
+	return int64(f.size), nil
 }
 
 // ReadAt implements disk.Disk.
@@ -85,7 +85,9 @@ func (d *Disk) ReadAt(name string, b []byte, offset int64) (int, error) {
 	if offset < 0 {
 		return 0, refuse(op, disk.BadArgument, "a negative offset")
 	}
-	n := copy(b, f.data[min(offset, int64(len(f.data))):])
+	n := int(min(int64(len(b)), max(0, int64(f.size)-offset)))
+	written := copy(b[:n], f.data[min(offset, int64(len(f.data))):])
+	clear(b[written:n])
 	if n < len(b) {
 		return n, io.EOF
 	}
@@ -94,15 +96,14 @@ func (d *Disk) ReadAt(name string, b []byte, offset int64) (int, error) {
 
 // find returns the file that the operation is about.
 func (d *Disk) find(op disk.Op) (*file, error) {
-	if disk.CheckName(op.Name) != nil {
-		return nil, refuse(op, disk.BadName, "")
-	}
 	f := d.names[op.Name]
-	if f == nil {
+	switch {
+	case f == nil && disk.CheckName(op.Name) != nil:
+		return nil, refuse(op, disk.BadName, "")
+	case f == nil:
 		return nil, refuse(op, disk.NoSuchFile, "")
-	}
-	if f.life != d.life {
-		f.life, f.end = d.life, len(f.data) // where its content ends is not known any more
+	case f.life != d.life:
+		f.life, f.data = d.life, f.bytes() // a new process cannot know where the written part ends
 	}
 	return f, nil
 }

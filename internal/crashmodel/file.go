@@ -50,6 +50,11 @@ func (f *File) Touch(sector int, how How, before []byte) {
 	f.touches = append(f.touches, touch{step: len(f.steps) + 1, sector: sector, before: before, how: how})
 }
 
+// Expect allocates room for so many more touches and steps at once.
+func (f *File) Expect(touches, steps int) {
+	f.touches, f.steps = slices.Grow(f.touches, touches), slices.Grow(f.steps, steps)
+}
+
 // Step completes a change, after which the file has the given size.
 func (f *File) Step(size int) { f.steps = append(f.steps, size) }
 
@@ -73,7 +78,7 @@ func (f *File) SyncTo(mark int) {
 	}
 	f.size = f.sizeAt(n)
 	for _, t := range f.touches {
-		if t.step <= n {
+		if t.step <= n && f.dropped != nil {
 			delete(f.dropped, t.sector)
 		}
 	}
@@ -83,6 +88,11 @@ func (f *File) SyncTo(mark int) {
 // forget removes the first n steps.
 func (f *File) forget(n int) {
 	f.synced += n
+	if n == len(f.steps) && (len(f.touches) == 0 || f.touches[len(f.touches)-1].step <= n) {
+		clear(f.touches)
+		f.steps, f.touches = f.steps[:0], f.touches[:0]
+		return
+	}
 	f.steps = slices.Delete(f.steps, 0, n)
 	f.touches = slices.DeleteFunc(f.touches, func(t touch) bool { return t.step <= n })
 	for i := range f.touches {
