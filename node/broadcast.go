@@ -141,7 +141,9 @@ func (ld *leader) holds(n *Node, id ID, z wire.Zxid) bool {
 
 // commitUpTo lets the commit stage apply up to z.
 func (n *Node) commitUpTo(z wire.Zxid) {
-	invariant.That(z <= n.lastLogged(), "only what is logged is committed: %v, and the log ends at %v", z, n.lastLogged())
+	if z > n.lastLogged() {
+		invariant.Fail("only what is logged is committed: %v, and the log ends at %v", z, n.lastLogged())
+	}
 	n.committed = max(n.committed, z)
 	if c := n.members.next; c != nil && c.Version <= z {
 		n.putInForce(c)
@@ -159,7 +161,9 @@ func (n *Node) commitOne() bool {
 		return false
 	}
 	behind, ok := n.after(n.tree.Last())
-	invariant.That(ok && len(behind) > 0, "what is committed (%v) is in the log behind what is applied (%v)", n.committed, n.tree.Last())
+	if !ok || len(behind) == 0 {
+		invariant.Fail("what is committed (%v) is in the log behind what is applied (%v)", n.committed, n.tree.Last())
+	}
 	txn := &behind[0]
 	n.overtake(txn)
 	done := n.apply(txn)

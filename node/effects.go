@@ -129,7 +129,8 @@ type Effects struct {
 func (e *Effects) reset() {
 	clear(e.Saves) // let go of what they point to
 	clear(e.Sends)
-	*e = Effects{Dials: e.Dials[:0], Saves: e.Saves[:0], Sends: e.Sends[:0], Facts: e.Facts[:0]}
+	e.Dials, e.Saves, e.Sends, e.Facts = e.Dials[:0], e.Saves[:0], e.Sends[:0], e.Facts[:0]
+	e.Config, e.Peers, e.Halt = nil, nil, ""
 }
 
 // Role is what a server is in the ensemble.

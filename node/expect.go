@@ -89,7 +89,10 @@ func (n *Node) expectCommit(z wire.Zxid) string {
 	if z < f.commitTo {
 		return expected(false, "COMMIT of %v after that of %v", z, f.commitTo)
 	}
-	return expected(z <= f.end(n), "COMMIT of %v, but the last proposal is %v", z, f.end(n))
+	if z > f.end(n) {
+		return expected(false, "COMMIT of %v, but the last proposal is %v", z, f.end(n))
+	}
+	return ""
 }
 
 // missed reports a transaction that cannot be read, or does not follow what is here (I-13).
@@ -141,5 +144,8 @@ func (n *Node) expectAck(l *learner, z wire.Zxid) string {
 	if !ld.synced[l.id] {
 		return expected(false, "server %d acknowledges %v before NEWLEADER", l.id, z)
 	}
-	return expected(z <= n.lastLogged() && !l.observer, "server %d acknowledges %v, which it was not sent", l.id, z)
+	if z > n.lastLogged() || l.observer {
+		return expected(false, "server %d acknowledges %v, which it was not sent", l.id, z)
+	}
+	return ""
 }

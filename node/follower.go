@@ -1,7 +1,6 @@
 package node
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -59,7 +58,7 @@ func (n *Node) follow(leader ID) {
 	n.dialLeader()
 }
 
-func (n *Node) tellLeader(p packet) { n.send(n.follower.conn, p.encode()) }
+func (n *Node) tellLeader(p packet) { n.send(n.follower.conn, n.frame(p)) }
 
 // toLeader makes a message that a Save sends when it is durable.
 func (f *follower) toLeader(p packet) Message { return Message{Conn: f.conn, Data: p.encode()} }
@@ -376,7 +375,7 @@ func (n *Node) restore(t *tree.Tree) {
 // logAndAck logs a transaction and acknowledges it when it is durable.
 func (n *Node) logAndAck(txn tree.Txn) {
 	ops := []SaveOp{{Kind: AppendTxn, Txn: txn}}
-	msg := n.follower.toLeader(packet{typ: ack, zxid: txn.Zxid})
+	msg := Message{Conn: n.follower.conn, Data: n.frame(packet{typ: ack, zxid: txn.Zxid})}
 	if n.ackWrongly(txn.Zxid, ops, msg) {
 		return
 	}
@@ -406,8 +405,12 @@ func (n *Node) answerPing(round wire.Zxid) {
 		n.tellLeader(packet{typ: ping, zxid: round})
 		return
 	}
-	var e wire.Encoder
-	ids := slices.Sorted(maps.Keys(f.touched))
+	e := wire.Encoder{Buf: n.buffers.take(4 + 12*len(f.touched))}
+	ids := make([]wire.SessionID, 0, 8)
+	for s := range f.touched { //tidy:order-free sorted below
+		ids = append(ids, s)
+	}
+	slices.Sort(ids)
 	e.Int32(int32(len(ids)))
 	for _, s := range ids {
 		e.Int64(int64(s))

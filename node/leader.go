@@ -271,7 +271,7 @@ func (n *Node) beginEpoch() {
 	}
 }
 
-func (n *Node) tell(l *learner, p packet) { n.send(l.conn, p.encode()) }
+func (n *Node) tell(l *learner, p packet) { n.send(l.conn, n.frame(p)) }
 
 // savedOwn counts this server's own disk.
 func (ld *leader) savedOwn(n *Node, s save) {
@@ -396,20 +396,20 @@ func (n *Node) leaderHealth() bool {
 		return false
 	}
 	ld.pingAt = n.now.Mono.Add(n.cfg.Tick / 2)
-	alive := map[ID]bool{n.cfg.ID: true}
-	for _, l := range append([]*learner(nil), ld.learners...) {
+	alive := append(make([]ID, 0, 8), n.cfg.ID)
+	for _, l := range append(make([]*learner, 0, 8), ld.learners...) {
 		if n.givenUp(l) {
 			n.hangUp(l.conn)
 			continue
 		}
 		if l.serving || !ld.active {
-			alive[l.id] = true
+			alive = append(alive, l.id)
 		}
 		if l.feed == nil { // who is being sent the history hears enough
 			n.ping(l)
 		}
 	}
-	if ld.active && !ld.retired() && !n.quorum(func(id ID) bool { return alive[id] }) && !n.cfg.Bugs.Has(bugs.LeadsOnAlone) {
+	if ld.active && !ld.retired() && !n.quorum(func(id ID) bool { return slices.Contains(alive, id) }) && !n.cfg.Bugs.Has(bugs.LeadsOnAlone) {
 		n.look("no quorum follows it any more")
 	}
 	return true

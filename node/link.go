@@ -8,20 +8,15 @@ import (
 type link struct {
 	conn    Conn
 	channel Channel
-	peer    ID // who was dialed; 0 if the connection was accepted
-	from    ID // who says that it dialed; 0: nobody yet
+	peer    ID   // who was dialed; 0 if the connection was accepted
+	from    ID   // who says that it dialed; 0: nobody yet
+	closed  bool // it is no longer in Node.conns
 	framer  wire.Framer
 	client  *client // ClientChannel
 }
 
 // receiveOne is the receive stage: one event of one connection.
 func (n *Node) receiveOne() bool {
-	if n.letIn() {
-		return true
-	}
-	if n.received.Len() == 0 {
-		return false
-	}
 	ev := n.received.Pop()
 	switch ev.Kind {
 	case Opened:
@@ -82,7 +77,7 @@ func (n *Node) receive(ev Event) {
 // hearFrames takes in what has come whole. What a client asks for waits while there is no
 // room for the answers.
 func (n *Node) hearFrames(l *link) {
-	for n.conns[l.conn] == l && !l.waitsForRoom() {
+	for !l.closed && !l.waitsForRoom() {
 		frame, ok, err := l.framer.Next()
 		if err != nil {
 			n.unreadable(l, err)
@@ -149,6 +144,7 @@ func (n *Node) lost(c Conn) {
 	if l == nil {
 		return
 	}
+	l.closed = true
 	delete(n.conns, c)
 	n.gone(l)
 }

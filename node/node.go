@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"sort"
 	"time"
 
@@ -99,6 +100,8 @@ type Node struct {
 	now  clock.Now
 	out  Effects
 
+	buffers buffers
+
 	// What is durable, or will be when the saves submitted so far are done. Memory may
 	// run ahead of the disk because nothing that depends on it leaves except through
 	// a Save of its own, behind the others.
@@ -141,14 +144,13 @@ type Node struct {
 	local     *sessions // those that no other server knows
 	digests   []StateDigest
 
-	received  fifo.Queue[Event] // waiting for the receive stage
-	unsaved   fifo.Queue[Save]  // waiting for the logger stage
-	saving    fifo.Queue[save]  // submitted or waiting, in order
-	saved     fifo.Queue[SaveID]
-	lastSave  SaveID
-	stalled   [numStages]int // by how many faults
-	heldBack  int            // units of work that stages had to do when they went on
-	runnables [numStages]func() bool
+	received fifo.Queue[Event] // waiting for the receive stage
+	unsaved  fifo.Queue[Save]  // waiting for the logger stage
+	saving   fifo.Queue[save]  // submitted or waiting, in order
+	saved    fifo.Queue[SaveID]
+	lastSave SaveID
+	stalled  [numStages]int // by how many faults
+	heldBack int            // units of work that stages had to do when they went on
 }
 
 // New returns a server that starts from what it kept.
@@ -169,10 +171,6 @@ func New(cfg Config, img Image) *Node {
 	n.snapshots.count(img.Log...)
 	n.logBytes = n.snapshots.bytes
 	n.election.links = map[ID]*electionLink{}
-	n.runnables = [...]func() bool{
-		ReceiveStage: n.receiveOne, ElectionStage: n.electOne, SyncedStage: n.syncedOne, HealthStage: n.checkHealth,
-		ExpiryStage: n.expireOne, LoggerStage: n.logOne, CommitStage: n.commitOne, ReplyStage: n.replyOne,
-	}
 	for i := range img.Log {
 		n.noteReconfig(&img.Log[i])
 	}
@@ -225,20 +223,45 @@ func (n *Node) keep(ev Event) Event {
 
 // run lets the stages work in turn, each until it has nothing to do, until none of them has.
 func (n *Node) run() {
-	for s, idle := 0, 0; idle < len(n.runnables) && n.out.Halt == ""; s = (s + 1) % len(n.runnables) {
+	for s, idle := Stage(0), Stage(0); idle < numStages; s = (s + 1) % numStages {
 		idle++
-		for n.stalled[s] == 0 && n.out.Halt == "" && n.runnables[s]() {
+		for n.stalled[s] == 0 && n.out.Halt == "" && n.runStage(s) {
 			idle = 1 // the others have to look again
 		}
 	}
-	invariant.Implies(n.leader != nil, n.role == Leading, "who leads is leading, not %v", n.role)
-	invariant.Implies(n.follower != nil, n.role == Following || n.role == Observing, "who follows is following or observing, not %v", n.role)
+	if n.leader != nil && n.role != Leading {
+		invariant.Fail("who leads is leading, not %v", n.role)
+	}
+	if n.follower != nil && n.role != Following && n.role != Observing {
+		invariant.Fail("who follows is following or observing, not %v", n.role)
+	}
+}
+
+// runStage lets a stage do one unit of work, and reports whether it had any.
+func (n *Node) runStage(s Stage) bool {
+	switch s {
+	case ReceiveStage:
+		return n.letIn() || n.received.Len() > 0 && n.receiveOne()
+	case ElectionStage:
+		return n.electOne()
+	case SyncedStage:
+		return n.saved.Len() > 0 && n.syncedOne()
+	case HealthStage:
+		return n.checkHealth()
+	case ExpiryStage:
+		return n.expireOne()
+	case LoggerStage:
+		return n.unsaved.Len() > 0 && n.logOne()
+	case CommitStage:
+		return n.commitOne()
+	}
+	return n.replyOne()
 }
 
 // catchUp lets a stage that was stalled do what has gathered, ahead of the others, and
 // counts it: that is what the stall has held back.
 func (n *Node) catchUp(s Stage) {
-	for n.stalled[s] == 0 && n.out.Halt == "" && n.runnables[s]() {
+	for n.stalled[s] == 0 && n.out.Halt == "" && n.runStage(s) {
 		n.heldBack++
 	}
 }
@@ -252,11 +275,14 @@ func (n *Node) Role() Role { return n.role }
 // Wake returns the earliest instant at which the server wants a Tick.
 func (n *Node) Wake() clock.Instant {
 	at := clock.Never
-	for s, due := range [numStages]clock.Instant{ElectionStage: n.electionDue(), HealthStage: n.healthDue(), ExpiryStage: n.expiryDue()} {
+	consider := func(s Stage, due clock.Instant) {
 		if due > 0 && n.stalled[s] == 0 {
 			at = min(at, due)
 		}
 	}
+	consider(ElectionStage, n.electionDue())
+	consider(HealthStage, n.healthDue())
+	consider(ExpiryStage, n.expiryDue())
 	return at
 }
 
@@ -273,7 +299,8 @@ func (n *Node) send(c Conn, data []byte) {
 
 // closeConn ends a connection from this side: no further event of it arrives.
 func (n *Node) closeConn(c Conn) {
-	if n.conns[c] != nil {
+	if l := n.conns[c]; l != nil {
+		l.closed = true
 		delete(n.conns, c)
 		n.out.Sends = append(n.out.Sends, Message{Conn: c, Close: true})
 	}
@@ -307,20 +334,16 @@ func (n *Node) persist(s save, ops []SaveOp, then ...Message) {
 
 // logOne is the logger stage.
 func (n *Node) logOne() bool {
-	if n.unsaved.Len() == 0 {
-		return false
-	}
 	n.out.Saves = append(n.out.Saves, n.unsaved.Pop())
 	return true
 }
 
 // syncedOne is the stage that handles a completed save.
 func (n *Node) syncedOne() bool {
-	if n.saved.Len() == 0 {
-		return false
-	}
 	s, done := n.saving.Pop(), n.saved.Pop()
-	invariant.That(s.id == done, "saves complete in order: %d before %d", done, s.id)
+	if s.id != done {
+		invariant.Fail("saves complete in order: %d before %d", done, s.id)
+	}
 	if s.logged > 0 {
 		n.fact(history.Fact{Kind: history.Logged, Zxid: s.logged})
 	}
@@ -383,7 +406,12 @@ func (n *Node) cutLog(z wire.Zxid) {
 func (n *Node) appendLog(txns ...tree.Txn) {
 	for i := range txns {
 		last, z := n.lastLogged(), txns[i].Zxid
-		invariant.That(n.cfg.follows(z, last), "the log has no holes: %v after %v", z, last)
+		if !n.cfg.follows(z, last) {
+			invariant.Fail("the log has no holes: %v after %v", z, last)
+		}
+		if len(n.log) == cap(n.log) { // trimLog drops the front, so even a short log keeps running out of room
+			n.log = slices.Grow(n.log, 32)
+		}
 		n.log = append(n.log, txns[i])
 		n.logBytes += txns[i].Size()
 		n.noteReconfig(&txns[i])

@@ -40,7 +40,7 @@ func (o *outgoing) say(s said) {
 		return
 	}
 	if o.Buf == nil {
-		o.Buf = make([]byte, 0, 256+len(s.reply.Data)) // most replies are the only one, and are this long
+		o.Buf = make([]byte, 0, 96+len(s.reply.Data)) // enough for a single reply with a Stat, which most are
 	}
 	mark := o.Begin()
 	if s.event != nil {

@@ -1,8 +1,10 @@
 package node
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"math"
 
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/prep"
@@ -56,20 +58,29 @@ type packet struct {
 	data []byte
 }
 
-func (p packet) encode() []byte {
-	e := wire.Encoder{Buf: make([]byte, 0, 20+len(p.data))}
-	mark := e.Begin()
-	e.Int32(int32(p.typ))
-	e.Int64(int64(p.zxid))
-	e.Bytes(p.data)
-	e.End(mark)
-	return e.Buf
+// encodedSize is the size of a packet's frame, with its length.
+func (p packet) encodedSize() int { return 20 + len(p.data) }
+
+func (p packet) encode() []byte { return p.appendTo(make([]byte, 0, p.encodedSize())) }
+
+func (p packet) appendTo(b []byte) []byte {
+	length := uint32(len(p.data))
+	if p.data == nil {
+		length = math.MaxUint32 // -1: a null buffer
+	}
+	b = binary.BigEndian.AppendUint32(b, uint32(p.encodedSize()-4))
+	b = binary.BigEndian.AppendUint32(b, uint32(p.typ))
+	b = binary.BigEndian.AppendUint64(b, uint64(p.zxid))
+	return append(binary.BigEndian.AppendUint32(b, length), p.data...)
 }
+
+// frame encodes a packet that is about to be sent.
+func (n *Node) frame(p packet) []byte { return p.appendTo(n.buffers.take(p.encodedSize())) }
 
 func decodePacket(frame []byte) (packet, error) {
 	d := wire.NewDecoder(frame)
 	p := packet{typ: packetType(d.Int32()), zxid: wire.Zxid(d.Int64()), data: d.Bytes()}
-	if _, known := packetNames[p.typ]; !known {
+	if known := request <= p.typ && p.typ <= informAndActivate || p.typ == snapChunk; !known {
 		return p, fmt.Errorf("node: packet of unknown type %d", p.typ)
 	}
 	return p, d.Err()
@@ -141,7 +152,7 @@ type notification struct {
 }
 
 func (x notification) encode() []byte {
-	var e wire.Encoder
+	e := wire.Encoder{Buf: make([]byte, 0, 48+len(x.config)+len(x.next))}
 	mark := e.Begin()
 	e.Int32(int32(x.from))
 	e.Int32(int32(x.state))

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -338,7 +339,7 @@ func (ld *leader) hearOfClients(n *Node, l *learner, data []byte) {
 	if len(data) == 0 {
 		return // to a ping of before it was told to serve
 	}
-	l.asked = l.asked[min(1, len(l.asked)):]
+	l.asked = slices.Delete(l.asked, 0, min(1, len(l.asked)))
 	d := wire.NewDecoder(data)
 	for range d.Int32() {
 		if d.Err() != nil || ld.sessions == nil {

@@ -10,9 +10,13 @@ func (v Violation) Error() string { return "invariant violated: " + v.Sentence }
 // That panics with a Violation if ok is false. The sentence says what must hold.
 func That(ok bool, sentence string, args ...any) {
 	if !ok {
-		panic(Violation{fmt.Sprintf(sentence, args...)})
+		Fail(sentence, args...)
 	}
 }
+
+// Fail panics with a Violation. Hot code calls it under an if, because the arguments of That are
+// allocated even when the assertion holds.
+func Fail(sentence string, args ...any) { panic(Violation{fmt.Sprintf(sentence, args...)}) }
 
 // Implies panics with a Violation if the condition holds and what must follow from it does
 // not. Both are evaluated in any case: neither may be an access that only the condition

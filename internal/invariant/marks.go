@@ -34,17 +34,19 @@ func (d *Declared) All() []*Mark { return append([]*Mark(nil), d.marks...) }
 // also at the same time, do not see each other's. It is used by one goroutine.
 type Marks struct {
 	marks []*Mark
-	count map[*Mark]int
+	index map[*Mark]int
+	count []int
 }
 
 // Collect begins a run.
 func Collect(marks ...*Mark) *Marks {
-	m := &Marks{marks: marks, count: map[*Mark]int{}}
-	names := map[string]bool{}
-	for _, x := range marks {
-		That(!names[x.Name], "no two marks of a run are called %q", x.Name)
-		names[x.Name] = true
-		m.count[x] = 0
+	m := &Marks{marks: marks, index: make(map[*Mark]int, len(marks)), count: make([]int, len(marks))}
+	names := make(map[string]bool, len(marks))
+	for i, x := range marks {
+		if names[x.Name] {
+			Fail("no two marks of a run are called %q", x.Name)
+		}
+		names[x.Name], m.index[x] = true, i
 	}
 	return m
 }
@@ -53,12 +55,17 @@ func Collect(marks ...*Mark) *Marks {
 // world has no campaign. A mark that the collector was not made for panics: it would be
 // missing in the list of those that were never reached.
 func Sometimes(m *Marks, ok bool, mark *Mark) {
-	if !ok || m == nil {
-		return
+	if ok && m != nil {
+		m.reached(mark)
 	}
-	n, known := m.count[mark]
-	That(known, "the mark %q is one that this run collects", mark.Name)
-	m.count[mark] = n + 1
+}
+
+func (m *Marks) reached(mark *Mark) {
+	i, known := m.index[mark]
+	if !known {
+		Fail("the mark %q is one that this run collects", mark.Name)
+	}
+	m.count[i]++
 }
 
 // Counts returns how often each mark was reached, zeros included.
@@ -67,8 +74,8 @@ func (m *Marks) Counts() map[string]int {
 		return nil
 	}
 	all := make(map[string]int, len(m.marks))
-	for _, x := range m.marks {
-		all[x.Name] = m.count[x]
+	for i, x := range m.marks {
+		all[x.Name] = m.count[i]
 	}
 	return all
 }

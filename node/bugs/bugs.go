@@ -64,7 +64,7 @@ func (s Set) Has(b Bug) bool {
 	if s.asked != nil {
 		s.asked[string(b)] = true
 	}
-	return s.on[b]
+	return len(s.on) > 0 && s.on[b]
 }
 
 // Noting returns the same set, which adds to asked whatever Has is asked for. With a bug that is not among them a run would be

@@ -220,7 +220,9 @@ func (h *Host) run(now clock.Now) {
 		h.env.Alarm.Set(clock.Never)
 		return
 	}
-	h.relieve()
+	if len(h.busyClients) > 0 {
+		h.relieve()
+	}
 	at := h.node.Wake()
 	if len(h.room) > 0 {
 		at = now.Mono
@@ -233,14 +235,16 @@ func (h *Host) run(now clock.Now) {
 
 // carryOut does what the server wants done.
 func (h *Host) carryOut(now clock.Now, e *node.Effects) {
-	for _, f := range e.Facts {
-		h.env.Evidence(f)
+	for i := range e.Facts {
+		h.env.Evidence(e.Facts[i])
 	}
 	h.take(e)
 	for _, d := range e.Dials {
 		h.dial(now, d)
 	}
-	h.queue = append(h.queue, e.Saves...)
+	if len(e.Saves) > 0 {
+		h.queue = append(h.queue, e.Saves...)
+	}
 	h.send(e.Sends)
 	if e.Halt != "" {
 		h.halted = true
@@ -320,7 +324,7 @@ func (h *Host) pump() {
 			}
 			if ops == nil {
 				h.chunkNext = true
-				h.inflight, h.queue, h.translated = h.queue, nil, position{}
+				h.inflight, h.queue, h.translated = h.queue, h.inflight, position{}
 			}
 		}
 		if len(ops) > 0 {
@@ -350,5 +354,6 @@ func (h *Host) saved() {
 		h.send(s.Then)
 		h.post(node.Event{Kind: node.Saved, Save: s.ID})
 	}
-	h.inflight = nil
+	clear(h.inflight)
+	h.inflight = h.inflight[:0] // pump reuses it as the queue
 }

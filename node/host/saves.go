@@ -13,7 +13,7 @@ func (h *Host) translate() (ops []disk.Op) {
 	txns := h.appends[:0]
 	flush := func() {
 		if len(txns) > 0 {
-			ops = append(ops, h.files.Append(txns)...)
+			ops = join(ops, h.files.Append(txns))
 			clear(txns)
 			h.appends, txns = txns[:0], txns[:0]
 		}
@@ -27,7 +27,7 @@ func (h *Host) translate() (ops []disk.Op) {
 				continue
 			}
 			flush()
-			ops = append(ops, h.one(op)...)
+			ops = join(ops, h.one(op))
 			if h.files.Installing() {
 				return ops
 			}
@@ -35,6 +35,14 @@ func (h *Host) translate() (ops []disk.Op) {
 	}
 	flush()
 	return ops
+}
+
+// join appends more to ops, without a copy if ops is empty.
+func join(ops, more []disk.Op) []disk.Op {
+	if len(ops) == 0 {
+		return more
+	}
+	return append(ops, more...)
 }
 
 // position is an operation of a save.

@@ -30,7 +30,9 @@ func (t *Tree) Apply(x *Txn) Result { return t.ApplyInterrupted(x, nil) }
 // ApplyInterrupted is Apply for a server with a bug: midway, unless it is nil, is called behind the
 // first of several operations, when the tree is in a state that nobody may see.
 func (t *Tree) ApplyInterrupted(x *Txn, midway func()) Result {
-	invariant.That(x.Zxid > t.last, "transactions are applied in order: %v after %v", x.Zxid, t.last)
+	if x.Zxid <= t.last {
+		invariant.Fail("transactions are applied in order: %v after %v", x.Zxid, t.last)
+	}
 	t.last = x.Zxid
 	clear(t.result.Changes)
 	t.result = Result{t.result.Changes[:0], t.result.Stats[:0]}
@@ -73,8 +75,12 @@ func (t *Tree) one(of, x *Txn) {
 func (t *Tree) create(of, x *Txn) {
 	above := x.Path.Parent()
 	there, parent := t.find(x.Path)
-	invariant.That(parent != nil, "create %s: the parent exists", x.Path)
-	invariant.That(there == nil, "create %s: the node does not exist", x.Path)
+	switch {
+	case parent == nil:
+		invariant.Fail("create %s: the parent exists", x.Path)
+	case there != nil:
+		invariant.Fail("create %s: the node does not exist", x.Path)
+	}
 	t.before(above, parent)
 	if Later(x.ParentCversion, parent.created) { // neither ever goes back (A28.29)
 		parent.created, parent.pzxid = x.ParentCversion, of.Zxid

@@ -1,7 +1,6 @@
 package tree
 
 import (
-	"encoding/binary"
 	"maps"
 	"slices"
 	"strings"
@@ -163,7 +162,17 @@ func (t *Tree) SessionTimeout(s wire.SessionID) (int32, bool) {
 }
 
 // Sessions returns all sessions, sorted.
-func (t *Tree) Sessions() []wire.SessionID { return slices.Sorted(maps.Keys(t.sessions)) }
+func (t *Tree) Sessions() []wire.SessionID {
+	if len(t.sessions) == 0 {
+		return nil
+	}
+	ids := make([]wire.SessionID, 0, len(t.sessions))
+	for id := range t.sessions { //tidy:order-free sorted below
+		ids = append(ids, id)
+	}
+	slices.Sort(ids)
+	return ids
+}
 
 // Ephemerals returns the paths of a session's ephemeral nodes, sorted.
 func (t *Tree) Ephemerals(s wire.SessionID) []wire.Path {
@@ -219,12 +228,12 @@ func (t *Tree) hash(path uint64, n *Node) uint64 {
 	}
 	h := rng.Mix(path, rng.HashBytes(n.Data))
 	h = rng.Mix(h, t.acls.lists[n.acl].hash)
-	var b [64]byte
-	for i, v := range [...]uint64{
+	fields := uint64(64) // what HashBytes gives for these eight words
+	for _, v := range [...]uint64{
 		uint64(n.czxid), uint64(n.mzxid), uint64(n.pzxid), uint64(n.ctime), uint64(n.mtime),
 		uint64(n.version)<<32 | uint64(uint32(n.created)), uint64(n.aversion), uint64(n.owner),
 	} {
-		binary.LittleEndian.PutUint64(b[8*i:], v)
+		fields = rng.Mix(fields, v)
 	}
-	return rng.Mix(h, rng.HashBytes(b[:]))
+	return rng.Mix(h, rng.Mix(fields, 0))
 }

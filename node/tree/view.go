@@ -152,7 +152,9 @@ func (v *View) next() (n *Node, kept bool) {
 			return n, true
 		}
 		n := v.walk.node
-		invariant.That(n != nil, "the view at %v has %d more nodes than are found", v.zxid, v.nodes)
+		if n == nil {
+			invariant.Fail("the view at %v has %d more nodes than are found", v.zxid, v.nodes)
+		}
 		v.path = append(v.path[:0], v.walk.path...)
 		v.walk.next()
 		if n.czxid <= v.zxid {

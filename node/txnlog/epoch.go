@@ -57,7 +57,7 @@ func (f *Files) replaceEpoch(name string, file epochFile) []disk.Op {
 func (e epochFile) text() string {
 	text := strconv.FormatInt(int64(e.epoch), 10)
 	if e.log > 0 {
-		text += " log " + strconv.FormatUint(e.log, 10) + " " + digits(e.last)
+		text += " log " + strconv.FormatUint(e.log, 10) + " " + string(appendDigits(nil, e.last))
 	}
 	return text
 }

@@ -1,6 +1,8 @@
 package txnlog
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/node/bugs"
@@ -39,7 +41,9 @@ type Files struct {
 	cfg      Config
 	manifest manifest
 	last     wire.Zxid // the last transaction logged
-	size     int       // of the open log, and
+	name     string    // of the open log, once it has been written to
+	named    wire.Zxid // the first zxid of the log that has this name
+	size     int       // of the open log
 	reserved int64     // the room that it has
 	writing  *snapshot // nil: none
 }
@@ -66,14 +70,14 @@ func (f *Files) Append(txns []tree.Txn) (ops []disk.Op) {
 	if created {
 		f.sometimes(f.last > 0, rolled)
 		l = f.create(txns[0].Zxid)
-		ops = append(ops, disk.Op{Kind: disk.Create, Name: l.name()})
+		ops = append(slices.Grow(ops, opsOfNewLog), disk.Op{Kind: disk.Create, Name: f.nameOf(l)})
 		b = appendHeader(b, l.number)
 	}
 	b = f.encode(b, l, txns)
 	ops = append(ops, f.reserve(l, len(b))...)
 	f.size += len(b)
-	name := l.name()
-	ops = append(ops, disk.Op{Kind: disk.Append, Name: name, Data: b})
+	name := f.nameOf(l)
+	ops = append(slices.Grow(ops, 2), disk.Op{Kind: disk.Append, Name: name, Data: b})
 	if !f.cfg.Bugs.Has(bugs.LogUnsynced) {
 		ops = append(ops, disk.Op{Kind: disk.Sync, Name: name})
 	}
@@ -86,6 +90,17 @@ func (f *Files) Append(txns []tree.Txn) (ops []disk.Op) {
 		ops = append(ops, f.manifest.write()...)
 	}
 	return ops
+}
+
+// opsOfNewLog is the most operations that the first batch of a log file takes.
+const opsOfNewLog = 10
+
+// nameOf returns the name of the open log. Every batch needs it, so it is formatted once.
+func (f *Files) nameOf(l *logFile) string {
+	if f.name == "" || f.named != l.first {
+		f.name, f.named = l.name(), l.first
+	}
+	return f.name
 }
 
 // sizeOf is about how many bytes the records of a batch are, and mostly not less.
@@ -122,7 +137,7 @@ func (f *Files) reserve(l *logFile, n int) []disk.Op {
 	}
 	f.reserved = (int64(f.size+n)/f.cfg.Preallocate + 1) * f.cfg.Preallocate
 	f.sometimes(f.size > 0, reservedMore)
-	return []disk.Op{{Kind: disk.Preallocate, Name: l.name(), Size: f.reserved}}
+	return []disk.Op{{Kind: disk.Preallocate, Name: f.nameOf(l), Size: f.reserved}}
 }
 
 // close ends the open log, if there is one. The room that it did not use is given back; if a
@@ -134,7 +149,7 @@ func (f *Files) close() []disk.Op {
 	}
 	l.open = false
 	if f.reserved > int64(f.size) {
-		return []disk.Op{{Kind: disk.Truncate, Name: l.name(), Size: int64(f.size)}}
+		return []disk.Op{{Kind: disk.Truncate, Name: f.nameOf(l), Size: int64(f.size)}}
 	}
 	return nil
 }

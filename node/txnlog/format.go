@@ -23,13 +23,19 @@ const (
 	tmpSuffix         = ".tmp"
 )
 
-func logName(first wire.Zxid) string     { return logPrefix + digits(first) }
-func snapshotName(last wire.Zxid) string { return snapshotPrefix + digits(last) }
+func logName(first wire.Zxid) string     { return fileName(logPrefix, first, "") }
+func snapshotName(last wire.Zxid) string { return fileName(snapshotPrefix, last, "") }
 
-// digits is a zxid in sixteen of them, so that files are listed in the order of the history. Each
-// batch names its file, and fmt would take as long as the rest of it.
-func digits(z wire.Zxid) string {
-	return hex.EncodeToString(binary.BigEndian.AppendUint64(make([]byte, 0, 8), uint64(z)))
+func fileName(prefix string, z wire.Zxid, suffix string) string {
+	b := append(make([]byte, 0, 32), prefix...)
+	return string(append(appendDigits(b, z), suffix...))
+}
+
+// appendDigits appends a zxid as sixteen hexadecimal digits, so that files are listed in the order of the history.
+func appendDigits(b []byte, z wire.Zxid) []byte {
+	var raw [8]byte
+	binary.BigEndian.PutUint64(raw[:], uint64(z))
+	return hex.AppendEncode(b, raw[:])
 }
 
 // zxidOf returns the zxid in a file name with the prefix.

@@ -38,7 +38,7 @@ func (f *Files) NextChunk() (ops []disk.Op) {
 		return ops
 	}
 	f.writing = nil
-	return append(append(ops, w.name()...), f.keepOnly(f.with(w))...)
+	return slices.Concat(ops, w.name(), f.keepOnly(f.with(w)))
 }
 
 // with returns what there is when a snapshot is whole.
@@ -65,7 +65,7 @@ func (f *Files) abandon() []disk.Op {
 		return nil
 	}
 	f.sometimes(true, snapshotAbandoned)
-	return []disk.Op{{Kind: disk.Remove, Name: w.tmp()}}
+	return []disk.Op{{Kind: disk.Remove, Name: w.tmp}}
 }
 
 // retained is what the newest snapshots and every log that may hold a transaction behind
@@ -145,14 +145,14 @@ func (f *Files) keepOnly(m manifest) []disk.Op {
 	old := f.manifest
 	f.manifest = m
 	ops := m.write()
-	for i := range old.logs {
-		if name := old.logs[i].name(); !m.names(name) {
-			ops = append(ops, disk.Op{Kind: disk.Remove, Name: name})
+	for _, l := range old.logs {
+		if !slices.ContainsFunc(m.logs, func(kept logFile) bool { return kept.first == l.first }) {
+			ops = append(ops, disk.Op{Kind: disk.Remove, Name: l.name()})
 		}
 	}
 	for _, z := range old.snapshots {
-		if name := snapshotName(z); !m.names(name) {
-			ops = append(ops, disk.Op{Kind: disk.Remove, Name: name})
+		if !slices.Contains(m.snapshots, z) {
+			ops = append(ops, disk.Op{Kind: disk.Remove, Name: snapshotName(z)})
 		}
 	}
 	return ops

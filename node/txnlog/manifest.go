@@ -51,19 +51,21 @@ func (m *manifest) newest() *logFile {
 const manifestMagic = "zoobreak data 1"
 
 func (m *manifest) encode() []byte {
-	var b strings.Builder
-	b.WriteString(manifestMagic + "\nnext " + strconv.FormatUint(m.next, 10) + "\n")
+	b := append(make([]byte, 0, 48+26*len(m.snapshots)+52*len(m.logs)), manifestMagic+"\nnext "...)
+	b = append(strconv.AppendUint(b, m.next, 10), '\n')
 	for _, z := range m.snapshots {
-		b.WriteString("snapshot " + digits(z) + "\n")
+		b = append(appendDigits(append(b, "snapshot "...), z), '\n')
 	}
 	for _, l := range m.logs {
-		state := "closed"
+		state := " closed "
 		if l.open {
-			state = "open"
+			state = " open "
 		}
-		b.WriteString("log " + digits(l.first) + " " + digits(l.last) + " " + state + " " + strconv.FormatUint(l.number, 10) + "\n")
+		b = append(appendDigits(append(b, "log "...), l.first), ' ')
+		b = append(appendDigits(b, l.last), state...)
+		b = append(strconv.AppendUint(b, l.number, 10), '\n')
 	}
-	return seal([]byte(b.String()))
+	return seal(b)
 }
 
 func (m *manifest) write() []disk.Op { return disk.Replace(manifestFile, m.encode()) }

@@ -27,21 +27,24 @@ func chunkChecksum(z wire.Zxid, at int64, b []byte) uint32 {
 // meanwhile; only one chunk of it is ever in memory as bytes.
 type snapshot struct {
 	view     *tree.View
+	tmp      string // its name until it is complete
 	written  int64
 	replaces bool // everything that there is
 }
 
-func newSnapshot(v *tree.View) *snapshot { return &snapshot{view: v} }
+func newSnapshot(v *tree.View) *snapshot {
+	return &snapshot{view: v, tmp: fileName(snapshotPrefix, v.Zxid(), tmpSuffix)}
+}
 
 func (w *snapshot) zxid() wire.Zxid { return w.view.Zxid() }
-func (w *snapshot) tmp() string     { return snapshotName(w.zxid()) + tmpSuffix }
 
 // next writes the next chunk, of about so many bytes, and syncs it. Of a leader's snapshot only
 // the last is: nothing comes between the chunks, so there is nothing to keep waiting.
 func (w *snapshot) next(size int) (ops []disk.Op, last bool) {
 	b := make([]byte, 0, len(snapshotMagic)+chunkHeader+size+size/8)
+	ops = make([]disk.Op, 0, 3)
 	if w.written == 0 {
-		ops = append(ops, disk.Op{Kind: disk.Create, Name: w.tmp()})
+		ops = append(ops, disk.Op{Kind: disk.Create, Name: w.tmp})
 		b = append(b, snapshotMagic...)
 	}
 	start := len(b)
@@ -50,16 +53,16 @@ func (w *snapshot) next(size int) (ops []disk.Op, last bool) {
 	binary.BigEndian.PutUint32(b[start:], uint32(len(content)))
 	binary.BigEndian.PutUint32(b[start+4:], chunkChecksum(w.zxid(), w.written+int64(start), content))
 	w.written += int64(len(b))
-	ops = append(ops, disk.Op{Kind: disk.Append, Name: w.tmp(), Data: b})
+	ops = append(ops, disk.Op{Kind: disk.Append, Name: w.tmp, Data: b})
 	if last || !w.replaces {
-		ops = append(ops, disk.Op{Kind: disk.Sync, Name: w.tmp()})
+		ops = append(ops, disk.Op{Kind: disk.Sync, Name: w.tmp})
 	}
 	return ops, last
 }
 
 // name gives a snapshot that is whole its name, for good.
 func (w *snapshot) name() []disk.Op {
-	return []disk.Op{{Kind: disk.Rename, Name: w.tmp(), To: snapshotName(w.zxid())}, {Kind: disk.SyncDir}}
+	return []disk.Op{{Kind: disk.Rename, Name: w.tmp, To: snapshotName(w.zxid())}, {Kind: disk.SyncDir}}
 }
 
 // readSnapshot reads a snapshot that the manifest names, chunk by chunk, and returns its size.
