@@ -46,10 +46,13 @@ func replay(facts []history.Fact, see func(r *replica, f *history.Fact)) []*repl
 
 // serverOf returns the server's replica, and makes one on first sight. Servers are few.
 func serverOf(all *[]*replica, id int) *replica {
-	i, known := slices.BinarySearchFunc(*all, id, func(r *replica, id int) int { return r.id - id })
-	if !known {
-		*all = slices.Insert(*all, i, &replica{id: id})
+	for _, r := range *all {
+		if r.id == id {
+			return r
+		}
 	}
+	i, _ := slices.BinarySearchFunc(*all, id, func(r *replica, id int) int { return r.id - id })
+	*all = slices.Insert(*all, i, &replica{id: id})
 	return (*all)[i]
 }
 

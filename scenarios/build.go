@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -40,6 +41,7 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 		Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
 		Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Survives: s.service().Survives, Beyond: p.Beyond,
 	})
+	p.reserveHistory(w.Log)
 	w.about = p.world()
 	w.about.Asked, w.about.Log, w.about.Marks = asked, w.Log, invariant.Collect(s.marks()...)
 	w.about.Guests, w.writers = b != nil, writers{w: w, key: p.Noise.first().Of("writer")}
@@ -73,6 +75,14 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 		w.probe = w.AddProcess(probeHost, w.bootProbe(service))
 	}
 	return w
+}
+
+// reserveHistory allocates about as much as the plan's operations will record, so that the history is seldom copied.
+// Each server logs and applies a write, and one commits it.
+func (p *Plan) reserveHistory(log *history.Log) {
+	ops := min(len(p.Ops), 1024)
+	log.Ops = slices.Grow(log.Ops, ops+16)
+	log.Facts = slices.Grow(log.Facts, ops*(2*p.Servers+1)+128)
 }
 
 // world returns what a service may know of the plan's world, without the parts that belong to one run.

@@ -219,6 +219,13 @@ func (p *Plan) validateFault(c fault.Clause) error {
 
 // opsOf returns the operations of one client, in order.
 func (p *Plan) opsOf(client int) (ops []workloads.Op) {
+	count := 0
+	for i := range p.Ops {
+		if p.Ops[i].Client == client {
+			count++
+		}
+	}
+	ops = slices.Grow(ops, count)
 	for i := range p.Ops {
 		if p.Ops[i].Client == client {
 			ops = append(ops, p.Ops[i])

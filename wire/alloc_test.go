@@ -35,7 +35,8 @@ func TestDecodingInPlaceAllocatesTextAlone(t *testing.T) {
 		{wire.Request{Op: wire.OpPing}, 0},
 		{wire.Request{Op: wire.OpGetData, Path: "/a"}, 1},
 		{wire.Request{Op: wire.OpSetData, Path: "/a", Data: kilobyte}, 1},
-		{wire.Request{Op: wire.OpCreate, Path: "/a", Data: kilobyte, ACL: wire.WorldACL(wire.PermAll)}, 4},
+		{wire.Request{Op: wire.OpCreate, Path: "/a", Data: kilobyte, ACL: wire.WorldACL(wire.PermAll)}, 2},
+		{wire.Request{Op: wire.OpCreate, Path: "/a", ACL: []wire.ACL{{Perms: 1, Scheme: "ip", ID: "10.0.0.1"}}}, 4},
 	} {
 		frame := encoded(c.r.Encode)
 		var r wire.Request

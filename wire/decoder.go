@@ -29,35 +29,44 @@ func (d *Decoder) fail(f Flaw, value int32) {
 }
 
 func (d *Decoder) take(n int) []byte {
-	switch {
-	case d.err != nil:
-		return nil
-	case n < 0:
-		d.fail(BadLength, int32(n))
-		return nil
-	case n > len(d.buf):
-		d.fail(Truncated, int32(n))
-		return nil
+	if d.err != nil || uint(n) > uint(len(d.buf)) {
+		return d.refuse(n)
 	}
 	b := d.buf[:n:n]
 	d.buf = d.buf[n:]
 	return b
 }
 
+// refuse records why n bytes cannot be taken.
+func (d *Decoder) refuse(n int) []byte {
+	if n < 0 {
+		d.fail(BadLength, int32(n))
+	} else {
+		d.fail(Truncated, int32(n))
+	}
+	return nil
+}
+
 // Int32 reads an int.
 func (d *Decoder) Int32() int32 {
-	if b := d.take(4); b != nil {
-		return int32(binary.BigEndian.Uint32(b))
+	b := d.buf
+	if d.err != nil || len(b) < 4 {
+		d.refuse(4)
+		return 0
 	}
-	return 0
+	d.buf = d.buf[4:]
+	return int32(binary.BigEndian.Uint32(b))
 }
 
 // Int64 reads a long.
 func (d *Decoder) Int64() int64 {
-	if b := d.take(8); b != nil {
-		return int64(binary.BigEndian.Uint64(b))
+	b := d.buf
+	if d.err != nil || len(b) < 8 {
+		d.refuse(8)
+		return 0
 	}
-	return 0
+	d.buf = d.buf[8:]
+	return int64(binary.BigEndian.Uint64(b))
 }
 
 // Byte reads one byte.

@@ -1,6 +1,9 @@
 package wire
 
-import "fmt"
+import (
+	"fmt"
+	"strconv"
+)
 
 // Path names a znode: absolute, slash separated, without a trailing slash except "/".
 // What a client sends need not be one; see Validate.
@@ -29,7 +32,11 @@ func (p Path) Base() string {
 // Sequential returns p with the suffix of a sequential node. The counter is a signed int:
 // behind 2147483647 comes -2147483648, with eleven characters (ZOOKEEPER-706).
 func (p Path) Sequential(counter int32) Path {
-	return p + Path(fmt.Sprintf("%010d", counter))
+	if counter < 0 {
+		return p + Path(fmt.Sprintf("%010d", counter))
+	}
+	var digits [11]byte
+	return p + Path(strconv.AppendInt(digits[:0], 1e10+int64(counter), 10)[1:])
 }
 
 // PathError says what is wrong with a path, and where: At counts bytes.

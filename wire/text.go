@@ -19,6 +19,12 @@ const NullString = "\xff"
 
 // javaString reads UTF-8 as Java does: what is malformed becomes U+FFFD.
 func javaString(b []byte) string {
+	switch string(b) { // nearly every ACL has these two, which then need no allocation
+	case "world":
+		return "world"
+	case "anyone":
+		return "anyone"
+	}
 	if utf8.Valid(b) {
 		return string(b)
 	}

@@ -320,7 +320,11 @@ func (m *Monitor) commits(f *history.Fact) {
 	if f.Zxid != expected {
 		m.broken(commitOrder, "gap", []*history.Fact{f}, "server %d committed %s at %s, but %s was next", f.Server, f.Zxid, f.At, expected)
 	}
-	m.committed[f.Zxid.Epoch()] = keep(f)
+	if last := m.committed[f.Zxid.Epoch()]; last != nil {
+		*last = *f
+	} else {
+		m.committed[f.Zxid.Epoch()] = keep(f)
+	}
 	if l := m.leaderAfter(f.Zxid.Epoch()); l != nil && !m.holds(l.Zxid, f.Zxid) {
 		m.broken(leaderCompleteness, "committed too late", []*history.Fact{l, f}, "server %d committed %s at %s, but server %d was established as leader of epoch %d at %s with a history up to %s",
 			f.Server, f.Zxid, f.At, l.Server, l.Epoch, l.At, l.Zxid)

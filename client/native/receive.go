@@ -79,7 +79,7 @@ func (s *Session) answered(now clock.Now, h wire.Reply, frame []byte) {
 		s.violated(now, fmt.Sprintf("the reply to %v is malformed: %v", p.req.Op, err))
 		return
 	}
-	s.inflight = s.inflight[1:]
+	s.inflight = dropFirst(s.inflight)
 	s.proved, s.lastZxid = max(s.proved, p.at), max(s.lastZxid, reply.Zxid)
 	if reply.Err == wire.SessionExpired && s.goesOn(now, p) {
 		return

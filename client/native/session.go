@@ -203,9 +203,17 @@ func (s *Session) Cancel(p *Pending) (unknown bool) {
 func (s *Session) flush(now clock.Now) {
 	for s.state == attached && !s.full && len(s.waiting) > 0 {
 		p := s.waiting[0]
-		s.waiting = s.waiting[1:]
+		s.waiting = dropFirst(s.waiting)
 		s.send(now, p)
 	}
+}
+
+// dropFirst removes the head of a queue. A queue that becomes empty keeps its memory for the next request.
+func dropFirst(queue []*Pending) []*Pending {
+	if len(queue) == 1 {
+		return queue[:0]
+	}
+	return queue[1:]
 }
 
 func (s *Session) send(now clock.Now, p *Pending) {
@@ -221,7 +229,7 @@ func (s *Session) send(now clock.Now, p *Pending) {
 
 // request writes a request, of whoever asked for it or of the session's own.
 func (s *Session) request(now clock.Now, r *wire.Request) {
-	var e wire.Encoder
+	e := wire.Encoder{Buf: make([]byte, 0, 64+len(r.Path)+len(r.Data))}
 	mark := e.Begin()
 	r.Encode(&e)
 	e.End(mark)

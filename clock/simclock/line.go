@@ -32,6 +32,9 @@ const millionths = int64(True)
 // at returns what the clock shows at an instant of virtual time: rounded down, as clocks
 // do. The products are split so that hours at any rate stay within 64 bits.
 func (l line) at(t clock.Instant) (shows clock.Instant, part int64) {
+	if l.rate == True && t >= l.from {
+		return l.shows + t - l.from, l.part
+	}
 	d, rate := int64(t-l.from), int64(l.rate)
 	rest := d%millionths*rate + l.part
 	return l.shows + clock.Instant(d/millionths*rate+rest/millionths), rest % millionths
@@ -47,6 +50,9 @@ func (l line) when(mono clock.Instant) clock.Instant {
 		return clock.Never
 	}
 	n, rate := int64(mono-l.shows), int64(l.rate)
+	if l.rate == True && n < math.MaxInt64/8 { // nearly all clocks, which so need no division
+		return l.from + clock.Instant(n)
+	}
 	if n/rate > math.MaxInt64/(4*millionths) {
 		return clock.Never // in centuries
 	}

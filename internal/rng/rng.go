@@ -1,6 +1,9 @@
 package rng
 
-import "math/bits"
+import (
+	"encoding/binary"
+	"math/bits"
+)
 
 // Key is a purpose under a seed. Derive narrower purposes with Of and Int.
 type Key uint64
@@ -56,34 +59,42 @@ func Mix(a, b uint64) uint64 { return mix(bits.RotateLeft64(a, 23)*0x9e3779b97f4
 
 // HashString is a 64-bit hash of s, the same in every process and on every machine.
 func HashString(s string) uint64 {
-	h := uint64(len(s))
-	for len(s) >= 8 {
+	h, tail := uint64(len(s)), loadTail(s)
+	for ; len(s) >= 8; s = s[8:] {
 		h = Mix(h, load8(s))
-		s = s[8:]
 	}
-	return Mix(h, loadTail(s))
+	return Mix(h, tail)
 }
 
-// HashBytes is HashString of the bytes.
+// HashBytes is HashString of the bytes. One generic function for both would make b escape to the heap.
 func HashBytes(b []byte) uint64 {
-	h := uint64(len(b))
-	for len(b) >= 8 {
-		h = Mix(h, load8(b))
-		b = b[8:]
+	h, tail := uint64(len(b)), uint64(0)
+	if len(b) >= 8 {
+		tail = binary.LittleEndian.Uint64(b[len(b)-8:]) >> (64 - 8*(uint(len(b))%8))
+	} else {
+		tail = loadTail(string(b))
 	}
-	return Mix(h, loadTail(b))
+	for ; len(b) >= 8; b = b[8:] {
+		h = Mix(h, binary.LittleEndian.Uint64(b))
+	}
+	return Mix(h, tail)
 }
 
-func load8[T string | []byte](s T) uint64 {
-	return uint64(s[0]) | uint64(s[1])<<8 | uint64(s[2])<<16 | uint64(s[3])<<24 |
-		uint64(s[4])<<32 | uint64(s[5])<<40 | uint64(s[6])<<48 | uint64(s[7])<<56
-}
-
-func loadTail[T string | []byte](s T) (x uint64) {
-	for i := range len(s) {
-		x |= uint64(s[i]) << (8 * i)
+// loadTail returns the bytes after the last whole eight, little-endian.
+func loadTail(s string) (x uint64) {
+	if len(s) >= 8 {
+		return load8(s[len(s)-8:]) >> (64 - 8*(uint(len(s))%8))
+	}
+	for i := len(s) - 1; i >= 0; i-- {
+		x = x<<8 | uint64(s[i])
 	}
 	return x
+}
+
+func load8(s string) uint64 {
+	_ = s[7] // one bounds check lets the compiler make one load of the eight
+	return uint64(s[0]) | uint64(s[1])<<8 | uint64(s[2])<<16 | uint64(s[3])<<24 |
+		uint64(s[4])<<32 | uint64(s[5])<<40 | uint64(s[6])<<48 | uint64(s[7])<<56
 }
 
 // Pick returns one of some values, each as likely as the others.

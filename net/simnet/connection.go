@@ -146,6 +146,7 @@ func (n *Net) unlink(e *end) {
 	h := e.host
 	h.living--
 	delete(n.ends, e.id)
+	n.recent[e.id%recentEnds] = nil
 	if e.older != nil {
 		e.older.newer = e.newer
 	} else {

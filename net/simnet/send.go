@@ -60,8 +60,15 @@ func (h *Host) Close(c net.Conn) {
 	}
 }
 
+// recentEnds is the size of the cache of Net.ends, which every send would otherwise search.
+const recentEnds = 64
+
 func (h *Host) end(c net.Conn) *end {
-	if e := h.net.ends[c]; e != nil && e.host == h {
+	cached := &h.net.recent[c%recentEnds]
+	if *cached == nil || (*cached).id != c {
+		*cached = h.net.ends[c]
+	}
+	if e := *cached; e != nil && e.host == h {
 		return e
 	}
 	return nil

@@ -56,6 +56,7 @@ type Net struct {
 	hosts   int
 	links   map[linkID]*link
 	ends    map[net.Conn]*end // that live
+	recent  [recentEnds]*end  // some of ends, by id
 	last    net.Conn          // given to an end
 	slots   []*connection     // by the number that events carry
 	free    []*connection     // whose slot is to be used again

@@ -125,7 +125,7 @@ func (q *queue) next() clock.Instant {
 func (q *queue) pop() event {
 	q.last = q.next()
 	level, slot := q.front()
-	if level > 0 {
+	if l := &q.slots[level][slot]; level > 0 && l.first != l.last { // a single event is popped where it is
 		q.spread(level, slot)
 		level, slot = q.front()
 	}
