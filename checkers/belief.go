@@ -7,14 +7,15 @@ import (
 )
 
 // Belief checks that no two clients believe at one time that they hold the same lock. No lock can guarantee that to a
-// client whose session or lease ends while it is partitioned or paused: that overlap is a limitation.
+// client whose session or lease ends while it is partitioned or paused: that overlap is a limitation. A program
+// whose lock is no ZooKeeper node records its lease with p.Lease.
 func Belief() Checker {
 	return builtIn(beliefChecker, func(e *Evidence, r *Result) {
 		b := &belief{r, e}
 		holds := e.Holds()
 		r.Examined(len(holds))
 		b.sweep(holds)
-		r.Threat(lostWhileHeld, e.lostHolds())
+		e.countExpiries(r)
 	})
 }
 

@@ -14,7 +14,7 @@ func Effects() Checker {
 	return builtIn(effectsChecker, func(e *Evidence, r *Result) {
 		f := &effects{Result: r, Evidence: e, rule: meEffect}
 		f.judge()
-		r.Threat(lostWhileHeld, e.lostHolds())
+		e.countExpiries(r)
 	})
 }
 

@@ -103,6 +103,19 @@ func (e *Evidence) unexcused(a, b int) (shape, how string) {
 	return "with a live session", ""
 }
 
+// countExpiries counts the precondition of the lock rules, under the name that fits the service.
+func (e *Evidence) countExpiries(r *Result) {
+	if !e.guestServers && len(e.leases) == 0 {
+		r.Threat(lostWhileHeld, e.lostHolds())
+		return
+	}
+	delete(r.check.Threats, lostWhileHeld)
+	r.Threat(LeaseExpired, e.lostHolds())
+}
+
+// LeaseExpired takes the place of a lock rule's Threat in a history that has leases and no sessions.
+const LeaseExpired = "lease expired while held"
+
 // lostHolds counts the sessions and leases that ended while their client believed that it held a lock.
 func (e *Evidence) lostHolds() (n int) {
 	for _, h := range e.Holds() {

@@ -24,7 +24,7 @@ func (s *story) waits(d time.Duration) { s.at = s.at.Add(d) }
 func TestBeliefUnderLeases(t *testing.T) {
 	expired, live := []string{"ME-belief: overlap after lease expiry"}, []string{"ME-belief: overlap with a live lease"}
 	clockFault := history.Fact{Fault: &history.Fault{Kind: "clockrate"}}
-	readAloud(t, Belief(), lostWhileHeld, []chapter{
+	readAloud(t, Belief(), LeaseExpired, []chapter{
 		{name: "the first lease has run out", log: func(s *story) {
 			s.holdsLease(1, 1)
 			s.waits(time.Second)
@@ -95,7 +95,7 @@ func TestEffectsUnderLeases(t *testing.T) {
 			s.writes(1, 1, 2)
 		}
 	}
-	readAloud(t, Effects(), lostWhileHeld, []chapter{
+	readAloud(t, Effects(), LeaseExpired, []chapter{
 		{name: "the lease has run out", log: overwrites(time.Second), verdict: outcome.Fail, examined: 2,
 			found: []string{"ME-effect: update lost after lease expiry"}, classes: limitation},
 		{name: "it has not", log: overwrites(0), verdict: outcome.Fail, examined: 2,

@@ -26,6 +26,7 @@ var ofRuns = append([]Named{
 	{"guest-panic", "A program under test does not panic."},
 	{"program-panic", "A program under test does not panic."},
 	{"program-stuck", "A program ends when all faults are over and some time has passed."},
+	{"service-recovers", "Once all faults are over, the service works again."},
 	{"test-failed", "What a test asserts holds in every run."},
 	{"worker-crashed", "A program under test does not take its process down."},
 	{"worker-hung", "A program under test does not take its process down."},
@@ -150,13 +151,13 @@ func (b *Book) addRules() {
 	}
 }
 
-var judges = regexp.MustCompile(`^[A-Z]\w+ judges `)
+var judges = regexp.MustCompile(`^[A-Z]\w+ (judges|checks) `)
 
 // judging is what is said of a checker, which its comment calls by the name of a function.
 func judging(checker string) (text []string) {
 	text = slices.Clone(comments[key("checker", checker)].Text)
 	for i := range text {
-		text[i] = judges.ReplaceAllString(text[i], "The checker "+checker+" judges ")
+		text[i] = judges.ReplaceAllString(text[i], "The checker "+checker+" $1 ")
 	}
 	return text
 }

@@ -53,13 +53,15 @@ type Hosts struct {
 	Clients   []int `json:"clients,omitempty"`
 }
 
-// Source says what produced an Event operation.
+// Source says what produced an Event operation, or a Note that is not the program's.
 type Source string
 
 // The sources.
 const (
 	FromSession Source = "session" // the state of the session changed
 	FromWatch   Source = "watch"   // a watch delivered a notification
+
+	FromSimulator Source = "simulator" // a Note about a guest, such as the call site of a crash point
 )
 
 // JSON is one JSON value, or empty for none. It is a string so that an Op stays comparable and

@@ -26,7 +26,7 @@ func (n *narrator) aboutGuest() bool {
 	dialed := false
 	for i := range n.log.Facts {
 		f := &n.log.Facts[i]
-		if n.evidence[f.Seq] && f.Guest != nil && f.Server == 0 {
+		if n.evidence[f.Seq] && f.Guest != nil && f.Server == 0 && f.Kind != history.LeaseGranted {
 			return true
 		}
 		dialed = dialed || f.Kind == history.Dialed
@@ -48,6 +48,9 @@ func (n *narrator) context(have []event) (more []event) {
 		more = n.guestContext()
 	case n.onlyRequests():
 		more = n.plannedOps()
+	}
+	if n.custom {
+		more = withoutRepeats(append(more, n.serverContext()...))
 	}
 	return slices.DeleteFunc(more, func(e event) bool {
 		return slices.ContainsFunc(have, func(h event) bool { return h.pos == e.pos || h.op != nil && h.op == e.op })
@@ -147,7 +150,7 @@ func (n *narrator) guestFacts(paths map[wire.Path]bool) []event {
 			break
 		}
 		step := func() event {
-			return event{pos: f.Seq, weight: context, Step: Step{At: f.At, Who: actor(f), Text: factText(f, n.owner)}}
+			return event{pos: f.Seq, weight: context, Step: Step{At: f.At, Who: actor(f), Text: n.factText(f)}}
 		}
 		concerns := func(client int) bool { return client != 0 && (len(n.clients) == 0 || n.clients[client]) }
 		switch c := (change{f.Zxid, f.Path}); {

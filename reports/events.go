@@ -84,6 +84,10 @@ func beginText(op *history.Op) string {
 		return fmt.Sprintf("begins to write %s = %d", name(op.Name), op.Value)
 	case history.Event:
 		return "waits for a watch on" + onPath(op)
+	case history.Operation:
+		return "sends " + invocation(op)
+	case history.Probe:
+		return "tries to use the service"
 	case history.Wire, history.Call:
 		return "sends " + name(op.Name) + onPath(op)
 	}
@@ -94,7 +98,7 @@ func (t *teller) fact(f *history.Fact) {
 	if repeats(f) && !t.evidence[f.Seq] {
 		return
 	}
-	s := Step{Pos: f.Seq, At: f.At, Who: actor(f), Text: factText(f, t.owner), Contradiction: t.evidence[f.Seq]}
+	s := Step{Pos: f.Seq, At: f.At, Who: actor(f), Text: t.factText(f), Contradiction: t.evidence[f.Seq]}
 	if f.Kind == history.FaultOn || f.Kind == history.FaultOff {
 		s.Who, s.Fault = "fault", true
 	}

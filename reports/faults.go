@@ -51,6 +51,9 @@ func faultText(f *history.Fault) string {
 		return f.Short()
 	}
 	who := victim(f.Who)
+	if f.Is("stall") && f.Stage == "goroutine" {
+		return "one goroutine of " + who + " is held back (stall)"
+	}
 	paths := "to and from " + who
 	switch {
 	case f.OneWay:

@@ -175,7 +175,7 @@ func (f Finding) Conditions() []string {
 	for _, c := range []struct {
 		label string
 		items []string
-	}{{"Processes", f.roles()}, {"Holds", f.Holds}, {"Breaks", f.Breaks}, {"Not exercised", f.NotExercised}} {
+	}{{"Processes", f.Roles()}, {"Holds", f.Holds}, {"Breaks", f.Breaks}, {"Not exercised", f.NotExercised}} {
 		if len(c.items) > 0 {
 			all = append(all, c.label+": "+strings.Join(c.items, ", ")+".")
 		}

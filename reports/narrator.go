@@ -26,6 +26,9 @@ type narrator struct {
 	from, to uint64
 	doubtful []*history.Op // operations of recipes that are evidence
 	after    uint64        // refusals count until here: they show what fencing kept out
+
+	custom      bool // the service is not ZooKeeper
+	serverCount int  // of a custom service
 }
 
 func newNarrator(f Finding) *narrator {
@@ -34,6 +37,9 @@ func newNarrator(f Finding) *narrator {
 	n := &narrator{log: log, class: f.Finding.Class, evidence: map[uint64]bool{}, relied: map[uint64]bool{}, clients: map[int]bool{}, owner: Owners(log.Ops)}
 	for _, p := range f.Finding.Evidence {
 		n.evidence[p] = true
+	}
+	if n.custom = f.Custom(); n.custom {
+		n.serverCount = len(f.Outcome.Processes.Servers)
 	}
 	n.translate()
 	n.placeOps()
@@ -226,7 +232,7 @@ func (n *narrator) faults() []event {
 		if f.Kind != history.FaultOn && f.Kind != history.FaultOff || f.Seq > n.to {
 			continue
 		}
-		e := event{pos: f.Seq, weight: faultStart, Step: Step{At: f.At, Who: "fault", Text: factText(f, n.owner), Fault: true, Nth: 1}}
+		e := event{pos: f.Seq, weight: faultStart, Step: Step{At: f.At, Who: "fault", Text: n.factText(f), Fault: true, Nth: 1}}
 		if f.Kind == history.FaultOff {
 			e.weight, e.Nth = faultEnd, 0
 		}
@@ -250,7 +256,10 @@ func (n *narrator) facts() []event {
 			continue
 		}
 		e := event{pos: f.Seq, weight: background, client: n.owner[f.Session], closes: ends}
-		e.Step = Step{At: f.At, Who: actor(f), Text: factText(f, n.owner)}
+		e.Step = Step{At: f.At, Who: actor(f), Text: n.factText(f)}
+		if f.Kind == history.LeaseGranted && f.Guest != nil {
+			e.client, e.leaseEnd = f.Client, f.Guest.Since.Add(f.Guest.TTL)
+		}
 		if ends {
 			e.weight, e.Text = sessionEnd, ended[f.Seq]
 		}
@@ -292,6 +301,9 @@ func (n *narrator) preferred(old, now uint64) uint64 {
 }
 
 func (n *narrator) aboutServers(f *history.Fact) bool {
+	if n.custom && f.Server > 0 { // see serverContext
+		return false
+	}
 	if f.Seq > n.to || f.At == 0 || !n.servers && len(n.places) > 0 { // that all begins at 0 is no news
 		return false
 	}

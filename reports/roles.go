@@ -6,8 +6,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 )
 
-// roles lists the processes by role: "server 1 to server 3 (etcd)".
-func (f Finding) roles() (all []string) {
+// Roles lists the processes by role: "server 1 to server 3 (etcd)".
+func (f Finding) Roles() (all []string) {
 	if f.Outcome == nil || f.Outcome.Processes == nil {
 		return nil
 	}

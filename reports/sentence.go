@@ -28,6 +28,8 @@ func opWeight(op *history.Op) int {
 		return background
 	case op.Kind == history.Event && op.Name != sessionExpired:
 		return background
+	case op.Kind == history.Observation && op.Text == "":
+		return background
 	case op.Kind == history.Lost:
 		return release
 	case op.Kind == history.Phantom:
@@ -51,7 +53,7 @@ func target(op *history.Op) string {
 	switch op.Kind {
 	case history.EffectRead, history.EffectWrite:
 		return "resource " + name(op.Name)
-	case history.Note, history.Event, history.Lost:
+	case history.Note, history.Event, history.Lost, history.Observation:
 		return ""
 	}
 	return servers
@@ -86,7 +88,7 @@ func opAction(op *history.Op) string {
 	case history.Wire:
 		return wireText(op)
 	}
-	return programText(op)
+	return cmp.Or(customText(op), programText(op))
 }
 
 func acquireText(op *history.Op) string {
@@ -169,7 +171,7 @@ func actor(f *history.Fact) string {
 		return fmt.Sprintf("server %d", f.Server)
 	case f.Client == 0 && (f.Kind == history.TestFailed || f.Kind == history.Blocked || f.Kind == history.Spinning):
 		return "a client"
-	case f.Client > 0:
+	case f.Client != 0:
 		return ClientName(f.Client)
 	}
 	return "the simulator"

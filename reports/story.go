@@ -63,6 +63,8 @@ type event struct {
 	client int // whom it concerns, and how, for markStaleBelief
 	op     *history.Op
 	closes bool // the client's session ends here
+
+	leaseEnd clock.Instant // of a lease that is granted here
 }
 
 // The weights. Evidence and what endangers it come first, background last.
@@ -91,7 +93,7 @@ func (n *narrator) mostTelling(events []event) []event {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(n.distance(a.pos), n.distance(b.pos)), cmp.Compare(a.pos, b.pos))
 	})
 	most := maxSteps
-	if n.guest {
+	if n.guest || n.custom {
 		most = maxGuestSteps
 	}
 	events = events[:min(len(events), most)]
@@ -99,13 +101,18 @@ func (n *narrator) mostTelling(events []event) []event {
 	return events
 }
 
-// markStaleBelief says of an effect that its client wrongly believed to hold a lock: it
-// was granted and not released, and the client's session has ended since.
+// markStaleBelief notes of a write that its client wrongly believed that it held a lock: the lock was granted and not
+// released, and the client's session or lease has ended since.
 func markStaleBelief(events []event) {
-	held, lost := map[int]string{}, map[int]bool{}
+	held, lost, leased := map[int]string{}, map[int]bool{}, map[int]clock.Instant{}
 	for i := range events {
 		e := &events[i]
+		if end, ok := leased[e.client]; ok && end <= e.At {
+			lost[e.client] = true
+		}
 		switch {
+		case e.leaseEnd > 0:
+			leased[e.client], lost[e.client] = e.leaseEnd, false
 		case e.closes:
 			lost[e.client] = true
 		case e.op == nil:

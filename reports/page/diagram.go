@@ -27,7 +27,8 @@ type diagram struct {
 
 	Pasts map[int][]int `json:"pasts,omitempty"` // of the events that contradict each other: see pasts
 
-	word map[string]int
+	word   map[string]int
+	custom bool // the service is not ZooKeeper
 }
 
 // bar is something that lasts from one event to another.
@@ -42,7 +43,7 @@ type bar struct {
 }
 
 func draw(f reports.Finding, moments []travel.Moment) diagram {
-	d := diagram{Order: travel.Order, Lanes: []int{}, At: []int64{}, Wrong: []int{}, Story: []int{}, word: map[string]int{}}
+	d := diagram{Order: travel.Order, Lanes: []int{}, At: []int64{}, Wrong: []int{}, Story: []int{}, word: map[string]int{}, custom: f.Custom()}
 	d.lanes(moments)
 	for i, m := range moments {
 		d.At = append(d.At, int64(m.At)/1000)
@@ -132,6 +133,9 @@ func (d *diagram) bars(moments []travel.Moment) []bar {
 		b := bar{Lane: lane, Kind: kind, From: s.From, To: s.To, Text: d.say(s.Now)}
 		if kind == "fault" {
 			fault := moments[s.From].Fact.Fault
+			if d.custom {
+				fault = reports.Resolved(moments[s.From].Fact)
+			}
 			b.Text, b.On, b.Row = d.say(fault.Short()), d.targets(fault), faults.take(s)
 		}
 		all = append(all, b)
@@ -177,7 +181,7 @@ func roleKind(role string) string {
 	switch role {
 	case travel.Leading, travel.Down:
 		return role
-	case "following", "observing":
+	case "following", "observing", travel.Running:
 		return "following"
 	}
 	return "looking"

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"html/template"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -90,11 +91,11 @@ func reasonOf(s step, m travel.Moment, before travel.State) reason {
 	r, then := reason{step: s}, travel.State{m.Host: maps.Clone(before[m.Host])}
 	then.Apply(m.Changes)
 	for _, c := range m.Changes {
-		if !travel.Passing(c) && c.What != travel.Holds {
+		if !travel.Passing(c) && c.What != travel.Holds && c.What != travel.Lease {
 			r.Changed = append(r.Changed, changed{c.Of, c.What, before[c.Of][c.What], c.Now})
 		}
 	}
-	for _, b := range []struct{ what, label string }{{travel.Holds, "believes that it holds"}, {travel.Session, "its session"}} {
+	for _, b := range []struct{ what, label string }{{travel.Holds, "believes that it holds"}, {travel.Session, "its session"}, {travel.Lease, "its lease"}} {
 		if now := then[m.Host][b.what]; now != "" {
 			r.Believes = append(r.Believes, changed{What: b.label, After: now})
 		}
@@ -142,3 +143,8 @@ func (view) Lines(diff string) (all []line) {
 
 // Drawn reports whether a paragraph of an explanation is to be shown as it is.
 func (view) Drawn(paragraph string) bool { return strings.HasPrefix(paragraph, "\t") }
+
+// Draws reports whether the diagram has a bar of a kind.
+func (v view) Draws(kind string) bool {
+	return slices.ContainsFunc(v.Diagram.Bars, func(b bar) bool { return b.Kind == kind })
+}

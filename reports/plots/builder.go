@@ -98,14 +98,14 @@ func (b *builder) beliefs(ops []history.Op, facts []history.Fact) {
 	held := newIntervals[source]()
 	deaths := func(before uint64) {
 		for ; len(facts) > 0 && facts[0].Seq < before; facts = facts[1:] {
-			if f := facts[0]; f.Kind == history.ClientStopped {
-				held.end(source{1, f.Client}, f.At)
+			if f := facts[0]; f.Kind == history.ClientStopped || f.Kind == history.Stopped && f.Client != 0 {
+				held.end(sourceOf(f.Client), f.At)
 			}
 		}
 	}
 	for i := range ops {
 		op := &ops[i]
-		who := source{1, op.Client}
+		who := sourceOf(op.Client)
 		deaths(op.Call)
 		switch {
 		case op.Kind == history.Acquire && op.Status == history.OK:
@@ -132,7 +132,7 @@ func (b *builder) instants(ops []history.Op) {
 		op := &ops[i]
 		k, at, ok := point(op)
 		if ok {
-			b.add(k, source{1, op.Client}, at, at)
+			b.add(k, sourceOf(op.Client), at, at)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func point(op *history.Op) (k kind, at clock.Instant, ok bool) {
 		at = op.CallAt
 	}
 	switch op.Kind {
-	case history.Wire:
+	case history.Wire, history.Operation:
 		return request, op.CallAt, true
 	case history.Phantom:
 		return phantom, at, true

@@ -40,6 +40,14 @@ type source struct {
 	rank, number int // rank 0 faults, 1 clients, 2 servers
 }
 
+// sourceOf returns whose row has the operations of a client number. Guest servers record under negative numbers.
+func sourceOf(client int) source {
+	if client < 0 {
+		return source{2, -client}
+	}
+	return source{1, client}
+}
+
 func collect(o *outcome.Outcome) *chart {
 	c := &chart{end: lastInstant(o)}
 	log := o.History
@@ -62,7 +70,7 @@ func collect(o *outcome.Outcome) *chart {
 func (c *chart) assignRows(log *history.Log) map[source]int {
 	seen := map[source]bool{{}: true}
 	for i := range log.Ops {
-		seen[source{1, log.Ops[i].Client}] = true
+		seen[sourceOf(log.Ops[i].Client)] = true
 	}
 	for i := range log.Facts {
 		if s := log.Facts[i].Server; s > 0 {

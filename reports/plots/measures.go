@@ -34,11 +34,15 @@ func Measures(o *outcome.Outcome, f Format) ([]byte, error) {
 	behind := Graph{Title: "How far behind they were", X: time, Y: Axis{Label: "transactions"}, Series: staleness(log)}
 	behind.X.Label = "virtual time (s)"
 	latency.Shades, rate.Shades, behind.Shades = shaded, shaded, shaded
+	if (reports.Finding{Outcome: o}).Custom() { // it has no zxids by which to measure staleness
+		rate.X.Label = behind.X.Label
+		return Graphs(f, 2.2, []Graph{latency}, []Graph{rate})
+	}
 	return Graphs(f, 2.2, []Graph{latency}, []Graph{rate}, []Graph{behind})
 }
 
 // asked reports whether an operation is a request to the service, rather than what a recipe made of some.
-func asked(op *history.Op) bool { return op.Kind == history.Wire }
+func asked(op *history.Op) bool { return op.Kind == history.Wire || op.Kind == history.Operation }
 
 // latencies has a series for each way in which a request can come out.
 func latencies(ops []history.Op) []Series {

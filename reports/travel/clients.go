@@ -18,6 +18,7 @@ const (
 const (
 	Holds   = "holds"
 	Session = "session"
+	Lease   = "lease"
 	Program = "program" // runs, or is down
 )
 
@@ -44,6 +45,8 @@ func (t *traveller) called(op *history.Op) {
 func waiting(op *history.Op) string {
 	s := strings.TrimSpace(op.Name + " " + string(op.Path))
 	switch op.Kind {
+	case history.Probe:
+		return WaitsFor + "the service"
 	case history.Wire:
 		return inFlight + s
 	case history.Acquire, history.Release, history.EffectRead, history.EffectWrite:

@@ -16,6 +16,7 @@ import (
 const (
 	promised      = "promised epoch" // it follows no leader of an earlier one
 	epoch         = "epoch"
+	term          = "led in term" // of a custom service
 	logEnd        = "log ends at"
 	committed     = "committed" // leaders only
 	applied       = "applied"
@@ -32,6 +33,7 @@ const (
 	Role    = "role"
 	Leading = "leading"
 	Down    = "down"
+	Running = "running" // a server of a custom service that has named no role
 )
 
 func serverName(n int) string { return fmt.Sprintf("server %d", n) }
@@ -43,6 +45,14 @@ func treeOf(server int) string { return Trees + serverName(server) }
 
 func (t *traveller) server(f *history.Fact) {
 	who := serverName(f.Server)
+	switch {
+	case t.custom && f.Kind == history.Started:
+		t.set(who, Role, Running)
+		return
+	case t.custom && f.Kind == history.Established:
+		t.set(who, term, fmt.Sprint(f.Epoch))
+		return
+	}
 	switch f.Kind {
 	case history.Started:
 		t.set(who, Role, "starts")

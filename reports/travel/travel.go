@@ -112,6 +112,7 @@ func Moments(f reports.Finding) []Moment {
 		return nil
 	}
 	t := newTraveller(f.Outcome.History)
+	t.custom = f.Custom()
 	at := 0
 	for _, r := range records(f.Outcome.History) {
 		for at+1 < len(all) && all[at+1].Pos <= r.pos {
@@ -141,7 +142,7 @@ func (r record) host() string {
 		return reports.ClientName(r.op.Client)
 	case r.fact.Server > 0:
 		return serverName(r.fact.Server)
-	case r.fact.Client > 0:
+	case r.fact.Client != 0:
 		return reports.ClientName(r.fact.Client)
 	}
 	return Faults
@@ -170,6 +171,7 @@ type traveller struct {
 	trees    *trees
 	sessions *sessions
 	held     map[string]grants // by client
+	custom   bool              // the service is not ZooKeeper
 }
 
 func newTraveller(log *history.Log) *traveller {
@@ -205,6 +207,10 @@ func (t *traveller) world(f *history.Fact) {
 		t.set(Faults, f.Fault.String(), "since "+f.At.String())
 	case history.FaultOff:
 		t.set(Faults, f.Fault.String(), "")
+	case history.LeaseGranted:
+		if f.Guest != nil {
+			t.set(reports.ClientName(f.Client), Lease, "until "+f.Guest.Since.Add(f.Guest.TTL).String())
+		}
 	case history.ClientStarted:
 		t.set(reports.ClientName(f.Client), Program, "runs")
 	case history.ClientStopped:

@@ -25,6 +25,9 @@ const (
 	ofConfig      = "config-agreement"
 )
 
+// sessionLost is the precondition of the lock rules. On a service without sessions it is checkers.LeaseExpired.
+const sessionLost = "session lost while held"
+
 // claims are the guarantees that are known by name, in the order in which they are shown.
 var claims = known()
 

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
 )
 
 // Tally counts runs by guarantee and by the hardest that happened in them.
@@ -64,7 +66,7 @@ type Breach struct{ Rule, Checker string }
 func (t Tally) Add(x Run) {
 	for _, c := range claims {
 		if x.Examined[c.checker] > 0 {
-			t.count(c.rule, c.checker, x, x.Threats[c.threat] > 0)
+			t.count(c.rule, c.checker, x, x.Threats[c.threat] > 0 || c.threat == sessionLost && x.Threats[checkers.LeaseExpired] > 0)
 		}
 	}
 	for check, n := range x.Examined { //tidy:order-free each has a row of its own; these are of who brings checkers along

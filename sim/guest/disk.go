@@ -50,7 +50,7 @@ func (e *diskEnv) BeforeSync()           { e.p.reachPoint(unsynced) }
 // Refused explains the error once. The error itself has the path, which may differ between machines.
 func (e *diskEnv) Refused() {
 	if !e.refused.Swap(true) {
-		e.p.Printf("zoobreak: refused to change a file outside the simulated disk%s; keep files under p.Dir(), which is %s", callSite(), guestfs.Root)
+		e.p.explainf("refused to change a file outside the simulated disk%s; keep files under p.Dir(), which is %s", callSite(), guestfs.Root)
 	}
 }
 
@@ -60,7 +60,7 @@ func (p *Process) exitOnDiskError(why string) bool {
 	if p.spec.Supervisor == nil || p.files == nil || !p.files.Failed() {
 		return false
 	}
-	p.Printf("zoobreak: the server ends after a disk error: %s", why)
+	p.explainf("the server ends after a disk error: %s", why)
 	p.tell("Serve", Supervisor.Exited)
 	<-p.ctx.Done()
 	return true

@@ -111,13 +111,21 @@ func (n *notes) keep(evidence *history.Log, op history.Op, most int) {
 	n.count++
 }
 
-func (p *Process) note(line string) {
+func (p *Process) note(line string) { p.noteFrom("", line) }
+
+// explainf logs a line of the simulator's about this process. Timelines show such lines.
+func (p *Process) explainf(format string, args ...any) {
+	line := "zoobreak: " + fmt.Sprintf(format, args...)
+	p.b.inbox.post(p, 0, func() { p.noteFrom(history.FromSimulator, line) })
+}
+
+func (p *Process) noteFrom(source history.Source, line string) {
 	if p.b.over.Load() {
 		return
 	}
 	p.b.k.Fold(rng.HashString(withoutAddresses(line)))
 	evidence, now := p.spec.Log, p.b.k.Now()
-	op := history.Op{Client: p.spec.Index, Kind: history.Note, Name: line, Status: history.OK, CallAt: now, ReturnAt: now}
+	op := history.Op{Client: p.spec.Index, Kind: history.Note, Name: line, Status: history.OK, Source: source, CallAt: now, ReturnAt: now}
 	op.Call, op.Return = evidence.Next(), evidence.Next()
 	p.notes.keep(evidence, op, p.b.lines)
 	if p.b.echo != nil {

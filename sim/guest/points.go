@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 )
 
 // CrashPoints is the world's count of the crash points that a guest reaches: see sim.CrashPoints.
@@ -50,7 +51,7 @@ func (p *Process) reachPoint(event string) {
 			p.releaseHeld(func(heldGoroutine) bool { return true })
 			return
 		}
-		p.note(note)
+		p.noteFrom(history.FromSimulator, note)
 		begin(func() { p.releaseHeld(func(h heldGoroutine) bool { return h == g }) })
 	})
 	<-g.release

@@ -1,0 +1,145 @@
+package reports
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// Custom reports whether the service under test is not ZooKeeper. Its reports then have no sessions, zxids or epochs.
+func (f Finding) Custom() bool {
+	return f.Outcome != nil && f.Outcome.Processes != nil && !slices.Contains([]string{"", "ZooKeeper"}, f.Outcome.Processes.Service)
+}
+
+// factText describes a fact in the words of the service.
+func (n *narrator) factText(f *history.Fact) string {
+	switch {
+	case !n.custom:
+	case f.Kind == history.Established:
+		return fmt.Sprintf("becomes the leader in term %d", f.Epoch)
+	case f.Kind == history.FaultOn:
+		return "begins: " + name(faultText(Resolved(f)))
+	case f.Kind == history.FaultOff:
+		return "ends: " + name(Resolved(n.beginOf(f)).Short())
+	}
+	return factText(f, n.owner)
+}
+
+// beginOf returns the FaultOn that a FaultOff ends, or else the FaultOff itself.
+func (n *narrator) beginOf(off *history.Fact) *history.Fact {
+	for _, s := range n.log.FaultSpans() {
+		if s.Off == off {
+			return s.On
+		}
+	}
+	return off
+}
+
+// Resolved returns the fault of a fact with the process that was hit in place of a selector such as "leader".
+func Resolved(f *history.Fact) *history.Fault {
+	fault := *f.Fault
+	switch h := f.Hosts; {
+	case h == nil || !slices.Contains([]string{"it", "leader", "follower", "minority"}, fault.Who.Kind):
+	case len(h.Servers) == 1 && len(h.Clients) == 0:
+		fault.Who = history.Target{Kind: "server", Index: h.Servers[0]}
+	case len(h.Servers) == 0 && len(h.Clients) == 1:
+		fault.Who = history.Target{Kind: "client", Index: h.Clients[0]}
+	}
+	return &fault
+}
+
+// customText describes what the programs of a custom service record. It returns "" for any other operation.
+func customText(op *history.Op) string {
+	switch op.Kind {
+	case history.Operation:
+		call := "calls " + invocation(op)
+		if op.Result != "" {
+			return ended(op, call+" and gets "+name(string(op.Result)), call+", which fails")
+		}
+		return ended(op, call, call+", which fails")
+	case history.Probe:
+		return ended(op, "uses the service", "fails to use the service")
+	case history.Observation:
+		if op.Text == "" {
+			return "checks " + name(op.Name) + ", which holds"
+		}
+		return "checks " + name(op.Name) + ": " + name(op.Text)
+	}
+	return ""
+}
+
+// invocation is an operation of a custom service with its arguments.
+func invocation(op *history.Op) string {
+	return strings.TrimSpace(operation(op) + " " + name(string(op.Args)))
+}
+
+// serverContext returns what the servers of a custom service did up to the last of the evidence: who led when it began,
+// and from then on each change of leader, stop and start. The simulator's notes, such as the call site of a crash point,
+// and the last words of a server that halts are included from the start of the run.
+func (n *narrator) serverContext() (events []event) {
+	var leader []event
+	for i := range n.log.Facts {
+		f := &n.log.Facts[i]
+		if f.Seq > n.to || f.Server == 0 || f.At == 0 {
+			continue
+		}
+		e := event{pos: f.Seq, weight: context, Step: Step{At: f.At, Who: actor(f), Text: n.factText(f)}}
+		switch {
+		case f.Kind == history.Established && f.Seq < n.from:
+			leader = []event{e}
+		case f.Kind == history.Halted:
+			events = append(append(events, e), n.lastLines(f.Server, f.Seq, 1)...)
+		case f.Kind == history.Established:
+			events = append(events, e)
+		case f.Kind == history.Started || f.Kind == history.Stopped:
+			if f.Seq < n.from {
+				e.weight = distantFault
+			}
+			events = append(events, e)
+		}
+	}
+	for i := range n.log.Ops {
+		if op := &n.log.Ops[i]; op.Source == history.FromSimulator && op.Call < n.to {
+			events = append(events, logLine(op))
+		}
+	}
+	if n.clients[0] { // the probe has failed, and only the servers know why
+		for server := 1; server <= n.serverCount; server++ {
+			events = append(events, n.lastLines(server, n.to, 1)...)
+		}
+	}
+	return append(leader, events...)
+}
+
+// lastLines returns the last lines that a server logged before a position.
+func (n *narrator) lastLines(server int, before uint64, most int) (events []event) {
+	for i := range n.log.Ops {
+		if op := &n.log.Ops[i]; op.Kind == history.Note && op.Client == history.ServerAsClient(server) && op.Call < before {
+			events = append(tail(events, most-1), logLine(op))
+		}
+	}
+	return events
+}
+
+func logLine(op *history.Op) event {
+	pos, at := place(op)
+	return event{pos: pos, weight: context, op: op, Step: Step{At: at, Who: ClientName(op.Client), Text: opText(op)}}
+}
+
+// withoutRepeats drops an event that was selected twice, and keeps only the last two of those that read alike: a server
+// in a crash loop would fill the timeline.
+func withoutRepeats(events []event) (kept []event) {
+	alike, seen := map[string]int{}, map[uint64]bool{}
+	for _, e := range slices.Backward(events) {
+		if seen[e.pos] {
+			continue
+		}
+		seen[e.pos] = true
+		if alike[e.Sentence()]++; alike[e.Sentence()] <= 2 {
+			kept = append(kept, e)
+		}
+	}
+	return kept
+}
