@@ -32,10 +32,11 @@ type world struct {
 	checkers     *CheckerSet
 	writers      writers
 	finished     bool                // it has been judged
+	tallies      bool                // crash points are counted
 	sampler      *divergence.Sampler // nil: nobody looks
 }
 
-func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world {
+func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
 	w := &world{scenario: s, plan: p, bubble: b, checkers: s.CheckersFor(p)}
 	w.World = sim.New(sim.Config{
 		Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
@@ -43,13 +44,16 @@ func build(s *Scenario, p *Plan, asked map[string]bool, b *guest.Bubble) *world 
 	})
 	p.reserveHistory(w.Log)
 	w.about = p.world()
-	w.about.Asked, w.about.Log, w.about.Marks = asked, w.Log, invariant.Collect(s.marks()...)
+	w.about.Asked, w.about.Log, w.about.Marks = o.Asked, w.Log, invariant.Collect(s.marks()...)
 	w.about.Guests, w.writers = b != nil, writers{w: w, key: p.Noise.first().Of("writer")}
 	w.about.initial, w.Log.Initial = s.initial, s.initialOf(p)
 	w.checkers.watch(w.about)
 	service := s.service()
 	for i := 1; i <= p.Servers && !service.guestServers(); i++ {
 		w.AddServer(service.Server(w.about, i))
+	}
+	if w.tallies = o.CrashPoints; w.tallies {
+		w.TallyCrashPoints()
 	}
 	if b != nil {
 		w.addGuests(p.Clients)

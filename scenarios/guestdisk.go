@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/guestfs"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -13,7 +14,7 @@ import (
 
 // equip gives a guest the crash points of its machine, and the disk that its role asks for.
 func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
-	if slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
+	if w.tallies || slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
 		spec.Points = w.CrashPointsOf(m)
 	}
 	if role.Disk && role.admitDisk() == nil {
@@ -61,3 +62,15 @@ func addServerFaults(m *fault.Menu, roles []Role) {
 
 // diskErrors are the faults that make calls on a disk fail.
 var diskErrors = []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}
+
+// crashPointsReached returns how often each guest server has come to each kind of crash point.
+func (w *world) crashPointsReached() (all []outcome.CrashPoints) {
+	for server := 1; server <= len(w.guestServers) && w.tallies; server++ {
+		for _, event := range []string{fault.OnDiskCall, fault.OnNetWrite, fault.OnSyncPoint} {
+			if n := w.Tally(server, event); n > 0 {
+				all = append(all, outcome.CrashPoints{Server: server, Event: event, Count: n})
+			}
+		}
+	}
+	return all
+}

@@ -16,6 +16,8 @@ type Options struct {
 	History bool   // keep plan and history in the outcome
 	Trace   bool   // keep a line for every event, and below it what guests log until the next
 	Until   uint64 // stop after this event; 0: run to the end
+	// CrashPoints counts the crash points that guest servers reach, for a sweep.
+	CrashPoints bool
 	// Asked, if set, takes the names of the bugs whose switches the servers came to. With another bug the run would be the same.
 	Asked map[string]bool
 	// Look, if set, keeps samples of the events in a window, instead of a trace, and stops
@@ -41,7 +43,7 @@ type Options struct {
 // another: guests that cannot be wound down stay in it.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	if s.Guest == nil {
-		return build(s, p, o.Asked, nil).run(o)
+		return build(s, p, o, nil).run(o)
 	}
 	o.Guest.Key, o.Guest.Schedule = p.Noise.first().Of("guests"), p.Schedule
 	if o.History {
@@ -50,7 +52,7 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	o.Guest.KnownLoop = knownLoop(o.KnownLoops)
 	var w *world
 	err := guest.Run(o.Guest, func(b *guest.Bubble) {
-		w = build(s, p, o.Asked, b)
+		w = build(s, p, o, b)
 		out, clean = w.run(o)
 	})
 	if w != nil && !w.finished { // the watchdog has ended the run, and left its history to this goroutine
@@ -114,6 +116,7 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 		out.Plan, out.History = w.plan.JSON(), log
 	}
 	out.Records, out.Trace = w.trace, traceLines(w.trace)
+	out.CrashPoints = w.crashPointsReached()
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}

@@ -23,9 +23,25 @@ func (w *World) CrashPointsOf(m *Machine) CrashPoints {
 	return CrashPoints{w, fault.End{Kind: "client", Index: slices.Index(w.clients, m) + 1}}
 }
 
-// Awaited reports whether a clause is counting the event on this machine.
+// tallied is one kind of crash point on one server.
+type tallied struct {
+	server int
+	event  string
+}
+
+// TallyCrashPoints makes the world count all crash points of servers until the faults are over, for a sweep.
+func (w *World) TallyCrashPoints() { w.tally = map[tallied]int{} }
+
+// Tally returns how often a server has reached a crash point since TallyCrashPoints.
+func (w *World) Tally(server int, event string) int { return w.tally[tallied{server, event}] }
+
+func (c CrashPoints) tallies(event string) bool {
+	return c.world.tally != nil && c.of.Kind == "server" && !c.world.healed && fault.Clause{On: event}.AtCrashPoint()
+}
+
+// Awaited reports whether the event is being counted on this machine.
 func (c CrashPoints) Awaited(event string, now clock.Instant) bool {
-	return slices.ContainsFunc(c.world.waiting.on[event], func(i int) bool { return c.counts(i, now) })
+	return c.tallies(event) || slices.ContainsFunc(c.world.waiting.on[event], func(i int) bool { return c.counts(i, now) })
 }
 
 func (c CrashPoints) counts(i int, now clock.Instant) bool {
@@ -40,6 +56,9 @@ func (c CrashPoints) counts(i int, now clock.Instant) bool {
 // calls release when the goroutine may go on.
 func (c CrashPoints) Reach(event string, now clock.Instant) (begin func(release func())) {
 	w, due := c.world, []int(nil)
+	if c.tallies(event) {
+		w.tally[tallied{c.of.Index, event}]++
+	}
 	for _, i := range w.waiting.on[event] {
 		if e := w.ledger[i]; c.counts(i, now) {
 			if e.Seen++; e.Seen == e.Clause.Nth {

@@ -103,12 +103,13 @@ type World struct {
 	others      []*Machine
 	ledger      fault.Ledger
 	waiting     waiting
-	budget      *fault.Budget  // nil where nothing can be refused
-	spent       []int          // servers whose disk was ever damaged
-	damaged     map[int]bool   // servers whose disk a fault has damaged
-	choices     *kernel.Stream // what clauses leave open
-	active      map[int]func() // lifts, by index of the clause
-	steps       []func()       // of custom faults, in the order in which they were asked for
+	tally       map[tallied]int // nil unless crash points are counted
+	budget      *fault.Budget   // nil where nothing can be refused
+	spent       []int           // servers whose disk was ever damaged
+	damaged     map[int]bool    // servers whose disk a fault has damaged
+	choices     *kernel.Stream  // what clauses leave open
+	active      map[int]func()  // lifts, by index of the clause
+	steps       []func()        // of custom faults, in the order in which they were asked for
 	actor       kernel.Actor
 	leader      int  // the server that last became leader
 	healed      bool // no fault begins any more

@@ -185,6 +185,15 @@ type Outcome struct {
 	Trace   []string        `json:"trace,omitempty"` // Records, printed
 	Records []TraceEvent    `json:"records,omitempty"`
 	Samples []Sample        `json:"samples,omitempty"`
+
+	CrashPoints []CrashPoints `json:"crash_points,omitempty"` // only when asked for
+}
+
+// CrashPoints is how often a guest server reached one kind of crash point before the faults were over.
+type CrashPoints struct {
+	Server int    `json:"server"`
+	Event  string `json:"event"` // diskcall, netwrite or syncpoint
+	Count  int    `json:"count"`
 }
 
 // Processes says what the servers and clients of a run are.

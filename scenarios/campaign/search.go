@@ -70,6 +70,9 @@ func (s *searcher) start(t search.Try) {
 	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(s.bugs, bug) })
 	t.Plan.Bugs = slices.Concat(plan.Bugs, s.bugs)
 	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.Compact(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep}
+	if t.Sweep && len(t.Scenario.Faults.Points) > 0 {
+		q.Trace, q.CrashPoints = false, true
+	}
 	s.asked = append(s.asked, tried{try: t, result: s.journal.start(s.pool, q, func() {})})
 }
 
@@ -93,7 +96,11 @@ func (s *searcher) next() {
 // seen is what the strategy is told.
 func (x tried) seen() search.Seen {
 	out := x.answer.Outcome
-	return search.Seen{Events: out.Events, Ops: out.Ops, Marks: out.Marks, States: x.answer.States, Points: points(out.Records)}
+	seen := search.Seen{Events: out.Events, Ops: out.Ops, Marks: out.Marks, States: x.answer.States, Points: points(out.Records)}
+	for _, c := range out.CrashPoints {
+		seen.Reached = append(seen.Reached, search.Reached(c))
+	}
+	return seen
 }
 
 // points are the disk operations and messages of servers in a trace.

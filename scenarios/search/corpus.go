@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // corpus is the plans that came to something new.
@@ -28,6 +29,7 @@ type entry struct {
 type sweep struct {
 	plan   *scenarios.Plan
 	points []Point
+	inside []fault.Clause // of guest servers: their crash points
 	next   uint64
 }
 
@@ -59,6 +61,9 @@ func (c *corpus) learn(t Try, s Seen) int {
 	if t.Sweep && len(s.Points) > 0 && c.swept[name].done() {
 		early := slices.DeleteFunc(slices.Clone(s.Points), func(p Point) bool { return p.At >= t.Plan.Duration })
 		c.swept[name] = &sweep{plan: t.Plan, points: early}
+	}
+	if t.Sweep && len(s.Reached) > 0 && c.swept[name].done() {
+		c.swept[name] = &sweep{plan: t.Plan, inside: crashPoints(s.Reached)}
 	}
 	if len(e.at) > 0 {
 		c.kept[name] = append(c.kept[name], e)
@@ -110,7 +115,7 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 }
 
 // done reports whether no point is left, so that another run is due.
-func (w *sweep) done() bool { return w == nil || w.next >= uint64(len(w.points)) }
+func (w *sweep) done() bool { return w == nil || w.next >= uint64(len(w.points)+len(w.inside)) }
 
 // crash returns the run with a crash at its next point. Those come in an order in which the first n are
 // spread evenly over all, whatever n is.
@@ -118,9 +123,11 @@ func (w *sweep) crash(s *scenarios.Scenario, key rng.Key) *scenarios.Plan {
 	if w.done() {
 		return nil
 	}
-	at := w.points[spread(w.next, uint64(len(w.points)))]
-	w.next++
-	return crash(s, w.plan, at, key)
+	i := spread(w.next, uint64(len(w.points)+len(w.inside)))
+	if w.next++; len(w.inside) > 0 {
+		return crashAt(s, w.plan, w.inside[i], key)
+	}
+	return crash(s, w.plan, w.points[i], key)
 }
 
 // spread returns the i-th of n places, in the order of a golden section. The step has no divisor in common with n.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/rng"
@@ -83,11 +82,6 @@ func crash(s *scenarios.Scenario, p *scenarios.Plan, at Point, key rng.Key) *sce
 	c := fault.Clause{Kind: fault.Kill, Who: fault.Server(at.Server), At: at.At, For: clock.Span(key.Of("for").Between(20, 3000) * 1e6)}
 	if kinds := crashes(s); len(kinds) > 0 {
 		c.Kind = rng.Pick(key.Of("kind"), kinds...)
-	}
-	if len(s.Faults.Points) > 0 { // what a guest does within one instant can only be split at a crash point
-		length := c.For
-		c = s.Faults.AtPoint(key.Of("crash point"), c.Who)
-		c.At, c.For = max(at.At-clock.Span(2*time.Microsecond), 0), length
 	}
 	q.Faults = inOrder(append(slices.Clone(p.Faults), c))
 	return &q

@@ -27,6 +27,8 @@ type Seen struct {
 	States []coverage.State
 	Marks  map[string]int
 	Points []Point // if the try asked for them
+	// Reached takes the place of Points for guest servers, whose steps no trace shows.
+	Reached []Reached
 }
 
 // cost is what the run has taken, in thousands of events, not in time: those are the same on every machine. To

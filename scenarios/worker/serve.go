@@ -35,6 +35,8 @@ type Request struct {
 	States bool `json:"states,omitempty"` // tell in which the run was
 	Asked  bool `json:"asked,omitempty"`  // tell which bugs could have made a difference
 
+	CrashPoints bool `json:"crash_points,omitempty"` // see scenarios.Options
+
 	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
 	Loops []string `json:"loops,omitempty"`
 
@@ -166,7 +168,7 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		cost.Records, cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
 		monitor.judge(out, log)
 	}
-	o := scenarios.Options{History: q.History, Trace: q.Trace, Until: q.Until, Look: q.Look, Asked: asked, CrossCheck: q.crossCheck(), Second: second, Judged: tell}
+	o := scenarios.Options{History: q.History, Trace: q.Trace, CrashPoints: q.CrashPoints, Until: q.Until, Look: q.Look, Asked: asked, CrossCheck: q.crossCheck(), Second: second, Judged: tell}
 	o.KnownLoops = q.Loops
 	o.Ended, o.Checked = func() { judging.lap() }, func() { cost.Checks = judging.lap() }
 	out, clean := scenarios.Run(s, plan, o)

@@ -45,7 +45,7 @@ func (s swarm) crashPoints(key rng.Key) (all []Clause) {
 	for i := range 1 + key.Of("count").Below(3) {
 		k := key.Int(i)
 		of := rng.Pick(k.Of("of"), Leader(), Server(int(k.Of("server").Between(1, int64(s.Servers)))))
-		c := s.AtPoint(k, of)
+		c := s.atPoint(k, of)
 		c.At, c.For = s.at(k.Of("at")), s.length(k.Of("for"))
 		if c.holdsGoroutine() && k.Of("short").Chance(1, 2) {
 			c.For = between(k.Of("for"), time.Millisecond, s.Session/5)
@@ -55,9 +55,9 @@ func (s swarm) crashPoints(key rng.Key) (all []Clause) {
 	return all
 }
 
-// AtPoint draws a fault at one of the next crash points of a server, and leaves At and For to the
+// atPoint draws a fault at one of the next crash points of a server, and leaves At and For to the
 // caller. The menu must have Points.
-func (m Menu) AtPoint(key rng.Key, of Who) Clause {
+func (m Menu) atPoint(key rng.Key, of Who) Clause {
 	c := Clause{Kind: Stall, Who: It(), On: rng.Pick(key.Of("point"), m.Points...), Of: of}
 	orders := uint64(6) // of magnitude: the count goes up to 32
 	if c.On == OnSyncPoint {
