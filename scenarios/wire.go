@@ -1,7 +1,9 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -11,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 	raw "github.com/zoobreak/zoobreak/workloads/wire"
@@ -61,11 +64,23 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 	s.CrossChecks = func(in *Scenario, p *Plan) CrossChecks {
 		cross := crossCheckZooKeeper(in, p)
 		if !p.Beyond {
-			cross.Checkers = append(cross.Checkers, checkers.Containers(model.Config{ExtendedTypes: true}, clientAddress, rawSweep))
+			cross.Checkers = append(cross.Checkers, checkers.Containers(model.Config{ExtendedTypes: true}, clientAddress, rawSweep), checkers.Freshness(clientAddress, rawLag(in, p)))
 		}
 		return cross
 	}
 	return s
+}
+
+// rawLag bounds how stale the read of a raw client may be. Unlike a library, that client never leaves a slow server,
+// so the duration of every fault that can delay a server or its timeouts is added.
+func rawLag(s *Scenario, p *Plan) time.Duration {
+	lag := SyncLimit*Tick + s.Session
+	for _, f := range p.Faults {
+		if !slices.Contains([]fault.Kind{fault.Cut, fault.Isolate, fault.Kill, fault.PowerLoss, fault.Reset}, f.Kind) {
+			lag += time.Duration(cmp.Or(f.For, p.Duration))
+		}
+	}
+	return lag
 }
 
 // rawSweep is how often the servers of raw clients look for empty containers.

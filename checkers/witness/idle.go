@@ -17,7 +17,7 @@ func unnamed(d *doubt) bool { return d.numbered != no && len(d.claims) < d.times
 
 // judgeIdle judges that containers go when they have lost their last child, once somebody leads and all faults are over.
 func (w *replay) judgeIdle() {
-	calm, end := w.calm()
+	calm, end := w.evidence.Stable()
 	if w.cfg.Sweep == 0 || calm == 0 || w.cfg.Beyond || w.lost || w.unsure || !w.allTold() {
 		return
 	}

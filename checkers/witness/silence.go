@@ -10,7 +10,7 @@ import (
 // judgeSilence judges that a program that asks for nothing more, and waits, is told of a change in the end: when all faults are
 // over, somebody leads, and its client has been connected for long enough.
 func (v *watchers) judgeSilence(r *registration, c *change) {
-	calm, end := v.calm()
+	calm, end := v.evidence.Stable()
 	now, _ := v.states.around(r.left.op.Client, checkers.Endless)
 	if v.cfg.Behind == 0 || v.cfg.Beyond || calm == 0 || c.by.txn == nil || now == nil || now.Name != connected || now.Session != r.left.session {
 		return

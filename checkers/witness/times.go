@@ -58,7 +58,7 @@ const expiryGrace = 3 * time.Second
 
 // judgeSilent judges that the session of a client that has died ends, when all faults are over and somebody leads.
 func (w *replay) judgeSilent() {
-	calm, end := w.calm()
+	calm, end := w.evidence.Stable()
 	if calm == 0 || w.cfg.Beyond || w.cfg.SessionTimeout == 0 || w.unseen {
 		return
 	}
@@ -85,28 +85,6 @@ func (w *replay) judgeSilent() {
 				checkers.ClientName(client), died[at], s.session, end, w.cfg.SessionTimeout)
 		}
 	}
-}
-
-// calm returns from when on no fault and no change of leader gives sessions more time, and when the evidence ends; 0 if
-// there is no such time.
-func (w *replay) calm() (since, end clock.Instant) {
-	healed, leader := clock.Instant(0), 0
-	for i := range w.evidence.Facts {
-		f := &w.evidence.Facts[i]
-		switch {
-		case f.Kind == history.Healed:
-			healed, since = f.At, max(since, f.At)
-		case f.Kind == history.Established:
-			since, leader = max(healed, f.At), f.Server
-		case f.Server == leader && (f.Kind == history.Role || f.Kind == history.Stopped):
-			since, leader = 0, 0
-		}
-		end = max(end, f.At)
-	}
-	if healed == 0 || leader == 0 {
-		return 0, 0
-	}
-	return since, end
 }
 
 // judgeMoves judges that a server which a session has left carries out nothing more that it was sent there.
