@@ -108,9 +108,9 @@ func names(entries []*Entry) (all []string) {
 
 // severities say what a broken rule costs.
 var severities = map[checkers.Severity]string{
-	checkers.Safety:   "something wrong has happened",
-	checkers.Progress: "something right never happens",
-	checkers.Weakness: "what the documentation warns of has happened",
+	checkers.Safety:   "safety is violated",
+	checkers.Progress: "the system makes no progress",
+	checkers.Weakness: "a documented weakness has shown",
 	checkers.Metadata: "metadata of a reply is wrong, which few programs read",
 }
 
@@ -121,7 +121,7 @@ func entryOf(r checkers.Rule) *Entry {
 		e.detail("Promised", fmt.Sprintf("%q (%s)", p.Said, p.Where))
 	}
 	e.detail("If violated", severities[r.Severity])
-	e.detail("Precondition", r.Threat)
+	e.detail("Precondition", correct.Precondition(r.Threat))
 	e.detail(right, correct.Answer(r.ID))
 	e.detail(lesson, lessonOf(r.ID))
 	e.detail("Tested by", rulebook.Test(r.ID))

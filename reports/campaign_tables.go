@@ -43,10 +43,10 @@ func (c *Campaign) Headline() string {
 
 // PropertyTable lists the properties of one standing.
 func (c *Campaign) PropertyTable(s Standing) Table {
-	t := Table{Head: []string{"rule", "runs", "threatened", "broken", "threat"}}
+	t := Table{Head: []string{"rule", "runs", "precondition reached in", "violated in", "precondition"}}
 	for _, p := range c.Properties {
 		if p.Standing == s {
-			t.add(correct.Name(p.Rule), p.Runs, p.Threatened, p.Broken, cmp.Or(p.Threat, "none is counted"))
+			t.add(correct.Name(p.Rule), p.Runs, p.Threatened, p.Broken, cmp.Or(correct.Precondition(p.Threat), "none"))
 		}
 	}
 	return t
@@ -54,8 +54,8 @@ func (c *Campaign) PropertyTable(s Standing) Table {
 
 // FaultTable says what the faults did.
 func (c *Campaign) FaultTable() Table {
-	t := Table{Head: []string{"fault", "armed", "fired", "mattered", "refused"}, Notes: []string{
-		"Armed: planned. Fired: took place. Mattered: changed something. Refused: more than the service promises to survive.",
+	t := Table{Head: []string{"fault", "planned", "fired", "had an effect", "refused"}, Notes: []string{
+		"A fault is refused if it would do more damage than the service promises to survive.",
 	}}
 	for _, kind := range slices.Sorted(maps.Keys(c.Faults)) {
 		f := c.Faults[kind]
@@ -66,7 +66,7 @@ func (c *Campaign) FaultTable() Table {
 
 // MarkTable lists the rare branches that runs reached, or those that none did.
 func (c *Campaign) MarkTable(reached bool) Table {
-	t := Table{Head: []string{"mark", "runs"}}
+	t := Table{Head: []string{"branch", "runs"}}
 	for _, name := range slices.Sorted(maps.Keys(c.Coverage.Marks)) {
 		if n := c.Coverage.Marks[name]; n > 0 == reached {
 			t.add(name, n)
@@ -80,13 +80,13 @@ func (c Coverage) Sample() string {
 	if c.States == 0 {
 		return "No states of the ensemble were sampled."
 	}
-	return fmt.Sprintf("A sample of %s came to %s of the ensemble; the last new one was in run %d of the sample.",
+	return fmt.Sprintf("A sample of %s reached %s of the ensemble; the last new one was in run %d of the sample.",
 		count(c.Sampled, "run"), count(c.States, "distinct state"), c.LastNew)
 }
 
 // StrategyTable compares the strategies.
 func (c *Campaign) StrategyTable() Table {
-	t := Table{Head: []string{"strategy", "failing", "time", "findings", "found first", "marks reached"}}
+	t := Table{Head: []string{"strategy", "failing", "time", "findings", "found first", "rare branches reached"}}
 	for _, s := range c.Strategies {
 		t.add(s.Name, s.Failing, took(s.WallNS), len(s.Waits), s.First, s.Marks)
 	}
@@ -98,9 +98,9 @@ func (c *Campaign) StrategyTable() Table {
 
 // FindabilityTable says how long to hunt after a fix before believing in it.
 func (c *Campaign) FindabilityTable() Table {
-	t := Table{Head: []string{"id", "rule", "shown by", "clean runs", "to be safe"}, Notes: []string{
+	t := Table{Head: []string{"id", "rule", "failure rate", "clean runs needed", "conservatively"}, Notes: []string{
 		"After a fix, so many clean runs of the same hunt give 99 % confidence that the finding is gone: at the rate that was seen, " +
-			"and, to be safe, at the low end of its 95 % Wilson interval. A hunt that stops at its first failure overrates the rate: use --keep-going.",
+			"and, conservatively, at the low end of its 95 % Wilson interval. A hunt that stops at its first failure overrates the rate: use --keep-going.",
 	}}
 	for _, f := range c.Findings {
 		if f.Rate.Shown > 0 {

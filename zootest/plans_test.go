@@ -55,7 +55,7 @@ func TestAPlanOfATestThatIsGone(t *testing.T) {
 func TestAPlanThatPassesHasACard(t *testing.T) {
 	passed, output := victim(t, keeping(t, "Fine-1.json", calm("Fine")), "^Fine$", "-zoobreak.plan="+filepath.Join(kept, "Fine-1.json"))
 	require.True(t, passed, output)
-	require.Regexp(t, `(?s)Under what each guarantee has held:.*0 violations in 1 runs`, output)
+	require.Regexp(t, `(?s)Results, as numbers of runs:.*0 violations in 1 runs`, output)
 }
 
 // The warning is seen without -v.

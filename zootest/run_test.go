@@ -89,5 +89,5 @@ func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
 func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
 	text := clean(campaign.Summary{Runs: 200, Unknown: 190, Vacuous: 4})
 	require.Contains(t, text, "one with probability above 0.5 a run")
-	require.Contains(t, text, "Undecided, and counted for nothing: 190")
+	require.Contains(t, text, "190 of the runs are undecided")
 }

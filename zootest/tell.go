@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/internal/printable"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -132,18 +133,18 @@ func clean(s campaign.Summary) string {
 	var b strings.Builder
 	printable.Fprintf(&b, "%d runs, %d of them vacuous, no failure: %s.", s.Runs, s.Vacuous, bound(s))
 	if s.Unknown > 0 {
-		printable.Fprintf(&b, "\nUndecided, and counted for nothing: %d of the runs.", s.Unknown)
+		printable.Fprintf(&b, "\n%d of the runs are undecided, and do not count.", s.Unknown)
 	}
 	if s.Canary != nil {
 		printable.Fprintf(&b, "\nCanary: %v.", s.Canary)
 	}
-	b.WriteString("\nWhat could have endangered the rules, and how often it happened:")
+	b.WriteString("\nPreconditions of the rules, and how often each was reached:")
 	occurred, never := s.Endangered()
 	for _, name := range occurred {
-		printable.Fprintf(&b, "\n  %6d  %s", s.Threats[name], name)
+		printable.Fprintf(&b, "\n  %6d  %s", s.Threats[name], correct.Precondition(name))
 	}
 	if len(never) > 0 {
-		printable.Fprintf(&b, "\n   never  %s", strings.Join(never, "; "))
+		printable.Fprintf(&b, "\n   never  %s", correct.Preconditions(never))
 	}
 	b.WriteString("\nFaults, and how often each changed anything:")
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
@@ -159,7 +160,7 @@ func verdictCard(s campaign.Summary, reported ...campaign.Found) string {
 		told = append(told, f.Told())
 	}
 	var b strings.Builder
-	b.WriteString("Under what each guarantee has held:\n")
+	b.WriteString("Results, as numbers of runs:\n")
 	s.VerdictCard(told).Write(&b)
 	return strings.TrimSuffix(b.String(), "\n")
 }

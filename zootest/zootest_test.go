@@ -162,9 +162,9 @@ func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, output)
 	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure: too few runs to bound the probability of one.")
-	require.Contains(t, output, "What could have endangered the rules, and how often it happened:")
+	require.Contains(t, output, "Preconditions of the rules, and how often each was reached:")
 	require.Contains(t, output, "Faults, and how often each changed anything:")
-	require.Regexp(t, `guarantee +inter-`, output, "the verdict card")
+	require.Regexp(t, `failure looked for +races`, output, "the results matrix")
 }
 
 // A hunt that proves nothing fails, and asks what is likely to be missing.

@@ -313,7 +313,7 @@ func TestAHuntForPeople(t *testing.T) {
 	r := zoobreak(t, "hunt", "servers", "--seeds", "1..20", "-v")
 	require.Zero(t, r.code, r.err)
 	require.True(t, strings.HasPrefix(r.out, "hunting servers: three servers, three native clients"), r.out)
-	for _, part := range []string{"runs that pass  20\n", "agreement ", "leader changed ", "powerloss ", "never reached          log: snapshot abandoned\n", "\nguarantee ", "\nacked-write-durable ", "0 violations in 20 runs: a bug with probability above 0.15 a run"} {
+	for _, part := range []string{"runs that pass  20\n", "agreement ", "leader changed ", "powerloss ", "never reached          log: snapshot abandoned\n", "\nfailure looked for ", "\nAcknowledged write lost (acked-write-durable)", "0 violations in 20 runs: a bug with probability above 0.15 a run"} {
 		require.Contains(t, r.out, part)
 	}
 }

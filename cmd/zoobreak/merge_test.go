@@ -30,7 +30,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	}
 	part := zoobreakIn(t, dir, "merge", "3.json", "1.json", "--result", "part.json")
 	require.Equal(t, 1, part.code, part.err)
-	require.Contains(t, part.out, "incomplete: of 60 runs there is no result\n")
+	require.Contains(t, part.out, "incomplete: 60 runs have no result\n")
 	merged := zoobreakIn(t, dir, "merge", "1.json", "2.json", "part.json")
 	require.Equal(t, whole.code, merged.code, merged.err)
 	require.Equal(t, table(whole.out), table(merged.out))
@@ -46,7 +46,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	part = zoobreakIn(t, dir, "merge", "part.json", "--out", "part")
 	require.Contains(t, part.out, "\nread  part/index.html\n")
 	require.Regexp(t, `is not copied from its shard: open zoobreak-out/register-`, part.err)
-	require.Regexp(t, `(?s) in 120 runs.*there is no result: 60.*is not here`, contents(t, dir, "part", "index.html"))
+	require.Regexp(t, `(?s) in 120 runs.*without a result: 60.*is not here`, contents(t, dir, "part", "index.html"))
 
 	all := zoobreakIn(t, dir, "merge", "1.json", "2.json", "part.json", "--json").lines(t)
 	require.Equal(t, findingFields, all[0].fields())

@@ -73,7 +73,7 @@ func printBrief(w io.Writer, s campaign.Summary, subject string) {
 // printGaps says what was to be tested and was not.
 func printGaps(w io.Writer, s campaign.Summary) {
 	if s.Missing > 0 {
-		printable.Fprintf(w, "incomplete: of %d runs there is no result\n", s.Missing)
+		printable.Fprintf(w, "incomplete: %d runs have no result\n", s.Missing)
 	}
 	for _, h := range s.Hollow {
 		printable.Fprintf(w, "vacuous: %s\n", h)
@@ -99,7 +99,7 @@ func printAccepted(w io.Writer, s campaign.Summary) {
 		if n := s.Accepted[rule]; n > 0 {
 			printable.Fprintf(w, "accepted %s\tbroken in %s\n", rule, count(n, "run"))
 		} else {
-			printable.Fprintf(w, "accepted %s\tfor nothing: it was never broken here; take it out, or it hides what may come\n", rule)
+			printable.Fprintf(w, "accepted %s\tnever violated here; remove it, or it will hide a future failure\n", rule)
 		}
 	}
 }
@@ -111,15 +111,15 @@ func printChecks(w io.Writer, s campaign.Summary) {
 	}
 }
 
-// printThreats shows what endangered the rules, and names what never did.
+// printThreats counts the preconditions of the rules, and names those that were never reached.
 func printThreats(w io.Writer, s campaign.Summary) {
 	occurred, never := s.Endangered()
-	printable.Fprintf(w, "\nthreat\toccurred\n")
+	printable.Fprintf(w, "\nprecondition of a rule\treached\n")
 	for _, name := range occurred {
-		printable.Fprintf(w, "%s\t%d\n", name, s.Threats[name])
+		printable.Fprintf(w, "%s\t%d\n", correct.Precondition(name), s.Threats[name])
 	}
 	if len(never) > 0 {
-		fmt.Fprint(w, "\n", wrapped(printable.Line("threats that never occurred: "+strings.Join(never, "; "))))
+		fmt.Fprint(w, "\n", wrapped(printable.Line("preconditions never reached: "+correct.Preconditions(never))))
 	}
 }
 
@@ -154,7 +154,7 @@ func printFaults(w io.Writer, s campaign.Summary) {
 	if len(s.Faults) == 0 {
 		return
 	}
-	printable.Fprintf(w, "\nfault\tarmed\tfired\tmattered\trefused\n")
+	printable.Fprintf(w, "\nfault\tplanned\tfired\thad an effect\trefused\n")
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
 		t := s.Faults[kind]
 		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", kind, t.Armed, t.Fired, t.Mattered, t.Refused)

@@ -317,6 +317,7 @@ var Arrows = []Arrow{
 	{"sim/exact/overlay", to("internal/self"), "builds the running program again, from wherever its source is"},
 	{"scenarios/campaign", to("internal/cmdline"), "quotes a name in the command that an error suggests"},
 	{"scenarios/card", to("internal/printable"), "users name rules"},
+	{"scenarios/card", to("reports/correct"), "shows a rule by its title"},
 }
 
 // Nevers is what no row may bring about.

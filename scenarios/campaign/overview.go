@@ -61,13 +61,13 @@ func (s *Summary) doubts() []string {
 		all = append(all, "the canary, "+s.Canary.String())
 	}
 	if s.Mismatches > 0 {
-		all = append(all, fmt.Sprintf("repeats of an exact scenario that ran differently: %d", s.Mismatches))
+		all = append(all, fmt.Sprintf("replays of a deterministic scenario that differed: %d", s.Mismatches))
 	}
 	if s.Unknown > 0 {
 		all = append(all, fmt.Sprintf("runs that are undecided: %d", s.Unknown))
 	}
 	if s.Missing > 0 {
-		all = append(all, fmt.Sprintf("runs of which there is no result: %d", s.Missing))
+		all = append(all, fmt.Sprintf("runs without a result: %d", s.Missing))
 	}
 	return all
 }

@@ -55,7 +55,7 @@ func TestOverviewCounts(t *testing.T) {
 	require.Equal(t, []int{0, 12, 0, 0, 0, 0, 0}, c.Coverage.Strikes["kill"])
 	require.Equal(t, []reports.Cost{{Runs: 6, Records: 600, ChecksNS: 30, SecondNS: 42}, {Runs: 6, Records: 1200, ChecksNS: 30, SecondNS: 42}}, c.Costs)
 	require.Equal(t, outcome.Spread{512: 12}, c.Recovery[0].Commit)
-	require.Equal(t, []string{"runs of which there is no result: 1"}, c.Doubts)
+	require.Equal(t, []string{"runs without a result: 1"}, c.Doubts)
 }
 
 func TestOverviewPassesOnlyWhatWasThreatened(t *testing.T) {

@@ -6,8 +6,10 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
 // Card is a tally with what a hunt has made of it.
@@ -27,56 +29,77 @@ type Link struct {
 	ID      string // by which it is found
 }
 
-// Write prints the card: a row for each guarantee, a column for each class that any run was of, and the
-// bound below. It fits 120 characters.
+// Write prints the results matrix: a row for each rule that was exercised, a column for each class of fault
+// that a run had, and the bound below. It fits 120 characters.
 func (c *Card) Write(w io.Writer) error {
 	columns := c.columns()
 	if len(columns) == 0 {
 		return nil
 	}
-	rows := c.rows(columns)
-	top, bottom := line{name: "guarantee"}, line{}
-	for _, c := range columns {
-		top.cells, bottom.cells = append(top.cells, names[c].top), append(bottom.cells, names[c].bottom)
+	lines := [][]string{{"hardest fault in a run:"}, {"failure looked for"}}
+	for _, class := range columns {
+		lines[0], lines[1] = append(lines[0], names[class].top), append(lines[1], names[class].bottom)
 	}
-	_, err := io.WriteString(w, table(append([]line{top, bottom}, rows...))+c.legend(columns, rows))
+	for _, r := range c.rows(columns) {
+		line := []string{printable.Line(r.name())}
+		for _, cell := range r.cells {
+			line = append(line, cell.brief())
+		}
+		lines = append(lines, line)
+	}
+	_, err := io.WriteString(w, table(lines)+strings.Join(c.notes(columns), "\n")+"\n")
 	return err
 }
 
-// Grid returns what Write prints, cell by cell, and the sentences of its legend.
+// Grid returns the matrix for a report, cell by cell, and the notes below it.
 func (c *Card) Grid() (head []string, cells [][]string, legend []string) {
 	columns := c.columns()
 	if len(columns) == 0 {
 		return nil, nil, nil
 	}
-	head = []string{"guarantee"}
+	head = []string{"failure looked for"}
 	for _, class := range columns {
-		head = append(head, class.String())
+		head = append(head, strings.TrimSpace(names[class].top+" "+names[class].bottom))
 	}
-	rows := c.rows(columns)
-	for _, r := range rows {
-		cells = append(cells, slices.Concat([]string{r.name}, r.cells, make([]string, len(columns)-len(r.cells))))
+	for _, r := range c.rows(columns) {
+		row := make([]string, 1+len(columns))
+		row[0] = r.name()
+		for i, cell := range r.cells {
+			row[1+i] = cell.String()
+		}
+		cells = append(cells, row)
 	}
-	unwrapped := strings.ReplaceAll(c.legend(columns, rows), ",\n", ", ")
-	return head, cells, strings.Split(strings.TrimSpace(unwrapped), "\n")
+	for _, note := range c.notes(columns) {
+		legend = append(legend, strings.ReplaceAll(note, "\n", " "))
+	}
+	return head, cells, legend
 }
 
-// table aligns the cells. One that says where a guarantee breaks is the last of its row, and needs no room.
-func table(lines []line) string {
-	name, wide := 0, make([]int, len(lines[0].cells))
+const terminalWidth = 120
+
+// table aligns the cells. A name that leaves no room for them gets a line of its own.
+func table(lines [][]string) string {
+	widths := make([]int, len(lines[0]))
 	for _, l := range lines {
-		name = max(name, len(l.name))
-		for i, cell := range l.cells {
-			if l.breaks == 0 || i < len(l.cells)-1 {
-				wide[i] = max(wide[i], len(cell))
-			}
+		for i, cell := range l {
+			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
 		}
 	}
+	room := terminalWidth
+	for _, width := range widths[1:] {
+		room -= 2 + width
+	}
+	widths[0] = max(0, min(widths[0], room))
 	var b strings.Builder
 	for _, l := range lines {
-		text := fmt.Sprintf("%-*s", name, printable.Line(l.name))
-		for i, cell := range l.cells {
-			text += fmt.Sprintf("  %-*s", wide[i], cell)
+		name := l[0]
+		if utf8.RuneCountInString(name) > widths[0] {
+			fmt.Fprintln(&b, name)
+			name = ""
+		}
+		text := fmt.Sprintf("%-*s", widths[0], name)
+		for i, cell := range l[1:] {
+			text += fmt.Sprintf("  %-*s", widths[1+i], cell)
 		}
 		fmt.Fprintln(&b, strings.TrimRight(text, " "))
 	}
@@ -102,17 +125,62 @@ func (t Tally) has(class Class) bool {
 	return false
 }
 
-// line is a row as it is printed.
+// line is a row of the matrix.
 type line struct {
-	name          string
 	rule, checker string
-	breaks        Class // 0: it holds
-	cells         []string
-	joined        int // how many more guarantees it is
+	breaks        Class // 0: the rule held
+	cells         []result
+	joined        int // further rules with the same results
 }
 
-// rows returns what breaks first, and that soonest first. Guarantees of one checker that read alike share a
-// row: there is no more to say of seventeen than of one.
+func (l line) name() string {
+	switch l.joined {
+	case 0:
+		return correct.Name(l.rule)
+	case 1:
+		return correct.Name(l.rule) + " and 1 related rule"
+	}
+	return fmt.Sprintf("%s and %d related rules", correct.Name(l.rule), l.joined)
+}
+
+// result is what the runs of one class say about a rule.
+type result struct {
+	runs               int
+	violated, accepted bool
+	finding            string // its id, if it was saved
+}
+
+func (r result) String() string {
+	switch {
+	case r.accepted:
+		return "found, and accepted"
+	case r.violated && r.finding != "":
+		return "FOUND (finding " + r.finding + ")"
+	case r.violated:
+		return "FOUND"
+	case r.runs == 0:
+		return "not checked"
+	case r.runs == 1:
+		return "1 run clean"
+	}
+	return short(r.runs) + " runs clean"
+}
+
+// brief is String for a terminal.
+func (r result) brief() string {
+	switch {
+	case r.accepted:
+		return "accepted"
+	case r.violated:
+		return strings.TrimSpace("FOUND " + r.finding)
+	case r.runs == 0:
+		return "unchecked"
+	}
+	return short(r.runs) + " clean"
+}
+
+// rows lists violated rules first, by the mildest fault that violates them. Rules of one checker that held in the
+// same runs share a row.
 func (c *Card) rows(columns []Class) (rows []line) {
 	for _, rule := range c.Tally.order() {
 		r := c.row(rule, columns)
@@ -121,7 +189,6 @@ func (c *Card) rows(columns []Class) (rows []line) {
 		}
 		if i := slices.IndexFunc(rows, same); i >= 0 {
 			rows[i].joined++
-			rows[i].name = fmt.Sprintf("%s +%d", rows[i].rule, rows[i].joined)
 			continue
 		}
 		rows = append(rows, r)
@@ -130,23 +197,18 @@ func (c *Card) rows(columns []Class) (rows []line) {
 	return rows
 }
 
+// row ends at the class under which the rule is violated: harder classes add nothing.
 func (c *Card) row(rule string, columns []Class) line {
 	row := c.Tally[rule]
 	breaks, id := c.breaks(rule)
-	r := line{name: rule, rule: rule, checker: row.Checker, breaks: breaks}
+	accepted := c.Accepted[rule] > 0 && !slices.ContainsFunc(c.Links, func(l Link) bool { return l.Rule == rule })
+	r := line{rule: rule, checker: row.Checker, breaks: breaks}
 	for _, class := range columns {
-		cell := row.Classes[class]
 		switch {
-		case breaks != 0 && class > breaks:
-			return r
-		case class == breaks && c.Accepted[rule] > 0 && !slices.ContainsFunc(c.Links, func(l Link) bool { return l.Rule == rule }):
-			r.cells = append(r.cells, "accepted")
+		case breaks == 0 || class < breaks:
+			r.cells = append(r.cells, result{runs: row.Classes[class].Runs})
 		case class == breaks:
-			r.cells = append(r.cells, strings.TrimRight("breaks "+id, " "))
-		case cell.Runs == 0:
-			r.cells = append(r.cells, "-")
-		default:
-			r.cells = append(r.cells, short(cell.Runs)+"/"+short(cell.Threatened))
+			r.cells = append(r.cells, result{violated: true, accepted: accepted, finding: id})
 		}
 	}
 	return r
@@ -179,24 +241,18 @@ func short(n int) string {
 	return fmt.Sprint(n)
 }
 
-func (c *Card) legend(columns []Class, rows []line) string {
+// notes say what the matrix does not cover.
+func (c *Card) notes(columns []Class) (notes []string) {
 	var missing []string
-	for class := None; class < classes; class++ {
+	for class := LostReplies; class < Beyond; class++ {
 		if !slices.Contains(columns, class) {
-			missing = append(missing, class.String())
+			missing = append(missing, strings.TrimSpace(names[class].top+" "+names[class].bottom))
 		}
 	}
-	text := "n/m: held in n runs in which nothing harder happened than that, in m of them under threat; -: not exercised\n"
-	if slices.ContainsFunc(rows, func(r line) bool { return r.joined > 0 }) {
-		text += "+k: and k more rules of the same checker, of which the same is to be said\n"
-	}
-	if slices.ContainsFunc(c.Links, func(l Link) bool { return l.ID != "" }) {
-		text += "breaks ID: from there on; the finding is in the directory with that ID\n"
-	}
 	if len(missing) > 0 {
-		text += "not exercised by any run: " + strings.Join(missing, ", ") + "\n"
+		notes = append(notes, "never the hardest fault in a run: "+strings.Join(missing, ", "))
 	}
-	return text + c.Bound() + "\n"
+	return append(notes, c.Bound())
 }
 
 // Bound says how far a clean result reaches.
@@ -204,7 +260,7 @@ func (c *Card) Bound() string {
 	const reach = "would have been seen with 95 % confidence,\nfor these faults and this workload only"
 	switch {
 	case c.Findings > 0:
-		return "what held in n runs: a bug with probability above 3/n a run " + reach
+		return "where n runs are clean, a bug with probability above 3/n a run " + reach
 	case RuleOfThree(c.Runs) >= 1:
 		return fmt.Sprintf("0 violations in %d runs: too few to bound the probability of a bug", c.Runs)
 	}

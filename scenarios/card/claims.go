@@ -35,6 +35,11 @@ func known() (all []claim) {
 	for _, r := range slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), witness.Rules(), programs.Rules()) {
 		all = append(all, claim{r.ID, r.Checker, r.Threat, r.Severity})
 	}
+	for _, c := range all { // other checkers apply these rules of the witness to raw clients
+		if checker := map[string]string{witness.Timely: "freshness", witness.IdleRemoved: "containers"}[c.rule]; checker != "" {
+			all = append(all, claim{c.rule, checker, c.threat, c.severity})
+		}
+	}
 	for _, x := range invariants.All() {
 		threat := epochChanged
 		if x.Name == ofConfig {

@@ -30,15 +30,15 @@ const (
 // names are the classes in JSON, and headings in two lines.
 var names = [classes]struct{ name, top, bottom string }{
 	Unclassified:  {"unclassified", "", ""},
-	None:          {"none", "none", ""},
-	Interleavings: {"interleavings", "inter-", "leavings"},
+	None:          {"none", "no", "fault"},
+	Interleavings: {"interleavings", "delays,", "races"},
 	LostReplies:   {"lost replies", "lost", "replies"},
 	ServerCrash:   {"server crash", "server", "crash"},
-	ShortCut:      {"partition < timeout", "partition", "< timeout"},
+	ShortCut:      {"partition < timeout", "short", "partition"},
 	SessionExpiry: {"session expiry", "session", "expiry"},
-	Pause:         {"pause", "pause", ""},
+	Pause:         {"pause", "process", "pause"},
 	ClockSkew:     {"clock skew", "clock", "skew"},
-	Beyond:        {"beyond", "beyond", ""},
+	Beyond:        {"beyond", "data", "loss"},
 }
 
 func (c Class) String() string { return names[c].name }

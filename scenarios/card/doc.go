@@ -7,7 +7,7 @@
 // Does not own: judging a run (checkers), or which runs there are (scenarios/campaign).
 //
 // May import: checkers and the packages below it that have rules, history/outcome, history,
-// sim/fault for the names of kinds. Like reports it needs nothing else, so that go test of a user
+// sim/fault for the names of kinds, reports/correct for the titles of rules. Like reports it needs nothing else, so that go test of a user
 // can print it.
 //
 // Start reading at: Class, then Tally, then Card.Write.
