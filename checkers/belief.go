@@ -42,6 +42,9 @@ func (b *belief) overlap(earlier, later *Hold) {
 	class, proof := outcome.Bug, []uint64{first.Call, second.Call}
 	shape, how := b.unexcused(first.Client, second.Client)
 	if x := b.excuse(first, second); x != nil {
+		if b.deposedByForce(End(second), first, second) {
+			return
+		}
 		class, shape, how, proof = outcome.Limitation, x.shape, x.how, append(proof, x.proof...)
 	}
 	b.Find(meBelief, "overlap "+shape, class, proof, "%s had held %s since %s without releasing it when %s also acquired it at %s%s",

@@ -153,6 +153,9 @@ func (f *effects) updateLost(w, lost accepted) {
 		proof = append(proof, w.acquire.Call)
 	}
 	if x := f.letIn(w, lost); x != nil {
+		if !f.fenced && f.deposedByForce(End(w.Op), w.acquire, lost.acquire) {
+			return
+		}
 		class, shape, how, proof = outcome.Limitation, x.shape, x.how+", which freed the lock", append(proof, x.proof...)
 	}
 	if shape = "update lost " + shape; f.fenced {

@@ -71,6 +71,8 @@ type Guest struct {
 	Group *Group        `json:"group,omitempty"`
 	// Patience is set in a Census if programs must return. It is how long all of them may be without progress.
 	Patience time.Duration `json:"patience,omitempty"`
+	// Notice is set in a Census. It is how long a connected client may still lead after it was deposed.
+	Notice time.Duration `json:"notice,omitempty"`
 	// Strict is set in a Census or Settled fact if known defects of a client library are findings.
 	Strict bool `json:"strict,omitempty"`
 }

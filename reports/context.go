@@ -41,6 +41,17 @@ func (n *narrator) onlyRequests() bool {
 	})
 }
 
+// withoutInstantEnds drops the ends of faults that take no time. A guest's timeline needs the room.
+func (n *narrator) withoutInstantEnds(events []event) []event {
+	ends := map[uint64]bool{}
+	for _, s := range n.log.FaultSpans() {
+		if n.guest && s.Off != nil && s.On.Fault.For == 0 {
+			ends[s.Off.Seq] = true
+		}
+	}
+	return slices.DeleteFunc(events, func(e event) bool { return ends[e.pos] && !e.Contradiction })
+}
+
 // context returns what the evidence does not name and a reader needs, without the events that the timeline has already.
 func (n *narrator) context(have []event) (more []event) {
 	switch {

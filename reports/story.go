@@ -42,7 +42,7 @@ func story(f Finding) (steps []Step, leftOut int) {
 		return nil, 0
 	}
 	n := newNarrator(f)
-	events := slices.Concat(n.faults(), n.facts(), n.ops())
+	events := slices.Concat(n.withoutInstantEnds(n.faults()), n.facts(), n.ops())
 	events = append(events, n.context(events)...)
 	kept := n.mostTelling(events)
 	markStaleBelief(kept)

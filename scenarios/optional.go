@@ -21,7 +21,7 @@ func awaitsRequest(c fault.Clause) bool {
 	return c.On == fault.OnRequest || c.On == fault.OnAuthenticating || c.On == fault.OnRewatching
 }
 
-// admitOptional refuses the opt-in faults and triggers that the scenario's world cannot have.
+// admitOptional refuses the faults and triggers that the scenario's world cannot have.
 func (s *Scenario) admitOptional(p *Plan) error {
 	for i, c := range p.Faults {
 		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
@@ -35,8 +35,10 @@ func (s *Scenario) admitOptional(p *Plan) error {
 	return nil
 }
 
-// connect gives a guest what the plan's opt-in faults need. Without any it changes nothing, so other plans keep their digests.
+// connect gives a guest what the plan's faults and triggers need. It changes nothing for a plan that has none of them.
 func (w *world) connect(spec *guest.Spec) {
+	client := spec.Index
+	spec.Elected = func() { w.ClientDid(client, fault.OnAcquire) }
 	if slices.ContainsFunc(w.plan.Faults, isOptional) {
 		if w.DNS == nil {
 			w.DNS = &guest.DNS{}

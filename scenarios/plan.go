@@ -84,6 +84,9 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	if s.Story != nil {
 		p.Faults = append(p.Faults, s.Story(key.Of("story"))...)
 	}
+	if s.Production {
+		p.Faults = append(p.Faults, drawer{s.Faults, key.Of("production")}.production(seed)...)
+	}
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	if s.Core {
 		p.Lasting = s.drawLasting(key.Of("lasting"))

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -8,8 +9,92 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// The methods of this file add faults to some of the plans of a scenario with guests, and leave the rest of each
-// plan as it was. The other plans still test the program without them.
+// production draws the faults of Scenario.Production. Each group is in some of the plans, independently of the others.
+func (d drawer) production(seed uint64) (all []fault.Clause) {
+	for _, group := range []struct {
+		purpose string
+		oneIn   uint64
+		draw    func(drawer) []fault.Clause
+	}{
+		{"holder", 2, drawer.deposeHolder},
+		{"expiry", 3, drawer.endSession},
+		{"rolling restart", 8, func(d drawer) []fault.Clause { return d.rolling(fault.Kill) }},
+		{"dns", 6, drawer.disturbDNS},
+	} {
+		if key := d.key.Of(group.purpose); key.Chance(1, group.oneIn) {
+			all = append(all, group.draw(drawer{d.Menu, key})...)
+		}
+	}
+	return append(all, d.sweep(seed)...)
+}
+
+// deposeHolder ends the session of a client that has just acquired a lock or become leader. Only a forced expiry reaches
+// one that holds briefly, and only a partition shows whether it stops before its lease ends.
+func (d drawer) deposeHolder() []fault.Clause {
+	c := fault.Clause{Kind: fault.Expire, Who: fault.It(), On: fault.OnAcquire, Nth: 1}
+	if d.key.Of("later").Chance(1, 4) {
+		c.Nth += d.nth(3)
+	}
+	if d.key.Of("partition").Chance(1, 4) {
+		c.Kind, c.For = rng.Pick(d.key.Of("kind"), fault.Isolate, fault.Cut), d.pastSession()
+	}
+	return []fault.Clause{c}
+}
+
+// endSession ends the session of a client at any time, once it has set a watch, or during a reconnect. The partitions
+// also make it miss the changes of several seconds.
+func (d drawer) endSession() []fault.Clause {
+	c := fault.Clause{Kind: fault.Expire, Who: d.client(), At: d.at()}
+	if d.key.Of("partition").Chance(1, 3) {
+		c.Kind, c.For = fault.Cut, d.pastSession()
+	}
+	switch on := rng.Pick(d.key.Of("moment"), "", fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching); on {
+	case fault.OnWatching:
+		c.At, c.On, c.Nth = 0, on, d.nth(4)
+	case fault.OnAuthenticating, fault.OnRewatching: // a client does these when it reconnects
+		c.On, c.Nth = on, 1
+		return []fault.Clause{{Kind: fault.Reset, Who: c.Who, At: c.At}, c}
+	}
+	return []fault.Clause{c}
+}
+
+// startUp is when programs have resolved their first names. Many exit if that fails, and rightly so.
+const startUp = 3 * warmUp
+
+// disturbDNS makes a client's lookups fail, or slow, and resets its connections so that it has a reason for one.
+func (d drawer) disturbDNS() []fault.Clause {
+	c := fault.Clause{Kind: fault.DNSFail, Who: d.client(), At: d.span("at", startUp, d.Until), For: d.span("for", time.Second, 2*d.Session)}
+	if d.key.Of("slow").Chance(1, 2) {
+		c.Kind, c.Extra = fault.DNSSlow, d.span("extra", 100*time.Millisecond, 5*time.Second)
+	}
+	return []fault.Clause{c, {Kind: fault.Reset, Who: c.Who, At: c.At}}
+}
+
+// sweepLength is the greatest n of a sweep. The 200 seeds of a default hunt cover half of it.
+const sweepLength = 64
+
+// sweep resets the connections of every client after its n-th request or reply, or after the n-th commit, when a write
+// has taken effect and its reply is still to come. Even seeds go through all three in the order of n, so none is left to chance.
+func (d drawer) sweep(seed uint64) (all []fault.Clause) {
+	if seed%2 != 0 {
+		return nil
+	}
+	moments := []string{fault.OnRequest, fault.OnReply, fault.OnCommitted}
+	step := int((seed/2 - 1) % uint64(len(moments)*sweepLength))
+	for client := 1; client <= d.Clients; client++ {
+		all = append(all, fault.Clause{Kind: fault.Reset, Who: fault.Client(client), On: moments[step%len(moments)], Nth: 1 + step/len(moments)})
+	}
+	return all
+}
+
+// Without leaves faults of these kinds out of all plans.
+func (s *Scenario) Without(kinds ...fault.Kind) {
+	unwanted := func(k fault.Kind) bool { return slices.Contains(kinds, k) }
+	s.Faults.Kinds = slices.DeleteFunc(slices.Clone(s.Faults.Kinds), unwanted)
+	s.alsoFix(func(p *Plan) {
+		p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return unwanted(c.Kind) })
+	})
+}
 
 // MoveServers restarts all servers at new addresses in half of the plans: at once, or one after the other.
 func (s *Scenario) MoveServers() {
@@ -21,11 +106,6 @@ func (s *Scenario) MoveServers() {
 	})
 }
 
-// RestartServers restarts the servers one after the other in half of the plans.
-func (s *Scenario) RestartServers() {
-	s.inHalfOfPlans("rolling restart", func(d drawer) []fault.Clause { return d.rolling(fault.Kill) })
-}
-
 // LoseData brings the ensemble back empty, or from an old backup, in half of the plans.
 func (s *Scenario) LoseData() {
 	s.inHalfOfPlans("data loss", func(d drawer) []fault.Clause {
@@ -34,50 +114,6 @@ func (s *Scenario) LoseData() {
 			c.Kind, c.Extra = fault.Restore, d.span("age", time.Duration(c.At)/8, time.Duration(c.At)*3/4)
 		}
 		return []fault.Clause{c}
-	})
-}
-
-// ExpireSessions expires the session of a client that has just acquired a lock in half of the plans. In half of them,
-// independently, it expires one at another moment: at any time, once a watch is set, or during a reconnect.
-func (s *Scenario) ExpireSessions() {
-	s.inHalfOfPlans("expiry of a holder", func(d drawer) []fault.Clause {
-		return []fault.Clause{{Kind: fault.Expire, Who: fault.It(), On: fault.OnAcquire, Nth: d.nth(3)}}
-	})
-	s.inHalfOfPlans("expiry", func(d drawer) []fault.Clause {
-		c := fault.Clause{Kind: fault.Expire, Who: d.client(), At: d.at()}
-		switch on := rng.Pick(d.key.Of("moment"), "", fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching); on {
-		case fault.OnWatching:
-			c.At, c.On, c.Nth = 0, on, d.nth(4)
-		case fault.OnAuthenticating, fault.OnRewatching: // a client does these when it reconnects
-			c.On, c.Nth = on, 1
-			return []fault.Clause{{Kind: fault.Reset, Who: c.Who, At: c.At}, c}
-		}
-		return []fault.Clause{c}
-	})
-}
-
-// BreakConnections resets a client's connections in half of the plans: after its n-th request or reply, or after
-// the n-th commit, when a write has taken effect and its reply is still to come.
-func (s *Scenario) BreakConnections() {
-	s.inHalfOfPlans("broken connection", func(d drawer) []fault.Clause {
-		on := rng.Pick(d.key.Of("on"), fault.OnRequest, fault.OnReply, fault.OnCommitted)
-		return []fault.Clause{{Kind: fault.Reset, Who: d.client(), On: on, Nth: d.nth(7)}}
-	})
-}
-
-// DisturbDNS makes a client's lookups fail, or slow, in half of the plans. Programs resolve names when they
-// start and when they reconnect, so the fault covers the start or comes with a reset.
-func (s *Scenario) DisturbDNS() {
-	s.inHalfOfPlans("dns", func(d drawer) []fault.Clause {
-		c := fault.Clause{Kind: fault.DNSFail, Who: d.client(), For: d.span("for", 2*warmUp, 2*warmUp+2*d.Session)}
-		if d.key.Of("slow").Chance(1, 2) {
-			c.Kind, c.Extra = fault.DNSSlow, d.span("extra", 100*time.Millisecond, 5*time.Second)
-		}
-		if d.key.Of("start").Chance(1, 3) {
-			return []fault.Clause{c}
-		}
-		c.At = d.at()
-		return []fault.Clause{c, {Kind: fault.Reset, Who: c.Who, At: c.At}}
 	})
 }
 
@@ -106,6 +142,11 @@ func (d drawer) span(purpose string, lo, hi time.Duration) clock.Span {
 func (d drawer) at() clock.Span { return d.span("at", d.From, d.Until) }
 
 func (d drawer) outage() clock.Span { return d.span("for", 100*time.Millisecond, d.Session) }
+
+// pastSession draws a time in which a silent client's session expires.
+func (d drawer) pastSession() clock.Span {
+	return d.span("for", d.Session+time.Second, d.Session*3/2+time.Second)
+}
 
 func (d drawer) client() fault.Who {
 	return fault.Client(1 + int(d.key.Of("client").Below(uint64(max(1, d.Clients)))))

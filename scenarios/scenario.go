@@ -41,6 +41,8 @@ type Scenario struct {
 	Faults  fault.Menu
 	// Story, if set, draws faults that belong together, besides those of the menu.
 	Story func(key rng.Key) []fault.Clause
+	// Production adds what guests meet in production: session expiries, broken connections, rolling restarts and DNS failures.
+	Production bool
 	// Core says that in the end only a quorum of the servers is healed. The others stay broken, and Settle
 	// is how long the quorum then has.
 	Core bool
@@ -217,6 +219,6 @@ func Lock(program Program) *Scenario {
 func (s *Scenario) WithoutFaults() *Scenario {
 	calm := *s
 	calm.Name, calm.Summary = s.Name+"-calm", s.Summary+"; without faults"
-	calm.Faults.Max, calm.Story, calm.Core = 0, nil, false
+	calm.Faults.Max, calm.Story, calm.Production, calm.Core = 0, nil, false, false
 	return &calm
 }

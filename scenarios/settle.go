@@ -18,7 +18,8 @@ type GuestChecks struct {
 	// Patience, if set, says that programs must return. One that has not at the end is stuck if no program made progress for so long.
 	Patience time.Duration
 	// Converge is how long declarations have to come true after the faults. 0 is enough for a library that retries every
-	// 10 s, after the slowest handshake of go-zookeeper/zk.
+	// 10 s, after the slowest handshake of go-zookeeper/zk. It is also how long a connected client may lead after it was
+	// deposed; there 0 is a session timeout plus 2 s.
 	Converge time.Duration
 	// Strict makes findings of the known defects of client libraries.
 	Strict bool
@@ -103,7 +104,8 @@ func (w *world) converge(atLeast time.Duration) (held bool, err error) {
 
 func (w *world) takeCensus(stoppedAt clock.Instant) {
 	c := w.scenario.GuestChecks
-	w.Log.Fact(history.Fact{Kind: history.Census, At: w.Kernel.Now(), Guest: &history.Guest{Since: stoppedAt, Patience: c.Patience, Strict: c.Strict}})
+	limits := &history.Guest{Since: stoppedAt, Patience: c.Patience, Notice: cmp.Or(c.Converge, w.scenario.Session+2*time.Second), Strict: c.Strict}
+	w.Log.Fact(history.Fact{Kind: history.Census, At: w.Kernel.Now(), Guest: limits})
 	for _, f := range w.bubble.Census() {
 		w.Log.Fact(f)
 	}

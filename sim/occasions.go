@@ -26,7 +26,11 @@ func Occasions(l *history.Log) (all []Occasion) {
 		}
 	}
 	for i := range l.Facts {
-		switch f := &l.Facts[i]; eventOfFact(f) {
+		f := &l.Facts[i]
+		if f.Kind == history.DeclaredLeader {
+			all = append(all, Occasion{On: fault.OnAcquire, Of: fault.Client(f.Client), At: f.At})
+		}
+		switch eventOfFact(f) {
 		case fault.OnLooking, fault.OnEstablished, fault.OnSynced, fault.OnExpired, fault.OnStarted:
 			all = append(all, Occasion{On: eventOfFact(f), Of: fault.Server(f.Server), At: f.At})
 		}

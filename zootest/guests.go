@@ -2,7 +2,6 @@ package zootest
 
 import (
 	"cmp"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -76,11 +75,4 @@ func (m *mutexStalls) count(o *outcome.Outcome) {
 
 func (m mutexStalls) describe(s campaign.Summary) string {
 	return printable.Sprintf("%d of %d runs could not be finished: %s", m.runs, s.Runs, m.why)
-}
-
-// warnOfStalls prints, because the log of a test that passes is shown under -v only.
-func (h *hunt) warnOfStalls(m mutexStalls, s campaign.Summary) {
-	if m.runs > 0 {
-		printable.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", h.t.Name(), m.describe(s))
-	}
 }

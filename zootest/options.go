@@ -43,6 +43,20 @@ func Kinds(kinds ...fault.Kind) Option {
 	}
 }
 
+// Without leaves faults of these kinds out of the hunt. Use it for a fault that the program is not meant to survive, such as
+// fault.Expire if it relies on a session lasting for its whole timeout. Saved plans keep their faults.
+func Without(kinds ...fault.Kind) Option {
+	return func(h *hunt) {
+		h.t.Helper()
+		for _, k := range kinds {
+			if _, known := fault.Describe(k); !known {
+				h.t.Fatalf("zootest: Without: no fault is called %q; see: zoobreak list faults", k)
+			}
+		}
+		h.scenario.Without(kinds...)
+	}
+}
+
 // Operations replaces what the clients of a scenario do: draw returns the operations of one of them, from 1, which its
 // program understands. Each is saved, and taken away if a failure does not need it. All chance must come from r.
 func Operations(draw func(r *rand.Rand, client int) []workloads.Op) Option {

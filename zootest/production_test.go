@@ -34,7 +34,12 @@ func init() {
 // under runs a program on one client with only these faults, and requires that each fires and has an effect.
 func under(t *testing.T, program func(*Process), clauses ...string) *outcome.Outcome {
 	t.Helper()
-	s := scenario("faults", World{Clients: 1}.orDefault(), program)
+	return underIn(t, World{Clients: 1}, program, clauses...)
+}
+
+func underIn(t *testing.T, w World, program func(*Process), clauses ...string) *outcome.Outcome {
+	t.Helper()
+	s := scenario("faults", w.orDefault(), program)
 	p := s.Draw(1)
 	p.Faults = nil
 	for _, text := range clauses {
@@ -155,26 +160,8 @@ func TestASessionExpiresAtEachMoment(t *testing.T) {
 		i := slices.IndexFunc(out.History.Facts, func(f history.Fact) bool { return f.Kind == history.SessionExpired })
 		require.GreaterOrEqual(t, i, 0, clauses)
 		require.Less(t, time.Duration(out.History.Facts[i].At), 4*time.Second, "%v: before the timeout", clauses)
-		require.Subset(t, []string{"ME-belief"}, rulesBroken(out), clauses)
+		require.Empty(t, rulesBroken(out), clauses)
 	}
-}
-
-func TestExpiriesDeposeAHolderInOneRunOfFive(t *testing.T) {
-	const runs = 20
-	s, deposed := scenario("expiries", World{Clients: 1, Expiries: true}.orDefault(), holds), 0
-	for seed := range uint64(runs) {
-		out, _ := scenarios.Run(s, s.Draw(seed), scenarios.Options{History: true})
-		ops := out.History.Ops
-		got := slices.IndexFunc(ops, func(op history.Op) bool { return op.Kind == history.Acquire })
-		gave := slices.IndexFunc(ops, func(op history.Op) bool { return op.Kind == history.Release })
-		if got >= 0 && gave >= 0 && slices.ContainsFunc(out.History.Facts, func(f history.Fact) bool {
-			return f.Kind == history.SessionExpired && ops[got].Return < f.Seq && f.Seq < ops[gave].Return
-		}) {
-			deposed++
-		}
-	}
-	t.Logf("%d of %d runs deposed the holder", deposed, runs)
-	require.GreaterOrEqual(t, deposed, runs/5)
 }
 
 func TestAConnectionBreaksAfterTheNthRequestOrReply(t *testing.T) {
@@ -208,31 +195,64 @@ func TestLookupsFailOrAreSlow(t *testing.T) {
 	require.NoError(t, healthy)
 }
 
-func TestOptInFaultsOnlyAddToAPlan(t *testing.T) {
+func TestProductionFaultsOnlyAddToAPlan(t *testing.T) {
 	t.Parallel()
-	plain := scenario("same", World{}.orDefault(), readRoot)
-	all := World{Moves: true, DataLoss: true, Expiries: true, Breaks: true, RollingRestarts: true, DNS: true}
-	s, drawn := scenario("same", all.orDefault(), readRoot), map[fault.Kind]bool{}
+	plain := scenarios.Guests("same", 3, 3, 4*time.Second, 10*time.Second, nil)
+	usual, all := scenario("same", World{}.orDefault(), readRoot), scenario("same", World{Moves: true, DataLoss: true}.orDefault(), readRoot)
+	byDefault, optedIn := map[fault.Kind]bool{}, map[fault.Kind]bool{}
 	for seed := range uint64(200) {
-		p := s.Draw(seed)
-		require.NoError(t, s.Admit(p))
-		require.Subset(t, p.Faults, plain.Draw(seed).Faults)
-		for _, c := range p.Faults {
-			drawn[c.Kind] = true
+		require.NoError(t, all.Admit(all.Draw(seed)))
+		require.Subset(t, usual.Draw(seed).Faults, plain.Draw(seed).Faults)
+		require.Subset(t, all.Draw(seed).Faults, usual.Draw(seed).Faults)
+		for _, c := range usual.Draw(seed).Faults {
+			byDefault[c.Kind] = true
+		}
+		for _, c := range all.Draw(seed).Faults {
+			optedIn[c.Kind] = true
 		}
 	}
 	for _, k := range fault.Optional() {
-		require.True(t, drawn[k.Kind], k.Kind)
+		require.True(t, optedIn[k.Kind], k.Kind)
+		require.Equal(t, k.Kind != fault.Move && !k.Kind.LosesData(), byDefault[k.Kind], k.Kind)
+	}
+}
+
+func TestADefaultHuntSweepsTheFirstRequests(t *testing.T) {
+	t.Parallel()
+	s := scenario("sweep", World{}.orDefault(), readRoot)
+	var drawn []fault.Clause
+	for seed := uint64(1); seed <= 200; seed++ {
+		drawn = append(drawn, s.Draw(seed).Faults...)
+	}
+	for _, on := range []string{fault.OnRequest, fault.OnReply, fault.OnCommitted} {
+		for i := range 3 * 33 {
+			c := fault.Clause{Kind: fault.Reset, Who: fault.Client(1 + i%3), On: on, Nth: 1 + i/3}
+			require.True(t, slices.Contains(drawn, c), c)
+		}
+	}
+}
+
+func TestWithoutLeavesKindsOut(t *testing.T) {
+	t.Parallel()
+	h := &hunt{t: t, scenario: scenario("without", World{}.orDefault(), readRoot)}
+	Without(fault.Expire, fault.Kill)(h)
+	for seed := range uint64(50) {
+		for _, c := range h.scenario.Draw(seed).Faults {
+			require.NotContains(t, []fault.Kind{fault.Expire, fault.Kill}, c.Kind)
+		}
 	}
 }
 
 func TestARollingRestartTakesOneServerDownAtATime(t *testing.T) {
-	s, seed := scenario("rolling", World{RollingRestarts: true}.orDefault(), readRoot), uint64(0)
-	for ; len(s.StoryOf(seed)) == 0; seed++ {
-	}
+	s := scenario("rolling", World{}.orDefault(), readRoot)
+	s.Faults.Max = 0
 	var clauses []string
-	for _, c := range s.StoryOf(seed) {
-		clauses = append(clauses, c.String())
+	for seed := uint64(0); len(clauses) == 0; seed++ {
+		for _, c := range s.Draw(seed).Faults {
+			if c.Kind == fault.Kill {
+				clauses = append(clauses, c.String())
+			}
+		}
 	}
 	down, restarted := 0, map[int]bool{}
 	for _, f := range under(t, readRoot, clauses...).History.Facts {
@@ -247,7 +267,7 @@ func TestARollingRestartTakesOneServerDownAtATime(t *testing.T) {
 	require.Len(t, restarted, 3)
 }
 
-func TestOptInFaultsNeedGuests(t *testing.T) {
+func TestForcedExpiryNeedsGuests(t *testing.T) {
 	t.Parallel()
 	s := scenarios.Servers()
 	p := s.Draw(1)

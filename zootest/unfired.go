@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"testing"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/printable"
@@ -12,22 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// optIn adds the faults that the world asks for and that both tiers have.
-func (w World) optIn(s *scenarios.Scenario) {
-	for _, x := range []struct {
-		asked bool
-		add   func()
-	}{
-		{w.Moves, s.MoveServers}, {w.DataLoss, s.LoseData}, {w.Expiries, s.ExpireSessions},
-		{w.Breaks, s.BreakConnections}, {w.RollingRestarts, s.RestartServers}, {w.DNS, s.DisturbDNS},
-	} {
-		if x.asked {
-			x.add()
-		}
-	}
-}
-
-// askedFaults counts, by kind, the faults that a test asked for: by World, Faults or Kinds. Those of the default menu
+// askedFaults counts, by kind, the faults that a test asked for: by World, Faults or Kinds. The default faults
 // do not count, so that they cannot hide a clause of the same kind that never fires.
 type askedFaults struct {
 	scenario *scenarios.Scenario
@@ -73,9 +59,7 @@ func (a *askedFaults) warnings() (lines []string) {
 	return lines
 }
 
-// warnOfUnfired prints, because the log of a test that passes is shown under -v only.
-func (h *hunt) warnOfUnfired(a *askedFaults) {
-	for _, line := range a.warnings() {
-		printable.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", h.t.Name(), line)
-	}
+// warn prints, because the log of a test that passes is shown under -v only.
+func warn(t *testing.T, line string) {
+	printable.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", t.Name(), line)
 }

@@ -37,15 +37,12 @@ type World struct {
 	Duration time.Duration // virtual time in which faults happen; default 10s
 	// Settle is how long programs have after the faults to make their declarations true, and then to return. By default they
 	// have 30s plus 8 sessions for the first, and 4s plus 2 sessions, at least 10s, for the second. That is never shortened.
+	// It also replaces the time in which a deposed leader that is connected must notice: a session plus 2s.
 	Settle time.Duration
 
 	// Each of these adds its fault to half of the runs, in both tiers. See docs/faults.md.
-	Moves           bool // servers restart at new addresses under the same names; the program must connect by name
-	DataLoss        bool // the ensemble comes back empty, or from an old backup; rules of servers and locks do not judge such a run
-	Expiries        bool // a session expires while its client holds a lock, waits, authenticates or restores its watches
-	Breaks          bool // a connection breaks after the n-th request, reply or commit
-	RollingRestarts bool // the servers restart one after the other
-	DNS             bool // a client's lookups fail or are slow
+	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
+	DataLoss bool // the ensemble comes back empty, or from an old backup; rules of servers and locks do not judge such a run
 
 	Pauses bool // in tier B, processes are also paused, as by a long garbage collection
 	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
@@ -107,8 +104,8 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	if w.Settle < 0 {
 		t.Fatalf("zootest: the world is impossible: Settle is %v; it must not be negative", w.Settle)
 	}
-	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact {
-		t.Log("zootest: Pauses, Kills and Clocks are left out in tier A: run this test by zoobreak test to have them")
+	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact && os.Getenv(worker.Env) == "" {
+		warn(t, "Pauses, Kills and Clocks are left out in tier A: run this test by zoobreak test to have them")
 	}
 	s := scenario(t.Name(), w.orDefault(), program)
 	if err := w.setUpZooKeeper(t, s); err != nil {
@@ -160,7 +157,13 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 	if guest.Exact {
 		w.trouble(s)
 	}
-	w.optIn(s)
+	s.Production = true
+	if w.Moves {
+		s.MoveServers()
+	}
+	if w.DataLoss {
+		s.LoseData()
+	}
 	w.settle(s)
 	return s
 }
@@ -272,8 +275,12 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Errorf("%szootest: %d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
 			early, summary.Runs, printable.Line(strings.Join(h.idle(summary), ", ")))
 	default:
-		h.warnOfStalls(stalled, summary)
-		h.warnOfUnfired(asked)
+		if stalled.runs > 0 {
+			warn(h.t, stalled.describe(summary))
+		}
+		for _, line := range asked.warnings() {
+			warn(h.t, line)
+		}
 		h.pass(early, e, summary)
 	}
 }

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -18,7 +20,12 @@ type cause struct {
 	evidence []uint64
 }
 
-const unansweredHandshake = "the handshake is not answered"
+// The causes that known defects have.
+const (
+	unansweredHandshake = "the handshake is not answered"
+	lostReply           = "behind a node whose create reply was lost"
+	createdTwice        = lostReply + outcome.Finer + "a protected create made two nodes"
+)
 
 // recently is how long ago a client that is still trying to connect can have failed for the last time.
 const recently = 5 * time.Second
@@ -79,18 +86,38 @@ func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact,
 			next = nodes[w.Path]
 		}
 	}
+	return x.causeInNode(head, watch, c)
+}
+
+// causeInNode says why the owner of the ephemeral node at the head of a queue has left it there.
+func (x *run) causeInNode(head *history.Fact, watch *history.Op, c *census) cause {
 	owner, _ := x.Owner(head.Session)
-	shape, how := "behind a node whose create reply was lost", "never got the reply to its create"
-	evidence := []uint64{head.Seq, watch.Call}
-	for _, op := range x.requests(x.guest(owner), c.Seq) {
-		if op.Session == head.Session && op.Zxid == head.Zxid && op.Path == head.Path && op.Status == history.OK && isCreate(op) {
-			shape, how = "behind a node that its owner did not delete", "has not deleted it"
-		}
-		if op.Path == head.Path && op.Name == wire.OpDelete.String() {
+	requests := x.requests(x.guest(owner), c.Seq)
+	created := last(requests, func(op *history.Op) bool {
+		return isCreate(op) && op.Status == history.OK && op.Zxid == head.Zxid && op.Path == head.Path
+	})
+	lost := last(requests, func(op *history.Op) bool {
+		return isCreate(op) && op.Status == history.Unknown && op.Call < head.Seq && strings.HasPrefix(string(head.Path), string(op.Path))
+	})
+	deleted := last(requests, func(op *history.Op) bool {
+		return op.Name == wire.OpDelete.String() && op.Path == head.Path && op.Call > head.Seq
+	})
+	why := func(shape, how string, op *history.Op) cause {
+		evidence := []uint64{head.Seq, watch.Call}
+		if op != nil {
 			evidence = append(evidence, op.Call)
 		}
+		return cause{shape, fmt.Sprintf("it waits behind %s, which %s owns and %s", head.Path, who(owner), how), evidence}
 	}
-	return cause{shape, fmt.Sprintf("it waits behind %s, which %s owns and %s", head.Path, who(owner), how), evidence}
+	switch {
+	case deleted != nil:
+		return why("behind a node whose delete failed", "failed to delete at "+deleted.CallAt.String(), deleted)
+	case created != nil:
+		return why("behind a node that its owner did not delete", "has not deleted it", nil)
+	case x.createdTwice(head):
+		return why(createdTwice, "created again after it lost the reply", lost)
+	}
+	return why(lostReply, "never got the reply to its create", lost)
 }
 
 func isCreate(op *history.Op) bool {

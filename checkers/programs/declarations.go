@@ -46,6 +46,12 @@ func newLedger(l *history.Log) *ledger {
 			d.owners[op.Session] = op.Client
 		}
 	}
+	for i := range l.Facts {
+		// A guest server may report a change after a client has seen it, so its reports count from the start.
+		if f := &l.Facts[i]; f.Kind == history.NodeChanged && f.Server == 0 {
+			d.noteChange(f)
+		}
+	}
 	d.addInitial(l.InitialZnodes())
 	return d
 }
@@ -152,7 +158,7 @@ func (d *ledger) checkSince(f *history.Fact, since clock.Instant) (m *mismatch) 
 			break
 		}
 	}
-	if m == nil || m.shape != twoLeaders || d.rival(f).At <= since {
+	if m == nil || m.shape != twoLeaders || d.rival(f, d.truth.now()).At <= since {
 		return m
 	}
 	return nil
@@ -177,13 +183,16 @@ func checkDeclarations(x *run, r *checkers.Result) {
 	if !slices.ContainsFunc(x.Facts, func(f history.Fact) bool { return f.Kind.Declares() }) {
 		return
 	}
-	d := newLedger(x.Log)
+	d, notice := newLedger(x.Log), newNoticeCheck(x)
 	var invented []*mismatch
 	for i := range x.Facts {
 		f := &x.Facts[i]
-		if d.see(f) && isView(f) {
+		notice.before(f, d, r)
+		if d.see(f) {
 			r.Examined(1)
-			invented = append(invented, d.checkExisted(f))
+			if isView(f) {
+				invented = append(invented, d.checkExisted(f))
+			}
 		}
 		d.countThreats(f, r)
 		if f.Kind == history.Settled && f.Guest != nil && x.answeredBy(f) {
@@ -212,6 +221,8 @@ func (x *run) checkSettled(d *ledger, settled *history.Fact, r *checkers.Result)
 		case m == nil:
 		case !settled.Guest.Strict && x.delayedByHandshake(x.guest(f.Client), settled):
 			r.Threat(slowHandshake.ID, 1)
+		case !settled.Guest.Strict && m.shape == registeredTwice && x.onlyCreatedTwice(d.ownNodes(f, d.truth.now())):
+			r.Threat(doubleCreate.ID, 1)
 		default:
 			r.Find(m.rule, m.shape, outcome.Bug, append(m.evidence, f.Seq, settled.Seq), "at %s, after %s without faults, %s", settled.At, settled.At.Sub(settled.Guest.Since), m.text)
 		}

@@ -126,8 +126,8 @@ func TestLeaderNotified(t *testing.T) {
 // A service without ZooKeeper's facts reports the true state itself.
 func TestViewOfAnotherService(t *testing.T) {
 	s := &script{}
+	s.view("old") // before the report of it
 	s.tell(0, history.NodeChanged, "/c", &history.Guest{Data: "old"})
-	s.view("old")
 	s.tell(0, history.NodeChanged, "/c", &history.Guest{Data: "new"})
 	s.settle()
 	s.finds(t, "view-converges: stale data")

@@ -51,6 +51,10 @@ func (x *run) hangs(c *census, r *checkers.Result) (all []hang) {
 			r.Threat(slowHandshake.ID, 1)
 			continue
 		}
+		if why.shape == createdTwice && !c.Guest.Strict {
+			r.Threat(doubleCreate.ID, 1)
+			continue
+		}
 		h := describeHang(main, stuck, why)
 		if i := slices.IndexFunc(all, func(o hang) bool { return o.shape == h.shape }); i >= 0 {
 			all[i].texts, all[i].evidence = append(all[i].texts, h.texts...), append(all[i].evidence, h.evidence...)

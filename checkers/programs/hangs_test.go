@@ -70,6 +70,37 @@ func TestHangInALockQueueBlamesTheOldestNode(t *testing.T) {
 	}
 }
 
+func TestHangBehindAFailedDelete(t *testing.T) {
+	s := begin()
+	s.change("/lock/0", 1, "")
+	s.send(1, history.Op{Name: "delete", Path: "/lock/0"}, history.Unknown)
+	s.send(2, history.Op{Name: "getData", Path: "/lock/0", Watches: true}, history.OK)
+	s.heal().census(false)
+	s.blocked(2, history.Group{Main: true, State: "chan receive", Stack: stack(inTest("lock"))})
+	s.connected(2)
+	s.finds(t, "program-stuck: waits in app.lock; behind a node whose delete failed")
+}
+
+func TestDoubleCreateOfCurrentZKIsKnown(t *testing.T) {
+	const id = "/lock/_c_0123456789abcdef0123456789abcdef-lock-"
+	waits := func(second wire.Path, strict bool) *script {
+		s := begin()
+		s.send(1, history.Op{Name: "create", Path: id}, history.Unknown)
+		s.change(id+"0", 1, "")
+		s.change(second, 1, "")
+		s.send(1, history.Op{Name: "getData", Path: id + "0", Watches: true}, history.OK)
+		s.heal().census(strict)
+		s.blocked(1, history.Group{Main: true, State: "chan receive", Stack: stack(in(zk, "(*Lock).Lock"), inTest("main"))})
+		s.connected(1)
+		return s
+	}
+	const family = "program-stuck: waits in zk.(*Lock).Lock; behind a node whose create reply was lost"
+	waits(id+"1", false).finds(t)
+	require.Equal(t, 1, waits(id+"1", false).knownDefects(t))
+	waits(id+"1", true).finds(t, family+"; a protected create made two nodes")
+	waits("/lock/_c_ffffffffffffffffffffffffffffffff-lock-1", false).finds(t, family) // the program has called Lock again
+}
+
 func TestHangOnAWatchThatCameTooLate(t *testing.T) {
 	s := begin()
 	s.change("/lock", 2, "")

@@ -1,7 +1,9 @@
 package programs
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -22,8 +24,42 @@ var slowHandshake = Defect{
 	Text: "when a server accepts the connection and then dies, all calls wait for 10 receive timeouts (27 s with a 4 s session) although other servers would answer",
 }
 
+var doubleCreate = Defect{
+	ID: "known defect of go-zookeeper/zk: protected create makes two nodes",
+	Text: "when the connection breaks during CreateProtectedEphemeralSequential, which Lock uses, it may look for its node before the create " +
+		"has been applied, and create a second one; the first stays until the session ends",
+}
+
+var noLocalExpiry = Defect{
+	ID: "known defect of go-zookeeper/zk: no expiry while disconnected",
+	Text: "it and its forks report an expired session only after they reconnect, so a leader that is partitioned keeps leading " +
+		"unless it steps down on StateDisconnected",
+}
+
 // KnownDefects returns all of them.
-func KnownDefects() []Defect { return []Defect{slowHandshake} }
+func KnownDefects() []Defect { return []Defect{slowHandshake, doubleCreate, noLocalExpiry} }
+
+// protectedName matches a path up to the random id by which a protected create recognizes its node.
+var protectedName = regexp.MustCompile(`^.*/_c_[0-9a-f]{32}-`)
+
+// createdTwice reports whether a node is one of several that a single protected create of go-zookeeper/zk has made.
+func (x *run) createdTwice(node *history.Fact) bool {
+	id := protectedName.FindString(string(node.Path))
+	owner, _ := x.Owner(node.Session)
+	return id != "" && x.guest(owner).usesCurrentZK() && slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
+		return f.Kind == history.NodeCreated && f.Session == node.Session && f.Path != node.Path && strings.HasPrefix(string(f.Path), id)
+	})
+}
+
+// onlyCreatedTwice reports whether a single protected create has made all of the nodes.
+func (x *run) onlyCreatedTwice(nodes []*history.Fact) bool {
+	id := protectedName.FindString(string(nodes[0].Path))
+	return x.createdTwice(nodes[0]) && !slices.ContainsFunc(nodes, func(n *history.Fact) bool { return !strings.HasPrefix(string(n.Path), id) })
+}
+
+func (g *guest) usesCurrentZK() bool {
+	return slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.Guest.Library == currentZK })
+}
 
 // waitsInCurrentZK reports whether go-zookeeper/zk is in a handshake for the client of a stuck goroutine. Up to v1.0.2
 // a call waited in a plain receive, which Close does not end. That is another defect, and an upgrade fixes it.
@@ -38,10 +74,7 @@ func (c *census) waitsInCurrentZK(stuck *history.Fact) bool {
 
 // delayedByHandshake reports whether a long handshake of go-zookeeper/zk lasted into the second half of a settle time.
 func (x *run) delayedByHandshake(g *guest, settled *history.Fact) bool {
-	if !slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.Guest.Library == currentZK }) {
-		return false
-	}
-	return slices.ContainsFunc(x.requests(g, settled.Seq), func(op *history.Op) bool {
+	return g.usesCurrentZK() && slices.ContainsFunc(x.requests(g, settled.Seq), func(op *history.Op) bool {
 		until := settled.At
 		if checkers.End(op) < settled.Seq {
 			until = op.ReturnAt

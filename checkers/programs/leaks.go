@@ -50,6 +50,10 @@ func (x *run) leaks() (all []leak) {
 		if g := f.Guest.Group; g.Count >= pileSize && g.Periods >= pilePeriods {
 			all = append(all, leak{ConnectionLeak, "dialed in " + g.Top().Name(),
 				fmt.Sprintf("%s kept opening connections, and has %d open at %s, dialed at %s", who(f.Client), g.Count, c.At, where(g)), f})
+		} else if old, successor := x.abandonedSession(f, c); old != nil {
+			all = append(all, leak{ConnectionLeak, "a session is left open after a disconnect",
+				fmt.Sprintf("%s replaced its session %s with %s at %s, after a disconnect, and never closed it: at %s it is still connected, dialed at %s",
+					who(f.Client), old.Session, successor.Session, successor.CallAt, c.At, where(g)), f})
 		}
 	}
 	for _, f := range c.goroutines {

@@ -30,29 +30,42 @@ func (d *ledger) checkRegistered(f *history.Fact, t *tree) *mismatch {
 		}
 		return m
 	default:
-		return &mismatch{RegisteredOnce, "registered more than once", fmt.Sprintf("%s owns %d ephemeral nodes at or below %s, among them %s and %s",
+		return &mismatch{RegisteredOnce, registeredTwice, fmt.Sprintf("%s owns %d ephemeral nodes at or below %s, among them %s and %s",
 			who(f.Client), len(own), f.Path, own[0].Path, own[1].Path), []uint64{own[0].Seq, own[1].Seq}}
 	}
 }
 
-const twoLeaders = "two leaders"
+// The shapes that other code looks for.
+const (
+	registeredTwice = "registered more than once"
+	twoLeaders      = "two leaders"
+)
 
 func (d *ledger) checkLeader(f *history.Fact, t *tree) *mismatch {
-	if lost := d.lostNode(f, t); lost != nil && len(d.ownNodes(f, t)) == 0 {
+	if lost := d.deposal(f, t); lost != nil {
 		return &mismatch{LeaderNotified, "its node is gone",
 			fmt.Sprintf("%s still leads %s, although its node %s was deleted at %s", who(f.Client), f.Path, lost.Path, lost.At), []uint64{lost.Seq}}
 	}
-	if rival := d.rival(f); rival != nil {
+	if rival := d.rival(f, t); rival != nil {
 		return &mismatch{LeaderNotified, twoLeaders,
 			fmt.Sprintf("%s still leads %s since %s, although %s leads it since %s", who(f.Client), f.Path, f.At, who(rival.Client), rival.At), []uint64{rival.Seq}}
 	}
 	return nil
 }
 
-// rival returns the first later declaration by which another client leads the same path, or nil.
-func (d *ledger) rival(f *history.Fact) *history.Fact {
+// deposal returns the deletion that has left a leader without a node, or nil.
+func (d *ledger) deposal(f *history.Fact, t *tree) *history.Fact {
+	if len(d.ownNodes(f, t)) > 0 {
+		return nil
+	}
+	return d.lostNode(f, t)
+}
+
+// rival returns the first later declaration by which another client leads the same path, or nil. One that has lost its
+// node is no rival: it is the one that is wrong.
+func (d *ledger) rival(f *history.Fact, t *tree) *history.Fact {
 	for _, o := range d.standing {
-		if o.Kind == history.DeclaredLeader && o.Path == f.Path && o.Seq > f.Seq {
+		if o.Kind == history.DeclaredLeader && o.Path == f.Path && o.Seq > f.Seq && d.deposal(o, t) == nil {
 			return o
 		}
 	}

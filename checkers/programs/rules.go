@@ -56,7 +56,7 @@ var rules = []checkers.Rule{
 	rule(ViewConverges, declarationsName, checkers.Progress, viewedChanged, "Once the faults are over, a program's view of a node becomes the node's true state."),
 	rule(ViewExisted, declarationsName, checkers.Safety, viewedChanged, "A view shows only data and children that the node has had."),
 	rule(RegisteredOnce, declarationsName, checkers.Progress, registeredLost, "Once the faults are over, a registered program owns exactly one ephemeral node at its path."),
-	rule(LeaderNotified, declarationsName, checkers.Progress, leaderLost, "A leader that has been deposed is notified within the settle time."),
+	rule(LeaderNotified, declarationsName, checkers.Progress, leaderLost, "A leader that has been deposed is notified within a bounded time."),
 }
 
 // Rules returns the rules of this package.

@@ -150,7 +150,9 @@ func (s *script) finds(t *testing.T, want ...string) {
 func (s *script) knownDefects(t *testing.T) (n int) {
 	t.Helper()
 	for _, c := range s.checks(t) {
-		n += c.Threats[programs.KnownDefects()[0].ID]
+		for _, d := range programs.KnownDefects() {
+			n += c.Threats[d.ID]
+		}
 	}
 	return n
 }

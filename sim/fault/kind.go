@@ -111,7 +111,7 @@ func (k Kind) Damages() bool {
 	return slices.ContainsFunc(k.Like(), func(k Kind) bool { return k == Wipe || k == Rot })
 }
 
-// Kinds lists the built-in kinds, except the opt-in ones: see Optional.
+// Kinds lists the built-in kinds, except those that need guests: see Optional.
 func Kinds() []Info { return kinds }
 
 // Describe returns what is known of a kind.

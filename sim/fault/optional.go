@@ -2,8 +2,8 @@ package fault
 
 import "slices"
 
-// The opt-in kinds. They need guests as clients and the built-in ZooKeeper servers. A correct program need
-// not survive each of them, so no scenario draws one unless it is asked to.
+// The optional kinds, which no built-in scenario draws. They need guests as clients, and all but those of DNS need the
+// built-in ZooKeeper servers. A correct program need not survive the first three, so a test must opt in to them.
 const (
 	Move     Kind = "move"     // the server dies, and restarts after For at a new address under the same name
 	Redeploy Kind = "redeploy" // all servers die, and restart after For with empty disks
@@ -17,12 +17,12 @@ var optional = []Info{
 	{Move, "opt-in: the server is killed, and restarts later at a new address under the same name", AServer | Group | Ensemble, Time},
 	{Redeploy, "opt-in: all servers are killed, and restart later with empty disks", Ensemble, Time},
 	{Restore, "opt-in: all servers are killed, and restart later from an old backup", Ensemble, Time | Delay},
-	{Expire, "opt-in: the leader expires the client's sessions at once, as when an operator closes them", AClient, 0},
-	{DNSFail, "opt-in: the client's DNS lookups fail with a temporary error", AClient, Time},
-	{DNSSlow, "opt-in: the client's DNS lookups take longer", AClient, Time | Delay},
+	{Expire, "for guests: the leader expires the client's sessions at once, as when an operator closes them", AClient, 0},
+	{DNSFail, "for guests: the client's DNS lookups fail with a temporary error", AClient, Time},
+	{DNSSlow, "for guests: the client's DNS lookups take longer", AClient, Time | Delay},
 }
 
-// Optional lists the opt-in kinds. Kinds leaves them out, so that a menu made from it keeps its seeds.
+// Optional lists the kinds that need guests. Kinds leaves them out, so that a menu made from it keeps its seeds.
 func Optional() []Info { return optional }
 
 // IsOptional reports whether the kind is one of Optional.

@@ -31,7 +31,7 @@ const (
 )
 
 var events = []Event{
-	{OnAcquire, "a client has acquired a lock, and is about to use it", AClient},
+	{OnAcquire, "a client has acquired a lock, or declared that it leads", AClient},
 	{OnRelease, "a client has released a lock", AClient},
 	{OnRead, "a client has read a resource outside the service; a write may follow", AClient},
 	{OnWrite, "a client has written to a resource outside the service", AClient},

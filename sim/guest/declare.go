@@ -38,7 +38,8 @@ func (p *Process) ViewChildren(parent string, children []string) {
 func (p *Process) Registered(path string) { p.declare(history.DeclaredRegistered, path, nil) }
 
 // Leading declares that the program leads the election, or holds the lock, whose nodes are at or below path. If it loses its
-// node, or another program leads too, it must call NotLeading within the settle time. See View for what all declarations share.
+// node, or another program leads too, it must call NotLeading: within a session timeout plus 2s while it is connected, and
+// in any case within the settle time. Like Acquired, it fires the trigger acquire. See View for what all declarations share.
 func (p *Process) Leading(path string) { p.declare(history.DeclaredLeader, path, nil) }
 
 // NotLeading declares that the program was told that it no longer leads, or that it steps down.
@@ -62,6 +63,9 @@ func (p *Process) declare(kind history.FactKind, at string, detail *history.Gues
 		}
 		p.declared[f.Path] = f
 		p.fact(f)
+		if kind == history.DeclaredLeader && p.spec.Elected != nil {
+			p.spec.Elected()
+		}
 	})
 }
 

@@ -31,6 +31,8 @@ type Spec struct {
 	Points CrashPoints   // nil: no fault waits for one
 	DNS    *DNS          // nil: no fault changes names or addresses
 
+	Elected func() // if set, the driver calls it when the program declares that it leads
+
 	Machine    int                 // numbers the clocks, from 1; 0: Index
 	Role       string              // empty: the world has no roles
 	Instance   int                 // of the role, from 1
