@@ -76,11 +76,11 @@ var alike = map[string]string{
 func (b *Book) addOfRecorded() {
 	for _, r := range slices.Concat(linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules()) {
 		e := entryOf(r)
-		e.Text = []string{"The checker " + r.Checker + " knows only what clients were told, and looks for an order of all operations that explains it. Where there is none, the rule is broken."}
+		e.Text = []string{"The checker " + r.Checker + " sees only the clients' results, and searches for an order of all operations that explains them. If there is none, the rule is violated."}
 		if r.Checker == witness.Name {
-			e.Text = []string{"The checker witness sorts what clients were told by the zxids of the answers, and compares each with what one sequential service would have said there."}
+			e.Text = []string{"The checker witness sorts the clients' results by the zxids of the replies, and compares each with the reply of a sequential service."}
 		}
-		e.Commands = []Command{{"zoobreak check FILE --model " + r.Checker, "judges a recorded history by it"}}
+		e.Commands = []Command{{"zoobreak check FILE --model " + r.Checker, "checks a recorded history with it"}}
 		if alike[r.ID] == "" {
 			b.add(e)
 		} else {

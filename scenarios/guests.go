@@ -119,7 +119,7 @@ func (s *Scenario) admitToGuests(c fault.Clause) error {
 	case c.Kind != fault.Pause && !slices.Contains(deaths, c.Kind) && !slices.Contains(skews, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which only pauses, deaths and faults of the network and of clocks reach", c.Kind, s.Name)
 	case !guest.Exact:
-		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, whom the stock Go runtime cannot stop or tell another time", c.Kind, s.Name)
+		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)
 	}
 	return nil
 }

@@ -42,7 +42,7 @@ type Plan struct {
 	Policy       string         `json:"policy,omitempty"`  // by which clients that run a program behave; empty is the default
 	Schedule     guest.Schedule `json:"schedule,omitzero"` // of the guests' goroutines, in tier B; without one the noise decides
 	Bugs         []string       `json:"bugs,omitempty"`    // switched on in the servers
-	Beyond       bool           `json:"beyond,omitempty"`  // faults may be more than the service promises to survive; only safety is judged then
+	Beyond       bool           `json:"beyond,omitempty"`  // faults may be more than the service promises to survive; only safety is checked then
 	Faults       []fault.Clause `json:"faults"`
 	Lasting      []fault.Clause `json:"lasting,omitempty"` // begin when the others are over, from when their times count, and stay: the quorum that they spare must make progress
 	Ops          []workloads.Op `json:"ops"`
@@ -155,9 +155,9 @@ func (p *Plan) Validate() error {
 	case p.Servers < 1 || p.Servers > maxServers:
 		return fmt.Errorf("servers is %d; it must be 1 to %d", p.Servers, maxServers)
 	case p.Observers < 0 || p.Observers >= p.Servers:
-		return fmt.Errorf("observers is %d; it must be 0 to %d, so that somebody votes", p.Observers, p.Servers-1)
+		return fmt.Errorf("observers is %d; it must be 0 to %d, so that at least one server votes", p.Observers, p.Servers-1)
 	case p.Spares < 0 || p.Spares+p.Observers >= p.Servers:
-		return fmt.Errorf("spares is %d; with %d observers it must be 0 to %d, so that somebody votes", p.Spares, p.Observers, p.Servers-p.Observers-1)
+		return fmt.Errorf("spares is %d; with %d observers it must be 0 to %d, so that at least one server votes", p.Spares, p.Observers, p.Servers-p.Observers-1)
 	case p.Clients < 0 || p.Clients > maxClients:
 		return fmt.Errorf("clients is %d; it must be 0 to %d", p.Clients, maxClients)
 	case p.Duration <= 0 || p.Duration > maxDuration:

@@ -179,7 +179,7 @@ func TestImpossiblePlansAreNamed(t *testing.T) {
 		{`"servers": 3,`, `"servers": null,`, `servers: it is null, and must be a whole number`},
 		{`"servers": 3,`, `"servers": 0,`, `plan: servers is 0; it must be 1 to 9`},
 		{`"servers": 3,`, `"servers": 10,`, `plan: servers is 10; it must be 1 to 9`},
-		{`"servers": 3,`, `"servers": 3, "observers": 3,`, `plan: observers is 3; it must be 0 to 2, so that somebody votes`},
+		{`"servers": 3,`, `"servers": 3, "observers": 3,`, `plan: observers is 3; it must be 0 to 2, so that at least one server votes`},
 		{`"noise": 1,`, `"noise": 1, "knobs": {"window": -1},`, `plan: knobs: window is -1; it must be 1 to 1073741824, or be left out`},
 		{`"noise": 1,`, `"noise": 1, "knobs": {"sector": 1048577},`, `plan: knobs: sector is 1048577; it must be 1 to 1048576, or be left out`},
 		{`"noise": 1,`, `"noise": 1, "knobs": {"append": "2h"},`, `plan: knobs: append is 2h0m0s; it must be at most 1h0m0s`},
@@ -238,7 +238,7 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 	if guest.Exact {
 		require.NoError(t, lockScenario().Admit(q))
 	} else {
-		require.EqualError(t, lockScenario().Admit(q), "faults[2]: pause can happen to the clients of scenario lock in tier B only: they are guests, whom the stock Go runtime cannot stop or tell another time")
+		require.EqualError(t, lockScenario().Admit(q), "faults[2]: pause can happen to the clients of scenario lock in tier B only: they are guests, and the stock Go runtime can neither pause them nor change their clocks")
 	}
 	for range guest.MaxLives - 2 {
 		q.Faults = append(q.Faults, fault.Clause{Kind: fault.Restart, Who: fault.Client(1)})

@@ -27,7 +27,7 @@ func (s *Server) configured(c *quorum.Config) {
 	s.cfg.Log.Info("configuration", "server", s.cfg.ID.Number(), "version", strconv.FormatUint(uint64(c.Version), 16), "members", c.Who())
 	m, ok := c.Member(s.cfg.ID)
 	if !ok {
-		s.cfg.Log.Warn("this server is no member of the ensemble: it follows without a vote", "server", s.cfg.ID.Number())
+		s.cfg.Log.Warn("this server is not a member of the ensemble: it follows without a vote", "server", s.cfg.ID.Number())
 	}
 	if s.cfg.File != "" {
 		if err := writeDynamic(s.cfg.File, c, m.Client); err != nil {

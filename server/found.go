@@ -18,9 +18,9 @@ func (s *Server) found(img txnlog.Image) {
 		s.cfg.Log.Warn("log: a torn tail is cut off", "file", t.File, "at", t.At, "bytes", t.Bytes, "after", t.After)
 	}
 	for _, d := range img.Damaged {
-		s.cfg.Log.Error("a snapshot is damaged; an older one and the logs behind it are read", "file", d.File, "why", d.Why)
+		s.cfg.Log.Error("a snapshot is damaged; an older one and the logs after it are read", "file", d.File, "why", d.Why)
 	}
 	for _, name := range img.LeftOver {
-		s.cfg.Log.Info("a file that is no part of the history is removed", "file", name)
+		s.cfg.Log.Info("a file that is not part of the history is removed", "file", name)
 	}
 }

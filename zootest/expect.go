@@ -42,7 +42,7 @@ func (h *hunt) demand(ctx context.Context) {
 	case ctx.Err() != nil:
 		h.t.Errorf("%szootest: %q is expected, and was not seen so far: %s", cutShort(ctx, summary), h.expected, noTime())
 	default:
-		h.t.Errorf("zootest: %q is expected, and none of %d runs shows it. If that is because it was mended, take the Expect out.", h.expected, summary.Runs)
+		h.t.Errorf("zootest: %q is expected, and none of %d runs shows it. If it was fixed, remove the Expect.", h.expected, summary.Runs)
 	}
 }
 

@@ -116,7 +116,7 @@ func TestCheckOfNothing(t *testing.T) {
 	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it has no operations of clients\n", r.out)
 
 	r = zoobreakIn(t, dir, "check", "x.edn", "--model", "belief")
-	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because nothing in it is what belief could judge\n", r.out)
+	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it has nothing that belief can check\n", r.out)
 	r = zoobreakIn(t, dir, "check", "x.edn", "--model", "belive")
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, `--model "belive" is neither a checker nor a scenario; see: zoobreak list checkers`)

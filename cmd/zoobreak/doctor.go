@@ -75,7 +75,7 @@ func doctor(c *cobra.Command, args []string, f doctorFlags) error {
 		}
 	}
 	if broken > 0 {
-		return exit{exitInternal, fmt.Sprintf("%d seeds of exact scenarios ran differently", broken)}
+		return exit{exitInternal, fmt.Sprintf("%d seeds of deterministic scenarios ran differently", broken)}
 	}
 	return nil
 }

@@ -143,7 +143,7 @@ func TestDoctorLocatesLeaks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := doctored(t, name, "--seeds", "1..2")
 			require.Equal(t, 70, r.code, r.out)
-			require.Equal(t, "zoobreak: 2 seeds of exact scenarios ran differently\n", r.err)
+			require.Equal(t, "zoobreak: 2 seeds of deterministic scenarios ran differently\n", r.err)
 			require.Contains(t, r.out, name+": 2 seeds, each run in separate processes on one processor and on two: 2 mismatches (exact)")
 			p := partingOf(t, r.out)
 			require.Equal(t, name+", seed 1, run 1 on one processor and run 2 on two", p.title)

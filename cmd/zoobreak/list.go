@@ -205,7 +205,7 @@ func listKnobs() []item {
 		{Name: "knobs.snapshot_every", Summary: "plan: transactions between two snapshots of a server; usually 60"},
 		{Name: "knobs.commit_log", Summary: "plan: committed transactions that a leader keeps for learners that lack them; usually 500"},
 		{Name: "knobs.first_counter", Summary: "plan: with which counter the zxids of an epoch begin; near 2^32 an epoch is short; usually 1"},
-		{Name: "knobs.first_sequence", Summary: "plan: what the numbers of a node's sequential children are counted up from; behind 2147483647 they are negative; usually 0"},
+		{Name: "knobs.first_sequence", Summary: "plan: the first number of a node's sequential children; after 2147483647 they are negative; usually 0"},
 		{Name: "knobs.first_version", Summary: "plan: what the versions of a node's data are counted up from; -1 matches any; usually 0"},
 		{Name: "knobs.max_frame", Summary: "plan: bytes of a request, as jute.maxbuffer; a longer one ends its connection; usually 1 MiB"},
 		{Name: "knobs.send_ahead", Summary: "plan: bytes that a client is sent before its server hears what it asks for next; usually 256 KiB"},
@@ -213,7 +213,7 @@ func listKnobs() []item {
 		{Name: "modes.read_only", Summary: "plan: servers that find no leader let the clients 2 and up read; scenario wire only"},
 		{Name: "modes.local_sessions", Summary: "plan: sessions are known to one server only; scenario wire only"},
 		{Name: "modes.upgrade_sessions", Summary: "plan: and become global for their first ephemeral node"},
-		{Name: "beyond", Summary: "plan: faults may damage more than the service promises to survive; only safety is judged then"},
+		{Name: "beyond", Summary: "plan: faults may damage more than the service promises to survive; only safety is checked then"},
 		{Name: "noise", Summary: "plan: keys latencies, crash images and guests' randomness"},
 		{Name: "bugs", Summary: "plan: bugs that are switched on in the servers"},
 	}

@@ -19,7 +19,7 @@ const (
 	exitViolation = 1  // a rule is broken
 	exitUnknown   = 2  // undecided, or there was nothing to look at
 	exitUsage     = 64 // the command line, or a file that it names, is wrong; serve: an address or directory is taken
-	exitInternal  = 70 // an exact scenario ran differently, or zoobreak itself failed
+	exitInternal  = 70 // a deterministic scenario ran differently, or zoobreak itself failed
 )
 
 // exit is an error that carries an exit code. Without a sentence it is silent: what there

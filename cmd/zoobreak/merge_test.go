@@ -96,7 +96,7 @@ func TestMergeRefuses(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "b.json"), []byte(forged), 0o666))
 		r = zoobreakIn(t, dir, "merge", "a.json", "b.json")
 		require.Equal(t, 70, r.code)
-		require.Contains(t, r.err, "b.json: register, seed 3: an exact scenario ran differently: digest ")
+		require.Contains(t, r.err, "b.json: register, seed 3: a deterministic scenario ran differently: digest ")
 	})
 	t.Run("no result", func(t *testing.T) {
 		r := zoobreakIn(t, dir, "merge", "none.json")

@@ -82,7 +82,7 @@ func soakable(args []string) (chosen []*scenarios.Scenario, err error) {
 		case s.Exact() && (len(args) > 0 || s.Faults.Max > 0):
 			chosen = append(chosen, s)
 		case !s.Exact():
-			return nil, usage("scenario %s is not exact: equal seeds may run differently, so a ledger of them means nothing", s.Name)
+			return nil, usage("scenario %s is not deterministic: equal seeds may run differently, so a ledger of them means nothing", s.Name)
 		}
 	}
 	return chosen, err
@@ -186,7 +186,7 @@ func soakError(all []campaign.Soaked) error {
 	}
 	switch {
 	case mismatches > 0:
-		return exit{exitInternal, fmt.Sprintf("%s of exact scenarios ran differently", count(mismatches, "seed"))}
+		return exit{exitInternal, fmt.Sprintf("%s of deterministic scenarios ran differently", count(mismatches, "seed"))}
 	case found:
 		return exit{code: exitViolation}
 	case hollow:

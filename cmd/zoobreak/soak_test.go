@@ -46,7 +46,7 @@ func TestASoakGoesOnWhereItsLedgerEnds(t *testing.T) {
 func TestSoakRefusesWhatMeansNothing(t *testing.T) {
 	r := zoobreak(t, "soak", "lock")
 	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, "scenario lock is not exact")
+	require.Contains(t, r.err, "scenario lock is not deterministic")
 	r = zoobreak(t, "soak", "servers", "--seeds", "0")
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, "--seeds is 0")

@@ -31,7 +31,7 @@ func Measures(o *outcome.Outcome, f Format) ([]byte, error) {
 	}
 	latency := Graph{Title: heading(o, drawn) + ". How long answers took; shaded: faults", X: time, Y: Axis{Label: "latency (ms)", Log: true, Least: 0.1}, Series: latencies(log.Ops)}
 	rate := Graph{Title: "How many there were", X: time, Y: Axis{Label: "answers (1/s)"}, Series: throughput(log.Ops, end)}
-	behind := Graph{Title: "How far behind they were", X: time, Y: Axis{Label: "transactions"}, Series: staleness(log)}
+	behind := Graph{Title: "How far they lagged", X: time, Y: Axis{Label: "transactions"}, Series: staleness(log)}
 	behind.X.Label = "virtual time (s)"
 	latency.Shades, rate.Shades, behind.Shades = shaded, shaded, shaded
 	if (reports.Finding{Outcome: o}).Custom() { // it has no zxids by which to measure staleness

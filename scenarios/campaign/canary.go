@@ -59,7 +59,7 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 		case err != nil:
 			return nil, err
 		case with == nil:
-			return &Canary{Skipped: "time stands still without it"}, nil
+			return &Canary{Skipped: "virtual time does not advance without it"}, nil
 		}
 		c.Runs, c.Rule = c.Runs+1, brokenOnlyIn(with, without)
 	}

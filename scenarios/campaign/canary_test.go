@@ -47,7 +47,7 @@ func TestACampaignHasACanary(t *testing.T) {
 		"not noticed":       {unseen, "ack-before-sync, planted in blind, was noticed in none of 4 runs: the campaign is invalid", true},
 		"a single seed":     {single, "none: one seed is no campaign", false},
 		"without one":       {only(idle()), "none: no service of these scenarios names a bug that shows in every run", false},
-		"time stands still": {only(hanger()), "none: time stands still without it", false},
+		"time stands still": {only(hanger()), "none: virtual time does not advance without it", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name == "time stands still" {

@@ -29,7 +29,7 @@ func (r *Result) Gather(out string) (failures []error) {
 // whole or not at all. What had its name there is of another run, and is put aside with all that somebody has added to it.
 func (f Told) CopyTo(out string) error {
 	if !filepath.IsLocal(f.Dir) || f.Dir != filepath.Base(f.Dir) || f.Dir == "." {
-		return fmt.Errorf("%q is no name of a finding", f.Dir)
+		return fmt.Errorf("%q is not the name of a finding", f.Dir)
 	}
 	to := filepath.Join(out, f.Dir)
 	if f.keptIn(to) == nil {

@@ -27,7 +27,7 @@ type MismatchError struct {
 }
 
 func (e *MismatchError) Error() string {
-	return fmt.Sprintf("%s, seed %v: an exact scenario ran differently: %s; see: zoobreak doctor %s --seeds %v", e.Scenario, e.Seed, e.What, cmdline.Quote(e.Scenario), e.Seed.Alone())
+	return fmt.Sprintf("%s, seed %v: a deterministic scenario ran differently: %s; see: zoobreak doctor %s --seeds %v", e.Scenario, e.Seed, e.What, cmdline.Quote(e.Scenario), e.Seed.Alone())
 }
 
 // Merge joins two results as sets: what is in both counts once. Merging is idempotent,
@@ -141,7 +141,7 @@ func differenceOf(a, b Run) string {
 	case a.Digest != b.Digest:
 		return fmt.Sprintf("digest %s after %d events, and %s after %d", a.Digest, a.Events, b.Digest, b.Events)
 	case a.Verdict != b.Verdict:
-		return fmt.Sprintf("the digest is the same, and it was judged %v, and %v", a.Verdict, b.Verdict)
+		return fmt.Sprintf("the digest is the same, but the verdicts are %v, and %v", a.Verdict, b.Verdict)
 	}
 	return "the digest is the same, and what was counted is not"
 }

@@ -204,12 +204,12 @@ func TestMergeFindsThatARunDidNotRepeat(t *testing.T) {
 	again := runOf("servers", 3, 1)
 	_, err := campaign.Merge(of(runOf("servers", 3, 0)), of(again))
 	require.ErrorAs(t, err, &mismatch)
-	require.EqualError(t, err, "servers, seed 3: an exact scenario ran differently: digest 3 0 after 30 events, and 3 1 after 30; see: zoobreak doctor servers --seeds 3..3")
+	require.EqualError(t, err, "servers, seed 3: a deterministic scenario ran differently: digest 3 0 after 30 events, and 3 1 after 30; see: zoobreak doctor servers --seeds 3..3")
 
 	again = runOf("servers", 3, 0)
 	again.Verdict = outcome.Pass
 	_, err = campaign.Merge(of(runOf("servers", 3, 0)), of(again))
-	require.ErrorContains(t, err, "the digest is the same, and it was judged fail, and pass")
+	require.ErrorContains(t, err, "the digest is the same, but the verdicts are fail, and pass")
 
 	again = runOf("servers", 3, 0)
 	again.Ops++

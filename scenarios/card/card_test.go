@@ -89,7 +89,7 @@ func TestATallyIsData(t *testing.T) {
 	require.NoError(t, json.Unmarshal(b, &same))
 	require.Equal(t, tally, same)
 	var c Class
-	require.ErrorContains(t, c.UnmarshalText([]byte("earthquake")), `"earthquake" is no class of faults`)
+	require.ErrorContains(t, c.UnmarshalText([]byte("earthquake")), `"earthquake" is not a class of faults`)
 }
 
 // Every kind of fault has a class: one that is forgotten would count as nothing.

@@ -54,7 +54,7 @@ func (c *Class) UnmarshalText(b []byte) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("card: %q is no class of faults", b)
+	return fmt.Errorf("card: %q is not a class of faults", b)
 }
 
 // kinds are the classes of faults. How long a partition lasts is not said here: what counts is

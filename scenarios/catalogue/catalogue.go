@@ -76,7 +76,7 @@ func (t twins) pair(m naive.Mistake) Pair {
 		return &s
 	}
 	name := "naive-" + strings.ToLower(m.ID)
-	return Pair{m, of(name, "the mistake "+m.ID+": "+m.Name, t.naive), of(name+"-fixed", "the way around mistake "+m.ID+": "+m.Name, t.fixed)}
+	return Pair{m, of(name, "the mistake "+m.ID+": "+m.Name, t.naive), of(name+"-fixed", "the fix for mistake "+m.ID+": "+m.Name, t.fixed)}
 }
 
 // On returns the plan of one of the two for the other.

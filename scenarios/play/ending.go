@@ -13,7 +13,7 @@ func (g *Game) ending() string {
 	now := g.now()
 	var b strings.Builder
 	if now.broken == nil {
-		fmt.Fprintf(&b, "\nIT HELD, with %s. All that is judged is as it should be.\n", strikes(now.plan))
+		fmt.Fprintf(&b, "\nIT HELD, with %s. All checks pass.\n", strikes(now.plan))
 	} else {
 		now.tellBroken(&b)
 	}

@@ -68,8 +68,8 @@ func commands() []command {
 		{"next", "[WHO]", "what comes next happens, or the next of WHO; Enter", (*Game).next},
 		{"wait", "TIME", "time passes", (*Game).wait},
 		{"delay", "WHO [TIME]", "what WHO sends and is sent comes after TIME (1s)", strike(delay)},
-		{"lose", "WHO", "what is on the way is lost; nobody is told", strike(lose)},
-		{"pause", "WHO [TIME]", "it stands still for TIME (1s)", strike(pause)},
+		{"lose", "WHO", "messages in flight are lost, and neither end is notified", strike(lose)},
+		{"pause", "WHO [TIME]", "it is paused for TIME (1s)", strike(pause)},
 		{"crash", "WHO [TIME]", "it dies, and is back after TIME (1s)", strike(crash)},
 		{"expire", "CLIENT", "servers do not hear it until its session is over", strike(expire)},
 		{"fault", "CLAUSE", "any other, such as: for 2s slowlink leader by 50ms", strike(anything)},
@@ -176,7 +176,7 @@ func (g *Game) print(what string) string {
 
 func (g *Game) hint() string {
 	if g.stage.Hint == "" {
-		return "Nobody has written one down for this scenario.\n"
+		return "This scenario has none.\n"
 	}
 	return wrap("It takes: "+g.stage.Hint+".") + "\n"
 }

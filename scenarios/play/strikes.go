@@ -65,7 +65,7 @@ func (g *Game) add(c fault.Clause) error {
 	if done := next.out.Faults[len(plan.Faults)-1]; done.Refused > 0 {
 		return errors.New("that is refused: no service promises to survive it")
 	} else if done.Fired == 0 {
-		return errors.New("nothing came of it: there was nobody it could happen to")
+		return errors.New("no effect: the fault had no target")
 	}
 	g.turns = append(g.turns, turn{next, next.until(clock.Instant(c.At)), clock.Instant(c.At)})
 	return nil

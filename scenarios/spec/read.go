@@ -96,9 +96,9 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 	case f.Faults.Max < 0 || f.Faults.Max > mostFaults:
 		return "faults.max", fmt.Errorf("%d is not 0 to %d", f.Faults.Max, mostFaults)
 	case f.Faults.From >= f.Faults.Until && f.Faults.Max > 0:
-		return "faults.until", fmt.Errorf("%v is not behind %v, where faults begin", f.Faults.Until, f.Faults.From)
+		return "faults.until", fmt.Errorf("%v is not after %v, where faults begin", f.Faults.Until, f.Faults.From)
 	case f.Faults.Until >= f.Duration && f.Faults.Max > 0:
-		return "faults.until", fmt.Errorf("%v is behind the end of the scenario's duration, %v", f.Faults.Until, f.Duration)
+		return "faults.until", fmt.Errorf("%v is after the end of the scenario's duration, %v", f.Faults.Until, f.Duration)
 	case f.Faults.Story && base.Story == nil:
 		return "faults.story", fmt.Errorf("%s draws none", base.Name)
 	case len(f.Policies) > 0 && base.Program == nil:

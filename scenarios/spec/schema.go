@@ -37,7 +37,7 @@ func schema() object {
 			"scenario":        described("the version of the format", object{"const": Version}),
 			"name":            described("by which plans and findings know it", object{"type": "string", "pattern": plainName.String()}),
 			"summary":         described("what it is about, in a sentence", text()),
-			"like":            described("a built-in scenario: its programs, operations and judges. What this file does not say is as there", oneOf(names)),
+			"like":            described("a built-in scenario: its programs, operations and checkers. It also supplies whatever this file leaves out", oneOf(names)),
 			"servers":         described("how many there are", number(1, 9)),
 			"observers":       described("how many of the servers, the last ones, have no vote", number(0, 8)),
 			"spares":          described("how many of those before them are no members, until a reconfig makes them so", number(0, 8)),
@@ -49,7 +49,7 @@ func schema() object {
 			"faults":          menu(),
 			"varies":          described("what each plan draws", list(oneOf(varietyNames()))),
 			"fixed":           fixed(),
-			"checkers":        described("who judges: those of the scenario that it is like, and those that judge any client", list(text())),
+			"checkers":        described("names of checkers: those of the scenario that it is like, and those for any client", list(text())),
 			"min_ops":         described("how many operations must succeed for a run to say anything", object{"type": "integer", "minimum": 0}),
 			"expects":         described("a rule that a hunt is to find broken; finding nothing is then the failure", text()),
 		},
@@ -74,7 +74,7 @@ func fixed() object {
 		"knobs":  described("settings of the world and the servers; see zoobreak list knobs", reference("knobs")),
 		"modes":  described("ways to set the service up that clients notice", reference("modes")),
 		"bugs":   described("switched on in the servers; see zoobreak list bugs", list(text())),
-		"beyond": described("faults may be more than the service promises to survive; only safety is judged then", object{"type": "boolean"}),
+		"beyond": described("faults may be more than the service promises to survive; only safety is checked then", object{"type": "boolean"}),
 	}})
 }
 

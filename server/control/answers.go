@@ -83,7 +83,7 @@ func (h handler) tree(r *http.Request) (any, error) {
 		path = "/"
 	}
 	if !strings.HasPrefix(path, "/") || path != "/" && strings.HasSuffix(path, "/") {
-		return nil, fmt.Errorf("path=%q is no path of a node such as /app/config", path)
+		return nil, fmt.Errorf("path=%q is not the path of a node, such as /app/config", path)
 	}
 	t, err := h.Tree()
 	if err != nil {

@@ -216,7 +216,7 @@ func TestWhatIsAskedForInVain(t *testing.T) {
 		{"POST", "/delay-watch", `{"path": "/a", "delay": "soon"}`, 400, `the body is no JSON for /delay-watch: clock: "soon" is no duration such as 2.5s`},
 		{"POST", "/pause", `{}`, 400, "a pause of 0s is none"},
 		{"POST", "/pause", `{"for": "-1s"}`, 400, `the body is no JSON for /pause: clock: "-1s" is no duration such as 2.5s`},
-		{"GET", "/tree?path=a", "", 400, `path="a" is no path of a node such as /app/config`},
+		{"GET", "/tree?path=a", "", 400, `path="a" is not the path of a node, such as /app/config`},
 		{"GET", "/tree?path=/a", "", 404, "there is no node /a"},
 		{"GET", "/faults/1", "", 404, `there is no fault "1"; 0 were asked for, numbered from 1`},
 		{"GET", "/faults/x", "", 404, `there is no fault "x"; 0 were asked for, numbered from 1`},

@@ -49,7 +49,7 @@ func (r *Report) metrics() []metric {
 		counter("looking_count", "times the server began to look for a leader", c.Looking),
 		counter("stale_sessions_expired", "sessions that this server, as the leader, has ended because their time ran out", c.Expired),
 		counter("unexpected_peer_messages", "what other servers said and the protocol does not allow; each ended its connection", c.Unexpected),
-		counter("peer_connections_turned_away", "connections on the ports for servers that were one too many, and of nobody known", c.TurnedAway),
+		counter("peer_connections_turned_away", "connections to the peer ports that were refused because too many were unidentified", c.TurnedAway),
 		counter("client_connections_cut_off", "connections of clients that did not take what they had asked for, while too much waited", c.CutOff),
 		counter("cnt_fsynctime", "batches that the disk has made durable", c.Batches),
 		counter("sum_fsynctime", "time of that, in milliseconds", c.Syncing.Milliseconds()),

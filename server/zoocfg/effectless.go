@@ -32,9 +32,9 @@ var effectless = map[string]string{
 
 	"authProvider.":                "only the schemes world, auth, digest, ip, sasl and x509 are supported",
 	"quorum.auth.":                 "servers know each other by certificates: sslQuorum",
-	"enforce.auth.":                "nobody has to authenticate",
-	"sessionRequireClientSASLAuth": "nobody has to authenticate",
-	"requireClientAuthScheme":      "nobody has to authenticate",
+	"enforce.auth.":                "clients need not authenticate",
+	"sessionRequireClientSASLAuth": "clients need not authenticate",
+	"requireClientAuthScheme":      "clients need not authenticate",
 
 	"ssl.hostnameVerification": "", // is about whom a client reaches
 	"ssl.authProvider":         "whom a certificate is for is known by the scheme x509",

@@ -50,7 +50,7 @@ func (c certificates) load(why Setting) (*tls.Config, error) {
 	cfg := &tls.Config{Certificates: []tls.Certificate{pair}, ClientAuth: auth, MinVersion: tls.VersionTLS12}
 	if c.trust.Value == "" {
 		if auth != tls.NoClientCert {
-			return nil, c.key.wrong("without a trustStore.location nobody's certificate can be verified; name one, or say clientAuth=none")
+			return nil, c.key.wrong("without a trustStore.location no client certificate can be verified; name one, or set clientAuth=none")
 		}
 		return cfg, nil
 	}

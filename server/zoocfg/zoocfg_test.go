@@ -163,7 +163,7 @@ quorumListenOnAllIPs=true
 		"ssl.crl=true":                          "whether a certificate is revoked is not looked up",
 		"quorum.auth.enableSasl=true":           "servers know each other by certificates: sslQuorum",
 		"authProvider.1=a.b.C":                  "only the schemes world, auth, digest, ip, sasl and x509 are supported",
-		"enforce.auth.enabled=true":             "nobody has to authenticate",
+		"enforce.auth.enabled=true":             "clients need not authenticate",
 		"zookeeper.forceSync=no":                "what is acknowledged is always synced first",
 		"leaderServes=no":                       "a leader serves clients like the others",
 		"metricsProvider.className=a.b.C":       "metrics are at the admin endpoint: admin.enableServer, then /metrics",
@@ -230,7 +230,7 @@ func TestCertificates(t *testing.T) {
 	require.Equal(t, tls.RequireAndVerifyClientCert, cfg.ClientTLS.ClientAuth, "unless it is said otherwise")
 	require.NotNil(t, cfg.PeerTLS.RootCAs)
 	_, _, err = build(t, secure)
-	require.ErrorContains(t, err, "zoo.cfg:3: ssl.keyStore.location="+key+": without a trustStore.location nobody's certificate can be verified")
+	require.ErrorContains(t, err, "zoo.cfg:3: ssl.keyStore.location="+key+": without a trustStore.location no client certificate can be verified")
 	require.False(t, cfg.AnyPeerName)
 	cfg, _, err = build(t, "dataDir=/d\nclientPort=1\nssl.quorum.hostnameVerification=false\n")
 	require.NoError(t, err)
