@@ -1,0 +1,16 @@
+module github.com/zoobreak/zoobreak/examples/field/gost
+
+go 1.25.0
+
+replace github.com/zoobreak/zoobreak => ../../..
+
+require (
+	github.com/dubbogo/gost v1.11.16
+	github.com/zoobreak/zoobreak v0.0.0
+)
+
+require (
+	github.com/anishathalye/porcupine v1.3.1 // indirect
+	github.com/dubbogo/go-zookeeper v1.0.3 // indirect
+	github.com/pkg/errors v0.9.1 // indirect
+)

@@ -1,0 +1,37 @@
+//go:build zoobreak_exact
+
+package vault
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/vault/physical/zookeeper"
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+// Each node becomes active and steps down again, with one call of Unlock as in Vault's core. The backend cannot be closed.
+func TestStepDown(t *testing.T) {
+	zootest.Hunt(t, zootest.World{Session: time.Second}, func(p *zootest.Process) {
+		backend, err := zookeeper.NewZooKeeperBackend(map[string]string{"address": strings.Join(p.Servers(), ",")}, hclog.NewNullLogger())
+		if err != nil {
+			return
+		}
+		for ; p.Running(); time.Sleep(100 * time.Millisecond) {
+			lock, _ := backend.(*zookeeper.ZooKeeperBackend).LockWith("core/lock", p.Name())
+			lost, err := lock.Lock(nil)
+			if err != nil {
+				continue
+			}
+			p.Acquired(0)
+			select {
+			case <-lost:
+			case <-time.After(500 * time.Millisecond):
+			}
+			p.Released()
+			lock.Unlock()
+		}
+	}, zootest.Accept("ME-belief", "true of every lock that is a lease"))
+}
