@@ -103,8 +103,8 @@ var reported = []benchCase{
 	},
 	{ // Watches do not fire while the client is cut off, however long ago its session expired.
 		name: "isolated-leader", report: report{"go-zookeeper/zk", 83},
-		want:     []string{"leader-notified"},
-		affected: at(goZK, "TestLeaderWatchesItsNode"),
+		want:     []string{"leader-notified: it is partitioned"},
+		affected: at(goZK, "TestLeaderWatchesItsNode", slowHandshake),
 	},
 	{ // A call after Close never returns.
 		name: "call-after-close", report: report{"dubbogo/go-zookeeper", 3},
@@ -125,7 +125,7 @@ var reported = []benchCase{
 	},
 	{ // The channel that says that a lock is lost never closes, so Swarm had two primary managers.
 		name: "libkv-two-leaders", report: report{"docker/libkv", 156},
-		want:     []string{"leader-notified"},
+		want:     []string{"leader-notified: its node is gone"},
 		affected: at(libkv, "TestElection", slowHandshake),
 		fixed:    at(kvtools, "TestElection"),
 	},

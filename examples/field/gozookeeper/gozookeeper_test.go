@@ -166,5 +166,5 @@ func TestLeaderWatchesItsNode(t *testing.T) {
 			}
 			p.NotLeading("/leader")
 		}
-	})
+	}, zootest.FailOnKnownDefects())
 }
