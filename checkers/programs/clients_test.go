@@ -97,6 +97,13 @@ func TestCredentials(t *testing.T) {
 	s.send(1, refused, history.Fail)
 	s.heal().finds(t, "credentials-kept: lost after a session expiry")
 
+	s = begin() // an error is an answer too
+	s.send(1, auth, history.OK)
+	s.send(1, history.Op{Name: "exists", Path: "/secret", Code: wire.NoNode}, history.Fail)
+	s.at(5*time.Second).connect(1, 1)
+	s.send(1, refused, history.Fail)
+	s.heal().finds(t, "credentials-kept: lost after a reconnect")
+
 	s = reconnects(3) // it may be another client of the process
 	s.send(1, history.Op{Name: "getData", Path: "/public"}, history.OK)
 	s.heal().finds(t)

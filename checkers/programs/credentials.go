@@ -64,7 +64,9 @@ func isAuth(op *history.Op) bool {
 func (c *connection) lastAuth() (auth *history.Op, on *connection) {
 	for ; c != nil; c = c.before {
 		for i, op := range c.requests {
-			later := func(o *history.Op) bool { return o.Call > op.Return && o.Status == history.OK }
+			later := func(o *history.Op) bool {
+				return o.Call > op.Return && (o.Status == history.OK || o.Status == history.Fail)
+			}
 			if isAuth(op) && op.Status == history.OK && slices.ContainsFunc(c.requests[i+1:], later) {
 				return op, c
 			}

@@ -49,6 +49,7 @@ func (n network) DialTCP(ctx context.Context, laddr, raddr *stdnet.TCPAddr, cont
 		return nil, err
 	}
 	c, err := n.connect(ctx, to)
+	n.recordDial(to, c, err)
 	if err != nil {
 		return nil, err
 	}

@@ -57,6 +57,22 @@ func TestADialerCallsItsControlFunction(t *testing.T) {
 	require.ErrorIs(t, refused, os.ErrPermission)
 }
 
+// The checks of clients know a connection only from this record.
+func TestADialThroughPackageNetIsRecorded(t *testing.T) {
+	var dials []history.Guest
+	require.NoError(t, run(t, 1, func(w *world) {
+		w.process().Start(func(*guest.Process) { net.Dial("tcp", "10.0.0.1:2181") })
+		w.until(t, second)
+		for _, f := range w.log.Facts {
+			if f.Kind == history.Dialed {
+				dials = append(dials, *f.Guest)
+			}
+		}
+	}))
+	require.Len(t, dials, 1)
+	require.True(t, dials[0].ZooKeeper)
+}
+
 var packageLevel = make(chan struct{})
 
 func TestWaitingOnAPackageLevelChannelLetsTimePass(t *testing.T) {
