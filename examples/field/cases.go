@@ -64,7 +64,7 @@ var reported = []benchCase{
 	},
 	{ // A second Close panics.
 		name: "close-twice", report: report{"samuel/go-zookeeper", 148},
-		want:     []string{"program-panic"},
+		want:     []string{"guest-panic"},
 		affected: at(samuel, "TestTwoOwners", slowHandshake),
 		fixed:    at(goZK, "TestTwoOwners"),
 	},
