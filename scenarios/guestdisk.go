@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/guestfs"
 	"github.com/zoobreak/zoobreak/sim"
@@ -15,11 +16,25 @@ import (
 // equip gives a guest the crash points of its machine, and the disk that its role asks for.
 func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
 	if w.tallies || slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
-		spec.Points = w.CrashPointsOf(m)
+		spec.Points, spec.SyncPointsFrom = w.CrashPointsOf(m), w.firstSyncPoint()
 	}
 	if role.Disk && role.admitDisk() == nil {
 		spec.Disk = w.AddGuestDisk(m, role.SyncCommitsName)
 	}
+}
+
+// firstSyncPoint returns the instant from which synchronization points are counted.
+func (w *world) firstSyncPoint() clock.Instant {
+	if w.tallies {
+		return 0
+	}
+	first := clock.Never
+	for _, c := range w.plan.Faults {
+		if c.On == fault.OnSyncPoint {
+			first = min(first, clock.Instant(c.At))
+		}
+	}
+	return first
 }
 
 // admitDisk says why the role cannot have the disk that it asks for.

@@ -44,7 +44,7 @@ func eachDisk(f guestfs.Fault, builtIn func(*Process, order) (func(), bool)) imp
 		repair := m.guestDisk.Impose(f, time.Duration(o.Extra), o.mattered)
 		return func() {
 			repair()
-			if f != guestfs.Slow && m.guestServer.exits > MaxRestarts { // it has used up its restarts on the broken disk
+			if f != guestfs.Slow && m.guestServer.givenUp { // it has used up its restarts on the broken disk
 				m.tenant.Start()
 			}
 		}, true

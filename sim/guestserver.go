@@ -10,9 +10,10 @@ import (
 // reach it; those of processes and clocks do once it is lodged.
 type GuestServer struct {
 	*Machine
-	world  *World
-	lodger *lodger // nil until Lodge
-	exits  int
+	world    *World
+	lodger   *lodger // nil until Lodge
+	restarts int     // after exits
+	givenUp  bool    // its last exit found no restart left
 }
 
 // AddGuestServer adds the next server, on a machine of its own.
@@ -47,9 +48,11 @@ func (s *GuestServer) Follows() {
 }
 
 // A server that exits is restarted after RestartDelay, as by an init system, at most MaxRestarts times in a run.
+// The last lateRestarts of them are kept for when the faults are over.
 const (
 	RestartDelay = time.Second
 	MaxRestarts  = 8
+	lateRestarts = 2
 )
 
 // Exited records that the program has returned, and ends the process in an event of its own. A guest that is not
@@ -68,7 +71,8 @@ func (s *GuestServer) exit() {
 		return
 	}
 	s.lodger.stop(history.Exited, s.Host.Kill)
-	if s.exits++; s.exits <= MaxRestarts {
+	if s.givenUp = s.restarts >= MaxRestarts || !s.world.healed && s.restarts >= MaxRestarts-lateRestarts; !s.givenUp {
+		s.restarts++
 		s.world.Kernel.At(s.world.Kernel.Now().Add(RestartDelay), s.world.actor, serverRestarts, uint64(s.serverID))
 		s.lodger.supervised = true
 	}

@@ -2,6 +2,7 @@ package guestfs
 
 import (
 	"bytes"
+	"encoding/binary"
 	"maps"
 	"slices"
 
@@ -45,7 +46,15 @@ func (f *file) view(at, n int) []byte {
 
 // content implements crashmodel.Content.
 func (f *file) content(sector int) []byte {
-	return bytes.Clone(bytes.TrimRight(f.view(sector*f.sector, f.sector), "\x00"))
+	return bytes.Clone(trimZeros(f.view(sector*f.sector, f.sector)))
+}
+
+// trimZeros is bytes.TrimRight for zero bytes, a word at a time.
+func trimZeros(b []byte) []byte {
+	for len(b) >= 8 && binary.NativeEndian.Uint64(b[len(b)-8:]) == 0 {
+		b = b[:len(b)-8]
+	}
+	return bytes.TrimRight(b, "\x00")
 }
 
 func (f *file) read(b []byte, at int) int {
@@ -105,7 +114,7 @@ func (f *file) absorb(from, to int) {
 	from, to = from/pageSize*pageSize, min((to+pageSize-1)/pageSize*pageSize, f.size)
 	f.mirror.stores(from, to, func(b []byte, at int) {
 		f.eachSector(b, at, func(b []byte, at int) {
-			if !bytes.Equal(bytes.TrimRight(b, "\x00"), bytes.TrimRight(f.view(at, len(b)), "\x00")) {
+			if !bytes.Equal(trimZeros(b), trimZeros(f.view(at, len(b)))) {
 				f.writeSector(b, at)
 			}
 		})

@@ -73,8 +73,8 @@ func (s *Session) write(o *opened, b []byte, at int) (int, syscall.Errno) {
 	return n, 0
 }
 
-// admit returns how much of a write takes place. A write that fails leaves a prefix, and on a full disk
-// at least what fits into the file's present size.
+// admit returns how much of a write takes place. A write that fails leaves a prefix of whole sectors, because
+// Linux copies page by page and logs rely on that. On a full disk it leaves at least what fits into the file's present size.
 func (s *Session) admit(f *node, size, at int) (int, syscall.Errno) {
 	room, errno := 0, s.fault(FailWrites)
 	if errno == 0 && at+size > f.size {
@@ -83,7 +83,8 @@ func (s *Session) admit(f *node, size, at int) (int, syscall.Errno) {
 	if errno == 0 {
 		return size, 0
 	}
-	return room + int(s.env.Noise().Of("prefix").Int(s.failures).Below(uint64(size-room))), errno
+	end := at + room + int(s.env.Noise().Of("prefix").Int(s.failures).Below(uint64(size-room)))
+	return max(room, end-end%f.sector-at), errno
 }
 
 func (s *Session) truncate(f *node, size int) syscall.Errno {

@@ -31,6 +31,7 @@ func (s *Session) mmap(o *opened, address, size, prot, flags, offset int) (int, 
 		n.mirror, s.mirrors = m, append(s.mirrors, m)
 	}
 	m.writable = m.writable || shared && prot&syscall.PROT_WRITE != 0
+	flags &^= syscall.MAP_POPULATE // only a hint, and costly for the gigabytes that bbolt maps
 	r, _, errno := syscall.RawSyscall6(syscall.SYS_MMAP, uintptr(address), uintptr(size), uintptr(prot), uintptr(flags), m.fd, uintptr(offset))
 	if errno == 0 {
 		s.mappings = append(s.mappings, mapping{int(r), size, n})

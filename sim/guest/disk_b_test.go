@@ -306,8 +306,11 @@ func TestDiskFaultsReachSystemCalls(t *testing.T) {
 				assert.Len(t, contentOf(dir+"/f"), 4+n)
 			})
 			during(guestfs.FailWrites, func() {
-				_, err := f.WriteAt([]byte("xy"), 0)
-				assert.ErrorIs(t, err, syscall.EIO)
+				for range 8 {
+					n, err := f.WriteAt(make([]byte, 3000), 100)
+					assert.ErrorIs(t, err, syscall.EIO)
+					assert.True(t, n == 0 || (100+n)%512 == 0, "a short write of %d bytes ends within a sector", n)
+				}
 			})
 			_, err := f.WriteString("repaired")
 			assert.NoError(t, err)

@@ -61,9 +61,12 @@ func (p *Process) countPoint(event string) (begin func(release func())) {
 	if !Exact || p.spec.Points == nil || p.b.over.Load() {
 		return nil
 	}
+	now := p.b.now()
+	if event == syncPoint && now < p.spec.SyncPointsFrom {
+		return nil
+	}
 	counting.Lock()
 	defer counting.Unlock()
-	now := p.b.now()
 	if !p.spec.Points.Awaited(event, now) || event == syncPoint && !calledByProgram() {
 		return nil
 	}

@@ -29,7 +29,9 @@ type Spec struct {
 
 	Disk   *guestfs.Disk // nil: the program uses the real file system
 	Points CrashPoints   // nil: no fault waits for one
-	DNS    *DNS          // nil: no fault changes names or addresses
+	// SyncPointsFrom is the instant before which Points awaits no synchronization point. Those are too frequent to ask at each.
+	SyncPointsFrom clock.Instant
+	DNS            *DNS // nil: no fault changes names or addresses
 
 	Elected func() // if set, the driver calls it when the program declares that it leads
 
