@@ -1,8 +1,8 @@
 // Package self knows where the running copy of zoobreak came from.
 //
-// Owns: what the user types to start it, its version, and the directory of its source.
+// Owns: what the user types to start it, its version, the directory of its source, and building it again.
 //
-// Does not own: the arguments of printed commands (internal/cmdline), or building a copy for tier B (sim/exact/overlay).
+// Does not own: the arguments of printed commands (internal/cmdline), or the toolchain of tier B (sim/exact/overlay).
 //
 // May import: internal/cmdline. It runs the go command, so it lies outside the pure zone.
 //

@@ -4,6 +4,8 @@ import (
 	"go/version"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/self"
 )
 
 // tested are the Go releases that the overlay is known to work on. Another one is used if every edit
@@ -24,7 +26,7 @@ func (t *Toolchain) verify() error {
 	if slices.Contains(tested, version.Lang(release)) {
 		return nil
 	}
-	if err := output(t.Command("", "build", "crypto/rand", "hash/maphash", "math/rand", "math/rand/v2", "net", "testing/synctest"), nil); err != nil {
+	if err := self.RunBuild(t.Command("", "build", "crypto/rand", "hash/maphash", "math/rand", "math/rand/v2", "net", "testing/synctest"), nil); err != nil {
 		return &UnfitError{t.Release, "the changed standard library", err}
 	}
 	return nil
