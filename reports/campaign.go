@@ -85,6 +85,8 @@ type Coverage struct {
 	LastNew int              `json:"last_new"`          // the last of them that came to a new state
 	Phases  []string         `json:"phases"`            // what the ensemble can be doing
 	Strikes map[string][]int `json:"strikes,omitempty"` // by kind of fault: how many began in each phase
+
+	Code *CodeCoverage `json:"code,omitempty"` // nil unless the workers were instrumented
 }
 
 // Strategy is what came of the runs that one strategy asked for.

@@ -9,6 +9,8 @@ import (
 // huntWith runs a hunt whose verdict does not depend on which worker ran which seed. If the pool finds out during
 // the hunt that workers must not be reused, the seeds that passed on reused workers prove nothing, and run again.
 func (h *hunt) huntWith(ctx context.Context, c campaign.Config) (campaign.Summary, []campaign.Found, error) {
+	h.t.Helper()
+	c.Code = h.codeTally()
 	reusing := h.pool.Isolation(h.scenario.Name) == nil
 	summary, found, err := campaign.Hunt(ctx, c)
 	isolation := h.pool.Isolation(h.scenario.Name)

@@ -125,7 +125,7 @@ func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 	if *wayFlag != "" {
 		early += fmt.Sprintf("Seeds are numbers of runs of -zoobreak.strategy=%s.\n", *wayFlag)
 	}
-	h.t.Log(early + clean(s) + h.acceptances() + knownDefects(s))
+	h.t.Log(early + clean(s) + h.acceptances() + knownDefects(s) + codeCoverage(s.Code))
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }
 

@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -26,8 +27,11 @@ func listed() []*scenarios.Scenario { return append(library.Main(), planted...) 
 
 // everything is every scenario that this program has.
 func everything() []*scenarios.Scenario {
-	return slices.Concat(library.All(), planted, fromFiles())
+	return slices.Concat(builtInScenarios(), planted, fromFiles())
 }
+
+// builtInScenarios constructs the library once: a worker of hunt all looks up every scenario in it.
+var builtInScenarios = sync.OnceValue(library.All)
 
 // find returns a built-in scenario, or that of a file.
 func find(name string) (*scenarios.Scenario, error) {
@@ -83,11 +87,15 @@ func newPool(n int, env ...string) (*worker.Pool, error) {
 	if err != nil {
 		return nil, internal(err)
 	}
+	return poolOf(program, n, env...), nil
+}
+
+func poolOf(program string, n int, env ...string) *worker.Pool {
 	return worker.NewPool(n, func() *exec.Cmd {
 		c := exec.Command(program)
 		c.Env = env
 		return c
-	}), nil
+	})
 }
 
 func asJSON(c *cobra.Command) bool {

@@ -8,6 +8,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -44,12 +45,15 @@ type huntFlags struct {
 	result    string
 	junit     string
 	verbose   bool
+	cover     bool
+
+	all bool // one of the arguments is all
 }
 
 func huntCommand() *cobra.Command {
 	var f huntFlags
 	c := &cobra.Command{
-		Use:   "hunt [SCENARIO|FILE.json...|PLAN]",
+		Use:   "hunt [all|SCENARIO|FILE.json...|PLAN]",
 		Short: "Run many seeds, then shrink and report each distinct failure",
 		Long: `Hunt runs each scenario with many seeds. A seed determines the plan of a run: its operations, faults and
 timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, and saved with a report.
@@ -57,8 +61,12 @@ timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, a
 The arguments are built-in scenarios, patterns such as 'recipe-*', or scenario files. A plan that a go test
 saved stands for that test. The hunt stops at the first finding unless --keep-going is given.
 
+The argument all stands for every built-in scenario that should pass. Run it after a change to the server, the
+client or a recipe. It implies --strategy portfolio, --for 1m and --cover, unless flags say otherwise.
+
 Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then six naive recipes.`,
 		Example: `  zoobreak hunt
+  zoobreak hunt all
   zoobreak hunt servers --bug ack-before-sync
   zoobreak hunt 'recipe-*' --for 10m --strategy portfolio`,
 		RunE: func(c *cobra.Command, args []string) error { return hunt(c, args, f) },
@@ -76,6 +84,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	c.Flags().StringVar(&f.result, "result", "", "write the full result to this `file`, for merge")
 	c.Flags().StringVar(&f.junit, "junit", "", "write a JUnit report to this `file`")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every finding in full, and the counts, coverage and results matrix")
+	c.Flags().BoolVar(&f.cover, "cover", false, "measure code coverage, report it, and let it guide a strategy; builds an instrumented worker")
 	c.MarkFlagsMutuallyExclusive("seeds", "for")
 	addTier(c)
 	return c
@@ -137,9 +146,12 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 	if len(args) == 0 {
 		args, f.keepGoing = []string{"lock"}, true
 	}
-	hunted, test, err := chooseOrTest(args)
+	hunted, test, err := f.choose(args)
 	if err != nil {
 		return cfg, test, err
+	}
+	if test != nil && f.cover {
+		return cfg, test, usage("--cover: for the coverage of the test %s, run it with go test -cover", test.Name)
 	}
 	if test != nil && f.strategy != search.Swarm {
 		return cfg, test, usage("--strategy %s: only the test %s knows its faults; give it -zoobreak.strategy", f.strategy, test.Name)
@@ -152,8 +164,10 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 	}
 	if test != nil {
 		cfg.Pool, err = testPool(f.workers, test)
-	} else {
-		cfg.Pool, err = newPool(f.workers)
+		return cfg, test, err
+	}
+	if cfg.Pool, cfg.Code, err = f.pool(c); err == nil && f.all {
+		cfg.Pool.Patience = builtInPatience
 	}
 	return cfg, test, err
 }
@@ -198,6 +212,9 @@ func (f huntFlags) begin(cfg campaign.Config, test *usertest.Test) (r *campaign.
 }
 
 func hunt(c *cobra.Command, args []string, f huntFlags) error {
+	if f.all = slices.Contains(args, allScenarios); f.all {
+		f.defaultsOfAll(c)
+	}
 	cfg, test, err := f.prepare(c, args)
 	if err != nil {
 		return err
@@ -216,7 +233,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), started: time.Now(),
-		verbose: f.verbose, status: newStatusLine(), inFull: os.Getenv(previewedEnv) != ""}
+		verbose: f.verbose, all: f.all, status: newStatusLine(), inFull: os.Getenv(previewedEnv) != ""}
 	result, err := f.begin(cfg, test)
 	if err != nil {
 		return internal(err)
@@ -261,6 +278,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		}
 	}
 	p.end(summary, told(found), taught, ctx.Err() != nil)
+	p.profile(cfg.Code)
 	p.overview(result.Program, summary, told(found), taught, ctx.Err() != nil)
 	if ctx.Err() == nil {
 		cfg.Journal.Remove() // one that stays is only read again
@@ -273,7 +291,7 @@ func huntError(s campaign.Summary) error {
 	switch {
 	case s.Mismatches > 0:
 		return exit{exitInternal, fmt.Sprintf("%d repeats of an exact scenario ran differently", s.Mismatches)}
-	case s.Canary.Missed():
+	case s.Canary.Missed() && s.Findings == 0: // servers that fail in every run hide the canary
 		return exit{exitInternal, "the canary, " + s.Canary.String()}
 	case s.Findings > 0:
 		return exit{code: exitViolation}

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"slices"
 	"time"
@@ -25,6 +26,7 @@ type printer struct {
 	test    *usertest.Test // that is hunted; nil for scenarios
 	json    bool
 	verbose bool
+	all     bool        // the scenarios are too many to list
 	inFull  bool        // a finding was printed with its timeline; unless verbose, the others get only their row in the table
 	status  *statusLine // nil shows no progress
 	started time.Time
@@ -35,8 +37,12 @@ func (p *printer) begin(cfg campaign.Config) {
 	if p.json {
 		return
 	}
-	for _, s := range cfg.Scenarios {
-		printable.Fprintf(p.out, "hunting %s: %s\n", s.Name, s.Summary)
+	if p.all {
+		printable.Fprintf(p.out, "hunting all: %s, %s\n", count(len(cfg.Scenarios), "scenario"), budgetOf(cfg))
+	} else {
+		for _, s := range cfg.Scenarios {
+			printable.Fprintf(p.out, "hunting %s: %s\n", s.Name, s.Summary)
+		}
 	}
 	if cfg.Shard.Of > 0 {
 		printable.Fprintf(p.out, "shard %d of %d: each seed belongs to one shard\n", cfg.Shard.Index, cfg.Shard.Of)
@@ -196,6 +202,7 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 	}
 	if p.verbose {
 		printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
+		printCode(p.out, s.Code, math.MaxInt)
 		printFindings(p.out, own, taught)
 		return
 	}

@@ -67,6 +67,10 @@ func printBrief(w io.Writer, s campaign.Summary, subject string) {
 		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
 	}
 	printGaps(w, s)
+	if s.Findings == 0 && s.Code != nil {
+		printCode(w, s.Code, briefBranches)
+		fmt.Fprintln(w)
+	}
 	fmt.Fprintln(w, "Counts, coverage and the results matrix are in the hunt's report, and under -v.")
 }
 

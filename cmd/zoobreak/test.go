@@ -109,6 +109,9 @@ func exactGoTest(args []string) (*exec.Cmd, error) {
 	if build.Overlay != "" {
 		return nil, errors.New("-overlay would replace the overlay of the Go runtime")
 	}
+	if coversStandardLibrary(build.Dir, rest) {
+		return nil, errors.New("-coverpkg includes the standard library, which tier B patches; name only the packages under test")
+	}
 	toolchain, err := exactToolchain(build.Dir)
 	if err != nil {
 		return nil, err

@@ -18,6 +18,7 @@ var unraced = map[string]string{
 	"internal/mutants":      "it starts the go command",
 	"internal/readme":       "it starts the go command",
 	"internal/cmdline":      "it has no goroutines",
+	"internal/codecov":      "it starts the go command",
 	"internal/self":         "it starts the go command",
 	"internal/zkdata":       "it reads files, and starts no goroutine",
 	"internal/testport":     "it asks the machine once",

@@ -34,6 +34,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"scenarios/worker", "runs seeds in child processes and measures real time"},
 	{"scenarios/campaign", "keeps workers busy, in real time, and writes files; takes outcomes in the order of seeds"},
 	{"internal/self", "looks at its own executable, and asks the go command"},
+	{"internal/codecov", "reads the runtime's coverage counters and source files, and asks the go command"},
 	{"internal/cmdline", "converts this machine's file names"},
 	{"internal/usertest", "starts the go command in somebody's module, and copies files of it"},
 	{"scenarios/spec", "reads a file for who names it in a test"},

@@ -30,7 +30,7 @@ func (h *hunt) explore(ctx context.Context, start time.Time) error {
 	if number > last {
 		return nil
 	}
-	s := searcher{pool: h.Pool, journal: h.Journal, strategy: scheduled{strategy, h.Schedule}, bugs: h.Bugs}
+	s := searcher{pool: h.Pool, journal: h.Journal, strategy: scheduled{strategy, h.Schedule}, bugs: h.Bugs, code: h.Code}
 	s.take = func(t search.Try, a worker.Answer) bool {
 		h.take(job{scenario: t.Scenario, seed: scenarios.Seed{Root: number}, plan: t.Plan, by: t.By}, a)
 		if h.stuck() {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/codecov"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -34,6 +35,9 @@ type Config struct {
 	Pool      *worker.Pool
 	Journal   *Journal // from which the hunt can be resumed; nil: it cannot
 	Listen    Listener
+
+	// Code, if set, adds up the code coverage of the runs, which also guides the strategy. The workers must be instrumented.
+	Code *codecov.Tally
 }
 
 // Runs is how many a hunt of seeds has if nothing ends it early.
@@ -99,6 +103,9 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 		h.summary.Missing = c.Runs() - uint64(h.summary.Runs)
 	}
 	h.summary.hollow()
+	if h.Code != nil {
+		h.summary.Code = h.Code.Report()
+	}
 	var found []Found
 	slices.SortStableFunc(h.seen, func(a, b Found) int { return weight(a.Finding) - weight(b.Finding) })
 	for i, f := range h.seen {
@@ -196,7 +203,7 @@ func (h *hunt) schedule(ctx context.Context, start time.Time, jobs chan<- job) {
 
 // request is for the run of a seed.
 func (h *hunt) request(s *scenarios.Scenario, seed scenarios.Seed) worker.Request {
-	return worker.Request{Scenario: s.Name, Seed: seed, Bugs: h.Bugs, Schedule: h.Schedule, Sample: true, States: sampled(seed)}
+	return worker.Request{Scenario: s.Name, Seed: seed, Bugs: h.Bugs, Schedule: h.Schedule, Sample: true, States: sampled(seed), Code: h.Code != nil}
 }
 
 // draw returns the plan of a seed. Of somebody's test only the name is known here: its worker draws it.
@@ -240,6 +247,10 @@ func (h *hunt) take(j job, a worker.Answer) {
 	out.Exact, out.Tier = j.scenario.Exact(), j.scenario.Tier() // a lost worker could not say
 	x := recordOf(j, a)
 	h.summary.add(x, h.Accept)
+	if h.Code != nil {
+		h.Code.Add(a.Code)
+		h.Code.AddUncounted(a.Between)
+	}
 	for _, f := range out.Findings() {
 		if _, accepted := AcceptedAs(h.Accept, f.Rule, f.Signature); accepted || h.Wanted != "" && !outcome.Matches(h.Wanted, f.Rule, f.Signature) {
 			continue

@@ -21,7 +21,7 @@ func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 		Doubts: s.doubts(), Card: s.cardTable(found...), Faults: s.Faults,
 	}
 	s.Survey.fill(c)
-	c.Coverage.Marks = s.Marks
+	c.Coverage.Marks, c.Coverage.Code = s.Marks, s.Code
 	for _, f := range found {
 		c.Findings = append(c.Findings, f.Entry(reports.Share{Shown: s.Survey.failing[f.Finding.Signature], Of: s.Runs}))
 	}

@@ -2,10 +2,12 @@ package campaign
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/codecov"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -26,14 +28,19 @@ func Search(ctx context.Context, pool Runner, strategy search.Strategy, bugs []s
 	return (&searcher{pool: pool, strategy: strategy, bugs: bugs, take: take}).run(ctx)
 }
 
+// run keeps a queue of requests for each worker. Outcomes are taken in order, so with a shorter queue one long run
+// would leave the other workers idle.
 func (s *searcher) run(ctx context.Context) error {
+	ctx, s.stop = context.WithCancel(ctx)
+	defer s.stop()
+	s.pool = queue{s.pool, ctx, make(chan struct{}, s.pool.Size())}
 	for n := uint64(0); ctx.Err() == nil && !s.enough && s.err == nil; n++ {
 		if len(s.known) > 0 && n >= lag {
-			s.strategy.Learn(s.known[0].try, s.known[0].seen())
+			s.strategy.Learn(s.known[0].try, s.seen(s.known[0]))
 			s.known = s.known[1:]
 		}
 		s.start(s.strategy.Next(n))
-		for len(s.asked) > min(s.pool.Size(), lag-1) {
+		for len(s.asked) > lag-1 {
 			s.next()
 		}
 	}
@@ -41,6 +48,25 @@ func (s *searcher) run(ctx context.Context) error {
 		s.next()
 	}
 	return s.err
+}
+
+// queue is a Runner whose waiting requests are dropped when a context ends.
+type queue struct {
+	Runner
+	ctx     context.Context
+	running chan struct{}
+}
+
+var errDropped = errors.New("the search ended before this run began")
+
+// Ask implements Runner.
+func (q queue) Ask(r worker.Request) (worker.Answer, error) {
+	q.running <- struct{}{}
+	defer func() { <-q.running }()
+	if q.ctx.Err() != nil {
+		return worker.Answer{}, errDropped
+	}
+	return q.Runner.Ask(r)
 }
 
 // searcher is one search.
@@ -54,6 +80,9 @@ type searcher struct {
 	known    []tried // of which the strategy has not heard
 	enough   bool
 	err      error
+	stop     context.CancelFunc // drops the requests that wait for a worker
+
+	code *codecov.Tally // nil without code coverage
 }
 
 // tried is a try and what came of it.
@@ -69,7 +98,7 @@ func (s *searcher) start(t search.Try) {
 	plan := *t.Plan
 	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(s.bugs, bug) })
 	t.Plan.Bugs = slices.Concat(plan.Bugs, s.bugs)
-	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.Compact(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep}
+	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.Compact(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep, Code: s.code != nil}
 	if t.Sweep && len(t.Scenario.Faults.Points) > 0 {
 		q.Trace, q.CrashPoints = false, true
 	}
@@ -83,22 +112,28 @@ func (s *searcher) next() {
 	r := <-x.result
 	x.answer = r.Answer
 	s.known = append(s.known, x)
-	if s.enough || s.err != nil {
+	if s.enough = s.enough || errors.Is(r.err, errDropped); s.enough || s.err != nil {
 		return
 	}
 	if err := s.journal.keep(r); err != nil {
 		s.err = fmt.Errorf("%s, %s: %w", x.try.Scenario.Name, x.try.By, err)
-		return
+	} else {
+		s.enough = s.take(x.try, r.Answer)
 	}
-	s.enough = s.take(x.try, r.Answer)
+	if s.enough || s.err != nil {
+		s.stop()
+	}
 }
 
-// seen is what the strategy is told.
-func (x tried) seen() search.Seen {
+// seen returns what the strategy learns of a run.
+func (s *searcher) seen(x tried) search.Seen {
 	out := x.answer.Outcome
 	seen := search.Seen{Events: out.Events, Ops: out.Ops, Marks: out.Marks, States: x.answer.States, Points: points(out.Records)}
 	for _, c := range out.CrashPoints {
 		seen.Reached = append(seen.Reached, search.Reached(c))
+	}
+	if s.code != nil {
+		seen.Code = s.code.Features(x.answer.Code)
 	}
 	return seen
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 )
@@ -33,6 +34,7 @@ type Summary struct {
 	Card       card.Tally                `json:"card"`
 	Canary     *Canary                   `json:"canary,omitempty"`
 	Recovery   recovery.Tally            `json:"recovery"`
+	Code       *reports.CodeCoverage     `json:"code,omitempty"` // nil unless the workers were instrumented
 	Survey     *Survey                   `json:"-"`
 	// Hollow says what makes the campaign vacuous as a whole: a kind of fault that was
 	// armed and never fired, a check that never had anything to examine.

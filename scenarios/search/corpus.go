@@ -15,6 +15,7 @@ type corpus struct {
 	reached map[string]map[uint64]bool // by scenario
 	kept    map[string][]*entry
 	swept   map[string]*sweep // the run whose events are crashed at
+	code    codeMap
 }
 
 // entry is one of them.
@@ -34,7 +35,7 @@ type sweep struct {
 }
 
 func newCorpus() *corpus {
-	return &corpus{map[string]map[uint64]bool{}, map[string][]*entry{}, map[string]*sweep{}}
+	return &corpus{reached: map[string]map[uint64]bool{}, kept: map[string][]*entry{}, swept: map[string]*sweep{}}
 }
 
 // most is how many plans are kept of a scenario; older ones go.
@@ -42,6 +43,7 @@ const most = 200
 
 // learn takes in what came of a run, and returns how much of it was new.
 func (c *corpus) learn(t Try, s Seen) int {
+	c.code.learn(t, s.Code)
 	name := t.Scenario.Name
 	reached := c.reached[name]
 	if reached == nil {
@@ -92,26 +94,41 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 		t.Plan.Seed = by(way, t.Plan.Seed)
 		return t, t.Plan.Validate() == nil
 	}
-	all := c.kept[s.Name]
-	if len(all) == 0 {
+	var parent *scenarios.Plan
+	var at clock.Span
+	if c.code.known() && key.Of("by code").Chance(3, 4) {
+		parent = c.code.pick(s, key.Of("feature"))
+	}
+	if parent != nil {
+		at = eventful(parent, key.Of("at"))
+	} else if t.from = c.pick(s, key.Of("entry")); t.from != nil {
+		parent, at = t.from.plan, t.from.at[key.Of("at").Below(uint64(len(t.from.at)))]
+	} else {
 		return t, false
 	}
-	weights := make([]float64, len(all))
-	for i, e := range all { // what is recent, and has not been tried in vain
-		weights[i] = float64(1+len(e.at)) * float64(1+e.paid) / float64(1+e.tried)
-	}
-	e := all[choose(key.Of("entry"), weights)]
-	e.tried++
-	t.from = e
-	at := e.at[key.Of("at").Below(uint64(len(e.at)))]
 	other := s.Draw(key.Of("other").Uint64())
 	if way == Branches && at > 0 {
-		t.Plan = e.plan.Branch(other, clock.Instant(at))
+		t.Plan = parent.Branch(other, clock.Instant(at))
 	} else {
-		t.Plan = change(e.plan, other, at, key)
+		t.Plan = change(parent, other, at, key)
 	}
 	t.Plan.Seed = by(way, t.Plan.Seed)
 	return t, t.Plan.Validate() == nil && s.Admit(t.Plan) == nil
+}
+
+// pick returns a plan of the scenario that reached a new state, or nil. It prefers those whose mutations reached more.
+func (c *corpus) pick(s *scenarios.Scenario, key rng.Key) *entry {
+	all := c.kept[s.Name]
+	if len(all) == 0 {
+		return nil
+	}
+	weights := make([]float64, len(all))
+	for i, e := range all {
+		weights[i] = float64(1+len(e.at)) * float64(1+e.paid) / float64(1+e.tried)
+	}
+	e := all[choose(key, weights)]
+	e.tried++
+	return e
 }
 
 // done reports whether no point is left, so that another run is due.

@@ -11,6 +11,7 @@ type portfolio struct {
 	ways   []string
 	pay    [][]account // by strategy, by scenario
 	spent  []spending  // by scenario
+	budget *budget     // nil without code coverage
 }
 
 // spending is what all runs of a scenario have cost.
@@ -59,17 +60,26 @@ func (p *portfolio) Next(n uint64) Try {
 // choose returns a strategy and a scenario.
 func (p *portfolio) choose(n uint64) (way, which int) {
 	key := p.key.Of("turn").Int(n)
+	if p.corpus.code.known() {
+		return p.byCode(n, key)
+	}
 	if key.Chance(1, earned) {
 		return p.byPay(key)
 	}
-	var ways, cheap []float64
-	for _, name := range p.ways {
-		ways = append(ways, worth[name])
-	}
+	var cheap []float64
 	for _, s := range p.spent {
 		cheap = append(cheap, (s.runs+1)/(s.cost+1))
 	}
-	return choose(key.Of("way"), ways), choose(key.Of("cheap"), cheap)
+	return p.byWorth(key), choose(key.Of("cheap"), cheap)
+}
+
+// byWorth returns a strategy.
+func (p *portfolio) byWorth(key rng.Key) int {
+	var ways []float64
+	for _, name := range p.ways {
+		ways = append(ways, worth[name])
+	}
+	return choose(key.Of("way"), ways)
 }
 
 // byPay prefers the pairs that have lately come to most for what they cost.

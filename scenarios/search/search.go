@@ -29,6 +29,8 @@ type Seen struct {
 	Points []Point // if the try asked for them
 	// Reached takes the place of Points for guest servers, whose steps no trace shows.
 	Reached []Reached
+	// Code has a small number for each feature of code coverage that the run reached; it is empty without instrumentation.
+	Code []uint32
 }
 
 // cost is what the run has taken, in thousands of events, not in time: those are the same on every machine. To

@@ -295,7 +295,7 @@ func (q Request) label() string {
 
 // firstPanic picks the line that says why, and where.
 func firstPanic(stderr string) string {
-	lines := strings.Split(strings.TrimSpace(stderr), "\n")
+	lines := strings.Split(strings.TrimSpace(strings.TrimPrefix(stderr, coverageWarning)), "\n")
 	for _, l := range lines {
 		if strings.HasPrefix(l, "panic:") || strings.HasPrefix(l, "fatal error:") {
 			return l

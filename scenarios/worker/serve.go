@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/codecov"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
@@ -34,6 +35,7 @@ type Request struct {
 	Sample bool `json:"sample,omitempty"`
 	States bool `json:"states,omitempty"` // tell in which the run was
 	Asked  bool `json:"asked,omitempty"`  // tell which bugs could have made a difference
+	Code   bool `json:"code,omitempty"`   // report code coverage, if the worker is instrumented
 
 	CrashPoints bool `json:"crash_points,omitempty"` // see scenarios.Options
 
@@ -53,6 +55,10 @@ type Answer struct {
 	Cost    Cost              `json:"cost,omitzero"`
 	Outages []recovery.Outage `json:"outages,omitempty"`
 	Asked   []string          `json:"asked,omitempty"` // the bugs whose switches the servers came to, where they are asked for
+
+	// Code is what the run executed. Between is what the worker executed before it, since its start or its last verdict.
+	Code    codecov.Hits `json:"code,omitempty"`
+	Between codecov.Hits `json:"between,omitempty"`
 }
 
 // answer is a line from a worker: the outcome of the run, and then, after its guests are
@@ -92,6 +98,8 @@ func (m Monitor) judge(out *outcome.Outcome, log *history.Log) {
 func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, error), monitor Monitor) error {
 	requests, answers := json.NewDecoder(in), json.NewEncoder(out)
 	find = once(find)
+	var counters codecov.Counters
+	defer counters.Restore()
 	for {
 		var q Request
 		if err := requests.Decode(&q); err != nil {
@@ -100,7 +108,7 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 			}
 			return fmt.Errorf("worker: bad request: %w", err)
 		}
-		if clean := serveOne(q, answers, find, monitor); !clean || monitor() != nil {
+		if clean := serveOne(q, answers, find, monitor, &counters); !clean || monitor() != nil {
 			return nil
 		}
 		if err := answers.Encode(answer{Ready: true}); err != nil {
@@ -124,7 +132,7 @@ func once(find func(string) (*scenarios.Scenario, error)) func(string) (*scenari
 }
 
 // serveOne runs one plan and reports whether this process may run another.
-func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor) (clean bool) {
+func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, counters *codecov.Counters) (clean bool) {
 	s, err := find(q.Scenario)
 	var plan *scenarios.Plan
 	if err == nil {
@@ -148,6 +156,10 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	if q.Asked {
 		asked = map[string]bool{}
 	}
+	var between codecov.Hits
+	if q.Code {
+		between = counters.Take()
+	}
 	tell := func(o *outcome.Outcome) {
 		told = true
 		if evidence == nil && (o.Verdict == outcome.Fail || scenarios.NeedsTierB(o) != "") { // it could not go on, so second was not called
@@ -160,6 +172,9 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		}
 		if q.States && evidence != nil {
 			a.States = coverage.Of(evidence)
+		}
+		if q.Code {
+			a.Code, a.Between = counters.Take(), between
 		}
 		write(a)
 	}

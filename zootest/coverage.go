@@ -1,0 +1,50 @@
+package zootest
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/zoobreak/zoobreak/internal/codecov"
+	"github.com/zoobreak/zoobreak/internal/printable"
+	"github.com/zoobreak/zoobreak/reports"
+)
+
+// listedBranches is how many unreached error-handling branches a test logs.
+const listedBranches = 100
+
+// codeTally returns nil unless the test was built with -cover.
+func (h *hunt) codeTally() *codecov.Tally {
+	h.t.Helper()
+	if testing.CoverMode() == "" {
+		return nil
+	}
+	tally, err := h.newTally()
+	if err != nil {
+		h.t.Logf("zootest: this hunt has no code coverage: %s", printable.Line(err.Error()))
+	}
+	return tally
+}
+
+func (h *hunt) newTally() (*codecov.Tally, error) {
+	if err := codecov.Supported(); err != nil {
+		return nil, err
+	}
+	if !codecov.Instrumented() {
+		return nil, codecov.ErrNothingUnderTest
+	}
+	metadata, err := h.pool.CoverageMetadata()
+	if err != nil {
+		return nil, err
+	}
+	return codecov.NewTally(metadata, "")
+}
+
+// codeCoverage is the end of the log of a hunt that passed; it is empty without -cover.
+func codeCoverage(code *reports.CodeCoverage) string {
+	if code == nil {
+		return ""
+	}
+	var b strings.Builder
+	code.WriteText(&b, listedBranches)
+	return "\nCode coverage of these runs:\n" + strings.TrimSuffix(b.String(), "\n")
+}
