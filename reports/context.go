@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // maxGuestSteps is maxSteps for a finding about a guest, whose timeline has several kinds of context.
-const maxGuestSteps = 28
+const maxGuestSteps = 32
 
 // How many events of each kind precede a finding about a guest.
 const (
@@ -19,6 +20,8 @@ const (
 	lastSessionEnds = 2
 	lastWrites      = 3
 	lastLogLines    = 3
+	lastInterrupted = 3 // requests that got no reply
+	linesAfterFault = 5
 )
 
 // aboutGuest reports whether the evidence is something that a guest did on its own: neither a lock nor a rule of the servers.
@@ -57,8 +60,8 @@ func (n *narrator) context(have []event) (more []event) {
 	switch {
 	case n.guest:
 		more = n.guestContext()
-	case n.onlyRequests():
-		more = n.plannedOps()
+	case n.planned:
+		more = slices.Concat(n.plannedOps(), n.packets, n.failedAssertion())
 	}
 	if n.custom {
 		more = withoutRepeats(append(more, n.serverContext()...))
@@ -66,24 +69,6 @@ func (n *narrator) context(have []event) (more []event) {
 	return slices.DeleteFunc(more, func(e event) bool {
 		return slices.ContainsFunc(have, func(h event) bool { return h.pos == e.pos || h.op != nil && h.op == e.op })
 	})
-}
-
-// plannedOps returns the requests that clients made before the last of the evidence. In a shrunk plan each of them is needed
-// for the failure. A request is shown where it was sent, so that it comes before what it caused.
-func (n *narrator) plannedOps() (events []event) {
-	calls := map[int]bool{} // clients whose requests are recorded as calls too
-	for i := range n.log.Ops {
-		calls[n.log.Ops[i].Client] = calls[n.log.Ops[i].Client] || n.log.Ops[i].Kind == history.Call
-	}
-	for i := range n.log.Ops {
-		op := &n.log.Ops[i]
-		request := op.Kind == history.Call || op.Kind == history.Operation || op.Kind == history.Wire && !calls[op.Client] && op.Name != history.Handshake
-		if request && op.Client != 0 && op.Call < n.to {
-			events = append(events, event{pos: op.Call, weight: inner, op: op, Step: Step{
-				At: op.CallAt, Who: ClientName(op.Client), Text: opAction(op), To: target(op), Refused: op.Status == history.Fail}})
-		}
-	}
-	return events
 }
 
 // guestContext returns what the clients concerned did last, and the last writes to the nodes involved.
@@ -108,8 +93,25 @@ func (n *narrator) guestContext() []event {
 			requests = append(requests, e)
 		}
 	}
+	interrupted := slices.DeleteFunc(slices.Clone(requests), func(e event) bool { return e.op.Status != history.Unknown })
+	reaction := n.afterLastFault(lines)
 	requests = latest(requests, lastRequests)
-	return slices.Concat(requests, latest(handshakes, lastHandshakes), latest(lines, lastLogLines), n.guestFacts(n.pathsOf(requests)))
+	ops := slices.Concat(requests, latest(interrupted, lastInterrupted), latest(handshakes, lastHandshakes),
+		latest(lines, lastLogLines), latest(reaction, linesAfterFault))
+	slices.SortStableFunc(ops, func(a, b event) int { return cmp.Compare(a.pos, b.pos) })
+	return append(slices.CompactFunc(ops, func(a, b event) bool { return a.op == b.op }), n.guestFacts(n.pathsOf(requests))...)
+}
+
+// afterLastFault returns the first log lines after the last fault began. A library often goes wrong there, long before it shows.
+func (n *narrator) afterLastFault(lines []event) []event {
+	began := clock.Never
+	for _, s := range n.log.FaultSpans() {
+		if s.On.Seq < n.to {
+			began = s.On.At
+		}
+	}
+	after := slices.DeleteFunc(slices.Clone(lines), func(e event) bool { return e.At < began })
+	return after[:min(len(after), linesAfterFault)]
 }
 
 // latest returns the last few operations, in the order of the timeline. Of several in a row that are alike it keeps the first, which

@@ -22,6 +22,8 @@ type narrator struct {
 	relied   map[uint64]bool // places of the grants under which the evidence happened
 	servers  bool            // it is about servers, so what happened to them matters
 	guest    bool            // it is about something that a guest did on its own
+	planned  bool            // it is about the service, so the requests of the plan matter
+	packets  []event         // the frames that are evidence and belong to no operation
 	proof    []*history.Fact // the facts that are evidence
 	from, to uint64
 	doubtful []*history.Op // operations of recipes that are evidence
@@ -44,6 +46,7 @@ func newNarrator(f Finding) *narrator {
 	n.translate()
 	n.placeOps()
 	n.placeFacts()
+	n.placeFrames()
 	slices.Sort(n.places)
 	n.from, n.to = 0, math.MaxUint64
 	if len(n.places) > 0 {
@@ -53,6 +56,7 @@ func newNarrator(f Finding) *narrator {
 		n.to = math.MaxUint64
 	}
 	n.guest = n.aboutGuest()
+	n.planned = !n.guest && (n.onlyRequests() || n.failedAssertion() != nil)
 	n.after = n.nextGrant(n.to)
 	return n
 }

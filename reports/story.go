@@ -93,7 +93,7 @@ func (n *narrator) mostTelling(events []event) []event {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(n.distance(a.pos), n.distance(b.pos)), cmp.Compare(a.pos, b.pos))
 	})
 	most := maxSteps
-	if n.guest || n.custom {
+	if n.guest || n.custom || n.planned {
 		most = maxGuestSteps
 	}
 	events = events[:min(len(events), most)]

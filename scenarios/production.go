@@ -18,6 +18,7 @@ func (d drawer) production(seed uint64) (all []fault.Clause) {
 	}{
 		{"holder", 2, drawer.deposeHolder},
 		{"expiry", 3, drawer.endSession},
+		{"reconnect", 4, drawer.breakReconnect},
 		{"rolling restart", 8, func(d drawer) []fault.Clause { return d.rolling(fault.Kill) }},
 		{"dns", 6, drawer.disturbDNS},
 	} {
@@ -56,6 +57,15 @@ func (d drawer) endSession() []fault.Clause {
 		return []fault.Clause{{Kind: fault.Reset, Who: c.Who, At: c.At}, c}
 	}
 	return []fault.Clause{c}
+}
+
+// breakReconnect resets a client's connections, and again at one of the first steps of its reconnect: the handshake, the
+// credentials or the watches.
+func (d drawer) breakReconnect() []fault.Clause {
+	first := fault.Clause{Kind: fault.Reset, Who: d.client(), At: d.at()}
+	again := first
+	again.On, again.Nth = rng.Pick(d.key.Of("on"), fault.OnRequest, fault.OnReply), d.nth(3)
+	return []fault.Clause{first, again}
 }
 
 // startUp is when programs have resolved their first names. Many exit if that fails, and rightly so.

@@ -214,7 +214,12 @@ func (w *World) halfOpen(o order) (lift func(), ok bool) {
 
 // reset breaks connections that the hosts know of, at both ends.
 func (w *World) reset(o order) (lift func(), ok bool) {
-	return w.once(o, w.Net.Reset)
+	lift, ok = w.once(o, w.Net.Reset)
+	if !ok && comesWithReply(o.Clause, o.it) { // the client has seen it already, and closed its end
+		*o.mattered++
+		return lift, true
+	}
+	return lift, ok
 }
 
 // once does something to all connections between two hosts, and counts them.

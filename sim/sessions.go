@@ -75,3 +75,15 @@ func (w *World) replied(op *history.Op) {
 		w.ClientDid(op.Client, fault.OnWatching)
 	}
 }
+
+// comesWithReply reports whether a clause resets the connections of the client whose reply has triggered it.
+func comesWithReply(c fault.Clause, it fault.End) bool {
+	return c.Kind == fault.Reset && c.On == fault.OnReply && (c.Who == fault.It() || c.Who == fault.Client(it.Index))
+}
+
+// ResetsWithReply reports whether the reply that a client has just received triggered a reset of its connections. The
+// reset then arrives together with the reply: the client can read that, and its next write fails.
+func (w *World) ResetsWithReply(client int) bool {
+	at, ok := w.waiting.resets[client]
+	return ok && at == w.Kernel.Now()
+}

@@ -14,6 +14,7 @@ type waiting struct {
 	on      map[string][]int       // indices of clauses, by event
 	who     map[int]fault.End      // whom the event of a clause happened to, once it has
 	held    map[int]*heldGoroutine // by clause: the goroutine that reached its crash point
+	resets  map[int]clock.Instant  // by client: when a reply last triggered a reset of its connections
 	applied []int64                // by server; kept only if somebody waits for unapplied
 }
 
@@ -24,7 +25,7 @@ func newWaiting(clauses []fault.Clause) waiting {
 			continue
 		}
 		if v.on == nil {
-			v.on, v.held = map[string][]int{}, map[int]*heldGoroutine{}
+			v.on, v.held, v.resets = map[string][]int{}, map[int]*heldGoroutine{}, map[int]clock.Instant{}
 		}
 		v.on[c.On] = append(v.on[c.On], i)
 	}
@@ -124,6 +125,9 @@ func (w *World) happened(on string, it fault.End) {
 		}
 		if e.Seen++; e.Seen == e.Clause.Nth {
 			w.waiting.who[i] = it
+			if comesWithReply(e.Clause, it) {
+				w.waiting.resets[it.Index] = w.Kernel.Now()
+			}
 			w.Kernel.At(w.Kernel.Now(), w.actor, faultBegins, uint64(i))
 		}
 	}

@@ -5,13 +5,17 @@ import (
 	"io"
 	"net"
 	"slices"
+	"syscall"
 	"testing"
 	"time"
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -26,6 +30,9 @@ func init() {
 					}
 				})
 			})
+		}},
+		{Name: "TwoCauses", F: func(t *testing.T) {
+			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, hangsForTwoCauses, Accept("program-stuck: on a watch that never fires", "known"))
 		}},
 		{Name: "Surprised", F: func(t *testing.T) {
 			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, func(p *Process) {
@@ -75,8 +82,8 @@ func createTwiceWithOneXid(p *Process) {
 	}
 }
 
-// exchange sends the fields as one frame, and reads the reply.
-func exchange(conn net.Conn, fields ...any) {
+// exchange sends the fields as one frame, and returns the length of the reply.
+func exchange(conn net.Conn, fields ...any) int {
 	var frame []byte
 	for _, f := range fields {
 		frame, _ = binary.Append(frame, binary.BigEndian, f)
@@ -84,7 +91,8 @@ func exchange(conn net.Conn, fields ...any) {
 	conn.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(frame))), frame...))
 	var length int32
 	binary.Read(conn, binary.BigEndian, &length)
-	io.CopyN(io.Discard, conn, int64(length))
+	n, _ := io.CopyN(io.Discard, conn, int64(length))
+	return int(n)
 }
 
 func TestTwoWritesMayShareAnXid(t *testing.T) {
@@ -94,6 +102,35 @@ func TestTwoWritesMayShareAnXid(t *testing.T) {
 	})
 	require.Len(t, creates, 2)
 	require.Empty(t, rulesBroken(out))
+}
+
+func TestAResetArrivesTogetherWithItsReply(t *testing.T) {
+	var reply int
+	var write error
+	under(t, func(p *Process) {
+		conn, _ := p.Dial("tcp", p.Servers()[0], time.Second)
+		defer conn.Close()
+		reply = exchange(conn, int32(0), int64(0), int32(4000), int64(0), int32(16), [16]byte{})
+		_, write = conn.Write([]byte{0})
+	}, "at 0s on reply 1 reset client 1")
+	require.Equal(t, 36, reply)
+	require.ErrorIs(t, write, syscall.ECONNRESET)
+}
+
+func TestTheDeadlockOfCurrentZKInReauthenticationIsKnown(t *testing.T) {
+	s := scenario("reauth", World{Clients: 1}.orDefault(), holds)
+	p := s.Draw(1)
+	first := fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: clock.Span(time.Second)}
+	again := first
+	again.On, again.Nth = fault.OnReply, 1
+	p.Faults = []fault.Clause{first, again}
+	out, _ := scenarios.Run(s, p, scenarios.Options{})
+	require.Empty(t, rulesBroken(out))
+	require.Equal(t, 1, threats(out, "known defect of go-zookeeper/zk: deadlock when credentials cannot be sent again"))
+
+	s.GuestChecks.Strict = true
+	out, _ = scenarios.Run(s, p, scenarios.Options{})
+	require.NotEmpty(t, rulesBroken(out))
 }
 
 func TestASessionThatIsReplacedMustBeClosed(t *testing.T) {
@@ -114,4 +151,22 @@ func TestASessionThatIsReplacedMustBeClosed(t *testing.T) {
 	}
 	require.Equal(t, []string{"connection-leak"}, replaces(func(*zk.Conn) {}))
 	require.Empty(t, replaces((*zk.Conn).Close))
+}
+
+// With all of its time the client hangs for an unknown cause. In a shorter run it hangs in the same place, for an accepted one.
+func hangsForTwoCauses(p *Process) {
+	withSession(p, func(c *zk.Conn) {
+		c.Exists("/")
+		if <-p.Context().Done(); p.Elapsed() < 3*time.Second {
+			c.ExistsW("/never")
+		}
+		<-make(chan bool)
+	})
+}
+
+func TestShrinkingKeepsTheCauseOfAHang(t *testing.T) {
+	t.Parallel()
+	passed, output := victim(t, t.TempDir(), "^TwoCauses$", "-zoobreak.seeds=1..1")
+	require.False(t, passed, output)
+	require.Contains(t, output, "rule program-stuck [bug]: the programs were told to stop at 3.0")
 }

@@ -55,13 +55,13 @@ func (x *run) causeOfHang(g *guest, c *census) cause {
 
 func isClose(op *history.Op) bool { return op.Name == wire.OpCloseSession.String() }
 
-// causeInWatch explains the hang of a connected client whose last request left a watch that never fired.
+// causeInWatch explains the hang of a connected client that has a watch which never fired.
 func (x *run) causeInWatch(g *guest, c *census) cause {
-	watch := x.awaitedWatch(g, c)
+	nodes := x.ephemeralsAt(c.Seq)
+	watch := x.awaitedWatch(g, nodes, c)
 	if watch == nil {
 		return cause{}
 	}
-	nodes := x.ephemeralsAt(c.Seq)
 	if nodes[watch.Path] != nil {
 		return x.causeInQueue(watch, nodes, c)
 	}
@@ -81,7 +81,7 @@ func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact,
 			head = next
 		}
 		owner, _ := x.Owner(next.Session)
-		w := x.awaitedWatch(x.guest(owner), c)
+		w := x.awaitedWatch(x.guest(owner), nodes, c)
 		if next = nil; w != nil {
 			next = nodes[w.Path]
 		}
@@ -124,9 +124,14 @@ func isCreate(op *history.Op) bool {
 	return op.Name == wire.OpCreate.String() || op.Name == wire.OpCreate2.String()
 }
 
-// awaitedWatch returns a client's last request about a node, if that left a watch which has not fired.
-func (x *run) awaitedWatch(g *guest, c *census) *history.Op {
-	op := last(x.requests(g, c.Seq), func(op *history.Op) bool { return op.Path != "" })
+// awaitedWatch returns the request whose watch a client most likely waits for, if that has not fired. It is the last one
+// about a node, or else the last watch if that is on an ephemeral node: other goroutines may go on polling meanwhile.
+func (x *run) awaitedWatch(g *guest, ephemerals map[wire.Path]*history.Fact, c *census) *history.Op {
+	requests := x.requests(g, c.Seq)
+	op := last(requests, func(op *history.Op) bool { return op.Path != "" })
+	if w := last(requests, func(op *history.Op) bool { return op.Watches }); op != nil && w != nil && ephemerals[w.Path] != nil && w.Session == op.Session {
+		op = w
+	}
 	if op == nil || !op.Watches || op.Return == 0 || op.Status == history.Unknown {
 		return nil
 	}

@@ -75,6 +75,7 @@ func TestHangBehindAFailedDelete(t *testing.T) {
 	s.change("/lock/0", 1, "")
 	s.send(1, history.Op{Name: "delete", Path: "/lock/0"}, history.Unknown)
 	s.send(2, history.Op{Name: "getData", Path: "/lock/0", Watches: true}, history.OK)
+	s.send(2, history.Op{Name: "exists", Path: "/polled/meanwhile"}, history.OK)
 	s.heal().census(false)
 	s.blocked(2, history.Group{Main: true, State: "chan receive", Stack: stack(inTest("lock"))})
 	s.connected(2)

@@ -36,8 +36,28 @@ var noLocalExpiry = Defect{
 		"unless it steps down on StateDisconnected",
 }
 
+var reauthDeadlock = Defect{
+	ID:   "known defect of go-zookeeper/zk: deadlock when credentials cannot be sent again",
+	Text: "when the write of the credentials fails after a reconnect, the connection's loop blocks for ever in flushRequests",
+}
+
+// deadlockedInReauth reports whether a client of go-zookeeper/zk has reauthDeadlock, and that is to be excused. It then
+// breaks nearly every rule about progress, and so may the clients that wait for it.
+func (x *run) deadlockedInReauth() bool {
+	if len(x.censuses) == 0 || x.censuses[0].Guest.Strict {
+		return false
+	}
+	return slices.ContainsFunc(x.censuses[0].goroutines, func(f *history.Fact) bool {
+		g := f.Guest.Group
+		return g.State == "chan send" && g.Top().Function == currentZK+".(*Conn).flushRequests" &&
+			slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isAuth(&op) })
+	})
+}
+
 // KnownDefects returns all of them.
-func KnownDefects() []Defect { return []Defect{slowHandshake, doubleCreate, noLocalExpiry} }
+func KnownDefects() []Defect {
+	return []Defect{slowHandshake, doubleCreate, noLocalExpiry, reauthDeadlock}
+}
 
 // protectedName matches a path up to the random id by which a protected create recognizes its node.
 var protectedName = regexp.MustCompile(`^.*/_c_[0-9a-f]{32}-`)

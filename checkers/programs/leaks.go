@@ -26,7 +26,8 @@ type leak struct {
 // LeakSuspected reports whether the last census of a history shows a leak. The run should then go on for a while and
 // take another, because a goroutine that waits for a timer looks like one that waits for ever.
 func LeakSuspected(l *history.Log) bool {
-	return len(newRun(&checkers.Evidence{Log: l}).leaks()) > 0
+	x := newRun(&checkers.Evidence{Log: l})
+	return !x.deadlockedInReauth() && len(x.leaks()) > 0
 }
 
 func checkLeaks(x *run, r *checkers.Result) {

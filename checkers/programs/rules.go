@@ -80,6 +80,12 @@ func checker(name string, parts ...func(*run, *checkers.Result)) checkers.Checke
 	own := slices.DeleteFunc(Rules(), func(r checkers.Rule) bool { return r.Checker != name })
 	return checkers.New(name, own, func(e *checkers.Evidence, r *checkers.Result) {
 		x := newRun(e)
+		if x.deadlockedInReauth() {
+			if r.Examined(1); name == clientsName {
+				r.Threat(reauthDeadlock.ID, 1)
+			}
+			return
+		}
 		for _, part := range parts {
 			part(x, r)
 		}

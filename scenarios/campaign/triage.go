@@ -7,7 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -27,7 +29,11 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 	if ctx.Err() != nil || costly(seen.Finding) {
 		return seen, nil
 	}
-	f, err = TriageUntil(ctx, h.Pool, seen.Scenario, seen.Plan, seen.Finding.Signature, h.Shrink, h.Confirm)
+	budget, repeats := h.Shrink, h.Confirm
+	if seen.Finding.Rule == programs.BusyLoop { // each run that loops takes a third of a second of real time
+		budget, repeats = min(budget, 40), min(repeats, 5)
+	}
+	f, err = TriageUntil(ctx, h.Pool, seen.Scenario, seen.Plan, seen.Finding.Signature, budget, repeats)
 	if errors.Is(err, worker.ErrDeadline) {
 		return seen, nil
 	}
@@ -66,6 +72,7 @@ func shrinkAndConfirm(ctx context.Context, pool *worker.Pool, s *scenarios.Scena
 	f := Found{Scenario: s, Original: p, Of: repeats}
 	f.shrunkTo(p)
 	var broken error
+	finest := sync.OnceValue(func() string { return finestSignature(pool, s, p, signature) })
 	fails := func(c *scenarios.Plan) bool {
 		if ctx.Err() != nil {
 			return false
@@ -76,7 +83,8 @@ func shrinkAndConfirm(ctx context.Context, pool *worker.Pool, s *scenarios.Scena
 			broken = err
 			return false
 		}
-		_, found := out.Find(signature)
+		finding, found := out.Find(signature)
+		found = found && (finding.Signature == signature || finding.Signature == finest())
 		if found && reports.Size(c.Size()) != f.Shrinking[len(f.Shrinking)-1].Size {
 			f.shrunkTo(c)
 		}
@@ -99,6 +107,17 @@ func shrinkAndConfirm(ctx context.Context, pool *worker.Pool, s *scenarios.Scena
 		err = f.confirm(ctx, pool, signature)
 	}
 	return f, err
+}
+
+// finestSignature returns the signature under which a plan shows a family of findings, or "". Shrinking keeps to that one,
+// because another of the family has another cause, which the user may have accepted.
+func finestSignature(pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, family string) string {
+	out, err := pool.Run(worker.Request{Scenario: s.Name, Plan: p.JSON()})
+	if err != nil {
+		return ""
+	}
+	finding, _ := out.Find(family)
+	return finding.Signature
 }
 
 // shrunkTo notes how far shrinking has come.

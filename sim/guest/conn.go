@@ -170,7 +170,7 @@ func (c *Conn) netEvent(ev net.Event) {
 		if c.tap != nil {
 			c.tap.Got(c.p.b.k.Now(), ev.Data)
 		}
-		c.hand(ev.Data)
+		c.hand(ev.Data, c.tap != nil && c.p.spec.Reset != nil && c.p.spec.Reset())
 	case net.Writable:
 		c.drained()
 	case net.Closed:
@@ -186,10 +186,13 @@ func (c *Conn) establish() {
 	c.changed.Broadcast()
 }
 
-// hand gives bytes to the program.
-func (c *Conn) hand(b []byte) {
+// hand gives bytes to the program. If a reset comes with them, it can read them and can write nothing more.
+func (c *Conn) hand(b []byte, reset bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if reset && c.err == nil {
+		c.err = syscall.ECONNRESET
+	}
 	c.buf = append(c.buf, b...)
 	c.changed.Broadcast()
 	if len(c.buf) >= buffered && !c.unread {

@@ -33,7 +33,8 @@ type Spec struct {
 	SyncPointsFrom clock.Instant
 	DNS            *DNS // nil: no fault changes names or addresses
 
-	Elected func() // if set, the driver calls it when the program declares that it leads
+	Elected func()      // if set, the driver calls it when the program declares that it leads
+	Reset   func() bool // if set, it reports whether a reset arrives together with the bytes that a tap has just seen
 
 	Machine    int                 // numbers the clocks, from 1; 0: Index
 	Role       string              // empty: the world has no roles
