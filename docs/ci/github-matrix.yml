@@ -26,7 +26,10 @@ jobs:
           go-version-file: go.mod
       # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
       # A shard succeeds if it wrote a result; the merge job gives the verdict.
-      - run: mkdir -p shards && go tool zoobreak hunt $HUNT --shard "$SHARD/4" --result "shards/$SHARD.json" || [ -e "shards/$SHARD.json" ]
+      - run: |
+          mkdir -p shards
+          read -ra args <<<"$HUNT"
+          go tool zoobreak hunt "${args[@]}" --shard "$SHARD/4" --result "shards/$SHARD.json" || [ -e "shards/$SHARD.json" ]
       - uses: actions/upload-artifact@v4
         with:
           name: shard-${{ matrix.shard }}
