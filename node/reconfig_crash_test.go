@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // act does the next thing that can be done, of what is looked at in turn: a message is
@@ -33,7 +35,7 @@ func TestACrashAtEachStepOfAChange(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it tries every step")
 	}
-	for _, change := range []string{"+4", "-3", "-1", "=3,4,5", "+4 -3", "+1o"} {
+	for _, change := range slowtest.Size([]string{"-1", "+4 -3"}, []string{"+4", "-3", "-1", "=3,4,5", "+4 -3", "+1o"}) {
 		t.Run(change, func(t *testing.T) {
 			steps := 0
 			for step, more := 0, true; more; step++ {

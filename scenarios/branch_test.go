@@ -33,6 +33,7 @@ func until(t require.TestingT, s *scenarios.Scenario, p *scenarios.Plan, event u
 // Up to the event of a branch the run is the one that it branches from, event for event;
 // from there on it is another. It is the same each time, and its plan is all it takes.
 func TestABranchSharesItsBeginning(t *testing.T) {
+	slowtest.RapidChecks(t, 10)
 	slowtest.Mark(t)
 	s := scenarios.Servers()
 	rapid.Check(t, func(t *rapid.T) {

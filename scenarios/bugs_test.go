@@ -58,6 +58,7 @@ func TestWhatIsFoundHasAPlan(t *testing.T) {
 // switch the rule fires that names the bug; without it nothing does: the rule sees the bug,
 // and not the plan.
 func TestEveryBugIsCaughtByTheRuleThatNamesIt(t *testing.T) {
+	t.Parallel()
 	for _, i := range foundBugs() {
 		t.Run(string(i.Bug), func(t *testing.T) {
 			p := stored(t, "bugs/"+string(i.Bug)+".json")
@@ -80,6 +81,7 @@ func TestEveryBugIsCaughtByTheRuleThatNamesIt(t *testing.T) {
 
 // The canary sings at once, whether anything else goes wrong or not: one run of a campaign is enough to hear it.
 func TestTheCanaryShowsInEveryRun(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	for _, s := range []*scenarios.Scenario{scenarios.Servers(), scenarios.Servers().WithoutFaults(), scenarios.Ensemble("servers-1", 1, 0), scenarios.Observers(), scenarios.Wire(), scenarios.Edges()} {
 		require.NoError(t, s.AdmitBugs([]string{s.Canary()}))

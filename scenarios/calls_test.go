@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -21,6 +22,7 @@ import (
 // What clients say of their calls is true under every fault, by every policy, and the same in
 // every run; and the campaign has met what it is about.
 func TestCallsAreTrue(t *testing.T) {
+	t.Parallel()
 	s := scenarios.Calls()
 	marks, policies, unknown := map[string]int{}, map[string]bool{}, uint64(0)
 	for seed := uint64(1); seed <= howMany(100); seed++ {
@@ -43,7 +45,7 @@ func TestCallsAreTrue(t *testing.T) {
 	require.Len(t, policies, min(int(howMany(100))/2, len(client.Policies())))
 	require.Positive(t, unknown)
 	for _, m := range append(native.Marks(), native.ProgramMarks()...) {
-		require.True(t, testing.Short() || marks[m.Name] > 0, "%s: %s", m.Name, m.Sentence)
+		require.True(t, !slowtest.Long() || marks[m.Name] > 0, "%s: %s", m.Name, m.Sentence)
 	}
 }
 

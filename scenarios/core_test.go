@@ -12,6 +12,7 @@ import (
 
 // A quorum goes on, whoever of the others is lost, and however.
 func TestAQuorumNeedsNobodyElse(t *testing.T) {
+	t.Parallel()
 	s := scenarios.ServersCore()
 	kinds, leaders := map[fault.Kind]int{}, 0
 	for seed := uint64(1); seed <= howMany(200); seed++ {

@@ -21,6 +21,7 @@ func count[T any](all []T, is func(T) bool) int {
 
 // Each of these scenarios passes, and has much of what it is about.
 func TestScenariosStayWhereTheySay(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	facts := func(kind history.FactKind) func(*history.Log) int {
 		return func(l *history.Log) int { return count(l.Facts, func(f history.Fact) bool { return f.Kind == kind }) }

@@ -39,6 +39,7 @@ func TestMembersChange(t *testing.T) {
 // While members change two quorums count: who forgets either is found at the commit that
 // breaks it, in a few seeds.
 func TestEachHalfOfAChangeIsNeeded(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	s := scenarios.Reconfig()
 	for _, bug := range []string{"reconfig-by-old-quorum", "reconfig-by-new-quorum"} {
@@ -64,6 +65,7 @@ func TestEachHalfOfAChangeIsNeeded(t *testing.T) {
 // Raw clients change the members and look at them, and the model knows what they must see:
 // told another rule, it finds what the servers do wrong.
 func TestTheModelJudgesChangesOfMembers(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	s := scenarios.WireReconfig()
 	for seed := uint64(1); seed <= 4; seed++ {

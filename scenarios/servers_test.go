@@ -20,17 +20,13 @@ func mustRun(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, o scenarios
 	return out
 }
 
-// howMany is fewer under -short.
-func howMany(seeds uint64) uint64 {
-	if testing.Short() {
-		return seeds / 10
-	}
-	return seeds
-}
+// howMany is the number of seeds to run: all in make test-long, otherwise a tenth.
+func howMany(seeds uint64) uint64 { return slowtest.Size(seeds/10, seeds) }
 
 // The service keeps what it promises under every fault that it promises to survive; and
 // the campaign was worth something: every kind of fault happened, and mattered.
 func TestServersSurvive(t *testing.T) {
+	t.Parallel()
 	s := scenarios.Servers()
 	faults := map[string]outcome.Totals{}
 	digests := map[string]uint64{}
@@ -72,7 +68,7 @@ func requireReached(t *testing.T, marks map[string]int) {
 	t.Helper()
 	require.GreaterOrEqual(t, len(marks), 20)
 	for name, n := range marks {
-		if !testing.Short() && !slices.Contains(rare, name) {
+		if slowtest.Long() && !slices.Contains(rare, name) {
 			require.Positive(t, n, "the campaign never reaches %q", name)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -150,6 +151,7 @@ func TestShrinkIsDeterministic(t *testing.T) {
 
 // A larger budget never gives a larger plan.
 func TestShrinkUsesItsBudget(t *testing.T) {
+	slowtest.RapidChecks(t, 25)
 	rapid.Check(t, func(t *rapid.T) {
 		p := crowded(t)
 		fails := needs(some(t, p.Faults, "fault"), some(t, p.Ops, "op"))

@@ -381,6 +381,7 @@ var tampers = []tampering{
 
 // Each rule fires on a log in which it is broken, and on the same log untouched none does.
 func TestEveryRuleOfTheRepliesFires(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	calm := scenarios.Wire().WithoutFaults()
 	fired := map[string]bool{}

@@ -3,6 +3,7 @@ package server_test
 import (
 	"net"
 	"runtime"
+	"runtime/debug"
 	"testing"
 	"time"
 
@@ -52,6 +53,7 @@ func (r raw) hear() []byte {
 // neither the memory nor the connection, and others are answered meanwhile.
 func TestAGreedyClientCostsNoMemory(t *testing.T) {
 	slowtest.Mark(t)
+	defer debug.SetGCPercent(debug.SetGCPercent(100)) // the limit below is for the default GOGC
 	s := start(t, server.Config{Dir: t.TempDir(), Client: "127.0.0.1:0"})
 	ready(t, s)
 	greedy, other := dial(t, s.Addrs().Client), dial(t, s.Addrs().Client)

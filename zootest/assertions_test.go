@@ -51,6 +51,7 @@ func init() {
 
 // What a program asserts, in a worker, is a finding like others.
 func TestAFailedAssertionIsAFinding(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	for name, says := range map[string]string{
 		"Asserting": `41 is not 42\n`,
@@ -88,6 +89,7 @@ func TestThePlanOfAMendedAssertionStays(t *testing.T) {
 }
 
 func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	_, output := victim(t, t.TempDir(), "^Panicking$", "-zoobreak.seeds=1..1")
 	require.Regexp(t, `test-failed \[bug\]: assertions_test\.go:\d+: no connection`, output)
@@ -95,6 +97,7 @@ func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
 
 // A test that has failed stays so, which is not the fault of the runs that come later.
 func TestAFailureIsOfOneRun(t *testing.T) {
+	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8")
 	require.True(t, passed, output)
 	require.Contains(t, output, "Accepted for nothing: test-failed", "the one that fails is a run for the canary")

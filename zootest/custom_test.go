@@ -57,6 +57,7 @@ func promptly() checkers.Checker {
 
 // What only a custom fault can provoke is found by it, shrunk to it, saved with it, and there again when the file is run.
 func TestACustomFaultIsDrawnShrunkSavedAndReplayed(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Stuttering$")

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // delve is the version that this test takes if none is installed.
@@ -32,16 +34,14 @@ func findDelve(t *testing.T) (file string, err error) {
 // A debugger stops before the event that was asked for, with the programs where they are, and the run can be
 // ended from there: what docs/debugging.md promises.
 func TestADebuggerStopsBeforeAnEvent(t *testing.T) {
-	if testing.Short() {
-		t.Skip("building the debugger takes a minute")
-	}
+	slowtest.LongOnly(t, "it builds the debugger")
 	dlv, err := findDelve(t)
 	if err != nil {
 		t.Skipf("Delve cannot be had here: %v", err)
 	}
 	dir := t.TempDir()
 	binary, script := filepath.Join(dir, "zootest.test"), filepath.Join(dir, "script")
-	out, err := exec.Command("go", "test", "-c", "-o", binary, ".").CombinedOutput() // the one that runs has no symbols
+	out, err := exec.Command("go", "test", "-c", "-ldflags=", "-o", binary, ".").CombinedOutput() // the one that runs has no symbols
 	require.NoError(t, err, string(out))
 	require.NoError(t, os.WriteFile(script, []byte("continue\nstack 8\ngoroutines -with user -exec bt\nexit\n"), 0o666))
 	c := exec.Command(dlv, "exec", "--allow-non-terminal-interactive=true", "--init", script, binary, "--", "-test.run=^Fine$", "-zoobreak.seed=3", "-zoobreak.break=80")

@@ -66,6 +66,7 @@ func TestABuildServerIsTold(t *testing.T) {
 
 // Reports go where go test keeps artifacts, if it does.
 func TestArtifacts(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Broken$", "-test.artifacts", "-test.outputdir="+dir)
@@ -99,7 +100,7 @@ func TestAProgramThatNeverEnds(t *testing.T) {
 
 // A hunt that has no time left says how far it came, and does not die.
 func TestTheDeadlineIsKept(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.LongOnly(t, "it hunts for seconds of real time")
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=1..1000000", "-test.timeout=10s")
 	require.True(t, passed, output)
 	require.Regexp(t, `The test's deadline is near: it ended after \d+ seeds\.`, output)

@@ -183,6 +183,7 @@ func TestAcceptedRulesAreCounted(t *testing.T) {
 }
 
 func TestMistakesOfTheCaller(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "other.json"), scenarios.Servers().Draw(1).JSON(), 0o666))
 	for _, c := range []struct {
@@ -211,6 +212,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 // A subtest is a test like others: its workers run it and nothing else, and its command
 // means it, whatever characters its name has.
 func TestSubtests(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Nested$")

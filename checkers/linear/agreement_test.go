@@ -22,6 +22,7 @@ const perCheck = 12
 // Each model says of each small history what trying every order says, of a reference that is written down a second time;
 // and a direct rule finds nothing where there is an order.
 func TestModelsAgreeWithTryingEveryOrder(t *testing.T) {
+	slowtest.RapidChecks(t, 40)
 	slowtest.Mark(t)
 	for _, f := range families() {
 		t.Run(f.judge.Name(), func(t *testing.T) {

@@ -19,6 +19,7 @@ const perThree = 200
 // Of the calls on a node, three judges say the same: every order, tried by hand; Porcupine; and the witness, which looks at
 // zxids alone. Where there is an order, zxids that follow it are a witness. Where there is none, no zxids are.
 func TestWitnessAndPorcupineAgreeWithTryingEveryOrder(t *testing.T) {
+	slowtest.RapidChecks(t, 20)
 	slowtest.Mark(t)
 	all := families()
 	f := all[slices.IndexFunc(all, func(f *family) bool { return f.judge.Name() == nodeRule.Checker })]

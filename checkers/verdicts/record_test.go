@@ -37,27 +37,48 @@ type run struct {
 	log      *history.Log
 }
 
-// recorded are the runs that are kept.
+// recorded yields the runs of the archive. All tests share their histories, and must not change them.
 func recorded(t *testing.T) iter.Seq[run] {
 	return func(yield func(run) bool) {
-		z, err := zip.OpenReader(archive)
+		files, err := archived()
 		require.NoError(t, err)
-		defer z.Close()
-		for i, f := range z.File {
-			if testing.Short() && i == few {
-				return
-			}
-			lines, err := f.Open()
-			require.NoError(t, err)
-			l, err := history.ReadLines(lines)
-			require.NoError(t, err, f.Name)
-			scenario, name, _ := strings.Cut(f.Name, "/")
-			if !yield(run{name, byName(t, scenario), l}) {
+		for _, f := range files {
+			scenario, name, _ := strings.Cut(f.path, "/")
+			if !yield(run{name, byName(t, scenario), f.log}) {
 				return
 			}
 		}
 	}
 }
+
+type archivedFile struct {
+	path string
+	log  *history.Log
+}
+
+// archived decodes the archive once, because that takes longer than most checkers do.
+var archived = sync.OnceValues(func() (all []archivedFile, err error) {
+	z, err := zip.OpenReader(archive)
+	if err != nil {
+		return nil, err
+	}
+	defer z.Close()
+	for i, f := range z.File {
+		if testing.Short() && i == few {
+			break
+		}
+		lines, err := f.Open()
+		if err != nil {
+			return nil, err
+		}
+		l, err := history.ReadLines(lines)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", f.Name, err)
+		}
+		all = append(all, archivedFile{f.Name, l})
+	}
+	return all, nil
+})
 
 // What is judged is evidence that a run could have left.
 func TestRuns(t *testing.T) {

@@ -21,13 +21,19 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the verdicts instead of comparing with them")
 
-// copies is how many changed copies of each run are judged.
-const copies = 20
+// copies is how many mutated copies of each run are checked. The golden files have the verdicts on all 20.
+func copies() int {
+	if *rewrite || slowtest.Long() {
+		return 20
+	}
+	return 5
+}
 
 // budget is how many steps a model may search for an order.
 const budget = 2_000
@@ -114,14 +120,21 @@ func compare(t *testing.T, name string, judges func(run) []checkers.Checker) {
 	}
 	golden, err := os.ReadFile(file)
 	require.NoError(t, err)
-	want, heading := strings.SplitAfter(string(golden), "\n"), ""
+	want, heading := slices.DeleteFunc(strings.SplitAfter(string(golden), "\n"), ofSkippedCopy), ""
 	for i, line := range slices.Collect(strings.Lines(got.String())) {
 		if line[0] != '\t' {
 			heading = line
 		}
-		require.Equal(t, want[i], line, "%s:%d, under %sIf the change is intended: go test ./checkers/verdicts -rewrite", file, i+1, heading)
+		require.Equal(t, want[i], line, "%s, under %sIf the change is intended: go test ./checkers/verdicts -rewrite", file, heading)
 	}
-	require.True(t, got.Len() == len(golden) || testing.Short(), "%s has verdicts on runs that no longer exist", file)
+	require.True(t, got.String() == strings.Join(want, "") || testing.Short(), "%s has verdicts on runs that no longer exist", file)
+}
+
+// ofSkippedCopy reports whether a line of a golden file is about a copy that is not checked this time.
+func ofSkippedCopy(line string) bool {
+	var n int
+	_, err := fmt.Sscanf(line, "\tcopy %d:", &n)
+	return err == nil && n > copies()
 }
 
 // judged lists each checker's verdict on a run and its findings, then how the verdict on each mutated copy differs.
@@ -143,7 +156,7 @@ func judged(run run, judges func(run) []checkers.Checker) string {
 		for _, f := range was {
 			fmt.Fprintf(&out, "\t%s\n", f)
 		}
-		for n := 1; n <= copies; n++ {
+		for n := 1; n <= copies(); n++ {
 			if n == len(courts) {
 				courts = append(courts, checkers.Court(changed(run.log, rng.New(uint64(n)).Of(run.name))))
 			}

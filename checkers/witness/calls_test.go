@@ -13,14 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 )
 
-// seeds is how many there are for a test, or a few if it is to be short.
-func seeds(n uint64) uint64 {
-	if testing.Short() {
-		return max(1, n/10)
-	}
-	return n
-}
-
 // saw returns what the programs and servers of a run have seen.
 func saw(s *scenarios.Scenario, p *scenarios.Plan) *history.Log {
 	out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
@@ -51,7 +43,7 @@ func pass(t *testing.T, c witness.Config, s *scenarios.Scenario, seed uint64) {
 func TestTheCallsOfProgramsHaveAWitness(t *testing.T) {
 	slowtest.Mark(t)
 	s := scenarios.Calls()
-	for seed := uint64(1); seed <= seeds(150); seed++ {
+	for seed := uint64(1); seed <= slowtest.Size[uint64](15, 150); seed++ {
 		pass(t, witness.Config{SessionTimeout: s.Session}, s, seed)
 	}
 }
@@ -59,7 +51,7 @@ func TestTheCallsOfProgramsHaveAWitness(t *testing.T) {
 // So has what recipes see, which name nodes as others were numbered, and use containers.
 func TestTheCallsOfRecipesHaveAWitness(t *testing.T) {
 	for i, s := range catalogue.Recipes() {
-		if !testing.Short() || i%10 == 0 {
+		if i%slowtest.Size(5, 1) == 0 {
 			pass(t, witness.Config{SessionTimeout: s.Session, Aged: s.OldNodes}, s, 1)
 			pass(t, witness.Config{SessionTimeout: s.Session, Aged: s.OldNodes}, s, 2)
 		}

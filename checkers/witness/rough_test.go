@@ -11,10 +11,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-var roughSeeds = flag.Uint64("rough.seeds", 1000, "how many histories TestLostAnswersRaiseNoAlarm draws")
+var roughSeeds = flag.Uint64("rough.seeds", slowtest.Size[uint64](300, 1000), "how many histories TestLostAnswersRaiseNoAlarm draws")
 
 // Three writes without an answer meet at one node once in thousands of runs of a scenario. Here they do all the time.
 func TestLostAnswersRaiseNoAlarm(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -26,7 +27,7 @@ func savedFinding(t *testing.T, args ...string) (dir, finding string) {
 // The invariants are the service's checkers, not the scenario's.
 func TestCheckOfAFindingAppliesTheInvariants(t *testing.T) {
 	t.Parallel()
-	dir, finding := savedFinding(t, "servers", "--bug", "ack-before-sync", "--seeds", "1..1")
+	dir, finding := savedFinding(t, slowtest.Size("servers-calm", "servers"), "--bug", "ack-before-sync", "--seeds", "1..1")
 	o, err := campaign.LoadOutcome(finding)
 	require.NoError(t, err)
 	rule := o.Findings()[0].Rule

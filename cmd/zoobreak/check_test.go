@@ -19,6 +19,7 @@ func histories(t *testing.T) string {
 }
 
 func TestCheckOfTheExamples(t *testing.T) {
+	t.Parallel()
 	for name, code := range map[string]int{"register": 0, "register-stale-read": 1, "lock-two-holders": 1} {
 		r := zoobreakIn(t, histories(t), "check", name+".edn")
 		require.Equal(t, code, r.code, r.err)
@@ -34,6 +35,7 @@ func TestCheckOfTheExamples(t *testing.T) {
 
 // What is easy to take for wrong, or for right. Each history is a few calls, as lines of JSON.
 func TestCheckOfHardCases(t *testing.T) {
+	t.Parallel()
 	for name, want := range map[string]struct{ rule, class string }{
 		"stale-read":                {}, // of another client: nobody promises more
 		"sync-then-stale-read":      {"R5-sync-then-read", "limitation"},
@@ -57,6 +59,7 @@ func TestCheckOfHardCases(t *testing.T) {
 
 // A history is judged alike in whichever notation it is.
 func TestCheckOfAConvertedHistory(t *testing.T) {
+	t.Parallel()
 	dir, first := t.TempDir(), filepath.Join(histories(t), "register-stale-read.edn")
 	require.Contains(t, zoobreakIn(t, dir, "check", first, "--out", "lines.jsonl", "--json").out, `"signature":"LIN-register: register.read"`)
 	got := zoobreakIn(t, dir, "check", "lines.jsonl", "--out", "again.edn", "--json")
@@ -72,6 +75,7 @@ func TestCheckOfAConvertedHistory(t *testing.T) {
 
 // A run that was kept knows in which scenario it was, and is judged as there.
 func TestCheckOfAnOutcome(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	ran := zoobreakIn(t, dir, "run", "recipe-semaphore", "--seed", "1", "--out", "kept", "--json")
@@ -96,6 +100,7 @@ func TestCheckOfAnOutcome(t *testing.T) {
 
 // What clients of ZooKeeper have recorded is judged by the zxids of their answers.
 func TestCheckOfRecordedCalls(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.Zero(t, zoobreakIn(t, dir, "run", "calls", "--seed", "1", "--out", "kept").code)
 	zoobreakIn(t, dir, "check", filepath.Join("kept", "calls-seed-1", "outcome.json"), "--out", "calls.jsonl")
@@ -109,6 +114,7 @@ func TestCheckOfRecordedCalls(t *testing.T) {
 }
 
 func TestCheckOfNothing(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "x.edn"), []byte("{:type :info :f :start :process :nemesis}"), 0o666))
 	r := zoobreakIn(t, dir, "check", "x.edn")

@@ -6,22 +6,27 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 func TestDoctorFindsExactScenariosWell(t *testing.T) {
+	t.Parallel()
 	long(t)
-	r := zoobreak(t, "doctor", "--seeds", "1..3")
+	seeds := slowtest.Size("1", "3")
+	r := zoobreak(t, "doctor", "--seeds", "1.."+seeds)
 	require.Zero(t, r.code, r.err)
 	var want []string
 	for name := range strings.FieldsSeq(`servers servers-calm handovers damage observers servers-1 observers-1 servers-5 observers-5
 		elections syncs recovery sessions read-only watches quotas deposed outages rolling-restart reconnect-storm watch-herd retry-storm
 		servers-core reconfig wire-reconfig wire wire-calm edges calls register`) {
-		want = append(want, name+": 3 seeds, each run in separate processes on one processor and on two: 0 mismatches (exact)")
+		want = append(want, name+": "+slowtest.Size("1 seed", "3 seeds")+", each run in separate processes on one processor and on two: 0 mismatches (exact)")
 	}
 	require.Equal(t, want, strings.Split(strings.TrimSpace(r.out), "\n"))
 }
 
 func TestDoctorAsJSON(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "doctor", "register", "--seeds", "5..6", "--json")
 	require.Zero(t, r.code, r.err)
 	var line map[string]any

@@ -35,6 +35,7 @@ func huntByScript(t *testing.T, name string) {
 }
 
 func TestAHuntByGNUParallel(t *testing.T) {
+	t.Parallel()
 	long(t)
 	if exec.Command("parallel", "--version").Run() != nil { // that of moreutils has none
 		t.Skip("it needs GNU parallel")
@@ -51,6 +52,7 @@ func TestAHuntBySlurm(t *testing.T) {
 
 // No cluster is at hand: the command of each pod is run as the controller of indexed jobs would have it run.
 func TestAHuntAsAnIndexedJob(t *testing.T) {
+	t.Parallel()
 	long(t)
 	var job struct {
 		Spec struct {

@@ -12,6 +12,7 @@ import (
 
 // One of each kind, as people read it.
 func TestExplain(t *testing.T) {
+	t.Parallel()
 	long(t)
 	for _, name := range []string{"B13", "ack-before-sync", "ME-belief", "lesson-deposed", "config-agreement", "recipe-semaphore", "program stood still", "pause", "unsynced"} {
 		r := zoobreak(t, append([]string{"explain"}, strings.Fields(name)...)...)
@@ -22,6 +23,7 @@ func TestExplain(t *testing.T) {
 
 // Whatever a list or a finding names is explained, and what is proposed to be tried is there.
 func TestEverythingThatIsNamedIsExplained(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	names := func(list string) (all []string) {
 		for _, o := range zoobreak(t, "list", list, "--json").lines(t) {

@@ -25,6 +25,7 @@ const calmPair = `{
 
 // A scenario from a file is run, hunted and replayed as a built-in one is; what it expects is no failure.
 func TestAScenarioFromAFile(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	file := filepath.Join(dir, "pair.json")

@@ -13,6 +13,8 @@ import (
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 var soakFire = flag.Duration("soak.fire", 0, "how long servers are killed and stopped at random; 0: each way once")
@@ -21,7 +23,7 @@ var soakFire = flag.Duration("soak.fire", 0, "how long servers are killed and st
 // through all of them. No acknowledged write is lost, all of them are in one order, and the
 // service recovers each time.
 func TestAnEnsembleUnderFire(t *testing.T) {
-	long(t)
+	slowtest.LongOnly(t, "it takes 20 seconds of real time")
 	f := &fire{trio: newTrio(t), ledger: newLedger(t), rand: rand.New(rand.NewPCG(uint64(time.Now().UnixNano()), 0)), hits: map[string]int{}}
 	f.until("it serves", func() error { return f.serves(0) })
 	c := newCrew(f.trio, f.ledger)

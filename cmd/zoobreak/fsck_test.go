@@ -84,6 +84,7 @@ func flip(at int) func([]byte) []byte {
 // What fsck says of a directory, and with what code it exits. The same text is in the
 // golden files: run with -update after an intended change.
 func TestFsck(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	for _, c := range []struct {
 		name string
@@ -129,6 +130,7 @@ func TestFsck(t *testing.T) {
 }
 
 func TestFsckOfNoDirectory(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "fsck", filepath.Join(t.TempDir(), "nowhere"))
 	require.Equal(t, 2, r.code)
 	require.Contains(t, r.err, "no such file or directory")
@@ -136,6 +138,7 @@ func TestFsckOfNoDirectory(t *testing.T) {
 
 // A server keeps its files in a folder of its data directory.
 func TestFsckOfTheDirectoryOfAServer(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.Rename(string(written(t)), filepath.Join(dir, "zoobreak")))
 	r := zoobreak(t, "fsck", dir)

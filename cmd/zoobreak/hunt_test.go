@@ -54,6 +54,7 @@ func requireRun(t *testing.T, o object) {
 // A hunt prints one line per run, in the order of seeds, then one per finding, and last
 // the summary.
 func TestHuntAsJSON(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	r := zoobreakIn(t, dir, "hunt", "servers", "--seeds", "1..20", "--json")
 	require.Zero(t, r.code, r.err)
@@ -77,6 +78,7 @@ func TestHuntAsJSON(t *testing.T) {
 }
 
 func TestARunAsJSON(t *testing.T) {
+	t.Parallel()
 	out := filepath.Join(t.TempDir(), "kept")
 	r := zoobreak(t, "run", "servers", "--seed", "3", "--json", "--out", out)
 	require.Zero(t, r.code, r.err)
@@ -123,6 +125,8 @@ func visible(o *outcome.Outcome) []outcome.Finding {
 // A seed that branches is taken wherever a seed is; what is kept of it replays, and a
 // finding in it is shrunk and repeated like any other.
 func TestASeedThatBranches(t *testing.T) {
+	slowtest.LongOnly(t, "it shrinks several findings")
+	t.Parallel()
 	long(t)
 	dir := t.TempDir()
 	r := zoobreakIn(t, dir, "run", "servers", "--seed", "42@1500:7", "--json", "--out", "out")
@@ -166,6 +170,7 @@ func edit(t *testing.T, path string, change func(o object)) {
 // The life of a finding: it is hunted, kept, replayed in a new process, shrunk again; and a
 // replay that runs differently is an error of its own.
 func TestTheLifeOfAFinding(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir := t.TempDir()
 	seeds := fmt.Sprintf("%d..%d", losing().seed-5, losing().seed+10)
@@ -245,6 +250,7 @@ func TestTheLifeOfAFinding(t *testing.T) {
 
 // A run, and a campaign, that prove nothing are not passes.
 func TestVacuousIsCodeTwo(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	r := zoobreakIn(t, dir, "run", "servers", "--seed", "3", "--out", "out")
 	require.Zero(t, r.code)
@@ -258,6 +264,7 @@ func TestVacuousIsCodeTwo(t *testing.T) {
 
 // An operation behind the end of the run is named, and the plan run all the same.
 func TestAnOperationThatNeverBegins(t *testing.T) {
+	t.Parallel()
 	dir, p := t.TempDir(), scenarios.Servers().Draw(3)
 	p.Faults, p.Ops = nil, p.Ops[:3]
 	p.Ops[2].At = 500e9
@@ -271,6 +278,7 @@ func TestAnOperationThatNeverBegins(t *testing.T) {
 
 // A plan of another scenario, or with what its scenario cannot do, is the caller's mistake.
 func TestAPlanOfAnotherScenarioIsRefused(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.Zero(t, zoobreakIn(t, dir, "run", "servers-calm", "--seed", "3", "--out", ".").code)
 	plan := filepath.Join("servers-calm-seed-3", "plan.json")
@@ -286,6 +294,7 @@ func TestAPlanOfAnotherScenarioIsRefused(t *testing.T) {
 
 // What cannot be kept is an internal failure, and is said.
 func TestAFullDiskIsCodeSeventy(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "out"), nil, 0o666)) // in the way of the directory
 	r := zoobreakIn(t, dir, "run", "servers", "--seed", "3", "--out", "out")
@@ -295,6 +304,7 @@ func TestAFullDiskIsCodeSeventy(t *testing.T) {
 
 // The lock is hunted by real client code in child processes: a calm world is clean.
 func TestTheLockIsHuntedInChildProcesses(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "hunt", "lock-calm", "--seeds", "1..6", "--json")
 	require.Zero(t, r.code, r.err)
 	for _, o := range r.lines(t)[:6] {
@@ -306,6 +316,7 @@ func TestTheLockIsHuntedInChildProcesses(t *testing.T) {
 
 // People get words instead: what is hunted, how fast, and how far a clean result reaches.
 func TestAHuntForPeople(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	brief := zoobreak(t, "hunt", "servers", "--seeds", "1..20").out
 	require.Regexp(t, `\n20 runs in [0-9.]+s: 20 passed\n0 violations in 20 runs: `, brief)
@@ -344,6 +355,7 @@ func TestAnInterruptLeavesAValidResult(t *testing.T) {
 }
 
 func TestAResultMayLieInAnOutThatIsNotThereYet(t *testing.T) {
+	t.Parallel()
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	require.NoError(t, err)
 	file := filepath.Join(dir, "zoobreak-out", "r.json")
@@ -353,6 +365,7 @@ func TestAResultMayLieInAnOutThatIsNotThereYet(t *testing.T) {
 
 // The log of a hunt is enough to reproduce what it has found.
 func TestAFindingHasItsPlanInOneLine(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	r := zoobreak(t, "hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..1")
 	line := regexp.MustCompile(`In one line:   (zb1:\S+)`).FindStringSubmatch(r.out)
@@ -362,6 +375,7 @@ func TestAFindingHasItsPlanInOneLine(t *testing.T) {
 
 // What a directory accepts is counted there, and fails no hunt; without faults the bug breaks this rule alone.
 func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	hunt := []string{"hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..3", "-v"}
@@ -391,6 +405,7 @@ func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
 
 // A campaign that misses what it has planted itself is worth nothing, and says so, also when it is merged.
 func TestACampaignThatMissesItsCanaryIsInvalid(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "result")
 	require.Zero(t, zoobreak(t, "hunt", "servers", "--seeds", "1..8", "--result", file).code)
 	b, err := os.ReadFile(file)

@@ -11,6 +11,7 @@ import (
 
 // A person in a terminal: what is typed is answered, and the end is the end.
 func TestInspectInATerminal(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	finding, err := filepath.Abs("../../reports/page/testdata/lost-update")
 	require.NoError(t, err)

@@ -132,6 +132,7 @@ func doctored(t *testing.T, args ...string) result {
 // What no seed decides is found: the report says from which event on two runs differ, when
 // that is, and whose event it is.
 func TestDoctorLocatesLeaks(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	for name, want := range map[string]string{
 		"clock-in-server": `clock 10\.0\.0\.2 +alarm`,
@@ -154,6 +155,7 @@ func TestDoctorLocatesLeaks(t *testing.T) {
 
 // The same world without a leak is well, and other builds of it are.
 func TestDoctorFindsNothingWithoutALeak(t *testing.T) {
+	t.Parallel()
 	other := "env " + leaksEnv + "=1 " + os.Args[0]
 	r := doctored(t, "honest", "--seeds", "1..20", "--against", other)
 	require.Zero(t, r.code, r.out+r.err)
@@ -162,6 +164,7 @@ func TestDoctorFindsNothingWithoutALeak(t *testing.T) {
 
 // A build that runs differently is told apart from those that do not.
 func TestDoctorComparesBuilds(t *testing.T) {
+	t.Parallel()
 	other := "env " + greetingEnv + "=hello " + os.Args[0]
 	r := doctored(t, "honest", "--seeds", "1..2", "--against", "env "+leaksEnv+"=1 "+os.Args[0], "--against", other)
 	require.Equal(t, 70, r.code, r.out+r.err)
@@ -177,6 +180,7 @@ func TestDoctorComparesBuilds(t *testing.T) {
 
 // What gives no digest agrees with nothing.
 func TestDoctorRefusesWhatDoesNotRun(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "doctor", "register", "--seeds", "1..1", "--against", "false")
 	require.Equal(t, 70, r.code)
 	require.Contains(t, r.err, "register, seed 1, by false: the process that ran this plan crashed: ")

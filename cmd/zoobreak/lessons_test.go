@@ -9,6 +9,7 @@ import (
 
 // A run says what went wrong in it, and how to see it again.
 func TestRunTellsWhatWentWrong(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "run", "lesson-deposed", "--seed", "1")
 	require.Equal(t, 1, r.code, r.err)
 	require.Contains(t, r.out, "\nDeposed leader keeps leading, rule KNOWS [limitation]: client B has led since ")
@@ -22,6 +23,7 @@ func TestRunTellsWhatWentWrong(t *testing.T) {
 
 // A plan that breaks a mistake is a plan for the way around it, and for nothing else.
 func TestPlansOfMistakesAreForTheirTwins(t *testing.T) {
+	t.Parallel()
 	plan, err := filepath.Abs("../../scenarios/catalogue/testdata/naive/B13.json")
 	require.NoError(t, err)
 	require.FileExists(t, plan)

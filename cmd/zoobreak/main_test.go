@@ -136,6 +136,7 @@ func (r result) lines(t *testing.T) (all []object) {
 
 // The words of the program: what can be asked for, and what there is.
 func TestHelpAndLists(t *testing.T) {
+	t.Parallel()
 	cores := regexp.MustCompile(`\(default [0-9]+\)`)
 	for _, c := range [][]string{
 		{"--help"}, {"run", "--help"}, {"hunt", "--help"}, {"replay", "--help"}, {"shrink", "--help"}, {"report", "--help"}, {"inspect", "--help"}, {"play", "--help"}, {"analyse", "--help"}, {"plans", "--help"}, {"export", "--help"}, {"versions", "--help"}, {"merge", "--help"}, {"doctor", "--help"}, {"list", "--help"}, {"serve", "--help"}, {"fsck", "--help"}, {"explain", "--help"}, {"check", "--help"},
@@ -155,6 +156,7 @@ func TestHelpAndLists(t *testing.T) {
 
 // Recipes, mistakes and rules are told where they are written, and found in the lists.
 func TestListsOfWhatIsWrittenElsewhere(t *testing.T) {
+	t.Parallel()
 	listed := zoobreak(t, "list", "recipes").out
 	for _, p := range catalogue.Pairs() {
 		require.Contains(t, listed, "\n"+p.Naive.Name+" ")
@@ -170,6 +172,7 @@ func TestListsOfWhatIsWrittenElsewhere(t *testing.T) {
 
 // Scripts read lists as JSON lines with the same items and at least name and summary.
 func TestListsAsJSON(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	for name, extra := range map[string]string{
 		"scenarios": "exact", "workloads": "", "recipes": "naive", "lessons": "", "bugs": "", "faults": "", "checkers": "", "rules": "", "hazards": "", "knobs": "", "marks": "",
@@ -191,6 +194,7 @@ func TestListsAsJSON(t *testing.T) {
 }
 
 func TestVersion(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "version", "--json")
 	require.Zero(t, r.code)
 	require.Len(t, r.lines(t), 1)
@@ -205,6 +209,7 @@ func TestVersion(t *testing.T) {
 
 // Bad input gets one sentence, code 64, and nothing half-written.
 func TestUsageErrors(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	bad := filepath.Join(dir, "bad.json")

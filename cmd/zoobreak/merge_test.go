@@ -13,6 +13,7 @@ import (
 
 // A hunt in three shards, merged, prints the table and ends with the code of one hunt.
 func TestShardsMergeToOneHunt(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir := t.TempDir()
 	hunt := []string{"hunt", "register", "--bug", "deposed-serves", "--seeds", "1..180", "-v"}
@@ -55,6 +56,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 
 // A campaign is not clean as long as a shard is missing.
 func TestMergeOfTooLittleIsUndecided(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir := t.TempDir()
 	for _, shard := range []string{"1", "2"} {
@@ -66,6 +68,7 @@ func TestMergeOfTooLittleIsUndecided(t *testing.T) {
 }
 
 func TestMergeRefuses(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	for _, args := range [][]string{

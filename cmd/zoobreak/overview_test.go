@@ -15,6 +15,7 @@ import (
 var pictures = flag.String("pictures", "", "where to keep pictures of the pages and plots")
 
 func TestAReportThatCannotBeWrittenChangesNoVerdict(t *testing.T) {
+	t.Parallel()
 	out := t.TempDir()
 	require.NoError(t, os.MkdirAll(filepath.Join(out, "campaign.json", "in the way"), 0o777))
 	r := zoobreak(t, "hunt", "servers-calm", "--seeds", "1..2", "--out", out)
@@ -25,6 +26,7 @@ func TestAReportThatCannotBeWrittenChangesNoVerdict(t *testing.T) {
 
 // All that a hunt and an analysis leave fits its schema, can be made again from the data, and can be read.
 func TestAHuntInABrowser(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("hunts, analyses and draws")
 	}

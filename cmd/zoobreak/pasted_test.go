@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // paste runs a printed command in a shell.
@@ -42,7 +44,6 @@ func requireReproduces(t *testing.T, dir, command, failure string, env ...string
 }
 
 func TestTheCommandOfEveryReportReproduces(t *testing.T) {
-	t.Parallel()
 	dir, out := t.TempDir(), "-My  Reports (it's $1)"
 	write(t, filepath.Join(dir, "my file.json"), `{"scenario":1,"name":"mine","like":"naive-b08"}`)
 	r := zoobreakIn(t, dir, "hunt", "my file.json", "--seeds", "1..1", "--out="+out, "--junit", "j.xml", "--result", "r.json")
@@ -67,7 +68,6 @@ func TestTheCommandOfEveryReportReproduces(t *testing.T) {
 }
 
 func TestTheCommandOfARunReproduces(t *testing.T) {
-	t.Parallel()
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "my file.json"), `{"scenario":1,"name":"mine","like":"naive-b08"}`)
 	r := zoobreakIn(t, dir, "run", "my file.json", "--out", "a\x1bb")
@@ -84,7 +84,6 @@ func TestTheCommandOfARunReproduces(t *testing.T) {
 }
 
 func TestAProgramOffThePathIsNamedByItsPath(t *testing.T) {
-	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "my tools"), 0o777))
 	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "my tools", "zb")))
@@ -96,7 +95,6 @@ func TestAProgramOffThePathIsNamedByItsPath(t *testing.T) {
 }
 
 func TestUsersTextStaysOnItsLine(t *testing.T) {
-	t.Parallel()
 	const hostile = `x\u001b[2J\n::error::forged`
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "s.json"), `{"scenario":1,"name":"mine","like":"naive-b08","summary":"`+hostile+`"}`)
@@ -177,7 +175,12 @@ func TestCommandsInAUsersModule(t *testing.T) {
 	}
 	require.Regexp(t, `^fails +example.org/mine/sub`, zoobreakIn(t, dir, "plans", "./...").out)
 	exported := zoobreakIn(t, dir, "export", plan, "../handed on")
-	requireReproduces(t, dir, printed(t, `to see it fail: (.*)`, exported.out+exported.err), "-exported.json")
+	command = printed(t, `to see it fail: (.*)`, exported.out+exported.err)
+	requireImportsResolve(t, filepath.Join(dir, "../handed on"))
+	t.Run("exported", func(t *testing.T) {
+		slowtest.LongOnly(t, "the exported module compiles its own copy of zoobreak")
+		requireReproduces(t, dir, command, "-exported.json")
+	})
 
 	withoutGo := "PATH=" + filepath.Dir(binary)
 	r = paste(t, dir, "zoobreak replay sub/testdata/zoobreak/"+filepath.Base(plan), withoutGo)
@@ -194,8 +197,13 @@ func TestTheProgramIsNamedAsTheGoCommandStartedIt(t *testing.T) {
 	long(t)
 	t.Parallel()
 	for program, dir := range map[string]string{"go tool zoobreak": usersModule(t), "go run ../cmd/zoobreak": "../../docs"} {
-		r := requireReproduces(t, dir, program+" run naive-b08 --seed 1", "COUNTER")
-		require.Equal(t, program+" run naive-b08 --seed 1", printed(t, toReproduce, r.out))
+		t.Run(program, func(t *testing.T) {
+			if strings.HasPrefix(program, "go run") { // the README uses go tool
+				slowtest.LongOnly(t, "it links zoobreak again")
+			}
+			r := requireReproduces(t, dir, program+" run naive-b08 --seed 1", "COUNTER")
+			require.Equal(t, program+" run naive-b08 --seed 1", printed(t, toReproduce, r.out))
+		})
 	}
 }
 

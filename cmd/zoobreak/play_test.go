@@ -11,6 +11,7 @@ import (
 
 // Somebody breaks a lock in the smallest terminal that there is, and the plan breaks it again.
 func TestPlayInATerminal(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	out := t.TempDir()
 	x := open(t, 80, 24, binary+" play naive-b13 --out "+out)

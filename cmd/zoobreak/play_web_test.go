@@ -12,6 +12,7 @@ import (
 
 // Somebody breaks a lock by clicking, and reads what has happened.
 func TestPlayInABrowser(t *testing.T) {
+	t.Parallel()
 	long(t)
 	program := browser.Find()
 	if program == "" {

@@ -29,6 +29,7 @@ func contents(t *testing.T, path ...string) string {
 
 // Everything that people read comes from the data, and says what the names in it mean.
 func TestReport(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := kept(t)
 	r := zoobreak(t, "report", dir)
@@ -45,6 +46,7 @@ func TestReport(t *testing.T) {
 }
 
 func TestReportForToolsOfOthers(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := kept(t)
 	require.Zero(t, zoobreak(t, "report", "--perfetto", "--shiviz", "--graphviz", "--mermaid", "--edn", dir).code)
@@ -57,6 +59,7 @@ func TestReportForToolsOfOthers(t *testing.T) {
 
 // What continuous integration shows of a hunt: each check, and the story of what it found.
 func TestHuntForJUnit(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir := t.TempDir()
 	r := zoobreakIn(t, dir, "hunt", "naive-b13", "naive-b13-fixed", "--seeds", "7..7", "--keep-going", "--junit", "junit.xml")
@@ -72,6 +75,7 @@ func TestHuntForJUnit(t *testing.T) {
 
 // Older versions kept the history within the outcome, and no trace.
 func TestReportOfAnOlderFinding(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	dir := kept(t)
 	o, err := campaign.LoadOutcome(dir)
@@ -86,6 +90,7 @@ func TestReportOfAnOlderFinding(t *testing.T) {
 }
 
 func TestReportSaysWhichFileIsWrong(t *testing.T) {
+	t.Parallel()
 	dir := kept(t)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "trace.jsonl"), []byte("{}\n{"), 0o666))
 	r := zoobreak(t, "report", dir)
@@ -96,6 +101,7 @@ func TestReportSaysWhichFileIsWrong(t *testing.T) {
 
 // What a finding hangs on is found out by leaving it out, and the way around a mistake holds.
 func TestAnalyse(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir := kept(t)
 	r := zoobreak(t, "analyse", dir, "--json")

@@ -48,6 +48,7 @@ func matches(t *testing.T, pattern ...string) []string {
 }
 
 func TestSchemasRefuse(t *testing.T) {
+	t.Parallel()
 	dir := kept(t)
 	requireSchemas(t, dir)
 	for _, c := range []struct{ file, right, wrong, want string }{

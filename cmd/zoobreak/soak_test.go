@@ -11,6 +11,7 @@ import (
 
 // A soak goes on with the seed after the last one in its ledger, and its report adds up.
 func TestASoakGoesOnWhereItsLedgerEnds(t *testing.T) {
+	t.Parallel()
 	long(t)
 	ledger := filepath.Join(t.TempDir(), "soak.jsonl")
 	for range 2 {
@@ -44,6 +45,7 @@ func TestASoakGoesOnWhereItsLedgerEnds(t *testing.T) {
 }
 
 func TestSoakRefusesWhatMeansNothing(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "soak", "lock")
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, "scenario lock is not deterministic")

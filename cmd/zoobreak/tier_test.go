@@ -41,6 +41,7 @@ func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 }
 
 func TestMistakesAboutTiers(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		args     []string
 		sentence string
@@ -59,6 +60,7 @@ func TestMistakesAboutTiers(t *testing.T) {
 }
 
 func TestEnvIsForAShell(t *testing.T) {
+	t.Parallel()
 	r := zoobreak(t, "env")
 	require.Equal(t, 0, r.code, r.err)
 	require.Regexp(t, `(?m)^export GOROOT='.+'$`, r.out)

@@ -18,6 +18,7 @@ import (
 
 // Ui begins before there is anything to see, shows what a hunt leaves, and ends when it is told to.
 func TestUIShowsAHunt(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir := t.TempDir()
 	c := exec.Command(binary, "ui")
@@ -47,6 +48,7 @@ func TestUIShowsAHunt(t *testing.T) {
 }
 
 func TestUISaysWhatIsWrong(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	file := filepath.Join(dir, "finding.json")
 	require.NoError(t, os.WriteFile(file, []byte("{}"), 0o666))

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // shopTest is a test in somebody's module. Whether two write at a time is up to the version of a library.
@@ -105,7 +107,7 @@ func goTestIn(dir string, args ...string) (string, error) {
 // What somebody's own test has found is replayed, shrunk, handed on, and tried with other versions, as what is found in a
 // built-in scenario is.
 func TestPlansOfSomebodysTest(t *testing.T) {
-	long(t)
+	slowtest.LongOnly(t, "it compiles zoobreak twice more")
 	dir := shopping(t)
 	out, err := goTestIn(dir, "-run", "TestShop")
 	require.Error(t, err, out)

@@ -12,6 +12,7 @@ import (
 )
 
 func TestABugThatIsNotFoundHasALineAndNoPoint(t *testing.T) {
+	t.Parallel()
 	g := byBug(zoo.Results{
 		{Bug: "hard", Strategy: search.Portfolio, Budget: time.Minute, Hunts: []zoo.Hunt{{}}},
 		{Bug: "mild", Strategy: search.Portfolio, Budget: time.Minute, Hunts: []zoo.Hunt{{Found: true, CPU: time.Second}, {Found: true, CPU: 2 * time.Second}, {}}},

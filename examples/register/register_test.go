@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -25,10 +26,7 @@ func run(t *testing.T, seed uint64, bugs ...string) (*scenarios.Plan, *outcome.O
 }
 
 func TestCleanWithoutBugs(t *testing.T) {
-	seeds := uint64(1000)
-	if testing.Short() {
-		seeds = 100
-	}
+	seeds := slowtest.Size[uint64](100, 1000)
 	passed := 0
 	for seed := uint64(1); seed <= seeds; seed++ {
 		_, out := run(t, seed)

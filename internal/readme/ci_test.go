@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // job is what the files in docs/ci say of one.
@@ -53,7 +55,7 @@ func (j job) step(t *testing.T, checkout, tmp string, env ...string) (string, er
 	require.NotEmpty(t, lines)
 	c := exec.Command("bash", "-e", "-c", strings.Join(lines, "\n"))
 	c.Dir = checkout
-	c.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off", "GITHUB_ACTIONS=true", "GITHUB_WORKSPACE="+checkout, "GITHUB_STEP_SUMMARY="+filepath.Join(tmp, "summary.md"))
+	c.Env = append(moduleEnv(), "GITHUB_ACTIONS=true", "GITHUB_WORKSPACE="+checkout, "GITHUB_STEP_SUMMARY="+filepath.Join(tmp, "summary.md"))
 	for name, value := range own {
 		c.Env = append(c.Env, name+"="+strings.ReplaceAll(value, "${{ runner.temp }}", tmp))
 	}
@@ -102,6 +104,7 @@ func checkout(t *testing.T) (dir string) {
 
 // On a pull request a failure is an annotation, a summary, a report and a plan.
 func TestThePullRequestWorkflow(t *testing.T) {
+	t.Parallel()
 	long(t)
 	dir, tmp := checkout(t), t.TempDir()
 	out, err := jobsOf(t, "github-pull-request.yml")["test"].step(t, dir, tmp)
@@ -116,7 +119,8 @@ func TestThePullRequestWorkflow(t *testing.T) {
 
 // At night two machines find the same; put together that is one plan, and it fails.
 func TestTheNightlyWorkflow(t *testing.T) {
-	long(t)
+	t.Parallel()
+	slowtest.LongOnly(t, "it builds and hunts in three checkouts")
 	jobs := jobsOf(t, "github-nightly.yml")
 	merged := checkout(t)
 	for range 2 {
@@ -134,7 +138,8 @@ func TestTheNightlyWorkflow(t *testing.T) {
 
 // Shards of a hunt for a time are a verdict only when all are there.
 func TestTheMatrixWorkflow(t *testing.T) {
-	long(t)
+	t.Parallel()
+	slowtest.LongOnly(t, "it hunts in four shards")
 	jobs, dir := jobsOf(t, "github-matrix.yml"), checkout(t)
 	for _, shard := range []string{"1", "2", "3", "4"} {
 		out, err := jobs["hunt"].step(t, dir, t.TempDir(), "SHARD="+shard, "HUNT=servers-calm --for 1s")
@@ -151,6 +156,7 @@ func TestTheMatrixWorkflow(t *testing.T) {
 
 // GitLab gets the output of go test through gotestsum, which is not fetched here.
 func TestTheGitLabJob(t *testing.T) {
+	t.Parallel()
 	long(t)
 	j := jobsOf(t, "gitlab.yml")["coordination"]
 	require.Len(t, j.Script, 1)

@@ -64,6 +64,7 @@ var (
 
 // The table of docs/commands.md has the verbs that there are, and each has the flags that its row names.
 func TestCommandLineTable(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	var documented []string
 	for _, row := range verbRow.FindAllStringSubmatch(document(t, "docs/commands.md"), -1) {
@@ -85,6 +86,7 @@ func TestCommandLineTable(t *testing.T) {
 
 // Exit codes 1 and 70 need a failure, which the tests of cmd/zoobreak have at hand.
 func TestExitCodes(t *testing.T) {
+	t.Parallel()
 	saved := t.TempDir()
 	table := document(t, "docs/commands.md")
 	for _, c := range []struct {

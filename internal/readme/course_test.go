@@ -27,6 +27,7 @@ var made = regexp.MustCompile("(?ms)^```(console|go)([^\n]*)\n(.*?)^```$")
 
 // The pages of the course show what their commands print today, and the code that they are about.
 func TestCourse(t *testing.T) {
+	t.Parallel()
 	long(t)
 	pages, err := filepath.Glob(course + "/*.md")
 	require.NoError(t, err)
@@ -57,6 +58,7 @@ func TestCourse(t *testing.T) {
 
 // A page that shows something else is found out.
 func TestStalePagesAreFound(t *testing.T) {
+	t.Parallel()
 	for _, stale := range []string{
 		"# Title\n\n```console\n$ zoobreak list lessons\nsomething else\n```\n",
 		"# Title\n\n```go scenarios/course/reads.go buyerLooks\nfunc somethingElse() {}\n```\n",

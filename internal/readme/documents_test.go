@@ -26,6 +26,7 @@ var link = regexp.MustCompile(`\]\(([^)#:]+)(?:#[^)]*)?\)`)
 var code = regexp.MustCompile("(?s)```.*?```|`[^`]*`")
 
 func TestLinksLeadSomewhere(t *testing.T) {
+	t.Parallel()
 	pages := []string{"README.md", "ARCHITECTURE.md", "BENCHMARKS.md", "CHANGELOG.md"}
 	for _, pattern := range []string{"docs/*.md", "docs/*/*.md"} {
 		found, err := filepath.Glob(filepath.Join(root, pattern))

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 const gap = "<!-- internal/readme breaks this block, and mends it -->\n```go\n"
@@ -16,6 +18,7 @@ const gap = "<!-- internal/readme breaks this block, and mends it -->\n```go\n"
 // The lock of docs/go-test.md that looks first and watches then fails with a small plan, fails again in the module that is
 // exported, and passes with the fix that stands there.
 func TestTheGapBetweenLookingAndWatching(t *testing.T) {
+	t.Parallel()
 	long(t)
 	text := document(t, "docs/go-test.md")
 	block := goBlock(t, text, gap)
@@ -35,12 +38,21 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	export.Dir = dir
 	said, err := export.CombinedOutput()
 	require.NoError(t, err, string(said))
-	out, err = inModule(handed, "test", "-count=10", "-failfast") // in tier A a plan nearly always runs alike
-	require.Error(t, err, out)
-	require.Contains(t, out, "program-stuck [bug]")
+	t.Run("exported", func(t *testing.T) {
+		slowtest.LongOnly(t, "the exported module compiles its own copy of zoobreak")
+		out, err := inModule(handed, "test", "-count=10", "-failfast") // in tier A a plan nearly always runs alike
+		require.Error(t, err, out)
+		require.Contains(t, out, "program-stuck [bug]")
+	})
 
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixedBlock(t, text, gap)), 0o666))
-	out, err = inModule(dir, "test", "-count=1")
+	requirePasses(t, dir)
+}
+
+// requirePasses runs the test of a module: its saved plans, and in make test-long all its seeds.
+func requirePasses(t *testing.T, dir string) {
+	t.Helper()
+	out, err := inModule(dir, append([]string{"test", "-count=1"}, slowtest.Size([]string{"-zoobreak.seeds=1..20"}, nil)...)...)
 	require.NoError(t, err, out)
 }
 

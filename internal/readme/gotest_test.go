@@ -10,11 +10,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // The go test of the README breaks a real lock in a module outside this one, and its plan
 // breaks it again in a new process. Under -short it is only compiled and vetted.
 func TestGoTestOfTheREADME(t *testing.T) {
+	t.Parallel()
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	if testing.Short() {
 		out, err := inModule(dir, "vet", "./...")
@@ -35,26 +38,30 @@ func TestGoTestOfTheREADME(t *testing.T) {
 	require.Error(t, err, "the saved plan did not fail in %d runs:\n%s", replays, out)
 	failure(t, out)
 
-	require.NoError(t, os.RemoveAll(filepath.Join(dir, "testdata")))
-	for range replays { // in tier A the stock scheduler may miss the race
-		if out, err = inModule(dir, "test", "-count=1", "-zoobreak.seeds=69..69"); err != nil {
-			break
+	t.Run("two holders", func(t *testing.T) {
+		slowtest.LongOnly(t, "it shrinks a second finding")
+		require.NoError(t, os.RemoveAll(filepath.Join(dir, "testdata")))
+		for range replays { // in tier A the stock scheduler may miss the race
+			if out, err = inModule(dir, "test", "-count=1", "-zoobreak.seeds=69..69"); err != nil {
+				break
+			}
 		}
-	}
-	require.Contains(t, failure(t, out), "ME-", "seed 69 has two holders")
+		require.Contains(t, failure(t, out), "ME-", "seed 69 has two holders")
+	})
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of the README in tier B as well")
 
 // In tier B it breaks the lock, too, and a replay is the very same run.
 func TestGoTestOfTheREADMEInTierB(t *testing.T) {
+	t.Parallel()
 	if !*tierB {
 		t.Skip("it takes most of a minute: make readme-exact")
 	}
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	exactly := func(args ...string) string {
 		c := exec.Command(zoobreak, append([]string{"test", "--tier", "B", "-v", "-vet=off"}, args...)...)
-		c.Dir, c.Env = dir, append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off")
+		c.Dir, c.Env = dir, moduleEnv()
 		out, err := c.CombinedOutput()
 		require.Error(t, err, "the lock of the README held:\n%s", out)
 		failure(t, string(out))
@@ -75,6 +82,7 @@ const replays = 3
 
 // The ordinary test of docs/zooserver.md passes, and its fault fires: without that it would fail.
 func TestOrdinaryTest(t *testing.T) {
+	t.Parallel()
 	long(t)
 	block := goBlock(t, document(t, "docs/zooserver.md"), ordinary)
 	dir := moduleOf(t, block)
@@ -89,6 +97,7 @@ func TestOrdinaryTest(t *testing.T) {
 
 // The program of docs/recipes.md is served, and gets its lock.
 func TestProgramOfOurs(t *testing.T) {
+	t.Parallel()
 	long(t)
 	out, err := inModule(moduleOf(t, goBlock(t, document(t, "docs/recipes.md"), ours)), "test", "-count=1", "-v")
 	require.NoError(t, err, out)
@@ -97,6 +106,7 @@ func TestProgramOfOurs(t *testing.T) {
 
 // Every scenario that there is has a word in docs/commands.md.
 func TestScenariosAreDocumented(t *testing.T) {
+	t.Parallel()
 	text := document(t, "docs/commands.md")
 	list, code := call(t, "list", "scenarios")
 	require.Zero(t, code)
@@ -165,10 +175,16 @@ func version(t *testing.T, of string) string {
 	return line[1]
 }
 
+// moduleEnv is the environment for the go command in such a module. It keeps the caller's GOFLAGS, with which
+// make test turns off go vet: that would analyze every dependency again.
+func moduleEnv() []string {
+	return append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod", "GOWORK=off")
+}
+
 func inModule(dir string, args ...string) (string, error) {
 	c := exec.Command("go", args...)
 	c.Dir = dir
-	c.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off")
+	c.Env = moduleEnv()
 	out, err := c.CombinedOutput()
 	return string(out), err
 }

@@ -13,6 +13,7 @@ var row = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* of 20 +(\S+
 
 // The first hunt finds what docs/hunting.md shows, and says so in at most 70 lines.
 func TestTheFirstHunt(t *testing.T) {
+	t.Parallel()
 	long(t)
 	documented := row.FindAllStringSubmatch(document(t, "docs/hunting.md"), -1)
 	require.GreaterOrEqual(t, len(documented), 9)

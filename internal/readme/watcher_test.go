@@ -10,6 +10,7 @@ import (
 
 // The watcher of docs/go-test.md has a stale view after a session expiry, and passes with the fix that follows it.
 func TestTheWatcherThatMissesAChange(t *testing.T) {
+	t.Parallel()
 	long(t)
 	const marker = "<!-- internal/readme breaks this watcher, and fixes it -->\n```go\n"
 	text := document(t, "docs/go-test.md")
@@ -19,6 +20,5 @@ func TestTheWatcherThatMissesAChange(t *testing.T) {
 	require.Regexp(t, `(?s)view-converges \[bug\].*sees /config as.*sets /config to.*has expired.*getData /config with a watch`, out)
 
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixedBlock(t, text, marker)), 0o666))
-	out, err = inModule(dir, "test", "-count=1")
-	require.NoError(t, err, out)
+	requirePasses(t, dir)
 }

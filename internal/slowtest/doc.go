@@ -1,11 +1,10 @@
-// Package slowtest marks the tests that go test -short leaves out.
+// Package slowtest sizes tests for go test -short, make test and make test-long.
 //
-// Owns: when they are left out.
+// Owns: which tests each of them skips, and whether a test runs few cases or all.
 //
-// Does not own: how many seeds a test runs under -short, or the tests that are too long for make race
-// as well; those ask testing.Short themselves.
+// Does not own: which tests the race detector runs; the Makefile lists those.
 //
 // May import: nothing of this module.
 //
-// Start reading at: Mark.
+// Start reading at: Long.
 package slowtest

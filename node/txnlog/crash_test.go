@@ -201,9 +201,7 @@ func TestRecoverFindsAPrefixAndAllThatIsSynced(t *testing.T) {
 // What was read once is there for ever: not even a second crash, in the middle of the
 // repairs, takes it away.
 func TestRecoverAgainAfterACrashDuringRepair(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it tries every crash behind every crash")
-	}
+	slowtest.LongOnly(t, "it tries every second crash after every first one")
 	seen, reads := map[string]bool{}, map[string]int{}
 	tell(t, func(s *server, _, after step, _, _ int) {
 		s.m.images(func(left *medium) {

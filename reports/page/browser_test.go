@@ -120,9 +120,7 @@ func TestNothingOfAHistoryRuns(t *testing.T) {
 
 // How long that takes, BenchmarkOpen says.
 func TestTwentyThousandEvents(t *testing.T) {
-	if testing.Short() {
-		t.Skip("renders a long history")
-	}
+	slowtest.LongOnly(t, "it renders a long history")
 	p, show := open(t)
 	show(longer(lostUpdate(t), 101))
 	require.GreaterOrEqual(t, ask[int](t, p, `data.at.length`), 20_000)

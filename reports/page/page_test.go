@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/causality"
 	"github.com/zoobreak/zoobreak/reports/page"
@@ -95,6 +96,7 @@ var tag = regexp.MustCompile(`</?[a-zA-Z!][^>]*>`)
 
 // Whatever is in a history, the page has the elements that it would have anyway.
 func TestAnyTextStaysText(t *testing.T) {
+	slowtest.RapidChecks(t, 30)
 	elements := func(s string) []string {
 		f := calling(lostUpdate(t), s)
 		return tag.FindAllString(strings.ReplaceAll(written(t, f), "<pre>{", "<pre>"), -1)

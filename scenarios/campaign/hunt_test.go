@@ -153,7 +153,7 @@ var losingSeed = sync.OnceValue(func() uint64 {
 func losing(t *testing.T, workers int) campaign.Config {
 	return campaign.Config{
 		Scenarios: only(servers()), From: losingSeed() - 5, To: losingSeed() + 4, Bugs: []string{"ack-before-sync"},
-		KeepGoing: true, Confirm: 2, Shrink: 25, Pool: newPool(t, workers),
+		KeepGoing: true, Confirm: 2, Shrink: slowtest.Size(8, 25), Pool: newPool(t, workers),
 	}
 }
 
@@ -173,6 +173,7 @@ func result(t *testing.T, s campaign.Summary, found []campaign.Found) string {
 // However many workers there are, and however they take turns, the campaign and its
 // findings are the same.
 func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("it hunts and shrinks several times")
 	}
@@ -192,8 +193,11 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 			return c
 		},
 	} {
+		if !slowtest.Long() && (name == "keeps going" || name == "stops") { // the last case shrinks and stops, too
+			continue
+		}
 		want := ""
-		for _, workers := range []int{1, 2, 4} {
+		for _, workers := range slowtest.Size([]int{1, 4}, []int{1, 2, 4}) {
 			summary, found, err := campaign.Hunt(t.Context(), config(t, workers))
 			require.NoError(t, err)
 			got := result(t, summary, found)
@@ -208,6 +212,7 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 // A hunt stops at its first finding, or a few runs later if it may look for a more
 // telling one, or goes through all its seeds.
 func TestWhenAHuntStops(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	for _, c := range []struct {
 		keepGoing  bool
@@ -224,6 +229,7 @@ func TestWhenAHuntStops(t *testing.T) {
 
 // A listener hears of every run, in the order of seeds, and of every finding.
 func TestTheListenerHearsEverythingInOrder(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	cfg := losing(t, 2)
 	var seeds, told []string
@@ -326,6 +332,7 @@ func TestAHuntOfNothingIsHollow(t *testing.T) {
 
 // A campaign is hollow in what never happened, even if every run has a verdict.
 func TestHollowSaysWhatNeverHappened(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	hunt := func(s *scenarios.Scenario, to uint64) campaign.Summary {
 		summary, _, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: only(s), From: 1, To: to, Pool: newPool(t, 1)})

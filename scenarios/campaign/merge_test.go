@@ -115,6 +115,7 @@ func TestResultsAreReadAsTheyWereWritten(t *testing.T) {
 
 // Three shards of a hunt, merged, tell what the hunt alone tells.
 func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
+	t.Parallel()
 	slowtest.Mark(t)
 	hunt := func(shard campaign.Shard) (*campaign.Result, campaign.Summary, []campaign.Found) {
 		c := losing(t, 2)

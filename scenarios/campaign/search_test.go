@@ -15,7 +15,7 @@ import (
 
 // A strategy that learns asks for the same runs whatever the number of workers, and they run alike.
 func TestASearchIsTheSameOnAnyNumberOfWorkers(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.LongOnly(t, "it takes 300 runs")
 	digests := func(workers int) (all []string) {
 		strategy, err := search.New(search.Portfolio, only(servers()), 1)
 		require.NoError(t, err)

@@ -62,7 +62,7 @@ func TestStoriesOfLostAnswers(t *testing.T) {
 
 var (
 	firstStory = flag.Uint64("stories.from", 1, "the seed of the first story that is drawn")
-	stories    = flag.Uint64("stories", 100, "how many stories are drawn")
+	stories    = flag.Uint64("stories", slowtest.Size[uint64](40, 100), "how many stories are drawn")
 )
 
 // Programs of users do more than those of scenarios, and here most of it goes wrong. No judge may find anything.

@@ -16,7 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-var mergedSeeds = flag.Uint64("merged.seeds", 3, "of each recipe, with transactions that come within a state")
+var mergedSeeds = flag.Uint64("merged.seeds", slowtest.Size[uint64](1, 3), "of each recipe, with transactions that come within a state")
 
 // A campaign meets a committed transaction that no server has applied once in many thousand runs. Here it is arranged.
 func TestTransactionsThatNobodyAppliesRaiseNoAlarm(t *testing.T) {

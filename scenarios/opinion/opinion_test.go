@@ -44,10 +44,7 @@ func judged(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, j opinion.Ju
 // Of what recipes do, everybody has the opinion that all is well, and has looked.
 func TestRecipesPassEveryJudge(t *testing.T) {
 	slowtest.Mark(t)
-	seeds := uint64(12)
-	if testing.Short() {
-		seeds = 2
-	}
+	seeds := slowtest.Size[uint64](2, 12)
 	for _, s := range catalogue.Recipes() {
 		t.Run(s.Name, func(t *testing.T) {
 			total := map[string]int{}

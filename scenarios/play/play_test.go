@@ -135,6 +135,7 @@ var moved = regexp.MustCompile(`^\n(\d+\.\d{6}s|BROKEN|IT HELD)`)
 
 // Whatever is typed, there is an answer, which fits the oldest terminals, and what was done can be undone.
 func TestAnyCommandsAreAnswered(t *testing.T) {
+	slowtest.RapidChecks(t, 20)
 	slowtest.Mark(t)
 	command := rapid.SampledFrom([]string{"", "next A", "next 2", "wait 900ms", "delay A", "lose B", "pause B 5", "crash leader", "crash A 200ms",
 		"expire A", "fault for 1s clockfreeze client A", "end", "undo", "hint", "?", "x"})

@@ -11,6 +11,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/library"
 )
@@ -66,7 +67,7 @@ func TestEveryBuiltInScenarioIsData(t *testing.T) {
 		}
 		same, _, err := Read(text)
 		require.NoError(t, err, s.Name)
-		for seed := range uint64(3) {
+		for seed := range slowtest.Size[uint64](1, 3) {
 			require.Equal(t, string(s.Draw(seed).JSON()), string(same.Draw(seed).JSON()), "%s, seed %d", s.Name, seed)
 		}
 		require.Equal(t, len(s.Checkers), len(same.Checkers), s.Name)

@@ -15,12 +15,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-var repeats = flag.Int("exact.repeats", 200, "how often the nasty program runs with one seed")
+var repeats = flag.Int("exact.repeats", slowtest.Size(40, 200), "how often the nasty program runs with one seed")
 
 // digestOnly is set for a process that prints the digest of one run.
 const digestOnly = "ZOOBREAK_TEST_DIGEST"

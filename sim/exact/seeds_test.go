@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -20,7 +21,7 @@ import (
 )
 
 var (
-	seeds = flag.Int("exact.seeds", 30, "how many seeds of the lock run twice")
+	seeds = flag.Int("exact.seeds", slowtest.Size(12, 30), "how many seeds of the lock run twice")
 	from  = flag.Int("exact.from", 0, "the first of them, for a long check that is made in parts")
 )
 

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // originals is where the release that runs this test has its standard library.
@@ -67,7 +69,7 @@ func TestFlagsAreMerged(t *testing.T) {
 	require.Equal(t, "-trimpath -race -tags=a,b,zoobreak_exact -overlay=/o", merge("-trimpath --tags=a,b -overlay=/x -race", "zoobreak_exact", "/o"))
 }
 
-// What all of this is for: a program that leaves everything to chance runs alike, 200 times (see
+// What all of this is for: a program that leaves everything to chance runs alike, many times (see
 // sim/exact), and all that guests can do otherwise, they can. The first build takes a while.
 func TestEqualSeedsGiveEqualRuns(t *testing.T) {
 	if testing.Short() {
@@ -77,6 +79,6 @@ func TestEqualSeedsGiveEqualRuns(t *testing.T) {
 	require.NoError(t, err)
 	out, err := exact.Command("", "test", "-count=1", "-v", "github.com/zoobreak/zoobreak/sim/exact", "github.com/zoobreak/zoobreak/sim/guest", "github.com/zoobreak/zoobreak/scenarios/worker").CombinedOutput()
 	require.NoError(t, err, string(out))
-	require.Regexp(t, `200 runs, each [0-9a-f]{16} after \d+ events`, string(out))
+	require.Regexp(t, slowtest.Size("40", "200")+` runs, each [0-9a-f]{16} after \d+ events`, string(out))
 	t.Log(string(out))
 }

@@ -1,0 +1,49 @@
+package slowtest
+
+import (
+	"flag"
+	"os"
+	"strconv"
+	"testing"
+)
+
+// Long reports whether tests run at full size, as in make test-long. It reads the environment and not a
+// flag, so that it also holds in package initializers and in the processes that a test starts.
+func Long() bool { return os.Getenv("LONG_TESTS") != "" }
+
+// LongOnly skips a test, or the rest of one, outside make test-long. It is for tests that take many
+// seconds and rarely fail.
+func LongOnly(t testing.TB, reason string) {
+	t.Helper()
+	if !Long() {
+		t.Skipf("%s: run make test-long, or set LONG_TESTS=1", reason)
+	}
+}
+
+// Size returns full in make test-long, and quick otherwise.
+func Size[T any](quick, full T) T {
+	if Long() {
+		return full
+	}
+	return quick
+}
+
+// RapidChecks limits rapid.Check to quick cases for one test, except in make test-long or if -rapid.checks
+// is given. The limit is a global flag, so the test must not be parallel.
+func RapidChecks(t testing.TB, quick int) {
+	t.Helper()
+	checks := flag.Lookup("rapid.checks").Value
+	given := false
+	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "rapid.checks" })
+	if Long() || given {
+		return
+	}
+	set := func(n string) {
+		if err := checks.Set(n); err != nil {
+			t.Fatal(err)
+		}
+	}
+	before := checks.String()
+	t.Cleanup(func() { set(before) })
+	set(strconv.Itoa(quick))
+}
