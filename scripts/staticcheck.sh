@@ -4,11 +4,10 @@
 set -euo pipefail
 
 release=53ec400
-staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.7.0
 
 cd "$(dirname "$0")/.."
 bin=$PWD/bin
-GOBIN=$bin go install $staticcheck
+go build -C internal/lint -o "$bin/" honnef.co/go/tools/cmd/staticcheck
 
 # check TAGS FILE... prints the findings in these files, and any package that does not compile.
 check() {

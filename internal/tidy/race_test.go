@@ -2,6 +2,7 @@ package tidy
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,6 +22,7 @@ var unraced = map[string]string{
 	"internal/codecov":      "it starts the go command",
 	"internal/self":         "it starts the go command",
 	"internal/zkdata":       "it reads files, and starts no goroutine",
+	"internal/slowtest":     "it has no goroutines",
 	"internal/testport":     "it asks the machine once",
 	"internal/tidy":         "it starts the go command",
 	"internal/usertest":     "it starts the go command",
@@ -32,11 +34,7 @@ var unraced = map[string]string{
 
 // A package that has goroutines is tested with the race detector, or there is a reason why not.
 func TestWhatHasGoroutinesIsRaced(t *testing.T) {
-	makefile, err := os.ReadFile("../../Makefile")
-	require.NoError(t, err)
-	list := regexp.MustCompile(`(?s)\nRACE_PACKAGES = \$\(addprefix \./,(.*?)\)\n`).FindSubmatch(makefile)
-	require.NotNil(t, list)
-	raced := strings.Fields(strings.ReplaceAll(string(list[1]), "\\", ""))
+	raced := makeList(t, "RACE_PACKAGES")
 	for _, p := range loaded(t).Packages {
 		if inPureZone(p.Path) || !slices.ContainsFunc(p.Files, File.IsTest) {
 			continue
@@ -47,4 +45,32 @@ func TestWhatHasGoroutinesIsRaced(t *testing.T) {
 		})
 		require.NotEqual(t, is, unraced[p.Path] != "", "%s: in RACE_PACKAGES of the Makefile, or in unraced, and not in both", p.Path)
 	}
+}
+
+// go test -run passes if no test has a name, so a renamed test would silently drop out of make race.
+func TestRacedTestsExist(t *testing.T) {
+	var sources strings.Builder
+	for _, dir := range makeList(t, "RACE_IN_PART") {
+		files, err := filepath.Glob(filepath.Join("../..", dir, "*_test.go"))
+		require.NoError(t, err)
+		for _, file := range files {
+			source, err := os.ReadFile(file)
+			require.NoError(t, err)
+			sources.Write(source)
+		}
+	}
+	for _, name := range makeList(t, "RACE_TESTS") {
+		require.True(t, strings.Contains(sources.String(), "\nfunc Test"+name+"("), "RACE_TESTS of the Makefile has %s, and no package of RACE_IN_PART has that test", name)
+	}
+}
+
+// makeList returns the words of a variable of the Makefile, without the prefix that it adds to them.
+func makeList(t *testing.T, variable string) []string {
+	t.Helper()
+	makefile, err := os.ReadFile("../../Makefile")
+	require.NoError(t, err)
+	joined := strings.ReplaceAll(string(makefile), "\\\n", " ")
+	list := regexp.MustCompile(`(?m)^` + variable + ` = (?:\$\(addprefix \./,)?([^)\n]+)`).FindStringSubmatch(joined)
+	require.NotNil(t, list, variable)
+	return strings.Fields(list[1])
 }
