@@ -1,13 +1,14 @@
-// Mutants shows that the tests of the checkers notice when a checker is wrong: it makes small mistakes in
-// their sources, one at a time, and runs the tests that get there.
+// Mutants measures how well small mechanical mistakes in the source are noticed. By default it mutates the checkers and
+// runs their tests. As "mutants blind" it mutates the server, the client and the recipes, and runs zoobreak hunt all.
 //
-// Owns: the mistakes (mistakes.go), a build that has them all at once, each behind a switch (switches.go), which tests
-// get to which (suite.go), and the survivors that no test can notice, each with its reason (explained.txt).
+// Owns: the mistakes (mistakes.go), a build that has many at once, each behind a switch (switches.go), which tests get
+// to which (suite.go), the blind benchmark (blind*.go), and the survivors of both, each with a model-labelled reason
+// (explained.txt, survivors.txt).
 //
-// Does not own: mistakes of the service that the checkers judge (node/bugs, and the mutants in the tests of
-// checkers/witness).
+// Does not own: bugs that were written by design (node/bugs, and the mutants in the tests of checkers/witness).
 //
-// May import: the standard library. It starts the go command, and changes no file of the tree.
+// May import: history/outcome, internal/bugswitch, internal/codecov, internal/self, its own toggle. It starts the go
+// command, and changes no file of the tree.
 //
-// Start reading at: find.
+// Start reading at: find, then blind.
 package main

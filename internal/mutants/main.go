@@ -22,6 +22,24 @@ const wanted = 95
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("mutants: ")
+	switch overlay := os.Getenv(overlayEnv); {
+	case overlay != "":
+		exitOn(runTool(overlay, os.Args[1:]))
+	case len(os.Args) > 1 && os.Args[1] == "blind":
+		exitOn(blind(os.Args[2:]))
+	default:
+		ofCheckers()
+	}
+}
+
+func exitOn(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}
+
+// ofCheckers mutates the checkers, and runs their tests.
+func ofCheckers() {
 	number := flag.Int("n", 600, "how many mutants are tried; 0: all")
 	seed := flag.Uint64("seed", 2, "which ones; tests were written for the survivors of 1 and 2, so that only others say what the tests are worth")
 	only := flag.String("only", "", "only those whose names have this in them")

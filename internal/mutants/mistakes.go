@@ -24,6 +24,9 @@ type source struct {
 	mutants []mutant
 	edits   []edit
 	named   map[string]int
+
+	probes bool                                         // each mutated expression also reports that it was reached
+	found  func(m mutant, n ast.Node, above []ast.Node) // if set, is called for each mutant
 }
 
 // find finds the mistakes in a file. Each is an edit that adds a switch, around code that stays as it is.
@@ -33,6 +36,11 @@ func find(name, text string, first int) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.scan(file)
+	return s, nil
+}
+
+func (s *source) scan(file *ast.File) {
 	ast.PreorderStack(file, nil, func(n ast.Node, above []ast.Node) bool {
 		if d, is := n.(*ast.GenDecl); is && d.Tok == token.CONST {
 			return false
@@ -40,7 +48,6 @@ func find(name, text string, first int) (*source, error) {
 		s.visit(n, above)
 		return true
 	})
-	return s, nil
 }
 
 func (s *source) visit(n ast.Node, above []ast.Node) {
@@ -65,7 +72,7 @@ func (s *source) visit(n ast.Node, above []ast.Node) {
 		}
 		s.answers(n, above)
 	case *ast.IfStmt:
-		s.never(n.Cond, above)
+		s.never(n.Cond, append(slices.Clip(above), n))
 	case *ast.CaseClause:
 		if by, is := above[len(above)-2].(*ast.SwitchStmt); is && by.Tag == nil {
 			for _, x := range n.List {
@@ -118,7 +125,7 @@ func (s *source) binary(n *ast.BinaryExpr, above []ast.Node) {
 				continue // its own conditions are dropped
 			}
 			ignored := map[token.Token]string{token.LAND: "|| ", token.LOR: "&& !"}[n.Op]
-			s.wrap(x, "((", fmt.Sprintf(") %s%s(%d))", ignored, isOn, s.add("ignore", x, above)))
+			s.wrap(x, "((", fmt.Sprintf(") %s%s(%d))", ignored, isOn, s.add("ignore", x, append(slices.Clip(above), n))))
 		}
 	case token.EQL, token.NEQ:
 		s.reverse(n, above)
@@ -142,6 +149,12 @@ func (s *source) add(does string, n ast.Node, above []ast.Node) (id int) {
 	}
 	id = s.first + len(s.mutants)
 	s.mutants = append(s.mutants, mutant{id, name})
+	if s.found != nil {
+		s.found(mutant{id, name}, n, above)
+	}
+	if _, isExpr := n.(ast.Expr); isExpr && s.probes {
+		s.wrap(n, fmt.Sprintf("(%s(%d) && ", isReached, id), ")")
+	}
 	return id
 }
 

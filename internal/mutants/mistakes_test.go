@@ -110,5 +110,5 @@ func TestReasons(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, map[string]string{"p/a.go g: never a": "It is the same.", "p/a.go g: never b": "It is the same.", "p/a.go g: never c": "Another."}, got)
 	_, err = reasons("p/a.go g: never a")
-	require.EqualError(t, err, "explained.txt: no reason is given for p/a.go g: never a")
+	require.EqualError(t, err, "no reason is given for p/a.go g: never a")
 }

@@ -43,7 +43,7 @@ func reasons(text string) (map[string]string, error) {
 			reason, open = strings.TrimSpace(more), true
 		case line == "":
 		case reason == "":
-			return nil, fmt.Errorf("explained.txt: no reason is given for %s", line)
+			return nil, fmt.Errorf("no reason is given for %s", line)
 		default:
 			all[line], open = reason, false
 		}

@@ -15,6 +15,7 @@ type edit struct {
 	side       side
 	order      int
 	text       string
+	mutant     int // that it belongs to
 }
 
 // side says which edits at one place come first.
@@ -28,12 +29,15 @@ const (
 
 // wrap puts text around a node. What was wrapped before stays outside.
 func (s *source) wrap(n ast.Node, before, behind string) {
-	s.edits = append(s.edits, edit{s.offset(n.Pos()), 0, opens, len(s.edits), before}, edit{s.offset(n.End()), 0, closes, -len(s.edits), behind})
+	s.edits = append(s.edits, edit{s.offset(n.Pos()), 0, opens, len(s.edits), before, s.last()}, edit{s.offset(n.End()), 0, closes, -len(s.edits), behind, s.last()})
 }
 
 func (s *source) replace(at token.Pos, old, text string) {
-	s.edits = append(s.edits, edit{s.offset(at), len(old), replaces, 0, text})
+	s.edits = append(s.edits, edit{s.offset(at), len(old), replaces, 0, text, s.last()})
 }
+
+// last returns the id of the mutant that was added last.
+func (s *source) last() int { return s.first + len(s.mutants) - 1 }
 
 // withSwitches is the source with all its mistakes, none of which is on. Lines keep their numbers.
 func (s *source) withSwitches() string {
@@ -53,6 +57,9 @@ func (s *source) withSwitches() string {
 // isOn is the function that says whether a mistake is made.
 const isOn = "mutantIsOn"
 
+// isReached is the function that records that a mutated expression is evaluated, and returns true.
+const isReached = "mutantReached"
+
 // comparers compare like an operator, or with its bound on the other side. That makes a difference only between equals: a test that
 // compares none does not get to the mistake.
 var comparers = map[token.Token]string{token.LSS: "mutantLess", token.LEQ: "mutantAtMost", token.GTR: "mutantMore", token.GEQ: "mutantAtLeast"}
@@ -67,8 +74,7 @@ const (
 // switches is the source of a package's switches. It counts steps instead of seconds, so that a mutant that goes on for ever ends
 // at the same place on every machine.
 func switches(pkg string) string {
-	var all strings.Builder
-	fmt.Fprintf(&all, `package %s
+	return fmt.Sprintf(`package %s
 
 import (
 	"cmp"
@@ -109,7 +115,12 @@ func mutantNote(id int) {
 	fmt.Fprintln(f, id, mutantAsked)
 	f.Close()
 }
-`, pkg, envOn, envSteps, envSeen)
+`, pkg, envOn, envSteps, envSeen) + comparisons()
+}
+
+// comparisons is the source of the comparers.
+func comparisons() string {
+	var all strings.Builder
 	for _, op := range []token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ} {
 		fmt.Fprintf(&all, "\nfunc %s[T cmp.Ordered](id int, a, b T) bool { return (a %s b) != (a == b && mutantIsOn(id)) }\n", comparers[op], op)
 	}

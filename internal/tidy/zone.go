@@ -51,6 +51,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"examples/database", "is a service, written as others are"},
 	{"cmd/zoobreak", "is a program: arguments, files, signals"},
 	{"internal/mutants", "is a program that runs the go command, and tests at one time"},
+	{"internal/mutants/toggle", "reads the environment, and writes a file"},
 	{"internal/tidy", "runs go list and reads the sources"},
 }
 
