@@ -2,8 +2,8 @@ package worker
 
 import (
 	"bytes"
-	"os"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -31,7 +31,7 @@ func init() {
 			panic("the twelfth run")
 		}
 	}
-	programs["logs its pid"] = func(p *guest.Process) { p.Printf("%d", os.Getpid()) }
+	programs["logs its pid"] = func(p *guest.Process) { p.Printf("%d", syscall.Getpid()) }
 	programs["keeps a channel"] = func(p *guest.Process) {
 		if channel == nil {
 			channel = make(chan int, 100)

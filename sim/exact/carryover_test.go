@@ -6,8 +6,10 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	crand "crypto/rand"
+	"encoding/gob"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
 	"math/rand"
 	randv2 "math/rand/v2"
@@ -67,6 +69,49 @@ func fillCache() {
 	}
 }
 
+// table is a cache in the heap, with a mutex that a miss locks and a hit does not.
+type table struct {
+	mu      sync.Mutex
+	entries sync.Map
+}
+
+func (t *table) get(key int) {
+	if _, ok := t.entries.Load(key); !ok {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.entries.Store(key, true)
+	}
+}
+
+// The variables of a package can be laid out by the compiler. These tables cannot.
+var (
+	initTables = make([]table, len(registry))
+	lazyTable  = sync.OnceValue(func() *table {
+		done := make(chan bool, 1)
+		for range 20 {
+			done <- true
+			<-done
+		}
+		return new(table)
+	})
+)
+
+// racing runs firstUse on several goroutines, and logs the order in which they pass their preemption points.
+func racing(firstUse func(i int)) func(p *guest.Process) {
+	return func(p *guest.Process) {
+		var all sync.WaitGroup
+		for g := range 3 {
+			all.Go(func() {
+				for i := range 20 {
+					firstUse(i)
+					p.Printf("%d", g)
+				}
+			})
+		}
+		all.Wait()
+	}
+}
+
 // stateful programs log something that would differ between processes, or between the first run of a process
 // and later ones, on a runtime with a single random stream.
 var stateful = map[string]func(p *guest.Process){
@@ -80,6 +125,20 @@ var stateful = map[string]func(p *guest.Process){
 		}
 		all.Wait()
 		(&work{p: p, seen: map[string]int{}}).worker(0)
+	},
+	"cache made by init": racing(func(i int) { initTables[7].get(i) }),
+	"cache made by Once": racing(func(i int) { lazyTable().get(i) }),
+	"gob": racing(func(i int) {
+		if err := gob.NewEncoder(io.Discard).EncodeValue(reflect.New(reflect.ArrayOf(i+1, reflect.TypeFor[string]()))); err != nil {
+			panic(err)
+		}
+	}),
+	"identity": func(p *guest.Process) {
+		host, err := os.Hostname()
+		if host != p.Host() || err != nil {
+			panic(fmt.Sprint(host, err))
+		}
+		p.Printf("%d", os.Getpid())
 	},
 	"pools": func(p *guest.Process) {
 		timer, n := timers.Get().(*time.Timer), counters.Get().(*int)

@@ -4,15 +4,15 @@ package exact
 
 import (
 	_ "math/rand" // defines forgetSeeds
-	_ "unsafe"    // for linkname
+	"unsafe"
 )
 
-// Begin makes the caller's bubble exact from now on: the random numbers that programs see hang
-// on data, and the order in which they run on schedule and on a policy, which exact.go.txt of
-// the overlay lists. All others in the bubble must be waiting.
-func Begin(data, schedule uint64, policy uint8) {
+// Begin makes the caller's bubble deterministic: the random numbers that programs see depend on data, and the order
+// in which they run on schedule and on a policy, which exact.go.txt of the overlay lists. All other goroutines of
+// the bubble must be blocked.
+func Begin(data, schedule uint64, policy uint8) Scheduler {
 	forgetSeeds()
-	begin(data, schedule, policy)
+	return Scheduler{begin(data, schedule, policy)}
 }
 
 // Enter says that the calling goroutine, and all that it starts, is of a process on a machine, both 1 to
@@ -34,11 +34,6 @@ func Kill(process int) { kill(int32(process)) }
 // many there are.
 func Resume(process int) (late int) { return resume(int32(process)) }
 
-// Each calls f with the id and the process of each goroutine that guests have started in a bubble. Any goroutine may call it.
-func Each(bubble int, f func(goroutine, process int)) {
-	each(uint64(bubble), func(goroutine uint64, process int32) { f(int(goroutine), int(process)) })
-}
-
 // Now returns the true time of the caller's bubble. Programs see that of their machine.
 func Now() (nanoseconds int64) { return now() }
 
@@ -47,7 +42,7 @@ func Quiet() bool { return quiet() }
 
 // Advance moves the time of the bubble to its next timer, or to limit if that is earlier, and fires the timers
 // that are due. All other goroutines must be blocked; those that wake run when the caller next blocks.
-func Advance(limit int64) { advance(limit) }
+func Advance(limit int64) (fired bool) { return advance(limit) }
 
 // Turn sets the clocks of a machine: they run at a rate from now on, in millionths of true time, and the
 // calendar is wrong by fixed, and by slewed more, which is slowly corrected from now on. It reports
@@ -63,7 +58,7 @@ func Readings(machine int) int { return readings(int32(machine)) }
 func forgetSeeds()
 
 //go:linkname begin runtime.exactBegin
-func begin(data, schedule uint64, policy uint8)
+func begin(data, schedule uint64, policy uint8) unsafe.Pointer
 
 //go:linkname enter runtime.exactEnter
 func enter(process, machine int32)
@@ -80,9 +75,6 @@ func resume(process int32) int
 //go:linkname kill runtime.exactKill
 func kill(process int32)
 
-//go:linkname each runtime.exactEach
-func each(bubble uint64, f func(goroutine uint64, process int32))
-
 //go:linkname now runtime.exactTrue
 func now() int64
 
@@ -96,4 +88,4 @@ func readings(machine int32) int
 func quiet() bool
 
 //go:linkname advance runtime.exactAdvance
-func advance(limit int64)
+func advance(limit int64) bool

@@ -4,9 +4,15 @@ package exact
 
 import _ "unsafe" // for linkname
 
-// HookSyncPoints has f called by every goroutine of a guest before it locks a mutex, selects or uses
-// a channel, also from within f. Nil removes the hook.
+// HookSyncPoints has f called before a goroutine selects, uses a channel or locks a mutex that is not package-level,
+// also from within f. It applies to the processes for which HookSyncPointsOf has turned it on.
 func HookSyncPoints(f func()) { pointHook = f }
+
+// HookSyncPointsOf turns the hook of HookSyncPoints on or off for a process of the caller's bubble.
+func HookSyncPointsOf(process int, on bool) { hookPoints(int32(process), on) }
+
+// HookIdentity sets the function that answers os.Hostname and os.Getpid for guests.
+func HookIdentity(f func() (hostname string, pid int)) { identityHook = f }
 
 // HookPanic has f called when a goroutine of a guest has run its deferred calls without recovering
 // from a panic. If f returns, the operating system's process crashes as usual.
@@ -21,6 +27,12 @@ func OutsideWakes() uint64 { return outsideWakes() }
 
 //go:linkname pointHook runtime.exactPointHook
 var pointHook func()
+
+//go:linkname hookPoints runtime.exactHookPoints
+func hookPoints(process int32, on bool)
+
+//go:linkname identityHook os.exactIdentityHook
+var identityHook func() (hostname string, pid int)
 
 //go:linkname panicHook runtime.exactPanicHook
 var panicHook func(value any)

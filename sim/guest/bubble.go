@@ -2,7 +2,6 @@ package guest
 
 import (
 	"cmp"
-	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing/synctest"
@@ -35,7 +34,8 @@ type Bubble struct {
 	periods   periods
 	failure   failure
 	dialers   map[callers]*dialer
-	residents map[int]bool // goroutines of the bubble that are not of programs
+	scheduler scheduler
+	ran       bool // programs may have run since the end of the last Settle
 }
 
 // newBubble is called outside the bubble.
@@ -47,18 +47,14 @@ func newBubble() *Bubble {
 func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	synctest.Wait()
 	b.lines = cmp.Or(o.Lines, defaultLines)
-	takeOver(o)
-	b.residents = map[int]bool{}
-	for _, g := range bubbleGoroutines(b.turn.enter()) {
-		b.residents[g.id] = true
-		b.turn.ignore = append(b.turn.ignore, g.id)
-	}
+	b.takeOver(o)
+	b.turn.enter()
 	defer b.captureLog()()
 	b.start = trueTime()
 	b.timer = time.NewTimer(time.Hour)
 	b.timer.Stop()
 	b.inbox.kick = make(chan struct{}, 1)
-	b.c.calls = runtime.NumCgoCall()
+	b.c = newForeign()
 	body(b)
 	clean := b.Teardown()
 	if err := b.Err(); err != nil {
@@ -88,10 +84,13 @@ func (b *Bubble) now() clock.Instant { return clock.Instant(trueTime() - b.start
 func (b *Bubble) Settle() {
 	for b.quiesce() && b.deliver() {
 	}
-	for _, c := range b.clocks {
-		c.count()
+	if b.ran || outsideWakes() != b.c.wakes {
+		b.ran = false
+		for _, c := range b.clocks {
+			c.count()
+		}
+		b.c.notice(b)
 	}
-	b.c.notice(b)
 	b.collector.atQuiescence()
 	b.periods.advance(b.k.Now())
 }
@@ -101,7 +100,7 @@ func (b *Bubble) Settle() {
 func (b *Bubble) quiesce() bool {
 	if !quiet() {
 		b.turn.begin()
-		synctest.Wait()
+		b.wait()
 		b.turn.end()
 	}
 	b.failure.poll(b)
@@ -110,6 +109,13 @@ func (b *Bubble) quiesce() bool {
 		return false
 	}
 	return true
+}
+
+// wait lets the programs run until all are blocked.
+func (b *Bubble) wait() {
+	b.beforeWait()
+	b.ran = true
+	synctest.Wait()
 }
 
 // deliver does what the programs asked for, in an order that does not depend on the

@@ -16,7 +16,7 @@ import (
 type periods struct {
 	length   time.Duration // 0: the run is one period
 	firstIDs []int         // of each period after the first
-	// A goroutine outside the bubble answers with the number of a new one. One inside would draw from the schedule's randomness.
+	// For lastID in tier A.
 	ask    chan struct{}
 	answer chan int
 }
@@ -27,20 +27,7 @@ func (b *Bubble) Divide(length time.Duration) { b.periods.length = length }
 // advance begins the periods that are due.
 func (p *periods) advance(now clock.Instant) {
 	for p.length > 0 && len(p.firstIDs) < history.Periods-1 && time.Duration(now) >= p.length*time.Duration(len(p.firstIDs)+1) {
-		p.ask <- struct{}{}
-		p.firstIDs = append(p.firstIDs, <-p.answer)
-	}
-}
-
-// serve answers advance until quit is closed.
-func (p *periods) serve(quit <-chan struct{}) {
-	for {
-		select {
-		case <-quit:
-			return
-		case <-p.ask:
-			go func() { p.answer <- thisGoroutine().id }()
-		}
+		p.firstIDs = append(p.firstIDs, p.lastID())
 	}
 }
 
@@ -53,7 +40,7 @@ func (p *periods) of(g goroutine) int {
 // group of connections. It leaves out what belongs, or may belong, to a server, and what belongs to a process that was killed.
 func (b *Bubble) Census() []history.Fact {
 	c := census{at: b.k.Now(), index: map[string]int{}}
-	all := b.strangers()
+	all := b.censusCandidates()
 	slices.SortFunc(all, func(g, h goroutine) int { return cmp.Compare(g.id, h.id) })
 	owners, servers := b.owners(all), slices.ContainsFunc(b.processes, func(p *Process) bool { return !p.isClient() })
 	for _, g := range all {

@@ -13,12 +13,16 @@ import (
 func init() {
 	exact.HookExit(func(code int) { crashed(fmt.Sprintf("os.Exit(%d)", code)) })
 	exact.HookPanic(func(value any) { crashed(fmt.Sprint(value)) })
-	exact.HookSyncPoints(func() {
-		if p, ok := exact.Current().(*Process); ok && p.spec.Supervisor != nil {
-			p.reachPoint(syncPoint)
-		}
+	exact.HookSyncPoints(func() { exact.Current().(*Process).reachPoint(syncPoint) })
+	exact.HookIdentity(func() (string, int) {
+		p := exact.Current().(*Process)
+		return p.Host(), maxRealPID + p.number
 	})
 }
+
+// maxRealPID is the greatest process id that Linux allows. Those of guests are above it, so that a guest which
+// signals its own id reaches no real process.
+const maxRealPID = 1 << 22
 
 // crashed is called when a goroutine is about to end the operating system's process. For a server,
 // and for what is left of a killed guest, it ends only the guest, and does not return.

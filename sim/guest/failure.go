@@ -27,7 +27,7 @@ func (f *failure) poll(b *Bubble) {
 	if f.failed == nil || len(b.processes) == 0 {
 		return
 	}
-	if f.failed() {
+	if b.ran && f.failed() {
 		f.failed = nil
 		f.record(b)
 	}

@@ -8,27 +8,28 @@ type foreign struct {
 	calls int64  // of C code by this operating system process, before the run
 	wakes uint64 // of guests from outside their bubble, before the run
 
-	counting, notedCall, notedWake bool
+	notedCall, notedWake, notedYield bool
 }
 
 const (
 	foreignNote = "zoobreak: C code was called in this run, and may make a repeat differ"
 	wakeNote    = "zoobreak: a goroutine or timer outside the simulation woke a guest through a channel; that happens in real time, so a replay may differ"
+	yieldNote   = "zoobreak: a goroutine ran for seconds of real time without blocking, and was made to yield; on a faster or slower machine a replay may differ"
 )
 
+func newForeign() foreign { return foreign{calls: runtime.NumCgoCall(), wakes: outsideWakes()} }
+
 func (c *foreign) notice(b *Bubble) {
-	if !c.counting {
-		c.counting, c.wakes = true, outsideWakes()
-	}
 	if len(b.processes) == 0 {
 		return
 	}
-	if !c.notedCall && runtime.NumCgoCall() != c.calls {
-		c.notedCall = true
-		b.processes[0].note(foreignNote)
+	noteOnce := func(noted *bool, happened bool, note string) {
+		if happened && !*noted {
+			*noted = true
+			b.processes[0].note(note)
+		}
 	}
-	if !c.notedWake && outsideWakes() != c.wakes {
-		c.notedWake = true
-		b.processes[0].note(wakeNote)
-	}
+	noteOnce(&c.notedCall, runtime.NumCgoCall() != c.calls, foreignNote)
+	noteOnce(&c.notedWake, outsideWakes() != c.wakes, wakeNote)
+	noteOnce(&c.notedYield, forcedYields() > 0, yieldNote)
 }

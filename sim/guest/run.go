@@ -123,6 +123,7 @@ func enter(o Options, b *Bubble, body func(*Bubble), ended chan<- ending) {
 		t = new(testing.T)
 	}
 	outside := make(chan struct{})
+	b.turn.residents = []int{thisGoroutine().id}
 	synctest.Test(t, func(*testing.T) {
 		e := ending{exited: true}
 		defer func() {

@@ -29,14 +29,17 @@ type frame struct {
 }
 
 // allGoroutines takes a snapshot. It stops the world while it does.
-func allGoroutines() (list []goroutine) {
-	buf := make([]byte, 1<<16)
-	for {
-		n := runtime.Stack(buf, true)
-		if n < len(buf) {
+func allGoroutines() []goroutine {
+	return snapshot(func(buf []byte) int { return runtime.Stack(buf, true) })
+}
+
+// snapshot parses what dump writes, which is in the format of runtime.Stack.
+func snapshot(dump func(buf []byte) int) []goroutine {
+	for size := 1 << 15; ; size *= 8 {
+		buf := make([]byte, size)
+		if n := dump(buf); n < size {
 			return parseGoroutines(string(buf[:n]))
 		}
-		buf = make([]byte, 2*len(buf))
 	}
 }
 

@@ -73,15 +73,5 @@ func (b *Bubble) ended() bool {
 			return false
 		}
 	}
-	return len(b.strangers()) == 0
-}
-
-// strangers returns the goroutines of the bubble that programs started.
-func (b *Bubble) strangers() (list []goroutine) {
-	for _, g := range bubbleGoroutines(b.turn.bubble) {
-		if !b.residents[g.id] {
-			list = append(list, g)
-		}
-	}
-	return list
+	return !b.hasStrangers()
 }

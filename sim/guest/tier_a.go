@@ -15,9 +15,6 @@ import (
 // nearly always.
 const Exact = false
 
-// takeOver makes the runtime's choices hang on the options.
-func takeOver(Options) {}
-
 // enter says that the calling goroutine, and all that it starts, is of the process.
 func (p *Process) enter() { p.b.lineage.known.Store(int(p.main.Load()), p) }
 
@@ -60,7 +57,7 @@ func (l *lineage) lookUp(id int) *Process {
 // callersOutput is where the calling goroutine logs, if it is of a program.
 func (b *Bubble) callersOutput() (output, bool) {
 	g := thisGoroutine()
-	if g.bubble != b.turn.bubble || b.residents[g.id] || len(b.processes) == 0 {
+	if g.bubble != b.turn.bubble || b.turn.isResident(g) || len(b.processes) == 0 {
 		return output{}, false
 	}
 	if p := b.lineage.of(g); p != nil {

@@ -4,8 +4,6 @@ package guest
 
 import (
 	"fmt"
-	"slices"
-	"testing/synctest"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -14,13 +12,6 @@ import (
 
 // Exact says that equal options give equal runs, always: this program is built for tier B.
 const Exact = true
-
-// takeOver makes the runtime's choices hang on the options. The caller is alone in the bubble, or
-// all others wait.
-func takeOver(o Options) {
-	s := o.Schedule.orDrawn(o.Key.Of("schedule"))
-	exact.Begin(o.Key.Of("runtime").Uint64(), s.Seed, uint8(slices.Index(Policies, s.Policy)))
-}
 
 // trueTime is that of the bubble; what programs are told is that of their machine.
 func trueTime() (nanoseconds int64) { return exact.Now() }
@@ -97,18 +88,26 @@ func quiet() bool { return exact.Quiet() }
 // sleepUntil lets time pass until t, or until a program posts a call or the run fails. The driver moves the
 // clock itself, so an event for which no program wakes costs no goroutine switch.
 func (b *Bubble) sleepUntil(t clock.Instant) {
+	limit := b.start + int64(min(t, clock.Never-clock.Instant(b.start)))
+	if !quiet() || b.inbox.pending.Load() || b.now() < t && exact.Advance(limit) {
+		b.runTimers(t, limit)
+	}
+	if b.now() > b.k.Now() {
+		b.inbox.newInstant()
+	}
+}
+
+// runTimers is sleepUntil when programs have something to do on the way. Limit is t in the bubble's time.
+func (b *Bubble) runTimers(t clock.Instant, limit int64) {
 	b.turn.begin()
 	for {
 		if !quiet() {
-			synctest.Wait()
+			b.wait()
 		}
 		if b.now() >= t || b.inbox.pending.Load() {
 			break
 		}
-		exact.Advance(b.start + int64(min(t, clock.Never-clock.Instant(b.start))))
+		exact.Advance(limit)
 	}
 	b.turn.end()
-	if b.now() > b.k.Now() {
-		b.inbox.newInstant()
-	}
 }

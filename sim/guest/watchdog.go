@@ -10,9 +10,9 @@ import (
 // turn says whose turn it is. It is odd while the programs run or wait, and then it must
 // change before long: every program waits sooner or later.
 type turn struct {
-	count  atomic.Uint64
-	bubble int   // the number of the bubble; set before the first turn
-	ignore []int // goroutines that are not of programs
+	count     atomic.Uint64
+	bubble    int   // the number of the bubble; set before the first turn
+	residents []int // its goroutines that are not of programs
 }
 
 // abandoned is the count of a run that the watchdog has ended.
@@ -30,11 +30,13 @@ func (t *turn) end() {
 // never is made outside any bubble, so a bubble that waits for it is not deadlocked.
 var never = make(chan struct{})
 
-// enter notes which bubble it is. It is called in the bubble.
-func (t *turn) enter() int {
-	t.bubble = thisGoroutine().bubble
-	return t.bubble
+// enter notes which bubble it is. The driver calls it; its goroutine was started by the bubble's first one.
+func (t *turn) enter() {
+	g := thisGoroutine()
+	t.bubble, t.residents = g.bubble, append(t.residents, g.parent, g.id)
 }
+
+func (t *turn) isResident(g goroutine) bool { return slices.Contains(t.residents, g.id) }
 
 // The watchdog's times.
 const (
@@ -52,6 +54,7 @@ func (b *Bubble) watch(o Options, quit <-chan struct{}, stuck chan<- *StuckError
 	tick := time.NewTicker(period)
 	defer tick.Stop()
 	last, ticks := uint64(0), time.Duration(0)
+	var starved starvation
 	for {
 		select {
 		case <-quit:
@@ -63,11 +66,15 @@ func (b *Bubble) watch(o Options, quit <-chan struct{}, stuck chan<- *StuckError
 			last, ticks = n, 0
 			continue
 		}
+		if Traced() {
+			continue
+		}
 		var err *StuckError
+		starving := starved.relieve(b.scheduler, int(patience/4/period))
 		switch ticks++; {
-		case ticks*period >= patience && !Traced():
+		case ticks*period >= patience:
 			err = b.explain(b.turn.samples(n, loopSamples), patience)
-		case ticks == earlyTick && !Traced():
+		case ticks == earlyTick && !starving: // a starved goroutine may end a loop that is endless in other runs
 			err = b.explainEarly(n, o.KnownLoop, patience)
 		}
 		// On a starved machine the turn may end while the snapshots are taken: then nobody is stuck.
@@ -90,7 +97,7 @@ func (t *turn) samples(count uint64, n int) (samples [][]goroutine) {
 	for len(samples) == 0 || len(samples) < n && t.count.Load() == count {
 		time.Sleep(5 * time.Millisecond)
 		list := bubbleGoroutines(t.bubble)
-		samples = append(samples, slices.DeleteFunc(list, func(g goroutine) bool { return slices.Contains(t.ignore, g.id) }))
+		samples = append(samples, slices.DeleteFunc(list, t.isResident))
 	}
 	return samples
 }

@@ -12,6 +12,9 @@ var additions = map[string]string{
 	"runtime/zoobreak_exact.go":                 scheduler,
 	"runtime/zoobreak_clocks.go":                clocks,
 	"runtime/zoobreak_fairness.go":              fairness,
+	"runtime/zoobreak_points.go":                points,
+	"runtime/zoobreak_goroutines.go":            goroutines,
+	"sync/atomic/zoobreak_exact.go":             atomicPolls,
 	"runtime/zoobreak_random.go":                streams,
 	mapsDir + "zoobreak_exact.go":               mapOrder,
 	"internal/sync/zoobreak_exact.go":           syncMapOrder,
@@ -26,10 +29,10 @@ var additions = map[string]string{
 //go:embed exact.go.txt
 var scheduler string
 
-// fairness keeps a polling goroutine from starving the others.
+// goroutines answers questions about the goroutines of a bubble.
 //
-//go:embed fairness.go.txt
-var fairness string
+//go:embed goroutines.go.txt
+var goroutines string
 
 // clocks are those of the machines on which programs run.
 //
@@ -59,13 +62,13 @@ func (e edit) orIn(older string) edit {
 }
 
 // edits are all changes to existing files.
-var edits = slices.Concat(schedulerEdits, randomEdits)
+var edits = slices.Concat(schedulerEdits, pointEdits, randomEdits, memoryEdits)
 
 // schedulerEdits call the functions of exact.go.txt and clocks.go.txt.
 var schedulerEdits = []edit{
 	// Where the state is.
 	after("runtime/synctest.go", "type synctestBubble struct {\n", "\texact   exactBubble\n"),
-	after("runtime/runtime2.go", "\tbubble  *synctestBubble\n", "\texactPriority uint64\n\texactProcess int32\n"),
+	after("runtime/runtime2.go", "\tbubble  *synctestBubble\n", "\texactPriority uint64\n\texactProcess int32\n\texactInits int32\n"),
 	after("runtime/time.go", "\trand    uint32 // randomizes order of timers at same instant; only set when isFake\n", "\texactProcess int32 // who set it\n"),
 
 	// Mutexes: who waits for one waits within the bubble, how long is virtual time, and nobody
@@ -85,8 +88,8 @@ var schedulerEdits = []edit{
 	// The turn: who waits, and who ends.
 	once("runtime/proc.go", "\tbubble := gp.bubble\n\tif bubble != nil {\n\t\tbubble.incActive()\n\t}\n\n\tif trace.ok() {", "\tbubble := gp.bubble\n\tgivesUp := false\n\tif bubble != nil {\n\t\tbubble.incActive()\n\t\tgivesUp = exactParks(bubble, gp)\n\t}\n\n\tif trace.ok() {"),
 	once("runtime/proc.go", "\t\t\tif bubble != nil {\n\t\t\t\tbubble.decActive()\n\t\t\t}\n\t\t\tif trace.ok() {\n\t\t\t\ttrace.GoUnpark(gp, 2)", "\t\t\tif bubble != nil {\n\t\t\t\tbubble.decActive()\n\t\t\t\texactUnparks(bubble, gp)\n\t\t\t}\n\t\t\tif trace.ok() {\n\t\t\t\ttrace.GoUnpark(gp, 2)"),
-	once("runtime/proc.go", "\tif bubble != nil {\n\t\tbubble.decActive()\n\t}\n\n\tschedule()\n}\n", "\tif bubble != nil {\n\t\tbubble.decActive()\n\t\tif givesUp {\n\t\t\texactNext(bubble)\n\t\t}\n\t}\n\n\tschedule()\n}\n"),
-	once("runtime/proc.go", "\tgdestroy(gp)\n\tschedule()\n}\n", "\tbubble := gp.bubble\n\tgivesUp := exactExits(bubble)\n\tgdestroy(gp)\n\tif givesUp {\n\t\texactNext(bubble)\n\t}\n\tschedule()\n}\n"),
+	once("runtime/proc.go", "\tif bubble != nil {\n\t\tbubble.decActive()\n\t}\n\n\tschedule()\n}\n", "\tif bubble != nil {\n\t\tbubble.decActive()\n\t\tif givesUp {\n\t\t\texactHandOver(bubble)\n\t\t}\n\t}\n\n\tschedule()\n}\n"),
+	once("runtime/proc.go", "\tgdestroy(gp)\n\tschedule()\n}\n", "\tbubble := gp.bubble\n\tgivesUp := exactExits(bubble)\n\tgdestroy(gp)\n\tif givesUp {\n\t\texactHandOver(bubble)\n\t}\n\tschedule()\n}\n"),
 	after("runtime/coro.go", "\tif bubble != nil {\n\t\tbubble.decActive()\n\t}\n", "\texactSwitches(bubble, gnext)\n"),
 	once("runtime/sema.go", "func semacquire(addr *uint32) {\n\tsemacquire1(addr, false, 0, 0, waitReasonSemacquire)\n", "func semacquire(addr *uint32) {\n\tsemacquire1(addr, false, 0, 0, waitReasonStoppingTheWorld) // the runtime's own\n"),
 
@@ -99,17 +102,6 @@ var schedulerEdits = []edit{
 	once("runtime/proc.go", "\t\tgogo(&gp.sched) // never return\n\t}\n\tgoschedImpl(gp, false)\n", "\t\tgogo(&gp.sched) // never return\n\t}\n\tgoschedImpl(gp, true) // while clearing much memory\n"),
 	once("runtime/mgcmark.go", "\t\t\tGosched()\n", "\t\t\tmcall(gopreempt_m) // while helping the collector\n"),
 	{file: "runtime/mgc.go", all: true, forms: []form{{"\t\tGosched()\n", "\t\tmcall(gopreempt_m) // while waiting for the collector\n"}}},
-
-	// Where the fine policies may take the turn from who does not have to wait.
-	once("runtime/chan.go", "\tchansend(c, elem, true, sys.GetCallerPC())\n}\n", "\texactPoint()\n\tchansend(c, elem, true, sys.GetCallerPC())\n}\n"),
-	once("runtime/chan.go", "\tchanrecv(c, elem, true)\n}\n", "\texactPoint()\n\tchanrecv(c, elem, true)\n}\n"),
-	once("runtime/chan.go", "\t_, received = chanrecv(c, elem, true)\n", "\texactPoint()\n\t_, received = chanrecv(c, elem, true)\n"),
-	once("runtime/chan.go", "\treturn chansend(c, elem, false, sys.GetCallerPC())\n", "\texactPoint()\n\treturn chansend(c, elem, false, sys.GetCallerPC())\n"),
-	once("runtime/chan.go", "\treturn chanrecv(c, elem, false)\n", "\texactPoint()\n\treturn chanrecv(c, elem, false)\n"),
-	once("runtime/select.go", "(int, bool) {\n\tgp := getg()\n", "(int, bool) {\n\texactPoint()\n\tgp := getg()\n"),
-	once("sync/mutex.go", "func (m *Mutex) Lock() {\n", "func (m *Mutex) Lock() {\n\texactLockPoint(m)\n"),
-	once("sync/once.go", "\to.m.Lock()\n", "\to.m.mu.Lock() // not a preemption point: a later run does not come here\n"),
-	once("sync/rwmutex.go", "func (rw *RWMutex) RLock() {\n", "func (rw *RWMutex) RLock() {\n\texactLockPoint(&rw.w)\n"),
 
 	// What time it is for a process, and when its timers fire.
 	after("runtime/time.go", "func time_runtimeNow() (sec int64, nsec int32, mono int64) {\n", "\tif gp := getg(); gp.bubble != nil {\n\t\treturn exactNow(gp)\n\t}\n"),
@@ -124,7 +116,7 @@ var schedulerEdits = []edit{
 	once("time/time.go", "\tmono -= startNano\n", "\tif !runtimeIsBubbled() { // or it would differ from process to process\n\t\tmono -= startNano\n\t}\n"),
 
 	// Timers start goroutines, and those are of the process that set the timer.
-	once("runtime/time.go", "\tadd := t.needsAdd()\n\n\tif add && t.isFake {\n", "\tt.exactProcess = getg().exactProcess\n\tadd := t.needsAdd()\n\n\tif add && t.isFake {\n"),
+	once("runtime/time.go", "\tadd := t.needsAdd()\n\n\tif add && t.isFake {\n", "\texactTimerSet(t)\n\tadd := t.needsAdd()\n\n\tif add && t.isFake {\n"),
 	once("runtime/time.go", "\t\tgp.bubble = bubble\n\t\tbubble.changegstatus(gp, _Gdead, _Grunning)\n", "\t\tgp.bubble = bubble\n\t\tgp.exactProcess = t.exactProcess\n\t\tbubble.changegstatus(gp, _Gdead, _Grunning)\n"),
 	once("runtime/time.go", "\t\t\tracereleasemergeg(gp, bubble.raceaddr())\n\t\t}\n\t\tgp.bubble = nil\n", "\t\t\tracereleasemergeg(gp, bubble.raceaddr())\n\t\t}\n\t\tgp.bubble = nil\n\t\tgp.exactProcess = 0\n"),
 }

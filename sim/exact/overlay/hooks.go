@@ -9,6 +9,14 @@ var (
 	syscallHooks string
 )
 
+// processOfCaller gives a package exactProcess, which returns 0 unless a guest calls it.
+const processOfCaller = `
+import _ "unsafe" // for linkname
+
+//go:linkname exactProcess runtime.exactCurrent
+func exactProcess() int32
+`
+
 func init() {
 	additions["runtime/zoobreak_hooks.go"] = runtimeHooks
 	additions["syscall/zoobreak_linux.go"] = syscallHooks
@@ -18,7 +26,15 @@ import _ "unsafe" // for linkname
 
 //go:linkname exactExitHook
 var exactExitHook func(code int)
+
+//go:linkname exactIdentityHook
+var exactIdentityHook func() (hostname string, pid int)
+
+//go:linkname exactProcess runtime.exactCurrent
+func exactProcess() int32
 `
+	additions["os/signal/zoobreak_exact.go"] = "package signal\n" + processOfCaller
+	additions["time/zoobreak_exact.go"] = "package time\n" + processOfCaller
 	edits = append(edits, hookEdits...)
 }
 
@@ -35,9 +51,21 @@ var hookEdits = []edit{
 	prologue("runtime/sema.go", "poll_runtime_Semacquire(addr *uint32)",
 		"if exactInGuest() { semacquire1(addr, false, semaBlockProfile, 0, waitReasonSyncMutexLock); return }"),
 
+	// A guest has its own name and process id, and gets no signals.
+	prologue("os/sys.go", "Hostname() (name string, err error)", "if exactProcess() != 0 { name, _ = exactIdentityHook(); return name, nil }"),
+	once("os/exec.go", "func Getpid() int {", "func Getpid() int { if exactProcess() != 0 { _, pid := exactIdentityHook(); return pid };"),
+	prologue("os/signal/signal.go", "Notify(c chan<- os.Signal, sig ...os.Signal)", "if exactProcess() != 0 { return }"),
+	prologue("os/signal/signal.go", "Stop(c chan<- os.Signal)", "if exactProcess() != 0 { return }"),
+	prologue("os/signal/signal.go", "Ignore(sig ...os.Signal)", "if exactProcess() != 0 { return }"),
+	prologue("os/signal/signal.go", "Reset(sig ...os.Signal)", "if exactProcess() != 0 { return }"),
+
+	// Computation takes no virtual time, but no real machine measures zero, and programs rely on that: they divide
+	// by an elapsed time, or give it to a ticker.
+	once("time/time.go", "func Since(t Time) Duration {\n", "func Since(t Time) Duration {\n\tif d := exactSince(t); d != 0 || exactProcess() == 0 {\n\t\treturn d\n\t}\n\treturn 1\n}\n\nfunc exactSince(t Time) Duration {\n"),
+
 	// The ways in which a process ends itself.
 	prologue("os/proc.go", "Exit(code int)", "if exactExitHook != nil { exactExitHook(code) }"),
-	once("runtime/panic.go", "\t// ran out of deferred calls - old-school panic now\n", "\tif exactPanicHook != nil && exactInGuest() {\n\t\texactPanicHook(e)\n\t}\n\n\t// ran out of deferred calls - old-school panic now\n"),
+	once("runtime/panic.go", "\t// ran out of deferred calls - old-school panic now\n", "\tif exactPanicHook != nil && exactInGuest() {\n\t\tp.startSP = nil // or a Goexit in the hook resumes the search for defers where this panic ended it\n\t\texactPanicHook(e)\n\t}\n\n\t// ran out of deferred calls - old-school panic now\n"),
 
 	// A guest that waits on a channel made outside the bubble, such as a package-level one, is idle.
 	once("runtime/chan.go", "\tif c.bubble != nil {\n\t\treason = waitReasonSynctestChanSend\n", "\tif c.bubble != nil || exactInGuest() {\n\t\treason = waitReasonSynctestChanSend\n"),

@@ -1,0 +1,44 @@
+//go:build !zoobreak_exact
+
+package guest
+
+import "slices"
+
+// scheduler stands for the stock scheduler, which is fair by itself and reports nothing.
+type scheduler struct{}
+
+func (scheduler) Starving() (turn uint64, starving bool) { return 0, false }
+
+func (scheduler) ForceYield(uint64) {}
+
+func forcedYields() uint64 { return 0 }
+
+func (*Bubble) takeOver(Options) {}
+
+func (*Bubble) beforeWait() {}
+
+// hasStrangers reports whether the bubble has a goroutine that a program started.
+func (b *Bubble) hasStrangers() bool { return len(b.censusCandidates()) > 0 }
+
+// censusCandidates returns the goroutines that programs started.
+func (b *Bubble) censusCandidates() []goroutine {
+	return slices.DeleteFunc(bubbleGoroutines(b.turn.bubble), b.turn.isResident)
+}
+
+// lastID returns a number that is less than the ids of all future goroutines, and not less than those of the run so far.
+func (p *periods) lastID() int {
+	p.ask <- struct{}{}
+	return <-p.answer
+}
+
+// serve answers lastID with the id of a new goroutine, until quit is closed. It runs outside the bubble.
+func (p *periods) serve(quit <-chan struct{}) {
+	for {
+		select {
+		case <-quit:
+			return
+		case <-p.ask:
+			go func() { p.answer <- thisGoroutine().id }()
+		}
+	}
+}
