@@ -1,37 +1,25 @@
 package guarantees
 
-import (
-	"slices"
+import "slices"
 
-	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/history/outcome"
-)
-
-// Durable checks that the last read of all keys shows each write acknowledged before it, or a later state of its key.
-// Linearizable implies this, but cannot name the lost write. A key that is missing although nothing deleted it is left to Linearizable.
-func Durable() checkers.Checker {
-	rule := checkers.Rule{
-		ID: "etcd-durable", Checker: "etcd-durable", Class: outcome.Bug, Severity: checkers.Safety, Threat: memberStopped,
-		Quote: "A write that was acknowledged is never lost.",
+// checkDurable checks that the last read of all keys shows each write acknowledged before it, or a later state of its
+// key. Linearizability implies this, but cannot name the lost write.
+func (x *run) checkDurable() {
+	var read *call
+	for _, c := range x.calls {
+		if c.Name == Range && c.ok() && c.linearizable() && c.in.Revision == 0 {
+			read = c
+		}
 	}
-	return checker(rule, func(calls []call, r *checkers.Result) {
-		var read call
-		for _, c := range calls {
-			if c.Name == Range && c.ok() {
-				read = c
-			}
+	for _, w := range x.calls {
+		if read == nil || w.Name == Watch || w.Return > read.Call {
+			continue
 		}
-		for _, w := range calls {
-			if read.Op == nil || !w.ok() || w.Return > read.Call || len(w.out.Events) == 0 {
-				continue
-			}
-			r.Examined(1)
-			if slices.ContainsFunc(w.out.Events, func(e Event) bool { return lost(e, read.out) }) {
-				r.Find(rule.ID, "acknowledged write lost", outcome.Bug, []uint64{w.Call, read.Call},
-					"%s was acknowledged at revision %d, but %s returned %s", w, w.out.Revision, read, read.Result)
-			}
+		if slices.ContainsFunc(w.out.Events, func(e Event) bool { return lost(e, read.out) }) {
+			x.report(durableRule, "acknowledged write lost", "%s was acknowledged at revision %d, but %s returned %s at revision %d",
+				w, w.out.Revision, read, describeKeys(read.out.KVs), read.out.Revision)
 		}
-	}, Put, Delete, Txn, Range)
+	}
 }
 
 func lost(e Event, read Response) bool {

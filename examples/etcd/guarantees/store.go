@@ -1,7 +1,8 @@
 package guarantees
 
 import (
-	"hash/fnv"
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -12,39 +13,35 @@ type store struct {
 	kvs      []KeyValue // sorted by key
 }
 
+var emptyStore = store{revision: FirstChange - 1}
+
 func (s store) find(key string) (int, bool) {
 	return slices.BinarySearchFunc(s.kvs, key, func(kv KeyValue, key string) int { return strings.Compare(kv.Key, key) })
 }
 
+// get returns a key if it exists. The empty key is all keys.
 func (s store) get(key string) []KeyValue {
+	if key == "" {
+		return s.kvs
+	}
 	if i, found := s.find(key); found {
 		return s.kvs[i : i+1]
 	}
 	return nil
 }
 
-func (s store) hash() uint64 {
-	h := fnv.New64a()
-	for _, kv := range s.kvs {
-		h.Write([]byte(kv.Value))
-	}
-	return h.Sum64() + uint64(s.revision)
-}
-
-// apply returns the store after an operation, and the response.
+// apply returns the store after an operation, and the response without what was read at an old revision.
 func (s store) apply(name string, in Request) (store, Response) {
 	var out Response
 	put := func() { out.Events = append(out.Events, Event{Revision: s.revision + 1, Key: in.Key, Value: in.Value}) }
 	remove := func(key string) {
-		if _, found := s.find(key); found {
-			out.Events = append(out.Events, Event{Revision: s.revision + 1, Key: key, Deleted: true})
+		for _, kv := range s.get(key) {
+			out.Events = append(out.Events, Event{Revision: s.revision + 1, Key: kv.Key, Deleted: true})
 		}
 	}
 	switch name {
-	case Get:
+	case Get, Range:
 		out.KVs = s.get(in.Key)
-	case Range:
-		out.KVs = s.kvs
 	case Put:
 		put()
 	case Delete:
@@ -61,7 +58,7 @@ func (s store) apply(name string, in Request) (store, Response) {
 		if current != nil {
 			mod = current[0].Mod
 		}
-		if out.Succeeded = mod == in.ModRevision; out.Succeeded {
+		if out.Succeeded = mod == in.IfMod; out.Succeeded {
 			put()
 			remove(in.Other)
 		} else {
@@ -81,15 +78,23 @@ func (s store) commit(events []Event, lease int64) store {
 	s = store{s.revision + 1, slices.Clone(s.kvs)}
 	for _, e := range events {
 		i, found := s.find(e.Key)
-		if e.Deleted {
-			s.kvs = slices.Delete(s.kvs, i, i+1)
-			continue
-		}
 		if !found {
 			s.kvs = slices.Insert(s.kvs, i, KeyValue{Key: e.Key, Create: s.revision})
 		}
 		kv := &s.kvs[i]
 		kv.Value, kv.Mod, kv.Version, kv.Lease = e.Value, s.revision, kv.Version+1, lease
+		if e.Deleted {
+			s.kvs = slices.Delete(s.kvs, i, i+1)
+		}
 	}
 	return s
+}
+
+// describeKeys is like: k1=v7 (modified at 9, version 2).
+func describeKeys(kvs []KeyValue) string {
+	var words []string
+	for _, kv := range kvs {
+		words = append(words, fmt.Sprintf("%s=%s (modified at %d, version %d)", kv.Key, kv.Value, kv.Mod, kv.Version))
+	}
+	return cmp.Or(strings.Join(words, ", "), "nothing")
 }

@@ -1,72 +1,88 @@
 package guarantees
 
-import (
-	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/history/outcome"
-)
+import "slices"
 
-const watchRule = "etcd-watch"
-
-// Watches checks order, uniqueness, completeness and atomicity of events, and progress notifications.
-// Every revision changes a key, so a watch of all keys must deliver consecutive revisions from the one that it asked for.
-func Watches() checkers.Checker {
-	rule := checkers.Rule{
-		ID: watchRule, Checker: watchRule, Class: outcome.Bug, Severity: checkers.Safety, Threat: memberStopped,
-		Quote: "A watch delivers all events from its start revision, once, in order, whole revisions at a time, and before any progress notification that covers them.",
-	}
-	return checker(rule, func(calls []call, r *checkers.Result) {
-		w := watches{Result: r, changes: map[int64]change{}, next: map[watchID]int64{}}
-		for _, c := range calls {
-			if c.Name != Watch && c.ok() && len(c.out.Events) > 0 {
-				w.changes[c.out.Revision] = change{c, c.out.Events}
-			}
-		}
-		for _, c := range calls {
-			if c.Name == Watch && c.ok() {
-				r.Examined(1)
-				w.response(c)
-			}
-		}
-	}, Put, Delete, Txn, Watch)
+// watch is what one watch has covered so far.
+type watch struct {
+	next int64 // the lowest revision that it may still deliver
+	last *call // its latest response that raised next; nil if there was none
 }
 
-type watchID struct{ client, id int }
-
-// change is the content of a revision, and the write or watch response that showed it.
-type change struct {
-	source call
-	events []Event
-}
-
-type watches struct {
-	*checkers.Result
-	changes map[int64]change
-	next    map[watchID]int64 // the revision that each watch must deliver next
-}
-
-func (w watches) response(c call) {
-	id := watchID{c.Client, c.in.WatchID}
-	next := max(w.next[id], c.in.From)
-	if len(c.out.Events) == 0 && c.out.Revision >= next {
-		w.Find(watchRule, "progress before events", outcome.Bug, []uint64{c.Call},
-			"%s reported progress to revision %d before it delivered revision %d", c, c.out.Revision, next)
-	}
-	for _, events := range byRevision(c.out.Events) {
-		revision := events[0].Revision
-		if revision != next {
-			shape := "revision skipped"
-			if revision < next {
-				shape = "revision repeated or out of order"
+// checkWatches checks order, uniqueness, completeness and atomicity of events, and progress notifications.
+// A watch that the client resumes on another connection is still one watch.
+func (x *run) checkWatches() {
+	watches := map[int]*watch{}
+	for _, c := range x.calls {
+		if c.Name != Watch || !c.ok() {
+			continue
+		}
+		w := watches[c.in.WatchID]
+		if w == nil {
+			w = &watch{next: c.in.Revision}
+			watches[c.in.WatchID] = w
+		}
+		switch {
+		case c.out.Compacted != 0:
+			if !x.compactedAt(c.out.Compacted) {
+				x.report(watchRule, "canceled without a compaction", "%s was canceled for a compaction at revision %d, which no client asked for", c, c.out.Compacted)
 			}
-			w.Find(watchRule, shape, outcome.Bug, []uint64{c.Call}, "%s delivered revision %d when %d was due", c, revision, next)
+		case len(c.out.Events) == 0:
+			x.checkProgress(w, c)
 		}
-		next = max(next, revision+1)
-		if known, seen := w.changes[revision]; !seen {
-			w.changes[revision] = change{c, events}
-		} else if !sameEvents(known.events, events) {
-			w.Find(watchRule, "wrong events", outcome.Bug, []uint64{known.source.Call, c.Call},
-				"%s delivered %+v, but %s showed %+v", c, events, known.source, known.events)
+		for _, events := range byRevision(c.out.Events) {
+			x.checkRevision(w, c, events)
 		}
 	}
-	w.next[id] = next
+}
+
+func (x *run) checkProgress(w *watch, c *call) {
+	if missing, ok := x.firstChange(c.in.Key, w.next, c.out.Revision); ok {
+		x.report(watchRule, "progress before events"+x.circumstance(missing), "%s reported progress to revision %d, but had not delivered revision %d", c, c.out.Revision, missing)
+	} else if c.out.Revision >= w.next {
+		w.next, w.last = c.out.Revision+1, c
+	}
+}
+
+// checkRevision checks the events that a response has of one revision.
+func (x *run) checkRevision(w *watch, c *call, events []Event) {
+	revision := events[0].Revision
+	missing, skips := x.firstChange(c.in.Key, w.next, revision-1)
+	switch {
+	case revision < c.in.Revision && !c.in.Current:
+		x.report(watchRule, "event before the start revision", "%s delivered revision %d", c, revision)
+	case revision < w.next && w.last != nil:
+		x.report(watchRule, "went back", "%s had reached revision %d, and then %s delivered revision %d", w.last, w.next-1, c, revision)
+	case skips:
+		x.report(watchRule, "events skipped"+x.circumstance(missing), "%s delivered revision %d, but not revision %d", c, revision, missing)
+	}
+	if known, ok := x.changes[revision]; ok && !slices.Equal(known.of(c.in.Key), events) {
+		x.report(watchRule, "wrong events"+x.circumstance(revision), "at revision %d, %s delivered %s, but %s showed %s",
+			revision, c, describeEvents(events), known.source, describeEvents(known.of(c.in.Key)))
+	}
+	if revision >= w.next || w.last == nil && c.in.Current {
+		w.next, w.last = revision+1, c
+	}
+}
+
+// firstChange returns the first revision in a closed range that is known to change a key. Every revision changes the
+// empty key, which is all keys.
+func (x *run) firstChange(key string, from, to int64) (revision int64, ok bool) {
+	for revision := max(from, FirstChange); revision <= to; revision++ {
+		if key == "" || x.changes[revision].of(key) != nil {
+			return revision, true
+		}
+	}
+	return 0, false
+}
+
+// circumstance refines the signature of a finding about a revision, because compaction keeps only a part of its own revision.
+func (x *run) circumstance(revision int64) string {
+	if x.compactedAt(revision) {
+		return "; at the revision of a compaction"
+	}
+	return ""
+}
+
+func (x *run) compactedAt(revision int64) bool {
+	return slices.ContainsFunc(x.calls, func(c *call) bool { return c.Name == Compact && c.in.Revision == revision })
 }

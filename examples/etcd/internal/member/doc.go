@@ -1,0 +1,2 @@
+// Package member runs an unmodified etcd server as a guest.
+package member

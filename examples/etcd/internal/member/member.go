@@ -1,0 +1,77 @@
+package member
+
+import (
+	"time"
+
+	"go.etcd.io/etcd/server/v3/embed"
+
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+// RoleName is the name of the members' role.
+const RoleName = "etcd"
+
+// pollInterval bounds how late a member notices that it no longer leads, which etcd does not announce, or that it was replaced.
+const pollInterval = 200 * time.Millisecond
+
+// Role returns the role of count members. With reportKeys they record each change of a key, which the checks of
+// declarations need.
+func Role(count int, reportKeys bool) zootest.Role {
+	// etcd does not sync the directory of every file that it creates, so it gets the semantics of ext4.
+	return zootest.Role{Name: RoleName, Count: count, Disk: true, SyncCommitsName: true, Run: func(p *zootest.Process) { run(p, reportKeys) }}
+}
+
+// run is one process of a member. It returns when the run ends, the server stops, or the member has been replaced.
+func run(p *zootest.Process, reportKeys bool) {
+	roster := RosterOf(p)
+	// A removed member would stop again after each restart, and restarts are limited.
+	for p.Running() && roster.isLeaving(p.Instance()) {
+		time.Sleep(pollInterval)
+	}
+	generation := roster.generation(p.Instance())
+	config := newConfig(p, generation)
+	if reportKeys {
+		intercept(config, truthOf(p).leaseOwners(p))
+	}
+	e, err := embed.StartEtcd(config)
+	if err != nil {
+		p.Printf("etcd did not start: %v", err)
+		return
+	}
+	// Close waits for peers and clients, and a process that exits does not.
+	defer func() { go e.Close() }()
+	roster.started(uint64(idOf(e)), p.Instance())
+	if reportKeys {
+		go truthOf(p).follow(p, e)
+	}
+	serve(p, e, func() bool { return roster.generation(p.Instance()) != generation })
+}
+
+// serve reports when the member leads, until it must stop.
+func serve(p *zootest.Process, e *embed.Etcd, replaced func() bool) {
+	poll := time.NewTicker(pollInterval)
+	defer poll.Stop()
+	var led uint64 // the term in which this member leads, or 0
+	for !replaced() {
+		elected := e.Server.FirstCommitInTermNotify()
+		switch leads, term := e.Server.Leader() == idOf(e), e.Server.Term(); {
+		case leads && term != led:
+			led = term
+			p.Leads(term)
+		case !leads && led != 0:
+			led = 0
+			p.Follows()
+		}
+		select {
+		case <-elected:
+		case <-poll.C:
+		case err := <-e.Err():
+			p.Printf("etcd failed: %v", err)
+			return
+		case <-e.Server.StopNotify():
+			return
+		case <-p.Context().Done():
+			return
+		}
+	}
+}
