@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -94,12 +95,25 @@ func (n *narrator) guestContext() []event {
 		}
 	}
 	interrupted := slices.DeleteFunc(slices.Clone(requests), func(e event) bool { return e.op.Status != history.Unknown })
-	reaction := n.afterLastFault(lines)
+	reaction, race := n.afterLastFault(lines), n.aroundFirstChange(requests)
 	requests = latest(requests, lastRequests)
 	ops := slices.Concat(requests, latest(interrupted, lastInterrupted), latest(handshakes, lastHandshakes),
-		latest(lines, lastLogLines), latest(reaction, linesAfterFault))
+		latest(lines, lastLogLines), latest(reaction, linesAfterFault), latest(race, len(race)))
 	slices.SortStableFunc(ops, func(a, b event) int { return cmp.Compare(a.pos, b.pos) })
 	return append(slices.CompactFunc(ops, func(a, b event) bool { return a.op == b.op }), n.guestFacts(n.pathsOf(requests))...)
+}
+
+// aroundFirstChange returns the requests just before and after the first change of a node in the evidence. If a watcher
+// has missed that change, they show how.
+func (n *narrator) aroundFirstChange(requests []event) []event {
+	first := slices.IndexFunc(n.proof, func(f *history.Fact) bool { return f.Kind == history.NodeChanged })
+	declared := slices.IndexFunc(n.proof, func(f *history.Fact) bool { return f.Kind.Declares() })
+	if first < 0 || declared < 0 {
+		return nil
+	}
+	own := slices.DeleteFunc(slices.Clone(requests), func(e event) bool { return e.op.Client != n.proof[declared].Client })
+	i := sort.Search(len(own), func(i int) bool { return own[i].op.Call > n.proof[first].Seq })
+	return own[max(0, i-2):min(len(own), i+2)]
 }
 
 // afterLastFault returns the first log lines after the last fault began. A library often goes wrong there, long before it shows.

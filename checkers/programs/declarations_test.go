@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 func (s *script) view(data string) { s.tell(1, history.DeclaredData, "/c", &history.Guest{Data: data}) }
@@ -44,6 +45,15 @@ func TestViewConverges(t *testing.T) {
 		s.settle()
 		s.finds(t)
 	}
+}
+
+func TestTheEvidenceOfAStaleViewHasTheFirstMissedChange(t *testing.T) {
+	s := staleView()
+	missed := s.log.Facts[len(s.log.Facts)-1].Seq
+	s.change("/c", 0, "newer")
+	s.change("/c", 0, "newest")
+	s.heal().settle()
+	require.Contains(t, (&outcome.Outcome{Checks: s.checks(t)}).Findings()[0].Evidence, missed)
 }
 
 func TestAViewMayLagANodeThatStillChanges(t *testing.T) {

@@ -73,7 +73,7 @@ func describeHang(main, stuck *history.Fact, why cause) hang {
 	text := fmt.Sprintf("%s is blocked (%s) at %s", who(main.Client), g.State, where(g))
 	switch {
 	case stuck != main:
-		h.shape += outcome.Finer + "for a goroutine in " + g.Top().Name()
+		h.shape += outcome.Finer + "for a goroutine in " + functionOf(g)
 		text = fmt.Sprintf("a goroutine of %s, and its program waits at %s", text, main.Guest.Group.Top())
 	case g.State == "sleep":
 		text = fmt.Sprintf("%s is still running, and sleeps at %s", who(main.Client), where(g))

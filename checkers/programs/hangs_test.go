@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -127,6 +128,15 @@ func TestSlowHandshakeOfCurrentZKIsKnown(t *testing.T) {
 	require.Equal(t, 1, waits("select", false).knownDefects(t))
 	waits("select", true).finds(t, signature)
 	waits("chan receive", false).finds(t, signature) // an old release, whose calls outlive Close
+}
+
+func TestASignatureNamesNoClosure(t *testing.T) {
+	for function, want := range map[string]string{
+		"(*Cache).loop": "(*Cache).loop", "(*Cache).loop.func1": "(*Cache).loop", "(*Cache).loop.(*Cache).loop.func1.func2": "(*Cache).loop",
+		"Cache.loop.gowrap2": "Cache.loop", "watch.func1.1": "watch", "watch-range1": "watch", "function": "function",
+	} {
+		require.Equal(t, "busy-loop: in conf."+want, programs.LoopSignature(stack(in("example.org/conf", function))))
+	}
 }
 
 func TestBusyLoop(t *testing.T) {

@@ -49,7 +49,7 @@ func (x *run) leaks() (all []leak) {
 	c := x.censuses[len(x.censuses)-1]
 	for _, f := range c.connections {
 		if g := f.Guest.Group; g.Count >= pileSize && g.Periods >= pilePeriods {
-			all = append(all, leak{ConnectionLeak, "dialed in " + g.Top().Name(),
+			all = append(all, leak{ConnectionLeak, "dialed in " + functionOf(g),
 				fmt.Sprintf("%s kept opening connections, and has %d open at %s, dialed at %s", who(f.Client), g.Count, c.At, where(g)), f})
 		} else if old, successor := x.abandonedSession(f, c); old != nil {
 			all = append(all, leak{ConnectionLeak, "a session is left open after a disconnect",
@@ -61,10 +61,10 @@ func (x *run) leaks() (all []leak) {
 		switch g := f.Guest.Group; {
 		case g.Main:
 		case x.pilesUp(g):
-			all = append(all, leak{GoroutineLeak, "piles up in " + g.Top().Name(),
+			all = append(all, leak{GoroutineLeak, "piles up in " + functionOf(g),
 				fmt.Sprintf("%s kept starting goroutines, and at %s %d of them are blocked (%s) at %s", who(f.Client), c.At, g.Count, g.State, where(g)), f})
 		case x.leftAfterClose(f, c):
-			all = append(all, leak{GoroutineLeak, "left in " + g.Top().Name() + " after close",
+			all = append(all, leak{GoroutineLeak, "left in " + functionOf(g) + " after close",
 				fmt.Sprintf("%s has closed its connections and returned, and at %s a goroutine is still blocked (%s) at %s", who(f.Client), c.At, g.State, where(g)), f})
 		}
 	}

@@ -105,7 +105,7 @@ func Loops() checkers.Checker {
 	})
 }
 
-func loopShape(g *history.Group) string { return "in " + g.Top().Name() }
+func loopShape(g *history.Group) string { return "in " + functionOf(g) }
 
 // LoopSignature returns the signature of a busy loop with this stack.
 func LoopSignature(stack []history.Site) string {

@@ -1,6 +1,7 @@
 package programs
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -106,6 +107,19 @@ func who(client int) string {
 		return "a client"
 	}
 	return history.ClientName(client)
+}
+
+// closure matches what the compiler adds to the name of a function for a closure in it, which may be an inlined one of a method.
+var closure = regexp.MustCompile(`^([^.]+\.(?:\([^)]+\)\.)?.+?)(?:\.\(|\.(?:func|gowrap|deferwrap)\d|-range\d)`)
+
+// functionOf names the function that a group is in, for a signature. It leaves out closures, whose names change with inlining
+// and with each edit of the function.
+func functionOf(g *history.Group) string {
+	name := g.Top().Name()
+	if m := closure.FindStringSubmatch(name); m != nil {
+		return m[1]
+	}
+	return name
 }
 
 // where describes a stack by its innermost call in the program, and by its outermost call if that is another.

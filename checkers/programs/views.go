@@ -48,6 +48,9 @@ func checkData(view *history.Fact, t *tree) *mismatch {
 	if sameView(view.Guest, now) {
 		return nil
 	}
+	if missed := firstMissed(view, t); missed != nil && missed.Seq != evidence[0] {
+		evidence = append(evidence, missed.Seq)
+	}
 	shape := "stale data"
 	switch {
 	case now.Missing:
@@ -56,6 +59,17 @@ func checkData(view *history.Fact, t *tree) *mismatch {
 		shape = "a node is not shown"
 	}
 	return &mismatch{ViewConverges, shape, fmt.Sprintf("%s still sees %s as %s, but it is %s", who(view.Client), view.Path, view.Guest.Content(), now.Content()), evidence}
+}
+
+// firstMissed returns the change that made a view of data wrong, or nil if the node has not changed since it was right.
+func firstMissed(view *history.Fact, t *tree) (missed *history.Fact) {
+	t.lastChange(func(f *history.Fact) bool {
+		if concerns(f, view) && !sameView(view.Guest, f.Guest) {
+			missed = f
+		}
+		return concerns(f, view) && missed != f
+	})
+	return missed
 }
 
 func checkChildren(view *history.Fact, t *tree) *mismatch {
@@ -70,7 +84,9 @@ func checkChildren(view *history.Fact, t *tree) *mismatch {
 		return nil
 	}
 	m := &mismatch{rule: ViewConverges, shape: "stale children", text: fmt.Sprintf("%s still sees the children %v, but they are %v", who(view.Client), shown, there)}
-	wrong := func(f *history.Fact) bool { return slices.Contains(shown, f.Path) != slices.Contains(there, f.Path) }
+	wrong := func(f *history.Fact) bool {
+		return f.Guest.Event != wire.NodeDataChanged && slices.Contains(shown, f.Path) != slices.Contains(there, f.Path)
+	}
 	if change := t.lastChange(wrong); change != nil {
 		m.evidence = []uint64{change.Seq}
 	}

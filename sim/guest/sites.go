@@ -13,8 +13,11 @@ import (
 // maxSites is how many calls of a stack a history keeps: the innermost ones and the outermost.
 const maxSites = 24
 
-// harness has the prefixes of the functions that call a program's function.
-var harness = []string{simulator + "/sim/guest.(*Process).Start", simulator + "/scenarios.(*resident).", simulator + "/scenarios.Cluster.", simulator + "/zootest.scenario."}
+// harness has the prefixes of the functions that call a program's function. An inlined closure is named after its caller.
+var harness = []string{
+	simulator + "/sim/guest.(*Process).Start", simulator + "/scenarios.(*resident).", simulator + "/scenarios.(*world).",
+	simulator + "/scenarios.Cluster.", simulator + "/zootest.scenario.", simulator + "/zootest.Hunt.",
+}
 
 // simulator is the import path of this module.
 var simulator = strings.TrimSuffix(reflect.TypeFor[Process]().PkgPath(), "/sim/guest")
