@@ -2,6 +2,7 @@ package guest
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/net"
@@ -54,10 +55,23 @@ func (b *Bubble) dialerAt(from callers) *dialer {
 	d := b.dialers[from]
 	if d == nil {
 		d = &dialer{stack: sites(from.frames())}
-		if i := slices.IndexFunc(d.stack, func(s history.Site) bool { return s.Origin == history.InLibrary }); i >= 0 {
-			d.library = d.stack[i].Package
-		}
+		d.library = libraryIn(d.stack)
 		b.dialers[from] = d
 	}
 	return d
+}
+
+// libraryIn returns the package that owns the connections dialed from a stack: the innermost library. go-zookeeper/zk and its
+// forks own theirs also when they dial through a function that another library has given them.
+func libraryIn(stack []history.Site) (library string) {
+	for _, s := range stack {
+		switch {
+		case s.Origin != history.InLibrary:
+		case strings.HasSuffix(s.Package, "go-zookeeper/zk"):
+			return s.Package
+		case library == "":
+			library = s.Package
+		}
+	}
+	return library
 }

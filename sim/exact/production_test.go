@@ -1,0 +1,54 @@
+//go:build zoobreak_exact
+
+package exact_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+// leadsByName resolves names and dials through package net, and starts again with a new client after each event or error.
+func leadsByName(p *guest.Process, _ []workloads.Op) {
+	for ; p.Running(); time.Sleep(200 * time.Millisecond) {
+		conn, _, err := zk.Connect([]string{"zookeeper:2181"}, 4*time.Second, zk.WithLogger(p))
+		if err != nil {
+			continue
+		}
+		if _, err := conn.Create("/leader", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll)); err == nil {
+			p.Leading("/leader")
+			if there, _, gone, _ := conn.ExistsW("/leader"); there {
+				select {
+				case <-gone:
+				case <-p.Context().Done():
+				}
+			}
+			p.NotLeading("/leader")
+		}
+		conn.Close()
+	}
+}
+
+func TestProductionFaultsReachALibraryThatDialsByItself(t *testing.T) {
+	s := scenarios.Guests("production", 3, 2, 4*time.Second, 10*time.Second, leadsByName)
+	s.Production, s.Faults.Max = true, 0
+	mattered := map[string]int{}
+	for seed := range uint64(24) {
+		out := run(t, s, s.Draw(seed))
+		require.Empty(t, out.Findings(), seed)
+		require.Equal(t, out.Digest, run(t, s, s.Draw(seed)).Digest, seed)
+		for _, f := range out.Faults {
+			mattered[f.Kind] += f.Mattered
+		}
+	}
+	for _, kind := range []string{"expire", "reset", "kill"} {
+		require.Positive(t, mattered[kind], kind)
+	}
+	require.Positive(t, mattered["dnsfail"]+mattered["dnsslow"])
+}
