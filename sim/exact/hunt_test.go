@@ -5,15 +5,20 @@ package exact_test
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/workloads"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -93,4 +98,31 @@ func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(report), "deterministic, replayed 20 of 20")
 	require.Contains(t, string(report), "Each run had its own process: package-level state")
+}
+
+// One seed fails, and only in a new process. It passes unaudited in a reused worker, because the carried-over
+// state shows only in later seeds. So the failure is found only if the hunt starts again.
+func TestAHuntRepeatsSeedsThatPassedUnaudited(t *testing.T) {
+	if os.Getenv(worker.Env) == "" {
+		t.Chdir(t.TempDir())
+	}
+	hidden, last := uint64(runtime.NumCPU()+18), uint64(runtime.NumCPU()+80)
+	seedOf := map[clock.Span]uint64{}
+	s := scenarios.Guests(t.Name(), 1, 1, time.Second, time.Second, func(p *zootest.Process, ops []workloads.Op) {
+		issued++
+		switch seed := seedOf[ops[0].At]; {
+		case seed == hidden && issued == 1:
+			issue(p, func() int64 { return 0 })
+		case seed > hidden:
+			p.Printf("run %d", issued)
+		}
+	}).WithoutFaults()
+	s.Name = t.Name() // as in the hunt: a plan is drawn from its seed and this name
+	s.Ops = func(key rng.Key, client int) []workloads.Op {
+		return []workloads.Op{{Client: client, Do: "lock", Path: "/lock", At: clock.Span(key.Below(1e9))}}
+	}
+	for seed := range last {
+		seedOf[s.Draw(seed + 1).Ops[0].At] = seed + 1
+	}
+	zootest.HuntScenario(t, s, zootest.Judge(growing.Checker()), zootest.Seeds(int(last)), zootest.Expect("ID-grows: seen by a program"))
 }
