@@ -43,13 +43,25 @@ func (u *newUser) folder(t *testing.T, name string) string {
 	return dir
 }
 
+// emptyHome returns an empty directory that has the same path every time. The build cache is keyed by the
+// paths of sources, so a later run compiles only the packages that have changed.
+func emptyHome(t *testing.T) string {
+	cache, err := os.UserCacheDir()
+	require.NoError(t, err)
+	home := filepath.Join(cache, "zoobreak", "test-installing")
+	require.NoError(t, os.RemoveAll(home))
+	require.NoError(t, os.MkdirAll(home, 0o777))
+	t.Cleanup(func() { os.RemoveAll(home) })
+	return home
+}
+
 // The go command packs the module itself here, so a replace directive, an embedded file that a nested module takes away, or a
 // file name that a module may not have fails this test as it would fail a user.
 func TestInstalling(t *testing.T) {
 	if !*install {
 		t.Skip("it takes minutes: go test ./cmd/zoobreak -run Installing -install")
 	}
-	u := &newUser{home: t.TempDir()}
+	u := &newUser{home: emptyHome(t)}
 	dependencies := "file://" + strings.TrimSpace(u.must(t, ".", "go env GOMODCACHE")) + "/cache/download"
 	u.env = []string{
 		"HOME_DIR=" + u.home, "GOMODCACHE=" + filepath.Join(u.home, "modules"), "GOBIN=" + u.folder(t, "bin"), "GOPROXY=" + dependencies,
