@@ -141,23 +141,31 @@ func (f Finding) Confirmed() string {
 	if a := f.Analysis; a != nil && a.Fresh.Of > 0 {
 		agreed, replays = agreed && a.Fresh.Shown == a.Fresh.Of, fmt.Sprintf("reproduced %d of %d in fresh processes", a.Fresh.Shown, a.Fresh.Of)
 	} else if f.Of == 0 {
-		return precision(f.Outcome) + ", not replayed yet"
+		return commaSeparated(tier(f.Outcome), "not replayed yet")
 	}
 	switch {
 	case !f.Outcome.Exact:
-		return precision(f.Outcome) + ", " + replays
+		return commaSeparated(tier(f.Outcome), replays)
 	case agreed:
 		return "deterministic, " + replays
 	}
 	return "replays differ, " + replays
 }
 
-// precision says how far a replay of the run can be trusted to repeat it.
-func precision(o *outcome.Outcome) string {
-	if o.Exact {
-		return "exact"
+// tier names the runtime of a run's guests. It is empty for a run without guests.
+func tier(o *outcome.Outcome) string {
+	if o.Exact && o.Tier != "B" {
+		return ""
 	}
 	return "tier " + oneLine(o.Tier)
+}
+
+// commaSeparated joins two phrases, of which either may be empty.
+func commaSeparated(a, b string) string {
+	if a == "" || b == "" {
+		return a + b
+	}
+	return a + ", " + b
 }
 
 // Origin says what was run.

@@ -14,7 +14,7 @@ import (
 // check, each fault. An error of w is dropped: this is for a terminal.
 func Run(w io.Writer, o *outcome.Outcome) {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s  %s, seed %s, %s\n", strings.ToUpper(o.Verdict.String()), oneLine(o.Scenario), oneLine(o.Seed), precision(o))
+	fmt.Fprintf(&b, "%s  %s, seed %s\n", strings.ToUpper(o.Verdict.String()), oneLine(o.Scenario), commaSeparated(oneLine(o.Seed), tier(o)))
 	if o.Reason != "" {
 		fmt.Fprintf(&b, "  because %s\n", oneLine(o.Reason))
 	}

@@ -147,9 +147,12 @@ func (d *examiner) tell(l doctorLine) error {
 	if asJSON(d.c) {
 		return printJSON(d.c, l)
 	}
-	promise := "exact"
-	if !l.Exact {
-		promise = "tier A, which promises no more than most"
+	promise := "deterministic"
+	switch {
+	case !l.Exact:
+		promise = "tier A, where runs may differ"
+	case l.Mismatches > 0:
+		promise = "not deterministic"
 	}
 	_, err := printable.Fprintf(d.c.OutOrStdout(), "%s: %s, each run in separate processes %s: %s (%s)\n",
 		l.Scenario, count(l.Runs, "seed"), enumerate(l.Ways), count(l.Mismatches, "mismatch"), promise)

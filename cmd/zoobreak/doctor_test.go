@@ -20,7 +20,7 @@ func TestDoctorFindsExactScenariosWell(t *testing.T) {
 	for name := range strings.FieldsSeq(`servers servers-calm handovers damage observers servers-1 observers-1 servers-5 observers-5
 		elections syncs recovery sessions read-only watches quotas deposed outages rolling-restart reconnect-storm watch-herd retry-storm
 		servers-core reconfig wire-reconfig wire wire-calm edges calls register`) {
-		want = append(want, name+": "+slowtest.Size("1 seed", "3 seeds")+", each run in separate processes on one processor and on two: 0 mismatches (exact)")
+		want = append(want, name+": "+slowtest.Size("1 seed", "3 seeds")+", each run in separate processes on one processor and on two: 0 mismatches (deterministic)")
 	}
 	require.Equal(t, want, strings.Split(strings.TrimSpace(r.out), "\n"))
 }

@@ -32,7 +32,7 @@ func TestAScenarioFromAFile(t *testing.T) {
 	write(t, file, calmPair)
 	r := zoobreakIn(t, dir, "run", "pair.json")
 	require.Equal(t, 1, r.code, r.err)
-	require.Contains(t, r.out, "FAIL  calm-pair, seed 1, exact")
+	require.Contains(t, r.out, "FAIL  calm-pair, seed 1\n")
 
 	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4")
 	require.Zero(t, r.code, r.err)

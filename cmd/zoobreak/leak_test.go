@@ -145,7 +145,7 @@ func TestDoctorLocatesLeaks(t *testing.T) {
 			r := doctored(t, name, "--seeds", "1..2")
 			require.Equal(t, 70, r.code, r.out)
 			require.Equal(t, "zoobreak: 2 seeds of deterministic scenarios ran differently\n", r.err)
-			require.Contains(t, r.out, name+": 2 seeds, each run in separate processes on one processor and on two: 2 mismatches (exact)")
+			require.Contains(t, r.out, name+": 2 seeds, each run in separate processes on one processor and on two: 2 mismatches (not deterministic)")
 			p := partingOf(t, r.out)
 			require.Equal(t, name+", seed 1, run 1 on one processor and run 2 on two", p.title)
 			require.True(t, slices.ContainsFunc(p.first, regexp.MustCompile(want).MatchString), r.out)
@@ -159,7 +159,7 @@ func TestDoctorFindsNothingWithoutALeak(t *testing.T) {
 	other := "env " + leaksEnv + "=1 " + os.Args[0]
 	r := doctored(t, "honest", "--seeds", "1..20", "--against", other)
 	require.Zero(t, r.code, r.out+r.err)
-	require.Equal(t, "honest: 20 seeds, each run in separate processes on one processor, on two and by "+other+": 0 mismatches (exact)\n", r.out)
+	require.Equal(t, "honest: 20 seeds, each run in separate processes on one processor, on two and by "+other+": 0 mismatches (deterministic)\n", r.out)
 }
 
 // A build that runs differently is told apart from those that do not.

@@ -94,7 +94,7 @@ func TestExitCodes(t *testing.T) {
 		says string
 		args []string
 	}{
-		{0, "PASS  servers, seed 1, exact", []string{"run", "servers", "--seed", "1", "--out", saved}},
+		{0, "PASS  servers, seed 1", []string{"run", "servers", "--seed", "1", "--out", saved}},
 		{2, "stopped on request", []string{"replay", filepath.Join(saved, "servers-seed-1"), "--until", "5"}},
 		{64, `no scenario is called "nothing"`, []string{"run", "nothing", "--seed", "1"}},
 		{64, `--seeds "5" is no range`, []string{"hunt", "--seeds", "5"}},
