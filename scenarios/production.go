@@ -39,6 +39,9 @@ func (d drawer) deposeHolder() []fault.Clause {
 	if d.key.Of("partition").Chance(1, 4) {
 		c.Kind, c.For = rng.Pick(d.key.Of("kind"), fault.Isolate, fault.Cut), d.pastSession()
 	}
+	if c.Kind == fault.Isolate { // it also holds back the write to a protected resource, which matters after a read
+		c.On = fault.OnRead
+	}
 	return []fault.Clause{c}
 }
 
