@@ -62,6 +62,8 @@ type Process struct {
 	lent   lentSockets
 	files  *guestfs.Session // nil: it has no disk
 
+	transport atomic.Value // its copy of http.DefaultTransport, once it has used that
+
 	// The rest belongs to the driver.
 	open   []*Conn // with an end in the network, oldest first
 	held   []heldGoroutine
