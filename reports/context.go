@@ -27,6 +27,9 @@ const (
 
 // aboutGuest reports whether the evidence is something that a guest did on its own: neither a lock nor a rule of the servers.
 func (n *narrator) aboutGuest() bool {
+	if n.observed() {
+		return true
+	}
 	dialed := false
 	for i := range n.log.Facts {
 		f := &n.log.Facts[i]

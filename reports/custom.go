@@ -94,7 +94,7 @@ func (n *narrator) serverContext() (events []event) {
 		case f.Kind == history.Established:
 			events = append(events, e)
 		case f.Kind == history.Started || f.Kind == history.Stopped:
-			if f.Seq < n.from {
+			if e.lifecycle = true; f.Seq < n.from {
 				e.weight = distantFault
 			}
 			events = append(events, e)
@@ -105,12 +105,28 @@ func (n *narrator) serverContext() (events []event) {
 			events = append(events, logLine(op))
 		}
 	}
-	if n.clients[0] { // the probe has failed, and only the servers know why
+	if n.clients[0] || n.guest { // a client has seen something wrong, and only the servers know why
 		for server := 1; server <= n.serverCount; server++ {
 			events = append(events, n.lastLines(server, n.to, 1)...)
 		}
 	}
 	return append(leader, events...)
+}
+
+// observed reports whether a client of a custom service has itself found what is wrong. That one event says nothing of
+// how it came about.
+func (n *narrator) observed() bool {
+	return n.custom && slices.ContainsFunc(n.log.Ops, func(op history.Op) bool { return op.Kind == history.Observation && n.evidence[op.Call] })
+}
+
+// causesFirst moves the beginning of each fault before the stops and starts of its instant. The history has it after
+// them, because only then is it known whom the fault hit.
+func causesFirst(events []event) {
+	for i := range events {
+		for j := i; j > 0 && events[j].Fault && events[j].Nth > 0 && events[j-1].lifecycle && events[j-1].At == events[j].At; j-- {
+			events[j-1], events[j] = events[j], events[j-1]
+		}
+	}
 }
 
 // lastLines returns the last lines that a server logged before a position.

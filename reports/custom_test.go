@@ -42,8 +42,8 @@ func TestTheTimelineOfAClusterShowsLeadersCrashesAndOperations(t *testing.T) {
 	s.serverLogs(1, "", "chatter")
 	s.serverLogs(1, history.FromSimulator, "zoobreak: crash point diskcall in store.save")
 	loss := &history.Fault{Kind: "powerloss", Who: history.Target{Kind: "it"}}
-	s.fact(history.Fact{Kind: history.FaultOn, Fault: loss, Hosts: &history.Hosts{Servers: []int{1}}})
 	s.fact(history.Fact{Kind: history.Stopped, Server: 1, Client: -1, Cause: history.PowerLost})
+	s.fact(history.Fact{Kind: history.FaultOn, Fault: loss, Hosts: &history.Hosts{Servers: []int{1}}})
 	s.leads(2, 3)
 	s.fact(history.Fact{Kind: history.FaultOff, Fault: loss})
 	get := s.op(history.Op{Client: clientB, Kind: history.Operation, Name: "get", Args: `"a"`, Result: "0", Status: history.OK})
@@ -90,4 +90,14 @@ func TestAWriteAfterTheLeaseIsMarked(t *testing.T) {
 		"client A writes db = 1 (version 1)",
 		"client A writes db = 2 (version 2), still believing that it holds /lock",
 	}, sentencesOf(Story(ofCluster(s, lease, late))))
+}
+
+func TestTheTimelineOfABrokenPromiseShowsWhatCameBefore(t *testing.T) {
+	s := &script{}
+	s.at(100)
+	s.op(history.Op{Client: clientA, Kind: history.Operation, Name: "put", Args: "1", Status: history.OK})
+	s.serverLogs(1, "", "recovered 0 lines")
+	seen := s.op(history.Op{Client: clientA, Kind: history.Observation, Name: "durable", Text: "lost 1", Status: history.OK})
+	require.Equal(t, []string{"client A calls put 1", "server 1 logs: recovered 0 lines", "client A checks durable: lost 1"},
+		sentencesOf(Story(ofCluster(s, seen))))
 }

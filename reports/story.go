@@ -46,6 +46,7 @@ func story(f Finding) (steps []Step, leftOut int) {
 	events = append(events, n.context(events)...)
 	kept := n.mostTelling(events)
 	markStaleBelief(kept)
+	causesFirst(kept)
 	for _, e := range kept {
 		e.Pos = e.pos
 		steps = append(steps, e.Step)
@@ -64,7 +65,8 @@ type event struct {
 	op     *history.Op
 	closes bool // the client's session ends here
 
-	leaseEnd clock.Instant // of a lease that is granted here
+	leaseEnd  clock.Instant // of a lease that is granted here
+	lifecycle bool          // a server of a custom service stops or starts here
 }
 
 // The weights. Evidence and what endangers it come first, background last.

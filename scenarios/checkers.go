@@ -68,13 +68,17 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 
 // guestCheckers are those that need no code in the guests.
 func (s *Scenario) guestCheckers() []checkers.Checker {
-	switch {
-	case s.Guest == nil:
+	if s.Guest == nil {
 		return nil
-	case s.GuestChecks.Patience == 0:
-		return []checkers.Checker{guestchecks.Clients(), guestchecks.Declarations()}
 	}
-	return []checkers.Checker{guestchecks.Clients(), guestchecks.Declarations(), guestchecks.Hangs()}
+	all := []checkers.Checker{guestchecks.Clients(), guestchecks.Declarations()}
+	if s.service().Decode == nil { // without decoded traffic there are no sessions to check
+		all[0] = guestchecks.Leaks()
+	}
+	if s.GuestChecks.Patience != 0 {
+		all = append(all, guestchecks.Hangs())
+	}
+	return all
 }
 
 // All returns the checkers, in the order of their results.

@@ -40,3 +40,12 @@ func TestTwoHoldersInAClusterAreJudgedByTheirLeases(t *testing.T) {
 		require.Equal(t, c.class, f.Class)
 	}
 }
+
+func TestRulesAboutSessionsDoNotApplyToACluster(t *testing.T) {
+	s := echoCluster(echoService())
+	set := s.CheckersFor(s.Draw(1))
+	require.Nil(t, set.Named("clients"))
+	check := set.Named("leaks").Check(runWith(t, s).History)
+	require.Equal(t, outcome.Pass, check.Verdict)
+	require.Equal(t, map[string]int{"client reconnected": 1}, check.Threats)
+}
