@@ -164,9 +164,9 @@ func TestEachDiskFaultOfAPlanReachesTheServer(t *testing.T) {
 	const fine = "slow false, <nil>"
 	for fault, want := range map[string]string{
 		"slowdisk server 1 by 200ms": "slow true, <nil>",
-		"failwrite server 1":            "slow false, write /simdisk/log: input/output error",
-		"failsync server 1":             "slow false, sync /simdisk/log: input/output error",
-		"fill server 1":                 "slow false, write /simdisk/log: no space left on device",
+		"failwrite server 1":         "slow false, write /simdisk/log: input/output error",
+		"failsync server 1":          "slow false, sync /simdisk/log: input/output error",
+		"fill server 1":              "slow false, write /simdisk/log: no space left on device",
 	} {
 		lines := linesAfter(runUnder(t, oneServer(appender), "at 1s for 500ms "+fault), "append: ")
 		require.Equal(t, []string{fine, want, fine}, slices.Compact(lines), fault)
