@@ -96,7 +96,7 @@ func isBugFile(s *source) bool { return strings.HasSuffix(s.name, "_bugs.go") }
 //   - bug switches: the files *_bugs.go, statements that call into them, code that needs a bug on, and conditions whose
 //     value is fixed while none is;
 //   - text for people: the methods String and Error;
-//   - the code's own checks: calls of package invariant, panics, and conditions that guard only a panic;
+//   - the code's own checks: assertions and coverage probes (package invariant), panics, and conditions that guard only a panic;
 //   - the server events that it logs for the checkers (calls of fact). To drop one changes the evidence, not the service.
 type exclusions struct {
 	switches *bugswitch.Code
@@ -143,7 +143,7 @@ func onlyPanics(s ast.Stmt) bool {
 // observes reports whether an expression is an assertion, a coverage probe or a logged event.
 func observes(x ast.Expr) bool {
 	qualifier, name := callee(x)
-	return qualifier == "invariant" || name == "panic" || name == "fact"
+	return qualifier == "invariant" || name == "panic" || name == "sometimes" || name == "fact"
 }
 
 // callee returns a and b of a call a.b(), and nothing for what is no call.
