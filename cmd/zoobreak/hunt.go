@@ -167,7 +167,7 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 		return cfg, test, err
 	}
 	if cfg.Pool, cfg.Code, err = f.pool(c); err == nil && f.all {
-		cfg.Pool.Patience = builtInPatience
+		cfg.Pool.CPULimit = hungAfter
 	}
 	return cfg, test, err
 }

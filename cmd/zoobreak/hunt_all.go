@@ -17,8 +17,8 @@ import (
 // allScenarios is the argument of hunt that stands for every scenario that should pass.
 const allScenarios = "all"
 
-// builtInPatience is the real time after which hunt all reports a run as hung. Its longest runs take about a second.
-const builtInPatience = 30 * time.Second
+// hungAfter is the processor time after which hunt all reports a run as hung. Its longest runs take about a second.
+const hungAfter = 15 * time.Second
 
 // defaultsOfAll sets the flags that hunt all implies and the user has not given.
 func (f *huntFlags) defaultsOfAll(c *cobra.Command) {

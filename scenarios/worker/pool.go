@@ -39,6 +39,8 @@ type Pool struct {
 	// Patience is the real time after which a run that says nothing is given up. It may
 	// be changed before the first run.
 	Patience time.Duration
+	// CPULimit, if set, is the processor time after which a run without guests is given up. It also limits its memory.
+	CPULimit time.Duration
 	// Deadline, if it is set before the first run, ends what is under way then with ErrDeadline.
 	Deadline time.Time
 	// Notices gets one line when the pool stops reusing workers for a scenario. The default is standard error.
@@ -129,7 +131,7 @@ func (p *Pool) run(q Request, fresh bool) (_ Answer, reused bool, _ error) {
 		c.deadline = p.Deadline
 	}
 	p.set(c, true)
-	q.Loops = p.knownLoops()
+	q.Loops, q.CPULimit = p.knownLoops(), p.CPULimit
 	a, err := c.ask(q)
 	p.set(c, false)
 	p.noteLoops(a.Outcome)
@@ -266,11 +268,17 @@ func lost(q Request, c *child) *outcome.Outcome {
 	what, why := "crashed", cmp.Or(firstPanic(c.stderr.String()), c.cmd.ProcessState.String())
 	if c.gaveUp.Load() {
 		what, why = "hung", fmt.Sprintf("it had said nothing for %v", c.patience)
+	} else if c.cmd.ProcessState.ExitCode() == exitRunaway {
+		what = "hung"
+	}
+	where := culprit(c.stderr.String())
+	if where != "" {
+		where = ", in " + where
 	}
 	f := outcome.Finding{
 		Checker: "worker", Rule: "worker-" + what, Class: outcome.Bug,
 		Signature: "worker-" + what + ": " + scenarios.Shape(why),
-		Message:   "the process that ran this plan " + what + ": " + why,
+		Message:   "the process that ran this plan " + what + ": " + why + where,
 		Quote:     "A program under test does not take its process down.",
 	}
 	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}

@@ -41,6 +41,8 @@ type Request struct {
 
 	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
 	Loops []string `json:"loops,omitempty"`
+	// CPULimit is that of the Pool.
+	CPULimit time.Duration `json:"cpu_limit_ns,omitempty"`
 
 	Look *divergence.Window `json:"look,omitempty"` // instead of Trace and Until
 }
@@ -135,6 +137,9 @@ func once(find func(string) (*scenarios.Scenario, error)) func(string) (*scenari
 func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, counters *codecov.Counters) (clean bool) {
 	s, err := find(q.Scenario)
 	var plan *scenarios.Plan
+	if err == nil && q.CPULimit > 0 && s.Guest == nil { // guests have a watchdog of their own
+		defer limitRun(q.CPULimit)()
+	}
 	if err == nil {
 		plan, err = q.plan(s)
 	}

@@ -37,6 +37,8 @@ func findFake(name string) (*scenarios.Scenario, error) {
 	switch name {
 	case "servers":
 		return scenarios.Servers(), nil
+	case "spin":
+		return spinning(), nil
 	case "hang": // before anything could watch over it
 		time.Sleep(time.Hour)
 	case "exit":
@@ -238,7 +240,7 @@ func TestACrashIsAFinding(t *testing.T) {
 	f := out.Findings()[0]
 	require.Equal(t, "worker-crashed", f.Rule)
 	require.Equal(t, outcome.Bug, f.Class)
-	require.Equal(t, "the process that ran this plan crashed: panic: 41 is not 42", f.Message)
+	require.Regexp(t, `^the process that ran this plan crashed: panic: 41 is not 42, in worker\.\S+ \(worker_test.go:\d+\)$`, f.Message)
 	require.Equal(t, "worker-crashed: panic: # is not #", f.Signature)
 	require.Equal(t, outcome.Pass, mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}}).Verdict)
 	require.EqualValues(t, 2, starts.Load())
