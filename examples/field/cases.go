@@ -59,7 +59,7 @@ var reported = []benchCase{
 	{ // A call after Close never returns.
 		name: "request-after-close", report: report{"samuel/go-zookeeper", 125},
 		want:     []string{"program-stuck: after the session was closed"},
-		affected: at(samuel, "TestShutdownWithPoller", slowHandshake),
+		affected: at(samuel, "TestShutdownWithPoller", slowHandshake, queuedCall),
 		fixed:    at(goZK, "TestShutdownWithPoller"),
 	},
 	{ // A second Close panics.
@@ -71,13 +71,13 @@ var reported = []benchCase{
 	{ // Close blocks when the queue of requests is full.
 		name: "close-blocks", report: report{"samuel/go-zookeeper", 211},
 		want:     []string{"program-stuck: waits in zk.(*Conn).queueRequest"},
-		affected: at(samuel, "TestShutdownUnderLoad"),
+		affected: at(samuel, "TestShutdownUnderLoad", requestAfterClose),
 		fixed:    at(goZK, "TestShutdownUnderLoad"),
 	},
 	{ // Lock returns an error and leaves its node, behind which every client then waits.
 		name: "lock-orphan", report: report{"samuel/go-zookeeper", 229},
 		want:     []string{"program-stuck: behind a node that its owner did not delete"},
-		affected: at(samuel, "TestLock", slowHandshake),
+		affected: at(samuel, "TestLock", slowHandshake, lostCreate),
 	},
 	{ // Close does not end a call that waits for a server which accepts connections and says nothing.
 		name: "close-in-outage", report: report{"go-zookeeper/zk", 79},
@@ -109,8 +109,8 @@ var reported = []benchCase{
 	{ // A call after Close never returns.
 		name: "call-after-close", report: report{"dubbogo/go-zookeeper", 3},
 		want:     []string{"program-stuck: after the session was closed"},
-		affected: at(dubbogo101, "TestShutdownWithPoller", slowHandshake),
-		fixed:    at(dubbogo, "TestShutdownWithPoller", slowHandshake),
+		affected: at(dubbogo101, "TestShutdownWithPoller", slowHandshake, queuedCall),
+		fixed:    at(dubbogo, "TestShutdownWithPoller", slowHandshake, queuedCall),
 	},
 	{ // A watch stays open and silent while every handshake ends in EOF.
 		name: "watch-after-eof", report: report{"vitessio/vitess", 17136},
@@ -157,8 +157,8 @@ var reported = []benchCase{
 	{ // Unlock fails during an outage, the node stays, and no Vault becomes active again.
 		name: "vault-stepdown", report: report{"hashicorp/vault", 4491},
 		want:     []string{"program-stuck: behind a node whose delete failed"},
-		affected: at(vault0101, "TestStepDown", slowHandshake),
-		fixed:    at(vault0104, "TestStepDown", slowHandshake),
+		affected: at(vault0101, "TestStepDown", slowHandshake, lockOrphan, lostCreate),
+		fixed:    at(vault0104, "TestStepDown", slowHandshake, lockOrphan, lostCreate),
 	},
 	{ // After Close the event handler spins on a closed channel.
 		name: "gost-spin", report: report{"dubbogo/gost", 102},
@@ -176,12 +176,12 @@ var reported = []benchCase{
 		name: "gokit-wrong-path", report: report{"go-kit/kit", 849},
 		want:     []string{"registered-once: not registered"},
 		affected: at(goKit08, "TestRegister", slowHandshake),
-		fixed:    at(goKit, "TestRegister"),
+		fixed:    at(goKit, "TestRegister", doubleCreate),
 	},
 	{ // The Registrar only logs a failure, so the service runs unregistered.
 		name: "gokit-silent-failure", report: report{"go-kit/kit", 780},
 		want:     []string{"registered-once: not registered"},
-		affected: at(goKit, "TestRegistrar"),
+		affected: at(goKit, "TestRegistrar", doubleCreate),
 	},
 	{ // Each disconnect leaves a connection, which reconnects by itself.
 		name: "vitess-leak", report: report{"vitessio/vitess", 17076},
@@ -194,11 +194,14 @@ var reported = []benchCase{
 // newest are the hunts of newest releases that the cases above do not include. One that wants a finding shows a defect of
 // DEFECTS.md.
 var newest = []benchCase{
-	{name: "gozk-lock", affected: at(goZK, "TestLock")},
-	{name: "kvtools-expiry", affected: at(kvtools, "TestWatchAcrossSessions")},
-	{name: "vault-newest", affected: at(vault, "TestStepDown")},
+	{name: "lock-orphan-v1", want: lockOrphan.patterns, affected: at(goZK, "TestLock", lostCreate)},
+	{name: "lost-create", want: lostCreate.patterns, affected: at(goZK, "TestLock", lockOrphan)},
+	{name: "queued-call", want: queuedCall.patterns, affected: at(dubbogo, "TestShutdownWithPoller", slowHandshake)},
+	{name: "kvtools-expiry", want: []string{"view-converges: stale data"}, affected: at(kvtools, "TestWatchAcrossSessions")},
+	{name: "double-create", want: doubleCreate.patterns, affected: at(goKit, "TestRegister")},
+	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestRegisterAcrossSessions", doubleCreate)},
+	{name: "gokit-instancer", want: []string{"view-converges: stale children"}, affected: at(goKit, "TestInstancer")},
+	{name: "vault-newest", affected: at(vault, "TestStepDown", lockOrphan, lostCreate)},
 	{name: "treecache", affected: at(prometheus, "TestTreeCache")},
-	{name: "gokit-expiry", affected: at(goKit, "TestRegisterAcrossSessions")},
-	{name: "gokit-instancer", affected: at(goKit, "TestInstancer")},
 	{name: "vitess-election", affected: at(vitess, "TestElection", slowHandshake)},
 }

@@ -7,5 +7,10 @@ type defect struct {
 }
 
 var (
-	slowHandshake = defect{"slow-handshake", []string{"program-stuck: the handshake is not answered"}}
+	slowHandshake     = defect{"slow-handshake", []string{"program-stuck: the handshake is not answered"}}
+	queuedCall        = defect{"queued-call", []string{"program-stuck: after the client stopped reconnecting"}}
+	requestAfterClose = defect{"request-after-close", []string{"goroutine-leak: left in zk.(*Conn).request after close"}}
+	lockOrphan        = defect{"lock-orphan", []string{"program-stuck: behind a node that its owner did not delete"}}
+	lostCreate        = defect{"lost-create", []string{"program-stuck: behind a node whose create reply was lost"}}
+	doubleCreate      = defect{"double-create", []string{"registered-once: registered more than once"}}
 )

@@ -17,8 +17,8 @@ import (
 
 // An instance registers below the path at which consumers look for it, or exits. Its session outlasts every fault.
 func TestRegister(t *testing.T) {
-	zootest.Hunt(t, zootest.World{Clients: 1}, func(p *zootest.Process) {
-		client, err := zk.NewClient(p.Servers(), log.NewLogfmtLogger(p.Output()), zk.SessionTimeout(40*time.Second))
+	zootest.Hunt(t, zootest.World{Clients: 1, Duration: 5 * time.Second}, func(p *zootest.Process) {
+		client, err := zk.NewClient(p.Servers(), log.NewLogfmtLogger(p.Output()), zk.SessionTimeout(10*time.Second))
 		if err != nil {
 			return
 		}
@@ -32,9 +32,9 @@ func TestRegister(t *testing.T) {
 
 // The same through the Registrar, which returns no error.
 func TestRegistrar(t *testing.T) {
-	zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {
+	zootest.Hunt(t, zootest.World{Duration: 5 * time.Second}, func(p *zootest.Process) {
 		logger := log.NewLogfmtLogger(p.Output())
-		client, err := zk.NewClient(p.Servers(), logger, zk.SessionTimeout(40*time.Second))
+		client, err := zk.NewClient(p.Servers(), logger, zk.SessionTimeout(10*time.Second))
 		if err != nil {
 			return
 		}

@@ -14,8 +14,8 @@ import (
 
 // A service follows one key. Its session outlasts every fault, so only the way the watch is set can lose a change.
 func TestWatch(t *testing.T) {
-	zootest.Hunt(t, zootest.World{Clients: 1}, func(p *zootest.Process) {
-		kv, err := zookeeper.New(p.Servers(), &store.Config{ConnectionTimeout: 40 * time.Second})
+	zootest.Hunt(t, zootest.World{Clients: 1, Duration: 5 * time.Second}, func(p *zootest.Process) {
+		kv, err := zookeeper.New(p.Servers(), &store.Config{ConnectionTimeout: 10 * time.Second})
 		if err != nil {
 			return
 		}
@@ -32,8 +32,8 @@ func TestWatch(t *testing.T) {
 
 // A service follows the values in a directory.
 func TestWatchTree(t *testing.T) {
-	zootest.Hunt(t, zootest.World{Clients: 1}, func(p *zootest.Process) {
-		kv, err := zookeeper.New(p.Servers(), &store.Config{ConnectionTimeout: 40 * time.Second})
+	zootest.Hunt(t, zootest.World{Clients: 1, Duration: 5 * time.Second}, func(p *zootest.Process) {
+		kv, err := zookeeper.New(p.Servers(), &store.Config{ConnectionTimeout: 10 * time.Second})
 		if err != nil {
 			return
 		}
