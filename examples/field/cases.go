@@ -99,7 +99,7 @@ var reported = []benchCase{
 	{ // If the write of the credentials fails, the connection's loop blocks on a full channel.
 		name: "reauth-deadlock", report: report{"go-zookeeper/zk", 163},
 		want:     []string{"program-stuck: after the client stopped reconnecting"},
-		affected: at(goZK, "TestAuthenticatedReader"),
+		affected: at(goZK, "TestAuthenticatedReader", slowHandshake),
 	},
 	{ // Watches do not fire while the client is cut off, however long ago its session expired.
 		name: "isolated-leader", report: report{"go-zookeeper/zk", 83},
@@ -168,25 +168,25 @@ var reported = []benchCase{
 	},
 	{ // Each reload leaves a connection and its goroutines.
 		name: "prometheus-reload", report: report{"prometheus/prometheus", 5093},
-		want:     []string{"connection-leak", "goroutine-leak: piles up in zookeeper.(*Discovery).Run.func1"},
-		affected: at(prometheus2, "TestReloads"),
-		fixed:    at(prometheus, "TestReloads"),
+		want:     []string{"connection-leak"},
+		affected: at(prometheus2, "TestReloads", leakedWithConnections),
+		fixed:    at(prometheus, "TestReloads", retryLeak),
 	},
 	{ // An instance is registered beside its service's node, not below it.
 		name: "gokit-wrong-path", report: report{"go-kit/kit", 849},
 		want:     []string{"registered-once: not registered"},
 		affected: at(goKit08, "TestRegister", slowHandshake),
-		fixed:    at(goKit, "TestRegister", doubleCreate),
+		fixed:    at(goKit, "TestRegister"),
 	},
 	{ // The Registrar only logs a failure, so the service runs unregistered.
 		name: "gokit-silent-failure", report: report{"go-kit/kit", 780},
 		want:     []string{"registered-once: not registered"},
-		affected: at(goKit, "TestRegistrar", doubleCreate),
+		affected: at(goKit, "TestRegistrar"),
 	},
 	{ // Each disconnect leaves a connection, which reconnects by itself.
 		name: "vitess-leak", report: report{"vitessio/vitess", 17076},
 		want:     []string{"connection-leak"},
-		affected: at(vitess21, "TestPoll", slowHandshake),
+		affected: at(vitess21, "TestPoll", slowHandshake, leakedWithConnections),
 		fixed:    at(vitess, "TestPoll", slowHandshake),
 	},
 }
@@ -194,14 +194,18 @@ var reported = []benchCase{
 // newest are the hunts of newest releases that the cases above do not include. One that wants a finding shows a defect of
 // DEFECTS.md.
 var newest = []benchCase{
-	{name: "lock-orphan-v1", want: lockOrphan.patterns, affected: at(goZK, "TestLock", lostCreate)},
+	{name: "slow-handshake", want: slowHandshake.patterns, affected: at(goZK, "TestProtectedCreate", doubleCreate)},
+	{name: "double-create", want: doubleCreate.patterns, affected: at(goZK, "TestProtectedCreate", slowHandshake)},
+	{name: "lock-leaves-node", want: lockOrphan.patterns, affected: at(goZK, "TestLock", lostCreate)},
 	{name: "lost-create", want: lostCreate.patterns, affected: at(goZK, "TestLock", lockOrphan)},
 	{name: "queued-call", want: queuedCall.patterns, affected: at(dubbogo, "TestShutdownWithPoller", slowHandshake)},
 	{name: "kvtools-expiry", want: []string{"view-converges: stale data"}, affected: at(kvtools, "TestWatchAcrossSessions")},
-	{name: "double-create", want: doubleCreate.patterns, affected: at(goKit, "TestRegister")},
-	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestRegisterAcrossSessions", doubleCreate)},
+	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestRegisterAcrossSessions")},
 	{name: "gokit-instancer", want: []string{"view-converges: stale children"}, affected: at(goKit, "TestInstancer")},
 	{name: "vault-newest", affected: at(vault, "TestStepDown", lockOrphan, lostCreate)},
-	{name: "treecache", affected: at(prometheus, "TestTreeCache")},
+	{name: "vault-retry-leak", want: []string{"goroutine-leak"}, affected: at(vault, "TestRepeatedExpiry", lockOrphan, lostCreate)},
+	{name: "treecache", affected: at(prometheus, "TestTreeCache", retryLeak, stopHangs)},
+	{name: "treecache-retry-leak", want: retryLeak.patterns, affected: at(prometheus, "TestReloads")},
+	{name: "treecache-stop", want: stopHangs.patterns, affected: at(prometheus, "TestTreeCache", retryLeak)},
 	{name: "vitess-election", affected: at(vitess, "TestElection", slowHandshake)},
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/go-zookeeper/zk"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -25,7 +26,7 @@ func TestAuthenticatedReader(t *testing.T) {
 		for ; p.Running(); time.Sleep(250 * time.Millisecond) {
 			conn.Exists("/billing")
 		}
-	})
+	}, zootest.FailOnKnownDefects())
 }
 
 // A service closes its connection while a poller is still running, and waits for the poller.
@@ -167,4 +168,26 @@ func TestLeaderWatchesItsNode(t *testing.T) {
 			p.NotLeading("/leader")
 		}
 	}, zootest.FailOnKnownDefects())
+}
+
+// A member joins and leaves with protected creates, and at last stays. It exits at any error. Its session outlasts every fault.
+func TestProtectedCreate(t *testing.T) {
+	zootest.Hunt(t, zootest.World{Duration: 5 * time.Second}, func(p *zootest.Process) {
+		conn, _, err := zk.Connect(p.Servers(), 10*time.Second)
+		if err != nil {
+			return
+		}
+		defer conn.Close()
+		for left := 20; ; left-- {
+			node, err := conn.CreateProtectedEphemeralSequential("/member-", nil, zk.WorldACL(zk.PermAll))
+			if err == nil && left == 0 {
+				break
+			}
+			if err != nil || conn.Delete(node, -1) != nil {
+				return
+			}
+		}
+		p.Registered("/")
+		<-p.Context().Done()
+	}, zootest.Without(fault.Expire), zootest.FailOnKnownDefects())
 }
