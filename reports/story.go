@@ -94,13 +94,23 @@ func (n *narrator) mostTelling(events []event) []event {
 	slices.SortStableFunc(events, func(a, b event) int {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(n.distance(a.pos), n.distance(b.pos)), cmp.Compare(a.pos, b.pos))
 	})
-	most := maxSteps
-	if n.guest || n.custom || n.planned {
-		most = maxGuestSteps
-	}
-	events = events[:min(len(events), most)]
+	events = events[:min(len(events), n.room(events))]
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.pos, b.pos) })
 	return events
+}
+
+// room is how many events a timeline has. That of a custom service grows with its faults and its servers' events, so
+// that these do not crowd out what the clients did.
+func (n *narrator) room(events []event) int {
+	const clientSteps = 6
+	switch {
+	case n.guest || n.planned:
+		return maxGuestSteps
+	case n.custom:
+		major := slices.DeleteFunc(slices.Clone(events), func(e event) bool { return e.weight < context })
+		return min(max(maxSteps, len(major)+clientSteps), maxGuestSteps)
+	}
+	return maxSteps
 }
 
 // markStaleBelief notes of a write that its client wrongly believed that it held a lock: the lock was granted and not

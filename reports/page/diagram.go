@@ -136,7 +136,7 @@ func (d *diagram) bars(moments []travel.Moment) []bar {
 			if d.custom {
 				fault = reports.Resolved(moments[s.From].Fact)
 			}
-			b.Text, b.On, b.Row = d.say(fault.Short()), d.targets(fault), faults.take(s)
+			b.Text, b.On, b.Row = d.say(fault.Short()), d.targets(fault, moments[s.From].Fact.Hosts), faults.take(s)
 		}
 		all = append(all, b)
 	}
@@ -187,16 +187,21 @@ func roleKind(role string) string {
 	return "looking"
 }
 
-// targets are the lanes that a fault names. One that names a role is about all servers.
-func (d *diagram) targets(fault *history.Fault) []int {
+// targets are the lanes that a fault names. If it names a role, they are those of the servers that it hit, or of all
+// servers if that is not recorded.
+func (d *diagram) targets(fault *history.Fault, hit *history.Hosts) []int {
 	on := []int{}
 	for _, host := range fault.Named() {
 		if lane := d.laneOf(host.String()); lane >= 0 {
 			on = append(on, lane)
 		}
 	}
-	for i := 0; len(on) == 0 && i < len(d.Lanes); i++ {
-		if strings.HasPrefix(d.Words[d.Lanes[i]], "server ") {
+	if len(on) > 0 {
+		return on
+	}
+	for i, word := range d.Lanes {
+		isLane := func(server int) bool { return d.Words[word] == reports.ClientName(history.ServerAsClient(server)) }
+		if hit == nil && strings.HasPrefix(d.Words[word], "server ") || hit != nil && slices.ContainsFunc(hit.Servers, isLane) {
 			on = append(on, i)
 		}
 	}
