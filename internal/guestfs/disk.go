@@ -4,6 +4,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/crashmodel"
@@ -12,6 +13,10 @@ import (
 
 // Root is the directory at which a guest finds its disk. Each machine sees its own disk there.
 const Root = "/simdisk"
+
+// RootOf returns another name of Root, for one process. Libraries keep package-level tables by path, such as Pebble's of
+// locked files, and all guests share those. Every such name works in every process, so a stored path stays valid.
+func RootOf(process int) string { return Root + "-" + strconv.Itoa(process) }
 
 // Config says what kind of disk it is.
 type Config struct {

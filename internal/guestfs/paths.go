@@ -28,10 +28,11 @@ func (s *Session) inside(l location) bool {
 	return ok
 }
 
-// belowRoot returns the rest of an absolute path that begins with Root.
+// belowRoot returns the rest of an absolute path that begins with Root, or with a RootOf.
 func belowRoot(p string) (rest string, ok bool) {
 	first, rest, _ := strings.Cut(strings.TrimLeft(p, "/"), "/")
-	return rest, first == Root[1:]
+	number, alias := strings.CutPrefix(first, Root[1:]+"-")
+	return rest, first == Root[1:] || alias && number != "" && strings.Trim(number, "0123456789") == ""
 }
 
 // entry is where a path leads.

@@ -158,15 +158,15 @@ func TestEachDiskFaultOfAPlanReachesTheServer(t *testing.T) {
 			if err == nil {
 				err = f.Sync()
 			}
-			p.Printf("append: slow %t, %v", time.Since(began) > 200*time.Millisecond, err)
+			p.Printf("append: slow %t, %v", time.Since(began) > 200*time.Millisecond, strings.Replace(fmt.Sprint(err), p.Dir(), "", 1))
 		}
 	}
 	const fine = "slow false, <nil>"
 	for fault, want := range map[string]string{
 		"slowdisk server 1 by 200ms": "slow true, <nil>",
-		"failwrite server 1":         "slow false, write /simdisk/log: input/output error",
-		"failsync server 1":          "slow false, sync /simdisk/log: input/output error",
-		"fill server 1":              "slow false, write /simdisk/log: no space left on device",
+		"failwrite server 1":         "slow false, write /log: input/output error",
+		"failsync server 1":          "slow false, sync /log: input/output error",
+		"fill server 1":              "slow false, write /log: no space left on device",
 	} {
 		lines := linesAfter(runUnder(t, oneServer(appender), "at 1s for 500ms "+fault), "append: ")
 		require.Equal(t, []string{fine, want, fine}, slices.Compact(lines), fault)

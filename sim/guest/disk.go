@@ -10,12 +10,13 @@ import (
 
 // Dir returns the directory of this machine's simulated disk. What the program writes there by package
 // os, syscall or x/sys/unix is still there for its next incarnation, except what a power loss takes.
+// Each incarnation gets another name for it, because libraries keep package-level state by path; earlier names stay valid.
 // Dir panics if the process's role has no disk.
 func (p *Process) Dir() string {
 	if p.files == nil {
 		panic("guest: " + p.spec.Name + " calls Dir and has no disk: set Disk in its role, and run the test with zoobreak test")
 	}
-	return guestfs.Root
+	return guestfs.RootOf(p.number)
 }
 
 // mount gives the process its use of the disk, if the machine has one.
@@ -50,7 +51,7 @@ func (e *diskEnv) BeforeSync()           { e.p.reachPoint(unsynced) }
 // Refused explains the error once. The error itself has the path, which may differ between machines.
 func (e *diskEnv) Refused() {
 	if !e.refused.Swap(true) {
-		e.p.explainf("refused to change a file outside the simulated disk%s; keep files under p.Dir(), which is %s", callSite(), guestfs.Root)
+		e.p.explainf("refused to change a file outside the simulated disk%s; keep files under p.Dir(), which is %s", callSite(), e.p.Dir())
 	}
 }
 

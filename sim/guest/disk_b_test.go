@@ -346,3 +346,19 @@ func TestPathsOutsideTheDiskAreReadOnly(t *testing.T) {
 	require.Equal(t, "untouched", contentOf(real))
 	require.NoDirExists(t, guestfs.Root)
 }
+
+func TestEachIncarnationHasItsOwnNameForTheDisk(t *testing.T) {
+	onMachine(t, guestfs.Config{}, func(m *machine) {
+		var first string
+		m.boot(func(dir string) {
+			first = dir
+			assert.NoError(t, os.WriteFile(dir+"/f", []byte("kept"), 0o600))
+		})
+		m.boot(func(dir string) {
+			assert.NotEqual(t, first, dir)
+			assert.Equal(t, "kept", contentOf(dir+"/f"))
+			assert.Equal(t, "kept", contentOf(first+"/f"))
+			assert.ErrorIs(t, os.Mkdir(guestfs.Root+"-other", 0o700), syscall.EROFS)
+		})
+	})
+}
