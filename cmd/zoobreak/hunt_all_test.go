@@ -11,11 +11,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 func TestHuntAllReportsCoverageAndRepeats(t *testing.T) {
-	long(t)
+	slowtest.LongOnly(t, "it compiles zoobreak again, with coverage counters")
 	t.Parallel()
 	first := len(library.Passing())
 	hunt := func(dir string, runs int, more ...string) (digests []string, summary object) {
@@ -107,7 +108,7 @@ func TestCart(t *testing.T) {
 `
 
 func TestGoTestCoverListsUnreachedErrorBranches(t *testing.T) {
-	long(t)
+	slowtest.LongOnly(t, "it compiles zoobreak again, with another module cache and in tier B")
 	dir := shopping(t)
 	write(t, filepath.Join(dir, "cart.go"), cart)
 	write(t, filepath.Join(dir, "shop_test.go"), cartTest)

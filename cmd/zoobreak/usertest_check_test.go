@@ -30,8 +30,8 @@ func TestShelf(t *testing.T) {
 
 func TestCheckOfAFindingOfAUsersTest(t *testing.T) {
 	long(t)
-	dir := shopping(t)
-	file := filepath.Join(dir, "shop_test.go")
+	dir := usersModule(t)
+	file := filepath.Join(dir, "root_test.go")
 	write(t, file, clusterTest)
 	out, err := goTestIn(dir)
 	require.Error(t, err, out)
