@@ -122,7 +122,7 @@ func files(t *testing.T, pattern string) []string {
 // A failure is told as a story, kept as a plan, and reported; from then on the plan is run
 // first, until the program is fixed, and after that, too.
 func TestAFailureIsKeptAndRunFirst(t *testing.T) {
-	const breaks = `ME-effect .*breaks [0-9a-f]{4}` // in the verdict card
+	const breaks = `ME-effect\)\s.*FOUND [0-9a-f]{4}` // in the results matrix
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Broken$")
 	require.False(t, passed, output)

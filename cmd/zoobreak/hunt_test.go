@@ -392,7 +392,7 @@ func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
 	require.Contains(t, r.out, "testdata/zoobreak/accepted.json no longer accepts U7: 2020-01-01 was its last day\n")
 	for _, line := range []string{
 		"runs that break only what is accepted +3", "canary +ack-before-sync, planted in servers-calm, broke committed-log-durability",
-		"accepted committed-log-durability +broken in 3 runs", "accepted ME-belief +for nothing: .*",
+		"accepted committed-log-durability +broken in 3 runs", "accepted ME-belief +never violated here; .*",
 	} {
 		require.Regexp(t, "(?m)^"+line+"$", r.out)
 	}

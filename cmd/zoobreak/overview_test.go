@@ -43,7 +43,7 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.Positive(t, found.Rate.Shown)
 	require.Greater(t, found.Shrinking[0].Size.Ops, found.Size.Ops)
 	require.Equal(t, found.Size, found.Shrinking[len(found.Shrinking)-1].Size)
-	requireReported(t, filepath.Join(out, found.Dir), "Results matrix", "breaks "+found.ID)
+	requireReported(t, filepath.Join(out, found.Dir), "Results matrix", "FOUND (finding "+found.ID)
 	dir := aRace(t)
 	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no linearization")
 	requireATurn(t, dir)

@@ -289,7 +289,7 @@ var Arrows = []Arrow{
 	{"zootest", to("scenarios scenarios/worker scenarios/campaign history/outcome workloads"), "a hunt from go test"},
 	{"zootest", to("sim/guest"), "the process that a user's function is given"},
 	{"zootest", to("checkers history scenarios/card"), "knows which rules there are to accept, and has one more, about programs that never end"},
-	{"zootest", to("reports"), "prints the failure"},
+	{"zootest", to("reports reports/correct"), "prints the failure"},
 	{"zootest", to("sim/fault internal/rng"), "adds faults and operations of the caller's to a plan, from keyed randomness"},
 	{"zootest/zoorapid", to("scenarios sim/fault clock internal/rng"), "draws plans"},
 	{"zootest/zoorapid", to("pgregory.net/rapid"), "for its property tests; kept apart so that others do not build it"},
