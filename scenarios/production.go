@@ -76,6 +76,9 @@ const startUp = 3 * warmUp
 
 // disturbDNS makes a client's lookups fail, or slow, and resets its connections so that it has a reason for one.
 func (d drawer) disturbDNS() []fault.Clause {
+	if d.Until < startUp {
+		return nil
+	}
 	c := fault.Clause{Kind: fault.DNSFail, Who: d.client(), At: d.span("at", startUp, d.Until), For: d.span("for", time.Second, 2*d.Session)}
 	if d.key.Of("slow").Chance(1, 2) {
 		c.Kind, c.Extra = fault.DNSSlow, d.span("extra", 100*time.Millisecond, 5*time.Second)

@@ -217,6 +217,17 @@ func TestProductionFaultsOnlyAddToAPlan(t *testing.T) {
 	}
 }
 
+func TestProductionFaultsFitASmallWorld(t *testing.T) {
+	t.Parallel()
+	for _, d := range []time.Duration{time.Second, 1500 * time.Millisecond, 3 * time.Second} {
+		s := scenario("small", World{Servers: 1, Clients: 1, Duration: d, Moves: true, DataLoss: true}.orDefault(), readRoot)
+		for seed := range uint64(200) {
+			p := s.Draw(seed)
+			require.NoError(t, errors.Join(p.Validate(), s.Admit(p)), d)
+		}
+	}
+}
+
 func TestADefaultHuntSweepsTheFirstRequests(t *testing.T) {
 	t.Parallel()
 	s := scenario("sweep", World{}.orDefault(), readRoot)
