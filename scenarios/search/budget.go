@@ -31,7 +31,7 @@ func (p *portfolio) byCode(n uint64, key rng.Key) (way, which int) {
 	if p.budget == nil || n >= p.budget.computed+recomputeGap {
 		p.budget = p.divide(n)
 	}
-	way = slices.Index(p.ways, rng.Pick(key.Of("mutation"), Guided, Branches))
+	way = slices.Index(p.ways, rng.Pick(key.Of("mutation"), Guided, Guided, Guided, Branches))
 	if way >= 0 && key.Chance(1, mutateOneIn) {
 		return way, choose(key.Of("scenario"), p.budget.mutated)
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // codeMap counts, for each feature of code coverage (see Seen.Code), the runs that reached it.
@@ -96,4 +97,20 @@ func eventful(p *scenarios.Plan, key rng.Key) clock.Span {
 		return min(rng.Pick(key, p.Ops...).At, p.Duration)
 	}
 	return 0
+}
+
+// refault keeps a plan's settings, its operations and about half of its faults, and adds dense faults under new timing.
+// Settings and operations decide most of what code a run can reach, and unlike a small change this repeats little of a run
+// that has passed.
+func refault(s *scenarios.Scenario, p *scenarios.Plan, key rng.Key) *scenarios.Plan {
+	q := *p
+	q.Noise = scenarios.Noise{{Key: key.Of("noise").Uint64()}}
+	q.Faults = fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))
+	for i, c := range p.Faults {
+		if key.Of("keep").Int(uint64(i)).Chance(1, 2) {
+			q.Faults = append(q.Faults, c)
+		}
+	}
+	q.Faults = inOrder(q.Faults)
+	return &q
 }

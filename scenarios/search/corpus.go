@@ -107,9 +107,12 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 		return t, false
 	}
 	other := s.Draw(key.Of("other").Uint64())
-	if way == Branches && at > 0 {
+	switch {
+	case way == Branches && at > 0:
 		t.Plan = parent.Branch(other, clock.Instant(at))
-	} else {
+	case t.from == nil && s.Faults.Max > 0 && key.Of("refault").Chance(2, 3):
+		t.Plan = refault(s, parent, key)
+	default:
 		t.Plan = change(parent, other, at, key)
 	}
 	t.Plan.Seed = by(way, t.Plan.Seed)
