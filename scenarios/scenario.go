@@ -83,6 +83,8 @@ type Scenario struct {
 	initial *initialTree
 	// MinOps is how many operations must succeed for a run to say anything.
 	MinOps int
+	// Weight is its share of the time when a portfolio hunts several scenarios. The default is 1.
+	Weight float64
 	// Partial says that the program may use only part of what the checkers judge: a check
 	// without anything to examine is left out if another one had something, or the service answered a guest.
 	Partial bool

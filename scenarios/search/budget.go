@@ -1,9 +1,11 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // budget is how a portfolio divides its runs when it has code coverage. Both slices are weights, by scenario.
@@ -16,7 +18,7 @@ type budget struct {
 // The parts of the time for drawn plans. The largest ignores coverage, because a bug in code that every run executes
 // still needs the workload and the checker of a particular scenario.
 const (
-	byShare     = 0.45 // the same for each scenario
+	byShare     = 0.45 // by Scenario.Weight
 	byOwnCode   = 0.35 // by the amount of code that few other scenarios reach
 	byDiscovery = 0.20 // by the rate at which a scenario still reaches new code
 )
@@ -25,6 +27,9 @@ const (
 	mutateOneIn  = 5  // runs
 	recomputeGap = 32 // runs; computing a budget visits every feature of every scenario
 )
+
+// share is a scenario's part of the time, coverage aside.
+func share(s *scenarios.Scenario) float64 { return cmp.Or(s.Weight, 1) }
 
 // byCode returns a strategy and a scenario.
 func (p *portfolio) byCode(n uint64, key rng.Key) (way, which int) {
@@ -43,7 +48,7 @@ func (p *portfolio) divide(n uint64) *budget {
 	var shares, owned, discovery []float64
 	for i, s := range p.scenarios {
 		own, fresh := p.corpus.code.credit(s)
-		shares, owned = append(shares, 1), append(owned, own)
+		shares, owned = append(shares, share(s)), append(owned, own)
 		discovery = append(discovery, fresh/(p.spent[i].cost+1))
 	}
 	normalize(shares)

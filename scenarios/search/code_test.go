@@ -63,3 +63,20 @@ func TestThePlanThatReachedRareCodeIsMutated(t *testing.T) {
 	require.Zero(t, mutations())
 	require.Greater(t, mutations(10), 5)
 }
+
+func TestAScenarioGetsTimeByItsWeight(t *testing.T) {
+	t.Parallel()
+	for _, code := range [][]uint32{nil, {0, 1, 2}} {
+		light, heavy := scenarios.Ensemble("light", 1, 0), scenarios.Ensemble("heavy", 1, 0)
+		heavy.Weight = 9
+		s, err := New(Portfolio, []*scenarios.Scenario{light, heavy}, 1)
+		require.NoError(t, err)
+		runs := map[*scenarios.Scenario]int{}
+		for n := range uint64(200) {
+			x := s.Next(n)
+			s.Learn(x, Seen{Events: 5000, Code: code})
+			runs[x.Scenario]++
+		}
+		require.Greater(t, runs[heavy], 2*runs[light], "with coverage: %v", code != nil)
+	}
+}

@@ -67,8 +67,8 @@ func (p *portfolio) choose(n uint64) (way, which int) {
 		return p.byPay(key)
 	}
 	var cheap []float64
-	for _, s := range p.spent {
-		cheap = append(cheap, (s.runs+1)/(s.cost+1))
+	for i, s := range p.spent {
+		cheap = append(cheap, share(p.scenarios[i])*(s.runs+1)/(s.cost+1))
 	}
 	return p.byWorth(key), choose(key.Of("cheap"), cheap)
 }
