@@ -43,7 +43,9 @@ func (s *Session) hear(now clock.Now, frame []byte) {
 		s.notified(now, frame)
 	case h.Xid == wire.XidPing:
 		if len(s.pings) > 0 {
-			s.proved, s.pings = max(s.proved, s.pings[0]), s.pings[1:]
+			sent := s.pings[0]
+			s.pings = s.pings[1:]
+			s.prove(now, sent, h.Err)
 		}
 	case h.Xid == wire.XidAuth:
 		s.authenticated(now, h)
@@ -80,7 +82,8 @@ func (s *Session) answered(now clock.Now, h wire.Reply, frame []byte) {
 		return
 	}
 	s.inflight = dropFirst(s.inflight)
-	s.proved, s.lastZxid = max(s.proved, p.at), max(s.lastZxid, reply.Zxid)
+	s.lastZxid = max(s.lastZxid, reply.Zxid)
+	s.prove(now, p.at, reply.Err)
 	if reply.Err == wire.SessionExpired && s.goesOn(now, p) {
 		return
 	}
@@ -88,6 +91,16 @@ func (s *Session) answered(now clock.Now, h wire.Reply, frame []byte) {
 		s.watches.arm(p.arm, &p.req, reply.Err)
 	}
 	p.done(reply, nil)
+}
+
+// prove notes that a request was answered that was sent at an instant. A session can be given up for lost while its connection
+// lasts, after a pause or a slow reply. If the answer shows that it is alive, the owner is notified as after a reconnect.
+func (s *Session) prove(now clock.Now, sent clock.Instant, code wire.Code) {
+	s.proved = max(s.proved, sent)
+	if s.lost && code != wire.SessionExpired && now.Mono.Sub(s.proved) < s.timeout {
+		s.lost = false
+		s.owner.Changed(s.view)
+	}
 }
 
 // goesOn keeps a request that came after the end of its session for the next one, if the
