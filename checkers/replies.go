@@ -23,7 +23,7 @@ func Replies(cfg model.Config, address func(client int) string) Checker {
 	return builtIn(repliesChecker, func(e *Evidence, r *Result) {
 		cfg := cfg
 		cfg.Version = cmp.Or(e.ZooKeeperVersion(), cfg.Version)
-		c := &court{version: cfg.Version, Result: r, evidence: e, address: address, file: cfg.File, state: model.NewServer(model.New(cfg)), applied: appliedBy(e.Facts), spans: spansOf(e.Facts), seen: map[wire.SessionID]wire.Zxid{}}
+		c := &court{config: cfg, version: cfg.Version, Result: r, evidence: e, address: address, file: cfg.File, state: model.NewServer(model.New(cfg)), applied: appliedBy(e.Facts), spans: spansOf(e.Facts), seen: map[wire.SessionID]wire.Zxid{}}
 		if c.dialogues = c.listen(); len(c.dialogues) == 0 {
 			return
 		}
@@ -32,6 +32,7 @@ func Replies(cfg model.Config, address func(client int) string) Checker {
 		c.judgeReadOnly()
 		c.judgeSyncs()
 		c.judgeHandshakes()
+		c.judgeGrants()
 		c.order()
 		c.judgeOwners()
 		if !c.knowsAll() {
@@ -47,6 +48,7 @@ func Replies(cfg model.Config, address func(client int) string) Checker {
 type court struct {
 	*Result
 	evidence  *Evidence
+	config    model.Config
 	version   wire.Version
 	address   func(client int) string
 	file      func(servers, start int) string // see model.Config

@@ -12,7 +12,7 @@ import (
 type dialogue struct {
 	client, number, server int
 	session                wire.SessionID
-	timeout                int32
+	wanted, timeout        int32 // in milliseconds: asked for, and granted
 	hello                  *history.Frame
 	wantsReadOnly          bool
 	readOnly               bool
@@ -92,6 +92,7 @@ func (d *dialogue) sent(f *history.Frame) {
 	if d.hello == nil {
 		if h, err := wire.DecodeConnectRequest(f.Bytes); err == nil {
 			d.hello, d.last, d.wantsReadOnly, d.again, d.shown = f, h.LastZxidSeen, h.ReadOnly, h.Session, h.Password
+			d.wanted = h.TimeoutMillis
 		}
 		return
 	}
@@ -120,7 +121,10 @@ func (c *court) got(d *dialogue, f *history.Frame) {
 	if n := len(d.replies); n < len(d.asked) {
 		x.ask = d.asked[n]
 	}
-	d.replies, d.rest = append(d.replies, x), nil
+	if d.rest = nil; x.ask != nil && x.ask.Op == wire.OpAuth { // its reply has no zxid, so the notifications wait for one that has
+		x.notices, d.rest = nil, x.notices
+	}
+	d.replies = append(d.replies, x)
 }
 
 // identify notes who the client was when it asked: a credential counts from when it is
@@ -162,12 +166,17 @@ func (c *court) judgeMonotony() {
 			c.Threat(sessionMoved, 1)
 		}
 	}
+	onConnection := map[*dialogue]wire.Zxid{}
 	for _, h := range c.heard() {
-		before := max(c.seen[h.d.session], h.d.last)
+		before := max(c.seen[h.d.session], h.d.last, onConnection[h.d])
 		c.Examined(1)
 		if h.x.zxid < before && !h.d.over {
 			c.wrong(h.d, sessionMonotonic, "back", []uint64{h.x.frame.Seq}, "its %s returned at %s with zxid %s, but the session had already seen %s", h.x.ask.Op, h.x.frame.At, h.x.zxid, before)
 		}
-		c.seen[h.d.session] = max(before, h.x.zxid)
+		onConnection[h.d] = max(before, h.x.zxid)
+		// These replies show no state. A client that does not name their zxid in its next handshake has not seen it.
+		if op := h.x.ask.Op; op != wire.OpPing && op != wire.OpSetWatches && op != wire.OpSetWatches2 {
+			c.seen[h.d.session] = max(c.seen[h.d.session], h.d.last, h.x.zxid)
+		}
 	}
 }

@@ -24,7 +24,7 @@ func (c *court) judgeReply(d *dialogue, x *reply) {
 	for _, ev := range fired {
 		d.expect = append(d.expect, expected{Event: ev})
 	}
-	if c.judgeEvents(d, x.notices, x) && c.judgePlace(d, x) {
+	if (x.ask.Op == wire.OpAuth || c.judgeEvents(d, x.notices, x)) && c.judgePlace(d, x) {
 		c.judgeBytes(d, x, want)
 	}
 }
@@ -44,7 +44,7 @@ func (c *court) answer(d *dialogue, x *reply) (want model.Answer, fired []model.
 		return model.Answer{}, nil, true // its server alone knew the session
 	}
 	if !x.ask.Op.IsWrite() {
-		want, fired = c.state.Read(d.conn, x.ask.Request)
+		want, fired = c.state.Read(d.conn, c.withoutOwnConfig(x))
 		return want, fired, true
 	}
 	t := c.byAsk[x.ask]
@@ -58,6 +58,20 @@ func (c *court) answer(d *dialogue, x *reply) (want model.Answer, fired []model.
 	}
 	return t.answer, nil, true
 }
+
+// withoutOwnConfig returns the request of a reply. Until the first reconfig, each server writes its configuration down when it
+// likes (see judgeOwnConfig). So a watch on it may fire when it is restored, and is then left out, with its notification.
+func (c *court) withoutOwnConfig(x *reply) wire.Request {
+	r := x.ask.Request
+	i := slices.IndexFunc(x.notices, func(n notice) bool { return n.Path == configNode && n.Type == wire.NodeDataChanged })
+	if i >= 0 && !c.state.Reconfigured() && slices.Contains(r.DataWatches, configNode) {
+		x.notices = slices.Delete(x.notices, i, i+1)
+		r.DataWatches = slices.DeleteFunc(slices.Clone(r.DataWatches), func(path string) bool { return path == configNode })
+	}
+	return r
+}
+
+const configNode = "/zookeeper/config"
 
 // judgePlace judges that the server was where the reply says, between request and reply.
 func (c *court) judgePlace(d *dialogue, x *reply) bool {
@@ -76,7 +90,7 @@ func (c *court) judgePlace(d *dialogue, x *reply) bool {
 
 // judgeBytes judges the reply itself.
 func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
-	if x.ask.Op == wire.OpGetData && x.ask.Path == "/zookeeper/config" && !c.state.Reconfigured() {
+	if x.ask.Op == wire.OpGetData && x.ask.Path == configNode && !c.state.Reconfigured() {
 		c.judgeOwnConfig(d, x)
 		return
 	}

@@ -10,12 +10,6 @@ import (
 // judgeLives judges when sessions end, and that they end for good.
 func (c *court) judgeLives() {
 	closed, touched := map[wire.SessionID]*txn{}, map[wire.SessionID]clock.Instant{}
-	timeouts := map[wire.SessionID]int32{}
-	for _, d := range c.dialogues {
-		if d.session != 0 {
-			timeouts[d.session] = d.timeout
-		}
-	}
 	for _, t := range c.txns {
 		s := t.fact.Session
 		if end := closed[s]; end != nil && t.fact.Code == wire.OK {
@@ -26,12 +20,12 @@ func (c *court) judgeLives() {
 		}
 		if t.fact.Op == wire.OpCloseSession {
 			closed[s] = t
-			if t.ask == nil && timeouts[s] > 0 {
-				c.judgeExpiry(t, touched[s], timeouts[s])
+			if t.ask == nil {
+				c.judgeExpiry(t, touched[s])
 			}
 		}
 	}
-	c.judgeSilence(closed, timeouts)
+	c.judgeSilence(closed)
 	for _, d := range c.dialogues {
 		t := closed[d.session]
 		switch {
@@ -50,7 +44,7 @@ func (c *court) judgeLives() {
 // has reached the leader, no earlier than it was sent: from then on the session had its
 // whole timeout, also with a later leader. A server's clock that a fault makes run wrong
 // measures another time, so that nothing is said then.
-func (c *court) judgeExpiry(t *txn, touched clock.Instant, timeoutMillis int32) {
+func (c *court) judgeExpiry(t *txn, touched clock.Instant) {
 	var expired *history.Fact
 	for i := range c.evidence.Facts {
 		f := &c.evidence.Facts[i]
@@ -64,10 +58,15 @@ func (c *court) judgeExpiry(t *txn, touched clock.Instant, timeoutMillis int32) 
 	if expired == nil {
 		return
 	}
+	timeouts := c.timeoutsAt(t.fact.Session, expired.Seq)
+	timeoutMillis, touched := timeouts.least, max(touched, timeouts.resumed)
+	if timeoutMillis == 0 {
+		return
+	}
 	c.Threat(sessionRanOut, 1)
 	c.judgeNeglect(expired, timeoutMillis)
 	if due := touched + clock.Instant(timeoutMillis)*1e6; touched > 0 && expired.At < due {
-		c.Find(sessionLife, "early", outcome.Bug, []uint64{expired.Seq, t.fact.Seq}, "session %s (timeout %dms) was expired at %s by server %d, although it had written at %s", t.fact.Session, timeoutMillis, expired.At, expired.Server, touched)
+		c.Find(sessionLife, "early", outcome.Bug, []uint64{expired.Seq, t.fact.Seq}, "session %s (timeout %dms) was expired at %s by server %d, although it had written or been resumed at %s", t.fact.Session, timeoutMillis, expired.At, expired.Server, touched)
 	}
 }
 

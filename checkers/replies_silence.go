@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -13,27 +14,34 @@ import (
 // a tick that it is rounded up to, what was on its way, and the transaction that ends it.
 const expiryGrace = 3 * time.Second
 
-// judgeSilence judges that no session is left of which nobody has heard for its timeout, and
-// some more. Its time begins anew with each leader, and is asked for only when all faults
-// are over: before that, nobody may be there to end it.
-func (c *court) judgeSilence(closed map[wire.SessionID]*txn, timeouts map[wire.SessionID]int32) {
-	since, end := c.calm()
+// judgeSilence checks that a session ends once its client has been silent for its timeout, and some more. Faults and changes
+// of the leader give it more time, so the time counts from the last fault unless there was none meanwhile.
+func (c *court) judgeSilence(closed map[wire.SessionID]*txn) {
+	since, last := c.calm()
 	if since == 0 {
 		return
 	}
 	longest := int32(0)
-	for _, ms := range timeouts { //tidy:order-free a maximum
-		longest = max(longest, ms)
+	for _, d := range c.dialogues {
+		longest = max(longest, c.grant(d))
 	}
 	heard := c.lastHeard()
 	for _, t := range c.txns {
 		s := t.fact.Session
-		if t.fact.Op != wire.OpCreateSession || t.fact.Code != wire.OK || closed[s] != nil {
+		if t.fact.Op != wire.OpCreateSession || t.fact.Code != wire.OK {
 			continue
 		}
 		c.Examined(1)
-		from := max(since, heard[s], t.fact.At)
-		if due := from.Add(time.Duration(longest)*time.Millisecond + expiryGrace); end > due {
+		end, seq := last, Endless
+		if closed[s] != nil {
+			end, seq = closed[s].fact.At, closed[s].fact.Seq
+		}
+		limit := time.Duration(cmp.Or(c.timeoutsAt(s, seq).most, longest))*time.Millisecond + expiryGrace
+		from := max(heard[s], t.fact.At)
+		if end > from.Add(limit) && !c.undisturbed(from.Add(-limit), from.Add(limit)) {
+			from = max(from, since)
+		}
+		if end > from.Add(limit) {
 			c.Find(sessionEnds, "lives on", outcome.Bug, []uint64{t.fact.Seq}, "session %s, opened by transaction %s, was last active at %s but is still open at %s", s, t.zxid, from, end)
 		}
 	}
@@ -74,8 +82,9 @@ func (c *court) lastHeard() map[wire.SessionID]clock.Instant {
 	}
 	heard, last := map[wire.SessionID]clock.Instant{}, map[wire.SessionID]int{}
 	for _, d := range c.dialogues {
-		if at := sent[key{d.client, d.number}]; d.session != 0 && at >= heard[d.session] {
-			heard[d.session], last[d.session] = at, d.server
+		// A handshake without an answer may have reached the leader too.
+		if at, s := sent[key{d.client, d.number}], cmp.Or(d.session, d.again); s != 0 && at >= heard[s] {
+			heard[s], last[s] = at, d.server
 		}
 	}
 	changed := c.lastChanged()

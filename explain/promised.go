@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/contract"
 	"github.com/zoobreak/zoobreak/checkers/invariants"
 	"github.com/zoobreak/zoobreak/checkers/linear"
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
@@ -60,7 +62,9 @@ func promise(name string) string {
 	return fmt.Sprintf("%s: %q", name, said[name])
 }
 
-func rules() []checkers.Rule { return append(checkers.Rules(), recipes.Rules()...) }
+func rules() []checkers.Rule {
+	return slices.Concat(checkers.Rules(), progress.Rules(), contract.Rules(), recipes.Rules())
+}
 
 // alike is the rule that finds the same mistakes in another way.
 var alike = map[string]string{

@@ -34,6 +34,9 @@ type Detail struct {
 	TimeoutMillis int64 `json:"timeout_millis,omitempty"`
 	// HeardAt is, for a connection of the wire, when the client last heard anything on it.
 	HeardAt clock.Instant `json:"heard_at,omitempty"`
+	// Within is the time after which the context of the call ended, and Failure how the call failed. See Op.Ended.
+	Within  clock.Span `json:"within,omitempty"`
+	Failure Failure    `json:"failure,omitempty"`
 	// Names and Entries are the values that Op.Text and ACL display. Read them with Op.Names and
 	// Detail.Grants, which also work on histories of earlier releases.
 	Names   []string `json:"names,omitempty"`

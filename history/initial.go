@@ -3,12 +3,15 @@ package history
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Initial describes a ZooKeeper service before the run. A log has none if the service is an empty 3.8.0.
 type Initial struct {
 	Version wire.Version `json:"zookeeper,omitempty"`
+	// MaxSessions has the longest session timeout that each server grants, if the plan sets them.
+	MaxSessions []clock.Span `json:"max_sessions,omitempty"`
 	// Znodes existed before the first transaction, all persistent and with zxid 0. They are sorted by path.
 	// After Log.Sorted only those remain that can matter for the recorded operations.
 	Znodes []Znode `json:"znodes,omitempty"`
@@ -54,7 +57,7 @@ func (l *Log) relevantInitial() *Initial {
 			above[p] = true
 		}
 	}
-	relevant := &Initial{Version: l.Initial.Version}
+	relevant := &Initial{Version: l.Initial.Version, MaxSessions: l.Initial.MaxSessions}
 	for _, n := range l.Initial.Znodes {
 		if !named[n.Path] {
 			n.Data = nil

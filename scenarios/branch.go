@@ -49,6 +49,7 @@ func (p *Plan) Branch(other *Plan, at clock.Instant) *Plan {
 	q := *p
 	from := clock.Span(at) + 1
 	q.Noise = append(p.Noise.before(from), NoiseInterval{From: from, Key: other.Noise[0].Key})
+	fits := p.Workload == "" || other.Servers <= p.Servers // or its faults may select a server that p does not have
 	q.Faults, q.Ops = []fault.Clause{}, []workloads.Op{}
 	for _, c := range p.Faults {
 		if c.At < from {
@@ -56,15 +57,24 @@ func (p *Plan) Branch(other *Plan, at clock.Instant) *Plan {
 		}
 	}
 	for _, c := range other.Faults {
-		if c.At >= from {
+		if c.At >= from && fits {
 			q.Faults = append(q.Faults, c)
 		}
 	}
-	if from <= p.Duration {
+	if from <= p.Duration && fits {
 		q.Lasting = other.Lasting
 	}
-	q.takeOps(p.Ops, other.Ops, from)
+	if p.sameWorkload(other) {
+		q.takeOps(p.Ops, other.Ops, from)
+	} else {
+		q.Ops = append(q.Ops, p.Ops...)
+	}
 	return &q
+}
+
+// sameWorkload reports whether the operations of another plan mean the same in p. A workload draws them for the plan's settings.
+func (p *Plan) sameWorkload(other *Plan) bool {
+	return p.Workload == "" || p.Workload == other.Workload && p.Party == other.Party && p.Modes == other.Modes && slices.Equal(p.Idle, other.Idle)
 }
 
 // before returns the intervals that begin before an instant. One that begins just then was

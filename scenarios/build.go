@@ -47,6 +47,7 @@ func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
 	w.about.Asked, w.about.Log, w.about.Marks = o.Asked, w.Log, invariant.Collect(s.marks()...)
 	w.about.Guests, w.writers = b != nil, writers{w: w, key: p.Noise.first().Of("writer")}
 	w.about.initial, w.Log.Initial = s.initial, s.initialOf(p)
+	w.about.sweepsByKnob = len(s.Workloads) > 0
 	w.checkers.watch(w.about)
 	service := s.service()
 	for i := 1; i <= p.Servers && !service.guestServers(); i++ {
@@ -66,7 +67,7 @@ func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
 		w.addOutside(w.accesses.effect)
 	}
 	if s.Program != nil {
-		w.programs = &programs{w: w, lives: make([]*life, p.Clients), began: make([]clock.Instant, p.Clients)}
+		w.programs = &programs{w: w, lives: make([]*life, p.Clients), began: make([]clock.Instant, p.Clients), conns: make([]int, p.Clients)}
 		boot = w.programs.boot
 	}
 	for i := 1; b == nil && i <= p.Clients; i++ {
@@ -96,7 +97,7 @@ func (p *Plan) world() World {
 		Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), Modes: p.Modes,
 		SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
 		FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence, FirstVersion: k.FirstVersion,
-		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, Bugs: p.Bugs,
+		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, MaxSessions: k.maxSessions(p.Servers), Bugs: p.Bugs,
 	}
 	for i := 1; i <= p.Servers; i++ {
 		w.Servers = append(w.Servers, sim.ServerHost(i))

@@ -35,6 +35,7 @@ type CrossChecks struct {
 // CheckersFor decides which checkers judge a plan of the scenario. It is the only place that does. The result depends
 // on the scenario's fields and the plan, never on a name, so a copy of a scenario is judged like the original.
 func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
+	s = s.forPlan(p)
 	service, set := s.service(), &CheckerSet{scenario: s, plan: p}
 	// Faults outside the fault model void every promise of progress.
 	applies := func(c checkers.Checker) bool { return !p.Beyond || !checkers.OfLiveness(c) }
@@ -43,7 +44,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 			set.own = append(set.own, c)
 		}
 	}
-	for _, c := range slices.Concat(service.Checkers, s.guestCheckers()) {
+	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.guestCheckers()) {
 		if applies(c) && named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -63,6 +64,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	if slices.ContainsFunc(p.Faults, losesData) {
 		set.excuseDataLoss()
 	}
+	set.allowForKnobs()
 	return set
 }
 

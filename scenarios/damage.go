@@ -14,7 +14,7 @@ import (
 func Damage() *Scenario {
 	s := Handovers()
 	s.Name, s.Summary = "damage", "three servers; one has its disk damaged, and must then elect a leader together with one that was down"
-	s.Story = eachRound(damagedAndNeeded)
+	s.Story, s.FoldedInto = eachRound(damagedAndNeeded), "replication"
 	return s
 }
 

@@ -73,7 +73,9 @@ func abortCheck(a *history.Abort) outcome.Check {
 const idle = 8 * time.Second
 
 // programsChecker checks that no program of a built-in client panics, and that each ends once the faults are over.
-type programsChecker struct{}
+type programsChecker struct {
+	hindrance string // see Knobs.hindrance
+}
 
 func (programsChecker) Name() string { return "programs" }
 
@@ -101,7 +103,9 @@ func (p programsChecker) Check(log *history.Log) outcome.Check {
 		find("program-panic", Shape(first), "A program under test does not panic.", end.Panic)
 	case end.Complete():
 		for _, u := range end.Unfinished {
-			if log.Quiet(max(u.Since, healed), end.At) > idle {
+			if stuck := log.Quiet(max(u.Since, healed), end.At) > idle; stuck && p.hindrance != "" {
+				c.Reason = p.hindrance
+			} else if stuck {
 				find("program-stuck", "neither goes on nor ends", "A program ends within a bounded time after the last fault.", describeStuck(u))
 			}
 		}

@@ -98,13 +98,13 @@ func (t *initialTree) files() txnlog.Config {
 
 // initialOf is what the history of a run records about the servers before it.
 func (s *Scenario) initialOf(p *Plan) *history.Initial {
-	switch {
-	case s.initial != nil:
-		return &history.Initial{Version: p.Modes.ZooKeeper, Znodes: s.initial.znodes}
-	case p.Modes.ZooKeeper != "":
-		return &history.Initial{Version: p.Modes.ZooKeeper}
+	initial := &history.Initial{Version: p.Modes.ZooKeeper, MaxSessions: p.Knobs.maxSessions(p.Servers)}
+	if s.initial != nil {
+		initial.Znodes = s.initial.znodes
+	} else if initial.Version == "" && initial.MaxSessions == nil {
+		return nil
 	}
-	return nil
+	return initial
 }
 
 // admitModes refuses a plan that would not replay, because it ran on other imported data.

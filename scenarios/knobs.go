@@ -17,20 +17,22 @@ import (
 // is given up within a run, sectors that a small write crosses, a snapshot after every
 // write. Zero is the usual setting.
 type Knobs struct {
-	Window         int        `json:"window,omitempty"`          // bytes of one direction of a connection that may wait
-	Retransmission clock.Span `json:"retransmission,omitempty"`  // until a sender without an answer gives up
-	Connect        clock.Span `json:"connect,omitempty"`         // until a dial without an answer does
-	Sector         int        `json:"sector,omitempty"`          // bytes that a disk writes whole or not at all
-	Append         clock.Span `json:"append,omitempty"`          // the longest that an append takes
-	SnapshotEvery  int        `json:"snapshot_every,omitempty"`  // transactions between two snapshots of a server
-	CommitLog      int        `json:"commit_log,omitempty"`      // committed transactions that a leader keeps for learners
-	FirstCounter   uint32     `json:"first_counter,omitempty"`   // of an epoch's zxids: near 2^32 an epoch is short
-	FirstSequence  int32      `json:"first_sequence,omitempty"`  // of a node's sequential children: near 2^31 their numbers become negative
-	FirstVersion   int32      `json:"first_version,omitempty"`   // of a node's data: below -2 it soon is -1, which matches any
-	ContainerCheck clock.Span `json:"container_check,omitempty"` // between looks for empty containers, which are removed; usually nobody looks
-	SendChunk      int        `json:"send_chunk,omitempty"`      // bytes of history that a learner is sent at a time
-	SendAhead      int        `json:"send_ahead,omitempty"`      // bytes that a client is sent before it has to take them
-	MaxFrame       int        `json:"max_frame,omitempty"`       // bytes of a request: jute.maxbuffer
+	Window         int        `json:"window,omitempty"`           // bytes of one direction of a connection that may wait
+	Retransmission clock.Span `json:"retransmission,omitempty"`   // until a sender without an answer gives up
+	Connect        clock.Span `json:"connect,omitempty"`          // until a dial without an answer does
+	Sector         int        `json:"sector,omitempty"`           // bytes that a disk writes whole or not at all
+	Append         clock.Span `json:"append,omitempty"`           // the longest that an append takes
+	SnapshotEvery  int        `json:"snapshot_every,omitempty"`   // transactions between two snapshots of a server
+	CommitLog      int        `json:"commit_log,omitempty"`       // committed transactions that a leader keeps for learners
+	FirstCounter   uint32     `json:"first_counter,omitempty"`    // of an epoch's zxids: near 2^32 an epoch is short
+	FirstSequence  int32      `json:"first_sequence,omitempty"`   // of a node's sequential children: near 2^31 their numbers become negative
+	FirstVersion   int32      `json:"first_version,omitempty"`    // of a node's data: below -2 it soon is -1, which matches any
+	ContainerCheck clock.Span `json:"container_check,omitempty"`  // between looks for empty containers, which are removed; usually nobody looks
+	SendChunk      int        `json:"send_chunk,omitempty"`       // bytes of history that a learner is sent at a time
+	SendAhead      int        `json:"send_ahead,omitempty"`       // bytes that a client is sent before it has to take them
+	MaxFrame       int        `json:"max_frame,omitempty"`        // bytes of a request: jute.maxbuffer
+	MaxSession     clock.Span `json:"max_session,omitempty"`      // the longest session timeout that server 1 grants
+	MaxSessionStep clock.Span `json:"max_session_step,omitempty"` // how much longer that of each further server is
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it
@@ -109,7 +111,7 @@ func (k Knobs) validate() error {
 		value, least clock.Span
 	}{
 		{"retransmission", k.Retransmission, minTimeout}, {"connect", k.Connect, minTimeout}, {"append", k.Append, 0},
-		{"container_check", k.ContainerCheck, minPeriod},
+		{"container_check", k.ContainerCheck, minPeriod}, {"max_session", k.MaxSession, clock.Span(minSession)}, {"max_session_step", k.MaxSessionStep, 0},
 	} {
 		if x.value != 0 && x.value < x.least {
 			return fmt.Errorf("knobs: %s is %v; it must be at least %v, or be left out", x.name, x.value, x.least)
@@ -145,4 +147,5 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.SendChunk = 0 },
 	func(k *Knobs) { k.SendAhead = 0 },
 	func(k *Knobs) { k.MaxFrame = 0 },
+	func(k *Knobs) { k.MaxSession, k.MaxSessionStep = 0, 0 },
 }

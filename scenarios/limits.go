@@ -34,7 +34,7 @@ func (p *Plan) validateSpans() error {
 		}
 	}
 	for i, op := range p.Ops {
-		if longest := max(op.At, op.For, op.Within); longest > maxSpan {
+		if longest := max(op.At, op.For, op.Within, op.Finish); longest > maxSpan {
 			return fmt.Errorf("ops[%d]: %v is too long; a time is at most %v", i, longest, maxSpan)
 		}
 	}

@@ -11,7 +11,10 @@ type Modes struct {
 	LocalSessions   bool `json:"local_sessions,omitempty"`   // sessions begin as ones that one server alone knows
 	UpgradeSessions bool `json:"upgrade_sessions,omitempty"` // and become global when they are to own something
 
-	// No seed draws these two, and shrinking keeps them.
+	Quotas   bool `json:"quotas,omitempty"`   // hard limits of quotas refuse writes
+	Reconfig bool `json:"reconfig,omitempty"` // the superuser may change the members
+	Growing  bool `json:"growing,omitempty"`  // a server that restarts has one more observer in its configuration file
+	// Shrinking keeps these two.
 	ZooKeeper wire.Version `json:"zookeeper,omitempty"` // the release that the servers behave like; empty is 3.8.0
 	Import    string       `json:"import,omitempty"`    // hash of the znodes that the run starts from; see Scenario.StartFrom
 }
@@ -28,4 +31,7 @@ func drawModes(key rng.Key) (m Modes) {
 var usualModes = []func(*Modes){
 	func(m *Modes) { m.ReadOnly = false },
 	func(m *Modes) { m.LocalSessions, m.UpgradeSessions = false, false },
+	func(m *Modes) { m.Quotas = false },
+	func(m *Modes) { m.Reconfig = false },
+	func(m *Modes) { m.Growing = false },
 }

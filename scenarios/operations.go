@@ -21,6 +21,7 @@ import (
 func Watches() *Scenario {
 	s := Calls()
 	s.Name, s.Summary = "watches", "three programs that have more watches than fit in a packet, and repeatedly lose their connections"
+	s.FoldedInto = "api-client"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		return workloads.DrawWatching(key, client, 16, s.Duration-4*time.Second)
@@ -36,6 +37,7 @@ func Watches() *Scenario {
 func Quotas() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "quotas", "three servers that enforce quotas, and raw clients that set them and write up to them, under every fault"
+	s.FoldedInto = "api-wire"
 	s.Modes, s.Service = false, rawZooKeeper(func(c *node.Config) { c.EnforceQuota = true })
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawQuotas(key, client, 30, s.Duration) }
 	s.Checkers = append(serverCheckers(), checkers.Replies(model.Config{ExtendedTypes: true, EnforceQuota: true}, clientAddress))
@@ -48,17 +50,10 @@ func Quotas() *Scenario {
 func Deposed() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "deposed", "three servers whose leader is replaced without noticing, and keeps answering raw clients"
+	s.FoldedInto = "api-wire"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawRestless(key, client, 30, s.Duration) }
-	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
-		lasts := clock.Span(millis(k.Of("for"), 3000, 5000))
-		all := []fault.Clause{{Kind: fault.ClockRate, Who: fault.Leader(), At: clock.Span(at), For: lasts, Percent: int(k.Of("rate").Between(10, 50))}}
-		for i := range s.Servers {
-			link := fault.Between(fault.End{Kind: "leader"}, fault.End{Kind: "server", Index: i + 1})
-			all = append(all, fault.Clause{Kind: fault.Cut, Who: link, At: clock.Span(at), For: lasts})
-		}
-		return all
-	})
+	s.Story = eachRound(s.deposedLeader)
 	return s
 }
 
@@ -68,21 +63,10 @@ func Deposed() *Scenario {
 func Outages() *Scenario {
 	s := Servers()
 	s.Name, s.Summary = "outages", "three servers that lose power together, several times in a row, and come back at different times"
+	s.FoldedInto = "replication"
 	s.Faults.Max, s.MinOps = 1, 6
 	s.Ops = drawBursts
-	s.Story = eachRound(func(k rng.Key, at time.Duration) (all []fault.Clause) {
-		dark := fault.Clause{
-			Kind: fault.PowerLoss, Who: fault.Servers(), At: clock.Span(at), For: clock.Span(millis(k.Of("for"), 50, 300)),
-			On: fault.OnUnsynced, Of: fault.Server(int(k.Of("writer").Between(1, 3))),
-		}
-		for i := range int(k.Of("times").Between(2, 4)) {
-			dark.Nth = 1 + i*int(k.Of("syncs").Between(1, 10))
-			all = append(all, dark)
-		}
-		late := dark
-		late.Kind, late.Who, late.For = fault.Isolate, fault.Server(int(k.Of("slow").Between(1, 3))), clock.Span(millis(k.Of("slow for"), 500, 2500))
-		return append(all, late)
-	})
+	s.Story = eachRound(powerCuts)
 	return s
 }
 
@@ -92,8 +76,9 @@ func Outages() *Scenario {
 func RollingRestart() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "rolling-restart", "three servers that restart one by one with a new configuration, and raw clients that read it"
+	s.FoldedInto = "api-wire"
 	s.Faults.Max, s.Modes = 2, false
-	s.Service = rawZooKeeper(func(c *node.Config) { c.Ensemble = edited(c.Ensemble.Members(), 1+int(c.Life/lifeStep)) })
+	s.Service = rawZooKeeper(growWithRestarts)
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawMembers(key, client, 30, s.Duration) }
 	s.Story = func(key rng.Key) (all []fault.Clause) {
 		for r := range uint64(rounds) {
@@ -107,6 +92,11 @@ func RollingRestart() *Scenario {
 	}
 	s.Checkers = append(serverCheckers(), checkers.Replies(model.Config{ExtendedTypes: true, File: file}, clientAddress))
 	return s
+}
+
+// growWithRestarts gives a server the members that its file has at this start.
+func growWithRestarts(c *node.Config) {
+	c.Ensemble = edited(c.Ensemble.Members(), 1+int(c.Life/lifeStep))
 }
 
 // edited is what the file of a server of RollingRestart says when it is started for the n-th time.

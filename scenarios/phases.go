@@ -24,12 +24,10 @@ func Phases() []*Scenario {
 func Elections() *Scenario {
 	s := Servers()
 	s.Name, s.Summary = "elections", "three servers that repeatedly lose their leader, with failures during the elections"
+	s.FoldedInto = "replication"
 	s.Faults.Max, s.MinOps = 2, 6
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return workloads.DrawWrites(key, client, 16, s.Duration) }
-	meanwhile := s.flurry(6, fault.Kill, fault.Restart, fault.PowerLoss, fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.SlowDisk, fault.Stall)
-	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
-		return append(upon(k, at, meanwhile(k, at), fault.OnLooking, fault.OnLooking, fault.OnUnsynced, fault.OnUnsynced, fault.OnEstablished), ends(k.Of("leader"), at))
-	})
+	s.Story = eachRound(s.failedElection())
 	s.Fix = func(p *Plan) {
 		if p.Noise.first().Of("observers").Chance(1, 3) {
 			p.Servers, p.Observers = p.Servers+2, 2
@@ -44,6 +42,7 @@ func Elections() *Scenario {
 func Syncs() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "syncs", "three servers; one lags, and is synchronized over a slow link that breaks"
+	s.FoldedInto = "api-wire"
 	s.Faults.Max, s.MinOps, s.Modes = 2, 6, false
 	s.Ops = func(key rng.Key, client int) (ops []workloads.Op) {
 		for r := range uint64(rounds) {
@@ -83,12 +82,10 @@ func fallsBehind(k rng.Key, at time.Duration) []fault.Clause {
 func Recovery() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "recovery", "three servers that take many snapshots, and crash while they write, and again while they recover"
+	s.FoldedInto = "api-wire"
 	s.Faults.Max, s.Modes = 2, false
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 25, s.Duration) }
-	crashes := s.flurry(4, fault.PowerLoss, fault.Kill, fault.Restart, fault.FailSync, fault.FailWrite, fault.Fill, fault.SlowDisk, fault.Wipe, fault.Rot)
-	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
-		return append(upon(k, at, crashes(k, at), fault.OnUnsynced, fault.OnUnsynced, fault.OnRestored, fault.OnSynced), restarts(k.Of("all"), at+millis(k.Of("when"), 0, 3000)))
-	})
+	s.Story = eachRound(s.crashInRecovery())
 	s.Fix = func(p *Plan) { p.Knobs.SnapshotEvery = int(p.Noise.first().Of("snapshots").Between(2, 12)) }
 	return s
 }
@@ -100,16 +97,10 @@ func Recovery() *Scenario {
 func Sessions() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "sessions", "three slow servers, and raw clients whose sessions constantly move, close and expire"
+	s.FoldedInto = "api-wire"
 	s.Faults.Max = 3
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawRestless(key, client, 40, s.Duration) }
-	slow := s.flurry(4, fault.SlowLink, fault.Throttle, fault.SlowDisk, fault.Cut, fault.Halves, fault.Stall, fault.Pause, fault.ClockFreeze)
-	s.Story = eachRound(func(k rng.Key, at time.Duration) []fault.Clause {
-		silent := fault.Clause{
-			Kind: rng.Pick(k.Of("kind"), fault.Pause, fault.ClockFreeze, fault.Cut), Who: fault.Client(int(k.Of("who").Between(1, 3))),
-			At: clock.Span(at), For: clock.Span(s.Session + millis(k.Of("for"), -500, 700)),
-		}
-		return append(slow(k, at+s.Session-1500*time.Millisecond), silent)
-	})
+	s.Story = eachRound(s.silentClient())
 	return s
 }
 
@@ -119,18 +110,10 @@ func Sessions() *Scenario {
 func ReadOnly() *Scenario {
 	s := Wire()
 	s.Name, s.Summary = "read-only", "three servers that repeatedly lose their quorum, and serve raw clients in read-only mode"
+	s.FoldedInto = "api-wire"
 	s.Faults.Max = 2
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 30, s.Duration) }
-	s.Story = eachRound(func(k rng.Key, at time.Duration) (others []fault.Clause) {
-		left := k.Of("left").Below(3)
-		for i := range uint64(2) {
-			others = append(others, fault.Clause{
-				Kind: rng.Pick(k.Of("kind").Int(i), fault.Kill, fault.PowerLoss, fault.Pause), Who: fault.Server(int(1 + (left+1+i)%3)),
-				At: clock.Span(at), For: clock.Span(millis(k.Of("for").Int(i), 4200, 5200)),
-			})
-		}
-		return others
-	})
+	s.Story = eachRound(quorumLost)
 	s.Fix = func(p *Plan) { p.Modes.ReadOnly = true }
 	return s
 }

@@ -39,10 +39,12 @@ type Plan struct {
 	Mixed        int            `json:"mixed_segments,omitempty"` // percent of writes to the network that arrive cut or joined
 	Knobs        Knobs          `json:"knobs,omitzero"`
 	Modes        Modes          `json:"modes,omitzero"`
-	Policy       string         `json:"policy,omitempty"`  // by which clients that run a program behave; empty is the default
-	Schedule     guest.Schedule `json:"schedule,omitzero"` // of the guests' goroutines, in tier B; without one the noise decides
-	Bugs         []string       `json:"bugs,omitempty"`    // switched on in the servers
-	Beyond       bool           `json:"beyond,omitempty"`  // faults may be more than the service promises to survive; only safety is checked then
+	Policy       string         `json:"policy,omitempty"`   // by which clients that run a program behave; empty is the default
+	Workload     string         `json:"workload,omitempty"` // which of the scenario's Workloads runs
+	Party        int            `json:"party,omitempty"`    // the parameter of that workload
+	Schedule     guest.Schedule `json:"schedule,omitzero"`  // of the guests' goroutines, in tier B; without one the noise decides
+	Bugs         []string       `json:"bugs,omitempty"`     // switched on in the servers
+	Beyond       bool           `json:"beyond,omitempty"`   // faults may be more than the service promises to survive; only safety is checked then
 	Faults       []fault.Clause `json:"faults"`
 	Lasting      []fault.Clause `json:"lasting,omitempty"` // begin when the others are over, from when their times count, and stay: the quorum that they spare must make progress
 	Ops          []workloads.Op `json:"ops"`
@@ -59,6 +61,7 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	if service := s.service(); len(service.Operations) > 0 || service.guestServers() {
 		p.Service, p.GuestServers = cmp.Or(service.Name, "custom"), service.guestServers()
 	}
+	s = s.drawWorkload(key.Of("workload"), p)
 	if key.Of("mixed").Chance(1, 2) {
 		p.Mixed = mixedSegments
 	}
@@ -81,6 +84,9 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 		p.Ops = append(p.Ops, s.Ops(key.Of("ops").Int(uint64(c)), c)...)
 	}
 	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), s.MenuFor(p))...)
+	if s.troubles != nil && s.Faults.Max > 0 {
+		p.Faults = append([]fault.Clause{}, s.troubles(key.Of("troubles"), p, p.Faults)...)
+	}
 	if s.Story != nil {
 		p.Faults = append(p.Faults, s.Story(key.Of("story"))...)
 	}

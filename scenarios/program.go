@@ -31,6 +31,7 @@ type programs struct {
 	w     *world
 	lives []*life         // the last one of each client; nil: it has had none
 	began []clock.Instant // when each client last took up an operation
+	conns []int           // how many connections each client has opened, if its packets are recorded
 	panic *client.PanicError
 }
 
@@ -62,6 +63,7 @@ func (ps *programs) boot(id int) sim.Boot {
 		}
 		key := ps.w.plan.Noise.first().Of("program").Int(uint64(id)).Int(lives)
 		l := &life{Hub: native.NewHub(env.Net, env.Alarm), book: record.NewBook(ps.w.Log, id, processes)}
+		l.book.Detailed = ps.w.scenario.detailed
 		l.rt = proc.New(ps.w.Kernel, proc.Config{
 			Name: history.ClientName(id), Random: key.Of("program"), Machine: env.Time,
 			Failed: func(err error) { ps.failed(err, env.Halted) },
@@ -69,7 +71,7 @@ func (ps *programs) boot(id int) sim.Boot {
 		ps.lives[id-1] = l
 		l.main = l.rt.Spawn("main", func() {
 			p := workloads.NewProcess(l.rt, id, ps.w.Log, l.Hub, agenda, ps.opener(l, id, key), l.book.Line)
-			p.Counters = ps.counters(l, id, lives)
+			p.Counters, p.Detailed = ps.counters(l, id, lives), ps.w.scenario.detailed
 			p.Calendar = func() time.Time { return time.Unix(0, int64(env.Time.Now().Wall)) }
 			ps.w.scenario.Program.Run(p)
 			if !l.rt.Stopped() {
@@ -100,12 +102,17 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 	return func() (c client.Client) {
 		opened++
 		l.Add(func(n net.Network, alarm clock.Alarm) native.Member {
-			native := native.NewClient(l.rt, native.Config{
+			cfg := native.Config{
 				Servers: serverAddrs(ps.w.about.Servers), Random: key.Of("client").Int(opened), Timeout: ps.w.about.Session,
 				Policy: policy, WatchBytes: watchBytes(ps.w.about), Marks: ps.w.about.Marks,
 				Tap:      func() native.Tap { return tap.New(ps.w.Log, id) },
 				Violated: func(what string) { invariant.That(false, "servers speak the protocol: %s", what) },
-			}, n, alarm)
+			}
+			if ps.w.scenario.frames {
+				recorder := &frameRecorder{Network: n, log: ps.w.Log, client: id, servers: cfg.Servers, conns: &ps.conns[id-1]}
+				n, cfg.Tap, cfg.ReadOnly = recorder, recorder.tap, ps.w.about.Modes.ReadOnly
+			}
+			native := native.NewClient(l.rt, cfg, n, alarm)
 			c = record.New(native, l.book)
 			return native
 		})

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/sim"
@@ -41,10 +40,8 @@ func WireReconfig() *Scenario {
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		return raw.DrawReconfigs(key, client, s.Clients, s.Servers, 100, s.Duration)
 	}
-	cfg := model.Config{SuperDigest: raw.SuperDigest, Reconfig: true, LeastVoters: 1}
-	for id := range s.Servers - s.Spares {
-		cfg.Members = append(cfg.Members, fmt.Sprintf("server.%d=server-%d:2888:3888:participant;2181", id+1, id+1))
-	}
+	cfg := rawModel()
+	cfg.ExtendedTypes, cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = false, raw.SuperDigest, true, 1, memberLines(s.Servers-s.Spares)
 	s.Checkers = append(serverCheckers(), checkers.Replies(cfg, clientAddress))
 	return s
 }
@@ -55,14 +52,27 @@ func reconfigurable(s *Service) *Service {
 	s.Marks = append(s.Marks, node.ReconfigMarks()...)
 	s.Server = func(w World, id int) sim.Boot {
 		return bootServerWith(w, id, func(c *node.Config) {
-			all := c.Ensemble.Members()
-			for i := range all { // what is read back has a host
-				all[i].Host, all[i].Quorum, all[i].Election, all[i].Client = fmt.Sprint("server-", all[i].ID), 2888, 3888, "2181"
-			}
-			c.Ensemble = mustConfig(all)
-			c.ReconfigEnabled, c.NeverAlone, c.SuperDigest = true, true, raw.SuperDigest
+			allowReconfig(c)
 			c.SkipACL = !s.Raw // writers have no credentials
 		})
 	}
 	return s
+}
+
+// allowReconfig lets the superuser change the members.
+func allowReconfig(c *node.Config) {
+	all := c.Ensemble.Members()
+	for i := range all { // what is read back has a host
+		all[i].Host, all[i].Quorum, all[i].Election, all[i].Client = fmt.Sprint("server-", all[i].ID), 2888, 3888, "2181"
+	}
+	c.Ensemble = mustConfig(all)
+	c.ReconfigEnabled, c.NeverAlone, c.SuperDigest = true, true, raw.SuperDigest
+}
+
+// memberLines returns the first members of an ensemble, as servers show them after allowReconfig.
+func memberLines(voters int) (lines []string) {
+	for id := 1; id <= voters; id++ {
+		lines = append(lines, fmt.Sprintf("server.%d=server-%d:2888:3888:participant;2181", id, id))
+	}
+	return lines
 }

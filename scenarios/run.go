@@ -42,7 +42,7 @@ type Options struct {
 // Run runs a plan and judges what it saw. Clean reports whether this process may run
 // another: guests that cannot be wound down stay in it.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
-	if s.Guest == nil {
+	if s = s.forPlan(p); s.Guest == nil {
 		return build(s, p, o, nil).run(o)
 	}
 	o.Guest.Key, o.Guest.Schedule = p.Noise.first().Of("guests"), p.Schedule

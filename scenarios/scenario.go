@@ -58,6 +58,13 @@ type Scenario struct {
 	Fix func(p *Plan)
 	// Ops draws the operations of one client.
 	Ops func(key rng.Key, client int) []workloads.Op
+	// Workloads, if set, replace Ops and Program: each plan runs one of them.
+	Workloads []Workload
+	// settings draws what a workload may read of a plan before its operations are drawn. troubles replaces the faults of the menu.
+	settings func(s *Scenario, key rng.Key, p *Plan)
+	troubles func(key rng.Key, p *Plan, usual []fault.Clause) []fault.Clause
+	// adapted marks the result of forPlan. detailed makes programs record deadlines and failures, and frames their packets too.
+	adapted, detailed, frames bool
 	// Service is what stands in the world; nil is the one this project is about.
 	Service *Service
 	// Guest is the clients' program; nil makes them the service's own, and the scenario

@@ -103,6 +103,8 @@ type World struct {
 	SendAhead int
 	// MaxFrame is how many bytes a request may have; 0 is up to the service.
 	MaxFrame int
+	// MaxSessions has the longest session timeout that each server grants; nil is up to the service.
+	MaxSessions []clock.Span
 	// Guests says that the clients are guests. Servers then report each change of a node as history.NodeChanged.
 	Guests bool
 	Modes  Modes
@@ -112,6 +114,8 @@ type World struct {
 	Marks  *invariant.Marks
 
 	initial *initialTree
+	// sweepsByKnob makes the servers of raw clients obey ContainerCheck. Those of older scenarios ignore it, and stored plans rely on that.
+	sweepsByKnob bool
 }
 
 // Has reports whether a bug is switched on.
@@ -133,6 +137,10 @@ func (s *Scenario) Admit(p *Plan) error {
 	if s.Guest == nil && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}
+	if err := s.admitWorkload(p); err != nil {
+		return err
+	}
+	s = s.forPlan(p)
 	if err := s.admitRoles(p); err != nil {
 		return err
 	}

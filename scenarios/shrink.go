@@ -213,8 +213,14 @@ func (s *shrinker) simplify() {
 		}
 	}
 	for i := range s.best.Ops {
-		if s.best.Ops[i].Within > 0 {
+		if s.best.Ops[i].Within > 0 && s.best.Workload == "" { // a workload's waits may have no other end
 			s.try(func(p *Plan) { p.Ops[i].Within = 0 })
+		}
+		if s.best.Ops[i].Cancel {
+			s.try(func(p *Plan) { p.Ops[i].Cancel = false })
+		}
+		if s.best.Ops[i].Finish > 0 {
+			s.try(func(p *Plan) { p.Ops[i].Finish = 0 })
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/rng"
@@ -28,7 +27,7 @@ func Wire() *Scenario {
 	s.Service = rawZooKeeper()
 	s.Modes = true
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 120, s.Duration) }
-	s.Checkers = append(serverCheckers(), checkers.Replies(model.Config{ExtendedTypes: true}, clientAddress))
+	s.Checkers = append(serverCheckers(), checkers.Replies(rawModel(), clientAddress))
 	return s
 }
 
@@ -55,6 +54,15 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 		return bootServerWith(w, id, func(c *node.Config) {
 			c.ExtendedTypes, c.ContainerCheck = true, rawSweep
 			c.ReadOnly, c.LocalSessions, c.UpgradeSessions = w.Modes.ReadOnly, w.Modes.LocalSessions, w.Modes.UpgradeSessions
+			if w.ContainerCheck != 0 && w.sweepsByKnob {
+				c.ContainerCheck = w.ContainerCheck
+			}
+			switch c.EnforceQuota = w.Modes.Quotas; {
+			case w.Modes.Reconfig:
+				allowReconfig(c)
+			case w.Modes.Growing:
+				growWithRestarts(c)
+			}
 			for _, set := range settings {
 				set(c)
 			}
@@ -63,8 +71,11 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 	s.Client, s.Probe = bootRaw, probeRaw
 	s.CrossChecks = func(in *Scenario, p *Plan) CrossChecks {
 		cross := crossCheckZooKeeper(in, p)
-		if !p.Beyond {
-			cross.Checkers = append(cross.Checkers, checkers.Containers(model.Config{ExtendedTypes: true}, clientAddress, rawSweep), checkers.Freshness(clientAddress, rawLag(in, p)))
+		if !p.Beyond && p.Knobs.hindrance() == "" {
+			cfg := rawModel()
+			cfg.EnforceQuota = p.Modes.Quotas
+			sweep := max(rawSweep, time.Duration(p.Knobs.ContainerCheck))
+			cross.Checkers = append(cross.Checkers, checkers.Containers(cfg, clientAddress, sweep), checkers.Freshness(clientAddress, rawLag(in, p)))
 		}
 		return cross
 	}
@@ -74,7 +85,7 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 // rawLag bounds how stale the read of a raw client may be. Unlike a library, that client never leaves a slow server,
 // so the duration of every fault that can delay a server or its timeouts is added.
 func rawLag(s *Scenario, p *Plan) time.Duration {
-	lag := SyncLimit*Tick + s.Session
+	lag := SyncLimit*Tick + max(s.Session, p.Bounds().Session)
 	for _, f := range p.Faults {
 		if !slices.Contains([]fault.Kind{fault.Cut, fault.Isolate, fault.Kill, fault.PowerLoss, fault.Reset}, f.Kind) {
 			lag += time.Duration(cmp.Or(f.For, p.Duration))
@@ -108,6 +119,7 @@ func bootRaw(w World, client int, ops []workloads.Op) sim.Boot {
 		cfg := raw.Config{Client: client, Servers: serverAddrs(w.Servers), Timeout: w.Session, Log: w.Log}
 		cfg.ReadOnly = w.Modes.ReadOnly && client > 1 // some do not ask for it
 		cfg.Return = w.Modes.LocalSessions            // where they would come back to nothing elsewhere
+		cfg.Granted = w.MaxSessions != nil
 		return rawClient{raw.New(cfg, script, env.Net, env.Alarm, now)}, nil
 	}
 }

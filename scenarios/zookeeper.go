@@ -60,7 +60,10 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
 		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame, Version: w.Modes.ZooKeeper,
-		MinSession: 2 * Tick, MaxSession: 20 * Tick, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
+		MinSession: minSession, MaxSession: usualLongest, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
+	}
+	if int(id) <= len(w.MaxSessions) {
+		c.MaxSession = time.Duration(w.MaxSessions[id-1])
 	}
 	if w.SnapshotEvery > 0 {
 		c.SnapEvery = w.SnapshotEvery
@@ -88,7 +91,24 @@ func members(w World) (all []quorum.Member) {
 }
 
 // server is a node's host as a process of the world.
-type server struct{ *host.Host }
+type server struct {
+	*host.Host
+	net net.Network
+}
+
+// NetEvent implements sim.Server. Of the four-letter words, which package server answers, it answers the one that clients
+// ask. The host then closes the connection, as it does after any bytes that are no packet.
+func (s server) NetEvent(now clock.Now, ev net.Event) {
+	if ev.Kind == net.Received && string(ev.Data) == "isro" {
+		switch status := s.Node().Status(); {
+		case status.ReadOnly:
+			s.net.Send(ev.Conn, []byte("ro"))
+		case status.Serving:
+			s.net.Send(ev.Conn, []byte("rw"))
+		}
+	}
+	s.Host.NetEvent(now, ev)
+}
 
 // StallStage implements sim.Staged.
 func (s server) StallStage(now clock.Now, stage string, on bool) error {
@@ -128,7 +148,7 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 		h, err := host.Boot(cfg, host.Env{
 			Net: env.Net, Disk: env.Disk, Log: w.initial.files(), Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted,
 		}, now)
-		return server{h}, err
+		return server{h, env.Net}, err
 	}
 }
 

@@ -28,14 +28,14 @@ func crossCheckZooKeeper(s *Scenario, p *Plan) CrossChecks {
 // client leaves a paused server within its timeout. A server with a stalled stage looks alive and does not know that it
 // lags. A read-only server may lag without bound.
 func witnessConfig(s *Scenario, p *Plan) witness.Config {
-	c := witness.Config{SessionTimeout: s.Session, Tick: Tick, Beyond: p.Beyond, Aged: s.OldNodes}
+	c := witness.Config{SessionTimeout: p.grantedSession(), Tick: Tick, Beyond: p.Beyond || p.Knobs.hindrance() != "", Aged: s.OldNodes}
 	if p.Knobs.FirstSequence == 0 { // like ZooKeeper, a server takes a container whose child count overflowed for a new one
 		c.Sweep = time.Duration(p.Knobs.ContainerCheck)
 	}
-	if p.Modes.ReadOnly {
+	if p.Modes.ReadOnly || p.Knobs.hindrance() != "" {
 		return c
 	}
-	c.Behind = SyncLimit*Tick + s.Session
+	c.Behind = SyncLimit*Tick + p.Bounds().Session
 	for _, f := range p.Faults {
 		if f.Kind == fault.Stall {
 			c.Behind += time.Duration(f.For)

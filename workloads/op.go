@@ -19,8 +19,10 @@ type Op struct {
 	Do     string     `json:"do"` // create, ephemeral, sequential, set, delete, get, sync, reconfig; or lock; or one of Raw, or Programmed
 	Path   wire.Path  `json:"path,omitempty"`
 	Value  string     `json:"value,omitempty"`  // create, ephemeral, sequential, set; reconfig: see Reconfig
-	For    clock.Span `json:"for,omitempty"`    // lock, and programs: how long what was gained is kept
+	For    clock.Span `json:"for,omitempty"`    // lock, and programs: how long what was gained is kept; move: the session timeout to ask for from then on
 	Within clock.Span `json:"within,omitempty"` // programs: when to give up what has not come about; 0 is never
+	Cancel bool       `json:"cancel,omitempty"` // programs: the context is canceled at that time, and has no deadline
+	Finish clock.Span `json:"finish,omitempty"` // programs: when to give up the call that releases what was gained; 0 is never
 	Send   []Send     `json:"send,omitempty"`   // send, resend, close: requests that leave as one write
 	// Args are the arguments of a custom service's operation, which Do names.
 	Args history.JSON `json:"args,omitempty"`

@@ -37,6 +37,8 @@ type Process struct {
 	// Calendar is the time of day by the machine's clock, which can be wrong. Spans are measured
 	// with Now.
 	Calendar func() time.Time
+	// Detailed says that the history records time limits and kinds of failure too.
+	Detailed bool
 
 	agenda *Agenda
 	open   func() client.Client

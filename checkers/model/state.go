@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -17,6 +18,8 @@ type Config struct {
 	SkipACL       bool         // everybody may do everything
 	SuperDigest   string       // "super:hash": who is above all ACLs; empty: nobody
 	Reconfig      bool         // reconfig is not refused as such
+	// MinSession and MaxSession limit the session timeouts that servers grant. Both are 0 if they are not known.
+	MinSession, MaxSession time.Duration
 	// Members are those of the ensemble to begin with, "server.1=host:2888:3888:participant;2181";
 	// none: one server alone. LeastVoters is how few may be left.
 	Members     []string

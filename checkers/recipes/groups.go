@@ -42,9 +42,14 @@ func Views() checkers.Checker {
 			r.Threat(LostWhileHeld, len(e.Lost(h.Acquire.Client, h.Acquire.Return, h.Until)))
 		}
 		for i := range e.Ops {
-			if op := &e.Ops[i]; op.Kind == history.Recipe && op.Name == "see" && op.Status == history.OK {
+			switch op := &e.Ops[i]; {
+			case op.Kind != history.Recipe || op.Status != history.OK:
+			case op.Name == "see":
 				v.past(op)
 				v.last[line{op.Client, op.Process}], v.latest[op.Client] = op, op
+			case op.Name == "members":
+				v.past(op)
+				v.fresh(op)
 			}
 		}
 		v.settled()
@@ -83,6 +88,16 @@ func (v *views) past(op *history.Op) {
 	if were := v.members(op.Path, op.Zxid); !slices.Equal(were, op.Names()) {
 		v.Find(PastRule, "a view that never was", outcome.Bug, []uint64{op.Call},
 			"%s saw the members [%s] in %s at zxid %s, but they were %v", checkers.ClientName(op.Client), op.Text, op.Path, op.Zxid, were)
+	}
+}
+
+// fresh checks that a list of the current members is no older than any join that had returned.
+func (v *views) fresh(op *history.Op) {
+	for _, h := range v.Holds() {
+		if join := h.Acquire; join.Return < op.Call && join.Token > int64(op.Zxid) {
+			v.Find(PastRule, "a stale list", outcome.Bug, []uint64{join.Call, op.Call},
+				"%s asked for the members of %s at %s and got those of zxid %s, but %s had already joined at a later zxid", checkers.ClientName(op.Client), op.Path, op.CallAt, op.Zxid, checkers.ClientName(join.Client))
+		}
 	}
 }
 

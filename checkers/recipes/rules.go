@@ -4,6 +4,9 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/progress"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -29,7 +32,7 @@ var rules = []checkers.Rule{
 
 // Rules returns every rule.
 func Rules() []checkers.Rule {
-	return slices.Concat(rules, electionRules, taskRules, lockRules, orderRules, queueRules, commitRules, groupRules, barrierRules, valueRules)
+	return slices.Concat(rules, electionRules, taskRules, lockRules, orderRules, queueRules, commitRules, groupRules, barrierRules, valueRules, availableRules, callRules, fencingRules, sampleRules)
 }
 
 // of returns the rules of a checker.
@@ -44,5 +47,11 @@ func of(checker string) (all []checkers.Rule) {
 
 // All returns every checker.
 func All() []checkers.Checker {
-	return slices.Concat([]checkers.Checker{Live(), Orphan(), Exclusion(), Reigns(), Observers(), Tenure(), Tasks()}, ofLocks(), ofOrder(), ofQueues(), ofGroups(), ofBarriers(), ofValues())
+	return slices.Concat([]checkers.Checker{Live(), Orphan(), Exclusion(), Reigns(), Observers(), Tenure(), Tasks()}, ofLocks(), ofOrder(), ofQueues(), ofGroups(), ofBarriers(), ofValues(), ofAPI())
+}
+
+// ofAPI returns the checkers of the workloads that use every method of a recipe.
+func ofAPI() []checkers.Checker {
+	anything := func(*Waits, *history.Op) progress.Times { return until(clock.Never) } // the recipe is not known
+	return []checkers.Checker{Calls(progress.Usual()), Available(progress.Usual(), Availability{Blocked: anything}), Fencing(), CacheSamples(progress.Usual())}
 }

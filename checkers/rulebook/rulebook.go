@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/contract"
 	"github.com/zoobreak/zoobreak/checkers/linear"
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/witness"
@@ -42,12 +44,12 @@ func BehindRule(id string) (all []Promise) {
 
 // Rules returns every rule that a checker judges by.
 func Rules() []checkers.Rule {
-	return slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules(), programs.Rules())
+	return slices.Concat(checkers.Rules(), progress.Rules(), contract.Rules(), recipes.Rules(), linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules(), programs.Rules())
 }
 
 // Checkers returns every checker, each with the settings that fit most services.
 func Checkers() []checkers.Checker {
-	return slices.Concat(checkers.All(), recipes.All(), linear.All(), []checkers.Checker{registers.Model(), Witness()}, programs.All())
+	return slices.Concat(checkers.All(), recipes.All(), linear.All(), []checkers.Checker{registers.Model(), Witness(), progress.Checker(progress.Usual()), contract.Checker(contract.Config{})}, programs.All())
 }
 
 // Witness is that for services of any age: many plans of this project begin with nodes whose counts are

@@ -224,7 +224,12 @@ func (c *Client) AddAuth(ctx context.Context, scheme string, auth []byte) error 
 func (c *Client) WhoAmI(ctx context.Context) ([]client.Identity, error) {
 	ctx, x := c.begin(ctx, history.Op{Name: "whoami"})
 	who, err := c.inner.WhoAmI(ctx)
-	x.end(err, nil)
+	x.end(err, func(op *history.Op) {
+		op.Detail = &history.Detail{}
+		for _, id := range who {
+			op.Detail.Entries = append(op.Detail.Entries, history.Grant{Scheme: id.Scheme, ID: id.User})
+		}
+	})
 	return who, err
 }
 
@@ -246,7 +251,8 @@ func (c *Client) ConfigW(ctx context.Context) ([]byte, client.Stat, client.Watch
 
 // Reconfig implements client.Client.
 func (c *Client) Reconfig(ctx context.Context, change client.Reconfig) ([]byte, client.Stat, error) {
-	ctx, x := c.begin(ctx, history.Op{Name: "reconfig", Text: fmt.Sprintf("%+v", change)})
+	args := &history.Detail{Names: []string{change.Joining, change.Leaving, change.Members, fmt.Sprint(change.FromVersion)}}
+	ctx, x := c.begin(ctx, history.Op{Name: "reconfig", Text: fmt.Sprintf("%+v", change), Detail: args})
 	data, stat, err := c.inner.Reconfig(ctx, change)
 	x.end(err, got(data, stat))
 	return data, stat, err

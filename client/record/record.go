@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
@@ -12,6 +13,10 @@ import (
 // Book is the evidence of one client of a world, which may have several sessions: each call of
 // any of them that runs beside others is of a process of its own.
 type Book struct {
+	// Detailed also records deadlines, kinds of failure, removals of watches and each Lost signal. That takes one more task
+	// for each client, so it changes the digest of a run.
+	Detailed bool
+
 	log  *history.Log
 	id   int
 	free []int // processes without a call, the lowest first
@@ -58,6 +63,10 @@ var _ client.Client = (*Client)(nil)
 func New(inner client.Client, b *Book) *Client {
 	c := &Client{inner: inner, book: b}
 	inner.Runtime().Spawn("record session", c.follow)
+	if b.Detailed {
+		c.event(history.Op{Name: history.ClientOpened, Source: history.FromClient})
+		inner.Runtime().Spawn("record session", c.followLost)
+	}
 	return c
 }
 
@@ -68,11 +77,12 @@ type call struct {
 	process int // 0: nobody writes it down
 	receipt *client.Receipt
 	asked   *client.Receipt // of the caller; nil: it wants none
+	limit   time.Duration
 }
 
 // begin writes down a call. A program that was stopped makes none that anybody hears of.
 func (c *Client) begin(ctx context.Context, op history.Op) (context.Context, *call) {
-	x := &call{c: c, asked: client.ReceiptOf(ctx)}
+	x := &call{c: c, asked: client.ReceiptOf(ctx), limit: c.limit(ctx)}
 	ctx, x.receipt = client.WithReceipt(ctx)
 	if c.inner.Runtime().Stopped() {
 		return ctx, x
@@ -111,6 +121,9 @@ func (x *call) over(err error, fill func(*history.Op)) {
 		x.known(op, err)
 		if fill != nil {
 			fill(op)
+		}
+		if x.c.book.Detailed {
+			op.Ended(x.limit, FailureOf(err))
 		}
 	})
 	if status != history.Unknown {

@@ -61,6 +61,10 @@ func (w *watch) listen() (told func(err error)) {
 		case err != nil:
 			status = history.Fail
 		}
-		log.Return(h, rt.Now(), status, nil)
+		log.Return(h, rt.Now(), status, func(op *history.Op) {
+			if w.c.book.Detailed {
+				op.Ended(0, FailureOf(err))
+			}
+		})
 	}
 }

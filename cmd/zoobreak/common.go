@@ -23,7 +23,9 @@ import (
 var planted []*scenarios.Scenario
 
 // listed are the scenarios that a list names: those of recipes, of mistakes and of the course have lists of their own.
-func listed() []*scenarios.Scenario { return append(library.Main(), planted...) }
+func listed() []*scenarios.Scenario {
+	return append(slices.DeleteFunc(library.Main(), func(s *scenarios.Scenario) bool { return s.FoldedInto != "" }), planted...)
+}
 
 // everything is every scenario that this program has.
 func everything() []*scenarios.Scenario {

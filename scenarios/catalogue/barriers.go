@@ -16,14 +16,18 @@ func phases() *scenarios.Scenario { return world(drill.DrawPhases, 10, judge.Pha
 
 func gate(c client.Client, path client.Path) drill.Gate { return recipes.NewBarrier(c, path) }
 
-func doubleBarrier(c client.Client, dir client.Path) func(context.Context, int) (func(context.Context) error, error) {
-	b := recipes.NewDoubleBarrier(c, dir, drill.Party)
-	return func(ctx context.Context, round int) (func(context.Context) error, error) {
-		m, err := b.Enter(ctx, round)
-		if err != nil {
-			return nil, err
+var doubleBarrier = doubleBarrierOf(drill.Party)
+
+func doubleBarrierOf(party int) drill.Meet {
+	return func(c client.Client, dir client.Path) func(context.Context, int) (func(context.Context) error, error) {
+		b := recipes.NewDoubleBarrier(c, dir, party)
+		return func(ctx context.Context, round int) (func(context.Context) error, error) {
+			m, err := b.Enter(ctx, round)
+			if err != nil {
+				return nil, err
+			}
+			return m.Leave, nil
 		}
-		return m.Leave, nil
 	}
 }
 

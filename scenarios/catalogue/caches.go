@@ -35,7 +35,7 @@ func nodeCache(ctx context.Context, c client.Client, root client.Path) (*drill.C
 	if err != nil {
 		return nil, err
 	}
-	return &drill.Cache{Changed: cache.Changed, Nodes: func() map[client.Path]string {
+	return &drill.Cache{Changed: cache.Changed, Current: cache.Current, Close: cache.Close, Nodes: func() map[client.Path]string {
 		if n, there := cache.Node(); there {
 			return map[client.Path]string{root + leaf: string(n.Data)}
 		}
@@ -49,7 +49,7 @@ func childrenCache(ctx context.Context, c client.Client, root client.Path) (*dri
 	if err != nil {
 		return nil, err
 	}
-	return &drill.Cache{Changed: cache.Changed, Nodes: func() map[client.Path]string {
+	return &drill.Cache{Changed: cache.Changed, Current: cache.Current, Close: cache.Close, Nodes: func() map[client.Path]string {
 		all := map[client.Path]string{}
 		for name, n := range cache.Children() { //tidy:order-free it fills another map
 			all[root+"/"+client.Path(name)] = string(n.Data)
@@ -64,10 +64,12 @@ func treeCache(ctx context.Context, c client.Client, root client.Path) (*drill.C
 	if err != nil {
 		return nil, err
 	}
-	return &drill.Cache{Changed: cache.Changed, Nodes: func() map[client.Path]string {
+	return &drill.Cache{Changed: cache.Changed, Current: cache.Current, Close: cache.Close, Nodes: func() map[client.Path]string {
 		all := map[client.Path]string{}
-		for path, n := range cache.Nodes() { //tidy:order-free it fills another map
-			all[path] = string(n.Data)
+		for path := range cache.Nodes() { //tidy:order-free it fills another map
+			if n, there := cache.Node(path); there {
+				all[path] = string(n.Data)
+			}
 		}
 		return all
 	}}, nil
@@ -80,7 +82,7 @@ func cachedValue(ctx context.Context, c client.Client, root client.Path) (*drill
 		return nil, err
 	}
 	return &drill.Cache{
-		Changed: v.Changed,
+		Changed: v.Changed, Close: v.Close,
 		Nodes: func() map[client.Path]string {
 			return map[client.Path]string{root + "/value": string(v.Cached().Data)}
 		},

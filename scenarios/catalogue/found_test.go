@@ -18,9 +18,10 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		plan := load(t, file)
-		i := slices.IndexFunc(All(), func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
+		all := append(All(), API()...)
+		i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
 		require.GreaterOrEqual(t, i, 0, "%s is of scenario %q, and there is none", file, plan.Scenario)
-		out := run(t, All()[i], plan)
+		out := run(t, all[i], plan)
 		require.Empty(t, out.Findings(), file)
 		require.Positive(t, out.Ops, file)
 	}

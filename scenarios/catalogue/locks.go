@@ -36,14 +36,7 @@ func fairLock(c client.Client, dir client.Path) func(context.Context) (*drill.He
 
 // reentrantLock is recipes.ReentrantLock, of whose holder there is one for each program.
 func reentrantLock(c client.Client, dir client.Path) func(context.Context) (*drill.Held, error) {
-	l := recipes.NewReentrantLock(c, dir)
-	return func(ctx context.Context) (*drill.Held, error) {
-		e, err := l.Acquire(ctx)
-		if err != nil {
-			return nil, err
-		}
-		return &drill.Held{Token: e.Token, Lost: e.Lost(), Release: e.Release}, nil
-	}
+	return entered(recipes.NewReentrantLock(c, dir).Acquire)
 }
 
 // revocableLock is recipes.RevocableLock.

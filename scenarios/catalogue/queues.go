@@ -86,9 +86,12 @@ func later(now func() time.Time) drill.Queues {
 	}
 }
 
+// commitPatience is how long the site that decides waits for the others.
+const commitPatience = 2 * time.Second
+
 // twoPhases is recipes.TwoPhaseCommit.
 func twoPhases(c client.Client, dir client.Path, sites, site int) drill.Transaction {
-	t := recipes.NewTwoPhaseCommit(c, dir, sites, 2*time.Second)
+	t := recipes.NewTwoPhaseCommit(c, dir, sites, commitPatience)
 	return func(ctx context.Context, can bool) (bool, error) {
 		if !can {
 			return t.Abort(ctx)

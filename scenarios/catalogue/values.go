@@ -41,12 +41,12 @@ func openValue(ctx context.Context, c client.Client, dir client.Path) (drill.Ope
 
 func config(c client.Client, dir client.Path) drill.Config {
 	f := recipes.NewConfig(c, dir)
-	return drill.Config{Publish: f.Publish, Read: entries(f.Next)}
+	return drill.Config{Publish: f.Publish, Read: entries(f.Next), Next: f.Next}
 }
 
 func readyConfig(c client.Client, dir client.Path) drill.Config {
 	f := recipes.NewReadyConfig(c, dir)
-	return drill.Config{Read: entries(f.Next), Publish: func(ctx context.Context, entries map[string][]byte) error {
+	return drill.Config{Read: entries(f.Next), Next: f.Next, Publish: func(ctx context.Context, entries map[string][]byte) error {
 		g, err := recipes.NewLock(c, dir+"/publisher").Acquire(ctx)
 		if err != nil {
 			return err
@@ -86,7 +86,7 @@ func tallying[C drill.Counter](open func(context.Context, client.Client, client.
 
 func readyLast(c client.Client, dir client.Path) drill.Config {
 	f := readyConfig(c, dir)
-	f.Read = naive.NewReadyLast(c, dir).Read
+	f.Read, f.Next = naive.NewReadyLast(c, dir).Read, nil
 	return f
 }
 

@@ -13,14 +13,14 @@ import (
 	"github.com/zoobreak/zoobreak/workloads/guest"
 )
 
-// Main is the scenarios that are about the service, and about the lock of a library.
+// Main is the scenarios that are about the service, the whole API of the client and of the recipes, and the lock of a library.
 func Main() []*scenarios.Scenario {
 	servers, lock, raw := scenarios.Servers(), scenarios.Lock(guest.Lock), scenarios.Wire()
 	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), lockWithCrashes(), servers, servers.WithoutFaults(), scenarios.Handovers(), scenarios.Damage(), scenarios.Observers()}
 	for _, voters := range []int{1, 5} {
 		all = append(all, scenarios.Ensemble(fmt.Sprint("servers-", voters), voters, 0), scenarios.Ensemble(fmt.Sprint("observers-", voters), voters, 2))
 	}
-	all = slices.Concat(all, scenarios.Phases(), scenarios.Overloads())
+	all = slices.Concat(all, scenarios.General(), catalogue.API(), scenarios.Phases(), scenarios.Overloads())
 	return append(all, scenarios.ServersCore(), scenarios.Reconfig(), scenarios.WireReconfig(), raw, raw.WithoutFaults(), scenarios.Edges(), scenarios.Calls(), register.Scenario())
 }
 

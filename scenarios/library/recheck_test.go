@@ -56,8 +56,10 @@ func savedWithoutResults(t *testing.T, ran *outcome.Outcome) *outcome.Outcome {
 	return saved
 }
 
-func checkerNames(s *scenarios.Scenario) (names []string) {
-	for _, c := range s.CheckersFor(s.Draw(1)).All() {
+func checkerNames(s *scenarios.Scenario) []string { return checkersOfPlan(s, s.Draw(1)) }
+
+func checkersOfPlan(s *scenarios.Scenario, p *scenarios.Plan) (names []string) {
+	for _, c := range s.CheckersFor(p).All() {
 		names = append(names, c.Name())
 	}
 	return names
@@ -68,7 +70,7 @@ func TestCheckersDoNotDependOnTheScenariosName(t *testing.T) {
 	for _, s := range library.All() {
 		renamed := *s
 		renamed.Name = "mine"
-		require.Equal(t, checkerNames(s), checkerNames(&renamed), s.Name)
+		require.Equal(t, checkerNames(s), checkersOfPlan(&renamed, s.Draw(1)), s.Name)
 	}
 	derived, _, err := spec.Read([]byte(`{"scenario":1,"name":"mine","like":"recipe-lock"}`))
 	require.NoError(t, err)

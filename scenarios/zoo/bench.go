@@ -19,7 +19,7 @@ func Scenarios() []*scenarios.Scenario {
 	return append([]*scenarios.Scenario{
 		scenarios.Servers(), scenarios.Handovers(), scenarios.Observers(), scenarios.Reconfig(),
 		scenarios.Wire(), scenarios.WireReconfig(), scenarios.Edges(), scenarios.Calls(), scenarios.ServersCore(),
-	}, scenarios.Phases()...)
+	}, scenarios.General()...)
 }
 
 // Bench is how bugs are hunted.

@@ -24,8 +24,8 @@ A test generates this page from the results that %s stores in testdata/zoo.jsonl
 without the switch. A third of the bugs, marked with a star, are held out from the tuning of strategies. A refuted fix is two
 switches together, and is found through the easier one.
 
-**This is not a blind test.** The last ten scenarios were written knowing which bugs had been missed, starred ones included.
-watches, quotas and rolling-restart each set up what one bug needs.
+**This is not a blind test.** No scenario is there for one bug. But replication, api-wire and api-client draw, among much else,
+the faults and settings of earlier scenarios that were written knowing which bugs had been missed, starred ones included.
 
 *Runs* and *CPU* are counted to the first finding of any rule: the median of several hunts, with minimum and maximum; - is a hunt
 that found nothing within its budget. A bug is *found* if most hunts find it. *Wave* is its difficulty as estimated before any hunt;
@@ -162,18 +162,17 @@ func (all Results) writeMissed(b *strings.Builder) {
 
 func (all Results) writeRecord(b *strings.Builder) {
 	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other timing seeds if its own no longer shows the bug. The link names the rule that must catch it.\n\n")
-	b.WriteString("| bug | introduced | found by | last found by the bench | plan |\n|---|---|---|---|---|\n")
+	b.WriteString("| bug | found by | plan |\n|---|---|---|\n")
 	for _, i := range bugs.All() {
-		by, last, plan := "-", "-", "-"
+		by, plan := "-", "-"
 		r, _ := all.best(i.Bug)
 		if n := slices.IndexFunc(r.Hunts, func(h Hunt) bool { return h.Found }); n >= 0 {
-			by, last = r.Hunts[n].By+" in "+r.Hunts[n].Scenario, fmt.Sprintf("%s, %.7s", r.Date, r.Commit)
+			by = r.Hunts[n].By + " in " + r.Hunts[n].Scenario
 		}
 		if i.Found() {
 			plan = fmt.Sprintf("[%s](../../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
 		}
-		since := recorded(i.Bug).since
-		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n", i.Bug, since, by, last, plan)
+		fmt.Fprintf(b, "| %s | %s | %s |\n", i.Bug, by, plan)
 	}
 }
 

@@ -28,7 +28,7 @@ func Gates(gate func(c client.Client, path client.Path) Gate) *workloads.Program
 			u.renewed()
 			g := gate(u.c, op.Path)
 			if op.Do == "gate.shut" {
-				u.at("shut", op, 0, g.Shut)
+				u.at("shut", op, op.Finish, g.Shut)
 				p.Sleep(context.Background(), time.Duration(op.For))
 			}
 			if op.Do != "gate.pass" {
@@ -68,19 +68,22 @@ const Party = 3
 type Meet func(c client.Client, dir client.Path) func(ctx context.Context, round int) (leave func(ctx context.Context) error, err error)
 
 // Phases is a program that does what all begin together and end together.
-func Phases(meet Meet) *workloads.Program {
+func Phases(meet Meet) *workloads.Program { return PhasesOf(Party, meet) }
+
+// PhasesOf is Phases with a barrier for any number of participants.
+func PhasesOf(party int, meet Meet) *workloads.Program {
 	return &workloads.Program{Verbs: []string{"phase.do"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		u := use(p)
 		u.each(func(op workloads.Op) {
 			u.renewed()
-			u.phase(op, meet(u.c, op.Path))
+			u.phase(op, party, meet(u.c, op.Path))
 		})
 	}}
 }
 
 // phase is one round. In the evidence, Value is its number, and Version how many must be there.
-func (u *user) phase(op workloads.Op, enter func(context.Context, int) (func(context.Context) error, error)) {
-	on := history.Op{Kind: history.Recipe, Name: "enter", Path: op.Path, Value: number(op), Version: Party}
+func (u *user) phase(op workloads.Op, party int, enter func(context.Context, int) (func(context.Context) error, error)) {
+	on := history.Op{Kind: history.Recipe, Name: "enter", Path: op.Path, Value: number(op), Version: int64(party)}
 	var leave func(context.Context) error
 	if u.did(on, op.Within, func(ctx context.Context, _ *history.Op) (err error) {
 		leave, err = enter(ctx, int(on.Value))
@@ -90,7 +93,7 @@ func (u *user) phase(op workloads.Op, enter func(context.Context, int) (func(con
 	}
 	u.Sleep(context.Background(), time.Duration(op.For))
 	on.Name = "leave"
-	u.did(on, 0, func(ctx context.Context, _ *history.Op) error { return leave(ctx) })
+	u.release(on, leave)
 }
 
 // DrawPhases draws count rounds, at the same time for all clients, and one when all is over. Some

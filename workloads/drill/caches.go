@@ -23,6 +23,9 @@ type Cache struct {
 	Changed func() client.Signal
 	// Set, if there is one, is how the program writes.
 	Set func(ctx context.Context, data string) error
+	// Current, if set, reports whether the cache is being kept up to date. Close, if set, ends it.
+	Current func() bool
+	Close   func()
 }
 
 // Caches opens a cache of a tree, or of some nodes in it, and returns it when it shows them.
@@ -33,7 +36,7 @@ type Caches func(ctx context.Context, c client.Client, root client.Path) (*Cache
 // again and again: it reads what there is, then, some time later, what the cache shows, and reads
 // again.
 func Reader(open Caches, covers func(client.Path) bool) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"tree.set", "tree.delete", "tree.replace"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"tree.set", "tree.delete", "tree.replace", "tree.compare", "tree.open"}, Run: func(p *workloads.Process) {
 		r := &reader{user: use(p), open: open, covers: covers}
 		r.beside("cache")
 		r.each(func(op workloads.Op) {
@@ -131,6 +134,10 @@ func (r *reader) tell(line int, before, now map[client.Path]string) {
 func (r *reader) do(op workloads.Op) {
 	r.renewed()
 	_, verb, _ := strings.Cut(op.Do, ".")
+	if verb == "compare" || verb == "open" {
+		r.sample(op)
+		return
+	}
 	node, data, _ := strings.Cut(op.Value, "=")
 	path := r.root + client.Path(node)
 	r.did(history.Op{Kind: history.Recipe, Name: verb, Path: path, Text: data}, 0, func(ctx context.Context, done *history.Op) error {
@@ -171,6 +178,37 @@ func (r *reader) compare() {
 	r.Began(history.Op{Kind: history.Recipe, Name: "show all", Path: r.root})(history.OK, func(op *history.Op) { op.Text = listing(r.cache.Nodes()) })
 	r.look()
 }
+
+// sample compares the tree with a cache between two writes: with the long-lived one, or with one that it has just opened.
+func (r *reader) sample(op workloads.Op) {
+	r.look()
+	cache, session := r.cache, r.c.Session()
+	changed := session.Changed()
+	if op.Do == "tree.open" {
+		if r.did(history.Op{Kind: history.Recipe, Name: "open", Path: r.root}, op.Within, func(ctx context.Context, _ *history.Op) (err error) {
+			cache, err = r.open(ctx, r.c, r.root)
+			return err
+		}) != nil {
+			return
+		}
+		if cache.Close != nil {
+			defer cache.Close()
+		}
+	} else if r.Sleep(context.Background(), catchUp) != nil || cache == nil || cache != r.cache {
+		return
+	}
+	shown := history.Op{Kind: history.Recipe, Name: "sample", Path: r.root, Text: listing(cache.Nodes()), Value: 1}
+	if cache.Current != nil && !cache.Current() {
+		shown.Value = 0
+	} else if cache.Current != nil && op.Do == "tree.compare" && !changed.Fired() {
+		r.Expect("a cache without a connection is not current", session.State() != client.Disconnected, "true")
+	}
+	r.Began(shown)(history.OK, nil)
+	r.look()
+}
+
+// catchUp is how long a cache gets to read what has changed.
+const catchUp = 300 * time.Millisecond
 
 // look writes down what there is of all that the cache covers.
 func (r *reader) look() {

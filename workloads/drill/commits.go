@@ -22,25 +22,38 @@ type Transactions func(c client.Client, dir client.Path, sites, site int) Transa
 const Sites = 3
 
 // Commits is a program that takes part in transactions, as the site with its number.
-func Commits(transactions Transactions) *workloads.Program {
+func Commits(transactions Transactions) *workloads.Program { return CommitsOf(Sites, transactions) }
+
+// CommitsOf is Commits among the first so many clients.
+func CommitsOf(sites int, transactions Transactions) *workloads.Program {
 	return &workloads.Program{Verbs: []string{"commit.site"}, Run: func(p *workloads.Process) {
 		u := use(p)
 		u.each(func(op workloads.Op) {
-			u.renewed()
-			take := transactions(u.c, op.Path, Sites, p.ID-1)
-			on := history.Op{Kind: history.Recipe, Name: "commit", Path: op.Path, Value: Sites}
-			if op.Value == "no" {
-				on.Name = "abort"
+			if u.Detailed && p.ID > sites {
+				return
 			}
-			u.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
-				committed, err := take(ctx, op.Value != "no")
-				if err == nil && committed {
-					done.Text = "committed"
-				}
-				return err
-			})
+			u.renewed()
+			take := transactions(u.c, op.Path, sites, p.ID-1)
+			if u.vote(op, sites, take) != nil && u.Detailed { // a site in doubt asks for the decision
+				op.Value, op.Within = "no", 0
+				u.vote(op, sites, take)
+			}
 		})
 	}}
+}
+
+func (u *user) vote(op workloads.Op, sites int, take Transaction) error {
+	on := history.Op{Kind: history.Recipe, Name: "commit", Path: op.Path, Value: int64(sites)}
+	if op.Value == "no" {
+		on.Name = "abort"
+	}
+	return u.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
+		committed, err := take(ctx, op.Value != "no")
+		if err == nil && committed {
+			done.Text = "committed"
+		}
+		return err
+	})
 }
 
 // DrawCommits draws one operation of a client for each of count transactions, which begin one after

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/recipes"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -18,6 +19,8 @@ import (
 type Config struct {
 	Publish func(ctx context.Context, entries map[string][]byte) error
 	Read    func(ctx context.Context) (map[string][]byte, error) // waits until there are some
+	// Next waits for a later configuration than after. If it is nil, "config.next" reads.
+	Next func(ctx context.Context, after recipes.Snapshot) (recipes.Snapshot, error)
 }
 
 // Publish is a program that publishes configurations, and reads them. Each entry says which
@@ -26,7 +29,7 @@ func Publish(config func(c client.Client, dir client.Path) Config) *workloads.Pr
 	open := func(_ context.Context, c client.Client, dir client.Path) (Opened[Config], error) {
 		return Opened[Config]{Use: config(c, dir)}, nil
 	}
-	return &workloads.Program{Verbs: []string{"config.publish", "config.read", "config.settle"}, Validate: naturalValue, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"config.publish", "config.read", "config.settle", "config.next"}, Validate: naturalValue, Run: func(p *workloads.Process) {
 		o := opening(p, open)
 		o.each(func(op workloads.Op) {
 			switch op.Do {
@@ -34,6 +37,8 @@ func Publish(config func(c client.Client, dir client.Path) Config) *workloads.Pr
 				publish(o, op)
 			case "config.read":
 				readConfig(o, op)
+			case "config.next":
+				nextConfig(o, op)
 			case "config.settle":
 				for publish(o, op) != nil && !p.Stopped() { // who has not been able to leave a whole one tries again
 					p.Sleep(context.Background(), time.Second)
@@ -69,6 +74,28 @@ func readConfig(o *opened[Config], op workloads.Op) error {
 		sawList(done, inOrder(entries))
 		return err
 	})
+}
+
+// nextConfig reads the configuration, and waits for the one after it.
+func nextConfig(o *opened[Config], op workloads.Op) {
+	var last recipes.Snapshot
+	for _, name := range []string{"read", "next config"} {
+		if o.using(history.Op{Name: name, Path: op.Path}, op.Within, func(ctx context.Context, c Config, done *history.Op) error {
+			if c.Next == nil {
+				entries, err := c.Read(ctx)
+				sawList(done, inOrder(entries))
+				return err
+			}
+			next, err := c.Next(ctx, last)
+			values := inOrder(next.Entries)
+			o.Expect("the next configuration is a later one, of one publication", err != nil || next.At > last.At && len(slices.Compact(slices.Clone(values))) <= 1, strings.Join(values, " "))
+			last = next
+			sawList(done, values)
+			return err
+		}) != nil {
+			return
+		}
+	}
 }
 
 // publish replaces all entries. In the evidence, Value is the publication, and Version how many

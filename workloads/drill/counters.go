@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -18,7 +19,7 @@ type Counter interface {
 
 // Count is a program that adds to counters, and reads them.
 func Count(open Open[Counter]) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"counter.add", "counter.read"}, Validate: integerValue, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"counter.add", "counter.read", "counter.burst"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		opening(p, open).all(count)
 	}}
 }
@@ -44,10 +45,35 @@ func count(o *opened[Counter], op workloads.Op) {
 		})
 		return
 	}
+	if op.Do == "counter.burst" {
+		burst(o, op)
+		return
+	}
 	o.using(history.Op{Name: "add", Path: op.Path, Value: number(op)}, op.Within, func(ctx context.Context, n Counter, done *history.Op) (err error) {
 		done.Version, err = n.Add(ctx, done.Value)
 		return err
 	})
+}
+
+// burst adds from several tasks at once, through one Counter.
+func burst(o *opened[Counter], op workloads.Op) {
+	var n Counter
+	if o.using(history.Op{Name: "open", Path: op.Path}, 0, func(_ context.Context, it Counter, _ *history.Op) error { n = it; return nil }) != nil {
+		return
+	}
+	var tasks []client.Task
+	for range 3 {
+		u := &user{Process: o.Process, c: o.c, lines: map[string]int{"add": o.Line()}, current: op}
+		tasks = append(tasks, o.Spawn("add", func() {
+			u.did(history.Op{Kind: history.Recipe, Name: "add", Path: op.Path, Value: number(op)}, op.Within, func(ctx context.Context, done *history.Op) (err error) {
+				done.Version, err = n.Add(ctx, done.Value)
+				return err
+			})
+		}))
+	}
+	for _, t := range tasks {
+		t.Wait(context.Background())
+	}
 }
 
 // number is the value of an operation, which was validated; 0 if it has none.

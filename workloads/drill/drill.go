@@ -22,10 +22,12 @@ type user struct {
 	// lines are under which numbers it is written down what is done beside other things, by
 	// what it is about. Without one, the program does one thing after the other.
 	lines map[string]int
+	// current is the operation of the plan that began last. It says how contexts end.
+	current workloads.Op
 }
 
 // use starts a program.
-func use(p *workloads.Process) *user { return &user{p, p.Client, map[string]int{}} }
+func use(p *workloads.Process) *user { return &user{Process: p, c: p.Client, lines: map[string]int{}} }
 
 // beside lets a program do something with each of several subjects at a time.
 func (u *user) beside(subjects ...string) {
@@ -40,10 +42,15 @@ func (u *user) beside(subjects ...string) {
 func (u *user) each(do func(op workloads.Op)) {
 	for {
 		op, ok := u.Next(context.Background())
-		if !ok {
+		switch u.current = op; {
+		case !ok:
 			return
+		case u.skips(op):
+		case op.Do == Intrude:
+			u.intrude(op)
+		default:
+			do(op)
 		}
-		do(op)
 	}
 }
 
@@ -59,10 +66,7 @@ func (u *user) renewed() bool {
 
 // within is a context that ends when an operation's time is over, if it has one.
 func (u *user) within(span clock.Span) (context.Context, context.CancelFunc) {
-	if span == 0 {
-		return context.WithCancel(context.Background())
-	}
-	return u.WithTimeout(context.Background(), time.Duration(span))
+	return u.Within(span, u.current.Cancel)
 }
 
 // did writes down an operation of a recipe, which is told when to give up.
@@ -79,8 +83,12 @@ func (u *user) did(op history.Op, within clock.Span, do func(ctx context.Context
 		if err != nil {
 			op.Error, op.Code = err.Error(), refusal(err)
 		}
-		if errors.Is(err, context.DeadlineExceeded) {
+		late := errors.Is(err, context.DeadlineExceeded) || within > 0 && errors.Is(err, context.Canceled)
+		if late && !(u.Detailed && op.Kind == history.Release) { // the text of a release says what kind it is
 			op.Text = gaveUp
+		}
+		if u.Detailed {
+			op.Ended(time.Duration(within), failure(op, err))
 		}
 	})
 	if op.Process != 0 && status(err) == history.Unknown {

@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"bytes"
 	"context"
 	"strconv"
 	"time"
@@ -13,7 +14,7 @@ import (
 
 // Edit is a program that reads a value, thinks, and replaces it if nobody has meanwhile.
 func Edit(open Open[*recipes.Value]) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"value.set", "value.get"}, Validate: integerValue, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"value.set", "value.get", "value.next"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		opening(p, open).all(edit)
 	}}
 }
@@ -44,6 +45,14 @@ func edit(o *opened[*recipes.Value], op workloads.Op) {
 		}
 		return err
 	}) != nil || op.Do == "value.get" {
+		return
+	}
+	if op.Do == "value.next" {
+		o.using(history.Op{Name: "next edition", Path: op.Path, Token: int64(old.At)}, op.Within, func(ctx context.Context, v *recipes.Value, _ *history.Op) error {
+			next, err := v.Next(ctx, old)
+			o.Expect("the next edition is a later one with other data", err != nil || next.At > old.At && !bytes.Equal(next.Data, old.Data), string(next.Data))
+			return err
+		})
 		return
 	}
 	o.Sleep(context.Background(), time.Duration(op.For))

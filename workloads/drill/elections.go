@@ -48,8 +48,13 @@ const (
 // Leads is a program that campaigns and, when it leads, counts within the service and outside
 // of it; and that asks who leads.
 func Leads(elections Elections) *workloads.Program {
+	return LeadsOf(func(*workloads.Process) Elections { return elections })
+}
+
+// LeadsOf is Leads with elections that record operations of their own.
+func LeadsOf(elections func(p *workloads.Process) Elections) *workloads.Program {
 	return &workloads.Program{Verbs: []string{lead, ask, observe, oust}, Run: func(p *workloads.Process) {
-		l := &leads{turns: turns{user: use(p), fenced: true}, elections: elections}
+		l := &leads{turns: turns{user: use(p), fenced: true}, elections: elections(p)}
 		do := map[string]func(workloads.Op){lead: l.lead, ask: l.ask, observe: l.observe, oust: l.oust}
 		l.each(func(op workloads.Op) { do[op.Do](op) })
 	}}
@@ -189,6 +194,9 @@ func (l *leads) observe(op workloads.Op) {
 // learn writes down which leader the client is told of.
 func (l *leads) learn(op workloads.Op, what string, leader func(context.Context) (client.Zxid, error)) {
 	on := history.Op{Kind: history.Recipe, Name: what, Path: op.Path}
+	if l.Detailed {
+		on.Version = int64(l.seen)
+	}
 	l.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
 		token, err := leader(ctx)
 		done.Token = int64(token)

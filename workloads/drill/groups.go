@@ -21,6 +21,10 @@ type Group struct {
 	// Next returns who is there as soon as it is not what was seen last. With the zero Seen it
 	// returns at once.
 	Next func(ctx context.Context, last Seen) (Seen, error)
+	// Members, if set, returns who is there now.
+	Members func(ctx context.Context) (Seen, error)
+	// Change, if set, changes the data of the client's latest membership, and waits until others can see that.
+	Change func(ctx context.Context, data string) error
 }
 
 // Seen is a group at one moment.
@@ -35,7 +39,7 @@ type Groups func(c client.Client, dir client.Path) Group
 // Club is a program that joins a group and leaves it, and watches it from its first operation on.
 // Who is told that it may be no member any more joins again.
 func Club(groups Groups) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"group.join", "group.leave"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"group.join", "group.leave", "group.members", "group.change"}, Run: func(p *workloads.Process) {
 		m := &member{user: use(p), groups: groups, name: fmt.Sprintf("%c", 'A'+p.ID-1), wants: wish{rt: p}}
 		m.each(func(op workloads.Op) {
 			if m.dir == "" {
@@ -44,7 +48,7 @@ func Club(groups Groups) *workloads.Program {
 				m.alongside("watch the group", m.watch)
 				m.alongside("be in the group", m.belong)
 			}
-			m.wants.set(op.Do == "group.join")
+			m.do(op)
 		})
 	}}
 }
@@ -75,6 +79,26 @@ type member struct {
 	wants  wish
 	of     client.Client
 	group  Group
+	held   *Held // the membership, unless it is being given up
+}
+
+func (m *member) do(op workloads.Op) {
+	on := history.Op{Kind: history.Recipe, Path: m.dir}
+	switch g := m.group; {
+	case op.Do == "group.members" && g.Members != nil:
+		on.Name = "members"
+		m.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
+			seen, err := g.Members(ctx)
+			done.Zxid = seen.At
+			sawList(done, seen.Who)
+			return err
+		})
+	case op.Do == "group.change" && g.Change != nil && m.held != nil && m.wants.is:
+		on.Name = "change"
+		m.did(on, op.Within, func(ctx context.Context, _ *history.Op) error { return g.Change(ctx, fmt.Sprint(m.name, " ", op.At)) })
+	default:
+		m.wants.set(op.Do != "group.leave")
+	}
 }
 
 // at returns the group of a client, which is one for all that the program does with it.
@@ -119,8 +143,10 @@ func (m *member) stay(ctx context.Context, h *Held) {
 			}
 		})
 	}
+	m.held = h
 	m.wants.await(ctx, false)
-	m.did(history.Op{Kind: history.Release, Name: string(m.dir)}, 0, func(ctx context.Context, _ *history.Op) error { return h.Release(ctx) })
+	m.held = nil
+	m.release(history.Op{Kind: history.Release, Name: string(m.dir)}, h.Release)
 }
 
 // watch writes down each view of the group.

@@ -19,6 +19,8 @@ type Held struct {
 	Release func(ctx context.Context) error
 	Guard   []client.Op // they make a Multi happen only while it is held; none: it cannot be checked
 	Shared  bool        // others may have it at the same time
+	// Number identifies the request in the history, if the recipe passes an identity on.
+	Number int64
 	// Asked fires when somebody asks for the lock; nil: nobody can.
 	Asked client.Signal
 	// Sure is asked right before something is written, if there is such a question.
@@ -123,7 +125,11 @@ func (t *turns) turn(op workloads.Op) {
 func (u *user) keep(op workloads.Op, acquire func(context.Context) (*Held, error), while func(h *Held)) {
 	var h *Held
 	on := history.Op{Kind: history.Acquire, Name: string(op.Path)}
-	if u.did(on, op.Within, func(ctx context.Context, done *history.Op) (err error) {
+	asked := on
+	if op.Do == "rw.tryread" {
+		asked.Text = shared
+	}
+	if u.did(asked, op.Within, func(ctx context.Context, done *history.Op) (err error) {
 		if h, err = acquire(ctx); err == nil {
 			u.tell(done, h)
 		}
@@ -137,12 +143,12 @@ func (u *user) keep(op workloads.Op, acquire func(context.Context) (*Held, error
 	u.tellAsked(ctx, op.Path, h)
 	while(h)
 	on.Kind = history.Release
-	u.did(on, 0, func(ctx context.Context, _ *history.Op) error { return h.Release(ctx) })
+	u.release(on, func(ctx context.Context) error { return h.Release(ctx) })
 }
 
 // tell writes down what has been granted.
 func (u *user) tell(done *history.Op, h *Held) {
-	done.Token, done.Session = int64(h.Token), u.c.Session().ID()
+	done.Token, done.Session, done.Value = int64(h.Token), u.c.Session().ID(), h.Number
 	if h.Shared {
 		done.Text = shared
 	}

@@ -2,10 +2,12 @@ package drill
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -16,14 +18,25 @@ type Several struct {
 	Token   func(dir client.Path) client.Zxid
 	Lost    client.Signal
 	Release func(ctx context.Context) error
+	Guard   []client.Op // they make a Multi happen only while all are held; nil if the recipe has none
 }
 
 // Transfers is a program that takes several locks at a time, in any order, and adds one to the
 // counter that each of them protects.
 func Transfers(acquire func(ctx context.Context, c client.Client, dirs []client.Path) (*Several, error)) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"locks.turn"}, Run: func(p *workloads.Process) {
-		t := &transfers{user: use(p), acquire: acquire}
-		t.each(t.turn)
+	return TransfersOrTries(acquire, acquire)
+}
+
+// TransfersOrTries is Transfers with a second way to acquire, which does not wait.
+func TransfersOrTries(acquire, try func(ctx context.Context, c client.Client, dirs []client.Path) (*Several, error)) *workloads.Program {
+	return &workloads.Program{Verbs: []string{"locks.turn", "locks.try"}, Run: func(p *workloads.Process) {
+		t := &transfers{user: use(p)}
+		t.each(func(op workloads.Op) {
+			if t.acquire = acquire; op.Do == "locks.try" {
+				t.acquire = try
+			}
+			t.turn(op)
+		})
 	}}
 }
 
@@ -54,11 +67,15 @@ func (t *transfers) turn(op workloads.Op) {
 		dirs = append(dirs, op.Path+"/"+client.Path(name))
 		t.beside(string(dirs[len(dirs)-1]))
 	}
-	ctx, cancel := t.within(op.Within)
-	defer cancel()
-	held, err := t.ask(ctx, dirs, dirs)
+	if len(dirs) == 0 {
+		return
+	}
+	held, err := t.ask(op.Within, dirs, dirs)
 	if err != nil {
 		return
+	}
+	if t.Detailed && held.Guard != nil {
+		t.Expect("each lock has one check", len(held.Guard) == len(dirs), fmt.Sprint(held.Guard))
 	}
 	told, released := context.WithCancel(context.Background())
 	defer released()
@@ -66,17 +83,19 @@ func (t *transfers) turn(op workloads.Op) {
 		t.tellLost(told, dir, &Held{Lost: held.Lost})
 	}
 	t.work(held, dirs, time.Duration(op.For))
-	t.release(held, dirs)
+	t.releaseAll(held, dirs)
 }
 
 // ask acquires all of the locks. In the evidence it is an acquire of each, at the same time, and
 // with the names of all.
-func (t *transfers) ask(ctx context.Context, dirs, rest []client.Path) (held *Several, err error) {
-	if len(rest) == 0 {
-		return t.acquire(ctx, t.c, dirs)
-	}
-	return held, t.did(history.Op{Kind: history.Acquire, Name: string(rest[0])}, 0, func(_ context.Context, done *history.Op) error {
-		if held, err = t.ask(ctx, dirs, rest[1:]); err == nil {
+func (t *transfers) ask(within clock.Span, dirs, rest []client.Path) (held *Several, err error) {
+	return held, t.did(history.Op{Kind: history.Acquire, Name: string(rest[0])}, within, func(ctx context.Context, done *history.Op) error {
+		if len(rest) == 1 {
+			held, err = t.acquire(ctx, t.c, dirs)
+		} else {
+			held, err = t.ask(within, dirs, rest[1:])
+		}
+		if err == nil {
 			t.tell(done, &Held{Token: held.Token(rest[0])})
 			together(done, dirs)
 		}
@@ -110,12 +129,12 @@ func (t *transfers) work(held *Several, dirs []client.Path, span time.Duration) 
 	}
 }
 
-// release gives back all of them, and is written down as ask is.
-func (t *transfers) release(held *Several, rest []client.Path) error {
-	if len(rest) == 0 {
-		return held.Release(context.Background())
-	}
-	return t.did(history.Op{Kind: history.Release, Name: string(rest[0])}, 0, func(context.Context, *history.Op) error {
-		return t.release(held, rest[1:])
+// releaseAll gives back all of them, and is recorded as ask is.
+func (t *transfers) releaseAll(held *Several, rest []client.Path) error {
+	return t.release(history.Op{Kind: history.Release, Name: string(rest[0])}, func(ctx context.Context) error {
+		if len(rest) == 1 {
+			return held.Release(ctx)
+		}
+		return t.releaseAll(held, rest[1:])
 	})
 }

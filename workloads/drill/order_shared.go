@@ -14,6 +14,8 @@ import (
 // Sharing is how a lock is acquired that many may hold to read, or one to write.
 type Sharing struct {
 	Read, Write func(ctx context.Context) (*Held, error)
+	// TryRead and TryWrite do not wait. If they are nil, their verbs use Read and Write.
+	TryRead, TryWrite func(ctx context.Context) (*Held, error)
 	// Downgrade turns what Write has granted last into what Read would grant; nil: it cannot.
 	Downgrade func(ctx context.Context) (*Held, error)
 }
@@ -22,7 +24,7 @@ type Sharing struct {
 // shown the token of the lock. Who reads does so twice, and who has written and downgraded its
 // lock reads as well: nothing may have changed between.
 func ReadsAndWrites(locks func(c client.Client, dir client.Path) Sharing) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"rw.read", "rw.write", "rw.downgrade"}, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"rw.read", "rw.write", "rw.downgrade", "rw.tryread", "rw.trywrite"}, Run: func(p *workloads.Process) {
 		s := &sharing{user: use(p), locks: locks}
 		s.each(s.turn)
 	}}
@@ -58,11 +60,15 @@ func (s *sharing) turn(op workloads.Op) {
 	if s.renewed() || s.lock.Read == nil {
 		s.lock = s.locks(s.c, op.Path)
 	}
-	if op.Do == "rw.read" {
-		s.keep(op, asShared(s.lock.Read), func(h *Held) { s.look(op, h) })
+	read, write := s.lock.Read, s.lock.Write
+	if (op.Do == "rw.tryread" || op.Do == "rw.trywrite") && s.lock.TryRead != nil {
+		read, write = s.lock.TryRead, s.lock.TryWrite
+	}
+	if op.Do == "rw.read" || op.Do == "rw.tryread" {
+		s.keep(op, asShared(read), func(h *Held) { s.look(op, h) })
 		return
 	}
-	s.keep(op, s.lock.Write, func(h *Held) {
+	s.keep(op, write, func(h *Held) {
 		if s.write(op, h) && op.Do == "rw.downgrade" && s.lock.Downgrade != nil {
 			s.downgrade(op, h)
 		}
@@ -98,7 +104,7 @@ func (s *sharing) write(op workloads.Op, h *Held) bool {
 // downgrade goes on as a reader. In the evidence it is another acquire, without a release before.
 func (s *sharing) downgrade(op workloads.Op, h *Held) {
 	on := history.Op{Kind: history.Acquire, Name: string(op.Path)}
-	if s.did(on, 0, func(ctx context.Context, done *history.Op) error {
+	if s.did(on, op.Finish, func(ctx context.Context, done *history.Op) error {
 		r, err := asShared(s.lock.Downgrade)(ctx)
 		if err == nil {
 			*h = *r

@@ -194,12 +194,15 @@ func (w *worker) finish(on history.Op, t *Taken, done bool) {
 	if !done && t.Release != nil {
 		on.Text, end = "given back", t.Release
 	}
-	w.did(on, 0, func(ctx context.Context, _ *history.Op) error {
+	err := w.did(on, w.current.Finish, func(ctx context.Context, _ *history.Op) error {
 		if end == nil {
 			return nil
 		}
 		return end(ctx)
 	})
+	if err != nil && done && w.Detailed && t.Release != nil { // the element may still be taken
+		w.finish(on, t, false)
+	}
 }
 
 // drain takes whatever comes, until its time is over, however late it begins.

@@ -17,7 +17,7 @@ import (
 
 // Meeting is a program that opens rendezvous, fills them in, and meets others there.
 func Meeting() *workloads.Program {
-	return &workloads.Program{Verbs: []string{"meet.open", "meet.fill", "meet.meet"}, Validate: integerValue, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"meet.open", "meet.fill", "meet.meet", "meet.over"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		m := &meeting{use(p)}
 		m.each(func(op workloads.Op) {
 			m.renewed()
@@ -52,7 +52,7 @@ type meeting struct{ *user }
 func (m *meeting) open(op workloads.Op) {
 	var g *recipes.Grant
 	on := history.Op{Kind: history.Acquire, Name: string(op.Path)}
-	if m.did(on, 0, func(ctx context.Context, done *history.Op) (err error) {
+	if m.did(on, op.Within, func(ctx context.Context, done *history.Op) (err error) {
 		if _, g, err = recipes.OpenRendezvous(ctx, m.c, op.Path); err == nil {
 			done.Token, done.Session = int64(g.Token), m.c.Session().ID()
 		}
@@ -62,7 +62,7 @@ func (m *meeting) open(op workloads.Op) {
 	}
 	g.Lost().WaitUntil(context.Background(), m.Now().Add(time.Duration(op.For)))
 	on.Kind = history.Release
-	m.did(on, 0, func(ctx context.Context, _ *history.Op) error { return g.Release(ctx) })
+	m.release(on, g.Release)
 }
 
 // visit fills in a rendezvous, or is told there what was filled in.
@@ -78,12 +78,25 @@ func (m *meeting) visit(op workloads.Op) {
 	}
 	m.did(on, op.Within, func(ctx context.Context, done *history.Op) (err error) {
 		data := []byte(op.Value)
-		if on.Name == "fill" {
+		switch on.Name {
+		case "fill":
 			err = r.Fill(ctx, data)
-		} else {
+		case "over":
+			return m.over(ctx, r)
+		default:
 			data, err = r.Meet(ctx)
 		}
 		done.Value, _ = strconv.ParseInt(string(data), 10, 64)
 		return err
 	})
+}
+
+// over waits for the end of a rendezvous.
+func (m *meeting) over(ctx context.Context, r *recipes.Rendezvous) error {
+	if err := r.Over(ctx); err != nil {
+		return err
+	}
+	_, there, _ := m.c.Exists(ctx, r.Path())
+	m.Expect("a rendezvous that is over has no node", !there, string(r.Path()))
+	return nil
 }

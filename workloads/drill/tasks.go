@@ -28,7 +28,7 @@ type Pools func(c client.Client, dir client.Path) *Pool
 // Tasks is a program that has tasks done, and is a worker and a candidate for the master besides,
 // from its first task on.
 func Tasks(pools Pools) *workloads.Program {
-	return &workloads.Program{Verbs: []string{"task.do"}, Validate: integerValue, Run: func(p *workloads.Process) {
+	return &workloads.Program{Verbs: []string{"task.do", "task.restart"}, Validate: integerValue, Run: func(p *workloads.Process) {
 		t := &tasks{user: use(p), pools: pools}
 		t.each(t.do)
 	}}
@@ -52,6 +52,7 @@ type tasks struct {
 	pools Pools
 	dir   client.Path // "" before the first task
 	pool  *Pool
+	stops []context.CancelFunc // of the master and the worker
 }
 
 // join makes the client one of those who do the tasks of a directory.
@@ -69,30 +70,37 @@ func (t *tasks) join(dir client.Path) {
 // always does something again and again, as long as the program lives.
 func (t *tasks) always(name string, do func(ctx context.Context, p *Pool) error) {
 	t.Spawn(name, func() {
-		ctx := context.Background()
-		for t.Sleep(ctx, 50*time.Millisecond) == nil {
-			do(ctx, t.current())
+		for t.Sleep(context.Background(), 50*time.Millisecond) == nil {
+			ctx, stop := context.WithCancel(context.Background())
+			t.stops = append(t.stops, stop)
+			do(ctx, t.currentPool())
 		}
 	})
 }
 
-// current returns the pool of the client that the program uses now.
-func (t *tasks) current() *Pool {
+// currentPool returns the pool of the client that the program uses now.
+func (t *tasks) currentPool() *Pool {
 	if t.renewed() || t.pool == nil {
 		t.pool = t.pools(t.c, t.dir)
 	}
 	return t.pool
 }
 
-// do has a task done. The result is the token of who has done it.
+// do submits a task, and waits for the result: the token of the worker. "task.restart" first stops the client's master and worker.
 func (t *tasks) do(op workloads.Op) {
 	if t.dir == "" {
 		t.join(op.Path)
 	}
+	if op.Do == "task.restart" {
+		for _, stop := range t.stops {
+			stop()
+		}
+		t.stops = nil
+	}
 	id, _ := strconv.ParseInt(op.Value, 10, 64)
 	on := history.Op{Kind: history.Recipe, Name: "task", Path: op.Path, Value: id}
 	t.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
-		result, err := t.current().Do(ctx, fmt.Appendf(nil, "%d %d", id, op.For))
+		result, err := t.currentPool().Do(ctx, fmt.Appendf(nil, "%d %d", id, op.For))
 		done.Value = id
 		done.Token, _ = strconv.ParseInt(string(result), 10, 64)
 		return err

@@ -20,7 +20,9 @@ type Config struct {
 	ReadOnly bool
 	// Return says that every other move is to the server that it comes from.
 	Return bool
-	Log    *history.Log
+	// Granted makes it time its pings and connections by the timeout that it was last granted, and not by the one it asks for.
+	Granted bool
+	Log     *history.Log
 }
 
 // Script is what is left to do, and how many connections there were, over all lives of a
@@ -43,6 +45,7 @@ type Client struct {
 
 	id       wire.SessionID
 	password []byte
+	timeout  time.Duration // see Config.Granted
 	seen     wire.Zxid
 	xid      int32
 	users    []string // credentials
@@ -76,7 +79,7 @@ const (
 
 // New starts a client, in its first or in a later life, with what is left to do.
 func New(cfg Config, script *Script, n net.Network, alarm clock.Alarm, now clock.Now) *Client {
-	c := &Client{cfg: cfg, net: n, alarm: alarm, script: script, server: cfg.Client - 1 + len(cfg.Servers)}
+	c := &Client{cfg: cfg, net: n, alarm: alarm, script: script, timeout: cfg.Timeout, server: cfg.Client - 1 + len(cfg.Servers)}
 	c.forget()
 	c.Wake(now)
 	return c
@@ -145,7 +148,10 @@ func (c *Client) do(now clock.Now, op workloads.Op) {
 		c.users = append(c.users, op.Value)
 		c.hangUp(now)
 	case "move":
-		c.hangUp(now)
+		if c.hangUp(now); op.For > 0 {
+			c.cfg.Timeout = time.Duration(op.For)
+			c.cfg.Granted = true
+		}
 		if c.moves++; c.cfg.Return && c.moves%2 == 0 {
 			c.server--
 		}
@@ -182,7 +188,7 @@ func (c *Client) look(now clock.Now) {
 	case c.keepDue() > now.Mono:
 	case c.state == disconnected:
 		c.dial(now)
-	case c.state == attached && now.Mono.Sub(c.heard) < c.cfg.Timeout*2/3:
+	case c.state == attached && now.Mono.Sub(c.heard) < c.timeout*2/3:
 		c.send(now, wire.Request{Xid: wire.XidPing, Op: wire.OpPing})
 	default:
 		c.hangUp(now)
@@ -194,9 +200,9 @@ func (c *Client) keepDue() clock.Instant {
 	case disconnected:
 		return c.retryAt
 	case attached:
-		return min(c.heard.Add(c.cfg.Timeout*2/3), c.sent.Add(c.cfg.Timeout/3))
+		return min(c.heard.Add(c.timeout*2/3), c.sent.Add(c.timeout/3))
 	}
-	return c.heard.Add(c.cfg.Timeout / 3)
+	return c.heard.Add(c.timeout / 3)
 }
 
 func (c *Client) due() clock.Instant {
@@ -281,6 +287,9 @@ func (c *Client) attach(now clock.Now, frame []byte) {
 		return
 	}
 	c.id, c.password, c.state, c.passing, c.refused = r.Session, r.Password, attached, r.ReadOnly, 0
+	if c.cfg.Granted {
+		c.timeout = time.Duration(r.TimeoutMillis) * time.Millisecond
+	}
 	var reqs []wire.Request
 	for _, u := range c.users {
 		reqs = append(reqs, wire.Request{Xid: wire.XidAuth, Op: wire.OpAuth, Scheme: "digest", Data: []byte(u)})

@@ -111,11 +111,19 @@ func burst(k rng.Key) uint64 {
 
 // request draws one.
 func request(k rng.Key, value string) workloads.Send {
-	op := rng.Pick(k.Of("op"),
-		"create", "create", "create2", "createContainer", "createTTL", "delete", "delete", "setData", "setData", "setData",
-		"setACL", "check", "multi", "multi", "multiRead", "getData", "getData", "exists", "exists", "getChildren", "getChildren2",
-		"getACL", "sync", "getEphemerals", "getAllChildrenNumber", "addWatch", "checkWatches", "removeWatches", "whoAmI",
-		"deleteContainer", "ping")
+	return requestOf(k, rng.Pick(k.Of("op"), requests...), value)
+}
+
+// requests are the kinds that are drawn, the more frequent ones several times.
+var requests = []string{
+	"create", "create", "create2", "createContainer", "createTTL", "delete", "delete", "setData", "setData", "setData",
+	"setACL", "check", "multi", "multi", "multiRead", "getData", "getData", "exists", "exists", "getChildren", "getChildren2",
+	"getACL", "sync", "getEphemerals", "getAllChildrenNumber", "addWatch", "checkWatches", "removeWatches", "whoAmI",
+	"deleteContainer", "ping",
+}
+
+// requestOf draws one of a kind.
+func requestOf(k rng.Key, op, value string) workloads.Send {
 	s := part(k, op, value)
 	switch op {
 	case "multi":

@@ -16,9 +16,11 @@ func DrawQuotas(key rng.Key, client, count int, over time.Duration) []workloads.
 
 // DrawMembers draws what Draw does, and lets every third operation ask who the members are.
 func DrawMembers(key rng.Key, client, count int, over time.Duration) []workloads.Op {
-	return mixIn(Draw(key, client, count, over), key.Of("members"), func(rng.Key) []workloads.Send {
-		return []workloads.Send{{Op: "getData", Path: "/zookeeper/config"}}
-	})
+	return mixIn(Draw(key, client, count, over), key.Of("members"), readMembers)
+}
+
+func readMembers(rng.Key) []workloads.Send {
+	return []workloads.Send{{Op: "getData", Path: "/zookeeper/config"}}
 }
 
 // mixIn replaces a third of the operations.

@@ -13,7 +13,7 @@ import (
 // Super is the user that may change the members of an ensemble, and SuperDigest how servers
 // know it.
 const (
-	Super       = "super:test"
+	Super       = workloads.Super
 	SuperDigest = "super:D/InIHSb7yEEbrWz8b9l71RjZJU="
 )
 

@@ -1,0 +1,149 @@
+package progress
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// Disturbances says when something kept a run from making progress.
+type Disturbances struct {
+	Bounds
+	End clock.Instant // of the history
+
+	log    *history.Log
+	faults []history.FaultSpan
+	deaths []*history.Fact // of clients
+	// outages has, for each server, the intervals in which it neither led nor followed a leader.
+	outages []outage
+	// upsets are the causes of trouble at the servers that are no fault of the plan: a damaged disk, a change of the members.
+	upsets []Interval
+}
+
+// outage is one interval in which a server did not serve.
+type outage struct {
+	Interval
+	first *history.Fact
+}
+
+// Find reads the disturbances of a history.
+func Find(log *history.Log, b Bounds) *Disturbances {
+	d := &Disturbances{Bounds: b, log: log, faults: log.FaultSpans(), End: lastInstant(log)}
+	open, damaged := map[int]int{}, clock.Never // open has the index of each server's current outage
+	for i := range log.Facts {
+		switch f := &log.Facts[i]; {
+		case f.Kind == history.Established, f.Kind == history.Synced:
+			if at, is := open[f.Server]; is {
+				d.outages[at].To = f.At
+				delete(open, f.Server)
+			}
+		case f.Kind == history.Started, f.Kind == history.Stopped, f.Kind == history.Halted, f.Kind == history.Role && f.Role == history.Looking:
+			if _, is := open[f.Server]; !is {
+				open[f.Server], d.outages = len(d.outages), append(d.outages, outage{Interval{f.At, clock.Never}, f})
+			}
+		case f.Kind == history.Damaged && f.Cause == history.BitRot: // the server may stay down until its disk is replaced
+			damaged = min(damaged, f.At)
+		case f.Kind == history.Healed, f.Kind == history.CoreHealed:
+			d.upsets, damaged = append(d.upsets, Interval{damaged, f.At}), clock.Never // empty if none was
+		case f.Kind == history.ClientStopped:
+			d.deaths = append(d.deaths, f)
+		case f.Kind == history.Reconfiguring, f.Kind == history.CutOff:
+			d.upsets = append(d.upsets, Interval{f.At, f.At})
+		}
+	}
+	if damaged != clock.Never {
+		d.upsets = append(d.upsets, Interval{damaged, clock.Never})
+	}
+	return d
+}
+
+func lastInstant(log *history.Log) (last clock.Instant) {
+	if log.End != nil {
+		return log.End.At
+	}
+	for i := range log.Ops {
+		last = max(last, log.Ops[i].CallAt, log.Ops[i].ReturnAt)
+	}
+	for i := range log.Facts {
+		last = max(last, log.Facts[i].At)
+	}
+	return last
+}
+
+// The arguments of Disturbances.felt that are no client.
+const (
+	servers  = -1
+	everyone = -2
+)
+
+// felt returns when faults of the servers, or of a client, were active or had delayed something that was still on its way.
+// Faults that can break a connection without notifying its ends count for silent longer.
+func (d *Disturbances) felt(client int, silent time.Duration) Times {
+	all := slices.Clone(d.upsets)
+	for _, s := range d.faults {
+		if hit := clientsOf(s.On); len(hit) > 0 && client != everyone && !slices.Contains(hit, client) {
+			continue
+		}
+		end := after(s.End(), 2*time.Duration(s.On.Fault.Extra))
+		if !s.On.Fault.Is("kill", "restart", "pause", "reset", "refuse", "slowdisk", "slowcpu", "stall") && !s.On.Fault.AffectsClock() {
+			end = after(end, silent)
+		}
+		all = append(all, Interval{s.On.At, end})
+	}
+	return Union(all)
+}
+
+// clientsOf returns the clients that a fault affects, if it affects nothing else.
+func clientsOf(f *history.Fact) []int {
+	if f.Hosts != nil && len(f.Hosts.Servers) == 0 {
+		return f.Hosts.Clients
+	}
+	for _, end := range []history.Target{f.Fault.From, f.Fault.To} {
+		if end.Kind == "client" {
+			return []int{end.Index}
+		}
+	}
+	return nil
+}
+
+// down returns when some server did not serve.
+func (d *Disturbances) down() (all []Interval) {
+	for _, o := range d.outages {
+		all = append(all, o.Interval)
+	}
+	return all
+}
+
+// Unsteady returns when any call may have been delayed, or may have failed: a fault was felt, a server did not serve, or a
+// session was open without a connected client.
+func (d *Disturbances) Unsteady() Times {
+	return Union(d.felt(everyone, d.detection()), d.down(), d.disconnected(everyone), d.abandoned())
+}
+
+// Mistimed returns when a client was paused or slowed, or its timers ran at the wrong rate.
+func (d *Disturbances) Mistimed(client int) Times {
+	var all []Interval
+	for _, s := range d.faults {
+		if s.On.Fault.Is("pause", "slowcpu", "clockrate", "clockfreeze") && slices.Contains(clientsOf(s.On), client) {
+			all = append(all, Interval{s.On.At, after(s.End(), 2*time.Duration(s.On.Fault.Extra))})
+		}
+	}
+	return Union(all)
+}
+
+// Reachable reports whether some server had a leader between two instants, while no fault was active other than partitions of
+// single links between servers, and faults of other clients.
+func (d *Disturbances) Reachable(client int, from, to clock.Instant) bool {
+	for _, s := range d.faults {
+		hit := clientsOf(s.On)
+		elsewhere := len(hit) > 0 && !slices.Contains(hit, client) || len(hit) == 0 && s.On.Fault.Is("cut")
+		if !elsewhere && s.On.At <= to && from <= after(s.End(), d.detection()) {
+			return false
+		}
+	}
+	return slices.ContainsFunc(d.outages, func(start outage) bool {
+		return !slices.ContainsFunc(d.outages, func(o outage) bool { return o.first.Server == start.first.Server && o.From <= to && from <= o.To })
+	})
+}

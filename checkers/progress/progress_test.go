@@ -1,0 +1,102 @@
+package progress_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/checkers/progress"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+const second = clock.Instant(time.Second)
+
+// story is a history of one server that has a leader from the start. It lasts a minute.
+type story struct{ history.Log }
+
+func begin() *story {
+	s := &story{}
+	s.Fact(history.Fact{Kind: history.Started, Server: 1})
+	s.serves(0)
+	return s
+}
+
+func (s *story) serves(at clock.Instant) {
+	s.Fact(history.Fact{At: at, Kind: history.Synced, Server: 1})
+}
+
+func (s *story) looks(at clock.Instant) {
+	s.Fact(history.Fact{At: at, Kind: history.Role, Role: history.Looking, Server: 1})
+}
+
+// paused is a fault of the server, at which it loses its leader.
+func (s *story) paused(from, to clock.Instant) {
+	fault := history.Fact{At: from, Kind: history.FaultOn, Note: "pause", Fault: &history.Fault{Kind: "pause"}, Hosts: &history.Hosts{Servers: []int{1}}}
+	s.Fact(fault)
+	s.looks(from)
+	fault.At, fault.Kind = to, history.FaultOff
+	s.Fact(fault)
+}
+
+func (s *story) session(at clock.Instant, state string) {
+	s.Return(s.Call(at, history.Op{Client: 1, Kind: history.Event, Source: history.FromSession, Name: "session " + state}), at, history.OK, nil)
+}
+
+func (s *story) findings() (signatures []string) {
+	s.Fact(history.Fact{At: 60 * second, Kind: history.ClientDone, Client: 1})
+	for _, f := range progress.Checker(progress.Usual()).Check(&s.Log).Findings {
+		signatures = append(signatures, f.Signature)
+	}
+	return signatures
+}
+
+func TestRecovery(t *testing.T) {
+	servesAt := func(at clock.Instant) []string {
+		s := begin()
+		s.paused(10*second, 30*second)
+		s.serves(at)
+		return s.findings()
+	}
+	require.Empty(t, servesAt(38*second))
+	require.Equal(t, []string{"progress-between-faults: a server has no leader"}, servesAt(39*second))
+
+	s := begin()
+	s.session(second, "connecting")
+	s.session(6*second, "connected")
+	require.Equal(t, []string{"progress-between-faults: a client has no connection"}, s.findings())
+}
+
+func TestStability(t *testing.T) {
+	looksAt := func(at clock.Instant) []string {
+		s := begin()
+		s.paused(10*second, 11*second)
+		s.serves(11 * second)
+		s.looks(at)
+		s.serves(at + 1)
+		return s.findings()
+	}
+	require.Empty(t, looksAt(15*second), "it may notice a fault late")
+	require.Equal(t, []string{"stable-without-faults: a server stops serving"}, looksAt(17*second))
+
+	s := begin()
+	s.session(20*second, "disconnected")
+	s.session(20*second+1, "connected")
+	require.Equal(t, []string{"stable-without-faults: a client is disconnected"}, s.findings())
+}
+
+func TestPromptReplies(t *testing.T) {
+	slow := func(meanwhile func(*story)) []string {
+		s := begin()
+		read := s.Call(10*second, history.Op{Client: 1, Kind: history.Wire, Name: "getData"})
+		meanwhile(s)
+		s.Return(read, 11*second, history.OK, nil)
+		return s.findings()
+	}
+	require.Equal(t, []string{"prompt-reply: a slow wire operation"}, slow(func(*story) {}))
+	require.Empty(t, slow(func(s *story) {
+		s.paused(10*second, 11*second)
+		s.serves(11 * second)
+	}))
+}

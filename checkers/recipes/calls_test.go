@@ -1,0 +1,131 @@
+package recipes
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/progress"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/fired"
+)
+
+// detailed is a history of clients that are recorded in detail, without faults. It lasts a minute.
+type detailed struct{ history.Log }
+
+func opened() *detailed {
+	l := &detailed{}
+	l.did(0, 0, history.OK, history.Op{Client: 1, Kind: history.Event, Source: history.FromClient, Name: history.ClientOpened})
+	return l
+}
+
+// did records an operation. Times are in seconds.
+func (l *detailed) did(from, to int, status history.Status, op history.Op) {
+	l.Return(l.Call(seconds(from), op), seconds(to), status, nil)
+}
+
+func seconds(n int) clock.Instant { return clock.Instant(n) * clock.Instant(time.Second) }
+
+func (l *detailed) requireFindings(t *testing.T, c checkers.Checker, want ...string) {
+	t.Helper()
+	l.Fact(history.Fact{At: seconds(60), Kind: history.ClientDone, Client: 1})
+	got := c.Check(&l.Log)
+	var found []string
+	for _, f := range got.Findings {
+		found = append(found, f.Signature)
+	}
+	fired.Note(t, got)
+	require.Equal(t, want, found)
+	require.Positive(t, got.Examined, got.Reason)
+}
+
+func lockCall(kind history.Kind, client int, limit time.Duration, f history.Failure) history.Op {
+	op := history.Op{Client: client, Kind: kind, Name: "/lock", Token: int64(client), Value: int64(client)}
+	op.Ended(limit, f)
+	return op
+}
+
+func TestAvailable(t *testing.T) {
+	c := Available(progress.Usual(), Availability{Blocked: ByHolders(1)})
+	for failure, want := range map[history.Failure]string{history.GaveUp: "AVAILABLE: acquire waits", history.Unavailable: "AVAILABLE: acquire is refused"} {
+		end := map[history.Failure]int{history.GaveUp: 15, history.Unavailable: 10}[failure]
+		free, held := opened(), opened()
+		held.did(1, 1, history.OK, lockCall(history.Acquire, 2, 0, ""))
+		free.did(10, end, history.Fail, lockCall(history.Acquire, 1, 5*time.Second, failure))
+		held.did(10, end, history.Fail, lockCall(history.Acquire, 1, 5*time.Second, failure))
+		free.requireFindings(t, c, want)
+		held.requireFindings(t, c)
+	}
+}
+
+func TestCalls(t *testing.T) {
+	check := func(t *testing.T, to int, status history.Status, op history.Op, want ...string) {
+		l := opened()
+		l.did(10, to, status, op)
+		l.requireFindings(t, Calls(progress.Usual()), want...)
+	}
+	t.Run(FailureRule, func(t *testing.T) {
+		check(t, 12, history.Fail, lockCall(history.Acquire, 1, 2*time.Second, history.GaveUp))
+		check(t, 13, history.Fail, lockCall(history.Acquire, 1, 2*time.Second, history.GaveUp), "FAILURE: acquire outlasts its context")
+		check(t, 11, history.Fail, lockCall(history.Acquire, 1, 2*time.Second, history.GaveUp), "FAILURE: acquire gives up early")
+		check(t, 11, history.Fail, lockCall(history.Acquire, 1, 0, history.ConnectionLost), "FAILURE: acquire fails: connection lost")
+	})
+	t.Run(WatchLeftRule, func(t *testing.T) {
+		check(t, 10, history.OK, history.Op{Client: 1, Kind: history.Call, Name: "getw", Path: "/lock"}, "WATCH-LEFT: getw")
+	})
+	t.Run(ResultRule, func(t *testing.T) {
+		expectation := history.Op{Client: 1, Kind: history.Event, Source: history.FromProgram, Name: "the lock is held"}
+		check(t, 10, history.OK, expectation)
+		check(t, 10, history.Fail, expectation, "RESULT: the lock is held")
+	})
+}
+
+func TestLostSignal(t *testing.T) {
+	holding := func() *detailed {
+		l := opened()
+		l.Fact(history.Fact{Kind: history.NodeCreated, Server: 1, Zxid: 1, Session: 7, Path: "/lock/a", Note: "/lock/a"})
+		l.did(1, 1, history.OK, lockCall(history.Acquire, 1, 0, ""))
+		return l
+	}
+	doubt := history.Op{Client: 1, Kind: history.Event, Source: history.FromClient, Name: history.SessionLost, Session: 7}
+	right, needless, missing := holding(), holding(), holding()
+	right.did(5, 5, history.OK, doubt)
+	right.did(5, 5, history.OK, lockCall(history.Lost, 1, 0, ""))
+	right.requireFindings(t, Calls(progress.Usual()))
+	needless.did(5, 5, history.OK, lockCall(history.Lost, 1, 0, ""))
+	needless.requireFindings(t, Calls(progress.Usual()), "LOST-SIGNAL: nothing was lost")
+	missing.did(5, 5, history.OK, doubt)
+	missing.requireFindings(t, Calls(progress.Usual()), "LOST-SIGNAL: session in doubt")
+}
+
+func TestFencing(t *testing.T) {
+	succeeded := func(between ...history.Op) *detailed {
+		l := opened()
+		l.did(1, 1, history.OK, lockCall(history.Acquire, 1, 0, ""))
+		for _, op := range between {
+			l.did(2, 2, history.OK, op)
+		}
+		l.did(3, 3, history.OK, lockCall(history.Acquire, 2, 0, ""))
+		return l
+	}
+	succeeded().requireFindings(t, Fencing(), "FENCED: not fenced")
+	succeeded(history.Op{Client: 2, Kind: history.Recipe, Name: "fence", Value: 1}).requireFindings(t, Fencing())
+	succeeded(history.Op{Client: 1, Kind: history.Recipe, Name: "resign", Value: 1}).requireFindings(t, Fencing())
+}
+
+func TestCacheSamples(t *testing.T) {
+	sampled := func(shown string, current int64) *detailed {
+		l, look := opened(), history.Op{Client: 1, Kind: history.Recipe, Name: "look", Text: "/a=1"}
+		l.did(10, 10, history.OK, look)
+		l.did(11, 11, history.OK, history.Op{Client: 1, Kind: history.Recipe, Name: "sample", Text: shown, Value: current})
+		l.did(12, 12, history.OK, look)
+		return l
+	}
+	c := CacheSamples(progress.Usual())
+	sampled("/a=1", 1).requireFindings(t, c)
+	sampled("/a=0", 1).requireFindings(t, c, "CACHE-fresh: not what is there")
+	sampled("/a=1", 0).requireFindings(t, c, "CACHE-fresh: not current")
+}

@@ -1,0 +1,80 @@
+package checkers
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// grant returns the session timeout that a connection is due by the model's settings, in milliseconds. Without settings it is
+// the one that the server granted, or 0 if it did not answer.
+func (c *court) grant(d *dialogue) int32 {
+	least, most := c.config.MinSession, c.config.MaxSession
+	if initial := c.evidence.Initial; initial != nil && 0 < d.server && d.server <= len(initial.MaxSessions) {
+		most = time.Duration(initial.MaxSessions[d.server-1])
+	}
+	if most == 0 {
+		return d.timeout
+	}
+	return min(max(d.wanted, int32(least.Milliseconds())), int32(most.Milliseconds()))
+}
+
+// judgeGrants checks that each session gets the timeout that it asked for, within the server's limits.
+func (c *court) judgeGrants() {
+	for _, d := range c.dialogues {
+		if want := c.grant(d); d.session != 0 && d.timeout != want {
+			c.Find(sessionLife, "timeout", outcome.Bug, []uint64{d.hello.Seq, d.welcome.Seq}, "%s asked server %d for a session timeout of %dms and was granted %dms at %s; expected %dms",
+				ClientName(d.client), d.server, d.wanted, d.timeout, d.welcome.At, want)
+		}
+	}
+}
+
+// timeoutRange is what the leader may take for the timeout of a session, in milliseconds.
+type timeoutRange struct {
+	least, most int32
+	resumed     clock.Instant // when the client last asked to resume the session and succeeded; 0 if it never did
+}
+
+// timeoutsAt returns the timeouts that a session may have at a position. That of the latest handshake counts. So does that of one
+// without an answer, which may reach the leader at any time. A new leader knows only the first, and then what servers report.
+func (c *court) timeoutsAt(session wire.SessionID, seq uint64) (r timeoutRange) {
+	var possible, answered []int32
+	var latest *dialogue
+	for _, d := range c.dialogues {
+		switch {
+		case d.hello == nil || d.hello.Seq > seq:
+		case d.session == session:
+			latest, answered = d, append(answered, c.grant(d))
+		case d.again == session && d.welcome == nil && c.grant(d) > 0:
+			possible = append(possible, c.grant(d))
+		}
+	}
+	if latest == nil {
+		return r
+	}
+	if latest.again != 0 {
+		r.resumed = latest.hello.At
+	}
+	if slices.ContainsFunc(c.evidence.Facts, func(f history.Fact) bool {
+		return f.Kind == history.Established && latest.hello.Seq < f.Seq && f.Seq < seq
+	}) {
+		possible = append(possible, answered...)
+	}
+	possible = append(possible, c.grant(latest))
+	r.least, r.most = slices.Min(possible), slices.Max(possible)
+	return r
+}
+
+// undisturbed reports whether no fault was active and no server changed its role between two instants.
+func (c *court) undisturbed(from, to clock.Instant) bool {
+	return !slices.ContainsFunc(c.evidence.FaultSpans(), func(s history.FaultSpan) bool {
+		return s.On.At <= to && (s.Off == nil || from <= s.Off.At.Add(2*time.Duration(s.On.Fault.Extra)))
+	}) && !slices.ContainsFunc(c.evidence.Facts, func(f history.Fact) bool {
+		changes := f.Kind == history.Role || f.Kind == history.Established || f.Kind == history.Synced || f.Kind == history.Damaged || f.Kind == history.Halted
+		return changes && f.At <= to && (from <= f.At || f.Kind == history.Damaged)
+	})
+}

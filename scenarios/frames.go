@@ -1,0 +1,67 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/client/native"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/tap"
+	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// frameRecorder records every packet of a built-in client, as raw clients do by themselves.
+type frameRecorder struct {
+	net.Network
+	log     *history.Log
+	client  int
+	servers []net.Addr
+	conns   *int // of the machine, over all its clients
+	dialed  net.Addr
+}
+
+// Dial implements net.Network.
+func (r *frameRecorder) Dial(to net.Addr) net.Conn {
+	r.dialed = to
+	return r.Network.Dial(to)
+}
+
+// tap returns the tap of the connection that was dialed last.
+func (r *frameRecorder) tap() native.Tap {
+	*r.conns++
+	return &frameTap{Tap: tap.New(r.log, r.client), log: r.log, frame: history.Frame{Client: r.client, Conn: *r.conns, Server: slices.Index(r.servers, r.dialed) + 1}}
+}
+
+type frameTap struct {
+	*tap.Tap
+	log     *history.Log
+	frame   history.Frame
+	out, in wire.Framer
+}
+
+// Sent implements native.Tap.
+func (t *frameTap) Sent(at clock.Instant, b []byte) {
+	t.record(at, history.Sent, &t.out, b)
+	t.Tap.Sent(at, b)
+}
+
+// Got implements native.Tap.
+func (t *frameTap) Got(at clock.Instant, b []byte) {
+	t.Tap.Got(at, b)
+	t.record(at, history.Got, &t.in, b)
+}
+
+// Broken implements native.Tap.
+func (t *frameTap) Broken(at clock.Instant) {
+	t.Tap.Broken(at)
+	t.log.Return(t.log.Call(at, history.Op{Client: t.frame.Client, Kind: history.Event, Source: history.FromClient, Name: history.ConnectionClosed}), at, history.OK, nil)
+}
+
+func (t *frameTap) record(at clock.Instant, way history.Direction, f *wire.Framer, b []byte) {
+	f.Feed(b)
+	for packet, ok, _ := f.Next(); ok; packet, ok, _ = f.Next() { // the client itself reports bytes that are no packet
+		t.frame.Way, t.frame.Bytes = way, packet
+		t.log.Frame(at, t.frame)
+	}
+}

@@ -1,0 +1,152 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/contract"
+	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/client/native"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/node"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/workloads"
+	raw "github.com/zoobreak/zoobreak/workloads/wire"
+)
+
+// General returns the scenarios that draw everything that the servers and the client can do. With those of the recipes
+// (catalogue.API) they replace the scenarios that were written for one kind of failure each.
+func General() []*Scenario { return []*Scenario{replication(), apiWire(), apiClient()} }
+
+// replication has few operations and many failures, at the steps of elections, synchronization and recovery.
+func replication() *Scenario {
+	s := Servers()
+	s.Name, s.Summary = "replication", "three or five servers, and observers: rounds of failed elections, broken syncs, power cuts and damaged disks, under small limits"
+	s.Faults.Max, s.MinOps, s.settings, s.Ops = 2, 6, drawEnsemble, nil
+	s.Story = mixedRounds(s.replicationRounds()...)
+	s.Workloads = []Workload{{Name: "writers", Use: func(*Scenario, *Plan) {}, Draw: func(key rng.Key, p *Plan) (ops []workloads.Op) {
+		for c := 1; c <= p.Clients; c++ {
+			if k := key.Int(uint64(c)); key.Of("bursts").Chance(1, 2) {
+				ops = append(ops, drawBursts(k, c)...)
+			} else {
+				ops = append(ops, workloads.DrawWrites(k, c, rng.Pick(key.Of("count"), 8, 24), time.Duration(p.Duration))...)
+			}
+		}
+		return ops
+	}}}
+	s.Fix = drawLimits
+	return s
+}
+
+// apiWire sends every request of the protocol to servers in every mode, and checks each reply against the reference model.
+func apiWire() *Scenario {
+	s := Wire()
+	s.Name, s.Summary = "api-wire", "every request of the protocol, from raw clients, to servers in every mode: quotas, read-only, local sessions, changing timeouts, each release"
+	s.Faults.Max, s.MinOps, s.Service, s.Checkers, s.Ops = 2, 6, rawZooKeeper(), serverCheckers(), nil
+	s.Story = mixedRounds(append(s.replicationRounds(), slices.Repeat(s.sessionRounds(), 2)...)...)
+	s.Modes, s.settings = false, drawServerModes
+	s.Workloads = []Workload{{Name: "raw", Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
+		features := raw.Features{Quotas: p.Modes.Quotas, Members: p.Modes.Growing, Session: time.Duration(p.Session)}
+		return raw.DrawSwarm(key, p.Clients, time.Duration(p.Duration), features)
+	}}}
+	s.Fix = drawLimits
+	return s
+}
+
+// apiClient calls every method of the built-in client. Its packets are checked against the calls, and against the reference model.
+func apiClient() *Scenario {
+	s := API("api-client", "every method of the built-in client, under each policy: its packets, results, watches, reconnects and session states are checked against a model", Workload{
+		Name: "client", Use: func(s *Scenario, p *Plan) {
+			policy, _ := client.ParsePolicy(p.Policy)
+			checkReplies(s, p)
+			s.Program, s.Checkers = workloads.API(), append(s.Checkers, contract.Checker(contract.Config{
+				Policy: policy, Timeout: time.Duration(p.Session), ReadOnly: p.Modes.ReadOnly, MaxFrame: p.Knobs.MaxFrame, Bounds: p.Bounds(),
+			}))
+		},
+		Draw: func(key rng.Key, p *Plan) []workloads.Op {
+			return workloads.DrawAPI(key, p.Clients, time.Duration(p.Duration)*4/5)
+		},
+	})
+	s.Clients, s.Outside, s.OldNodes, s.Faults.Acquires, s.frames = 3, false, false, false, true
+	s.Service = rawZooKeeper() // the probe is a raw client, so that the model knows its requests too
+	s.Service.Raw, s.Service.ClientMarks, s.Service.Marks = false, native.Marks(), append(s.Service.Marks, node.ReconfigMarks()...)
+	s.Service.CrossChecks = func(*Scenario, *Plan) CrossChecks { return CrossChecks{} } // the two models leave nothing to search for
+	s.settings = func(s *Scenario, key rng.Key, p *Plan) {
+		drawSession(s, key, p)
+		p.Modes = Modes{ReadOnly: key.Of("read only").Chance(1, 4), Reconfig: key.Of("reconfig").Chance(1, 4), ZooKeeper: rng.Pick(key.Of("version"), "", wire.Version39)}
+	}
+	s.Fix = func(p *Plan) {
+		key := p.Noise.first().Of("client")
+		if p.Knobs.drawSessionLimits(key); key.Of("frame").Chance(1, 2) {
+			p.Knobs.MaxFrame = leastFrame
+		}
+		if p.Modes.ReadOnly && len(p.Faults) > 0 {
+			p.Faults = append(p.Faults, withoutPeers(key.Of("alone"), p)...)
+			slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+		}
+	}
+	return s
+}
+
+// checkReplies adds the reference model, with the settings of the plan.
+func checkReplies(s *Scenario, p *Plan) {
+	cfg := rawModel()
+	cfg.EnforceQuota = p.Modes.Quotas
+	switch {
+	case p.Modes.Reconfig:
+		cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = raw.SuperDigest, true, 1, memberLines(p.Servers)
+	case p.Modes.Growing:
+		cfg.File = func(_, start int) string { return edited(members(p.world()), start).Lines() }
+	}
+	s.Checkers = append(s.Checkers, checkers.Replies(cfg, clientAddress))
+}
+
+// drawEnsemble adds two voters or two observers to some plans.
+func drawEnsemble(_ *Scenario, key rng.Key, p *Plan) {
+	if p.Servers != fewVoters {
+		return
+	}
+	switch key.Of("ensemble").Below(8) {
+	case 0:
+		p.Servers += 2
+	case 1:
+		p.Servers, p.Observers = p.Servers+2, 2
+	}
+}
+
+func drawServerModes(s *Scenario, key rng.Key, p *Plan) {
+	drawEnsemble(s, key, p)
+	p.Modes = drawModes(key.Of("modes"))
+	p.Modes.Quotas, p.Modes.Growing = key.Of("quotas").Chance(1, 3), key.Of("growing").Chance(1, 6)
+	p.Modes.ZooKeeper = rng.Pick(key.Of("version"), "", "", wire.Version39)
+}
+
+// drawLimits makes snapshots, logs, syncs, epochs and sessions small in more plans than drawKnobs does.
+func drawLimits(p *Plan) {
+	key, k := p.Noise.first().Of("limits"), &p.Knobs
+	if key.Of("snapshots").Chance(1, 3) {
+		k.SnapshotEvery = int(key.Of("every").Between(2, 12))
+	}
+	if key.Of("log").Chance(1, 4) {
+		k.CommitLog = int(key.Of("kept").Between(1, 8))
+	}
+	if key.Of("chunks").Chance(1, 2) {
+		k.SendChunk = max(k.SendChunk, 1) // or a history is one segment, which arrives whole
+	}
+	if key.Of("containers").Chance(1, 2) {
+		k.ContainerCheck = workloads.AnyOrder(key.Of("sweep"), 20*time.Millisecond, time.Second)
+	}
+	k.drawSessionLimits(key)
+}
+
+// drawSessionLimits gives the servers different limits for session timeouts in a quarter of the plans, so that a client is granted
+// another timeout when it reconnects.
+func (k *Knobs) drawSessionLimits(key rng.Key) {
+	if key = key.Of("session limits"); key.Chance(1, 4) {
+		k.MaxSession, k.MaxSessionStep = clock.Span(millis(key.Of("first"), 1000, 2500)), clock.Span(millis(key.Of("step"), 500, 1500))
+	}
+}
