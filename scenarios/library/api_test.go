@@ -38,8 +38,7 @@ func TestAPIScenariosPass(t *testing.T) {
 }
 
 // notOperations are the exported functions that no workload needs to call, by file and name.
-var notOperations = map[string]string{
-}
+var notOperations = map[string]string{}
 
 // Every exported function of the recipes and of the built-in client is executed by the runs of TestAPIScenariosPass.
 func TestEveryOperationIsInAWorkload(t *testing.T) {

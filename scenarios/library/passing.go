@@ -12,8 +12,20 @@ import (
 // scenarios of single recipes are left out too: those of catalogue.API make the same calls, and more.
 func Passing() []*scenarios.Scenario {
 	example := register.Scenario().Name
-	return slices.DeleteFunc(Main(), func(s *scenarios.Scenario) bool {
+	return slices.DeleteFunc(weighted(Main()), func(s *scenarios.Scenario) bool {
 		faultFree := s.Faults.Max == 0 && s.Story == nil
 		return s.FoldedInto != "" || s.Guest != nil || faultFree || s.Name == example
 	})
+}
+
+// weighted gives a general scenario more of a hunt's time: for the scenarios that were folded into it, or for its workloads.
+func weighted(all []*scenarios.Scenario) []*scenarios.Scenario {
+	folded := map[string]float64{}
+	for _, s := range all {
+		folded[s.FoldedInto]++
+	}
+	for _, s := range all {
+		s.Weight = min(1+folded[s.Name], 5) * max(1, float64(len(s.Workloads))/3)
+	}
+	return all
 }
