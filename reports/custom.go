@@ -115,8 +115,11 @@ func (n *narrator) serverContext() (events []event) {
 
 // observed reports whether a client of a custom service has itself found what is wrong. That one event says nothing of
 // how it came about.
-func (n *narrator) observed() bool {
-	return n.custom && slices.ContainsFunc(n.log.Ops, func(op history.Op) bool { return op.Kind == history.Observation && n.evidence[op.Call] })
+func (n *narrator) observed() bool { return n.hasEvidence(history.Observation) }
+
+// hasEvidence reports whether the service is a custom one, and an operation of the kind is evidence.
+func (n *narrator) hasEvidence(kind history.Kind) bool {
+	return n.custom && slices.ContainsFunc(n.log.Ops, func(op history.Op) bool { return op.Kind == kind && n.evidence[op.Call] })
 }
 
 // causesFirst moves the beginning of each fault before the stops and starts of its instant. The history has it after

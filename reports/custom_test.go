@@ -101,3 +101,10 @@ func TestTheTimelineOfABrokenPromiseShowsWhatCameBefore(t *testing.T) {
 	require.Equal(t, []string{"client A calls put 1", "server 1 logs: recovered 0 lines", "client A checks durable: lost 1"},
 		sentencesOf(Story(ofCluster(s, seen))))
 }
+
+func TestTheTimelineOfAWrongReplyShowsTheOperationsOfOtherClients(t *testing.T) {
+	s := &script{}
+	s.op(history.Op{Client: clientA, Kind: history.Operation, Name: "compact", Args: "3", Status: history.OK})
+	watch := s.op(history.Op{Client: clientB, Kind: history.Operation, Name: "watch", Args: "3", Result: "4", Status: history.OK})
+	require.Equal(t, []string{"client A calls compact 3", "client B calls watch 3 and gets 4"}, sentencesOf(Story(ofCluster(s, watch))))
+}

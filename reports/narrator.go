@@ -56,7 +56,7 @@ func newNarrator(f Finding) *narrator {
 		n.to = math.MaxUint64
 	}
 	n.guest = n.aboutGuest()
-	n.planned = !n.guest && (n.onlyRequests() || n.failedAssertion() != nil)
+	n.planned = !n.guest && (n.onlyRequests() || n.failedAssertion() != nil || n.hasEvidence(history.Operation))
 	n.after = n.nextGrant(n.to)
 	return n
 }
