@@ -245,7 +245,7 @@ func short(n int) string {
 func (c *Card) notes(columns []Class) (notes []string) {
 	var missing []string
 	for class := LostReplies; class < Beyond; class++ {
-		if !slices.Contains(columns, class) {
+		if !slices.Contains(columns, class) && (class != SessionExpiry || c.hasSessions()) {
 			missing = append(missing, strings.TrimSpace(names[class].top+" "+names[class].bottom))
 		}
 	}
@@ -254,6 +254,9 @@ func (c *Card) notes(columns []Class) (notes []string) {
 	}
 	return append(notes, c.Bound())
 }
+
+// hasSessions reports whether the runs had ZooKeeper servers, whose rules about sessions were then checked.
+func (c *Card) hasSessions() bool { return c.Tally["session-once"] != nil }
 
 // Bound says how far a clean result reaches.
 func (c *Card) Bound() string {
