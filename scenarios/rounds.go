@@ -31,7 +31,7 @@ func (s *Scenario) replicationRounds() []round {
 
 // sessionRounds put sessions, and what clients read, at risk.
 func (s *Scenario) sessionRounds() []round {
-	return []round{s.silentClient(), quorumLost, s.deposedLeader, slowServer, func(rng.Key, time.Duration) []fault.Clause { return nil }}
+	return []round{s.silentClient(), quorumLost, s.deposedLeader, s.deposedLeader, slowServer, func(rng.Key, time.Duration) []fault.Clause { return nil }}
 }
 
 // restartOne takes one server down for a while, as an operator does.

@@ -77,7 +77,7 @@ var methods = map[string]func(u use){
 	"api.childrenw":   func(u use) { _, _, w, _ := u.ChildrenW(u.ctx, u.op.Path); u.follow(w) },
 	"api.watch":       func(u use) { w, _ := u.AddWatch(u.ctx, u.op.Path, client.WatchNode); u.follow(w) },
 	"api.watch-all":   func(u use) { w, _ := u.AddWatch(u.ctx, u.op.Path, client.WatchRecursive); u.follow(w) },
-	"api.watch-many":  func(u use) { await(u.ctx, u.Client, u.op) },
+	"api.watch-many":  use.watchMany,
 	"api.auth":        func(u use) { u.AddAuth(u.ctx, "digest", []byte(rng.Pick(u.key(), Alice, Bob))) },
 	"api.bad-auth":    func(u use) { u.AddAuth(u.ctx, "unknown", u.data) },
 	"api.whoami":      func(u use) { u.WhoAmI(u.ctx) },
@@ -120,6 +120,14 @@ func (u use) follow(w client.Watch) {
 		defer cancel()
 		w.Remove(limited)
 		drain()
+	}
+}
+
+// watchMany leaves dozens of watches set: fewer or more than fit in the smallest packet.
+func (u use) watchMany() {
+	for op, n := u.op, 1+u.key().Of("sets").Below(4); n > 0; n-- {
+		await(u.ctx, u.Client, op)
+		op.Path += "-"
 	}
 }
 

@@ -118,6 +118,7 @@ func (m *replica) welcomed(frame []byte) {
 	}
 	m.session, m.password, m.timeout, m.global = r.Session, r.Password, time.Duration(r.TimeoutMillis)*time.Millisecond, m.global || !r.ReadOnly
 	m.proved, m.lost = m.conn.lastSent, false
+	m.conn.lastSent = m.now.at // it could not ping while it waited for this reply
 	m.conn.attached, m.conn.credentials, m.conn.watches = true, m.credentials, slices.Clone(m.live)
 	if r.ReadOnly {
 		m.become(client.ReadOnly)

@@ -38,7 +38,13 @@ func TestAPIScenariosPass(t *testing.T) {
 }
 
 // notOperations are the exported functions that no workload needs to call, by file and name.
-var notOperations = map[string]string{}
+var notOperations = map[string]string{
+	"client/native/client.go Abandon":  "for client/dial; a simulated client that dies runs no code",
+	"client/native/session.go ID":      "for owners of a bare Session; programs use client.Session",
+	"client/native/session.go Timeout": "for owners of a bare Session; programs use client.Session",
+	"client/native/session.go Error":   "Client turns a Loss into a client.Error",
+	"client/native/session.go Is":      "Client turns a Loss into a client.Error",
+}
 
 // Every exported function of the recipes and of the built-in client is executed by the runs of TestAPIScenariosPass.
 func TestEveryOperationIsInAWorkload(t *testing.T) {

@@ -14,12 +14,19 @@ import (
 )
 
 // Scenarios are those in which every bug is hunted: the exact ones about the service, each with all that it
-// can do.
+// can do. A general scenario has the shares of time of those that were folded into it.
 func Scenarios() []*scenarios.Scenario {
+	general, folded := scenarios.General(), map[string]float64{}
+	for _, s := range scenarios.Phases() {
+		folded[s.FoldedInto]++
+	}
+	for _, s := range general {
+		s.Weight = 1 + folded[s.Name]
+	}
 	return append([]*scenarios.Scenario{
 		scenarios.Servers(), scenarios.Handovers(), scenarios.Observers(), scenarios.Reconfig(),
 		scenarios.Wire(), scenarios.WireReconfig(), scenarios.Edges(), scenarios.Calls(), scenarios.ServersCore(),
-	}, scenarios.General()...)
+	}, general...)
 }
 
 // Bench is how bugs are hunted.

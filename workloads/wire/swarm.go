@@ -20,11 +20,11 @@ type Features struct {
 // DrawSwarm draws the operations of all clients. Each plan has its own pace, its own subset of the requests and paths, and its
 // own share of operations on sessions, which may ask for another timeout at each reconnect.
 func DrawSwarm(key rng.Key, clients int, over time.Duration, f Features) (all []workloads.Op) {
-	count, draw := rng.Pick(key.Of("count"), 12, 30, 60), rng.Pick(key.Of("base"), DrawEdges, DrawEdges, DrawRestless)
+	count, draw := rng.Pick(key.Of("count"), 12, 30, 60), rng.Pick(key.Of("base"), DrawEdges, DrawRestless)
 	for client := 1; client <= clients; client++ {
 		k := key.Int(uint64(client))
 		ops := draw(k, client, count, over)
-		if key.Of("focus").Chance(2, 3) {
+		if key.Of("focus").Chance(1, 2) {
 			focus(key.Of("focus"), k, ops)
 		}
 		if f.Quotas {
@@ -59,6 +59,9 @@ func focus(plan, client rng.Key, ops []workloads.Op) {
 	}
 	for i := range ops {
 		for j, old := range ops[i].Send {
+			if old.Op == "sync" { // it checks whatever the other requests are
+				continue
+			}
 			k := client.Of("focus").Int(uint64(i)).Int(uint64(j))
 			s := requestOf(k, rng.Pick(k.Of("op"), kinds...), cmp.Or(old.Value, fmt.Sprintf("%d.%d.%d", ops[i].Client, i, j)))
 			narrow(k, &s)
