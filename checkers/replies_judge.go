@@ -124,6 +124,9 @@ func (c *court) judgeOwnConfig(d *dialogue, x *reply) {
 		return
 	}
 	got, err := wire.DecodeReply(x.frame.Bytes, x.ask.Op)
+	if d.readOnly && len(got.Data) == 0 { // a server writes it down when it leads or follows, which this one may not have done yet
+		return
+	}
 	shown, _, _ := bytes.Cut(got.Data, []byte("\nversion="))
 	if want := c.file(len(c.applied), c.starts(d.server, d.hello.Seq)); string(shown) != want {
 		c.wrong(d, semanticModel, "members", []uint64{x.ask.frame.Seq, x.frame.Seq}, "its read of the configuration returned %s at %s, but that server was started with %q", replyText(got, err), x.frame.At, want)
