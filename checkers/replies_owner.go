@@ -44,11 +44,18 @@ func (c *court) judgeMoved(t *txn) {
 		t.ask.Op, ClientName(d.client), d.server, t.ask.frame.At, t.zxid, t.fact.Session, d.hello.At)
 }
 
-// judgeClosing judges that nobody goes on with a session that a leader has begun to end, if it does end it.
+// judgeClosing judges that nobody goes on with a session that a leader has begun to end, if it does end it. A deposed
+// leader and its learners cannot know of that.
 func (c *court) judgeClosing(d *dialogue, end *txn) {
+	if d.again == 0 {
+		return
+	}
+	if epoch := c.servedEpoch(d.server, d.welcome.Seq); epoch != 0 && epoch < end.zxid.Epoch() {
+		return
+	}
 	for i := range c.evidence.Facts {
 		f := &c.evidence.Facts[i]
-		if f.Seq > d.hello.Seq || d.again == 0 {
+		if f.Seq > d.hello.Seq {
 			return
 		}
 		if f.Kind == history.SessionClosing && f.Session == d.session && c.led(f) == end.zxid.Epoch() {
@@ -56,6 +63,16 @@ func (c *court) judgeClosing(d *dialogue, end *txn) {
 				ClientName(d.client), d.session, d.welcome.At, f.Server, f.At, end.zxid)
 		}
 	}
+}
+
+// servedEpoch returns the epoch that a server led or followed last before a position, or 0.
+func (c *court) servedEpoch(server int, before uint64) (epoch wire.Epoch) {
+	for i := range c.evidence.Facts {
+		if f := &c.evidence.Facts[i]; f.Server == server && f.Seq < before && (f.Kind == history.Established || f.Kind == history.Synced) {
+			epoch = f.Epoch
+		}
+	}
+	return epoch
 }
 
 // judgeBehindEnd judges that a session whose end a server has applied gets no answer there to what

@@ -17,7 +17,7 @@ import (
 func hunted(t *testing.T, name string) *scenarios.Scenario {
 	t.Helper()
 	name, calm := strings.CutSuffix(name, "-calm")
-	for _, s := range append(scenarios.Phases(),
+	for _, s := range append(append(scenarios.Phases(), scenarios.General()...),
 		scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Damage(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(), scenarios.Calls(),
 	) {
 		if s.Name == name && calm {

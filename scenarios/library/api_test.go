@@ -2,6 +2,7 @@ package library_test
 
 import (
 	"go/token"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -104,4 +105,19 @@ func TestSlowAppendsAreNoFailureOfProgress(t *testing.T) {
 	out, _ := scenarios.Run(s, p, scenarios.Options{})
 	require.Empty(t, out.Findings())
 	require.NotEqual(t, outcome.Pass, out.Verdict)
+}
+
+// Each plan under testdata/correct once drew a finding from a checker although the servers and clients were right.
+func TestCorrectRunsHaveNoFindings(t *testing.T) {
+	files, err := filepath.Glob("testdata/correct/*.json")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		b, err := os.ReadFile(file)
+		require.NoError(t, err)
+		p, err := scenarios.ParsePlan(b)
+		require.NoError(t, err)
+		out, _ := scenarios.Run(library.Find(p.Scenario), p, scenarios.Options{})
+		require.Empty(t, out.Findings(), file)
+	}
 }
