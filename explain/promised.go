@@ -166,11 +166,23 @@ func judging(checker string) (text []string) {
 	return text
 }
 
+// has reports whether a scenario, or one of its workloads, has a checker.
+func has(s *scenarios.Scenario, checker string) bool {
+	named := func(c checkers.Checker) bool { return c.Name() == checker }
+	return slices.ContainsFunc(s.Checkers, named) || slices.ContainsFunc(s.Workloads, func(w scenarios.Workload) bool {
+		adapted := *s
+		adapted.Checkers = nil
+		w.Use(&adapted, &scenarios.Plan{Workload: w.Name, Party: w.Parties})
+		return slices.ContainsFunc(adapted.Checkers, named)
+	})
+}
+
 // judged names a scenario that a checker judges: the one with the shortest name, since variants have longer ones.
 func (b *Book) judged(checker string) []Command {
-	all := slices.DeleteFunc(append(slices.Clone(b.library), catalogue.Recipes()...), func(s *scenarios.Scenario) bool {
-		return !slices.ContainsFunc(s.Checkers, func(c checkers.Checker) bool { return c.Name() == checker })
-	})
+	if checker == progress.Name { // no scenario lists it: it comes with the built-in servers
+		return []Command{{"zoobreak hunt servers", "checks it"}}
+	}
+	all := slices.DeleteFunc(append(slices.Clone(b.library), catalogue.Recipes()...), func(s *scenarios.Scenario) bool { return !has(s, checker) })
 	if len(all) == 0 {
 		return nil
 	}
