@@ -70,7 +70,7 @@ SEEDS = 20000
 # What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: field test-long race-long bin/lint etcd installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: field test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'make build   go build ./...'
@@ -83,6 +83,7 @@ help:
 	@echo 'make bench-large   a server with a million znodes: what is resident, and how long a start after SIGKILL takes'
 	@echo 'make examples   go vet, staticcheck and go test -short in these modules below examples/: $(EXAMPLES)'
 	@echo 'make etcd    go vet, staticcheck and a few seeds of examples/etcd, in tier B'
+	@echo 'make etcd-bugs   replay the historical bugs of etcd on their affected and fixed releases'
 	@echo 'make field   hunt the reported bugs of real libraries in examples/field, and print the tables; FIELD="-cases confd -seeds 50"'
 	@echo 'make installing   go install and go get -tool, from a local git URL and a file-based module proxy'
 	@echo 'make grpc    go test in examples/grpc'
@@ -124,6 +125,9 @@ examples: bin/lint
 etcd: bin/lint
 	go build -o bin/zoobreak ./cmd/zoobreak
 	export $(QUICK) && cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && go vet ./... && ../../bin/lint ./... && go test -count=1 ./...
+
+etcd-bugs:
+	examples/etcd/releases/replay.sh
 
 # It compiles Vitess, Prometheus and Vault, so CI leaves it out.
 field:

@@ -34,14 +34,18 @@ func TestPrograms(t *testing.T) {
 		{"closed-channel", spinOnClosedWatch, "busy-loop"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			needTierB(t)
 			cluster := etcd.Cluster(c.program)
 			cluster.Duration = 8 * time.Second
 			cluster.Clients = append(cluster.Clients, zootest.Role{Name: "writer", Count: 1, Run: writeAndCompact})
-			options := []zootest.Option{zootest.Faults(outage), zootest.Seeds(3)}
-			if c.finding != "" {
-				options = append(options, zootest.Expect(c.finding))
+			switch c.finding {
+			case "":
+				zootest.HuntCluster(t, cluster, zootest.Faults(outage), zootest.Seeds(3))
+			case "connection-leak": // the outage would close the leaked connections
+				zootest.HuntScenario(t, cluster.Scenario().WithoutFaults(), zootest.Seeds(1), zootest.Expect(c.finding))
+			default:
+				zootest.HuntScenario(t, cluster.Scenario().WithoutFaults(), zootest.Faults(outage), zootest.Seeds(1), zootest.Expect(c.finding))
 			}
-			zootest.HuntCluster(t, cluster, options...)
 		})
 	}
 }

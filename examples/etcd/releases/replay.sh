@@ -6,7 +6,7 @@ status=0
 while read -r bug affected fixed; do
 	plan=$PWD/$bug.json
 	field() { sed -n "s/^ *\"$1\": \"\(.*\)\",\$/\1/p" "$plan"; }
-	replay() { ./test.sh "$1" -run "$(field scenario)" -zoobreak.plan "$plan" -zoobreak.out "${TMPDIR:-/tmp}/zoobreak-etcd" 2>&1 </dev/null; }
+	replay() { ./test.sh "$1" -v -run "$(field scenario)" -zoobreak.plan "$plan" -zoobreak.out "${TMPDIR:-/tmp}/zoobreak-etcd" 2>&1 </dev/null; }
 	if ! replay "$affected" | grep -qF "$(field signature)"; then
 		echo "FAIL $bug: $affected does not show $(field signature)"
 		status=1
