@@ -67,6 +67,7 @@ func TestInstalling(t *testing.T) {
 		"HOME_DIR=" + u.home, "GOMODCACHE=" + filepath.Join(u.home, "modules"), "GOBIN=" + u.folder(t, "bin"), "GOPROXY=" + dependencies,
 		"PATH=" + u.folder(t, "bin") + string(os.PathListSeparator) + os.Getenv("PATH"),
 		"GOFLAGS=-modcacherw -vet=off", "GOSUMDB=off", "GOWORK=off", "ZOOBREAK_TIER=", "GIT_ALLOW_PROTOCOL=file",
+		"GODEBUG=goindex=0", // the index assumes that a module version never changes, and v0.1.0 here does
 	}
 	u.must(t, "../..", `git ls-files -z --cached --others --exclude-standard | tar --null -T - -c | tar -x -C `+u.folder(t, "repository"))
 	u.must(t, u.folder(t, "repository"), "git init -q && git add -A -f && git -c user.name=test -c user.email=test@example.org commit -qm release && git tag v0.1.0")
