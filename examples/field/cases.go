@@ -36,13 +36,13 @@ var reported = []benchCase{
 		name: "auth-lost", report: report{"samuel/go-zookeeper", 139},
 		want:     []string{"credentials-kept"},
 		affected: at(samuel201504, "TestAuthenticatedReader", slowHandshake),
-		fixed:    at(samuel2018, "TestAuthenticatedReader", slowHandshake),
+		fixed:    at(samuel2018, "TestAuthenticatedReader", slowHandshake, reauthDeadlock),
 	},
 	{ // If the connection breaks while credentials are sent again, the client waits for the reply for ever.
 		name: "reauth-hang", report: report{"samuel/go-zookeeper", 181},
 		want:     []string{"program-stuck: after the client stopped reconnecting"},
-		affected: at(samuel2016, "TestAuthenticatedReader", slowHandshake),
-		fixed:    at(samuel2018, "TestAuthenticatedReader", slowHandshake),
+		affected: at(samuel2016, "TestAuthenticatedReaderWithoutResets", slowHandshake),
+		fixed:    at(samuel2018, "TestAuthenticatedReaderWithoutResets", slowHandshake),
 	},
 	{ // If restoring the watches fails, their channels stay silent.
 		name: "watches-not-restored", report: report{"samuel/go-zookeeper", 83},
@@ -187,7 +187,7 @@ var reported = []benchCase{
 		name: "vitess-leak", report: report{"vitessio/vitess", 17076},
 		want:     []string{"connection-leak"},
 		affected: at(vitess21, "TestPoll", slowHandshake, leakedWithConnections),
-		fixed:    at(vitess, "TestPoll", slowHandshake),
+		fixed:    at(vitess, "TestPoll", slowHandshake, closeWhileDialing),
 	},
 }
 
@@ -207,5 +207,5 @@ var newest = []benchCase{
 	{name: "treecache", affected: at(prometheus, "TestTreeCache", retryLeak, stopHangs)},
 	{name: "treecache-retry-leak", want: retryLeak.patterns, affected: at(prometheus, "TestReloads")},
 	{name: "treecache-stop", want: stopHangs.patterns, affected: at(prometheus, "TestTreeCache", retryLeak)},
-	{name: "vitess-election", affected: at(vitess, "TestElection", slowHandshake)},
+	{name: "vitess-election", affected: at(vitess, "TestElection", slowHandshake, closeWhileDialing)},
 }

@@ -9,10 +9,12 @@ type defect struct {
 var (
 	slowHandshake     = defect{"slow-handshake", []string{"program-stuck: the handshake is not answered"}}
 	queuedCall        = defect{"queued-call", []string{"program-stuck: after the client stopped reconnecting"}}
-	requestAfterClose = defect{"request-after-close", []string{"goroutine-leak: left in zk.(*Conn).request after close"}}
+	reauthDeadlock    = defect{"reauth-deadlock", []string{"program-stuck: after the client stopped reconnecting"}}
+	requestAfterClose = defect{"request-after-close", []string{"goroutine-leak: left in zk.(*Conn).request after close", "goroutine-leak: piles up in zk.(*Conn).queueRequest"}}
 	lockOrphan        = defect{"lock-orphan", []string{"program-stuck: behind a node that its owner did not delete"}}
 	lostCreate        = defect{"lost-create", []string{"program-stuck: behind a node whose create reply was lost"}}
 	doubleCreate      = defect{"double-create", []string{"registered-once: registered more than once"}}
+	closeWhileDialing = defect{"close-while-dialing", []string{"connection-leak: a session is left open after a disconnect"}}
 	retryLeak         = defect{"treecache-retry-leak", []string{"goroutine-leak: left in treecache.(*ZookeeperTreeCache).loop after close"}}
 	stopHangs         = defect{"treecache-stop", []string{"program-stuck: waits in prometheus.TestTreeCache.func1"}}
 

@@ -48,6 +48,8 @@ func (m measurement) printNewest(w io.Writer, cases []benchCase) error {
 		verdict := cleanliness(c.affected, s)
 		if s.found {
 			verdict = fmt.Sprintf("[defect](DEFECTS.md#%s)", c.name)
+		} else if len(c.want) > 0 && s.problems(c.name) == nil {
+			verdict = fmt.Sprintf("not found in %d seeds", m.seeds)
 		}
 		problems = append(problems, s.problems(c.name))
 		rule, seed := finding(s)

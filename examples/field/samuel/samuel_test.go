@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/samuel/go-zookeeper/zk"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -27,6 +28,23 @@ func TestAuthenticatedReader(t *testing.T) {
 			conn.Exists("/billing")
 		}
 	})
+}
+
+// The same without resets. A reset can fail the write of the credentials, which hangs the client for another reason.
+func TestAuthenticatedReaderWithoutResets(t *testing.T) {
+	zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {
+		conn, _, err := zk.Connect(p.Servers(), 4*time.Second)
+		if err != nil {
+			return
+		}
+		defer conn.Close()
+		if conn.AddAuth("digest", []byte("billing:password")) != nil {
+			return
+		}
+		for ; p.Running(); time.Sleep(250 * time.Millisecond) {
+			conn.Exists("/billing")
+		}
+	}, zootest.Without(fault.Reset))
 }
 
 // A service follows the children of a node, and reads them again after every event.

@@ -1,0 +1,23 @@
+//go:build zoobreak_exact
+
+package gozookeeper
+
+import (
+	"testing"
+
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+// Each test replays the shrunk plan of a defect in ../DEFECTS.md, and fails until the library has fixed it.
+
+func TestDefectSlowHandshake(t *testing.T) {
+	zootest.Run(t, "zb1:ePlorSZblNbBTgMhEAbgVyGe1AMV2J1iPPYFfAV0xy2hyzQLSc0-vRmsUrsm6I0D4TDz5edvcl6IXmZ0oR7w3U3HA6bNm8fDsBlpIQqIx5LuDfprm1fuT44l-iiWIG_vdxTjnZy5PKb8JDiC9i4Oae8CCs9is3AxnfDzs7_cvgY7pbJzJbd9Et-_p_gRL0LJzpjzxemXa5ptYBx9xLLTsVRmUlKDtDd_YvM8U8bXjMPuq-ieFQFURp3ptLYA0KvtQ28ewdgmrDUr2Vv1L1nrUnGdvmWQNU15mCVNWw_oipMnXF_gNL4k-BEAAP__uAXOvQ", TestProtectedCreate)
+}
+
+func TestDefectLockLeavesNode(t *testing.T) {
+	zootest.Run(t, "zb1:ePlorSZblNY_b4MwEAXwr3JiaqvKMdQGW107du_UwYgLWCS-KFhKy6evMH-cNoloFsSGdPz03lvl3BOVRzRtfMEvsz_ssNtsLe6qTU09UYt4COm-Qv_S5h_3JzNItA76lj08DUIf2fD8sL55M968QomNdRWYwBV8Y3zASyeHR6hsBY48LGP3NgjaxhBKRx2y0PsO5kZaggnKb0jV2OXGg2Avue4gVMqciJ_PCbraOgz_vQ6zmlKW5Uwl_6L1PqbNxEtHXpILxZXQWaoKzqUQhb4N7kyYZHkm70J20cRnwRyU8SgsXCqJS2c-z1Vw85xa1A5hfLWYp2tO3xsPnfzy-hMAAP__xK_bag", TestLock)
+}
+
+func TestDefectLostCreate(t *testing.T) {
+	zootest.Run(t, "zb1:ePlorSZblNaxTsMwEAbgVzkxAcM1qe3UFisjO7OrHomVYEd1pUCeHvksSnGkBBbLg285f_rvNjnPIRzPZPufC33Y93GguHtzNJx2bZhD6IlGTvcN-kubhfvJJonOw9zj_WMS-oDpfHWX7tle7BMcqXP-BJa5wtSFSJA3SDjTOHzCZCMLKTjs0UgTWYFAY0zSkQYe_IobEFiplVdMhXzrPPEXt7xBhxr3Deq7Pyl6ycHyLUndUJJNVYlG1VpopWStD3IT14LWAdW_bBVjvwzf3LYrrdwUjtPV-itN7uei_JbgVwAAAP__lDHLGQ", TestLock)
+}
