@@ -26,6 +26,7 @@ switches together, and is found through the easier one.
 
 **This is not a blind test.** No scenario is there for one bug. But replication, api-wire and api-client draw, among much else,
 the faults and settings of earlier scenarios that were written knowing which bugs had been missed, starred ones included.
+The stored results below are from those earlier scenarios; [BENCHMARKS.md](../../BENCHMARKS.md) has the result with the general ones.
 
 *Runs* and *CPU* are counted to the first finding of any rule: the median of several hunts, with minimum and maximum; - is a hunt
 that found nothing within its budget. A bug is *found* if most hunts find it. *Wave* is its difficulty as estimated before any hunt;
