@@ -190,10 +190,13 @@ func judgeNames(base *scenarios.Scenario) (names []string) {
 // scenario makes it of the one that it is like.
 func (f *File) scenario(base *scenarios.Scenario) *scenarios.Scenario {
 	s := *base
+	if f.Clients != s.Clients || len(s.Workloads) == 0 { // a scenario with workloads keeps sparing its third party
+		s.Faults.Clients = f.Clients
+	}
 	s.Name, s.Summary, s.Servers, s.Observers, s.Spares, s.Clients = f.Name, f.Summary, f.Servers, f.Observers, f.Spares, f.Clients
 	s.Duration, s.Settle, s.Session, s.MinOps = span(f.Duration), span(f.Settle), span(f.Session), f.MinOps
 	m := &s.Faults
-	m.Servers, m.Clients, m.Session, m.Kinds, m.Max = f.Servers, f.Clients, s.Session, f.Faults.Kinds, f.Faults.Max
+	m.Servers, m.Session, m.Kinds, m.Max = f.Servers, s.Session, f.Faults.Kinds, f.Faults.Max
 	m.From, m.Until, m.Events, m.Stages, m.Limits = span(f.Faults.From), span(f.Faults.Until), f.Faults.Events, f.Faults.Stages, nil
 	for _, l := range f.Faults.Limits {
 		m.Limits = append(m.Limits, span(l))
