@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/jepsen/models"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
-	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // One of each kind, as people read it.
@@ -49,9 +48,6 @@ func TestEverythingThatIsNamedIsExplained(t *testing.T) {
 	}
 	judges := append(names("checkers"), models.Names()...)
 	there := append(append(names("scenarios"), names("recipes")...), append(names("lessons"), names("bugs")...)...)
-	for _, s := range library.Main() { // a folded scenario is not listed, but still runs
-		there = append(there, s.Name)
-	}
 	for _, e := range told {
 		require.NotEmpty(t, e["commands"], e["name"])
 		for _, c := range e.list(t, "commands") {

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/course"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -24,6 +25,9 @@ type item struct {
 	Summary string `json:"summary"`
 	Exact   *bool  `json:"exact,omitempty"` // scenarios
 	Naive   *bool  `json:"naive,omitempty"` // recipes
+
+	// FoldedInto names the general scenario that replaces this one. Only the JSON list has such scenarios, since scripts may expect them.
+	FoldedInto string `json:"folded_into,omitempty"`
 }
 
 // lists are what can be listed, in the order of the help text.
@@ -75,15 +79,17 @@ func printItems(c *cobra.Command, items []item) error {
 			}
 			continue
 		}
-		printable.Fprintf(w, "%s\t%s\n", i.Name, i.Summary)
+		if i.FoldedInto == "" {
+			printable.Fprintf(w, "%s\t%s\n", i.Name, i.Summary)
+		}
 	}
 	return internal(w.Flush())
 }
 
 func listScenarios() (items []item) {
-	for _, s := range listed() {
+	for _, s := range append(library.Main(), planted...) {
 		exact := s.Exact()
-		items = append(items, item{Name: s.Name, Summary: s.Summary, Exact: &exact})
+		items = append(items, item{Name: s.Name, Summary: s.Summary, Exact: &exact, FoldedInto: s.FoldedInto})
 	}
 	return items
 }

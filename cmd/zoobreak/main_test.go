@@ -184,6 +184,11 @@ func TestListsAsJSON(t *testing.T) {
 			want = append([]string{extra}, want...)
 		}
 		all := r.lines(t)
+		for i := len(all) - 1; i >= 0; i-- {
+			if all[i]["folded_into"] != nil { // the text omits these
+				all = append(all[:i], all[i+1:]...)
+			}
+		}
 		require.Len(t, all, strings.Count(zoobreak(t, "list", name).out, "\n"))
 		for _, o := range all {
 			require.Equal(t, want, o.fields())
