@@ -17,10 +17,3 @@ func That(ok bool, sentence string, args ...any) {
 // Fail panics with a Violation. Hot code calls it under an if, because the arguments of That are
 // allocated even when the assertion holds.
 func Fail(sentence string, args ...any) { panic(Violation{fmt.Sprintf(sentence, args...)}) }
-
-// Implies panics with a Violation if the condition holds and what must follow from it does
-// not. Both are evaluated in any case: neither may be an access that only the condition
-// makes safe.
-func Implies(condition, follows bool, sentence string, args ...any) {
-	That(!condition || follows, sentence, args...)
-}
