@@ -16,8 +16,7 @@ import (
 // the bubble's main goroutine, on which the kernel runs.
 type Bubble struct {
 	k         *kernel.Kernel
-	start     int64       // the bubble's time at instant 0, in nanoseconds
-	timer     *time.Timer // for sleepUntil in tier A
+	start     int64 // the bubble's time at instant 0, in nanoseconds
 	inbox     inbox
 	processes []*Process
 	clocks    []*Clock // of machines, by index
@@ -51,9 +50,8 @@ func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	b.turn.enter()
 	defer b.captureLog()()
 	b.start = trueTime()
-	b.timer = time.NewTimer(time.Hour)
-	b.timer.Stop()
-	b.inbox.kick = make(chan struct{}, 1)
+	b.inbox.alarm = time.NewTimer(time.Hour)
+	b.inbox.alarm.Stop()
 	b.c = newForeign()
 	body(b)
 	clean := b.Teardown()

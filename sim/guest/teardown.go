@@ -44,7 +44,7 @@ func (b *Bubble) teardown() bool {
 		b.turn.begin()
 		time.Sleep(teardownStep)
 		b.turn.end()
-		b.inbox.wake(true)
+		b.inbox.newInstant()
 	}
 	return false
 }
