@@ -96,6 +96,11 @@ func TestHowLongNobodyHadATurn(t *testing.T) {
 	turn := func(kind history.Kind, status history.Status, end int) history.Op {
 		return history.Op{Client: 1, Kind: kind, Status: status, Call: 1, Return: 2, ReturnAt: at(end)}
 	}
+	job := func(assignment int64, end int) history.Op {
+		op := turn(history.Recipe, history.OK, end)
+		op.Name, op.Token = history.Job, assignment
+		return op
+	}
 	for _, c := range []struct {
 		name  string
 		ops   []history.Op
@@ -107,6 +112,8 @@ func TestHowLongNobodyHadATurn(t *testing.T) {
 		{"before and after", []history.Op{turn(history.Release, history.OK, 3), turn(history.Release, history.OK, 40)}, nil, 20 * time.Second},
 		{"somebody got nothing", []history.Op{turn(history.Acquire, history.Fail, 14)}, nil, 20 * time.Second},
 		{"somebody looked", []history.Op{turn(history.Recipe, history.OK, 14)}, nil, 20 * time.Second},
+		{"a worker ended two jobs", []history.Op{job(1, 16), job(2, 22)}, nil, 8 * time.Second},
+		{"a worker repeated one job", []history.Op{job(1, 16), job(1, 22)}, nil, 14 * time.Second},
 		{"somebody was done", nil, []history.Fact{{Kind: history.ClientDone, At: at(15)}}, 15 * time.Second},
 		{"somebody was killed", nil, []history.Fact{{Kind: history.ClientStopped, At: at(15)}}, 20 * time.Second},
 	} {

@@ -38,14 +38,21 @@ func (d Deaths) After(client int, from uint64) (at uint64, died bool) {
 	return 0, false
 }
 
-// Quiet returns the longest time, between two instants, in which nobody got anything that others
-// may wait for, gave it back, or came to the end of its program. As long as that goes on, whoever
-// waits may be waiting for its turn, however long that takes.
+// Job is the Recipe operation in which a worker carries out a task. Value is the task, and Token its assignment to the worker.
+const Job = "carry out"
+
+// Quiet returns the longest time, between two instants, in which no client acquired or released anything, ended a job, or
+// ended its program. While clients do that, one that waits may be waiting for its turn, however long that takes. A job that is
+// repeated under the same assignment is no progress.
 func (l *Log) Quiet(from, to clock.Instant) (longest time.Duration) {
 	turns := []clock.Instant{from, to}
+	ended := map[[2]int64]bool{} // jobs, by task and assignment
 	for i := range l.Ops {
-		if op := &l.Ops[i]; op.Kind == Acquire && op.Status == OK || op.Kind == Release {
+		switch op := &l.Ops[i]; {
+		case op.Kind == Acquire && op.Status == OK, op.Kind == Release:
 			turns = append(turns, op.ReturnAt)
+		case op.Kind == Recipe && op.Name == Job && !ended[[2]int64{op.Value, op.Token}]:
+			turns, ended[[2]int64{op.Value, op.Token}] = append(turns, op.ReturnAt), true
 		}
 	}
 	for i := range l.Facts {

@@ -11,7 +11,7 @@ import (
 // task, and Token that of the worker to which it was given.
 const (
 	task     = "task"      // somebody has it done
-	carryOut = "carry out" // a worker does it
+	carryOut = history.Job // a worker does it
 )
 
 const (

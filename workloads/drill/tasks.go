@@ -112,7 +112,7 @@ func (t *tasks) carryOut(ctx context.Context, line int, task []byte, token clien
 	var id int64
 	var span clock.Span
 	fmt.Sscan(string(task), &id, (*int64)(&span))
-	ended := t.Began(history.Op{Kind: history.Recipe, Name: "carry out", Path: t.dir, Process: line, Value: id, Token: int64(token)})
+	ended := t.Began(history.Op{Kind: history.Recipe, Name: history.Job, Path: t.dir, Process: line, Value: id, Token: int64(token)})
 	if t.Sleep(ctx, time.Duration(span)) != nil {
 		ended(history.Fail, nil)
 		return nil
