@@ -25,6 +25,11 @@ func (b Bounds) detection() time.Duration { return max(b.SyncLimit, b.Session) +
 // that was elected on stale votes.
 func (b Bounds) recovery() time.Duration { return b.SyncLimit + b.InitLimit + 3*b.Tick + b.disk() }
 
+// relink is how much longer an election may take over connections that were dropped silently. They are idle between elections,
+// so only a vote without an answer shows the loss. The server that asks replaces its connection after 3 s of resends, and the
+// one that answers replaces its own at the next resend, 2 s later.
+const relink = 5 * time.Second
+
 // reply is how long a server may take for the next reply on a connection.
 func (b Bounds) reply() time.Duration { return b.Tick + b.disk() }
 

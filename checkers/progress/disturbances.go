@@ -56,7 +56,31 @@ func Find(log *history.Log, b Bounds) *Disturbances {
 	if damaged != clock.Never {
 		d.upsets = append(d.upsets, Interval{damaged, clock.Never})
 	}
+	d.upsets = append(d.upsets, d.haltedByDisk()...)
 	return d
+}
+
+// haltedByDisk returns when a server was down because its disk had failed. It may see the error only after the fault has
+// ended, and then nothing restarts it until a later fault does, or the last one ends.
+func (d *Disturbances) haltedByDisk() (all []Interval) {
+	started, halted := map[int]clock.Instant{}, map[int]int{} // halted has the index of a server's interval, while it is down
+	for i := range d.log.Facts {
+		f := &d.log.Facts[i]
+		failed := func(s history.FaultSpan) bool {
+			return s.On.Fault.Is("failsync", "failwrite", "fill") && s.On.Hosts != nil && slices.Contains(s.On.Hosts.Servers, f.Server) &&
+				s.On.At <= f.At && s.End() >= started[f.Server]
+		}
+		switch at, down := halted[f.Server]; {
+		case f.Kind == history.Started:
+			if started[f.Server] = f.At; down {
+				all[at].To = f.At
+				delete(halted, f.Server)
+			}
+		case f.Kind == history.Halted && !down && slices.ContainsFunc(d.faults, failed):
+			halted[f.Server], all = len(all), append(all, Interval{f.At, clock.Never})
+		}
+	}
+	return all
 }
 
 func lastInstant(log *history.Log) (last clock.Instant) {
@@ -93,6 +117,13 @@ func (d *Disturbances) felt(client int, silent time.Duration) Times {
 		all = append(all, Interval{s.On.At, end})
 	}
 	return Union(all)
+}
+
+// droppedSilently reports whether connections between servers were dropped, with neither end notified, by an instant.
+func (d *Disturbances) droppedSilently(by clock.Instant) bool {
+	return slices.ContainsFunc(d.faults, func(s history.FaultSpan) bool {
+		return s.On.Fault.Is("halfopen") && s.On.At <= by && len(clientsOf(s.On)) == 0
+	})
 }
 
 // clientsOf returns the clients that a fault affects, if it affects nothing else.

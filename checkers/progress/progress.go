@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Name is the checker's.
@@ -68,9 +69,13 @@ func (c *check) servers() {
 	causes := faults.Extended(c.detection())
 	for i, o := range c.outages {
 		c.r.Examined(1)
-		if gap := faults.LongestGap(o.From, min(o.To, c.End)); gap.Length() > c.recovery() {
+		gap, bound := faults.LongestGap(o.From, min(o.To, c.End)), c.recovery()
+		if c.droppedSilently(gap.From) {
+			bound += relink
+		}
+		if gap.Length() > bound {
 			c.r.Find(Recovers, "a server has no leader", outcome.Bug, []uint64{o.first.Seq},
-				"server %d neither led nor followed from %s to %s, although no fault affected the servers; recovery may take %s", o.first.Server, gap.From, gap.To, c.recovery())
+				"server %d neither led nor followed from %s to %s, although no fault affected the servers; recovery may take %s", o.first.Server, gap.From, gap.To, bound)
 		}
 		follows := func(earlier outage) bool { return o.From <= after(earlier.To, c.detection()) }
 		if o.first.Kind != history.Started && !causes.Touches(o.From, o.From) && !slices.ContainsFunc(c.outages[:i], follows) {
@@ -89,7 +94,7 @@ func (c *check) connections() {
 			c.r.Find(Recovers, "a client has no connection", outcome.Bug, []uint64{a.first.Call},
 				"%s had no connection from %s to %s, although all servers had a leader and no fault affected it", who, gap.From, gap.To)
 		}
-		if a.first.Name == disconnected && !hindered.Touches(a.From.Add(-c.detection()), a.From) && !c.provoked(a.first) {
+		if a.first.Name == disconnected && !hindered.Touches(a.From.Add(-c.detection()), a.From) && !c.provoked(a.first) && !c.movedAway(a.first) {
 			c.r.Find(Stable, "a client is disconnected", outcome.Bug, []uint64{a.first.Call},
 				"%s lost its connection at %s, although no fault had affected it or the servers for %s", who, a.From, c.detection())
 		}
@@ -101,6 +106,18 @@ func (c *check) provoked(event *history.Op) bool {
 	return slices.ContainsFunc(c.log.Ops, func(op history.Op) bool {
 		closes := op.Name == "close" || op.Name == "addauth" && op.Status != history.OK
 		return closes && op.Client == event.Client && op.Call < event.Call && event.CallAt <= after(c.Span(&op).To, c.reply())
+	})
+}
+
+// movedAway reports whether a late handshake explains a disconnection. A server that handles a handshake after the client has
+// given it up takes over the session. The client learns of that only at its next write, however much later: the leader refuses
+// it with SessionMoved, and the client's server closes the connection. ZooKeeper does the same.
+func (c *check) movedAway(event *history.Op) bool {
+	abandoned := slices.ContainsFunc(c.log.Ops, func(op history.Op) bool {
+		return op.Kind == history.Wire && op.Name == history.Handshake && op.Status == history.Unknown && op.Session == event.Session && op.Call < event.Call
+	})
+	return abandoned && slices.ContainsFunc(c.log.Facts, func(f history.Fact) bool {
+		return f.Kind == history.Applied && f.Code == wire.SessionMoved && f.Session == event.Session && f.Seq < event.Call && event.CallAt <= f.At.Add(c.reply())
 	})
 }
 

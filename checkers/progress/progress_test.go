@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 const second = clock.Instant(time.Second)
@@ -66,6 +67,55 @@ func TestRecovery(t *testing.T) {
 	s.session(second, "connecting")
 	s.session(6*second, "connected")
 	require.Equal(t, []string{"progress-between-faults: a client has no connection"}, s.findings())
+}
+
+// The connections that a halfopen fault has dropped are replaced in the next election, whenever that is.
+func TestRecoveryOverDroppedConnections(t *testing.T) {
+	servesAt := func(at clock.Instant, dropped history.Hosts) []string {
+		s := begin()
+		fault := history.Fact{At: second, Kind: history.FaultOn, Note: "halfopen", Fault: &history.Fault{Kind: "halfopen"}, Hosts: &dropped}
+		s.Fact(fault)
+		fault.Kind = history.FaultOff
+		s.Fact(fault)
+		s.paused(10*second, 30*second)
+		s.serves(at)
+		return s.findings()
+	}
+	late := []string{"progress-between-faults: a server has no leader"}
+	require.Empty(t, servesAt(43*second, history.Hosts{Servers: []int{1}}))
+	require.Equal(t, late, servesAt(44*second, history.Hosts{Servers: []int{1}}))
+	require.Equal(t, late, servesAt(39*second, history.Hosts{Clients: []int{1}}), "no election uses a client's connection")
+}
+
+func TestAServerThatHaltsAfterAFault(t *testing.T) {
+	haltsAfter := func(kind string) []string {
+		s := begin()
+		fault := history.Fact{At: second, Kind: history.FaultOn, Note: kind, Fault: &history.Fault{Kind: kind}, Hosts: &history.Hosts{Servers: []int{1}}}
+		s.Fact(fault)
+		fault.Kind = history.FaultOff
+		s.Fact(fault)
+		s.Fact(history.Fact{At: 2 * second, Kind: history.Halted, Server: 1})
+		s.Fact(history.Fact{At: 20 * second, Kind: history.Started, Server: 1})
+		s.serves(21 * second)
+		return s.findings()
+	}
+	require.Empty(t, haltsAfter("failsync"))
+	require.Equal(t, []string{"progress-between-faults: a server has no leader"}, haltsAfter("slowdisk"))
+}
+
+func TestALateHandshakeExplainsOneDisconnection(t *testing.T) {
+	disconnectedAt := func(at clock.Instant, handshake history.Status) []string {
+		s := begin()
+		s.Return(s.Call(second, history.Op{Client: 1, Kind: history.Wire, Name: history.Handshake}), second, handshake, nil)
+		s.Fact(history.Fact{At: 20 * second, Kind: history.Applied, Server: 1, Code: wire.SessionMoved})
+		s.session(at, "disconnected")
+		s.session(at+1, "connected")
+		return s.findings()
+	}
+	unexplained := []string{"stable-without-faults: a client is disconnected"}
+	require.Empty(t, disconnectedAt(20*second, history.Unknown))
+	require.Equal(t, unexplained, disconnectedAt(20*second, history.OK), "no other server can have the session")
+	require.Equal(t, unexplained, disconnectedAt(21*second, history.Unknown), "no write was refused just before")
 }
 
 func TestStability(t *testing.T) {
