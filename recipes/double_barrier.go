@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/client"
 )
@@ -61,7 +62,8 @@ type Member struct {
 }
 
 // Enter waits until the round begins. Rounds are numbered by the caller, upwards from 0; who
-// does not know where the others are asks Round.
+// does not know where the others are asks Round. A round that is over and forgotten gives
+// ErrRoundOver: at once, or after 10 s if another late member has just created its node again.
 func (b *DoubleBarrier) Enter(ctx context.Context, round int) (*Member, error) {
 	m := &Member{b: b, session: b.c.Session(), number: round, round: join(b.dir, fmt.Sprintf("round-%010d", round))}
 	m.path = join(m.round, b.c.Nonce())
@@ -107,6 +109,11 @@ func (m *Member) open(ctx context.Context) error {
 	if err := ensure(ctx, m.b.c, m.session, m.round, []byte("open"), client.Persistent); err != nil {
 		return err
 	}
+	return m.checkLatest(ctx)
+}
+
+// checkLatest returns ErrRoundOver if there is a later round.
+func (m *Member) checkLatest(ctx context.Context) error {
 	latest, err := m.b.Round(ctx)
 	if err == nil && latest > m.number {
 		m.b.forget(ctx, m.session, latest)
@@ -140,7 +147,7 @@ func (m *Member) waitForAll(ctx context.Context) error {
 			return err
 		}
 		if len(members) < m.b.size {
-			return m.waitForBeginning(ctx)
+			return m.waitForOthers(ctx)
 		}
 		switch err := m.begin(ctx, members); {
 		case err == nil:
@@ -167,6 +174,23 @@ func (m *Member) begin(ctx context.Context, members []client.Path) error {
 		_, err := m.b.c.Multi(ctx, ops...)
 		return err
 	})
+}
+
+// recheckAfter is how long a member waits before it looks for a later round. Only a long wait costs the extra request.
+const recheckAfter = 10 * time.Second
+
+// waitForOthers is waitForBeginning, unless the round is over. A member that found the round's node has not looked for a later
+// round, and the node may be one that a late member created again (see open): that round would never begin.
+func (m *Member) waitForOthers(ctx context.Context) error {
+	soon, cancel := m.b.c.Runtime().WithTimeout(ctx, recheckAfter)
+	defer cancel()
+	if err := m.waitForBeginning(soon); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
+		return err
+	}
+	if err := m.checkLatest(ctx); err != nil {
+		return err
+	}
+	return m.waitForBeginning(ctx)
 }
 
 // waitForBeginning returns when somebody has begun the round.

@@ -212,6 +212,24 @@ func TestRoundsThatAreOverAreForgotten(t *testing.T) {
 	})
 }
 
+// A late member creates the node of a forgotten round again, and dies before it finds the later round.
+func TestAMemberOfARecreatedRoundLearnsThatItIsOver(t *testing.T) {
+	tell(t, func(w clienttest.World) {
+		c, _ := w.Open(clienttest.Options{})
+		ctx, cancel := c.Runtime().WithTimeout(context.Background(), time.Minute)
+		defer cancel()
+		for _, node := range []client.Path{"/phase", "/phase/round-0000000002", "/phase/round-0000000001"} {
+			_, _, err := c.Create(ctx, node, []byte("open"), client.Persistent)
+			require.NoError(t, err)
+		}
+		_, err := recipes.NewDoubleBarrier(c, "/phase", 2).Enter(ctx, 1)
+		require.ErrorIs(t, err, recipes.ErrRoundOver)
+		members, _, err := c.Children(ctx, "/phase/round-0000000001")
+		require.NoError(t, err)
+		require.Empty(t, members)
+	})
+}
+
 func TestWhoCrashesInARoundIsNotWaitedForAndComesBack(t *testing.T) {
 	tell(t, func(w clienttest.World) {
 		ctx := context.Background()

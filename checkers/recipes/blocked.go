@@ -154,7 +154,24 @@ func ByParty(w *Waits, op *history.Op) progress.Times {
 		return progress.Union(inside)
 	}
 	begun := firstReturn(w.named("enter"), func(enter *history.Op) bool { return enter.Value == op.Value })
+	if w.mayBeRecreated(op, begun) {
+		begun = max(begun, op.CallAt.Add(roundRecheck))
+	}
 	return progress.Union(progress.AtLeast(int(op.Version), waiting), []progress.Interval{{From: begun, To: clock.Never}}).Complement()
+}
+
+// roundRecheck is how long the double barrier may take to report that a recreated round is over.
+const roundRecheck = 10 * time.Second
+
+// mayBeRecreated reports whether an enter can have found the node of its round as a late client created it again: that client
+// failed to enter the round after it had begun, and after a later round had been entered.
+func (w *Waits) mayBeRecreated(op *history.Op, begun clock.Instant) bool {
+	enters := w.named("enter")
+	return slices.ContainsFunc(enters, func(late *history.Op) bool {
+		end := w.d.Span(late).To
+		later := func(other *history.Op) bool { return other.Value > op.Value && other.CallAt <= end }
+		return late != op && late.Value == op.Value && late.Status != history.OK && begun <= end && late.CallAt <= w.d.Span(op).To && slices.ContainsFunc(enters, later)
+	})
 }
 
 // ByUnchanged blocks a client that waits for a new value, or a new configuration, until one has been written.

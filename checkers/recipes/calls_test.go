@@ -61,6 +61,26 @@ func TestAvailable(t *testing.T) {
 	}
 }
 
+func TestEnteringARoundThatHasBegun(t *testing.T) {
+	c := Available(progress.Usual(), Availability{Blocked: ByParty})
+	waitsUntil := func(end int, recreated bool) *detailed {
+		enter := func(client int, round int64) history.Op {
+			return history.Op{Client: client, Kind: history.Recipe, Name: "enter", Value: round, Version: 2}
+		}
+		l := opened()
+		l.did(1, 1, history.OK, enter(2, 1))
+		l.did(2, 2, history.OK, enter(2, 2))
+		if recreated {
+			l.did(10, 10, history.Fail, enter(3, 1))
+		}
+		l.did(10, end, history.Fail, enter(1, 1))
+		return l
+	}
+	waitsUntil(15, false).requireFindings(t, c, "AVAILABLE: enter waits")
+	waitsUntil(20, true).requireFindings(t, c)
+	waitsUntil(25, true).requireFindings(t, c, "AVAILABLE: enter waits")
+}
+
 func TestCalls(t *testing.T) {
 	check := func(t *testing.T, to int, status history.Status, op history.Op, want ...string) {
 		l := opened()
