@@ -62,5 +62,6 @@ const (
 	ClientOpened     = "client opened"     // a new client replaces the previous one
 	SessionLost      = "session in doubt"  // the Lost signal of Session fired
 	ConnectionClosed = "connection closed" // the client's connection ended
+	PartOfPacket     = "part of a packet"  // the client received bytes that complete no packet
 	WatchRemoved     = "watch removed"     // the program removes Detail.Watch
 )

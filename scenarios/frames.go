@@ -49,19 +49,27 @@ func (t *frameTap) Sent(at clock.Instant, b []byte) {
 // Got implements native.Tap.
 func (t *frameTap) Got(at clock.Instant, b []byte) {
 	t.Tap.Got(at, b)
-	t.record(at, history.Got, &t.in, b)
+	if t.record(at, history.Got, &t.in, b) == 0 {
+		t.event(at, history.PartOfPacket)
+	}
 }
 
 // Broken implements native.Tap.
 func (t *frameTap) Broken(at clock.Instant) {
 	t.Tap.Broken(at)
-	t.log.Return(t.log.Call(at, history.Op{Client: t.frame.Client, Kind: history.Event, Source: history.FromClient, Name: history.ConnectionClosed}), at, history.OK, nil)
+	t.event(at, history.ConnectionClosed)
 }
 
-func (t *frameTap) record(at clock.Instant, way history.Direction, f *wire.Framer, b []byte) {
+func (t *frameTap) event(at clock.Instant, name string) {
+	t.log.Return(t.log.Call(at, history.Op{Client: t.frame.Client, Kind: history.Event, Source: history.FromClient, Name: name}), at, history.OK, nil)
+}
+
+func (t *frameTap) record(at clock.Instant, way history.Direction, f *wire.Framer, b []byte) (packets int) {
 	f.Feed(b)
 	for packet, ok, _ := f.Next(); ok; packet, ok, _ = f.Next() { // the client itself reports bytes that are no packet
 		t.frame.Way, t.frame.Bytes = way, packet
 		t.log.Frame(at, t.frame)
+		packets++
 	}
+	return packets
 }

@@ -41,6 +41,13 @@ func (m *replica) begin(op *history.Op) *call {
 	return x
 }
 
+// refusedByPredecessor reports whether a call was made on the client that this one replaces, by a task that still had it. The
+// history does not say on which client a call was made, but such a call fails at once, and not in this client's session.
+func (m *replica) refusedByPredecessor(op *history.Op) bool {
+	atOnce := op.Return == op.Call+1 && op.Failure() == history.SessionOver
+	return m.replaces && atOnce && (op.Session == 0 || op.Session != m.session)
+}
+
 // matches reports whether a packet is the request of the call. The history does not have the secret of a credential.
 func (x *call) matches(r *wire.Request, frame []byte) bool {
 	return x.body != nil && (bytes.Equal(x.body, frame[4:]) || r.Op == wire.OpAuth && x.want.Op == wire.OpAuth && r.Scheme == x.want.Scheme)

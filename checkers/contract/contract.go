@@ -64,7 +64,6 @@ func Checker(cfg Config) checkers.Checker {
 			return
 		}
 		c := &check{Config: cfg, r: r, d: progress.Find(e.Log, cfg.Bounds), clients: map[int]*replica{}, calls: map[*history.Op]*call{}, watches: map[uint64]*watch{}}
-		c.throttled = slices.ContainsFunc(e.FaultSpans(), func(s history.FaultSpan) bool { return s.On.Fault.Is("throttle") })
 		for _, s := range steps(e.Log) {
 			c.take(s)
 		}
@@ -77,12 +76,11 @@ func Checker(cfg Config) checkers.Checker {
 // check is the state of one history's check.
 type check struct {
 	Config
-	r         *checkers.Result
-	d         *progress.Disturbances
-	throttled bool // a packet may take long to arrive whole
-	clients   map[int]*replica
-	calls     map[*history.Op]*call
-	watches   map[uint64]*watch // by the position of the call that set each
+	r       *checkers.Result
+	d       *progress.Disturbances
+	clients map[int]*replica
+	calls   map[*history.Op]*call
+	watches map[uint64]*watch // by the position of the call that set each
 }
 
 // moment is a place in the history.
@@ -123,7 +121,7 @@ func steps(l *history.Log) (all []step) {
 
 func (c *check) take(s step) {
 	if s.op != nil && s.op.Source == history.FromClient && s.op.Name == history.ClientOpened {
-		c.clients[s.client] = &replica{check: c, id: s.client, now: s.moment, changed: s.moment, mistimed: c.d.Mistimed(s.client)}
+		c.clients[s.client] = &replica{check: c, id: s.client, now: s.moment, changed: s.moment, mistimed: c.d.Mistimed(s.client), replaces: c.clients[s.client] != nil}
 	}
 	m := c.clients[s.client]
 	if m == nil {
@@ -138,6 +136,7 @@ func (c *check) take(s step) {
 		delete(c.clients, s.client)
 	case s.op.Kind == history.Event:
 		m.event(s.op)
+	case m.refusedByPredecessor(s.op):
 	case s.seq == s.op.Call:
 		c.calls[s.op] = m.begin(s.op)
 	case c.calls[s.op] != nil:

@@ -20,6 +20,7 @@ type replica struct {
 	now      moment
 	mistimed progress.Times
 	failed   bool // it has a finding, from which all later differences may follow
+	replaces bool // the program had another client before, which has ended
 
 	session     wire.SessionID
 	password    []byte
@@ -69,7 +70,7 @@ func (m *replica) advance(to moment) {
 	case c == nil || !c.attached:
 	case m.overdue(c.lastSent, m.timeout/2):
 		m.find(Sessions, "no ping", m.changed.seq, "it has sent nothing since %s, and its session timeout is %s", c.lastSent, m.timeout)
-	case !m.throttled && m.overdue(c.lastReceived, m.timeout*5/6):
+	case m.overdue(c.lastReceived, m.timeout*5/6):
 		m.find(Sessions, "silent server is kept", m.changed.seq, "it has received nothing since %s and is still connected; its session timeout is %s", c.lastReceived, m.timeout)
 	case m.state == client.ReadOnly && m.overdue(m.changed.at, seekTime) && m.d.Reachable(m.id, m.changed.at, m.now.at):
 		m.find(Sessions, "stays read-only", m.changed.seq, "it has been on a read-only server since %s, although another server had a leader", m.changed.at)
@@ -109,6 +110,8 @@ func (m *replica) event(op *history.Op) {
 		m.reported = op
 	case op.Name == history.ConnectionClosed:
 		m.closed()
+	case op.Name == history.PartOfPacket && m.conn != nil:
+		m.conn.lastReceived = m.now.at
 	case op.Name == history.SessionLost && op.Session == m.session && m.session != 0 && !m.over():
 		m.r.Examined(1)
 		from, counts := m.countdown()

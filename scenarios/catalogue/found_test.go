@@ -18,7 +18,7 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		plan := load(t, file)
-		all := append(All(), API()...)
+		all := slices.Concat(All(), API(), scenarios.General())
 		i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
 		require.GreaterOrEqual(t, i, 0, "%s is of scenario %q, and there is none", file, plan.Scenario)
 		out := run(t, all[i], plan)
