@@ -87,6 +87,11 @@ func (c *court) lastHeard() map[wire.SessionID]clock.Instant {
 			heard[s], last[s] = at, d.server
 		}
 	}
+	for _, t := range c.txns {
+		if s := t.fact.Session; t.fact.Op == wire.OpCreateSession && last[s] == 0 { // its client never got the answer
+			last[s] = t.fact.Via
+		}
+	}
 	changed := c.lastChanged()
 	for s, server := range last { //tidy:order-free each session has an instant of its own
 		heard[s] = max(heard[s], changed[server])
