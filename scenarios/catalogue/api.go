@@ -51,6 +51,8 @@ type usage struct {
 	keepsNodes bool
 	// partyOnly is set if exactly Party clients take part.
 	partyOnly bool
+	// setsOnce is set if the recipe changes each node at most once. Its nodes cannot have the version of an old node.
+	setsOnce bool
 }
 
 // always is usage.in for a program that does not depend on the plan.
@@ -90,6 +92,14 @@ func (u usage) use(s *scenarios.Scenario, p *scenarios.Plan) {
 	}
 	if !u.keepsNodes {
 		s.Checkers = append(s.Checkers, judge.Orphan())
+	}
+	if u.setsOnce {
+		fix := s.Fix
+		s.Fix = func(p *scenarios.Plan) {
+			if p.Knobs.FirstVersion = 0; fix != nil {
+				fix(p)
+			}
+		}
 	}
 	if u.exclusive {
 		s.Policies = told()

@@ -70,7 +70,7 @@ func allConfigs() []usage {
 		{name: "config", mix: publish, availability: waits(judge.ByUnchanged, 0), in: always(drill.Publish(config), judge.Config())},
 		{name: "ready-config", mix: publish, availability: waits(judge.ByUnchanged, 0), in: always(drill.Publish(readyConfig), judge.Config())},
 		{
-			name: "rendezvous", availability: waits(judge.ByRendezvous, 0), in: always(drill.Meeting(), judge.Meetings()),
+			name: "rendezvous", setsOnce: true, availability: waits(judge.ByRendezvous, 0), in: always(drill.Meeting(), judge.Meetings()),
 			mix: drill.Mix{Base: drill.DrawMeeting, Intruder: true, Variants: []drill.Variant{{Of: "meet.meet", Verb: "meet.over", Waits: true}}},
 		},
 	}
