@@ -20,17 +20,18 @@ import (
 
 // printer shows a hunt as it goes: lines for people, or JSON lines.
 type printer struct {
-	c       *cobra.Command
-	out     io.Writer
-	dir     string
-	test    *usertest.Test // that is hunted; nil for scenarios
-	json    bool
-	verbose bool
-	all     bool        // the scenarios are too many to list
-	inFull  bool        // a finding was printed with its timeline; unless verbose, the others get only their row in the table
-	status  *statusLine // nil shows no progress
-	started time.Time
-	err     error
+	c         *cobra.Command
+	out       io.Writer
+	dir       string
+	test      *usertest.Test // that is hunted; nil for scenarios
+	json      bool
+	verbose   bool
+	keepGoing bool
+	all       bool        // the scenarios are too many to list
+	inFull    bool        // a finding was printed with its timeline; unless verbose, the others get only their row in the table
+	status    *statusLine // nil shows no progress
+	started   time.Time
+	err       error
 }
 
 func (p *printer) begin(cfg campaign.Config) {
@@ -207,7 +208,7 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 		return
 	}
 	printFindings(p.out, own, taught)
-	printBrief(p.out, s, own.title)
+	printBrief(p.out, s, own.title, p.keepGoing)
 }
 
 // overview leaves the report of the campaign.

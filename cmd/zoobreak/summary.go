@@ -41,8 +41,8 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 }
 
 // printBrief is the summary without -v: the verdicts, and whatever limits what they prove. Subject names what was hunted, if
-// the table above it has other findings too.
-func printBrief(w io.Writer, s campaign.Summary, subject string) {
+// the table above it has other findings too. Code coverage means little for a hunt that stopped at its first finding.
+func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool) {
 	if s.Findings > 0 {
 		fmt.Fprintln(w, "class: a bug breaks a documented promise; a limitation is documented or inherent; misuse relies on what was never promised")
 	}
@@ -67,8 +67,13 @@ func printBrief(w io.Writer, s campaign.Summary, subject string) {
 		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
 	}
 	printGaps(w, s)
-	if s.Findings == 0 && s.Code != nil {
+	switch {
+	case s.Code == nil:
+	case s.Findings == 0:
 		printCode(w, s.Code, briefBranches)
+		fmt.Fprintln(w)
+	case keptGoing:
+		printCode(w, s.Code, 0)
 		fmt.Fprintln(w)
 	}
 	fmt.Fprintln(w, "Counts, coverage and the results matrix are in the hunt's report, and under -v.")
