@@ -35,7 +35,7 @@ func (c *court) indexOf(d *dialogue) int {
 			return i
 		}
 	}
-	panic("checkers: a dialogue that nobody listened to")
+	panic("checkers: a connection that was not recorded")
 }
 
 // answer is what the model says.

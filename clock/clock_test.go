@@ -74,7 +74,7 @@ func TestSpansReadAsTheyPrint(t *testing.T) {
 func TestTextsThatAreNoSpan(t *testing.T) {
 	for _, s := range []string{"", "2.5", "-1s", "soon"} {
 		got := clock.Span(7)
-		require.EqualError(t, got.UnmarshalText([]byte(s)), "clock: \""+s+"\" is no duration such as 2.5s")
+		require.EqualError(t, got.UnmarshalText([]byte(s)), "clock: \""+s+"\" is not a duration such as 2.5s")
 		require.Equal(t, clock.Span(7), got, "what is no duration changes nothing")
 	}
 }

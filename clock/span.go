@@ -17,7 +17,7 @@ func (s Span) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 func (s *Span) UnmarshalText(b []byte) error {
 	d, err := time.ParseDuration(string(b))
 	if err != nil || d < 0 {
-		return fmt.Errorf("clock: %q is no duration such as 2.5s", b)
+		return fmt.Errorf("clock: %q is not a duration such as 2.5s", b)
 	}
 	*s = Span(d)
 	return nil

@@ -35,7 +35,7 @@ func (b *Book) addMistakes() {
 	for _, m := range naive.Catalogue() {
 		scenario := "naive-" + strings.ToLower(m.ID)
 		e := &Entry{Kind: mistake, Name: m.ID, Summary: m.Name, aliases: []string{scenario, scenario + "-fixed"}}
-		e.Text = append([]string{"The assumption: " + m.Idea}, comments[key(mistake, m.ID)].Text...)
+		e.Text = []string{"The assumption: " + m.Idea}
 		e.detail(takes, m.Trigger)
 		if m.Policy != "" {
 			e.detail("With a client", "that retries as "+m.Policy+" does")
@@ -45,7 +45,7 @@ func (b *Book) addMistakes() {
 		e.detail("Fix", m.Fix)
 		e.detail("Seen in", strings.Join(m.Where, "; "))
 		e.Fix = fixes[m.ID]
-		e.Commands = []Command{{"zoobreak hunt " + scenario, "breaks it"}, {"zoobreak hunt " + scenario + "-fixed", "runs the fix, under the same faults"}}
+		e.Commands = []Command{{"zoobreak hunt " + scenario, "shows the failure"}, {"zoobreak hunt " + scenario + "-fixed", "runs the fix, under the same faults"}}
 		b.add(e)
 	}
 }
@@ -57,7 +57,7 @@ func (b *Book) addBugs() {
 			e.detail(breaks, promise(x.Breaks))
 			e.Commands = []Command{{fmt.Sprintf("zoobreak hunt %s --bug %s", x.Scenario, x.Bug), "switches it on, and finds it"}, {"zoobreak hunt " + x.Scenario, "runs the same without it"}}
 		} else {
-			e.detail(breaks, "nothing that a hunt has found yet")
+			e.detail(breaks, "no hunt has found a violation yet")
 			e.Commands = []Command{{fmt.Sprintf("zoobreak hunt handovers wire --bug %s --for 10m", x.Bug), "looks for it"}}
 		}
 		e.detail("Seen in", x.Jira)

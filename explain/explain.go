@@ -28,6 +28,18 @@ type Entry struct {
 	aliases []string
 }
 
+// Label is the entry's kind and name as people read them: "naive recipe B13".
+func (e *Entry) Label() string { return Readable(e.Kind + " " + e.Name) }
+
+// Readable rewrites a kind and name, such as those in StepsOf, in the terms of the manual. Kinds are values in JSON, and
+// cannot change.
+func Readable(kindAndName string) string {
+	if name, ok := strings.CutPrefix(kindAndName, mistake+" "); ok {
+		return "naive recipe " + name
+	}
+	return kindAndName
+}
+
 // Detail is one more thing to know.
 type Detail struct {
 	Label string `json:"label"`
@@ -118,7 +130,7 @@ func letters(name string) string {
 // others, which it then also takes its commands from.
 func (b *Book) add(e *Entry, others ...*Entry) {
 	if e.Steps == nil {
-		e.Steps = stepsOf(e.Kind, e.Name)
+		e.Steps = steps[key(e.Kind, e.Name)]
 	}
 	for _, other := range others {
 		if e.Steps == nil {

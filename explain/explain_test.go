@@ -61,12 +61,11 @@ func TestLessonsAreAboutRules(t *testing.T) {
 	require.Len(t, teaches, len(course.Lessons()))
 }
 
-// What a comment tells in steps is not written again, and nothing is told of what is not there.
+// Every section of steps.txt belongs to exactly one entry.
 func TestStepsAreToldOnce(t *testing.T) {
 	slowtest.Mark(t)
 	b := book()
 	for k, told := range steps {
-		require.Empty(t, comments[k].Steps, "a comment tells the steps of %s: take them out of steps.txt", k)
 		require.GreaterOrEqual(t, len(told), 2, k)
 		kind, name, _ := strings.Cut(k, " ")
 		i := 0
@@ -79,6 +78,31 @@ func TestStepsAreToldOnce(t *testing.T) {
 		}
 		require.Equal(t, 1, i, "%s is nothing that can be explained", k)
 	}
+}
+
+// Every section of about.txt is shown somewhere, and every recipe type with a guarantee has one.
+func TestTheProseIsAboutWhatExists(t *testing.T) {
+	t.Parallel()
+	shown := map[string]bool{}
+	for _, e := range book().Entries() {
+		shown[e.Summary] = true
+		for _, paragraph := range e.Text {
+			shown[paragraph] = true
+		}
+	}
+	var described, declaredTypes []string
+	for k, text := range about {
+		require.True(t, shown[text[0]], "no entry shows %s", k)
+		if name, ok := strings.CutPrefix(k, recipe+" "); ok {
+			described = append(described, name)
+		}
+	}
+	for name, d := range declared(t, "recipes") {
+		if !strings.Contains(name, ".") && strings.Contains(d.about, "Guarantee") {
+			declaredTypes = append(declaredTypes, name)
+		}
+	}
+	require.ElementsMatch(t, declaredTypes, described)
 }
 
 func TestNamesAreFoundAsPeopleWriteThem(t *testing.T) {

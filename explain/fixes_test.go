@@ -2,10 +2,15 @@ package explain
 
 import (
 	"bytes"
+	"flag"
 	"fmt"
 	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
+	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,8 +20,13 @@ import (
 	"github.com/zoobreak/zoobreak/recipes/naive"
 )
 
-// The fix of each mistake is code that is there. Both are written to do the same in another way, and have no line in
-// common that says anything, so one stands whole behind the other.
+var rewrite = flag.Bool("rewrite", false, "regenerate fixes.txt")
+
+// isMistake matches the doc comment of a naive recipe.
+var isMistake = regexp.MustCompile(`^\w+ is (B\d+[a-z]?)( in a queue)?: `)
+
+// The diff of each naive recipe is generated from real code. The two versions share almost no lines, so it shows one whole
+// after the other.
 func TestTheFixesAreThoseOfTheSources(t *testing.T) {
 	text, err := os.ReadFile("cures.txt")
 	require.NoError(t, err)
@@ -61,31 +71,50 @@ type declaration struct {
 // declarations are those of a package by name; methods are Type.Method.
 type declarations map[string]*declaration
 
+// declared parses a package. It leaves comments out of the code, since the explanation beside a diff replaces them.
 func declared(t *testing.T, dir string) declarations {
-	all, s := declarations{}, read(t, dir)
-	for _, file := range s.files {
-		name := s.fset.Position(file.Pos()).Filename
+	files, err := filepath.Glob(filepath.Join("..", dir, "*.go"))
+	require.NoError(t, err)
+	all, fset := declarations{}, token.NewFileSet()
+	for _, name := range files {
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
 		source, err := os.ReadFile(name)
+		require.NoError(t, err)
+		file, err := parser.ParseFile(fset, name, source, parser.ParseComments)
 		require.NoError(t, err)
 		for _, d := range file.Decls {
 			if id, doc := named(d); id != "" {
-				from := s.fset.Position(d.Pos()).Offset
-				if doc != nil && !isMistake.MatchString(doc.Text()) { // which is told beside the diff
-					from = s.fset.Position(doc.Pos()).Offset
-				}
-				x := &declaration{file: filepath.ToSlash(strings.TrimPrefix(name, ".."+string(filepath.Separator))), about: doc.Text()}
-				x.source = string(bytes.TrimSpace(source[from:s.fset.Position(d.End()).Offset]))
-				ast.Inspect(d, func(n ast.Node) bool {
-					if use, ok := n.(*ast.Ident); ok && use.Obj != nil && use.Obj.Kind == ast.Fun {
-						x.calls = append(x.calls, use.Name)
-					}
-					return true
-				})
-				all[id] = x
+				code := withoutComments(source, fset.File(d.Pos()), d, file.Comments)
+				all[id] = &declaration{file: path.Join(dir, filepath.Base(name)), source: code, about: doc.Text(), calls: calls(d)}
 			}
 		}
 	}
 	return all
+}
+
+func withoutComments(source []byte, file *token.File, d ast.Decl, comments []*ast.CommentGroup) string {
+	var code []byte
+	from := d.Pos()
+	for _, c := range comments {
+		if d.Pos() < c.Pos() && c.End() < d.End() {
+			code = append(code, bytes.TrimRight(source[file.Offset(from):file.Offset(c.Pos())], " \t\n")...)
+			from = c.End()
+		}
+	}
+	return string(append(code, source[file.Offset(from):file.Offset(d.End())]...))
+}
+
+// calls returns the functions of its own file that a declaration uses.
+func calls(d ast.Decl) (names []string) {
+	ast.Inspect(d, func(n ast.Node) bool {
+		if use, ok := n.(*ast.Ident); ok && use.Obj != nil && use.Obj.Kind == ast.Fun {
+			names = append(names, use.Name)
+		}
+		return true
+	})
+	return names
 }
 
 func named(d ast.Decl) (name string, doc *ast.CommentGroup) {

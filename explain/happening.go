@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,14 +15,14 @@ import (
 
 func (b *Book) addHazards() {
 	for _, h := range recipes.Hazards() {
-		e := &Entry{Kind: hazard, Name: h, Summary: cmp.Or(strings.Join(comments[key(hazard, h)].Text, " "), "a situation that a recipe must survive")}
+		e := &Entry{Kind: hazard, Name: h, Summary: strings.Join(about[key(hazard, h)], " ")}
 		var by []*Entry
 		for _, m := range naive.Catalogue() {
 			if m.Hazard == h {
 				by = append(by, b.Find(m.ID)...)
 			}
 		}
-		e.detail(breaks, names(by)...)
+		e.detail("Exposes", names(by)...)
 		if len(by) == 0 {
 			e.Commands = []Command{{"zoobreak hunt " + occurs(h), "counts how often it occurs"}}
 		}
@@ -109,13 +108,13 @@ func (b *Book) drawing(has func(s *scenarios.Scenario) bool) []Command {
 	if i < 0 {
 		return nil
 	}
-	return []Command{{"zoobreak hunt " + b.library[i].Name, "draws it, among others, and counts how often it mattered"}}
+	return []Command{{"zoobreak hunt " + b.library[i].Name, "draws it, among others, and counts how often it had an effect"}}
 }
 
 func (b *Book) addTriggers() {
 	for _, x := range fault.Events() {
 		e := &Entry{Kind: trigger, Name: x.Name, Summary: x.Summary}
-		e.Text = []string{"A fault can wait for this event, and so strike in a narrow window."}
+		e.Text = []string{"A fault can wait for this event, and so hit a narrow window."}
 		c := fault.Clause{On: x.Name, Nth: 3, For: clock.Span(5 * time.Second), Kind: fault.Isolate, Who: fault.It()}
 		e.detail("In a plan", fmt.Sprintf("%s (at the third occurrence, to the process that caused it)", c))
 		switch {

@@ -35,11 +35,11 @@ func lessonOf(rule string) string {
 func (b *Book) addLessons() {
 	for _, l := range course.Lessons() {
 		e := &Entry{Kind: rule, Name: l.Rule.ID, Summary: l.Rule.Quote, aliases: []string{l.Rule.Checker, l.Naive.Name, l.Fixed.Name}}
-		e.Text = []string{"The service does not promise that. " + sentence(l.Choice)}
+		e.Text = []string{"The service does not guarantee that. " + sentence(l.Choice)}
 		e.detail("Precondition", correct.Precondition(l.Rule.Threat))
 		e.detail(right, correct.Answer(l.Rule.ID))
 		e.detail("Fix", l.Instead)
-		e.Commands = []Command{{"zoobreak hunt " + l.Naive.Name, "breaks it"}, {"zoobreak hunt " + l.Fixed.Name, "runs the fix, under the same faults"}}
+		e.Commands = []Command{{"zoobreak hunt " + l.Naive.Name, "shows the failure"}, {"zoobreak hunt " + l.Fixed.Name, "runs the fix, under the same faults"}}
 		b.add(e)
 	}
 }

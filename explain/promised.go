@@ -23,15 +23,15 @@ import (
 
 // ofRuns are the rules that findings name when a run could not go on, or a program did not.
 var ofRuns = append([]Named{
-	{"assertion", "Every assertion in the servers holds, always."},
-	{"stuck", "A guest waits only for channels, timers and the simulated network, in tier B also for mutexes, and waits between tries."},
+	{"assertion", "The internal assertions of the servers always hold."},
+	{"stuck", "A guest blocks only on channels, timers and the simulated network (in tier B also on mutexes), and backs off between retries."},
 	{"guest-panic", "A program under test does not panic."},
 	{"program-panic", "A program under test does not panic."},
-	{"program-stuck", "A program ends when all faults are over and some time has passed."},
+	{"program-stuck", "A program ends within a bounded time after the last fault."},
 	{"service-recovers", "Once all faults are over, the service works again."},
-	{"test-failed", "What a test asserts holds in every run."},
-	{"worker-crashed", "A program under test does not take its process down."},
-	{"worker-hung", "A program under test does not take its process down."},
+	{"test-failed", "A test's assertions hold in every run."},
+	{"worker-crashed", "A program under test neither crashes nor hangs its process."},
+	{"worker-hung", "A program under test neither crashes nor hangs its process."},
 }, ofGuests()...)
 
 // ofGuests are the rules that only guests can break.
@@ -112,19 +112,19 @@ func names(entries []*Entry) (all []string) {
 
 // severities say what a broken rule costs.
 var severities = map[checkers.Severity]string{
-	checkers.Safety:   "safety is violated",
-	checkers.Progress: "the system makes no progress",
-	checkers.Weakness: "a documented weakness has shown",
-	checkers.Metadata: "metadata of a reply is wrong, which few programs read",
+	checkers.Safety:   "safety",
+	checkers.Progress: "progress",
+	checkers.Weakness: "a documented limitation",
+	checkers.Metadata: "metadata of a reply, which few programs read",
 }
 
 // entryOf tells what stands in the tables of a rule, whoever judges it.
 func entryOf(r checkers.Rule) *Entry {
 	e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, aliases: []string{r.Checker}}
 	for _, p := range rulebook.BehindRule(r.ID) {
-		e.detail("Promised", fmt.Sprintf("%q (%s)", p.Said, p.Where))
+		e.detail("Source", fmt.Sprintf("%q (%s)", p.Said, p.Where))
 	}
-	e.detail("If violated", severities[r.Severity])
+	e.detail("Severity", severities[r.Severity])
 	e.detail("Precondition", correct.Precondition(r.Threat))
 	e.detail(right, correct.Answer(r.ID))
 	e.detail(lesson, lessonOf(r.ID))
@@ -135,7 +135,7 @@ func entryOf(r checkers.Rule) *Entry {
 func (b *Book) addRules() {
 	for _, r := range rules() {
 		e := entryOf(r)
-		e.Text = judging(r.Checker)
+		e.Text = about[key("checker", r.Checker)]
 		by := b.breakers(r.ID)
 		e.detail(brokenBy, names(by)...)
 		if len(by) == 0 {
@@ -153,17 +153,6 @@ func (b *Book) addRules() {
 		}
 		b.add(e, by...)
 	}
-}
-
-var judges = regexp.MustCompile(`^[A-Z]\w+ (judges|checks) `)
-
-// judging is what is said of a checker, which its comment calls by the name of a function.
-func judging(checker string) (text []string) {
-	text = slices.Clone(comments[key("checker", checker)].Text)
-	for i := range text {
-		text[i] = judges.ReplaceAllString(text[i], "The checker "+checker+" $1 ")
-	}
-	return text
 }
 
 // has reports whether a scenario, or one of its workloads, has a checker.
@@ -222,7 +211,7 @@ var typeOf = map[string]string{"evictablelock": "revocablelock"}
 // addRecipes takes the types by the names of their scenarios.
 func (b *Book) addRecipes() {
 	types := map[string]string{}
-	for k := range comments { //tidy:order-free another map
+	for k := range about { //tidy:order-free another map
 		if name, ok := strings.CutPrefix(k, recipe+" "); ok {
 			types[strings.ToLower(name)] = name
 		}
@@ -236,7 +225,7 @@ func (b *Book) addRecipes() {
 		b.addRecipe(s, short, types[name])
 	}
 	lock := &Entry{Kind: recipe, Name: "go-zookeeper-lock", Summary: "the stock Lock of github.com/go-zookeeper/zk v1.0.4, as published"}
-	lock.Commands = []Command{{"zoobreak hunt lock", "breaks it"}}
+	lock.Commands = []Command{{"zoobreak hunt lock", "shows its failures"}}
 	b.add(lock, b.Find("U7-orphan-node")...)
 }
 
@@ -244,7 +233,7 @@ func (b *Book) addRecipe(s *scenarios.Scenario, short, typ string) {
 	e := &Entry{Kind: recipe, Name: s.Name, Summary: s.Summary, aliases: []string{short}}
 	var instead []*Entry // of these mistakes
 	if typ != "" {
-		told := comments[key(recipe, typ)].Text
+		told := about[key(recipe, typ)]
 		e.Summary, e.Text, e.aliases = told[0], told[1:], append(e.aliases, typ, "recipes."+typ)
 		e.detail("In code", "recipes."+typ)
 		is := regexp.MustCompile(`\brecipes\.` + typ + `\b`)
@@ -264,7 +253,7 @@ func (b *Book) addRecipe(s *scenarios.Scenario, short, typ string) {
 			}
 		}
 	}
-	e.detail("Judged by", kept...)
-	e.Commands = []Command{{"zoobreak hunt " + s.Name, "puts it to the test, under every fault"}}
+	e.detail("Checked rules", kept...)
+	e.Commands = []Command{{"zoobreak hunt " + s.Name, "tests it under every fault"}}
 	b.add(e, append(instead, first...)...)
 }

@@ -15,7 +15,7 @@ const width = 100
 // Write prints an entry for people.
 func (e *Entry) Write(w io.Writer) error {
 	var b strings.Builder
-	heading := e.Kind + " " + e.Name
+	heading := e.Label()
 	if title := correct.Title(e.Name); title != "" && (e.Kind == rule || e.Kind == invariant) {
 		heading = title + ", " + heading
 	}
@@ -43,7 +43,7 @@ func (e *Entry) Write(w io.Writer) error {
 func (e *Entry) writeSteps(b *strings.Builder) {
 	b.WriteString("\nStep by step")
 	if e.StepsOf != "" {
-		b.WriteString(", as " + e.StepsOf + " shows it")
+		b.WriteString(", for " + Readable(e.StepsOf))
 	}
 	b.WriteString(":\n")
 	for i, step := range e.Steps {

@@ -13,8 +13,8 @@ func ModeMarks() []*invariant.Mark { return declaredModes.All() }
 var (
 	voteChanged     = declared.Mark("election: vote changed", "a server hears of a better candidate than the one it votes for")
 	roundAdopted    = declared.Mark("election: later round", "a server hears of a later round than its own, and starts over in it")
-	quorumDissolved = declared.Mark("election: quorum dissolved", "a better candidate comes up in the last wait, behind a quorum")
-	settledJoined   = declared.Mark("election: settled leader joined", "a server that looks finds that others have elected a leader")
+	quorumDissolved = declared.Mark("election: quorum dissolved", "a better candidate appears in the final wait, after a quorum has agreed")
+	settledJoined   = declared.Mark("election: settled leader joined", "a server in an election finds that the others already have a leader")
 
 	epochAcceptedBefore = declared.Mark("discovery: epoch accepted before", "a follower is offered an epoch that it has accepted before, and so must not count again")
 	acceptedAgain       = declared.Mark("discovery: epoch acknowledged again", "a follower loses its leader after it accepted its epoch, and accepts it again from the same one")
@@ -22,23 +22,23 @@ var (
 	learnerReplaced     = declared.Mark("discovery: second connection", "a server connects to the leader again before its first connection is known to be gone")
 
 	syncedByDiff     = declared.Mark("sync: DIFF", "a learner lacks the end of the log, and is sent it")
-	syncedByTrunc    = declared.Mark("sync: TRUNC", "a learner's log goes on behind the end of the leader's, and is cut")
-	syncedBySnap     = declared.Mark("sync: SNAP", "a learner's log leaves the leader's, and it is sent the whole state")
-	syncedInParts    = declared.Mark("sync: in parts", "a learner is sent so much of the history that the leader waits for room in between")
+	syncedByTrunc    = declared.Mark("sync: TRUNC", "a learner's log is longer than the leader's, and is truncated")
+	syncedBySnap     = declared.Mark("sync: SNAP", "a learner's log diverges from the leader's, and it is sent a snapshot")
+	syncedInParts    = declared.Mark("sync: in parts", "a learner is sent so much of the history that the leader has to wait for buffer space")
 	feedOvertaken    = declared.Mark("sync: overtaken", "a learner is sent the history so slowly that the leader cannot keep the log for it")
-	restoreCompleted = declared.Mark("sync: SNAP and what follows", "a learner installs a state together with the committed history behind it")
+	restoreCompleted = declared.Mark("sync: SNAP and what follows", "a learner installs a state together with the committed history after it")
 
-	lostWithProposals = declared.Mark("broadcast: leader lost with proposals", "a follower loses its leader and has proposals of which it does not know whether they are committed")
-	leftWithProposals = declared.Mark("broadcast: leader resigns with proposals", "a leader gives up and has proposals without a quorum")
-	slowDiskGivenUp   = declared.Mark("broadcast: learner does not keep up", "a learner answers, but does not log what it is sent, and is given up")
+	lostWithProposals = declared.Mark("broadcast: leader lost with proposals", "a follower loses its leader and has proposals that may or may not be committed")
+	leftWithProposals = declared.Mark("broadcast: leader resigns with proposals", "a leader steps down with proposals that have no quorum")
+	slowDiskGivenUp   = declared.Mark("broadcast: learner does not keep up", "a learner answers, but does not log what it is sent, and is dropped")
 
 	snapshotSkipped = declared.Mark("snapshot: skipped", "a snapshot is due while the one before it is being written")
 
-	sessionReattached = declared.Mark("session: attached again", "a client comes back in time, and its session goes on")
-	sessionRefused    = declared.Mark("session: too late", "a client comes back, and its session is gone")
-	sessionExpired    = declared.Mark("session: expired", "a client is not heard for the time of its session, which the leader ends")
-	clientHeld        = declared.Mark("session: held", "a client asks for so much that what it asks for next waits until it has taken some")
-	newerClient       = declared.Mark("session: client has seen more", "a client has seen a later state than the server's, which turns it away")
+	sessionReattached = declared.Mark("session: attached again", "a client reconnects in time, and resumes its session")
+	sessionRefused    = declared.Mark("session: too late", "a client reconnects after its session has ended")
+	sessionExpired    = declared.Mark("session: expired", "the leader expires the session of a silent client")
+	clientHeld        = declared.Mark("session: held", "a client has so many unread replies that the server stops reading its requests")
+	newerClient       = declared.Mark("session: client has seen more", "a client has seen a later state than the server's, which refuses it")
 )
 
 var declaredReconfig invariant.Declared
@@ -47,23 +47,23 @@ var declaredReconfig invariant.Declared
 func ReconfigMarks() []*invariant.Mark { return declaredReconfig.All() }
 
 var (
-	reconfigTwice     = declaredReconfig.Mark("reconfig: one is under way", "a change is asked for while another one is not committed yet")
-	reconfigTooEarly  = declaredReconfig.Mark("reconfig: no quorum in sync", "a change is asked for to servers of which too few have the history")
-	reconfigTakenBack = declaredReconfig.Mark("reconfig: taken back", "a change that was logged and not committed is cut out of the log")
-	reconfigCompleted = declaredReconfig.Mark("reconfig: completed by another leader", "a leader finds a change in its log of which nobody knew whether it was committed, and makes it so")
+	reconfigTwice     = declaredReconfig.Mark("reconfig: one is under way", "a reconfig is requested while another is uncommitted")
+	reconfigTooEarly  = declaredReconfig.Mark("reconfig: no quorum in sync", "a reconfig is requested, but too few of the new members are synchronized")
+	reconfigTakenBack = declaredReconfig.Mark("reconfig: taken back", "a reconfig that was logged but not committed is truncated from the log")
+	reconfigCompleted = declaredReconfig.Mark("reconfig: completed by another leader", "a new leader commits a reconfig that it finds in its log")
 	leaderHandsOver   = declaredReconfig.Mark("reconfig: leader hands over", "a leader has no vote in the new configuration, and names another one")
-	leaderDesignated  = declaredReconfig.Mark("reconfig: leads without election", "a server is named by the leader before it, and leads")
-	roleChanged       = declaredReconfig.Mark("reconfig: role changed", "a voter becomes an observer, or the other way around, or a member leaves or joins")
-	configHeard       = declaredReconfig.Mark("reconfig: configuration heard in an election", "a server that was away for a change learns of it from a vote")
+	leaderDesignated  = declaredReconfig.Mark("reconfig: leads without election", "a server takes the lead because the previous leader named it")
+	roleChanged       = declaredReconfig.Mark("reconfig: role changed", "a voter becomes an observer, or the reverse, or a member leaves or joins")
+	configHeard       = declaredReconfig.Mark("reconfig: configuration heard in an election", "a server that missed a reconfig learns of it from a vote")
 )
 
 // Those that only a server with other settings than the usual ones reaches.
 var (
-	localExpired   = declaredModes.Mark("session: local one expired", "a client is not heard for the time of a session that its server alone knows, which ends it")
-	localUpgraded  = declaredModes.Mark("session: local one made global", "a session that only its server knows is to own a node, and becomes one that all know")
-	readOnlyServed = declaredModes.Mark("read-only: read answered", "a server that finds no leader answers a read")
-	readOnlyAhead  = declaredModes.Mark("read-only: uncommitted shown", "a server that finds no leader shows transactions of which it does not know whether they are committed")
-	readOnlyGlobal = declaredModes.Mark("read-only: global session turned away", "a client with a session of the ensemble comes to a server that finds no leader")
+	localExpired   = declaredModes.Mark("session: local one expired", "a server expires the local session of a silent client")
+	localUpgraded  = declaredModes.Mark("session: local one made global", "a local session becomes global, to own an ephemeral node")
+	readOnlyServed = declaredModes.Mark("read-only: read answered", "a read-only server answers a read")
+	readOnlyAhead  = declaredModes.Mark("read-only: uncommitted shown", "a read-only server shows transactions that may not be committed")
+	readOnlyGlobal = declaredModes.Mark("read-only: global session turned away", "a client with a global session connects to a read-only server")
 )
 
 func (n *Node) sometimes(ok bool, m *invariant.Mark) { invariant.Sometimes(n.cfg.Marks, ok, m) }

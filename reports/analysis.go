@@ -38,7 +38,7 @@ func (o *Order) String() string {
 	finds, so := "gives up its search for a linearization", ""
 	switch o.Verdict {
 	case outcome.Pass:
-		finds, so = "finds a linearization", ", so the violation is outside that model"
+		finds, so = "finds a linearization", ", so that model does not cover the violation"
 	case outcome.Fail:
 		finds = "finds no linearization"
 	}

@@ -55,7 +55,7 @@ func (c *Campaign) PropertyTable(s Standing) Table {
 // FaultTable says what the faults did.
 func (c *Campaign) FaultTable() Table {
 	t := Table{Head: []string{"fault", "planned", "fired", "had an effect", "refused"}, Notes: []string{
-		"A fault is refused if it would do more damage than the service promises to survive.",
+		"A fault is refused if it is outside the fault model: it would do more damage than the service promises to survive.",
 	}}
 	for _, kind := range slices.Sorted(maps.Keys(c.Faults)) {
 		f := c.Faults[kind]
@@ -99,8 +99,8 @@ func (c *Campaign) StrategyTable() Table {
 // FindabilityTable says how long to hunt after a fix before believing in it.
 func (c *Campaign) FindabilityTable() Table {
 	t := Table{Head: []string{"id", "rule", "failure rate", "clean runs needed", "conservatively"}, Notes: []string{
-		"After a fix, so many clean runs of the same hunt give 99 % confidence that the finding is gone: at the rate that was seen, " +
-			"and, conservatively, at the low end of its 95 % Wilson interval. A hunt that stops at its first failure overrates the rate: use --keep-going.",
+		"After a fix, this many clean runs of the same hunt give 99 % confidence that the finding is gone: at the rate that was seen, " +
+			"and, conservatively, at the low end of its 95 % Wilson interval. A hunt that stops at its first failure overestimates the rate: use --keep-going.",
 	}}
 	for _, f := range c.Findings {
 		if f.Rate.Shown > 0 {

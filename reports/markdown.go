@@ -32,11 +32,12 @@ func Markdown(w io.Writer, f Finding) error {
 		{"Background", meaning(f.Explained)},
 		{"The fix", fix(f.Explained)},
 		{"Results matrix of the hunt", verdictCard(f.Card)},
-		{"Where it holds and breaks", list(f.Conditions())},
+		{"Conditions", list(f.Conditions())},
 		{"What this does not show", list(f.Caveats())},
 		{"Checks", checkTable(f.Outcome.Checks)},
 		{"Faults", faultTable(f.Outcome.Faults)},
 		{"Plan", plan(f.Outcome.Plan)},
+		{"Terms", details(f.Terms())},
 	} {
 		b.WriteString(s.fit(maxMarkdown - b.Len()))
 	}
@@ -137,12 +138,17 @@ func meaning(all []Explanation) string {
 		if len(x.Steps) > 0 {
 			b.WriteString("\n")
 		}
-		for _, d := range x.Details {
-			fmt.Fprintf(&b, "- %s: %s\n", markdown(d.Label), markdown(d.Text))
-		}
-		b.WriteString("\n")
+		b.WriteString(details(x.Details) + "\n")
 	}
 	return strings.TrimSuffix(b.String(), "\n")
+}
+
+func details(all []Detail) string {
+	var b strings.Builder
+	for _, d := range all {
+		fmt.Fprintf(&b, "- %s: %s\n", markdown(d.Label), markdown(d.Text))
+	}
+	return b.String()
 }
 
 // fix shows code that avoids the mistake, in the place of that which makes it.
@@ -199,7 +205,7 @@ func faultTable(faults []outcome.FaultCount) string {
 	for _, f := range faults {
 		rows = append(rows, []string{f.Clause, fmt.Sprint(f.Armed), fmt.Sprint(f.Fired), fmt.Sprint(f.Mattered), fmt.Sprint(f.Refused)})
 	}
-	return table([]string{"fault", "armed", "fired", "mattered", "refused"}, rows)
+	return table([]string{"fault", "planned", "fired", "events affected", "refused"}, rows)
 }
 
 // plan shows the plan as it can be saved and replayed; half a plan would be none.

@@ -51,7 +51,7 @@ func runFaults(b *strings.Builder, faults []outcome.FaultCount) {
 		width = max(width, utf8.RuneCountInString(oneLine(f.Clause)))
 	}
 	for _, f := range faults {
-		fmt.Fprintf(b, "  fault  %-*s  armed %d, fired %d, mattered %d", width, oneLine(f.Clause), f.Armed, f.Fired, f.Mattered)
+		fmt.Fprintf(b, "  fault  %-*s  planned %d, fired %d, events affected %d", width, oneLine(f.Clause), f.Armed, f.Fired, f.Mattered)
 		if f.Refused > 0 {
 			fmt.Fprintf(b, ", refused %d", f.Refused)
 		}

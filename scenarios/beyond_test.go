@@ -21,7 +21,7 @@ func wipesAMajority() *scenarios.Plan {
 func TestAMajorityIsNotWiped(t *testing.T) {
 	out := mustRun(t, scenarios.Servers(), wipesAMajority(), scenarios.Options{})
 	require.Equal(t, outcome.Vacuous, out.Verdict)
-	require.Equal(t, "faults were armed and none fired", out.Reason)
+	require.Equal(t, "faults were planned and none fired", out.Reason)
 	require.Equal(t, 1, out.Faults[0].Refused)
 	require.False(t, out.Beyond)
 	require.Equal(t, outcome.Pass, checkOf(t, out, "liveness").Verdict)

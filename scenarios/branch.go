@@ -33,7 +33,7 @@ func (s *Scenario) DrawSeed(seed Seed, bugs ...string) (*Plan, error) {
 // reach returns the instant of an event.
 func (s *Scenario) reach(p *Plan, event uint64) (clock.Instant, error) {
 	if !s.Exact() {
-		return 0, fmt.Errorf("scenario %s has guests, so the same event need not come at the same instant again, and only deterministic scenarios have seeds that branch; instead, save the plan with run --out and add an interval to its noise", s.Name)
+		return 0, fmt.Errorf("scenario %s has guests, so an event's time may differ between runs, and only deterministic scenarios have seeds that branch; instead, save the plan with run --out and add an interval to its noise", s.Name)
 	}
 	out, _ := Run(s, p, Options{Until: event})
 	if out.Events < event {

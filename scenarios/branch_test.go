@@ -170,7 +170,7 @@ func TestSeedsThatCannotBranch(t *testing.T) {
 	require.ErrorContains(t, err, "seed 1@1000000:2: the run has only ")
 	require.ErrorContains(t, err, " events, and cannot branch after event 1000000")
 	_, err = lockScenario().DrawSeed(branched)
-	require.EqualError(t, err, "seed 1@1000000:2: scenario lock has guests, so the same event need not come at the same instant again, and only deterministic scenarios have seeds that branch; instead, save the plan with run --out and add an interval to its noise")
+	require.EqualError(t, err, "seed 1@1000000:2: scenario lock has guests, so an event's time may differ between runs, and only deterministic scenarios have seeds that branch; instead, save the plan with run --out and add an interval to its noise")
 	_, err = scenarios.Servers().DrawSeed(scenarios.Seed{Root: 1}, "typo")
 	require.ErrorContains(t, err, `scenario servers has no bug "typo"`)
 	p, err := lockScenario().DrawSeed(scenarios.Seed{Root: 1})

@@ -15,7 +15,7 @@ import (
 func Calls() *Scenario {
 	s := Servers()
 	s.Name = "calls"
-	s.Summary = "three servers, three programs on native clients with different libraries' retry policies: each call's reported outcome is checked, under every fault"
+	s.Summary = "three servers, three programs on built-in clients with different libraries' retry policies: each call's reported outcome is checked, under every fault"
 	s.Program, s.Policies = workloads.Calls(), client.Policies()
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		return workloads.DrawCalls(key, client, 60, s.Duration-4*time.Second) // clocks that a fault has held up come later to its end

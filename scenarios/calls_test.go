@@ -226,9 +226,9 @@ func TestASlowClockReachesTheProgram(t *testing.T) {
 func TestOperationsOfProgramsAreAdmittedByTheirVerbs(t *testing.T) {
 	s, p := one(func(*workloads.Process) {}, do(time.Second))
 	p.Ops[0].Do = "one.other"
-	require.EqualError(t, s.Admit(p), `ops[0]: do is "one.other", which the program of scenario one cannot; it can: one.do`)
+	require.EqualError(t, s.Admit(p), `ops[0]: do is "one.other", which the program of scenario one does not support; it supports: one.do`)
 	p.Scenario = "servers"
-	require.EqualError(t, scenarios.Servers().Admit(p), `ops[0]: do is "one.other", which is of a program, and the clients of scenario servers run none`)
+	require.EqualError(t, scenarios.Servers().Admit(p), `ops[0]: do is "one.other", which needs a program, and the clients of scenario servers run none`)
 	p.Policy = "jave"
 	require.ErrorContains(t, s.Admit(p), `no policy is called "jave"`)
 }

@@ -15,7 +15,7 @@ import (
 // server that waits for one too many gets it in the end, and nobody notices.
 func ServersCore() *Scenario {
 	s := Ensemble("servers-core", 5, 0)
-	s.Summary = "five servers of which one or two stay broken to the end, three native clients that write: the others must elect a leader and commit, in the time that their settings give them"
+	s.Summary = "five servers of which one or two stay faulty to the end, three built-in clients that write: the others must elect a leader and commit, within their configured timeouts"
 	s.Core = true
 	s.Settle = coreTime(s.Session)
 	s.Checkers = []checkers.Checker{checkers.Agreement(), checkers.Durability(), checkers.CoreLiveness(probeClient)}
@@ -75,7 +75,7 @@ func (p *Plan) validateLasting() error {
 	voters := p.Servers - p.Observers - p.Spares
 	for i, c := range p.Lasting {
 		if c.Waits() || c.At != 0 || c.Who.Kind != "server" && c.Who.Kind != "leader" || c.Who.Index > p.Servers {
-			return fmt.Errorf("lasting[%d]: %v: a lasting fault begins at 0s, waits for nothing, and is of the leader or of one server of the plan", i, c)
+			return fmt.Errorf("lasting[%d]: %v: a lasting fault must begin at 0s, have no trigger, and target the leader or one server of the plan", i, c)
 		}
 		if err := c.Validate(); err != nil {
 			return fmt.Errorf("lasting[%d]: %w", i, err)

@@ -50,9 +50,9 @@ func TestLastingFaultsSpareAQuorum(t *testing.T) {
 	}{
 		{[]string{"at 0s for 1m0s kill server 1", "at 0s for 1m0s isolate leader"}, ""},
 		{[]string{"at 0s for 1m0s kill server 1", "at 0s for 1m0s isolate leader", "at 0s for 1m0s pause server 2"}, "lasting: 3 faults may leave no quorum of 5 voters; at most 2 may last"},
-		{[]string{"at 1s for 1m0s kill server 1"}, "lasting[0]: at 1s for 1m0s kill server 1: a lasting fault begins at 0s, waits for nothing, and is of the leader or of one server of the plan"},
-		{[]string{"at 0s for 1m0s kill server 6"}, "lasting[0]: at 0s for 1m0s kill server 6: a lasting fault begins at 0s, waits for nothing, and is of the leader or of one server of the plan"},
-		{[]string{"at 0s for 1m0s kill minority"}, "lasting[0]: at 0s for 1m0s kill minority: a lasting fault begins at 0s, waits for nothing, and is of the leader or of one server of the plan"},
+		{[]string{"at 1s for 1m0s kill server 1"}, "lasting[0]: at 1s for 1m0s kill server 1: a lasting fault must begin at 0s, have no trigger, and target the leader or one server of the plan"},
+		{[]string{"at 0s for 1m0s kill server 6"}, "lasting[0]: at 0s for 1m0s kill server 6: a lasting fault must begin at 0s, have no trigger, and target the leader or one server of the plan"},
+		{[]string{"at 0s for 1m0s kill minority"}, "lasting[0]: at 0s for 1m0s kill minority: a lasting fault must begin at 0s, have no trigger, and target the leader or one server of the plan"},
 	} {
 		p := scenarios.ServersCore().Draw(1)
 		p.Lasting = nil

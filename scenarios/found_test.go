@@ -89,7 +89,7 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 			require.Positive(t, f.Mattered, "%s: %s", file.Name(), f.Clause)
 		}
 		if out.Verdict != outcome.Pass { // a shrunk plan may do too little for a campaign
-			require.Regexp(t, "operations succeeded, the scenario demands 10$", out.Reason)
+			require.Regexp(t, "operations succeeded, the scenario requires 10$", out.Reason)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func General() []*Scenario { return []*Scenario{replication(), apiWire(), apiCli
 // replication has few operations and many failures, at the steps of elections, synchronization and recovery.
 func replication() *Scenario {
 	s := Servers()
-	s.Name, s.Summary = "replication", "three or five servers, and observers: rounds of failed elections, broken syncs, power cuts and damaged disks, under small limits"
+	s.Name, s.Summary = "replication", "three or five servers, and observers: rounds of failed elections, interrupted synchronizations, power losses and damaged disks, with small snapshots and logs"
 	s.Faults.Max, s.MinOps, s.settings, s.Ops = 2, 6, drawEnsemble, nil
 	s.Story = mixedRounds(s.replicationRounds()...)
 	s.Workloads = []Workload{{Name: "writers", Use: func(*Scenario, *Plan) {}, Draw: func(key rng.Key, p *Plan) (ops []workloads.Op) {

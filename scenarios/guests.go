@@ -117,7 +117,7 @@ func (s *Scenario) drawForGuests(purpose string, kinds []fault.Kind) {
 func (s *Scenario) admitToGuests(c fault.Clause) error {
 	switch {
 	case c.Kind != fault.Pause && !slices.Contains(deaths, c.Kind) && !slices.Contains(skews, c.Kind):
-		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which only pauses, deaths and faults of the network and of clocks reach", c.Kind, s.Name)
+		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, killed, or given network and clock faults", c.Kind, s.Name)
 	case !guest.Exact:
 		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)
 	}
@@ -138,7 +138,7 @@ func (s *Scenario) admitLives(p *Plan) error {
 		}
 	}
 	if s.Guest != nil && lives > guest.MaxLives {
-		return fmt.Errorf("faults: the guests would have %d lives together, and can have %d; kill them less often", lives, guest.MaxLives)
+		return fmt.Errorf("faults: the guests would have %d incarnations in all, and can have %d; kill them less often", lives, guest.MaxLives)
 	}
 	return nil
 }

@@ -188,7 +188,7 @@ func TestImpossiblePlansAreNamed(t *testing.T) {
 		{`"clients": 3,`, `"clients": 65,`, `plan: clients is 65; it must be 0 to 64`},
 		{`"duration": "20s"`, `"duration": "0s"`, `plan: duration is 0s; it must be more than 0 and at most 1h0m0s`},
 		{`"duration": "20s"`, `"duration": "61m"`, `plan: duration is 1h1m0s; it must be more than 0 and at most 1h0m0s`},
-		{`"duration": "20s"`, `"duration": "-1s"`, `duration: clock: "-1s" is no duration such as 2.5s`},
+		{`"duration": "20s"`, `"duration": "-1s"`, `duration: clock: "-1s" is not a duration such as 2.5s`},
 		{`"session_timeout": "4s"`, `"session_timeout": "0s"`, `plan: session_timeout is 0s; it must be 1ms to 576h0m0s`},
 		{`"clients": 3,`, `"clients": 2,`, `plan: idle[0] is 3; the plan has clients 1 to 2`},
 		{`"kind": "isolate"`, `"kind": "isolated"`, `plan: faults[0]: no fault is called "isolated"; see: zoobreak list faults`},
@@ -198,7 +198,7 @@ func TestImpossiblePlansAreNamed(t *testing.T) {
 		{`"who": "client 1"`, `"who": "client 4"`, `plan: faults[0]: client 4: the plan has only 3`},
 		{`"who": "client 1"`, `"who": "server 4"`, `plan: faults[0]: server 4: the plan has only 3`},
 		{`"who": "client 1"`, `"who": "clients"`, `faults[0].who: fault: "clients" selects no host; write "server 2", "client 1", "leader", "follower", "minority", "majority", "servers", "it" or "link server 1 - client 2"`},
-		{`"who": "client 1",`, ``, `plan: faults[0]: isolate: who is missing`},
+		{`"who": "client 1",`, ``, `plan: faults[0]: isolate: the target (who) is missing`},
 		{`"at": "2s"`, `"at": "20s"`, `plan: faults[0]: at 20s: the plan's faults end at its duration, 20s`},
 		{`"for": "1s"`, `"for": "0s"`, `plan: faults[0]: isolate needs a time: for 2s`},
 		{`"client": 1`, `"client": 4`, `plan: ops[0]: client is 4; the plan has clients 1 to 3`},
@@ -220,9 +220,9 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 		change   func(*scenarios.Plan)
 		sentence string
 	}{
-		{func(p *scenarios.Plan) { p.Scenario = "serves" }, `the plan is of scenario "serves", not of "servers"`},
+		{func(p *scenarios.Plan) { p.Scenario = "serves" }, `the plan is for scenario "serves", not for "servers"`},
 		{func(p *scenarios.Plan) { p.Bugs = []string{"ack-befor-sync"} }, `bugs[0]: scenario servers has no bug "ack-befor-sync"; see: zoobreak list bugs`},
-		{func(p *scenarios.Plan) { p.Ops[0].Do = "lock" }, `ops[0]: do is "lock", which the clients of scenario servers cannot; only guests lock, and they do nothing else`},
+		{func(p *scenarios.Plan) { p.Ops[0].Do = "lock" }, `ops[0]: do is "lock", which the clients of scenario servers do not support: only guests lock, and they do nothing else`},
 		{func(p *scenarios.Plan) { p.Servers = 0 }, `servers is 0; it must be 1 to 9`},
 	} {
 		p := small(t)
@@ -233,7 +233,7 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 	p.Ops[2].Do = "set"
 	q := lockScenario().Draw(1)
 	q.Faults = []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), For: 1}, {Kind: fault.Kill, Who: fault.Server(1), For: 1}, {Kind: fault.SlowCPU, Who: fault.Client(1), For: 1, Extra: 1}}
-	require.EqualError(t, lockScenario().Admit(q), "faults[2]: slowcpu cannot happen to the clients of scenario lock: they are guests, which only pauses, deaths and faults of the network and of clocks reach")
+	require.EqualError(t, lockScenario().Admit(q), "faults[2]: slowcpu cannot happen to the clients of scenario lock: they are guests, which can only be paused, killed, or given network and clock faults")
 	q.Faults[2].Kind, q.Faults[2].Extra = fault.Pause, 0
 	if guest.Exact {
 		require.NoError(t, lockScenario().Admit(q))
@@ -243,11 +243,11 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 	for range guest.MaxLives - 2 {
 		q.Faults = append(q.Faults, fault.Clause{Kind: fault.Restart, Who: fault.Client(1)})
 	}
-	require.EqualError(t, lockScenario().Admit(q), "faults: the guests would have 128 lives together, and can have 127; kill them less often")
+	require.EqualError(t, lockScenario().Admit(q), "faults: the guests would have 128 incarnations in all, and can have 127; kill them less often")
 	r := small(t)
 	r.Schedule = guest.Schedule{Policy: "pct", Seed: 7}
 	require.EqualError(t, servers.Admit(r), "schedule is pct:7, and scenario servers has no goroutines to order")
-	require.EqualError(t, lockScenario().Admit(p), `ops[2]: do is "set", which the clients of scenario lock cannot; only guests lock, and they do nothing else`)
+	require.EqualError(t, lockScenario().Admit(p), `ops[2]: do is "set", which the clients of scenario lock do not support: only guests lock, and they do nothing else`)
 }
 
 // Seeds are quoted in reports and kept by people: drawing must not change by accident.

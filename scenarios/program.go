@@ -169,10 +169,10 @@ func (ps *programs) observe(end *history.End) {
 // admitProgram says which operation the scenario's program cannot carry out, if any.
 func (s *Scenario) admitProgram(op workloads.Op) error {
 	if s.Program == nil && op.Programmed() {
-		return fmt.Errorf("do is %q, which is of a program, and the clients of scenario %s run none", op.Do, s.Name)
+		return fmt.Errorf("do is %q, which needs a program, and the clients of scenario %s run none", op.Do, s.Name)
 	}
 	if s.Program != nil && !slices.Contains(s.Program.Verbs, op.Do) {
-		return fmt.Errorf("do is %q, which the program of scenario %s cannot; it can: %s", op.Do, s.Name, strings.Join(s.Program.Verbs, ", "))
+		return fmt.Errorf("do is %q, which the program of scenario %s does not support; it supports: %s", op.Do, s.Name, strings.Join(s.Program.Verbs, ", "))
 	}
 	if s.Program != nil && s.Program.Validate != nil {
 		return s.Program.Validate(op)

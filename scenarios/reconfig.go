@@ -19,7 +19,7 @@ import (
 func Reconfig() *Scenario {
 	s := Ensemble("reconfig", 5, 0)
 	s.Spares, s.Service = 2, reconfigurable(ZooKeeper())
-	s.Summary = "three servers, two that may join, three native clients that write and change the members, every fault the protocol promises to survive"
+	s.Summary = "three servers, two that may join, three built-in clients that write and change the members, every fault in the fault model"
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		ops := workloads.DrawWrites(key, client, 40, s.Duration)
 		ops = append(ops, workloads.DrawReconfigs(key.Of("reconfig"), client, s.Servers, 5, s.Duration)...)

@@ -151,7 +151,7 @@ func Ensemble(name string, voters, observers int) *Scenario {
 	}
 	s := &Scenario{
 		Name:    name,
-		Summary: who + ", three native clients that write, every fault the protocol promises to survive",
+		Summary: who + ", three built-in clients that write, every fault in the fault model",
 		Servers: voters + observers, Observers: observers, Clients: 3,
 		Duration: 20 * time.Second, Settle: 12 * time.Second, Session: 4 * time.Second,
 		Knobs:    true,
@@ -216,7 +216,7 @@ func Guests(name string, servers, clients int, session, duration time.Duration, 
 // Lock is three servers and three guests that take turns under a lock.
 func Lock(program Program) *Scenario {
 	s := Guests("lock", 3, 3, 4*time.Second, 20*time.Second, program)
-	s.Summary = "three servers, three clients on unmodified github.com/go-zookeeper/zk v1.0.4: its stock Lock guards two counters outside the service"
+	s.Summary = "three servers, three clients on unmodified github.com/go-zookeeper/zk v1.0.4: its Lock guards two external counters, named fenced (checks fencing tokens) and plain (does not)"
 	s.MinOps, s.Partial = 20, false
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		return workloads.DrawLocks(key, client, 15, s.Duration)

@@ -62,12 +62,12 @@ func ParseSeed(text string) (s Seed, err error) {
 		s.Branches = append(s.Branches, x)
 	}
 	if !ok {
-		return Seed{}, fmt.Errorf("%q is no seed; write 42, or 42@1500:7 to go on with seed 7 after event 1500", text)
+		return Seed{}, fmt.Errorf("%q is not a seed; write 42, or 42@1500:7 to continue with seed 7 after event 1500", text)
 	}
 	last := uint64(0)
 	for _, x := range s.Branches {
 		if x.After <= last {
-			return Seed{}, fmt.Errorf("seed %q branches after event %d, and no earlier than event %d is possible there", text, x.After, last+1)
+			return Seed{}, fmt.Errorf("seed %q branches after event %d, but the earliest possible there is event %d", text, x.After, last+1)
 		}
 		last = x.After
 	}
@@ -122,7 +122,7 @@ func ParseSeeds(text string) (s Seeds, err error) {
 	first, last, _ := strings.Cut(text, "..")
 	switch {
 	case !parseNumber(first, &s.First) || !parseNumber(last, &s.Last):
-		return Seeds{}, fmt.Errorf("%q is no range; write 1..1000", text)
+		return Seeds{}, fmt.Errorf("%q is not a range such as 1..1000", text)
 	case s.First > s.Last:
 		return Seeds{}, fmt.Errorf("%q is empty: the first is greater than the last", text)
 	}

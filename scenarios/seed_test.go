@@ -55,7 +55,7 @@ func TestSeedsReadAsTheyPrint(t *testing.T) {
 
 // There is one way to write a seed, so that equal seeds have equal names.
 func TestTextsThatAreNoSeed(t *testing.T) {
-	form := ` is no seed; write 42, or 42@1500:7 to go on with seed 7 after event 1500`
+	form := ` is not a seed; write 42, or 42@1500:7 to continue with seed 7 after event 1500`
 	for text, want := range map[string]string{
 		"":                     `""` + form,
 		"x":                    `"x"` + form,
@@ -70,8 +70,8 @@ func TestTextsThatAreNoSeed(t *testing.T) {
 		"@1500:7":              `"@1500:7"` + form,
 		"42@1500:7@":           `"42@1500:7@"` + form,
 		"42@1500:7:8":          `"42@1500:7:8"` + form,
-		"42@0:7":               `seed "42@0:7" branches after event 0, and no earlier than event 1 is possible there`,
-		"42@9:7@9:3":           `seed "42@9:7@9:3" branches after event 9, and no earlier than event 10 is possible there`,
+		"42@0:7":               `seed "42@0:7" branches after event 0, but the earliest possible there is event 1`,
+		"42@9:7@9:3":           `seed "42@9:7@9:3" branches after event 9, but the earliest possible there is event 10`,
 	} {
 		_, err := scenarios.ParseSeed(text)
 		require.EqualError(t, err, want)
@@ -103,12 +103,12 @@ func TestRangesOfSeeds(t *testing.T) {
 
 func TestTextsThatAreNoRange(t *testing.T) {
 	for text, want := range map[string]string{
-		"5":      `"5" is no range; write 1..1000`,
-		"1..":    `"1.." is no range; write 1..1000`,
-		"1..2x":  `"1..2x" is no range; write 1..1000`,
-		"01..2":  `"01..2" is no range; write 1..1000`,
+		"5":      `"5" is not a range such as 1..1000`,
+		"1..":    `"1.." is not a range such as 1..1000`,
+		"1..2x":  `"1..2x" is not a range such as 1..1000`,
+		"01..2":  `"01..2" is not a range such as 1..1000`,
 		"2..1":   `"2..1" is empty: the first is greater than the last`,
-		"1..2@3": `"1..2@3" is no seed; write 42, or 42@1500:7 to go on with seed 7 after event 1500`,
+		"1..2@3": `"1..2@3" is not a seed; write 42, or 42@1500:7 to continue with seed 7 after event 1500`,
 	} {
 		_, err := scenarios.ParseSeeds(text)
 		require.EqualError(t, err, want)

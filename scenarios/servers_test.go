@@ -35,7 +35,7 @@ func TestServersSurvive(t *testing.T) {
 	for seed := uint64(1); seed <= howMany(300); seed++ {
 		out := mustRun(t, s, s.Draw(seed), scenarios.Options{})
 		if out.Verdict == outcome.Vacuous { // a plan of one clause, that was refused or waited in vain
-			require.Equal(t, "faults were armed and none fired", out.Reason, "seed %d", seed)
+			require.Equal(t, "faults were planned and none fired", out.Reason, "seed %d", seed)
 			vacuous++
 			continue
 		}

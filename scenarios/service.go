@@ -132,7 +132,7 @@ func (s *Scenario) Admit(p *Plan) error {
 		return err
 	}
 	if p.Scenario != s.Name {
-		return fmt.Errorf("the plan is of scenario %q, not of %q", p.Scenario, s.Name)
+		return fmt.Errorf("the plan is for scenario %q, not for %q", p.Scenario, s.Name)
 	}
 	if s.Guest == nil && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
@@ -152,7 +152,7 @@ func (s *Scenario) Admit(p *Plan) error {
 	}
 	for i, c := range p.Faults {
 		if c.Kind.Foreign() {
-			return fmt.Errorf("faults[%d]: no fault is called %q in this program: it is a custom one, and the package that registers it is not here", i, c.Kind)
+			return fmt.Errorf("faults[%d]: no fault is called %q in this program: it is a custom one, and the package that registers it is not linked in", i, c.Kind)
 		}
 		if s.Guest != nil && c.NeedsOwnClient() {
 			if err := s.admitToGuests(c); err != nil {
@@ -183,10 +183,10 @@ func (s *Scenario) admitOp(op workloads.Op) error {
 		return err
 	}
 	if op.Raw() != service.Raw {
-		return fmt.Errorf("do is %q, which the clients of scenario %s cannot: raw clients do nothing but raw operations, and others do none", op.Do, s.Name)
+		return fmt.Errorf("do is %q, which the clients of scenario %s do not support: raw clients run only raw operations, and other clients run none", op.Do, s.Name)
 	}
 	if (op.Do == "lock") != (s.Guest != nil) {
-		return fmt.Errorf("do is %q, which the clients of scenario %s cannot; only guests lock, and they do nothing else", op.Do, s.Name)
+		return fmt.Errorf("do is %q, which the clients of scenario %s do not support: only guests lock, and they do nothing else", op.Do, s.Name)
 	}
 	return nil
 }

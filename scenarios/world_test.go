@@ -120,19 +120,19 @@ func TestVacuousRunsAreNotPasses(t *testing.T) {
 	}{
 		"without operations": { // of the writers; their sessions and the probe's count
 			func(p *scenarios.Plan) { p.Ops, p.Faults = nil, nil },
-			"9 operations succeeded, the scenario demands 10",
+			"9 operations succeeded, the scenario requires 10",
 		},
 		"with faults that wait for ever": {
 			func(p *scenarios.Plan) {
 				p.Faults = []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), At: 1e9, For: 1e9, On: fault.OnAcquire, Nth: 1}}
 			},
-			"faults were armed and none fired",
+			"faults were planned and none fired",
 		},
 		"with a stage that does not exist": {
 			func(p *scenarios.Plan) {
 				p.Faults = []fault.Clause{{Kind: fault.Stall, Who: fault.Server(1), At: 1e9, For: 1e9, Stage: "no-such-stage"}}
 			},
-			"faults were armed and none fired",
+			"faults were planned and none fired",
 		},
 	} {
 		p := servers.Draw(1)

@@ -118,13 +118,13 @@ func (c Config) place() (Config, error) {
 	}
 	switch {
 	case c.Dir == "" && c.Files == nil:
-		return c, errors.New("server: there is no directory for the data")
+		return c, errors.New("server: no data directory is set")
 	case c.ImportLog != "" && c.Import == "":
 		return c, errors.New("server: the directory with the logs to import is set, but not the one with the snapshots")
 	case c.Client == "" && c.SecureClient == "":
-		return c, errors.New("server: there is no address for clients")
+		return c, errors.New("server: no client address is set")
 	case c.SecureClient != "" && c.ClientTLS == nil:
-		return c, errors.New("server: clients are to use TLS, and there is no certificate")
+		return c, errors.New("server: TLS is enabled for clients, but there is no certificate")
 	case !c.ID.Valid():
 		return c, fmt.Errorf("server: the id is %d; ids are 1 to %d", c.ID, quorum.MaxID)
 	case c.MinSession > c.MaxSession:

@@ -31,7 +31,7 @@ func (s *Server) configured(c *quorum.Config) {
 	}
 	if s.cfg.File != "" {
 		if err := writeDynamic(s.cfg.File, c, m.Client); err != nil {
-			s.cfg.Log.Warn("the file about the members could not be written; the data directory has them", "file", s.cfg.File, "error", err)
+			s.cfg.Log.Warn("the dynamic configuration file could not be written; the members are stored in the data directory", "file", s.cfg.File, "error", err)
 		}
 	}
 	if ok && !s.cfg.alone() {

@@ -15,7 +15,7 @@ func (c *Config) files() txnlog.Config {
 func (s *Server) found(img txnlog.Image) {
 	s.cfg.warnOfUnreadData(img.Seeded)
 	if t := img.Torn; t != nil {
-		s.cfg.Log.Warn("log: a torn tail is cut off", "file", t.File, "at", t.At, "bytes", t.Bytes, "after", t.After)
+		s.cfg.Log.Warn("log: a torn tail is truncated", "file", t.File, "at", t.At, "bytes", t.Bytes, "after", t.After)
 	}
 	for _, d := range img.Damaged {
 		s.cfg.Log.Error("a snapshot is damaged; an older one and the logs after it are read", "file", d.File, "why", d.Why)

@@ -17,7 +17,7 @@ func lock(name string) (*os.File, error) {
 	}
 	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
 		f.Close()
-		return nil, fmt.Errorf("%s: another server has this directory (%w)", name, err)
+		return nil, fmt.Errorf("%s: another server is using this directory (%w)", name, err)
 	}
 	return f, nil
 }

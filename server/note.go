@@ -26,13 +26,13 @@ func (s *Server) note(f history.Fact) {
 		s.log("restored", "zxid", f.Zxid)
 	case history.Unexpected:
 		s.counts.Unexpected++
-		s.cfg.Log.Warn("another server said what it cannot say, and its connection was closed; is it of another version, or no server?",
+		s.cfg.Log.Warn("a peer violated the protocol and was disconnected; is it another version, or not a server?",
 			"server", s.cfg.ID.Number(), "rule", f.Note)
 	case history.TurnedAway:
 		s.counts.TurnedAway++
 	case history.CutOff:
 		s.counts.CutOff++
-		s.cfg.Log.Warn("too many replies wait to be taken, and the client for whom most do lost its connection; does it read what it asks for?",
+		s.cfg.Log.Warn("too many replies are unread, so the client with the most was disconnected; does it read its replies?",
 			"server", s.cfg.ID.Number(), slog.Any("session", f.Session))
 	case history.SessionExpired:
 		s.counts.Expired++

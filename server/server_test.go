@@ -138,7 +138,7 @@ func TestAStartReportsWhatItFinds(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, s.Stop())
 	<-s.Done()
-	require.Contains(t, said.String(), `level=WARN msg="log: a torn tail is cut off" file=`+filepath.Base(logs[0]))
+	require.Contains(t, said.String(), `level=WARN msg="log: a torn tail is truncated" file=`+filepath.Base(logs[0]))
 
 	cut, err := os.ReadFile(logs[0])
 	require.NoError(t, err)
@@ -153,15 +153,15 @@ func TestADirectoryHasOneServer(t *testing.T) {
 	dir := t.TempDir()
 	start(t, server.Config{Dir: dir})
 	_, err := server.Start(server.Config{Dir: dir, Client: "127.0.0.1:0"})
-	require.ErrorContains(t, err, filepath.Join(dir, "zoobreak.lock")+": another server has this directory")
+	require.ErrorContains(t, err, filepath.Join(dir, "zoobreak.lock")+": another server is using this directory")
 }
 
 func TestWhatCannotBeIsRefused(t *testing.T) {
 	ensemble := quorum.Simple(1, 2)
 	for sentence, cfg := range map[string]server.Config{
-		"server: there is no directory for the data":                               {Client: "127.0.0.1:0"},
-		"server: there is no address for clients":                                  {Dir: "d"},
-		"server: clients are to use TLS, and there is no certificate":              {Dir: "d", SecureClient: "127.0.0.1:0"},
+		"server: no data directory is set":                                         {Client: "127.0.0.1:0"},
+		"server: no client address is set":                                         {Dir: "d"},
+		"server: TLS is enabled for clients, but there is no certificate":          {Dir: "d", SecureClient: "127.0.0.1:0"},
 		"server: the id is 0; ids are 1 to 1073741823":                             {Dir: "d", Client: "127.0.0.1:0", Ensemble: ensemble},
 		"server: this is server 3, and the ensemble has no server.3":               {Dir: "d", Client: "127.0.0.1:0", Ensemble: ensemble, ID: 3},
 		"server: the shortest session timeout, 2s, is longer than the longest, 1s": {Dir: "d", Client: "127.0.0.1:0", MinSession: 2 * time.Second, MaxSession: time.Second},

@@ -20,7 +20,7 @@ func Reconfig(text string) (r wire.Reconfig, err error) {
 	if asked {
 		version, err := strconv.ParseUint(from, 16, 63)
 		if err != nil {
-			return r, fmt.Errorf("reconfig: %q is no version; write it as /zookeeper/config has it", from)
+			return r, fmt.Errorf("reconfig: %q is not a version; write it as /zookeeper/config has it", from)
 		}
 		r.Config = wire.Zxid(version)
 	}
@@ -54,7 +54,7 @@ func members(words []string) (string, error) {
 		text, observes := strings.CutSuffix(word, "o")
 		id, err := strconv.Atoi(text)
 		if err != nil || id < 1 || id > 9 {
-			return "", fmt.Errorf("reconfig: %q is no server; write 4, or 4o for an observer", word)
+			return "", fmt.Errorf("reconfig: %q is not a server; write 4, or 4o for an observer", word)
 		}
 		role := "participant"
 		if observes {

@@ -33,7 +33,7 @@ func (s Send) validate() error {
 		return fmt.Errorf("no request is called %q", s.Op)
 	case op == wire.OpCreateSession || op == wire.OpCloseSession || op == wire.OpAuth || op == wire.OpSASL ||
 		op == wire.OpSetWatches || op == wire.OpSetWatches2:
-		return fmt.Errorf("a plan cannot send %q: the client does by itself, or nobody judges it", s.Op)
+		return fmt.Errorf("a plan cannot send %q: the client sends it by itself, or no checker covers it", s.Op)
 	}
 	if _, ok := lists[s.ACL]; !ok {
 		return fmt.Errorf("no list is called %q", s.ACL)

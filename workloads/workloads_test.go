@@ -82,7 +82,7 @@ func TestValidate(t *testing.T) {
 		{Op{Do: "send"}, `send: there is nothing to send`},
 		{Op{Do: "move", Send: []Send{{Op: "ping"}}}, `move: it cannot send anything`},
 		{Op{Do: "send", Send: []Send{{Op: "ping"}, {Op: "dance"}}}, `send[1]: no request is called "dance"`},
-		{Op{Do: "send", Send: []Send{{Op: "closeSession"}}}, `send[0]: a plan cannot send "closeSession": the client does by itself, or nobody judges it`},
+		{Op{Do: "send", Send: []Send{{Op: "closeSession"}}}, `send[0]: a plan cannot send "closeSession": the client sends it by itself, or no checker covers it`},
 		{Op{Do: "send", Send: []Send{{Op: "create", ACL: "open"}}}, `send[0]: no list is called "open"`},
 		{Op{Do: "set", Path: "/"}, `path is "/"; it must be absolute and not the root`},
 		{Op{Do: "set", Path: "a/b"}, `path is "a/b"; it must be absolute and not the root`},
@@ -127,8 +127,8 @@ func TestReconfig(t *testing.T) {
 	}
 	for text, sentence := range map[string]string{
 		"4":    `reconfig "4": "4" begins with neither + nor -`,
-		"+x":   `reconfig: "x" is no server; write 4, or 4o for an observer`,
-		"=1 0": `reconfig: "0" is no server; write 4, or 4o for an observer`,
+		"+x":   `reconfig: "x" is not a server; write 4, or 4o for an observer`,
+		"=1 0": `reconfig: "0" is not a server; write 4, or 4o for an observer`,
 	} {
 		_, err := Reconfig(text)
 		require.EqualError(t, err, sentence)

@@ -79,7 +79,7 @@ func Open(options ...Option) (*Ensemble, error) {
 		o(&e.cfg)
 	}
 	if n := e.cfg.servers; n < 1 || n > 50 {
-		return nil, fmt.Errorf("an ensemble of %d servers is none; there can be 1 to 50", n)
+		return nil, fmt.Errorf("an ensemble has 1 to 50 servers, not %d", n)
 	}
 	e.control = control.New(e.menu, e.processes)
 	if err := e.open(); err != nil {
@@ -141,7 +141,7 @@ func (e *Ensemble) awake() (all []running) {
 func (e *Ensemble) leader(ctx context.Context) (found running, err error) {
 	all := e.awake()
 	if len(all) == 0 {
-		return found, errors.New("no server runs that could lead")
+		return found, errors.New("no running server can lead")
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	leaders, over := make(chan running, len(all)), sync.WaitGroup{}
@@ -158,7 +158,7 @@ func (e *Ensemble) leader(ctx context.Context) (found running, err error) {
 	case found = <-leaders:
 		return found, nil
 	case <-ctx.Done():
-		return found, fmt.Errorf("none of the %d servers that run leads: %w", len(all), ctx.Err())
+		return found, fmt.Errorf("none of the %d running servers leads: %w", len(all), ctx.Err())
 	}
 }
 
@@ -297,7 +297,7 @@ func (e *Ensemble) Disconnect(id int64) error { return e.control.Disconnect(wire
 // recipe, whose names nobody knows before, are "/lock/*".
 func (e *Ensemble) LoseReply(op, path string, nth int) *Fault {
 	if nth < 1 {
-		e.must(fmt.Errorf("LoseReply: the %d-th reply is none; the first is 1", nth))
+		e.must(fmt.Errorf("LoseReply: there is no reply number %d; the first is 1", nth))
 	}
 	return e.Arm(Spec{Kind: LoseReply, Op: op, Path: path, Nth: nth})
 }

@@ -44,7 +44,7 @@ func (s *Server) begin() error {
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	if s.current != nil {
-		return fmt.Errorf("server %d runs already", s.id)
+		return fmt.Errorf("server %d is already running", s.id)
 	}
 	c := base()
 	c.ID, c.Ensemble, c.Client = node.ID(s.id), s.e.members, s.Addr()
@@ -138,7 +138,7 @@ func (s *Server) Pause(d time.Duration) {
 func (s *Server) Tree() Tree {
 	runs := s.process()
 	if runs == nil {
-		s.e.must(fmt.Errorf("server %d does not run, and has no tree", s.id))
+		s.e.must(fmt.Errorf("server %d is not running, so it has no tree", s.id))
 	}
 	t, err := control.TreeOf(runs)
 	s.e.must(err)

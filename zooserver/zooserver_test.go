@@ -325,7 +325,7 @@ func TestRestart(t *testing.T) {
 			_, _, err = c.Get("/e")
 		}
 		require.Equal(t, session, c.SessionID())
-		require.ErrorContains(t, z.Server(1).Start(), "server 1 runs already")
+		require.ErrorContains(t, z.Server(1).Start(), "server 1 is already running")
 	})
 }
 
@@ -429,18 +429,18 @@ func TestTheLeaderIsWaitedFor(t *testing.T) {
 	for id := 1; id <= 3; id++ {
 		require.NoError(t, z.Server(id).Stop())
 	}
-	require.ErrorContains(t, z.Ready(context.Background()), "no server runs that could lead")
-	require.PanicsWithValue(t, "zooserver: no server runs that could lead", func() { z.Leader() })
+	require.ErrorContains(t, z.Ready(context.Background()), "no running server can lead")
+	require.PanicsWithValue(t, "zooserver: no running server can lead", func() { z.Leader() })
 	require.PanicsWithValue(t, "zooserver: there is no server 4; there are 1 to 3", func() { z.Server(4) })
-	require.PanicsWithValue(t, "zooserver: server 1 does not run, and has no tree", func() { z.Server(1).Tree() })
+	require.PanicsWithValue(t, "zooserver: server 1 is not running, so it has no tree", func() { z.Server(1).Tree() })
 	require.PanicsWithValue(t, "zooserver: no server leads at present", func() { z.Tree() })
-	require.PanicsWithValue(t, "zooserver: LoseReply: the 0-th reply is none; the first is 1", func() { z.LoseReply("create", "/a", 0) })
+	require.PanicsWithValue(t, "zooserver: LoseReply: there is no reply number 0; the first is 1", func() { z.LoseReply("create", "/a", 0) })
 }
 
 func TestWhatCannotBeStarted(t *testing.T) {
 	for want, o := range map[string]zooserver.Option{
-		"an ensemble of 0 servers is none; there can be 1 to 50": zooserver.Servers(0),
-		"the shortest session timeout, 2h0m0s":                   zooserver.Configure(func(c *server.Config) { c.MinSession = 2 * time.Hour }),
+		"an ensemble has 1 to 50 servers, not 0": zooserver.Servers(0),
+		"the shortest session timeout, 2h0m0s":   zooserver.Configure(func(c *server.Config) { c.MinSession = 2 * time.Hour }),
 	} {
 		_, err := zooserver.Open(o)
 		require.ErrorContains(t, err, want)

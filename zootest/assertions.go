@@ -47,7 +47,7 @@ func (a *assertions) monitor() *outcome.Finding {
 		Checker: "test", Rule: failedRule, Class: outcome.Bug,
 		Signature: failedRule + ": an assertion does not hold", // the log does not say which of its entries is the failure
 		Message:   cmp.Or(firstOfEachLine(log), "the test was marked as failed, without a message"),
-		Quote:     "What a test asserts holds in every run.",
+		Quote:     "A test's assertions hold in every run.",
 	}
 }
 

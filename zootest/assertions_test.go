@@ -81,7 +81,7 @@ func TestThePlanOfAMendedAssertionStays(t *testing.T) {
 	require.Len(t, plans(), 2, output)
 	require.NoError(t, os.Remove(slices.DeleteFunc(plans(), func(file string) bool { return file == first })[0]))
 
-	require.Contains(t, stateIn(t, dir, "^Twofold$", "true").Says, "it stays, and the other is")
+	require.Contains(t, stateIn(t, dir, "^Twofold$", "true").Says, "it is kept, and the new plan is")
 	require.Len(t, plans(), 2)
 	now, err := os.ReadFile(first)
 	require.NoError(t, err)
@@ -100,10 +100,10 @@ func TestAFailureIsOfOneRun(t *testing.T) {
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8")
 	require.True(t, passed, output)
-	require.Contains(t, output, "Accepted for nothing: test-failed", "the one that fails is a run for the canary")
+	require.Contains(t, output, "Unused acceptance: test-failed", "the one that fails is a run for the canary")
 
 	_, output = victim(t, t.TempDir(), "^Doomed$")
-	require.Contains(t, output, "nothing is hunted: the test has failed already")
+	require.Contains(t, output, "nothing is hunted: the test has already failed")
 }
 
 func TestAnEarlierFailureAboveIsNoFinding(t *testing.T) {

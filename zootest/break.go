@@ -19,7 +19,7 @@ func (h *hunt) stopBefore(event string) {
 	n, err := strconv.ParseUint(event, 10, 64)
 	refuse(h.t, "break", err)
 	if n < 2 {
-		h.t.Fatal("zootest: -zoobreak.break: before event 1 there is nothing to see")
+		h.t.Fatal("zootest: -zoobreak.break: there is nothing before event 1; name a later one")
 	}
 	var stacks string
 	out, _ := scenarios.Run(h.scenario, h.planToLookAt(), scenarios.Options{Until: n - 1, Trace: true, Judged: func(*outcome.Outcome) {
@@ -51,7 +51,7 @@ func (h *hunt) planToLookAt() *scenarios.Plan {
 		return r.Plan
 	}
 	if *seedFlag == "" {
-		h.t.Fatal("zootest: -zoobreak.break needs -zoobreak.plan or -zoobreak.seed: events have numbers in one run only")
+		h.t.Fatal("zootest: -zoobreak.break needs -zoobreak.plan or -zoobreak.seed: an event number refers to one run")
 	}
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)

@@ -22,12 +22,12 @@ type Cluster struct {
 	// Clients start 500ms later, and return soon after p.Running() is false.
 	Clients []Role
 	// Probe, if set, uses the service once. When the faults are over it is called, on a host that no fault selects,
-	// until it returns nil; if it never does, the rule service-recovers is broken. It must not block for ever.
+	// until it returns nil; if it never does, the rule service-recovers is violated. It must not block for ever.
 	Probe func(p *Process) error
 	// Operations are those that plans may give to clients with RunOps. The option Operations draws them.
 	Operations []scenarios.Operation
 
-	Timeout  time.Duration // after which the servers give a peer up; faults are drawn around it; default 1s
+	Timeout  time.Duration // after which the servers consider a peer dead; faults are drawn around it; default 1s
 	Duration time.Duration // virtual time in which faults happen; default 10s
 	Settle   time.Duration // in which the service must then recover; default 10s, or 10 Timeouts if that is longer
 

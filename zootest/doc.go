@@ -1,32 +1,34 @@
-// Package zootest breaks your own coordination code from your own go test.
+// Package zootest tests your coordination code under injected faults, from go test.
 //
-// Hunt runs a program of yours, unmodified, as several client processes against a
-// simulated ZooKeeper ensemble, under many seeds of faults, and fails the test with the
-// smallest schedule that breaks what the program claims: that under its lock nobody
-// else writes. It needs nothing but the go command: no server, no network, no build tag.
+// [Hunt] runs your program, unmodified, as several clients of a simulated ZooKeeper ensemble. Each seed draws a plan of
+// faults, and checkers examine the history of each run. If a rule is violated, for example by a lost update under your
+// lock, the test fails with a timeline and a shrunk plan that replays. No server, network or build tag is needed.
 //
-// HuntScenario does the same with a world of your own: other faults, clients that run a workload with
-// operations, another service. Judge adds a checker to either. Run has either run one plan that stands in the test.
+// [HuntCluster] does the same for your own servers, and [HuntScenario] for a custom scenario. [Judge] adds a checker to
+// any of them. [Run] replays one plan that is written in the test.
 //
-// Flags, and environment variables for go test ./..., where a flag would be refused by the packages that
-// do not import this one, choose what is run:
+// Under plain go test (tier A) a replay can occasionally differ. Under "zoobreak test" (tier B) the seed also schedules
+// goroutines, so runs are deterministic, and processes can be paused and killed.
+//
+// Flags choose what is run. With go test ./..., use the environment variables, because packages that do not import
+// zootest reject the flags.
 //
 //	-zoobreak.seed     ZOOBREAK_SEED      one seed
-//	-zoobreak.seeds    ZOOBREAK_SEEDS     those from first..last
-//	-zoobreak.for      ZOOBREAK_FOR       fresh seeds, for as long as this: 10m; with -count=1, or a pass is cached
-//	-zoobreak.strategy ZOOBREAK_STRATEGY  portfolio, or another of zoobreak hunt: then seeds are numbers of runs
-//	-zoobreak.plan     ZOOBREAK_PLAN      a plan: a file, or the line zb1:... of a failure
-//	-zoobreak.out      ZOOBREAK_OUT       where reports of failures go
-//	-zoobreak.break    ZOOBREAK_BREAK     with a plan or a seed: stop before this event, in a debugger if there is one
-//	-zoobreak.exact    ZOOBREAK_EXACT     fail unless guests repeat exactly, as under zoobreak test
-//	-zoobreak.schedule ZOOBREAK_SCHEDULE  the order of goroutines, where they repeat exactly
+//	-zoobreak.seeds    ZOOBREAK_SEEDS     a range of seeds, first..last
+//	-zoobreak.for      ZOOBREAK_FOR       new seeds for this long, such as 10m; add -count=1, or a pass is cached
+//	-zoobreak.strategy ZOOBREAK_STRATEGY  a search strategy, such as portfolio; seeds are then run numbers
+//	-zoobreak.plan     ZOOBREAK_PLAN      one plan: a file, or the zb1: line that a failure prints
+//	-zoobreak.out      ZOOBREAK_OUT       the directory for reports of failures
+//	-zoobreak.break    ZOOBREAK_BREAK     with a plan or a seed: stop before this event, in the debugger if attached
+//	-zoobreak.exact    ZOOBREAK_EXACT     fail unless the test runs in tier B
+//	-zoobreak.schedule ZOOBREAK_SCHEDULE  the goroutine order in tier B
 //
-// Owns: the entry points for go test, their flags, where plans of failures are kept, what a build server is told.
+// Owns: the entry points for go test, their flags, the saved plans of tests, and annotations for CI.
 //
 // Does not own: the simulation (sim/guest), or hunting (scenarios/campaign).
 //
-// May import: scenarios and its parts, sim/guest, checkers, reports. Not any client library: what a
-// client says is recorded on the wire, so every version and fork can be tested.
+// May import: scenarios and its parts, sim/guest, checkers, reports. No client library: requests are recorded from the
+// bytes on the connection, so every version and fork can be tested.
 //
 // Start reading at: Hunt.
 package zootest

@@ -19,13 +19,13 @@ import (
 var (
 	seedFlag  = text("seed", "hunt this seed only")
 	seedsFlag = text("seeds", "seeds to hunt, first..last")
-	forFlag   = text("for", "hunt fresh seeds for this long, such as 10m")
+	forFlag   = text("for", "hunt new seeds for this long, such as 10m")
 	planFlag  = text("plan", "run this plan, a file or a line zb1:..., instead of hunting")
-	outFlag   = text("out", "where reports of failures go; without it zoobreak-out, or where go test -artifacts keeps them")
-	breakFlag = text("break", "with a plan or a seed: stop before the event of this number, in a debugger if there is one")
-	exactFlag = boolean("exact", "fail unless guests repeat exactly, as under zoobreak test")
-	wayFlag   = text("strategy", "what to run in the place of the plans of seeds: portfolio, or another strategy of zoobreak hunt")
-	orderFlag = text("schedule", "in which order goroutines run, in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
+	outFlag   = text("out", "directory for reports of failures (default: zoobreak-out, or that of go test -artifacts)")
+	breakFlag = text("break", "with a plan or a seed: stop before the event with this number, in the debugger if one is attached")
+	exactFlag = boolean("exact", "fail unless runs are deterministic (tier B), as under zoobreak test")
+	wayFlag   = text("strategy", "search strategy: portfolio, or another of zoobreak hunt")
+	orderFlag = text("schedule", "goroutine order in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 )
 
 func text(name, usage string) *string {
@@ -157,7 +157,7 @@ func demandExact(t *testing.T, s *scenarios.Scenario) {
 	want, err := strconv.ParseBool(*exactFlag)
 	refuse(t, "exact", err)
 	if want && !s.Exact() {
-		t.Fatal("zootest: -zoobreak.exact: on the stock Go runtime a repeat may differ; run zoobreak test in place of go test, with the same arguments")
+		t.Fatal("zootest: -zoobreak.exact: on the stock Go runtime a replay may differ; run zoobreak test instead of go test, with the same arguments")
 	}
 }
 

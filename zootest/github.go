@@ -69,6 +69,6 @@ func (h *hunt) summarise(f reports.Finding) {
 		err = campaign.AppendLine(file, b.Bytes())
 	}
 	if err != nil {
-		h.t.Logf("zootest: the step has no summary: %v", err)
+		h.t.Logf("zootest: cannot write the job summary: %v", err)
 	}
 }

@@ -15,12 +15,11 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Option changes what Hunt does, or how it judges.
+// Option changes what a hunt runs or checks.
 type Option func(*hunt)
 
-// Judge lets a checker of yours judge each run as well: one by rules of your own (checkers.New), or a model that
-// says which answers are possible (linear.New). It sees what clients did and were told, and what the servers say of themselves.
-// If it examines nothing in a hunt of 20 runs or more, the test fails.
+// Judge adds a custom checker: one with its own rules (checkers.New), or a linearizability model (linear.New). It sees the
+// clients' operations and the servers' events. If it examines nothing in a hunt of 20 runs or more, the test fails.
 func Judge(c checkers.Checker) Option {
 	return func(h *hunt) {
 		h.scenario.Checkers = append(h.scenario.Checkers, c)
@@ -28,15 +27,15 @@ func Judge(c checkers.Checker) Option {
 	}
 }
 
-// Faults adds faults of yours to those that are drawn: draw returns those of one run, which belong together, such as what fails with
-// a rack. Each is counted, shrunk and saved as others are. All chance must come from r.
+// Faults adds custom faults to each plan. Draw returns those of one run, which may be correlated, such as all hosts of a
+// rack. They are counted, shrunk and saved like other faults. Draw must use only r for randomness.
 func Faults(draw func(r *rand.Rand) []fault.Clause) Option {
 	return func(h *hunt) {
 		h.scenario.AddStory(func(key rng.Key) []fault.Clause { return draw(chance(key.Of("faults of the caller"))) })
 	}
 }
 
-// Kinds adds kinds of faults to those that are drawn, such as one of your own, which sim.Register has made.
+// Kinds adds kinds of faults to those that are drawn, such as a custom one from sim.Register.
 func Kinds(kinds ...fault.Kind) Option {
 	return func(h *hunt) {
 		h.scenario.Faults.Kinds, h.kinds = slices.Concat(h.scenario.Faults.Kinds, kinds), append(h.kinds, kinds...)
@@ -57,8 +56,8 @@ func Without(kinds ...fault.Kind) Option {
 	}
 }
 
-// Operations replaces what the clients of a scenario do: draw returns the operations of one of them, from 1, which its
-// program understands. Each is saved, and taken away if a failure does not need it. All chance must come from r.
+// Operations replaces what the clients of a scenario do. Draw returns the operations of one client, numbered from 1. They
+// are saved in the plan, and shrinking removes those that a failure does not need. Draw must use only r for randomness.
 func Operations(draw func(r *rand.Rand, client int) []workloads.Op) Option {
 	return func(h *hunt) {
 		h.scenario.Ops = func(key rng.Key, client int) []workloads.Op { return draw(chance(key), client) }
@@ -70,7 +69,7 @@ func chance(key rng.Key) *rand.Rand {
 	return rand.New(rand.NewPCG(key.Of("high").Uint64(), key.Of("low").Uint64()))
 }
 
-// Seeds is how many seeds are hunted at most, where no flag says which: for tests of which there are many, or whose runs take long.
+// Seeds limits the number of seeds, unless a flag chooses them. Use it if there are many tests, or runs are slow.
 func Seeds(n int) Option { return func(h *hunt) { h.seeds = uint64(n) } }
 
 // efforts is what to hunt.
@@ -83,14 +82,16 @@ func (h *hunt) efforts() effort {
 	return e
 }
 
-// Accept counts findings of a rule, such as ME-belief, instead of failing the test with
-// them, for a stated reason: that a client may believe in a lock that it has lost is true
-// of every lease lock, and harmless where a fencing token is checked. How often it was needed is in the test's log, and
-// if it never was, that too: then it hides what may come. In place of a rule there may be a signature, which accepts only
-// that failure; its first parts, up to a "; ", which accept all finer ones; or the rule and one later part:
-// "program-stuck: the handshake is not answered". What all tests of a package are to accept stands in
-// testdata/zoobreak/accepted.json, with a last day if it has one: [{"rule": "ME-belief", "reason": "...", "until": "2027-01-31"}].
-// To accept test-failed is to accept all assertions of the program: they have one signature.
+// Accept counts the findings of a rule instead of failing the test. For example, a client of any lease-based lock can
+// believe in a lock that it has lost (ME-belief), which is harmless if a fencing token is checked. The test's log says how
+// often the acceptance was used, and warns if it never was.
+//
+// Instead of a rule, the pattern may be a signature; its first parts, up to a "; ", which match all finer ones; or the rule
+// and one later part, as in "program-stuck: the handshake is not answered". All assertions of a program share one signature,
+// so test-failed accepts them all.
+//
+// Acceptances for a whole package go into testdata/zoobreak/accepted.json, with an optional expiry date: [{"rule":
+// "ME-belief", "reason": "...", "until": "2027-01-31"}].
 func Accept(rule, reason string) Option {
 	return func(h *hunt) { h.accepted = append(h.accepted, acceptance{rule, reason, new(int), false}) }
 }
@@ -128,15 +129,15 @@ func (h *hunt) acceptances() string {
 	var b strings.Builder
 	for _, a := range h.accepted {
 		if *a.runs > 0 {
-			printable.Fprintf(&b, "\nAccepted: %s, broken in %d runs: %s", a.rule, *a.runs, a.reason)
+			printable.Fprintf(&b, "\nAccepted: %s, violated in %d runs: %s", a.rule, *a.runs, a.reason)
 			continue
 		}
 		if a.standing {
-			printable.Fprintf(&b, "\nNot needed by this test: %s, which %s accepts. If no test needs it, take it out.", a.rule, campaign.AcceptedFile)
+			printable.Fprintf(&b, "\nNot needed by this test: %s, which %s accepts. If no test needs it, remove it.", a.rule, campaign.AcceptedFile)
 			continue
 		}
-		printable.Fprintf(&b, "\nAccepted for nothing: %s was never broken here. Take the acceptance out, or it hides what may come. (%s)", a.rule, a.reason)
-		h.annotate("warning", "zootest: accepted for nothing", a.rule+" was never broken here")
+		printable.Fprintf(&b, "\nUnused acceptance: %s was never violated here. Remove it, or it will hide a future failure. (%s)", a.rule, a.reason)
+		h.annotate("warning", "zootest: unused acceptance", a.rule+" was never violated here")
 	}
 	return b.String()
 }

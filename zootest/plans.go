@@ -54,7 +54,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	case campaign.Drifted:
 		x.says = "the run is " + out.Verdict.String()
 		if missing := r.Missing(out); len(missing) > 0 {
-			x.says = "this no longer takes place: " + strings.Join(missing, "; ")
+			x.says = "this no longer happens: " + strings.Join(missing, "; ")
 		}
 	case campaign.Fixed:
 		x.says = "it passes"
@@ -77,7 +77,7 @@ func (h *hunt) runGiven(file string) {
 		if r.Package == thisPackage() && gone(r.Plan.Scenario) {
 			h.t.Fatalf("zootest: %s is a plan of %s, and this package has no such test", variable("plan"), printable.Line(r.Plan.Scenario))
 		}
-		h.t.Skipf("zootest: %s is a plan of %s; unless that test is among those that run, nothing is tested", variable("plan"), printable.Line(r.Plan.Scenario))
+		h.t.Skipf("zootest: %s is a plan of %s; nothing is tested unless that test runs", variable("plan"), printable.Line(r.Plan.Scenario))
 	}
 	h.tellAlone(h.examine(file))
 }
@@ -102,7 +102,7 @@ func (h *hunt) warnOfDrift(drifted, of int) {
 	}
 }
 
-const onlyInTierB = "pauses or kills a client, or sets its clock, which takes zoobreak test"
+const onlyInTierB = "pauses or kills a client, or sets its clock, which needs zoobreak test"
 
 // runnable returns the saved plans of the test that this tier can run, and says which it cannot.
 func (h *hunt) runnable() (files []string) {
@@ -111,7 +111,7 @@ func (h *hunt) runnable() (files []string) {
 	for _, file := range savedPlans(h.t.Name()) {
 		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
 			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
-			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test in the place of go test")
+			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test instead of go test")
 			continue
 		}
 		files = append(files, file)
@@ -136,7 +136,7 @@ func (h *hunt) runKept(ctx context.Context) bool {
 	defer func() { h.warnOfDrift(drifted, len(files)) }()
 	for _, file := range files {
 		if ctx.Err() != nil {
-			h.t.Errorf("zootest: the test's time was nearly over before %s was run", file)
+			h.t.Errorf("zootest: the test's timeout was too near to run %s", file)
 			return false
 		}
 		x := h.examine(file)

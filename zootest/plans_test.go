@@ -30,7 +30,7 @@ func TestAPlanOfAnotherScenarioFailsTheTestThatItIsNamedFor(t *testing.T) {
 	for _, test := range []string{"Fine", "Expected"} {
 		passed, output := victim(t, keeping(t, test+"-1.json", calm("Mistyped")), "^"+test+"$")
 		require.False(t, passed)
-		require.Contains(t, output, test+`-1.json: the plan is of scenario "Mistyped"`)
+		require.Contains(t, output, test+`-1.json: the plan is for scenario "Mistyped"`)
 	}
 }
 
@@ -49,7 +49,7 @@ func TestAPlanOfATestThatIsGone(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "b_test.go"), []byte("func Old(t *testing.T) {}\n"), 0o666))
 	passed, output = victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
-	require.Contains(t, output, "unless that test is among those that run, nothing is tested")
+	require.Contains(t, output, "nothing is tested unless that test runs")
 }
 
 func TestAPlanThatPassesHasACard(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
-// Promise is a rule that the program under test judges itself, because it sees at once whether it is kept: that what was written is there, say.
-// Give it to a hunt as Judge(promise.Checker()).
+// Promise is a rule that the program under test checks itself, such as that a value it wrote can be read back. Pass it to a
+// hunt as Judge(promise.Checker()).
 type Promise struct {
 	ID    string        // short, for reports: WRITE-stays
 	Quote string        // what is promised, in a sentence
-	Class outcome.Class // whose problem it is if it is broken
+	Class outcome.Class // who is at fault if it is violated
 }
 
 // Looked records one check of the promise, and what was wrong. Pass "" if it held. Any goroutine may call it at any time.
@@ -19,7 +19,7 @@ func (r Promise) Looked(p *Process, wrong string) {
 	p.Begin(history.Op{Kind: history.Observation, Name: r.ID, Text: wrong})(history.OK, "")
 }
 
-// Checker turns what programs saw into findings, of the signature "ID: seen by a program".
+// Checker turns the violations that programs recorded into findings with the signature "ID: seen by a program".
 func (r Promise) Checker() checkers.Checker {
 	rule := checkers.Rule{ID: r.ID, Checker: r.ID, Quote: r.Quote, Class: r.Class, Threat: "fault before healing"}
 	return checkers.New(r.ID, []checkers.Rule{rule}, func(e *checkers.Evidence, found *checkers.Result) {

@@ -51,7 +51,7 @@ func TestAPlanOfAnotherBuildIsJudgedByItsSignature(t *testing.T) {
 			passed, output := victim(t, keeping(t, "Timed-1.json", r), "^Timed$", "-zoobreak.plan="+filepath.Join(kept, "Timed-1.json"))
 			require.Equal(t, c.note == "", passed, output)
 			if c.note == "" {
-				require.NotContains(t, output, "judged by its signature")
+				require.NotContains(t, output, "its signature is compared")
 				return
 			}
 			require.Contains(t, output, c.note)

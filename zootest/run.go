@@ -9,9 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// Run calls a test that hunts, and has it run one plan in the place of its seeds and saved plans: a regression
-// test that needs no file. The plan is JSON, or a line zb1:...; zoobreak shrink --test writes such a test.
-// If the plan is of a subtest, the other subtests that hunt are skipped.
+// Run calls a test that hunts, and makes it run one plan instead of its seeds and saved plans: a regression test that needs
+// no file. The plan is JSON or a zb1: line; zoobreak shrink --test writes such a test. If the plan belongs to a subtest, the
+// other subtests that hunt are skipped.
 func Run(t *testing.T, plan string, test func(*testing.T)) {
 	t.Helper()
 	r, err := parseInline(strings.TrimSpace(plan))
@@ -24,7 +24,7 @@ func Run(t *testing.T, plan string, test func(*testing.T)) {
 	inlines.Store(t.Name(), x)
 	t.Cleanup(func() {
 		if inlines.Delete(t.Name()); !x.ran.Load() && !t.Failed() && !t.Skipped() {
-			t.Errorf("zootest: Run: the plan was not run: no test %s hunts", r.Plan.Scenario)
+			t.Errorf("zootest: Run: the plan was not run: there is no test %s that hunts", r.Plan.Scenario)
 		}
 	})
 	test(t)
@@ -59,7 +59,7 @@ func inlineFor(test string) *inline {
 func (h *hunt) runInline(x *inline) {
 	h.t.Helper()
 	if x.repro.Plan.Scenario != h.t.Name() {
-		h.t.Skipf("zootest: the plan is of %s", x.repro.Plan.Scenario)
+		h.t.Skipf("zootest: the plan belongs to %s", x.repro.Plan.Scenario)
 	}
 	x.ran.Store(true)
 	switch {

@@ -57,12 +57,12 @@ func TestHowTestsEnd(t *testing.T) {
 		says   string
 	}{
 		{"Inline", nil, false, `(?s)ME-effect .*SKIP: Inline/one.*FAIL: Inline/two`},
-		{"Astray", nil, false, `the plan was not run: no test Astray/three hunts`},
-		{"Twice", nil, false, `a test hunts once`},
-		{"Knowing", nil, true, `Accepted for nothing: NO-ORPHAN`},
+		{"Astray", nil, false, `the plan was not run: there is no test Astray/three that hunts`},
+		{"Twice", nil, false, `a test can hunt only once`},
+		{"Knowing", nil, true, `Unused acceptance: NO-ORPHAN`},
 		{"Unseeing", []string{"-zoobreak.seeds=1..20"}, false, `20 runs prove nothing about dozing`},
 		{"Fatal", []string{"-test.short"}, false, `(?s)crashed: short: true.*: (tier A|deterministic), replayed`},
-		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time was over`},
+		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time budget ran out`},
 		{"Fine", []string{"-zoobreak.strategy=portfolio", "-zoobreak.seeds=1..40"}, true, `40 runs`},
 		{"Fine", []string{"-zoobreak.strategy=luck"}, false, `no strategy is called "luck"`},
 	} {
@@ -88,6 +88,6 @@ func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
 
 func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
 	text := clean(campaign.Summary{Runs: 200, Unknown: 190, Vacuous: 4})
-	require.Contains(t, text, "one with probability above 0.5 a run")
+	require.Contains(t, text, "one with a probability above 0.5 per run")
 	require.Contains(t, text, "190 of the runs are undecided")
 }

@@ -34,7 +34,7 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 		k.State = campaign.Expected
 		return k, nil
 	case x.state == campaign.Fails: // which does not fail a test that expects something
-		k.State, k.Says = campaign.Drifted, "it shows something else than is expected: "+x.says
+		k.State, k.Says = campaign.Drifted, "it shows an unexpected finding: "+x.says
 	}
 	if x.repro.Signature == "" {
 		k.Says += "; the file does not say what it showed"
@@ -83,17 +83,17 @@ func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan,
 		k.Says += fmt.Sprintf("; a hunt of %d runs does not find it", runs)
 		return nil
 	case f.Reproduced == 0:
-		k.State, k.Says = campaign.Drifted, fmt.Sprintf("%q was seen again, in a run that does not repeat", r.Signature)
+		k.State, k.Says = campaign.Drifted, fmt.Sprintf("%q was seen again, in a run that does not replay", r.Signature)
 		return nil
 	}
-	k.State, k.Refreshed, k.Says = campaign.Fails, true, fmt.Sprintf("%s, under another plan; of the saved one: %s", r.Signature, k.Says)
+	k.State, k.Refreshed, k.Says = campaign.Fails, true, fmt.Sprintf("%s, with another plan; the saved plan: %s", r.Signature, k.Says)
 	if h.tolerates(f.Finding.Rule, r.Signature) {
 		k.State = campaign.Expected
 	}
 	file := k.File
 	if x.state == campaign.Fixed && f.Finding.Rule == failedRule {
 		file = planFile(h.t.Name(), *f)
-		k.Refreshed, k.Says = false, k.Says+"; it stays, and the other is "+file
+		k.Refreshed, k.Says = false, k.Says+"; it is kept, and the new plan is "+file
 	}
 	return keep(*f, file)
 }

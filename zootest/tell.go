@@ -30,7 +30,7 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	}
 	h.tellFailure(f, plan)
 	if err != nil {
-		h.t.Errorf("zootest: the finding could not be kept: %v", err)
+		h.t.Errorf("zootest: the finding could not be saved: %v", err)
 	}
 	for _, f := range found[1:] {
 		line, _ := repro(f).Line()
@@ -93,7 +93,7 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 		printable.Fprintf(&b, "  In one line:   %s\n", line)
 		report.Command += "\n# or, without any file:\n" + h.replayCommand(line).String() // a build server does not keep what a test has saved
 	} else {
-		printable.Fprintf(&b, "  In one line:   it would take %d bytes; keep the file\n", len(line))
+		printable.Fprintf(&b, "  In one line:   too long (%d bytes); keep the file\n", len(line))
 	}
 	if page, err := h.writeReport(f); err != nil {
 		h.t.Errorf("zootest: the report could not be written: %v", err)
@@ -120,10 +120,10 @@ func (h *hunt) attributes(all map[string]string) {
 func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 	h.t.Helper()
 	if e.lasts > 0 {
-		early += fmt.Sprintf("Fresh seeds; -zoobreak.seeds=%d..%d runs them again.\n", e.seeds.First, e.seeds.First+uint64(s.Runs)-1)
+		early += fmt.Sprintf("New seeds; -zoobreak.seeds=%d..%d runs them again.\n", e.seeds.First, e.seeds.First+uint64(s.Runs)-1)
 	}
 	if *wayFlag != "" {
-		early += fmt.Sprintf("Seeds are numbers of runs of -zoobreak.strategy=%s.\n", *wayFlag)
+		early += fmt.Sprintf("Seeds are run numbers of -zoobreak.strategy=%s.\n", *wayFlag)
 	}
 	h.t.Log(early + clean(s) + h.acceptances() + knownDefects(s) + codeCoverage(s.Code))
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
@@ -146,7 +146,7 @@ func clean(s campaign.Summary) string {
 	if len(never) > 0 {
 		printable.Fprintf(&b, "\n   never  %s", correct.Preconditions(never))
 	}
-	b.WriteString("\nFaults, and how often each changed anything:")
+	b.WriteString("\nFaults, and how often each had an effect:")
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
 		printable.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
 	}

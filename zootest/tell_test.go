@@ -60,8 +60,8 @@ func TestABuildServerIsTold(t *testing.T) {
 
 	passed, output = victim(t, dir, "^Needless$")
 	require.True(t, passed)
-	require.Regexp(t, `(?m)^::warning file=.*accepted for nothing::ME-belief was never broken here$`, output)
-	require.Contains(t, output, "Accepted for nothing: ME-belief")
+	require.Regexp(t, `(?m)^::warning file=.*unused acceptance::ME-belief was never violated here$`, output)
+	require.Contains(t, output, "Unused acceptance: ME-belief")
 }
 
 // Reports go where go test keeps artifacts, if it does.
@@ -103,7 +103,7 @@ func TestTheDeadlineIsKept(t *testing.T) {
 	slowtest.LongOnly(t, "it hunts for seconds of real time")
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=1..1000000", "-test.timeout=10s")
 	require.True(t, passed, output)
-	require.Regexp(t, `The test's deadline is near: it ended after \d+ seeds\.`, output)
+	require.Regexp(t, `The hunt stopped after \d+ seeds, because the test's timeout is near\.`, output)
 	require.NotContains(t, output, "panic: test timed out")
 }
 
@@ -112,7 +112,7 @@ func TestAHuntWithoutTimeFails(t *testing.T) {
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Together$", "-zoobreak.seeds=1..1000000", "-test.timeout=2s")
 	require.False(t, passed, output)
-	require.Contains(t, output, "nothing was run: the -timeout of 2s, which is for all tests of the package, is nearly used up")
+	require.Contains(t, output, "nothing was run: the -timeout of 2s, which covers all tests of the package, is nearly used up")
 	require.NotContains(t, output, "prove nothing")
 	require.NotContains(t, output, "panic: test timed out")
 }
@@ -122,7 +122,7 @@ func TestFreshSeeds(t *testing.T) {
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=500ms")
 	require.True(t, passed, output)
-	require.Regexp(t, `Fresh seeds; -zoobreak\.seeds=\d{7,}\.\.\d{7,} runs them again\.`, output)
+	require.Regexp(t, `New seeds; -zoobreak\.seeds=\d{7,}\.\.\d{7,} runs them again\.`, output)
 }
 
 // Without a debugger one sees where everybody stands before an event.

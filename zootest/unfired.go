@@ -49,7 +49,7 @@ func (a *askedFaults) warnings() (lines []string) {
 	for _, kind := range slices.Sorted(maps.Keys(a.totals)) {
 		switch t := a.totals[kind]; {
 		case t.Fired == 0 && t.Refused > 0:
-			lines = append(lines, printable.Sprintf("the fault %s never fired: it was refused %d times, as more than the service promises to survive", kind, t.Refused))
+			lines = append(lines, printable.Sprintf("the fault %s never fired: it was refused %d times, as outside the fault model", kind, t.Refused))
 		case t.Fired == 0:
 			lines = append(lines, printable.Sprintf("the fault %s never fired (planned %d times)", kind, t.Armed))
 		case t.Mattered == 0 && kind.IsOptional():

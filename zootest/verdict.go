@@ -32,5 +32,5 @@ func bound(s campaign.Summary) string {
 	if p >= 1 {
 		return "too few runs to bound the probability of one"
 	}
-	return fmt.Sprintf("one with probability above %.2g a run would have been seen with 95 %% confidence, for these faults and this program only", p)
+	return fmt.Sprintf("one with a probability above %.2g per run would have been seen with 95 %% confidence, for these faults and this program only", p)
 }

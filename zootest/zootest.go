@@ -25,15 +25,15 @@ import (
 // Process is one client process, as the program under test sees it.
 type Process = guest.Process
 
-// Shared returns the one T that all programs of a run have in common, zero to begin with: the table of a database that the test stands in
-// for. Reach it within p.Query and p.Effect.
+// Shared returns the T that all programs of a run share, initially zero, such as the table of a mock database. Access it
+// only inside p.Query and p.Effect.
 func Shared[T any](p *Process) *T { return guest.Shared[T](p) }
 
 // World is the shape of the simulated world. Zero fields take the default.
 type World struct {
 	Servers  int           // default 3
 	Clients  int           // processes that run the program; default 3
-	Session  time.Duration // about what the program asks for; faults are drawn around it; default 4s
+	Session  time.Duration // roughly the session timeout that the program requests; faults are drawn around it; default 4s
 	Duration time.Duration // virtual time in which faults happen; default 10s
 	// Settle is how long programs have after the faults to make their declarations true, and then to return. By default they
 	// have 30s plus 8 sessions for the first, and 4s plus 2 sessions, at least 10s, for the second. That is never shortened.
@@ -42,7 +42,7 @@ type World struct {
 
 	// Each of these adds its fault to half of the runs, in both tiers. See docs/faults.md.
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
-	DataLoss bool // the ensemble comes back empty, or from an old backup; rules of servers and locks do not judge such a run
+	DataLoss bool // the ensemble comes back empty, or from an old backup; the rules of servers and locks skip such a run
 
 	Pauses bool // in tier B, processes are also paused, as by a long garbage collection
 	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
@@ -86,26 +86,24 @@ func (w World) orDefault() World {
 	return w
 }
 
-// Hunt runs the program on every client of the world, once for each of a fixed set of
-// seeds, so that a commit has one verdict: 200 of them, or 20 under -short; flags choose
-// others. It fails the test at the first failure that it finds, shrunk and replayed.
-// Plans that failed before and were kept under testdata/zoobreak are run first.
+// Hunt runs the program on every client of the world, once for each seed. The seeds are fixed, so that a commit has one
+// verdict: 200 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. The
+// test fails at the first failure, which is shrunk and replayed.
 //
-// The program must return soon once p.Running() is false, which it is when all faults are over and its
-// declarations (see Process.View) have had time to come true. A hang, a busy loop, a leak, lost credentials
-// and a client that never recovers are findings without any code in the test. So is a run in which the
-// program fails the test, by t.Error, t.Fatal or a library of assertions.
+// The program must return soon after p.Running() becomes false. That happens when all faults are over and its declarations
+// (see Process.View) have had time to become true. A hang, a busy loop, a leak, lost credentials and a client that never
+// recovers are findings without any code in the test. So is a run in which the program calls t.Error or t.Fatal.
 //
-// Runs happen in child processes, which execute the test function up to this call; do
-// nothing before it that must not happen more than once, and call it once in a test or subtest. Tests that hunt in parallel take turns. At least the last tenth of
-// go test's -timeout is left to say what was found; a hunt for which no time is left fails.
+// Runs happen in child processes, which execute the test function up to this call, so the code before it must be safe to
+// repeat. Call Hunt once in a test or subtest. Parallel tests hunt one at a time. At least the last tenth of go test's
+// -timeout is reserved for reporting; a hunt for which no time is left fails.
 func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	t.Helper()
 	if w.Settle < 0 {
-		t.Fatalf("zootest: the world is impossible: Settle is %v; it must not be negative", w.Settle)
+		t.Fatalf("zootest: invalid world: Settle is %v; it must not be negative", w.Settle)
 	}
 	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact && os.Getenv(worker.Env) == "" {
-		warn(t, "Pauses, Kills and Clocks are left out in tier A: run this test by zoobreak test to have them")
+		warn(t, "Pauses, Kills and Clocks are left out in tier A: run this test with zoobreak test to get them")
 	}
 	s := scenario(t.Name(), w.orDefault(), program)
 	if err := w.setUpZooKeeper(t, s); err != nil {
@@ -114,7 +112,7 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	HuntScenario(t, s, options...)
 }
 
-// HuntScenario is Hunt in a world of your own, which has the test's name there. See package scenarios for what it can have.
+// HuntScenario is Hunt for a custom scenario, which takes the test's name. See package scenarios.
 func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	t.Helper()
 	own := *s
@@ -144,7 +142,7 @@ var hunting sync.Map
 func onlyOnce(t *testing.T) {
 	t.Helper()
 	if _, again := hunting.LoadOrStore(t, true); again {
-		t.Fatal("zootest: a test hunts once; give each hunt a subtest of its own, with t.Run")
+		t.Fatal("zootest: a test can hunt only once; give each hunt its own subtest, with t.Run")
 	}
 	t.Cleanup(func() { hunting.Delete(t) })
 }
@@ -198,7 +196,7 @@ type hunt struct {
 func (h *hunt) admit() {
 	h.t.Helper()
 	if h.t.Failed() {
-		h.t.Fatal("zootest: nothing is hunted: the test has failed already, and would in every run")
+		h.t.Fatal("zootest: nothing is hunted: the test has already failed, so every run would fail")
 	}
 	p := h.scenario.Draw(1)
 	err := p.Validate()
@@ -206,7 +204,7 @@ func (h *hunt) admit() {
 		err = h.scenario.Admit(p)
 	}
 	if err != nil {
-		h.t.Fatalf("zootest: the world is impossible: %v", err)
+		h.t.Fatalf("zootest: invalid world: %v", err)
 	}
 	h.admitAcceptances()
 	demandExact(h.t, h.scenario)
@@ -306,11 +304,11 @@ func cutShort(ctx context.Context, s campaign.Summary) string {
 	if ctx.Err() == nil {
 		return ""
 	}
-	return fmt.Sprintf("The test's deadline is near: it ended after %d seeds.\n", s.Runs)
+	return fmt.Sprintf("The hunt stopped after %d seeds, because the test's timeout is near.\n", s.Runs)
 }
 
 func noTime() string {
-	return fmt.Sprintf("the -timeout of %v, which is for all tests of the package, is nearly used up; give more, or hunt less in each", timeout())
+	return fmt.Sprintf("the -timeout of %v, which covers all tests of the package, is nearly used up; raise it, or run fewer seeds", timeout())
 }
 
 // lastWords is what a busy machine may need to end the runs that are under way.

@@ -146,7 +146,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 		require.FileExists(t, filepath.Join(dir, report))
 		require.Contains(t, output, "ME-effect [", "the kept plan fails before anything is hunted")
 		require.Regexp(t, breaks, output)
-		require.NotContains(t, output, "is no range")
+		require.NotContains(t, output, "is not a range")
 	}
 
 	t.Setenv("ZOOTEST_FIXED", "1")
@@ -163,7 +163,7 @@ func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 	require.True(t, passed, output)
 	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure: too few runs to bound the probability of one.")
 	require.Contains(t, output, "Preconditions of the rules, and how often each was reached:")
-	require.Contains(t, output, "Faults, and how often each changed anything:")
+	require.Contains(t, output, "Faults, and how often each had an effect:")
 	require.Regexp(t, `failure looked for +races`, output, "the results matrix")
 }
 
@@ -179,7 +179,7 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 func TestAcceptedRulesAreCounted(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Forgiven$")
 	require.True(t, passed, output)
-	require.Contains(t, output, "Accepted: ME-belief, broken in 3 runs: nothing is written")
+	require.Contains(t, output, "Accepted: ME-belief, violated in 3 runs: nothing is written")
 }
 
 func TestMistakesOfTheCaller(t *testing.T) {
@@ -190,18 +190,18 @@ func TestMistakesOfTheCaller(t *testing.T) {
 		pattern, arg, sentence string
 	}{
 		{"^Fine$", "-zoobreak.seeds=9..1", `zootest: -zoobreak.seeds: "9..1" is empty: the first is greater than the last`},
-		{"^Fine$", "-zoobreak.seeds=7", `zootest: -zoobreak.seeds: "7" is no range; write 1..1000`},
-		{"^Fine$", "-zoobreak.seeds=1..2x", `zootest: -zoobreak.seeds: "1..2x" is no range; write 1..1000`},
+		{"^Fine$", "-zoobreak.seeds=7", `zootest: -zoobreak.seeds: "7" is not a range such as 1..1000`},
+		{"^Fine$", "-zoobreak.seeds=1..2x", `zootest: -zoobreak.seeds: "1..2x" is not a range such as 1..1000`},
 		{"^Fine$", "-zoobreak.seeds=7@9:1", "zootest: seed 7@9:1: scenario Fine has guests"},
 		{"^Fine$", "-zoobreak.plan=nowhere.json", "zootest: open nowhere.json: no such file or directory"},
-		{"^Fine$", "-zoobreak.plan=other.json", `zootest: other.json: the plan is of scenario "servers", not of "Fine"`},
+		{"^Fine$", "-zoobreak.plan=other.json", `zootest: other.json: the plan is for scenario "servers", not for "Fine"`},
 		{"^Fine$", "-zoobreak.seed=7", "zootest: -zoobreak.seed and -zoobreak.seeds exclude each other"},
-		{"^Fine$", "-zoobreak.plan=zb1:eJw", "zootest: zb1:...: the line is cut short"},
-		{"^Fine$", "-zoobreak.exact", "zootest: -zoobreak.exact: on the stock Go runtime a repeat may differ"},
+		{"^Fine$", "-zoobreak.plan=zb1:eJw", "zootest: zb1:...: the line is truncated"},
+		{"^Fine$", "-zoobreak.exact", "zootest: -zoobreak.exact: on the stock Go runtime a replay may differ"},
 		{"^Fine$", "-zoobreak.exact=very", `zootest: -zoobreak.exact: strconv.ParseBool: parsing "very"`},
 		{"^Fine$", "-zoobreak.break=100", "zootest: -zoobreak.break needs -zoobreak.plan or -zoobreak.seed"},
 		{"^Forgetful$", "-test.v", `zootest: Accept: there is no rule "ME-beleif"`},
-		{"^Large$", "-test.v", "zootest: the world is impossible: servers is 10; it must be 1 to 9"},
+		{"^Large$", "-test.v", "zootest: invalid world: servers is 10; it must be 1 to 9"},
 	} {
 		passed, output := victim(t, dir, c.pattern, c.arg)
 		require.False(t, passed)

@@ -52,7 +52,7 @@ func (n *noticeCheck) before(next *history.Fact, d *ledger, r *checkers.Result) 
 		case !n.unheard(f.Client, since, next.At):
 		case n.strict:
 			r.Find(deposed.rule, "it is partitioned", outcome.Bug, append(deposed.evidence, f.Seq),
-				"at %s, after %s without a word from the servers, %s", next.At, n.bound, deposed.text)
+				"at %s, after %s without a message from the servers, %s", next.At, n.bound, deposed.text)
 		case !slices.Contains(n.counted, f):
 			n.counted = append(n.counted, f)
 			r.Threat(noLocalExpiry.ID, 1)

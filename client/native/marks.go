@@ -12,14 +12,14 @@ func Marks() []*invariant.Mark { return declared.All() }
 func ProgramMarks() []*invariant.Mark { return ofPrograms.All() }
 
 var (
-	reattached     = declared.Mark("client: attached again", "a session goes on at another connection")
+	reattached     = declared.Mark("client: attached again", "a session resumes on another connection")
 	replaced       = declared.Mark("client: session replaced", "a session is gone, and the client starts a new one")
-	unknownOutcome = declared.Mark("client: unknown outcome", "a connection breaks with a request on its way")
-	silentServer   = declared.Mark("client: silent server", "a server says nothing for so long that the client leaves it")
+	unknownOutcome = declared.Mark("client: unknown outcome", "a connection breaks with a request in flight")
+	silentServer   = declared.Mark("client: silent server", "a server is silent for so long that the client disconnects")
 
-	sessionLost = ofPrograms.Mark("client: session lost", "a client no longer counts on its session")
-	watchesSet  = ofPrograms.Mark("client: watches set again", "a client sets its watches at the next server")
-	resent      = ofPrograms.Mark("client: write made again", "the policy makes a write again whose connection broke")
+	sessionLost = ofPrograms.Mark("client: session lost", "a client must assume that its session has expired")
+	watchesSet  = ofPrograms.Mark("client: watches set again", "a client restores its watches on the next server")
+	resent      = ofPrograms.Mark("client: write made again", "the policy retries a write whose connection broke")
 )
 
 func (s *Session) sometimes(ok bool, m *invariant.Mark) { invariant.Sometimes(s.cfg.Marks, ok, m) }

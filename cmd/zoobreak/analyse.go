@@ -69,7 +69,7 @@ func tellAnalysis(c *cobra.Command, dir string, a *reports.Analysis) error {
 	for _, s := range a.Sentences() {
 		fmt.Fprintln(c.OutOrStdout(), printable.Line(s))
 	}
-	printable.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", count(a.Runs, "run"), filepath.Join(dir, campaign.PageFile))
+	printable.Fprintf(c.OutOrStdout(), "%s\nreport:  %s\n", count(a.Runs, "run"), filepath.Join(dir, campaign.PageFile))
 	return nil
 }
 

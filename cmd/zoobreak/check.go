@@ -121,7 +121,7 @@ func (r *recorded) check(c *cobra.Command, judges []checkers.Checker) error {
 	}
 	o.Settle(0)
 	if o.Verdict == outcome.Vacuous {
-		o.Reason = "it has nothing that " + asked(judges) + " can check"
+		o.Reason = "it contains nothing that " + asked(judges) + " can check"
 	}
 	return r.report(c, o)
 }

@@ -34,7 +34,7 @@ func (r *recorded) checkJepsen(c *cobra.Command, f checkFlags) error {
 	}
 	o := &outcome.Outcome{Checks: append([]outcome.Check{}, report.Checks...), Ops: r.operations()}
 	if o.Settle(0); o.Verdict == outcome.Vacuous && len(h.Ops) == 0 {
-		o.Reason = "it has no operations of clients"
+		o.Reason = "it has no client operations"
 	}
 	return r.report(c, o)
 }

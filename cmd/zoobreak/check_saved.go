@@ -19,7 +19,7 @@ import (
 func (r *recorded) readSaved(b []byte) error {
 	o := &outcome.Outcome{}
 	if err := (&jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}).Decode(b, o); err != nil {
-		return fmt.Errorf("neither lines of a history nor an outcome: %w", err)
+		return fmt.Errorf("neither a history in JSON lines nor an outcome: %w", err)
 	}
 	if filepath.Base(r.file) == campaign.OutcomeFile {
 		var err error
@@ -28,7 +28,7 @@ func (r *recorded) readSaved(b []byte) error {
 		}
 	}
 	if o.History == nil {
-		return errors.New("it is JSON and has no history; the directory of a finding, and of run --out, has one")
+		return errors.New("this JSON has no history; name the directory of a finding, or one written by run --out")
 	}
 	r.saved, r.log = o, o.History
 	return nil

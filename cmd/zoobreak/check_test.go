@@ -94,7 +94,7 @@ func TestCheckOfAnOutcome(t *testing.T) {
 	require.Equal(t, 1, zoobreakIn(t, dir, "check", "semaphore.jsonl", "--model", "belief").code, "two hold it, as they may")
 
 	converted := zoobreakIn(t, dir, "check", kept, "--out", "semaphore.edn")
-	require.Contains(t, converted.err, "operations have no place in semaphore.edn")
+	require.Contains(t, converted.err, "operations are left out of semaphore.edn")
 	require.Equal(t, 1, zoobreakIn(t, dir, "check", "semaphore.edn").code, "to others it is a lock")
 }
 
@@ -119,10 +119,10 @@ func TestCheckOfNothing(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "x.edn"), []byte("{:type :info :f :start :process :nemesis}"), 0o666))
 	r := zoobreakIn(t, dir, "check", "x.edn")
 	require.Equal(t, 2, r.code)
-	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it has no operations of clients\n", r.out)
+	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it has no client operations\n", r.out)
 
 	r = zoobreakIn(t, dir, "check", "x.edn", "--model", "belief")
-	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it has nothing that belief can check\n", r.out)
+	require.Equal(t, "VACUOUS  x.edn, 1 operation\n  because it contains nothing that belief can check\n", r.out)
 	r = zoobreakIn(t, dir, "check", "x.edn", "--model", "belive")
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, `--model "belive" is neither a checker nor a scenario; see: zoobreak list checkers`)

@@ -49,7 +49,7 @@ func find(name string) (*scenarios.Scenario, error) {
 	for _, s := range listed() {
 		names = append(names, s.Name)
 	}
-	return nil, usage("no scenario is called %q; there are %s, those of recipes and of mistakes, which list recipes names, and those of list lessons; the plan of a go test is run by: go test -run '^Name$' PACKAGE -zoobreak.plan=FILE", name, strings.Join(names, ", "))
+	return nil, usage("no scenario is called %q; there are %s, and those under \"list recipes\" and \"list lessons\"; to run the plan of a go test: go test -run '^Name$' PACKAGE -zoobreak.plan=FILE", name, strings.Join(names, ", "))
 }
 
 // choose returns the scenarios with these names, each of which may be a pattern, such as
@@ -137,7 +137,7 @@ func verdictError(v outcome.Verdict) error {
 // parseShard reads "I/N".
 func parseShard(s string) (shard campaign.Shard, err error) {
 	if n, e := fmt.Sscanf(s, "%d/%d", &shard.Index, &shard.Of); n != 2 || e != nil || fmt.Sprintf("%d/%d", shard.Index, shard.Of) != s {
-		return shard, usage("--shard %q is no shard; write 2/4", s)
+		return shard, usage("--shard %q is not a shard such as 2/4", s)
 	}
 	if shard.Index < 1 || shard.Index > shard.Of {
 		return shard, usage("--shard %q: the shards are 1/%d to %d/%d", s, shard.Of, shard.Of, shard.Of)

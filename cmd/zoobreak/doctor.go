@@ -135,7 +135,7 @@ func (d *examiner) locate(s *scenarios.Scenario, seed scenarios.Seed, odd int) e
 	case err != nil:
 		return err
 	case p == nil:
-		printable.Fprintf(out, "%s, seed %v: two runs differed, and another two do not\n", s.Name, seed)
+		printable.Fprintf(out, "%s, seed %v: two runs differed, but two more were equal\n", s.Name, seed)
 	default:
 		printable.Fprintf(out, "%s, seed %v, run 1 %s and run 2 %s: ", s.Name, seed, d.ways[0].name, d.ways[odd].name)
 		p.Write(out)

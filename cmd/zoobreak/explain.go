@@ -13,7 +13,7 @@ import (
 
 func explainCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "explain [NAME]", Short: "Explain a rule, bug, recipe, hazard, fault or trigger",
+		Use: "explain [NAME]", Short: "Explain a rule, bug, recipe, fault or trigger",
 		Long: `Explain describes a name from a finding or a list: what happens, what breaks, the fix, and a command that
 shows it. Without a name it lists all of them.`,
 		Example: `  zoobreak explain ME-belief`,
@@ -82,7 +82,7 @@ func printIndex(c *cobra.Command, book *explain.Book) error {
 	}
 	var items []item
 	for _, e := range book.Entries() {
-		items = append(items, item{Name: e.Name, Summary: e.Kind + ": " + e.Summary})
+		items = append(items, item{Name: e.Name, Summary: strings.TrimSuffix(e.Label(), " "+e.Name) + ": " + e.Summary})
 	}
 	return printItems(c, items)
 }

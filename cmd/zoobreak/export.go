@@ -62,7 +62,7 @@ func builtIn(path string) (*campaign.Repro, error) {
 		return nil, nil
 	}
 	if s.Guest != nil && slices.ContainsFunc(r.Plan.Faults, fault.Clause.NeedsOwnClient) {
-		return nil, fmt.Errorf("%s: clients of %s are paused, killed or have wrong clocks in it, which go test alone cannot do", path, s.Name)
+		return nil, fmt.Errorf("%s: it pauses or kills clients of %s or changes their clocks, which plain go test cannot do", path, s.Name)
 	}
 	if _, record, err := campaign.LoadPlan(path); err != nil || record == nil {
 		return r, err

@@ -106,7 +106,7 @@ func expectedError(expected []string, s campaign.Summary) error {
 	}
 	for _, rule := range expected {
 		if !broken[rule] && s.Missing == 0 {
-			return exit{exitViolation, fmt.Sprintf("%s is to be broken, and none of %d runs breaks it", rule, s.Runs)}
+			return exit{exitViolation, fmt.Sprintf("%s is expected to be violated, but none of %d runs violates it", rule, s.Runs)}
 		}
 	}
 	for rule := range broken {

@@ -37,7 +37,7 @@ func TestAScenarioFromAFile(t *testing.T) {
 	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4")
 	require.Zero(t, r.code, r.err)
 	require.Contains(t, r.out, "hunting calm-pair: two servers, of which nobody expects much")
-	require.Contains(t, r.out, "In one line:   it would lack the scenario, which is from a file; keep the directory")
+	require.Contains(t, r.out, "In one line:   none, because the scenario is a file; keep the directory")
 	found, err := filepath.Glob(filepath.Join(dir, "zoobreak-out/calm-pair-committed-log-durability-*"))
 	require.NoError(t, err)
 	require.Len(t, found, 1)
@@ -50,7 +50,7 @@ func TestAScenarioFromAFile(t *testing.T) {
 	write(t, file, strings.Replace(calmPair, `"fixed": {"bugs": ["ack-before-sync"]},`, "", 1))
 	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4")
 	require.Equal(t, 1, r.code, r.err)
-	require.Contains(t, r.err, "committed-log-durability is to be broken, and none of 4 runs breaks it")
+	require.Contains(t, r.err, "committed-log-durability is expected to be violated, but none of 4 runs violates it")
 
 	write(t, file, strings.Replace(calmPair, `"clients": 1`, `"clints": 1`, 1))
 	r = zoobreakIn(t, dir, "run", "pair.json")

@@ -41,7 +41,7 @@ func TestAFindingOfABuiltInScenarioIsHandedOn(t *testing.T) {
 
 	r = zoobreakIn(t, "../..", "export", found[0], to)
 	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, "is there already")
+	require.Contains(t, r.err, "already exists")
 	r = zoobreakIn(t, tmp, "export", found[0], filepath.Join(tmp, "again"))
 	require.Zero(t, r.code, "outside the checkout it finds the source where it was built: %s", r.err)
 	require.FileExists(t, filepath.Join(tmp, "again", "zoobreak", "go.mod"))

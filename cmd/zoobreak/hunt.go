@@ -80,7 +80,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "continue after the first finding")
 	c.Flags().BoolVar(&f.resume, "resume", false, "continue the same hunt from where it was interrupted, if --out has its journal")
 	c.Flags().StringVar(&f.shard, "shard", "", "run only part `I/N` of the seeds, such as 2/4; implies --keep-going; use with --result")
-	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "`name` of the way to choose plans: swarm (one per seed), uniform, priorities, dense,\naftershocks, crashes, branches, guided; several with commas; or portfolio")
+	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "`name` of the search strategy: swarm (one per seed), uniform, priorities, dense,\naftershocks, crashes, branches, guided; several with commas; or portfolio")
 	c.Flags().StringVar(&f.result, "result", "", "write the full result to this `file`, for merge")
 	c.Flags().StringVar(&f.junit, "junit", "", "write a JUnit report to this `file`")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every finding in full, and the counts, coverage and results matrix")
@@ -154,7 +154,7 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 		return cfg, test, usage("--cover: for the coverage of the test %s, run it with go test -cover", test.Name)
 	}
 	if test != nil && f.strategy != search.Swarm {
-		return cfg, test, usage("--strategy %s: only the test %s knows its faults; give it -zoobreak.strategy", f.strategy, test.Name)
+		return cfg, test, usage("--strategy %s: only the test %s knows its faults; run it with -zoobreak.strategy", f.strategy, test.Name)
 	}
 	if cfg, err = f.config(hunted); err != nil {
 		return cfg, test, err
@@ -290,7 +290,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 func huntError(s campaign.Summary) error {
 	switch {
 	case s.Mismatches > 0:
-		return exit{exitInternal, fmt.Sprintf("%d repeats of an exact scenario ran differently", s.Mismatches)}
+		return exit{exitInternal, fmt.Sprintf("%d replays of a deterministic scenario ran differently", s.Mismatches)}
 	case s.Canary.Missed() && s.Findings == 0: // servers that fail in every run hide the canary
 		return exit{exitInternal, "the canary, " + s.Canary.String()}
 	case s.Findings > 0:

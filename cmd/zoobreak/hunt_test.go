@@ -272,7 +272,7 @@ func TestAnOperationThatNeverBegins(t *testing.T) {
 	for _, args := range [][]string{{"replay", "late.json"}, {"run", "servers", "--plan", "late.json"}} {
 		r := zoobreakIn(t, dir, args...)
 		require.NotEqual(t, 64, r.code)
-		require.Contains(t, r.err, "zoobreak: ops[2] at 8m20s never begins: the run is over at ")
+		require.Contains(t, r.err, "zoobreak: ops[2] at 8m20s never begins: the run ends at ")
 	}
 }
 
@@ -284,7 +284,7 @@ func TestAPlanOfAnotherScenarioIsRefused(t *testing.T) {
 	plan := filepath.Join("servers-calm-seed-3", "plan.json")
 	r := zoobreakIn(t, dir, "run", "servers", "--plan", plan)
 	require.Equal(t, 64, r.code)
-	require.Equal(t, "zoobreak: "+plan+`: the plan is of scenario "servers-calm", not of "servers"`+"\n", r.err)
+	require.Equal(t, "zoobreak: "+plan+`: the plan is for scenario "servers-calm", not for "servers"`+"\n", r.err)
 	edit(t, filepath.Join(dir, plan), func(o object) { o["scenario"] = "TestLock" })
 	r = zoobreakIn(t, dir, "replay", plan)
 	require.Equal(t, 64, r.code)
@@ -323,8 +323,8 @@ func TestAHuntForPeople(t *testing.T) {
 	require.Less(t, strings.Count(brief, "\n"), 12, brief)
 	r := zoobreak(t, "hunt", "servers", "--seeds", "1..20", "-v")
 	require.Zero(t, r.code, r.err)
-	require.True(t, strings.HasPrefix(r.out, "hunting servers: three servers, three native clients"), r.out)
-	for _, part := range []string{"runs that pass  20\n", "agreement ", "leader changed ", "powerloss ", "never reached          log: snapshot abandoned\n", "\nfailure looked for ", "\nAcknowledged write lost (acked-write-durable)", "0 violations in 20 runs: a bug with probability above 0.15 a run"} {
+	require.True(t, strings.HasPrefix(r.out, "hunting servers: three servers, three built-in clients"), r.out)
+	for _, part := range []string{"runs that pass  20\n", "agreement ", "leader changed ", "powerloss ", "never reached          log: snapshot abandoned\n", "\nfailure looked for ", "\nAcknowledged write lost (acked-write-durable)", "0 violations in 20 runs: a bug with a probability above 0.15 per run"} {
 		require.Contains(t, r.out, part)
 	}
 }
@@ -389,10 +389,10 @@ func TestAHuntGoesOnBehindWhatIsAccepted(t *testing.T) {
 	r := zoobreakIn(t, dir, hunt...)
 	require.Zero(t, r.code, r.out)
 	require.Contains(t, r.out, "testdata/zoobreak/accepted.json accepts committed-log-durability: known\n")
-	require.Contains(t, r.out, "testdata/zoobreak/accepted.json no longer accepts U7: 2020-01-01 was its last day\n")
+	require.Contains(t, r.out, "testdata/zoobreak/accepted.json no longer accepts U7: that expired on 2020-01-01\n")
 	for _, line := range []string{
-		"runs that break only what is accepted +3", "canary +ack-before-sync, planted in servers-calm, broke committed-log-durability",
-		"accepted committed-log-durability +broken in 3 runs", "accepted ME-belief +never violated here; .*",
+		"runs that have only accepted findings +3", "canary +ack-before-sync, planted in servers-calm, violated committed-log-durability",
+		"accepted committed-log-durability +violated in 3 runs", "accepted ME-belief +never violated here; .*",
 	} {
 		require.Regexp(t, "(?m)^"+line+"$", r.out)
 	}
@@ -416,5 +416,5 @@ func TestACampaignThatMissesItsCanaryIsInvalid(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte(noticed.ReplaceAllString(head, `"rule":""`)+"\n"+runs), 0o666))
 	r := zoobreak(t, "merge", file)
 	require.Equal(t, 70, r.code)
-	require.Contains(t, r.err, "the canary, ack-before-sync, planted in servers, was noticed in none of 1 runs: the campaign is invalid")
+	require.Contains(t, r.err, "the canary, ack-before-sync, planted in servers, was detected in none of 1 runs: the hunt is invalid")
 }

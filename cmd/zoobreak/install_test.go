@@ -90,7 +90,7 @@ func (u *newUser) huntsAnywhere(t *testing.T) {
 	r := requireReproduces(t, dir, "zoobreak hunt lock --seeds 1..1", "determinism: tier B", u.env...)
 	requireReproduces(t, dir, printed(t, toReproduce, r.out), "reproduced:", u.env...)
 
-	finding := filepath.Dir(printed(t, `(?m)^read  (.*)`, r.out))
+	finding := filepath.Dir(printed(t, `(?m)^first finding:  (.*)`, r.out))
 	require.Contains(t, u.paste(t, dir, "PATH=$GOBIN zoobreak replay "+finding).err, "tier B needs Go to build its runtime, and the go command is not on PATH")
 
 	exported := u.must(t, dir, printed(t, "```sh\n(zoobreak export .*)", contents(t, dir, finding, "report.md")))

@@ -194,7 +194,7 @@ func TestDoctorRefusesWhatDoesNotRun(t *testing.T) {
 	}
 	r = zoobreak(t, "doctor", "register", "--race") // the test calls it in an empty directory
 	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, "zoobreak: --race builds zoobreak anew, and must be called where its module, the go command and a C compiler are: ")
+	require.Contains(t, r.err, "zoobreak: --race rebuilds zoobreak, which needs its source, the go command and a C compiler: ")
 }
 
 // parting is what a report shows of two runs.

@@ -31,7 +31,7 @@ func TestPlansOfMistakesAreForTheirTwins(t *testing.T) {
 	require.Zero(t, zoobreak(t, "run", "naive-b13-fixed", "--plan", plan).code)
 	r := zoobreak(t, "run", "naive-b14-fixed", "--plan", plan)
 	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, `the plan is of scenario "naive-b13", not of "naive-b14-fixed"`)
+	require.Contains(t, r.err, `the plan is for scenario "naive-b13", not for "naive-b14-fixed"`)
 
 	told := zoobreak(t, "replay", plan)
 	require.Contains(t, told.out, "\nLost update under a lock, rule ME-effect [limitation]: ")

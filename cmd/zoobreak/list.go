@@ -56,6 +56,20 @@ func listCommand() *cobra.Command {
 	}
 	return &cobra.Command{
 		Use: "list [" + strings.Join(names, "|") + "]", Short: "List scenarios, recipes, bugs, faults, rules and more", Args: cobra.MaximumNArgs(1),
+		Long: `List prints one of these lists, by default the first:
+
+  scenarios  what hunt and run accept: servers, clients, a workload and possible faults
+  workloads  what the clients of the basic scenarios do
+  recipes    scenarios of locks, queues and the like, and naive versions with well-known bugs
+  lessons    scenarios of the course
+  bugs       server bugs that --bug switches on
+  faults     kinds of fault
+  triggers   events that a fault can wait for
+  checkers   checkers, each with its rules
+  rules      guarantees that a finding can violate
+  hazards    situations that a recipe must survive
+  knobs      fields of a plan
+  marks      coverage probes: counters at rare branches of the servers and the client`,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				args = []string{"scenarios"}
@@ -96,8 +110,8 @@ func listScenarios() (items []item) {
 
 func listWorkloads() []item {
 	return []item{
-		{Name: "writers", Summary: "native clients that create, set, delete, read and sync a few shared nodes, one operation after the other"},
-		{Name: "zk-lock", Summary: "unmodified github.com/go-zookeeper/zk clients that take turns under its stock Lock around a fenced and an unfenced counter"},
+		{Name: "writers", Summary: "built-in clients that create, set, delete, read and sync a few shared nodes, one operation at a time"},
+		{Name: "zk-lock", Summary: "unmodified github.com/go-zookeeper/zk clients that update a fenced and an unfenced counter under its Lock"},
 	}
 }
 
@@ -108,14 +122,14 @@ func listRecipes() []item {
 		items = append(items, item{Name: s.Name, Summary: s.Summary, Naive: &published})
 	}
 	for _, p := range catalogue.Pairs() {
-		items = append(items, item{Name: p.Naive.Name, Summary: p.Mistake.Name + ", which breaks " + p.Rule + ". Instead: " + p.Fix, Naive: &planted})
+		items = append(items, item{Name: p.Naive.Name, Summary: p.Mistake.Name + ", which violates " + p.Rule + ". Fix: " + p.Fix, Naive: &planted})
 	}
 	return items
 }
 
 func listLessons() (items []item) {
 	for _, l := range course.Lessons() {
-		items = append(items, item{Name: l.Naive.Name, Summary: l.Choice + ". Instead: " + l.Instead})
+		items = append(items, item{Name: l.Naive.Name, Summary: l.Choice + ". Fix: " + l.Instead})
 	}
 	return items
 }
@@ -196,38 +210,38 @@ func listMarks() (items []item) {
 func listKnobs() []item {
 	return []item{
 		{Name: "servers", Summary: "plan: number of servers, 1 to 9"},
-		{Name: "observers", Summary: "plan: how many of the servers, the last ones, have no vote"},
-		{Name: "spares", Summary: "plan: how many of those before them are no members, until a reconfig makes them so"},
+		{Name: "observers", Summary: "plan: how many of the servers are observers; they have the highest ids"},
+		{Name: "spares", Summary: "plan: how many servers are not members until a reconfig adds them"},
 		{Name: "clients", Summary: "plan: number of clients, 0 to 64"},
 		{Name: "idle", Summary: "plan: clients that do nothing"},
 		{Name: "duration", Summary: "plan: how long faults may happen, at most an hour"},
 		{Name: "session_timeout", Summary: "plan: the clients' session timeout"},
-		{Name: "mixed_segments", Summary: "plan: percent of writes to the network that arrive cut in two, or together with the next"},
-		{Name: "knobs.window", Summary: "plan: bytes of one direction of a connection that may wait until they are taken; usually 256 KiB"},
-		{Name: "knobs.retransmission", Summary: "plan: how long a sender without an answer goes on; usually 924.6 s"},
-		{Name: "knobs.connect", Summary: "plan: how long a dial without an answer goes on; usually 127 s"},
-		{Name: "knobs.sector", Summary: "plan: bytes that a disk writes whole or not at all; usually 512"},
-		{Name: "knobs.append", Summary: "plan: the longest that an append to a file takes; usually no time"},
-		{Name: "knobs.snapshot_every", Summary: "plan: transactions between two snapshots of a server; usually 60"},
-		{Name: "knobs.commit_log", Summary: "plan: committed transactions that a leader keeps for learners that lack them; usually 500"},
-		{Name: "knobs.first_counter", Summary: "plan: with which counter the zxids of an epoch begin; near 2^32 an epoch is short; usually 1"},
-		{Name: "knobs.first_sequence", Summary: "plan: the first number of a node's sequential children; after 2147483647 they are negative; usually 0"},
-		{Name: "knobs.first_version", Summary: "plan: what the versions of a node's data are counted up from; -1 matches any; usually 0"},
-		{Name: "knobs.max_frame", Summary: "plan: bytes of a request, as jute.maxbuffer; a longer one ends its connection; usually 1 MiB"},
-		{Name: "knobs.max_session", Summary: "plan: the longest session timeout that server 1 grants; usually 20 ticks"},
-		{Name: "knobs.max_session_step", Summary: "plan: how much longer that of each further server is, so that a reconnect changes the timeout"},
-		{Name: "knobs.send_ahead", Summary: "plan: bytes that a client is sent before its server hears what it asks for next; usually 256 KiB"},
-		{Name: "knobs.send_chunk", Summary: "plan: bytes of history that a learner is sent before its leader waits for room; usually 64 KiB"},
-		{Name: "modes.read_only", Summary: "plan: servers that find no leader let the clients 2 and up read; scenario wire only"},
+		{Name: "mixed_segments", Summary: "plan: percentage of network writes that arrive split in two, or merged with the next"},
+		{Name: "knobs.window", Summary: "plan: unread bytes that each direction of a connection can buffer; default 256 KiB"},
+		{Name: "knobs.retransmission", Summary: "plan: how long TCP retransmits without an acknowledgement; default 924.6 s"},
+		{Name: "knobs.connect", Summary: "plan: timeout of an unanswered dial; default 127 s"},
+		{Name: "knobs.sector", Summary: "plan: bytes that a disk writes atomically; default 512"},
+		{Name: "knobs.append", Summary: "plan: maximum latency of an append to a file; default 0"},
+		{Name: "knobs.snapshot_every", Summary: "plan: transactions between two snapshots of a server; default 60"},
+		{Name: "knobs.commit_log", Summary: "plan: committed transactions that a leader keeps for learners that lag; default 500"},
+		{Name: "knobs.first_counter", Summary: "plan: first zxid counter of an epoch; near 2^32, epochs are short; default 1"},
+		{Name: "knobs.first_sequence", Summary: "plan: first number of a node's sequential children; after 2147483647 they are negative; default 0"},
+		{Name: "knobs.first_version", Summary: "plan: initial data version of a node; -1 matches any version; default 0"},
+		{Name: "knobs.max_frame", Summary: "plan: maximum bytes of a request, as jute.maxbuffer; a longer one closes its connection; default 1 MiB"},
+		{Name: "knobs.max_session", Summary: "plan: the longest session timeout that server 1 grants; default 20 ticks"},
+		{Name: "knobs.max_session_step", Summary: "plan: added to that limit for each further server, so that a reconnect changes the timeout"},
+		{Name: "knobs.send_ahead", Summary: "plan: unsent reply bytes at which a server stops reading a client's requests; default 256 KiB"},
+		{Name: "knobs.send_chunk", Summary: "plan: bytes of history that a leader sends to a learner before it waits for buffer space; default 64 KiB"},
+		{Name: "modes.read_only", Summary: "plan: servers without a leader serve reads to clients 2 and up; scenario wire only"},
 		{Name: "modes.local_sessions", Summary: "plan: sessions are known to one server only; scenario wire only"},
-		{Name: "modes.upgrade_sessions", Summary: "plan: and become global for their first ephemeral node"},
-		{Name: "modes.quotas", Summary: "plan: hard limits of quotas refuse writes; api-wire"},
+		{Name: "modes.upgrade_sessions", Summary: "plan: a local session becomes global when it creates an ephemeral node"},
+		{Name: "modes.quotas", Summary: "plan: writes over a hard quota are rejected; api-wire"},
 		{Name: "modes.reconfig", Summary: "plan: the superuser may change the members; api-client"},
 		{Name: "modes.growing", Summary: "plan: a server that restarts has one more observer in its configuration file; api-wire"},
 		{Name: "workload", Summary: "plan: which of the scenario's workloads runs, if it has several"},
 		{Name: "party", Summary: "plan: the parameter of that workload, such as the permits of a semaphore"},
 		{Name: "beyond", Summary: "plan: faults may damage more than the service promises to survive; only safety is checked then"},
-		{Name: "noise", Summary: "plan: keys latencies, crash images and guests' randomness"},
+		{Name: "noise", Summary: "plan: the timing seed, which decides latencies, disk contents after a crash, and guests' randomness"},
 		{Name: "bugs", Summary: "plan: bugs that are switched on in the servers"},
 	}
 }

@@ -26,7 +26,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	}
 	table := func(out string) string {
 		_, table, _ := strings.Cut(out, "\nruns that pass")
-		table, _, _ = strings.Cut(table, "\nread ")
+		table, _, _ = strings.Cut(table, "\nfirst finding: ")
 		return strings.TrimSpace(table)
 	}
 	part := zoobreakIn(t, dir, "merge", "3.json", "1.json", "--result", "part.json")
@@ -37,15 +37,15 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	require.Equal(t, table(whole.out), table(merged.out))
 	require.NotEmpty(t, table(merged.out))
 	require.Contains(t, merged.out, "180 runs from 3 files")
-	require.Regexp(t, `\nread  zoobreak-out/register-.*/report\.html\n`, merged.out)
+	require.Regexp(t, `\nfirst finding:  zoobreak-out/register-.*/report\.html\n`, merged.out)
 	require.NoError(t, os.RemoveAll(filepath.Join(dir, "1")))
 	require.NoError(t, os.RemoveAll(filepath.Join(dir, "3")))
-	require.Regexp(t, `\nread  all/register-.*/report\.html\n`, zoobreakIn(t, dir, "merge", "part.json", "--out", "all").out, "the findings are gathered")
+	require.Regexp(t, `\nfirst finding:  all/register-.*/report\.html\n`, zoobreakIn(t, dir, "merge", "part.json", "--out", "all").out, "the findings are gathered")
 	require.NotContains(t, contents(t, dir, "all", "index.html"), "is not here")
 
 	require.NoError(t, os.RemoveAll(filepath.Join(dir, "zoobreak-out")))
 	part = zoobreakIn(t, dir, "merge", "part.json", "--out", "part")
-	require.Contains(t, part.out, "\nread  part/index.html\n")
+	require.Contains(t, part.out, "\nreport:  part/index.html\n")
 	require.Regexp(t, `is not copied from its shard: open zoobreak-out/register-`, part.err)
 	require.Regexp(t, `(?s) in 120 runs.*without a result: 60.*is not here`, contents(t, dir, "part", "index.html"))
 
@@ -88,7 +88,7 @@ func TestMergeRefuses(t *testing.T) {
 	t.Run("another scenario", func(t *testing.T) {
 		r := zoobreakIn(t, dir, "merge", "a.json", "c.json")
 		require.Equal(t, 64, r.code)
-		require.Equal(t, "zoobreak: c.json: the list of scenarios differs, [\"register\"] and [\"servers-calm\"]: these are not shards of one campaign\n", r.err)
+		require.Equal(t, "zoobreak: c.json: the list of scenarios differs, [\"register\"] and [\"servers-calm\"]: these are not shards of one hunt\n", r.err)
 	})
 	t.Run("a run that did not repeat", func(t *testing.T) {
 		b, err := os.ReadFile(filepath.Join(dir, "b.json"))
@@ -110,7 +110,7 @@ func TestMergeRefuses(t *testing.T) {
 	require.Equal(t, "zoobreak: --shard 1/2: there is only one seed, 3@9:1, to split\n", r.err)
 	for shard, want := range map[string]string{
 		"0/3": `--shard "0/3": the shards are 1/3 to 3/3`, "4/3": `--shard "4/3": the shards are 1/3 to 3/3`,
-		"2": `--shard "2" is no shard; write 2/4`, "1/2x": `--shard "1/2x" is no shard; write 2/4`,
+		"2": `--shard "2" is not a shard such as 2/4`, "1/2x": `--shard "1/2x" is not a shard such as 2/4`,
 	} {
 		r := zoobreakIn(t, dir, "hunt", "register", "--shard", shard)
 		require.Equal(t, 64, r.code)

@@ -34,12 +34,12 @@ func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
 	}
 	switch file := filepath.Join(dir, reports.CampaignPage); {
 	case err != nil:
-		printable.Fprintf(c.ErrOrStderr(), "zoobreak: the report of the campaign is not written: %v; choose another --out\n", err)
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: cannot write the hunt's report: %v; choose another --out\n", err)
 	case asJSON(c):
 	case len(o.Findings) == 0 || o.Findings[0].Absent:
-		printable.Fprintf(c.OutOrStdout(), "\nread  %s\n", file)
+		printable.Fprintf(c.OutOrStdout(), "\nreport:  %s\n", file)
 	default:
-		printable.Fprintf(c.OutOrStdout(), "\nread  %s\nall   %s\nopen  %s\n", filepath.Join(dir, o.Findings[0].Dir, campaign.PageFile), file, zoobreak("ui", cmdline.Path(dir)))
+		printable.Fprintf(c.OutOrStdout(), "\nfirst finding:  %s\nwhole hunt:     %s\nin a browser:   %s\n", filepath.Join(dir, o.Findings[0].Dir, campaign.PageFile), file, zoobreak("ui", cmdline.Path(dir)))
 	}
 }
 

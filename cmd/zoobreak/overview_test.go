@@ -20,7 +20,7 @@ func TestAReportThatCannotBeWrittenChangesNoVerdict(t *testing.T) {
 	require.NoError(t, os.MkdirAll(filepath.Join(out, "campaign.json", "in the way"), 0o777))
 	r := zoobreak(t, "hunt", "servers-calm", "--seeds", "1..2", "--out", out)
 	require.Zero(t, r.code, r.out)
-	require.Contains(t, r.err, "the report of the campaign is not written")
+	require.Contains(t, r.err, "cannot write the hunt's report")
 	require.NotContains(t, r.out, "index.html")
 }
 

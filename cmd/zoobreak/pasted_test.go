@@ -60,7 +60,7 @@ func TestTheCommandOfEveryReportReproduces(t *testing.T) {
 	require.Equal(t, command, html.UnescapeString(printed(t, `<code id="command">(.*?)</code>`, contents(t, dir, out, name, "report.html"))))
 	again := requireReproduces(t, dir, command, "reproduced:\nWrong counter value, rule COUNTER")
 	require.Equal(t, command, printed(t, toReproduce, again.out))
-	require.Equal(t, "ui\n./"+out+"\n", paste(t, dir, `zoobreak() { printf '%s\n' "$@"; }; `+printed(t, `(?m)^open  (.*)`, r.out)).out)
+	require.Equal(t, "ui\n./"+out+"\n", paste(t, dir, `zoobreak() { printf '%s\n' "$@"; }; `+printed(t, `(?m)^in a browser:   (.*)`, r.out)).out)
 
 	require.Equal(t, 1, zoobreakIn(t, dir, "merge", "r.json", "--out", "merged").code)
 	require.NoError(t, os.RemoveAll(filepath.Join(dir, out)))

@@ -157,12 +157,12 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 		return nil, internal(wrong)
 	}
 	if err != nil && len(told) == 0 {
-		return nil, usageWithOutput(out, "the tests of %s did not get to their plans: %v", k.path, err)
+		return nil, usageWithOutput(out, "the tests of %s failed before running their plans: %v", k.path, err)
 	}
 	untold := "no test runs it"
 	if err != nil && len(told) < len(k.files) {
-		untold = "no test has got to it, and one has failed"
-		fmt.Fprintf(complaints, "zoobreak: the tests of %s did not get to all their plans: %v\n%s", k.path, err, out)
+		untold = "not run, because a test failed first"
+		fmt.Fprintf(complaints, "zoobreak: the tests of %s did not run all their plans: %v\n%s", k.path, err, out)
 	}
 	var all []keptLine
 	for _, f := range k.files {

@@ -35,5 +35,5 @@ func TestPlansShowsWhyATestDidNotGetToAll(t *testing.T) {
 	}
 	r := zoobreakIn(t, dir, "plans")
 	require.Contains(t, r.err, "out of luck; a deadline: false")
-	require.Regexp(t, `TestA-2.json +no test has got to it`, r.out)
+	require.Regexp(t, `TestA-2.json +not run, because a test failed first`, r.out)
 }

@@ -75,7 +75,7 @@ func (p *printer) accepts(accepted, expired []campaign.Acceptance) {
 		printable.Fprintf(p.out, "%s accepts %s: %s\n", campaign.Acceptances, a.Rule, a.Reason)
 	}
 	for _, a := range expired {
-		printable.Fprintf(p.out, "%s no longer accepts %s: %s was its last day\n", campaign.Acceptances, a.Rule, a.Until)
+		printable.Fprintf(p.out, "%s no longer accepts %s: that expired on %s\n", campaign.Acceptances, a.Rule, a.Until)
 	}
 }
 
@@ -153,11 +153,11 @@ func (p *printer) finding(f campaign.Found) error {
 // inOneLine is the plan of a finding for a log, or why that would not do.
 func inOneLine(f campaign.Found) string {
 	if _, fromFile := source(f.Scenario); fromFile {
-		return "it would lack the scenario, which is from a file; keep the directory"
+		return "none, because the scenario is a file; keep the directory"
 	}
 	line, long := f.Repro(packageOf(f.Scenario)).Line()
 	if long {
-		return fmt.Sprintf("it would take %d bytes; keep the directory", len(line))
+		return fmt.Sprintf("too long (%d bytes); keep the directory", len(line))
 	}
 	return line
 }

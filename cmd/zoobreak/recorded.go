@@ -134,7 +134,7 @@ func (r *recorded) convert(c *cobra.Command, file string) error {
 		return usage("--out: %v", err)
 	}
 	if left > 0 {
-		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: %d of %d operations have no place in %s: what clients sent and heard, and not what they wanted\n", left, len(r.log.Ops), file)
+		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: %d of %d operations are left out of %s: they record packets, not calls\n", left, len(r.log.Ops), file)
 	}
 	return nil
 }

@@ -131,7 +131,7 @@ func (s *saved) replay(c *cobra.Command, options worker.Request) (campaign.Repla
 func warnOfLateOps(c *cobra.Command, p *scenarios.Plan, o *outcome.Outcome) {
 	end := time.Duration(o.VirtualNS)
 	if i := slices.IndexFunc(p.Ops, func(op workloads.Op) bool { return op.At > p.Duration && time.Duration(op.At) > end }); i >= 0 {
-		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: ops[%d] at %v never begins: the run is over at %v; the plan's duration is %v\n", i, p.Ops[i].At, end, p.Duration)
+		fmt.Fprintf(c.ErrOrStderr(), "zoobreak: ops[%d] at %v never begins: the run ends at %v; the plan's duration is %v\n", i, p.Ops[i].At, end, p.Duration)
 	}
 }
 

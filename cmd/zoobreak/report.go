@@ -90,7 +90,7 @@ func tellReport(c *cobra.Command, title, dir, file string) error {
 	if asJSON(c) {
 		return printJSON(c, reportLine{"report", title, dir, page})
 	}
-	printable.Fprintf(c.OutOrStdout(), "%s\nread  %s\n", title, page)
+	printable.Fprintf(c.OutOrStdout(), "%s\nreport:  %s\n", title, page)
 	return nil
 }
 
@@ -133,7 +133,7 @@ func explainFinding(f *reports.Finding) {
 			told[e.Kind+" "+e.Name] = true
 			f.Explained = append(f.Explained, explanation(e, told[e.StepsOf]))
 			if e.Kind == "mistake" {
-				f.Title = "Mistake " + e.Name + ", " + e.Summary + ": " + f.Shape()
+				f.Title = "Naive recipe " + e.Name + ", " + e.Summary + ": " + f.Shape()
 			}
 		}
 	}
@@ -141,7 +141,7 @@ func explainFinding(f *reports.Finding) {
 
 // explanation is an entry as reports show it; steps that stand there already are left out.
 func explanation(e *explain.Entry, repeats bool) reports.Explanation {
-	x := reports.Explanation{Title: e.Kind + " " + e.Name + ", " + e.Summary, Text: e.Text, Steps: e.Steps, StepsOf: e.StepsOf, Fix: e.Fix}
+	x := reports.Explanation{Title: e.Label() + ": " + e.Summary, Text: e.Text, Steps: e.Steps, StepsOf: explain.Readable(e.StepsOf), Fix: e.Fix}
 	if repeats {
 		x.Steps = nil
 	}

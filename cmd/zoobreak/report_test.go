@@ -34,7 +34,7 @@ func TestReport(t *testing.T) {
 	dir := kept(t)
 	r := zoobreak(t, "report", dir)
 	require.Zero(t, r.code, r.err)
-	require.Equal(t, "Mistake B13, a lock without a fencing token: Lost update under a lock (update lost after session loss)\nread  "+dir+"/report.html\n", r.out)
+	require.Equal(t, "Naive recipe B13, a lock without a fencing token: Lost update under a lock (update lost after session loss)\nreport:  "+dir+"/report.html\n", r.out)
 	for _, name := range []string{"report.txt", "report.md", "report.html", "timeline.svg", "timeline.png"} {
 		require.NotEmpty(t, contents(t, dir, name))
 	}

@@ -21,9 +21,9 @@ func openJournal(say io.Writer, cfg campaign.Config, f huntFlags) (*campaign.Jou
 	switch {
 	case err != nil || !f.resume:
 	case j.Resumes():
-		printable.Fprintf(say, "resuming: what was run before is read from %s\n", f.out)
+		printable.Fprintf(say, "resuming: earlier results are read from %s\n", f.out)
 	default:
-		printable.Fprintf(say, "beginning: %s has no unfinished hunt of this build with these arguments\n", f.out)
+		printable.Fprintf(say, "starting over: %s has no unfinished hunt of this build with these arguments\n", f.out)
 	}
 	return j, err
 }

@@ -81,7 +81,7 @@ func (f *serveFlags) settings(files []string) (all []zoocfg.Setting, err error) 
 	}
 	for _, s := range f.set {
 		if !strings.Contains(s, "=") {
-			return nil, usage("--set %q is no setting; write KEY=VALUE", s)
+			return nil, usage("--set %q is not of the form KEY=VALUE", s)
 		}
 		add("--set", before(s), after(s))
 	}
@@ -102,7 +102,7 @@ func (f *serveFlags) settings(files []string) (all []zoocfg.Setting, err error) 
 		}
 		host, port, err := net.SplitHostPort(at.value)
 		if err != nil {
-			return nil, usage("%s %q is no HOST:PORT", at.flag, at.value)
+			return nil, usage("%s %q is not of the form HOST:PORT", at.flag, at.value)
 		}
 		add(at.flag, at.host, host)
 		add(at.flag, at.port, port)
@@ -125,7 +125,7 @@ func (f *serveFlags) logger(w io.Writer) (*slog.Logger, error) {
 	case "none":
 		return slog.New(slog.DiscardHandler), nil
 	}
-	return nil, usage("--log %q: it is text, json or none", f.log)
+	return nil, usage("--log %q: it must be text, json or none", f.log)
 }
 
 func serve(c *cobra.Command, f serveFlags, files []string) error {
@@ -134,7 +134,7 @@ func serve(c *cobra.Command, f serveFlags, files []string) error {
 		return err
 	}
 	if f.faults && !f.dev {
-		return usage("--faults is for development: it takes --dev")
+		return usage("--faults is for development: it needs --dev")
 	}
 	if f.dev && f.data == "" {
 		if f.data, err = os.MkdirTemp("", "zoobreak-dev-"); err != nil {

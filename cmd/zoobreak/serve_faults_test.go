@@ -57,5 +57,5 @@ func TestServeWithoutFaults(t *testing.T) {
 	require.NotContains(t, line, "token")
 	r := zoobreak(t, "serve", "--faults", "--data", t.TempDir(), "--client", "127.0.0.1:0")
 	require.Equal(t, 64, r.code)
-	require.Equal(t, "zoobreak: --faults is for development: it takes --dev\n", r.err)
+	require.Equal(t, "zoobreak: --faults is for development: it needs --dev\n", r.err)
 }

@@ -133,10 +133,10 @@ func TestServeReadsAZooCfg(t *testing.T) {
 func TestServeRefuses(t *testing.T) {
 	for sentence, args := range map[string][]string{
 		"zoobreak: --set: tickTime=never: it must be a number, and at least 1\n": {"--dev", "--set", "tickTime=never"},
-		"zoobreak: --set \"tickTime\" is no setting; write KEY=VALUE\n":          {"--dev", "--set", "tickTime"},
-		"zoobreak: server: there is no directory for the data\n":                 {"--client", "127.0.0.1:0"},
-		"zoobreak: --client \"2181\" is no HOST:PORT\n":                          {"--dev", "--client", "2181"},
-		"zoobreak: --log \"loud\": it is text, json or none\n":                   {"--dev", "--log", "loud"},
+		"zoobreak: --set \"tickTime\" is not of the form KEY=VALUE\n":            {"--dev", "--set", "tickTime"},
+		"zoobreak: server: no data directory is set\n":                           {"--client", "127.0.0.1:0"},
+		"zoobreak: --client \"2181\" is not of the form HOST:PORT\n":             {"--dev", "--client", "2181"},
+		"zoobreak: --log \"loud\": it must be text, json or none\n":              {"--dev", "--log", "loud"},
 		"zoobreak: open none.cfg: no such file or directory\n":                   {"none.cfg"},
 	} {
 		r := zoobreak(t, append([]string{"serve"}, args...)...)

@@ -158,7 +158,7 @@ func printSoak(w io.Writer, l campaign.Ledger, all []campaign.Soaked) {
 	var seeds uint64
 	for _, s := range all {
 		if s.Last == 0 {
-			fmt.Fprintf(t, "%s\t0\t\t\t\t\t\t\tnot yet, as its source is now\n", s.Scenario)
+			fmt.Fprintf(t, "%s\t0\t\t\t\t\t\t\tnone for the current source\n", s.Scenario)
 			continue
 		}
 		seeds += s.Seeds() - s.Once
@@ -172,7 +172,7 @@ func printSoak(w io.Writer, l campaign.Ledger, all []campaign.Soaked) {
 	}
 	fmt.Fprintf(w, "%d seeds in all, each run twice\n", seeds)
 	ever, violations, mismatches := l.Ever()
-	fmt.Fprintf(w, "%d different ones with every source that there has been: %s, %s\n", ever, count(violations, "violation"), count(mismatches, "mismatch"))
+	fmt.Fprintf(w, "%d distinct seeds over all versions of the source: %s, %s\n", ever, count(violations, "violation"), count(mismatches, "mismatch"))
 }
 
 // soakError turns what was soaked into an exit code.
@@ -224,7 +224,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return "", usage("soak must be called in the checkout of its module, where the go command is: go list: %v", err)
+		return "", usage("soak needs the go command, and must run in a checkout of zoobreak: go list: %v", err)
 	}
 	root, err := exec.Command("go", "env", "GOMOD").Output()
 	if err != nil {

@@ -32,16 +32,16 @@ func TestASoakGoesOnWhereItsLedgerEnds(t *testing.T) {
 
 	r = zoobreakIn(t, ".", "soak", "servers-calm", "wire", "--report", "--ledger", ledger)
 	require.Zero(t, r.code, r.err)
-	require.Contains(t, r.out, "6 seeds in all, each run twice\n6 different ones with every source that there has been: 0 violations, 0 mismatches\n")
-	require.Regexp(t, `wire +0 +not yet, as its source is now`, r.out)
+	require.Contains(t, r.out, "6 seeds in all, each run twice\n6 distinct seeds over all versions of the source: 0 violations, 0 mismatches\n")
+	require.Regexp(t, `wire +0 +none for the current source`, r.out)
 
 	// What was run with another source says nothing about this one, and still counts as run.
 	older := strings.ReplaceAll(string(lines), `"code":"`, `"code":"other`)
 	require.NoError(t, os.WriteFile(ledger, []byte(older+strings.Replace(older, `"mismatches":0`, `"mismatches":1`, 1)), 0o666))
 	r = zoobreakIn(t, ".", "soak", "servers-calm", "--report", "--ledger", ledger)
-	require.Contains(t, r.out, "0 seeds in all, each run twice\n6 different ones with every source that there has been: 0 violations, 1 mismatch\n")
+	require.Contains(t, r.out, "0 seeds in all, each run twice\n6 distinct seeds over all versions of the source: 0 violations, 1 mismatch\n")
 	r = zoobreakIn(t, ".", "soak", "servers-calm", "--seeds", "2", "--ledger", ledger)
-	require.Contains(t, r.out, "2 seeds in all, each run twice\n8 different ones", "a new source gets new seeds")
+	require.Contains(t, r.out, "2 seeds in all, each run twice\n8 distinct seeds", "a new source gets new seeds")
 }
 
 func TestSoakRefusesWhatMeansNothing(t *testing.T) {

@@ -44,7 +44,10 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 // the table above it has other findings too. Code coverage means little for a hunt that stopped at its first finding.
 func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool) {
 	if s.Findings > 0 {
-		fmt.Fprintln(w, "class: a bug breaks a documented promise; a limitation is documented or inherent; misuse relies on what was never promised")
+		fmt.Fprintln(w, "class: a bug violates a documented guarantee; a limitation is documented or inherent; misuse relies on what is not guaranteed")
+	}
+	if subject != "" {
+		fmt.Fprint(w, tourLegend)
 	}
 	var verdicts []string
 	for _, v := range []struct{ verdict, meaning string }{
@@ -91,7 +94,7 @@ func printGaps(w io.Writer, s campaign.Summary) {
 
 func printVerdicts(w io.Writer, s campaign.Summary) {
 	for _, v := range []struct{ verdict, told string }{
-		{"pass", "pass"}, {"fail", "fail"}, {"accepted", "break only what is accepted"}, {"vacuous", "are vacuous"}, {"unknown", "are undecided"},
+		{"pass", "pass"}, {"fail", "fail"}, {"accepted", "have only accepted findings"}, {"vacuous", "are vacuous"}, {"unknown", "are undecided"},
 	} {
 		if n := s.Verdicts[v.verdict]; n > 0 {
 			printable.Fprintf(w, "runs that %s\t%d\n", v.told, n)
@@ -106,7 +109,7 @@ func printVerdicts(w io.Writer, s campaign.Summary) {
 func printAccepted(w io.Writer, s campaign.Summary) {
 	for _, rule := range slices.Sorted(maps.Keys(s.Accepted)) {
 		if n := s.Accepted[rule]; n > 0 {
-			printable.Fprintf(w, "accepted %s\tbroken in %s\n", rule, count(n, "run"))
+			printable.Fprintf(w, "accepted %s\tviolated in %s\n", rule, count(n, "run"))
 		} else {
 			printable.Fprintf(w, "accepted %s\tnever violated here; remove it, or it will hide a future failure\n", rule)
 		}
@@ -152,7 +155,7 @@ func printMeasured(w io.Writer, s campaign.Summary) {
 	if len(s.Measured) == 0 {
 		return
 	}
-	printable.Fprintf(w, "\nmeasured\ttimes\thalf within\t99 %% within\tall within\n")
+	printable.Fprintf(w, "\nmeasured\tsamples\tmedian up to\t99 %% up to\tall up to\n")
 	for _, name := range slices.Sorted(maps.Keys(s.Measured)) {
 		m := s.Measured[name]
 		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", name, m.Count(), m.Within(50), m.Within(99), m.Within(100))

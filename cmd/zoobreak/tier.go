@@ -91,7 +91,7 @@ func becomeExact(first func()) error {
 	t.Progress = progress
 	file, err := t.Copy(mainPackage, func() {
 		first()
-		fmt.Fprintf(os.Stderr, "zoobreak: building a copy of zoobreak for tier B with %s; this is done once, and takes about a minute\n", t.Release)
+		fmt.Fprintf(os.Stderr, "zoobreak: building a copy of zoobreak for tier B (a patched, deterministic runtime of %s); this is done once, and takes about a minute\n", t.Release)
 		progress.restart()
 	})
 	progress.done()

@@ -37,7 +37,7 @@ func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 	write(t, filepath.Join(cache, "zoobreak", "bin"), "")
 	r := zoobreak(t, "hunt", "--tier", "B") // outside the checkout
 	require.Contains(t, r.err, "building a copy of zoobreak for tier B")
-	require.Regexp(t, `(?s)^previewing lock in tier A: .*\nLost update under a lock, rule ME-effect \[limitation\].*tier A`, r.out)
+	require.Regexp(t, `(?s)^previewing lock in tier A \(the stock Go runtime\): .*\nLost update under a lock, rule ME-effect \[limitation\].*tier A`, r.out)
 }
 
 func TestMistakesAboutTiers(t *testing.T) {
@@ -50,7 +50,7 @@ func TestMistakesAboutTiers(t *testing.T) {
 		{[]string{"hunt", "lock", "--schedule", "lifo"}, `--schedule: "lifo" is no schedule; write fifo, `},
 		{[]string{"test", "--tier", "C"}, `--tier is "C"; it must be A or B`},
 		{[]string{"test", "--schedule=lifo"}, `--schedule: "lifo" is no schedule; write fifo, `},
-		{[]string{"test", "--seeds", "7"}, `--seeds "7" is no range`},
+		{[]string{"test", "--seeds", "7"}, `--seeds "7" is not a range`},
 		{[]string{"test", "./...", "--seeds"}, `--seeds needs a value`},
 	} {
 		r := zoobreak(t, c.args...)

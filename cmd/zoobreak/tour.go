@@ -23,6 +23,12 @@ import (
 // breaks soon.
 var lessons = []string{"B01", "B08", "B09", "B14", "B32", "B60"}
 
+// tourLegend defines the words of the output that a first-time user has not met.
+const tourLegend = `signature: identifies a kind of failure by a rule's id and the case; "explain ID" describes the rule
+shrunk to: what is left of the failing plan, a run's faults and operations, after removing all that the failure does not need
+zb1:...: a whole plan in one line, which "replay" accepts in place of a directory
+`
+
 // lessonSeeds is far more than any of them takes.
 const lessonSeeds = 100
 
@@ -43,7 +49,7 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	}
 	defer pool.Close()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: filepath.Join(dir, "preview"), started: time.Now()}
-	printable.Fprintf(p.out, "previewing %s in tier A: %s\n", lock[0].Name, lock[0].Summary)
+	printable.Fprintf(p.out, "previewing %s in tier A (the stock Go runtime): %s\n", lock[0].Name, lock[0].Summary)
 	campaign.Hunt(context.Background(), campaign.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
 		Confirm: confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
@@ -60,7 +66,7 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 	taught = group{title: "naive recipes, written to fail", failing: map[string]int{}}
 	pairs := catalogue.Pairs()
 	p.clearProgress()
-	printable.Fprintf(p.out, "\nhunting %d of the %d naive recipes, each a common mistake\n", len(lessons), len(pairs))
+	printable.Fprintf(p.out, "\nhunting %d of the %d naive recipes: locks, queues and the like, each with a well-known bug\n", len(lessons), len(pairs))
 	for _, m := range pairs {
 		if !slices.Contains(lessons, m.ID) || ctx.Err() != nil {
 			continue
@@ -87,7 +93,7 @@ func (p *printer) lesson(m catalogue.Pair) func(campaign.Found) error {
 		}
 		size := f.Plan.Size()
 		printable.Fprintf(p.out, "\n%s, %s: seed %s, shrunk to %s and %s\n", m.ID, m.Name, f.Seed, count(size.Faults, "fault"), count(size.Ops, "operation"))
-		printable.Fprintf(p.out, "  %s: %s\n  Instead: %s\n", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, m.Fix)
+		printable.Fprintf(p.out, "  %s: %s\n  Fix: %s\n", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, m.Fix)
 		return err
 	}
 }

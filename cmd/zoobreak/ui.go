@@ -59,7 +59,7 @@ func openUI(dir string) (*ui.Server, error) {
 		}
 	}
 	if _, err := os.Stat(filepath.Join(dir, campaign.FindingFile)); err == nil {
-		return nil, usage("%s is one finding; ui shows the directory that it is in: %s", dir, filepath.Dir(dir))
+		return nil, usage("%s is one finding; ui needs the directory that contains it: %s", dir, filepath.Dir(dir))
 	}
 	s, err := ui.New(dir)
 	if err != nil {

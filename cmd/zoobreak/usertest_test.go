@@ -143,7 +143,7 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	for shard, file := range map[string]string{"1/2": one, "2/2": two} {
 		r := zoobreakIn(t, dir, "hunt", plan, "--seeds", "1..4", "--shard", shard, "--result", file, "--out", out, "-v")
 		require.Equal(t, 1, r.code, r.err)
-		require.Contains(t, r.out, "ack-before-sync, planted in TestShop, broke ")
+		require.Contains(t, r.out, "ack-before-sync, planted in TestShop, violated ")
 	}
 	require.Regexp(t, `(?s)4 runs from 2 files.*ME-effect`, zoobreakIn(t, dir, "merge", one, two).out)
 	write(t, filepath.Join(dir, "testdata", "prices"), "higher")
@@ -183,7 +183,7 @@ func exported(t *testing.T, dir, plan string) {
 	require.NotContains(t, out, "TestOther")
 	r = zoobreakIn(t, dir, "export", plan, to)
 	require.Equal(t, 64, r.code)
-	require.Contains(t, r.err, "is there already")
+	require.Contains(t, r.err, "already exists")
 }
 
 // states takes a plan through all of them.
@@ -200,7 +200,7 @@ func states(t *testing.T, dir, plan string) {
 
 	idle := regexp.MustCompile(`"clients": 2,`).ReplaceAll(good, []byte(`"clients": 2, "idle": [1],`))
 	write(t, plan, strings.Replace(string(idle), `"tier":`, `"fired": ["kill server 1"], "tier":`, 1))
-	ask(2, `^drifted .*this no longer takes place: kill server 1`)
+	ask(2, `^drifted .*this no longer happens: kill server 1`)
 	ask(1, `^fails .*refreshed: ME-effect.*\n1 plan: 1 fail, `, "--refresh")
 	ask(1, `^fails`)
 

@@ -99,7 +99,7 @@ func (d *examiner) buildRace() (file string, err error) {
 	}
 	out, err := build.CombinedOutput()
 	if err != nil {
-		return "", usageWithOutput(out, "--race builds zoobreak anew, and must be called where its module, the go command and a C compiler are: %v", err)
+		return "", usageWithOutput(out, "--race rebuilds zoobreak, which needs its source, the go command and a C compiler: %v", err)
 	}
 	return file, nil
 }

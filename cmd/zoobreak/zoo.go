@@ -133,7 +133,7 @@ func (f zooFlags) check() (chosen []bugs.Bug, err error) {
 		return nil, usage("--plot %s: it must be an .svg or .png file", f.plot)
 	}
 	if f.budget <= 0 || f.hunts < 1 || f.workers < 1 || f.shrink < 0 {
-		return nil, usage("--budget, --hunts and --workers must be more than 0, and --shrink not less")
+		return nil, usage("--budget, --hunts and --workers must be positive, and --shrink must not be negative")
 	}
 	return chosen, nil
 }
@@ -209,7 +209,7 @@ func (p *zooPrinter) end() error {
 	t := tabwriter.NewWriter(p.out, 2, 0, 2, ' ', 0)
 	if !asJSON(p.c) {
 		fmt.Fprintf(p.out, "\n%s\n", p.all.Speed())
-		fmt.Fprintln(t, "\nstrategy\tbugs\tfound\tkept out of tuning\tmedian CPU s\tslowest\tfaster than uniform")
+		fmt.Fprintln(t, "\nstrategy\tbugs\tfound\theld out of tuning\tmedian CPU s\tslowest\tfaster than uniform")
 	}
 	missed := false
 	for _, x := range p.all.Totals() {

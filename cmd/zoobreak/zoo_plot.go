@@ -17,7 +17,7 @@ import (
 // processor time. A second file, NAME-by-bug, has that time for each bug.
 func plotZoo(file string, all zoo.Results) error {
 	g := plots.Graph{
-		Title: "Bugs found", X: plots.Axis{Label: "processor time of one hunt (s)", Log: true, Least: 0.01}, Y: plots.Axis{Label: "bugs"},
+		Title: "Bugs found", X: plots.Axis{Label: "CPU time of one hunt (s)", Log: true, Least: 0.01}, Y: plots.Axis{Label: "bugs"},
 	}
 	for _, name := range search.Names() {
 		if line := foundBy(name, all); len(line) > 0 {
@@ -38,7 +38,7 @@ func saveGraph(file string, height float64, g plots.Graph) error {
 
 // byBug has a line for each bug, and on it a point for each strategy that found it in most hunts.
 func byBug(all zoo.Results, x plots.Axis) plots.Graph {
-	g := plots.Graph{Title: "Time to the first failure: median, and from the fastest hunt to the slowest or its budget", X: x, Y: plots.Axis{Label: "bug"}}
+	g := plots.Graph{Title: "Time to the first failure: median and range; a miss counts as its budget", X: x, Y: plots.Axis{Label: "bug"}}
 	for _, r := range slices.Backward(all) {
 		if !slices.Contains(g.Y.Names, string(r.Bug)) {
 			g.Y.Names = append(g.Y.Names, string(r.Bug))

@@ -46,7 +46,7 @@ func (v *Verdict) UnmarshalText(b []byte) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("outcome: %q is no verdict", b)
+	return fmt.Errorf("outcome: %q is not a verdict", b)
 }
 
 // Class says whose problem a finding is.
@@ -250,10 +250,10 @@ func (o *Outcome) Settle(minOps int) {
 		armed, fired = armed+f.Armed, fired+f.Fired
 	}
 	if armed > 0 && fired == 0 {
-		o.worsen(Vacuous, "faults were armed and none fired")
+		o.worsen(Vacuous, "faults were planned and none fired")
 	}
 	if o.Ops < minOps {
-		o.worsen(Vacuous, fmt.Sprintf("%d operations succeeded, the scenario demands %d", o.Ops, minOps))
+		o.worsen(Vacuous, fmt.Sprintf("%d operations succeeded, the scenario requires %d", o.Ops, minOps))
 	}
 	if o.Verdict == Fail || o.Verdict == Pass {
 		o.Reason = ""

@@ -41,7 +41,7 @@ func TestVerdictsAsText(t *testing.T) {
 		require.Equal(t, v, back)
 	}
 	v := outcome.Pass
-	require.EqualError(t, v.UnmarshalText([]byte("passed")), `outcome: "passed" is no verdict`)
+	require.EqualError(t, v.UnmarshalText([]byte("passed")), `outcome: "passed" is not a verdict`)
 	require.Equal(t, outcome.Pass, v, "what is no verdict changes nothing")
 }
 
@@ -93,10 +93,10 @@ func TestOutcomeSettle(t *testing.T) {
 		{"one unknown", outcome.Outcome{Checks: []outcome.Check{check(outcome.Vacuous, "empty"), check(outcome.Unknown, "why"), pass}}, 0, outcome.Unknown, "lock: why"},
 		{"one vacuous", outcome.Outcome{Checks: []outcome.Check{pass, check(outcome.Vacuous, "empty")}}, 0, outcome.Vacuous, "lock: empty"},
 		{"a check that was not settled", outcome.Outcome{Checks: []outcome.Check{pass, {Name: "forgotten"}}}, 0, outcome.Unknown, "forgotten: "},
-		{"no fault fired", outcome.Outcome{Checks: []outcome.Check{pass}, Faults: armed}, 0, outcome.Vacuous, "faults were armed and none fired"},
+		{"no fault fired", outcome.Outcome{Checks: []outcome.Check{pass}, Faults: armed}, 0, outcome.Vacuous, "faults were planned and none fired"},
 		{"one fault fired", outcome.Outcome{Checks: []outcome.Check{pass}, Faults: fired}, 0, outcome.Pass, ""},
 		{"faults that were never armed", outcome.Outcome{Checks: []outcome.Check{pass}, Faults: []outcome.FaultCount{{Clause: "crash"}}}, 0, outcome.Pass, ""},
-		{"too few operations", outcome.Outcome{Checks: []outcome.Check{pass}, Ops: 4}, 5, outcome.Vacuous, "4 operations succeeded, the scenario demands 5"},
+		{"too few operations", outcome.Outcome{Checks: []outcome.Check{pass}, Ops: 4}, 5, outcome.Vacuous, "4 operations succeeded, the scenario requires 5"},
 		{"vacuity hides no failure", outcome.Outcome{Checks: []outcome.Check{check(outcome.Fail, "")}, Faults: armed}, 5, outcome.Fail, ""},
 		{"vacuity hides no doubt", outcome.Outcome{Checks: []outcome.Check{check(outcome.Unknown, "why")}, Faults: armed}, 5, outcome.Unknown, "lock: why"},
 	}

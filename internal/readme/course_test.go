@@ -152,7 +152,8 @@ func declarations(t *testing.T, words []string) string {
 		i := slices.IndexFunc(file.Decls, func(d ast.Decl) bool { n, _ := declared(d); return n == name })
 		require.GreaterOrEqual(t, i, 0, "%s does not declare %s", words[0], name)
 		from := file.Decls[i].Pos()
-		if _, doc := declared(file.Decls[i]); doc != nil {
+		// The comments of naive recipes repeat the steps that the page gives.
+		if _, doc := declared(file.Decls[i]); doc != nil && !strings.HasPrefix(words[0], "recipes/naive/") {
 			from = doc.Pos()
 		}
 		parts = append(parts, source[fset.Position(from).Offset:fset.Position(file.Decls[i].End()).Offset])

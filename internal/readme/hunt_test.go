@@ -24,7 +24,7 @@ func TestTheFirstHunt(t *testing.T) {
 		require.Regexp(t, `(?m)^`+regexp.QuoteMeta(m[1])+` +`+m[2]+` .* `+m[3]+`$`, out)
 		require.FileExists(t, filepath.Join(dir, m[3], "report.html"))
 	}
-	require.Contains(t, out, "\nopen ")
+	require.Contains(t, out, "\nin a browser: ")
 	require.Equal(t, 1, strings.Count(out, "To reproduce:"), out)
 	require.LessOrEqual(t, strings.Count(out, "\n"), 70, out)
 }

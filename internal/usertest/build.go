@@ -46,7 +46,7 @@ func (t *Test) Uses(module string) error {
 		return err
 	}
 	if !slices.ContainsFunc(b.packages, func(p goPackage) bool { return p.Module != nil && p.Module.Path == module && p.Module.Dir != b.root }) {
-		return fmt.Errorf("%s is none of the modules that the test %s of %s depends on", module, t.Name, t.Path)
+		return fmt.Errorf("%s is not a dependency of the test %s of %s", module, t.Name, t.Path)
 	}
 	return nil
 }

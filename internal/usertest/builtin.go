@@ -160,14 +160,14 @@ func readmeOf(r *campaign.Repro) string {
 	if r.Class != "" {
 		fmt.Fprintf(&b, ", a %s", r.Class)
 	}
-	b.WriteString(".\n\nThe output tells step by step what happens, and names a report with more. Nothing has to be installed or started.\n")
+	b.WriteString(".\n\nThe output has a timeline, and the path of a full report. Nothing has to be installed or started.\n")
 	if len(r.Plan.Bugs) > 0 {
 		fmt.Fprintf(&b, "\nThese bugs are planted in the servers: %s.\n", strings.Join(r.Plan.Bugs, ", "))
 	}
 	if r.Tier != "" && r.Tier != "exact" {
-		b.WriteString("\nThe clients are unmodified Go. On the stock Go runtime a run nearly always repeats, not always: if the test passes, run it\nagain with `-count=5`.\n")
+		b.WriteString("\nThe clients are unmodified Go. On the stock Go runtime a replay can occasionally differ: if the test passes, run it\nagain with `-count=5`.\n")
 	}
-	fmt.Fprintf(&b, "\n| | |\n|---|---|\n| `finding_test.go` | the test |\n| `%s` | the plan: what clients do, and what goes wrong |\n| `%s` | the simulator and the scenario, in the version that found it |\n", filepath.ToSlash(kept), beside)
+	fmt.Fprintf(&b, "\n| | |\n|---|---|\n| `finding_test.go` | the test |\n| `%s` | the plan: the clients' operations and the faults |\n| `%s` | the simulator and the scenario, in the version that found it |\n", filepath.ToSlash(kept), beside)
 	if r.Go != "" {
 		fmt.Fprintf(&b, "\nIt was seen with %s.\n", r.Go)
 	}

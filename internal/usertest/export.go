@@ -58,7 +58,7 @@ func (b *build) ownsTestdata() error {
 			return err
 		}
 		if below, err := filepath.Rel(root, target); err != nil || !filepath.IsLocal(below) {
-			return fmt.Errorf("%s leads out of the module, to %s: if others may have that, put a copy in the place of the link", file, target)
+			return fmt.Errorf("%s links outside the module, to %s: if that may be shared, replace the link with a copy", file, target)
 		}
 	}
 	return nil
@@ -68,7 +68,7 @@ func (b *build) ownsTestdata() error {
 func writeWhole(dir string, write func() error) error {
 	switch _, err := os.Lstat(filepath.Clean(dir)); {
 	case err == nil:
-		return fmt.Errorf("%s is there already", dir)
+		return fmt.Errorf("%s already exists", dir)
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
@@ -196,12 +196,12 @@ func (t *Test) readme(r *campaign.Repro, own string) string {
 	if r.Class != "" {
 		fmt.Fprintf(&b, ", a %s", r.Class)
 	}
-	fmt.Fprintf(&b, ".\n\nThe test runs the code in this folder, unmodified, as several clients of a simulated ZooKeeper ensemble, under the faults of\n`%s`.\nNothing has to be installed or started. The output tells step by step what happens, and names a report with more.\n", filepath.ToSlash(filepath.Join(own, kept)))
+	fmt.Fprintf(&b, ".\n\nThe test runs the code in this folder, unmodified, as several clients of a simulated ZooKeeper ensemble, under the faults of\n`%s`.\nNothing has to be installed or started. The output has a timeline, and the path of a full report.\n", filepath.ToSlash(filepath.Join(own, kept)))
 	if r.Tier == "A" {
-		b.WriteString("\nOn the stock Go runtime a run nearly always repeats, not always: if it passes, run it again with `-count=5`.\n")
+		b.WriteString("\nOn the stock Go runtime a replay can occasionally differ: if it passes, run it again with `-count=5`.\n")
 	}
 	if r.Go != "" {
-		fmt.Fprintf(&b, "\nIt was seen with %s. After a fix the test passes, and goes on to look for other failures.\n", r.Go)
+		fmt.Fprintf(&b, "\nIt was seen with %s. After a fix the test passes, and continues to look for other failures.\n", r.Go)
 	}
 	return b.String()
 }

@@ -71,7 +71,7 @@ func TestAnExportOfLinksAndScripts(t *testing.T) {
 	require.NoError(t, err)
 	require.NotZero(t, info.Mode()&0o100)
 
-	require.ErrorContains(t, test.Export(plan, to), "is there already")
+	require.ErrorContains(t, test.Export(plan, to), "already exists")
 	require.DirExists(t, to)
 }
 
@@ -127,7 +127,7 @@ func TestACopyHasTheVersionThatIsAskedFor(t *testing.T) {
 
 	require.NoError(t, test.Uses("example.org/shop"))
 	for _, module := range []string{"example.org/sim", "example.org/mine", "example.org/shpo"} {
-		require.ErrorContains(t, test.Uses(module), module+" is none of the modules")
+		require.ErrorContains(t, test.Uses(module), module+" is not a dependency")
 	}
 }
 

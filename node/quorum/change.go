@@ -101,7 +101,7 @@ func (c *Config) changed(r Request) ([]Member, error) {
 	for _, text := range r.Joining {
 		m, err := ParseMember(strings.TrimSpace(text))
 		if err == nil && m.Client == "" {
-			err = fmt.Errorf("%q says nothing of where clients connect (;2181)", text)
+			err = fmt.Errorf("%q has no client port (;2181)", text)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrArguments, err)

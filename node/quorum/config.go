@@ -76,7 +76,7 @@ func New(version wire.Zxid, members []Member) (*Config, error) {
 		case !m.ID.Valid():
 			return nil, fmt.Errorf("quorum: server.%d: ids are 1 to %d", m.ID, MaxID)
 		case i > 0 && c.members[i-1].ID == m.ID:
-			return nil, fmt.Errorf("quorum: server.%v is there twice", m.ID)
+			return nil, fmt.Errorf("quorum: server.%v occurs twice", m.ID)
 		case byLowByte[uint8(m.ID)] != 0:
 			return nil, fmt.Errorf("quorum: server.%v and server.%v would give out the same session ids, which hold only one byte of the server's id; use ids up to 255", byLowByte[uint8(m.ID)], m.ID)
 		case m.Weight < 0:

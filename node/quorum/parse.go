@@ -49,13 +49,13 @@ func (r *reader) line(line string) error {
 	}
 	key, value, ok := strings.Cut(line, "=")
 	if !ok {
-		return fmt.Errorf("quorum: %q is no setting such as server.1=host:2888:3888", line)
+		return fmt.Errorf("quorum: %q is not a setting such as server.1=host:2888:3888", line)
 	}
 	switch {
 	case key == "version":
 		v, err := strconv.ParseUint(value, 16, 63)
 		if err != nil {
-			return fmt.Errorf("quorum: version %q is no hexadecimal zxid", value)
+			return fmt.Errorf("quorum: version %q is not a hexadecimal zxid", value)
 		}
 		r.version = wire.Zxid(v)
 	case strings.HasPrefix(key, "server."):
@@ -115,7 +115,7 @@ func apply(members []Member, settings [][2]string) error {
 func setGroup(number, list string, find func(string) (*Member, error)) error {
 	group, err := strconv.Atoi(number)
 	if err != nil || group < 1 {
-		return fmt.Errorf("%q is no number of a group", number)
+		return fmt.Errorf("%q is not a group number", number)
 	}
 	for _, text := range strings.Split(list, ":") {
 		m, err := find(text)
@@ -156,7 +156,7 @@ func ParseMember(text string) (Member, error) {
 	}
 	peers, client, _ := strings.Cut(value, ";")
 	if m.Client = client; client != "" && !clientPlace(client) {
-		return fail("%q is no place for clients, such as 2181 or host:2181", client)
+		return fail("%q is not a client address, such as 2181 or host:2181", client)
 	}
 	host, rest, ok := cutHost(peers)
 	parts := strings.Split(rest, ":")
@@ -167,7 +167,7 @@ func ParseMember(text string) (Member, error) {
 	for i, port := range []*uint16{&m.Quorum, &m.Election} {
 		n, err := strconv.ParseUint(parts[i], 10, 16)
 		if err != nil {
-			return fail("%q is no port", parts[i])
+			return fail("%q is not a port", parts[i])
 		}
 		*port = uint16(n)
 	}

@@ -103,8 +103,8 @@ func TestCorruptErrorNamesTheFileAndThePlace(t *testing.T) {
 	s.do(s.files.Append(whole9.txns[:1])).do(s.files.Append(whole9.txns[1:2])).do(s.files.Append(whole9.txns[2:3]))
 	name := logName(whole9.txns[0].Zxid)
 	for at, why := range map[int]string{
-		40:  "txnlog: log.0000000100000001 is corrupt at byte 27, behind 0x0: bad record, and the manifest promises more, up to 0x100000001",
-		150: "txnlog: log.0000000100000001 is corrupt at byte 143, behind 0x100000001: bad record, and at byte 259 there is one that was written when this one was durable",
+		40:  "txnlog: log.0000000100000001 is corrupt at byte 27, after 0x0: bad record, and the manifest promises more, up to 0x100000001",
+		150: "txnlog: log.0000000100000001 is corrupt at byte 143, after 0x100000001: bad record, and the record at byte 259 was written after this one was durable",
 	} {
 		damaged := s.m.copy()
 		damaged.names[name].data[at] ^= 1
@@ -171,7 +171,7 @@ func TestSnapshotThatIsNoStateIsRefused(t *testing.T) {
 	for content, why := range map[string]string{
 		"":                                     "the chunk at byte 0 ends too early",
 		"no state":                             "the chunk at byte 0 ends too early",
-		strings.Repeat("no state ", 9):         "it does not begin as a snapshot does",
+		strings.Repeat("no state ", 9):         "its header is not that of a snapshot",
 		snapshotMagic:                          "it ends too early",
 		snapshotMagic + "chunk":                "the chunk at byte 20 ends too early",
 		snapshotMagic + "\x7f\xff\xff\xff....": "the chunk at byte 28 ends too early",

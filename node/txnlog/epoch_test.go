@@ -126,7 +126,7 @@ func TestAnEpochVouchesForItsHistory(t *testing.T) {
 func TestWhatIsSaidOfALogThatIsShorterThanItsEpoch(t *testing.T) {
 	s, log := entered(t, nothing)
 	s.m.names[log].data[700] ^= 1
-	const why = "at byte 607, behind 0x100000005: bad record, and epoch 2 was entered with more, up to 0x100000006"
+	const why = "at byte 607, after 0x100000005: bad record, and epoch 2 was entered with more, up to 0x100000006"
 	require.EqualError(t, refused(t, s.m), "txnlog: "+log+" is corrupt "+why)
 	report, err := Check(s.m)
 	require.NoError(t, err)

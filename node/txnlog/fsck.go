@@ -83,7 +83,7 @@ func (c *checker) damage(file string, err error) error {
 	}
 	where := ""
 	if corrupt.At > 0 {
-		where = fmt.Sprintf("at byte %d, behind %v: ", corrupt.At, corrupt.After)
+		where = fmt.Sprintf("at byte %d, after %v: ", corrupt.At, corrupt.After)
 	}
 	c.say(file, Damage, "%s%s", where, corrupt.Why)
 	return nil
@@ -170,7 +170,7 @@ func (c *checker) logs() error {
 		}
 		c.log(l, content)
 		if gap := content.prev > last || i > 0 && content.prev != last; gap {
-			c.say(l.name(), Damage, "it begins behind %v, and what is in front of it ends at %v", content.prev, last)
+			c.say(l.name(), Damage, "it begins after %v, but the preceding file ends at %v", content.prev, last)
 		}
 		last = content.last()
 	}
@@ -185,7 +185,7 @@ func (c *checker) log(l *logFile, content logContent) {
 	c.say(l.name(), Fine, "log %d, %s: %v to %v, %s in %s, %s", l.number, state, l.first, content.last(),
 		plural(len(content.txns), "transaction"), plural(content.batches, "batch"), plural(content.size, "byte"))
 	if torn := content.torn; torn != nil {
-		c.say(l.name(), Crash, "torn tail: %s from byte %d on, behind %v, that nobody was told are kept", plural(torn.Bytes, "byte"), torn.At, torn.After)
+		c.say(l.name(), Crash, "torn tail: %s from byte %d on, after %v, never acknowledged", plural(torn.Bytes, "byte"), torn.At, torn.After)
 	}
 }
 
@@ -194,11 +194,11 @@ func (c *checker) others() {
 	for _, name := range c.names {
 		switch {
 		case strings.HasSuffix(name, tmpSuffix) && ours(name):
-			c.say(name, Crash, "was being written; a start removes it")
+			c.say(name, Crash, "was being written; the next start removes it")
 		case !ours(name):
 			c.say(name, Unchecked, "is not one of zoobreak's files")
 		case c.known && !slices.Contains([]string{acceptedEpochFile, currentEpochFile, configFile, manifestFile}, name) && !c.manifest.names(name):
-			c.say(name, Crash, "is no part of the history: the manifest does not name it; a start removes it")
+			c.say(name, Crash, "is not part of the history: the manifest does not name it; the next start removes it")
 		}
 	}
 }
@@ -209,15 +209,15 @@ func (c *checker) start() error {
 	corrupt, refused := err.(*CorruptError)
 	switch {
 	case refused:
-		c.Start = "a server does not start from this: " + corrupt.Error()
+		c.Start = "a server cannot start from this: " + corrupt.Error()
 		c.Worst = Damage
 		return nil
 	case err != nil:
 		return err
 	case len(c.names) == 0:
-		c.Start = "a server starts as a new one"
+		c.Start = "a server starts with an empty state"
 	default:
-		c.Start = fmt.Sprintf("a server starts in epoch %d with the state at %v, and %s behind it, up to %v", img.CurrentEpoch, img.Tree.Last(), plural(len(img.Log), "transaction"), f.last)
+		c.Start = fmt.Sprintf("a server starts in epoch %d with the state at %v, and %s after it, up to %v", img.CurrentEpoch, img.Tree.Last(), plural(len(img.Log), "transaction"), f.last)
 	}
 	c.Starts = true
 	return nil

@@ -47,7 +47,7 @@ func (c *logContent) last() wire.Zxid { return c.txns[len(c.txns)-1].Zxid }
 // next start on the log is closed, and its end vouched for by the manifest.
 func readLog(l *logFile, b []byte) (c logContent, err error) {
 	if !validHeader(b, l.number) {
-		return c, &CorruptError{File: l.name(), Why: fmt.Sprintf("it does not begin as log number %d does", l.number)}
+		return c, &CorruptError{File: l.name(), Why: fmt.Sprintf("its header is not that of log number %d", l.number)}
 	}
 	c.size = headerSize
 	c.txns = make([]tree.Txn, 0, countRecords(b[headerSize:]))
@@ -92,7 +92,7 @@ func (l *logFile) bad(b []byte, at int, last wire.Zxid) (*Torn, error) {
 		return nil, l.corrupt(at, last, fmt.Sprintf("bad record, and the manifest promises more, up to %v", l.last))
 	}
 	if later, ok := l.laterBatch(b, at); ok {
-		return nil, l.corrupt(at, last, fmt.Sprintf("bad record, and at byte %d there is one that was written when this one was durable", later))
+		return nil, l.corrupt(at, last, fmt.Sprintf("bad record, and the record at byte %d was written after this one was durable", later))
 	}
 	used := len(bytes.TrimRight(b[at:], "\x00"))
 	if used == 0 {

@@ -41,7 +41,7 @@ func (e *CorruptError) Error() string {
 	if e.At == 0 {
 		return fmt.Sprintf("txnlog: %s is corrupt: %s", e.File, e.Why)
 	}
-	return fmt.Sprintf("txnlog: %s is corrupt at byte %d, behind %v: %s", e.File, e.At, e.After, e.Why)
+	return fmt.Sprintf("txnlog: %s is corrupt at byte %d, after %v: %s", e.File, e.At, e.After, e.Why)
 }
 
 // Recover reads a data directory. The operations it returns repair what a crash left, and

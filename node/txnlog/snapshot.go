@@ -95,7 +95,7 @@ func (r *snapshotReader) read() (*tree.Tree, error) {
 		return nil, err
 	}
 	if string(magic) != snapshotMagic {
-		return nil, r.corrupt("it does not begin as a snapshot does")
+		return nil, r.corrupt("its header is not that of a snapshot")
 	}
 	l := tree.NewLoader()
 	for r.at < r.size {

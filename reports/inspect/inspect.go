@@ -39,7 +39,7 @@ func Behind(moments []travel.Moment, n int) *Walk {
 
 // Hello is what there is to say at first.
 func (w *Walk) Hello() string {
-	return reports.Printable(w.finding.Headline()) + "\n" + w.here() + "\"help\" says what you can ask.\n"
+	return reports.Printable(w.finding.Headline()) + "\n" + w.here() + "\"help\" lists the commands.\n"
 }
 
 // command is something that can be asked.
@@ -51,8 +51,8 @@ type command struct {
 // commands are in the order in which help tells them. A function makes them, since help is one.
 func commands() []command {
 	return []command{
-		{"next", "", "to the next event; an empty line does the last command again", (*Walk).next},
-		{"back", "", "to the event before", func(w *Walk, _ string) string { return w.seek(-1, anything) }},
+		{"next", "", "to the next event; an empty line repeats the last command", (*Walk).next},
+		{"back", "", "to the previous event", func(w *Walk, _ string) string { return w.seek(-1, anything) }},
 		{"step", "", "to the next step of the timeline", func(w *Walk, _ string) string { return w.seek(1, w.told) }},
 		{"fault", "", "to where the next fault begins or ends", func(w *Walk, _ string) string { return w.next("fault") }},
 		{"of", "HOST", "to the next event of a host: of server 2, of 2, of client A, of A", (*Walk).nextOf},

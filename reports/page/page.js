@@ -223,7 +223,7 @@ function card(of, now, before) {
     const was = before.get(of + "\n" + what), dd = element("dd");
     if (was !== undefined) dd.className = "changed";
     if (was) dd.append(element("del", was), " ");
-    dd.append(now.get(what) ?? "no more");
+    dd.append(now.get(what) ?? "gone");
     list.append(element("dt", what), dd);
   }
   box.append(element("h3", of), list);
@@ -278,7 +278,7 @@ function show(event, scroll) {
   find("moment").value = view.event;
   const line = find("event"), was = state(view.event), nth = data.story.indexOf(view.event);
   line.textContent = `${seconds(data.at[view.event])}  ${word(data.text[view.event])}`;
-  line.append(element("span", `  (event ${view.event + 1} of ${count}${nth < 0 ? "" : ", step " + (nth + 1) + " of the story"})`, "hint"));
+  line.append(element("span", `  (event ${view.event + 1} of ${count}${nth < 0 ? "" : ", step " + (nth + 1) + " of the timeline"})`, "hint"));
   line.className = wrong.has(view.event) ? "wrong" : "";
   const lanes = data.lanes.map(word), all = [...was.now.keys()].filter(of => lanes.includes(of)).sort((a, b) => lanes.indexOf(a) - lanes.indexOf(b));
   find("state").replaceChildren(...all.filter(of => was.now.get(of).size || [...was.before.keys()].some(k => k.startsWith(of + "\n"))).map(of => card(of, was.now.get(of), was.before)));

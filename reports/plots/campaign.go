@@ -150,7 +150,7 @@ func costs(c *reports.Campaign, f Format) ([]byte, error) {
 	if len(c.Costs) == 0 {
 		return nil, nil
 	}
-	checks, second := Series{Name: "checkers of the scenario"}, Series{Name: "second opinion"}
+	checks, second := Series{Name: "checkers of the scenario"}, Series{Name: "cross-check"}
 	for _, x := range c.Costs {
 		runs := float64(max(x.Runs, 1))
 		checks.Points = append(checks.Points, Point{X: float64(x.Records) / runs, Y: float64(x.ChecksNS) / 1e6 / runs})

@@ -29,9 +29,9 @@ func Measures(o *outcome.Outcome, f Format) ([]byte, error) {
 			shaded = append(shaded, [2]float64{seconds(m.from), seconds(m.to)})
 		}
 	}
-	latency := Graph{Title: heading(o, drawn) + ". How long answers took; shaded: faults", X: time, Y: Axis{Label: "latency (ms)", Log: true, Least: 0.1}, Series: latencies(log.Ops)}
-	rate := Graph{Title: "How many there were", X: time, Y: Axis{Label: "answers (1/s)"}, Series: throughput(log.Ops, end)}
-	behind := Graph{Title: "How far they lagged", X: time, Y: Axis{Label: "transactions"}, Series: staleness(log)}
+	latency := Graph{Title: heading(o, drawn) + ". Latency of replies; faults are shaded", X: time, Y: Axis{Label: "latency (ms)", Log: true, Least: 0.1}, Series: latencies(log.Ops)}
+	rate := Graph{Title: "Throughput", X: time, Y: Axis{Label: "replies (1/s)"}, Series: throughput(log.Ops, end)}
+	behind := Graph{Title: "Staleness", X: time, Y: Axis{Label: "transactions"}, Series: staleness(log)}
 	behind.X.Label = "virtual time (s)"
 	latency.Shades, rate.Shades, behind.Shades = shaded, shaded, shaded
 	if (reports.Finding{Outcome: o}).Custom() { // it has no zxids by which to measure staleness

@@ -54,7 +54,7 @@ var looks = [kinds]look{
 	running:    {label: "server runs", color: grey, height: 0.25},
 	session:    {label: "its session exists", color: black, offset: 0.3, height: 0.06},
 	leading:    {label: "server leads", color: green, height: 0.5},
-	belief:     {label: "believes to hold the lock", color: sky, height: 0.42},
+	belief:     {label: "believes that it holds the lock", color: sky, height: 0.42},
 	read:       {label: "reads", color: black, glyph: draw.RingGlyph{}},
 	accepted:   {label: "write accepted", color: blue, glyph: draw.CircleGlyph{}},
 	unanswered: {label: "write unanswered", color: black, glyph: draw.SquareGlyph{}},

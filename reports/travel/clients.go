@@ -11,7 +11,7 @@ import (
 
 // What clients have. Besides there is what each believes of a resource.
 const (
-	seen = "has seen up to"
+	seen = "last zxid seen"
 )
 
 // What clients have, as far as they know: what was acquired and not released, and the session.
@@ -23,7 +23,7 @@ const (
 )
 
 // Overdue is what a client believes of a session that the servers have ended.
-const Overdue = "the servers have ended it, and it does not know"
+const Overdue = "ended by the servers; the client does not know"
 
 func (t *traveller) called(op *history.Op) {
 	who := reports.ClientName(op.Client)

@@ -14,7 +14,7 @@ import (
 
 // What servers have.
 const (
-	promised      = "promised epoch" // it follows no leader of an earlier one
+	promised      = "accepted epoch" // it follows no leader of an earlier one
 	epoch         = "epoch"
 	term          = "led in term" // of a custom service
 	logEnd        = "log ends at"

@@ -77,15 +77,15 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	first, _, inside := strings.Cut(what, "/")
 	switch {
 	case !byNumber(r.Host):
-		http.Error(w, "zoobreak ui: ask by the address that was printed, not by a name", http.StatusMisdirectedRequest)
+		http.Error(w, "zoobreak ui: use the address that was printed, not a host name", http.StatusMisdirectedRequest)
 	case !sameOrigin(r):
-		http.Error(w, "zoobreak ui: a page of another origin may not ask", http.StatusForbidden)
+		http.Error(w, "zoobreak ui: cross-origin requests are refused", http.StatusForbidden)
 	case subtle.ConstantTimeCompare([]byte(token), []byte(s.token)) != 1:
-		http.Error(w, "zoobreak ui: the address that was printed has a token in it, and this one has not", http.StatusForbidden)
+		http.Error(w, "zoobreak ui: the token is missing or wrong; use the address that was printed", http.StatusForbidden)
 	case inside && s.beside[first] != nil:
 		http.StripPrefix("/"+token+"/"+first, s.beside[first]).ServeHTTP(w, r)
 	case r.Method != http.MethodGet && r.Method != http.MethodHead:
-		http.Error(w, "zoobreak ui: there is nothing to change here", http.StatusMethodNotAllowed)
+		http.Error(w, "zoobreak ui: this server is read-only", http.StatusMethodNotAllowed)
 	case !below:
 		http.Redirect(w, r, "/"+s.token+"/", http.StatusMovedPermanently)
 	default:

@@ -33,12 +33,12 @@ function card(f, runs) {
   const li = element("li"), title = element("h3"), [page] = f.files.filter(name => name === "report.html");
   title.append(page ? link(f.dir, page, f.headline) : element("span", f.headline), " ", element("span", f.kind, "class"));
   li.append(title, element("p", f.message));
-  const broken = element("p", "Breaks ", "hint");
+  const broken = element("p", "Violates ", "hint");
   broken.append(element("b", f.rule), f.quote ? ": “" + f.quote + "”" : "");
   const sure = (runs ? "Seen in " + many(runs, "run") + "; " : "") + f.confirmed + ". " + f.shrunk;
   const more = element("details"), files = element("p", undefined, "files");
   files.append(...f.files.filter(name => name !== page).map(name => link(f.dir, name, name)));
-  more.append(element("summary", page ? "Other forms, and the data" : "The report is being written; the data"), files);
+  more.append(element("summary", page ? "Other formats and data files" : "Data files; the report is being written"), files);
   li.append(broken, element("p", sure, "hint"), more);
   return li;
 }
@@ -69,7 +69,7 @@ function announce(findings) {
 
 // ---- the hunt
 
-const verdicts = { pass: "pass", fail: "fail", vacuous: "had nothing to judge", unknown: "are undecided" };
+const verdicts = { pass: "pass", fail: "fail", vacuous: "are vacuous", unknown: "are undecided" };
 
 function bar(h) {
   const parts = Object.keys(verdicts).filter(v => h.verdicts[v]).map(v => {
@@ -98,15 +98,15 @@ const silent = 30;
 
 function doing(h) {
   const began = new Date(h.began), told = new Date(h.told), quiet = (Date.now() - told) / 1000;
-  if (h.state !== "running") return (h.state === "over" ? "Over" : "Interrupted") + " after " + span((told - began) / 1000) + ", " + told.toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
+  if (h.state !== "running") return (h.state === "over" ? "Finished" : "Interrupted") + " after " + span((told - began) / 1000) + ", " + told.toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
   const text = h.doing + ", for " + span((Date.now() - began) / 1000);
-  return quiet < silent ? text : text + ". It has said nothing for " + span(quiet) + ": it may be at a hard one, or gone.";
+  return quiet < silent ? text : text + ". No update for " + span(quiet) + ": it may be busy with a slow run, or have exited.";
 }
 
 function failing(h, findings) {
   const rows = Object.entries(h.failing).sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1)).map(([signature, runs]) => {
     const row = element("tr"), known = findings.find(f => f.signature === signature), where = element("td");
-    where.append(known ? link(known.dir, "report.html", known.dir) : h.state === "running" ? "not yet looked at closely" : "none");
+    where.append(known ? link(known.dir, "report.html", known.dir) : h.state === "running" ? "not shrunk yet" : "none");
     row.append(element("td", runs.toLocaleString("en")), element("td", signature), where);
     return row;
   });
@@ -151,5 +151,5 @@ function say(text, how) {
 const events = new EventSource("events");
 events.onopen = () => say("Live", "live");
 events.onmessage = e => show(JSON.parse(e.data));
-events.onerror = () => say("zoobreak ui does not answer. What follows is what it said last.", "lost");
+events.onerror = () => say("zoobreak ui does not answer. This is its last update.", "lost");
 setInterval(() => { if (now && now.hunt) find("doing").textContent = doing(now.hunt); }, 1000);

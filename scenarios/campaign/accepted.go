@@ -69,7 +69,7 @@ func (a Acceptance) over(today time.Time) (bool, error) {
 	}
 	last, err := time.ParseInLocation(time.DateOnly, a.Until, today.Location())
 	if err != nil {
-		return false, fmt.Errorf("until is %q; it must be a day, such as 2027-01-31", a.Until)
+		return false, fmt.Errorf("until is %q; it must be a date, such as 2027-01-31", a.Until)
 	}
 	return !today.Before(last.AddDate(0, 0, 1)), nil
 }

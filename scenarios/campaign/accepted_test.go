@@ -31,7 +31,7 @@ func TestReadAcceptances(t *testing.T) {
 
 	for text, says := range map[string]string{
 		`[{"rule": "A"}]`: "accepted.json: line 1, [0]: a rule and a reason are needed",
-		`[{"rule": "A", "reason": "x", "until": "soon"}]`: `line 1, [0]: until is "soon"; it must be a day, such as 2027-01-31`,
+		`[{"rule": "A", "reason": "x", "until": "soon"}]`: `line 1, [0]: until is "soon"; it must be a date, such as 2027-01-31`,
 		"[\n{\"ruel\": \"A\"}]":                           "line 2, [0].ruel: there is no such field; there are rule, reason, until",
 		`{`:                                               "line 1: unexpected end of JSON input",
 		`{}`:                                              "line 1: it is an object, and must be a list",

@@ -29,9 +29,9 @@ func (c *Canary) String() string {
 	case c.Skipped != "":
 		return "none: " + c.Skipped
 	case c.Missed():
-		return fmt.Sprintf("%s, planted in %s, was noticed in none of %d runs: the campaign is invalid", c.Bug, c.Scenario, c.Runs)
+		return fmt.Sprintf("%s, planted in %s, was detected in none of %d runs: the hunt is invalid", c.Bug, c.Scenario, c.Runs)
 	}
-	return fmt.Sprintf("%s, planted in %s, broke %s", c.Bug, c.Scenario, c.Rule)
+	return fmt.Sprintf("%s, planted in %s, violated %s", c.Bug, c.Scenario, c.Rule)
 }
 
 // plant hunts the canary of the first scenario whose service has one, in runs of its own, with the first seeds.
@@ -41,7 +41,7 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 	case h.Canary == 0 || h.Wanted != "":
 		return nil, nil
 	case h.Only != nil || h.For == 0 && h.From == h.To:
-		return &Canary{Skipped: "one seed is no campaign"}, nil
+		return &Canary{Skipped: "the hunt has only one seed"}, nil
 	case i < 0:
 		return &Canary{Skipped: "no service of these scenarios names a bug that shows in every run"}, nil
 	}
@@ -49,7 +49,7 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 	c := &Canary{Bug: s.Canary(), Scenario: s.Name}
 	for c.Runs < h.Canary && c.Rule == "" {
 		if ctx.Err() != nil {
-			return &Canary{Skipped: "the hunt was interrupted before"}, nil
+			return &Canary{Skipped: "the hunt was interrupted first"}, nil
 		}
 		with, without, err := h.pair(s, c.Bug, h.From+uint64(c.Runs))
 		var refused *worker.RefusedError

@@ -43,9 +43,9 @@ func TestACampaignHasACanary(t *testing.T) {
 		says   string
 		missed bool
 	}{
-		"noticed":           {only(sighted()), "ack-before-sync, planted in sighted, broke committed-log-durability", false},
-		"not noticed":       {unseen, "ack-before-sync, planted in blind, was noticed in none of 4 runs: the campaign is invalid", true},
-		"a single seed":     {single, "none: one seed is no campaign", false},
+		"noticed":           {only(sighted()), "ack-before-sync, planted in sighted, violated committed-log-durability", false},
+		"not noticed":       {unseen, "ack-before-sync, planted in blind, was detected in none of 4 runs: the hunt is invalid", true},
+		"a single seed":     {single, "none: the hunt has only one seed", false},
 		"without one":       {only(idle()), "none: no service of these scenarios names a bug that shows in every run", false},
 		"time stands still": {only(hanger()), "none: virtual time does not advance without it", false},
 	} {

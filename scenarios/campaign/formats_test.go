@@ -28,7 +28,7 @@ var formats = []format{
 	{"finding.json", "One object: the finding, and how reliably it replays.", []string{". Record", "../../history/outcome Finding", "../../history/outcome Mismatch", "../../reports Table"}},
 	{"plan.json, original.json", "One object each: what was run, after shrinking and before. `zoobreak replay` and `run --plan` take it, and it can be edited.", []string{".. Plan", "../../workloads Op", "../../sim/fault Clause"}},
 	{"outcome.json", "One object: the result of running the plan.", []string{"../../history/outcome Outcome", "../../history/outcome Check", "../../history/outcome FaultCount"}},
-	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history Frame"}},
+	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}` or `{\"frame\": ...}`. An op is a client operation, a fact an event of a server or of the simulator, and a frame a packet. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history Frame"}},
 	{"trace.jsonl", "A line for each event of the run.", []string{"../../history/outcome TraceEvent", "../../history/outcome Packet"}},
 	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding depends on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach", "../../reports Order"}},
 	{"campaign.json", "One object, in the directory above: the data of `index.html`, for the last hunt or merge.", []string{"../../reports Campaign", "../../reports Entry", "../../reports ShrinkStep", "../../reports Property", "../../reports Coverage", "../../reports CodeCoverage", "../../reports PackageCoverage", "../../reports ErrorBranch", "../../reports Strategy", "../../reports Waits", "../../reports SlowRun", "../../reports Recovery", "../../reports Cost"}},
@@ -38,33 +38,46 @@ var formats = []format{
 const formatsHead = `# The files of a finding
 
 A finding's directory holds all its data as JSON. The reports are rendered from these files, and
-` + "`zoobreak report DIR`" + ` renders them again. Empty fields are omitted. This page is generated from the
-comments of the types that are written: ` + "`go test ./scenarios/campaign -run Formats -rewrite`" + `.
-So are the JSON Schemas in [docs/schemas](../schemas), one for each file; for a .jsonl file, the schema describes one line.
+` + "`zoobreak report DIR`" + ` renders them again. Empty fields are omitted. [docs/schemas](../schemas) has a JSON Schema for each
+file; for a .jsonl file, the schema describes one line.
+
+<!-- go test ./scenarios/campaign -run Formats -rewrite updates the fields and types. Edit their descriptions here. -->
 `
 
-// What other programs read is written down, field by field, as the code has it.
+// The page lists every field that other programs can read. Its descriptions are written for users and edited in the page; a new
+// field starts with its source comment.
 func TestFormatsAreWrittenDown(t *testing.T) {
+	file := filepath.Join("..", "..", "docs", "reference", "findings.md")
+	page, err := os.ReadFile(file)
+	require.NoError(t, err)
 	var b strings.Builder
 	b.WriteString(formatsHead)
 	for _, f := range formats {
-		fmt.Fprintf(&b, "\n## %s\n\n%s\n", f.file, f.about)
+		heading := "\n## " + f.file + "\n"
+		fmt.Fprintf(&b, "%s\n%s\n", heading, f.about)
+		section := between(string(page), heading, "\n## ")
 		for _, name := range f.types {
 			dir, typ, _ := strings.Cut(name, " ")
-			fmt.Fprintf(&b, "\n**%s**\n\n| field | type | |\n|---|---|---|\n%s", typ, fields(t, dir, typ))
+			title := "\n**" + typ + "**\n"
+			fmt.Fprintf(&b, "%s\n| field | type | |\n|---|---|---|\n%s", title, fields(t, dir, typ, between(section, title, "\n**")))
 		}
 	}
-	file := filepath.Join("..", "..", "docs", "reference", "findings.md")
 	if *rewriteFormats {
 		require.NoError(t, os.WriteFile(file, []byte(b.String()), 0o644))
+		return
 	}
-	want, err := os.ReadFile(file)
-	require.NoError(t, err)
-	require.Equal(t, string(want), b.String())
+	require.Equal(t, string(page), b.String())
 }
 
-// fields returns a row for each field of a type that is written as JSON.
-func fields(t *testing.T, dir, typ string) (rows string) {
+// between returns the text after from, up to the next to or the end.
+func between(text, from, to string) string {
+	_, rest, _ := strings.Cut(text, from)
+	inside, _, _ := strings.Cut(rest, to)
+	return inside
+}
+
+// fields returns a row for each field of a type that is written as JSON, with the descriptions of the present table.
+func fields(t *testing.T, dir, typ, table string) (rows string) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.go"))
 	require.NoError(t, err)
 	for _, file := range files {
@@ -74,7 +87,7 @@ func fields(t *testing.T, dir, typ string) (rows string) {
 			spec, ok := n.(*ast.TypeSpec)
 			if ok && spec.Name.Name == typ && !strings.HasSuffix(file, "_test.go") {
 				for _, x := range spec.Type.(*ast.StructType).Fields.List {
-					rows += row(x)
+					rows += row(x, table)
 				}
 			}
 			return true
@@ -84,7 +97,7 @@ func fields(t *testing.T, dir, typ string) (rows string) {
 	return rows
 }
 
-func row(x *ast.Field) string {
+func row(x *ast.Field, table string) string {
 	if x.Tag == nil {
 		return ""
 	}
@@ -93,5 +106,9 @@ func row(x *ast.Field) string {
 		return ""
 	}
 	about := strings.Join(strings.Fields(x.Doc.Text()+" "+x.Comment.Text()), " ")
-	return fmt.Sprintf("| `%s` | %s | %s |\n", name, types.ExprString(x.Type), strings.ReplaceAll(about, "|", "\\|"))
+	about = strings.ReplaceAll(about, "|", "\\|") + " |"
+	if present := between(table, "| `"+name+"` | ", "\n"); present != "" {
+		_, about, _ = strings.Cut(present, " | ")
+	}
+	return fmt.Sprintf("| `%s` | %s | %s\n", name, types.ExprString(x.Type), about)
 }

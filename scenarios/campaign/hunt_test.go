@@ -344,7 +344,7 @@ func TestHollowSaysWhatNeverHappened(t *testing.T) {
 	require.Equal(t, 4, summary.Vacuous)
 	require.Equal(t, []string{
 		"orphan never had anything to examine",
-		fmt.Sprintf("stall was armed %d times and never fired", summary.Faults["stall"].Armed),
+		fmt.Sprintf("stall was planned %d times and never fired", summary.Faults["stall"].Armed),
 	}, summary.Hollow)
 }
 

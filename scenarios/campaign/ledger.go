@@ -43,7 +43,7 @@ func LoadLedger(file string) (Ledger, error) {
 			return l, nil
 		}
 		if err == nil && (line.Scenario == "" || line.First == 0 || line.Last < line.First) {
-			err = fmt.Errorf("no range of seeds of a scenario")
+			err = fmt.Errorf("not a scenario with a range of seeds")
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: line %d: %w", file, n, err)

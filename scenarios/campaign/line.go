@@ -67,7 +67,7 @@ func ParseLine(line string) (*Repro, error) {
 	line = strings.Join(strings.FieldsFunc(line, isBlank), "")
 	packed, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(line, LinePrefix))
 	if err != nil {
-		return nil, fmt.Errorf("%s...: this is no whole line: %w", LinePrefix, err)
+		return nil, fmt.Errorf("%s...: this is not a complete zb1: line: %w", LinePrefix, err)
 	}
 	var b []byte
 	r, err := zlib.NewReaderDict(bytes.NewReader(packed), dictionary)
@@ -76,11 +76,11 @@ func ParseLine(line string) (*Repro, error) {
 	}
 	switch {
 	case errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF):
-		return nil, fmt.Errorf("%s...: the line is cut short", LinePrefix)
+		return nil, fmt.Errorf("%s...: the line is truncated", LinePrefix)
 	case err != nil:
-		return nil, fmt.Errorf("%s...: the line was not copied as it was: %w", LinePrefix, err)
+		return nil, fmt.Errorf("%s...: the line is corrupt: %w", LinePrefix, err)
 	case len(b) > maxUnpacked:
-		return nil, fmt.Errorf("%s...: it unpacks to more than %d MiB; pass so large a plan as a file", LinePrefix, maxUnpacked>>20)
+		return nil, fmt.Errorf("%s...: it unpacks to more than %d MiB; pass a plan of this size as a file", LinePrefix, maxUnpacked>>20)
 	}
 	repro, err := parseRepro(b)
 	if err != nil {

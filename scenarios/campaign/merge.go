@@ -15,7 +15,7 @@ import (
 type UnfitError struct{ What, One, Other string }
 
 func (e *UnfitError) Error() string {
-	return fmt.Sprintf("%s differs, %s and %s: these are not shards of one campaign", e.What, e.One, e.Other)
+	return fmt.Sprintf("%s differs, %s and %s: these are not shards of one hunt", e.What, e.One, e.Other)
 }
 
 // MismatchError says that two results have the same run of an exact scenario, and it did
@@ -55,9 +55,9 @@ func fits(a, b Program) error {
 		{"the version of zoobreak", a.Version, b.Version},
 		{"the revision of zoobreak's source", a.Revision, b.Revision},
 		{"the list of scenarios", a.Scenarios, b.Scenarios},
-		{"what bugs were switched on", a.Bugs, b.Bugs},
-		{"what rules were accepted", a.Accept, b.Accept},
-		{"what is expected", a.Expects, b.Expects},
+		{"the list of enabled bugs", a.Bugs, b.Bugs},
+		{"the list of accepted rules", a.Accept, b.Accept},
+		{"the expected finding", a.Expects, b.Expects},
 		{"the strategy", a.Strategy, b.Strategy},
 		{"where the strategy began", a.Start, b.Start},
 		{"the digest of the scenarios' plans and tiers", a.Plans, b.Plans},
@@ -143,7 +143,7 @@ func differenceOf(a, b Run) string {
 	case a.Verdict != b.Verdict:
 		return fmt.Sprintf("the digest is the same, but the verdicts are %v, and %v", a.Verdict, b.Verdict)
 	}
-	return "the digest is the same, and what was counted is not"
+	return "the digest is the same, but the counts differ"
 }
 
 // toldKey names a finding: one hunt tells it once.

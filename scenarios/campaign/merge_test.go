@@ -158,13 +158,13 @@ func TestMergeRefusesWhatDoesNotFit(t *testing.T) {
 		return &campaign.Result{Program: program, Ranges: []campaign.Range{{From: 3, To: 3}}, Runs: []campaign.Run{runOf("servers", 3, 0)}}
 	}
 	for want, change := range map[string]func(*campaign.Result){
-		`the version of zoobreak differs, "v1" and "v2": these are not shards of one campaign`:             func(r *campaign.Result) { r.Program.Version = "v2" },
-		`the revision of zoobreak's source differs, "abc" and "abd": these are not shards of one campaign`: func(r *campaign.Result) { r.Program.Revision = "abd" },
-		`the list of scenarios differs, ["servers" "lock"] and ["lock"]: these are not shards of one campaign`: func(r *campaign.Result) {
+		`the version of zoobreak differs, "v1" and "v2": these are not shards of one hunt`:             func(r *campaign.Result) { r.Program.Version = "v2" },
+		`the revision of zoobreak's source differs, "abc" and "abd": these are not shards of one hunt`: func(r *campaign.Result) { r.Program.Revision = "abd" },
+		`the list of scenarios differs, ["servers" "lock"] and ["lock"]: these are not shards of one hunt`: func(r *campaign.Result) {
 			r.Program.Scenarios = []string{"lock"}
 		},
-		`what bugs were switched on differs, [] and ["x"]: these are not shards of one campaign`:       func(r *campaign.Result) { r.Program.Bugs = []string{"x"} },
-		`what rules were accepted differs, ["ME-belief"] and []: these are not shards of one campaign`: func(r *campaign.Result) { r.Program.Accept = nil },
+		`the list of enabled bugs differs, [] and ["x"]: these are not shards of one hunt`:           func(r *campaign.Result) { r.Program.Bugs = []string{"x"} },
+		`the list of accepted rules differs, ["ME-belief"] and []: these are not shards of one hunt`: func(r *campaign.Result) { r.Program.Accept = nil },
 	} {
 		other := base()
 		change(other)
@@ -215,7 +215,7 @@ func TestMergeFindsThatARunDidNotRepeat(t *testing.T) {
 	again = runOf("servers", 3, 0)
 	again.Ops++
 	_, err = campaign.Merge(of(runOf("servers", 3, 0)), of(again))
-	require.ErrorContains(t, err, "the digest is the same, and what was counted is not")
+	require.ErrorContains(t, err, "the digest is the same, but the counts differ")
 
 	x := runOf("servers", 3, 0)
 	shrunk, other := toldOf(x, x.Seen[0], 2), toldOf(x, x.Seen[0], 2)
@@ -242,7 +242,7 @@ func TestBadResultFiles(t *testing.T) {
 		"line 2: unexpected end of JSON input":                          string(good[:len(good)-9]),
 		"line 3: it must be either a run or a finding":                  string(good) + "{}\n",
 		`line 2, sight: there is no such field; there are run, finding`: head + "\n" + `{"sight":1}` + "\n",
-		"seed 3 of scenario servers is there twice":                     string(good) + run,
+		"seed 3 of scenario servers occurs twice":                       string(good) + run,
 	} {
 		require.NoError(t, os.WriteFile(file, []byte(content), 0o666))
 		_, err := campaign.LoadResult(file)

@@ -37,7 +37,7 @@ func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *R
 	if origin == "" {
 		return x, nil
 	}
-	x.Note = origin + ", so it is judged by its signature and not by its digest"
+	x.Note = origin + ", so its signature is compared, not its digest"
 	if _, shown := out.Find(record.Finding.Signature); shown {
 		return x, nil
 	}

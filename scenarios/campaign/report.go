@@ -55,14 +55,14 @@ func (f *Found) notes() (notes []string) {
 	switch differ := max(f.Mismatches, f.Of-f.Reproduced); {
 	case differ == 0:
 	case !f.Scenario.Exact():
-		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: tier A cannot promise that a schedule repeats.", differ, f.Of))
+		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: in tier A, goroutines may be scheduled differently.", differ, f.Of))
 	case f.Scenario.Guest != nil:
 		notes = append(notes, fmt.Sprintf("%d of %d replays ran differently: the program depends on something that no seed decides; docs/exact.md lists what that can be.", differ, f.Of))
 	default:
 		notes = append(notes, fmt.Sprintf("%d of %d replays of a deterministic scenario ran differently: that is a bug in zoobreak.", differ, f.Of))
 	}
 	if !f.Scenario.Exact() {
-		notes = append(notes, "In tier A an isolated client's bytes and marked calls are held while its own timers run on; a client is not paused.")
+		notes = append(notes, "Tier A cannot pause a client: a partition delays its traffic and counter accesses, but its timers keep running.")
 	}
 	return notes
 }

@@ -89,10 +89,10 @@ func TestWhatIsWrongWithALine(t *testing.T) {
 	swapped := []byte(line)
 	swapped[20], swapped[21] = swapped[21]^1, swapped[20]^1
 	for text, says := range map[string]string{
-		line[:len(line)/2/4*4]:      "cut short",
-		line + "!":                  "this is no whole line",
-		string(swapped):             "not copied as it was",
-		campaign.LinePrefix:         "cut short",
+		line[:len(line)/2/4*4]:      "truncated",
+		line + "!":                  "this is not a complete zb1: line",
+		string(swapped):             "the line is corrupt",
+		campaign.LinePrefix:         "truncated",
 		campaign.LinePrefix + "eJw": "",
 	} {
 		_, err := campaign.LoadRepro(text)

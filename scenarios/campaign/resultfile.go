@@ -140,7 +140,7 @@ func (r *Result) readEntry(d *jsonplace.Decoder, n int, line []byte) error {
 func (r *Result) unique() error {
 	for i := 1; i < len(r.Runs); i++ {
 		if a, b := r.Runs[i-1], r.Runs[i]; a.Scenario == b.Scenario && a.Seed.Compare(b.Seed) == 0 {
-			return fmt.Errorf("seed %v of scenario %s is there twice", a.Seed, a.Scenario)
+			return fmt.Errorf("seed %v of scenario %s occurs twice", a.Seed, a.Scenario)
 		}
 	}
 	return nil
@@ -153,7 +153,7 @@ func readLine(in *bufio.Reader, v any) error {
 	case err == io.EOF && len(line) == 0:
 		return io.EOF
 	case err != nil:
-		return fmt.Errorf("the line has no end: %w", io.ErrUnexpectedEOF)
+		return fmt.Errorf("the line is truncated: %w", io.ErrUnexpectedEOF)
 	}
 	d := json.NewDecoder(bytes.NewReader(line))
 	d.DisallowUnknownFields()
@@ -164,7 +164,7 @@ func readLine(in *bufio.Reader, v any) error {
 func compact(b []byte) json.RawMessage {
 	var out bytes.Buffer
 	if err := json.Compact(&out, b); err != nil {
-		panic("campaign: a plan is no JSON: " + err.Error())
+		panic("campaign: a plan is not valid JSON: " + err.Error())
 	}
 	return out.Bytes()
 }

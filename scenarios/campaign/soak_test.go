@@ -66,7 +66,7 @@ func TestASoakThatEndsEarlyClaimsNothing(t *testing.T) {
 // Judges that see nothing would keep a ledger clean for ever.
 func TestASoakHasACanary(t *testing.T) {
 	_, err := campaign.Soak(t.Context(), blind(), 1, 2, [2]*worker.Pool{newPool(t, 1), newPool(t, 1)}, campaign.Config{Canary: 1})
-	require.ErrorContains(t, err, "the campaign is invalid")
+	require.ErrorContains(t, err, "the hunt is invalid")
 }
 
 func TestASoakThatEndsEarlyTellsWhatItSaw(t *testing.T) {
@@ -100,7 +100,7 @@ func TestALedgerCountsOnlyWhatWasRunOfThisSource(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, none)
 
-	hollow := []string{"rot was armed 2 times and never fired"}
+	hollow := []string{"rot was planned 2 times and never fired"}
 	saved := campaign.Ledger{
 		{Commit: "a", Code: "old", Scenario: "servers", First: 1, Last: 900, Violations: 7},
 		{Commit: "b", Code: "new", Scenario: "servers", First: 1, Last: 10, Events: 5, Hollow: hollow},
@@ -121,9 +121,9 @@ func TestALedgerCountsOnlyWhatWasRunOfThisSource(t *testing.T) {
 
 func TestABadLedgerIsRefused(t *testing.T) {
 	for content, want := range map[string]string{
-		"{\"scenario\":\"servers\",\"first\":5,\"last\":4}\n":                          "line 1: no range of seeds of a scenario",
+		"{\"scenario\":\"servers\",\"first\":5,\"last\":4}\n":                          "line 1: not a scenario with a range of seeds",
 		"{\"scenario\":\"servers\",\"first\":1,\"last\":4}\n{\"seeds\":3}\n":           `line 2: json: unknown field "seeds"`,
-		"{\"scenario\":\"servers\",\"first\":1,\"last\":4}\n{\"scenario\":\"servers\"": "line 2: the line has no end",
+		"{\"scenario\":\"servers\",\"first\":1,\"last\":4}\n{\"scenario\":\"servers\"": "line 2: the line is truncated",
 	} {
 		file := filepath.Join(t.TempDir(), "soak.jsonl")
 		require.NoError(t, os.WriteFile(file, []byte(content), 0o600))

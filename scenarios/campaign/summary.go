@@ -161,9 +161,9 @@ func (s *Summary) hollow() {
 		if t.Armed > 0 && t.Fired == 0 {
 			why := ""
 			if t.Refused > 0 {
-				why = fmt.Sprintf("; %d times it was outside the budget", t.Refused)
+				why = fmt.Sprintf("; %d times it was outside the fault model", t.Refused)
 			}
-			s.Hollow = append(s.Hollow, fmt.Sprintf("%s was armed %d times and never fired%s", kind, t.Armed, why))
+			s.Hollow = append(s.Hollow, fmt.Sprintf("%s was planned %d times and never fired%s", kind, t.Armed, why))
 		}
 	}
 	for name, n := range s.Examined {

@@ -250,7 +250,7 @@ func (c *Card) notes(columns []Class) (notes []string) {
 		}
 	}
 	if len(missing) > 0 {
-		notes = append(notes, "never the hardest fault in a run: "+strings.Join(missing, ", "))
+		notes = append(notes, "not shown, because no run had it as its hardest fault: "+strings.Join(missing, ", "))
 	}
 	return append(notes, c.Bound())
 }
@@ -263,11 +263,11 @@ func (c *Card) Bound() string {
 	const reach = "would have been seen with 95 % confidence,\nfor these faults and this workload only"
 	switch {
 	case c.Findings > 0:
-		return "where n runs are clean, a bug with probability above 3/n a run " + reach
+		return "where n runs are clean, a bug with a probability above 3/n per run " + reach
 	case RuleOfThree(c.Runs) >= 1:
 		return fmt.Sprintf("0 violations in %d runs: too few to bound the probability of a bug", c.Runs)
 	}
-	return fmt.Sprintf("0 violations in %d runs: a bug with probability above %.2g a run %s", c.Runs, RuleOfThree(c.Runs), reach)
+	return fmt.Sprintf("0 violations in %d runs: a bug with a probability above %.2g per run %s", c.Runs, RuleOfThree(c.Runs), reach)
 }
 
 // RuleOfThree is the probability above which something would have shown in so many runs, with 95 % confidence. Three runs or

@@ -76,7 +76,7 @@ func (t twins) pair(m naive.Mistake) Pair {
 		return &s
 	}
 	name := "naive-" + strings.ToLower(m.ID)
-	return Pair{m, of(name, "the mistake "+m.ID+": "+m.Name, t.naive), of(name+"-fixed", "the fix for mistake "+m.ID+": "+m.Name, t.fixed)}
+	return Pair{m, of(name, "naive recipe "+m.ID+": "+m.Name, t.naive), of(name+"-fixed", "the fix for naive recipe "+m.ID+": "+m.Name, t.fixed)}
 }
 
 // On returns the plan of one of the two for the other.
@@ -112,6 +112,6 @@ func world(draw draws, count int, judges ...checkers.Checker) *scenarios.Scenari
 func recipe(name string, in *scenarios.Scenario, p *workloads.Program) *scenarios.Scenario {
 	s := *in
 	s.Name, s.Program, s.Model = "recipe-"+name, p, models[name]
-	s.Summary = fmt.Sprintf("three servers, three clients that use the recipe %s, by the policy of one library or another, under every fault", name)
+	s.Summary = fmt.Sprintf("three servers, three clients that use the recipe %s, with the retry policies of several libraries, under every fault", name)
 	return &s
 }

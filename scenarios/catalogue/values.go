@@ -66,7 +66,7 @@ func entries(next func(context.Context, recipes.Snapshot) (recipes.Snapshot, err
 
 func valueRecipes() []*scenarios.Scenario {
 	ring := recipe("ring", rings(), drill.Ring(client.Client.Multi))
-	ring.Name, ring.Summary = "ring", "three servers, three clients that change a ring of nodes by multi: it is a ring at every instant, under every fault"
+	ring.Name, ring.Summary = "ring", "three servers, three clients that change a ring of nodes with multi, which must remain a ring at every instant, under every fault"
 	return []*scenarios.Scenario{
 		ring,
 		recipe("counter", counters(), drill.Count(openCounter)),

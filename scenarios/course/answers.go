@@ -29,7 +29,7 @@ func answerLost() []fault.Clause {
 	return []fault.Clause{{Kind: fault.Reset, Who: fault.Client(1), At: clock.Span(at3s - 100*time.Millisecond), On: fault.OnCommitted, Nth: 1}}
 }
 
-// ordersAgain orders a book, and does so again if that fails.
+// ordersAgain orders a book, and retries after any error.
 func ordersAgain(p *workloads.Process, ctx context.Context) {
 	p.Client.Create(ctx, "/orders", nil, client.Persistent)
 	at(p, at3s)
@@ -55,7 +55,7 @@ func ordersOnce(p *workloads.Process, ctx context.Context) {
 	}
 }
 
-// isThere looks for an order. Without the sync it might look at a server that is behind.
+// isThere looks for an order. Without the sync it might read from a server that lags.
 func isThere(p *workloads.Process, ctx context.Context, name string) bool {
 	for {
 		if p.Client.Sync(ctx, "/orders") == nil {
@@ -67,7 +67,7 @@ func isThere(p *workloads.Process, ctx context.Context, name string) bool {
 	}
 }
 
-// clerk looks at what is there to be sent.
+// clerk lists the orders to ship.
 func clerk(p *workloads.Process, ctx context.Context) {
 	at(p, 8*time.Second)
 	p.Client.Sync(ctx, "/orders")
@@ -105,7 +105,7 @@ func writesOneByOne(p *workloads.Process, ctx context.Context) {
 		at(p, at3s+time.Duration(page-3)*200*time.Millisecond)
 		for {
 			_, _, err := p.Client.Create(ctx, client.Path(fmt.Sprint("/book/page-", page)), nil, client.Persistent)
-			if err == nil || errors.Is(err, client.ErrNodeExists) { // there already: an answer was lost
+			if err == nil || errors.Is(err, client.ErrNodeExists) { // it exists already: a reply was lost
 				break
 			}
 			p.Sleep(ctx, 100*time.Millisecond)
@@ -113,7 +113,7 @@ func writesOneByOne(p *workloads.Process, ctx context.Context) {
 	}
 }
 
-// reader opens the book when it is done.
+// reader reads the book when the writer has finished.
 func reader(p *workloads.Process, ctx context.Context) {
 	at(p, 8*time.Second)
 	p.Client.Sync(ctx, "/book")

@@ -17,23 +17,23 @@ func outlived() Lesson {
 	return stage{ownerLives(), []fault.Clause{death}}.lesson(Lesson{
 		Name:    "outlived",
 		Choice:  "an ephemeral node remains until its session expires, because a silent client may only be partitioned",
-		Instead: "close the session before the process ends; after a crash nothing helps but the timeout",
+		Instead: "close the session before the process ends; after a crash, only the timeout ends it",
 		Rule:    ownerLivesRule,
 	}, []actor{serverOfPages, balancer}, []actor{serverThatSaysGoodbye, balancer})
 }
 
-// serverOfPages dies at three seconds; its next life finds nothing left to do.
+// serverOfPages crashes at three seconds; after its restart it has nothing left to do.
 func serverOfPages(p *workloads.Process, ctx context.Context) {
 	p.Client.Create(ctx, "/alive", []byte("10.0.0.7:80"), client.Ephemeral)
 }
 
 func serverThatSaysGoodbye(p *workloads.Process, ctx context.Context) {
 	serverOfPages(p, ctx)
-	at(p, at3s-200*time.Millisecond) // it is told to end
+	at(p, at3s-200*time.Millisecond) // a planned shutdown
 	p.Client.Close(ctx)
 }
 
-// balancer looks where it can send its visitors.
+// balancer looks for a server to send its visitors to.
 func balancer(p *workloads.Process, ctx context.Context) {
 	for p.Now() < clock.Instant(10*time.Second) {
 		p.Client.Exists(ctx, "/alive")
@@ -52,7 +52,7 @@ func deposed() Lesson {
 	}, []actor{leads(untilExpired), leads(untilExpired)}, []actor{leads(untilLost), leads(untilLost)})
 }
 
-// untilExpired waits until the client is told that its session has ended.
+// untilExpired waits until the client is notified that its session has expired.
 func untilExpired(p *workloads.Process, ctx context.Context) {
 	for s := p.Client.Session(); s.State() != client.Expired; s = p.Client.Session() {
 		if s.Changed().Wait(ctx) != nil {
@@ -64,7 +64,7 @@ func untilExpired(p *workloads.Process, ctx context.Context) {
 // untilLost waits until the session may have ended.
 func untilLost(p *workloads.Process, ctx context.Context) { p.Client.Session().Lost().Wait(ctx) }
 
-// leads makes a client leader as soon as nobody is, for as long as it believes that it is.
+// leads makes a client the leader as soon as there is none. It acts as the leader while until blocks.
 func leads(until actor) actor {
 	return func(p *workloads.Process, ctx context.Context) {
 		p.Sleep(ctx, time.Duration(p.ID)*100*time.Millisecond) // client A is first

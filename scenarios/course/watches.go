@@ -39,7 +39,7 @@ func traderWatches(p *workloads.Process, ctx context.Context) {
 		if err != nil || string(price) == "closed" {
 			return
 		}
-		p.Sleep(ctx, bid) // by what it has read
+		p.Sleep(ctx, bid) // it acts on the value that it read
 		changed.Wait(ctx)
 	}
 }
@@ -80,7 +80,7 @@ func herd() Lesson {
 	}, slices.Repeat([]actor{takesWhenFree}, 5), slices.Repeat([]actor{standsInLine}, 5))
 }
 
-// takesWhenFree takes a room of which there is one: the node is there while somebody is in it.
+// takesWhenFree waits for the only room. The node exists while the room is occupied.
 func takesWhenFree(p *workloads.Process, ctx context.Context) {
 	at(p, at3s)
 	for {
@@ -112,7 +112,7 @@ func standsInLine(p *workloads.Process, ctx context.Context) {
 	p.Client.Delete(ctx, mine, client.AnyVersion)
 }
 
-// ahead returns who is right before a node in the line, if anybody is.
+// ahead returns the predecessor of a node in the queue, if it has one.
 func ahead(p *workloads.Process, ctx context.Context, mine client.Path) client.Path {
 	names, _, _ := p.Client.Children(ctx, "/line")
 	slices.Sort(names)

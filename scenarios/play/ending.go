@@ -13,7 +13,7 @@ func (g *Game) ending() string {
 	now := g.now()
 	var b strings.Builder
 	if now.broken == nil {
-		fmt.Fprintf(&b, "\nIT HELD, with %s. All checks pass.\n", strikes(now.plan))
+		fmt.Fprintf(&b, "\nNO VIOLATION, with %s. All checks pass.\n", strikes(now.plan))
 	} else {
 		now.tellBroken(&b)
 	}
@@ -30,9 +30,9 @@ func (g *Game) ending() string {
 
 func (t turn) tellBroken(b *strings.Builder) {
 	f := t.broken
-	fmt.Fprintf(b, "\nBROKEN, with %s.\n\n", strikes(t.plan))
+	fmt.Fprintf(b, "\nVIOLATION, with %s.\n\n", strikes(t.plan))
 	fmt.Fprintf(b, "%s\n\n", wrap(reports.Finding{Finding: *f}.Label()+": "+f.Message))
-	fmt.Fprintf(b, "%s\n", wrap(fmt.Sprintf("It breaks %q What led to it; * contradict each other:", f.Quote)))
+	fmt.Fprintf(b, "%s\n", wrap(fmt.Sprintf("It violates %q The events marked * contradict each other:", f.Quote)))
 	for _, s := range reports.Story(reports.Finding{Outcome: t.out, Finding: *f}) {
 		mark := " "
 		if s.Contradiction {
@@ -55,10 +55,10 @@ func (g *Game) compare(b *strings.Builder) {
 	list("Your plan", now.plan)
 	switch {
 	case known == nil:
-		b.WriteString("No plan is known that breaks it.\n")
+		b.WriteString("No known plan violates it.\n")
 	case now.broken == nil:
-		fmt.Fprintf(b, "The smallest plan that is known to break it has %s.\n", strikes(known))
+		fmt.Fprintf(b, "The smallest known failing plan has %s.\n", strikes(known))
 	default:
-		list("The smallest that is known", known)
+		list("The smallest known plan", known)
 	}
 }

@@ -65,18 +65,18 @@ type command struct {
 // commands are in the order in which help tells them. A function makes them, since help is one.
 func commands() []command {
 	return []command{
-		{"next", "[WHO]", "what comes next happens, or the next of WHO; Enter", (*Game).next},
+		{"next", "[WHO]", "run to the next event, or to WHO's next; also Enter", (*Game).next},
 		{"wait", "TIME", "time passes", (*Game).wait},
-		{"delay", "WHO [TIME]", "what WHO sends and is sent comes after TIME (1s)", strike(delay)},
+		{"delay", "WHO [TIME]", "delay traffic to and from WHO by TIME (1s)", strike(delay)},
 		{"lose", "WHO", "messages in flight are lost, and neither end is notified", strike(lose)},
-		{"pause", "WHO [TIME]", "it is paused for TIME (1s)", strike(pause)},
-		{"crash", "WHO [TIME]", "it dies, and is back after TIME (1s)", strike(crash)},
-		{"expire", "CLIENT", "servers do not hear it until its session is over", strike(expire)},
-		{"fault", "CLAUSE", "any other, such as: for 2s slowlink leader by 50ms", strike(anything)},
-		{"undo", "", "back to before the last command", (*Game).undo},
-		{"print", "[WHO|tree PATH]", "all that WHO has, or the znodes of each server", (*Game).print},
-		{"hint", "", "what breaks it, in words", func(g *Game, _ string) string { return g.hint() }},
-		{"end", "", "nothing more goes wrong: how does it end?", func(g *Game, _ string) string { return g.goTo(len(g.now().moments)) }},
+		{"pause", "WHO [TIME]", "pause WHO for TIME (1s)", strike(pause)},
+		{"crash", "WHO [TIME]", "kill WHO, and restart it after TIME (1s)", strike(crash)},
+		{"expire", "CLIENT", "partition WHO until its session expires", strike(expire)},
+		{"fault", "CLAUSE", "any other fault, such as: for 2s slowlink leader by 50ms", strike(anything)},
+		{"undo", "", "take back the last command", (*Game).undo},
+		{"print", "[WHO|tree PATH]", "WHO's state, or the znodes of each server", (*Game).print},
+		{"hint", "", "describe a way to violate the rule", func(g *Game, _ string) string { return g.hint() }},
+		{"end", "", "run to the end without further faults", func(g *Game, _ string) string { return g.goTo(len(g.now().moments)) }},
 		{"help", "", "this", func(*Game, string) string { return help() }},
 		{"quit", "", "leaves", nil},
 	}
@@ -140,7 +140,7 @@ func (g *Game) next(who string) string {
 	}
 	next, ok := now.behind(now.at, wanted)
 	if !ok && who != "" {
-		return fmt.Sprintf("Nothing more is to come of %s.\n", who)
+		return fmt.Sprintf("There are no more events of %s.\n", who)
 	}
 	return g.goTo(next)
 }
@@ -162,7 +162,7 @@ func (g *Game) wait(text string) string {
 
 func (g *Game) undo(string) string {
 	if len(g.turns) == 1 {
-		return "This is where it began.\n"
+		return "There is nothing to undo.\n"
 	}
 	g.turns = slices.Delete(g.turns, len(g.turns)-1, len(g.turns))
 	return ""
@@ -194,7 +194,7 @@ func length(text string, unsaid time.Duration) (d time.Duration, problem string)
 		d, err = time.ParseDuration(text + "s")
 	}
 	if err != nil || d <= 0 {
-		return 0, fmt.Sprintf("%q is no time; write 2s, or 300ms.\n", reports.Printable(text))
+		return 0, fmt.Sprintf("%q is not a duration; write 2s, or 300ms.\n", reports.Printable(text))
 	}
 	return d, ""
 }

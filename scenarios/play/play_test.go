@@ -131,7 +131,7 @@ func TestEveryMistakeCanBeBroken(t *testing.T) {
 }
 
 // moved begins the answer to a command that has led somewhere else.
-var moved = regexp.MustCompile(`^\n(\d+\.\d{6}s|BROKEN|IT HELD)`)
+var moved = regexp.MustCompile(`^\n(\d+\.\d{6}s|VIOLATION|NO VIOLATION)`)
 
 // Whatever is typed, there is an answer, which fits the oldest terminals, and what was done can be undone.
 func TestAnyCommandsAreAnswered(t *testing.T) {

@@ -33,7 +33,7 @@ func carryOut(p *scenarios.Plan, byItself []string, with Program) (*run, error) 
 	}
 	all := slices.DeleteFunc(out.Findings(), func(f outcome.Finding) bool { return slices.Contains(byItself, f.Signature) })
 	if out.History == nil { // its process is gone, and one finding says why
-		return nil, fmt.Errorf("the run came to nothing: %s", out.Findings()[0].Message)
+		return nil, fmt.Errorf("the run's process was lost: %s", out.Findings()[0].Message)
 	}
 	r := &run{plan: p, out: out, log: apart(out.History)}
 	told := *out

@@ -30,17 +30,17 @@ func (g *Game) Hello() string {
 func (g *Game) Task() []string {
 	all := []string{g.stage.Scenario.Name + ": " + g.stage.Scenario.Summary + "."}
 	if g.stage.Idea != "" {
-		all = append(all, "The idea: "+g.stage.Idea)
+		all = append(all, "The assumption: "+g.stage.Idea)
 	}
-	all = append(all, "You are the adversary: the clients and the service do what they do, and you say what goes wrong.")
+	all = append(all, "You are the adversary: the clients and servers run by themselves, and you choose the faults.")
 	if g.stage.Goal != "" {
-		all = append(all, fmt.Sprintf("Break this: %q", g.stage.Goal))
+		all = append(all, fmt.Sprintf("Violate this: %q", g.stage.Goal))
 	}
 	if g.stage.Known != nil && len(faultsOf(g.stage.Known)) == 0 {
-		all = append(all, "It takes no fault: you may just look on.")
+		all = append(all, "It needs no fault: you can just watch.")
 	}
 	if len(g.stage.ByItself) > 0 {
-		all = append(all, "Without any fault this breaks already, and does not count: "+strings.Join(g.stage.ByItself, "; ")+".")
+		all = append(all, "These are violated even without a fault, and do not count: "+strings.Join(g.stage.ByItself, "; ")+".")
 	}
 	return all
 }
@@ -81,9 +81,9 @@ func (g *Game) Rows() []Row {
 		Row{"servers", []string{s.servers(now.plan.Servers)}, 1},
 		Row{"znodes", s.znodes(now.plan.Servers), 5},
 		Row{"outside", s.resources(), 2},
-		Row{"wrong now", s.Whats(travel.Faults), 2},
+		Row{"faults now", s.Whats(travel.Faults), 2},
 		Row{"just now", now.latest(), 4},
-		Row{"on the way", now.onTheWay(), 3},
+		Row{"in flight", now.onTheWay(), 3},
 	)
 }
 

@@ -60,10 +60,10 @@ func (g *Game) add(c fault.Clause) error {
 		return err
 	}
 	if !samePast(now.run, next, now.at) {
-		return errors.New("the past came out differently: runs of these clients do not repeat exactly; try --tier B")
+		return errors.New("the replay differed: these clients are not deterministic in this tier; try --tier B")
 	}
 	if done := next.out.Faults[len(plan.Faults)-1]; done.Refused > 0 {
-		return errors.New("that is refused: no service promises to survive it")
+		return errors.New("refused: that is outside the fault model")
 	} else if done.Fired == 0 {
 		return errors.New("no effect: the fault had no target")
 	}
@@ -102,7 +102,7 @@ func (g *Game) who(name string) (fault.Who, error) {
 	}
 	problem := fmt.Sprintf("say who: %s, 1 to %d, leader, follower or servers", strings.Join(g.clients(), ", "), plan.Servers)
 	if name != "" {
-		problem = fmt.Sprintf("nobody is called %q; ", name) + problem
+		problem = fmt.Sprintf("no host is called %q; ", name) + problem
 	}
 	return fault.Who{}, errors.New(problem)
 }
@@ -134,7 +134,7 @@ func (g *Game) host(name string) (host, problem string) {
 	case err != nil:
 		return "", complain(err)
 	case who.Index == 0:
-		return "", fmt.Sprintf("Whoever is %s may change; write a client (A) or a server (2).\n", name)
+		return "", fmt.Sprintf("The role %s can move to another host; write a client (A) or a server (2).\n", name)
 	}
 	return history.Target{Kind: who.Kind, Index: who.Index}.String(), ""
 }

@@ -94,7 +94,7 @@ func newMixture(d deck, ways []string) (Strategy, error) {
 			return nil, err
 		}
 		if way == Portfolio || slices.Contains(ways[:i], way) {
-			return nil, fmt.Errorf("%s cannot be one of several, or is there twice", way)
+			return nil, fmt.Errorf("%s cannot be combined with others, or is named twice", way)
 		}
 	}
 	return newPortfolio(d, ways), nil

@@ -71,8 +71,8 @@ func TestStrategiesAskForTheSameAgain(t *testing.T) {
 	for name, says := range map[string]string{
 		"luck":            `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided`,
 		"swarm,luck":      `no strategy is called "luck"; there are portfolio, swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided`,
-		"swarm,swarm":     "swarm cannot be one of several, or is there twice",
-		"swarm,portfolio": "portfolio cannot be one of several, or is there twice",
+		"swarm,swarm":     "swarm cannot be combined with others, or is named twice",
+		"swarm,portfolio": "portfolio cannot be combined with others, or is named twice",
 	} {
 		_, err := New(name, some(), 1)
 		require.EqualError(t, err, says)

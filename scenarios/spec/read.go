@@ -70,7 +70,7 @@ const tries = 20
 func drawable(s *scenarios.Scenario) error {
 	for seed := range uint64(tries) {
 		if err := s.Admit(s.Draw(seed + 1)); err != nil {
-			return fmt.Errorf("it cannot be: in the plan of seed %d, %w", seed+1, err)
+			return fmt.Errorf("it draws an invalid plan: for seed %d, %w", seed+1, err)
 		}
 	}
 	return nil
@@ -82,9 +82,9 @@ var plainName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
 func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 	switch {
 	case !plainName.MatchString(f.Name):
-		return "name", fmt.Errorf("%q is no name: small letters, digits and dashes make one", f.Name)
+		return "name", fmt.Errorf("%q is not a valid name: use lower-case letters, digits and dashes", f.Name)
 	case f.Name != f.Like && slices.ContainsFunc(library.All(), func(s *scenarios.Scenario) bool { return s.Name == f.Name }):
-		return "name", fmt.Errorf("%q is built in, and something else", f.Name)
+		return "name", fmt.Errorf("%q is the name of a built-in scenario", f.Name)
 	case f.Servers < 1 || f.Servers > 9:
 		return "servers", fmt.Errorf("%d is not 1 to 9", f.Servers)
 	case f.Clients < 0 || f.Clients > 64:
@@ -102,7 +102,7 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 	case f.Faults.Story && base.Story == nil:
 		return "faults.story", fmt.Errorf("%s draws none", base.Name)
 	case len(f.Policies) > 0 && base.Program == nil:
-		return "policies", fmt.Errorf("the clients of %s run no program, and have none", base.Name)
+		return "policies", fmt.Errorf("the clients of %s run no program, so they have no policy", base.Name)
 	}
 	return f.unknown(base)
 }

@@ -35,46 +35,46 @@ func schema() object {
 		"properties": object{
 			"$schema":         described("for editors", text()),
 			"scenario":        described("the version of the format", object{"const": Version}),
-			"name":            described("by which plans and findings know it", object{"type": "string", "pattern": plainName.String()}),
-			"summary":         described("what it is about, in a sentence", text()),
+			"name":            described("the name by which plans and findings refer to it", object{"type": "string", "pattern": plainName.String()}),
+			"summary":         described("a one-sentence description", text()),
 			"like":            described("a built-in scenario: its programs, operations and checkers. It also supplies whatever this file leaves out", oneOf(names)),
 			"servers":         described("how many there are", number(1, 9)),
-			"observers":       described("how many of the servers, the last ones, have no vote", number(0, 8)),
-			"spares":          described("how many of those before them are no members, until a reconfig makes them so", number(0, 8)),
+			"observers":       described("how many of the servers are observers; they have the highest ids", number(0, 8)),
+			"spares":          described("how many servers are not members until a reconfig adds them", number(0, 8)),
 			"clients":         described("how many there are", number(0, 64)),
 			"duration":        described("how long faults can happen", reference("span")),
-			"settle":          described("how long the service then has to make progress, without any", reference("span")),
-			"session_timeout": described("of the clients; faults are drawn on both sides of it", reference("span")),
-			"policies":        described("by one of which clients behave, where libraries differ", list(oneOf(policyNames()))),
+			"settle":          described("the fault-free time after that, in which the service must make progress", reference("span")),
+			"session_timeout": described("the clients' session timeout; faults are drawn both shorter and longer", reference("span")),
+			"policies":        described("retry policies of client libraries; each plan draws one", list(oneOf(policyNames()))),
 			"faults":          menu(),
 			"varies":          described("what each plan draws", list(oneOf(varietyNames()))),
 			"fixed":           fixed(),
-			"checkers":        described("names of checkers: those of the scenario that it is like, and those for any client", list(text())),
-			"min_ops":         described("how many operations must succeed for a run to say anything", object{"type": "integer", "minimum": 0}),
-			"expects":         described("a rule that a hunt is to find broken; finding nothing is then the failure", text()),
+			"checkers":        described("names of checkers: those of the base scenario, or any that apply to all clients", list(text())),
+			"min_ops":         described("how many operations must succeed for a run not to be vacuous", object{"type": "integer", "minimum": 0}),
+			"expects":         described("a rule that a hunt must find violated; the hunt fails if it does not", text()),
 		},
 	}
 }
 
 func menu() object {
-	return described("what may go wrong", object{"type": "object", "additionalProperties": false, "properties": object{
+	return described("the faults that plans may have", object{"type": "object", "additionalProperties": false, "properties": object{
 		"kinds":  described("see zoobreak list faults", list(oneOf(kindNames()))),
-		"max":    described("in one plan; 0: nothing goes wrong", number(0, mostFaults)),
-		"from":   described("when the first can begin", reference("span")),
-		"until":  described("when the last can begin", reference("span")),
-		"events": described("what some wait for; see zoobreak list triggers", list(oneOf(eventNames()))),
+		"max":    described("the most faults in one plan; 0 means none", number(0, mostFaults)),
+		"from":   described("earliest start of a fault", reference("span")),
+		"until":  described("latest start of a fault", reference("span")),
+		"events": described("events that faults may wait for; see zoobreak list triggers", list(oneOf(eventNames()))),
 		"stages": described("parts of a server that can be stalled", list(text())),
-		"limits": described("times at which something is decided: some faults last just as long", list(reference("span"))),
-		"story":  described("also those that belong together, which the scenario that it is like draws", object{"type": "boolean"}),
+		"limits": described("timeouts of the system; some faults last about as long", list(reference("span"))),
+		"story":  described("also draw the correlated faults of the base scenario", object{"type": "boolean"}),
 	}})
 }
 
 func fixed() object {
-	return described("what all plans have, whatever is drawn", object{"type": "object", "additionalProperties": false, "properties": object{
+	return described("settings that every plan has", object{"type": "object", "additionalProperties": false, "properties": object{
 		"knobs":  described("settings of the world and the servers; see zoobreak list knobs", reference("knobs")),
-		"modes":  described("ways to set the service up that clients notice", reference("modes")),
-		"bugs":   described("switched on in the servers; see zoobreak list bugs", list(text())),
-		"beyond": described("faults may be more than the service promises to survive; only safety is checked then", object{"type": "boolean"}),
+		"modes":  described("server modes that clients can observe", reference("modes")),
+		"bugs":   described("bugs to enable in the servers; see zoobreak list bugs", list(text())),
+		"beyond": described("faults may be outside the fault model; only safety is checked then", object{"type": "boolean"}),
 	}})
 }
 

@@ -93,9 +93,9 @@ var varieties = []struct {
 	of          func(s *scenarios.Scenario) *bool
 }{
 	{"knobs", "settings of the world and the servers that make rare windows common", func(s *scenarios.Scenario) *bool { return &s.Knobs }},
-	{"modes", "ways to set the service up that clients notice", func(s *scenarios.Scenario) *bool { return &s.Modes }},
+	{"modes", "server modes that clients can observe", func(s *scenarios.Scenario) *bool { return &s.Modes }},
 	{"epochs", "epochs that run out of zxids soon", func(s *scenarios.Scenario) *bool { return &s.ShortEpochs }},
-	{"nodes", "nodes whose counts are about to run out", func(s *scenarios.Scenario) *bool { return &s.OldNodes }},
+	{"nodes", "nodes whose counters are about to overflow", func(s *scenarios.Scenario) *bool { return &s.OldNodes }},
 }
 
 // span is a duration where the simulator wants one.

@@ -90,7 +90,7 @@ type RefusedError struct{ Why string }
 func (e *RefusedError) Error() string { return e.Why }
 
 // ErrDeadline says that a run was ended for want of time, which says nothing about it.
-var ErrDeadline = errors.New("a run had not ended when the time was over")
+var ErrDeadline = errors.New("a run had not ended when the time budget ran out")
 
 // Run runs a request on a free worker. A worker that crashes or hangs gives an outcome
 // that says so: that is a finding about the guest, or about us. An error means that the
@@ -279,7 +279,7 @@ func lost(q Request, c *child) *outcome.Outcome {
 		Checker: "worker", Rule: "worker-" + what, Class: outcome.Bug,
 		Signature: "worker-" + what + ": " + scenarios.Shape(why),
 		Message:   "the process that ran this plan " + what + ": " + why + where,
-		Quote:     "A program under test does not take its process down.",
+		Quote:     "A program under test neither crashes nor hangs its process.",
 	}
 	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
 	o.Settle(0)

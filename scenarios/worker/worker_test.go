@@ -290,7 +290,7 @@ func TestABadPlanIsAnError(t *testing.T) {
 	}{
 		{Request{Scenario: "nobody"}, errUnknown.Error()},
 		{Request{Scenario: "servers", Plan: json.RawMessage(`{"version":9}`)}, "plan: version is 9; this zoobreak reads 1"},
-		{Request{Scenario: "servers", Plan: foreign.JSON()}, `the plan is of scenario "lock", not of "servers"`},
+		{Request{Scenario: "servers", Plan: foreign.JSON()}, `the plan is for scenario "lock", not for "servers"`},
 		{Request{Scenario: "servers", Seed: scenarios.Seed{Root: 1}, Bugs: []string{"typo"}}, `bugs[0]: scenario servers has no bug "typo"; see: zoobreak list bugs`},
 	} {
 		out, err := p.Run(c.q)

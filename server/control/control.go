@@ -73,7 +73,7 @@ func (c *Control) forgotten(all []*server.Server, id wire.SessionID) error {
 	defer cancel()
 	for _, s := range all {
 		if err := s.Forgotten(ctx, id); err != nil && !errors.Is(err, server.ErrStopped) {
-			return unavailable{fmt.Errorf("session %v is to expire, and %w", id, err)}
+			return unavailable{fmt.Errorf("session %v was to expire, but %w", id, err)}
 		}
 	}
 	return nil
@@ -106,7 +106,7 @@ func (c *Control) noSession(id wire.SessionID) error {
 		ids = append(ids, s.ID.String())
 	}
 	if len(ids) == 0 {
-		return notFound{fmt.Errorf("there is no session %v, nor any other", id)}
+		return notFound{fmt.Errorf("there is no session %v; there are no sessions at all", id)}
 	}
 	return notFound{fmt.Errorf("there is no session %v; there are %s", id, strings.Join(ids, ", "))}
 }
@@ -145,7 +145,7 @@ func (c *Control) Pause(d time.Duration) error {
 // PauseOne stops one server for a while. One that has ended stands still already.
 func (c *Control) PauseOne(s *server.Server, d time.Duration) error {
 	if d <= 0 {
-		return fmt.Errorf("a pause of %v is none", d)
+		return fmt.Errorf("a pause must be positive, not %v", d)
 	}
 	c.lock.Lock()
 	resume := c.resume

@@ -205,21 +205,21 @@ func TestWhatIsAskedForInVain(t *testing.T) {
 		{"POST", "/expire", `{"session": 7}`, 404, "there is no session 0x7; there are " + d.session},
 		{"POST", "/disconnect", `{"session": "0x7"}`, 404, "there is no session 0x7; there are " + d.session},
 		{"POST", "/expire", `{}`, 400, "/expire needs a session"},
-		{"POST", "/expire", `{"session": "mine"}`, 400, `the body is no JSON for /expire: "mine" is no session such as "0x100018a5c2a0000"`},
-		{"POST", "/expire", ``, 400, "the body is no JSON for /expire: EOF"},
+		{"POST", "/expire", `{"session": "mine"}`, 400, `the body is not valid JSON for /expire: "mine" is not a session id such as "0x100018a5c2a0000"`},
+		{"POST", "/expire", ``, 400, "the body is not valid JSON for /expire: EOF"},
 		{"POST", "/lose-reply", `{"op": "creat"}`, 400, `faults: lose-reply: there is no operation "creat"; there are *, addWatch, auth, check, checkWatches, closeSession, create, create2, createContainer, createSession, createTTL, delete, exists, getACL, getAllChildrenNumber, getChildren, getChildren2, getData, getEphemerals, multi, multiRead, ping, reconfig, removeWatches, sasl, setACL, setData, setWatches, setWatches2, sync, whoAmI`},
 		{"POST", "/lose-reply", `{"op": "create", "path": "lock"}`, 400, `faults: lose-reply: the path "lock" does not begin with a slash`},
-		{"POST", "/lose-reply", `{"op": "create", "nht": 1}`, 400, `the body is no JSON for /lose-reply: json: unknown field "nht"`},
-		{"POST", "/lose-reply", `{"op": "create"} {}`, 400, "the body is no JSON for /lose-reply: there is more than one object"},
+		{"POST", "/lose-reply", `{"op": "create", "nht": 1}`, 400, `the body is not valid JSON for /lose-reply: json: unknown field "nht"`},
+		{"POST", "/lose-reply", `{"op": "create"} {}`, 400, "the body is not valid JSON for /lose-reply: there is more than one object"},
 		{"POST", "/lose-reply", `{"kind": "delay-watch", "op": "create"}`, 400, "/lose-reply is for the kind lose-reply, not delay-watch"},
-		{"POST", "/delay-watch", `{"path": "/a"}`, 400, "faults: delay-watch: the delay is 0s, and must be more than nothing"},
-		{"POST", "/delay-watch", `{"path": "/a", "delay": "soon"}`, 400, `the body is no JSON for /delay-watch: clock: "soon" is no duration such as 2.5s`},
-		{"POST", "/pause", `{}`, 400, "a pause of 0s is none"},
-		{"POST", "/pause", `{"for": "-1s"}`, 400, `the body is no JSON for /pause: clock: "-1s" is no duration such as 2.5s`},
+		{"POST", "/delay-watch", `{"path": "/a"}`, 400, "faults: delay-watch: the delay is 0s, and must be positive"},
+		{"POST", "/delay-watch", `{"path": "/a", "delay": "soon"}`, 400, `the body is not valid JSON for /delay-watch: clock: "soon" is not a duration such as 2.5s`},
+		{"POST", "/pause", `{}`, 400, "a pause must be positive, not 0s"},
+		{"POST", "/pause", `{"for": "-1s"}`, 400, `the body is not valid JSON for /pause: clock: "-1s" is not a duration such as 2.5s`},
 		{"GET", "/tree?path=a", "", 400, `path="a" is not the path of a node, such as /app/config`},
 		{"GET", "/tree?path=/a", "", 404, "there is no node /a"},
-		{"GET", "/faults/1", "", 404, `there is no fault "1"; 0 were asked for, numbered from 1`},
-		{"GET", "/faults/x", "", 404, `there is no fault "x"; 0 were asked for, numbered from 1`},
+		{"GET", "/faults/1", "", 404, `there is no fault "1"; 0 were requested, numbered from 1`},
+		{"GET", "/faults/x", "", 404, `there is no fault "x"; 0 were requested, numbered from 1`},
 		{"GET", "/expire", "", 404, "there is no GET /expire; there are POST /expire, /disconnect, /lose-reply, /delay-watch, /pause, /resume; GET /tree, /sessions, /faults, /faults/ID; DELETE /faults/ID"},
 	} {
 		code, answer := d.call(c.method, c.path, c.body)
@@ -229,5 +229,5 @@ func TestWhatIsAskedForInVain(t *testing.T) {
 	d.post("/lose-reply", `{"op": "create"}`)
 	code, answer := d.call("GET", "/faults/1?wait=2h", "")
 	require.Equal(t, 400, code)
-	require.Equal(t, `wait="2h" is no duration such as 5s, up to 1m0s`, answer["error"])
+	require.Equal(t, `wait="2h" is not a duration such as 5s, up to 1m0s`, answer["error"])
 }

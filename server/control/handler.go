@@ -53,10 +53,10 @@ func read(r *http.Request, into any) error {
 	d := json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
 	if err := d.Decode(into); err != nil {
-		return fmt.Errorf("the body is no JSON for %s: %w", r.URL.Path, err)
+		return fmt.Errorf("the body is not valid JSON for %s: %w", r.URL.Path, err)
 	}
 	if d.More() {
-		return fmt.Errorf("the body is no JSON for %s: there is more than one object", r.URL.Path)
+		return fmt.Errorf("the body is not valid JSON for %s: there is more than one object", r.URL.Path)
 	}
 	return nil
 }
@@ -76,7 +76,7 @@ func (s *sessionID) UnmarshalJSON(b []byte) error {
 	}
 	n, err := strconv.ParseUint(text, 0, 64)
 	if err != nil {
-		return fmt.Errorf("%s is no session such as \"0x100018a5c2a0000\"", b)
+		return fmt.Errorf("%s is not a session id such as \"0x100018a5c2a0000\"", b)
 	}
 	*s = sessionID(n)
 	return nil
@@ -150,7 +150,7 @@ func (h handler) find(r *http.Request) (*faults.Fault, error) {
 	all := h.Faults()
 	id, err := strconv.Atoi(r.PathValue("id"))
 	if err != nil || id < 1 || id > len(all) {
-		return nil, notFound{fmt.Errorf("there is no fault %q; %d were asked for, numbered from 1", r.PathValue("id"), len(all))}
+		return nil, notFound{fmt.Errorf("there is no fault %q; %d were requested, numbered from 1", r.PathValue("id"), len(all))}
 	}
 	return all[id-1], nil
 }
@@ -164,7 +164,7 @@ func (h handler) show(r *http.Request) (any, error) {
 	if text := r.URL.Query().Get("wait"); text != "" {
 		d, err := time.ParseDuration(text)
 		if err != nil || d < 0 || d > longest {
-			return nil, fmt.Errorf("wait=%q is no duration such as 5s, up to %v", text, longest)
+			return nil, fmt.Errorf("wait=%q is not a duration such as 5s, up to %v", text, longest)
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), d)
 		defer cancel()

@@ -298,8 +298,8 @@ func TestWhatCannotBe(t *testing.T) {
 		`faults: lose-reply: times is -2, and must be at least 1`:                                      {Kind: faults.LoseReply, Op: "create", Times: -2},
 		`faults: lose-reply: the path "a" does not begin with a slash`:                                 {Kind: faults.LoseReply, Op: "create", Path: "a"},
 		`faults: lose-reply: a reply that is lost has no delay`:                                        {Kind: faults.LoseReply, Op: "create", Delay: 1},
-		`faults: delay-watch: the delay is 0s, and must be more than nothing`:                          {Kind: faults.DelayWatch},
-		`faults: delay-watch: an event belongs to no operation, and "create" is given`:                 {Kind: faults.DelayWatch, Op: "create", Delay: 1},
+		`faults: delay-watch: the delay is 0s, and must be positive`:                                   {Kind: faults.DelayWatch},
+		`faults: delay-watch: a watch event has no operation, but "create" is given`:                   {Kind: faults.DelayWatch, Op: "create", Delay: 1},
 		`faults: lose-reply: there is no operation "creat"; there are *, addWatch, auth, check, check`: {Kind: faults.LoseReply, Op: "creat"},
 		`faults: lose-reply: there is no operation ""; there are *, addWatch, auth, check, checkWatch`: {Kind: faults.LoseReply},
 	} {

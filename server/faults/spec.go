@@ -85,9 +85,9 @@ func (s Spec) complete() (Spec, error) {
 	case s.Kind == LoseReply && s.Delay != 0:
 		return s, fmt.Errorf("faults: %s: a reply that is lost has no delay", s.Kind)
 	case s.Kind == DelayWatch && s.Delay <= 0:
-		return s, fmt.Errorf("faults: %s: the delay is %v, and must be more than nothing", s.Kind, s.Delay)
+		return s, fmt.Errorf("faults: %s: the delay is %v, and must be positive", s.Kind, s.Delay)
 	case s.Kind == DelayWatch && s.Op != "":
-		return s, fmt.Errorf("faults: %s: an event belongs to no operation, and %q is given", s.Kind, s.Op)
+		return s, fmt.Errorf("faults: %s: a watch event has no operation, but %q is given", s.Kind, s.Op)
 	}
 	return s, nil
 }

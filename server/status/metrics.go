@@ -27,16 +27,16 @@ func (r *Report) metrics() []metric {
 	_, _, watches := r.Watches.Counts()
 	all := []metric{
 		{"avg_latency", "gauge", "mean time from a request's last byte to its reply, in milliseconds", average(t.Latency)},
-		gauge("min_latency", "shortest of these times, in milliseconds", t.Latency.Min.Milliseconds()),
-		gauge("max_latency", "longest of these times, in milliseconds", t.Latency.Max.Milliseconds()),
+		gauge("min_latency", "minimum request latency, in milliseconds", t.Latency.Min.Milliseconds()),
+		gauge("max_latency", "maximum request latency, in milliseconds", t.Latency.Max.Milliseconds()),
 		counter("packets_received", "frames and four-letter words from clients", t.Received),
 		counter("packets_sent", "frames to clients", t.Sent),
 		counter("bytes_received_count", "bytes from clients", t.BytesReceived),
 		counter("response_bytes", "bytes to clients", t.BytesSent),
-		gauge("num_alive_connections", "connections of clients", t.Connections),
+		gauge("num_alive_connections", "client connections", t.Connections),
 		gauge("outstanding_requests", "requests that wait for their reply", t.Outstanding),
-		counter("connection_request_count", "connections of clients that were let in", t.Accepted),
-		counter("connection_rejected", "connections of clients that were one too many", t.Rejected),
+		counter("connection_request_count", "client connections accepted", t.Accepted),
+		counter("connection_rejected", "client connections refused by the connection limit", t.Rejected),
 		counter("sessionless_connections_expired", "connections that never asked for a session", t.Sessionless),
 		counter("request_throttle_wait_count", "times a client was not read because too many requests waited", t.Held),
 		gauge("znode_count", "nodes", r.nodes()),
@@ -44,21 +44,21 @@ func (r *Report) metrics() []metric {
 		gauge("watch_count", "watches", watches),
 		gauge("ephemerals_count", "ephemeral nodes", r.ephemerals()),
 		gauge("global_sessions", "sessions", len(r.Tree.Sessions())),
-		gauge("local_sessions", "sessions that this server alone knows", len(r.Local)),
-		gauge("uptime", "since the start, in milliseconds", r.uptime().Milliseconds()),
-		counter("looking_count", "times the server began to look for a leader", c.Looking),
-		counter("stale_sessions_expired", "sessions that this server, as the leader, has ended because their time ran out", c.Expired),
-		counter("unexpected_peer_messages", "what other servers said and the protocol does not allow; each ended its connection", c.Unexpected),
+		gauge("local_sessions", "local sessions", len(r.Local)),
+		gauge("uptime", "uptime, in milliseconds", r.uptime().Milliseconds()),
+		counter("looking_count", "elections started", c.Looking),
+		counter("stale_sessions_expired", "sessions that this server has expired as the leader", c.Expired),
+		counter("unexpected_peer_messages", "protocol violations by peers; each closed its connection", c.Unexpected),
 		counter("peer_connections_turned_away", "connections to the peer ports that were refused because too many were unidentified", c.TurnedAway),
-		counter("client_connections_cut_off", "connections of clients that did not take what they had asked for, while too much waited", c.CutOff),
+		counter("client_connections_cut_off", "client connections closed because too many replies were unread", c.CutOff),
 		counter("cnt_fsynctime", "batches that the disk has made durable", c.Batches),
-		counter("sum_fsynctime", "time of that, in milliseconds", c.Syncing.Milliseconds()),
-		gauge("max_fsynctime", "longest of it, in milliseconds", c.MaxSync.Milliseconds()),
+		counter("sum_fsynctime", "total time of disk syncs, in milliseconds", c.Syncing.Milliseconds()),
+		gauge("max_fsynctime", "longest disk sync, in milliseconds", c.MaxSync.Milliseconds()),
 	}
 	if r.Mode() == "leader" {
 		all = append(all,
 			gauge("learners", "servers that follow", r.Node.Learners),
-			gauge("synced_followers", "those that are up to date", r.Node.Synced),
+			gauge("synced_followers", "followers that are synchronized", r.Node.Synced),
 			gauge("outstanding_proposals", "proposals that are not committed yet", r.Node.Proposals))
 	}
 	return all
@@ -70,7 +70,7 @@ func (r *Report) Metrics() string {
 	for _, m := range r.metrics() {
 		fmt.Fprintf(&b, "# HELP %s %s\n# TYPE %s %s\n%s %s\n", m.name, m.help, m.name, m.kind, m.name, m.value)
 	}
-	fmt.Fprintf(&b, "# HELP server_state 1 for the part that this server has\n# TYPE server_state gauge\nserver_state{state=%q} 1\n", r.Mode())
+	fmt.Fprintf(&b, "# HELP server_state 1 for this server's role\n# TYPE server_state gauge\nserver_state{state=%q} 1\n", r.Mode())
 	fmt.Fprintf(&b, "# HELP serving 1 if clients are served\n# TYPE serving gauge\nserving %d\n", number(r.Node.Serving))
 	return b.String()
 }

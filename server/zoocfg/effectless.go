@@ -19,25 +19,25 @@ var effectless = map[string]string{
 	"emulate353TTLNodes":      "", // is about files of an older ZooKeeper
 	"digest.enabled":          "", // it always is
 	"dataLogDir":              "log and snapshots are both in the dataDir",
-	"forceSync":               "what is acknowledged is always synced first",
+	"forceSync":               "a write is always synced before it is acknowledged",
 	"peerType":                "the role is part of the server's line",
 	"leaderServes":            "a leader serves clients like the others",
-	"maxBatchSize":            "all saves that wait share one sync",
-	"flushDelay":              "a save never waits for others",
+	"maxBatchSize":            "all pending writes share one sync",
+	"flushDelay":              "a write never waits for a batch to fill",
 	"cnxTimeout":              "a server that cannot be reached is dialed again after two ticks",
 	"observerMasterPort":      "observers learn from the leader only",
-	"snapshot.trust.empty":    "a log without its snapshot is damage",
+	"snapshot.trust.empty":    "a log without its snapshot counts as corruption",
 	"audit.":                  "there is no audit log",
 	"metricsProvider.":        "metrics are at the admin endpoint: admin.enableServer, then /metrics",
 
 	"authProvider.":                "only the schemes world, auth, digest, ip, sasl and x509 are supported",
-	"quorum.auth.":                 "servers know each other by certificates: sslQuorum",
+	"quorum.auth.":                 "servers authenticate each other by certificates: sslQuorum",
 	"enforce.auth.":                "clients need not authenticate",
 	"sessionRequireClientSASLAuth": "clients need not authenticate",
 	"requireClientAuthScheme":      "clients need not authenticate",
 
 	"ssl.hostnameVerification": "", // is about whom a client reaches
-	"ssl.authProvider":         "whom a certificate is for is known by the scheme x509",
+	"ssl.authProvider":         "certificates are always mapped to the scheme x509",
 	"ssl.crl":                  noRevocation, "ssl.quorum.crl": noRevocation, "ssl.ocsp": noRevocation, "ssl.quorum.ocsp": noRevocation,
 	"ssl.protocol": versions, "ssl.quorum.protocol": versions, "ssl.enabledProtocols": versions, "ssl.quorum.enabledProtocols": versions,
 	"ssl.ciphersuites": suites, "ssl.quorum.ciphersuites": suites,
@@ -47,11 +47,11 @@ var effectless = map[string]string{
 }
 
 const (
-	noRevocation = "whether a certificate is revoked is not looked up"
-	versions     = "TLS 1.2 and 1.3 are spoken"
+	noRevocation = "certificate revocation is not checked"
+	versions     = "TLS 1.2 and 1.3 are always supported"
 	suites       = "which ciphers are used is not configurable"
 	passwords    = "files in PEM are read without a password"
-	onePort      = "who uses TLS has a port of its own"
+	onePort      = "TLS needs its own port"
 )
 
 // without says what is said of a setting without effect; known is false if it is none.

@@ -87,7 +87,7 @@ func TestWarningsNameTheLine(t *testing.T) {
 		"zoo.cfg:3: clientPrt: there is no such setting; it is ignored",
 		"zoo.cfg:4: dataLogDir: log and snapshots are both in the dataDir",
 		"zoo.cfg:5: peerType: the role is part of the server's line",
-		"zoo.cfg:6: forceSync: what is acknowledged is always synced first",
+		"zoo.cfg:6: forceSync: a write is always synced before it is acknowledged",
 		"zoo.cfg:8: 4lw.commands.whitelist: there is no four-letter word kill",
 	}, warnings)
 }
@@ -160,11 +160,11 @@ quorumListenOnAllIPs=true
 	for text, said := range map[string]string{
 		"ssl.keyStore.password=x":               "files in PEM are read without a password",
 		"ssl.quorum.trustStore.passwordPath=/x": "files in PEM are read without a password",
-		"ssl.crl=true":                          "whether a certificate is revoked is not looked up",
-		"quorum.auth.enableSasl=true":           "servers know each other by certificates: sslQuorum",
+		"ssl.crl=true":                          "certificate revocation is not checked",
+		"quorum.auth.enableSasl=true":           "servers authenticate each other by certificates: sslQuorum",
 		"authProvider.1=a.b.C":                  "only the schemes world, auth, digest, ip, sasl and x509 are supported",
 		"enforce.auth.enabled=true":             "clients need not authenticate",
-		"zookeeper.forceSync=no":                "what is acknowledged is always synced first",
+		"zookeeper.forceSync=no":                "a write is always synced before it is acknowledged",
 		"leaderServes=no":                       "a leader serves clients like the others",
 		"metricsProvider.className=a.b.C":       "metrics are at the admin endpoint: admin.enableServer, then /metrics",
 		"ssl.keyStorr.location=x":               "there is no such setting; it is ignored",

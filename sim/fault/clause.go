@@ -78,7 +78,7 @@ func (i Info) admit(who Who) error {
 		AServer: "a server", AClient: "a client", ALink: "a link", Group: "several servers", Ensemble: "all servers at once",
 	}[who.targets()]
 	if whom == "" {
-		return fmt.Errorf("%s: who is missing", i.Kind)
+		return fmt.Errorf("%s: the target (who) is missing", i.Kind)
 	}
 	return fmt.Errorf("%s cannot happen to %s", i.Kind, whom)
 }
@@ -115,7 +115,7 @@ func (i Info) admitParams(c Clause) error {
 		return fmt.Errorf("%s to %d%%: at most %d%%", i.Kind, c.Percent, maxPercent)
 	}
 	if c.For < 0 || c.Extra < 0 || c.Percent < 0 || c.Bandwidth < 0 {
-		return fmt.Errorf("%s: a time, a percentage and a bandwidth are more than 0", i.Kind)
+		return fmt.Errorf("%s: a time, a percentage or a bandwidth must be positive", i.Kind)
 	}
 	if len(strings.Fields(c.Stage)) > 1 || strings.TrimSpace(c.Stage) != c.Stage {
 		return fmt.Errorf("%s: stage %q is not one word", i.Kind, c.Stage)

@@ -141,7 +141,7 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"at 1s for 1s isolate servers":                    `isolate cannot happen to all servers at once`,
 		"at 1s for 1s oneway minority":                    `oneway cannot happen to several servers`,
 		"at 1s for 1s kill link leader - client 1":        `kill cannot happen to a link`,
-		"at 1s for 1s kill it":                            `kill: it is the host that did what the clause waited for, and this one waits for nothing`,
+		"at 1s for 1s kill it":                            `kill: "it" means the host that triggered the fault, and this fault has no trigger`,
 		"at 1s on acquire 1 for 1s stall it stage x":      `stall cannot happen to a client`,
 		"at 1s on logged 1 for 1s cut it":                 `cut cannot happen to a server`,
 		"at 1s kill server 1":                             `kill needs a time: for 2s`,
@@ -151,7 +151,7 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"at 1s for 1s kill server 1 to 50%":               `kill does not take a percentage (to 150%)`,
 		"at 1s for 1s kill server 1 to 50B/s":             `kill does not take a bandwidth (to 2000B/s)`,
 		"at 1s for 1s kill server 1 to 50":                `"50" is neither a percentage (150%) nor a bandwidth (2000B/s)`,
-		"at 1s for 1s kill server 1 to x%":                `"x" is no number`,
+		"at 1s for 1s kill server 1 to x%":                `"x" is not a number`,
 		"at 1s for 1s clockrate server 1":                 `clockrate needs a percentage: to 150%`,
 		"at 1s for 1s clockrate server 1 to 10001%":       `clockrate to 10001%: at most 10000%`,
 		"at 1s for 1s clockjump server 1 by 1s":           `clockjump does not take a time (for 2s)`,
@@ -159,12 +159,12 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"at 1s for 1s clockfreeze link leader - client 1": `clockfreeze cannot happen to a link`,
 		"at 1s for 1s stall server 1":                     `stall needs a stage: stage commit`,
 		"at 1s for 1s kill server 1 stage x":              `kill does not take a stage (stage commit)`,
-		"at soon for 1s kill server 1":                    `clock: "soon" is no duration such as 2.5s`,
-		"at -1s for 1s kill server 1":                     `clock: "-1s" is no duration such as 2.5s`,
-		"at soon on acquire 1 for 1s isolate client 1":    `clock: "soon" is no duration such as 2.5s`,
-		"at 1s on acquire x for 1s isolate client 1":      `"x" is no count`,
+		"at soon for 1s kill server 1":                    `clock: "soon" is not a duration such as 2.5s`,
+		"at -1s for 1s kill server 1":                     `clock: "-1s" is not a duration such as 2.5s`,
+		"at soon on acquire 1 for 1s isolate client 1":    `clock: "soon" is not a duration such as 2.5s`,
+		"at 1s on acquire x for 1s isolate client 1":      `"x" is not a count`,
 		"at 1s on acquire 0 for 1s isolate client 1":      `isolate: a trigger needs a count from 1: on acquire 3`,
-		"at 1s on sneeze 1 for 1s isolate client 1":       `isolate: nothing that can be waited for is called "sneeze"; see: zoobreak list triggers`,
+		"at 1s on sneeze 1 for 1s isolate client 1":       `isolate: no trigger is called "sneeze"; see: zoobreak list triggers`,
 		"at 1s on acquire of server 1 1 for 1s kill it":   `kill: on acquire of server 1: only a client does that`,
 		"at 1s on logged of client 1 1 for 1s kill it":    `kill: on logged of client 1: only a server does that`,
 		"at 1s on logged of servers 1 for 1s kill it":     `kill: on logged of servers: only a server does that`,
@@ -180,10 +180,10 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 // What cannot be written as text can be written as JSON, and is refused there.
 func TestValidateSaysWhatNoTextCanSay(t *testing.T) {
 	for want, c := range map[string]Clause{
-		"kill: of server 1: that needs something to wait for: on logged of server 1 3": {Kind: Kill, Who: Leader(), For: 1, Of: Server(1)},
-		`stall: stage "a b" is not one word`:                                           {Kind: Stall, Who: Leader(), For: 1, Stage: "a b"},
-		"kill: who is missing":                                                         {Kind: Kill, For: 1},
-		"kill: a time, a percentage and a bandwidth are more than 0":                   {Kind: Kill, Who: Leader(), For: -1},
+		"kill: of server 1: that needs a trigger, such as: on logged of server 1 3": {Kind: Kill, Who: Leader(), For: 1, Of: Server(1)},
+		`stall: stage "a b" is not one word`:                                        {Kind: Stall, Who: Leader(), For: 1, Stage: "a b"},
+		"kill: the target (who) is missing":                                         {Kind: Kill, For: 1},
+		"kill: a time, a percentage or a bandwidth must be positive":                {Kind: Kill, Who: Leader(), For: -1},
 	} {
 		require.EqualError(t, c.Validate(), want)
 	}

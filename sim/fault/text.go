@@ -21,7 +21,7 @@ func (s Signed) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 func (s *Signed) UnmarshalText(b []byte) error {
 	d, err := time.ParseDuration(string(b))
 	if err != nil {
-		return fmt.Errorf("fault: %q is no duration such as 2.5s or -2.5s", b)
+		return fmt.Errorf("fault: %q is not a duration such as 2.5s or -2.5s", b)
 	}
 	*s = Signed(d)
 	return nil
@@ -146,7 +146,7 @@ func (p *parser) trigger(on string) {
 	v, _ := p.word()
 	n, err := strconv.Atoi(v)
 	if err != nil {
-		p.fail(fmt.Errorf("%q is no count", v))
+		p.fail(fmt.Errorf("%q is not a count", v))
 	}
 	p.c.Nth = n
 }
@@ -181,7 +181,7 @@ func (p *parser) to(v string) {
 		if number, ok := strings.CutSuffix(v, unit.suffix); ok {
 			n, err := strconv.Atoi(number)
 			if err != nil {
-				p.fail(fmt.Errorf("%q is no number", number))
+				p.fail(fmt.Errorf("%q is not a number", number))
 			}
 			*unit.value = n
 			return

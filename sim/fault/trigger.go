@@ -79,13 +79,13 @@ func (c Clause) validateTrigger() error {
 	case c.On == "" && c.Nth != 0, c.On != "" && c.Nth < 1:
 		return fmt.Errorf("%s: a trigger needs a count from 1: on acquire 3", c.Kind)
 	case c.On == "" && c.Of != (Who{}):
-		return fmt.Errorf("%s: of %s: that needs something to wait for: on logged of %s 3", c.Kind, c.Of, c.Of)
+		return fmt.Errorf("%s: of %s: that needs a trigger, such as: on logged of %s 3", c.Kind, c.Of, c.Of)
 	case c.On == "" && c.Who.Kind == "it":
-		return fmt.Errorf("%s: it is the host that did what the clause waited for, and this one waits for nothing", c.Kind)
+		return fmt.Errorf("%s: \"it\" means the host that triggered the fault, and this fault has no trigger", c.Kind)
 	case c.On == "":
 		return nil
 	case !ok:
-		return fmt.Errorf("%s: nothing that can be waited for is called %q; see: zoobreak list triggers", c.Kind, c.On)
+		return fmt.Errorf("%s: no trigger is called %q; see: zoobreak list triggers", c.Kind, c.On)
 	case c.Of != (Who{}) && (c.Of.Kind == "it" || c.Of.targets()&e.By == 0):
 		return fmt.Errorf("%s: on %s of %s: %s", c.Kind, c.On, c.Of, map[Targets]string{AServer: "only a server does that", AClient: "only a client does that"}[e.By])
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// Meet returns when as many as size are there. Each of them has made a node in the directory, and deletes it
+// Meet returns when size clients have arrived. Each has created a node in the directory, and deletes it
 // when it leaves.
 func Meet(ctx context.Context, c client.Client, dir client.Path, size int) error {
 	for {

@@ -9,11 +9,11 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// Lead returns when the caller leads: when it is the one whose name the leader's node has. That goes with the
-// session of who made it.
+// Lead returns when the caller is the leader, that is, when the leader node holds its name. The node is
+// ephemeral.
 func Lead(ctx context.Context, c client.Client, node client.Path, name string) error {
 	for ctx.Err() == nil {
-		c.Create(ctx, node, []byte(name), client.Ephemeral) // if nobody leads
+		c.Create(ctx, node, []byte(name), client.Ephemeral) // fails if there is a leader
 		leader, _, changed, err := c.GetW(ctx, node)
 		switch {
 		case err == nil && string(leader) == name:

@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// Acquire waits for its turn under a lock, and returns the node that has it: the next one's turn comes when
-// that is deleted. Who gives up waiting leaves no node behind.
+// Acquire waits for a lock, and returns the caller's node. Deleting that node releases the lock. A caller
+// that gives up waiting leaves no node.
 func Acquire(ctx context.Context, c client.Client, dir client.Path) (client.Path, error) {
 	mine, _, err := c.Create(ctx, dir+"/turn-", nil, client.EphemeralSequential)
 	if err != nil {
@@ -21,7 +21,7 @@ func Acquire(ctx context.Context, c client.Client, dir client.Path) (client.Path
 	if i := slices.Index(queue, mine.Base()); err == nil && i > 0 {
 		_, there, changed, failed := c.ExistsW(ctx, dir+"/"+client.Path(queue[i-1]))
 		if err = failed; err == nil && there {
-			_, err = changed.Wait(ctx) // until the one before us has gone
+			_, err = changed.Wait(ctx) // until the predecessor is gone
 		}
 	}
 	if err != nil {

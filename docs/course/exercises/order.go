@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// Order puts one order for a book into a directory. It returns when the order is there.
+// Order puts one order for a book into a directory. It returns when the order exists.
 func Order(ctx context.Context, c client.Client, dir client.Path) {
 	for {
 		_, _, err := c.Create(ctx, dir+"/book-", nil, client.PersistentSequential)

@@ -21,7 +21,7 @@ func Take(ctx context.Context, c client.Client, dir client.Path) ([]byte, error)
 			element := dir + "/" + client.Path(name)
 			data, _, err := c.Get(ctx, element)
 			if err == nil {
-				c.Delete(context.WithoutCancel(ctx), element, client.AnyVersion) // nobody gives up in between
+				c.Delete(context.WithoutCancel(ctx), element, client.AnyVersion) // not interrupted by the caller
 				return data, nil
 			}
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 )
 
-// Order gives the order a name of its own, by which it finds it again.
+// Order gives the order a unique name, by which it can find it again.
 func Order(ctx context.Context, c client.Client, dir client.Path) {
 	name := "book-" + c.Nonce() + "-"
 	for {
@@ -25,7 +25,7 @@ func Order(ctx context.Context, c client.Client, dir client.Path) {
 	}
 }
 
-// isThere asks until it is answered: an answer that is lost is no "no".
+// isThere retries until it gets a reply: a lost reply does not mean "no".
 func isThere(ctx context.Context, c client.Client, dir client.Path, name string) bool {
 	for {
 		if c.Sync(ctx, dir) == nil {
@@ -37,9 +37,8 @@ func isThere(ctx context.Context, c client.Client, dir client.Path, name string)
 	}
 }
 
-// Add tries again only if nothing was added for certain: it was refused at the first attempt. Of
-// a lost answer it says that it does not know. Who must know needs a mark beside the number, as
-// recipes.Counter leaves one.
+// Add retries only if the write definitely failed. After a lost reply it reports an unknown outcome. To learn
+// the outcome, write a marker with the number, as recipes.Counter does.
 func Add(ctx context.Context, c client.Client, node client.Path, delta int64) (sum int64, err error) {
 	for {
 		old, stat, err := c.Get(ctx, node)
@@ -55,7 +54,7 @@ func Add(ctx context.Context, c client.Client, node client.Path, delta int64) (s
 	}
 }
 
-// Acquire looks again when the one before it has gone, which may have given up: others can be before it still.
+// Acquire lists the queue again when its predecessor is gone: that client may have given up, with others still ahead.
 func Acquire(ctx context.Context, c client.Client, dir client.Path) (client.Path, error) {
 	mine, _, err := c.Create(ctx, dir+"/turn-", nil, client.EphemeralSequential)
 	for err == nil {
@@ -79,7 +78,7 @@ func Acquire(ctx context.Context, c client.Client, dir client.Path) (client.Path
 	return "", err
 }
 
-// Lead goes by the session that owns the node: a name is the same after a crash, and the session is not.
+// Lead checks which session owns the node: a name survives a crash, and a session does not.
 func Lead(ctx context.Context, c client.Client, node client.Path, name string) error {
 	for ctx.Err() == nil {
 		c.Create(ctx, node, []byte(name), client.Ephemeral)
@@ -96,7 +95,7 @@ func Lead(ctx context.Context, c client.Client, node client.Path, name string) e
 	return ctx.Err()
 }
 
-// Meet leaves a sign that all were there, which stays when some have left.
+// Meet records that all have arrived, in a node that stays when some have left.
 func Meet(ctx context.Context, c client.Client, dir client.Path, size int) error {
 	full := dir + "-full"
 	for {
@@ -118,7 +117,7 @@ func Meet(ctx context.Context, c client.Client, dir client.Path, size int) error
 	}
 }
 
-// Take has what it has deleted: what somebody else was faster to delete is not there any more.
+// Take returns an element only if its own delete succeeded.
 func Take(ctx context.Context, c client.Client, dir client.Path) ([]byte, error) {
 	for {
 		elements, _, changed, err := c.ChildrenW(ctx, dir)

@@ -1,0 +1,36 @@
+package reports
+
+import "github.com/zoobreak/zoobreak/history/outcome"
+
+var classes = map[outcome.Class]string{
+	outcome.Bug:        "The code under test violates a documented guarantee.",
+	outcome.Limitation: "The failure is documented or inherent in the design, and the program did not allow for it.",
+	outcome.Misuse:     "The program relies on something that is not guaranteed.",
+}
+
+var tiers = map[string]string{
+	"A": "Unmodified Go programs ran on the stock Go runtime, so a replay may differ.",
+	"B": "Unmodified Go programs ran on a patched Go runtime, in which the seed also schedules goroutines.",
+}
+
+// Terms defines the words of zoobreak that the report uses, for a reader who has only the report.
+func (f Finding) Terms() []Detail {
+	var all []Detail
+	if meaning := classes[f.Finding.Class]; meaning != "" {
+		all = append(all, Detail{string(f.Finding.Class), meaning})
+	}
+	if meaning := tiers[f.Outcome.Tier]; meaning != "" {
+		all = append(all, Detail{"tier " + f.Outcome.Tier, meaning})
+	}
+	return append(all,
+		Detail{"plan", "The whole input of a run: operations, faults, and a timing seed (noise). Shrinking removes what the failure does not need."},
+		Detail{"hunt", "A search through many plans, each drawn from a seed. A finding is one distinct failure that it found."},
+		Detail{"digest", "A hash of all events of a run. Equal digests mean identical runs."},
+		Detail{"contradiction", "One of the events that together violate the rule."},
+		Detail{"checker", "Checks one or more rules against the history. \"zoobreak explain NAME\" describes a checker, rule or fault."},
+		Detail{"precondition", "The situation in which a rule can be violated."},
+		Detail{"probe", "A client that no fault targets. It tests whether the service recovers."},
+		Detail{"naive recipe", "A lock, queue or similar primitive with a well-known bug, numbered like B13."},
+		Detail{"fault", "\"at 1s on read 2 for 3s\" means: at the second read after 1s of virtual time, for 3s. A fault outside the fault model is refused."},
+	)
+}
