@@ -74,7 +74,7 @@ func exactCryptoRand(b []byte) bool
 `
 
 // randomEdits give each use of randomness that a program can observe its own stream.
-var randomEdits = slices.Concat(streamEdits, generatorEdits, mapEdits, poolEdits)
+var randomEdits = slices.Concat(streamEdits, selectEdits, generatorEdits, mapEdits, poolEdits)
 
 var streamEdits = []edit{
 	after("runtime/rand.go", "func rand() uint64 {\n", "\tif exactOn() {\n\t\treturn exactFrom(exactStreamOther)\n\t}\n"),
@@ -97,6 +97,14 @@ var streamEdits = []edit{
 		{"mp.cheaprand = uint32(rand())\n\tmp.cheaprand64 = rand()", "mp.cheaprand = uint32(bootstrapRand())\n\tmp.cheaprand64 = bootstrapRand()"},
 		{"mp.cheaprand = rand()", "mp.cheaprand = bootstrapRand()"}, // before 1.27
 	}},
+}
+
+// selectEdits keep addresses out of the order of timers. A select adds its timers to the heap in the order in which it
+// locks their channels, and that decides which draw each gets, and when stopped timers leave the heap.
+var selectEdits = []edit{
+	after("runtime/time.go", "type timer struct {\n", "\texactKey uintptr // see exactTimerKey\n"),
+	after("runtime/time.go", "\tif bubble := getg().bubble; bubble != nil {\n\t\tt.isFake = true\n", "\t\tt.exactKey = exactTimerKey()\n"),
+	prologue("runtime/select.go", "(c *hchan) sortkey() uintptr", "if t := c.timer; t != nil && t.exactKey != 0 { return t.exactKey }"),
 }
 
 // drawsFrom makes a package call another function of the runtime in place of rand.
