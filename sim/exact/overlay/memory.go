@@ -10,4 +10,8 @@ var memoryEdits = []edit{
 	once("runtime/stack.go", "var startingStackSize uint32 = fixedStack\n", "var startingStackSize uint32 = max(fixedStack, 8192)\n"),
 	once("runtime/stack.go", "\tstartingStackSize = uint32(round2(int32(avg)))\n", "\tstartingStackSize = uint32(round2(int32(max(avg, 8192))))\n"),
 	once("runtime/proc.go", "\t\tnewg = malg(stackMin)\n", "\t\tnewg = malg(int32(startingStackSize) - stackSystem)\n"),
+
+	// A goroutine inherits the grown stack of one that has ended, up to 64 KiB. Servers start one for each request.
+	once("runtime/proc.go", "\tif stksize != uintptr(startingStackSize) {\n", "\tif stksize < uintptr(startingStackSize) || stksize > 64<<10 {\n"),
+	once("runtime/proc.go", "gp.stack.hi-gp.stack.lo != uintptr(startingStackSize) {\n", "gp.stack.hi-gp.stack.lo < uintptr(startingStackSize) {\n"),
 }
