@@ -13,6 +13,7 @@ const (
 	readable               // its owner reads again
 	writable               // the word of room for more arrives
 	overdue                // it may have waited too long for an answer
+	expired                // its keep-alive or its user timeout has run out
 )
 
 // Fire implements kernel.Handler.
@@ -32,6 +33,8 @@ func (n *Net) Fire(kind int32, arg uint64) {
 		n.writable(e)
 	case overdue:
 		n.overdue(e)
+	case expired:
+		n.expire(e)
 	}
 	c.events--
 	if c.events == 0 {
@@ -50,6 +53,7 @@ func (n *Net) arrive(e *end) {
 	}
 	f := e.in.at(e.waiting).flag
 	e.waiting++
+	e.heard = n.k.Now()
 	switch {
 	case f == bytes:
 		n.answer(e)

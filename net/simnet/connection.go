@@ -62,6 +62,8 @@ type end struct {
 	since   clock.Instant // when that began
 	ackless bool          // because answers are held up, though what it sent arrived
 	timed   bool          // an event will look whether it is still so
+	heard   clock.Instant // when a segment or an acknowledgment last came from the peer
+	probes  probes
 
 	in       queue
 	waiting  int           // segments of in that have arrived, and were not read

@@ -147,7 +147,7 @@ func (n *Net) answer(e *end) {
 		n.unheardOn(l, s)
 		return
 	}
-	s.silent = false
+	s.silent, s.heard = false, n.k.Now()
 }
 
 // unheardOn is unheard until the link is open again.

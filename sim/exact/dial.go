@@ -56,7 +56,9 @@ type Conn = interface {
 	net.Conn
 	CloseRead() error
 	CloseWrite() error
-	SetOption(name string, value int) error
+	SetKeepAlive(enable bool) error
+	SetKeepAlivePeriod(d time.Duration) error
+	SetKeepAliveConfig(c net.KeepAliveConfig) error
 	SyscallConn() (syscall.RawConn, error)
 	File() (*os.File, error)
 }
@@ -66,6 +68,7 @@ type Listener = interface {
 	net.Listener
 	AcceptTCP() (*net.TCPConn, error)
 	SetDeadline(t time.Time) error
+	SetKeepAliveConfig(c net.KeepAliveConfig) error // of the connections that it accepts
 	SyscallConn() (syscall.RawConn, error)
 	File() (*os.File, error)
 }

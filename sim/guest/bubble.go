@@ -22,6 +22,7 @@ type Bubble struct {
 	clocks    []*Clock // of machines, by index
 	turn      turn
 	collector collector
+	prober    prober
 	shared    sync.Map    // by type: what programs have in common
 	over      atomic.Bool // Teardown has begun: what programs do concerns nobody
 	torn      bool        // it has ended
@@ -89,6 +90,7 @@ func (b *Bubble) Settle() {
 		}
 		b.c.notice(b)
 	}
+	b.probe()
 	b.collector.atQuiescence()
 	b.periods.advance(b.k.Now())
 }
@@ -129,7 +131,7 @@ func (b *Bubble) deliver() bool {
 // AdvanceTo implements kernel.Driver. Programs that wake at the instant reached act
 // before the kernel's events of that instant.
 func (b *Bubble) AdvanceTo(t clock.Instant) clock.Instant {
-	b.sleepUntil(t)
+	b.sleepUntil(min(t, b.prober.next))
 	b.quiesce()
 	return b.now()
 }

@@ -23,6 +23,8 @@ type Conn struct {
 	remote net.Addr
 	last   bool // dialed after the end of the run: see epilogue
 
+	options *socketOptions
+
 	mu        sync.Mutex
 	changed   sync.Cond
 	connected bool
@@ -43,8 +45,8 @@ type Conn struct {
 	tap  Tap      // nil: nothing of this connection is recorded
 }
 
-func newConn(p *Process, to net.Addr) *Conn {
-	c := &Conn{p: p, id: p.conns.Add(1), remote: to}
+func newConn(p *Process, to net.Addr, options *socketOptions) *Conn {
+	c := &Conn{p: p, id: p.conns.Add(1), remote: to, options: options}
 	c.local = net.MakeAddr(p.Host(), net.Port(40000+c.id))
 	c.changed.L = &c.mu
 	return c
@@ -165,6 +167,7 @@ func (c *Conn) forget() {
 func (c *Conn) netEvent(ev net.Event) {
 	switch ev.Kind {
 	case net.Connected:
+		c.p.b.prober.stale.Store(true)
 		c.establish()
 	case net.Received:
 		if c.tap != nil {

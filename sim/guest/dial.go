@@ -40,7 +40,7 @@ func (p *Process) DialContext(ctx context.Context, network, to string) (stdnet.C
 	remote, err := p.resolve(ctx, net.Addr(to))
 	var c *Conn
 	if err == nil {
-		c, err = p.connect(ctx, remote)
+		c, err = p.connect(ctx, remote, p.newOptions(goKeepAlive))
 	}
 	p.recordDial(cmp.Or(remote, net.Addr(to)), c, err)
 	if err != nil {
@@ -63,8 +63,8 @@ func errNotSimulated(what string) error {
 }
 
 // connect opens a connection to a numeric address.
-func (p *Process) connect(ctx context.Context, to net.Addr) (*Conn, error) {
-	c := newConn(p, to)
+func (p *Process) connect(ctx context.Context, to net.Addr, options *socketOptions) (*Conn, error) {
+	c := newConn(p, to, options)
 	host, port, err := to.Split()
 	if p.b.over.Load() {
 		time.Sleep(epilogueLatency)

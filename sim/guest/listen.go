@@ -27,14 +27,14 @@ func (p *Process) Hosts() (all []string) {
 // Listen accepts connections of other programs, and of this one, on a port of this process's host: ":80", or
 // "10.0.1.1:80". It is what net.Listen is; port 0 is any that is free.
 func (p *Process) Listen(network, at string) (stdnet.Listener, error) {
-	l, err := p.listen(network, net.Addr(at))
+	l, err := p.listen(network, net.Addr(at), p.newOptions(goKeepAlive))
 	if err != nil {
 		return nil, &stdnet.OpError{Op: "listen", Net: network, Addr: address(at), Err: err}
 	}
 	return l.public(), nil
 }
 
-func (p *Process) listen(network string, at net.Addr) (*listener, error) {
+func (p *Process) listen(network string, at net.Addr, options *socketOptions) (*listener, error) {
 	host, port, err := at.Split()
 	switch {
 	case err != nil:
@@ -47,7 +47,7 @@ func (p *Process) listen(network string, at net.Addr) (*listener, error) {
 		time.Sleep(epilogueLatency)
 		return nil, ErrOver
 	}
-	l := &listener{p: p}
+	l := &listener{p: p, options: options}
 	l.changed.L = &l.mu
 	if !p.ports.take(l, port) {
 		return nil, os.NewSyscallError("bind", syscall.EADDRINUSE)
@@ -112,8 +112,9 @@ func (p *ports) all() []*listener {
 
 // listener is a port on which a program accepts connections.
 type listener struct {
-	p    *Process
-	port net.Port
+	p       *Process
+	port    net.Port
+	options *socketOptions // which its connections inherit
 
 	mu      sync.Mutex
 	changed sync.Cond
@@ -191,7 +192,7 @@ func (l *listener) Addr() stdnet.Addr { return tcpAddr(net.MakeAddr(l.p.Host(), 
 
 // accepted is for the driver: somebody has dialed a port of the process.
 func (p *Process) accepted(ev net.Event) {
-	c := newConn(p, ev.Peer)
+	c := newConn(p, ev.Peer, p.newOptions(linuxKeepAlive))
 	c.local, c.conn, c.connected = net.MakeAddr(p.Host(), ev.Port), ev.Conn, true
 	p.open = append(p.open, c)
 	l := p.ports.at(ev.Port)
@@ -205,6 +206,7 @@ func (l *listener) offer(c *Conn) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.closed {
+		c.options.set(l.options.get())
 		l.backlog = append(l.backlog, c)
 		l.changed.Broadcast()
 	}

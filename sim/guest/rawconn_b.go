@@ -15,8 +15,9 @@ import (
 // rawConn is the syscall.RawConn of a simulated socket. While a callback runs, it has a descriptor on
 // which system calls behave as on a non-blocking socket.
 type rawConn struct {
-	p *Process
-	c *Conn // nil: a listener, or a socket that is not connected yet
+	p       *Process
+	c       *Conn // nil: a listener, or a socket that is not connected yet
+	options *socketOptions
 }
 
 // firstSocket is the lowest descriptor of a simulated socket. The kernel hands out none above 1<<30.

@@ -31,7 +31,7 @@ func (c *Conn) public() stdnet.Conn {
 	if runtime.GOOS != "linux" {
 		return c
 	}
-	return exact.TCPConn(socket{c})
+	return exact.TCPConn(c.socket())
 }
 
 func (l *listener) public() stdnet.Listener { return exact.TCPListener(l) }
@@ -41,27 +41,29 @@ type network struct{ *Process }
 
 // DialTCP implements exact.Network. The local port is always the simulator's choice.
 func (n network) DialTCP(ctx context.Context, laddr, raddr *stdnet.TCPAddr, control func(syscall.RawConn) error) (exact.Conn, error) {
-	if err := n.bind(laddr, control); err != nil {
+	options, err := n.bind(laddr, control)
+	if err != nil {
 		return nil, err
 	}
 	to, err := n.resolve(ctx, net.Addr(raddr.String()))
 	if err != nil {
 		return nil, err
 	}
-	c, err := n.connect(ctx, to)
+	c, err := n.connect(ctx, to, options)
 	n.recordDial(to, c, err)
 	if err != nil {
 		return nil, err
 	}
-	return socket{c}, nil
+	return c.socket(), nil
 }
 
 // ListenTCP implements exact.Network.
 func (n network) ListenTCP(laddr *stdnet.TCPAddr, control func(syscall.RawConn) error) (exact.Listener, error) {
-	if err := n.bind(laddr, control); err != nil {
+	options, err := n.bind(laddr, control)
+	if err != nil {
 		return nil, err
 	}
-	l, err := n.listen("tcp", net.Addr(":"+strconv.Itoa(laddr.Port)))
+	l, err := n.listen("tcp", net.Addr(":"+strconv.Itoa(laddr.Port)), options)
 	if err != nil {
 		return nil, err
 	}
@@ -69,16 +71,17 @@ func (n network) ListenTCP(laddr *stdnet.TCPAddr, control func(syscall.RawConn) 
 }
 
 // bind lets the caller set options of a new socket, and checks its local address.
-func (n network) bind(laddr *stdnet.TCPAddr, control func(syscall.RawConn) error) error {
+func (n network) bind(laddr *stdnet.TCPAddr, control func(syscall.RawConn) error) (*socketOptions, error) {
+	options := n.newOptions(linuxKeepAlive)
 	if control != nil {
-		if err := control(rawConn{p: n.Process}); err != nil {
-			return err
+		if err := control(rawConn{p: n.Process, options: options}); err != nil {
+			return nil, err
 		}
 	}
 	if laddr != nil && len(laddr.IP) > 0 && !n.isLocal(laddr.IP.String()) {
-		return os.NewSyscallError("bind", syscall.EADDRNOTAVAIL)
+		return nil, os.NewSyscallError("bind", syscall.EADDRNOTAVAIL)
 	}
-	return nil
+	return options, nil
 }
 
 // Refuse implements exact.Network.
@@ -105,13 +108,15 @@ func (n network) InterfaceAddrs(of *stdnet.Interface) (all []stdnet.Addr) {
 }
 
 // socket adds to a Conn the rest of a *net.TCPConn.
-type socket struct{ *Conn }
+type socket struct {
+	*Conn
+	*socketOptions
+}
 
-// SetOption implements exact.Conn. Options are accepted and change nothing.
-func (socket) SetOption(string, int) error { return nil }
+func (c *Conn) socket() socket { return socket{c, c.options} }
 
 // SyscallConn implements exact.Conn.
-func (s socket) SyscallConn() (syscall.RawConn, error) { return rawConn{s.p, s.Conn}, nil }
+func (s socket) SyscallConn() (syscall.RawConn, error) { return rawConn{s.p, s.Conn, s.options}, nil }
 
 // File implements exact.Conn.
 func (s socket) File() (*os.File, error) {
@@ -124,11 +129,18 @@ func (l *listener) AcceptTCP() (*stdnet.TCPConn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return exact.TCPConn(socket{c}), nil
+	return exact.TCPConn(c.socket()), nil
+}
+
+// SetKeepAliveConfig implements exact.Listener.
+func (l *listener) SetKeepAliveConfig(c stdnet.KeepAliveConfig) error {
+	return l.options.SetKeepAliveConfig(c)
 }
 
 // SyscallConn implements exact.Listener.
-func (l *listener) SyscallConn() (syscall.RawConn, error) { return rawConn{p: l.p}, nil }
+func (l *listener) SyscallConn() (syscall.RawConn, error) {
+	return rawConn{p: l.p, options: l.options}, nil
+}
 
 // File implements exact.Listener.
 func (l *listener) File() (*os.File, error) {

@@ -19,7 +19,7 @@ func systemCall(call exact.Syscall) (r int, errno syscall.Errno, handled bool) {
 	}
 	if fd := call.Int(0); firstSocket <= fd && fd < firstSocket+1<<20 {
 		if s, ok := p.lent.find(fd); ok {
-			r, errno = socketCall(s.c, call)
+			r, errno = socketCall(s, call)
 			return r, errno, true
 		}
 	}
@@ -29,15 +29,16 @@ func systemCall(call exact.Syscall) (r int, errno syscall.Errno, handled bool) {
 	return 0, 0, false
 }
 
-// socketCall makes a system call on a simulated socket; c is nil if that is not connected.
-func socketCall(c *Conn, call exact.Syscall) (int, syscall.Errno) {
+// socketCall makes a system call on a simulated socket.
+func socketCall(s rawConn, call exact.Syscall) (int, syscall.Errno) {
 	switch call.Trap() {
 	case syscall.SYS_SETSOCKOPT:
-		return 0, 0
-	case syscall.SYS_GETSOCKOPT: // every option is 0, and SO_ERROR says that all is well
-		clear(callBytes(call, 3, int(*(*uint32)(call.Pointer(4)))))
+		return 0, s.options.setsockopt(sockopt{call.Int(1), call.Int(2)}, callBytes(call, 3, call.Int(4)))
+	case syscall.SYS_GETSOCKOPT:
+		s.options.getsockopt(sockopt{call.Int(1), call.Int(2)}, callBytes(call, 3, int(*(*uint32)(call.Pointer(4)))))
 		return 0, 0
 	}
+	c := s.c
 	if c == nil {
 		return 0, syscall.ENOTCONN
 	}

@@ -113,7 +113,11 @@ func (c *Conn) send(b []byte) bool {
 	if c.tap != nil {
 		c.tap.Sent(c.p.b.k.Now(), b)
 	}
-	return c.p.spec.Host.Send(c.conn, b)
+	room := c.p.spec.Host.Send(c.conn, b)
+	if !room {
+		c.p.b.prober.stale.Store(true)
+	}
+	return room
 }
 
 // sent is for the driver.
