@@ -1,13 +1,13 @@
-// Lint runs staticcheck's default checks on the example modules.
+// Lint runs the checks of go vet and staticcheck on the example modules.
 //
-// The staticcheck command analyzes every dependency from source, which for etcd takes minutes, and it
+// Both commands analyze every dependency from source, which for etcd takes minutes, and staticcheck
 // cannot read the overlay of tier B. This command reads dependencies from the export data that go test
 // has already built. It therefore misses findings that need facts about a dependency, such as the use of a
-// deprecated function, and it honors //lint:ignore only for unused code.
+// deprecated function or of a printf wrapper, and it honors //lint:ignore only for unused code.
 //
 // Owns: loading the named packages with their tests, and the version of staticcheck.
 //
-// Does not own: the checks, or the main module, which scripts/staticcheck.sh checks in full.
+// Does not own: the checks, or the main module, which make check analyzes in full.
 //
 // May import: honnef.co/go/tools and golang.org/x/tools. It is a module of its own, so that they stay out
 // of users' modules.

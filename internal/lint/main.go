@@ -56,7 +56,7 @@ func lint(dir string, patterns ...string) (findings []string, err error) {
 }
 
 func analyzers() []*analysis.Analyzer {
-	all := []*analysis.Analyzer{unused.Analyzer.Analyzer}
+	all := append([]*analysis.Analyzer{unused.Analyzer.Analyzer}, vet...)
 	for _, a := range slices.Concat(simple.Analyzers, staticcheck.Analyzers, stylecheck.Analyzers) {
 		if !a.Doc.NonDefault {
 			all = append(all, a.Analyzer)

@@ -43,3 +43,11 @@ func TestCodeThatDoesNotCompileIsAnError(t *testing.T) {
 		t.Fatalf("got %v", err)
 	}
 }
+
+func TestVetFindingsAreReported(t *testing.T) {
+	t.Parallel()
+	findings, err := lintFiles(t, map[string]string{"p.go": "package p\nimport \"sync\"\nfunc Lock(m sync.Mutex) { m.Lock() }\n"})
+	if err != nil || len(findings) != 1 || !strings.HasSuffix(findings[0], "(copylocks)") {
+		t.Fatalf("got %q, %v", findings, err)
+	}
+}
