@@ -50,7 +50,10 @@ func exactly(c *cobra.Command, chosen ...*scenarios.Scenario) error {
 
 // exactlyAfter does something first if the copy has yet to be built, which takes up to a minute.
 func exactlyAfter(first func(), c *cobra.Command, chosen ...*scenarios.Scenario) error {
-	text, _ := c.Flags().GetString("tier")
+	text, err := c.Flags().GetString("tier")
+	if err != nil { // the command has no such flag
+		text = os.Getenv(tierEnv)
+	}
 	t, err := parseTier(text)
 	hasGuests := func(s *scenarios.Scenario) bool { return s.Guest != nil }
 	switch {
