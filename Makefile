@@ -1,8 +1,6 @@
-# Every target is one plain command, shown by `make` alone; nothing here is needed to
-# work on the project without make.
+# `make` lists the targets. docs/testing.md says when to run which.
 
-# What has goroutines, and the suites that run it. Elsewhere one thread does everything, as internal/tidy sees to, and
-# the race detector would only make it slow.
+# The packages that use goroutines, and their test suites. The rest is single-threaded, which internal/tidy enforces.
 RACE_PACKAGES = $(addprefix ./,client client/clienttest client/dial client/realtime client/runtimetest clock/clocktest clock/wall cmd/zoobreak disk/disktest \
 	disk/osdisk examples/database examples/webapp internal/inbox net/memnet net/nettest net/tcp node/host reports/ui scenarios scenarios/campaign \
 	scenarios/play/web scenarios/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
@@ -18,6 +16,10 @@ RACE_TESTS = DoctorFindsNothingWithoutALeak ALongBuildIsAFewLinesOfALog WithoutT
 	ADamagedJournalCostsOnlyRuns AStrategyHuntsForATime ASoakThatEndsEarlyTellsWhatItSaw \
 	AFailedAssertionIsAFinding ParallelHuntsTakeTurns AHuntWithoutTimeFails
 
+# The tests that call slowtest.Rebuilds, and their packages.
+REBUILD_FILES = $(shell grep -rlF --include='*_test.go' slowtest.Rebuilds .)
+REBUILD_TESTS = $(shell awk -F '[^A-Za-z0-9_]' '/^func Test/ {name = $$2} /slowtest\.Rebuilds/ {print name}' $(REBUILD_FILES))
+
 # The example modules that CI builds, besides etcd. The others have large dependencies.
 EXAMPLES = etcd-raft hashicorp-raft valkeyrie
 
@@ -30,17 +32,16 @@ JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
 BENCH_PACKAGES = $(shell grep -rl --include='*_test.go' '^func Benchmark' . | xargs -r -n 1 dirname | sort -u)
 
-# The oldest release of Go that the module is for, see go.mod. The go command fetches it from
-# the module proxy.
+# The oldest Go release that go.mod allows. The go command downloads it.
 OLDER = go1.25.8
 
 # The Go releases that make overlay tries: one of each that tier B supports.
 RELEASE = $(OLDER) go1.26.8 go1.27.5
 
-# Other builds, which must give the digests that this one gives.
+# Other builds, which must produce the same digests as this one.
 BUILDS = bin/zoobreak-$(OLDER) bin/zoobreak-arm64
 
-# One plan in 500 processes, on one processor and on two: an exact scenario runs alike in all.
+# One plan must give the same digest in 500 processes, on one CPU and on two.
 SOAK = go test -count=1 -timeout=30m -run=TestServersRunAlikeInEveryProcess ./scenarios -soak.repeats=500
 
 # Three servers that are killed and stopped at random for five minutes, while clients write.
@@ -49,62 +50,69 @@ SOAK_FIRE = LONG_TESTS=1 go test -count=1 -timeout=20m -v -run=TestAnEnsembleUnd
 # How many seeds soak-guests runs in each way.
 GUESTS = 1000
 
-# Guests in tier B: a program that leaves everything to chance, again and again in one process and in others, and seeds of the
-# scenario lock, each in several processes. In environments of their own, see zoobreak env.
+# Determinism of tier B. REPEAT runs a program full of races many times, in one process and in several.
+# DOCTOR runs each seed of the scenario lock in several processes.
 REPEAT = LONG_TESTS=1 go run ./cmd/zoobreak test -count=1 -timeout=0 -v -run='Nasty|SeedsRepeat|FirstRun' ./sim/exact -exact.seeds=$(GUESTS)
 DOCTOR = go run ./cmd/zoobreak doctor lock --tier B --seeds 1..$(GUESTS)
 
-# go-zookeeper/zk's own tests, from its module, on servers of ours.
+# go-zookeeper/zk's own tests, from its module, against zoobreak serve.
 ZK_SUITE = ZOOBREAK=$(CURDIR)/bin/zoobreak ZOOKEEPER_BIN_PATH=$(CURDIR)/scripts/zk-suite ZK_VERSION=3.8.0 go test -count=1 -timeout=20m -v github.com/go-zookeeper/zk
 
-# A million small histories, judged by the models of recipes and by trying every order, and a million of znodes, judged by
-# the witness as well.
+# Compares the recipe models and the witness checker with a brute-force search, on a million small histories each.
 FUZZ = go test -count=1 -timeout=0 -v -run=AgreeWithTryingEveryOrder ./checkers/linear -rapid.checks=5000
 
-# Small mistakes in the sources of the checkers, one at a time: their tests have to notice 95 of 100. MUTANTS='-n 0' makes all.
+# Flags for mutation testing of the checkers, whose tests must kill 95 % of the mutants. MUTANTS='-n 0' tries all.
 MUTANTS =
 
 # How many seeds of each recipe make recipes hunts.
 SEEDS = 20000
 
-# What bench/zookeeper is told, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
+# Flags for bench/zookeeper, such as ZOOKEEPER='-rounds 9 -mixes 0,100 -conns 200'.
 ZOOKEEPER =
 
-.PHONY: field test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: field test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
-	@echo 'make build   go build ./...'
-	@echo 'make test    go test ./..., with few seeds and without the slowest tests; see docs/testing.md'
-	@echo 'make test-long   LONG_TESTS=1 go test ./...: all tests, with all their seeds'
-	@echo 'make check   gofmt, go vet, and staticcheck on the files added since the release'
-	@echo 'make compat  the API, flags, JSON fields, signatures and stored files of the release still work; type check for other platforms'
-	@echo 'make docs    go test ./internal/readme -run Course -rewrite: the pages of docs/course, with what their commands print'
-	@echo 'make bench   go test -run "^$$" -bench . -benchmem ./...'
-	@echo 'make bench-large   a server with a million znodes: what is resident, and how long a start after SIGKILL takes'
-	@echo 'make examples   go vet, staticcheck and go test -short in these modules below examples/: $(EXAMPLES)'
-	@echo 'make etcd    go vet, staticcheck and a few seeds of examples/etcd, in tier B'
-	@echo 'make etcd-bugs   replay the historical bugs of etcd on their affected and fixed releases'
-	@echo 'make field   hunt the reported bugs of real libraries in examples/field, and print the tables; FIELD="-cases confd -seeds 50"'
-	@echo 'make installing   go install and go get -tool, from a local git URL and a file-based module proxy'
-	@echo 'make grpc    go test in examples/grpc'
-	@echo 'make readme-exact   the test of the README by zoobreak test, in a module of its own'
-	@echo 'make overlay RELEASE=go1.28rc1   try tier B on a Go release or release candidate; without RELEASE, on $(RELEASE)'
-	@echo 'make tier-c  go test in internal/wasi: guests as WebAssembly under wazero give the same digests run after run'
-	@echo 'make race    go test -race on the tests that use goroutines'
-	@echo 'make race-long   go test -race -short on every package that has goroutines'
-	@echo 'make fuzz    $(FUZZ); then histories full of lost answers, and rows of crashes'
-	@echo 'make mutants   go run ./internal/mutants: mistakes in the sources of the checkers, and which of them no test notices; MUTANTS=-help'
-	@echo 'make soak    $(SOAK); $(SOAK_FIRE); more seeds for the ledger (zoobreak soak); then make test-long race-long soak-builds tier-c grpc readme-exact'
-	@echo 'make recipes   $(SEEDS) seeds of each recipe, one after the other; it goes on where it was cut off, until zoobreak-out/recipes is removed'
-	@echo 'make slurm   docs/ci/slurm.sh on a Slurm of one node (as root; apt-get install slurmctld slurmd slurm-client munge)'
-	@echo 'make zk-suite   the tests of github.com/go-zookeeper/zk, on servers of ours'
-	@echo 'make zookeeper   the recordings against a real ZooKeeper (Debian, installed if it is not there), one load on both by turns, then zookeeper-clients; ZOOKEEPER=-help'
-	@echo 'make zookeeper-clients   the suite of our clients, and the recipes, against the ZooKeeper at ZOOBREAK_ZOOKEEPER, or one that it starts'
-	@echo 'make screenshots   pictures of every page (light, dark, phone, print) and plot, in screenshots/'
-	@echo 'make consumers   the exports, read by Mermaid itself and held to a JUnit schema; needs npm, chromium and xmllint'
-	@echo 'make other-languages   scripts/other-languages.sh: the programs of docs/other-languages.md, in Python and C (installs their clients on Debian)'
-	@echo 'make soak-guests   equal seeds give equal runs of guests, $(GUESTS) times in each way: repeat, repeat-race, repeat-older, repeat-lock, repeat-lock-race, repeat-busy; GUESTS=20000'
-	@echo 'make soak-builds   go test -short by $(OLDER); doctor over 300 seeds: race detector, $(OLDER), and arm64 in qemu-aarch64 (apt-get install qemu-user)'
+	@echo 'Everyday:'
+	@echo '  make build               compile every package'
+	@echo '  make test                test every package, with few seeds and without the slowest tests'
+	@echo '  make check               run gofmt, go vet, and staticcheck on the files added since the first release'
+	@echo '  make docs                regenerate the command output in docs/course'
+	@echo 'Also run by .ci/run:'
+	@echo '  make test-rebuilds       run the tests that compile zoobreak again, for tier B or with coverage counters'
+	@echo '  make race                run the tests that use goroutines with the race detector'
+	@echo '  make determinism         compare the digests of all deterministic scenarios across processes and with a race build'
+	@echo '  make determinism-tier-b  compare the digests of the scenario lock across processes, in tier B'
+	@echo '  make compat              check the API, flags and stored files of the first release; type-check for other platforms'
+	@echo '  make examples            lint and test these modules in examples/: $(EXAMPLES)'
+	@echo '  make etcd                lint examples/etcd and run a few seeds, in tier B'
+	@echo '  make zk-suite            run the tests of go-zookeeper/zk against zoobreak serve'
+	@echo 'Longer tests:'
+	@echo '  make test-long           run all tests with all their seeds'
+	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
+	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
+	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
+	@echo '  make recipes             hunt $(SEEDS) seeds of each recipe; resumes until you remove zoobreak-out/recipes'
+	@echo '  make soak                run test-long, race-long, soak-builds, tier-c, grpc, readme-exact, installing and hours of seeds'
+	@echo '  make soak-builds         test with $(OLDER); compare digests with it, a race build and arm64 (needs qemu-user)'
+	@echo '  make soak-guests         check that tier B is deterministic over $(GUESTS) runs in each of several settings (GUESTS=20000)'
+	@echo '  make overlay             test tier B on $(RELEASE), or on another release (RELEASE=go1.28rc1)'
+	@echo '  make readme-exact        run the examples of the README and docs/your-server.md in tier B'
+	@echo '  make installing          test go install and go get -tool, from a local git URL and a file-based module proxy'
+	@echo '  make tier-c              check that WebAssembly guests under wazero are deterministic'
+	@echo 'Other software:'
+	@echo '  make etcd-bugs           replay the historical bugs of etcd on their affected and fixed releases'
+	@echo '  make field               hunt the reported bugs of the libraries in examples/field (FIELD="-cases confd -seeds 50")'
+	@echo '  make grpc                test examples/grpc'
+	@echo '  make zookeeper           compare behavior and speed with Apache ZooKeeper; installs it on Debian (ZOOKEEPER=-help)'
+	@echo '  make zookeeper-clients   test the built-in client and recipes against Apache ZooKeeper, at ZOOBREAK_ZOOKEEPER if set'
+	@echo '  make other-languages     run the Python and C programs of docs/other-languages.md; installs their clients on Debian'
+	@echo '  make consumers           check the exports with Mermaid and a JUnit schema (needs npm, chromium and xmllint)'
+	@echo '  make slurm               run docs/ci/slurm.sh on a one-node cluster (needs root, slurmctld, slurmd, slurm-client and munge)'
+	@echo 'Measurements and pictures:'
+	@echo '  make bench               run all Go benchmarks'
+	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
+	@echo '  make screenshots         save every page (light, dark, phone, print) and plot in screenshots/'
 
 build:
 	go build ./...
@@ -112,19 +120,23 @@ build:
 test:
 	$(QUICK) go test -p $(JOBS) -timeout=30m ./...
 
+# One package at a time, or two of them would compile tier B at once.
+test-rebuilds:
+	REBUILD_TESTS=1 $(QUICK) go test -p 1 -timeout=30m -run="^($$(echo $(REBUILD_TESTS) | tr ' ' '|'))$$" $(sort $(dir $(REBUILD_FILES)))
+
 test-long:
-	LONG_TESTS=1 go test -timeout=60m ./...
+	LONG_TESTS=1 $(QUICK) go test -timeout=60m ./...
 
 bin/lint:
 	go build -C internal/lint -o $(CURDIR)/$@ .
 
 examples: bin/lint
-	export $(QUICK) && for module in $(EXAMPLES); do (cd examples/$$module && go vet ./... && ../../bin/lint ./... && go test -short ./...) || exit 1; done
+	export $(QUICK) && for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -short ./...) || exit 1; done
 
 # The checks run in tier B too, so that etcd is compiled once.
 etcd: bin/lint
 	go build -o bin/zoobreak ./cmd/zoobreak
-	export $(QUICK) && cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && go vet ./... && ../../bin/lint ./... && go test -count=1 ./...
+	export $(QUICK) && cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -count=1 ./...
 
 etcd-bugs:
 	examples/etcd/releases/replay.sh
@@ -134,7 +146,7 @@ field:
 	go build -o bin/zoobreak ./cmd/zoobreak
 	cd examples/field && go test . && go run . $(FIELD)
 
-# These take long, and are left to soak.
+# The next three are slow, so only make soak runs them.
 installing:
 	go test -count=1 -timeout=30m -run=Installing ./cmd/zoobreak -install
 
@@ -154,11 +166,12 @@ tier-c:
 check: bin/lint
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi
 	go vet ./...
-	scripts/staticcheck.sh . internal/compat
-	cd internal/lint && go vet . && ../../bin/lint . && go test -vet=off .
+	scripts/staticcheck.sh
+	cd internal/compat && ../../bin/lint .
+	cd internal/lint && ../../bin/lint . && go test -vet=off .
 
 compat:
-	cd internal/compat && go vet . && $(QUICK) go test -count=1 -timeout=30m .
+	cd internal/compat && $(QUICK) go test -count=1 -timeout=30m .
 
 docs:
 	go test -count=1 ./internal/readme -run=Course -rewrite
@@ -172,6 +185,13 @@ bench-large:
 race:
 	SLOW_TESTS=1 $(QUICK) go test -race -short -p $(JOBS) -timeout=30m $(filter-out $(RACE_IN_PART) $(RACE_IN_PART:=/...),$(RACE_PACKAGES))
 	SLOW_TESTS=1 $(QUICK) go test -race -short -timeout=30m -run="^Test($$(echo $(RACE_TESTS) | tr ' ' '|'))$$" $(RACE_IN_PART)
+
+# The race detector changes timing and memory layout, so it exposes a run that depends on either.
+determinism:
+	$(QUICK) go run ./cmd/zoobreak doctor --race --seeds 1..2
+
+determinism-tier-b:
+	$(QUICK) go run ./cmd/zoobreak doctor lock --tier B --seeds 1..50
 
 race-long:
 	SLOW_TESTS=1 go test -race -short -timeout=60m $(RACE_PACKAGES)
@@ -224,7 +244,7 @@ soak:
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig reconnect-storm watch-herd retry-storm
 	$(MAKE) test-long race-long soak-builds tier-c grpc readme-exact installing
 
-# The same digests in every build. Exact scenarios only: guests promise none.
+# Every build must give the same digests. Scenarios with guests are left out: their digests depend on the build.
 soak-builds: $(BUILDS)
 	SLOW_TESTS=1 GOTOOLCHAIN=$(OLDER) go test -short ./...
 	go run ./cmd/zoobreak doctor --race --against bin/zoobreak-$(OLDER) --against 'qemu-aarch64 bin/zoobreak-arm64' --seeds 1..300
@@ -237,7 +257,7 @@ bin/zoobreak-arm64:
 
 soak-guests: overlay repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy
 
-# The digests that these three print must be the same.
+# These three must print the same digests.
 repeat:
 	$(REPEAT)
 
@@ -254,6 +274,6 @@ repeat-lock:
 repeat-lock-race:
 	$(DOCTOR) --race
 
-# The same beside four programs that never rest.
+# The same under load from four busy loops.
 repeat-busy:
 	@for i in 1 2 3 4; do while :; do :; done & busy="$$busy $$!"; done; trap 'kill $$busy' EXIT; $(DOCTOR)

@@ -44,6 +44,7 @@ func requireReproduces(t *testing.T, dir, command, failure string, env ...string
 }
 
 func TestTheCommandOfEveryReportReproduces(t *testing.T) {
+	t.Parallel()
 	dir, out := t.TempDir(), "-My  Reports (it's $1)"
 	write(t, filepath.Join(dir, "my file.json"), `{"scenario":1,"name":"mine","like":"naive-b08"}`)
 	r := zoobreakIn(t, dir, "hunt", "my file.json", "--seeds", "1..1", "--out="+out, "--junit", "j.xml", "--result", "r.json")
@@ -68,6 +69,7 @@ func TestTheCommandOfEveryReportReproduces(t *testing.T) {
 }
 
 func TestTheCommandOfARunReproduces(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "my file.json"), `{"scenario":1,"name":"mine","like":"naive-b08"}`)
 	r := zoobreakIn(t, dir, "run", "my file.json", "--out", "a\x1bb")
@@ -84,6 +86,7 @@ func TestTheCommandOfARunReproduces(t *testing.T) {
 }
 
 func TestAProgramOffThePathIsNamedByItsPath(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "my tools"), 0o777))
 	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "my tools", "zb")))
@@ -95,6 +98,7 @@ func TestAProgramOffThePathIsNamedByItsPath(t *testing.T) {
 }
 
 func TestUsersTextStaysOnItsLine(t *testing.T) {
+	t.Parallel()
 	const hostile = `x\u001b[2J\n::error::forged`
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "s.json"), `{"scenario":1,"name":"mine","like":"naive-b08","summary":"`+hostile+`"}`)
@@ -208,7 +212,7 @@ func TestTheProgramIsNamedAsTheGoCommandStartedIt(t *testing.T) {
 }
 
 func TestTagsAreKeptInTierB(t *testing.T) {
-	long(t)
+	slowtest.Rebuilds(t)
 	t.Parallel()
 	dir := usersModule(t)
 	r := requireReproduces(t, dir, "zoobreak test --tier B --seeds 1..1 -tags integration ./sub", "ME-effect")

@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // The watcher of docs/go-test.md has a stale view after a session expiry, and passes with the fix that follows it.
 func TestTheWatcherThatMissesAChange(t *testing.T) {
 	t.Parallel()
-	long(t)
+	slowtest.LongOnly(t, "it hunts and shrinks in a module of its own")
 	const marker = "<!-- internal/readme breaks this watcher, and fixes it -->\n```go\n"
 	text := document(t, "docs/go-test.md")
 	dir := moduleOf(t, goBlock(t, text, marker))

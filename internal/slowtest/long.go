@@ -20,6 +20,15 @@ func LongOnly(t testing.TB, reason string) {
 	}
 }
 
+// Rebuilds skips a test that compiles zoobreak in a second configuration, such as tier B, except in
+// make test-rebuilds and make test-long. CI runs these tests once, before the other steps that need tier B.
+func Rebuilds(t testing.TB) {
+	t.Helper()
+	if !Long() && os.Getenv("REBUILD_TESTS") == "" {
+		t.Skip("it compiles zoobreak again: run make test-rebuilds, or set REBUILD_TESTS=1")
+	}
+}
+
 // Size returns full in make test-long, and quick otherwise.
 func Size[T any](quick, full T) T {
 	if Long() {

@@ -25,7 +25,7 @@ func TestAPIScenariosPass(t *testing.T) {
 	for _, s := range append(scenarios.General(), catalogue.API()...) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			for seed := range uint64(max(12*len(s.Workloads), 24)) {
+			for seed := range uint64(slowtest.Size(3, 12) * max(len(s.Workloads), 2)) {
 				p := s.Draw(seed)
 				require.NoError(t, s.Admit(p), "seed %d", seed)
 				ran, _ := scenarios.Run(s, p, scenarios.Options{History: true, CrossCheck: 1})
@@ -49,9 +49,10 @@ var notOperations = map[string]string{
 
 // Every exported function of the recipes and of the built-in client is executed by the runs of TestAPIScenariosPass.
 func TestEveryOperationIsInAWorkload(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.Rebuilds(t)
 	const module = "github.com/zoobreak/zoobreak/"
 	profile := filepath.Join(t.TempDir(), "profile")
+	t.Setenv("LONG_TESTS", "1") // rare operations need all seeds
 	out, err := exec.Command("go", "test", "-run", "^TestAPIScenariosPass$/^api-", "-coverprofile", profile, "-coverpkg", module+"recipes,"+module+"client/native").CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	out, err = exec.Command("go", "tool", "cover", "-func", profile).CombinedOutput()

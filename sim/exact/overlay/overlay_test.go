@@ -72,9 +72,7 @@ func TestFlagsAreMerged(t *testing.T) {
 // What all of this is for: a program that leaves everything to chance runs alike, many times (see
 // sim/exact), and all that guests can do otherwise, they can. The first build takes a while.
 func TestEqualSeedsGiveEqualRuns(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it compiles the standard library anew")
-	}
+	slowtest.Rebuilds(t)
 	exact, err := Prepare("")
 	require.NoError(t, err)
 	out, err := exact.Command("", "test", "-count=1", "-v", "github.com/zoobreak/zoobreak/sim/exact", "github.com/zoobreak/zoobreak/sim/guest", "github.com/zoobreak/zoobreak/scenarios/worker",
