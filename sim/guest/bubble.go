@@ -16,7 +16,8 @@ import (
 // the bubble's main goroutine, on which the kernel runs.
 type Bubble struct {
 	k         *kernel.Kernel
-	start     int64 // the bubble's time at instant 0, in nanoseconds
+	start     int64       // the bubble's time at instant 0, in nanoseconds
+	timer     *time.Timer // for sleepUntil in tier A
 	inbox     inbox
 	processes []*Process
 	clocks    []*Clock // of machines, by index
@@ -51,8 +52,9 @@ func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	b.turn.enter()
 	defer b.captureLog()()
 	b.start = trueTime()
-	b.inbox.alarm = time.NewTimer(time.Hour)
-	b.inbox.alarm.Stop()
+	b.timer = time.NewTimer(time.Hour)
+	b.timer.Stop()
+	b.inbox.kick = make(chan struct{}, 1)
 	b.c = newForeign()
 	body(b)
 	clean := b.Teardown()

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
@@ -16,11 +15,11 @@ import (
 type inbox struct {
 	mu     sync.Mutex // held for a few instructions, never across anything that blocks
 	calls  []call
-	asleep bool         // the driver waits for the alarm; only in tier A
-	alarm  *time.Timer  // a call makes it fire at once
-	count  atomic.Int64 // calls at this instant
-	err    error        // the first reason to end the run
-	flood  []goroutine  // the callers just before the limit of calls at one instant
+	asleep bool          // the driver waits for time to pass
+	kick   chan struct{} // wakes it
+	count  atomic.Int64  // calls at this instant
+	err    error         // the first reason to end the run
+	flood  []goroutine   // the callers just before the limit of calls at one instant
 
 	// pending is set while there is a call or an error. The driver reads it after every event, without mu.
 	pending atomic.Bool
@@ -89,7 +88,7 @@ func (in *inbox) rouse() {
 	in.pending.Store(true)
 	if in.asleep {
 		in.asleep = false
-		in.alarm.Reset(0)
+		in.kick <- struct{}{}
 	}
 }
 
@@ -127,6 +126,28 @@ func (in *inbox) take() []call {
 		return cmp.Or(cmp.Compare(a.process.spec.Index, b.process.spec.Index), cmp.Compare(a.conn, b.conn))
 	})
 	return calls
+}
+
+// sleep says that the driver is about to wait. It reports false if it must not.
+func (in *inbox) sleep() bool {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.asleep = len(in.calls) == 0
+	return in.asleep
+}
+
+// wake says that it no longer waits, and whether time has passed.
+func (in *inbox) wake(passed bool) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.asleep = false
+	select {
+	case <-in.kick:
+	default:
+	}
+	if passed {
+		in.newInstant()
+	}
 }
 
 // newInstant restarts the count of calls.

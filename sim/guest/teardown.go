@@ -44,7 +44,7 @@ func (b *Bubble) teardown() bool {
 		b.turn.begin()
 		time.Sleep(teardownStep)
 		b.turn.end()
-		b.inbox.newInstant()
+		b.inbox.wake(true)
 	}
 	return false
 }

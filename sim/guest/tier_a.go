@@ -94,27 +94,16 @@ func quiet() bool { return false }
 
 // sleepUntil lets time pass until t, or until a program posts a call or the run fails.
 func (b *Bubble) sleepUntil(t clock.Instant) {
-	b.turn.begin()
-	b.inbox.sleep(t.Sub(b.now()))
-	b.turn.end()
-	if b.now() > b.k.Now() {
-		b.inbox.newInstant()
-	}
-}
-
-// sleep waits for d, or until there is a call or an error. It runs for every event, so it receives from
-// one channel: a select over a timer and a second channel costs twice as much.
-func (in *inbox) sleep(d time.Duration) {
-	in.mu.Lock()
-	if in.pending.Load() {
-		in.mu.Unlock()
+	if b.Err() != nil || !b.inbox.sleep() {
 		return
 	}
-	in.asleep = true
-	in.alarm.Reset(d)
-	in.mu.Unlock()
-	<-in.alarm.C
-	in.mu.Lock()
-	in.asleep = false
-	in.mu.Unlock()
+	b.turn.begin()
+	b.timer.Reset(t.Sub(b.now()))
+	select { // if both are ready the choice does not matter: both look again
+	case <-b.timer.C:
+	case <-b.inbox.kick:
+	}
+	b.timer.Stop()
+	b.turn.end()
+	b.inbox.wake(b.now() > b.k.Now())
 }
