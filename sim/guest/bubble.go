@@ -37,6 +37,7 @@ type Bubble struct {
 	dialers   map[callers]*dialer
 	scheduler scheduler
 	ran       bool // programs may have run since the end of the last Settle
+	woken     bool // a program may have become runnable since the last wait; tier B asks the runtime instead
 }
 
 // newBubble is called outside the bubble.
@@ -100,7 +101,7 @@ func (b *Bubble) Settle() {
 // quiesce returns when no program can go on at this instant. It reports false if
 // something happened that ends the run.
 func (b *Bubble) quiesce() bool {
-	if !quiet() {
+	if !b.quiet() {
 		b.turn.begin()
 		b.wait()
 		b.turn.end()
@@ -116,7 +117,7 @@ func (b *Bubble) quiesce() bool {
 // wait lets the programs run until all are blocked.
 func (b *Bubble) wait() {
 	b.beforeWait()
-	b.ran = true
+	b.ran, b.woken = true, false
 	synctest.Wait()
 }
 
@@ -125,6 +126,7 @@ func (b *Bubble) wait() {
 func (b *Bubble) deliver() bool {
 	calls := b.inbox.take()
 	for i := range calls {
+		b.woken = true
 		calls[i].do()
 	}
 	return len(calls) > 0

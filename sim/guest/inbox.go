@@ -140,11 +140,10 @@ func (in *inbox) sleep() bool {
 func (in *inbox) wake(passed bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	in.asleep = false
-	select {
-	case <-in.kick:
-	default:
+	if len(in.kick) > 0 { // a call came at the instant at which the timer fired
+		<-in.kick
 	}
+	in.asleep = false
 	if passed {
 		in.newInstant()
 	}

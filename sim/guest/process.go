@@ -107,7 +107,7 @@ func (p *Process) Start(program func(*Process)) {
 	if p.began {
 		panic("guest: the program of " + p.spec.Name + " is started twice")
 	}
-	p.began = true
+	p.began, p.b.woken = true, true
 	p.marks.idle()
 	go func() {
 		defer p.ended.Store(true) // after runtime.Goexit too
@@ -169,6 +169,7 @@ type owner struct{ p *Process }
 
 // NetEvent implements simnet.Owner.
 func (o owner) NetEvent(ev net.Event) {
+	o.p.b.woken = true
 	o.p.b.failure.noteActive(o.p)
 	if o.p.b.over.Load() || o.p.client.netEvent(ev) {
 		return

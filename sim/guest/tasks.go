@@ -68,6 +68,7 @@ func (p *Process) proceed() {
 	q := &p.tasks
 	for len(q.queue) > 0 && q.running == nil {
 		t := q.queue[0]
+		p.b.woken = true
 		if p.b.over.Load() {
 			q.queue = q.queue[1:]
 			close(t.done)

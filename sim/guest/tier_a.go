@@ -89,11 +89,14 @@ func (c *Clock) turn(time.Duration) bool { panic(stock) }
 // count has nothing to count.
 func (c *Clock) count() {}
 
-// quiet reports whether all programs are known to be blocked. The stock runtime does not say.
-func quiet() bool { return false }
+// quiet reports whether the driver need not wait for the programs. The stock runtime does not say whether one can run,
+// so the driver notes what it wakes. If other code has woken a program, as a custom fault can, that program still
+// runs before the next event: the event is at a later instant, and time passes only when all programs are blocked.
+func (b *Bubble) quiet() bool { return !b.woken && b.k.Next() > b.k.Now() }
 
 // sleepUntil lets time pass until t, or until a program posts a call or the run fails.
 func (b *Bubble) sleepUntil(t clock.Instant) {
+	b.woken = true
 	if b.Err() != nil || !b.inbox.sleep() {
 		return
 	}
@@ -102,8 +105,8 @@ func (b *Bubble) sleepUntil(t clock.Instant) {
 	select { // if both are ready the choice does not matter: both look again
 	case <-b.timer.C:
 	case <-b.inbox.kick:
+		b.timer.Stop()
 	}
-	b.timer.Stop()
 	b.turn.end()
 	b.inbox.wake(b.now() > b.k.Now())
 }

@@ -83,13 +83,13 @@ func (c *Clock) count() {
 }
 
 // quiet reports whether all programs are blocked and none has a timer that is due.
-func quiet() bool { return exact.Quiet() }
+func (*Bubble) quiet() bool { return exact.Quiet() }
 
 // sleepUntil lets time pass until t, or until a program posts a call or the run fails. The driver moves the
 // clock itself, so an event for which no program wakes costs no goroutine switch.
 func (b *Bubble) sleepUntil(t clock.Instant) {
 	limit := b.start + int64(min(t, clock.Never-clock.Instant(b.start)))
-	if !quiet() || b.inbox.pending.Load() || b.now() < t && exact.Advance(limit) {
+	if !b.quiet() || b.inbox.pending.Load() || b.now() < t && exact.Advance(limit) {
 		b.runTimers(t, limit)
 	}
 	if b.now() > b.k.Now() {
@@ -101,7 +101,7 @@ func (b *Bubble) sleepUntil(t clock.Instant) {
 func (b *Bubble) runTimers(t clock.Instant, limit int64) {
 	b.turn.begin()
 	for {
-		if !quiet() {
+		if !b.quiet() {
 			b.wait()
 		}
 		if b.now() >= t || b.inbox.pending.Load() {

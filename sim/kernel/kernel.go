@@ -100,6 +100,9 @@ func (k *Kernel) At(t clock.Instant, a Actor, kind int32, arg uint64) {
 	k.queue.push(event{at: t, arg: arg, actor: a, kind: kind})
 }
 
+// Next returns the instant of the earliest scheduled event, or clock.Never.
+func (k *Kernel) Next() clock.Instant { return k.queue.next() }
+
 // Pending returns how many events are scheduled.
 func (k *Kernel) Pending() int { return k.queue.length }
 
