@@ -105,8 +105,8 @@ func (e *EpochElection) find(ctx context.Context, session client.Session, nonce 
 	if err != nil {
 		return nil, err
 	}
-	if !there {
-		return nil, client.ErrBadVersion // we have led, and were removed before we knew
+	if !there || stat.Czxid != epoch.Mzxid && !over(e.c, session) {
+		return nil, client.ErrBadVersion // we have led, and were removed before we knew; a node of another Multi is a successor's
 	}
 	if stat.EphemeralOwner != session.ID() {
 		return nil, client.ErrSessionExpired // the client has gone on in another one (E6)
