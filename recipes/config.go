@@ -23,7 +23,8 @@ import (
 //
 // Errors: connection losses it survives. A Publish whose answer is lost is tried again: to
 // replace the whole twice by the same is the same. It replaces what was published meanwhile as
-// well, so where there are several writers let each hold a lock.
+// well, so where there are several writers let each hold a lock. A Publish that fails has had
+// no effect, unless the error is client.ErrUnknownOutcome.
 type Config struct {
 	c   client.Client
 	dir client.Path
@@ -40,11 +41,11 @@ type Snapshot struct {
 
 // Publish replaces all entries.
 func (f *Config) Publish(ctx context.Context, entries map[string][]byte) error {
-	session := f.c.Session()
+	session, unknown := f.c.Session(), false
 	for {
 		old, stat, err := f.names(ctx, session)
 		if err != nil {
-			return err
+			return uncertain(err, unknown)
 		}
 		err = again(ctx, f.c, session, func() error {
 			_, err := f.c.Multi(ctx, f.changes(old, stat.Version, entries)...)
@@ -53,8 +54,9 @@ func (f *Config) Publish(ctx context.Context, entries map[string][]byte) error {
 		switch {
 		case errors.Is(err, client.ErrBadVersion), errors.Is(err, client.ErrNodeExists), errors.Is(err, client.ErrNoNode):
 			// Another has published, or we have, and the answer was lost.
+			unknown = unknown || errors.Is(err, client.ErrUnknownOutcome)
 		default:
-			return err
+			return uncertain(err, unknown)
 		}
 	}
 }

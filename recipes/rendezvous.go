@@ -56,11 +56,12 @@ func (r *Rendezvous) Fill(ctx context.Context, data []byte) error {
 	if !errors.Is(err, client.ErrBadVersion) {
 		return nobody(err)
 	}
+	unknown := errors.Is(err, client.ErrUnknownOutcome) // an earlier try may have filled it
 	there, err := r.Meet(ctx)
 	if err == nil && !bytes.Equal(there, data) {
 		return ErrFilled
 	}
-	return err
+	return uncertain(err, unknown)
 }
 
 // Meet waits until the rendezvous is filled, and returns with what.

@@ -29,11 +29,16 @@ func again(ctx context.Context, c client.Client, session client.Session, call fu
 				continue
 			}
 		}
-		if unknown && err != nil && !errors.Is(err, client.ErrUnknownOutcome) {
-			err = fmt.Errorf("%w: %w", err, client.ErrUnknownOutcome)
-		}
-		return err
+		return uncertain(err, unknown)
 	}
+}
+
+// uncertain makes an error a client.ErrUnknownOutcome too, if the outcome of an earlier try is unknown.
+func uncertain(err error, unknown bool) error {
+	if unknown && err != nil && !errors.Is(err, client.ErrUnknownOutcome) {
+		return fmt.Errorf("%w: %w", err, client.ErrUnknownOutcome)
+	}
+	return err
 }
 
 // insist does something, however long that takes and whoever has given up. The end of a session
