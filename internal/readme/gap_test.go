@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
-const gap = "<!-- internal/readme breaks this block, and mends it -->\n```go\n"
+const gap = "<!-- internal/readme breaks this block, and fixes it -->\n```go\n"
 
 // The lock of docs/go-test.md that looks first and watches then fails with a small plan, fails again in the module that is
 // exported, and passes with the fix that stands there.

@@ -120,7 +120,7 @@ func TestScenariosAreDocumented(t *testing.T) {
 const (
 	hunted   = "<!-- internal/readme compiles and runs this block -->\n```go\n"
 	ordinary = "<!-- internal/readme runs this block in an ordinary test -->\n```go\n"
-	ours     = "<!-- internal/readme runs this block as a program of ours -->\n```go\n"
+	ours     = "<!-- internal/readme runs this block -->\n```go\n"
 )
 
 func goBlock(t *testing.T, text, marker string) string {
