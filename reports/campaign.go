@@ -1,6 +1,9 @@
 package reports
 
-import "github.com/zoobreak/zoobreak/history/outcome"
+import (
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports/correct"
+)
 
 // The report of a campaign, beside the directories of its findings.
 const (
@@ -123,6 +126,9 @@ type Recovery struct {
 	Sessions int            `json:"sessions"`
 	Lost     int            `json:"lost"` // of those sessions
 }
+
+// Title is the cause as people read it.
+func (r Recovery) Title() string { return correct.Cause(r.Cause) }
 
 // Cost adds up what judging took, over histories of about one length.
 type Cost struct {

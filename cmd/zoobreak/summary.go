@@ -158,7 +158,7 @@ func printMeasured(w io.Writer, s campaign.Summary) {
 	printable.Fprintf(w, "\nmeasured\tsamples\tmedian up to\t99 %% up to\tall up to\n")
 	for _, name := range slices.Sorted(maps.Keys(s.Measured)) {
 		m := s.Measured[name]
-		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", name, m.Count(), m.Within(50), m.Within(99), m.Within(100))
+		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", correct.Measure(name), m.Count(), m.Within(50), m.Within(99), m.Within(100))
 	}
 }
 

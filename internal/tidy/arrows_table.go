@@ -210,7 +210,7 @@ var Arrows = []Arrow{
 	{"checkers/programs", to("checkers history clock wire history/outcome"), "rules about guests, on the evidence that checkers prepares"},
 	{"checkers/rulebook", to("checkers/programs"), "lists the rules about guests"},
 	{"scenarios", to("checkers/programs"), "has every guest checked, and asks when declarations hold"},
-	{"scenarios/card", to("checkers/programs"), "lists the guarantees about guests"},
+	{"scenarios/card", to("checkers/programs checkers/progress checkers/contract"), "lists their rules"},
 	{"scenarios/worker", to("checkers/programs"), "remembers the busy loops that runs had"},
 	{"scenarios/campaign", to("checkers/programs"), "ends a hunt at a busy loop"},
 	{"explain", to("checkers/programs"), "explains the rules about guests"},
@@ -333,6 +333,7 @@ var Arrows = []Arrow{
 	{"scenarios/campaign", to("internal/cmdline"), "quotes a name in the command that an error suggests"},
 	{"scenarios/card", to("internal/printable"), "users name rules"},
 	{"scenarios/card", to("reports/correct"), "shows a rule by its title"},
+	{"scenarios/recovery", to("reports/correct"), "shows a cause by its title"},
 }
 
 // Nevers is what no row may bring about.

@@ -62,8 +62,8 @@ func commands() []command {
 		{"messages", "", "the messages in flight", (*Walk).inFlight},
 		{"previous", "", "to the previous step of the timeline", func(w *Walk, _ string) string { return w.seek(-1, w.told) }},
 		{"story", "", "the whole timeline, with the current position", func(w *Walk, _ string) string { return w.tell() }},
-		{"help", "", "this", func(*Walk, string) string { return help() }},
-		{"quit", "", "ends", nil},
+		{"help", "", "this list", func(*Walk, string) string { return help() }},
+		{"quit", "", "leave", nil},
 	}
 }
 

@@ -128,7 +128,7 @@ func change(was, now string) string {
 	case was == "":
 		return now
 	case now == "":
-		return was + " no more"
+		return was + " (removed)"
 	}
 	return was + " -> " + now
 }

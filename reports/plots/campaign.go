@@ -140,8 +140,8 @@ func recoveries(c *reports.Campaign, f Format) ([]byte, error) {
 	}
 	leader, commit := Panel{Title: "From the loss of a leader to the next one"}, Panel{Title: "To the first commit of that leader"}
 	for _, r := range c.Recovery {
-		leader.Curves = append(leader.Curves, Curve{r.Cause, r.Leader})
-		commit.Curves = append(commit.Curves, Curve{r.Cause, r.Commit})
+		leader.Curves = append(leader.Curves, Curve{r.Title(), r.Leader})
+		commit.Curves = append(commit.Curves, Curve{r.Title(), r.Commit})
 	}
 	return Shares(f, leader, commit)
 }

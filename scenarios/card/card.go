@@ -183,6 +183,9 @@ func (r result) brief() string {
 // same runs share a row.
 func (c *Card) rows(columns []Class) (rows []line) {
 	for _, rule := range c.Tally.order() {
+		if c.untested(rule) {
+			continue
+		}
 		r := c.row(rule, columns)
 		same := func(x line) bool {
 			return x.breaks == 0 && r.breaks == 0 && x.checker == r.checker && slices.Equal(x.cells, r.cells)
@@ -195,6 +198,11 @@ func (c *Card) rows(columns []Class) (rows []line) {
 	}
 	slices.SortStableFunc(rows, func(a, b line) int { return cmp.Compare(a.breaks-1, b.breaks-1) }) // 0 becomes the greatest
 	return rows
+}
+
+// untested reports whether no run reached the precondition of a rule, so that its clean runs say nothing.
+func (c *Card) untested(rule string) bool {
+	return Threat(rule) != "" && !slices.ContainsFunc(c.Tally[rule].Classes[:], func(cell Cell) bool { return cell.Threatened > 0 || cell.Broken > 0 })
 }
 
 // row ends at the class under which the rule is violated: harder classes add nothing.
@@ -250,7 +258,10 @@ func (c *Card) notes(columns []Class) (notes []string) {
 		}
 	}
 	if len(missing) > 0 {
-		notes = append(notes, "not shown, because no run had it as its hardest fault: "+strings.Join(missing, ", "))
+		notes = append(notes, "faults not shown, because they were never the hardest in a run: "+strings.Join(missing, ", "))
+	}
+	if n := len(slices.DeleteFunc(c.Tally.order(), func(rule string) bool { return !c.untested(rule) })); n > 0 {
+		notes = append(notes, fmt.Sprintf("rules not shown, because no run reached their precondition: %d", n))
 	}
 	return append(notes, c.Bound())
 }

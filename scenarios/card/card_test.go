@@ -56,11 +56,25 @@ func aLock() *Card {
 // A card is a staircase: each guarantee reaches up to where it breaks, and the shrunk plan says where that is.
 func TestACardSaysHowFarEachGuaranteeReaches(t *testing.T) { golden(t, "lock", aLock()) }
 
+// Clean runs say nothing about a rule whose precondition none of them reached.
+func TestARuleThatWasNotExercisedHasNoRow(t *testing.T) {
+	t.Parallel()
+	tally, examined := Tally{}, map[string]int{"effects": 1}
+	tally.Add(Run{Hardest: ServerCrash, Examined: examined})
+	_, rows, notes := (&Card{Tally: tally, Runs: 1}).Grid()
+	require.Empty(t, rows)
+	require.Contains(t, notes, "rules not shown, because no run reached their precondition: 1")
+
+	tally.Add(Run{Hardest: ServerCrash, Examined: examined, Threats: map[string]int{sessionLost: 1}})
+	_, rows, _ = (&Card{Tally: tally, Runs: 2}).Grid()
+	require.Equal(t, [][]string{{"Lost update under a lock (ME-effect)", "2 runs clean"}}, rows)
+}
+
 // Everything that is known at once, in every class, fits a terminal.
 func TestManyGuaranteesStayReadable(t *testing.T) {
 	all, threats := map[string]int{"a-checker-of-yours": 3}, map[string]int{}
 	for _, c := range claims {
-		all[c.checker] = 1
+		all[c.checker], threats[c.threat] = 1, 1
 	}
 	tally := Tally{}
 	for class := None; class < classes; class++ {

@@ -4,9 +4,11 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/contract"
 	"github.com/zoobreak/zoobreak/checkers/invariants"
 	"github.com/zoobreak/zoobreak/checkers/linear"
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/witness"
 )
@@ -32,7 +34,7 @@ const sessionLost = "session lost while held"
 var claims = known()
 
 func known() (all []claim) {
-	for _, r := range slices.Concat(checkers.Rules(), recipes.Rules(), linear.Rules(), witness.Rules(), programs.Rules()) {
+	for _, r := range slices.Concat(checkers.Rules(), progress.Rules(), contract.Rules(), recipes.Rules(), linear.Rules(), witness.Rules(), programs.Rules()) {
 		all = append(all, claim{r.ID, r.Checker, r.Threat, r.Severity})
 	}
 	for _, c := range all { // other checkers apply these rules of the witness to raw clients

@@ -7,7 +7,7 @@
 // cause, how long nobody led.
 //
 // May import: history, clock, wire; sim/fault, because evidence names faults by their clauses; history/outcome, for
-// its distributions.
+// its distributions; reports/correct, for the titles of causes.
 //
 // Start reading at: Outage, then Of.
 package recovery

@@ -20,7 +20,7 @@ func ExampleTally() {
 	t.Write(os.Stdout)
 	// Output:
 	// seconds to the next leader  seconds to its first commit  sessions
-	// leader lost by  times    half   90 %   99 %    all    half   90 %   99 %    all      kept
+	// leader lost by  times     p50    p90    p99    max     p50    p90    p99    max      kept
 	// crash              10    0.26   0.26   5.12   5.12    0.51   0.51   6.14   6.14    96.7 %
-	// cut off             1    2.05   2.05   2.05   2.05    2.30   2.30   2.30   2.30         -
+	// partition           1    2.05   2.05   2.05   2.05    2.30   2.30   2.30   2.30         -
 }

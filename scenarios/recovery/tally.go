@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
 // Tally is the outages of many runs, by cause. It does not grow with the number of runs.
@@ -42,8 +43,7 @@ func (t Tally) Add(all ...Outage) {
 
 func millis(d clock.Span) int { return int(time.Duration(d) / time.Millisecond) }
 
-// Write prints a line for each cause that there was, with seconds: within which half of the outages were over, 90 and
-// 99 of 100, and all. It prints nothing if no leader was lost.
+// Write prints the percentiles of the outages, in seconds, for each cause. It prints nothing if no leader was lost.
 func (t Tally) Write(w io.Writer) (err error) {
 	if len(t) == 0 {
 		return nil
@@ -51,10 +51,10 @@ func (t Tally) Write(w io.Writer) (err error) {
 	const line = "%-14s  %5v  %27s  %27s  %8s\n"
 	var b strings.Builder
 	fmt.Fprintf(&b, line, "", "", "seconds to the next leader", "seconds to its first commit", "sessions")
-	fmt.Fprintf(&b, line, "leader lost by", "times", "half   90 %   99 %    all", "half   90 %   99 %    all", "kept")
+	fmt.Fprintf(&b, line, "leader lost by", "times", " p50    p90    p99    max", " p50    p90    p99    max", "kept")
 	for _, c := range Causes() {
 		if r := t[c]; r != nil {
-			fmt.Fprintf(&b, line, c, r.Outages, cells(r.Leader), cells(r.Commit), r.kept())
+			fmt.Fprintf(&b, line, correct.Cause(string(c)), r.Outages, cells(r.Leader), cells(r.Commit), r.kept())
 		}
 	}
 	_, err = io.WriteString(w, b.String())

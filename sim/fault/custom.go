@@ -43,15 +43,15 @@ func (c Custom) flaw() string {
 	builtIn := func(k Kind) bool { return slices.ContainsFunc(kinds, func(i Info) bool { return i.Kind == k }) }
 	switch {
 	case taken:
-		return "there is one of that name"
+		return "the name is taken"
 	case !c.Kind.named():
 		return "its name must be one word with a dot in it, such as rack.flap"
 	case c.Summary == "":
 		return "it has no summary"
 	case c.Can&^Own == 0:
-		return "it can happen to nobody"
+		return "it has no targets"
 	case len(c.Like) == 0:
-		return "it is like no other"
+		return "it names no built-in fault that it is like"
 	}
 	for _, k := range c.Like {
 		like, _ := Describe(k)
@@ -59,7 +59,7 @@ func (c Custom) flaw() string {
 		case !builtIn(k):
 			return fmt.Sprintf("it is like %q, which is not built in", k)
 		case c.Can&^(like.Can|Own) != 0:
-			return fmt.Sprintf("it can happen to more than %s can", k)
+			return fmt.Sprintf("it has more targets than %s", k)
 		case c.Can&AClient != 0 && like.Can&^c.Can&Own != 0:
 			return fmt.Sprintf("it can happen to clients, and needs fault.Own, because %s cannot happen to guests", k)
 		}
@@ -103,6 +103,6 @@ func (c *Clause) finish(key rng.Key) {
 	}
 	own.Draw(key, c)
 	if err := c.Validate(); err != nil {
-		panic("fault: the kind " + string(own.Kind) + " has drawn what is no clause of its: " + err.Error())
+		panic("fault: the kind " + string(own.Kind) + " has drawn an invalid fault: " + err.Error())
 	}
 }

@@ -22,13 +22,13 @@ func init() { Register(flap()) }
 // A kind that could be mistaken for another, or of which nothing is known, is refused before any run.
 func TestRegisterRefuses(t *testing.T) {
 	for want, change := range map[string]func(*Custom){
-		"there is one of that name":                             func(*Custom) {},
+		"the name is taken":                                     func(*Custom) {},
 		"its name must be one word with a dot in it":            func(c *Custom) { c.Kind = "flap" },
 		"it has no summary":                                     func(c *Custom) { c.Kind, c.Summary = "test.x", "" },
-		"it can happen to nobody":                               func(c *Custom) { c.Kind, c.Can = "test.x", 0 },
-		"it is like no other":                                   func(c *Custom) { c.Kind, c.Like = "test.x", nil },
+		"it has no targets":                                     func(c *Custom) { c.Kind, c.Can = "test.x", 0 },
+		"it names no built-in fault that it is like":            func(c *Custom) { c.Kind, c.Like = "test.x", nil },
 		`it is like "test.flap", which is not built in`:         func(c *Custom) { c.Kind, c.Like = "test.x", []Kind{"test.flap"} },
-		"it can happen to more than kill can":                   func(c *Custom) { c.Kind, c.Like = "test.x", []Kind{Kill} },
+		"it has more targets than kill":                         func(c *Custom) { c.Kind, c.Like = "test.x", []Kind{Kill} },
 		"needs fault.Own, because kill cannot happen to guests": func(c *Custom) { c.Kind, c.Can, c.Like = "test.x", AClient, []Kind{Kill} },
 	} {
 		c := flap()
@@ -58,7 +58,7 @@ func TestACustomKindIsDrawn(t *testing.T) {
 	})
 	require.Len(t, drawn, 3, "as it says itself")
 	m.Kinds = []Kind{"test.unknown"}
-	require.PanicsWithValue(t, `fault: the menu has "test.unknown", and there is no such kind: a custom one must be registered`, func() { each(m, func(uint64, []Clause) {}) })
+	require.PanicsWithValue(t, `fault: the fault set has "test.unknown", and there is no such kind: a custom one must be registered`, func() { each(m, func(uint64, []Clause) {}) })
 }
 
 // Who does not know a kind can read, show and shrink a plan that has it, but only as far as nobody need know it.

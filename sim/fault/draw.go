@@ -27,7 +27,7 @@ func Draw(key rng.Key, m Menu) []Clause {
 func (s swarm) clause(key rng.Key, k Kind) Clause {
 	i, ok := Describe(k)
 	if !ok {
-		panic(fmt.Sprintf("fault: the menu has %q, and there is no such kind: a custom one must be registered", k))
+		panic(fmt.Sprintf("fault: the fault set has %q, and there is no such kind: a custom one must be registered", k))
 	}
 	c := Clause{Kind: k, Who: s.who(key.Of("who"), i), At: s.at(key.Of("at"))}
 	s.trigger(key.Of("trigger"), i, &c)
