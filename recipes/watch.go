@@ -39,6 +39,9 @@ func awaitChange(ctx context.Context, c client.Client, session client.Session, w
 		ev, err := w.Wait(ctx)
 		switch {
 		case over(c, session):
+			if err != nil && !errors.Is(err, client.ErrWatchOver) && !dead(c) { // it was set in the client's next session
+				forget(c.Runtime(), w)
+			}
 			return client.ErrSessionExpired
 		case errors.Is(err, client.ErrWatchOver):
 			return nil
