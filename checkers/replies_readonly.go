@@ -134,7 +134,7 @@ func (c *court) judgeShown(d *dialogue, v *model.Server) {
 			want.Err = wire.NotReadOnly
 			c.Threat(writtenReadOnly, 1)
 		default:
-			want, fired = v.Read(d.conn, x.ask.Request)
+			want, fired = v.Read(d.conn, c.withoutOwnConfig(x))
 			c.Threat(readReadOnly, 1)
 		}
 		for _, ev := range fired {
