@@ -488,6 +488,7 @@ func (n *Node) elected() {
 		n.lead()
 		n.tellAll() // whoever has not seen the quorum need not wait for its next resend
 	} else {
+		n.locate(e.vote.leader)
 		n.follow(e.vote.leader)
 	}
 }

@@ -227,6 +227,23 @@ func (n *Node) tellPeers() {
 	}
 }
 
+// locate tells the host where an elected server is that joins by a change which only other voters have logged (see
+// mayLeadNext). Otherwise this server could not dial it, and the ensemble would elect it again and again in vain.
+func (n *Node) locate(leader ID) {
+	if n.member(leader) {
+		return
+	}
+	for _, id := range n.voters() {
+		if c, err := quorum.Parse(n.election.received[id].next); err == nil {
+			if m, ok := c.Member(leader); ok {
+				n.tellPeers()
+				n.out.Peers = append(n.out.Peers, m)
+				return
+			}
+		}
+	}
+}
+
 // quorum reports whether those are enough. Every tally of this package is made here, so
 // that there is one place that can count an observer, and does not (A28.7, A28.33).
 func (n *Node) quorum(has func(ID) bool) bool { return n.quorumOf(n.members.next, has) }
