@@ -1,7 +1,9 @@
 package checkers
 
 import (
+	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
@@ -38,6 +40,9 @@ type ask struct {
 	who   []model.Identity
 	of    *dialogue
 }
+
+// authenticates reports whether the request is about an identity. The reply to such a request has no zxid.
+func (a *ask) authenticates() bool { return a.Op == wire.OpAuth || a.Op == wire.OpSASL }
 
 // reply is a packet that answers, with the events that came before it.
 type reply struct {
@@ -96,7 +101,11 @@ func (d *dialogue) sent(f *history.Frame) {
 		}
 		return
 	}
-	if r, err := wire.DecodeRequest(f.Bytes); err == nil {
+	r, err := wire.DecodeRequest(f.Bytes)
+	if err != nil { // a malformed body is refused like a null path
+		r = wire.Request{Xid: r.Xid, Op: r.Op, Path: wire.NullString}
+	}
+	if !errors.Is(err, wire.ErrNoHeader) {
 		d.asked = append(d.asked, &ask{Request: r, frame: f, of: d})
 	}
 }
@@ -121,19 +130,32 @@ func (c *court) got(d *dialogue, f *history.Frame) {
 	if n := len(d.replies); n < len(d.asked) {
 		x.ask = d.asked[n]
 	}
-	if d.rest = nil; x.ask != nil && x.ask.Op == wire.OpAuth { // its reply has no zxid, so the notifications wait for one that has
+	if d.rest = nil; x.ask != nil && x.ask.authenticates() { // its reply has no zxid, so the notifications wait for one that has
 		x.notices, d.rest = nil, x.notices
 	}
 	d.replies = append(d.replies, x)
+}
+
+// connect adds the connection of a dialogue to a server of the model.
+func (c *court) connect(v *model.Server, id int, d *dialogue) *model.Conn {
+	conn := v.Connect(id, d.session, c.address(d.client))
+	for _, x := range d.replies {
+		if x.ask != nil && x.ask.Op == wire.OpSASL {
+			_, rest, _ := strings.Cut(string(x.frame.Bytes), `nonce="`)
+			conn.Nonce, _, _ = strings.Cut(rest, `"`)
+			break
+		}
+	}
+	return conn
 }
 
 // identify notes who the client was when it asked: a credential counts from when it is
 // heard, and all are shown before anything else.
 func (d *dialogue) identify(c *court) {
 	scratch := model.NewServer(c.state.State)
-	conn := scratch.Connect(0, d.session, c.address(d.client))
+	conn := c.connect(scratch, 0, d)
 	for _, a := range d.asked {
-		if a.Op == wire.OpAuth {
+		if a.authenticates() {
 			scratch.Read(conn, a.Request)
 		}
 		a.who = conn.Who()

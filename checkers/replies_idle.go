@@ -23,7 +23,7 @@ var idleRemoved = Rule{
 const sweepGrace = time.Second
 
 // Containers checks, from the frames of raw clients, that servers which sweep at an interval remove emptied containers
-// once the faults are over. The other arguments are those of Replies.
+// and expired TTL nodes once the faults are over. The other arguments are those of Replies.
 func Containers(cfg model.Config, address func(client int) string, sweep time.Duration) Checker {
 	return New(idleRemoved.Checker, []Rule{idleRemoved}, func(e *Evidence, r *Result) {
 		since, end := e.Stable()
@@ -36,20 +36,32 @@ func Containers(cfg model.Config, address func(client int) string, sweep time.Du
 		if c.order(); !c.knowsAll() {
 			return
 		}
-		overdue, emptied := c.emptyFrom(deadline)
+		overdue, emptied := c.emptyFrom(deadline, c.calendarAt(since, deadline))
 		r.Examined(emptied)
 		r.Threat(idleRemoved.Threat, emptied)
 		if len(overdue) > 0 {
 			r.Find(idleRemoved.ID, "stays", outcome.Bug, []uint64{c.lastAbout(overdue[0], deadline)},
-				"the container %s lost its last child before %s but still exists at %s, although servers check for empty containers every %s", overdue[0], deadline, end, sweep)
+				"the container or TTL node %s was due for removal before %s but still exists at %s, although servers check for those every %s", overdue[0], deadline, end, sweep)
 		}
 	})
 }
 
-// emptyFrom applies all transactions. It returns the containers that were due for removal from an instant to the end, and how
+// calendarAt returns a time, in milliseconds, that the leader's calendar had reached by the deadline. Only transactions
+// well after the faults show it: an earlier one may have been stamped while the clock was wrong.
+func (c *court) calendarAt(since, deadline clock.Instant) int64 {
+	millis := int64(math.MinInt64)
+	for _, t := range c.txns {
+		if since.Add(sweepGrace) < t.fact.At && t.fact.At <= deadline {
+			millis = t.fact.Millis
+		}
+	}
+	return millis
+}
+
+// emptyFrom applies all transactions. It returns the nodes that were due for removal from an instant to the end, and how
 // many nodes were due at all.
-func (c *court) emptyFrom(deadline clock.Instant) (overdue []string, emptied int) {
-	due := func() []string { return c.state.Due(math.MinInt64) } // no time to live is over then
+func (c *court) emptyFrom(deadline clock.Instant, millis int64) (overdue []string, emptied int) {
+	due := func() []string { return c.state.Due(millis) }
 	rest := c.txns
 	for ; len(rest) > 0 && rest[0].fact.At <= deadline; rest = rest[1:] {
 		c.apply(rest[0])

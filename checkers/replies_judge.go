@@ -15,7 +15,7 @@ import (
 func (c *court) judgeReply(d *dialogue, x *reply) {
 	c.Examined(1)
 	if d.conn == nil {
-		d.conn = c.state.Connect(c.indexOf(d), d.session, c.address(d.client))
+		d.conn = c.connect(c.state, c.indexOf(d), d)
 	}
 	want, fired, ok := c.answer(d, x)
 	if !ok {
@@ -24,7 +24,7 @@ func (c *court) judgeReply(d *dialogue, x *reply) {
 	for _, ev := range fired {
 		d.expect = append(d.expect, expected{Event: ev})
 	}
-	if (x.ask.Op == wire.OpAuth || c.judgeEvents(d, x.notices, x)) && c.judgePlace(d, x) {
+	if (x.ask.authenticates() || c.judgeEvents(d, x.notices, x)) && c.judgePlace(d, x) {
 		c.judgeBytes(d, x, want)
 	}
 }
@@ -75,7 +75,7 @@ const configNode = "/zookeeper/config"
 
 // judgePlace judges that the server was where the reply says, between request and reply.
 func (c *court) judgePlace(d *dialogue, x *reply) bool {
-	if x.ask.Op == wire.OpAuth {
+	if x.ask.authenticates() {
 		return true
 	}
 	least, most := c.at(d.server, x.ask.frame.Seq).zxid, c.at(d.server, x.frame.Seq).most
@@ -95,7 +95,7 @@ func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 		return
 	}
 	want.Xid, want.Zxid = x.xid, x.zxid
-	if x.ask.Op == wire.OpAuth {
+	if x.ask.authenticates() {
 		want.Zxid = 0
 	}
 	var e wire.Encoder

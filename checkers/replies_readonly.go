@@ -94,7 +94,7 @@ func (c *court) settleReadOnly(before wire.Zxid) {
 			if shown == nil {
 				shown = c.shown(s)
 			}
-			d.conn = shown.Connect(i, d.session, c.address(d.client))
+			d.conn = c.connect(shown, i, d)
 			c.judgeShown(d, shown)
 		}
 	}
@@ -120,7 +120,7 @@ func (c *court) judgeShown(d *dialogue, v *model.Server) {
 	stamp := d.span.last()
 	for i := range d.replies {
 		x := &d.replies[i]
-		if x.ask.Op != wire.OpAuth { // the beginning of an epoch is shown before it has a transaction
+		if !x.ask.authenticates() { // the beginning of an epoch is shown before it has a transaction
 			if x.zxid != stamp && (x.zxid.Counter() != 0 || x.zxid < stamp) {
 				c.wrong(d, readOnlyRule, "zxid", []uint64{d.span.from, x.frame.Seq}, "its %s returned zxid %s at %s, but the server's log ends at %s", x.ask.Op, x.zxid, x.frame.At, stamp)
 				return

@@ -56,10 +56,11 @@ func (c *court) timeoutsAt(session wire.SessionID, seq uint64) (r timeoutRange) 
 	if latest == nil {
 		return r
 	}
-	if latest.again != 0 {
+	deposed := c.atDeposedLeader(latest)
+	if latest.again != 0 && !deposed {
 		r.resumed = latest.hello.At
 	}
-	if slices.ContainsFunc(c.evidence.Facts, func(f history.Fact) bool {
+	if deposed || slices.ContainsFunc(c.evidence.Facts, func(f history.Fact) bool {
 		return f.Kind == history.Established && latest.hello.Seq < f.Seq && f.Seq < seq
 	}) {
 		possible = append(possible, answered...)
@@ -67,6 +68,22 @@ func (c *court) timeoutsAt(session wire.SessionID, seq uint64) (r timeoutRange) 
 	possible = append(possible, c.grant(latest))
 	r.least, r.most = slices.Min(possible), slices.Max(possible)
 	return r
+}
+
+// atDeposedLeader reports whether a handshake was answered in an epoch that a later one had replaced. The new leader
+// never hears of it.
+func (c *court) atDeposedLeader(d *dialogue) bool {
+	var served, newest wire.Epoch
+	for i := range c.evidence.Facts {
+		f := &c.evidence.Facts[i]
+		if (f.Kind == history.Established || f.Kind == history.Synced) && f.Server == d.server && f.Seq < d.welcome.Seq {
+			served = f.Epoch
+		}
+		if f.Kind == history.Established && f.Seq < d.hello.Seq {
+			newest = max(newest, f.Epoch)
+		}
+	}
+	return served < newest
 }
 
 // undisturbed reports whether no fault was active and no server changed its role between two instants.

@@ -51,6 +51,15 @@ type Hosts struct {
 	Servers   []int `json:"servers,omitempty"`   // of a configuration: the voters
 	Observers []int `json:"observers,omitempty"` // of a configuration
 	Clients   []int `json:"clients,omitempty"`
+	// Weights has one for each voter of a configuration with hierarchical quorums.
+	Weights []Weight `json:"weights,omitempty"`
+}
+
+// Weight is what a voter counts in its group.
+type Weight struct {
+	Server int `json:"server"`
+	Group  int `json:"group"`
+	Weight int `json:"weight"`
 }
 
 // Source says what produced an Event operation, or a Note that is not the program's.

@@ -13,6 +13,11 @@ func (r Role) fact() history.Fact {
 
 func configFact(kind history.FactKind, c *quorum.Config) history.Fact {
 	members := &history.Hosts{Servers: serverNumbers(c.Voters()), Observers: serverNumbers(c.Observers())}
+	for _, m := range c.Members() {
+		if m.Role == quorum.Participant && m.Group != 0 {
+			members.Weights = append(members.Weights, history.Weight{Server: int(m.ID), Group: m.Group, Weight: m.Weight})
+		}
+	}
 	return history.Fact{Kind: kind, Zxid: c.Version, Hosts: members, Note: c.Who()}
 }
 

@@ -148,8 +148,7 @@ func (m *Monitor) See(f *history.Fact) {
 	case history.Committed:
 		m.commits(f)
 	case history.Reconfiguring:
-		voters, _ := f.Members()
-		m.next[f.Zxid] = config{f.Zxid, majority(voters), f}
+		m.next[f.Zxid] = config{f.Zxid, QuorumOf(f.Hosts), f}
 	case history.Configured:
 		m.configured(f)
 	case history.Applied:
@@ -383,8 +382,7 @@ func (m *Monitor) configured(f *history.Fact) {
 			f.Server, f.Note, f.Zxid, f.At, m.disks())
 	}
 	m.check.Threats[configChanged]++
-	voters, _ := f.Members()
-	m.configs = slices.Insert(m.configs, i, config{f.Zxid, majority(voters), f})
+	m.configs = slices.Insert(m.configs, i, config{f.Zxid, QuorumOf(f.Hosts), f})
 }
 
 // disks says how far each disk is.

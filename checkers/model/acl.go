@@ -4,6 +4,7 @@ import (
 	"crypto/sha1"
 	"encoding/base64"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,7 +43,7 @@ func (s *State) allowed(acl []wire.ACL, perm int32, who []Identity) bool {
 
 func matches(id Identity, expression string) bool {
 	if id.Scheme != "ip" {
-		return id.ID == expression
+		return id.ID == expression || id == Identity{"sasl", "super"}
 	}
 	network, ok := parseNetwork(expression)
 	address, err := netip.ParseAddr(id.ID)
@@ -68,7 +69,7 @@ func parseNetwork(s string) (netip.Prefix, bool) {
 // fixACL returns the list that a node gets: without repetitions, and with the identities
 // of its creator where it says "auth". It is not ok if it is empty or has an entry that
 // makes no sense.
-func fixACL(acl []wire.ACL, who []Identity) (fixed []wire.ACL, ok bool) {
+func (s *State) fixACL(acl []wire.ACL, who []Identity) (fixed []wire.ACL, ok bool) {
 	var unique []wire.ACL
 	for _, a := range acl {
 		if !slices.Contains(unique, a) {
@@ -87,6 +88,8 @@ func fixACL(acl []wire.ACL, who []Identity) (fixed []wire.ACL, ok bool) {
 			fixed = append(fixed, mine...)
 		case a.Scheme == "digest" && strings.Count(strings.TrimRight(a.ID, ":"), ":") == 1:
 			fixed = append(fixed, a)
+		case a.Scheme == "sasl" && s.cfg.SASLUsers != nil && principal.MatchString(a.ID), a.Scheme == "x509" && s.cfg.Certificate != nil && distinguishedName.MatchString(a.ID):
+			fixed = append(fixed, a)
 		case a.Scheme == "ip":
 			if _, ok := parseNetwork(a.ID); !ok {
 				return nil, false
@@ -99,11 +102,20 @@ func fixACL(acl []wire.ACL, who []Identity) (fixed []wire.ACL, ok bool) {
 	return fixed, len(fixed) > 0
 }
 
+// attribute is one part of a distinguished name. Its type has a name that Java knows, or a number.
+const attribute = `\s*(?:CN|C|L|S|ST|O|OU|T|IP|STREET|DC|DNQ|DNQUALIFIER|SURNAME|GIVENNAME|INITIALS|GENERATION|EMAIL|EMAILADDRESS|UID|SERIALNUMBER|(?:OID\.)?\d+(?:\.\d+)+)\s*=` +
+	`(?:\\.|"(?:\\.|[^"\\])*"|[^,;+"\\])*`
+
+var (
+	distinguishedName = regexp.MustCompile(`^(?i:` + attribute + `(?:[,;+]` + attribute + `)*)?$`)
+	principal         = regexp.MustCompile(`^(?:[^@]*|[^/@]*(?:/[^/@]*)?@[^/@]*)$`)
+)
+
 // shown returns an entry for each identity that counts as authenticated: an address does
 // not, because everybody has one.
 func shown(perms int32, who []Identity) (acl []wire.ACL) {
 	for _, id := range who {
-		if id.Scheme == "digest" {
+		if id.Scheme == "digest" || id.Scheme == "sasl" || id.Scheme == "x509" {
 			acl = append(acl, wire.ACL{Perms: perms, Scheme: id.Scheme, ID: id.ID})
 		}
 	}

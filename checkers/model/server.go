@@ -20,6 +20,8 @@ type Server struct {
 type Conn struct {
 	ID      int
 	Session wire.SessionID
+	Nonce   string // of the server's SASL challenge, which is the server's own choice
+	tokens  int    // of SASL, so far
 	who     []Identity
 	watches watches
 }
@@ -37,6 +39,9 @@ func NewServer(s *State) *Server { return &Server{State: s, conns: map[int]*Conn
 // Connect adds a connection of a session, from an address.
 func (v *Server) Connect(id int, session wire.SessionID, address string) *Conn {
 	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, watches: watches{set: map[watch]bool{}, coexist: v.cfg.Version.Is39()}}
+	if v.cfg.Certificate != nil && v.cfg.Certificate(address) != "" {
+		c.who = append(c.who, Identity{"x509", v.cfg.Certificate(address)})
+	}
 	v.conns[id] = c
 	return c
 }
@@ -110,6 +115,8 @@ func (v *Server) Read(c *Conn, op wire.Request) (r Answer, events []Event) {
 		return answer(wire.Reply{Identities: c.users()}), nil
 	case wire.OpAuth:
 		return v.auth(c, op), nil
+	case wire.OpSASL:
+		return v.sasl(c, op.Data), nil
 	case wire.OpSetWatches, wire.OpSetWatches2:
 		return v.setWatches(c, op)
 	case wire.OpAddWatch:

@@ -18,6 +18,11 @@ type Config struct {
 	SkipACL       bool         // everybody may do everything
 	SuperDigest   string       // "super:hash": who is above all ACLs; empty: nobody
 	Reconfig      bool         // reconfig is not refused as such
+	// SASLUsers has the password of each user. If it is set, ACLs may use the scheme sasl.
+	SASLUsers     map[string]string
+	SASLSuperUser string
+	// Certificate returns the subject of the certificate of the client at an address, or "". If it is set, ACLs may use the scheme x509.
+	Certificate func(address string) string
 	// MinSession and MaxSession limit the session timeouts that servers grant. Both are 0 if they are not known.
 	MinSession, MaxSession time.Duration
 	// Members are those of the ensemble to begin with, "server.1=host:2888:3888:participant;2181";

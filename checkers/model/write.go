@@ -46,7 +46,7 @@ type Change struct {
 // changed, in order. One that is refused takes a zxid as well, and changes nothing.
 func (s *State) Write(w Write) (Answer, []Change) {
 	s.last = w.Zxid
-	if w.Request.Op == wire.OpMulti {
+	if w.Request.Op == wire.OpMulti && w.Request.Path != wire.NullString {
 		return s.multi(w)
 	}
 	t := &transaction{State: s, Write: w}
@@ -129,7 +129,7 @@ func (t *transaction) create(op wire.Request) Answer {
 	if slash < 0 || strings.ContainsRune(path, 0) {
 		return refuse(wire.BadArguments)
 	}
-	acl, ok := fixACL(op.ACL, t.Who)
+	acl, ok := t.fixACL(op.ACL, t.Who)
 	if !ok {
 		return refuse(wire.InvalidACL)
 	}
@@ -283,7 +283,7 @@ func (t *transaction) setACL(op wire.Request) Answer {
 	if !validPath(path) {
 		return refuse(wire.BadArguments)
 	}
-	acl, ok := fixACL(op.ACL, t.Who)
+	acl, ok := t.fixACL(op.ACL, t.Who)
 	if !ok {
 		return refuse(wire.InvalidACL)
 	}
