@@ -21,7 +21,7 @@ type blindFlags struct {
 	number, workers, runs int
 	seed                  uint64
 	budget                time.Duration
-	only, dir             string
+	only, again, dir      string
 }
 
 // blind hunts mutants of the server, the client and the recipes with zoobreak hunt all, one after the other.
@@ -31,6 +31,7 @@ func blind(args []string) error {
 	flags.IntVar(&f.number, "n", 60, "the size of the sample")
 	flags.Uint64Var(&f.seed, "seed", blindSeed, "chooses the sample")
 	flags.StringVar(&f.only, "only", "", "sample only mutants whose names contain this `text`")
+	flags.StringVar(&f.again, "again", "", "hunt the survivors in this report `file` instead of a sample")
 	flags.DurationVar(&f.budget, "for", time.Minute, "the budget of each hunt")
 	flags.IntVar(&f.runs, "runs", 0, "a budget in runs instead, which gives the same kills on every machine")
 	flags.IntVar(&f.workers, "workers", 2, "worker processes of each hunt")
@@ -71,8 +72,15 @@ func (f blindFlags) measure() (*blindReport, error) {
 		return nil, err
 	}
 	r := &blindReport{all: len(p.mutants), lines: p.lines, tried: sample(p.mutants, f.number, f.seed, f.only)}
+	if f.again != "" {
+		report, err := os.ReadFile(f.again)
+		if err != nil {
+			return nil, err
+		}
+		r.tried = survivors(p.mutants, string(report))
+	}
 	if len(r.tried) == 0 {
-		return nil, fmt.Errorf("no mutant has %q in its name", f.only)
+		return nil, errors.New("-only or -again selects no mutant")
 	}
 	log.Printf("building %d of %d mutants, seed %d", len(r.tried), r.all, f.seed)
 	h := &hunter{dir: dir, flags: f.huntFlags()}

@@ -79,7 +79,7 @@ func (p *product) readPackage(root, pkg string) error {
 			s.first = last.first + len(last.mutants)
 		}
 		s.found = func(m mutant, n ast.Node, above []ast.Node) {
-			if !isBugFile(s) && !rule.excludes(n, above) {
+			if !isBugFile(s) && path.Base(s.name) != "audit.go" && !rule.excludes(n, above) {
 				p.mutants, p.lines[m.id] = append(p.mutants, m), tokens.Position(n.Pos()).Line
 			}
 		}
@@ -96,7 +96,8 @@ func isBugFile(s *source) bool { return strings.HasSuffix(s.name, "_bugs.go") }
 //   - bug switches: the files *_bugs.go, statements that call into them, code that needs a bug on, and conditions whose
 //     value is fixed while none is;
 //   - text for people: the methods String and Error;
-//   - the code's own checks: assertions and coverage probes (package invariant), panics, and conditions that guard only a panic;
+//   - the code's own checks: assertions and coverage probes (package invariant), the files audit.go, panics, and conditions
+//     that guard only a panic;
 //   - the server events that it logs for the checkers (calls of fact). To drop one changes the evidence, not the service.
 type exclusions struct {
 	switches *bugswitch.Code
