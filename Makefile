@@ -240,7 +240,7 @@ other-languages:
 soak:
 	$(SOAK)
 	$(SOAK_FIRE)
-	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register handovers replication api-wire api-client
+	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register handovers replication api-wire api-members api-client
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig reconnect-storm watch-herd retry-storm
 	$(MAKE) test-long race-long soak-builds tier-c grpc readme-exact installing
 

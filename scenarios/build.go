@@ -47,7 +47,7 @@ func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
 	w.about.Asked, w.about.Log, w.about.Marks = o.Asked, w.Log, invariant.Collect(s.marks()...)
 	w.about.Guests, w.writers = b != nil, writers{w: w, key: p.Noise.first().Of("writer")}
 	w.about.initial, w.Log.Initial = s.initial, s.initialOf(p)
-	w.about.sweepsByKnob = len(s.Workloads) > 0
+	w.about.sweepsByKnob, w.about.audits = len(s.Workloads) > 0, s.auditsFor(p)
 	w.checkers.watch(w.about)
 	service := s.service()
 	for i := 1; i <= p.Servers && !service.guestServers(); i++ {

@@ -36,3 +36,19 @@ func TestContainersOfRawClientsMustGo(t *testing.T) {
 		require.Equal(t, want, found, sweep)
 	}
 }
+
+func TestTTLNodesOfRawClientsMustGo(t *testing.T) {
+	t.Parallel()
+	for sweep, want := range map[time.Duration]bool{rawSweep: false, time.Hour: true} {
+		s := Wire().WithoutFaults()
+		s.Service = rawZooKeeper(func(c *node.Config) { c.ContainerCheck = sweep })
+		p := s.Draw(1)
+		p.Ops = []workloads.Op{{Client: 1, At: clock.Span(time.Second), Do: "send", Send: []workloads.Send{
+			{Op: "createTTL", Path: "/brief", Flags: wire.FlagTTL, TTL: 500},
+			{Op: "createTTL", Path: "/lasting", Flags: wire.FlagTTL, TTL: 60_000},
+		}}}
+		out, _ := Run(s, p, Options{CrossCheck: 1})
+		_, found := out.Find("Z6-idle-removed: stays")
+		require.Equal(t, want, found, sweep)
+	}
+}

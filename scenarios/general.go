@@ -7,11 +7,13 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/contract"
+	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/client/native"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/node"
+	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -20,7 +22,7 @@ import (
 
 // General returns the scenarios that draw everything that the servers and the client can do. With those of the recipes
 // (catalogue.API) they replace the scenarios that were written for one kind of failure each.
-func General() []*Scenario { return []*Scenario{replication(), apiWire(), apiClient()} }
+func General() []*Scenario { return []*Scenario{replication(), apiWire(), apiMembers(), apiClient()} }
 
 // replication has few operations and many failures, at the steps of elections, synchronization and recovery.
 func replication() *Scenario {
@@ -28,18 +30,37 @@ func replication() *Scenario {
 	s.Name, s.Summary = "replication", "three or five servers, and observers: rounds of failed elections, interrupted synchronizations, power losses and damaged disks, with small snapshots and logs"
 	s.Faults.Max, s.MinOps, s.settings, s.Ops = 2, 6, drawEnsemble, nil
 	s.Story = mixedRounds(s.replicationRounds()...)
-	s.Workloads = []Workload{{Name: "writers", Use: func(*Scenario, *Plan) {}, Draw: func(key rng.Key, p *Plan) (ops []workloads.Op) {
-		for c := 1; c <= p.Clients; c++ {
-			if k := key.Int(uint64(c)); key.Of("bursts").Chance(1, 2) {
-				ops = append(ops, drawBursts(k, c)...)
-			} else {
-				ops = append(ops, workloads.DrawWrites(k, c, rng.Pick(key.Of("count"), 8, 24), time.Duration(p.Duration))...)
-			}
-		}
-		return ops
-	}}}
+	s.Workloads = []Workload{
+		{Name: "writers", Share: 7, Use: func(*Scenario, *Plan) {}, Draw: drawWriters},
+		{Name: "imported", Use: func(s *Scenario, _ *Plan) { s.initial = sampleImport() }, Draw: drawWriters},
+	}
 	s.Fix = drawLimits
 	return s
+}
+
+func drawWriters(key rng.Key, p *Plan) (ops []workloads.Op) {
+	for c := 1; c <= p.Clients; c++ {
+		if k := key.Int(uint64(c)); key.Of("bursts").Chance(1, 2) {
+			ops = append(ops, drawBursts(k, c)...)
+		} else {
+			ops = append(ops, workloads.DrawWrites(k, c, rng.Pick(key.Of("count"), 8, 24), time.Duration(p.Duration))...)
+		}
+	}
+	return ops
+}
+
+// sampleImport is a small tree that servers start from, with one of the writers' keys and a quota.
+func sampleImport() *initialTree {
+	var nodes []tree.Stored
+	for _, path := range []wire.Path{tree.Root, "/key-0", "/old", "/old/x", tree.OwnRoot, tree.ConfigPath, tree.QuotaRoot, tree.QuotaRoot + "/old",
+		tree.QuotaRoot + "/old/zookeeper_limits", tree.QuotaRoot + "/old/zookeeper_stats"} {
+		nodes = append(nodes, tree.Stored{Path: path, Data: []byte("count=-1,bytes=-1"), ACL: wire.WorldACL(wire.PermAll), Version: 3, Created: 5})
+	}
+	initial, err := newInitialTree(nodes)
+	if err != nil {
+		panic("scenarios: " + err.Error())
+	}
+	return initial
 }
 
 // apiWire sends every request of the protocol to servers in every mode, and checks each reply against the reference model.
@@ -49,11 +70,20 @@ func apiWire() *Scenario {
 	s.Faults.Max, s.MinOps, s.Service, s.Checkers, s.Ops = 2, 6, rawZooKeeper(), serverCheckers(), nil
 	s.Story = mixedRounds(append(s.replicationRounds(), slices.Repeat(s.sessionRounds(), 2)...)...)
 	s.Modes, s.settings = false, drawServerModes
-	s.Workloads = []Workload{{Name: "raw", Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
-		features := raw.Features{Quotas: p.Modes.Quotas, Members: p.Modes.Growing, Session: time.Duration(p.Session)}
-		return raw.DrawSwarm(key, p.Clients, time.Duration(p.Duration), features)
-	}}}
-	s.Fix = drawLimits
+	s.Workloads = []Workload{
+		{Name: "raw", Share: 11, Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
+			features := raw.Features{Quotas: p.Modes.Quotas, Members: p.Modes.Growing, Identities: p.Modes.Identities, Session: time.Duration(p.Session)}
+			return raw.DrawSwarm(key, p.Clients, time.Duration(p.Duration), features)
+		}},
+		{Name: "bulk", Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
+			return raw.DrawBulk(key, p.Clients, time.Duration(p.Duration))
+		}},
+	}
+	s.Fix = func(p *Plan) {
+		if drawLimits(p); p.Workload == "bulk" { // the time limits assume that little data passes through small buffers
+			p.Knobs.Window, p.Knobs.Append, p.Knobs.SnapshotEvery = 0, 0, max(p.Knobs.SnapshotEvery, 20)
+		}
+	}
 	return s
 }
 
@@ -92,17 +122,25 @@ func apiClient() *Scenario {
 	return s
 }
 
-// checkReplies adds the reference model, with the settings of the plan.
+// checkReplies adds the reference model.
 func checkReplies(s *Scenario, p *Plan) {
+	s.Checkers = append(s.Checkers, checkers.Replies(p.model(), clientAddress))
+}
+
+// model returns the settings of the reference model for the servers of raw clients.
+func (p *Plan) model() model.Config {
 	cfg := rawModel()
-	cfg.EnforceQuota = p.Modes.Quotas
+	cfg.EnforceQuota, cfg.Version = p.Modes.Quotas, p.Modes.ZooKeeper
+	if p.Modes.Identities {
+		cfg.SASLUsers, cfg.SASLSuperUser, cfg.Certificate = workloads.SASLUsers(), workloads.SASLSuperUser, certificateOf
+	}
 	switch {
 	case p.Modes.Reconfig:
-		cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = raw.SuperDigest, true, 1, memberLines(p.Servers)
+		cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = raw.SuperDigest, true, 1, memberLines(p.Servers-p.Spares)
 	case p.Modes.Growing:
 		cfg.File = func(_, start int) string { return edited(members(p.world()), start).Lines() }
 	}
-	s.Checkers = append(s.Checkers, checkers.Replies(cfg, clientAddress))
+	return cfg
 }
 
 // drawEnsemble adds two voters or two observers to some plans.
@@ -122,7 +160,7 @@ func drawServerModes(s *Scenario, key rng.Key, p *Plan) {
 	drawEnsemble(s, key, p)
 	p.Modes = drawModes(key.Of("modes"))
 	p.Modes.Quotas, p.Modes.Growing = key.Of("quotas").Chance(1, 3), key.Of("growing").Chance(1, 6)
-	p.Modes.ZooKeeper = rng.Pick(key.Of("version"), "", "", wire.Version39)
+	p.Modes.Identities, p.Modes.ZooKeeper = key.Of("identities").Chance(1, 4), rng.Pick(key.Of("version"), "", "", wire.Version39)
 }
 
 // drawLimits makes snapshots, logs, syncs, epochs and sessions small in more plans than drawKnobs does.

@@ -14,6 +14,8 @@ type Modes struct {
 	Quotas   bool `json:"quotas,omitempty"`   // hard limits of quotas refuse writes
 	Reconfig bool `json:"reconfig,omitempty"` // the superuser may change the members
 	Growing  bool `json:"growing,omitempty"`  // a server that restarts has one more observer in its configuration file
+	// Identities turns on SASL and the ACL scheme x509. All clients but the first have a certificate.
+	Identities bool `json:"identities,omitempty"`
 	// Shrinking keeps these two.
 	ZooKeeper wire.Version `json:"zookeeper,omitempty"` // the release that the servers behave like; empty is 3.8.0
 	Import    string       `json:"import,omitempty"`    // hash of the znodes that the run starts from; see Scenario.StartFrom
@@ -34,4 +36,5 @@ var usualModes = []func(*Modes){
 	func(m *Modes) { m.Quotas = false },
 	func(m *Modes) { m.Reconfig = false },
 	func(m *Modes) { m.Growing = false },
+	func(m *Modes) { m.Identities = false },
 }

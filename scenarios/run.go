@@ -81,6 +81,9 @@ func (w *world) run(o Options) (out *outcome.Outcome, clean bool) {
 	if err == nil && !w.Kernel.Stopped() {
 		err = w.settle()
 	}
+	if err == nil && o.CrossCheck > 0 {
+		err = w.auditDeterminism()
+	}
 	if w.bubble != nil && w.bubble.Err() != nil {
 		err = w.bubble.Err()
 	}
@@ -99,7 +102,10 @@ func (w *world) settle() error {
 	if err := w.phase(w.demandProgress, w.scenario.Settle); err != nil {
 		return err
 	}
-	return w.letCommitsArrive()
+	if err := w.letCommitsArrive(); err != nil || !w.about.audits.memory || w.Kernel.Stopped() {
+		return err
+	}
+	return w.phase(w.auditServers, 0)
 }
 
 // finish judges the run. Err is why it could not go on, if so.

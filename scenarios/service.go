@@ -116,6 +116,7 @@ type World struct {
 	initial *initialTree
 	// sweepsByKnob makes the servers of raw clients obey ContainerCheck. Those of older scenarios ignore it, and stored plans rely on that.
 	sweepsByKnob bool
+	audits       audits
 }
 
 // Has reports whether a bug is switched on.

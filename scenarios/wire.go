@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/node"
+	"github.com/zoobreak/zoobreak/node/sasl"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
@@ -57,6 +58,9 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 			if w.ContainerCheck != 0 && w.sweepsByKnob {
 				c.ContainerCheck = w.ContainerCheck
 			}
+			if w.Modes.Identities {
+				c.SASL, c.X509, c.SASLUsers, c.SASLSuperUser = true, true, sasl.NewUsers(workloads.SASLUsers()), workloads.SASLSuperUser
+			}
 			switch c.EnforceQuota = w.Modes.Quotas; {
 			case w.Modes.Reconfig:
 				allowReconfig(c)
@@ -72,10 +76,8 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 	s.CrossChecks = func(in *Scenario, p *Plan) CrossChecks {
 		cross := crossCheckZooKeeper(in, p)
 		if !p.Beyond && p.Knobs.hindrance() == "" {
-			cfg := rawModel()
-			cfg.EnforceQuota = p.Modes.Quotas
 			sweep := max(rawSweep, time.Duration(p.Knobs.ContainerCheck))
-			cross.Checkers = append(cross.Checkers, checkers.Containers(cfg, clientAddress, sweep), checkers.Freshness(clientAddress, rawLag(in, p)))
+			cross.Checkers = append(cross.Checkers, checkers.Containers(p.model(), clientAddress, sweep), checkers.Freshness(clientAddress, rawLag(in, p)))
 		}
 		return cross
 	}
@@ -103,6 +105,14 @@ func clientAddress(client int) string {
 		return probeHost
 	}
 	return sim.ClientHost(client)
+}
+
+// certificateOf returns the subject of the certificate that the client at an address shows, if Modes.Identities is on.
+func certificateOf(address string) string {
+	if address == sim.ClientHost(1) {
+		return ""
+	}
+	return "CN=" + address
 }
 
 // rawClient is a raw client as a process of the world; it has no use for its disk.

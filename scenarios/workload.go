@@ -13,6 +13,8 @@ import (
 // Workload is one of the programs of a scenario that has several. Each plan runs one, and names it.
 type Workload struct {
 	Name string
+	// Share is how many plans run it for each one that runs a workload without a Share.
+	Share int
 	// Parties is the range of the workload's one parameter, such as the permits of a semaphore. Plans draw Party from 1 to
 	// Parties. It is 0 if there is none.
 	Parties int
@@ -48,7 +50,11 @@ func (s *Scenario) drawWorkload(key rng.Key, p *Plan) *Scenario {
 	if len(s.Workloads) == 0 {
 		return s
 	}
-	w := &s.Workloads[key.Below(uint64(len(s.Workloads)))]
+	var lots []*Workload
+	for i := range s.Workloads {
+		lots = append(lots, slices.Repeat([]*Workload{&s.Workloads[i]}, max(1, s.Workloads[i].Share))...)
+	}
+	w := lots[key.Below(uint64(len(lots)))]
 	if p.Workload = w.Name; w.Parties > 0 {
 		p.Party = 1 + int(key.Of("party").Below(uint64(w.Parties)))
 	}

@@ -145,9 +145,11 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 		cfg.Life = lives * lifeStep
 		lives++
 		set(&cfg)
-		h, err := host.Boot(cfg, host.Env{
-			Net: env.Net, Disk: env.Disk, Log: w.initial.files(), Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted,
-		}, now)
+		machine := host.Env{Net: env.Net, Disk: env.Disk, Log: w.initial.files(), Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted}
+		if w.audits.memory {
+			return bootAudited(w, cfg, machine, now)
+		}
+		h, err := host.Boot(cfg, machine, now)
 		return server{h, env.Net}, err
 	}
 }

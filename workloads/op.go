@@ -2,6 +2,7 @@ package workloads
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,10 +34,10 @@ type Op struct {
 // send requests behind that, which come too late) and begin another, or forget the session,
 // which is left to expire, and begin another. To resend is to send requests, to go to another
 // server at once, and to ask the same there, numbered alike. To guess is to ask another server
-// for the session with a wrong password.
+// for the session with a wrong password. sasl reconnects with one of the Logins.
 func (o Op) Raw() bool {
 	switch o.Do {
-	case "send", "resend", "auth", "move", "close", "forget", "guess":
+	case "send", "resend", "auth", "move", "close", "forget", "guess", "sasl":
 		return true
 	}
 	return false
@@ -78,6 +79,8 @@ func (o Op) sends() bool { return o.Do == "send" || o.Do == "resend" }
 
 func (o Op) validateRaw() error {
 	switch {
+	case o.Do == "sasl" && !slices.Contains(Logins(), o.Value):
+		return fmt.Errorf("sasl: value is %q; it must be one of %s", o.Value, strings.Join(Logins(), ", "))
 	case o.sends() && len(o.Send) == 0:
 		return fmt.Errorf("%s: there is nothing to send", o.Do)
 	case !o.sends() && o.Do != "close" && len(o.Send) > 0:

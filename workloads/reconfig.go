@@ -12,8 +12,8 @@ import (
 )
 
 // Reconfig reads a change of members as plans have it: "+4 +5o -1" adds server 4, and 5 as an
-// observer, and takes 1 out; "=1 2 5o" makes these all that there are. Behind "from" comes the
-// version that must be in force.
+// observer, and takes 1 out; "=1 2 5o" makes these all that there are. After "from" comes the
+// version that must be in force. A word with "=" in it, such as "weight.1=2", is sent as it is.
 func Reconfig(text string) (r wire.Reconfig, err error) {
 	r = wire.Reconfig{Joining: wire.NullString, Leaving: wire.NullString, NewMembers: wire.NullString, Config: -1}
 	text, from, asked := strings.Cut(text, "from ")
@@ -51,6 +51,10 @@ func Reconfig(text string) (r wire.Reconfig, err error) {
 func members(words []string) (string, error) {
 	var lines []string
 	for _, word := range words {
+		if strings.Contains(word, "=") {
+			lines = append(lines, word)
+			continue
+		}
 		text, observes := strings.CutSuffix(word, "o")
 		id, err := strconv.Atoi(text)
 		if err != nil || id < 1 || id > 9 {

@@ -4,6 +4,7 @@ import (
 	"crypto/sha1"
 	"encoding/base64"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/wire"
@@ -15,7 +16,7 @@ type Send struct {
 	Op      string    `json:"op"` // by the protocol's name
 	Path    wire.Path `json:"path,omitempty"`
 	Value   string    `json:"value,omitempty"`
-	ACL     string    `json:"acl,omitempty"` // one of those of List; all may do all if empty
+	ACL     string    `json:"acl,omitempty"` // the name of a list, or one entry as scheme:id; all may do all if empty
 	Flags   int32     `json:"flags,omitempty"`
 	TTL     int64     `json:"ttl,omitempty"` // milliseconds
 	Version int32     `json:"version,omitempty"`
@@ -23,7 +24,17 @@ type Send struct {
 	Mode    int32     `json:"mode,omitempty"` // addWatch
 	Type    int32     `json:"type,omitempty"` // checkWatches, removeWatches
 	Ops     []Send    `json:"ops,omitempty"`  // multi, multiRead
+	Flaw    Flaw      `json:"flaw,omitempty"`
 }
+
+// Flaw is a defect in the encoding of a request.
+type Flaw string
+
+// The flaws.
+const (
+	NullPath  Flaw = "null-path"
+	Truncated Flaw = "truncated" // the last byte is missing
+)
 
 // validate says what is wrong with the request, if anything is.
 func (s Send) validate() error {
@@ -35,8 +46,14 @@ func (s Send) validate() error {
 		op == wire.OpSetWatches || op == wire.OpSetWatches2:
 		return fmt.Errorf("a plan cannot send %q: the client sends it by itself, or no checker covers it", s.Op)
 	}
-	if _, ok := lists[s.ACL]; !ok {
+	if _, ok := aclOf(s.ACL); !ok {
 		return fmt.Errorf("no list is called %q", s.ACL)
+	}
+	if s.Flaw != "" && s.Flaw != NullPath && s.Flaw != Truncated {
+		return fmt.Errorf("flaw is %q; it must be %s or %s", s.Flaw, NullPath, Truncated)
+	}
+	if s.Flaw != "" && slices.Contains([]wire.OpCode{wire.OpPing, wire.OpWhoAmI, wire.OpSync, wire.OpDeleteContainer, wire.OpReconfig}, op) {
+		return fmt.Errorf("%s: it cannot have a flaw", s.Op)
 	}
 	if op == wire.OpReconfig {
 		_, err := Reconfig(s.Value)
@@ -56,9 +73,13 @@ func (s Send) validate() error {
 // Request returns the request as the protocol has it, but for its xid.
 func (s Send) Request() wire.Request {
 	op, _ := wire.ParseOpCode(s.Op)
+	acl, _ := aclOf(s.ACL)
 	r := wire.Request{
-		Op: op, Path: s.Path, Data: []byte(s.Value), ACL: lists[s.ACL], Flags: s.Flags, TTLMillis: s.TTL, Version: s.Version,
+		Op: op, Path: s.Path, Data: []byte(s.Value), ACL: acl, Flags: s.Flags, TTLMillis: s.TTL, Version: s.Version,
 		Watch: s.Watch, Mode: wire.AddWatchMode(s.Mode), WatcherType: wire.WatcherType(s.Type),
+	}
+	if s.Flaw == NullPath {
+		r.Path = wire.NullString
 	}
 	if op == wire.OpReconfig {
 		change, _ := Reconfig(s.Value) // it was validated
@@ -74,6 +95,14 @@ func (s Send) Request() wire.Request {
 	return r
 }
 
+func aclOf(name string) ([]wire.ACL, bool) {
+	if scheme, id, ok := strings.Cut(name, ":"); ok {
+		return []wire.ACL{{Perms: wire.PermAll, Scheme: scheme, ID: id}}, true
+	}
+	list, ok := lists[name]
+	return list, ok
+}
+
 // lists are the ACLs that plans name.
 var lists = map[string][]wire.ACL{
 	"":       wire.WorldACL(wire.PermAll),
@@ -84,6 +113,7 @@ var lists = map[string][]wire.ACL{
 	"bob":    {{Perms: wire.PermAll, Scheme: "digest", ID: digestOf(Bob)}, {Perms: wire.PermRead, Scheme: "ip", ID: "10.0.1.1"}},
 	"shared": {{Perms: wire.PermRead | wire.PermCreate, Scheme: "world", ID: "anyone"}, {Perms: wire.PermAll, Scheme: "digest", ID: digestOf(Alice)}},
 	"net":    {{Perms: wire.PermAll, Scheme: "ip", ID: "10.0.1.0/31"}},
+	"twice":  slices.Repeat(wire.WorldACL(wire.PermAll), 2),
 	"none":   {},
 	"wrong":  {{Perms: wire.PermAll, Scheme: "world", ID: "me"}},
 }

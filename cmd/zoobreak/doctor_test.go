@@ -17,7 +17,7 @@ func TestDoctorFindsExactScenariosWell(t *testing.T) {
 	r := zoobreak(t, "doctor", "--seeds", "1.."+seeds)
 	require.Zero(t, r.code, r.err)
 	var want []string
-	for name := range strings.FieldsSeq(`servers servers-calm handovers observers servers-1 observers-1 servers-5 observers-5 replication api-wire api-client
+	for name := range strings.FieldsSeq(`servers servers-calm handovers observers servers-1 observers-1 servers-5 observers-5 replication api-wire api-members api-client
 		api-locks api-shared-locks api-elections api-groups api-caches api-queues api-values api-configs api-barriers reconnect-storm
 		watch-herd retry-storm servers-core reconfig wire-reconfig wire wire-calm edges calls register`) {
 		want = append(want, name+": "+slowtest.Size("1 seed", "3 seeds")+", each run in separate processes on one processor and on two: 0 mismatches (deterministic)")

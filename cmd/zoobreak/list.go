@@ -237,6 +237,7 @@ func listKnobs() []item {
 		{Name: "modes.upgrade_sessions", Summary: "plan: a local session becomes global when it creates an ephemeral node"},
 		{Name: "modes.quotas", Summary: "plan: writes over a hard quota are rejected; api-wire"},
 		{Name: "modes.reconfig", Summary: "plan: the superuser may change the members; api-client"},
+		{Name: "modes.identities", Summary: "plan: servers know SASL users, and clients after the first show certificates; api-wire"},
 		{Name: "modes.growing", Summary: "plan: a server that restarts has one more observer in its configuration file; api-wire"},
 		{Name: "workload", Summary: "plan: which of the scenario's workloads runs, if it has several"},
 		{Name: "party", Summary: "plan: the parameter of that workload, such as the permits of a semaphore"},

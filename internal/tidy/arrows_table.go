@@ -230,6 +230,7 @@ var Arrows = []Arrow{
 	{"scenarios", to("node node/host node/bugs node/quorum"), "starts the servers, with the switches and the ensemble asked for"},
 	{"scenarios", to("node/tree node/acl"), "runs can start from imported znodes"},
 	{"zootest", to("internal/zkdata wire"), "a World names a ZooKeeper version, and data to import"},
+	{"scenarios", to("node/sasl"), "gives the servers their users"},
 	{"scenarios", to("node/txnlog"), "collects its marks, as those of the servers and clients"},
 	{"scenarios", to("client"), "says by which policy clients behave"},
 	{"scenarios", to("sim/proc client/record"), "programs are coroutines, and what they ask of their clients is recorded"},

@@ -18,14 +18,19 @@ func Passing() []*scenarios.Scenario {
 	})
 }
 
-// weighted gives a general scenario more of a hunt's time: for the scenarios that were folded into it, or for its workloads.
+// weighted gives most of a hunt's time to the general scenarios, which draw more and audit their servers: each gets some for
+// its workloads, and for the scenarios that were folded into it.
 func weighted(all []*scenarios.Scenario) []*scenarios.Scenario {
 	folded := map[string]float64{}
 	for _, s := range all {
 		folded[s.FoldedInto]++
 	}
 	for _, s := range all {
-		s.Weight = min(1+folded[s.Name], 5) * max(1, float64(len(s.Workloads))/3)
+		if s.Weight == 0 && len(s.Workloads) == 0 {
+			s.Weight = 0.25
+		} else if s.Weight == 0 {
+			s.Weight = min(1+folded[s.Name], 5) * max(1, float64(len(s.Workloads))/3)
+		}
 	}
 	return all
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -50,6 +51,10 @@ type Client struct {
 	xid      int32
 	users    []string // credentials
 	watches  watches
+
+	login     *workloads.Login // nil: it does not use SASL
+	loggingIn bool             // it waits for the server's challenge
+	truncated []int32          // the xids of requests that lack their last byte
 
 	state   state
 	conn    net.Conn
@@ -132,7 +137,9 @@ func (c *Client) Wake(now clock.Now) {
 // pipelined is how many requests may be on their way before the client waits for answers.
 const pipelined = 40
 
-func (c *Client) ready() bool { return c.state == attached && !c.full && len(c.asked) < pipelined }
+func (c *Client) ready() bool {
+	return c.state == attached && !c.loggingIn && !c.full && len(c.asked) < pipelined
+}
 
 // do carries out an operation of the plan.
 func (c *Client) do(now clock.Now, op workloads.Op) {
@@ -147,6 +154,10 @@ func (c *Client) do(now clock.Now, op workloads.Op) {
 	case "auth": // before any watch of the connection: from when on it counts would else be open
 		c.users = append(c.users, op.Value)
 		c.hangUp(now)
+	case "sasl":
+		login := workloads.LoginOf(op.Value)
+		c.hangUp(now)
+		c.login = &login
 	case "move":
 		if c.hangUp(now); op.For > 0 {
 			c.cfg.Timeout = time.Duration(op.For)
@@ -177,7 +188,9 @@ func (c *Client) number(sends []workloads.Send) []wire.Request {
 	for i, s := range sends {
 		reqs[i] = s.Request()
 		c.xid++
-		reqs[i].Xid = c.xid
+		if reqs[i].Xid = c.xid; s.Flaw == workloads.Truncated {
+			c.truncated = append(c.truncated, c.xid)
+		}
 	}
 	return reqs
 }
@@ -225,30 +238,46 @@ func (c *Client) at() int { return c.server % len(c.cfg.Servers) }
 func (c *Client) greet(now clock.Now) {
 	c.state, c.heard = greeting, now.Mono
 	hello := wire.ConnectRequest{LastZxidSeen: c.seen, TimeoutMillis: int32(c.cfg.Timeout / time.Millisecond), Session: c.id, Password: c.password, ReadOnly: c.cfg.ReadOnly}
-	c.write(now, hello.Encode)
+	c.write(now, packet{encode: hello.Encode})
+}
+
+// packet is a frame to be sent.
+type packet struct {
+	encode    func(*wire.Encoder)
+	truncated bool
 }
 
 // send writes requests as one, so that they are pipelined.
 func (c *Client) send(now clock.Now, reqs ...wire.Request) {
-	frames := make([]func(*wire.Encoder), len(reqs))
+	frames := make([]packet, len(reqs))
 	for i := range reqs {
-		frames[i] = reqs[i].Encode
+		frames[i] = packet{reqs[i].Encode, slices.Contains(c.truncated, reqs[i].Xid)}
 	}
 	c.asked = append(c.asked, reqs...)
 	c.write(now, frames...)
 }
 
-func (c *Client) write(now clock.Now, frames ...func(*wire.Encoder)) {
+func (c *Client) write(now clock.Now, frames ...packet) {
 	c.sent = now.Mono
 	var e wire.Encoder
-	for _, encode := range frames {
+	for _, f := range frames {
 		mark := e.Begin()
-		encode(&e)
+		if f.encode(&e); f.truncated {
+			e.Buf = e.Buf[:len(e.Buf)-1]
+		}
 		c.record(now, history.Sent, e.Buf[mark:])
 		e.End(mark)
 	}
-	c.tap.Sent(now.Mono, e.Buf)
 	c.full = !c.net.Send(c.conn, e.Buf) || c.full
+	if slices.ContainsFunc(frames, func(f packet) bool { return f.truncated }) { // the tap would stop at a malformed frame
+		e = wire.Encoder{}
+		for _, f := range frames {
+			mark := e.Begin()
+			f.encode(&e)
+			e.End(mark)
+		}
+	}
+	c.tap.Sent(now.Mono, e.Buf)
 }
 
 func (c *Client) record(now clock.Now, way history.Direction, frame []byte) {
@@ -272,7 +301,7 @@ func (c *Client) receive(now clock.Now, b []byte) {
 		if c.state == greeting {
 			c.attach(now, frame)
 		} else {
-			c.hear(frame)
+			c.hear(now, frame)
 		}
 	}
 }
@@ -294,6 +323,21 @@ func (c *Client) attach(now clock.Now, frame []byte) {
 	for _, u := range c.users {
 		reqs = append(reqs, wire.Request{Xid: wire.XidAuth, Op: wire.OpAuth, Scheme: "digest", Data: []byte(u)})
 	}
+	if c.login == nil {
+		c.resume(now, reqs)
+		return
+	}
+	c.loggingIn = true
+	c.send(now, append(reqs, c.token([]byte(c.login.First)))...)
+}
+
+func (c *Client) token(data []byte) wire.Request {
+	c.xid++
+	return wire.Request{Xid: c.xid, Op: wire.OpSASL, Data: data}
+}
+
+// resume sends the last requests about who the client is, then its watches, and what it has to ask again.
+func (c *Client) resume(now clock.Now, reqs []wire.Request) {
 	if r, any := c.watches.request(c.seen); any {
 		reqs = append(reqs, r)
 	}
@@ -304,7 +348,7 @@ func (c *Client) attach(now clock.Now, frame []byte) {
 }
 
 // hear handles a packet behind the handshake.
-func (c *Client) hear(frame []byte) {
+func (c *Client) hear(now clock.Now, frame []byte) {
 	h := wire.DecodeReplyHeader(wire.NewDecoder(frame))
 	if h.Xid == wire.XidNotification {
 		if ev, err := wire.DecodeNotification(frame); err == nil {
@@ -319,6 +363,15 @@ func (c *Client) hear(frame []byte) {
 	c.asked = c.asked[1:]
 	c.seen = max(c.seen, h.Zxid)
 	c.watches.answered(&req, h.Err)
+	switch {
+	case req.Op != wire.OpSASL:
+	case h.Err != wire.OK: // the server closes the connection; the next one is without SASL
+		c.login = nil
+	case c.loggingIn:
+		challenge, _ := wire.DecodeReply(frame, req.Op)
+		c.loggingIn = false
+		c.resume(now, []wire.Request{c.token(c.login.Respond(challenge.Data))})
+	}
 }
 
 // hangUp ends the connection from this side.
@@ -340,6 +393,7 @@ func (c *Client) broken(now clock.Now) {
 	case c.state == greeting && c.cfg.ReadOnly:
 		c.despair()
 	}
+	c.loggingIn = false
 	c.again = nil // asked once more by way of the first server, it could not be told from what it was
 	c.state, c.conn, c.asked, c.retryAt = disconnected, 0, nil, now.Mono.Add(pause)
 }

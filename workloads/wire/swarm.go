@@ -12,9 +12,10 @@ import (
 
 // Features are what the servers of a plan offer beyond the usual.
 type Features struct {
-	Quotas  bool // they enforce quotas
-	Members bool // their configurations differ
-	Session time.Duration
+	Quotas     bool // they enforce quotas
+	Members    bool // their configurations differ
+	Identities bool // they know SASL and certificates
+	Session    time.Duration
 }
 
 // DrawSwarm draws the operations of all clients. Each plan has its own pace, its own subset of the requests and paths, and its
@@ -26,6 +27,12 @@ func DrawSwarm(key rng.Key, clients int, over time.Duration, f Features) (all []
 		ops := draw(k, client, count, over)
 		if key.Of("focus").Chance(1, 2) {
 			focus(key.Of("focus"), k, ops)
+		}
+		if key.Of("odd").Chance(1, 4) {
+			ops = mixIn(ops, k.Of("odd"), oddRequests)
+		}
+		if f.Identities || key.Of("identities").Chance(1, 16) {
+			logIn(mixIn(ops, k.Of("acls"), aboutACLs), k.Of("logins"))
 		}
 		if f.Quotas {
 			ops = mixIn(ops, k.Of("quotas"), aboutQuota)
