@@ -50,6 +50,7 @@ type server struct {
 	pledged  wire.Epoch // the highest that it has promised with any disk
 	entered  wire.Epoch // the highest that it has adopted with any disk
 	written  wire.Epoch // the last that it has promised with this disk, whatever became of the bytes
+	began    wire.Epoch // that it adopted as the leader, with a history that is durable but reported only once it is established
 	doubted  bool       // its disk may hold more than it has reported
 	rotten   bool       // a fault has damaged its disk, which nobody has replaced
 }
@@ -129,7 +130,7 @@ func (m *Monitor) See(f *history.Fact) {
 		s.at, s.loaded = f.Zxid, true
 		m.remembers(s, f)
 	case history.Logged:
-		s.durable, s.doubted = f.Zxid, m.late > 0
+		s.durable, s.doubted, s.began = f.Zxid, m.late > 0, 0
 	case history.Promising:
 		m.chosen(f)
 	case history.Promised:
@@ -139,6 +140,9 @@ func (m *Monitor) See(f *history.Fact) {
 	case history.Adopted:
 		m.promised(f, &s.adopted, "adopted")
 		s.entered = max(s.entered, f.Epoch)
+		if s.follows == f.Server && m.leaders[f.Epoch] == nil {
+			s.began = f.Epoch
+		}
 		m.adopted(f)
 		m.leads(s, m.leaders[f.Epoch], f.Server)
 	case history.Established:
@@ -245,7 +249,7 @@ func (m *Monitor) established(f *history.Fact) {
 // all of its history, some of which an earlier life may have logged without a word.
 func (m *Monitor) leads(s *server, l *history.Fact, id int) {
 	if l != nil && l.Server == id && s.adopted == l.Epoch {
-		s.durable = max(s.durable, l.Zxid)
+		s.durable, s.began = max(s.durable, l.Zxid), 0
 	}
 }
 
@@ -338,7 +342,7 @@ func (m *Monitor) commits(f *history.Fact) {
 func (m *Monitor) durable(z wire.Zxid) bool {
 	has := func(id int) bool {
 		s := m.servers[id]
-		return s != nil && (s.doubted || m.holds(s.durable, z))
+		return s != nil && (s.doubted || z.Epoch() < s.began || m.holds(s.durable, z))
 	}
 	next, changes := m.next[z]
 	return m.inForceAt(z).quorum(has) && (!changes || next.quorum(has))
