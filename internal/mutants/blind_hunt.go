@@ -24,6 +24,7 @@ type hunter struct {
 	program, dir string
 	flags        []string // the budget and the number of workers
 	innocent     []string // signatures that occur without a mutant
+	surveying    bool     // a finding does not end the hunt
 }
 
 // hunted is what came of one hunt.
@@ -34,6 +35,8 @@ type hunted struct {
 	Killer   string        `json:"killer,omitempty"` // the signature of the first finding, or how zoobreak itself failed
 	Scenario string        `json:"scenario,omitempty"`
 	Diverged int           `json:"diverged,omitempty"` // the first run whose events differed from the unmutated hunt's
+
+	signatures []string // of all findings, if the hunt went on after them
 
 	trail []step
 	plan  string // the file of the killer's plan
@@ -100,6 +103,12 @@ func (h *hunter) follow(r *hunted, lines io.Reader, interrupt func()) {
 		}
 		r.Runs, r.Took, r.trail = r.Runs+1, time.Since(start), append(r.trail, step{l.Scenario + " " + l.Seed, l.Digest})
 		findings := l.Findings()
+		if h.surveying {
+			for _, f := range findings {
+				r.signatures = append(r.signatures, f.Signature)
+			}
+			continue
+		}
 		if i := slices.IndexFunc(findings, func(f outcome.Finding) bool { return !slices.Contains(h.innocent, f.Signature) }); i >= 0 {
 			r.Killer, r.Scenario = findings[i].Signature, l.Scenario
 			interrupt()
@@ -164,28 +173,30 @@ type survey struct {
 }
 
 func (h *hunter) survey() (*survey, error) {
-	record := filepath.Join(h.dir, "reached.txt")
-	for {
-		if err := os.RemoveAll(record); err != nil {
-			return nil, err
-		}
-		r, err := h.hunt(toggle.RecordEnv + "=" + record)
-		switch {
-		case err != nil:
-			return nil, err
-		case r.plan != "":
-			h.excuse(r)
-			continue
-		case r.Killer != "" || r.Runs == 0:
-			return nil, fmt.Errorf("the hunt without a mutant ended after %d runs: %s", r.Runs, r.Killer)
-		}
-		text, err := os.ReadFile(record)
-		if err != nil {
-			return nil, fmt.Errorf("the hunt reached none of the mutants: %w", err)
-		}
-		s := &survey{Trail: r.trail, Reached: map[int]bool{}, Differs: map[int]bool{}, Innocent: h.innocent}
-		return s, s.read(string(text))
+	record, surveyor := filepath.Join(h.dir, "reached.txt"), *h
+	if err := os.RemoveAll(record); err != nil {
+		return nil, err
 	}
+	surveyor.dir, surveyor.surveying = filepath.Join(h.dir, "survey"), true
+	if err := os.MkdirAll(surveyor.dir, 0o777); err != nil {
+		return nil, err
+	}
+	r, err := surveyor.hunt(toggle.RecordEnv + "=" + record)
+	if err != nil {
+		return nil, err
+	}
+	if r.Killer != "" || r.Runs == 0 {
+		return nil, fmt.Errorf("the hunt without a mutant ended after %d runs: %s", r.Runs, r.Killer)
+	}
+	text, err := os.ReadFile(record)
+	if err != nil {
+		return nil, fmt.Errorf("the hunt reached none of the mutants: %w", err)
+	}
+	s := &survey{Trail: r.trail, Reached: map[int]bool{}, Differs: map[int]bool{}, Innocent: slices.Compact(slices.Sorted(slices.Values(r.signatures)))}
+	if len(s.Innocent) > 0 {
+		log.Printf("these occur without a mutant and are ignored; see %s: %q", surveyor.dir, s.Innocent)
+	}
+	return s, s.read(string(text))
 }
 
 func (s *survey) read(record string) error {
