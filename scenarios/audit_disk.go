@@ -33,6 +33,8 @@ func (a *audited) auditStart(img txnlog.Image) {
 		return
 	}
 	names, _ := a.disk.List()
+	absent := func(f txnlog.Finding) bool { return !slices.Contains(names, f.File) }
+	invariant.That(!slices.ContainsFunc(report.Findings, absent), "fsck reports only files that exist, unless one is missing")
 	for _, name := range names {
 		want := txnlog.Fine
 		if slices.Contains(img.LeftOver, name) || img.Torn != nil && img.Torn.File == name {

@@ -121,8 +121,8 @@ func (c *check) movedAway(event *history.Op) bool {
 	})
 }
 
-// requests checks how long answered requests and the calls of built-in clients took. A request that is never answered ends
-// with its connection.
+// requests checks how long requests and the calls of built-in clients took. A request that is never answered counts until
+// its connection ends.
 func (c *check) requests() {
 	previous := map[int]clock.Instant{} // the latest reply to each client: replies come in order
 	for i := range c.log.Ops {
@@ -131,6 +131,8 @@ func (c *check) requests() {
 		switch {
 		case op.Kind == history.Wire && (op.Status == history.OK || op.Status == history.Fail):
 			span.From, previous[op.Client] = max(span.From, previous[op.Client]), op.ReturnAt
+		case op.Kind == history.Wire && op.Status == history.Unknown && op.Name != history.Handshake:
+			span = Interval{max(op.CallAt, previous[op.Client]), op.ReturnAt}
 		case op.Kind == history.Call:
 			bound = c.reconnect() + c.Call()
 		default:

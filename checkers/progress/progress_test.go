@@ -149,4 +149,8 @@ func TestPromptReplies(t *testing.T) {
 		s.paused(10*second, 11*second)
 		s.serves(11 * second)
 	}))
+
+	s := begin()
+	s.Return(s.Call(10*second, history.Op{Client: 1, Kind: history.Wire, Name: "setData"}), 12*second, history.Unknown, nil)
+	require.Equal(t, []string{"prompt-reply: a slow wire operation"}, s.findings(), "it was never answered")
 }

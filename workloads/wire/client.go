@@ -238,46 +238,46 @@ func (c *Client) at() int { return c.server % len(c.cfg.Servers) }
 func (c *Client) greet(now clock.Now) {
 	c.state, c.heard = greeting, now.Mono
 	hello := wire.ConnectRequest{LastZxidSeen: c.seen, TimeoutMillis: int32(c.cfg.Timeout / time.Millisecond), Session: c.id, Password: c.password, ReadOnly: c.cfg.ReadOnly}
-	c.write(now, packet{encode: hello.Encode})
-}
-
-// packet is a frame to be sent.
-type packet struct {
-	encode    func(*wire.Encoder)
-	truncated bool
+	var e wire.Encoder
+	c.frame(now, &e, hello.Encode)
+	c.write(now, e.Buf, e.Buf)
 }
 
 // send writes requests as one, so that they are pipelined.
 func (c *Client) send(now clock.Now, reqs ...wire.Request) {
-	frames := make([]packet, len(reqs))
+	var sent, tapped wire.Encoder
 	for i := range reqs {
-		frames[i] = packet{reqs[i].Encode, slices.Contains(c.truncated, reqs[i].Xid)}
+		r, start := &reqs[i], len(sent.Buf)
+		body := c.frame(now, &sent, func(e *wire.Encoder) {
+			if r.Encode(e); slices.Contains(c.truncated, r.Xid) {
+				e.Buf = e.Buf[:len(e.Buf)-1]
+			}
+		})
+		if new(wire.Request).Decode(body) == nil {
+			tapped.Buf = append(tapped.Buf, sent.Buf[start:]...)
+			continue
+		}
+		mark := tapped.Begin() // the tap would stop at a malformed request, so it gets an empty one
+		(&wire.Request{Xid: r.Xid, Op: r.Op}).Encode(&tapped)
+		tapped.End(mark)
 	}
 	c.asked = append(c.asked, reqs...)
-	c.write(now, frames...)
+	c.write(now, sent.Buf, tapped.Buf)
 }
 
-func (c *Client) write(now clock.Now, frames ...packet) {
+// frame appends a frame, records it, and returns its body.
+func (c *Client) frame(now clock.Now, e *wire.Encoder, encode func(*wire.Encoder)) []byte {
+	mark := e.Begin()
+	encode(e)
+	c.record(now, history.Sent, e.Buf[mark:])
+	e.End(mark)
+	return e.Buf[mark:]
+}
+
+func (c *Client) write(now clock.Now, sent, tapped []byte) {
 	c.sent = now.Mono
-	var e wire.Encoder
-	for _, f := range frames {
-		mark := e.Begin()
-		if f.encode(&e); f.truncated {
-			e.Buf = e.Buf[:len(e.Buf)-1]
-		}
-		c.record(now, history.Sent, e.Buf[mark:])
-		e.End(mark)
-	}
-	c.full = !c.net.Send(c.conn, e.Buf) || c.full
-	if slices.ContainsFunc(frames, func(f packet) bool { return f.truncated }) { // the tap would stop at a malformed frame
-		e = wire.Encoder{}
-		for _, f := range frames {
-			mark := e.Begin()
-			f.encode(&e)
-			e.End(mark)
-		}
-	}
-	c.tap.Sent(now.Mono, e.Buf)
+	c.tap.Sent(now.Mono, tapped)
+	c.full = !c.net.Send(c.conn, sent) || c.full
 }
 
 func (c *Client) record(now clock.Now, way history.Direction, frame []byte) {
