@@ -13,15 +13,15 @@ func (f Finding) Custom() bool {
 	return f.Outcome != nil && f.Outcome.Processes != nil && !slices.Contains([]string{"", "ZooKeeper"}, f.Outcome.Processes.Service)
 }
 
-// factText describes a fact in the words of the service.
+// factText describes a fact in the words of the service. A fault on "it" is shown with the process that it hit.
 func (n *narrator) factText(f *history.Fact) string {
+	resolve := n.custom || f.Fault != nil && f.Fault.Who.Kind == "it"
 	switch {
-	case !n.custom:
-	case f.Kind == history.Established:
+	case n.custom && f.Kind == history.Established:
 		return fmt.Sprintf("becomes the leader in term %d", f.Epoch)
-	case f.Kind == history.FaultOn:
+	case resolve && f.Kind == history.FaultOn:
 		return "begins: " + name(faultText(Resolved(f)))
-	case f.Kind == history.FaultOff:
+	case resolve && f.Kind == history.FaultOff:
 		return "ends: " + name(Resolved(n.beginOf(f)).Short())
 	}
 	return factText(f, n.owner)

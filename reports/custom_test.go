@@ -108,3 +108,16 @@ func TestTheTimelineOfAWrongReplyShowsTheOperationsOfOtherClients(t *testing.T) 
 	watch := s.op(history.Op{Client: clientB, Kind: history.Operation, Name: "watch", Args: "3", Result: "4", Status: history.OK})
 	require.Equal(t, []string{"client A calls compact 3", "client B calls watch 3 and gets 4"}, sentencesOf(Story(ofCluster(s, watch))))
 }
+
+func TestATriggeredFaultOfZooKeeperNamesItsVictimAtBothEnds(t *testing.T) {
+	t.Parallel()
+	s := &script{}
+	s.at(100)
+	isolation := &history.Fault{Kind: "isolate", Who: history.Target{Kind: "it"}}
+	s.fact(history.Fact{Kind: history.FaultOn, Fault: isolation, Hosts: &history.Hosts{Clients: []int{clientB}}})
+	s.fact(history.Fact{Kind: history.FaultOff, Fault: isolation})
+	require.Equal(t, []string{
+		"fault begins: traffic to and from client B is blocked (isolate)",
+		"fault ends: isolate client B",
+	}, sentencesOf(Events(Finding{Outcome: &outcome.Outcome{History: &s.log}})))
+}

@@ -180,9 +180,6 @@ func actor(f *history.Fact) string {
 func factText(f *history.Fact, owner map[wire.SessionID]int) string {
 	switch f.Kind {
 	case history.FaultOn:
-		if f.Fault.Who.Kind == "it" && f.Hosts != nil && len(f.Hosts.Clients) == 1 {
-			return "begins: " + name(faultText(Resolved(f)))
-		}
 		return "begins: " + name(faultText(f.Fault))
 	case history.FaultOff:
 		return "ends: " + name(f.Fault.Short())

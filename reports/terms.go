@@ -1,6 +1,14 @@
 package reports
 
-import "github.com/zoobreak/zoobreak/history/outcome"
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// maxResources bounds the definitions, since a program may have any number of resources.
+const maxResources = 4
 
 var classes = map[outcome.Class]string{
 	outcome.Bug:        "The code under test violates a documented guarantee.",
@@ -22,6 +30,7 @@ func (f Finding) Terms() []Detail {
 	if meaning := tiers[f.Outcome.Tier]; meaning != "" {
 		all = append(all, Detail{"tier " + f.Outcome.Tier, meaning})
 	}
+	all = append(all, resources(f.Outcome.History)...)
 	return append(all,
 		Detail{"plan", "The whole input of a run: operations, faults, and a timing seed (noise). Shrinking removes what the failure does not need."},
 		Detail{"hunt", "A search through many plans, each drawn from a seed. A finding is one distinct failure that it found."},
@@ -33,4 +42,25 @@ func (f Finding) Terms() []Detail {
 		Detail{"naive recipe", "A lock, queue or similar primitive with a well-known bug, numbered like B13."},
 		Detail{"fault", "\"at 1s on read 2 for 3s\" means: at the second read after 1s of virtual time, for 3s. A fault outside the fault model is refused."},
 	)
+}
+
+// resources defines the names of the resources in a history, which a timeline shows without introduction.
+func resources(log *history.Log) (all []Detail) {
+	if log == nil {
+		return nil
+	}
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		if op.Kind != history.EffectRead && op.Kind != history.EffectWrite {
+			continue
+		}
+		d := Detail{name(op.Name), "A resource outside the service, such as a counter that a lock protects. It does not check fencing tokens."}
+		if op.Fenced {
+			d.Text = "A resource outside the service that rejects a fencing token older than one it has seen."
+		}
+		if len(all) < maxResources && !slices.Contains(all, d) {
+			all = append(all, d)
+		}
+	}
+	return all
 }
