@@ -62,7 +62,7 @@ func TestAnExportOfLinksAndScripts(t *testing.T) {
 	require.NoError(t, os.Symlink(filepath.Join(dir, "shop"), filepath.Join(data, "outside")))
 	_, err := test.Source()
 	require.NoError(t, err)
-	require.ErrorContains(t, test.Export(plan, to), "outside/LICENSE leads out of the module")
+	require.ErrorContains(t, test.Export(plan, to), "outside/LICENSE links outside the module")
 
 	require.NoError(t, os.Remove(filepath.Join(data, "outside")))
 	require.NoError(t, test.Export(plan, to))
