@@ -23,7 +23,7 @@ const (
 )
 
 // Overdue is what a client believes of a session that the servers have ended.
-const Overdue = "ended by the servers; the client does not know"
+const Overdue = "the servers have ended it, and it does not know"
 
 func (t *traveller) called(op *history.Op) {
 	who := reports.ClientName(op.Client)
