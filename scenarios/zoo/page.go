@@ -21,17 +21,15 @@ quickly a hunt finds each without knowing which is on.
 A test generates this page from the results that %s stores in testdata/zoo.jsonl.
 
 **Method.** Only the switch changes. Every bug is hunted in the same %d scenarios (%s). A finding counts if its plan passes
-without the switch. A third of the bugs, marked with a star, are held out from the tuning of strategies. A refuted fix is two
-switches together, and is found through the easier one.
+without the switch. A third of the bugs, marked with a star, are held out from the tuning of strategies. A refuted-fix bug
+reproduces an upstream patch that turned out to be wrong. It sets two switches, and is found through the easier one.
 
 **This is not a blind test.** No scenario is there for one bug. But replication, api-wire and api-client draw, among much else,
-the faults and settings of earlier scenarios that were written knowing which bugs had been missed, starred ones included.
-The stored results below are from those earlier scenarios; [BENCHMARKS.md](../../BENCHMARKS.md) has the result with the general ones.
+faults and settings that were chosen knowing which bugs had been missed, starred ones included.
 
-*Runs* and *CPU* are counted to the first finding of any rule: the median of several hunts, with minimum and maximum; - is a hunt
-that found nothing within its budget. A bug is *found* if most hunts find it. *Wave* is its difficulty as estimated before any hunt;
-bugs that ZooKeeper never had are in wave 3. *Size* is the faults and operations left after shrinking. *Faster than uniform* is over
-the bugs that take uniform 30 s or more; a miss counts as the whole budget.
+*Runs* and *CPU* are counted to the first finding of any rule. With several hunts per bug they are the median, with minimum and maximum,
+and a bug is *found* if most hunts find it; - is a hunt that found nothing within its budget. *Wave* is the difficulty from 1 to 3, as
+estimated before any hunt; bugs that ZooKeeper never had are in wave 3.
 
 `
 
@@ -52,12 +50,11 @@ func (all Results) WritePage(w io.Writer) error {
 	for _, s := range Scenarios() {
 		names = append(names, s.Name)
 	}
-	fmt.Fprintf(&b, opening, "`zoobreak zoo`", len(names), strings.Join(names, ", "))
+	fmt.Fprintf(&b, opening, "`zoobreak zoo --budget 60s --hunts 1 --results FILE`", len(names), strings.Join(names, ", "))
 	all.writeTotals(&b)
 	all.writeWaves(&b)
-	all.writeMatches(&b)
 	all.writeMissed(&b)
-	b.WriteString("\n## Each bug\n\n| bug | reported as | wave | found | runs | CPU s | rule | size |\n|---|---|---|---|---|---|---|---|\n")
+	b.WriteString("\n## Each bug\n\n| bug | reported as | wave | found | runs | CPU s | rule |\n|---|---|---|---|---|---|---|\n")
 	for _, i := range bugs.All() {
 		all.writeBug(&b, i)
 	}
@@ -76,28 +73,11 @@ func (all Results) writeTotals(b *strings.Builder) {
 	if len(totals) == 0 {
 		return
 	}
-	b.WriteString("| strategy | bugs | found | of the held-out bugs | median CPU s | slowest | faster than uniform |\n|---|---|---|---|---|---|---|\n")
+	b.WriteString("| strategy | bugs | found | of the held-out bugs | median CPU s | slowest |\n|---|---|---|---|---|---|\n")
 	for _, t := range totals {
-		fmt.Fprintf(b, "| %s | %d | %d | %d of %d | %.2g | %.2g | %s |\n", t.Strategy, t.Bugs, t.Found, t.KeptFound, t.KeptBugs, t.MedianCPU, t.SlowestCPU, t.Speedup())
+		fmt.Fprintf(b, "| %s | %d | %d | %d of %d | %.2g | %.2g |\n", t.Strategy, t.Bugs, t.Found, t.KeptFound, t.KeptBugs, t.MedianCPU, t.SlowestCPU)
 	}
 	b.WriteString("\n")
-}
-
-// writeMatches shows what the speed-up of the portfolio is the mean of.
-func (all Results) writeMatches(b *strings.Builder) {
-	b.WriteString("\n## What is hard for uniform\n\n| bug | uniform, CPU s | portfolio | times as fast |\n|---|---|---|---|\n")
-	for _, m := range all.matches(search.Portfolio, match.hard) {
-		fmt.Fprintf(b, "| %s | %.3g | %.3g | %.1f |\n", starred(m.bug), m.uniform, m.other, m.uniform/m.other)
-	}
-	b.WriteString("\nThe next table includes easier bugs. Hunts for different bugs share their seeds, so the intervals are somewhat too narrow.\n\n")
-	b.WriteString("| CPU s of the slower of the two | speedup of the portfolio | for starred bugs |\n|---|---|---|\n")
-	for _, least := range []float64{0, 1, 5} {
-		var every, kept Total
-		slow := func(m match) bool { return max(m.uniform, m.other) >= least }
-		every.compare(all.matches(search.Portfolio, slow))
-		kept.compare(all.matches(search.Portfolio, func(m match) bool { return slow(m) && Kept(m.bug) }))
-		fmt.Fprintf(b, "| %g or more | %s | %s |\n", least, every.Speedup(), kept.Speedup())
-	}
 }
 
 // starred is the name of a bug, with its star if it has one.
@@ -120,40 +100,28 @@ func (t Total) Speedup() string {
 func (all Results) writeBug(b *strings.Builder, i bugs.Info) {
 	r, ok := all.best(i.Bug)
 	if !ok {
-		fmt.Fprintf(b, "| %s | %s | %d | not hunted | | | | |\n", starred(i.Bug), i.Jira, Wave(i.Bug))
+		fmt.Fprintf(b, "| %s | %s | %d | not hunted | | | |\n", starred(i.Bug), i.Jira, Wave(i.Bug))
 		return
 	}
-	fmt.Fprintf(b, "| %s | %s | %d | %d of %d | %v | %v | %s | %s |\n", starred(i.Bug), i.Jira, Wave(i.Bug), r.Found(), len(r.Hunts), r.Runs(), r.Seconds(), r.Rules(), r.SizeText())
+	fmt.Fprintf(b, "| %s | %s | %d | %d of %d | %v | %v | %s |\n", starred(i.Bug), i.Jira, Wave(i.Bug), r.Found(), len(r.Hunts), r.Runs(), r.Seconds(), r.Rules())
 }
 
 func ofPortfolio(r Result) bool { return r.Strategy == search.Portfolio }
 
 // writeWaves sums up what the portfolio has made of each wave.
 func (all Results) writeWaves(b *strings.Builder) {
-	b.WriteString("| wave | bugs | found by the portfolio | median CPU s | slowest | median size |\n|---|---|---|---|---|---|\n")
+	b.WriteString("| wave | bugs | found by the portfolio | median CPU s | slowest |\n|---|---|---|---|---|\n")
 	for wave := 1; wave <= len(waves)+1; wave++ {
 		some := all.Where(func(r Result) bool { return ofPortfolio(r) && Wave(r.Bug) == wave })
 		for _, t := range some.Totals() {
-			fmt.Fprintf(b, "| %d | %d | %d | %.2g | %.3g | %d |\n", wave, t.Bugs, t.Found, t.MedianCPU, t.SlowestCPU, some.medianSize())
+			fmt.Fprintf(b, "| %d | %d | %d | %.2g | %.3g |\n", wave, t.Bugs, t.Found, t.MedianCPU, t.SlowestCPU)
 		}
 	}
 	fmt.Fprintf(b, "\nThe portfolio's hunts were %s.\n", all.Where(ofPortfolio).Speed())
 }
 
-// medianSize is that of the plans that were shrunk, in faults and operations; 0 if none was.
-func (all Results) medianSize() int {
-	var sizes []int
-	for _, r := range all.Where(func(r Result) bool { return r.Size != nil }) {
-		sizes = append(sizes, r.Size.Faults+r.Size.Ops)
-	}
-	if slices.Sort(sizes); len(sizes) == 0 {
-		return 0
-	}
-	return sizes[len(sizes)/2]
-}
-
 func (all Results) writeMissed(b *strings.Builder) {
-	b.WriteString("\n## What most hunts miss\n\nThe reasons come from reading the servers; none is a proof that the bug is harmless.\n\n")
+	b.WriteString("\n## Missed bugs\n\nThe reasons come from reading the servers; none is a proof that the bug is harmless.\n\n")
 	b.WriteString("| bug | wave | CPU time of a hunt | runs that reached its switch | why |\n|---|---|---|---|---|\n")
 	for _, r := range all.Where(ofPortfolio).Where(Result.Missed) {
 		why := recorded(r.Bug).missedBecause
@@ -162,7 +130,7 @@ func (all Results) writeMissed(b *strings.Builder) {
 }
 
 func (all Results) writeRecord(b *strings.Builder) {
-	b.WriteString("\n## Track record\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other timing seeds if its own no longer shows the bug. The link names the rule that must catch it.\n\n")
+	b.WriteString("\n## Saved plans\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other timing seeds if its own no longer shows the bug. The link names the rule that must catch it.\n\n")
 	b.WriteString("| bug | found by | plan |\n|---|---|---|\n")
 	for _, i := range bugs.All() {
 		by, plan := "-", "-"
