@@ -7,11 +7,14 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/zoobreak/zoobreak/examples/etcd/internal/workload"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -23,15 +26,11 @@ var (
 	surveyRepeats = flag.Int("survey.repeats", 2, "how often TestSurvey runs each seed")
 )
 
-// runFresh runs a seed of a test in a new process, and returns what that process used, from its start to its end.
-func runFresh(t testing.TB, test string, seed uint64) (*outcome.Outcome, *os.ProcessState) {
-	cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(test, "/", "$/^")+"$", "-test.timeout=0")
+// runFresh runs a request in a new process, and returns what that process used, from its start to its end.
+func runFresh(t testing.TB, q worker.Request) (*outcome.Outcome, *os.ProcessState) {
+	cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(q.Scenario, "/", "$/^")+"$", "-test.timeout=0")
 	pool := worker.NewPool(1, func() *exec.Cmd { return cmd })
-	parsed, err := scenarios.ParseSeed(fmt.Sprint(seed))
-	if err != nil {
-		t.Fatal(err)
-	}
-	out, err := pool.RunFresh(worker.Request{Scenario: test, Seed: parsed})
+	out, err := pool.RunFresh(q)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,31 +48,73 @@ func TestSurvey(t *testing.T) {
 		t.Fatal(err)
 	}
 	var cpu time.Duration
-	for seed := seeds.First; seed <= seeds.Last; seed++ {
-		first, process := runFresh(t, *surveyTest, seed)
+	for n := seeds.First; n <= seeds.Last; n++ {
+		seed, err := scenarios.ParseSeed(fmt.Sprint(n))
+		if err != nil {
+			t.Fatal(err)
+		}
+		// A mismatch may never recur, so every run that is compared has its trace.
+		q := worker.Request{Scenario: *surveyTest, Seed: seed, Trace: *surveyRepeats > 1}
+		first, process := runFresh(t, q)
 		cpu += process.UserTime() + process.SystemTime()
 		for range *surveyRepeats - 1 {
-			if again, _ := runFresh(t, *surveyTest, seed); !worker.Agree(first, again) {
-				t.Errorf("seed %d: mismatch: digest %s, then %s", seed, first.Digest, again.Digest)
+			if again, _ := runFresh(t, q); !worker.Agree(first, again) {
+				t.Errorf("seed %d: mismatch; compare the runs with: diff %s %s", n, saveTrace(t, first), saveTrace(t, again))
 			}
 		}
-		if first.Verdict != outcome.Pass && len(first.Findings()) == 0 {
-			t.Errorf("seed %d: %v: %s", seed, first.Verdict, first.Reason)
-		}
-		for _, f := range first.Findings() {
-			t.Errorf("seed %d, after %.0f CPU seconds: %s\n%.300s", seed, cpu.Seconds(), f.Signature, f.Message)
+		listFindings(t, first)
+		if n%100 == 0 || n == seeds.Last {
+			t.Logf("seeds %d..%d took %.0f CPU seconds, without repeats", seeds.First, n, cpu.Seconds())
 		}
 	}
-	t.Logf("seeds %s took %.0f CPU seconds, without repeats", *surveySeeds, cpu.Seconds())
 }
 
-// BenchmarkEtcd runs the first seeds of TestEtcd/three. Its CPU time includes the start of each process and the checker.
+// listFindings fails the test unless the run has passed or shows only known bugs.
+func listFindings(t *testing.T, out *outcome.Outcome) {
+	if out.Verdict != outcome.Pass && len(out.Findings()) == 0 {
+		t.Errorf("seed %s: %v: %s", out.Seed, out.Verdict, out.Reason)
+	}
+	for _, f := range out.Findings() {
+		if slices.ContainsFunc(knownBugs, func(b knownBug) bool { return outcome.Matches(b.signature, f.Rule, f.Signature) }) {
+			t.Logf("seed %s: known: %s", out.Seed, f.Signature)
+		} else {
+			t.Errorf("seed %s: %s\n%.300s", out.Seed, f.Signature, f.Message)
+		}
+	}
+}
+
+// saveTrace writes the events and findings of a run to a file that outlives the test, and returns its name.
+func saveTrace(t *testing.T, out *outcome.Outcome) string {
+	lines := slices.Clone(out.Trace)
+	for _, f := range out.Findings() {
+		lines = append(lines, f.Signature+": "+f.Message)
+	}
+	file := filepath.Join("zoobreak-out", fmt.Sprintf("seed-%s-%s-%s.txt", out.Seed, out.Verdict, out.Digest))
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(file, []byte(strings.Join(lines, "\n")+"\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+// BenchmarkEtcd runs the first seeds of TestEtcd/three as they are, and with a duration in which start-up matters little.
+// Its CPU time includes the start of each process and the checker.
 func BenchmarkEtcd(b *testing.B) {
 	needTierB(b)
+	for _, d := range []time.Duration{duration, time.Minute} {
+		b.Run(d.String(), func(b *testing.B) { benchmark(b, d) })
+	}
+}
+
+func benchmark(b *testing.B, d time.Duration) {
+	s := workload.Scenario(3, d)
+	s.Name = "TestEtcd/three"
 	var virtual, cpu time.Duration
 	var peakKB int64
 	for seed := uint64(1); b.Loop(); seed++ {
-		out, process := runFresh(b, "TestEtcd/three", seed)
+		out, process := runFresh(b, worker.Request{Scenario: s.Name, Plan: s.Draw(seed).JSON()})
 		virtual += time.Duration(out.VirtualNS)
 		cpu += process.UserTime() + process.SystemTime()
 		peakKB = max(peakKB, process.SysUsage().(*syscall.Rusage).Maxrss)

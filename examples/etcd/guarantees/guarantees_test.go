@@ -41,6 +41,8 @@ func logOf(t *testing.T, steps []step) *history.Log {
 
 func ok(name string, in Request, out Response) step { return step{name, in, out, history.OK} }
 
+var progress = ok(Progress, Request{}, Response{})
+
 func (s step) with(change func(*Request)) step {
 	change(&s.in)
 	return s
@@ -118,6 +120,9 @@ func TestChecker(t *testing.T) {
 		{"early event", []step{watched(2, a).with(func(in *Request) { in.Revision = 3 })}, "etcd-watch: event before the start revision"},
 		{"early event without a start revision", []step{watched(2, a).with(func(in *Request) { in.Revision, in.Current = 3, true })}, ""},
 		{"early progress", []step{watched(2, a), watched(3)}, "etcd-watch: progress before events"},
+		{"progress that was requested before the watch", []step{progress, watched(2)}, EarlierProgress},
+		{"progress that was requested after the watch", []step{put("a", 2), progress, watched(2)}, "etcd-watch: progress before events"},
+		{"early progress of an old watch", []step{progress, watched(2, a), watched(3)}, "etcd-watch: progress before events"},
 		{"progress of an unchanged key", []step{put("a", 2), watched(2).with(ofKey("j"))}, ""},
 		{"early progress of a key", []step{put("a", 2), watched(2).with(ofKey("k"))}, "etcd-watch: progress before events"},
 		{"other value", []step{put("b", 2), watched(2, a)}, "etcd-watch: wrong events"},

@@ -1,5 +1,7 @@
 package guarantees
 
+import "github.com/zoobreak/zoobreak/clock"
+
 // The names of recorded operations. Their arguments are a Request, and their result is a Response.
 const (
 	Put    = "put"    // Key, Value, Lease
@@ -13,6 +15,7 @@ const (
 	Revoke   = "revoke"   // Lease
 	Compact  = "compact"  // Revision
 	Watch    = "watch"    // one response on the watch WatchID of Key, or of all keys, which began at Revision
+	Progress = "progress" // a request for a progress notification on the client's watches
 	Hash     = "hash"     // the hash of a member's keys up to Revision
 	Snapshot = "snapshot" // a download of a member's database
 )
@@ -30,8 +33,9 @@ type Request struct {
 	WatchID      int    `json:"watch,omitempty"`
 	// Current says that the watch asked for no revision. Revision is then the one after that at which etcd confirmed
 	// it, and the watch may begin earlier.
-	Current bool `json:"current,omitempty"`
-	Server  int  `json:"server,omitempty"` // of a maintenance operation or a member change
+	Current bool       `json:"current,omitempty"`
+	Opened  clock.Span `json:"opened,omitempty"` // when the client asked for the watch
+	Server  int        `json:"server,omitempty"` // of a maintenance operation or a member change
 }
 
 // Response holds the result of an operation.

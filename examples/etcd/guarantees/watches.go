@@ -1,6 +1,19 @@
 package guarantees
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+)
+
+// EarlierProgress is the signature of a progress notification that overtakes the first events of a watch, and was
+// requested before that watch.
+const EarlierProgress = watchRule + ": " + earlyProgress + requestedEarlier
+
+const (
+	earlyProgress    = "progress before events"
+	requestedEarlier = "; requested before the watch"
+)
 
 // watch is what one watch has covered so far.
 type watch struct {
@@ -37,10 +50,21 @@ func (x *run) checkWatches() {
 
 func (x *run) checkProgress(w *watch, c *call) {
 	if missing, ok := x.firstChange(c.in.Key, w.next, c.out.Revision); ok {
-		x.report(watchRule, "progress before events"+x.circumstance(missing), "%s reported progress to revision %d, but had not delivered revision %d", c, c.out.Revision, missing)
+		shape := earlyProgress
+		if w.last == nil && x.progressRequestedBefore(c) {
+			shape += requestedEarlier
+		}
+		x.report(watchRule, shape+x.circumstance(missing), "%s reported progress to revision %d, but had not delivered revision %d", c, c.out.Revision, missing)
 	} else if c.out.Revision >= w.next {
 		w.next, w.last = c.out.Revision+1, c
 	}
+}
+
+// progressRequestedBefore reports whether the client of a watch had requested progress when it opened that watch.
+func (x *run) progressRequestedBefore(watch *call) bool {
+	return slices.ContainsFunc(x.calls, func(c *call) bool {
+		return c.Name == Progress && c.Client == watch.Client && clock.Span(c.CallAt) <= watch.in.Opened
+	})
 }
 
 // checkRevision checks the events that a response has of one revision.

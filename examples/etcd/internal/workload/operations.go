@@ -15,7 +15,6 @@ import (
 // The operations that no checker reads. The others have the names of package guarantees.
 const (
 	defragment = "defragment"
-	progress   = "progress"   // requests a progress notification for the client's watches
 	slowWatch  = "slow-watch" // Copies watches on one stream, which the client reads late and slowly
 	replace    = "replace"    // removes a member, and adds a new one on its server
 )
@@ -55,7 +54,7 @@ var handlers = map[string]func(*client, operation){
 	guarantees.Put: (*client).kv, guarantees.Get: (*client).kv, guarantees.Range: (*client).kv,
 	guarantees.Delete: (*client).kv, guarantees.Txn: (*client).kv,
 	guarantees.Grant: (*client).grant, guarantees.Revoke: (*client).revoke,
-	guarantees.Watch: (*client).watchFor, progress: (*client).requestProgress, slowWatch: (*client).watchSlowly,
+	guarantees.Watch: (*client).watchFor, guarantees.Progress: (*client).requestProgress, slowWatch: (*client).watchSlowly,
 	guarantees.Compact: (*client).compact, defragment: (*client).defragment, guarantees.Hash: (*client).compareHashes,
 	guarantees.Snapshot: (*client).snapshot, replace: (*client).replace,
 }

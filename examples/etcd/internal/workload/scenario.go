@@ -14,13 +14,13 @@ import (
 
 const clients = 3
 
-// Scenario returns the workload on a cluster of so many members, under all faults.
-func Scenario(members int) *scenarios.Scenario {
+// Scenario returns the workload on a cluster of so many members, under all faults. Operations and faults end after the duration.
+func Scenario(members int, duration time.Duration) *scenarios.Scenario {
 	s := zootest.Cluster{
 		Servers:    []zootest.Role{member.Role(members, false)},
 		Clients:    []zootest.Role{{Name: "client", Count: clients, RunOps: run}},
 		Operations: operations(members), Probe: probe,
-		Timeout: 2 * time.Second, Duration: 10 * time.Second, Settle: time.Minute,
+		Timeout: 2 * time.Second, Duration: duration, Settle: time.Minute,
 		ServerClocks: true, DiskErrors: true,
 	}.Scenario()
 	for _, kind := range []fault.Kind{fault.Refuse, fault.HalfOpen, fault.Throttle} {

@@ -27,7 +27,7 @@ var kinds = []struct {
 	weight int
 }{
 	{guarantees.Put, 256}, {guarantees.Get, 256}, {guarantees.Range, 256}, {guarantees.Delete, 256}, {guarantees.Txn, 256},
-	{guarantees.Grant, 16}, {guarantees.Revoke, 16}, {guarantees.Watch, 16}, {progress, 32}, {guarantees.Compact, 16},
+	{guarantees.Grant, 16}, {guarantees.Revoke, 16}, {guarantees.Watch, 16}, {guarantees.Progress, 32}, {guarantees.Compact, 16},
 	{defragment, 4}, {guarantees.Hash, 2}, {guarantees.Snapshot, 1}, {slowWatch, 1},
 }
 

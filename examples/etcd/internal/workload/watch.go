@@ -10,6 +10,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/examples/etcd/guarantees"
 )
 
@@ -23,7 +24,7 @@ func (c *client) watchFor(o operation) {
 func (c *client) watch(ctx context.Context, server int, in request, last int64) bool {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	in.WatchID = c.known.newID()
+	in.WatchID, in.Opened = c.known.newID(), clock.Span(c.p.Elapsed())
 	options := keyOptions(in.Key, clientv3.WithRev(in.Revision), clientv3.WithProgressNotify(), clientv3.WithCreatedNotify())
 	for reply := range c.to(server).Watch(ctx, in.Key, options...) {
 		switch {
