@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/guestfs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -116,4 +117,29 @@ func TestNoAuditsShowsWhatAReusedWorkerDoes(t *testing.T) {
 	p.NoAudits = true
 	q := Request{Scenario: "counts runs", Seed: scenarios.Seed{Root: 1}}
 	require.False(t, Agree(mustRun(t, p, q), mustRun(t, p, q)))
+}
+
+// serverWithDisk has a server that keeps state from one run to the next.
+func serverWithDisk(name string) *scenarios.Scenario {
+	server := scenarios.Role{Name: "server", Count: 1, Disk: true, Run: func(p *guest.Process) {
+		programs["counts runs"](p)
+		<-p.Context().Done()
+	}}
+	s := scenarios.Cluster(&scenarios.Service{Name: "server", Roles: []scenarios.Role{server}}, time.Second, time.Second)
+	s.Name, s.Faults.Max = name, 0
+	return s
+}
+
+func TestASingleUseWorkerIsKilledUnlessItMayHaveRealFiles(t *testing.T) {
+	tierB(t)
+	if !guestfs.Supported {
+		t.Skip("guests have no disk on this platform")
+	}
+	for scenario, killed := range map[string]bool{"server with a disk": true, "counts runs": false} {
+		p, _, _ := audited(t, scenario, 3)
+		require.NotNil(t, p.Isolation(scenario))
+		c := <-p.idle
+		p.idle <- c
+		require.Equal(t, killed, c == nil, scenario)
+	}
 }

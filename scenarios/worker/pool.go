@@ -144,6 +144,11 @@ func (p *Pool) run(q Request, fresh bool) (_ Answer, reused bool, _ error) {
 		o := lost(q, c)
 		return Answer{Outcome: o, Hardest: card.Hardest(nil, o)}, reused, nil
 	}
+	if a.Disposable && p.Isolation(q.Scenario) != nil { // it runs nothing else, and real servers are slow to shut down
+		c.cmd.Process.Kill()
+		c.end()
+		c = nil
+	}
 	p.idle <- c
 	if a.Error != "" {
 		return Answer{}, reused, &RefusedError{a.Error}

@@ -70,6 +70,8 @@ type answer struct {
 	Answer
 	Error string `json:"error,omitempty"`
 	Ready bool   `json:"ready,omitempty"`
+	// Disposable says that winding the guests down frees nothing outside the worker, so it may be killed instead.
+	Disposable bool `json:"disposable,omitempty"`
 }
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
@@ -152,7 +154,7 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		return true
 	}
 	told := false
-	write, end := writer(answers)
+	write, end := writer(answers, serversHaveDisks(s))
 	defer end()
 	var evidence *history.Log
 	var cost Cost
@@ -198,15 +200,20 @@ func serveOne(q Request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	return clean
 }
 
+// serversHaveDisks reports whether all servers are guests that cannot have made real files.
+func serversHaveDisks(s *scenarios.Scenario) bool {
+	return s.Service != nil && len(s.Service.Roles) > 0 && !slices.ContainsFunc(s.Service.Roles, func(r scenarios.Role) bool { return !r.Disk })
+}
+
 // writer returns how an outcome is written, with the time since now, on a goroutine that begins
 // here. It may be asked for from within the bubble of a guest, where time is virtual: a
 // difference of the two would be of centuries.
-func writer(answers *json.Encoder) (write func(Answer), end func()) {
+func writer(answers *json.Encoder, disposable bool) (write func(Answer), end func()) {
 	start, cpu, outcomes, written := time.Now(), cpuTime(), make(chan Answer), make(chan struct{})
 	go func() {
 		for a := range outcomes {
 			a.Outcome.WallNS, a.CPU = int64(time.Since(start)), cpuTime()-cpu
-			answers.Encode(answer{Answer: a})
+			answers.Encode(answer{Answer: a, Disposable: disposable})
 			written <- struct{}{}
 		}
 	}()

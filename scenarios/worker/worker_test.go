@@ -37,6 +37,8 @@ func findFake(name string) (*scenarios.Scenario, error) {
 	switch name {
 	case "servers":
 		return scenarios.Servers(), nil
+	case "server with a disk":
+		return serverWithDisk(name), nil
 	case "spin":
 		return spinning(), nil
 	case "hang": // before anything could watch over it
