@@ -12,10 +12,12 @@ import (
 	"github.com/zoobreak/zoobreak/examples/etcd/internal/member"
 )
 
-// An operator tries a step of a replacement this often, for at most as long as a run can last.
+// An operator tries a step of a replacement this often, for at most as long as a run can last. It connects
+// again from time to time, because clientv3 does not notice that a connection is half open.
 const (
 	replaceInterval = 500 * time.Millisecond
 	replaceLimit    = 90 * time.Second
+	reconnectAfter  = 20 * time.Second
 )
 
 // replace removes a server's member, adds a new one at the same address, and restarts the server with an empty
@@ -27,11 +29,17 @@ func (c *client) replace(o operation) {
 		return
 	}
 	defer roster.EndReplacement()
-	url, via := member.PeerURL(c.p, o.Server), c.to(1+o.Server%len(c.endpoints))
+	next := 1 + o.Server%len(c.endpoints)
+	url, via, connected := member.PeerURL(c.p, o.Server), c.to(next), c.p.Elapsed()
 	step := func(name string, call func(context.Context) error) {
 		c.record(name, request{Server: o.Server}, func(ctx context.Context) (response, error) { return response{}, call(ctx) })
 	}
 	for rejoined := false; c.p.Elapsed() < replaceLimit; time.Sleep(replaceInterval) {
+		if c.p.Elapsed()-connected > reconnectAfter {
+			c = newClient(c.p)
+			defer c.close()
+			via, connected = c.to(next), c.p.Elapsed()
+		}
 		switch m, err := c.listedMember(o.Server); {
 		case err != nil:
 		case m == nil && o.Learner:
