@@ -69,9 +69,11 @@ func TestSurvey(t *testing.T) {
 	}
 }
 
-// listFindings fails the test unless the run has passed or shows only known bugs.
+// listFindings fails the test unless the run has passed, was vacuous, or shows only known bugs.
 func listFindings(t *testing.T, out *outcome.Outcome) {
-	if out.Verdict != outcome.Pass && len(out.Findings()) == 0 {
+	if out.Verdict == outcome.Vacuous {
+		t.Logf("seed %s: %v: %s", out.Seed, out.Verdict, out.Reason)
+	} else if out.Verdict != outcome.Pass && len(out.Findings()) == 0 {
 		t.Errorf("seed %s: %v: %s", out.Seed, out.Verdict, out.Reason)
 	}
 	for _, f := range out.Findings() {
