@@ -25,6 +25,8 @@ type knownBug struct{ signature, reason string }
 // knownBugs are the findings in the newest release that README.md traces to etcd's source.
 var knownBugs = []knownBug{
 	{guarantees.EarlierProgress, "etcd may confirm a new watch before it sends a progress notification that it had already queued"},
+	{guarantees.LostConfiguration, "a member that crashes between creating its log and writing the first entries restarts without peers"},
+	{guarantees.EmptyStoreHashes, "if no key exists, HashKV includes revisions that a running compaction has not deleted yet"},
 }
 
 // hunt accepts the known bugs in a long hunt, so that it gets past them. A single seed or a plan shows them.

@@ -16,6 +16,7 @@ const (
 	readsRule        = "etcd-reads"
 	watchRule        = "etcd-watch"
 	hashesRule       = "etcd-hashes"
+	bootstrapRule    = "etcd-bootstrap"
 
 	memberStopped = "member stopped"
 )
@@ -32,6 +33,7 @@ func Checker() checkers.Checker {
 		rule(readsRule, "A serializable read, or a read at an old revision, returns the keys as they were at its revision."),
 		rule(watchRule, "A watch delivers all events from its start revision, once, in order, whole revisions at a time, and before any progress notification that covers them."),
 		rule(hashesRule, "Members have the same hash of the same revisions, and a snapshot matches its checksum."),
+		rule(bootstrapRule, "A new cluster forms, also if its members crash during their first start."),
 	}, func(e *checkers.Evidence, r *checkers.Result) {
 		x, err := decode(e, r)
 		if err != nil {
@@ -44,6 +46,7 @@ func Checker() checkers.Checker {
 		x.checkReads()
 		x.checkWatches()
 		x.checkHashes()
+		x.checkBootstrap()
 	})
 }
 

@@ -87,6 +87,8 @@ func TestChecker(t *testing.T) {
 	ofKey := func(key string) func(*Request) { return func(in *Request) { in.Key = key } }
 	compact := ok(Compact, Request{Revision: 2}, Response{})
 	canceled := ok(Watch, Request{WatchID: 1, Revision: 1}, Response{Compacted: 2})
+	deleted := ok(Delete, Request{Key: "k"}, Response{Revision: 3, Events: []Event{{Revision: 3, Key: "k", Deleted: true}}})
+	at3 := func(in *Request) { in.Revision = 3 }
 	var timeouts []step
 	for i := range 60 {
 		timeouts = append(timeouts, failedPut(fmt.Sprint(i), history.Unknown))
@@ -128,8 +130,11 @@ func TestChecker(t *testing.T) {
 		{"other value", []step{put("b", 2), watched(2, a)}, "etcd-watch: wrong events"},
 		{"canceled by a compaction", []step{compact, canceled}, ""},
 		{"canceled for no reason", []step{canceled}, "etcd-watch: canceled without a compaction"},
+		{"blank members", []step{ok(Blank, Request{}, Response{})}, LostConfiguration},
 		{"equal hashes", []step{hash(1, 5), hash(1, 5), hash(2, 6)}, ""},
 		{"different hashes", []step{hash(1, 5), hash(1, 6)}, "etcd-hashes: hashes differ"},
+		{"different hashes of an empty store", []step{put("a", 2), deleted, hash(3, 5).with(at3), hash(3, 6).with(at3)}, EmptyStoreHashes},
+		{"different hashes of a key", []step{put("a", 2), put("b", 3), hash(3, 5).with(at3), hash(3, 6).with(at3)}, "etcd-hashes: hashes differ"},
 		{"corrupt snapshot", []step{ok(Snapshot, Request{}, Response{Corrupt: true})}, "etcd-hashes: corrupt snapshot"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

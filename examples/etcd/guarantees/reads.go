@@ -5,13 +5,19 @@ import (
 	"slices"
 )
 
-// checkReads compares serializable reads, and reads at old revisions, with the changelog, up to its first gap.
-func (x *run) checkReads() {
+// states returns the store at each revision, up to the first gap in the changelog.
+func (x *run) states() map[int64]store {
 	states := map[int64]store{emptyStore.revision: emptyStore}
 	for s := emptyStore; x.changes[s.revision+1].events != nil; {
 		s = s.commit(x.changes[s.revision+1].events, 0)
 		states[s.revision] = s
 	}
+	return states
+}
+
+// checkReads compares serializable reads, and reads at old revisions, with the changelog.
+func (x *run) checkReads() {
+	states := x.states()
 	for _, c := range x.calls {
 		if !c.ok() || !c.in.Serializable && !c.readsOldRevision() {
 			continue

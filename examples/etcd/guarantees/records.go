@@ -18,6 +18,7 @@ const (
 	Progress = "progress" // a request for a progress notification on the client's watches
 	Hash     = "hash"     // the hash of a member's keys up to Revision
 	Snapshot = "snapshot" // a download of a member's database
+	Blank    = "blank"    // the observation that all members run, and none has committed an entry
 )
 
 // Request holds the arguments of an operation.

@@ -14,6 +14,9 @@ const RoleName = "etcd"
 // pollInterval bounds how late a member notices that it no longer leads, which etcd does not announce, or that it was replaced.
 const pollInterval = 200 * time.Millisecond
 
+// blankAfter is far longer than a member needs to commit its first entries.
+const blankAfter = 20 * time.Second
+
 // Role returns the role of count members. With reportKeys they record each change of a key, which the checks of
 // declarations need.
 func Role(count int, reportKeys bool) zootest.Role {
@@ -44,15 +47,16 @@ func run(p *zootest.Process, reportKeys bool) {
 	if reportKeys {
 		go truthOf(p).follow(p, e)
 	}
-	serve(p, e, func() bool { return roster.generation(p.Instance()) != generation })
+	serve(p, e, roster, func() bool { return roster.generation(p.Instance()) != generation })
 }
 
 // serve reports when the member leads, until it must stop.
-func serve(p *zootest.Process, e *embed.Etcd, replaced func() bool) {
+func serve(p *zootest.Process, e *embed.Etcd, roster *Roster, replaced func() bool) {
 	poll := time.NewTicker(pollInterval)
 	defer poll.Stop()
 	var led uint64 // the term in which this member leads, or 0
-	for !replaced() {
+	for started := p.Elapsed(); !replaced(); {
+		roster.blank[p.Instance()].Store(p.Elapsed()-started > blankAfter && e.Server.CommittedIndex() == 0)
 		elected := e.Server.FirstCommitInTermNotify()
 		switch leads, term := e.Server.Leader() == idOf(e), e.Server.Term(); {
 		case leads && term != led:

@@ -14,6 +14,7 @@ const maxServers = 9
 type Roster struct {
 	ids         [maxServers + 1]atomic.Uint64 // of the member that each server started last
 	generations [maxServers + 1]atomic.Int32  // how often each has been replaced
+	blank       [maxServers + 1]atomic.Bool   // the member has long run without even the entries that configure the cluster
 	leaving     atomic.Int32                  // the server whose member is being removed, or 0
 	replacing   atomic.Bool
 }
@@ -54,6 +55,16 @@ func (r *Roster) EndReplacement() { r.replacing.Store(false) }
 
 // Stable reports whether no replacement is under way.
 func (r *Roster) Stable() bool { return !r.replacing.Load() }
+
+// Blank reports whether none of so many servers has the cluster's configuration. No election is then possible.
+func (r *Roster) Blank(servers int) bool {
+	for server := 1; server <= servers; server++ {
+		if !r.blank[server].Load() {
+			return false
+		}
+	}
+	return true
+}
 
 func (r *Roster) isLeaving(server int) bool { return int(r.leaving.Load()) == server }
 

@@ -9,13 +9,20 @@ import (
 
 	"github.com/zoobreak/zoobreak/examples/etcd/guarantees"
 	"github.com/zoobreak/zoobreak/examples/etcd/internal/member"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 // probe requires that a replacement ends and that all leases expire. Then every member must accept a write, deliver
 // the history that it retains to a watch, and answer a read and a request for its hash.
+// A cluster that has never formed is recorded instead, so that it gets a finding of its own.
 func probe(p *zootest.Process) error {
-	if !member.RosterOf(p).Stable() {
+	roster := member.RosterOf(p)
+	if roster.Blank(len(member.Endpoints(p))) {
+		p.Invoke(history.Op{Name: guarantees.Blank, Args: toJSON(request{})})(history.OK, toJSON(response{}), nil)
+		return nil
+	}
+	if !roster.Stable() {
 		return errors.New("the replacement of a member has not ended")
 	}
 	c := newClient(p)
