@@ -2,12 +2,16 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/invariant"
+	"github.com/zoobreak/zoobreak/node"
+	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/divergence"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -102,10 +106,29 @@ func (w *world) settle() error {
 	if err := w.phase(w.demandProgress, w.scenario.Settle); err != nil {
 		return err
 	}
+	if w.awaitsDeadLink() {
+		if err := w.phase(func() {}, deadLinkTime); err != nil {
+			return err
+		}
+	}
 	if err := w.letCommitsArrive(); err != nil || !w.about.audits.memory || w.Kernel.Stopped() {
 		return err
 	}
 	return w.phase(w.auditServers, 0)
+}
+
+// deadLinkTime is how long servers may take to replace an election link that was dropped silently: two pauses between votes.
+const deadLinkTime = 4 * time.Second
+
+// awaitsDeadLink reports whether a server is still in an election, in a run with a halfopen fault. An election link is idle
+// until it is needed, so it may be found dead only after the two failed attempts to join a leader for which Settle allows.
+// The scenarios without audits keep their length, which their saved plans rely on.
+func (w *world) awaitsDeadLink() bool {
+	looks := func(p *sim.Process) bool {
+		a, ok := p.Server().(*audited)
+		return ok && a.Node().Role() == node.Looking
+	}
+	return slices.ContainsFunc(w.Servers(), looks) && slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.Kind == fault.HalfOpen })
 }
 
 // finish judges the run. Err is why it could not go on, if so.
