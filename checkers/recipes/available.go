@@ -104,12 +104,26 @@ func (w *Waits) checkWait(r *checkers.Result, op *history.Op, a Availability) {
 	if a.Blocked != nil {
 		blocked = a.Blocked(w, op)
 	}
-	bound += w.delay(op, a)
-	if gap := progress.Union(w.unsteady, blocked).LongestGap(span.From, span.To); gap.Length() > bound {
+	delay := w.delay(op, a)
+	if gap := progress.Union(w.unsteady, blocked, w.delayedAhead(op, delay)).LongestGap(span.From, span.To); gap.Length() > bound+delay {
 		r.Find(AvailableRule, what(op)+" waits", outcome.Bug, []uint64{op.Call},
 			"%s called %s on %s at %s and waited from %s to %s, although no fault was active and no other client was in its way",
 			checkers.ClientName(op.Client), what(op), Subject(op), op.CallAt, gap.From, gap.To)
 	}
+}
+
+// delayedAhead returns when an acquire that failed in the end may have been ahead of another, and waiting out the recipe's
+// delay. The next one waits it out again, from the start.
+func (w *Waits) delayedAhead(op *history.Op, delay time.Duration) (all []progress.Interval) {
+	if op.Kind != history.Acquire || delay == 0 {
+		return nil
+	}
+	for _, other := range w.named(string(history.Acquire)) {
+		if span := w.d.Span(other); other.Client != op.Client && other.Status != history.OK && span.From <= op.CallAt.Add(w.d.Call()) {
+			all = append(all, progress.Interval{From: max(span.From, span.To.Add(-delay)), To: span.To})
+		}
+	}
+	return all
 }
 
 // delay returns the recipe's delay, or 0 for an acquire that follows a clean release.

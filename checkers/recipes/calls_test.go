@@ -61,6 +61,21 @@ func TestAvailable(t *testing.T) {
 	}
 }
 
+func TestAGracePeriodBeginsAgainForTheNextInLine(t *testing.T) {
+	c := Available(progress.Usual(), Availability{Blocked: ByHolders(1), Delay: 2 * time.Second})
+	acquiredAt := func(end int, rival bool) *detailed {
+		l := opened()
+		if rival {
+			l.did(10, 12, history.Fail, lockCall(history.Acquire, 2, 2*time.Second, history.GaveUp))
+		}
+		l.did(10, end, history.OK, lockCall(history.Acquire, 1, 0, ""))
+		return l
+	}
+	acquiredAt(14, true).requireFindings(t, c)
+	acquiredAt(14, false).requireFindings(t, c, "AVAILABLE: acquire waits")
+	acquiredAt(16, true).requireFindings(t, c, "AVAILABLE: acquire waits")
+}
+
 func TestEnteringARoundThatHasBegun(t *testing.T) {
 	c := Available(progress.Usual(), Availability{Blocked: ByParty})
 	waitsUntil := func(end int, recreated bool) *detailed {
