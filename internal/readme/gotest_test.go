@@ -40,13 +40,10 @@ func TestGoTestOfTheREADME(t *testing.T) {
 
 	t.Run("two holders", func(t *testing.T) {
 		slowtest.LongOnly(t, "it shrinks a second finding")
-		require.NoError(t, os.RemoveAll(filepath.Join(dir, "testdata")))
-		for range replays { // in tier A the stock scheduler may miss the race
-			if out, err = inModule(dir, "test", "-count=1", "-zoobreak.seeds=69..69"); err != nil {
-				break
-			}
-		}
-		require.Contains(t, failure(t, out), "ME-", "seed 69 has two holders")
+		const end = "\t})\n}"
+		accepting := strings.Replace(goBlock(t, document(t, "README.md"), hunted), end, `}, zootest.Accept("program-stuck", "to reach the next failure"))}`, 1)
+		out, _ := inModule(moduleOf(t, accepting), "test", "-count=1")
+		require.Contains(t, failure(t, out), "ME-")
 	})
 }
 
