@@ -80,21 +80,26 @@ func (c *court) lastHeard() map[wire.SessionID]clock.Instant {
 			sent[key{f.Client, f.Conn}] = f.At
 		}
 	}
-	heard, last := map[wire.SessionID]clock.Instant{}, map[wire.SessionID]int{}
-	for _, d := range c.dialogues {
-		// A handshake without an answer may have reached the leader too.
-		if at, s := sent[key{d.client, d.number}], cmp.Or(d.session, d.again); s != 0 && at >= heard[s] {
-			heard[s], last[s] = at, d.server
+	// The leader takes a session to be at the server that answered its last handshake, or at one that did not answer a later one.
+	heard, servers := map[wire.SessionID]clock.Instant{}, map[wire.SessionID][]int{}
+	for _, t := range c.txns {
+		if t.fact.Op == wire.OpCreateSession {
+			servers[t.fact.Session] = []int{t.fact.Via}
 		}
 	}
-	for _, t := range c.txns {
-		if s := t.fact.Session; t.fact.Op == wire.OpCreateSession && last[s] == 0 { // its client never got the answer
-			last[s] = t.fact.Via
+	for _, d := range c.dialogues {
+		if d.session != 0 {
+			servers[d.session] = nil
+		}
+		if s := cmp.Or(d.session, d.again); s != 0 {
+			heard[s], servers[s] = max(heard[s], sent[key{d.client, d.number}]), append(servers[s], d.server)
 		}
 	}
 	changed := c.lastChanged()
-	for s, server := range last { //tidy:order-free each session has an instant of its own
-		heard[s] = max(heard[s], changed[server])
+	for s, all := range servers { //tidy:order-free each session has an instant of its own
+		for _, server := range all {
+			heard[s] = max(heard[s], changed[server])
+		}
 	}
 	return heard
 }
