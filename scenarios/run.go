@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/invariant"
-	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -120,15 +119,15 @@ func (w *world) settle() error {
 // deadLinkTime is how long servers may take to replace an election link that was dropped silently: two pauses between votes.
 const deadLinkTime = 4 * time.Second
 
-// awaitsDeadLink reports whether a server is still in an election, in a run with a halfopen fault. An election link is idle
+// awaitsDeadLink reports whether a server has not joined a leader yet, in a run with a halfopen fault. An election link is idle
 // until it is needed, so it may be found dead only after the two failed attempts to join a leader for which Settle allows.
 // The scenarios without audits keep their length, which their saved plans rely on.
 func (w *world) awaitsDeadLink() bool {
-	looks := func(p *sim.Process) bool {
+	idle := func(p *sim.Process) bool {
 		a, ok := p.Server().(*audited)
-		return ok && a.Node().Role() == node.Looking
+		return ok && !a.Node().Status().Serving
 	}
-	return slices.ContainsFunc(w.Servers(), looks) && slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.Kind == fault.HalfOpen })
+	return slices.ContainsFunc(w.Servers(), idle) && slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.Kind == fault.HalfOpen })
 }
 
 // finish judges the run. Err is why it could not go on, if so.
