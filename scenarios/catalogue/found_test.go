@@ -34,8 +34,9 @@ func TestWhatIsOpenIsOpenStill(t *testing.T) {
 	require.NoError(t, err)
 	for _, file := range files {
 		plan := load(t, file)
-		i := slices.IndexFunc(All(), func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
+		all := slices.Concat(All(), API(), scenarios.General())
+		i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
 		require.GreaterOrEqual(t, i, 0, "%s is of scenario %q, and there is none", file, plan.Scenario)
-		require.NotEmpty(t, run(t, All()[i], plan).Findings(), "%s shows nothing any more: move it to testdata/found", file)
+		require.NotEmpty(t, run(t, all[i], plan).Findings(), "%s shows nothing any more: move it to testdata/found", file)
 	}
 }
