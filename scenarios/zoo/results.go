@@ -183,7 +183,7 @@ func (all Results) Totals() (totals []Total) {
 		if slices.Sort(medians); len(medians) > 0 {
 			t.MedianCPU, t.SlowestCPU = medians[len(medians)/2], medians[len(medians)-1]
 		}
-		t.compare(all.matches(name, match.hard))
+		t.compare(all.matches(name))
 		totals = append(totals, t)
 	}
 	return totals
@@ -201,9 +201,9 @@ type match struct {
 
 func (m match) hard() bool { return m.uniform >= hard.Seconds() }
 
-// matches returns some of those of a strategy with uniform. Both have the smaller of their
-// budgets, and who has missed a bug is taken to have found it just when that ended; of one that both have missed nothing is known.
-func (all Results) matches(strategy string, counts func(match) bool) (found []match) {
+// matches pairs a strategy's results with those of uniform, for the bugs that are hard for uniform. Both get the smaller
+// of their budgets, and a miss counts as that budget. A bug that both missed is left out.
+func (all Results) matches(strategy string) (found []match) {
 	for _, r := range all {
 		i := slices.IndexFunc(all, func(x Result) bool { return x.Bug == r.Bug && x.Strategy == search.Uniform })
 		if r.Strategy != strategy || strategy == search.Uniform || i < 0 {
@@ -211,7 +211,7 @@ func (all Results) matches(strategy string, counts func(match) bool) (found []ma
 		}
 		budget := min(r.Budget, all[i].Budget).Seconds()
 		m := match{r.Bug, min(all[i].Seconds().Median, budget), min(r.Seconds().Median, budget)}
-		if counts(m) && min(m.uniform, m.other) < budget {
+		if m.hard() && min(m.uniform, m.other) < budget {
 			found = append(found, m)
 		}
 	}
