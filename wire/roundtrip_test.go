@@ -44,6 +44,9 @@ func TestRefusalHasNoBody(t *testing.T) {
 		t.Run(op.String(), rapid.MakeCheck(func(t *rapid.T) {
 			full := reply(t, op)
 			full.Err = wire.Code(rapid.Int32Range(-200, -1).Draw(t, "code"))
+			if op == wire.OpSASL && full.Err == wire.AuthFailed {
+				t.Skip("a failed SASL exchange has a null token")
+			}
 			full.Results = nil // which may go with a refusal
 			b := encoded(func(e *wire.Encoder) { full.Encode(e, op) })
 			require.Len(t, b, 16)
