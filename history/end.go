@@ -45,6 +45,8 @@ type Unfinished struct {
 	Since clock.Instant `json:"since,omitempty"`
 	// Down says that its process was not running.
 	Down bool `json:"down,omitempty"`
+	// Idle says that it was sleeping until its next operation of the plan was due, by its own clock.
+	Idle bool `json:"idle,omitempty"`
 	// Waits describes, for people, what its tasks were waiting for.
 	Waits []string `json:"waits,omitempty"`
 }

@@ -103,7 +103,7 @@ func (p programsChecker) Check(log *history.Log) outcome.Check {
 		find("program-panic", Shape(first), "A program under test does not panic.", end.Panic)
 	case end.Complete():
 		for _, u := range end.Unfinished {
-			if stuck := log.Quiet(max(u.Since, healed), end.At) > idle; stuck && p.hindrance != "" {
+			if stuck := !u.Idle && log.Quiet(max(u.Since, healed), end.At) > idle; stuck && p.hindrance != "" {
 				c.Reason = p.hindrance
 			} else if stuck {
 				find("program-stuck", "neither goes on nor ends", "A program ends within a bounded time after the last fault.", describeStuck(u))

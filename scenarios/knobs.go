@@ -66,10 +66,9 @@ func (k *Knobs) drawShortEpochs(key rng.Key) {
 	}
 }
 
-// drawOldNodes makes nodes whose counts are about to run out, and containers that go soon, each of
-// the three in a third of all plans. A version comes to -1 by way of -2, as it would after years, and then to 0 again. That
-// is eight changes or more behind the first 0, so that nobody who has read that one still writes with it: in a service it
-// is 4 billion.
+// drawOldNodes draws sequence numbers and versions that are about to overflow, and containers that are removed soon, each
+// in a third of all plans. A version reaches -1, as it would after years, and then 0 again. That is at least eight changes
+// after the first 0, so that few clients still write with that one; see allowForReusedVersion.
 func (k *Knobs) drawOldNodes(key rng.Key) {
 	if key.Of("sequence").Chance(1, 3) {
 		k.FirstSequence = math.MaxInt32 - 1 - int32(key.Of("children").Below(20))

@@ -41,6 +41,8 @@ type life struct {
 	rt   *proc.Runtime
 	book *record.Book
 	main client.Task
+	// process is nil until main has started.
+	process *workloads.Process
 }
 
 // DiskDone implements sim.Server.
@@ -71,6 +73,7 @@ func (ps *programs) boot(id int) sim.Boot {
 		ps.lives[id-1] = l
 		l.main = l.rt.Spawn("main", func() {
 			p := workloads.NewProcess(l.rt, id, ps.w.Log, l.Hub, agenda, ps.opener(l, id, key), l.book.Line)
+			l.process = p
 			p.Counters, p.Detailed = ps.counters(l, id, lives), ps.w.scenario.detailed
 			p.Calendar = func() time.Time { return time.Unix(0, int64(env.Time.Now().Wall)) }
 			ps.w.scenario.Program.Run(p)
@@ -157,6 +160,7 @@ func (ps *programs) observe(end *history.End) {
 			continue
 		}
 		u := history.Unfinished{Client: i + 1, Since: ps.began[i], Down: l.rt.Stopped()}
+		u.Idle = !u.Down && l.process != nil && l.process.Idle()
 		for _, w := range l.rt.Waiting() {
 			if !strings.HasSuffix(w.Who, "/record session") {
 				u.Waits = append(u.Waits, fmt.Sprintf("%s waits for %s since %s", w.Who, w.For, w.Since))

@@ -121,11 +121,16 @@ const deadLinkTime = 4 * time.Second
 
 // awaitsDeadLink reports whether a server has not joined a leader yet, in a run with a halfopen fault. An election link is idle
 // until it is needed, so it may be found dead only after the two failed attempts to join a leader for which Settle allows.
-// The scenarios without audits keep their length, which their saved plans rely on.
+// Without audits, a run in which a server may rightly never join keeps its length, which saved plans rely on.
 func (w *world) awaitsDeadLink() bool {
 	idle := func(p *sim.Process) bool {
-		a, ok := p.Server().(*audited)
-		return ok && !a.Node().Status().Serving
+		switch s := p.Server().(type) {
+		case *audited:
+			return !s.Node().Status().Serving
+		case server:
+			return !s.Node().Status().Serving && len(w.plan.Bugs) == 0 && len(w.plan.Lasting) == 0 && !w.plan.Beyond
+		}
+		return false
 	}
 	return slices.ContainsFunc(w.Servers(), idle) && slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.Kind == fault.HalfOpen })
 }

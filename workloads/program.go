@@ -43,6 +43,7 @@ type Process struct {
 	agenda *Agenda
 	open   func() client.Client
 	line   func() int
+	idle   int // tasks that sleep in Next
 }
 
 // NewProcess returns a process that runs on rt, with what is left to do. Open opens another
@@ -65,11 +66,17 @@ func (p *Process) Next(ctx context.Context) (Op, bool) {
 			return Op{}, false
 		case due <= p.Now():
 			return p.agenda.Begin(), true
-		case p.Sleep(ctx, due.Sub(p.Now())) != nil:
+		}
+		p.idle++
+		err := p.Sleep(ctx, due.Sub(p.Now()))
+		if p.idle--; err != nil {
 			return Op{}, false
 		}
 	}
 }
+
+// Idle reports whether the program is waiting in Next for an operation that is not due yet.
+func (p *Process) Idle() bool { return p.idle > 0 }
 
 // Began writes down that an operation of the program begins, and returns how to say what came
 // of it. Of a process that is over nothing is written: what it had begun stays pending. A client
