@@ -41,7 +41,7 @@ func occurs(h string) string {
 func (b *Book) addFaults() {
 	for _, k := range slices.Concat(fault.Kinds(), fault.Optional()) {
 		e := &Entry{Kind: faultKind, Name: string(k.Kind), Summary: k.Summary}
-		e.detail("Targets", targets(k.Can)...)
+		e.detail("Targets", targets(k)...)
 		e.detail("In a plan", example(k).String())
 		if k.Kind.Damages() {
 			e.detail("Refused", "if it is outside the fault model, unless the plan sets beyond")
@@ -54,7 +54,7 @@ func (b *Book) addFaults() {
 	}
 }
 
-func targets(can fault.Targets) (all []string) {
+func targets(k fault.Info) (all []string) {
 	for _, t := range []struct {
 		is   fault.Targets
 		said string
@@ -62,12 +62,15 @@ func targets(can fault.Targets) (all []string) {
 		{fault.AServer, "a server"}, {fault.Group, "some servers"}, {fault.Ensemble, "all servers"},
 		{fault.AClient, "a client"}, {fault.ALink, "a link between two hosts"},
 	} {
-		if can&t.is != 0 {
+		if k.Can&t.is != 0 {
 			all = append(all, t.said)
 		}
 	}
-	if can&fault.Own != 0 {
+	switch {
+	case k.Kind == fault.SlowCPU:
 		all = append(all, "but not a guest")
+	case k.Can&fault.Own != 0:
+		all = append(all, "but a guest only in tier B")
 	}
 	return all
 }

@@ -224,10 +224,10 @@ func Lock(program Program) *Scenario {
 	return s
 }
 
-// WithoutFaults is the scenario with an empty menu.
+// WithoutFaults returns a copy of the scenario that draws no faults.
 func (s *Scenario) WithoutFaults() *Scenario {
 	calm := *s
-	calm.Name, calm.Summary = s.Name+"-calm", s.Summary+"; without faults"
+	calm.Name, calm.Summary = s.Name+"-calm", "the scenario "+s.Name+" without faults"
 	calm.Faults.Max, calm.Story, calm.Production, calm.Core = 0, nil, false, false
 	return &calm
 }

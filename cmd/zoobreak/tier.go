@@ -32,7 +32,8 @@ const (
 
 // addTier gives a command the flag.
 func addTier(c *cobra.Command) {
-	c.Flags().String("tier", os.Getenv(tierEnv), "`tier` for unmodified Go clients: B is deterministic and needs Go; A uses the stock runtime (default: B if possible)")
+	c.Flags().String("tier", os.Getenv(tierEnv), "`tier` for unmodified Go clients: B is deterministic and needs Go; A uses the stock runtime (default: $"+tierEnv+", or B if possible)")
+	c.Flags().Lookup("tier").DefValue = "" // or the help would name a second default
 }
 
 func parseTier(text string) (tier, error) {
