@@ -152,8 +152,12 @@ func because(op *history.Op) string {
 	if op.Error == "" {
 		return ""
 	}
-	// A client's errors begin with what the sentence has said.
-	return " (" + name(strings.TrimPrefix(op.Error, fmt.Sprintf("client: %s %q: ", op.Name, op.Path))) + ")"
+	// The built-in client's errors repeat the call and its outcome, which the sentence already has.
+	cause := strings.TrimPrefix(op.Error, fmt.Sprintf("client: %s %q: ", op.Name, op.Path))
+	if op.Status == history.Unknown {
+		cause = strings.TrimSuffix(cause, "; the outcome is unknown")
+	}
+	return " (" + name(cause) + ")"
 }
 
 func endText(s wire.SessionID, owner int, expired bool) string {
