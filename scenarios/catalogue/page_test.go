@@ -44,10 +44,10 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 		fmt.Fprintf(&b, "| [%s](#%s) | %s | %s | %d | %d in %d | %s, %s | [report](naive-reports.md#%[2]s) |\n", p.ID, strings.ToLower(p.ID), p.Name, p.Rule, m.First, m.Broke, m.Seeds, count(m.Faults, "fault"), count(m.Ops, "operation"))
 	}
 	for _, p := range Pairs() {
-		fmt.Fprintf(&b, "\n## %s\n\n**%s.** %s\n\n", p.ID, sentence(p.Name), closed(p.Idea))
+		fmt.Fprintf(&b, "\n## %s\n\n**%s.** It assumes: %s\n\n", p.ID, sentence(p.Name), closed(p.Idea))
 		fmt.Fprintf(&b, "- Violates: %s.\n- Trigger: %s.\n- Symptom: %s.\n- Fix: %s.\n", p.Rule, p.Trigger, p.Symptom, p.Fix)
 		if p.Policy != "" {
-			fmt.Fprintf(&b, "- Needs a client with the retry policy of %s.\n", p.Policy)
+			fmt.Fprintf(&b, "- Needs a client with the retry policy `%s`.\n", p.Policy)
 		}
 		fmt.Fprintf(&b, "- Seen in: %s.\n", strings.Join(p.Where, "; "))
 	}

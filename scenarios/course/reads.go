@@ -63,7 +63,7 @@ func bankMoves(p *workloads.Process, ctx context.Context) {
 func auditorReads(p *workloads.Process, ctx context.Context) {
 	at(p, at3s-100*time.Millisecond)
 	p.Client.Get(ctx, "/alice")
-	p.Sleep(ctx, 500*time.Millisecond) // records the read in the history
+	p.Sleep(ctx, 500*time.Millisecond) // the transfer happens meanwhile
 	p.Client.Get(ctx, "/bob")
 }
 
