@@ -203,9 +203,12 @@ func (c *checker) others() {
 	}
 }
 
-// start says what a start would do: what Recover does, which changes nothing by itself.
+// start says what a start would do. It runs the same checks, which change nothing.
 func (c *checker) start() error {
 	img, f, _, err := Recover(c.disk, Config{})
+	if err == nil {
+		err = img.Believe()
+	}
 	corrupt, refused := err.(*CorruptError)
 	switch {
 	case refused:

@@ -18,6 +18,7 @@ func FuzzLogAndSnapshotFiles(f *testing.F) {
 	_, files, ops, err := Recover(m, Config{})
 	require.NoError(f, err)
 	m.Submit(0, ops)
+	m.Submit(0, files.AcceptedEpoch(1))
 	m.Submit(0, files.Append(history.txns[:2]))
 	m.Submit(0, files.Snapshot(history.states[2].Freeze()))
 	m.Submit(0, files.Append(history.txns[2:4]))
