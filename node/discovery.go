@@ -80,7 +80,7 @@ func (n *Node) leaderLost() {
 		n.look("lost its leader")
 		return
 	}
-	f.conn, f.dialAt = 0, n.now.Mono.Add(redial)
+	f.conn, f.epoch, f.dialAt = 0, 0, n.now.Mono.Add(redial) // the next connection begins with LEADERINFO again
 }
 
 // acceptEpoch promises not to follow a leader of an older epoch. The promise is durable
