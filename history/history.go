@@ -112,6 +112,7 @@ const (
 	NodeDeleted    FactKind = "node.deleted"    // applied; ephemeral nodes only; see Path
 	Unexpected     FactKind = "unexpected"      // another server said what the protocol does not allow there; Cause is the rule
 	TurnedAway     FactKind = "turned.away"     // a connection of nobody known, or one too many of another server, was closed
+	Provoked       FactKind = "provoked"        // the plan put an illegal message on a connection of the server, which closed it; Note says which
 	CutOff         FactKind = "cut.off"         // a client lost its connection, because more waited for it than for any other, and too much for all
 	ReadOnlyBegan  FactKind = "readonly.began"  // a server without a leader is about to let clients read; Zxid and Hash are of its tree
 	Shown          FactKind = "readonly.shown"  // behind that: as Applied, but it only shows it, and need not be committed

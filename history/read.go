@@ -98,7 +98,7 @@ func (k FactKind) Known() bool { return slices.Contains(factKinds, k) }
 var factKinds = []FactKind{
 	Role, Established, Synced, Logged, Promising, Promised, Adopted, Committed, Applied, Restored, Merging, Merged,
 	MergedCreated, MergedDeleted, Reconfiguring, Configured, ConfigKept, SessionOpening, SessionOpened, SessionClosing,
-	SessionExpired, SessionClosed, NodeCreated, NodeDeleted, Unexpected, TurnedAway, CutOff, ReadOnlyBegan, Shown,
+	SessionExpired, SessionClosed, NodeCreated, NodeDeleted, Unexpected, TurnedAway, Provoked, CutOff, ReadOnlyBegan, Shown,
 	ReadOnlyEnded, Halted, Started, Stopped, FaultOn, FaultOff, Refused, Damaged, Replaced, Healed, CoreHealed,
 	ClientStarted, ClientStopped, ClientDone,
 }

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"cmp"
+	"encoding/binary"
 	"maps"
 	"slices"
 
@@ -19,12 +21,15 @@ func (n *Node) Audit() {
 	n.auditMembers()
 	n.auditLinks()
 	n.auditClients()
+	n.auditStatus()
+	n.AuditElection()
 	n.local.audit(n.now.Mono)
 	if n.leader != nil && n.leader.active {
 		n.auditLeader()
 	}
 	if n.stalled == [numStages]int{} {
 		n.auditIdle()
+		n.auditPeers()
 	}
 }
 
@@ -42,6 +47,10 @@ func (n *Node) auditLog() {
 		invariant.That(every/2 < s.mostTxns && s.mostTxns <= every, "a snapshot is due in the second half of the configured interval")
 		invariant.That(applied == 0 || s.txns < s.mostTxns, "a snapshot that is due is begun")
 		invariant.That(applied < every || n.frozen != nil, "a server takes snapshots")
+	}
+	if most, s := n.cfg.SnapBytes, n.snapshots; most > 0 {
+		invariant.That(most/2 < s.mostBytes && s.mostBytes <= most, "a snapshot is due in the second half of the configured size")
+		invariant.That(s.txns <= s.bytes && (applied == 0 || s.bytes < s.mostBytes), "a snapshot that is due by size is begun")
 	}
 }
 
@@ -121,6 +130,7 @@ func (n *Node) auditClients() {
 		invariant.That(own == c.waiting, "the waiting bytes of a client are those of its queued requests")
 		invariant.That(c.session == 0 || slices.Contains(n.clients.of(c.session), c), "a connection is found by its session")
 		invariant.That(len(c.out.later) > 0 || c.out.bytes == 0, "replies that were sent do not count as unsent")
+		invariant.That(c.out.bytes >= leastWeight(c.out.later), "the replies that wait for a client count as unsent")
 		if waiting, unsent = waiting+own, unsent+c.out.bytes; c.session != 0 {
 			attached++
 		}
@@ -131,7 +141,148 @@ func (n *Node) auditClients() {
 	}
 	invariant.That(attached == 0, "a closed connection is not found by its session")
 	invariant.That(waiting == n.waiting && unsent == n.unsent, "the server's waiting and unsent bytes are the sums over its clients")
+	invariant.That(unsent <= 2*n.cfg.mostUnsent(), "unsent replies are bounded") // one client is cut off for each reply too many
 	n.watches.Audit(func(watcher uint64) bool { return n.client(Conn(watcher)) != nil })
+}
+
+// leastWeight is a lower bound for the weight of replies. Lists of children may be shared, so only the longest counts.
+func leastWeight(all []said) (bytes int) {
+	longest := 0
+	for i := range all {
+		r := &all[i].reply
+		bytes += replyWeight + resultWeight*len(r.Results) + entryWeight*(len(r.ACL)+len(r.Identities))
+		longest = max(longest, len(r.Children))
+		for j := range r.Results {
+			longest = max(longest, len(r.Results[j].Children))
+		}
+	}
+	return bytes + nameWeight*longest
+}
+
+// auditStatus checks the views of the state that only operators use.
+func (n *Node) auditStatus() {
+	s, local := n.Status(), n.LocalSessions()
+	invariant.That(s.ReadOnly == (n.readOnly.tree != nil) && n.Tree() == cmp.Or(n.readOnly.tree, n.tree), "operators are shown the tree that clients read")
+	invariant.That((local != nil) == (n.cfg.LocalSessions || s.ReadOnly) && len(local) == len(n.local.known), "operators are shown the local sessions")
+}
+
+// AuditElection checks the votes of a server. A wrong vote seldom does more than delay an election, because discovery refuses
+// a leader without a quorum and votes are sent again. It is cheap enough for every step of an election.
+func (n *Node) AuditElection() {
+	e := &n.election
+	elected := n.leader != nil && !n.leader.active && !n.moving
+	if f := n.follower; f != nil && f.settled {
+		invariant.That(e.outside[f.leader].state == Leading, "a server joins an established leader only if that says itself that it leads")
+	}
+	if n.role != Looking && !elected {
+		return
+	}
+	for _, x := range e.received { //tidy:order-free all must hold
+		invariant.That(x.round == e.round, "only votes of the current round are counted")
+		invariant.That(x.state != Looking || !n.mayLead(x.vote.leader) || rank(x.vote, e.vote) <= 0, "a server votes for the best candidate that it has heard of")
+	}
+	own := vote{n.cfg.ID, n.lastLogged(), n.currentEpoch}
+	invariant.That(elected || !n.mayLead(n.cfg.ID) || rank(own, e.vote) <= 0, "a server votes for no candidate that is worse than itself")
+	n.auditVoteSent()
+	if !elected {
+		n.auditElectionTimers()
+	}
+}
+
+func rank(a, b vote) int {
+	return cmp.Or(cmp.Compare(a.epoch, b.epoch), cmp.Compare(a.zxid, b.zxid), cmp.Compare(a.leader, b.leader))
+}
+
+// auditVoteSent checks that no voter has to wait for a resend to learn the vote.
+func (n *Node) auditVoteSent() {
+	own := n.ownNotification()
+	for _, id := range n.voters() {
+		switch l := n.election.links[id]; {
+		case id == n.cfg.ID:
+		case l != nil && l.conn != 0:
+			invariant.That(l.said.state == own.state && l.said.round == own.round && l.said.vote == own.vote, "a new vote is sent to every voter at once")
+		case n.role == Looking: // heardFrom may drop a link, and leave the dial to the next resend
+			invariant.That(l != nil && (l.dialing || l.retryAt != 0 || l.heard.from == id), "a server in an election keeps dialing every voter")
+		}
+	}
+}
+
+func (n *Node) auditElectionTimers() {
+	e, now := &n.election, n.now.Mono
+	agrees := func(id ID) bool { x, ok := e.received[id]; return ok && x.vote == e.vote && e.vote.leader != 0 }
+	invariant.That(n.quorum(agrees) == (e.finalizeAt != clock.Never), "the final wait of an election runs exactly while a quorum agrees")
+	pending := false               // a change of members may bring in a better candidate
+	for _, x := range e.received { //tidy:order-free any
+		pending = pending || x.next != ""
+	}
+	wait := finalizeWait
+	if n.everyVoter(agrees) && !pending {
+		wait = 0
+	}
+	invariant.That(e.finalizeAt == clock.Never || e.finalizeAt <= now.Add(wait), "an election waits only briefly, and only for votes that are missing")
+	invariant.That(firstResend <= e.backoff && e.backoff <= lastResend && e.resendAt <= now.Add(e.backoff), "a vote is sent again after a bounded pause")
+}
+
+// auditPeers checks that a server waits for a silent peer no longer than its limits allow, and for no peer that is gone.
+func (n *Node) auditPeers() {
+	now, syncLimit, initLimit := n.now.Mono, n.ticks(n.cfg.SyncLimit), n.ticks(n.cfg.InitLimit)
+	if f := n.follower; f != nil {
+		invariant.That(f.deadline <= now.Add(initLimit) && (!f.serving || f.deadline <= now.Add(syncLimit)), "a learner gives up a silent leader in time")
+	}
+	ld := n.leader
+	if ld == nil {
+		return
+	}
+	checked := now.Add(-n.cfg.Tick / 2) // the leader has looked at its learners since
+	invariant.That(ld.pingAt <= now.Add(n.cfg.Tick/2) && ld.deadline <= now.Add(initLimit), "a leader pings its learners twice a tick, and waits for a quorum for initLimit")
+	connected := []ID{n.cfg.ID}
+	for _, l := range ld.learners {
+		limit := initLimit
+		if len(l.asked) > 0 && l.asked[0] < checked { // it was serving by then
+			limit = syncLimit
+		}
+		invariant.That(checked.Sub(l.heard) <= limit, "a leader gives up a silent learner in time")
+		invariant.That(l.feed == nil || l.feed.asked, "a learner that lacks history waits only for buffer space")
+		invariant.That(!slices.Contains(connected, l.id), "a leader has one connection with each learner")
+		connected = append(connected, l.id)
+	}
+	for id := range ld.synced { //tidy:order-free all must hold
+		invariant.That(slices.Contains(connected, id), "a learner that is lost does not count as synchronized")
+	}
+}
+
+// AuditConnections checks how many connections the server believes to be open.
+func (n *Node) AuditConnections(open int) {
+	invariant.That(n.received.Len() > 0 || len(n.conns) == open, "a server knows each of its open connections, and no other")
+}
+
+// AuditFloods opens one connection more than a server keeps, of each kind that anybody can open. The oldest must be closed,
+// and no other. The effects are dropped, so the server is of no use afterwards.
+func (n *Node) AuditFloods() {
+	if n.stalled != [numStages]int{} || !n.serving() {
+		return
+	}
+	n.flood(QuorumChannel, strangers, func(int) []byte { return nil })
+	n.flood(ElectionChannel, linksEach, func(int) []byte { return notification{from: n.voters()[0], state: Following}.encode() })
+	if n.leader != nil && !n.leader.retired() && n.cfg.ReconfigEnabled {
+		n.flood(QuorumChannel, joiners, func(i int) []byte {
+			hello := packet{typ: followerInfo, data: binary.BigEndian.AppendUint32(nil, uint32(1000+i))}
+			return binary.BigEndian.AppendUint32(hello.encode(), firstFrame+1) // a learner may send long frames
+		})
+	}
+}
+
+func (n *Node) flood(channel Channel, limit int, says func(i int) []byte) {
+	const first = Conn(1) << 62
+	for i := range limit + 1 {
+		n.Step(n.now, Event{Kind: Opened, Conn: first + Conn(i), Channel: channel})
+		n.Step(n.now, Event{Kind: Received, Conn: first + Conn(i), Data: says(i)})
+	}
+	for i := range limit + 1 {
+		invariant.That((n.conns[first+Conn(i)] == nil) == (i == 0), "of too many connections from other servers, the oldest is closed")
+		n.Step(n.now, Event{Kind: Closed, Conn: first + Conn(i)})
+	}
+	n.auditLinks()
 }
 
 func (n *Node) auditLeader() {
@@ -217,7 +368,8 @@ func (n *Node) AuditImage(img Image) {
 	}
 	invariant.That(img.AcceptedEpoch == n.acceptedEpoch && img.CurrentEpoch == n.currentEpoch, "the epochs on disk are those in memory")
 	invariant.That(!n.frozen.Open(), "a snapshot that was begun is finished")
-	kept := n.members.inForce.Version == 0 || img.Config != nil && img.Config.String() == n.members.text
+	m := &n.members // a leader keeps the next configuration before it commits it
+	kept := m.inForce.Version == 0 || img.Config != nil && (img.Config.String() == m.text || img.Config.Version == m.kept && m.kept > m.inForce.Version)
 	invariant.That(!n.cfg.ReconfigEnabled || kept, "the configuration in force is on disk")
 	last := img.Tree.Last()
 	for i := range img.Log {

@@ -21,6 +21,11 @@ func TestAuditsFail(t *testing.T) {
 		change(&img)
 		n.AuditImage(img)
 	}
+	looking := func(n *Node) *election {
+		n.look("the test says so")
+		n.Audit()
+		return &n.election
+	}
 	for sentence, damage := range map[string]func(n *Node){
 		"the size of the log":             func(n *Node) { n.logBytes++ },
 		"a snapshot is due in":            func(n *Node) { n.cfg.SnapEvery = 100 },
@@ -35,10 +40,23 @@ func TestAuditsFail(t *testing.T) {
 		"an open session is due to expire": func(n *Node) {
 			n.leader.sessions.lives(session(n), n.leader.sessions.known[session(n)], n.now.Mono.Add(time.Hour))
 		},
-		"a leader tracks exactly":           func(n *Node) { n.leader.sessions.forget(session(n)) },
-		"a request that can be answered":    func(n *Node) { n.enqueue(n.clients.all[0], pending{}) },
-		"a sync waits only":                 func(n *Node) { n.leader.syncs = []pendingSync{{}} },
-		"a timer that is due":               func(n *Node) { n.now.Mono = n.leader.pingAt },
+		"a leader tracks exactly":        func(n *Node) { n.leader.sessions.forget(session(n)) },
+		"a request that can be answered": func(n *Node) { n.enqueue(n.clients.all[0], pending{}) },
+		"a sync waits only":              func(n *Node) { n.leader.syncs = []pendingSync{{}} },
+		"a timer that is due":            func(n *Node) { n.now.Mono = n.leader.pingAt },
+		"a snapshot is due in the second half of the configured size": func(n *Node) { n.cfg.SnapBytes = 100 },
+		"the replies that wait":             func(n *Node) { n.clients.all[0].out.later = []said{{}} },
+		"a leader gives up a silent":        func(n *Node) { n.leader.learners[0].heard = n.now.Mono.Add(-time.Minute) },
+		"a learner that lacks history":      func(n *Node) { n.leader.learners[0].feed = &feed{} },
+		"a learner that is lost":            func(n *Node) { n.leader.synced[9] = true },
+		"a server knows each of its open":   func(n *Node) { n.AuditConnections(len(n.conns) + 1) },
+		"of too many connections":           func(n *Node) { n.flood(QuorumChannel, strangers-1, func(int) []byte { return nil }) },
+		"only votes of the current round":   func(n *Node) { looking(n).received[1] = notification{} },
+		"a server votes for no candidate":   func(n *Node) { e := looking(n); e.vote.zxid--; clear(e.received) },
+		"a server votes for the best":       func(n *Node) { looking(n).vote.zxid-- },
+		"a new vote is sent":                func(n *Node) { looking(n).vote.zxid++ },
+		"the final wait":                    func(n *Node) { looking(n).finalizeAt = n.now.Mono.Add(1) },
+		"a vote is sent again":              func(n *Node) { looking(n).backoff = time.Minute },
 		"the epochs on disk":                func(n *Node) { restart(n, func(img *Image) { img.CurrentEpoch-- }) },
 		"the history on disk is the one in": func(n *Node) { restart(n, func(img *Image) { img.Tree = tree.New() }) },
 	} {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/wire"
@@ -20,10 +21,10 @@ const (
 )
 
 func (n *Node) noteDigest(z wire.Zxid) {
-	if z%digestEvery != 0 {
+	if z%wire.Zxid(cmp.Or(n.cfg.DigestEvery, digestEvery)) != 0 {
 		return
 	}
-	if n.digests = append(n.digests, StateDigest{z, n.tree.Digest()}); len(n.digests) > digestsKept {
+	if n.digests = append(n.digests, StateDigest{z, n.tree.Digest()}); len(n.digests) > cmp.Or(n.cfg.DigestsKept, digestsKept) {
 		n.digests = n.digests[1:]
 	}
 }

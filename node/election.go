@@ -74,6 +74,7 @@ type electionLink struct {
 
 	behind     int64         // the last round that it was told is over
 	unanswered clock.Instant // since when the peer owes an answer to what was said; 0: it owes none
+	said       notification  // the last to the peer; for the audit
 	heard      notification  // the last from the peer
 	heardAt    clock.Instant // when it was first heard
 }
@@ -183,7 +184,8 @@ func (n *Node) notify(to ID) {
 }
 
 func (n *Node) say(l *electionLink) {
-	n.send(l.conn, n.ownNotification().encode())
+	l.said = n.ownNotification()
+	n.send(l.conn, l.said.encode())
 	if n.role == Looking && l.unanswered == 0 {
 		l.unanswered = n.now.Mono
 	}

@@ -37,6 +37,9 @@ type Config struct {
 	MaxFrame  int // bytes of a client's request; 0: wire.MaxFrame
 	SendChunk int // bytes of history that a learner is sent at a time; 0: 64 KiB
 	SendAhead int // bytes that a client is sent before it has to take them; 0: 256 KiB
+	// DigestEvery is how many transactions lie between two digests that are noted, and DigestsKept how many of those are kept.
+	// 0 means ZooKeeper's 128 and 1024.
+	DigestEvery, DigestsKept int
 	// FirstCounter is with which zxid an epoch begins; 0: 1. All servers must be told the same. A
 	// high one makes epochs short, which shows what happens at their end.
 	FirstCounter uint32

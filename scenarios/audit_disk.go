@@ -2,7 +2,9 @@ package scenarios
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
+	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -10,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/invariant"
 	"github.com/zoobreak/zoobreak/internal/rng"
+	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/txnlog"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -60,31 +63,153 @@ func severityOf(name string, report txnlog.Report) (worst txnlog.Severity, found
 	return worst, found
 }
 
-// auditEnd compares the disk with the server's memory. Then it damages copies of it: fsck must name the file, and
-// recovery must refuse it or reach the same state. Faults seldom get to do this, because the fault budget refuses them.
-func (a *audited) auditEnd(key rng.Key) {
-	if a.rotten() || !a.AuditDisk() {
-		return
+// auditDisk compares the disk with the server's memory, and reports whether it was idle, as that requires. Then it tries
+// recovery and fsck on altered copies. Faults seldom leave such directories, because the fault budget refuses them.
+func (a *audited) auditDisk(key rng.Key) (idle bool) {
+	if a.rotten() {
+		return true
 	}
-	want, _ := recovered(a.disk)
-	names, _ := a.disk.List()
-	d := alter(a.disk, rng.Pick(key.Of("file"), names...), key)
-	got, err := recovered(d)
-	if d.how == unreadable {
-		_, failed := txnlog.Check(d)
-		invariant.That(errors.Is(failed, errUnreadable) && (errors.Is(err, errUnreadable) || err == nil && got == want), "a read error is reported as such")
-		return
+	if !a.AuditDisk() {
+		return false
 	}
-	report := fsck(d)
-	severity, _ := severityOf(d.name, report)
+	d := directory{Reader: a.disk, standalone: a.world.Modes.Standalone}
+	d.names, _ = a.disk.List()
+	d.tree, d.state, _ = recovered(a.disk, nil)
+	d.auditDamage(key.Of("damage"))
+	switch key = key.Of("other"); key.Below(6) {
+	case 0:
+		d.auditLostEpochs(key)
+	case 1:
+		d.auditExtraFiles()
+	case 2:
+		d.auditReadError(key)
+	case 3:
+		d.auditEdited(key)
+	default:
+		auditSnapshotFormat(d.tree, key)
+	}
+	if a.world.initial != nil {
+		d.auditSeed(a.world.initial)
+	}
+	return true
+}
+
+// directory is an intact data directory, with the state that a server recovers from it.
+type directory struct {
+	disk.Reader
+	names      []string
+	tree       *tree.Tree
+	state      durableState
+	standalone bool
+}
+
+// judge checks that fsck and recovery agree on an altered copy, and returns what they make of it.
+func (d *directory) judge(altered disk.Reader) (report txnlog.Report, got durableState, starts bool) {
+	_, got, err := recovered(altered, nil)
+	report = fsck(altered)
 	invariant.That(report.Starts == (err == nil) && (err == nil || errors.Is(err, disk.Corrupt) && report.Worst == txnlog.Damage), "fsck and recovery agree on a damaged directory")
+	return report, got, err == nil
+}
+
+// auditDamage damages one file: fsck must name it, and recovery must refuse it or reach the same state.
+func (d *directory) auditDamage(key rng.Key) {
+	name := rng.Pick(key.Of("file"), d.names...)
+	if logs := d.like("log."); len(logs) > 0 && key.Of("newest").Chance(1, 3) {
+		name = logs[len(logs)-1]
+	}
+	x := d.damage(name, key)
+	report, got, starts := d.judge(x)
+	severity, _ := severityOf(name, report)
 	if severity == txnlog.Damage {
-		invariant.That(report.Worst == txnlog.Damage && (err != nil || got == want), "recovery from a damaged directory loses nothing\n%s", d.name)
+		invariant.That(report.Worst == txnlog.Damage && (!starts || got == d.state), "recovery from a damaged directory loses nothing\n%s", name)
 		return
 	}
 	// A log may have unused bytes, and damage to its last batch looks like a torn write.
-	tail := isLog(d.name) && d.how != missing && d.at >= logHeader
-	invariant.That(tail && (d.how == cutShort || severity == txnlog.Crash || got == want), "fsck names a damaged file\n%s, %s at byte %d", d.name, d.how, d.at)
+	tail := isLog(name) && (x.how == flipped || x.how == cutShort) && x.at >= logHeader
+	torn := tail && (x.how == cutShort || severity == txnlog.Crash && x.at >= lastBatch(d.read(name)))
+	invariant.That(torn || tail && got == d.state, "fsck names a damaged file\n%s, %s at byte %d", name, x.how, x.at)
+	invariant.That(got == d.state || d.standalone || d.state.last.Epoch() >= d.state.current, "the history with which a server has entered an epoch is never taken for a torn write")
+}
+
+// lastBatch returns at which byte of a log the last batch begins. Each record has a mark, a checksum, a length, and that offset.
+func lastBatch(log []byte) (at int) {
+	const fileHeader, recordHeader = 27, 12
+	for rest := log[fileHeader:]; bytes.HasPrefix(rest, []byte("zkrx")); {
+		at, rest = int(binary.BigEndian.Uint64(rest[recordHeader:])), rest[recordHeader+binary.BigEndian.Uint32(rest[8:]):]
+	}
+	return at
+}
+
+// auditLostEpochs removes the record of what the server has promised, and keeps its history.
+func (d *directory) auditLostEpochs(key rng.Key) {
+	lost, evident := []file{{name: "acceptedEpoch"}}, d.state.current > 0
+	if key.Of("both").Chance(1, 2) {
+		lost, evident = append(lost, file{name: "currentEpoch"}), false
+	}
+	_, _, starts := d.judge(d.with(lost...))
+	invariant.That(!starts || !evident && d.state.last.Epoch() == 0, "a server that has lost its accepted epoch does not start")
+}
+
+// auditExtraFiles adds files of other programs, and files that a crash may leave. Only the latter are removed.
+func (d *directory) auditExtraFiles() {
+	foreign := []string{"myid", "myid.tmp", "log.1", "snapshot.0123456789abcdeg"}
+	leftOver := []string{"configuration.tmp", "log.7fffffffffffffff", "snapshot.7fffffffffffffff", "snapshot.7fffffffffffffff.tmp"}
+	var extra []file
+	for _, name := range slices.Concat(foreign, leftOver) {
+		extra = append(extra, file{name, []byte("1\n")})
+	}
+	altered := d.with(extra...)
+	report, got, _ := d.judge(altered)
+	invariant.That(got == d.state && report.Worst == txnlog.Crash, "files that are no part of the history change nothing")
+	_, _, repair, _ := txnlog.Recover(altered, txnlog.Config{})
+	for _, f := range extra {
+		want, ours := txnlog.Unchecked, slices.Contains(leftOver, f.name)
+		if ours {
+			want = txnlog.Crash
+		}
+		severity, _ := severityOf(f.name, report)
+		removed := slices.ContainsFunc(repair, func(op disk.Op) bool { return op.Kind == disk.Remove && op.Name == f.name })
+		invariant.That(severity == want && removed == ours, "recovery removes what a crash has left, and no file of another program\n%s", f.name)
+	}
+}
+
+func (d *directory) auditReadError(key rng.Key) {
+	x := failingDisk{Reader: d, name: rng.Pick(key.Of("file"), d.names...), call: rng.Pick(key.Of("call"), listCall, sizeCall, readCall, readCall)}
+	x.at = int64(key.Of("at").Below(uint64(len(d.read(x.name)))))
+	_, got, err := recovered(x, nil)
+	_, failed := txnlog.Check(x)
+	invariant.That(errors.Is(failed, errUnreadable) && (errors.Is(err, errUnreadable) || err == nil && got == d.state), "a read error is reported as such")
+}
+
+// auditEdited changes a small file and gives it a valid checksum, as a wrong program would.
+func (d *directory) auditEdited(key rng.Key) {
+	name := rng.Pick(key.Of("file"), "manifest", "manifest", rng.Pick(key.Of("epoch"), "acceptedEpoch", "currentEpoch"))
+	if !slices.Contains(d.names, name) {
+		return
+	}
+	sealed := d.read(name)
+	text := sealed[:len(sealed)-crc32.Size]
+	if logs := d.like("log."); name == "manifest" && len(logs) > 1 && key.Of("gap").Chance(1, 2) {
+		from := bytes.Index(text, []byte("log "+strings.TrimPrefix(rng.Pick(key.Of("log"), logs[:len(logs)-1]...), "log.")))
+		_, got, starts := d.judge(d.with(file{name, seal(slices.Delete(text, from, from+bytes.IndexByte(text[from:], '\n')+1))}))
+		invariant.That(!starts || got == d.state, "recovery refuses a history with a gap")
+		return
+	}
+	word := bytes.LastIndexAny(text[:key.Of("at").Below(uint64(len(text)))], " \n") + 1
+	text[word] = '?'
+	report, _, starts := d.judge(d.with(file{name, seal(text)}))
+	severity, _ := severityOf(name, report)
+	invariant.That(!starts && severity == txnlog.Damage, "a file that cannot be parsed is refused\n%s: %q", name, text)
+}
+
+func seal(b []byte) []byte {
+	return binary.BigEndian.AppendUint32(slices.Clip(b), crc32.Checksum(b, crc32.MakeTable(crc32.Castagnoli)))
+}
+
+// auditSeed checks that a server which starts from imported znodes does not take a used directory for a new one.
+func (d *directory) auditSeed(seed txnlog.Seed) {
+	_, got, err := recovered(d.with(file{name: "manifest"}), seed)
+	invariant.That(errors.Is(err, disk.Corrupt) || err == nil && got.digest == d.state.digest, "an import does not replace a history whose manifest is lost")
 }
 
 // logHeader is how many bytes a log has up to the body of its first record, for which the manifest always vouches.
@@ -96,78 +221,21 @@ func isLog(name string) bool { return strings.HasPrefix(name, "log.") }
 type durableState struct {
 	accepted, current wire.Epoch
 	configuration     string
+	last              wire.Zxid
 	digest            uint64
 }
 
-func recovered(d disk.Reader) (durableState, error) {
-	img, _, _, err := txnlog.Recover(d, txnlog.Config{})
+// recovered does what a start does, and applies the whole log.
+func recovered(d disk.Reader, seed txnlog.Seed) (*tree.Tree, durableState, error) {
+	img, _, _, err := txnlog.Recover(d, txnlog.Config{Seed: seed})
+	if err == nil {
+		err = img.Believe()
+	}
 	if err != nil {
-		return durableState{}, err
+		return nil, durableState{}, err
 	}
 	for i := range img.Log {
 		img.Tree.Apply(&img.Log[i])
 	}
-	return durableState{img.AcceptedEpoch, img.CurrentEpoch, img.Configuration, img.Tree.Digest()}, nil
-}
-
-// alteration is a way to damage a file.
-type alteration string
-
-const (
-	flipped    alteration = "flipped"
-	cutShort   alteration = "cut short"
-	missing    alteration = "missing"
-	unreadable alteration = "unreadable"
-)
-
-var errUnreadable = errors.New("input/output error")
-
-// alteredDisk shows a disk with one damaged file.
-type alteredDisk struct {
-	disk.Reader
-	name    string
-	how     alteration
-	at      int
-	content []byte
-}
-
-func alter(d disk.Reader, name string, key rng.Key) alteredDisk {
-	content, _ := disk.Read(d, name)
-	a := alteredDisk{Reader: d, name: name, how: rng.Pick(key.Of("how"), flipped, flipped, cutShort, missing, unreadable)}
-	if a.how == missing && !isLog(name) && !strings.HasPrefix(name, "snapshot.") && name != "manifest" {
-		a.how = flipped // nothing records that the other files exist
-	}
-	used := len(bytes.TrimRight(content, "\x00"))
-	a.at, a.content = int(key.Of("at").Below(uint64(min(used, rng.Pick(key.Of("front"), logHeader, used, used))))), content
-	if a.how == cutShort {
-		a.content = content[:a.at]
-	} else {
-		content[a.at] ^= 1 << key.Of("bit").Below(8)
-	}
-	return a
-}
-
-// List implements disk.Reader.
-func (a alteredDisk) List() ([]string, error) {
-	names, err := a.Reader.List()
-	return slices.DeleteFunc(names, func(name string) bool { return name == a.name && a.how == missing }), err
-}
-
-// Size implements disk.Reader.
-func (a alteredDisk) Size(name string) (int64, error) {
-	if name == a.name {
-		return int64(len(a.content)), nil
-	}
-	return a.Reader.Size(name)
-}
-
-// ReadAt implements disk.Reader. An unreadable file fails at the damaged byte.
-func (a alteredDisk) ReadAt(name string, b []byte, offset int64) (int, error) {
-	switch {
-	case name != a.name:
-		return a.Reader.ReadAt(name, b, offset)
-	case a.how == unreadable && int(offset)+len(b) > a.at:
-		return 0, errUnreadable
-	}
-	return bytes.NewReader(a.content).ReadAt(b, offset)
+	return img.Tree, durableState{img.AcceptedEpoch, img.CurrentEpoch, img.Configuration, img.Tree.Last(), img.Tree.Digest()}, nil
 }

@@ -97,7 +97,7 @@ func (p *Plan) world() World {
 		Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), Modes: p.Modes,
 		SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
 		FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence, FirstVersion: k.FirstVersion,
-		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, MaxSessions: k.maxSessions(p.Servers), Bugs: p.Bugs,
+		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, MaxSessions: k.maxSessions(p.Servers), Bugs: p.Bugs, knobs: k,
 	}
 	for i := 1; i <= p.Servers; i++ {
 		w.Servers = append(w.Servers, sim.ServerHost(i))
@@ -142,6 +142,7 @@ func (w *world) startClients() {
 // makes a client that no fault can touch use the service until the end: whether the service
 // recovers is judged by the servers alone, not by what the guests left behind.
 func (w *world) demandProgress() {
+	w.about.audits.illegal.end()
 	if len(w.plan.Lasting) > 0 {
 		w.HealCore(w.plan.lasting())
 	} else {

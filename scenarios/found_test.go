@@ -72,6 +72,9 @@ var found = map[string]string{
 	// A reconfig makes an observer of the server that a silent client was at. It connects anew, and its leader lets
 	// the session outlive that, as it should. The judge knew of no such thing without a fault: see checkers.lastHeard.
 	"session-outlives-a-reconfig.json": "O17-session-ends: lives on",
+
+	// A learner reconnects after LEADERINFO, and accepts a DIFF that comes first on the new connection: see node.leaderLost.
+	"history-before-leaderinfo.json": "assertion: invariant violated: a server closes a connection that has an illegal message",
 }
 
 // What was found once stays fixed; and the plans are still worth running: every fault in

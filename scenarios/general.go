@@ -81,7 +81,10 @@ func apiWire() *Scenario {
 	}
 	s.Fix = func(p *Plan) {
 		if drawLimits(p); p.Workload == "bulk" { // the time limits assume that little data passes through small buffers
-			p.Knobs.Window, p.Knobs.Append, p.Knobs.SnapshotEvery = 0, 0, max(p.Knobs.SnapshotEvery, 20)
+			p.Knobs.Window, p.Knobs.Append, p.Knobs.SnapshotEvery, p.Knobs.SnapshotBytes = 0, 0, max(p.Knobs.SnapshotEvery, 20), 0
+		}
+		if key := p.Noise.first().Of("never used"); key.Chance(1, 4) {
+			p.Knobs.NeverUsed = workloads.AnyOrder(key.Of("for"), 20*time.Millisecond, 4*time.Second)
 		}
 	}
 	return s
@@ -131,6 +134,7 @@ func checkReplies(s *Scenario, p *Plan) {
 func (p *Plan) model() model.Config {
 	cfg := rawModel()
 	cfg.EnforceQuota, cfg.Version = p.Modes.Quotas, p.Modes.ZooKeeper
+	cfg.SkipACL, cfg.NeverUsed = p.Modes.SkipACL, time.Duration(p.Knobs.NeverUsed)
 	if p.Modes.Identities {
 		cfg.SASLUsers, cfg.SASLSuperUser, cfg.Certificate = workloads.SASLUsers(), workloads.SASLSuperUser, certificateOf
 	}
@@ -143,7 +147,7 @@ func (p *Plan) model() model.Config {
 	return cfg
 }
 
-// drawEnsemble adds two voters or two observers to some plans.
+// drawEnsemble adds two voters or two observers to some plans, and gives a few a single server.
 func drawEnsemble(_ *Scenario, key rng.Key, p *Plan) {
 	if p.Servers != fewVoters {
 		return
@@ -153,13 +157,18 @@ func drawEnsemble(_ *Scenario, key rng.Key, p *Plan) {
 		p.Servers += 2
 	case 1:
 		p.Servers, p.Observers = p.Servers+2, 2
+	case 2:
+		if key.Of("single").Chance(1, 2) {
+			p.Servers, p.Modes.Standalone = 1, key.Of("standalone").Chance(3, 4)
+		}
 	}
 }
 
 func drawServerModes(s *Scenario, key rng.Key, p *Plan) {
-	drawEnsemble(s, key, p)
 	p.Modes = drawModes(key.Of("modes"))
-	p.Modes.Quotas, p.Modes.Growing = key.Of("quotas").Chance(1, 3), key.Of("growing").Chance(1, 6)
+	drawEnsemble(s, key, p)
+	p.Modes.Quotas, p.Modes.Growing = key.Of("quotas").Chance(1, 3), key.Of("growing").Chance(1, 6) && p.Servers > 1
+	p.Modes.SkipACL = key.Of("skip acl").Chance(1, 16)
 	p.Modes.Identities, p.Modes.ZooKeeper = key.Of("identities").Chance(1, 4), rng.Pick(key.Of("version"), "", "", wire.Version39)
 }
 
@@ -179,6 +188,35 @@ func drawLimits(p *Plan) {
 		k.ContainerCheck = workloads.AnyOrder(key.Of("sweep"), 20*time.Millisecond, time.Second)
 	}
 	k.drawSessionLimits(key)
+	k.drawHostLimits(key.Of("host"))
+	if key.Of("illegal").Chance(1, 3) && len(p.Faults) > 0 {
+		k.IllegalOneIn = rng.Pick(key.Of("illegal one in"), 12, 24)
+	}
+	if p.Servers == 1 {
+		p.fitOneServer()
+	}
+}
+
+// fitOneServer removes what needs a second server.
+func (p *Plan) fitOneServer() {
+	p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return needsCompany(c.Kind) || p.validateFault(c) != nil })
+	for i := range p.Ops {
+		if p.Ops[i].Do == "resend" { // checkers tell the two requests apart by their servers
+			p.Ops[i].Do = "send"
+		}
+	}
+}
+
+// drawHostLimits lowers the limits that only large or busy servers reach.
+func (k *Knobs) drawHostLimits(key rng.Key) {
+	sometimes := func(name string, least, most int64) int {
+		if !key.Of(name).Chance(1, 6) {
+			return 0
+		}
+		return int(key.Of(name).Of("value").Between(least, most))
+	}
+	k.SnapshotBytes, k.RollBytes, k.Outstanding = sometimes("snapshot", 500, 4000), sometimes("roll", 200, 2000), sometimes("outstanding", 2, 8)
+	k.Turns = key.Of("turns").Chance(1, 2)
 }
 
 // drawSessionLimits gives the servers different limits for session timeouts in a quarter of the plans, so that a client is granted

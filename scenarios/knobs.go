@@ -33,6 +33,12 @@ type Knobs struct {
 	MaxFrame       int        `json:"max_frame,omitempty"`        // bytes of a request: jute.maxbuffer
 	MaxSession     clock.Span `json:"max_session,omitempty"`      // the longest session timeout that server 1 grants
 	MaxSessionStep clock.Span `json:"max_session_step,omitempty"` // how much longer that of each further server is
+	SnapshotBytes  int        `json:"snapshot_bytes,omitempty"`   // of transactions between two snapshots of a server
+	RollBytes      int        `json:"roll_bytes,omitempty"`       // at which a log file is closed
+	Outstanding    int        `json:"outstanding,omitempty"`      // unanswered requests at which a client is not read
+	NeverUsed      clock.Span `json:"never_used,omitempty"`       // after which a container that never had a child is removed
+	Turns          bool       `json:"turns,omitempty"`            // a server submits its saves at the end of a turn, as a real one does
+	IllegalOneIn   int        `json:"illegal_one_in,omitempty"`   // steps of a conversation for each that an illegal message follows
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it
@@ -99,6 +105,14 @@ func (k Knobs) validate() error {
 			return fmt.Errorf("knobs: %s is %d; it must be 1 to %d, or be left out", x.name, x.value, x.most)
 		}
 	}
+	for _, x := range []struct {
+		name  string
+		value int
+	}{{"snapshot_bytes", k.SnapshotBytes}, {"roll_bytes", k.RollBytes}, {"outstanding", k.Outstanding}, {"illegal_one_in", k.IllegalOneIn}} {
+		if x.value != 0 && (x.value < 2 || x.value > mostWindow) {
+			return fmt.Errorf("knobs: %s is %d; it must be 2 to %d, or be left out", x.name, x.value, mostWindow)
+		}
+	}
 	if k.MaxFrame != 0 && (k.MaxFrame < leastFrame || k.MaxFrame > wire.MaxFrame) {
 		return fmt.Errorf("knobs: max_frame is %d; it must be %d to %d, or be left out", k.MaxFrame, leastFrame, wire.MaxFrame)
 	}
@@ -111,6 +125,7 @@ func (k Knobs) validate() error {
 	}{
 		{"retransmission", k.Retransmission, minTimeout}, {"connect", k.Connect, minTimeout}, {"append", k.Append, 0},
 		{"container_check", k.ContainerCheck, minPeriod}, {"max_session", k.MaxSession, clock.Span(minSession)}, {"max_session_step", k.MaxSessionStep, 0},
+		{"never_used", k.NeverUsed, clock.Span(time.Millisecond)},
 	} {
 		if x.value != 0 && x.value < x.least {
 			return fmt.Errorf("knobs: %s is %v; it must be at least %v, or be left out", x.name, x.value, x.least)
@@ -147,4 +162,10 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.SendAhead = 0 },
 	func(k *Knobs) { k.MaxFrame = 0 },
 	func(k *Knobs) { k.MaxSession, k.MaxSessionStep = 0, 0 },
+	func(k *Knobs) { k.SnapshotBytes = 0 },
+	func(k *Knobs) { k.RollBytes = 0 },
+	func(k *Knobs) { k.Outstanding = 0 },
+	func(k *Knobs) { k.NeverUsed = 0 },
+	func(k *Knobs) { k.Turns = false },
+	func(k *Knobs) { k.IllegalOneIn = 0 },
 }

@@ -14,6 +14,9 @@ type Modes struct {
 	Quotas   bool `json:"quotas,omitempty"`   // hard limits of quotas refuse writes
 	Reconfig bool `json:"reconfig,omitempty"` // the superuser may change the members
 	Growing  bool `json:"growing,omitempty"`  // a server that restarts has one more observer in its configuration file
+	// Standalone runs the only server without an ensemble, as a zoo.cfg without members does.
+	Standalone bool `json:"standalone,omitempty"`
+	SkipACL    bool `json:"skip_acl,omitempty"` // ACLs are kept, and not enforced
 	// Identities turns on SASL and the ACL scheme x509. All clients but the first have a certificate.
 	Identities bool `json:"identities,omitempty"`
 	// Shrinking keeps these two.
@@ -37,4 +40,6 @@ var usualModes = []func(*Modes){
 	func(m *Modes) { m.Reconfig = false },
 	func(m *Modes) { m.Growing = false },
 	func(m *Modes) { m.Identities = false },
+	func(m *Modes) { m.Standalone = false },
+	func(m *Modes) { m.SkipACL = false },
 }

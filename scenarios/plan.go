@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -164,6 +165,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("observers is %d; it must be 0 to %d, so that at least one server votes", p.Observers, p.Servers-1)
 	case p.Spares < 0 || p.Spares+p.Observers >= p.Servers:
 		return fmt.Errorf("spares is %d; with %d observers it must be 0 to %d, so that at least one server votes", p.Spares, p.Observers, p.Servers-p.Observers-1)
+	case p.Modes.Standalone && (p.Servers > 1 || p.Modes.Growing):
+		return errors.New("modes.standalone needs servers to be 1, and modes.growing to be off")
 	case p.Clients < 0 || p.Clients > maxClients:
 		return fmt.Errorf("clients is %d; it must be 0 to %d", p.Clients, maxClients)
 	case p.Duration <= 0 || p.Duration > maxDuration:

@@ -114,6 +114,7 @@ type World struct {
 	Marks  *invariant.Marks
 
 	initial *initialTree
+	knobs   Knobs // for those that only the built-in servers have
 	// sweepsByKnob makes the servers of raw clients obey ContainerCheck. Those of older scenarios ignore it, and stored plans rely on that.
 	sweepsByKnob bool
 	audits       audits
@@ -137,6 +138,9 @@ func (s *Scenario) Admit(p *Plan) error {
 	}
 	if s.Guest == nil && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
+	}
+	if len(s.Workloads) == 0 && (p.Knobs.Turns || p.Knobs.IllegalOneIn != 0) {
+		return fmt.Errorf("knobs: turns and illegal_one_in are for replication and the api scenarios, not for %s", s.Name)
 	}
 	if err := s.admitWorkload(p); err != nil {
 		return err

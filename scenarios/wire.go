@@ -55,6 +55,7 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 		return bootServerWith(w, id, func(c *node.Config) {
 			c.ExtendedTypes, c.ContainerCheck = true, rawSweep
 			c.ReadOnly, c.LocalSessions, c.UpgradeSessions = w.Modes.ReadOnly, w.Modes.LocalSessions, w.Modes.UpgradeSessions
+			c.SkipACL, c.NeverUsed = w.Modes.SkipACL, time.Duration(w.knobs.NeverUsed)
 			if w.ContainerCheck != 0 && w.sweepsByKnob {
 				c.ContainerCheck = w.ContainerCheck
 			}

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -39,7 +40,11 @@ func ZooKeeper() *Service {
 
 // watchInvariants judges what the servers report while they run. Only voters are a quorum.
 func watchInvariants(w World) Watcher {
-	return invariants.New(invariants.Majority(len(w.Servers) - w.Observers - w.Spares)).EpochsBegin(max(1, w.FirstCounter))
+	m := invariants.New(invariants.Majority(len(w.Servers) - w.Observers - w.Spares)).EpochsBegin(max(1, w.FirstCounter))
+	if w.Modes.Standalone {
+		return m.Standalone()
+	}
+	return m
 }
 
 // Tick is the unit of a service's times: a session lasts 2 to 20. SyncLimit is after how many a learner
@@ -61,6 +66,7 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
 		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame, Version: w.Modes.ZooKeeper,
 		MinSession: minSession, MaxSession: usualLongest, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
+		SnapBytes: w.knobs.SnapshotBytes, Standalone: w.Modes.Standalone,
 	}
 	if int(id) <= len(w.MaxSessions) {
 		c.MaxSession = time.Duration(w.MaxSessions[id-1])
@@ -146,6 +152,7 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 		lives++
 		set(&cfg)
 		machine := host.Env{Net: env.Net, Disk: env.Disk, Log: w.initial.files(), Alarm: env.Alarm, Peers: peers, Evidence: env.Evidence, Halted: env.Halted}
+		machine.Outstanding, machine.Log.RollBytes = w.knobs.Outstanding, cmp.Or(int64(w.knobs.RollBytes), machine.Log.RollBytes)
 		if w.audits.memory {
 			return bootAudited(w, cfg, machine, now)
 		}

@@ -18,6 +18,7 @@ type Monitor struct {
 	next    map[wire.Zxid]config // that were proposed
 	check   outcome.Check
 	first   uint32 // counter of an epoch's first zxid
+	alone   bool   // see Standalone
 
 	servers   map[int]*server
 	leaders   map[wire.Epoch]*history.Fact
@@ -82,6 +83,12 @@ func New(quorum func(has func(server int) bool) bool) *Monitor {
 // EpochsBegin says with which counter they do, if that is not 1.
 func (m *Monitor) EpochsBegin(counter uint32) *Monitor {
 	m.first = counter
+	return m
+}
+
+// Standalone says that there is one server without an ensemble. Its zxids continue across epochs.
+func (m *Monitor) Standalone() *Monitor {
+	m.alone = true
 	return m
 }
 
@@ -313,22 +320,24 @@ func (m *Monitor) holds(end, z wire.Zxid) bool {
 
 func (m *Monitor) commits(f *history.Fact) {
 	m.check.Examined++
-	if l := m.leaders[f.Zxid.Epoch()]; l == nil || l.Server != f.Server {
-		m.broken(leadership, "commits in the epoch of another", []*history.Fact{f}, "server %d committed %s at %s, but is not the leader of epoch %d", f.Server, f.Zxid, f.At, f.Zxid.Epoch())
-	}
-	expected := wire.MakeZxid(f.Zxid.Epoch(), m.first)
-	if last := m.committed[f.Zxid.Epoch()]; last != nil {
+	last, expected := m.committed[f.Zxid.Epoch()], wire.MakeZxid(f.Zxid.Epoch(), m.first)
+	if last != nil {
 		expected = last.Zxid + 1
+	}
+	if m.alone {
+		expected = max(expected, m.taken+1)
+	} else if l := m.leaders[f.Zxid.Epoch()]; l == nil || l.Server != f.Server {
+		m.broken(leadership, "commits in the epoch of another", []*history.Fact{f}, "server %d committed %s at %s, but is not the leader of epoch %d", f.Server, f.Zxid, f.At, f.Zxid.Epoch())
 	}
 	if f.Zxid != expected {
 		m.broken(commitOrder, "gap", []*history.Fact{f}, "server %d committed %s at %s, but %s was next", f.Server, f.Zxid, f.At, expected)
 	}
-	if last := m.committed[f.Zxid.Epoch()]; last != nil {
+	if last != nil {
 		*last = *f
 	} else {
 		m.committed[f.Zxid.Epoch()] = keep(f)
 	}
-	if l := m.leaderAfter(f.Zxid.Epoch()); l != nil && !m.holds(l.Zxid, f.Zxid) {
+	if l := m.leaderAfter(f.Zxid.Epoch()); l != nil && !m.alone && !m.holds(l.Zxid, f.Zxid) {
 		m.broken(leaderCompleteness, "committed too late", []*history.Fact{l, f}, "server %d committed %s at %s, but server %d was established as leader of epoch %d at %s with a history up to %s",
 			f.Server, f.Zxid, f.At, l.Server, l.Epoch, l.At, l.Zxid)
 	}

@@ -18,6 +18,8 @@ type Config struct {
 	SkipACL       bool         // everybody may do everything
 	SuperDigest   string       // "super:hash": who is above all ACLs; empty: nobody
 	Reconfig      bool         // reconfig is not refused as such
+	// NeverUsed is after how long a container that never had a child may be deleted; 0: never.
+	NeverUsed time.Duration
 	// SASLUsers has the password of each user. If it is set, ACLs may use the scheme sasl.
 	SASLUsers     map[string]string
 	SASLSuperUser string
@@ -158,7 +160,7 @@ func (s *State) owned(id wire.SessionID) (paths []string) {
 // for its ttl.
 func (s *State) Due(nowMillis int64) (paths []string) {
 	for _, p := range s.Paths() {
-		if s.nodes[p].goesByItself(nowMillis) && len(s.children(p)) == 0 {
+		if s.nodes[p].goesByItself(nowMillis, s.cfg.NeverUsed) && len(s.children(p)) == 0 {
 			paths = append(paths, p)
 		}
 	}

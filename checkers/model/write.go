@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -236,7 +237,7 @@ func (t *transaction) deleteContainer(op wire.Request) Answer {
 		return refuse(wire.NoNode)
 	case len(t.children(path)) > 0:
 		return refuse(wire.NotEmpty)
-	case !n.goesByItself(t.Millis):
+	case !n.goesByItself(t.Millis, t.cfg.NeverUsed):
 		return refuse(wire.BadVersion)
 	}
 	t.remove(path)
@@ -244,11 +245,11 @@ func (t *transaction) deleteContainer(op wire.Request) Answer {
 }
 
 // goesByItself says of a node without children whether its server may delete it: a
-// container once it has had children, a timed node once its time is over.
-func (n *node) goesByItself(millis int64) bool {
+// container once it has had children or has not been written for neverUsed, a timed node once its time is over.
+func (n *node) goesByItself(millis int64, neverUsed time.Duration) bool {
 	switch n.kind {
 	case container:
-		return n.created > 0
+		return n.created > 0 || neverUsed > 0 && millis > n.mtime+neverUsed.Milliseconds()
 	case timed:
 		return millis > n.mtime+n.ttl
 	}

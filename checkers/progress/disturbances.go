@@ -18,7 +18,7 @@ type Disturbances struct {
 	deaths []*history.Fact // of clients
 	// outages has, for each server, the intervals in which it neither led nor followed a leader.
 	outages []outage
-	// upsets are the causes of trouble at the servers that are no fault of the plan: a damaged disk, a change of the members.
+	// upsets are the causes of trouble at the servers that have no fault span: a damaged disk, a change of the members, an illegal message.
 	upsets []Interval
 }
 
@@ -49,7 +49,7 @@ func Find(log *history.Log, b Bounds) *Disturbances {
 			d.upsets, damaged = append(d.upsets, Interval{damaged, f.At}), clock.Never // empty if none was
 		case f.Kind == history.ClientStopped:
 			d.deaths = append(d.deaths, f)
-		case f.Kind == history.Reconfiguring, f.Kind == history.CutOff:
+		case f.Kind == history.Reconfiguring, f.Kind == history.CutOff, f.Kind == history.Provoked:
 			d.upsets = append(d.upsets, Interval{f.At, f.At})
 		}
 	}

@@ -49,9 +49,11 @@ type Env struct {
 	Configured func(*quorum.Config)     // the configuration in force is this; nil: nobody asks
 	// Turns says that events come in turns, each of which ends with Settle, and that a batch of
 	// saves waits for the end: requests of many clients that come together share a sync.
-	Turns    bool
-	Evidence func(history.Fact)
-	Halted   func(why string) // the server stopped itself; no further event is wanted
+	Turns bool
+	// Outstanding is at how many unanswered requests a client is not read any more. It is at least 2; 0 means 1000.
+	Outstanding int
+	Evidence    func(history.Fact)
+	Halted      func(why string) // the server stopped itself; no further event is wanted
 }
 
 // Peer is where the other servers find a server.

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/net"
@@ -109,5 +110,5 @@ func (h *Host) relieve() {
 // waitsLess reports whether less waits than a part of what may.
 func (h *Host) waitsLess(c net.Conn, part int) bool {
 	requests, bytes := h.node.Waiting(node.Conn(c))
-	return requests < outstanding/part && bytes < outstandingBytes/part && h.node.WaitingBytes() < allOutstandingBytes/part
+	return requests < cmp.Or(h.env.Outstanding, outstanding)/part && bytes < outstandingBytes/part && h.node.WaitingBytes() < allOutstandingBytes/part
 }
