@@ -28,7 +28,10 @@ EXAMPLES = etcd-raft hashicorp-raft valkeyrie
 QUICK = GOGC=400 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w"
 
 # More packages at a time than cores, because some tests mostly wait.
-JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 1))
+JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
+
+# The go command starts packages in the order given. These take longest or mostly wait, and would run alone at the end.
+FIRST = ./server ./zooserver ./client/clienttest ./zootest ./cmd/zoobreak ./scenarios ./scenarios/catalogue ./scenarios/campaign
 
 BENCH_PACKAGES = $(shell grep -rl --include='*_test.go' '^func Benchmark' . | xargs -r -n 1 dirname | sort -u)
 
@@ -79,6 +82,7 @@ help:
 	@echo '  make check               run gofmt, go vet, and staticcheck on the files added since the first release'
 	@echo '  make docs                regenerate the command output in docs/course'
 	@echo 'Also run by .ci/run:'
+	@echo '  make test E2E_TESTS=1    also run the end-to-end tests: browsers, Java, whole hunts, the examples of the docs'
 	@echo '  make test-rebuilds       run the tests that compile zoobreak again, for tier B or with coverage counters'
 	@echo '  make race                run the tests that use goroutines with the race detector'
 	@echo '  make determinism         compare the digests of all deterministic scenarios across processes and with a race build'
@@ -118,7 +122,7 @@ build:
 	go build ./...
 
 test:
-	$(QUICK) go test -p $(JOBS) -timeout=30m ./...
+	$(QUICK) go test -p $(JOBS) -timeout=30m $(FIRST) ./...
 
 # One package at a time, or two of them would compile tier B at once.
 test-rebuilds:
@@ -174,7 +178,7 @@ compat:
 	cd internal/compat && $(QUICK) go test -count=1 -timeout=30m .
 
 docs:
-	go test -count=1 ./internal/readme -run=Course -rewrite
+	E2E_TESTS=1 go test -count=1 ./internal/readme -run=Course -rewrite
 
 bench:
 	go test -run '^$$' -bench . -benchmem $(BENCH_PACKAGES)
@@ -194,7 +198,7 @@ determinism-tier-b:
 	$(QUICK) go run ./cmd/zoobreak doctor lock --tier B --seeds 1..50
 
 race-long:
-	SLOW_TESTS=1 go test -race -short -timeout=60m $(RACE_PACKAGES)
+	SLOW_TESTS=1 E2E_TESTS=1 go test -race -short -timeout=60m $(RACE_PACKAGES)
 
 fuzz:
 	$(FUZZ)
@@ -210,7 +214,7 @@ consumers:
 	go test -count=1 -v ./reports/export
 
 screenshots:
-	go test -count=1 -run=InABrowser ./reports/page ./reports/ui ./reports/export ./cmd/zoobreak -pictures=$(CURDIR)/screenshots
+	E2E_TESTS=1 go test -count=1 -run=InABrowser ./reports/page ./reports/ui ./reports/export ./cmd/zoobreak -pictures=$(CURDIR)/screenshots
 	go run ./cmd/zoobreak zoo --bug cut-unkept --bug closing-goes-on --strategy portfolio --strategy uniform --hunts 3 --plot screenshots/zoo.png
 
 zookeeper-clients:

@@ -6,11 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/apachezk"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 func TestSASLWithTheJavaClient(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	users := map[string]string{"alice": "sécret", "bob": "b", "root": "r"}
 	addr := start(t, server.Config{SASLUsers: users, SASLSuperUser: "root"}).Addrs().Client

@@ -56,6 +56,7 @@ func TestHuntAllReportsCoverageAndRepeats(t *testing.T) {
 }
 
 func TestHuntAllWithoutGoStillFindsABug(t *testing.T) {
+	slowtest.EndToEnd(t)
 	long(t)
 	t.Parallel()
 	c := exec.Command(binary, "hunt", "all", "--bug", "ack-before-sync")

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/browser"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -26,6 +27,7 @@ func TestAReportThatCannotBeWrittenChangesNoVerdict(t *testing.T) {
 
 // All that a hunt and an analysis leave fits its schema, can be made again from the data, and can be read.
 func TestAHuntInABrowser(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	if testing.Short() {
 		t.Skip("hunts, analyses and draws")

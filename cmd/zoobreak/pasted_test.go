@@ -44,6 +44,7 @@ func requireReproduces(t *testing.T, dir, command, failure string, env ...string
 }
 
 func TestTheCommandOfEveryReportReproduces(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	dir, out := t.TempDir(), "-My  Reports (it's $1)"
 	write(t, filepath.Join(dir, "my file.json"), `{"scenario":1,"name":"mine","like":"naive-b08"}`)
@@ -163,6 +164,7 @@ func usersModule(t *testing.T) (dir string) {
 }
 
 func TestCommandsInAUsersModule(t *testing.T) {
+	slowtest.EndToEnd(t)
 	long(t)
 	t.Parallel()
 	dir := usersModule(t)
@@ -198,6 +200,7 @@ func TestCommandsInAUsersModule(t *testing.T) {
 }
 
 func TestTheProgramIsNamedAsTheGoCommandStartedIt(t *testing.T) {
+	slowtest.EndToEnd(t)
 	long(t)
 	t.Parallel()
 	for program, dir := range map[string]string{"go tool zoobreak": usersModule(t), "go run ../cmd/zoobreak": "../../docs"} {

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // clusterTest has a checker that only this test knows.
@@ -29,6 +31,7 @@ func TestShelf(t *testing.T) {
 `
 
 func TestCheckOfAFindingOfAUsersTest(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	long(t)
 	dir := usersModule(t)

@@ -107,9 +107,10 @@ func TestExitCodes(t *testing.T) {
 	}
 }
 
-// long leaves out, under -short, a test that builds a module of its own, or hunts.
+// long marks a test that builds a module of its own, or hunts.
 func long(t *testing.T) {
 	t.Helper()
+	slowtest.EndToEnd(t)
 	if testing.Short() {
 		t.Skip("it runs the go command, or a hunt")
 	}

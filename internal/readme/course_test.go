@@ -42,7 +42,7 @@ func TestCourse(t *testing.T) {
 				require.NoError(t, os.WriteFile(page, []byte(want), 0o666))
 				return
 			}
-			require.Equal(t, want, string(b), "the page is stale: make docs, or go test ./internal/readme -run Course -rewrite")
+			require.Equal(t, want, string(b), "the page is stale: run make docs")
 			for _, m := range link.FindAllStringSubmatch(want, -1) {
 				require.FileExists(t, filepath.Join(course, m[1]), "a link leads nowhere")
 			}

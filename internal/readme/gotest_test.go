@@ -24,6 +24,7 @@ func TestGoTestOfTheREADME(t *testing.T) {
 		require.NoError(t, err, out)
 		return
 	}
+	slowtest.EndToEnd(t)
 	out, err := inModule(dir, "test", "-count=1")
 	require.Error(t, err, "the lock of the README held:\n%s", out)
 	failure(t, out)

@@ -29,6 +29,15 @@ func Rebuilds(t testing.TB) {
 	}
 }
 
+// EndToEnd skips a test that drives a browser, Java, a user's module or a whole hunt, unless E2E_TESTS is set, as in CI,
+// or in make test-long. Such a test takes seconds, and the tests of its parts nearly always fail first.
+func EndToEnd(t testing.TB) {
+	t.Helper()
+	if !Long() && os.Getenv("E2E_TESTS") == "" {
+		t.Skip("it is an end-to-end test: set E2E_TESTS=1")
+	}
+}
+
 // Size returns full in make test-long, and quick otherwise.
 func Size[T any](quick, full T) T {
 	if Long() {

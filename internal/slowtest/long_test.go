@@ -27,3 +27,17 @@ func TestLongTestsRunAtFullSize(t *testing.T) {
 		require.Equal(t, 100, *rapidChecks, "the limit ends with the test")
 	}
 }
+
+func TestEndToEndTestsRunOnRequest(t *testing.T) {
+	for variable, want := range map[string]bool{"SLOW_TESTS": false, "E2E_TESTS": true, "LONG_TESTS": true} {
+		ran := false
+		t.Run(variable, func(t *testing.T) {
+			t.Setenv("E2E_TESTS", "")
+			t.Setenv("LONG_TESTS", "")
+			t.Setenv(variable, "1")
+			EndToEnd(t)
+			ran = true
+		})
+		require.Equal(t, want, ran, variable)
+	}
+}

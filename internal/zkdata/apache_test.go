@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/apachezk"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -35,6 +36,7 @@ func dump(t *tree.Tree, p wire.Path) string {
 }
 
 func TestDirectoriesThatApacheZooKeeperWrote(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	root := t.TempDir()
 	formats := strings.Split(apachezk.Run(t, "testdata/Write.java", root), "== ")[1:]

@@ -40,6 +40,7 @@ const (
 
 // The page works, says nothing on the console, and fits, wherever it is read.
 func TestInABrowser(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	p, show := open(t)
 	f := lostUpdate(t)
@@ -62,6 +63,7 @@ func TestInABrowser(t *testing.T) {
 
 // The slider, its keys and the sentences of the story lead to a moment, and everything is as it was then.
 func TestTimeTravel(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	p, show := open(t)
 	require.NoError(t, p.Look(1280, 900, "light", "screen"))
@@ -90,6 +92,7 @@ func TestTimeTravel(t *testing.T) {
 
 // Who writes at 11 cannot know of the write at 7: its mark fades, and that at 1 does not.
 func TestWhatCouldNotBeKnownFades(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	p, show := open(t)
 	require.NoError(t, p.Look(1280, 900, "light", "screen"))
@@ -108,6 +111,7 @@ func TestWhatCouldNotBeKnownFades(t *testing.T) {
 }
 
 func TestNothingOfAHistoryRuns(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	p, show := open(t)
 	for _, s := range []string{`<script>ran = 1</script>`, `</script><script>ran = 1</script>`, `<img src=x onerror="ran = 1">`, `"'><svg onload=ran=1>`, "a\x00\u202eb\n"} {

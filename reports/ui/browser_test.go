@@ -43,6 +43,7 @@ func ask[T any](t *testing.T, p *browser.Page, expression string) (answer T) {
 
 // A finding that appears shows up, nothing in it runs, and its report can be read.
 func TestInABrowser(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	w := watch(t)
 	p := w.visit(t)
@@ -72,6 +73,7 @@ func TestInABrowser(t *testing.T) {
 
 // Who has something open, or the focus somewhere, keeps it when there is news.
 func TestNewsDoNotDisturb(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	w := watch(t)
 	w.find(t, "one", func(*campaign.Record) {})

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/apachezk"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/server/zoocfg"
 )
@@ -111,6 +112,7 @@ func TestRealFiles(t *testing.T) {
 }
 
 func TestApacheZooKeeperReadsTheSame(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	var files []string
 	for _, c := range realFiles {
