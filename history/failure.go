@@ -17,6 +17,7 @@ const (
 	SessionOver    Failure = "session over"    // the session expired, or the client was closed
 	GrantLost      Failure = "grant lost"      // the caller's node was deleted
 	WatchOver      Failure = "watch over"      // the watch has delivered its last event
+	NotAllowed     Failure = "not allowed"     // an ACL refused a request
 	Unforeseen     Failure = "other"           // any other error
 )
 
@@ -64,4 +65,7 @@ const (
 	ConnectionClosed = "connection closed" // the client's connection ended
 	PartOfPacket     = "part of a packet"  // the client received bytes that complete no packet
 	WatchRemoved     = "watch removed"     // the program removes Detail.Watch
+	Dialing          = "dialing"           // the client opens a connection to server Value, of Version servers
+	RequestFailed    = "request failed"    // the plan fails or delays a request of a recipe, for Op.Limit; Code is set for a refusal
+	TasksLeft        = "tasks left"        // lasts while recipes have tasks although the program has given them back; Text names the tasks
 )

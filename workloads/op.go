@@ -25,6 +25,10 @@ type Op struct {
 	Cancel bool       `json:"cancel,omitempty"` // programs: the context is canceled at that time, and has no deadline
 	Finish clock.Span `json:"finish,omitempty"` // programs: when to give up the call that releases what was gained; 0 is never
 	Send   []Send     `json:"send,omitempty"`   // send, resend, close: requests that leave as one write
+	// Again, in the api-* scenarios of recipes, also uses what the previous operation gave back.
+	Again bool `json:"again,omitempty"`
+	// Inject, in the same scenarios, makes requests of the recipe fail.
+	Inject []Injection `json:"inject,omitempty"`
 	// Args are the arguments of a custom service's operation, which Do names.
 	Args history.JSON `json:"args,omitempty"`
 }
@@ -51,6 +55,14 @@ func (o Op) Programmed() bool { return strings.Contains(o.Do, ".") }
 func (o Op) Validate() error {
 	if o.Args != "" {
 		return fmt.Errorf("%s: only the operations of a custom service have args", o.Do)
+	}
+	if !o.Programmed() && (o.Again || len(o.Inject) > 0) {
+		return fmt.Errorf("%s: only the operations of a program have again or inject", o.Do)
+	}
+	for i, x := range o.Inject {
+		if err := x.validate(); err != nil {
+			return fmt.Errorf("inject[%d]: %w", i, err)
+		}
 	}
 	if o.Raw() {
 		return o.validateRaw()

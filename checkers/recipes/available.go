@@ -44,7 +44,7 @@ func Available(b progress.Bounds, a Availability) checkers.Checker {
 				w.ops = append(w.ops, op)
 			}
 		}
-		w.unsteady, w.holds = w.d.Unsteady(), w.findHolds()
+		w.unsteady, w.holds = progress.Union(w.d.Unsteady(), injected(e.Log)), w.findHolds()
 		for _, op := range w.ops {
 			r.Examined(1)
 			if op.Failure() == history.GaveUp {
@@ -97,7 +97,7 @@ func (w *Waits) named(names ...string) (all []*history.Op) {
 
 func (w *Waits) checkWait(r *checkers.Result, op *history.Op, a Availability) {
 	span, bound := w.d.Span(op), w.d.Call()
-	if span.Length() <= bound {
+	if span.Length() <= bound || op.Name == "change" && refusedDuring(w.e.Log, op, span.To) { // a refusal ends a self-healing node
 		return
 	}
 	var blocked progress.Times

@@ -31,7 +31,7 @@ func CacheSamples(b progress.Bounds) checkers.Checker {
 			}
 		}
 		// A write whose client gave up takes effect soon after, and a cache reads everything again after a reconnect.
-		busy := progress.Union(progress.Union(writes).Extended(b.Call()/10), d.Unsteady().Extended(b.Call()))
+		busy := progress.Union(progress.Union(writes).Extended(b.Call()/10), d.Unsteady().Extended(b.Call()), injected(e.Log).Extended(b.Call()/3))
 		looks, samples := map[int]*history.Op{}, map[int]*history.Op{} // the latest of each client
 		for i := range e.Ops {
 			op := &e.Ops[i]

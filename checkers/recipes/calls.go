@@ -18,6 +18,8 @@ const (
 	FailureRule   = "FAILURE"
 	LostRule      = "LOST-SIGNAL"
 	WatchLeftRule = "WATCH-LEFT"
+	TaskLeftRule  = "TASK-LEFT"
+	PollingRule   = "POLLING"
 	ResultRule    = "RESULT"
 )
 
@@ -31,19 +33,24 @@ var callRules = []checkers.Rule{
 		Quote: "A holder is notified of a loss if, and only if, its session is in doubt or its node was deleted."},
 	{ID: WatchLeftRule, Checker: callsChecker, Class: outcome.Bug, Severity: checkers.Progress, Threat: GaveUp,
 		Quote: "A recipe removes each watch that it no longer waits for."},
+	{ID: TaskLeftRule, Checker: callsChecker, Class: outcome.Bug, Severity: checkers.Progress, Threat: GaveUp,
+		Quote: "The background tasks of a recipe end soon after it is released or closed."},
+	{ID: PollingRule, Checker: callsChecker, Class: outcome.Bug, Severity: checkers.Progress, Threat: GaveUp,
+		Quote: "A recipe waits for a change, and does not repeat a request in a tight loop."},
 	{ID: ResultRule, Checker: callsChecker, Class: outcome.Bug, Severity: checkers.Safety, Threat: Contended,
 		Quote: "The results of a recipe's methods agree with each other and with their documentation."},
 }
 
-// Calls checks what all recipes promise: their errors, deadlines, loss notifications and watches. It needs a history that
-// was recorded in detail, and examines nothing in others.
+// Calls checks what all recipes promise: their errors, deadlines, loss notifications, watches and tasks. It needs a
+// history that was recorded in detail, and examines nothing in others.
 func Calls(b progress.Bounds) checkers.Checker {
 	return checkers.New(callsChecker, callRules, func(e *checkers.Evidence, r *checkers.Result) {
-		if !slices.ContainsFunc(e.Ops, func(op history.Op) bool { return op.Source == history.FromClient }) {
+		if !inDetail(e.Log) {
 			return
 		}
 		c := &calls{Result: r, e: e, d: progress.Find(e.Log, b)}
 		c.unsteady = c.d.Unsteady()
+		c.delayed = progress.Union(c.unsteady, injected(e.Log))
 		for i := range e.Ops {
 			c.see(&e.Ops[i])
 		}
@@ -55,7 +62,13 @@ func Calls(b progress.Bounds) checkers.Checker {
 		}
 		c.checkLosses()
 		c.checkWatches()
+		c.checkPolling()
 	})
+}
+
+// inDetail reports whether a history was recorded in detail.
+func inDetail(l *history.Log) bool {
+	return slices.ContainsFunc(l.Ops, func(op history.Op) bool { return op.Source == history.FromClient })
 }
 
 // plain reports whether a program carries an operation out with the client alone, without a recipe. The set of a shared value
@@ -69,7 +82,8 @@ type calls struct {
 	e          *checkers.Evidence
 	d          *progress.Disturbances
 	unsteady   progress.Times
-	doubts     []*history.Op // the events in which a client stops counting on its session
+	delayed    progress.Times // unsteady, or requests of recipes were made to fail
+	doubts     []*history.Op  // the events in which a client stops counting on its session
 	intrusions []*history.Op
 }
 
@@ -77,6 +91,8 @@ func (c *calls) see(op *history.Op) {
 	switch {
 	case op.Source == history.FromClient && op.Name == history.SessionLost:
 		c.doubts = append(c.doubts, op)
+	case op.Source == history.FromClient && op.Name == history.TasksLeft:
+		c.checkTasksLeft(op)
 	case op.Kind == history.Recipe && op.Name == Intrusion:
 		c.intrusions = append(c.intrusions, op)
 	case op.Source == history.FromProgram:
@@ -113,6 +129,10 @@ func (c *calls) checkFailure(op *history.Op) {
 		return
 	case "", history.Unavailable:
 		return
+	case history.NotAllowed:
+		if refusedDuring(c.e.Log, op, op.ReturnAt) {
+			return
+		}
 	case history.SessionOver, history.GrantLost:
 		// An object that was opened in a session fails for good when that has ended.
 		ended := c.doubted(op.Client, 0, op.ReturnAt) || len(c.e.Lost(op.Client, 0, op.Return)) > 0

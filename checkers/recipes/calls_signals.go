@@ -41,7 +41,7 @@ func (c *calls) checkNotified(h *checkers.Hold, n *checkers.Ephemeral) {
 				"%s could no longer count on its session at %s, but was not notified until %s that it may have lost %s", checkers.ClientName(a.Client), doubt.CallAt, end, a.Name)
 		}
 	}
-	if deleted := when(c.e, n.Deleted); deleted < end && c.unsteady.LongestGap(max(deleted, a.ReturnAt), end).Length() > c.d.Call() {
+	if deleted := when(c.e, n.Deleted); deleted < end && c.delayed.LongestGap(max(deleted, a.ReturnAt), end).Length() > c.d.Call() {
 		c.Find(LostRule, "node deleted", outcome.Bug, []uint64{a.Call, n.Deleted},
 			"the node %s of %s was deleted at %s, but it was not notified until %s that it had lost %s", n.Path, checkers.ClientName(a.Client), deleted, end, a.Name)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/fired"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // detailed is a history of clients that are recorded in detail, without faults. It lasts a minute.
@@ -107,9 +108,24 @@ func TestCalls(t *testing.T) {
 		check(t, 13, history.Fail, lockCall(history.Acquire, 1, 2*time.Second, history.GaveUp), "FAILURE: acquire outlasts its context")
 		check(t, 11, history.Fail, lockCall(history.Acquire, 1, 2*time.Second, history.GaveUp), "FAILURE: acquire gives up early")
 		check(t, 11, history.Fail, lockCall(history.Acquire, 1, 0, history.ConnectionLost), "FAILURE: acquire fails: connection lost")
+		check(t, 11, history.Fail, lockCall(history.Acquire, 1, 0, history.NotAllowed), "FAILURE: acquire fails: not allowed")
 	})
 	t.Run(WatchLeftRule, func(t *testing.T) {
 		check(t, 10, history.OK, history.Op{Client: 1, Kind: history.Call, Name: "getw", Path: "/lock"}, "WATCH-LEFT: getw")
+	})
+	t.Run(TaskLeftRule, func(t *testing.T) {
+		left := history.Op{Client: 1, Kind: history.Event, Source: history.FromClient, Name: history.TasksLeft}
+		check(t, 12, history.OK, left)
+		check(t, 13, history.OK, left, "TASK-LEFT: task outlives its recipe")
+	})
+	t.Run(PollingRule, func(t *testing.T) {
+		same, changing := opened(), opened()
+		for i := range mostRepeats {
+			same.did(10, 10, history.OK, history.Op{Client: 1, Kind: history.Call, Name: "get", Path: "/gate", Zxid: 1})
+			changing.did(10, 10, history.OK, history.Op{Client: 1, Kind: history.Call, Name: "get", Path: "/gate", Zxid: wire.Zxid(1 + i)})
+		}
+		same.requireFindings(t, Calls(progress.Usual()), "POLLING: get")
+		changing.requireFindings(t, Calls(progress.Usual()))
 	})
 	t.Run(ResultRule, func(t *testing.T) {
 		expectation := history.Op{Client: 1, Kind: history.Event, Source: history.FromProgram, Name: "the lock is held"}
@@ -134,6 +150,21 @@ func TestLostSignal(t *testing.T) {
 	needless.requireFindings(t, Calls(progress.Usual()), "LOST-SIGNAL: nothing was lost")
 	missing.did(5, 5, history.OK, doubt)
 	missing.requireFindings(t, Calls(progress.Usual()), "LOST-SIGNAL: session in doubt")
+}
+
+func TestAFairShare(t *testing.T) {
+	t.Parallel()
+	divided := func(second int) *detailed {
+		l := opened()
+		l.Fact(history.Fact{At: seconds(1), Kind: history.Healed})
+		for name, client := range []int{1, 2, 1, second} {
+			l.did(2, 2, history.OK, history.Op{Client: client, Kind: history.Acquire, Name: "/parts/" + []string{"members/A", "members/B", "p1", "p2"}[name]})
+		}
+		return l
+	}
+	c := Parts([]string{"p1", "p2"}, time.Second)
+	divided(2).requireFindings(t, c)
+	divided(1).requireFindings(t, c, "PARTS-owned: more than a fair share")
 }
 
 func TestFencing(t *testing.T) {

@@ -28,7 +28,7 @@ func Fencing() checkers.Checker {
 			switch op := &e.Ops[i]; {
 			case op.Kind == history.Recipe && op.Name == "fence":
 				fences[op.Value] = append(fences[op.Value], op)
-			case op.Kind == history.Recipe && op.Name == "resign":
+			case op.Kind == history.Recipe && op.Name == "resign" && resignations[op.Value] == nil: // a second one changes nothing
 				resignations[op.Value] = op
 			}
 		}

@@ -70,7 +70,7 @@ func (v *revocation) told(h *checkers.Hold) {
 		}
 		v.Examined(1)
 		v.Threat(AskedFor, 1)
-		if v.wasAsked(h) || during(v.faults, r.CallAt-clock.Instant(Patience), r.ReturnAt.Add(soon)) || when(v.Evidence, h.Until) < r.ReturnAt.Add(soon) {
+		if v.wasAsked(h) || injected(v.Log).Touches(r.CallAt, r.ReturnAt.Add(soon)) || during(v.faults, r.CallAt-clock.Instant(Patience), r.ReturnAt.Add(soon)) || when(v.Evidence, h.Until) < r.ReturnAt.Add(soon) {
 			continue
 		}
 		v.Find(RevokeRule, "the holder is not told", outcome.Bug, []uint64{h.Acquire.Call, r.Call},

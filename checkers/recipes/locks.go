@@ -72,7 +72,7 @@ func FIFO() checkers.Checker {
 func queues(e *checkers.Evidence) map[string][]*checkers.Ephemeral {
 	all := map[string][]*checkers.Ephemeral{}
 	for _, n := range e.Ephemerals() {
-		dir := n.Path[:strings.LastIndexByte(n.Path, '/')]
+		dir := n.Path[:max(strings.LastIndexByte(n.Path, '/'), 1)]
 		all[dir] = append(all[dir], n)
 	}
 	return all

@@ -1,6 +1,8 @@
 package recipes
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -75,6 +77,29 @@ func (p *division) owned(dir string, parts []string) {
 		p.Examined(1)
 		if !held[dir+"/"+part] {
 			p.Find(OwnedRule, "a part that nobody has", outcome.Bug, members, "%s after the last membership change, %s/%s has no owner, although there are %d members", end.Sub(changed), dir, part, len(members))
+		}
+	}
+	p.fair(dir, len(parts), end)
+}
+
+// fair checks that in the end no member has more than its share. Only histories that were recorded in detail are judged.
+func (p *division) fair(dir string, parts int, end clock.Instant) {
+	members, held := 0, map[int][]uint64{}
+	for _, h := range p.Holds() {
+		switch a := h.Acquire; {
+		case h.Until != checkers.Endless:
+		case !strings.HasPrefix(a.Name, dir+"/members/"):
+			held[a.Client] = append(held[a.Client], a.Call)
+		case end.Sub(a.CallAt) >= unsettled: // a later one may not have its node yet
+			members++
+		}
+	}
+	if members == 0 || !inDetail(p.Log) {
+		return
+	}
+	for _, client := range slices.Sorted(maps.Keys(held)) {
+		if share := (parts + members - 1) / members; len(held[client]) > share {
+			p.Find(OwnedRule, "more than a fair share", outcome.Bug, held[client], "%s has %d of the %d parts of %s in the end, although there are %d members", checkers.ClientName(client), len(held[client]), parts, dir, members)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
+	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -53,6 +54,8 @@ type usage struct {
 	partyOnly bool
 	// setsOnce is set if the recipe changes each node at most once. Its nodes cannot have the version of an old node.
 	setsOnce bool
+	// atRoot is set if the recipe and its program also work in the root directory, and flat if they need their parent to exist.
+	atRoot, flat bool
 }
 
 // always is usage.in for a program that does not depend on the plan.
@@ -76,6 +79,12 @@ func (u usage) workload() scenarios.Workload {
 		}
 		mix := u.mix
 		mix.Intruder = mix.Intruder && p.Clients > mostUsers
+		if !u.flat {
+			mix.Dirs = []client.Path{"/app/v1"} // containers that the recipe must create, and that are removed when empty
+		}
+		if u.atRoot {
+			mix.Dirs = append(mix.Dirs, "/")
+		}
 		return mix.Draw(key, drill.Cast{Users: min(users, p.Clients), Intruder: mostUsers + 1, Over: time.Duration(p.Duration) * 4 / 5, Session: time.Duration(p.Session)})
 	}}
 }

@@ -106,7 +106,7 @@ func allOfSelfHealingNode(c client.Client, dir client.Path) drill.Group {
 func allCaches() []usage {
 	cache := func(name string, base draws, open drill.Caches, covers func(client.Path) bool) usage {
 		samples := []drill.Variant{{Of: "tree.set", Verb: "tree.compare"}, {Of: "tree.set", Verb: "tree.open"}, {Of: "tree.replace", Verb: "tree.compare"}}
-		return usage{name: name, keepsNodes: true, mix: drill.Mix{Base: base, Variants: samples}, in: func(p *scenarios.Plan) (*workloads.Program, []checkers.Checker) {
+		return usage{name: name, keepsNodes: true, flat: true, mix: drill.Mix{Base: base, Variants: samples}, in: func(p *scenarios.Plan) (*workloads.Program, []checkers.Checker) {
 			return drill.Reader(open, covers), []checkers.Checker{judge.Caches(), judge.CacheSamples(p.Bounds())}
 		}}
 	}

@@ -38,7 +38,7 @@ const longGrace = 2 * time.Second
 
 func exclusiveLocks() []usage {
 	lock := func(name string, mix drill.Mix, delay time.Duration, of func(client.Client, client.Path) drill.Locking, more ...checkers.Checker) usage {
-		return usage{name: name, mix: mix, exclusive: true, availability: waits(judge.ByHolders(1), delay), in: always(drill.AllOfLock(of), exclusion(append(more, judge.FIFO())...)...)}
+		return usage{name: name, mix: mix, exclusive: true, atRoot: true, availability: waits(judge.ByHolders(1), delay), in: always(drill.AllOfLock(of), exclusion(append(more, judge.FIFO())...)...)}
 	}
 	return []usage{
 		lock("lock", turns("lock.try"), 0, func(c client.Client, dir client.Path) drill.Locking {
@@ -78,7 +78,7 @@ func sharedLocks() []usage {
 	leases := turns("lock.try", "lease.renew", "lease.shorten", "lease.lapse")
 	leases.Intruder = false
 	return []usage{{
-		name: "rwlock", exclusive: true, availability: waits(judge.ByHolders(1), 0),
+		name: "rwlock", exclusive: true, atRoot: true, availability: waits(judge.ByHolders(1), 0),
 		mix: drill.Mix{Base: drill.DrawReadsAndWrites, Intruder: true, Probe: true, Variants: []drill.Variant{{Of: "rw.read", Verb: "rw.tryread"}, {Of: "rw.write", Verb: "rw.trywrite"}}},
 		in:  always(drill.ReadsAndWrites(allOfRWLock), judge.WithoutIntrusion(judge.Sharing()), checkers.FencedEffects()),
 	}, {
@@ -133,7 +133,7 @@ func several(acquire func(*recipes.MultiLock, context.Context) (*recipes.MultiGr
 func allElections() []usage {
 	election := func(name string, p *workloads.Program, more ...checkers.Checker) usage {
 		return usage{
-			name: name, exclusive: true, mix: drill.Mix{Base: drill.DrawLeads, Intruder: true, Probe: true}, availability: waits(judge.ByHolders(1), 0),
+			name: name, exclusive: true, atRoot: true, mix: drill.Mix{Base: drill.DrawLeads, Intruder: true, Probe: true}, availability: waits(judge.ByHolders(1), 0),
 			in: always(p, exclusion(append(more, judge.Reigns(), judge.Observers())...)...),
 		}
 	}

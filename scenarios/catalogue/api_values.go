@@ -30,10 +30,10 @@ func allQueues() []usage {
 func allValues() []usage {
 	adds := drill.Mix{Base: drill.DrawCount, Variants: []drill.Variant{{Of: "counter.add", Verb: "counter.burst"}}}
 	return []usage{
-		{name: "counter", mix: adds, in: always(drill.Count(openCounter), judge.Counter())},
+		{name: "counter", atRoot: true, mix: adds, in: always(drill.Count(openCounter), judge.Counter())},
 		{name: "updated-value", mix: adds, in: always(drill.Count(openUpdated), judge.Counter())},
 		{
-			name: "value", availability: waits(judge.ByUnchanged, 0), in: always(drill.Edit(openValue), judge.Value()),
+			name: "value", atRoot: true, availability: waits(judge.ByUnchanged, 0), in: always(drill.Edit(openValue), judge.Value()),
 			mix: drill.Mix{Base: drill.DrawEdit, Variants: []drill.Variant{{Of: "value.get", Verb: "value.next", Waits: true}}},
 		},
 		{name: "sequencer", keepsNodes: true, mix: drill.Mix{Base: drill.DrawNumbers}, in: always(drill.Draws(sequencer), judge.Numbers())},
@@ -80,7 +80,7 @@ func allBarriers() []usage {
 	return []usage{
 		{name: "barrier", mix: drill.Mix{Base: drill.DrawGates}, availability: waits(judge.ByShutGate, 0), in: always(drill.Gates(gate), judge.Gate())},
 		{
-			name: "double-barrier", parties: mostUsers, mix: drill.Mix{Base: drill.DrawPhases}, availability: waits(judge.ByParty, 0),
+			name: "double-barrier", atRoot: true, parties: mostUsers, mix: drill.Mix{Base: drill.DrawPhases}, availability: waits(judge.ByParty, 0),
 			in: func(p *scenarios.Plan) (*workloads.Program, []checkers.Checker) {
 				return drill.PhasesOf(p.Party, doubleBarrierOf(p.Party)), []checkers.Checker{judge.Phase()}
 			},

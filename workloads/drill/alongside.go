@@ -17,7 +17,8 @@ func (u *user) alongside(what string, run func(ctx context.Context, c client.Cli
 				u.outlive(c)
 				ended()
 			})
-			run(ctx, c)
+			own, _ := u.scoped(c) // it lasts as long as the client
+			run(ctx, own)
 			if u.outlive(c); u.c == c {
 				u.renewed()
 			}

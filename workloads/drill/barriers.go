@@ -2,6 +2,7 @@ package drill
 
 import (
 	"context"
+	"errors"
 	"strconv"
 	"time"
 
@@ -32,7 +33,8 @@ func Gates(gate func(c client.Client, path client.Path) Gate) *workloads.Program
 				p.Sleep(context.Background(), time.Duration(op.For))
 			}
 			if op.Do != "gate.pass" {
-				u.at("open", op, 0, g.Open)
+				for errors.Is(u.at("open", op, 0, g.Open), client.ErrNoAuth) { // or the last client would wait for ever
+				}
 			}
 			if op.Do != "gate.shut" {
 				u.at("pass", op, op.Within, g.Wait)
@@ -42,8 +44,8 @@ func Gates(gate func(c client.Client, path client.Path) Gate) *workloads.Program
 }
 
 // at writes down what is done at a gate.
-func (u *user) at(name string, op workloads.Op, within clock.Span, do func(context.Context) error) {
-	u.did(history.Op{Kind: history.Recipe, Name: name, Path: op.Path}, within, func(ctx context.Context, _ *history.Op) error { return do(ctx) })
+func (u *user) at(name string, op workloads.Op, within clock.Span, do func(context.Context) error) error {
+	return u.did(history.Op{Kind: history.Recipe, Name: name, Path: op.Path}, within, func(ctx context.Context, _ *history.Op) error { return do(ctx) })
 }
 
 // DrawGates draws count operations at one gate. Who may have shut it and died has opened it for

@@ -95,10 +95,12 @@ func (r *reader) follow(ctx context.Context, c client.Client) {
 		if ctx.Err() != nil || r.Stopped() {
 			return
 		}
-		r.did(history.Op{Kind: history.Acquire, Name: "cache"}, 0, func(_ context.Context, done *history.Op) (err error) {
-			r.cache, err = r.open(ctx, c, r.root)
-			done.Session = c.Session().ID()
-			return err
+		r.did(history.Op{Kind: history.Acquire, Name: "cache"}, 0, func(_ context.Context, done *history.Op) error {
+			defer func() { done.Session = c.Session().ID() }()
+			return r.calling(ctx, "open", r.root, func(ctx context.Context) (err error) {
+				r.cache, err = r.open(ctx, c, r.root)
+				return err
+			})
 		})
 		r.Sleep(ctx, 10*time.Millisecond)
 	}
@@ -155,14 +157,14 @@ func (r *reader) do(op workloads.Op) {
 func (r *reader) write(ctx context.Context, verb string, path client.Path, data string) error {
 	switch {
 	case verb == "delete":
-		return r.c.Delete(ctx, path, client.AnyVersion)
+		return direct(r.c).Delete(ctx, path, client.AnyVersion)
 	case verb == "replace":
-		_, err := r.c.Multi(ctx, client.Delete(path, client.AnyVersion), client.Create(path, []byte(data), client.Persistent))
+		_, err := direct(r.c).Multi(ctx, client.Delete(path, client.AnyVersion), client.Create(path, []byte(data), client.Persistent))
 		return err
 	}
-	_, err := r.c.Set(ctx, path, []byte(data), client.AnyVersion)
+	_, err := direct(r.c).Set(ctx, path, []byte(data), client.AnyVersion)
 	if errors.Is(err, client.ErrNoNode) && !errors.Is(err, client.ErrUnknownOutcome) {
-		_, _, err = r.c.Create(ctx, path, []byte(data), client.Persistent)
+		_, _, err = direct(r.c).Create(ctx, path, []byte(data), client.Persistent)
 	}
 	return err
 }
@@ -227,13 +229,13 @@ func (r *reader) look() {
 }
 
 func (r *reader) walk(ctx context.Context, path client.Path, nodes map[client.Path]string) error {
-	data, _, err := r.c.Get(ctx, path)
+	data, _, err := direct(r.c).Get(ctx, path)
 	if err == nil && r.covers(path[len(r.root):]) {
 		nodes[path] = string(data)
 	}
 	var names []string
 	if err == nil {
-		names, _, err = r.c.Children(ctx, path)
+		names, _, err = direct(r.c).Children(ctx, path)
 	}
 	if errors.Is(err, client.ErrNoNode) {
 		return nil

@@ -63,7 +63,7 @@ func burst(o *opened[Counter], op workloads.Op) {
 	}
 	var tasks []client.Task
 	for range 3 {
-		u := &user{Process: o.Process, c: o.c, lines: map[string]int{"add": o.Line()}, current: op}
+		u := &user{Process: o.Process, c: o.c, lines: map[string]int{"add": o.Line()}, current: op, in: o.in}
 		tasks = append(tasks, o.Spawn("add", func() {
 			u.did(history.Op{Kind: history.Recipe, Name: "add", Path: op.Path, Value: number(op)}, op.Within, func(ctx context.Context, done *history.Op) (err error) {
 				done.Version, err = n.Add(ctx, done.Value)

@@ -24,10 +24,20 @@ type user struct {
 	lines map[string]int
 	// current is the operation of the plan that began last. It says how contexts end.
 	current workloads.Op
+	in      *injector // nil unless the run is recorded in detail
+	closeC  func()    // closes the scope of c
+	former  *Held     // what the program acquired last
 }
 
 // use starts a program.
-func use(p *workloads.Process) *user { return &user{Process: p, c: p.Client, lines: map[string]int{}} }
+func use(p *workloads.Process) *user {
+	u := &user{Process: p, lines: map[string]int{}}
+	if p.Detailed {
+		u.in = &injector{p: p}
+	}
+	u.c, u.closeC = u.scoped(p.Client)
+	return u
+}
 
 // beside lets a program do something with each of several subjects at a time.
 func (u *user) beside(subjects ...string) {
@@ -38,17 +48,21 @@ func (u *user) beside(subjects ...string) {
 	}
 }
 
-// each carries out the operations of the program, one after the other.
+// each carries out the operations of the program, one after the other. What outlasts them needs a scope of its own.
 func (u *user) each(do func(op workloads.Op)) {
 	for {
 		op, ok := u.Next(context.Background())
 		switch u.current = op; {
 		case !ok:
+			u.closeC()
 			return
 		case u.skips(op):
 		case op.Do == Intrude:
 			u.intrude(op)
 		default:
+			if u.in != nil {
+				u.in.begin(op)
+			}
 			do(op)
 		}
 	}
@@ -57,11 +71,18 @@ func (u *user) each(do func(op workloads.Op)) {
 // renewed returns whether the client is another one than before: when its session has ended and
 // it begins no other by itself, the program opens one, and makes new objects with it.
 func (u *user) renewed() bool {
-	if s := u.c.Session().State(); s != client.Expired && s != client.Closed {
+	if !ended(u.c) {
 		return false
 	}
-	u.c = u.Open()
+	u.closeC()
+	u.c, u.closeC = u.scoped(u.Open())
 	return true
+}
+
+// ended reports whether a client has ended with its session.
+func ended(c client.Client) bool {
+	s := c.Session().State()
+	return s == client.Expired || s == client.Closed
 }
 
 // within is a context that ends when an operation's time is over, if it has one.
@@ -77,7 +98,11 @@ func (u *user) did(op history.Op, within clock.Span, do func(ctx context.Context
 	ctx, cancel := u.within(within)
 	defer cancel()
 	done := op
-	err := do(ctx, &done)
+	name := op.Name
+	if op.Kind != history.Recipe {
+		name = string(op.Kind)
+	}
+	err := u.calling(ctx, name, op.Path, func(ctx context.Context) error { return do(ctx, &done) })
 	ended(status(err), func(op *history.Op) {
 		op.Name, op.Token, op.Session, op.Value, op.Version, op.Text, op.Zxid = done.Name, done.Token, done.Session, done.Value, done.Version, done.Text, done.Zxid
 		if err != nil {

@@ -118,6 +118,7 @@ type leads struct {
 	elections Elections
 	mine      map[client.Path]*Candidacy
 	seen      client.Zxid // the last leader that the client has waited for
+	deposed   *Led        // its last leadership
 }
 
 // candidacy returns that of a directory, as long as the client lives.
@@ -149,6 +150,7 @@ const term = 100 * time.Millisecond
 // reign counts as long as the client is to lead, and believes that it does.
 func (l *leads) reign(op workloads.Op, led *Led) {
 	end := l.Now().Add(time.Duration(op.For))
+	l.countAgain(op, led)
 	for leads := true; leads; leads = l.Now() < end && l.hold(led.Held, term) {
 		l.count(op.Path, led)
 		l.work(led.Held, workloads.Op{Path: op.Path, For: min(op.For, clock.Span(term))})

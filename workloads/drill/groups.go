@@ -40,7 +40,7 @@ type Groups func(c client.Client, dir client.Path) Group
 // Who is told that it may be no member any more joins again.
 func Club(groups Groups) *workloads.Program {
 	return &workloads.Program{Verbs: []string{"group.join", "group.leave", "group.members", "group.change"}, Run: func(p *workloads.Process) {
-		m := &member{user: use(p), groups: groups, name: fmt.Sprintf("%c", 'A'+p.ID-1), wants: wish{rt: p}}
+		m := &member{user: use(p), groups: groups, name: fmt.Sprintf("%c", 'A'+p.ID-1), wants: wish{rt: p}, changing: wish{rt: p}}
 		m.each(func(op workloads.Op) {
 			if m.dir == "" {
 				m.dir = op.Path
@@ -73,13 +73,15 @@ func drawComing(key rng.Key, who, count int, over time.Duration, what string) []
 
 type member struct {
 	*user
-	groups Groups
-	dir    client.Path
-	name   string
-	wants  wish
-	of     client.Client
-	group  Group
-	held   *Held // the membership, unless it is being given up
+	groups   Groups
+	dir      client.Path
+	name     string
+	wants    wish
+	changing wish
+	of       client.Client
+	group    Group
+	joined   Group // what held was acquired from
+	held     *Held // the membership, unless it is being given up
 }
 
 func (m *member) do(op workloads.Op) {
@@ -93,9 +95,13 @@ func (m *member) do(op workloads.Op) {
 			sawList(done, seen.Who)
 			return err
 		})
-	case op.Do == "group.change" && g.Change != nil && m.held != nil && m.wants.is:
+	case op.Do == "group.change" && m.joined.Change != nil && m.held != nil && m.wants.is:
 		on.Name = "change"
-		m.did(on, op.Within, func(ctx context.Context, _ *history.Op) error { return g.Change(ctx, fmt.Sprint(m.name, " ", op.At)) })
+		m.changing.set(true)
+		defer m.changing.set(false)
+		m.did(on, op.Within, func(ctx context.Context, _ *history.Op) error {
+			return m.joined.Change(ctx, fmt.Sprint(m.name, " ", op.At))
+		})
 	default:
 		m.wants.set(op.Do != "group.leave")
 	}
@@ -103,8 +109,8 @@ func (m *member) do(op workloads.Op) {
 
 // at returns the group of a client, which is one for all that the program does with it.
 func (m *member) at(c client.Client) Group {
-	if m.of != c {
-		m.of, m.group = c, m.groups(c, m.dir)
+	if m.of != direct(c) {
+		m.of, m.group = direct(c), m.groups(c, m.dir)
 	}
 	return m.group
 }
@@ -113,20 +119,40 @@ func (m *member) at(c client.Client) Group {
 func (m *member) belong(ctx context.Context, c client.Client) {
 	g := m.at(c)
 	for m.wants.await(ctx, true) == nil {
+		own, done := m.scoped(c)
+		if m.Detailed { // each membership has its own tasks
+			g = m.groups(own, m.dir)
+		}
 		if h := m.join(ctx, c, g); h != nil {
+			m.joined = g
 			m.stay(ctx, h)
 		} else {
 			m.Sleep(ctx, 100*time.Millisecond)
 		}
+		m.afterChange(done)
 	}
 }
 
+// afterChange closes the scope of a membership, once the program has stopped using it for a change.
+func (m *member) afterChange(done func()) {
+	if !m.changing.is {
+		done()
+		return
+	}
+	m.Spawn("end of a change", func() {
+		m.changing.await(context.Background(), false)
+		done()
+	})
+}
+
 func (m *member) join(ctx context.Context, c client.Client, g Group) (h *Held) {
-	m.did(history.Op{Kind: history.Acquire, Name: string(m.dir)}, 0, func(_ context.Context, done *history.Op) (err error) {
-		if h, err = g.Join(ctx, m.name); err == nil {
-			done.Token, done.Session = int64(h.Token), c.Session().ID()
-		}
-		return err
+	m.did(history.Op{Kind: history.Acquire, Name: string(m.dir)}, 0, func(_ context.Context, done *history.Op) error {
+		return m.calling(ctx, "join", m.dir, func(ctx context.Context) (err error) {
+			if h, err = g.Join(ctx, m.name); err == nil {
+				done.Token, done.Session = int64(h.Token), c.Session().ID()
+			}
+			return err
+		})
 	})
 	return h
 }
@@ -153,8 +179,11 @@ func (m *member) stay(ctx context.Context, h *Held) {
 func (m *member) watch(ctx context.Context, c client.Client) {
 	g, line := m.at(c), m.Line()
 	for last := (Seen{}); ctx.Err() == nil && !m.Stopped(); {
-		seen, err := g.Next(ctx, last)
-		if err != nil {
+		var seen Seen
+		if m.calling(ctx, "next view", m.dir, func(ctx context.Context) (err error) {
+			seen, err = g.Next(ctx, last)
+			return err
+		}) != nil {
 			m.Sleep(ctx, 100*time.Millisecond)
 			continue
 		}

@@ -46,13 +46,15 @@ func (u *user) intrude(op workloads.Op) {
 		case "newest":
 			nodes = nodes[max(n-1, 0):]
 		default:
-			nodes = append(nodes, found{path: op.Path})
+			if op.Path != "/" {
+				nodes = append(nodes, found{path: op.Path})
+			}
 		}
 		for _, n := range nodes {
-			u.c.Delete(ctx, n.path, client.AnyVersion) // it may be gone, or have children again
+			direct(u.c).Delete(ctx, n.path, client.AnyVersion) // it may be gone, or have children again
 		}
-		if op.Value == "recreate" {
-			u.c.Create(ctx, op.Path, nil, client.Container)
+		if op.Value == "recreate" && op.Path != "/" {
+			direct(u.c).Create(ctx, op.Path, nil, client.Container)
 		}
 		return nil
 	})
@@ -66,12 +68,12 @@ type found struct {
 
 // ephemerals returns those at or below a path, as far as they can be read.
 func (u *user) ephemerals(ctx context.Context, path client.Path) (all []found) {
-	names, stat, _ := u.c.Children(ctx, path)
+	names, stat, _ := direct(u.c).Children(ctx, path)
 	if stat.EphemeralOwner != 0 {
 		return []found{{path, stat.Czxid}}
 	}
 	for _, name := range slices.Sorted(slices.Values(names)) {
-		all = append(all, u.ephemerals(ctx, path+"/"+client.Path(name))...)
+		all = append(all, u.ephemerals(ctx, client.Path(strings.TrimSuffix(string(path), "/")+"/"+name))...)
 	}
 	return all
 }

@@ -26,13 +26,13 @@ func (u *user) skips(op workloads.Op) bool {
 	return u.Detailed && u.HasNext() && u.Now().Sub(clock.Instant(op.At)) > mostLate
 }
 
-// release records a call that gives something back. If the call's context ends, the recipe goes on in the background, so the
-// outcome is unknown.
+// release records a call that gives something back. If the call's context ends or the service refuses it, the recipe goes on in
+// the background, so the outcome is unknown.
 func (u *user) release(op history.Op, do func(ctx context.Context) error) error {
 	limit := u.current.Finish
 	return u.did(op, limit, func(ctx context.Context, _ *history.Op) error {
 		err := do(ctx)
-		if err != nil && limit > 0 && record.FailureOf(err) == history.GaveUp {
+		if limit > 0 && record.FailureOf(err) == history.GaveUp || errors.Is(err, client.ErrNoAuth) {
 			return fmt.Errorf("%w: %w", err, client.ErrUnknownOutcome)
 		}
 		return err
@@ -50,6 +50,8 @@ func failure(op *history.Op, err error) history.Failure {
 	switch kind := record.FailureOf(err); {
 	case kind == history.GaveUp, kind == history.SessionOver:
 		return kind
+	case is(client.ErrNoAuth):
+		return history.NotAllowed
 	case is(errInjected):
 		return ""
 	case is(recipes.ErrHeld, recipes.ErrRoundOver, recipes.ErrFilled, recipes.ErrNobody),

@@ -141,6 +141,7 @@ func (u *user) keep(op workloads.Op, acquire func(context.Context) (*Held, error
 	defer released()
 	u.tellLost(ctx, op.Path, h)
 	u.tellAsked(ctx, op.Path, h)
+	u.releaseAgain(op, h)
 	while(h)
 	on.Kind = history.Release
 	u.release(on, func(ctx context.Context) error { return h.Release(ctx) })

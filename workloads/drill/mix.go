@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -21,6 +22,8 @@ type Mix struct {
 	Intruder bool
 	// Probe adds a last operation for each client, long after the faults. It shows what they have left in its way.
 	Probe bool
+	// Dirs are prefixes for the paths of some plans. With "/", the recipe's directory is the root.
+	Dirs []client.Path
 }
 
 // Variant is a verb that can take the place of another, with the same arguments.
@@ -47,6 +50,8 @@ type pace struct {
 	hold                         time.Duration // the longest of the usual ones
 	aligned                      bool          // clients act at the same moments
 	long, hurried, cancel, brief uint64        // shares of long holds, short limits, cancellations and limits on releases
+	failing, again               uint64        // shares of operations with injections, and with Again
+	kinds                        []workloads.InjectionKind
 }
 
 // Draw returns the operations of a plan, by client.
@@ -56,6 +61,11 @@ func (m Mix) Draw(key rng.Key, c Cast) (all []workloads.Op) {
 		long: rng.Pick[uint64](key.Of("long"), 0, 1, 3), hurried: rng.Pick[uint64](key.Of("hurried"), 0, 2, 6),
 		cancel: rng.Pick[uint64](key.Of("cancel"), 0, 8), brief: rng.Pick[uint64](key.Of("brief"), 0, 0, 5),
 	}
+	p.failing, p.again = rng.Pick[uint64](key.Of("failing"), 0, 0, 4, 10, 16), rng.Pick[uint64](key.Of("again"), 0, 8)
+	for _, kind := range workloads.InjectionKinds() {
+		p.kinds = append(p.kinds, slices.Repeat([]workloads.InjectionKind{kind}, rng.Pick(key.Of("kind").Of(string(kind)), 0, 1, 3))...)
+	}
+	p.kinds = append(p.kinds, workloads.Refuse, workloads.Refuse) // only a refusal shows that an error is dropped
 	for _, v := range m.Variants {
 		if key.Of("variant").Of(v.Verb).Chance(2, 3) {
 			p.variants = append(p.variants, v)
@@ -74,6 +84,9 @@ func (m Mix) Draw(key rng.Key, c Cast) (all []workloads.Op) {
 			p.vary(key.Of("vary").Int(uint64(i)), &ops[i], i, count)
 		}
 		all = append(all, ops...)
+	}
+	if len(m.Dirs) > 0 && key.Of("moved").Chance(1, 3) {
+		move(all, rng.Pick(key.Of("dir"), m.Dirs...))
 	}
 	if m.Intruder && key.Of("intruder").Chance(1, 3) {
 		all = append(all, drawIntrusions(key.Of("intrusions"), c, all)...)
@@ -105,6 +118,35 @@ func (p pace) vary(key rng.Key, op *workloads.Op, i, count int) {
 	op.Cancel = key.Of("cancel").Chance(p.cancel, 16)
 	if key.Of("brief").Chance(p.brief, 16) {
 		op.Finish = workloads.AnyOrder(key.Of("finish"), time.Millisecond, 30*time.Millisecond)
+	}
+	op.Again = key.Of("again").Chance(p.again, 16)
+	if key.Of("failing").Chance(p.failing, 16) {
+		op.Inject = p.drawInjections(key.Of("inject"))
+	}
+}
+
+// drawInjections draws up to three failures close together, so that the later ones meet the handling of the first.
+func (p pace) drawInjections(key rng.Key) (all []workloads.Injection) {
+	nth := key.Of("first").Below(rng.Pick[uint64](key.Of("range"), 3, 6, 12, 24))
+	for i := range 1 + key.Of("count").Below(3) {
+		k := key.Int(i)
+		x := workloads.Injection{Nth: int(nth) + 1, Kind: rng.Pick(k.Of("kind"), p.kinds...)}
+		if x.Kind.Lasts() {
+			x.For = workloads.AnyOrder(k.Of("for"), 10*time.Millisecond, workloads.LongestInjection)
+		}
+		all, nth = append(all, x), nth+1+k.Of("gap").Below(4)
+	}
+	return all
+}
+
+// move puts the paths of operations below a directory, or replaces them by the root.
+func move(ops []workloads.Op, dir client.Path) {
+	for i := range ops {
+		if dir == "/" {
+			ops[i].Path = dir
+		} else {
+			ops[i].Path = dir + ops[i].Path
+		}
 	}
 }
 

@@ -40,7 +40,7 @@ func (v *visits) visit(op workloads.Op) {
 		if v.enter(h, guest) == nil {
 			v.hold(h, time.Duration(op.For))
 		}
-		v.persist(func() error { return v.c.Delete(context.Background(), guest, client.AnyVersion) })
+		v.persist(func() error { return direct(v.c).Delete(context.Background(), guest, client.AnyVersion) })
 	})
 }
 
@@ -48,13 +48,13 @@ func (v *visits) visit(op workloads.Op) {
 func (v *visits) enter(h *Held, guest client.Path) error {
 	ctx := context.Background()
 	if err := v.persist(func() error {
-		_, _, err := v.c.Create(ctx, guest.Parent(), nil, client.Persistent)
+		_, _, err := direct(v.c).Create(ctx, guest.Parent(), nil, client.Persistent)
 		return err
 	}); err != nil && !errors.Is(err, client.ErrNodeExists) {
 		return err
 	}
 	err := v.persist(func() error {
-		_, err := v.c.Multi(ctx, append(h.Guard[:len(h.Guard):len(h.Guard)], client.Create(guest, nil, client.Ephemeral))...)
+		_, err := direct(v.c).Multi(ctx, append(h.Guard[:len(h.Guard):len(h.Guard)], client.Create(guest, nil, client.Ephemeral))...)
 		return err
 	})
 	if errors.Is(err, client.ErrNodeExists) { // an answer was lost

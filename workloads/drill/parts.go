@@ -49,7 +49,6 @@ type sharer struct {
 
 // share takes part whenever the program wants to.
 func (s *sharer) share(ctx context.Context, c client.Client) {
-	divide := s.divisions(c, s.dir)
 	for s.wants.await(ctx, true) == nil && !s.Stopped() {
 		on := history.Op{Kind: history.Acquire, Name: string(s.dir) + "/members/" + s.name, Process: s.Line()}
 		s.Began(on)(history.OK, nil)
@@ -58,7 +57,11 @@ func (s *sharer) share(ctx context.Context, c client.Client) {
 			s.wants.await(ctx, false)
 			leave()
 		})
-		divide(ctx, s.name, func(ctx context.Context, part string, g *recipes.Grant) { s.work(ctx, c, part, g) })
+		own, done := s.scoped(c)
+		s.calling(ctx, "share", s.dir, func(ctx context.Context) error {
+			return s.divisions(own, s.dir)(ctx, s.name, func(ctx context.Context, part string, g *recipes.Grant) { s.work(ctx, c, part, g) })
+		})
+		done()
 		leave()
 		on.Kind = history.Release
 		s.Began(on)(history.OK, nil)
@@ -79,7 +82,7 @@ func (s *sharer) work(ctx context.Context, c client.Client, part string, g *reci
 	})
 	s.count(ctx, on.Name, g)
 	s.NewSignal("never").Wait(ctx)
-	if s.wants.is && !g.Lost().Fired() && !c.Session().Lost().Fired() {
+	if s.wants.is && !g.Lost().Fired() && !c.Session().Lost().Fired() && !wasRefused(ctx) {
 		s.Began(history.Op{Kind: history.Recipe, Name: "hand over", Path: client.Path(on.Name), Process: on.Process})(history.OK, nil)
 	}
 	s.Sleep(context.Background(), 20*time.Millisecond)

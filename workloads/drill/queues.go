@@ -89,9 +89,10 @@ const (
 
 type worker struct {
 	*user
-	open   Queues
-	queues map[client.Path]*Queue
-	seen   int64 // the latest time of day, in milliseconds, that a queue was shown since a take began
+	open     Queues
+	queues   map[client.Path]*Queue
+	seen     int64  // the latest time of day, in milliseconds, that a queue was shown since a take began
+	finished *Taken // the element that the program took last
 }
 
 func (w *worker) do(op workloads.Op) {
@@ -104,7 +105,7 @@ func (w *worker) do(op workloads.Op) {
 		w.drain(op)
 	case "queue.litter": // somebody leaves a node there that is no element
 		w.did(history.Op{Kind: history.Recipe, Name: "litter", Path: op.Path}, 0, func(ctx context.Context, _ *history.Op) error {
-			_, _, err := w.c.Create(ctx, op.Path, nil, client.Persistent)
+			_, _, err := direct(w.c).Create(ctx, op.Path, nil, client.Persistent)
 			return err
 		})
 	}
@@ -183,6 +184,7 @@ func (w *worker) take(op workloads.Op) bool {
 	ctx, over := context.WithCancel(context.Background())
 	defer over()
 	w.tellLost(ctx, client.Path(on.Name), &t.Held)
+	w.finishAgain(op, t)
 	w.finish(on, t, w.hold(&t.Held, time.Duration(op.For)) && op.Value != "give back")
 	return true
 }

@@ -67,7 +67,7 @@ func (m *meeting) open(op workloads.Op) {
 
 // visit fills in a rendezvous, or is told there what was filled in.
 func (m *meeting) visit(op workloads.Op) {
-	names, _, err := m.c.Children(context.Background(), op.Path)
+	names, _, err := direct(m.c).Children(context.Background(), op.Path)
 	if err != nil || len(names) == 0 {
 		return
 	}
@@ -96,7 +96,7 @@ func (m *meeting) over(ctx context.Context, r *recipes.Rendezvous) error {
 	if err := r.Over(ctx); err != nil {
 		return err
 	}
-	_, there, _ := m.c.Exists(ctx, r.Path())
+	_, there, _ := direct(m.c).Exists(ctx, r.Path())
 	m.Expect("a rendezvous that is over has no node", !there, string(r.Path()))
 	return nil
 }

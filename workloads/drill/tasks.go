@@ -73,9 +73,20 @@ func (t *tasks) always(name string, do func(ctx context.Context, p *Pool) error)
 		for t.Sleep(context.Background(), 50*time.Millisecond) == nil {
 			ctx, stop := context.WithCancel(context.Background())
 			t.stops = append(t.stops, stop)
-			do(ctx, t.currentPool())
+			t.serve(ctx, name, do)
 		}
 	})
+}
+
+// serve is the master or a worker once. It has a scope of its own, so its tasks must end with it.
+func (t *tasks) serve(ctx context.Context, name string, do func(ctx context.Context, p *Pool) error) {
+	pool := t.currentPool()
+	if t.Detailed {
+		own, done := t.scoped(t.c)
+		defer done()
+		pool = t.pools(own, t.dir)
+	}
+	t.calling(ctx, name, t.dir, func(ctx context.Context) error { return do(ctx, pool) })
 }
 
 // currentPool returns the pool of the client that the program uses now.
@@ -99,12 +110,15 @@ func (t *tasks) do(op workloads.Op) {
 	}
 	id, _ := strconv.ParseInt(op.Value, 10, 64)
 	on := history.Op{Kind: history.Recipe, Name: "task", Path: op.Path, Value: id}
-	t.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
-		result, err := t.currentPool().Do(ctx, fmt.Appendf(nil, "%d %d", id, op.For))
+	task := fmt.Appendf(nil, "%d %d", id, op.For)
+	if t.did(on, op.Within, func(ctx context.Context, done *history.Op) error {
+		result, err := t.currentPool().Do(ctx, task)
 		done.Value = id
 		done.Token, _ = strconv.ParseInt(string(result), 10, 64)
 		return err
-	})
+	}) == nil && op.Again {
+		t.lookAgain(task)
+	}
 }
 
 // carryOut is what a worker does: it takes some time, unless it is told to stop.
