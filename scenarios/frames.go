@@ -18,12 +18,15 @@ type frameRecorder struct {
 	client  int
 	servers []net.Addr
 	conns   *int // of the machine, over all its clients
+	now     func() clock.Instant
 	dialed  net.Addr
 }
 
 // Dial implements net.Network.
 func (r *frameRecorder) Dial(to net.Addr) net.Conn {
 	r.dialed = to
+	op := history.Op{Client: r.client, Kind: history.Event, Source: history.FromClient, Name: history.Dialing, Value: int64(slices.Index(r.servers, to) + 1), Version: int64(len(r.servers))}
+	r.log.Return(r.log.Call(r.now(), op), r.now(), history.OK, nil)
 	return r.Network.Dial(to)
 }
 

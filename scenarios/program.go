@@ -112,7 +112,7 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 				Violated: func(what string) { invariant.That(false, "servers speak the protocol: %s", what) },
 			}
 			if ps.w.scenario.frames {
-				recorder := &frameRecorder{Network: n, log: ps.w.Log, client: id, servers: cfg.Servers, conns: &ps.conns[id-1]}
+				recorder := &frameRecorder{Network: n, log: ps.w.Log, client: id, servers: cfg.Servers, conns: &ps.conns[id-1], now: l.rt.Now}
 				n, cfg.Tap, cfg.ReadOnly = recorder, recorder.tap, ps.w.about.Modes.ReadOnly
 			}
 			native := native.NewClient(l.rt, cfg, n, alarm)

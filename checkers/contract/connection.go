@@ -34,7 +34,7 @@ type request struct {
 func (m *replica) sent(frame []byte) {
 	m.r.Examined(1)
 	if m.conn == nil {
-		m.conn = &connection{lastSent: m.now.at}
+		m.conn, m.dials.since = &connection{lastSent: m.now.at}, m.now
 		m.checkHello(frame)
 		return
 	}
@@ -118,6 +118,7 @@ func (m *replica) welcomed(frame []byte) {
 	}
 	m.session, m.password, m.timeout, m.global = r.Session, r.Password, time.Duration(r.TimeoutMillis)*time.Millisecond, m.global || !r.ReadOnly
 	m.proved, m.lost = m.conn.lastSent, false
+	m.dials.attached(m.now, r.ReadOnly)
 	m.conn.lastSent = m.now.at // it could not ping while it waited for this reply
 	m.conn.attached, m.conn.credentials, m.conn.watches = true, m.credentials, slices.Clone(m.live)
 	if r.ReadOnly {

@@ -24,6 +24,7 @@ const (
 	Watches  = "client-watch"
 	Restores = "client-reconnect"
 	Sessions = "client-session"
+	Dials    = "client-dial"
 )
 
 // The threats.
@@ -43,6 +44,7 @@ var rules = []checkers.Rule{
 	rule(Watches, notified, "A watch delivers exactly the notifications and session changes that concern it, until it ends or is removed."),
 	rule(Restores, resumed, "After a reconnect, a client resumes its session and restores its credentials and watches before it sends anything else."),
 	rule(Sessions, resumed, "A client keeps its session alive, reports its state, and signals its loss when the timeout may have passed."),
+	rule(Dials, resumed, "A client tries the servers in turn, with pauses that grow. On a read-only server, it looks for a better one in the same way."),
 }
 
 // Rules returns every rule.
@@ -121,7 +123,7 @@ func steps(l *history.Log) (all []step) {
 
 func (c *check) take(s step) {
 	if s.op != nil && s.op.Source == history.FromClient && s.op.Name == history.ClientOpened {
-		c.clients[s.client] = &replica{check: c, id: s.client, now: s.moment, changed: s.moment, mistimed: c.d.Mistimed(s.client), replaces: c.clients[s.client] != nil}
+		c.clients[s.client] = &replica{check: c, id: s.client, now: s.moment, changed: s.moment, dials: dials{since: s.moment}, mistimed: c.d.Mistimed(s.client), replaces: c.clients[s.client] != nil}
 	}
 	m := c.clients[s.client]
 	if m == nil {

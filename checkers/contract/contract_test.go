@@ -7,7 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/contract"
+	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/library"
@@ -50,6 +52,35 @@ func TestEachRuleFires(t *testing.T) {
 			}
 			t.Fatal("no run has such an operation")
 		})
+	}
+}
+
+// Each history has the dials of one client of three servers, in milliseconds. Every attempt is refused at once.
+func TestDials(t *testing.T) {
+	t.Parallel()
+	for want, dials := range map[string][][2]int64{
+		"":                         {{0, 1}, {40, 2}, {80, 3}, {160, 1}},
+		"client-dial: early":       {{0, 1}, {40, 2}, {80, 3}, {120, 1}},
+		"client-dial: late":        {{0, 1}, {80, 2}},
+		"client-dial: out of turn": {{0, 1}, {40, 2}, {80, 1}},
+	} {
+		l := &history.Log{Frames: []history.Frame{{Client: 2}}}
+		event := func(ms int64, op history.Op) {
+			at := clock.Instant(ms * 1e6)
+			op.Client, op.Kind = 1, history.Event
+			l.Return(l.Call(at, op), at, history.OK, nil)
+		}
+		event(0, history.Op{Source: history.FromClient, Name: history.ClientOpened})
+		event(0, history.Op{Source: history.FromSession, Name: "session " + client.Connecting.String()})
+		for _, d := range dials {
+			event(d[0], history.Op{Source: history.FromClient, Name: history.Dialing, Value: d[1], Version: 3})
+			event(d[0], history.Op{Source: history.FromClient, Name: history.ConnectionClosed})
+		}
+		got, signature := contract.Checker(contract.Config{Timeout: time.Second, Bounds: progress.Usual()}).Check(l), ""
+		if len(got.Findings) > 0 {
+			signature = got.Findings[0].Signature
+		}
+		require.Equal(t, want, signature)
 	}
 }
 

@@ -37,6 +37,7 @@ type replica struct {
 	proved   clock.Instant // when the last request was sent that has been answered
 	lost     bool
 
+	dials   dials
 	conn    *connection // nil between two
 	pending []*call
 	live    []*watch
@@ -66,6 +67,7 @@ func (m *replica) advance(to moment) {
 	if from, counts := m.countdown(); counts && m.overdue(from, m.timeout) {
 		m.find(Sessions, "loss is not signaled", m.changed.seq, "its session, with a timeout of %s, was last known to be alive at %s, and Lost has not fired", m.timeout, from)
 	}
+	m.checkDialIsDue()
 	switch c := m.conn; {
 	case c == nil || !c.attached:
 	case m.overdue(c.lastSent, m.timeout/2):
@@ -108,10 +110,15 @@ func (m *replica) event(op *history.Op) {
 	switch {
 	case op.Source == history.FromSession:
 		m.reported = op
+	case op.Name == history.Dialing:
+		m.dialed(int(op.Value), int(op.Version))
 	case op.Name == history.ConnectionClosed:
+		m.dials.ended(m.now)
 		m.closed()
 	case op.Name == history.PartOfPacket && m.conn != nil:
-		m.conn.lastReceived = m.now.at
+		if m.conn.lastReceived = m.now.at; !m.conn.attached {
+			m.dials.since = m.now
+		}
 	case op.Name == history.SessionLost && op.Session == m.session && m.session != 0 && !m.over():
 		m.r.Examined(1)
 		from, counts := m.countdown()
