@@ -122,7 +122,7 @@ func (a *Active) change(ctx context.Context, op client.Op) error {
 		return err
 	})
 	var refused *client.MultiError
-	if errors.As(err, &refused) && refused.Index == 0 {
+	if errors.As(err, &refused) && refused.Index == 0 && errors.Is(err, client.ErrNoNode) {
 		return ErrPlaceLost
 	}
 	return err

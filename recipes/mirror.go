@@ -49,7 +49,7 @@ func openMirror(ctx context.Context, c client.Client, root client.Path, depth in
 	}
 	rt.Spawn("cache of "+string(root), func() { m.keep(life) })
 	err := m.whole.Wait(ctx)
-	if err == nil {
+	if err == nil && !client.Retryable(m.err) { // the connection may have broken since the copy was whole
 		err = m.err
 	}
 	if err != nil {

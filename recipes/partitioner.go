@@ -18,7 +18,7 @@ import (
 //	DIR/parts/PART/NONCE-lock-0000000007  who has a part; a Lock
 //
 // Guarantee: a part is worked on by at most one member, as far as a Lock can promise it; and some
-// time after the members have last changed, each part is.
+// time after the members have last changed, each part is, and no member has more than its share, rounded up.
 //
 // Who should have a part is what each member works out by itself from who is there, when that
 // has been the same for a while: groups flap, and whoever moves parts at each change does

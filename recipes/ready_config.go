@@ -79,7 +79,7 @@ func (f *ReadyConfig) step(ctx context.Context, g *Grant, op client.Op) error {
 		})
 		var refused *client.MultiError
 		switch {
-		case errors.As(err, &refused) && refused.Index == 0:
+		case errors.As(err, &refused) && refused.Index == 0 && errors.Is(err, client.ErrNoNode):
 			return fmt.Errorf("%w: %w", ErrPlaceLost, err) // a try before may have been done
 		case op.Kind == client.OpDelete && errors.Is(err, client.ErrNoNode):
 			return nil

@@ -68,7 +68,9 @@ func (l *RWLock) Downgrade(ctx context.Context, g *Grant) (*Grant, error) {
 	err := again(ctx, l.c, w.session, func() error {
 		_, err := l.c.Multi(ctx, client.Create(join(l.dir, name), nil, client.Ephemeral), client.Delete(w.path(), client.AnyVersion))
 		if errors.Is(err, client.ErrUnknownOutcome) || errors.Is(err, client.ErrNodeExists) {
-			return r.find(ctx) // the nonce is ours: there only if the multi was done
+			// The nonce is ours: it is there only if the multi was done. If we may not look, that stays unknown.
+			err := r.find(ctx)
+			return uncertain(err, !errors.Is(err, client.ErrSessionExpired))
 		}
 		if err == nil {
 			r.name = name
