@@ -52,6 +52,7 @@ func Available(b progress.Bounds, a Availability) checkers.Checker {
 			}
 			w.checkWait(r, op, a)
 			w.checkRefusal(r, op, a)
+			w.checkOver(r, op)
 		}
 	})
 }
@@ -169,6 +170,29 @@ func (w *Waits) checkRefusal(r *checkers.Result, op *history.Op, a Availability)
 	case leaderless && w.ledThroughout(op):
 		r.Find(AvailableRule, "no leader is reported", outcome.Bug, []uint64{op.Call},
 			"%s learned at %s that %s has no leader, although one led during the whole call", checkers.ClientName(op.Client), op.ReturnAt, op.Path)
+	}
+}
+
+// checkOver checks an answer that a round or a rendezvous is over, or that another client has filled the rendezvous.
+func (w *Waits) checkOver(r *checkers.Result, op *history.Op) {
+	if op.Failure() != history.Unavailable {
+		return
+	}
+	earlier := func(name string, fits func(*history.Op) bool) bool {
+		return slices.ContainsFunc(w.named(name), func(other *history.Op) bool { return other != op && other.Call < op.Return && fits(other) })
+	}
+	caused := true
+	switch op.Name {
+	case "enter":
+		caused = earlier("enter", func(other *history.Op) bool { return other.Value > op.Value })
+	case "fill", "meet":
+		caused = op.Name == "fill" && earlier("fill", func(other *history.Op) bool { return other.Path == op.Path }) ||
+			w.d.Unsteady().Touches(op.CallAt, op.ReturnAt) || // its server may lag
+			!slices.ContainsFunc(w.e.Ephemerals(), func(n *checkers.Ephemeral) bool { return n.Path == string(op.Path) && n.Deleted > op.Return })
+	}
+	if !caused {
+		r.Find(AvailableRule, op.Name+" is refused", outcome.Bug, []uint64{op.Call},
+			"%s called %s on %s at %s, and no other call explains its error: %s", checkers.ClientName(op.Client), op.Name, op.Path, op.CallAt, op.Error)
 	}
 }
 

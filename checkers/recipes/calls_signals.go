@@ -92,7 +92,10 @@ func (c *calls) checkWatches() {
 			since = event.ReturnAt
 		}
 		unused := event == nil || event.Name == history.Waiting && event.Failure() == history.GaveUp
-		if unused && c.d.Death(op) == clock.Never && !c.unsteady.Touches(op.CallAt, since.Add(c.d.Call())) && c.d.End.Sub(since) > c.d.Call() {
+		unused = unused && !c.unsteady.Touches(op.CallAt, since.Add(c.d.Call()))
+		// A notice of a disconnection does not consume a watch, so the recipe must go on waiting while its session lasts.
+		dropped := event != nil && event.Name == "watch session disconnected" && !c.doubted(op.Client, 0, clock.Never) && len(c.e.Lost(op.Client, 0, checkers.Endless)) == 0
+		if (unused || dropped) && c.d.Death(op) == clock.Never && c.d.End.Sub(since) > c.d.Call() {
 			c.Find(WatchLeftRule, op.Name, outcome.Bug, []uint64{op.Call},
 				"%s set a watch on %s at %s, and since %s has neither waited for it nor removed it", checkers.ClientName(op.Client), op.Path, op.CallAt, since)
 		}

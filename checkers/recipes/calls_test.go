@@ -97,6 +97,20 @@ func TestEnteringARoundThatHasBegun(t *testing.T) {
 	waitsUntil(25, true).requireFindings(t, c, "AVAILABLE: enter waits")
 }
 
+func TestARoundIsOverOnlyAfterALaterOne(t *testing.T) {
+	t.Parallel()
+	refusedAfter := func(round int64) *detailed {
+		l, late := opened(), history.Op{Client: 1, Kind: history.Recipe, Name: "enter", Value: 1}
+		late.Ended(0, history.Unavailable)
+		l.did(1, 1, history.OK, history.Op{Client: 2, Kind: history.Recipe, Name: "enter", Value: round})
+		l.did(2, 2, history.Fail, late)
+		return l
+	}
+	c := Available(progress.Usual(), Availability{})
+	refusedAfter(2).requireFindings(t, c)
+	refusedAfter(1).requireFindings(t, c, "AVAILABLE: enter is refused")
+}
+
 func TestCalls(t *testing.T) {
 	check := func(t *testing.T, to int, status history.Status, op history.Op, want ...string) {
 		l := opened()
@@ -112,6 +126,10 @@ func TestCalls(t *testing.T) {
 	})
 	t.Run(WatchLeftRule, func(t *testing.T) {
 		check(t, 10, history.OK, history.Op{Client: 1, Kind: history.Call, Name: "getw", Path: "/lock"}, "WATCH-LEFT: getw")
+		l := opened()
+		l.did(10, 10, history.OK, history.Op{Client: 1, Kind: history.Call, Name: "getw", Path: "/lock"})
+		l.did(11, 11, history.OK, history.Op{Client: 1, Kind: history.Event, Name: "watch session disconnected", Detail: &history.Detail{Watch: l.Ops[1].Call}})
+		l.requireFindings(t, Calls(progress.Usual()), "WATCH-LEFT: getw")
 	})
 	t.Run(TaskLeftRule, func(t *testing.T) {
 		left := history.Op{Client: 1, Kind: history.Event, Source: history.FromClient, Name: history.TasksLeft}

@@ -104,7 +104,7 @@ type grace struct {
 // between judges two grants of a lock of which one came after the other.
 func (g *grace) between(before, next *history.Op) {
 	node := placed(g.queues[before.Name], before.Token)
-	if node == nil || !node.Leftover || node.Deleted == checkers.Endless {
+	if node == nil || node.Deleted == checkers.Endless || !node.Leftover && !g.removed(before, node) {
 		return // it was released
 	}
 	g.Threat(LostWhileHeld, 1)
@@ -114,6 +114,22 @@ func (g *grace) between(before, next *history.Op) {
 			"%s failed at %s while holding %s, and %s acquired it %s later, at %s; the grace period is %s",
 			checkers.ClientName(before.Client), failed, next.Name, checkers.ClientName(next.Client), since, next.ReturnAt, g.period)
 	}
+}
+
+// removed reports whether a third party deleted the node of a grant before its holder began to release it.
+func (g *grace) removed(acquire *history.Op, node *checkers.Ephemeral) bool {
+	intruded := false
+	for i := range g.Ops {
+		switch op := &g.Ops[i]; {
+		case op.Call > node.Deleted:
+			return intruded
+		case op.Kind == history.Release && op.Client == acquire.Client && op.Call > acquire.Call:
+			return false
+		case op.Kind == history.Recipe && op.Name == Intrusion:
+			intruded = true
+		}
+	}
+	return intruded
 }
 
 // byToken returns beliefs in the order in which the service gave what is held.

@@ -24,6 +24,7 @@ func TestWhatComesBeforeTheGracePeriodIsOver(t *testing.T) {
 	const failed = "A has /lock/a\n A acquires /lock 1\n B has /lock/b\n A expires\n /lock/a goes with its session\n"
 	judged(t, Grace(time.Second), failed+"2s\n B acquires /lock 3")
 	judged(t, Grace(time.Second), failed+"500ms\n B acquires /lock 3", "GRACE: granted too early")
+	judged(t, Grace(time.Second), "A has /lock/a\n A acquires /lock 1\n B has /lock/b\n C does intrude /lock\n /lock/a is gone\n B acquires /lock 3", "GRACE: granted too early")
 	judged(t, Grace(time.Second), "A acquires /lock 1\n B acquires /lock 2") // no server says which nodes there were
 	judged(t, Grace(time.Second), failed+"fault clockrate client 2\n B acquires /lock 3")
 	judged(t, Grace(time.Second), "A has /lock/a\n A acquires /lock 1\n B has /lock/b\n A releases /lock\n /lock/a is gone\n B acquires /lock 3")

@@ -71,6 +71,9 @@ func DrawPublish(key rng.Key, client, count int, over time.Duration) []workloads
 func readConfig(o *opened[Config], op workloads.Op) error {
 	return o.using(history.Op{Name: "read", Path: op.Path}, op.Within, func(ctx context.Context, c Config, done *history.Op) error {
 		entries, err := c.Read(ctx)
+		if err == nil && o.wrote != 0 && o.wrote == o.c.Session().ID() {
+			o.Expect("a session that has published reads some entries", len(inOrder(entries)) > 0, "none")
+		}
 		sawList(done, inOrder(entries))
 		return err
 	})
@@ -106,7 +109,14 @@ func publish(o *opened[Config], op workloads.Op) error {
 		entries[name] = []byte(op.Value)
 	}
 	on := history.Op{Name: "publish", Path: op.Path, Value: number(op), Version: int64(len(entries))}
-	return o.using(on, op.Within, func(ctx context.Context, c Config, _ *history.Op) error { return c.Publish(ctx, entries) })
+	return o.using(on, op.Within, func(ctx context.Context, c Config, _ *history.Op) error {
+		session := o.c.Session().ID()
+		err := c.Publish(ctx, entries)
+		if err == nil && o.Detailed {
+			o.wrote = session
+		}
+		return err
+	})
 }
 
 // sawList records the list that an operation read.

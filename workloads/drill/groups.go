@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/rng"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -78,6 +79,7 @@ type member struct {
 	name     string
 	wants    wish
 	changing wish
+	limit    clock.Span // of the next attempt to join; 0 is none
 	of       client.Client
 	group    Group
 	joined   Group // what held was acquired from
@@ -103,6 +105,9 @@ func (m *member) do(op workloads.Op) {
 			return m.joined.Change(ctx, fmt.Sprint(m.name, " ", op.At))
 		})
 	default:
+		if m.Detailed {
+			m.limit = op.Within
+		}
 		m.wants.set(op.Do != "group.leave")
 	}
 }
@@ -146,7 +151,13 @@ func (m *member) afterChange(done func()) {
 }
 
 func (m *member) join(ctx context.Context, c client.Client, g Group) (h *Held) {
-	m.did(history.Op{Kind: history.Acquire, Name: string(m.dir)}, 0, func(_ context.Context, done *history.Op) error {
+	limit := m.limit
+	if m.limit = 0; limit > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = m.WithTimeout(ctx, time.Duration(limit))
+		defer cancel()
+	}
+	m.did(history.Op{Kind: history.Acquire, Name: string(m.dir)}, limit, func(_ context.Context, done *history.Op) error {
 		return m.calling(ctx, "join", m.dir, func(ctx context.Context) (err error) {
 			if h, err = g.Join(ctx, m.name); err == nil {
 				done.Token, done.Session = int64(h.Token), c.Session().ID()

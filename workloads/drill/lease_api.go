@@ -3,6 +3,7 @@ package drill
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -51,11 +52,15 @@ func (l *lessee) turn(op workloads.Op) {
 			l.work(h, op)
 		}
 	})
+	if l.lease != nil {
+		l.Expect("a released lease is not valid", !l.lease.Valid(), "true")
+	}
 }
 
 func (l *lessee) take(ctx context.Context, op workloads.Op) (_ *Held, err error) {
 	for {
 		if l.lease, err = recipes.NewClockLease(l.c, op.Path, l.Calendar, l.margin).Take(ctx, l.length); err == nil {
+			l.Expect("a lease is valid when it has been taken", l.lease.Valid(), "false")
 			return leased(l, l.lease), nil
 		}
 		if op.Do == "lock.try" || !errors.Is(err, recipes.ErrHeld) {
@@ -69,7 +74,11 @@ func (l *lessee) take(ctx context.Context, op workloads.Op) (_ *Held, err error)
 
 func (l *lessee) renew(op workloads.Op, d time.Duration) error {
 	return l.did(history.Op{Kind: history.Recipe, Name: "renew", Path: op.Path}, op.Finish, func(ctx context.Context, _ *history.Op) error {
-		return l.lease.Renew(ctx, d)
+		end := l.Calendar().Add(d)
+		err := l.lease.Renew(ctx, d)
+		valid := l.lease.Valid()
+		l.Expect("a renewed lease lasts until its new end", valid == l.Calendar().Before(end) || err != nil && !valid, fmt.Sprint(valid))
+		return err
 	})
 }
 

@@ -26,12 +26,13 @@ type Open[T any] func(ctx context.Context, c client.Client, dir client.Path) (Op
 // session may be over in which it was opened.
 type opened[T any] struct {
 	*user
-	open Open[T]
-	kept map[client.Path]Opened[T]
+	open  Open[T]
+	kept  map[client.Path]Opened[T]
+	wrote client.SessionID // the last session in which a write succeeded, if the program checks its reads against that
 }
 
 func opening[T any](p *workloads.Process, open Open[T]) *opened[T] {
-	return &opened[T]{use(p), open, map[client.Path]Opened[T]{}}
+	return &opened[T]{user: use(p), open: open, kept: map[client.Path]Opened[T]{}}
 }
 
 // using writes down an operation on what is in a directory.
