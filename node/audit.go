@@ -137,6 +137,7 @@ func (n *Node) auditClients() {
 	}
 	for _, all := range n.clients.bySession { //tidy:order-free a sum
 		invariant.That(len(all) > 0, "a session without connections is not indexed")
+		invariant.That(len(all) == 1, "a session has one connection with a server")
 		attached -= len(all)
 	}
 	invariant.That(attached == 0, "a closed connection is not found by its session")
@@ -164,6 +165,14 @@ func (n *Node) auditStatus() {
 	s, local := n.Status(), n.LocalSessions()
 	invariant.That(s.ReadOnly == (n.readOnly.tree != nil) && n.Tree() == cmp.Or(n.readOnly.tree, n.tree), "operators are shown the tree that clients read")
 	invariant.That((local != nil) == (n.cfg.LocalSessions || s.ReadOnly) && len(local) == len(n.local.known), "operators are shown the local sessions")
+	for i := 0; n.leader != nil && i < len(n.leader.learners); i++ {
+		if l := n.leader.learners[i]; l.serving && l.observer {
+			s.Synced, s.Observers = s.Synced-1, s.Observers-1
+		} else if l.serving {
+			s.Synced--
+		}
+	}
+	invariant.That(s.Synced == 0 && s.Observers == 0, "operators are shown how many learners serve")
 }
 
 // AuditElection checks the votes of a server. A wrong vote seldom does more than delay an election, because discovery refuses
@@ -173,6 +182,10 @@ func (n *Node) AuditElection() {
 	elected := n.leader != nil && !n.leader.active && !n.moving
 	if f := n.follower; f != nil && f.settled {
 		invariant.That(e.outside[f.leader].state == Leading, "a server joins an established leader only if that says itself that it leads")
+	}
+	if f := n.follower; f != nil && !f.acked && !n.cfg.ReconfigEnabled && e.links[f.leader] != nil {
+		x := e.links[f.leader].heard
+		invariant.That(x.state != Looking || x.round <= e.round, "a server does not wait for a leader that has begun another election")
 	}
 	if n.role != Looking && !elected {
 		return
@@ -290,6 +303,7 @@ func (n *Node) auditLeader() {
 	proposed, _ := n.after(n.committed)
 	invariant.That(slices.EqualFunc(proposed, ld.outstanding, isProposalOf), "the outstanding proposals are the uncommitted end of the log")
 	ld.changes.Audit()
+	n.auditRemedies()
 	if ld.retired() {
 		return // it closes no more sessions
 	}
@@ -298,6 +312,31 @@ func (n *Node) auditLeader() {
 		invariant.That(slices.Equal(slices.Sorted(maps.Keys(ld.sessions.known)), n.tree.Sessions()), "a leader tracks exactly the open sessions")
 		invariant.That(len(ld.attaching) == 0, "no reconnect waits for a session that is committed")
 	}
+}
+
+// auditRemedies checks what learners would be sent whose logs end at the edges of the leader's. A needless SNAP is correct,
+// so no other check sees it, but it takes minutes with a large tree.
+func (n *Node) auditRemedies() {
+	w, end := n.window(), n.lastLogged()
+	expect := func(peer, uncut wire.Zxid, want packetType, from wire.Zxid) {
+		how, at := w.remedy(peer, uncut)
+		invariant.That(how == want && at == from, "a learner is sent a DIFF if the leader has its log, a TRUNC if it has all but the end, and else a SNAP")
+	}
+	uncommitted, _ := n.after(n.committed)
+	kept := min(len(n.log)-len(uncommitted), n.cfg.commitLog())
+	invariant.That(len(w.txns) == kept && w.last() == n.committed, "a leader offers learners the committed end of its log")
+	for _, z := range []wire.Zxid{w.before, w.at(len(w.txns) / 2), w.last()} {
+		expect(z, z, diff, z)
+	}
+	if w.before > 0 {
+		expect(w.before-1, 0, snap, 0)
+	}
+	if end.Epoch() == n.committed.Epoch() && end.Counter() < lastCounter {
+		expect(end, 0, diff, end)
+		expect(end+1, n.committed, trunc, n.committed)
+		expect(end+1, n.committed+1, snap, 0)
+	}
+	expect(wire.MakeZxid(end.Epoch()+1, 1), 0, snap, 0)
 }
 
 func isProposalOf(x tree.Txn, p proposed) bool { return x.Zxid == p.zxid }

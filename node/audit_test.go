@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/invariant"
+	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -57,6 +58,8 @@ func TestAuditsFail(t *testing.T) {
 		"a new vote is sent":                func(n *Node) { looking(n).vote.zxid++ },
 		"the final wait":                    func(n *Node) { looking(n).finalizeAt = n.now.Mono.Add(1) },
 		"a vote is sent again":              func(n *Node) { looking(n).backoff = time.Minute },
+		"a learner is sent a DIFF":          func(n *Node) { n.cfg.CommitLog = 1; n.cfg.Bugs, _ = bugs.Parse("diff-across-gap") },
+		"a session has one connection":      func(n *Node) { n.clients.attach(n.clients.all[0], session(n)) },
 		"the epochs on disk":                func(n *Node) { restart(n, func(img *Image) { img.CurrentEpoch-- }) },
 		"the history on disk is the one in": func(n *Node) { restart(n, func(img *Image) { img.Tree = tree.New() }) },
 	} {

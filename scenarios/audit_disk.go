@@ -85,11 +85,10 @@ func (a *audited) auditDisk(key rng.Key) (idle bool) {
 		d.auditReadError(key)
 	case 3:
 		d.auditEdited(key)
+	case 4:
+		d.auditImport(key)
 	default:
 		auditSnapshotFormat(d.tree, key)
-	}
-	if a.world.initial != nil {
-		d.auditSeed(a.world.initial)
 	}
 	return true
 }
@@ -190,9 +189,10 @@ func (d *directory) auditEdited(key rng.Key) {
 	sealed := d.read(name)
 	text := sealed[:len(sealed)-crc32.Size]
 	if logs := d.like("log."); name == "manifest" && len(logs) > 1 && key.Of("gap").Chance(1, 2) {
-		from := bytes.Index(text, []byte("log "+strings.TrimPrefix(rng.Pick(key.Of("log"), logs[:len(logs)-1]...), "log.")))
-		_, got, starts := d.judge(d.with(file{name, seal(slices.Delete(text, from, from+bytes.IndexByte(text[from:], '\n')+1))}))
-		invariant.That(!starts || got == d.state, "recovery refuses a history with a gap")
+		i := key.Of("log").Below(uint64(len(logs) - 1))
+		from := bytes.Index(text, []byte("log "+strings.TrimPrefix(logs[i], "log.")))
+		report, got, starts := d.judge(d.with(file{name, seal(slices.Delete(text, from, from+bytes.IndexByte(text[from:], '\n')+1))}))
+		invariant.That((!starts || got == d.state) && (i == 0 || report.Worst == txnlog.Damage), "fsck reports a gap in the history, and recovery does not read across one")
 		return
 	}
 	word := bytes.LastIndexAny(text[:key.Of("at").Below(uint64(len(text)))], " \n") + 1
@@ -204,12 +204,6 @@ func (d *directory) auditEdited(key rng.Key) {
 
 func seal(b []byte) []byte {
 	return binary.BigEndian.AppendUint32(slices.Clip(b), crc32.Checksum(b, crc32.MakeTable(crc32.Castagnoli)))
-}
-
-// auditSeed checks that a server which starts from imported znodes does not take a used directory for a new one.
-func (d *directory) auditSeed(seed txnlog.Seed) {
-	_, got, err := recovered(d.with(file{name: "manifest"}), seed)
-	invariant.That(errors.Is(err, disk.Corrupt) || err == nil && got.digest == d.state.digest, "an import does not replace a history whose manifest is lost")
 }
 
 // logHeader is how many bytes a log has up to the body of its first record, for which the manifest always vouches.

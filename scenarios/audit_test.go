@@ -138,7 +138,9 @@ func TestAuditsOfADirectory(t *testing.T) {
 
 	for key := range rng.Key(16) {
 		d.auditEdited(key)
+		d.auditImport(key)
 	}
+	require.Panics(t, func() { d.auditSeed(sampleImport(), d.tree) })
 
 	// fsck once said that a server starts from this.
 	report, _, starts := d.judge(d.with(file{name: "acceptedEpoch"}, file{name: "currentEpoch"}))
