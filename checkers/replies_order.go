@@ -153,8 +153,8 @@ func (c *court) writeOf(f *history.Fact, s *model.State) (w model.Write, ok bool
 	case c.asks[askKey{f.Session, f.Xid, f.Via}] != nil:
 		a := c.asks[askKey{f.Session, f.Xid, f.Via}]
 		w.Request, w.Who = a.Request, a.who
-		if a.Op == wire.OpReconfig && (f.Code == wire.ReconfigInProgress || f.Code == wire.NewConfigNoQuorum) {
-			w.Refused = f.Code
+		if a.Op == wire.OpReconfig && (f.Code == wire.ReconfigInProgress && c.reconfigPending(a, f) || f.Code == wire.NewConfigNoQuorum) {
+			w.Refused, w.InSync = f.Code, c.inSync(a, f)
 		}
 	case f.Op == wire.OpCreateSession || f.Op == wire.OpCloseSession || f.Op == wire.OpDeleteContainer:
 		w.Request = wire.Request{Op: f.Op, Path: f.Path}

@@ -16,6 +16,8 @@ import (
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // tampered runs a plan of replication, without faults, on servers that get another environment.
@@ -177,4 +179,28 @@ func TestAuditOfTheStatus(t *testing.T) {
 	auditStatus(all)
 	all[1].Role = node.Observing
 	require.PanicsWithError(t, "invariant violated: a leader's status counts its learners", func() { auditStatus(all) })
+}
+
+// The reference model does not take a server's word for why it refused a reconfig.
+func TestGroundlessRefusalsOfAReconfig(t *testing.T) {
+	t.Parallel()
+	s := apiMembers()
+	p := s.Draw(1)
+	change := []workloads.Send{{Op: "reconfig", Value: "-3"}}
+	p.Faults, p.Knobs, p.Ops = nil, Knobs{}, []workloads.Op{{Client: 1, At: clock.Span(2 * time.Second), Do: "send", Send: change}}
+	require.NoError(t, s.Admit(p))
+	for _, code := range []wire.Code{wire.NoAuth, wire.NewConfigNoQuorum, wire.ReconfigInProgress} {
+		out, _ := Run(s, p, Options{History: true})
+		for i, f := range out.History.Facts {
+			if f.Kind == history.Applied && f.Code == wire.NoAuth {
+				out.History.Facts[i].Code = code
+			}
+		}
+		for _, f := range out.History.Frames {
+			if h := wire.DecodeReplyHeader(wire.NewDecoder(f.Bytes)); f.Way == history.Got && h.Err == wire.NoAuth {
+				copy(f.Bytes[12:], words(int32(code)))
+			}
+		}
+		require.Equal(t, code != wire.NoAuth, len(Recheck(s, p, out).Findings()) > 0, code)
+	}
 }

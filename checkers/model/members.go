@@ -91,6 +91,12 @@ func (e ensemble) voters() []int {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(e.members)), func(id int) bool { return e.members[id].role != "participant" })
 }
 
+// surelyQuorum reports whether servers include a majority of the voters, or all of them if there are groups.
+func (e ensemble) surelyQuorum(servers []int) bool {
+	absent := slices.DeleteFunc(e.voters(), func(id int) bool { return slices.Contains(servers, id) })
+	return len(absent) == 0 || !e.grouped() && 2*len(absent) < len(e.voters())
+}
+
 // grouped reports whether quorums are hierarchical.
 func (e ensemble) grouped() bool {
 	return slices.ContainsFunc(e.voters(), func(id int) bool { return e.members[id].group != 0 })

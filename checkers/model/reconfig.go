@@ -50,7 +50,7 @@ func (t *transaction) reconfig(op wire.Request) Answer {
 		return refuse(code)
 	case len(next.voters()) < max(1, t.cfg.LeastVoters), !next.workable():
 		return refuse(wire.BadArguments)
-	case t.Refused == wire.NewConfigNoQuorum:
+	case t.Refused == wire.NewConfigNoQuorum && !next.surelyQuorum(t.InSync):
 		return refuse(t.Refused)
 	}
 	n := t.find(configPath)

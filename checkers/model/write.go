@@ -23,6 +23,8 @@ type Write struct {
 	// Refused is why a reconfig was refused, if nothing that is committed tells:
 	// ReconfigInProgress or NewConfigNoQuorum.
 	Refused wire.Code
+	// InSync are servers that the leader certainly had in sync. If they are a quorum, NewConfigNoQuorum is wrong.
+	InSync []int
 }
 
 // Answer is what the client of a request is told, or sees.
