@@ -107,6 +107,9 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 // MenuFor is what the faults of a plan are drawn from: the scenario's menu, with a mark at each operation.
 func (s *Scenario) MenuFor(p *Plan) fault.Menu {
 	m := s.Faults
+	if p.Servers == 1 && m.Servers > 1 { // see drawEnsemble
+		m.Servers, m.Kinds = 1, slices.DeleteFunc(slices.Clone(m.Kinds), needsCompany)
+	}
 	for _, op := range p.Ops {
 		m.Marks = append(m.Marks, op.At, op.At+op.For/2)
 	}

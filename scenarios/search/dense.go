@@ -24,7 +24,7 @@ func (d deck) dense(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	}
 	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))...)
 	if key.Of(Priorities).Chance(1, 2) {
-		p.Faults = slices.Concat(p.Faults, ranks(s.Faults, key), changePoints(s.Faults, key))
+		p.Faults = slices.Concat(p.Faults, ranks(s.MenuFor(p), key), changePoints(s.Faults, key))
 	}
 	p.Faults = inOrder(p.Faults)
 	return p

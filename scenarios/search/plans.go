@@ -48,7 +48,11 @@ func (d deck) uniform(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	}
 	menu := s.MenuFor(p)
 	menu.Max = 1
-	faults := slices.Clone(story)
+	faults := slices.DeleteFunc(story, func(c fault.Clause) bool { // a plan may have fewer servers than its scenario
+		who, _ := c.Who.Named()
+		of, _ := c.Of.Named()
+		return slices.Max(slices.Concat(who, of, []int{0})) > p.Servers
+	})
 	for i := uint64(0); len(faults) < len(p.Faults); i++ {
 		faults = append(faults, fault.Draw(d.key.Of("uniform").Int(seed).Int(i), menu)...)
 	}

@@ -21,7 +21,7 @@ import (
 func (d deck) priorities(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	p, key := s.Draw(seed), d.key.Of(Priorities).Of(s.Name).Int(seed)
 	if s.Faults.Max > 0 {
-		p.Faults = inOrder(slices.Concat(p.Faults, ranks(s.Faults, key), changePoints(s.Faults, key)))
+		p.Faults = inOrder(slices.Concat(p.Faults, ranks(s.MenuFor(p), key), changePoints(s.Faults, key)))
 	}
 	p.Seed = by(Priorities, p.Seed)
 	return p
