@@ -66,6 +66,10 @@ const (
 	PartOfPacket     = "part of a packet"  // the client received bytes that complete no packet
 	WatchRemoved     = "watch removed"     // the program removes Detail.Watch
 	Dialing          = "dialing"           // the client opens a connection to server Value, of Version servers
+	ProbeOpened      = "probe opened"      // a connection is established that asks whether a server is read-only
+	ProbeAsked       = "probe asked"       // the client sends Text on it
+	ProbeAnswered    = "probe answered"    // the client has received Text on it so far
+	ProbeEnded       = "probe ended"       // either end has closed it
 	RequestFailed    = "request failed"    // the plan fails or delays a request of a recipe, for Op.Limit; Code is set for a refusal
 	TasksLeft        = "tasks left"        // lasts while recipes have tasks although the program has given them back; Text names the tasks
 )

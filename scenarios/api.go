@@ -64,7 +64,22 @@ func troubles(key rng.Key, p *Plan, usual []fault.Clause) (all []fault.Clause) {
 		all = usual
 		each("slow links", 2, aim.slowLink)
 	}
+	if p.Modes.ReadOnly && key.Of("no quorum").Chance(1, 2) {
+		all = append(all, noQuorum(key.Of("no quorum"), p)...)
+	}
 	return slices.DeleteFunc(all, func(c fault.Clause) bool { return c.At >= p.Duration })
+}
+
+// noQuorum cuts all servers off from each other, so that every client has to use a read-only one and looks for a better one.
+func noQuorum(key rng.Key, p *Plan) (all []fault.Clause) {
+	at, span := clock.Span(millis(key.Of("at"), 1000, 8000)), clock.Span(millis(key.Of("for"), 3000, 6000))
+	for a := 1; a <= p.Servers; a++ {
+		for b := a + 1; b <= p.Servers; b++ {
+			link := fault.Between(fault.End{Kind: "server", Index: a}, fault.End{Kind: "server", Index: b})
+			all = append(all, fault.Clause{Kind: fault.Cut, Who: link, At: at, For: span})
+		}
+	}
+	return all
 }
 
 // aim draws faults that meet one operation.

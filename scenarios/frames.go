@@ -20,19 +20,67 @@ type frameRecorder struct {
 	conns   *int // of the machine, over all its clients
 	now     func() clock.Instant
 	dialed  net.Addr
+	probe   net.Conn // the open connection without a tap, which asks whether a server is read-only; or 0
+	answer  string   // on it
 }
 
 // Dial implements net.Network.
 func (r *frameRecorder) Dial(to net.Addr) net.Conn {
-	r.dialed = to
-	op := history.Op{Client: r.client, Kind: history.Event, Source: history.FromClient, Name: history.Dialing, Value: int64(slices.Index(r.servers, to) + 1), Version: int64(len(r.servers))}
+	r.event(history.Op{Name: history.Dialing, Value: int64(slices.Index(r.servers, to) + 1), Version: int64(len(r.servers))})
+	r.dialed, r.probe, r.answer = to, r.Network.Dial(to), ""
+	return r.probe
+}
+
+// Send implements net.Network.
+func (r *frameRecorder) Send(c net.Conn, b []byte) bool {
+	if c == r.probe {
+		r.event(history.Op{Name: history.ProbeAsked, Text: string(b)})
+	}
+	return r.Network.Send(c, b)
+}
+
+// Close implements net.Network.
+func (r *frameRecorder) Close(c net.Conn) {
+	r.see(net.Event{Kind: net.Closed, Conn: c})
+	r.Network.Close(c)
+}
+
+// see records what happens to a probe.
+func (r *frameRecorder) see(ev net.Event) {
+	switch {
+	case ev.Conn != r.probe:
+	case ev.Kind == net.Connected:
+		r.event(history.Op{Name: history.ProbeOpened})
+	case ev.Kind == net.Received:
+		r.answer += string(ev.Data)
+		r.event(history.Op{Name: history.ProbeAnswered, Text: r.answer})
+	case ev.Kind == net.Closed:
+		r.probe = 0
+		r.event(history.Op{Name: history.ProbeEnded})
+	}
+}
+
+func (r *frameRecorder) event(op history.Op) {
+	op.Client, op.Kind, op.Source = r.client, history.Event, history.FromClient
 	r.log.Return(r.log.Call(r.now(), op), r.now(), history.OK, nil)
-	return r.Network.Dial(to)
+}
+
+// recordedClient shows a frameRecorder the events of its client.
+type recordedClient struct {
+	native.Member
+	recorder *frameRecorder
+}
+
+// NetEvent implements native.Member.
+func (c recordedClient) NetEvent(now clock.Now, ev net.Event) {
+	c.recorder.see(ev)
+	c.Member.NetEvent(now, ev)
 }
 
 // tap returns the tap of the connection that was dialed last.
 func (r *frameRecorder) tap() native.Tap {
 	*r.conns++
+	r.probe = 0
 	return &frameTap{Tap: tap.New(r.log, r.client), log: r.log, frame: history.Frame{Client: r.client, Conn: *r.conns, Server: slices.Index(r.servers, r.dialed) + 1}}
 }
 

@@ -117,6 +117,9 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 			}
 			native := native.NewClient(l.rt, cfg, n, alarm)
 			c = record.New(native, l.book)
+			if recorder, ok := n.(*frameRecorder); ok {
+				return recordedClient{native, recorder}
+			}
 			return native
 		})
 		return c

@@ -84,6 +84,34 @@ func TestDials(t *testing.T) {
 	}
 }
 
+// A client that has found a server with a quorum must go there at once, and no other answer is a reason to.
+func TestProbes(t *testing.T) {
+	t.Parallel()
+	s := library.Find("api-client")
+	wrong := map[string]string{"isro": "ruok", "ro": "rw", "rw": "ro"} // each is tried once
+	for seed := uint64(0); len(wrong) > 0; seed++ {
+		require.Less(t, seed, uint64(200), "no probe has these: %v", wrong)
+		p := s.Draw(seed)
+		if !p.Modes.ReadOnly {
+			continue
+		}
+		out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
+		policy, _ := client.ParsePolicy(p.Policy)
+		c := contract.Checker(contract.Config{Policy: policy, Timeout: time.Duration(p.Session), ReadOnly: true, MaxFrame: p.Knobs.MaxFrame, Bounds: p.Bounds()})
+		require.Empty(t, c.Check(out.History).Findings)
+		for i, op := range out.History.Ops {
+			if op.Source == history.FromClient && wrong[op.Text] != "" {
+				out.History.Ops[i].Text = wrong[op.Text]
+				found := c.Check(out.History).Findings
+				require.NotEmpty(t, found, op.Text)
+				require.Equal(t, contract.Dials, found[0].Rule)
+				out.History.Ops[i] = op
+				delete(wrong, op.Text)
+			}
+		}
+	}
+}
+
 func set[T any](field *T, to T) bool {
 	*field = to
 	return true

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -112,6 +113,8 @@ func (m *replica) event(op *history.Op) {
 		m.reported = op
 	case op.Name == history.Dialing:
 		m.dialed(int(op.Value), int(op.Version))
+	case slices.Contains([]string{history.ProbeOpened, history.ProbeAsked, history.ProbeAnswered, history.ProbeEnded}, op.Name):
+		m.dials.probeEvent(m.now, op)
 	case op.Name == history.ConnectionClosed:
 		m.dials.ended(m.now)
 		m.closed()
