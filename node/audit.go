@@ -176,7 +176,7 @@ func (n *Node) auditStatus() {
 }
 
 // AuditElection checks the votes of a server. A wrong vote seldom does more than delay an election, because discovery refuses
-// a leader without a quorum and votes are sent again. It is cheap enough for every step of an election.
+// a leader without a quorum and votes are sent again. Audit includes it; alone it takes constant time.
 func (n *Node) AuditElection() {
 	e := &n.election
 	elected := n.leader != nil && !n.leader.active && !n.moving
@@ -208,12 +208,12 @@ func rank(a, b vote) int {
 
 // auditVoteSent checks that no voter has to wait for a resend to learn the vote.
 func (n *Node) auditVoteSent() {
-	own := n.ownNotification()
+	e := &n.election
 	for _, id := range n.voters() {
-		switch l := n.election.links[id]; {
+		switch l := e.links[id]; {
 		case id == n.cfg.ID:
 		case l != nil && l.conn != 0:
-			invariant.That(l.said.state == own.state && l.said.round == own.round && l.said.vote == own.vote, "a new vote is sent to every voter at once")
+			invariant.That(l.said.state == n.role && l.said.round == e.round && l.said.vote == e.vote, "a new vote is sent to every voter at once")
 		case n.role == Looking: // heardFrom may drop a link, and leave the dial to the next resend
 			invariant.That(l != nil && (l.dialing || l.retryAt != 0 || l.heard.from == id), "a server in an election keeps dialing every voter")
 		}

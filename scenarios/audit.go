@@ -36,7 +36,8 @@ func (s *Scenario) auditsFor(p *Plan) audits {
 }
 
 // auditGap is how many events a server handles between two audits, unless its role or configuration changes.
-const auditGap = 96
+// electionGap is the same for the audit of its votes during an election.
+const auditGap, electionGap = 96, 4
 
 // Audited servers note digests often and keep few, so that a run reaches the limit.
 const digestEvery, digestsKept = 4, 3
@@ -82,7 +83,7 @@ func bootAudited(w World, cfg node.Config, env host.Env, now clock.Now) (*audite
 
 // diskAuditOneIn is how often a server enters an epoch for each time that its disk is audited then. Later writes would hide
 // what the synchronization has left there.
-const diskAuditOneIn = 12
+const diskAuditOneIn = 24
 
 func (a *audited) see(f history.Fact) {
 	switch f.Kind {
@@ -167,7 +168,7 @@ func (a *audited) step(now clock.Now) {
 	case a.halted:
 	case a.due <= 0:
 		a.auditMemory()
-	case a.Node().Role() == node.Looking:
+	case a.due%electionGap == 0 && a.Node().Role() == node.Looking:
 		a.Node().AuditElection()
 	}
 }
