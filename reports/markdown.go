@@ -94,7 +94,8 @@ func verdictCard(t Table) string {
 	for _, h := range t.Head {
 		head = append(head, markdown(h))
 	}
-	return table(head, t.Rows) + "\n" + list(t.Notes)
+	const legend = "A run counts in the column of its hardest fault. Faults get harder to the right, and a row ends where its failure was found.\n\n"
+	return legend + table(head, t.Rows) + "\n" + list(t.Notes)
 }
 
 func narrative(f Finding) string {

@@ -156,14 +156,21 @@ func (s *Summary) NeverReached() (names []string) {
 	return names
 }
 
+func times(n int) string {
+	if n == 1 {
+		return "once"
+	}
+	return fmt.Sprintf("%d times", n)
+}
+
 func (s *Summary) hollow() {
 	for kind, t := range s.Faults {
 		if t.Armed > 0 && t.Fired == 0 {
 			why := ""
 			if t.Refused > 0 {
-				why = fmt.Sprintf("; %d times it was outside the fault model", t.Refused)
+				why = fmt.Sprintf("; %s it was outside the fault model", times(t.Refused))
 			}
-			s.Hollow = append(s.Hollow, fmt.Sprintf("%s was planned %d times and never fired%s", kind, t.Armed, why))
+			s.Hollow = append(s.Hollow, fmt.Sprintf("%s was planned %s and never fired%s", kind, times(t.Armed), why))
 		}
 	}
 	for name, n := range s.Examined {
