@@ -26,7 +26,7 @@ declare -A property=(
   [jute.maxbuffer]=jute.maxbuffer [znode.container.checkIntervalMs]=znode.container.checkIntervalMs
   [readonlymode.enabled]=readonlymode.enabled [emulate353TTLNodes]=zookeeper.emulate353TTLNodes
 )
-data= client= id=1 peers=() properties=()
+data='' client='' id=1 peers=() properties=()
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "zookeeper.sh: $1 has no value" >&2; exit 64; }
   case $1 in
