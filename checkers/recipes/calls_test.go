@@ -185,6 +185,14 @@ func TestAFairShare(t *testing.T) {
 	divided(1).requireFindings(t, c, "PARTS-owned: more than a fair share")
 }
 
+func TestAMemberWithoutAView(t *testing.T) {
+	t.Parallel()
+	l := opened()
+	l.Fact(history.Fact{At: seconds(1), Kind: history.Healed})
+	l.did(2, 2, history.OK, history.Op{Client: 1, Kind: history.Acquire, Name: "/group"})
+	l.requireFindings(t, Views(), "GROUP-settled: no view")
+}
+
 func TestFencing(t *testing.T) {
 	succeeded := func(between ...history.Op) *detailed {
 		l := opened()

@@ -53,6 +53,7 @@ func Views() checkers.Checker {
 			}
 		}
 		v.settled()
+		v.blind()
 	})
 }
 
@@ -132,6 +133,25 @@ func (v *views) settled() {
 		if seen := op.Names(); !slices.Equal(seen, members) {
 			v.Find(SettledRule, "not who is there", outcome.Bug, []uint64{op.Call},
 				"%s after the last fault, %s sees the members %v in %s, but the clients that consider themselves members are %v", end.Sub(healed), checkers.ClientName(client), seen, op.Path, members)
+		}
+	}
+}
+
+// blind finds a member that has never seen a view. In a history that was recorded in detail, each watches from its first join on.
+func (v *views) blind() {
+	healed, end := calm(v.Evidence)
+	if healed == 0 || !inDetail(v.Log) {
+		return
+	}
+	for _, h := range v.Holds() {
+		join := h.Acquire
+		seen := func(op history.Op) bool {
+			return op.Kind == history.Recipe && op.Name == "see" && op.Client == join.Client
+		}
+		if end.Sub(max(healed, join.CallAt)) >= Patience && !died(v.Evidence, join) && !slices.ContainsFunc(v.Ops, seen) {
+			v.Examined(1)
+			v.Find(SettledRule, "no view", outcome.Bug, []uint64{join.Call}, "%s has watched %s since %s, and has never seen its members", checkers.ClientName(join.Client), join.Name, join.CallAt)
+			return
 		}
 	}
 }

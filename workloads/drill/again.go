@@ -61,3 +61,13 @@ func (t *tasks) lookAgain(task []byte) {
 		}
 	}
 }
+
+// askRound asks for the latest round, which a session that has entered one cannot find to be an earlier one.
+func (u *user) askRound(op workloads.Op, party int, entered client.SessionID) {
+	ctx, cancel := u.WithTimeout(context.Background(), againTime)
+	defer cancel()
+	round, err := recipes.NewDoubleBarrier(u.c, op.Path, party).Round(ctx)
+	if err == nil && u.c.Session().ID() == entered {
+		u.Expect("the latest round is not before the one that was entered", int64(round) >= number(op), fmt.Sprint(round))
+	}
+}

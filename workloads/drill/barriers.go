@@ -87,11 +87,15 @@ func PhasesOf(party int, meet Meet) *workloads.Program {
 func (u *user) phase(op workloads.Op, party int, enter func(context.Context, int) (func(context.Context) error, error)) {
 	on := history.Op{Kind: history.Recipe, Name: "enter", Path: op.Path, Value: number(op), Version: int64(party)}
 	var leave func(context.Context) error
+	session := u.c.Session().ID()
 	if u.did(on, op.Within, func(ctx context.Context, _ *history.Op) (err error) {
 		leave, err = enter(ctx, int(on.Value))
 		return err
 	}) != nil {
 		return
+	}
+	if op.Again {
+		u.askRound(op, party, session)
 	}
 	u.Sleep(context.Background(), time.Duration(op.For))
 	on.Name = "leave"
