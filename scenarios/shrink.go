@@ -222,6 +222,12 @@ func (s *shrinker) simplify() {
 		if s.best.Ops[i].Finish > 0 {
 			s.try(func(p *Plan) { p.Ops[i].Finish = 0 })
 		}
+		if len(s.best.Ops[i].Inject) > 0 {
+			s.try(func(p *Plan) { p.Ops[i].Inject = nil })
+		}
+		if s.best.Ops[i].Again {
+			s.try(func(p *Plan) { p.Ops[i].Again = false })
+		}
 	}
 }
 
