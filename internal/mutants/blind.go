@@ -14,7 +14,7 @@ import (
 
 // blindSeed chooses the sample whose result BENCHMARKS.md has. A sample measures blind power only once, before anybody
 // has seen its survivors: commit a new seed before each measurement. Seeds below 100 are for practice.
-const blindSeed = 101
+const blindSeed = 102
 
 // blindFlags are the flags of mutants blind.
 type blindFlags struct {
