@@ -16,7 +16,7 @@ func programText(op *history.Op) string {
 	case history.Call:
 		return ended(op, "calls "+operation(op), "calls "+operation(op)+", which fails")
 	case history.Recipe:
-		return ended(op, "does "+operation(op), "fails to do "+operation(op))
+		return ended(op, "runs "+operation(op), "runs "+operation(op)+", which fails")
 	case history.Event:
 		if op.Name == history.Waiting {
 			return ended(op, "finishes waiting for a watch on"+onPath(op), "gives up waiting for a watch on"+onPath(op))
@@ -26,7 +26,7 @@ func programText(op *history.Op) string {
 		return "is notified that it may have lost " + name(op.Name)
 	}
 	service := name(string(op.Kind)) + " of " + operation(op)
-	return ended(op, "does "+service, "fails to do "+service)
+	return ended(op, "runs "+service, "runs "+service+", which fails")
 }
 
 // operation names what was done, on what, and what was read or written.

@@ -201,7 +201,7 @@ func TestAnOperationIsEvidenceByItsEndToo(t *testing.T) {
 	s := &script{}
 	s.op(history.Op{Client: clientA, Kind: history.Recipe, Name: "add", Path: "/counter", Value: 3, Status: history.OK})
 	s.op(history.Op{Client: clientB, Kind: history.Recipe, Name: "add", Path: "/counter", Value: 1, Status: history.OK})
-	require.Equal(t, []string{"client B does add /counter (1)"}, sentences(Story(about(&s.log, s.log.Ops[1].Return))))
+	require.Equal(t, []string{"client B runs add /counter (1)"}, sentences(Story(about(&s.log, s.log.Ops[1].Return))))
 }
 
 // What a recipe did for an answer that is wrong shows why it is.
@@ -212,5 +212,5 @@ func TestWhatWasCalledForAWrongAnswerIsTold(t *testing.T) {
 	s.op(history.Op{Client: clientB, Kind: history.Call, Name: "get", Path: "/counter", Text: "7", Status: history.OK})
 	s.log.Return(add, s.now, history.OK, nil)
 	s.op(history.Op{Client: clientA, Kind: history.Call, Name: "get", Path: "/counter", Text: "8", Status: history.OK})
-	require.Equal(t, []string{"client A calls get /counter: 7", "client A does add /counter"}, sentences(Story(about(&s.log, s.log.Ops[0].Call))))
+	require.Equal(t, []string{"client A calls get /counter: 7", "client A runs add /counter"}, sentences(Story(about(&s.log, s.log.Ops[0].Call))))
 }
