@@ -111,10 +111,10 @@ func (w *replay) written(s *step, n *node) {
 	w.judgeStat(s, n)
 }
 
-// family gives a parent the Stat behind a change of its children, from the one before it. A service whose nodes are
-// born old counts the first child as if many had been before.
+// family derives a parent's Stat after a change of its children from the one before. In an aged service, the first child
+// that is created counts as many. Cversion is twice the children ever created minus the present ones, so it is -1 for a new root.
 func (w *replay) family(s *step, p *node, before about, more int32) {
-	if !before.kin || w.cfg.Aged && before.Cversion == 0 {
+	if !before.kin || w.cfg.Aged && before.Cversion+before.NumChildren == 0 {
 		return
 	}
 	p.kin, p.Pzxid, p.Cversion, p.NumChildren = true, s.zxid, before.Cversion+1, before.NumChildren+more

@@ -118,7 +118,7 @@ func TestCorrectRunsHaveNoFindings(t *testing.T) {
 		require.NoError(t, err)
 		p, err := scenarios.ParsePlan(b)
 		require.NoError(t, err)
-		out, _ := scenarios.Run(library.Find(p.Scenario), p, scenarios.Options{})
+		out, _ := scenarios.Run(library.Find(p.Scenario), p, scenarios.Options{CrossCheck: 1})
 		require.Empty(t, out.Findings(), file)
 	}
 }
