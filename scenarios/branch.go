@@ -72,9 +72,17 @@ func (p *Plan) Branch(other *Plan, at clock.Instant) *Plan {
 	return &q
 }
 
-// sameWorkload reports whether the operations of another plan mean the same in p. A workload draws them for the plan's settings.
+// sameWorkload reports whether the operations of another plan mean the same in p. A workload draws them for the plan's settings,
+// and its checkers expect one instance of its recipe, in one directory.
 func (p *Plan) sameWorkload(other *Plan) bool {
-	return p.Workload == "" || p.Workload == other.Workload && p.Party == other.Party && p.Modes == other.Modes && slices.Equal(p.Idle, other.Idle)
+	return p.Workload == "" ||
+		p.Workload == other.Workload && p.Party == other.Party && p.Modes == other.Modes && slices.Equal(p.Idle, other.Idle) && p.sharesPath(other)
+}
+
+func (p *Plan) sharesPath(other *Plan) bool {
+	return slices.ContainsFunc(p.Ops, func(a workloads.Op) bool {
+		return slices.ContainsFunc(other.Ops, func(b workloads.Op) bool { return a.Path == b.Path })
+	})
 }
 
 // before returns the intervals that begin before an instant. One that begins just then was

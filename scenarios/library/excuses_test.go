@@ -68,3 +68,22 @@ func TestARunWithoutAuditsOutlastsADeadElectionLink(t *testing.T) {
 	s, p, out := runSaved(t, "dead-election-link-found-late.json", func(p *scenarios.Plan) { p.Scenario, p.Workload = "wire-reconfig", "" })
 	require.Greater(t, out.VirtualNS, int64(p.Duration+clock.Span(s.Settle+time.Second)))
 }
+
+// Two instances of a recipe in one plan would be checked as one.
+func TestABranchKeepsItsRecipeInOneDirectory(t *testing.T) {
+	t.Parallel()
+	s, moved := library.Find("api-configs"), 0
+	for seed := range uint64(200) {
+		p, other := s.Draw(seed), s.Draw(seed+1)
+		if p.Workload != "config" || other.Workload != "config" {
+			continue
+		}
+		if p.Ops[0].Path != other.Ops[0].Path && slices.Equal(p.Idle, other.Idle) {
+			moved++
+		}
+		for _, op := range p.Branch(other, clock.Instant(5*time.Second)).Ops {
+			require.Equal(t, p.Ops[0].Path, op.Path, "seed %d", seed)
+		}
+	}
+	require.Positive(t, moved)
+}
