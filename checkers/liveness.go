@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -55,6 +56,7 @@ type liveness struct {
 	servers           []*replica
 	called, succeeded int       // writes of the probe since healing
 	first             wire.Zxid // of the first that succeeded
+	lostToReconfig    bool      // one lost its reply after another client's reconfig had succeeded
 }
 
 func (v *liveness) countWrites(e *Evidence, probe int) {
@@ -64,6 +66,7 @@ func (v *liveness) countWrites(e *Evidence, probe int) {
 			continue
 		}
 		v.called++
+		v.lostToReconfig = v.lostToReconfig || op.Status == history.Unknown && v.reconfiguredBefore(e, op)
 		// A program may close the root to others. That refusal is committed like any write.
 		if lockedOut := op.Code == wire.NoAuth && op.Zxid > 0; op.Status != history.OK && !lockedOut {
 			continue
@@ -74,6 +77,17 @@ func (v *liveness) countWrites(e *Evidence, probe int) {
 	}
 }
 
+// reconfiguredBefore reports whether a reconfig was sent after healing and before a write ended, and was committed. That shows
+// progress by itself. It may also replace the leader, and so cut off all writes of a probe that connected late and sent them at once.
+func (v *liveness) reconfiguredBefore(e *Evidence, write *history.Op) bool {
+	return slices.ContainsFunc(e.Ops, func(op history.Op) bool {
+		sent := op.Kind == history.Wire && op.Name == wire.OpReconfig.String() && v.healed.Seq < op.Call && op.Call < write.Return
+		return sent && slices.ContainsFunc(e.Facts, func(f history.Fact) bool {
+			return f.Kind == history.Applied && f.Session == op.Session && f.Xid == op.Xid && f.Op == wire.OpReconfig && f.Code == wire.OK
+		})
+	})
+}
+
 // judge reports the first thing that is wrong: the later ones follow from it.
 func (v *liveness) judge() {
 	switch leaders := v.leaders(); {
@@ -81,7 +95,7 @@ func (v *liveness) judge() {
 		v.pending("no-leader", "no server leads at the end")
 	case leaders > 1:
 		v.pending("several-leaders", fmt.Sprintf("%d servers lead at the end", leaders))
-	case v.succeeded == 0:
+	case v.succeeded == 0 && !v.lostToReconfig:
 		v.pending("no-write-committed", fmt.Sprintf("none of the %d writes that the probe called since then succeeded", v.called))
 	case !v.caughtUp():
 		v.pending("servers-behind", "the servers end with different trees")

@@ -11,8 +11,8 @@ import (
 const reusedVersionReason = "knobs.first_version brought a node's version back to 0, and a write that was meant for the first version 0 " +
 	"succeeded; a real service needs 2^32 writes for that"
 
-// allowForReusedVersion makes the failures of a program undecided if the knob FirstVersion has defeated its compare-and-set.
-// The servers did nothing wrong in such a run, so their checkers still count.
+// allowForReusedVersion makes the failed checks of a program vacuous if the knob FirstVersion has defeated its compare-and-set:
+// such a run says nothing about the program. The servers did nothing wrong in it, so their checkers still count.
 func (set *CheckerSet) allowForReusedVersion(log *history.Log, out *outcome.Outcome) {
 	if set.plan.Knobs.FirstVersion == 0 || set.scenario.Program == nil || len(out.Findings()) == 0 || !reusesVersion(log) {
 		return
@@ -23,8 +23,7 @@ func (set *CheckerSet) allowForReusedVersion(log *history.Log, out *outcome.Outc
 	}
 	for i := range out.Checks {
 		if c := &out.Checks[i]; len(c.Findings) > 0 && named(ofProgram, c.Name) != nil && !slices.Contains(ofService, c.Name) {
-			c.Findings, c.Reason = []outcome.Finding{}, reusedVersionReason
-			c.Settle()
+			c.Findings, c.Verdict, c.Reason = []outcome.Finding{}, outcome.Vacuous, reusedVersionReason
 		}
 	}
 }

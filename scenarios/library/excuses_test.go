@@ -38,10 +38,10 @@ func rules(out *outcome.Outcome) (all []string) {
 	return all
 }
 
-func TestAChangeLostToAReusedVersionIsUndecided(t *testing.T) {
+func TestAChangeLostToAReusedVersionIsNotBlamedOnTheRecipe(t *testing.T) {
 	t.Parallel()
 	s, p, out := runSaved(t, "version-zero-comes-back.json", nil)
-	require.Equal(t, outcome.Unknown, out.Verdict)
+	require.Equal(t, outcome.Vacuous, out.Verdict)
 	require.Contains(t, out.Reason, "knobs.first_version")
 
 	// A writer that has read the second version 0 has no excuse.
@@ -86,4 +86,11 @@ func TestABranchKeepsItsRecipeInOneDirectory(t *testing.T) {
 		}
 	}
 	require.Positive(t, moved)
+}
+
+func TestAReconfigThatCutsOffTheProbeIsProgress(t *testing.T) {
+	t.Parallel()
+	s, p, out := runSaved(t, "probe-cut-off-by-a-reconfig.json", nil)
+	out.History.Ops = slices.DeleteFunc(out.History.Ops, func(op history.Op) bool { return op.Name == "reconfig" })
+	require.Contains(t, rules(scenarios.Recheck(s, p, out)), "progress-after-heal")
 }
