@@ -68,7 +68,7 @@ func (n *Node) overtaken(x notification) bool {
 
 // leaderLost goes back to an election, unless the leader has not begun to lead yet: it may
 // still be waiting for better votes, and ends connections until then, so this one is tried again.
-// One that has said itself that it leads does not wait for anything: if it ends the second one too, it
+// One that has said itself that it leads, by its vote or by LEADERINFO, does not wait for anything: if it ends the second one too, it
 // leads no more. Observers have no other sign of that, because nobody tells them a vote unasked.
 func (n *Node) leaderLost() {
 	f := n.follower
@@ -76,7 +76,7 @@ func (n *Node) leaderLost() {
 		f.missing, f.deadline = n.now.Mono, f.latest
 		f.lost++
 	}
-	if f.syncing || f.acked || f.settled && f.lost > 1 {
+	if led := f.settled || f.informed && n.role == Observing; f.syncing || f.acked || led && f.lost > 1 {
 		n.look("lost its leader")
 		return
 	}

@@ -19,6 +19,7 @@ type follower struct {
 	missing  clock.Instant // since when there is no connection
 	refused  int           // dials since then that came to nothing
 	settled  bool          // the leader has said itself that it leads
+	informed bool          // the leader has sent LEADERINFO, on any connection
 	lost     int           // connections that ended before the leader had begun
 	deadline clock.Instant // to hear from the leader
 	latest   clock.Instant // to be sent the history, or the beginning of it
@@ -74,6 +75,7 @@ func (n *Node) hearLeader(p packet) {
 	switch p.typ {
 	case leaderInfo:
 		f.latest = n.now.Mono.Add(n.ticks(n.cfg.InitLimit))
+		f.informed = true
 		n.hearNext(string(p.data))
 		n.acceptEpoch(p.zxid.Epoch())
 	case diff:

@@ -81,6 +81,9 @@ func (n *Node) reattach(c *client) {
 		n.admitAgain(c, true)
 		return
 	}
+	if _, due := n.follower.touched[c.session]; due {
+		n.follower.touched[c.session] = c.timeout // the report follows the question, and would restore the old timeout
+	}
 	n.follower.asking[c.session] = question{c.conn, n.follower.asking[c.session].open + 1}
 	var e wire.Encoder
 	e.Int64(int64(c.session))

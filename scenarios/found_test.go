@@ -15,6 +15,10 @@ import (
 // found says what the plans under testdata/found once showed. Each was hunted with the
 // line that repairs it taken out of the server, shrunk, and kept.
 var found = map[string]string{
+	// A client resumes its session at the same learner, with a longer timeout. The learner then reports an earlier
+	// request with the old timeout, and the leader expires the session by that: see node.reattach.
+	"timeout-shortened-by-the-same-server.json": "O17-session-life: early",
+
 	// A read-only server sends the event of a setWatches, and the connection ends before the reply.
 	// The server was right; the checker did not expect the event: see checkers.restOfTransactions.
 	"read-only-event-without-its-reply.json": "O10-watch-contract: other",
