@@ -178,6 +178,7 @@ func search(c checkers.Checker, log *history.Log) outcome.Check {
 // settle sets the verdict of the run.
 func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	set.allowForReusedVersion(log, out)
+	set.allowForNarrowWindow(out)
 	out.Settle(set.scenario.MinOps)
 	if log.End != nil && log.End.Stopped {
 		out.Verdict, out.Reason = outcome.Unknown, stoppedEarly

@@ -94,3 +94,12 @@ func TestAReconfigThatCutsOffTheProbeIsProgress(t *testing.T) {
 	out.History.Ops = slices.DeleteFunc(out.History.Ops, func(op history.Op) bool { return op.Name == "reconfig" })
 	require.Contains(t, rules(scenarios.Recheck(s, p, out)), "progress-after-heal")
 }
+
+func TestANarrowWindowExcusesAServerBehindASlowLeader(t *testing.T) {
+	t.Parallel()
+	s, p, out := runSaved(t, "catching-up-through-a-narrow-window.json", nil)
+	require.Contains(t, out.Reason, "knobs.window")
+
+	p.Knobs.Window = 0
+	require.Equal(t, []string{"progress-of-quorum"}, rules(scenarios.Recheck(s, p, out)))
+}

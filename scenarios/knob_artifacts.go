@@ -5,8 +5,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
 )
+
+// Knobs shrink limits so that short runs reach them. This file recognizes the failures that only the shrinking causes.
 
 const reusedVersionReason = "knobs.first_version brought a node's version back to 0, and a write that was meant for the first version 0 " +
 	"succeeded; a real service needs 2^32 writes for that"
@@ -81,4 +84,21 @@ func latestStat(log *history.Log, path wire.Path, selected func(*history.Op, his
 		}
 	}
 	return latest
+}
+
+// narrowWindow is a TCP window that carries less than a small tree in the time to settle, at the round trips of a slow link.
+const narrowWindow = 4 << 10
+
+// allowForNarrowWindow excuses a server that is still catching up with a leader whose link stays slow. Writes must be committed anyway.
+func (set *CheckerSet) allowForNarrowWindow(out *outcome.Outcome) {
+	window, slow := set.plan.Knobs.Window, func(c fault.Clause) bool { return c.Kind == fault.SlowLink }
+	if window == 0 || window >= narrowWindow || !slices.ContainsFunc(set.plan.Lasting, slow) {
+		return
+	}
+	for i := range out.Checks {
+		if c := &out.Checks[i]; len(c.Findings) == 1 && c.Findings[0].Signature == "progress-of-quorum: server-left-out" {
+			c.Findings, c.Verdict = []outcome.Finding{}, outcome.Vacuous
+			c.Reason = "a server is still catching up, and knobs.window lets a link that stays slow carry too little for that"
+		}
+	}
 }
