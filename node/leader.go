@@ -230,7 +230,7 @@ func (n *Node) hearAckEpoch(l *learner, p packet) {
 	if more && (n.cfg.Bugs.Has(bugs.VotesForCommitted) || n.cfg.Bugs.Has(bugs.LongerHistoryIgnored)) {
 		more = false // who is elected leads, with what it has; the learner will cut the rest
 	}
-	if more && !l.observer && n.voter(l.id) {
+	if more && !l.observer && n.voter(l.id) && !n.joinsUnaware(l) {
 		n.sometimes(true, longerHistory)
 		n.look("a learner has a longer history")
 		return
@@ -239,6 +239,14 @@ func (n *Node) hearAckEpoch(l *learner, p packet) {
 		ld.acked[l.id] = true
 	}
 	n.beginEpoch()
+}
+
+// joinsUnaware reports whether a learner votes only by a pending reconfig that it has not logged. It never stands for election,
+// so to resign for it would go on for ever. Nor is there a need: the epoch that it has entered lacks the reconfig, so that epoch
+// was established only if a quorum of the old voters entered it too, and one of those makes this server resign.
+func (n *Node) joinsUnaware(l *learner) bool {
+	next := n.members.next
+	return next != nil && !n.members.inForce.Votes(l.id) && l.last < next.Version
 }
 
 // begun reports whether a quorum has accepted the epoch.
