@@ -226,7 +226,7 @@ recipes:
 		[ -e $$out/clean ] || { bin/zoobreak hunt $$recipe --seeds 1..$(SEEDS) --keep-going --resume --out $$out && touch $$out/clean; } || exit 1; done
 
 slurm:
-	ZOOBREAK_SLURM=1 scripts/slurm.sh go test -count=1 -v -run=BySlurm ./cmd/zoobreak
+	E2E_TESTS=1 ZOOBREAK_SLURM=1 scripts/slurm.sh go test -count=1 -v -run=BySlurm ./cmd/zoobreak
 
 zk-suite:
 	go build -o bin/zoobreak ./cmd/zoobreak

@@ -56,7 +56,6 @@ func TestHuntAllReportsCoverageAndRepeats(t *testing.T) {
 }
 
 func TestHuntAllWithoutGoStillFindsABug(t *testing.T) {
-	slowtest.EndToEnd(t)
 	long(t)
 	t.Parallel()
 	c := exec.Command(binary, "hunt", "all", "--bug", "ack-before-sync")

@@ -277,9 +277,10 @@ func TestUsageErrors(t *testing.T) {
 	require.Len(t, left, 1, "nothing was written")
 }
 
-// long leaves out, under -short, a test that takes seconds in other processes. The race detector would not look into those.
+// long marks an end-to-end test, which takes seconds in other processes. -short leaves it out too: the race detector would not look into those.
 func long(t *testing.T) {
 	t.Helper()
+	slowtest.EndToEnd(t)
 	if testing.Short() {
 		t.Skip("it takes seconds")
 	}

@@ -13,7 +13,6 @@ import (
 
 // A hunt in three shards, merged, prints the table and ends with the code of one hunt.
 func TestShardsMergeToOneHunt(t *testing.T) {
-	slowtest.EndToEnd(t)
 	t.Parallel()
 	long(t)
 	dir := t.TempDir()

@@ -164,7 +164,6 @@ func usersModule(t *testing.T) (dir string) {
 }
 
 func TestCommandsInAUsersModule(t *testing.T) {
-	slowtest.EndToEnd(t)
 	long(t)
 	t.Parallel()
 	dir := usersModule(t)
@@ -200,7 +199,6 @@ func TestCommandsInAUsersModule(t *testing.T) {
 }
 
 func TestTheProgramIsNamedAsTheGoCommandStartedIt(t *testing.T) {
-	slowtest.EndToEnd(t)
 	long(t)
 	t.Parallel()
 	for program, dir := range map[string]string{"go tool zoobreak": usersModule(t), "go run ../cmd/zoobreak": "../../docs"} {

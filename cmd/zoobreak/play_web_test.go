@@ -8,12 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/browser"
-	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // Somebody breaks a lock by clicking, and reads what has happened.
 func TestPlayInABrowser(t *testing.T) {
-	slowtest.EndToEnd(t)
 	t.Parallel()
 	long(t)
 	program := browser.Find()

@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // Where guests cannot run exactly, they run all the same, and it is said; unless nothing else will do.
@@ -30,7 +28,6 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 
 // The first hunt prints a finding before it builds its tier B copy, which here has no place to go.
 func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
-	slowtest.EndToEnd(t)
 	long(t)
 	built, err := exec.Command("go", "env", "GOCACHE").Output()
 	require.NoError(t, err)

@@ -13,13 +13,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
 // Ui begins before there is anything to see, shows what a hunt leaves, and ends when it is told to.
 func TestUIShowsAHunt(t *testing.T) {
-	slowtest.EndToEnd(t)
 	t.Parallel()
 	long(t)
 	dir := t.TempDir()

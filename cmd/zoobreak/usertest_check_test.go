@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 // clusterTest has a checker that only this test knows.
@@ -31,7 +29,6 @@ func TestShelf(t *testing.T) {
 `
 
 func TestCheckOfAFindingOfAUsersTest(t *testing.T) {
-	slowtest.EndToEnd(t)
 	t.Parallel()
 	long(t)
 	dir := usersModule(t)

@@ -16,6 +16,7 @@ import (
 // A hunt by a strategy that learns is the same on any number of workers, and shrinks the plans that it was
 // made to run, which no seed draws.
 func TestAStrategyHuntsAlikeOnAnyNumberOfWorkers(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	slowtest.Mark(t)
 	want := ""

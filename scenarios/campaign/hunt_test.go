@@ -173,6 +173,7 @@ func result(t *testing.T, s campaign.Summary, found []campaign.Found) string {
 // However many workers there are, and however they take turns, the campaign and its
 // findings are the same.
 func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	if testing.Short() {
 		t.Skip("it hunts and shrinks several times")

@@ -52,6 +52,7 @@ func hunt(t *testing.T, name string, tries uint64) (all []Try) {
 // Every strategy asks for plans that can be run, of all scenarios, and for the same ones again if the
 // outcomes are the same.
 func TestStrategiesAskForTheSameAgain(t *testing.T) {
+	slowtest.EndToEnd(t)
 	slowtest.Mark(t)
 	for _, name := range Names() {
 		t.Run(name, func(t *testing.T) {

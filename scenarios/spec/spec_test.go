@@ -54,6 +54,7 @@ func TestThePublishedSchemaIsUpToDate(t *testing.T) {
 
 // Every built-in scenario can be said as data: the schema admits it, and what is read back draws the same plans.
 func TestEveryBuiltInScenarioIsData(t *testing.T) {
+	slowtest.EndToEnd(t)
 	if testing.Short() {
 		t.Skip("it reads hundreds of scenarios")
 	}
