@@ -52,7 +52,7 @@ type audited struct {
 	evidence func(history.Fact)
 	due      int  // events until the next audit
 	diskDue  bool // it is audited as soon as it is idle
-	stalls   int  // stages that stand still
+	stalls   int  // stages that are stalled
 	halted   bool // its state is void
 	// What the server has reported of its configuration: to the checkers, and to its host.
 	members    *history.Hosts
