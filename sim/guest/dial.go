@@ -113,9 +113,12 @@ func (c *Conn) awaitConnected(ctx context.Context) error {
 			return io.ErrUnexpectedEOF
 		case c.err != nil:
 			return os.NewSyscallError("connect", c.err)
-		case context.Cause(ctx) == os.ErrDeadlineExceeded: // the timeout of Dial
-			return os.ErrDeadlineExceeded
 		case ctx.Err() != nil:
+			// Only Go 1.25 locks a mutex to get the cause of a live context. A lock is a preemption point, so
+			// asking earlier would make runs differ between Go releases.
+			if context.Cause(ctx) == os.ErrDeadlineExceeded { // the timeout of Dial
+				return os.ErrDeadlineExceeded
+			}
 			return ctx.Err()
 		}
 		c.changed.Wait()
