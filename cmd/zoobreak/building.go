@@ -42,7 +42,7 @@ func (s *statusLine) show(now time.Time, text func(elapsed time.Duration) string
 		s.next = elapsed + 200*time.Millisecond
 	default:
 		fmt.Fprintln(s.to, text(elapsed))
-		s.next = elapsed + min(2*elapsed, time.Minute)
+		s.next = elapsed + min(3*elapsed, 5*time.Minute) // CI systems end a job that is silent for ten
 	}
 	s.shown = true
 }

@@ -13,12 +13,12 @@ func TestALongBuildIsAFewLinesOfALog(t *testing.T) {
 	var log strings.Builder
 	began := time.Unix(0, 0)
 	b := &buildProgress{what: "it", line: &statusLine{to: &log, began: began, next: 5 * time.Second}}
-	for second := range 120 {
+	for second := range 700 {
 		b.show(began.Add(time.Duration(second) * time.Second))
 		b.Write([]byte("some/package\n"))
 	}
-	require.Equal(t, "zoobreak: building it: 5 packages in 5s\nzoobreak: building it: 15 packages in 15s\n"+
-		"zoobreak: building it: 45 packages in 45s\nzoobreak: building it: 105 packages in 105s\n", log.String())
+	require.Equal(t, "zoobreak: building it: 5 packages in 5s\nzoobreak: building it: 20 packages in 20s\n"+
+		"zoobreak: building it: 80 packages in 80s\nzoobreak: building it: 320 packages in 320s\nzoobreak: building it: 620 packages in 620s\n", log.String())
 }
 
 func TestATerminalHasOneLineOfProgress(t *testing.T) {
