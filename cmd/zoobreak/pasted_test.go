@@ -203,8 +203,8 @@ func TestTheProgramIsNamedAsTheGoCommandStartedIt(t *testing.T) {
 	t.Parallel()
 	for program, dir := range map[string]string{"go tool zoobreak": usersModule(t), "go run ../cmd/zoobreak": "../../docs"} {
 		t.Run(program, func(t *testing.T) {
-			if strings.HasPrefix(program, "go run") { // the README uses go tool
-				slowtest.LongOnly(t, "it links zoobreak again")
+			if strings.HasPrefix(program, "go tool") {
+				slowtest.LongOnly(t, "go tool ignores the compiler flags in GOFLAGS, so in CI it would compile everything again")
 			}
 			r := requireReproduces(t, dir, program+" run naive-b08 --seed 1", "COUNTER")
 			require.Equal(t, program+" run naive-b08 --seed 1", printed(t, toReproduce, r.out))

@@ -49,10 +49,9 @@ var notOperations = map[string]string{
 
 // Every exported function of the recipes and of the built-in client is executed by the runs of TestAPIScenariosPass.
 func TestEveryOperationIsInAWorkload(t *testing.T) {
-	slowtest.Rebuilds(t)
+	slowtest.LongOnly(t, "it compiles zoobreak with coverage counters")
 	const module = "github.com/zoobreak/zoobreak/"
 	profile := filepath.Join(t.TempDir(), "profile")
-	t.Setenv("LONG_TESTS", "1") // rare operations need all seeds
 	out, err := exec.Command("go", "test", "-run", "^TestAPIScenariosPass$/^api-", "-coverprofile", profile, "-coverpkg", module+"recipes,"+module+"client/native").CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	out, err = exec.Command("go", "tool", "cover", "-func", profile).CombinedOutput()
