@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -42,6 +43,14 @@ func TestEveryRuleHasACorrectAnswer(t *testing.T) {
 		require.Equal(t, sentence(answer), answer, name)
 		require.NotEmpty(t, correct.Title(name), name)
 	}
+}
+
+func TestEveryCheckerHasADescription(t *testing.T) {
+	require.NotEmpty(t, correct.Checker("invariants"))
+	for _, c := range rulebook.Checkers() {
+		require.NotEmpty(t, correct.Checker(c.Name()), "add %s to reports/correct/checkers.txt", c.Name())
+	}
+	require.Empty(t, correct.Checker("somebody's own"))
 }
 
 // Each lesson is about rules that there are, and no rule has two.

@@ -72,11 +72,17 @@ func TestHostileNamesStayText(t *testing.T) {
 	require.NotRegexp(t, regexp.MustCompile(`(?m)^# h`), prose)
 	require.NotContains(t, prose, "\x1b")
 	require.NotContains(t, prose, "\u202e")
+	head := 0
 	for _, line := range strings.Split(prose, "\n") {
-		if strings.HasPrefix(line, "| ") {
-			cells := len(regexp.MustCompile(`(^|[^\\])\|`).FindAllString(line, -1))
-			require.Contains(t, []int{5, 6}, cells, "a table row has as many cells as its head: %s", line)
+		if !strings.HasPrefix(line, "| ") {
+			head = 0
+			continue
 		}
+		cells := len(regexp.MustCompile(`(^|[^\\])\|`).FindAllString(line, -1))
+		if head == 0 {
+			head = cells
+		}
+		require.Equal(t, head, cells, "a table row has as many cells as its head: %s", line)
 	}
 	require.NotEmpty(t, diagram)
 	for _, c := range []string{"<script", "%%", "`", "|"} {

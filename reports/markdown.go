@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
 // maxMarkdown keeps a report below what an issue tracker accepts (65,536 characters), in
@@ -196,9 +197,9 @@ func table(header []string, rows [][]string) string {
 func checkTable(checks []outcome.Check) string {
 	var rows [][]string
 	for _, c := range checks {
-		rows = append(rows, []string{c.Name, c.Verdict.String(), fmt.Sprint(c.Examined), fmt.Sprint(len(c.Findings)), c.Reason})
+		rows = append(rows, []string{c.Name, correct.Checker(c.Name), c.Verdict.String(), fmt.Sprint(c.Examined), fmt.Sprint(len(c.Findings)), c.Reason})
 	}
-	return table([]string{"check", "verdict", "examined", "findings", "remark"}, rows)
+	return table([]string{"checker", "checks that", "verdict", "examined", "findings", "remark"}, rows)
 }
 
 func faultTable(faults []outcome.FaultCount) string {

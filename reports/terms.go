@@ -32,7 +32,7 @@ func (f Finding) Terms() []Detail {
 	}
 	all = append(all, resources(f.Outcome.History)...)
 	return append(all,
-		Detail{"plan", "The whole input of a run: operations, faults, and a timing seed (noise). Shrinking removes what the failure does not need."},
+		Detail{"plan", "The whole input of a run: operations, faults, and a timing seed (noise). Its client 1 is client A, and so on. Shrinking removes what the failure does not need."},
 		Detail{"hunt", "A search through many plans, each drawn from a seed. A finding is one distinct failure that it found."},
 		Detail{"digest", "A hash of all events of a run. Equal digests mean identical runs."},
 		Detail{"contradiction", "One of the events that together violate the rule."},
@@ -40,6 +40,7 @@ func (f Finding) Terms() []Detail {
 		Detail{"precondition", "The situation in which a rule can be violated."},
 		Detail{"probe", "A client that no fault targets. It tests whether the service recovers."},
 		Detail{"naive recipe", "A lock, queue or similar primitive with a well-known bug, numbered like B13."},
+		Detail{"lesson", "A scenario of the course in docs/course that shows the same failure on a small example."},
 		Detail{"fault", "\"at 1s on read 2 for 3s\" means: at the second read after 1s of virtual time, for 3s. A fault outside the fault model is refused."},
 	)
 }

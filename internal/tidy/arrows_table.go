@@ -285,7 +285,7 @@ var Arrows = []Arrow{
 	{"scenarios/play", to("reports reports/travel reports/inspect"), "says what there is at a moment as they do"},
 	{"scenarios/play/web", to("scenarios/play reports/page"), "shows a game, and looks as reports do"},
 	{"cmd/zoobreak", to("scenarios/play scenarios/play/web"), "lends a terminal to it, or a server"},
-	{"reports/page", to("reports reports/travel history history/outcome"), "shows both, with the standard library alone"},
+	{"reports/page", to("reports reports/correct reports/travel history history/outcome"), "shows both, with the standard library alone"},
 	{"reports/ui", to("reports reports/page history/outcome"), "tells what files say, and looks as they do"},
 	{"reports/plots", to("reports history/outcome history clock wire"), "draws the story that reports selects"},
 	{"reports/plots", to("gonum.org/v1/plot"), "the only package that draws; kept apart so that go test of a user does not build it"},

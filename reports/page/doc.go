@@ -7,7 +7,7 @@
 // Does not own: what happened (reports), what there was at each moment (reports/travel), or any
 // decision. The script shows what it is given, and finds out nothing.
 //
-// May import: reports and reports/travel; else the
+// May import: reports, reports/correct and reports/travel; else the
 // standard library alone, because go test of a user builds this.
 //
 // Start reading at: Write, then view; in the script: show.
