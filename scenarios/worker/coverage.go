@@ -21,6 +21,7 @@ func (p *Pool) CoverageMetadata() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.deadline = p.Deadline
 	defer c.out.Close()
 	defer c.killIfSilent().Stop()
 	c.in.Close()
@@ -30,6 +31,9 @@ func (p *Pool) CoverageMetadata() ([]byte, error) {
 		if strings.HasPrefix(e.Name(), "covmeta.") {
 			return os.ReadFile(filepath.Join(dir, e.Name()))
 		}
+	}
+	if c.left() <= 0 {
+		return nil, ErrDeadline
 	}
 	return nil, errors.Join(errors.New("a worker wrote no coverage metadata"), ended, err)
 }
