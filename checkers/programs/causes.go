@@ -36,8 +36,10 @@ func (x *run) causeOfHang(g *guest, c *census) cause {
 		return cause{}
 	}
 	requests := x.requests(g, c.Seq)
-	hello := last(requests, isHandshake)
+	hello, slow := last(requests, isHandshake), x.slowHandshakeJustEnded(g, c)
 	switch {
+	case slow != nil:
+		return cause{unansweredHandshake, fmt.Sprintf("its handshake of %s was not answered, and it waited until %s", slow.CallAt, slow.ReturnAt), []uint64{slow.Call}}
 	case hello != nil && checkers.End(hello) > c.Seq && c.At.Sub(hello.CallAt) > time.Second:
 		return cause{unansweredHandshake, fmt.Sprintf("%s has not answered its handshake of %s", dial.Guest.Address, hello.CallAt), []uint64{hello.Call}}
 	case c.At.Sub(dial.At) < recently && (dial.Guest.Error != "" || hello == nil || hello.Status != history.OK):
@@ -51,6 +53,15 @@ func (x *run) causeOfHang(g *guest, c *census) cause {
 		}
 	}
 	return cause{"after the client stopped reconnecting", fmt.Sprintf("its client has no connection, and last dialed at %s", dial.At), []uint64{dial.Seq}}
+}
+
+// slowHandshakeJustEnded returns a long handshake that failed so shortly before the census that the program could not have finished
+// since, or nil. TCP keep-alive ends the wait for a server that has restarted.
+func (x *run) slowHandshakeJustEnded(g *guest, c *census) *history.Op {
+	return last(x.requests(g, c.Seq), func(op *history.Op) bool {
+		return isHandshake(op) && op.Status == history.Unknown && checkers.End(op) < c.Seq &&
+			op.ReturnAt.Sub(op.CallAt) > recently && c.At.Sub(op.ReturnAt) < recently
+	})
 }
 
 func isClose(op *history.Op) bool { return op.Name == wire.OpCloseSession.String() }

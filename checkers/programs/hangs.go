@@ -47,7 +47,7 @@ func (x *run) hangs(c *census, r *checkers.Result) (all []hang) {
 		}
 		r.Examined(1)
 		stuck, why := c.blocker(main), x.causeOfHang(x.guest(main.Client), c)
-		if why.shape == unansweredHandshake && c.waitsInCurrentZK(stuck) && !c.Guest.Strict {
+		if why.shape == unansweredHandshake && x.waitsInCurrentZK(x.guest(main.Client), c, stuck) && !c.Guest.Strict {
 			r.Threat(slowHandshake.ID, 1)
 			continue
 		}

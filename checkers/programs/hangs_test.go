@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -128,6 +129,23 @@ func TestSlowHandshakeOfCurrentZKIsKnown(t *testing.T) {
 	require.Equal(t, 1, waits("select", false).knownDefects(t))
 	waits("select", true).finds(t, signature)
 	waits("chan receive", false).finds(t, signature) // an old release, whose calls outlive Close
+}
+
+func TestASlowHandshakeExplainsAHangOnlyUntilSoonAfterItsEnd(t *testing.T) {
+	waited := func(from, until time.Duration, strict bool) *script {
+		s := begin().heal()
+		hello := s.log.Call(clock.Instant(from), history.Op{Name: history.Handshake, Client: 1, Kind: history.Wire})
+		s.log.Return(hello, clock.Instant(until), history.Unknown, nil)
+		s.census(strict)
+		s.blocked(1, inRequest("select", true))
+		return s
+	}
+	const family = "program-stuck: waits in zk.(*Conn).request; "
+	waited(healed, end-time.Second, false).finds(t)
+	require.Equal(t, 1, waited(healed, end-time.Second, false).knownDefects(t))
+	waited(healed, end-time.Second, true).finds(t, family+"the handshake is not answered")
+	waited(healed, end-6*time.Second, false).finds(t, family+"after the client stopped reconnecting")
+	waited(end-2*time.Second, end-time.Second, false).finds(t, family+"after the client stopped reconnecting")
 }
 
 func TestASignatureNamesNoClosure(t *testing.T) {

@@ -81,11 +81,14 @@ func (g *guest) usesCurrentZK() bool {
 	return slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.Guest.Library == currentZK })
 }
 
-// waitsInCurrentZK reports whether go-zookeeper/zk is in a handshake for the client of a stuck goroutine. Up to v1.0.2
-// a call waited in a plain receive, which Close does not end. That is another defect, and an upgrade fixes it.
-func (c *census) waitsInCurrentZK(stuck *history.Fact) bool {
+// waitsInCurrentZK reports whether go-zookeeper/zk is in a handshake for the client of a stuck goroutine, or has just left a slow one.
+// Up to v1.0.2 a call waited in a plain receive, which Close does not end. That is another defect, and an upgrade fixes it.
+func (x *run) waitsInCurrentZK(client *guest, c *census, stuck *history.Fact) bool {
 	if g := stuck.Guest.Group; g.Top().Function == currentZK+".(*Conn).request" && g.State != "select" {
 		return false
+	}
+	if client.usesCurrentZK() && x.slowHandshakeJustEnded(client, c) != nil {
+		return true
 	}
 	return slices.ContainsFunc(c.goroutines, func(f *history.Fact) bool {
 		return (f.Client == stuck.Client || f.Client == 0) && f.Guest.Group.Top().Function == currentZK+".(*Conn).authenticate"
