@@ -19,6 +19,9 @@ type connection struct {
 	inflight               []request
 	lastCall               uint64 // the position of the latest call that was sent on it
 
+	// recovered is when a reply came quickly although the session was lost, or 0. The client must then reconnect.
+	recovered clock.Instant
+
 	// What is still to be restored. Both are empty once anything else has been sent.
 	credentials [][]byte
 	watches     []*watch
@@ -134,8 +137,8 @@ func (m *replica) answered(q request, frame []byte) {
 	}
 	reply, _ := wire.DecodeReply(frame, q.Op) // a malformed one ends the run with a finding about its server
 	m.proved = max(m.proved, q.at)
-	if m.lost && reply.Err != wire.SessionExpired && m.now.at.Sub(m.proved) < m.timeout {
-		m.lost, m.changed = false, m.now // the program gets a new client.Session
+	if m.lost && m.now.at.Sub(q.at) < m.timeout/3 && m.conn.recovered == 0 && !m.mistimed.Touches(q.at, m.now.at) {
+		m.conn.recovered = m.now.at
 	}
 	switch {
 	case q.Op == wire.OpAuth && reply.Err == wire.OK && q.call != nil:

@@ -71,6 +71,8 @@ func (m *replica) advance(to moment) {
 	m.checkDialIsDue()
 	switch c := m.conn; {
 	case c == nil || !c.attached:
+	case c.recovered != 0 && m.overdue(c.recovered, 0):
+		m.find(Sessions, "stays lost", m.changed.seq, "its session is lost and its server has been answering since %s, but it has not reconnected to find out whether the session is alive", c.recovered)
 	case m.overdue(c.lastSent, m.timeout/2):
 		m.find(Sessions, "no ping", m.changed.seq, "it has sent nothing since %s, and its session timeout is %s", c.lastSent, m.timeout)
 	case m.overdue(c.lastReceived, m.timeout*5/6):

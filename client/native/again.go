@@ -34,7 +34,7 @@ func (s *Session) authenticated(now clock.Now, h wire.Reply) {
 	}
 	p := s.proving[0]
 	s.proving = s.proving[1:]
-	s.prove(now, p.at, h.Err)
+	s.prove(now, p.at)
 	switch {
 	case h.Err != wire.OK:
 		s.unknow(p)

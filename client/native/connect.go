@@ -121,6 +121,7 @@ func (s *Session) broken(now clock.Now) {
 		s.since = now.Mono
 	}
 	s.state, s.conn, s.tap, s.full, s.pings, s.retryAt = disconnected, 0, nil, false, nil, now.Mono.Add(s.hosts.pause())
+	s.revalidate = false
 	s.stopSeeking()
 	lost := s.takeBack()
 	if s.view == client.Connected || s.view == client.ReadOnly {

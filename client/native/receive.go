@@ -45,7 +45,7 @@ func (s *Session) hear(now clock.Now, frame []byte) {
 		if len(s.pings) > 0 {
 			sent := s.pings[0]
 			s.pings = s.pings[1:]
-			s.prove(now, sent, h.Err)
+			s.prove(now, sent)
 		}
 	case h.Xid == wire.XidAuth:
 		s.authenticated(now, h)
@@ -83,7 +83,7 @@ func (s *Session) answered(now clock.Now, h wire.Reply, frame []byte) {
 	}
 	s.inflight = dropFirst(s.inflight)
 	s.lastZxid = max(s.lastZxid, reply.Zxid)
-	s.prove(now, p.at, reply.Err)
+	s.prove(now, p.at)
 	if reply.Err == wire.SessionExpired && s.goesOn(now, p) {
 		return
 	}
@@ -94,12 +94,12 @@ func (s *Session) answered(now clock.Now, h wire.Reply, frame []byte) {
 }
 
 // prove notes that a request was answered that was sent at an instant. A session can be given up for lost while its connection
-// lasts, after a pause or a slow reply. If the answer shows that it is alive, the owner is notified as after a reconnect.
-func (s *Session) prove(now clock.Now, sent clock.Instant, code wire.Code) {
+// lasts, after a pause or a slow reply. No reply shows that it is alive after all: a follower answers until it learns of
+// the expiry. Only a handshake asks the leader, so the session reconnects once replies are quick enough for one.
+func (s *Session) prove(now clock.Now, sent clock.Instant) {
 	s.proved = max(s.proved, sent)
-	if s.lost && code != wire.SessionExpired && now.Mono.Sub(s.proved) < s.timeout {
-		s.lost = false
-		s.owner.Changed(s.view)
+	if s.lost && now.Mono.Sub(sent) < s.timeout/3 {
+		s.revalidate = true
 	}
 }
 

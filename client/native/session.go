@@ -87,6 +87,8 @@ type Session struct {
 	full    bool            // the connection has no room for more requests
 	seek    seek
 
+	revalidate bool // connected: the session is lost, and a new connection is to find out whether it is alive
+
 	waiting  []*Pending // not sent
 	inflight []*Pending // sent, in order; but for identities, which are answered out of order
 	proving  []*Pending // identities, sent

@@ -19,6 +19,9 @@ func (s *Session) connectionDue() clock.Instant {
 	case disconnected:
 		return s.retryAt
 	case attached:
+		if s.revalidate {
+			return s.heard
+		}
 		return min(s.heard.Add(s.timeout*2/3), s.sent.Add(s.timeout/3))
 	}
 	return s.heard.Add(s.timeout / 3)
@@ -56,6 +59,8 @@ func (s *Session) Wake(now clock.Now) {
 	case s.connectionDue() > now.Mono:
 	case s.state == disconnected:
 		s.dial(now)
+	case s.revalidate:
+		s.leave(now)
 	case s.state == attached && now.Mono.Sub(s.heard) < s.timeout*2/3:
 		s.ping(now)
 	default:

@@ -92,6 +92,27 @@ func TestALostSessionThatGoesOn(t *testing.T) {
 	require.Len(t, w.lost, 2)
 }
 
+// A follower answers for a session that the leader is about to expire, so its reply must not revive the session.
+func TestALostSessionReconnectsWhenItsServerAnswersAgain(t *testing.T) {
+	s, w := watched(t, client.Default)
+	s.submit(wire.OpSync, "/")
+	slow := s.request().Xid
+	for range 4 { // notifications keep the connection, and prove nothing
+		s.wait(900 * time.Millisecond)
+		s.notify(6, wire.NodeCreated, "/x")
+	}
+	require.Len(t, w.lost, 1)
+	s.answer(slow, 6, wire.OK, wire.OpSync)
+	s.wait(0)
+	require.Equal(t, []client.State{client.Connected}, w.states, "a handshake that slow would fail")
+
+	for range 3 { // the last of these pings was sent 0.6 s ago
+		s.answer(wire.XidPing, 6, wire.OK, wire.OpPing)
+	}
+	s.wait(0)
+	require.Equal(t, []client.State{client.Connected, client.Disconnected}, w.states)
+}
+
 // The clients of one server that goes do not all try the same next one, nor at one instant.
 func TestServersAreShuffledByKey(t *testing.T) {
 	cfg := Config{Servers: []net.Addr{"a:1", "b:1", "c:1", "d:1", "e:1"}}
