@@ -112,11 +112,23 @@ func (d *Disturbances) felt(client int, silent time.Duration) Times {
 		}
 		end := after(s.End(), 2*time.Duration(s.On.Fault.Extra))
 		if !s.On.Fault.Is("kill", "restart", "pause", "reset", "refuse", "slowdisk", "slowcpu", "stall") && !s.On.Fault.AffectsClock() {
-			end = after(end, silent)
+			end = d.noticed(client, end, silent)
 		}
 		all = append(all, Interval{s.On.At, end})
 	}
 	return Union(all)
+}
+
+// noticed returns by when a client has noticed that its connection broke silently. A paused client waits for no reply, so its
+// time to notice begins again when it resumes.
+func (d *Disturbances) noticed(client int, broken clock.Instant, silent time.Duration) clock.Instant {
+	by := after(broken, silent)
+	for _, s := range d.faults {
+		if silent > 0 && s.On.Fault.Is("pause") && s.On.At <= by && slices.Contains(clientsOf(s.On), client) {
+			by = max(by, after(s.End(), silent))
+		}
+	}
+	return by
 }
 
 // droppedSilently reports whether connections between servers were dropped, with neither end notified, by an instant.
