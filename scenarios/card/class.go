@@ -33,7 +33,7 @@ var names = [classes]struct{ name, top, bottom string }{
 	None:          {"none", "no", "fault"},
 	Interleavings: {"interleavings", "delays,", "races"},
 	LostReplies:   {"lost replies", "lost", "replies"},
-	ServerCrash:   {"server crash", "server", "crash"},
+	ServerCrash:   {"server crash", "process", "crash"}, // a client's too; the name in JSON is released
 	ShortCut:      {"partition < timeout", "short", "partition"},
 	SessionExpiry: {"session expiry", "session", "expiry"},
 	Pause:         {"pause", "process", "pause"},
