@@ -112,6 +112,28 @@ func TestProbes(t *testing.T) {
 	}
 }
 
+// A client whose session is lost, and whose server answers again, must reconnect at once.
+func TestALateReconnectOfALostSessionIsFound(t *testing.T) {
+	t.Parallel()
+	s := library.Find("api-client")
+	p := s.Draw(189) // a reply reaches a client that has given its session up
+	out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
+	policy, _ := client.ParsePolicy(p.Policy)
+	c := contract.Checker(contract.Config{Policy: policy, Timeout: time.Duration(p.Session), ReadOnly: p.Modes.ReadOnly, MaxFrame: p.Knobs.MaxFrame, Bounds: p.Bounds()})
+	require.Empty(t, c.Check(out.History).Findings)
+	var signatures []string
+	for i, op := range out.History.Ops {
+		if op.Name == history.ConnectionClosed {
+			out.History.Ops[i].CallAt = op.CallAt.Add(10 * time.Millisecond)
+			for _, f := range c.Check(out.History).Findings {
+				signatures = append(signatures, f.Signature)
+			}
+			out.History.Ops[i] = op
+		}
+	}
+	require.Contains(t, signatures, "client-session: stays lost")
+}
+
 func set[T any](field *T, to T) bool {
 	*field = to
 	return true
