@@ -8,13 +8,19 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest/zoorapid"
 )
 
-// The servers keep their promises under every plan.
+// The servers keep their promises under every plan. Only make test-long draws new plans on each run, so that
+// a change is not blamed for an older bug.
 func TestServersUnderPlansOfRapid(t *testing.T) {
+	if seed := flag.Lookup("rapid.seed").Value; seed.String() == "0" && !slowtest.Long() {
+		require.NoError(t, seed.Set("1"))
+		t.Cleanup(func() { require.NoError(t, seed.Set("0")) })
+	}
 	s := scenarios.Servers()
 	rapid.Check(t, func(t *rapid.T) {
 		p := zoorapid.Plan(s).Draw(t, "plan")
