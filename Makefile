@@ -23,9 +23,9 @@ REBUILD_TESTS = $(shell awk -F '[^A-Za-z0-9_]' '/^func Test/ {name = $$2} /slowt
 # The example modules that CI builds, besides etcd. The others have large dependencies.
 EXAMPLES = etcd-raft hashicorp-raft valkeyrie
 
-# Settings that save CPU time and change no compiled package, so the build cache stays shared with plain go commands.
+# Settings that save CPU time and change no machine code. Debug information is a sixth of the compile time.
 # They also reach the go commands that tests start. make check runs go vet.
-QUICK = GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w"
+QUICK = GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w -gcflags=all=-dwarf=false"
 
 # Race builds share no compiled package with plain builds. Without inlining and debug information they compile
 # in 60 % of the time, and the detector sees the same memory accesses.

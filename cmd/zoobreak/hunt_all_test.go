@@ -56,7 +56,7 @@ func TestHuntAllReportsCoverageAndRepeats(t *testing.T) {
 }
 
 func TestHuntAllWithoutGoStillFindsABug(t *testing.T) {
-	long(t)
+	slowtest.LongOnly(t, "it hunts every scenario")
 	t.Parallel()
 	c := exec.Command(binary, "hunt", "all", "--bug", "ack-before-sync")
 	c.Dir, c.Env = t.TempDir(), append(os.Environ(), "PATH="+filepath.Dir(binary))

@@ -204,7 +204,7 @@ func TestTheProgramIsNamedAsTheGoCommandStartedIt(t *testing.T) {
 	for program, dir := range map[string]string{"go tool zoobreak": usersModule(t), "go run ../cmd/zoobreak": "../../docs"} {
 		t.Run(program, func(t *testing.T) {
 			if strings.HasPrefix(program, "go tool") {
-				slowtest.LongOnly(t, "go tool ignores the compiler flags in GOFLAGS, so in CI it would compile everything again")
+				slowtest.LongOnly(t, "go tool ignores the compiler flags in GOFLAGS, so it would compile everything again")
 			}
 			r := requireReproduces(t, dir, program+" run naive-b08 --seed 1", "COUNTER")
 			require.Equal(t, program+" run naive-b08 --seed 1", printed(t, toReproduce, r.out))

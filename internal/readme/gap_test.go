@@ -19,7 +19,7 @@ const gap = "<!-- internal/readme breaks this block, and fixes it -->\n```go\n"
 // exported, and passes with the fix that stands there.
 func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	t.Parallel()
-	long(t)
+	slowtest.LongOnly(t, "the exported module compiles its own copy of zoobreak")
 	text := document(t, "docs/go-test.md")
 	block := goBlock(t, text, gap)
 	dir := moduleOf(t, block)
@@ -39,7 +39,6 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	said, err := export.CombinedOutput()
 	require.NoError(t, err, string(said))
 	t.Run("exported", func(t *testing.T) {
-		slowtest.LongOnly(t, "the exported module compiles its own copy of zoobreak")
 		out, err := inModule(handed, "test", "-count=10", "-failfast") // in tier A a plan nearly always runs alike
 		require.Error(t, err, out)
 		require.Contains(t, out, "program-stuck [bug]")

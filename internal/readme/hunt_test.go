@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/slowtest"
 )
 
 var row = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* of 20 +(\S+)$`)
@@ -14,7 +16,7 @@ var row = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* of 20 +(\S+
 // The first hunt finds what docs/hunting.md shows, and says so in at most 70 lines.
 func TestTheFirstHunt(t *testing.T) {
 	t.Parallel()
-	long(t)
+	slowtest.LongOnly(t, "it runs the whole first hunt")
 	documented := row.FindAllStringSubmatch(document(t, "docs/hunting.md"), -1)
 	require.GreaterOrEqual(t, len(documented), 9)
 	dir := t.TempDir()
