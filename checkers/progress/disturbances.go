@@ -119,13 +119,13 @@ func (d *Disturbances) felt(client int, silent time.Duration) Times {
 	return Union(all)
 }
 
-// noticed returns by when a client has noticed that its connection broke silently. A paused client waits for no reply, so its
-// time to notice begins again when it resumes.
+// noticed returns by when a client has noticed that its connection broke silently. It notices by a timer, so the time begins
+// again after a pause or a fault of its clock.
 func (d *Disturbances) noticed(client int, broken clock.Instant, silent time.Duration) clock.Instant {
 	by := after(broken, silent)
-	for _, s := range d.faults {
-		if silent > 0 && s.On.Fault.Is("pause") && s.On.At <= by && slices.Contains(clientsOf(s.On), client) {
-			by = max(by, after(s.End(), silent))
+	for _, i := range d.Mistimed(client) {
+		if silent > 0 && i.From <= by {
+			by = max(by, after(i.To, silent))
 		}
 	}
 	return by
@@ -165,11 +165,14 @@ func (d *Disturbances) Unsteady() Times {
 	return Union(d.felt(everyone, d.detection()), d.down(), d.disconnected(everyone), d.abandoned())
 }
 
-// Mistimed returns when a client was paused or slowed, or its timers ran at the wrong rate.
+// Mistimed returns when a client, or any client, was paused or slowed, or its timers ran at the wrong rate.
 func (d *Disturbances) Mistimed(client int) Times {
 	var all []Interval
 	for _, s := range d.faults {
-		if s.On.Fault.Is("pause", "slowcpu", "clockrate", "clockfreeze") && slices.Contains(clientsOf(s.On), client) {
+		if !s.On.Fault.Is("pause", "slowcpu", "clockrate", "clockfreeze") {
+			continue
+		}
+		if hit := clientsOf(s.On); slices.Contains(hit, client) || client == everyone && len(hit) > 0 {
 			all = append(all, Interval{s.On.At, after(s.End(), 2*time.Duration(s.On.Fault.Extra))})
 		}
 	}
