@@ -106,25 +106,27 @@ const (
 // Faults that can break a connection without notifying its ends count for silent longer.
 func (d *Disturbances) felt(client int, silent time.Duration) Times {
 	all := slices.Clone(d.upsets)
+	reaches := func(hit []int) bool { return len(hit) == 0 || client == everyone || slices.Contains(hit, client) }
+	mistimed := d.mistimed(reaches)
 	for _, s := range d.faults {
-		if hit := clientsOf(s.On); len(hit) > 0 && client != everyone && !slices.Contains(hit, client) {
+		if !reaches(clientsOf(s.On)) {
 			continue
 		}
 		end := after(s.End(), 2*time.Duration(s.On.Fault.Extra))
-		if !s.On.Fault.Is("kill", "restart", "pause", "reset", "refuse", "slowdisk", "slowcpu", "stall") && !s.On.Fault.AffectsClock() {
-			end = d.noticed(client, end, silent)
+		if silent > 0 && !s.On.Fault.Is("kill", "restart", "pause", "reset", "refuse", "slowdisk", "slowcpu", "stall") && !s.On.Fault.AffectsClock() {
+			end = noticed(end, silent, mistimed)
 		}
 		all = append(all, Interval{s.On.At, end})
 	}
 	return Union(all)
 }
 
-// noticed returns by when a client has noticed that its connection broke silently. It notices by a timer, so the time begins
-// again after a pause or a fault of its clock.
-func (d *Disturbances) noticed(client int, broken clock.Instant, silent time.Duration) clock.Instant {
+// noticed returns by when the ends of a connection have noticed that it broke silently. They notice by a timer, so the
+// time begins again after their timers were late.
+func noticed(broken clock.Instant, silent time.Duration, mistimed Times) clock.Instant {
 	by := after(broken, silent)
-	for _, i := range d.Mistimed(client) {
-		if silent > 0 && i.From <= by {
+	for _, i := range mistimed {
+		if i.From <= by {
 			by = max(by, after(i.To, silent))
 		}
 	}
@@ -165,14 +167,16 @@ func (d *Disturbances) Unsteady() Times {
 	return Union(d.felt(everyone, d.detection()), d.down(), d.disconnected(everyone), d.abandoned())
 }
 
-// Mistimed returns when a client, or any client, was paused or slowed, or its timers ran at the wrong rate.
+// Mistimed returns when a client was paused or slowed, or its timers ran at the wrong rate.
 func (d *Disturbances) Mistimed(client int) Times {
+	return d.mistimed(func(hit []int) bool { return slices.Contains(hit, client) })
+}
+
+// mistimed returns when faults delayed timers. counts gets the clients of each such fault: none for a fault of servers.
+func (d *Disturbances) mistimed(counts func(hit []int) bool) Times {
 	var all []Interval
 	for _, s := range d.faults {
-		if !s.On.Fault.Is("pause", "slowcpu", "clockrate", "clockfreeze") {
-			continue
-		}
-		if hit := clientsOf(s.On); slices.Contains(hit, client) || client == everyone && len(hit) > 0 {
+		if s.On.Fault.Is("pause", "slowcpu", "stall", "clockrate", "clockfreeze") && counts(clientsOf(s.On)) {
 			all = append(all, Interval{s.On.At, after(s.End(), 2*time.Duration(s.On.Fault.Extra))})
 		}
 	}

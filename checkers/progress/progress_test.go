@@ -154,3 +154,30 @@ func TestPromptReplies(t *testing.T) {
 	s.Return(s.Call(10*second, history.Op{Client: 1, Kind: history.Wire, Name: "setData"}), 12*second, history.Unknown, nil)
 	require.Equal(t, []string{"prompt-reply: a slow wire operation"}, s.findings(), "it was never answered")
 }
+
+// A connection is dropped silently at 1 s, and noticing that takes 5 s of working timers.
+func TestLateTimersDelayNoticingADroppedConnection(t *testing.T) {
+	failsAt := func(at clock.Instant, kind string, hit history.Hosts) []string {
+		s := begin()
+		during := func(from, to clock.Instant, kind string, hit history.Hosts) {
+			fault := history.Fact{At: from, Kind: history.FaultOn, Note: kind, Fault: &history.Fault{Kind: kind}, Hosts: &hit}
+			s.Fact(fault)
+			fault.At, fault.Kind = to, history.FaultOff
+			s.Fact(fault)
+		}
+		write := s.Call(second, history.Op{Client: 1, Kind: history.Wire, Name: "setData"})
+		during(second, second, "halfopen", history.Hosts{Servers: []int{1}})
+		during(2*second, 10*second, kind, hit)
+		s.Return(write, at, history.Unknown, nil)
+		return s.findings()
+	}
+	slow := []string{"prompt-reply: a slow wire operation"}
+	for _, hit := range []history.Hosts{{Clients: []int{1}}, {Servers: []int{1}}} {
+		for _, kind := range []string{"pause", "clockfreeze", "clockrate"} {
+			require.Empty(t, failsAt(15*second, kind, hit), "%s of %v", kind, hit)
+			require.Equal(t, slow, failsAt(16*second, kind, hit), "%s of %v", kind, hit)
+		}
+		require.Equal(t, slow, failsAt(15*second, "slowdisk", hit), "a slow disk delays no timer")
+	}
+	require.Equal(t, slow, failsAt(15*second, "pause", history.Hosts{Clients: []int{2}}), "another client's timers do not matter")
+}
