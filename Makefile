@@ -37,7 +37,9 @@ JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 # The go command starts packages in the order given. These take longest or mostly wait, and would run alone at the end.
 FIRST = ./server ./zooserver ./client/clienttest ./zootest ./cmd/zoobreak ./scenarios ./scenarios/catalogue ./scenarios/campaign
 
-BENCH_PACKAGES = $(shell grep -rl --include='*_test.go' '^func Benchmark' . | xargs -r -n 1 dirname | sort -u)
+# The packages of this module that have benchmarks. A nested module, such as examples/etcd, runs its own.
+BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$$.Dir}}/{{.}} {{end}}' ./... | \
+	sed 's|$(CURDIR)/|./|g' | xargs grep -l '^func Benchmark' | xargs -r -n 1 dirname | sort -u)
 
 # The oldest Go release that go.mod allows. The go command downloads it.
 OLDER = go1.25.8
@@ -118,7 +120,7 @@ help:
 	@echo '  make consumers           check the exports with Mermaid and a JUnit schema (needs npm, chromium and xmllint)'
 	@echo '  make slurm               run docs/ci/slurm.sh on a one-node cluster (needs root, slurmctld, slurmd, slurm-client and munge)'
 	@echo 'Measurements and pictures:'
-	@echo '  make bench               run all Go benchmarks'
+	@echo '  make bench               run the Go benchmarks of the main module'
 	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
 	@echo '  make screenshots         save every page (light, dark, phone, print) and plot in screenshots/'
 
