@@ -224,6 +224,9 @@ type Log struct {
 	// Clock, if set, is the time that operations are stamped with, whatever those who
 	// record them believe: a client's own clock may be wrong.
 	Clock func() clock.Instant `json:"-"`
+	// ServerWaits makes guest servers record AcquireBegan, as clients always do. A waiter can make a run longer, so it is
+	// off for plans that were drawn without it.
+	ServerWaits bool `json:"-"`
 	seq   uint64
 }
 

@@ -104,6 +104,9 @@ func ParsePlan(b []byte) (*Plan, error) {
 // engine5 reports whether the plan's real processes run by the rules of engine 5.
 func (p *Plan) engine5() bool { return p.Engine <= 5 }
 
+// awaitsServers reports whether the run goes on after the faults while a server waits for a lock that has no holder.
+func (p *Plan) awaitsServers() bool { return p.AwaitProgress && p.GuestServers && !p.engine5() }
+
 // startDate returns what the wall clocks of guests show when the run begins.
 func (p *Plan) startDate() time.Time {
 	if p.Date.IsZero() {

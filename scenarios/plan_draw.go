@@ -34,7 +34,8 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 			p.TimeZone = timeZone
 		}
 	}
-	p.AwaitProgress = s.hasGuestClients() && s.Ops == nil // a program that runs out of operations stops by itself
+	// A program that runs out of operations stops by itself.
+	p.AwaitProgress = (s.hasGuestClients() || p.GuestServers && !p.engine5()) && s.Ops == nil
 	settings := s.settingsKey(seed, p)
 	s = s.drawWorkload(key.Of("workload"), settings.Of("workload"), p)
 	if key.Of("mixed").Chance(1, 2) {

@@ -48,7 +48,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 			set.own = append(set.own, c)
 		}
 	}
-	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.guestCheckers()) {
+	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.guestCheckers(p)) {
 		if applies(c) && runchecks.Named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -79,11 +79,16 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 }
 
 // guestCheckers are those that need no code in the guests.
-func (s *Scenario) guestCheckers() []checkers.Checker {
-	if !s.hasGuestClients() {
-		return nil
+func (s *Scenario) guestCheckers(p *Plan) []checkers.Checker {
+	var waiters []checkers.Checker
+	// A run with a ready workload does not wait for locks, so Waiters would pass without having looked.
+	if p.awaitsServers() || s.hasGuestClients() && s.System.ReadyWorkload() == nil {
+		waiters = append(waiters, guestchecks.Waiters())
 	}
-	all := []checkers.Checker{guestchecks.Clients(), guestchecks.Declarations(), guestchecks.Waiters(), guestchecks.Grants()}
+	if !s.hasGuestClients() {
+		return waiters
+	}
+	all := slices.Concat([]checkers.Checker{guestchecks.Clients(), guestchecks.Declarations()}, waiters, []checkers.Checker{guestchecks.Grants()})
 	if s.service().Decode == nil { // without decoded traffic there are no sessions to check
 		all[0] = guestchecks.Leaks()
 	}

@@ -59,7 +59,12 @@ func (m *moment) isCurrent(n *ephemeral) bool {
 }
 
 // isRunning reports whether the incarnation that did something at a position has neither returned nor been killed.
+// A server counts only if it has declared a wait for a lock.
 func (x *run) isRunning(client int, position uint64) bool {
+	if client < 0 {
+		_, died := x.Died.After(client, position)
+		return !died && x.contenders[client]
+	}
 	g := x.guest(client)
 	return client > 0 && g.born < position && g.returned == nil
 }

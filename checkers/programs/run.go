@@ -17,6 +17,8 @@ type run struct {
 	healed   *history.Fact // nil: the faults never ended
 	censuses []*census     // the first is at the end of the settle time; more follow while a leak is suspected
 	guests   []*guest      // that have dialed or returned, in that order
+	// contenders are the processes that have an AcquireBegan.
+	contenders map[int]bool
 }
 
 // census is what the programs had at one instant.
@@ -34,7 +36,7 @@ type guest struct {
 }
 
 func newRun(e *checkers.Evidence) *run {
-	x := &run{Evidence: e}
+	x := &run{Evidence: e, contenders: map[int]bool{}}
 	for i := range e.Facts {
 		switch f := &e.Facts[i]; f.Kind {
 		case history.Healed:
@@ -43,6 +45,8 @@ func newRun(e *checkers.Evidence) *run {
 			*x.guest(f.Client) = guest{client: f.Client, born: f.Seq}
 		case history.Returned:
 			x.guest(f.Client).returned = f
+		case history.AcquireBegan:
+			x.contenders[f.Client] = true
 		default:
 			x.indexDetail(f)
 		}

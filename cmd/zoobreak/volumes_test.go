@@ -52,3 +52,31 @@ func TestFileLocksWorkAcrossTheProcessesOfAVolume(t *testing.T) {
 		assert.Equal(t, code == 1, strings.Contains(r.out, "ME-belief"), r.out)
 	}
 }
+
+// shellLock takes turns under a file lock. A process that dies loses the lock of flock, and leaves that of mkdir.
+const shellLock = `exec 9>/shared/file
+while :; do
+  echo "zoobreak: acquiring L"
+  if [ $1 = flock ]; then flock 9; else until mkdir /shared/dir 2>&-; do sleep 5; done; fi
+  echo "zoobreak: acquired L"
+  sleep 1
+  echo "zoobreak: released L"
+  if [ $1 = flock ]; then flock -u 9; else rmdir /shared/dir; fi
+done
+`
+
+func TestALockAmongServersMustGetAHolder(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	for _, others := range []string{"", ", {name: idle, command: sleep 1000}"} {
+		for call, code := range map[string]int{"flock": 0, "mkdir": 1} {
+			system := "roles: [{name: w, server: true, count: 2, volumes: [/shared], command: sh lock.sh " + call + "}" + others + "]\nfaults: {kinds: [kill]}\nprobe: sleep 0\n"
+			_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": system})
+			r := zoobreak("hunt", "--workers", "1", "--seeds", "1..4", "--shrink", "0", "locks.yaml")
+			assert.Equal(t, code, r.code, system+r.out+r.err)
+			assert.Regexp(t, []string{"a lock with waiters gets a holder", `lock-granted.*server \d has waited for L`}[code], r.out)
+		}
+	}
+}

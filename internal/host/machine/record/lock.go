@@ -49,8 +49,9 @@ func (a Acquiring) start(r *Recorder) {
 	l := &r.lock
 	l.endRelease()
 	name := cmp.Or(a.Lock, l.name)
-	if !l.waiting || name != l.name {
-		r.clientFact(history.Fact{Kind: history.AcquireBegan, Path: wire.Path(name)})
+	counts := r.IsClient() || r.cfg.Client < 0 && r.cfg.Log.ServerWaits
+	if counts && (!l.waiting || name != l.name) {
+		Fact{Kind: history.AcquireBegan, Path: wire.Path(name)}.apply(r)
 	}
 	l.name, l.waiting = name, true
 	here := l.here()
