@@ -95,6 +95,9 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 		Probe:  service.Probe, Programs: s.programs(p, about), Hooks: hooks,
 		Judge: func(log *history.Log, out *outcome.Outcome) {
 			out.Marks = about.Marks.Counts()
+			if !p.engine5() {
+				s.System.ExcuseUnconnected(log, out, func(server int) bool { return a.Net.HasConnected(sim.ServerHost(server)) })
+			}
 			set.judge(log, out, o)
 		},
 	}

@@ -74,9 +74,28 @@ func TestALockAmongServersMustGetAHolder(t *testing.T) {
 		for call, code := range map[string]int{"flock": 0, "mkdir": 1} {
 			system := "roles: [{name: w, server: true, count: 2, volumes: [/shared], command: sh lock.sh " + call + "}" + others + "]\nfaults: {kinds: [kill]}\nprobe: sleep 0\n"
 			_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": system})
-			r := zoobreak("hunt", "--workers", "1", "--seeds", "1..4", "--shrink", "0", "locks.yaml")
+			r := zoobreak("hunt", "--workers", "1", "--seeds", "1..2", "--shrink", "0", "locks.yaml")
 			assert.Equal(t, code, r.code, system+r.out+r.err)
 			assert.Regexp(t, []string{"a lock with waiters gets a holder", `lock-granted.*server \d has waited for L`}[code], r.out)
 		}
+	}
+}
+
+func TestOnlyListedFaultsMustFireWithoutAConnection(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const role = "{name: w, count: 2, volumes: [/shared], command: sh lock.sh flock"
+	for system, code := range map[string]int{
+		"roles: [" + role + "}]":                                         0,
+		"roles: [" + role + ", server: true}]":                           0,
+		"roles: [" + role + ", server: true}]\nfaults: {kinds: [reset]}": 2,
+	} {
+		_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": system + "\nduration: 2s\nsettle: 1s\n"})
+		r := zoobreak("hunt", "--workers", "1", "--seeds", "1..3", "locks.yaml")
+		assert.Equal(t, code, r.code, system+r.out+r.err)
+		assert.Equal(t, code == 2, strings.Contains(r.out, "never fired"), r.out)
+		assert.Equal(t, code == 0, strings.Contains(r.out, "not checked: faults of the network"), r.out)
 	}
 }

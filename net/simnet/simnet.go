@@ -113,6 +113,7 @@ type Host struct {
 	orphans   []orphan // that have ended
 
 	wholeLocalWrites bool
+	connected        bool // see Net.HasConnected
 }
 
 // AddHost adds a machine, powered, without a process.

@@ -34,7 +34,14 @@ func (h *Host) Connect(to *Host, f Flow) net.Conn {
 	port := net.Port(f.To.Port())
 	c := h.net.connect(h, to, net.MakeAddr(to.name, port), port)
 	c.flow, c.ends[0].socket = f, true
+	h.connected = h.connected || to != h
 	return h.net.dial(&c.ends[0])
+}
+
+// HasConnected reports whether the host with the name has ever called Connect for another host.
+func (n *Net) HasConnected(name string) bool {
+	h := n.byName[name]
+	return h != nil && h.connected
 }
 
 // Flow returns the addresses of a connection, from the dialer to the listener.

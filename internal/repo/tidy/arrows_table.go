@@ -271,6 +271,7 @@ var Arrows = []Arrow{
 	{"scenarios", to("scenarios/internal/deploy scenarios/internal/driver"), "draws the faults of a file's system, and the options of its workload"},
 	{"scenarios/spec", to("scenarios/internal/deploy sim"), "describes the start of a file's roles, and boots ZooKeeper beside them"},
 	{"scenarios/internal/deploy", to("clock sim/fault"), "draws the faults of a system as a whole"},
+	{"scenarios/internal/deploy", to("history history/outcome"), "knows which default faults had no target in a run"},
 	{"scenarios/internal/patterns", to("clock sim/fault workloads"), "draws faults, some of them at operations"},
 	{"checkers", to("history wire clock"), "judges read evidence and its values"},
 	{"checkers", to("history/outcome"), "what a judge returns is the plain result type, a leaf"},

@@ -4,7 +4,7 @@
 //
 // Does not own: the syntax of the file (scenarios/spec), or running the steps (scenarios).
 //
-// May import: clock, sim/fault, internal/lib/rng.
+// May import: clock, history, history/outcome, sim/fault, internal/lib/rng.
 //
 // Start reading at: System.
 package deploy
