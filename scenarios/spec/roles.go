@@ -118,19 +118,13 @@ func (m *diskMode) UnmarshalJSON(b []byte) error {
 // extra is a kind of fault that a file may ask for.
 type extra struct {
 	name          string
-	add           func(*scenarios.Scenario)
+	add           func(*scenarios.Scenario) // may be nil
+	kinds         []fault.Kind              // that it adds to the default faults.kinds
 	needsEnsemble bool
 	needsServers  bool
 }
 
-func addKinds(kinds ...fault.Kind) func(*scenarios.Scenario) {
-	return func(s *scenarios.Scenario) { s.Faults.Kinds = append(s.Faults.Kinds, kinds...) }
-}
-
-func damageDisks(s *scenarios.Scenario) {
-	s.Service.Survives = fault.AnyMinority
-	addKinds(fault.Rot, fault.Rot, fault.Wipe)(s)
-}
+func surviveDamage(s *scenarios.Scenario) { s.Service.Survives = fault.AnyMinority }
 
 var extras = []extra{
 	{name: "pauses", add: campaign.Pauses},
@@ -138,10 +132,10 @@ var extras = []extra{
 	{name: "clocks", add: (*scenarios.Scenario).SkewGuests},
 	{name: "moves", add: (*scenarios.Scenario).MoveServers, needsEnsemble: true},
 	{name: "data-loss", add: (*scenarios.Scenario).LoseData, needsEnsemble: true},
-	{name: "server-clocks", add: addKinds(fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump), needsServers: true},
-	{name: startupCrashes, add: func(*scenarios.Scenario) {}, needsServers: true}, // see deployment
-	{name: "disk-damage", add: damageDisks, needsServers: true},
-	{name: "disk-errors", add: addKinds(fault.FailWrite, fault.FailSync, fault.Fill), needsServers: true},
+	{name: "server-clocks", kinds: []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}, needsServers: true},
+	{name: startupCrashes, needsServers: true}, // see deployment
+	{name: "disk-damage", add: surviveDamage, kinds: []fault.Kind{fault.Rot, fault.Rot, fault.Wipe}, needsServers: true},
+	{name: "disk-errors", kinds: []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}, needsServers: true},
 }
 
 func extraNames() (names []string) {
@@ -249,7 +243,9 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	s.Name, s.Summary, s.System = "", "programs that run as real processes", f.deployment(dir)
 	for _, x := range extras {
 		if slices.Contains(f.With, x.name) && (s.Clients > 0 || x.needsServers) {
-			x.add(s)
+			if s.Faults.Kinds = append(s.Faults.Kinds, x.kinds...); x.add != nil {
+				x.add(s)
+			}
 		}
 	}
 	return s

@@ -1,0 +1,56 @@
+package spec
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// idleFaults finds what a file says about faults that injects none. Released files may say so, and must keep working.
+func (f *File) idleFaults(s *scenarios.Scenario) (all []warning) {
+	for i, name := range f.With {
+		x := extras[slices.IndexFunc(extras, func(x extra) bool { return x.name == name })]
+		if why := f.whyIdle(x, s); why != "" {
+			all = append(all, warning{fmt.Sprintf("with[%d]", i), fmt.Errorf("%s has no effect: %s", name, why)})
+		}
+	}
+	if len(f.Faults.Kinds) == 0 && f.Faults.Max > 0 && !drawsFaults(s) {
+		all = append(all, warning{"faults.kinds", errors.New("it is empty, so no fault is injected; leave it out for the default faults, or write max: 0 for none")})
+	}
+	return all
+}
+
+// whyIdle says why an entry of with adds no fault to the scenario, or returns "".
+func (f *File) whyIdle(x extra, s *scenarios.Scenario) string {
+	exposes := func(servers bool) bool {
+		return slices.ContainsFunc(s.System.Roles, func(r deploy.Role) bool { return r.Server == servers && !r.Spared })
+	}
+	ofServers := x.needsServers || x.needsEnsemble
+	switch {
+	case !ofServers && s.Clients == 0:
+		return "it hits only clients, and the file has none; servers are killed and paused by default, and have server-clocks"
+	case !ofServers && !exposes(false):
+		return "it hits only clients, and they are all spared"
+	case ofServers && !exposes(true):
+		return "it hits only servers, and they are all spared"
+	case x.needsServers && f.Faults.Max == 0:
+		return "faults.max is 0"
+	case x.kinds != nil && !slices.ContainsFunc(x.kinds, func(k fault.Kind) bool { return slices.Contains(f.Faults.Kinds, k) }):
+		return fmt.Sprintf("faults.kinds lists none of %v", slices.Compact(slices.Clone(x.kinds)))
+	}
+	return ""
+}
+
+// drawsFaults reports whether one of the scenario's first plans has a fault.
+func drawsFaults(s *scenarios.Scenario) bool {
+	for seed := range uint64(tries) {
+		if len(s.Draw(seed+1).Faults) > 0 {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,54 @@
+package spec_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/scenarios/spec"
+)
+
+// assertWarnings takes YAML files, each with a part of its warning, or "" if it has none.
+func assertWarnings(t *testing.T, files map[string]string) {
+	if err := trap.Available(); err != nil {
+		t.Skip(err)
+	}
+	for text, want := range files {
+		file := filepath.Join(t.TempDir(), "mine.yaml")
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o666))
+		_, f, err := spec.ReadFile(file)
+		require.NoError(t, err, text)
+		if want == "" {
+			assert.Empty(t, f.Warnings(), text)
+		} else {
+			assert.ErrorContains(t, errors.Join(f.Warnings()...), want, text)
+		}
+	}
+}
+
+const (
+	loneServer      = "roles: [{name: db, server: true, disk: true, command: sleep 9}]\n"
+	serverAndClient = "roles: [{name: db, server: true, disk: true, command: sleep 9}, {name: c, command: sleep 9}]\n"
+)
+
+func TestFaultsThatAreNeverInjectedGetAWarning(t *testing.T) {
+	assertWarnings(t, map[string]string{
+		loneServer + "faults: {kinds: []}":                             "line 2, faults.kinds: it is empty, so no fault is injected",
+		"roles: [{name: c, command: sleep 9}]\nfaults: {kinds: []}":    "no fault is injected",
+		loneServer + "with: [kills]":                                   "line 2, with[0]: kills has no effect: it hits only clients",
+		serverAndClient + "with: [pauses]\nfaults: {roles: [db]}":      "clients, and they are all spared",
+		serverAndClient + "with: [disk-errors]\nfaults: {spare: [db]}": "servers, and they are all spared",
+		loneServer + "with: [server-clocks]\nfaults: {max: 0}":         "faults.max is 0",
+		loneServer + "with: [disk-damage]\nfaults: {kinds: [kill]}":    "faults.kinds lists none of [rot wipe]",
+		loneServer + "with: [disk-damage]\nfaults: {kinds: [rot]}":     "",
+		loneServer + "with: [disk-errors, server-clocks]":              "",
+		loneServer + "faults: {kinds: [], max: 0}":                     "",
+		serverAndClient + "with: [kills]\nfaults: {kinds: []}":         "",
+		serverAndClient + "with: [kills]\nfaults: {max: 0}":            "",
+	})
+}
