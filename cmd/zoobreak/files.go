@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -148,4 +149,15 @@ func expectations(hunted []*scenarios.Scenario) (rules []string) {
 		}
 	}
 	return rules
+}
+
+// admitExpectations refuses a hunt that can only fail, because a file expects a rule that does not exist. Other commands
+// only warn of that, so that the plans of such a file still replay.
+func admitExpectations(hunted []*scenarios.Scenario) error {
+	for _, rule := range expectations(hunted) {
+		if correct.Title(rule) == "" {
+			return usage("nothing was run, because no run can violate %q", rule)
+		}
+	}
+	return nil
 }

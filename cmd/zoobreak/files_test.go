@@ -57,3 +57,13 @@ func TestAScenarioFromAFile(t *testing.T) {
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, "zoobreak: pair.json: line 7, clints: there is no such field; there are ")
 }
+
+func TestAHuntRefusesToExpectAnUnknownRule(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	write(t, filepath.Join(dir, "pair.json"), strings.Replace(calmPair, "committed-log", "commited-log", 1))
+	r := zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..1")
+	require.Equal(t, 64, r.code, r.err)
+	require.Contains(t, r.err, `line 10, expects: no rule is called "commited-log-durability"`)
+	require.Equal(t, 1, zoobreakIn(t, dir, "run", "pair.json").code, "the file still runs")
+}

@@ -163,6 +163,9 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 		args, f.keepGoing = []string{"lock"}, true
 	}
 	hunted, test, err := f.choose(args)
+	if err == nil {
+		err = admitExpectations(hunted)
+	}
 	if err != nil {
 		return cfg, test, err
 	}

@@ -59,6 +59,9 @@ func read(text []byte, dir, name string) (*scenarios.Scenario, *File, error) {
 	var only File
 	decoder := jsonplace.Decoder{Unknown: unknownKey}
 	if err := decoder.Decode(text, &only); err != nil {
+		if placed := new(jsonplace.Error); errors.As(err, &placed) && placed.Path == "expects" {
+			err = fmt.Errorf("%w; write several rules with commas and without brackets, as in \"LOG-lost, LOG-offsets\"", err)
+		}
 		return nil, nil, err
 	}
 	base, path, err := only.base(dir)
@@ -81,7 +84,7 @@ func read(text []byte, dir, name string) (*scenarios.Scenario, *File, error) {
 	if err := drawable(s); err != nil {
 		return nil, nil, jsonplace.At(text, "", err)
 	}
-	for _, w := range slices.Concat(f.literalVariables(), f.idleFaults(s)) {
+	for _, w := range slices.Concat(f.literalVariables(), f.idleFaults(s), f.unknownRules()) {
 		f.warnings = append(f.warnings, jsonplace.At(text, w.path, w.err))
 	}
 	return s, f, nil

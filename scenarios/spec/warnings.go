@@ -3,8 +3,11 @@ package spec
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
+	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -53,4 +56,21 @@ func drawsFaults(s *scenarios.Scenario) bool {
 		}
 	}
 	return false
+}
+
+// unknownRules finds the names in expects that no rule has.
+func (f *File) unknownRules() (all []warning) {
+	for _, name := range strings.Fields(strings.ReplaceAll(f.Expects, ",", " ")) {
+		if correct.Title(name) != "" {
+			continue
+		}
+		advice := `write the id that a finding has after "rule", such as ME-belief`
+		for _, rule := range slices.Sorted(maps.Keys(correct.Answers())) {
+			if strings.EqualFold(rule, name) {
+				advice = "write " + rule
+			}
+		}
+		all = append(all, warning{"expects", fmt.Errorf("no rule is called %q; %s", name, advice)})
+	}
+	return all
 }

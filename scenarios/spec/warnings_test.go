@@ -52,3 +52,13 @@ func TestFaultsThatAreNeverInjectedGetAWarning(t *testing.T) {
 		serverAndClient + "with: [kills]\nfaults: {max: 0}":            "",
 	})
 }
+
+func TestExpectsNamesRules(t *testing.T) {
+	assertWarnings(t, map[string]string{
+		loneServer + "expects: LOG-lost, log-offsets":  `line 2, expects: no rule is called "log-offsets"; write LOG-offsets`,
+		loneServer + "expects: true":                   `no rule is called "true"`,
+		loneServer + "expects: LOG-lost, process-fail": "",
+	})
+	_, err := readYAML(t, loneServer+"expects: [LOG-lost, LOG-offsets]")
+	assert.ErrorContains(t, err, "with commas and without brackets")
+}
