@@ -308,6 +308,9 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		return internal(err)
 	}
 	result.Canary = summary.Canary
+	if len(found) == 0 { // otherwise the findings have the mismatches
+		result.Unseen = summary.Mismatches
+	}
 	if f.result != "" {
 		if err := result.Save(f.result); err != nil {
 			return internal(err)

@@ -127,10 +127,37 @@ static void say(const char *line) { puts(line); fflush(stdout); }
 
 // huntCopyDetector hunts a program with that beginning and these statements.
 func huntCopyDetector(t *testing.T, statements string, flags ...string) result {
+	return buildCopyDetector(t, statements)(slices.Concat([]string{"hunt", "--clients", "1", "--workers", "1", "--seeds", "1..4"}, flags, []string{"--", "./copy"})...)
+}
+
+// buildCopyDetector returns the command in a directory that has such a program as ./copy.
+func buildCopyDetector(t *testing.T, statements string) func(...string) result {
 	dir, zoobreak := programsIn(t, map[string]string{"copy.c": copyDetector + "int main(void) {" + statements + " sleep(1000); }\n"})
 	out, err := exec.Command("cc", "-o", filepath.Join(dir, "copy"), filepath.Join(dir, "copy.c")).CombinedOutput()
 	require.NoError(t, err, "%s", out)
-	return zoobreak(slices.Concat([]string{"hunt", "--clients", "1", "--workers", "1", "--seeds", "1..4"}, flags, []string{"--", "./copy"})...)
+	return zoobreak
+}
+
+func TestMergedShardsReportMismatchesAsOneHuntDoes(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	for _, condition := range []string{"copied()", "!copied()"} {
+		zoobreak := buildCopyDetector(t, `watch(); sleep(1); if (`+condition+`) say("zoobreak: fail it differs");`)
+		hunt := func(flags ...string) result {
+			return zoobreak(slices.Concat([]string{"hunt", "--clients", "1", "--workers", "1", "--seeds", "1..8", "--shrink", "0"}, flags, []string{"--", "./copy"})...)
+		}
+		whole := hunt()
+		require.Equal(t, 70, whole.code, whole.err)
+		for _, i := range []string{"1", "2"} {
+			require.Equal(t, 70, hunt("--shard", i+"/2", "--out", "out"+i, "--result", i+".jsonl").code, condition)
+		}
+		merged := zoobreak("merge", "1.jsonl", "2.jsonl", "--out", "merged")
+		assert.Equal(t, 70, merged.code, condition)
+		assert.Contains(t, whole.err, merged.err, condition)
+		assert.Contains(t, merged.err, "ran differently", condition)
+	}
 }
 
 func TestAFindingThatOnlyASnapshotShowsIsUnconfirmed(t *testing.T) {

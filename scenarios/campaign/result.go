@@ -27,6 +27,8 @@ type Result struct {
 	Runs     []Run   // by seed, and of one seed by scenario
 	Findings []Told  // in the same order, and of one run by signature
 	Canary   *Canary // that was planted, if one was
+	// Unseen counts the runs that passed from a snapshot, and showed a finding when a hunt repeated them without.
+	Unseen int
 }
 
 // Program is what must be equal for results to belong to one campaign.
@@ -224,15 +226,25 @@ func (r *Result) Summary() Summary {
 		s.add(x, r.Program.Accept)
 		s.WallNS += x.WallNS
 	}
-	for _, f := range r.Findings {
-		s.Mismatches += f.Mismatches
-	}
+	s.Mismatches = r.mismatches()
 	s.Findings = len(s.Failing)
 	s.Missing, s.Canary = r.missing(), r.Canary
 	s.Hollow = r.missingShards()
 	s.Missing += uint64(len(s.Hollow)) // each had one run at least
 	s.conclude()
 	return s
+}
+
+// mismatches counts the replays that differed. One hunt replays each signature once, and repeats its last run only if it has
+// no finding, so what several shards did alike counts once.
+func (r *Result) mismatches() (n int) {
+	counted := map[string]bool{}
+	for _, f := range r.Findings {
+		if f.Mismatches > 0 && !counted[f.Finding.Signature] {
+			n, counted[f.Finding.Signature] = n+f.Mismatches, true
+		}
+	}
+	return cmp.Or(n, r.Unseen)
 }
 
 // SummaryOf counts one run that was no part of a hunt, such as that of a saved plan. It must have its history.

@@ -24,6 +24,7 @@ type resultHead struct {
 	Ranges []Range `json:"ranges"`
 	Shards []Shard `json:"shards,omitempty"`
 	Canary *Canary `json:"canary,omitempty"`
+	Unseen int     `json:"unseen,omitempty"`
 	Program
 }
 
@@ -39,7 +40,7 @@ func (r *Result) Save(file string) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
-	err := e.Encode(resultHead{"campaign", resultFormat, r.Ranges, r.Shards, r.Canary, r.Program})
+	err := e.Encode(resultHead{"campaign", resultFormat, r.Ranges, r.Shards, r.Canary, r.Unseen, r.Program})
 	for i := range r.Runs {
 		err = errors.Join(err, e.Encode(resultLine{Run: &r.Runs[i]}))
 	}
@@ -118,7 +119,7 @@ func readHead(d *jsonplace.Decoder, n int, line []byte) (*Result, error) {
 	if head.Format != resultFormat {
 		return nil, fmt.Errorf("line %d: format is %d; this zoobreak reads %d", n, head.Format, resultFormat)
 	}
-	return &Result{Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary}, nil
+	return &Result{Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary, Unseen: head.Unseen}, nil
 }
 
 func (r *Result) readEntry(d *jsonplace.Decoder, n int, line []byte) error {
