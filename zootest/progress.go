@@ -58,7 +58,7 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 	c.Listen.Shrinking = func(s reports.ShrinkStep) {
 		if time.Since(shown) >= progressEvery {
 			shown = time.Now()
-			h.announce(progress.Shrinking(s, c.Shrink))
+			h.announce(progress.Shrinking(s, 0))
 		}
 	}
 	c.Listen.Finding = h.relayIfInterrupted

@@ -233,9 +233,9 @@ func (f huntFlags) begin(cfg campaign.Config, test *usertest.Test) (r *campaign.
 }
 
 // listener shows a hunt's runs and findings as they come, and adds the findings to its result.
-func (p *printer) listener(ctx context.Context, b *board, result *campaign.Result, shrinkRuns int, tour bool) campaign.Listener {
+func (p *printer) listener(ctx context.Context, b *board, result *campaign.Result, tour bool) campaign.Listener {
 	return campaign.Listener{
-		Run: p.run, Closer: b.closer, Shrinking: p.shrinking(shrinkRuns), Undecided: p.undecided,
+		Run: p.run, Closer: b.closer, Shrinking: p.shrinking(0), Undecided: p.undecided,
 		Progress: func(s campaign.Summary) {
 			p.progress(s)
 			b.progress(s)
@@ -284,7 +284,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		return internal(err)
 	}
 	b := newBoard(p, cfg)
-	cfg.Listen = p.listener(ctx, b, result, cfg.Shrink, tours(c, args))
+	cfg.Listen = p.listener(ctx, b, result, tours(c, args))
 	if f.result != "" { // what nobody will read is not kept: it grows with every run
 		cfg.Listen.Record = result.Add
 	}

@@ -142,7 +142,7 @@ func (p *printer) saveAsSeen(f campaign.Found) {
 	}
 }
 
-// shrinking returns the function that shows the progress of shrinking, which may take so many runs.
+// shrinking returns the function that shows the progress of shrinking, which may take so many runs; 0 if that is not known.
 func (p *printer) shrinking(budget int) func(reports.ShrinkStep) {
 	return func(s reports.ShrinkStep) {
 		if p.json || p.status == nil {
