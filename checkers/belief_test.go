@@ -141,7 +141,7 @@ func TestPhantom(t *testing.T) {
 			s.closing(2)
 			s.end(asking, history.OK, nil)
 		}, verdict: outcome.Fail, examined: 2, threat: 1, found: []string{"U6-phantom-acquire: granted without its node"},
-			says: "client B requested /lock at 0.300000s and acquired it at 0.500000s, but its own lock node did not exist"},
+			says: "client B requested /lock at 0.300000s and acquired it at 0.500000s, but found that the lock was not its own"},
 
 		{name: "a session lost while an acquire fails is a threat that was met", log: func(s *story) {
 			asking := s.call(lockOp(history.Acquire, 1, 0))

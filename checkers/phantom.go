@@ -24,7 +24,7 @@ func judgeAcquire(r *Result, op *history.Op) {
 	}
 	if op.Kind == history.Phantom {
 		r.Find(phantomAcquire, "granted without its node", outcome.Bug, []uint64{op.Call},
-			"%s requested %s at %s and acquired it at %s, but its own lock node did not exist",
+			"%s requested %s at %s and acquired it at %s, but found that the lock was not its own",
 			ClientName(op.Client), op.Name, op.CallAt, When(op))
 	}
 }

@@ -109,7 +109,7 @@ var rules = []Rule{
 	{meEffect, effectsChecker, "Only the holder of a lock changes what the lock protects, so no update is lost.", outcome.Bug, Safety, lostWhileHeld},
 	{meEffectFenced, fencedChecker, "A resource that checks fencing tokens rejects any token older than one it has seen, and loses no update.", outcome.Bug, Safety, staleRejected},
 	{meBelief, beliefChecker, "At any snapshot in time no two clients think they hold the same lock.", outcome.Bug, Weakness, lostWhileHeld},
-	{phantomAcquire, phantomChecker, "When a lock call succeeds, the caller's lock node exists.", outcome.Bug, Safety, lostWhileAcquire},
+	{phantomAcquire, phantomChecker, "When a lock call succeeds, the caller has the lock.", outcome.Bug, Safety, lostWhileAcquire},
 	{orphanNode, orphanChecker, "A failed lock or unlock call leaves no node behind, because that node would block all other clients.", outcome.Bug, Progress, lockCallFailed},
 	{linearizable, lockChecker, "Grants, releases and session ends of a lock are linearizable, with one holder at a time and increasing tokens.", outcome.Bug, Safety, lostWhileHeld},
 	{replyOrder, repliesChecker, "Each request of a connection gets one reply, in the order of the requests.", outcome.Bug, Safety, writeRefused},

@@ -80,7 +80,7 @@ func opAction(op *history.Op) string {
 	case history.EffectWrite:
 		return writeText(op)
 	case history.Phantom:
-		return "believes that it acquired " + name(op.Name) + ", but its own lock node does not exist"
+		return "believes that it acquired " + name(op.Name) + ", but finds that the lock is not its own"
 	case history.Note:
 		return "logs: " + output.Abridge(op.Name)
 	case history.Wire:

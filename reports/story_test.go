@@ -139,7 +139,7 @@ func TestHowOperationsEnd(t *testing.T) {
 		{op(history.EffectWrite, history.Fail, 0, ""), "tries to write x = 7: rejected"},
 		{op(history.EffectWrite, history.Pending, 0, ""), "tries to write x = 7; no answer ever arrives"},
 		{op(history.EffectWrite, history.Pending, 3, ""), "writes x = 7 (version 3); no answer ever arrives"},
-		{op(history.Phantom, history.OK, 0, ""), "believes that it acquired x, but its own lock node does not exist"},
+		{op(history.Phantom, history.OK, 0, ""), "believes that it acquired x, but finds that the lock is not its own"},
 		{op(history.Note, history.OK, 0, ""), "logs: x"},
 		{op(history.Wire, history.Pending, 0, ""), "sends x; no answer ever arrives"},
 	} {

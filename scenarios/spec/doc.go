@@ -6,7 +6,7 @@
 // Does not own: programs, operations and checkers. A file says which built-in scenario it is like, and has those of that one;
 // who wants others writes Go (scenarios.Scenario, zootest.HuntScenario).
 //
-// May import: scenarios and scenarios/library, checkers, history, history/outcome, client, sim/fault, clock, internal/lib/jsonplace.
+// May import: scenarios and scenarios/library, checkers, history, history/outcome, client, sim/fault, clock, internal/lib/jsonplace, reports/correct.
 //
 // Start reading at: File, then Read.
 package spec
