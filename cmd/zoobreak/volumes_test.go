@@ -93,7 +93,7 @@ func TestOnlyListedFaultsMustFireWithoutAConnection(t *testing.T) {
 		"roles: [" + role + ", server: true}]\nfaults: {kinds: [reset]}": 2,
 	} {
 		_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": system + "\nduration: 2s\nsettle: 1s\n"})
-		r := zoobreak("hunt", "--workers", "1", "--seeds", "1..3", "locks.yaml")
+		r := zoobreak("hunt", "--workers", "1", "--seeds", "1..8", "locks.yaml")
 		assert.Equal(t, code, r.code, system+r.out+r.err)
 		assert.Equal(t, code == 2, strings.Contains(r.out, "never fired"), r.out)
 		assert.Equal(t, code == 0, strings.Contains(r.out, "not checked: faults of the network"), r.out)
