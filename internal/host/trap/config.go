@@ -40,6 +40,9 @@ type Config struct {
 	Operator Operator
 	// Tape is shared by the guests of a run that makes or uses a snapshot; nil: it does neither.
 	Tape *tape.Session
+	// State, if set, gives restarts a fixed boot: see boot.go. It is the path of the first file or directory that the program reads and
+	// that may change during a run. Until it uses that or the network, the program must not care about its clocks, ids or random bytes.
+	State string
 	// Engine5 keeps the behavior of that engine wherever a stored plan would otherwise run differently.
 	Engine5 bool
 

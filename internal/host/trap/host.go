@@ -61,6 +61,7 @@ type host struct {
 	inodes                         uint64
 	spare                          []byte
 
+	booting         bool // it is in a fixed boot
 	running, paused bool
 	stopping        bool  // it has been sent SIGTERM
 	over            bool  // no thread runs any more
@@ -93,6 +94,9 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	if g.step != nil {
 		h.points = nil
 	}
+	if h.booting = g.hasFixedBoot(); h.booting {
+		h.lastID = fixedIncarnation * idsPerIncarnation
+	}
 	address, _ := netip.ParseAddr(c.Machine.Host.Name())
 	h.about = procfs.Host{Name: c.HostName, Addr: address, NameServer: socket.NameServer, Key: c.Machine.Key, Boots: g.machine.Incarnation - 1}
 	launcher, first, err := h.startLauncher()
@@ -108,9 +112,11 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	return h, nil
 }
 
-// reseed takes the guest's key for all that is drawn from now on.
+// reseed takes the guest's key, or that of its fixed boot, for all that is drawn from now on.
 func (h *host) reseed() {
-	h.key = h.guest.key()
+	if h.key = h.guest.key(); h.booting {
+		h.key = h.guest.config.Machine.Key.Of("fixed boot")
+	}
 	h.preempt = rng.Pick[uint64](h.key.Of("preemption"), 0, 64, 16, 4)
 	h.page.Random = h.key.Of("rdrand").Uint64()
 }
@@ -123,7 +129,11 @@ func (h *host) startLauncher() (launcher *tape.Thread, first *process, err error
 		err = fmt.Errorf("%s cannot be executed: %w", h.program.Path, errno)
 	} else {
 		command.Env = h.withoutLeakSanitizer(command.Env)
-		launcher, err = h.guest.config.Tape.Start(command, policyOf(&h.guest.config))
+		if c := &h.guest.config; h.booting {
+			launcher, err = c.Tape.Restart(c.HostName, command, policyOf(c))
+		} else {
+			launcher, err = c.Tape.Start(command, policyOf(c))
+		}
 	}
 	if err != nil {
 		h.unmount()

@@ -21,7 +21,7 @@ func (t *thread) refuse(what string, errno syscall.Errno) result {
 func (t *thread) atPoint(event, subject string, call func() result) result {
 	h := t.host
 	now := h.guest.kernel.Now()
-	if h.points == nil || !h.points.Awaited(event, now) {
+	if h.points == nil || h.booting || !h.points.Awaited(event, now) {
 		return call()
 	}
 	begin := h.points.Reach(event, now)

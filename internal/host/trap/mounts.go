@@ -39,7 +39,7 @@ func (h *host) mount() {
 		roots = roots[:4]
 	}
 	installed := h.image()
-	h.mirrors.New = g.config.Tape.NewMemory
+	h.mirrors.New = h.newMemory
 	for _, root := range roots {
 		d, lower, home, key := g.fileSystem(root), *installed, "", h.key.Of(root)
 		if root == "/" {

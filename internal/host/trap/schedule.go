@@ -75,22 +75,30 @@ func (h *host) run() {
 	for ; len(h.errands) > 0; h.errands = h.errands[1:] {
 		h.errands[0]()
 	}
-	for h.alive() && h.restUntil <= h.mono {
-		t, r := h.pick()
-		if t == nil {
-			h.calls, h.hostCalls, h.realReads, h.slices = 0, 0, 0, 0
-			break
-		}
-		h.beginAccounting(t)
-		h.turn(t, r)
-		h.account()
-		h.wakeSpinners(t)
+	if h.runThreads(); h.booting && h.alive() {
+		h.endBoot()
+		h.runThreads()
 	}
 	h.reportInstructions()
 	if h.running = false; h.alive() {
 		h.wakeAt(h.nextDeadline())
 	} else if h.exit != nil {
 		h.guest.ended(*h.exit, h.stopping)
+	}
+}
+
+// runThreads returns when no thread can go on, or the host rests.
+func (h *host) runThreads() {
+	for h.alive() && h.restUntil <= h.mono {
+		t, r := h.pick()
+		if t == nil {
+			h.calls, h.hostCalls, h.realReads, h.slices = 0, 0, 0, 0
+			return
+		}
+		h.beginAccounting(t)
+		h.turn(t, r)
+		h.account()
+		h.wakeSpinners(t)
 	}
 }
 

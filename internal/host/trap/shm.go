@@ -65,7 +65,7 @@ func (t *thread) shmget() result {
 	case len(h.shared) >= maxSharedSegments:
 		return t.refuse("more than 128 segments of shared memory", syscall.ENOSPC)
 	}
-	memory, errno := h.guest.config.Tape.NewMemory()
+	memory, errno := h.newMemory()
 	if errno != 0 {
 		return t.refuse("shared memory: "+errno.Error(), syscall.ENOMEM)
 	}

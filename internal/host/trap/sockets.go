@@ -85,7 +85,11 @@ func onSocket(handle func(t *thread, d *description, s *socketFile) result) func
 const maxAddress = 128 // sizeof(struct sockaddr_storage)
 
 func (t *thread) address(at uint64, size int) (socket.Addr, syscall.Errno) {
-	return socket.ParseSockaddr(t.bytes(at, min(size, maxAddress)))
+	address, errno := socket.ParseSockaddr(t.bytes(at, min(size, maxAddress)))
+	if address.IP.IsValid() {
+		t.host.endBoot()
+	}
+	return address, errno
 }
 
 // putSized stores a value in a buffer whose size is at an address, and the value's size there.

@@ -48,7 +48,10 @@ func (h *host) startClock() {
 
 // readClock brings the clock page up to date.
 func (h *host) readClock() {
-	now := h.clock.Now()
+	now := clock.Now{Wall: simclock.Start}
+	if !h.booting {
+		now = h.clock.Now()
+	}
 	h.mono = uptime + int64(now.Mono)
 	h.page.Now, h.page.Limit = max(h.page.Now, h.mono), h.mono+clockLead
 	wall := h.date.UnixNano() + int64(now.Wall-simclock.Start) - h.mono

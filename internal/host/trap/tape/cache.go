@@ -27,6 +27,9 @@ type Use struct {
 	Restored   bool   `json:"restored,omitempty"`   // it has skipped its start-up
 	Checkpoint bool   `json:"checkpoint,omitempty"` // and more than that
 	Why        string `json:"why,omitempty"`        // it has not
+
+	Boots     int    `json:"boots,omitempty"`       // so many of its restarts have skipped their boot
+	WhyNoBoot string `json:"why_no_boot,omitempty"` // one has not, although it was not the first
 }
 
 // Cache is the snapshots of a process, which runs one world at a time. The zero value is empty.
@@ -38,6 +41,8 @@ type Cache struct {
 	broken    Key         // its processes could not be frozen or copied, which cost a second start-up
 	brokenBy  string
 	unfit     Key // a checkpoint of it could not be made or restored
+	noBoots   Key // a restart has cost it a run
+	noBootsBy string
 	use       Use
 }
 
@@ -63,6 +68,23 @@ func (x *snapshot) ancestry() (all []*snapshot) {
 // which is without any. Checkpoints are among them up to the time shared, until which the run is expected to be like earlier ones.
 // The caller goes on to the next if a session has Failed, and closes its groups in any case.
 func (c *Cache) Sessions(key Key, shared time.Duration) iter.Seq[*Session] {
+	return func(yield func(*Session) bool) {
+		// A run that fails for a restart is repeated from the first session on, without snapshots of boots.
+		repeat := false
+		c.sessions(key, shared)(func(s *Session) bool {
+			more := yield(s)
+			if why, ok := s.bootFailure(); ok && more {
+				c.noBoots, c.noBootsBy, repeat = key, why, true
+			}
+			return more && !repeat
+		})
+		if repeat {
+			c.sessions(key, shared)(yield)
+		}
+	}
+}
+
+func (c *Cache) sessions(key Key, shared time.Duration) iter.Seq[*Session] {
 	return func(yield func(*Session) bool) {
 		why := "the worker had no snapshot of that start-up yet"
 		for _, x := range c.fitting(key, shared) {

@@ -4,7 +4,8 @@
 // had exchanged until then. The simulator's own state is never copied: a later run rebuilds it by running against the tape, with
 // no process, and gets copies of the templates where the tape ends.
 //
-// A checkpoint is a snapshot of a later instant. It is made of the copies of an earlier one, whose tape it continues.
+// A checkpoint is a snapshot of a later instant. It is made of the copies of an earlier one, whose tape it continues. The boot of a
+// restarted program can have a snapshot of its own (boot.go).
 //
 // Invariant: the tape has a checksum of everything that the simulator has told a process. So a run that reaches the end of
 // the tape would have brought new processes to the state of the templates, whatever its plan. Any other run is repeated afresh.

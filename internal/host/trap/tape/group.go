@@ -93,6 +93,9 @@ func (g *Group) Unsimulated() []child.Instruction {
 
 // Close kills the processes, but not their templates.
 func (g *Group) Close() {
+	if s := g.session; s.isBoot() && !s.is(failed) { // a boot that is cut short has not differed
+		s.mode = live
+	}
 	if g.session.ask("close", g.number); g.real != nil {
 		g.real.Close()
 	}

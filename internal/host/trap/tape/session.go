@@ -24,7 +24,11 @@ type Session struct {
 
 	groups  []*Group
 	files   []*memory
-	threads uint64 // how many there have been
+	threads uint64 // the number of the latest
+
+	branched bool       // the start-up is over
+	boots    []*Session // of the run's restarts
+	boot     bootOf
 }
 
 type mode uint8
@@ -50,8 +54,12 @@ func (c *Cache) play(x *snapshot, shared time.Duration) *Session {
 	return &Session{cache: c, key: x.key, shared: shared, mode: playing, tape: x.tape, snapshot: x, why: "the start-up differed from that of the snapshot"}
 }
 
-// Failed reports whether the run must be repeated with the next session. It is asked when the tape should have ended.
-func (s *Session) Failed() bool { return s.is(failed) || s.is(playing) }
+// Failed reports whether the run must be repeated with the next session. It is asked when the tape should have ended, and after
+// the last restart.
+func (s *Session) Failed() bool {
+	_, byBoot := s.bootFailure()
+	return byBoot || s.is(failed) || s.is(playing)
+}
 
 func (s *Session) is(m mode) bool { return s != nil && s.mode == m }
 
@@ -60,8 +68,10 @@ func (s *Session) taping() bool { return s != nil && s.mode != live }
 
 // refuse ends a recording, and lets the run go on.
 func (s *Session) refuse(why string) {
-	if s.snapshot == nil { // a run without a checkpoint has lost nothing
-		s.cache.use.Why = "no snapshot can be made: " + why
+	if why = "no snapshot can be made: " + why; s.isBoot() {
+		s.cache.use.WhyNoBoot = why
+	} else if s.snapshot == nil { // a run without a checkpoint has lost nothing
+		s.cache.use.Why = why
 	}
 	s.mode, s.tape = live, nil
 }

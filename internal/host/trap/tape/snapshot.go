@@ -17,6 +17,8 @@ type snapshot struct {
 	tape      []byte
 	templates []*child.Template // of each group that the tape starts; nil if it had been closed
 	files     []*savedFile      // likewise, of each memory file
+
+	boots map[string]*snapshot // of a start-up, by host
 }
 
 // Branch is called where the start-up ends, and reports whether the run may go on. See Reach.
@@ -26,7 +28,10 @@ func (s *Session) Branch() bool { return s.Reach(0) }
 // reports whether the run may go on. A recording becomes a snapshot, if it can. Either way the run goes on with copies of the
 // templates, so the run that makes a snapshot is like those that use it.
 func (s *Session) Reach(at time.Duration) bool {
-	switch {
+	if s == nil {
+		return true
+	}
+	switch s.branched = true; {
 	case s.is(recording):
 		if s.freeze(at); s.mode == playing {
 			s.cache.add(s.snapshot)
@@ -105,11 +110,7 @@ func (s *Session) prepareSnapshot(at time.Duration) (*snapshot, error) {
 		if g.real == nil {
 			continue
 		}
-		threads := make([]*child.Thread, len(g.threads))
-		for k, t := range g.threads {
-			threads[k] = t.real
-		}
-		m, err := child.NewTemplate(g.real, threads)
+		m, err := g.newTemplate()
 		if err != nil {
 			return nil, err
 		}
@@ -149,6 +150,14 @@ func (s *Session) spoil(x *snapshot, why string) {
 	}
 }
 
+func (g *Group) newTemplate() (*child.Template, error) {
+	threads := make([]*child.Thread, len(g.threads))
+	for i, t := range g.threads {
+		threads[i] = t.real
+	}
+	return child.NewTemplate(g.real, threads)
+}
+
 func (g *Group) attach(m *child.Template) error {
 	real, threads, err := m.Copy()
 	if err != nil {
@@ -171,5 +180,8 @@ func (x *snapshot) close() {
 		if f != nil && !f.borrowed {
 			f.real.Close()
 		}
+	}
+	for _, boot := range x.boots {
+		boot.close()
 	}
 }

@@ -11,6 +11,7 @@ type snapshot struct{ lineage }
 
 func (*Cache) play(*snapshot, time.Duration) *Session { return &Session{} }
 func (*Cache) record(Key, time.Duration) *Session     { return &Session{} }
+func (*Session) bootFailure() (string, bool)          { return "", false }
 func (*snapshot) close()                              {}
 
 // Branch reports true.
