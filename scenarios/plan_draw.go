@@ -213,6 +213,7 @@ func (s *Scenario) drawRoot(p *Plan, key rng.Key) {
 	if key.Of("mixed").Chance(1, 2) {
 		p.Root.Mixed = mixedSegments
 	}
+	p.Root.FixedBoots = s.service().observed() != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
 	if s.hasGuestClients() && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() {
 		p.Root.Clients = clock.Span(clientStartup)

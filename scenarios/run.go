@@ -137,7 +137,9 @@ func (s *Scenario) trainingPlan() *Plan {
 	plain := *s
 	plain.variant = nil
 	p := plain.Draw(1)
-	p.Faults, p.Lasting, p.LeanJVM = nil, nil, false
+	if p.Faults, p.Lasting, p.LeanJVM = nil, nil, false; p.Root != nil {
+		p.Root.FixedBoots = false
+	}
 	return p
 }
 

@@ -21,4 +21,10 @@ func (p *printer) starts(s worker.Starts) {
 	for _, why := range slices.Sorted(maps.Keys(s.Afresh)) {
 		printable.Fprintf(p.out, "  %s started afresh: %s\n", count(s.Afresh[why], "run"), why)
 	}
+	if s.Boots > 0 {
+		printable.Fprintf(p.out, "  %s began from a snapshot\n", count(s.Boots, "restart"))
+	}
+	for _, why := range slices.Sorted(maps.Keys(s.NoBoot)) {
+		printable.Fprintf(p.out, "  %s had a restart without one: %s\n", count(s.NoBoot[why], "run"), why)
+	}
 }

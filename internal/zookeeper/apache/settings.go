@@ -47,6 +47,8 @@ type Settings struct {
 	Engine5              bool // the plan is a stored one, in which a server's epoch is not repaired
 	// ListsLeaves makes an audit ask for the children of nodes that have none, which doubles its cost. It is for plans that may be stored ones.
 	ListsLeaves bool
+	// FixedBoots makes all restarts of a server alike until it uses its State or the network.
+	FixedBoots bool
 
 	// FirstRelease, if set, is the release of each server's first incarnation.
 	FirstRelease string
@@ -62,6 +64,14 @@ type Settings struct {
 
 // HostPrefix and the id of a server are its name in a reconfiguration.
 const HostPrefix = "server-"
+
+// State returns the first path that a starting server reads and that may change during a run.
+func (s Settings) State() string {
+	if s.Reconfig {
+		return root + "/zoo.cfg"
+	}
+	return root + "/" + dataDir
+}
 
 func (s Settings) voters() int { return len(s.Hosts) - s.Observers - s.Spares }
 

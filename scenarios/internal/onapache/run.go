@@ -63,6 +63,9 @@ func (r *Run) Attach(server int, c *trap.Config) {
 	if r.settings.Reconfig {
 		m.Sockets.Names.Groups = append(m.Sockets.Names.Groups, socket.Group{Each: apache.HostPrefix, Hosts: r.settings.Hosts})
 	}
+	if r.settings.FixedBoots {
+		c.State = r.settings.State()
+	}
 	if r.settings.FirstRelease != "" {
 		first := *c.Program
 		first.Args = apache.Args(first.Args[0], apachezk.DebianClassPath()) // the class-data archive is that of the other jars

@@ -21,6 +21,8 @@ type Root struct {
 	// Clients is how long after their start the clients are part of the start-up at most. It ends earlier if one connects,
 	// declares or exits, so that each run has its own races between them. With 0 it ends before they start.
 	Clients clock.Span `json:"clients,omitempty"`
+	// FixedBoots says that all restarts of one of Apache's servers are alike until it uses its data or the network.
+	FixedBoots bool `json:"fixed_boots,omitempty"`
 }
 
 // startupKey returns the source of a real process's randomness until the run branches.

@@ -80,6 +80,9 @@ func (w *world) proceed(err error, o Options) (out *outcome.Outcome, clean bool)
 	if observer, ok := w.service.Hooks.(serverObserver); ok && err == nil && !w.Kernel.Stopped() {
 		err = observer.Audit()
 	}
+	if w.tape.Failed() {
+		return nil, w.discard()
+	}
 	if err == nil && o.Repeat != nil && !w.Kernel.Stopped() && o.Repeat() != w.digest() {
 		err = invariant.Violation{Sentence: "two runs of one plan have the same events"}
 	}
