@@ -183,6 +183,9 @@ func (p *Plan) makeRoomFor(outages []fault.Clause) {
 const (
 	// seedsPerRoot weighs the cost of start-ups against their number.
 	seedsPerRoot = 32
+	// seedsPerSettings replaces it if a root draws the settings of the servers too. Some bugs need rare ones, and a hunt of 200
+	// seeds would otherwise try only seven.
+	seedsPerSettings = 8
 	// clientStartup is the longest Root.Clients that is drawn. It ends before the background writer's first change.
 	clientStartup = 180 * time.Millisecond
 )
@@ -198,7 +201,11 @@ func (s *Scenario) settingsKey(seed uint64, p *Plan) rng.Key {
 	if !s.hasRoots(p) {
 		return rng.New(seed).Of(s.Name)
 	}
-	return rng.New((max(seed, 1) - 1) / seedsPerRoot).Of(s.Name).Of("root")
+	seeds := uint64(seedsPerRoot)
+	if s.settings != nil || s.Knobs || s.Modes {
+		seeds = seedsPerSettings
+	}
+	return rng.New((max(seed, 1) - 1) / seeds).Of(s.Name).Of("root")
 }
 
 // drawRoot is called when the plan has its faults. One with a fault during the start-up has nothing to share.
