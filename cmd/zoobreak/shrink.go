@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -100,16 +101,37 @@ func (s saved) writeTest(f campaign.Found, file string) error {
 // signature returns what the shrunk plan must show: what the saved finding says, or the
 // most telling thing that the plan shows.
 func (s *saved) signature(c *cobra.Command) (string, error) {
-	x, err := s.replay(c, worker.Request{})
-	if err != nil {
-		return "", err
+	out, fails := s.failsOnWorker()
+	if !fails {
+		x, err := s.replay(c, worker.Request{})
+		if err != nil {
+			return "", err
+		}
+		out = x.Outcome
 	}
 	if s.record != nil {
 		return s.record.Finding.Signature, nil
 	}
-	all := x.Outcome.Findings()
+	all := out.Findings()
 	if len(all) == 0 {
 		return "", exit{exitNothing, "the plan does not fail: there is nothing to shrink"}
 	}
 	return campaign.Telling(all).Signature, nil
+}
+
+// failsOnWorker runs a plan with a root on a worker that keeps its snapshots for the candidates, which a replay's does not.
+// Anything but the expected failure is left to a replay, which explains it.
+func (s saved) failsOnWorker() (out *outcome.Outcome, fails bool) {
+	if s.plan.Root == nil {
+		return nil, false
+	}
+	out, err := s.pool.Run(worker.Request{Scenario: s.plan.Scenario, Plan: s.plan.JSON()})
+	if err != nil || out.Setup != nil {
+		return nil, false
+	}
+	if s.record == nil {
+		return out, len(out.Findings()) > 0
+	}
+	_, fails = out.Find(s.record.Finding.Signature)
+	return out, fails
 }
