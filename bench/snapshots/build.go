@@ -52,14 +52,14 @@ func (u usage) all(kind string) []line {
 	return slices.DeleteFunc(slices.Clone(u.lines), func(l line) bool { return l.Type != kind })
 }
 
-// finding returns the directory of the first finding of a rule, or with "" of any. It is empty if there is none.
-func (u usage) finding(rule string) (dir string) {
+// finding returns the first finding of a rule, or with "" of any.
+func (u usage) finding(rule string) (l line, ok bool) {
 	for _, l := range u.all("finding") {
 		if rule == "" || l.Rule == rule {
-			return l.Dir
+			return l, true
 		}
 	}
-	return ""
+	return l, false
 }
 
 // until says when a command is interrupted. The zero value lets it finish.
@@ -124,7 +124,7 @@ func (b build) warmUp(scenario string) error {
 	return err
 }
 
-// onFinding runs a command that takes the directory of a finding.
+// onFinding runs a command that takes a plan, or the directory of a finding.
 func (b build) onFinding(scenario string, args ...string) (usage, error) {
 	if isFile := filepath.Ext(scenario) != ""; isFile {
 		args = append(args, "--", scenario)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -60,17 +59,19 @@ func geometricMean(all []float64) float64 {
 func (b *bench) speed(s subject) error {
 	var perMinute, realTime [2]float64
 	var median [2]time.Duration
-	for i, x := range b.builds {
-		u, err := x.hunt(until{}, b.dir, s.scenario, b.first, s.seeds, "--keep-going")
-		if err != nil {
-			return err
-		}
+	both, err := b.sideBySide(func(x build) (usage, error) {
+		return x.hunt(until{}, b.dir, s.scenario, b.first, s.seeds, "--keep-going")
+	})
+	if err != nil {
+		return err
+	}
+	for i, u := range both {
 		var times []time.Duration
 		for _, run := range u.all("run") {
 			times, realTime[i] = append(times, time.Duration(run.WallNS)), realTime[i]+float64(run.VirtualNS)/float64(u.cpu)
 		}
 		if len(times) == 0 {
-			return fmt.Errorf("%s has made no run of %s", x, s.scenario)
+			return fmt.Errorf("%s has made no run of %s", b.builds[i], s.scenario)
 		}
 		slices.Sort(times)
 		perMinute[i], median[i] = float64(len(times))/u.cpu.Minutes(), times[len(times)/2].Round(time.Millisecond)
@@ -94,63 +95,41 @@ const (
 	huntCap       = 3 * time.Minute
 )
 
-// untilFinding hunts a range of seeds until the subject's finding, and returns its directory, if it has one.
-func (b *bench) untilFinding(x build, s subject, seedRange int) (u usage, dir string, err error) {
-	u, err = x.hunt(until{s.rule, huntCap}, b.dir, s.scenario, b.first+seedRange*seedsPerRange, seedsPerRange)
-	return u, u.finding(s.rule), err
+// untilFinding hunts a range of seeds until the subject's finding.
+func (b *bench) untilFinding(x build, s subject, seedRange int) (usage, error) {
+	return x.hunt(until{s.rule, huntCap}, b.dir, s.scenario, b.first+seedRange*seedsPerRange, seedsPerRange)
 }
 
-// timeToFinding includes confirming the finding. A hunt that reaches the cap counts with what it has used.
-func (b *bench) timeToFinding(x build, s subject, seedRange int) (seconds float64, detail string, err error) {
-	u, dir, err := b.untilFinding(x, s, seedRange)
-	var replay usage
-	if err == nil && dir != "" && u.interrupted { // so the hunt has not confirmed it
-		replay, err = x.onFinding(s.scenario, "replay", dir)
+// untilConfirmed adds the cost of confirming the finding. A hunt that reaches the cap counts with what it has used.
+func (b *bench) untilConfirmed(x build, s subject, seedRange int) (usage, error) {
+	u, err := b.untilFinding(x, s, seedRange)
+	if found, ok := u.finding(s.rule); err == nil && ok && u.interrupted { // so the hunt has not confirmed it
+		var replay usage
+		replay, err = x.onFinding(s.scenario, "replay", found.Dir)
+		u.cpu += replay.cpu
 	}
-	seconds = (u.cpu + replay.cpu).Seconds()
-	if detail = fmt.Sprintf("%.1f s in %d runs", seconds, len(u.all("run"))); dir == "" {
-		detail += " (none found)"
-	}
-	return seconds, detail, err
+	return u, err
 }
 
 func (b *bench) firstFinding(s subject) error {
 	var seconds [2][]float64
 	var details [2][]string
 	for r := range b.ranges {
-		for i, x := range b.builds {
-			took, detail, err := b.timeToFinding(x, s, r)
-			if err != nil {
-				return err
+		both, err := b.sideBySide(func(x build) (usage, error) { return b.untilConfirmed(x, s, r) })
+		if err != nil {
+			return err
+		}
+		for i, u := range both {
+			detail := fmt.Sprintf("%.1f s in %d runs", u.cpu.Seconds(), len(u.all("run")))
+			if _, ok := u.finding(s.rule); !ok {
+				detail += " (none found)"
 			}
-			seconds[i], details[i] = append(seconds[i], took), append(details[i], detail)
+			seconds[i], details[i] = append(seconds[i], u.cpu.Seconds()), append(details[i], detail)
 		}
 	}
 	before, after := geometricMean(seconds[0]), geometricMean(seconds[1])
 	b.findings = append(b.findings, after/before)
 	fmt.Printf("finding %s: %.1f, then %.1f CPU s (%.2f); before: %s; after: %s\n",
 		s.scenario, before, after, after/before, strings.Join(details[0], ", "), strings.Join(details[1], ", "))
-	return nil
-}
-
-// shrinking lets each build shrink its own first finding, because a seed need not draw the same plan in both.
-func (b *bench) shrinking(s subject) error {
-	var cpu [2]time.Duration
-	for i, x := range b.builds {
-		_, dir, err := b.untilFinding(x, s, 0)
-		if err != nil {
-			return err
-		}
-		if dir == "" {
-			fmt.Printf("shrink %s: %s has no finding in %v\n", s.scenario, x, huntCap)
-			return nil
-		}
-		u, err := x.onFinding(s.scenario, "shrink", dir, "--runs", fmt.Sprint(b.runs), "--out", filepath.Join(dir, "shrunk"))
-		if err != nil {
-			return err
-		}
-		cpu[i] = u.cpu
-	}
-	fmt.Printf("shrink %s: %.1f, then %.1f CPU s (%.2f), in at most %d runs\n", s.scenario, cpu[0].Seconds(), cpu[1].Seconds(), float64(cpu[1])/float64(cpu[0]), b.runs)
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 var unraced = map[string]string{
 	"internal/testkit/browser":               "is raced in the tests of reports/ui, which use it",
 	"internal/zookeeper/conformance/overtcp": "its test runs the register example on net/tcp, which is raced",
-	"bench/snapshots":                        "it starts no goroutine",
+	"bench/snapshots":                        "it has no tests, and its two goroutines wait for commands",
 	"bench/zookeeper":                        "its tests are about arithmetic",
 	"docs/course/exercises":                  "its tests run it in other builds",
 	"internal/repo/mutants":                  "it starts the go command",
