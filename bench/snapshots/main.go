@@ -14,7 +14,7 @@ import (
 type subject struct {
 	row, scenario string
 	seeds         int    // runs, digests: how many
-	rule          string // finding, shrink: that of the finding, for a hunt that goes on after known bugs
+	rule          string // finding, shrink: that of the finding, if the scenario has others
 }
 
 const (
@@ -26,8 +26,8 @@ const (
 )
 
 var subjects = []subject{
-	{row: "runs", scenario: curator, seeds: 100},
-	{row: "runs", scenario: kazoo, seeds: 100},
+	{row: "runs", scenario: curator, seeds: 200},
+	{row: "runs", scenario: kazoo, seeds: 200},
 	{row: "runs", scenario: "apache", seeds: 48},
 	{row: "runs", scenario: patroni, seeds: 6},
 
@@ -51,7 +51,7 @@ func main() {
 	before, after := flag.String("before", "", "the `binary` to compare with"), flag.String("after", "bin/zoobreak", "the `binary` to measure")
 	rows := flag.String("rows", "runs,finding,shrink,digests", "what to measure; arguments select the scenarios whose names contain one of them")
 	seeds := flag.Int("seeds", 0, "runs, digests: how many seeds (default: by scenario)")
-	flag.IntVar(&b.first, "first", 64001, "the first seed")
+	flag.IntVar(&b.first, "first", 128001, "the first seed")
 	flag.IntVar(&b.ranges, "ranges", 2, "finding: how many ranges of seeds")
 	flag.IntVar(&b.runs, "runs", 20, "shrink: the most runs")
 	flag.Parse()

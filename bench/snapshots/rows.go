@@ -95,9 +95,10 @@ const (
 	huntCap       = 3 * time.Minute
 )
 
-// untilFinding hunts a range of seeds until the subject's finding.
+// untilFinding hunts a range of seeds until the subject's finding. If that has a rule, no other finding ends the hunt.
 func (b *bench) untilFinding(x build, s subject, seedRange int) (usage, error) {
-	return x.hunt(until{s.rule, huntCap}, b.dir, s.scenario, b.first+seedRange*seedsPerRange, seedsPerRange)
+	keepGoing := fmt.Sprint("--keep-going=", s.rule != "")
+	return x.hunt(until{s.rule, huntCap}, b.dir, s.scenario, b.first+seedRange*seedsPerRange, seedsPerRange, keepGoing)
 }
 
 // untilConfirmed adds the cost of confirming the finding. A hunt that reaches the cap counts with what it has used.
