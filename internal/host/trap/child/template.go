@@ -31,6 +31,7 @@ type frozenProcess struct {
 	states  []threadState
 	pending []SignalInfo // of the process
 	parent  *held
+	kept    int // the index of that thread
 }
 
 // NewTemplate prepares to freeze a group, given all its threads that have not exited. It changes nothing, so after an
@@ -98,10 +99,10 @@ func (m *Template) Freeze() error {
 
 // freeze ends all threads but one, because each stopped thread slows down every trap of the group.
 func (p *frozenProcess) freeze() error {
-	keep := max(0, slices.IndexFunc(p.threads, func(t *Thread) bool { return t.tid == t.Process.pid }))
+	p.kept = max(0, slices.IndexFunc(p.threads, func(t *Thread) bool { return t.tid == t.Process.pid }))
 	for i, t := range p.threads {
 		state, h := t.save()
-		if p.states = append(p.states, state); i == keep {
+		if p.states = append(p.states, state); i == p.kept {
 			p.parent, p.pending = h, h.takePending("ShdPnd")
 			h.advise(p.regions, false)
 		} else {
@@ -148,7 +149,7 @@ func (p *frozenProcess) copy(g *Group, threads []*Thread) error {
 		}
 	}
 	for i, h := range all {
-		p.states[i].prepare(h)
+		p.states[i].prepare(h, &p.states[p.kept])
 	}
 	for _, info := range p.pending { // all threads block these by now
 		tell(all[0], info, syscall.SYS_RT_SIGQUEUEINFO, uint64(all[0].tid), uint64(info.Signal), agentBuffer)

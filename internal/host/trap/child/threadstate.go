@@ -63,12 +63,18 @@ func (h *held) takePending(field string) (all []SignalInfo) {
 	return all
 }
 
-// prepare gives a new thread what the kernel keeps of the saved one.
-func (s *threadState) prepare(h *held) {
-	tell(h, s.mask, syscall.SYS_RT_SIGPROCMASK, setSignalMask, agentBuffer, 0, signalSetSize)
-	tell(h, s.signalStack, syscall.SYS_SIGALTSTACK, agentBuffer, 0)
-	h.call(syscall.SYS_ARCH_PRCTL, setFS, s.fs)
-	h.call(syscall.SYS_ARCH_PRCTL, setGS, s.gs)
+// prepare gives a new thread what the kernel keeps of the saved one. Each call is a trap, so it leaves out what the thread has
+// already: the mask and GS of the template's thread, and no signal stack unless it is the copy of that one.
+func (s *threadState) prepare(h *held, parent *threadState) {
+	if s.mask != parent.mask {
+		tell(h, s.mask, syscall.SYS_RT_SIGPROCMASK, setSignalMask, agentBuffer, 0, signalSetSize)
+	}
+	if size := s.signalStack[2]; size != 0 {
+		tell(h, s.signalStack, syscall.SYS_SIGALTSTACK, agentBuffer, 0)
+	}
+	if h.call(syscall.SYS_ARCH_PRCTL, setFS, s.fs); s.gs != parent.gs {
+		h.call(syscall.SYS_ARCH_PRCTL, setGS, s.gs)
+	}
 	h.call(syscall.SYS_SET_ROBUST_LIST, s.robustList, robustListSize)
 	for _, info := range s.pending {
 		tell(h, info, syscall.SYS_RT_TGSIGQUEUEINFO, uint64(h.Process.pid), uint64(h.tid), uint64(info.Signal), agentBuffer)

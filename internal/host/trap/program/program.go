@@ -243,6 +243,9 @@ func exposed(texts []string, dir string) (all []string) {
 		if whole := filepath.Join(dir, text); strings.HasPrefix(text, "..") {
 			text = whole
 		}
+		if !strings.Contains(text, TempDir+"/") { // each run asks, and the pattern is slow
+			continue
+		}
 		if rest, ok := strings.CutPrefix(text, TempDir+"/"); ok { // its name may have blanks
 			first, _, _ := strings.Cut(rest, "/")
 			add(TempDir + "/" + cmp.Or(first, "\x00"))
