@@ -227,7 +227,7 @@ type Log struct {
 	// ServerWaits makes guest servers record AcquireBegan, as clients always do. A waiter can make a run longer, so it is
 	// off for plans that were drawn without it.
 	ServerWaits bool `json:"-"`
-	seq   uint64
+	seq         uint64
 }
 
 // Handle finds an operation that has been called and may yet return.
