@@ -81,7 +81,8 @@ var Available = sync.OnceValue(func() error {
 	return nil
 })
 
-// idsPerIncarnation keeps the process ids of incarnations apart, so that a stale pid file names no process.
+// idsPerIncarnation keeps the process ids of incarnations apart, so that a stale pid file names no process. Those with a
+// fixed boot share theirs.
 const idsPerIncarnation = 1000
 
 // startHost starts the program. It runs from the next alarm on.

@@ -29,7 +29,7 @@ type Use struct {
 	Why        string `json:"why,omitempty"`        // it has not
 
 	Boots     int    `json:"boots,omitempty"`       // so many of its restarts have skipped their boot
-	WhyNoBoot string `json:"why_no_boot,omitempty"` // one has not, although it was not the first
+	WhyNoBoot string `json:"why_no_boot,omitempty"` // one has neither used a snapshot of its boot nor made one
 }
 
 // Cache is the snapshots of a process, which runs one world at a time. The zero value is empty.
