@@ -3,6 +3,7 @@
 package trap_test
 
 import (
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -28,6 +29,7 @@ type restarts struct {
 	settings string // if set, the second restart finds these
 	killed   bool   // each restart is first killed before it has run
 	args     []string
+	branched func() // if set, it is called before the first restart
 }
 
 func (r restarts) in(t *testing.T, session *tape.Session) (branchResult, bool) {
@@ -41,7 +43,9 @@ func (r restarts) in(t *testing.T, session *tape.Session) (branchResult, bool) {
 	if w.pass(time.Second); !session.Branch() {
 		return branchResult{}, false
 	}
-	g.Reseed(rng.New(r.seed))
+	if g.Reseed(rng.New(r.seed)); r.branched != nil {
+		r.branched()
+	}
 	restart := func() {
 		g.Kill()
 		g.host.Kill()
@@ -138,8 +142,11 @@ func TestTheSnapshotOfABootEndsWithThatOfItsStartup(t *testing.T) {
 	cache.Close()
 	assert.Empty(t, running())
 
-	restarts{args: args}.run(t, cache)
-	require.NoError(t, syscall.Kill(running()[1], syscall.SIGKILL))
+	var ofStartup []int
+	restarts{args: args, branched: func() { ofStartup = running() }}.run(t, cache)
+	ofBoot := slices.DeleteFunc(running(), func(pid int) bool { return slices.Contains(ofStartup, pid) })
+	require.Len(t, ofBoot, 1)
+	require.NoError(t, syscall.Kill(ofBoot[0], syscall.SIGKILL))
 	_, use := restarts{args: args}.run(t, cache)
 	assert.Contains(t, use.WhyNoBoot, "cannot be restored")
 	assert.Len(t, running(), 1)

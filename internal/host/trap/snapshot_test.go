@@ -82,7 +82,7 @@ func newCache(t *testing.T) *tape.Cache {
 	return cache
 }
 
-// marked returns a script, and a function that lists this process's children that run it.
+// marked returns a script, and a function that lists this process's children that run it, in no particular order.
 func marked(t *testing.T) (args []string, running func() []int) {
 	script := fmt.Sprintf("sleep 2; od -An -N4 -tu4 /dev/urandom # %s", t.Name())
 	return []string{"/bin/sh", "-c", script}, func() (pids []int) {
