@@ -55,8 +55,17 @@ func TestEachPlanOfApacheShowsItsBug(t *testing.T) {
 	require.NotEmpty(t, plans)
 	for _, plan := range plans {
 		r := run(t, exec.Command(binary, "replay", plan, "--json"))
-		assert.Contains(t, r.out, "("+strings.TrimSuffix(filepath.Base(plan), ".json")+")", r.err)
+		assert.Contains(t, r.out, "("+bugOfPlan(plan)+")", r.err)
 	}
+}
+
+// bugOfPlan returns the bug that a plan's file is named after.
+func bugOfPlan(file string) string {
+	bug := strings.TrimSuffix(filepath.Base(file), ".json")
+	if strings.HasPrefix(bug, "ZOOKEEPER-") {
+		return bug
+	}
+	return strings.ReplaceAll(bug, "-", " ")
 }
 
 func TestEachPlanOfTodaysApacheShowsItsBug(t *testing.T) {
@@ -70,12 +79,8 @@ func TestEachPlanOfTodaysApacheShowsItsBug(t *testing.T) {
 	plans, _ := filepath.Glob("../../examples/apache/3.9.5/*.json")
 	require.NotEmpty(t, plans)
 	for _, plan := range plans {
-		bug := strings.TrimSuffix(filepath.Base(plan), ".json")
-		if !strings.HasPrefix(bug, "ZOOKEEPER-") {
-			bug = strings.ReplaceAll(bug, "-", " ")
-		}
 		r := run(t, exec.Command(binary, "replay", plan, "--json"))
-		assert.Contains(t, r.out, `"known":{"id":"`+bug+`"}`, r.err)
+		assert.Contains(t, r.out, `"known":{"id":"`+bugOfPlan(plan)+`"}`, r.err)
 	}
 }
 

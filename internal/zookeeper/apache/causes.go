@@ -31,6 +31,9 @@ var shortfalls = []step{snapshotOverwritten, snapshotsPurged, tailLost, logUnlin
 // spoilers are the steps after which a server's tree may differ from the history.
 var spoilers = slices.Concat(shortfalls, []step{keepsRecord, keepsSnapshot, innerLogEmpty, diffSkips, masterSkips, logOutOfOrder, logHasHole, startsWithHole})
 
+// elections are the steps of which a server takes one when it begins an election.
+var elections = []step{votes, epochAhead, historyLost}
+
 // anyServer stands for the id of a server.
 const anyServer = 0
 
@@ -73,6 +76,25 @@ func lostLogWrite(e *checkers.Evidence, hole *history.Fact) bool {
 		first, isLog, _ := zkdata.ParseName(path.Base(l.Path))
 		return isLog && l.Op == history.DiskWrite && (first <= hole.Zxid+1 || first.Counter() == 1)
 	})
+}
+
+// originOf returns the step that first found the damage which a step reports. The step may be nil. Each election reports a
+// hole in the log again, but only the start that found it says why, and only if no election had seen the hole before that start.
+func originOf(e *checkers.Evidence, f *history.Fact) *history.Fact {
+	if f == nil || !isStep(f, logHasHole) {
+		return f
+	}
+	holes := steps(e, logHasHole)
+	first := holes[slices.IndexFunc(holes, func(h *history.Fact) bool { return h.Server == f.Server && h.Zxid == f.Zxid })]
+	found := latestStep(e, f.Server, first.Seq, slices.Concat(shortfalls, []step{startsWithHole})...)
+	if found == nil {
+		return f
+	}
+	election := latestStep(e, f.Server, first.Seq, elections...)
+	if election == nil || followedBy(e, found, election.Seq, elections...) {
+		return f
+	}
+	return found
 }
 
 // logThreadEnded reports whether ackWithoutSocket has hit a server before a position. A leader passes a hole on.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -17,6 +18,12 @@ const firstLog = "version-2/log.100000001"
 
 func (s *script) throws(server int, exception, method string) {
 	s.prints(server, "WARN QuorumPeer - Unexpected exception", exception, "\tat org.apache.zookeeper.server."+method+"(X.java:1)")
+}
+
+// loses records that a power loss of server 1 has dropped a write to a file.
+func (s *script) loses(file string) {
+	lost := history.DiskLoss{DiskEvent: history.DiskEvent{Op: history.DiskWrite, Path: file}}
+	s.log.Fact(history.Fact{Kind: history.UnsyncedLost, Server: 1, Disk: &history.Disk{Lost: []history.DiskLoss{lost}}})
 }
 
 func (l link) has(z wire.Zxid) link {
@@ -44,12 +51,7 @@ func TestAHoleIsNamedByWhatEndedTheLogThread(t *testing.T) {
 }
 
 func TestAStartThatFailsOnAHoleIsNamedByTheFault(t *testing.T) {
-	loses := func(file string) func(*script) {
-		lost := history.DiskLoss{DiskEvent: history.DiskEvent{Op: history.DiskWrite, Path: file}}
-		return func(s *script) {
-			s.log.Fact(history.Fact{Kind: history.UnsyncedLost, Server: 1, Disk: &history.Disk{Lost: []history.DiskLoss{lost}}})
-		}
-	}
+	loses := func(file string) func(*script) { return func(s *script) { s.loses(file) } }
 	for want, fault := range map[string]func(*script){
 		"ZOOKEEPER-4882": func(s *script) { s.failDisk(1) }, "unsynced roll": loses(firstLog), "unexplained hole": loses(snapshotFile(0)),
 	} {
@@ -278,6 +280,38 @@ func TestASkippedReplyIsNamedByWhatSpoiledThatServer(t *testing.T) {
 		NameSkippedReply(s.log, &f)
 		require.Equal(t, "assertion"+c.want, f.Signature)
 		require.Equal(t, c.want != "", f.Known != nil)
+	}
+}
+
+func TestASkippedReplyIsNamedByWhatMadeTheHole(t *testing.T) {
+	powerLoss := func(file string) func(*script) {
+		return func(s *script) { s.loses(file); s.crash(1) }
+	}
+	election := func(s *script) { s.prints(1, "INFO QuorumPeer - LOOKING") }
+	hole := func(s *script) { s.store(1, 1, zxid(1, 2)) }
+	whole := func(s *script) { s.store(1, 1, zxid(1, 1)) }
+	roll := powerLoss(firstLog)
+	for name, c := range map[string]struct {
+		events []func(*script)
+		want   string
+	}{
+		"a write to the log is lost":       {[]func(*script){hole, roll, election}, "unsynced roll"},
+		"later starts find the hole again": {[]func(*script){hole, roll, election, election, powerLoss(snapshotFile(0)), election}, "unsynced roll"},
+		"a recovered log is lost":          {[]func(*script){whole, roll, election, hole, roll, election}, "unsynced recovery"},
+		"no write to the log is lost":      {[]func(*script){hole, powerLoss(snapshotFile(0)), election}, "unexplained hole"},
+		"the hole precedes the power loss": {[]func(*script){hole, election, roll, election}, "unexplained hole"},
+		"another hole follows":             {[]func(*script){hole, roll, election, func(s *script) { s.store(1, 1, zxid(1, 3)) }, election}, "unexplained hole"},
+	} {
+		s, l := twoWrites()
+		l.commit(zxid(1, 3))
+		s.snapshots(1, 0)
+		for _, event := range c.events {
+			event(s)
+		}
+		s.step(1, skipsReply, 0, "")
+		f := outcome.Finding{Signature: "assertion"}
+		NameSkippedReply(s.log, &f)
+		assert.Equal(t, "assertion ("+c.want+")", f.Signature, name)
 	}
 }
 

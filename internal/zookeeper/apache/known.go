@@ -146,14 +146,15 @@ func releaseBehind(log *history.Log, f *outcome.Finding) string {
 }
 
 // NameSkippedReply names the finding of a client that a server's replies were out of order, if that server has skipped one
-// after a known bug had spoiled its tree. It cannot encode the result of a committed create whose node it has already.
+// after a known bug had spoiled its tree. A committed create of a node that it has, or a write to one that it lacks, leaves it
+// without a Stat. It then fails to encode the result, and NIOServerCnxn.sendResponse drops the reply.
 func NameSkippedReply(log *history.Log, f *outcome.Finding) {
 	e := &checkers.Evidence{Log: log}
 	skip := latestStep(e, anyServer, checkers.Endless, skipsReply)
 	if skip == nil {
 		return
 	}
-	if cause, evidence := causeOf(e, latestStep(e, skip.Server, skip.Seq, spoilers...)); cause != "" {
+	if cause, evidence := causeOf(e, originOf(e, latestStep(e, skip.Server, skip.Seq, spoilers...))); cause != "" {
 		f.Signature, f.Evidence = cause.name(f.Signature), slices.Concat(evidence, []uint64{skip.Seq}, f.Evidence)
 		markKnown(log, f)
 	}
