@@ -86,6 +86,9 @@ type Run struct {
 	Outages   []recovery.Outage         `json:"outages,omitempty"`
 	Seen      []Sight                   `json:"seen,omitempty"`
 
+	// MissedDefaults are the kinds in Faults that did not fire, and that the user did not ask for.
+	MissedDefaults []string `json:"missed_defaults,omitempty"`
+
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
 	Declared outcome.Declared `json:"declared,omitempty"`
@@ -212,6 +215,7 @@ func recordOf(j job, a worker.Answer) Run {
 		t.Add(f)
 		x.Faults[f.Kind] = t
 	}
+	x.MissedDefaults = missedDefaults(j, x.Faults)
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class})
 	}

@@ -51,6 +51,8 @@ type Summary struct {
 	Endings outcome.Endings `json:"endings,omitempty"`
 	// Stopped says why the hunt left seeds or time unused. It is empty if it did not, or was interrupted.
 	Stopped StopReason `json:"stopped,omitempty"`
+
+	missedDefaults map[string]int // how many of the planned faults of each kind were in some run's MissedDefaults
 }
 
 // StopReason says why a hunt ended early.
@@ -67,7 +69,7 @@ func newSummary(accept []string) Summary {
 	s := Summary{
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
-		Survey: newSurvey(),
+		Survey: newSurvey(), missedDefaults: map[string]int{},
 	}
 	for _, rule := range accept {
 		s.Accepted[rule] = 0
@@ -97,6 +99,9 @@ func (s *Summary) add(x Run, accept []string) {
 	for kind, n := range x.Faults {
 		t := s.Faults[kind]
 		s.Faults[kind] = outcome.Totals{Armed: t.Armed + n.Armed, Fired: t.Fired + n.Fired, Mattered: t.Mattered + n.Mattered, Refused: t.Refused + n.Refused}
+	}
+	for _, kind := range x.MissedDefaults {
+		s.missedDefaults[kind] += x.Faults[kind].Armed
 	}
 	for name, n := range x.Marks {
 		s.Marks[name] += min(n, 1)
@@ -190,10 +195,6 @@ func times(n int) string {
 	return fmt.Sprintf("%d times", n)
 }
 
-// fewPlanned is how often a kind of fault may miss by chance: it may be drawn for a process that is down, or wait for a
-// request that is never made. A short hunt of slow runs plans most kinds only a few times.
-const fewPlanned = 5
-
 // conclude adds what can be said only of all runs together.
 func (s *Summary) conclude() {
 	if s.Findings == 0 && s.Unknown < s.Runs {
@@ -226,7 +227,7 @@ func (s *Summary) idleCheckers() (all []string) {
 
 func (s *Summary) hollow() {
 	for kind, t := range s.Faults {
-		if t.Fired == 0 && t.Armed > 0 && (t.Armed > fewPlanned || t.Armed >= s.Runs) {
+		if t.Fired == 0 && t.Armed > 0 && !s.missedByChance(kind) {
 			why := ""
 			if t.Refused > 0 {
 				why = fmt.Sprintf("; %s it was outside the fault model", times(t.Refused))

@@ -37,7 +37,7 @@ func span(key rng.Key, lo, hi time.Duration) clock.Span {
 // DrawStartupCrashes draws crashes of servers at one of their first writes. A third of the plans have them.
 func (s *System) DrawStartupCrashes(key rng.Key, m fault.Menu) (all []fault.Clause) {
 	servers := s.exposed(true)
-	kinds := slices.DeleteFunc([]fault.Kind{fault.Kill, fault.PowerLoss}, func(k fault.Kind) bool { return !slices.Contains(m.Kinds, k) })
+	kinds := slices.DeleteFunc(startupKinds(), func(k fault.Kind) bool { return !slices.Contains(m.Kinds, k) })
 	if !s.StartupCrashes || m.Max == 0 || len(servers) == 0 || len(kinds) == 0 || !key.Chance(1, 3) {
 		return nil
 	}
@@ -54,6 +54,13 @@ func (s *System) DrawStartupCrashes(key rng.Key, m fault.Menu) (all []fault.Clau
 	}
 	return all
 }
+
+// AsksFor reports whether the file's list of kinds, or what it adds for its servers, has a kind of fault drawn.
+func (s *System) AsksFor(k fault.Kind) bool {
+	return s.OnlyListedKinds || slices.Contains(s.AddedKinds, k) || s.StartupCrashes && slices.Contains(startupKinds(), k)
+}
+
+func startupKinds() []fault.Kind { return []fault.Kind{fault.Kill, fault.PowerLoss} }
 
 // exposed returns the numbers of the servers, or of the clients, that are not spared.
 func (s *System) exposed(servers bool) (numbers []int) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // ZooKeeper names the role of the ensemble that runs beside the user's servers.
@@ -29,6 +30,8 @@ type System struct {
 	StartupCrashes bool
 	// OnlyListedKinds says that the file lists the kinds of faults.
 	OnlyListedKinds bool
+	// AddedKinds are those that the file adds to the default kinds of faults.
+	AddedKinds []fault.Kind
 	// Workload, if set, is the ready workload that the last role of clients runs.
 	Workload *driver.Config
 	// Engine5Duration is the duration that the file had with that engine, whose default did not follow the timeout.
