@@ -183,9 +183,9 @@ func (p *Plan) makeRoomFor(outages []fault.Clause) {
 const (
 	// seedsPerRoot weighs the cost of start-ups against their number.
 	seedsPerRoot = 32
-	// seedsPerSettings replaces it if a root draws the settings of the servers too. Some bugs need rare ones, and a hunt of 200
-	// seeds would otherwise try only seven.
-	seedsPerSettings = 8
+	// seedsPerSettings replaces it if a root draws the settings of the servers too. Some bugs need rare ones, and a hunt of 300
+	// seeds would otherwise try only ten.
+	seedsPerSettings = 16
 	// clientStartup is the longest Root.Clients that is drawn. It ends before the background writer's first change.
 	clientStartup = 180 * time.Millisecond
 )
