@@ -29,7 +29,7 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	}
 	p.GuestServers = s.service().guestServers()
 	if len(s.commandRoles()) > 0 {
-		p.Engine, p.Finish, p.LeanJVM = Engine, s.finishingRoles(), s.runsUsersJava()
+		p.Engine, p.Finish, p.LeanJVM = Engine, s.finishingRoles(), s.runsJava()
 		if s.service().observed() == nil || s.hasGuestClients() { // Apache's servers alone do not need it
 			p.TimeZone = timeZone
 		}

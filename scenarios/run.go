@@ -127,7 +127,7 @@ func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
 	if p.engine5() {
 		engine, training.Engine, training.FromReady, training.Finish = 5, 0, false, nil
 	}
-	return runner.PrepareArchives(roles, fmt.Sprint(engine, string(training.Compact())), func(a runner.Archives) {
+	return runner.PrepareArchives(roles, fmt.Sprint(engine, string(training.Compact())), p.LeanJVM, func(a runner.Archives) {
 		run(s.forPlan(training), training, Options{}, a)
 	})
 }

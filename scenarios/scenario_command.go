@@ -44,15 +44,10 @@ func (s *Scenario) commandRoles() []Role {
 	return slices.DeleteFunc(all, func(r Role) bool { return r.Command == nil })
 }
 
-// runsUsersJava reports whether a role is a Java program of the user. Apache's servers under test have options of their own.
-func (s *Scenario) runsUsersJava() bool {
-	isJava := func(r Role) bool {
+func (s *Scenario) runsJava() bool {
+	return slices.ContainsFunc(s.commandRoles(), func(r Role) bool {
 		return r.Command != nil && len(r.Command.Args) > 0 && filepath.Base(r.Command.Args[0]) == "java"
-	}
-	if s.service().observed() != nil {
-		return slices.ContainsFunc(s.Roles, isJava)
-	}
-	return slices.ContainsFunc(s.commandRoles(), isJava)
+	})
 }
 
 // admitCommands says why the scenario's commands cannot run, if they cannot.

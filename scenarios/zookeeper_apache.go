@@ -167,7 +167,7 @@ func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World
 	settings := apache.Settings{
 		Release: h.release, Hosts: about.Servers, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit,
 		SnapCount: k.SnapshotEvery, CommitLogCount: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
-		Purge: h.sweep, Engine5: p.engine5(), ListsLeaves: p.Root == nil, FixedBoots: p.Root != nil && p.Root.FixedBoots,
+		Purge: h.sweep, Engine5: p.engine5(), ListsLeaves: p.Root == nil, FixedBoots: p.Root != nil && p.Root.FixedBoots, Lean: p.LeanJVM,
 		Observers: p.Observers, Spares: p.Spares, ObserverMasters: h.sweep, FirstRelease: string(m.ZooKeeper),
 		Reconfig: m.Reconfig, SkipACL: m.SkipACL, ReadOnly: m.ReadOnly, LocalSessions: m.LocalSessions, UpgradeSessions: m.UpgradeSessions,
 	}

@@ -102,7 +102,7 @@ func TestASeedKeepsItsPlanOnApache(t *testing.T) {
 	require.NotNil(t, onApache.service().observed())
 	for seed := range uint64(50) {
 		p := onApache.Draw(seed)
-		p.Engine, p.TimeZone = 0, "" // only plans with real processes have these
+		p.Engine, p.TimeZone, p.LeanJVM = 0, "", false // only plans with real processes have these
 		require.JSONEq(t, string(world().Draw(seed).JSON()), string(p.JSON()))
 	}
 }

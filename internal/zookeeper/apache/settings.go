@@ -49,6 +49,8 @@ type Settings struct {
 	ListsLeaves bool
 	// FixedBoots makes all restarts of a server alike until it uses its State or the network.
 	FixedBoots bool
+	// Lean gives a server a young generation that few runs fill. After a restore, a collection copies each page that it touches.
+	Lean bool
 
 	// FirstRelease, if set, is the release of each server's first incarnation.
 	FirstRelease string
@@ -184,6 +186,9 @@ func (s Settings) options() string {
 	}
 	fmt.Fprintf(&b, "-Dlog4j.configuration=file:%[1]s/log4j.properties\n-Dlogback.configurationFile=%[1]s/logback.xml\n", root)
 	b.WriteString("-Dzookeeper.jmx.log4j.disable=true\n")
+	if s.Lean {
+		b.WriteString("-Xms112m\n-Xmx112m\n-Xmn64m\n")
+	}
 	if s.ReadOnly { // that class logs when the mode begins
 		b.WriteString("-Dreadonlymode.enabled=true\n-Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.ZooKeeperServer=info\n")
 	}

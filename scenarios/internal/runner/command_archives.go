@@ -21,12 +21,15 @@ func JavaRoles(roles []Role) []Role {
 }
 
 // PrepareArchives makes the archives of these Java roles that are missing. Train must run a plan with the archives that it gets,
-// which shows the classes that belong in them. Training identifies that run.
-func PrepareArchives(roles []Role, training string, train func(Archives)) (a Archives) {
+// which shows the classes that belong in them. Training identifies that run. Lean is LeanJVM of the plan that will use them.
+func PrepareArchives(roles []Role, training string, lean bool, train func(Archives)) (a Archives) {
 	a.byRole = map[string]*program.Archive{}
 	complete := true
 	for _, r := range roles {
 		p, _ := r.Program() // JavaRoles has checked it
+		if lean {
+			p.NameManifestJars()
+		}
 		if archive := program.ArchiveFor(p, training); archive != nil {
 			a.byRole[r.Name], complete = archive, archive.Exists() && complete
 		}

@@ -93,14 +93,21 @@ func (p *Program) variable(name string) string {
 	return ""
 }
 
+// classPathIndex returns the index of the argument that is the class path, or -1.
+func (p *Program) classPathIndex() int {
+	for i := 1; i+1 < len(p.Args); i++ {
+		if slices.Contains([]string{"-cp", "-classpath", "--class-path", "-jar"}, p.Args[i]) {
+			return i + 1
+		}
+	}
+	return -1
+}
+
 // leadingJars returns the class path up to its first directory, which is the part that can be archived.
 func (p *Program) leadingJars() (jars []string) {
 	classPath := p.variable("CLASSPATH")
-	for i := 1; i+1 < len(p.Args); i++ {
-		if slices.Contains([]string{"-cp", "-classpath", "--class-path", "-jar"}, p.Args[i]) {
-			classPath = p.Args[i+1]
-			break
-		}
+	if at := p.classPathIndex(); at >= 0 {
+		classPath = p.Args[at]
 	}
 	for _, entry := range filepath.SplitList(classPath) {
 		if info, err := os.Stat(p.absolute(entry)); err == nil && info.IsDir() || !filepath.IsAbs(entry) && p.WorkDir != p.Dir {
@@ -148,6 +155,7 @@ func (p *Program) MapArchivesInPlace() {
 // MakeJVMLean spares the JVM work that no program sees. Its interpreter touches each shadow page of the stack on every call,
 // and 10 is the fewest that it accepts. Its own threads wake several times a second, to free idle monitors and inline caches.
 func (p *Program) MakeJVMLean() {
+	p.NameManifestJars()
 	p.addDiagnosticOptions("-XX:StackShadowPages=10", "-XX:GuaranteedSafepointInterval=0", "-XX:AsyncDeflationInterval=0", "-XX:GuaranteedAsyncDeflationInterval=0")
 }
 
