@@ -44,6 +44,17 @@ func TestSnapshotsChangeNoResult(t *testing.T) {
 	assert.Regexp(t, `there [1-9] of them from a snapshot: 0 mismatches`, zoobreak("doctor", "--clients", "1", "--seeds", "1..6", "--", "sh", "w.sh").out)
 }
 
+func TestAFindingThatIsNotShrunkCostsNoSecondSnapshotOfItsRoot(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, zoobreak := programsIn(t, map[string]string{"w.sh": "echo hello; " + luckyScript})
+	out := zoobreak("hunt", "-v", "--clients", "1", "--keep-going", "--seeds", "25..65", "--shrink", "0", "--workers", "1", "--", "sh", "w.sh").out
+	assert.Contains(t, out, " 3 runs started afresh: the worker had no snapshot", "the seeds have three roots, of which a worker keeps two")
+	assert.Contains(t, contentOf(t, onlyFinding(t, dir), "finding.json"), `"only_with_faults"`)
+}
+
 func TestShardsAndWorkersRunASeedAlike(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {

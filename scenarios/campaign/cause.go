@@ -24,6 +24,14 @@ func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
 	}
 }
 
+// compareEarly makes the run without faults for a finding that will not be shrunk, while the workers still have the snapshot
+// of its root. Triage finds that run among the replays.
+func (h *hunt) compareEarly(seen Found) {
+	if realProcesses(seen.Scenario) && seen.Plan != nil && seen.Outcome.History != nil && !costly(seen.Finding) && h.triager(seen).Runs == 0 {
+		seen.compareOutput(h.Pool, &h.replays)
+	}
+}
+
 func (f *Found) compareOutput(pool *worker.Pool, replays *replayMemo) {
 	printed := slices.ContainsFunc(f.Outcome.History.Ops, func(op history.Op) bool { return op.Kind == history.Note })
 	if !printed || len(f.Plan.Faults)+len(f.Plan.Lasting) == 0 {

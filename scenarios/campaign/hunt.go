@@ -365,6 +365,7 @@ func (h *hunt) take(j job, a worker.Answer) {
 			if h.Listen.Seen != nil {
 				h.Listen.Seen(seen)
 			}
+			h.compareEarly(seen)
 		}
 	}
 	if h.Listen.Record != nil {

@@ -47,6 +47,23 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) || costly(seen.Finding) || interrupted(ctx, seen.Scenario) {
 		return seen, nil
 	}
+	f, err = h.triager(seen).Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
+	if stopped(err) {
+		return seen, nil
+	}
+	if f.Finding.Signature == "" { // no replay showed it, which tier A allows
+		f.Finding = seen.Finding
+	}
+	if realProcesses(seen.Scenario) && f.Unconfirmed() { // its replays all differ from the hunt's run, and only that has a timeline of it
+		f.Outcome, f.Mismatches, f.OnlyWithFaults = seen.Outcome, f.Of, nil
+	}
+	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
+	f.Seed, f.Variants = seen.Seed, seen.Variants
+	return f, err
+}
+
+// triager decides how many runs a finding is worth.
+func (h *hunt) triager(seen Found) Triager {
 	t := Triager{Pool: h.Pool, Runs: h.Shrink, Replays: h.Confirm, Quick: expensive(seen.Scenario, seen.Plan), Progress: h.Listen.Shrinking}
 	if realProcesses(seen.Scenario) {
 		t.seen, t.replays = seen.Outcome, &h.replays
@@ -64,19 +81,7 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 	if seen.Finding.Rule == programs.BusyLoop { // each run that loops takes a third of a second of real time
 		t.Runs, t.Replays = min(t.Runs, 40), min(t.Replays, 5)
 	}
-	f, err = t.Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
-	if stopped(err) {
-		return seen, nil
-	}
-	if f.Finding.Signature == "" { // no replay showed it, which tier A allows
-		f.Finding = seen.Finding
-	}
-	if realProcesses(seen.Scenario) && f.Unconfirmed() { // its replays all differ from the hunt's run, and only that has a timeline of it
-		f.Outcome, f.Mismatches, f.OnlyWithFaults = seen.Outcome, f.Of, nil
-	}
-	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
-	f.Seed, f.Variants = seen.Seed, seen.Variants
-	return f, err
+	return t
 }
 
 // secondary reports whether another finding is reported ahead of this one. A program that is stuck does not count, because
