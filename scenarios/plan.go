@@ -64,7 +64,7 @@ type Plan struct {
 	Driven driver.Options `json:"driven,omitzero"`
 	// Root, if set, is the start-up that the plan shares with others. Noise and Mixed then hold from its end.
 	Root *runner.Root `json:"root,omitempty"`
-	// LeanJVM says that Java programs get options which make them cheaper to run, and change when the JVM's own threads wake.
+	// LeanJVM says that Java programs get options and a class path which make them cheaper to run, and change their system calls.
 	LeanJVM bool `json:"lean_jvm,omitempty"`
 	// Finish names the roles whose processes must exit by themselves: see Command.Finish.
 	Finish []string `json:"finish,omitempty"`

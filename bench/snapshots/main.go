@@ -42,7 +42,7 @@ var subjects = []subject{
 
 	{row: "digests", scenario: curator, seeds: 26},
 	{row: "digests", scenario: kazoo, seeds: 26},
-	{row: "digests", scenario: "apache", seeds: 10},
+	{row: "digests", scenario: "apache", seeds: 12},
 	{row: "digests", scenario: patroni, seeds: 4},
 }
 
@@ -51,7 +51,7 @@ func main() {
 	before, after := flag.String("before", "", "the `binary` to compare with"), flag.String("after", "bin/zoobreak", "the `binary` to measure")
 	rows := flag.String("rows", "runs,finding,shrink,digests", "what to measure; arguments select the scenarios whose names contain one of them")
 	seeds := flag.Int("seeds", 0, "runs, digests: how many seeds (default: by scenario)")
-	flag.IntVar(&b.first, "first", 128001, "the first seed")
+	flag.IntVar(&b.first, "first", 160001, "the first seed")
 	flag.IntVar(&b.ranges, "ranges", 2, "finding: how many ranges of seeds")
 	flag.IntVar(&b.runs, "runs", 20, "shrink: the most runs")
 	flag.Parse()
