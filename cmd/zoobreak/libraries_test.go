@@ -95,6 +95,9 @@ func TestCurator(t *testing.T) {
 	r := run(t, exec.Command(example(t, "curator/build.sh"), filepath.Join(l.dir, "examples.jar"), example(t, "curator/Latch.java")))
 	require.Zero(t, r.code, r.out+r.err)
 	l.assertDeterministic("3", "1", "2") // as many clients as in the plan, so that they share a class-data archive
+	printed := l.zoobreak("run", "--seed", "1", "--clients", "3", "--no-faults").out
+	assert.Contains(t, printed, "the program starts")
+	assert.NotContains(t, printed, "VM warning", "the options that zoobreak adds must not show in a program's output")
 	if _, err := os.Stat("/usr/share/java/curator-recipes-5.4.0.jar"); err != nil {
 		t.Skipf("the saved plan needs Curator 5.4.0: %v", err)
 	}

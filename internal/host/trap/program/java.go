@@ -154,9 +154,10 @@ func (p *Program) MapArchivesInPlace() {
 
 // MakeJVMLean spares the JVM work that no program sees. Its interpreter touches each shadow page of the stack on every call,
 // and 10 is the fewest that it accepts. Its own threads wake several times a second, to free idle monitors and inline caches.
+// Freeing monitors once a minute stays on, because the JVM prints a warning to the program's output otherwise.
 func (p *Program) MakeJVMLean() {
 	p.NameManifestJars()
-	p.addDiagnosticOptions("-XX:StackShadowPages=10", "-XX:GuaranteedSafepointInterval=0", "-XX:AsyncDeflationInterval=0", "-XX:GuaranteedAsyncDeflationInterval=0")
+	p.addDiagnosticOptions("-XX:StackShadowPages=10", "-XX:GuaranteedSafepointInterval=0", "-XX:AsyncDeflationInterval=0")
 }
 
 // addDiagnosticOptions puts options before the user's, which therefore win. Older JVMs lack some, so they must be ignoring unknown ones.
