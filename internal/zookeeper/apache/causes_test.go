@@ -283,6 +283,51 @@ func TestASkippedReplyIsNamedByWhatSpoiledThatServer(t *testing.T) {
 	}
 }
 
+func TestASkippedReplyIsNamedByTheErrorOfThatVeryRequest(t *testing.T) {
+	frame := func(encode func(*wire.Encoder)) []byte {
+		var body, e wire.Encoder
+		encode(&body)
+		e.Bytes(body.Buf)
+		return e.Buf
+	}
+	header := func(xid int32) []byte { return frame(func(e *wire.Encoder) { e.Int32(xid); e.Int64(0); e.Int32(0) }) }
+	for name, c := range map[string]struct {
+		session wire.SessionID
+		xid     int32
+		code    wire.Code
+		inMulti bool
+		named   bool
+	}{
+		"the session has moved": {7, 1, wire.SessionMoved, false, true},
+		"a multi says so":       {7, 1, wire.SessionMoved, true, true},
+		"another session has":   {8, 1, wire.SessionMoved, false, false},
+		"another request":       {7, 3, wire.SessionMoved, false, false},
+		"another error":         {7, 1, wire.NoNode, true, false},
+	} {
+		var txn wire.Encoder
+		txn.Int64(int64(c.session))
+		txn.Int32(c.xid)
+		txn.Int64(int64(zxid(1, 1)))
+		if txn.Int64(0); c.inMulti {
+			txn.Int32(int32(wire.OpMulti))
+			txn.Int32(1)
+		}
+		if txn.Int32(int32(wire.OpError)); c.inMulti {
+			txn.Int32(4) // the length of the part
+		}
+		txn.Int32(int32(c.code))
+		s := newScript()
+		s.link(1, 2).established(1).raw(encode(typeProposal, zxid(1, 1), txn.Buf)).send(typeCommit, zxid(1, 1))
+		tap := s.Tap(2, ClientPort)
+		tap.Got(0, slices.Concat(header(0), header(1), header(2)))
+		tap.Sent(0, slices.Concat(frame((&wire.ConnectResponse{Session: 7}).Encode), header(2)))
+		f := outcome.Finding{Signature: "assertion"}
+		NameSkippedReply(s.log, &f)
+		assert.Equal(t, c.named, f.Signature == "assertion (reply after close)" && f.Known != nil, name)
+		assert.Equal(t, c.named, IsTransient(f.Signature), name)
+	}
+}
+
 func TestASkippedReplyIsNamedByWhatMadeTheHole(t *testing.T) {
 	powerLoss := func(file string) func(*script) {
 		return func(s *script) { s.loses(file); s.crash(1) }

@@ -43,6 +43,7 @@ const (
 	promotedObserver     bug = "promoted observer"
 	stalledReconfig      bug = "stalled reconfiguration"
 	abortedElection      bug = "aborted election"
+	replyAfterClose      bug = "reply after close"
 
 	// holeInLog is the mechanism of unloggedCommit without a disk error: ackWithoutSocket has ended the log thread.
 	holeInLog bug = "hole in a log"
@@ -89,7 +90,7 @@ func bugInMessage(line string) bug {
 // with the repair that an operator would make.
 func IsTransient(signature string) bool {
 	transient := []bug{
-		epochBehindZxid, emptyEpochFile, unsavedEpoch, unlistedJoiner, commitWithout, ackWithoutSocket, acksOutOfOrder, abortedElection,
+		epochBehindZxid, emptyEpochFile, unsavedEpoch, unlistedJoiner, commitWithout, ackWithoutSocket, acksOutOfOrder, abortedElection, replyAfterClose,
 	}
 	return strings.Contains(signature, readsEmptyLog) || slices.ContainsFunc(transient, func(b bug) bool { return b.isNamedBy(signature) })
 }
@@ -146,15 +147,19 @@ func releaseBehind(log *history.Log, f *outcome.Finding) string {
 }
 
 // NameSkippedReply names the finding of a client that a server's replies were out of order, if that server has skipped one
-// after a known bug had spoiled its tree. A committed create of a node that it has, or a write to one that it lacks, leaves it
-// without a Stat. It then fails to encode the result, and NIOServerCnxn.sendResponse drops the reply.
+// to a session that had moved, or after a known bug had spoiled its tree. A committed create of a node that it has, or a write to
+// one that it lacks, leaves it without a Stat. It then fails to encode the result, and NIOServerCnxn.sendResponse drops the reply.
 func NameSkippedReply(log *history.Log, f *outcome.Finding) {
 	e := &checkers.Evidence{Log: log}
-	skip := latestStep(e, anyServer, checkers.Endless, skipsReply)
+	skip := latestStep(e, anyServer, checkers.Endless, skipsReply, skipsMoved)
 	if skip == nil {
 		return
 	}
-	if cause, evidence := causeOf(e, originOf(e, latestStep(e, skip.Server, skip.Seq, spoilers...))); cause != "" {
+	cause, evidence := replyAfterClose, []uint64(nil)
+	if isStep(skip, skipsReply) {
+		cause, evidence = causeOf(e, originOf(e, latestStep(e, skip.Server, skip.Seq, spoilers...)))
+	}
+	if cause != "" {
 		f.Signature, f.Evidence = cause.name(f.Signature), slices.Concat(evidence, []uint64{skip.Seq}, f.Evidence)
 		markKnown(log, f)
 	}

@@ -198,6 +198,7 @@ const (
 	sendsSnap     step = "SNAP"
 	earlyAck      step = "early ACK"
 	skipsReply    step = "reply skipped"
+	skipsMoved    step = "reply to a moved session skipped"
 	unreadable    step = "unreadable"
 	auditAgrees   step = "audit agrees"
 	auditDiffers  step = "audit differs"

@@ -28,6 +28,12 @@ type order struct {
 	leader int         // of epoch
 	split  bool        // an epoch has had a second one, so the order means nothing
 	lost   []wire.Path // the nodes whose committed creation a new leader did not have
+	moved  []request   // those that were committed as the error SessionMoved
+}
+
+type request struct {
+	session wire.SessionID
+	xid     int32
 }
 
 // claim is a server's attempt to lead an epoch. ZooKeeper does not sync the renaming of acceptedEpoch, so after a power loss
@@ -153,6 +159,9 @@ func (o *Observer) apply(leader int, z wire.Zxid) {
 		f.Path = x.Path
 	}
 	o.report(leader, f)
+	if hasMoved := func(x tree.Txn) bool { return x.Code == wire.SessionMoved }; hasMoved(x) || slices.ContainsFunc(x.Ops, hasMoved) {
+		o.order.moved = append(o.order.moved, request{x.Session, x.Xid})
+	}
 	switch x.Op {
 	case wire.OpCreateSession:
 		o.report(leader, history.Fact{Kind: history.SessionOpened, Zxid: z, Session: x.Session})

@@ -79,6 +79,8 @@ var reports = []Report{
 		"The leader counts the observer as a synchronized voter of the proposed configuration, and so stays. But an observer acknowledges no proposal and casts no vote, so a voter that the proposal needs cannot rejoin.", nil},
 	{string(abortedElection), "an election that a newer configuration ends returns no leader",
 		"FastLeaderElection.shutdown sets proposedLeader to -1 while lookForLeader waits for last votes. The learner then fails on a null pointer, and elects again. Nothing is lost.", nil},
+	{string(replyAfterClose), "a server skips the reply to a session that has moved, and answers the next request",
+		"FinalRequestProcessor queues the end of the connection in place of the error SESSIONMOVED. NIOServerCnxn.handleWrite sends all queued replies before it looks for that mark, those behind it too. Nothing is lost.", nil},
 }
 
 // ReportFor returns the report of the known bug that a finding shows. Older findings name it only in their signature.

@@ -166,6 +166,7 @@ type clientTap struct {
 	server   int
 	frames   wire.Framer
 	greeted  bool
+	session  wire.SessionID
 	readOnly bool // such a server shows its whole log, committed or not
 
 	requests wire.Framer
@@ -188,8 +189,12 @@ func (t *clientTap) Got(_ clock.Instant, b []byte) {
 // answers takes the xid of a reply.
 func (t *clientTap) answers(xid int32) {
 	i := slices.Index(t.waiting, xid)
-	if i > 0 && !t.observer.settings.Engine5 {
-		t.observer.step(t.server, skipsReply, 0, "answers the request with xid %d, and has not answered %d", xid, t.waiting[0])
+	switch o := t.observer; {
+	case i <= 0 || o.settings.Engine5:
+	case slices.Contains(o.order.moved, request{t.session, t.waiting[0]}):
+		o.step(t.server, skipsMoved, 0, "answers the request with xid %d, and not %d, which the leader has refused because the session has moved", xid, t.waiting[0])
+	default:
+		o.step(t.server, skipsReply, 0, "answers the request with xid %d, and has not answered %d", xid, t.waiting[0])
 	}
 	t.waiting = t.waiting[i+1:]
 }
@@ -202,7 +207,7 @@ func (t *clientTap) Sent(_ clock.Instant, b []byte) {
 			t.answers(h.Xid)
 			t.observer.replied(t.server, h.Zxid)
 		} else if r, err := wire.DecodeConnectResponse(frame); err == nil && r.Session != 0 {
-			t.observer.passwords[r.Session], t.readOnly = r.Password, r.ReadOnly
+			t.observer.passwords[r.Session], t.session, t.readOnly = r.Password, r.Session, r.ReadOnly
 		}
 		t.greeted = true
 	}
