@@ -73,19 +73,23 @@ func isAbsoluteFile(name string) bool {
 }
 
 // manifestClassPath returns nothing for a jar that cannot be read, which is for the JVM to report.
-func manifestClassPath(jar string) []string {
+func manifestClassPath(jar string) (names []string) {
 	r, err := zip.OpenReader(jar)
 	if err != nil {
 		return nil
 	}
 	defer r.Close()
 	manifest, _ := fs.ReadFile(r, "META-INF/MANIFEST.MF")
-	// The main section ends at an empty line, and a line that begins with a blank continues the previous one.
-	main, _, _ := strings.Cut(strings.ReplaceAll(string(manifest), "\r\n", "\n"), "\n\n")
-	for line := range strings.Lines(strings.ReplaceAll(main, "\n ", "")) {
-		if name, value, _ := strings.Cut(line, ":"); strings.EqualFold(name, "Class-Path") {
-			return strings.Fields(value)
+	// As for the JVM, a line that begins with a blank continues the previous one, the main section ends at an empty line, a line
+	// without an end does not count, and the last of two values wins.
+	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(manifest))
+	for line := range strings.Lines(strings.ReplaceAll(text, "\n ", "")) {
+		if line == "\n" || !strings.HasSuffix(line, "\n") {
+			break
+		}
+		if name, value, _ := strings.Cut(line, ": "); strings.EqualFold(name, "Class-Path") {
+			names = strings.Fields(value)
 		}
 	}
-	return nil
+	return names
 }

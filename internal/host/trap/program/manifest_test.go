@@ -29,7 +29,8 @@ func TestJarsThatAManifestNamesByAnAbsolutePathJoinTheClassPath(t *testing.T) {
 	for name, manifest := range map[string]string{
 		"a.jar": "", "b.jar": "", "near.jar": "",
 		"app.jar":     "Manifest-Version: 1.0\r\nclass-path: @/a.j\r\n ar near.jar @/missing.jar @/ @/b.jar\r\nCreated-By: test\r\n\r\n",
-		"other.jar":   "Class-Path: @/b.jar\n",
+		"other.jar":   "Class-Path: @/near.jar\rClass-Path: @/b.jar\r",
+		"unended.jar": "Class-Path: @/a.jar",
 		"section.jar": "Manifest-Version: 1.0\n\nName: x\nClass-Path: @/a.jar\n",
 	} {
 		writeJar(t, filepath.Join(dir, name), in(manifest))
@@ -47,7 +48,7 @@ func TestJarsThatAManifestNamesByAnAbsolutePathJoinTheClassPath(t *testing.T) {
 		assert.Equal(t, want, lean(args))
 	}
 	for _, args := range []string{
-		"-cp app.jar Main", "-cp @:@/app.jar Main", "-jar @/app.jar", "Main -cp @/app.jar", "Main", "-cp @/section.jar:@/broken.jar:@/none.jar Main",
+		"-cp app.jar Main", "-cp @:@/app.jar Main", "-jar @/app.jar", "Main -cp @/app.jar", "Main", "-cp @/section.jar:@/unended.jar:@/broken.jar:@/none.jar Main",
 	} {
 		assert.Equal(t, args, lean(args))
 	}
