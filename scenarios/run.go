@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -109,38 +108,6 @@ func notify(f func()) {
 	if f != nil {
 		f()
 	}
-}
-
-// prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
-// Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
-func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
-	var roles []runner.Role
-	for _, r := range s.commandRoles() {
-		roles = append(roles, r.forRunner())
-	}
-	if roles = runner.JavaRoles(roles); len(roles) == 0 {
-		return runner.Archives{}
-	}
-	training := s.trainingPlan()
-	training.TimeZone = p.TimeZone
-	engine := Engine
-	if p.engine5() {
-		engine, training.Engine, training.FromReady, training.Finish = 5, 0, false, nil
-	}
-	return runner.PrepareArchives(roles, fmt.Sprint(engine, string(training.Compact())), p.LeanJVM, func(a runner.Archives) {
-		run(s.forPlan(training), training, Options{}, a)
-	})
-}
-
-// trainingPlan is that of seed 1, without faults and without a variant. The timing of stored plans depends on the classes that it loads.
-func (s *Scenario) trainingPlan() *Plan {
-	plain := *s
-	plain.variant = nil
-	p := plain.Draw(1)
-	if p.Faults, p.Lasting, p.LeanJVM = nil, nil, false; p.Root != nil {
-		p.Root.FixedBoots = false
-	}
-	return p
 }
 
 // Recheck judges the history of a saved run of the plan again, without running anything. The saved outcome must have

@@ -1,0 +1,63 @@
+package scenarios
+
+import (
+	"fmt"
+
+	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
+// Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
+func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
+	var roles []runner.Role
+	for _, r := range s.commandRoles() {
+		roles = append(roles, r.forRunner())
+	}
+	if roles = runner.JavaRoles(roles); len(roles) == 0 {
+		return runner.Archives{}
+	}
+	training := s.trainingPlan()
+	training.TimeZone = p.TimeZone
+	if p.LeanJVM {
+		training.Faults = s.trainingFaults(training)
+	}
+	engine := Engine
+	if p.engine5() {
+		engine, training.Engine, training.FromReady, training.Finish = 5, 0, false, nil
+	}
+	return runner.PrepareArchives(roles, fmt.Sprint(engine, string(training.Compact())), p.LeanJVM, func(a runner.Archives) {
+		run(s.forPlan(training), training, Options{}, a)
+	})
+}
+
+// trainingPlan is that of seed 1, without faults and without a variant. The timing of stored plans depends on the classes that it loads.
+func (s *Scenario) trainingPlan() *Plan {
+	plain := *s
+	plain.variant = nil
+	p := plain.Draw(1)
+	if p.Faults, p.Lasting, p.LeanJVM = nil, nil, false; p.Root != nil {
+		p.Root.FixedBoots = false
+	}
+	return p
+}
+
+// trainingFaults make the clients lose a reply, a connection and then a session, because most runs of a hunt load the classes
+// that handle those. They are not drawn, so a change to what seeds draw leaves the archives of stored plans as they are. None
+// restarts a process, which would overwrite its list of classes.
+func (s *Scenario) trainingFaults(p *Plan) (all []fault.Clause) {
+	if !s.hasGuestClients() {
+		return nil
+	}
+	for _, c := range []fault.Clause{
+		{Kind: fault.Reset, On: fault.OnRequest, Nth: 2}, // the first is the handshake
+		{Kind: fault.Reset, At: p.Duration / 5},
+		{Kind: fault.Isolate, At: p.Duration / 3, For: p.Session * 3 / 2, Scaled: true},
+	} {
+		for client := 1; client <= p.Clients; client++ {
+			c.Who = fault.Client(client)
+			all = append(all, c)
+		}
+	}
+	return all
+}
