@@ -102,6 +102,10 @@ func TestCurator(t *testing.T) {
 		t.Skipf("the saved plan needs Curator 5.4.0: %v", err)
 	}
 	l.assertReplays("curator/plans/latch.json", "leader-notified")
+
+	l.program = slices.Insert(l.program, 1, "-verbose:class")
+	printed = l.zoobreak("run", "--seed", "2", "--clients", "3", "--output").out
+	assert.Equal(t, "SetWatches source: shared", regexp.MustCompile(`SetWatches source: \w+`).FindString(printed), "only a client that reconnects loads it")
 }
 
 func TestLibraryExamplesHaveAtMost30Lines(t *testing.T) {

@@ -69,7 +69,9 @@ func (r *commandRuntime) add(spec guest.Spec, role Role) guestProcess {
 	}
 	r.w.archives.apply(role.Name, p, r.w.plan.Engine5)
 	if r.w.plan.LeanJVM && p.IsJava() {
-		p.MakeJVMLean()
+		if p.MakeJVMLean(); spec.Index > 0 {
+			p.CompileLater()
+		}
 	}
 	c := r.config(spec, role, p)
 	if spec.Index == runchecks.ProbeClient {

@@ -160,6 +160,14 @@ func (p *Program) MakeJVMLean() {
 	p.addDiagnosticOptions("-XX:StackShadowPages=10", "-XX:GuaranteedSafepointInterval=0", "-XX:AsyncDeflationInterval=0")
 }
 
+// CompileLater makes the JVM compile a method after five times as many calls, and a loop after as many turns as before. It is for
+// clients, which compute little: each copy of a snapshot would compile the same small methods again, and end before that has paid.
+func (p *Program) CompileLater() {
+	if p.variable("JAVA_TOOL_OPTIONS") == fixed["JAVA_TOOL_OPTIONS"] { // arguments would override the user's own thresholds there
+		p.Args = slices.Insert(p.Args, 1, "-XX:CompileThresholdScaling=150", "-XX:Tier3BackEdgeThreshold=12000")
+	}
+}
+
 // addDiagnosticOptions puts options before the user's, which therefore win. Older JVMs lack some, so they must be ignoring unknown ones.
 func (p *Program) addDiagnosticOptions(options ...string) {
 	if strings.Contains(p.variable("JAVA_TOOL_OPTIONS"), "-XX:+IgnoreUnrecognizedVMOptions") {
