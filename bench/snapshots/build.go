@@ -105,13 +105,13 @@ func follow(out *json.Decoder, stop until, p *os.Process) (all []line, interrupt
 	}
 }
 
-// hunt runs so many seeds on one worker, without shrinking.
-func (b build) hunt(stop until, dir, scenario string, first, seeds int, more ...string) (usage, error) {
+// hunt runs so many seeds, without shrinking.
+func (b build) hunt(stop until, dir, scenario string, first, seeds, workers int, more ...string) (usage, error) {
 	out, err := os.MkdirTemp(dir, "hunt")
 	if err != nil {
 		return usage{}, err
 	}
-	args := []string{"hunt", scenario, "--seeds", fmt.Sprintf("%d..%d", first, first+seeds-1), "--workers", "1", "--shrink", "0", "--out", out}
+	args := []string{"hunt", scenario, "--seeds", fmt.Sprintf("%d..%d", first, first+seeds-1), "--workers", fmt.Sprint(workers), "--shrink", "0", "--out", out}
 	return b.run(stop, append(args, more...)...)
 }
 

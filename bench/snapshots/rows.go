@@ -11,11 +11,12 @@ import (
 )
 
 type bench struct {
-	builds [2]build // before and after
-	dir    string
-	first  int
-	ranges int
-	runs   int
+	builds  [2]build // before and after
+	dir     string
+	first   int
+	ranges  int
+	runs    int
+	workers int
 
 	findings []float64 // the ratio of each first finding so far
 }
@@ -60,7 +61,7 @@ func (b *bench) speed(s subject) error {
 	var perMinute, realTime [2]float64
 	var median [2]time.Duration
 	both, err := b.sideBySide(func(x build) (usage, error) {
-		return x.hunt(until{}, b.dir, s.scenario, b.first, s.seeds, "--keep-going")
+		return x.hunt(until{}, b.dir, s.scenario, b.first, s.seeds, b.workers, "--keep-going")
 	})
 	if err != nil {
 		return err
@@ -98,7 +99,7 @@ const (
 // untilFinding hunts a range of seeds until the subject's finding. If that has a rule, no other finding ends the hunt.
 func (b *bench) untilFinding(x build, s subject, seedRange int) (usage, error) {
 	keepGoing := fmt.Sprint("--keep-going=", s.rule != "")
-	return x.hunt(until{s.rule, huntCap}, b.dir, s.scenario, b.first+seedRange*seedsPerRange, seedsPerRange, keepGoing)
+	return x.hunt(until{s.rule, huntCap}, b.dir, s.scenario, b.first+seedRange*seedsPerRange, seedsPerRange, b.workers, keepGoing)
 }
 
 // untilConfirmed adds the cost of confirming the finding. A hunt that reaches the cap counts with what it has used.

@@ -55,6 +55,9 @@ func TestAFindingThatIsNotShrunkCostsNoSecondSnapshotOfItsRoot(t *testing.T) {
 	assert.Contains(t, contentOf(t, onlyFinding(t, dir), "finding.json"), `"only_with_faults"`)
 }
 
+// runLine matches the seed and the digest of a run in the output of --json.
+var runLine = regexp.MustCompile(`"type":"run".*?"seed":"(\d+)".*?"digest":"(\w+)"`)
+
 func TestShardsAndWorkersRunASeedAlike(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
@@ -64,7 +67,7 @@ func TestShardsAndWorkersRunASeedAlike(t *testing.T) {
 	digests := func(flags ...string) (all []string) {
 		hunt := []string{"hunt", "--json", "--clients", "1", "--keep-going", "--seeds", "29..36", "--shrink", "0"}
 		out := zoobreak(slices.Concat(hunt, flags, []string{"--", "sh", "w.sh"})...).out
-		for _, run := range regexp.MustCompile(`"type":"run".*?"seed":"(\d+)".*?"digest":"(\w+)"`).FindAllStringSubmatch(out, -1) {
+		for _, run := range runLine.FindAllStringSubmatch(out, -1) {
 			all = append(all, run[1]+" "+run[2])
 		}
 		return all
@@ -72,6 +75,35 @@ func TestShardsAndWorkersRunASeedAlike(t *testing.T) {
 	whole := digests("--workers", "1")
 	require.Len(t, whole, 8)
 	assert.ElementsMatch(t, whole, append(digests("--workers", "2", "--shard", "1/2"), digests("--workers", "1", "--shard", "2/2")...))
+}
+
+func TestWorkersThatGoAheadChangeNoResult(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const rarely = `sleep 1; [ "$(od -An -N1 -tu1 /dev/urandom)" -ne 0 ] || echo "zoobreak: fail unlucky"; sleep 1000`
+	dir, zoobreak := programsIn(t, map[string]string{"w.sh": rarely})
+	hunt := func(flags ...string) (seeds []int, digests []string) {
+		out := zoobreak(slices.Concat([]string{"hunt", "--json", "--clients", "1", "--shrink", "0"}, flags, []string{"--", "sh", "w.sh"})...).out
+		for _, run := range runLine.FindAllStringSubmatch(out, -1) {
+			seed, err := strconv.Atoi(run[1])
+			require.NoError(t, err)
+			seeds, digests = append(seeds, seed), append(digests, run[2])
+		}
+		return seeds, digests
+	}
+	_, alone := hunt("--workers", "1", "--seeds", "200..600")
+	require.Greater(t, len(alone), 100, "workers go ahead only after the first roots")
+	plan := contentOf(t, onlyFinding(t, dir), "plan.json")
+	_, together := hunt("--workers", "6", "--seeds", "200..600")
+	assert.Equal(t, alone, together)
+	assert.Equal(t, plan, contentOf(t, onlyFinding(t, dir), "plan.json"))
+
+	seeds, _ := hunt("--workers", "6", "--keep-going", "--for", "3s")
+	for i, seed := range seeds {
+		require.Equal(t, seeds[0]+i, seed, "a hunt for a time leaves out no seed")
+	}
 }
 
 func TestAShortHuntNoticesAProgramThatIsNotDeterministic(t *testing.T) {
@@ -192,6 +224,38 @@ func TestAHuntDoesNotPassIfItsAuditShowsAFinding(t *testing.T) {
 	r := huntCopyDetector(t, `watch(); sleep(1); if (!copied()) say("zoobreak: fail this is no copy");`)
 	assert.Equal(t, 70, r.code, r.out)
 	assert.Regexp(t, `snapshots are off: .*no finding, then .*this is no copy`, r.err)
+}
+
+func TestAfterAMismatchEarlierPassesAreRepeated(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const differs = `watch(); sleep(1); say(copied() ? "copy" : "original"); say("zoobreak: acquired"); say("zoobreak: released");`
+	r := huntCopyDetector(t, differs+`unsigned char luck; getentropy(&luck, 1); if (!copied() && luck < 32) say("zoobreak: fail unlucky");`, "--seeds", "1..32")
+	assert.Regexp(t, `snapshots are off: seed 32 .*\(digest`, r.err, "the audited run passes both ways")
+	assert.Regexp(t, `seed \d+ does not pass without a snapshot .*unlucky`, r.err)
+	assert.Equal(t, 70, r.code, r.out)
+
+	r = huntCopyDetector(t, differs, "--seeds", "1..32")
+	assert.Contains(t, r.err, "repeating 31 of the earlier runs")
+	assert.NotContains(t, r.err, "does not pass")
+	assert.Zero(t, r.code, r.out)
+}
+
+func TestAProgramIsNotBlamedForWhatStopsOnlyItsCopy(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const refused = `{ syscall(272 /* unshare */, 0x40000000); return 1; }`
+	r := huntCopyDetector(t, `watch(); sleep(1); if (copied()) `+refused)
+	assert.Contains(t, r.err, "snapshots are off: seed 1 ")
+	assert.NotContains(t, r.out, "undecided")
+
+	r = huntCopyDetector(t, `sleep(1); `+refused)
+	assert.NotContains(t, r.err, "snapshots are off")
+	assert.Contains(t, r.out, "undecided")
 }
 
 func TestACheckpointThatChangesARunTurnsSnapshotsOff(t *testing.T) {

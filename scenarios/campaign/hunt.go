@@ -6,7 +6,6 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
@@ -111,7 +110,7 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	}
 	err = cmp.Or(look(ctx, start), h.setup)
 	if err == nil && ctx.Err() == nil && len(h.seen) == 0 && !h.enough() { // otherwise findings are replayed, or nothing is claimed
-		if h.summary.Mismatches, err = h.Pool.AuditShortHunts(); stopped(err) {
+		if h.summary.Mismatches, err = h.Pool.FinishAudits(); stopped(err) {
 			err = nil
 		}
 	}
@@ -172,7 +171,6 @@ type job struct {
 	plan     *scenarios.Plan // nil: that of the seed
 	by       string          // the strategy that asked for it
 	result   chan result
-	release  func() // lets the next job start; it may be called twice
 }
 
 type result struct {
@@ -180,19 +178,18 @@ type result struct {
 	request   uint64 // its digest
 	journaled bool   // the journal has an entry in its place already
 	err       error
+	release   func() // set by a scheduler: lets the worker start another job; it may be called twice
 }
 
 // search keeps the workers busy and takes the outcomes in the order of the jobs.
 func (h *hunt) search(ctx context.Context, start time.Time) error {
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
-	jobs := make(chan job, 4*h.Pool.Size())
-	go h.schedule(searching, start, jobs)
 	enough := false
 	var err error
-	for j := range jobs {
+	for j := range h.schedule(searching, start) {
 		r := <-j.result
-		if enough = enough || interrupted(ctx, j.scenario); enough || err != nil {
+		if enough = enough || errors.Is(r.err, errDropped) || interrupted(ctx, j.scenario); enough || err != nil {
 			continue // drain what was under way
 		}
 		if err = h.Journal.keep(r); err == nil {
@@ -205,46 +202,9 @@ func (h *hunt) search(ctx context.Context, start time.Time) error {
 		if enough && h.stuck() {
 			h.Pool.Abort() // what else is under way would only take its seconds as well
 		}
-		j.release()
+		r.release()
 	}
 	return err
-}
-
-// schedule starts jobs in order until there are no more, no more at a time than there are
-// workers. The channel's room bounds how far ahead of the slowest it gets.
-func (h *hunt) schedule(ctx context.Context, start time.Time, jobs chan<- job) {
-	defer close(jobs)
-	running := make(chan struct{}, h.Pool.Size())
-	for seed := range h.seeds().All() {
-		if !h.Shard.has(seed.Root - h.From) {
-			continue
-		}
-		for _, s := range h.Scenarios {
-			if ctx.Err() != nil || h.For > 0 && time.Since(start) > h.For {
-				return
-			}
-			select {
-			case running <- struct{}{}:
-			case <-ctx.Done():
-			}
-			if ctx.Err() != nil {
-				return
-			}
-			jobs <- h.start(s, seed, sync.OnceFunc(func() { <-running }))
-		}
-	}
-}
-
-// start starts the run of a seed. A failing run of real processes may end the hunt, so it keeps its worker until it is taken:
-// the finding would otherwise wait for a run that is of no use.
-func (h *hunt) start(s *scenarios.Scenario, seed scenarios.Seed, release func()) job {
-	j, q := h.job(s, seed)
-	j.release, j.result = release, h.Journal.start(h.Pool, q, func(r result) {
-		if h.KeepGoing || !realProcesses(s) || r.err != nil || len(r.Outcome.Findings()) == 0 {
-			release()
-		}
-	})
-	return j
 }
 
 // job returns the run of a seed. The plans of real processes are drawn here, where their faults can be aimed.

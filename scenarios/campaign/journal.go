@@ -99,19 +99,17 @@ func (j *Journal) firstSeedFile() string { return filepath.Join(j.dir, "first-se
 
 func (j *Journal) page(n int) string { return filepath.Join(j.dir, fmt.Sprintf("%06d.json.gz", n)) }
 
-// start asks for the next run of a hunt, unless its answer is known, and calls over when the result is there.
-func (j *Journal) start(r Runner, q worker.Request, over func(result)) chan result {
-	c := make(chan result, 1)
+// prepare returns the function that makes the next run of a hunt, unless its answer is known. Runs must be prepared in order, and
+// may then be made in any.
+func (j *Journal) prepare(r Runner, q worker.Request) func() result {
 	e, there := j.recall()
-	go func() {
+	return func() result {
 		x := result{Answer: e.Answer, request: digestOf(q), journaled: there}
 		if !there || !e.answers(x.request) {
 			x.Answer, x.err = r.Ask(q)
 		}
-		over(x)
-		c <- x
-	}()
-	return c
+		return x
+	}
 }
 
 func digestOf(q worker.Request) uint64 {

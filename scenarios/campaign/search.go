@@ -107,7 +107,9 @@ func (s *searcher) start(t search.Try) {
 	if t.Sweep && len(t.Scenario.Faults.Points) > 0 {
 		q.Trace, q.CrashPoints = false, true
 	}
-	s.asked = append(s.asked, tried{try: t, result: s.journal.start(s.pool, q, func(result) {})})
+	run, done := s.journal.prepare(s.pool, q), make(chan result, 1)
+	go func() { done <- run() }()
+	s.asked = append(s.asked, tried{try: t, result: done})
 }
 
 // next takes the outcome of the oldest try, unless there was enough before it.

@@ -22,9 +22,7 @@ type audit struct {
 	diverged   bool            // two new processes have differed, and that was reported
 	isolation  *Isolation      // nil while workers are reused
 
-	hunted  int      // runs of real processes in a hunt
-	sampled bool     // one of them has been audited
-	latest  *pastRun // of them, until then
+	processAudit
 }
 
 // Isolation says why each run of a scenario gets its own process.
@@ -86,30 +84,38 @@ func auditable(o *outcome.Outcome) bool {
 // worker gave, every later run of the scenario gets its own process.
 func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
 	fresh, _, err := p.run(q, true)
-	if err != nil || p.Isolation(q.Scenario) != nil {
+	if err != nil {
 		return fresh, err
 	}
-	differs := difference(reused, fresh.Outcome)
+	return fresh, p.compare(q, reused, fresh.Outcome)
+}
+
+// compare isolates the scenario if the two outcomes differ. A third run shows whether reuse is the cause.
+func (p *Pool) compare(q Request, reused, fresh *outcome.Outcome) error {
+	if p.Isolation(q.Scenario) != nil {
+		return nil
+	}
+	differs := difference(reused, fresh)
 	if differs == "" {
 		p.passed(q.Scenario, signatures(reused))
-		return fresh, nil
+		return nil
 	}
 	again, _, err := p.run(q, true)
 	if err != nil {
-		return again, err
+		return err
 	}
 	reason := fmt.Sprintf("package-level state carries over between runs: seed %s ran differently in a reused process and in a new one (%s)", reused.Seed, differs)
 	if ofProcesses(reused) {
 		reason = fmt.Sprintf("snapshots are off: seed %s ran differently from a snapshot and in a new process (%s)", reused.Seed, differs)
 	}
-	if differs := difference(fresh.Outcome, again.Outcome); differs != "" {
+	if differs := difference(fresh, again.Outcome); differs != "" {
 		reason = fmt.Sprintf("seed %s ran differently even in two new processes (%s), so the program depends on something that no seed decides", reused.Seed, differs)
-		if fresh.Outcome.Exact {
-			err = p.reportDivergence(q, fresh.Outcome, again.Outcome)
+		if fresh.Exact {
+			err = p.reportDivergence(q, fresh, again.Outcome)
 		}
 	}
-	p.isolate(q.Scenario, reason)
-	return fresh, err
+	p.isolate(q.Scenario, reason, ofProcesses(reused) && Agree(fresh, again.Outcome))
+	return err
 }
 
 func (p *Pool) passed(scenario string, signatures []string) {
@@ -120,11 +126,11 @@ func (p *Pool) passed(scenario string, signatures []string) {
 	}
 }
 
-func (p *Pool) isolate(scenario, reason string) {
+func (p *Pool) isolate(scenario, reason string, copiesDiffer bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if a := p.auditOf(scenario); a.isolation == nil && !p.aborted { // runs that Abort kills differ too
-		a.isolation = &Isolation{Reason: reason, Unaudited: a.unaudited}
+		a.isolation, a.copiesDiffer = &Isolation{Reason: reason, Unaudited: a.unaudited}, copiesDiffer
 		fmt.Fprintf(p.Notices, "zoobreak: %s: using one process per run: %s\n", scenario, reason)
 	}
 }

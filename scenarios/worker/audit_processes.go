@@ -1,14 +1,27 @@
 package worker
 
 import (
+	"errors"
 	"maps"
 	"slices"
+	"sync"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // Real processes keep nothing from one run to the next but snapshots, and an audit costs several restored runs. So only a
 // sample of a hunt's runs is audited, and no signature: the replays that confirm a finding make the same comparison.
+
+// processAudit is the part of an audit that only real processes need.
+type processAudit struct {
+	hunted       int       // runs of a hunt
+	sampled      bool      // one of them has been audited
+	recent       []pastRun // the latest of them that have not, at most auditInterval
+	stopsAfresh  bool      // a run has stopped short without a snapshot too
+	copiesDiffer bool      // a snapshot has changed a run that is deterministic without one
+}
 
 // pastRun is a run that can still be audited.
 type pastRun struct {
@@ -18,8 +31,22 @@ type pastRun struct {
 
 func ofProcesses(o *outcome.Outcome) bool { return o.Tier == "process" }
 
+// auditInterval is the most runs of a hunt from one audit to the next.
+const auditInterval = 256
+
 // sampledProcesses reports whether the nth run of a hunt is audited.
-func sampledProcesses(n int) bool { return n == 32 || n == 128 || n%256 == 0 }
+func sampledProcesses(n int) bool { return n == 32 || n == 128 || n%auditInterval == 0 }
+
+// auditProcesses returns the answer that counts for a run of real processes which may have used a snapshot.
+func (p *Pool) auditProcesses(q Request, a Answer) (Answer, error) {
+	switch {
+	case p.stopDue(q, a):
+		return p.auditStop(q, a.Outcome)
+	case p.processesDue(q, a.Outcome):
+		return p.Audit(q, a.Outcome)
+	}
+	return a, nil
+}
 
 // processesDue is due for a run of real processes.
 func (p *Pool) processesDue(q Request, o *outcome.Outcome) bool {
@@ -33,38 +60,121 @@ func (p *Pool) processesDue(q Request, o *outcome.Outcome) bool {
 		return true
 	case q.Sample:
 		if a.hunted++; sampledProcesses(a.hunted) {
-			a.latest, a.sampled = nil, true
+			a.sampled = true
 			return true
 		}
-		if !a.sampled {
-			seen := *o // the caller changes the original
-			a.latest = &pastRun{q, &seen}
+		seen := *o // the caller changes the original
+		seen.Plan, seen.History, seen.Trace, seen.Records = nil, nil, nil, nil
+		if a.recent = append(a.recent, pastRun{q, &seen}); len(a.recent) > auditInterval {
+			a.recent = slices.Delete(a.recent, 0, 1)
 		}
 	}
 	a.unaudited++
 	return false
 }
 
-// AuditShortHunts audits the latest run of each hunt of real processes that was too short to have a sample. Without that, a
-// hunt that finds nothing would never have compared two runs. It returns how many audits show a finding that the hunt's run did not.
-func (p *Pool) AuditShortHunts() (missed int, _ error) {
+func isStuck(o *outcome.Outcome) bool {
+	return slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == string(history.TimeStuck) })
+}
+
+// stoppedShort reports whether a hunt would blame the program for the outcome without replaying it. A damaged copy that spins,
+// blocks or dies has such an outcome.
+func stoppedShort(o *outcome.Outcome) bool {
+	return o.Verdict == outcome.Unknown || o.Setup != nil || isStuck(o)
+}
+
+// stopDue reports whether a run has stopped short, and its snapshot may be the cause. Such a run can cost the patience of a
+// watchdog, so one that stops without a snapshot too is enough, except for a finding.
+func (p *Pool) stopDue(q Request, a Answer) bool {
 	p.mu.Lock()
-	var due []*pastRun
-	for _, scenario := range slices.Sorted(maps.Keys(p.audits)) {
-		if a := p.audits[scenario]; a.latest != nil && a.isolation == nil {
-			due, a.latest, a.sampled = append(due, a.latest), nil, true
-		}
+	defer p.mu.Unlock()
+	return q.Sample && !p.NoAudits && !p.aborted && len(a.startups) > 0 && stoppedShort(a.Outcome) &&
+		(!p.auditOf(q.Scenario).stopsAfresh || isStuck(a.Outcome))
+}
+
+// auditStop is Audit for a run that has stopped short. If it does so again, the digests may differ: memory is sampled in real time.
+func (p *Pool) auditStop(q Request, restored *outcome.Outcome) (Answer, error) {
+	fresh, _, err := p.run(q, true)
+	switch {
+	case err != nil:
+		return fresh, err
+	case !stoppedShort(fresh.Outcome):
+		return fresh, p.compare(q, restored, fresh.Outcome)
 	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.auditOf(q.Scenario).stopsAfresh = true
+	return fresh, nil
+}
+
+// FinishAudits is for a hunt that has found nothing. It returns the number of scenarios of real processes in which a snapshot has
+// hidden a failure. It audits the latest run of a hunt that was too short to have a sample. If any audit has shown that snapshots
+// change runs, the recent passes prove nothing, and it repeats them.
+func (p *Pool) FinishAudits() (hidden int, _ error) {
+	p.mu.Lock()
+	scenarios := slices.Sorted(maps.Keys(p.audits))
 	p.mu.Unlock()
-	for _, x := range due {
-		fresh, err := p.Audit(x.request, x.outcome)
-		if err != nil {
-			return missed, err
+	for _, scenario := range scenarios {
+		found, err := p.finishAudit(scenario)
+		if found {
+			hidden++
 		}
-		seen := signatures(x.outcome)
-		if slices.ContainsFunc(signatures(fresh.Outcome), func(s string) bool { return !slices.Contains(seen, s) }) {
-			missed++
+		if err != nil {
+			return hidden, err
 		}
 	}
-	return missed, nil
+	return hidden, nil
+}
+
+func (p *Pool) finishAudit(scenario string) (hidden bool, _ error) {
+	p.mu.Lock()
+	a := p.auditOf(scenario)
+	recent, short := a.recent, !a.sampled && a.isolation == nil && len(a.recent) > 0
+	a.recent, a.sampled = nil, a.sampled || short
+	p.mu.Unlock()
+	if short {
+		last := recent[len(recent)-1]
+		fresh, err := p.Audit(last.request, last.outcome)
+		if err != nil || last.hid(fresh.Outcome) {
+			return err == nil, err
+		}
+		recent = recent[:len(recent)-1]
+	}
+	p.mu.Lock()
+	due := a.copiesDiffer && len(recent) > 0
+	p.mu.Unlock()
+	if !due {
+		return false, nil
+	}
+	return p.repeatAfresh(scenario, recent)
+}
+
+// repeatAfresh repeats runs in new processes, until one shows what its snapshot has hidden.
+func (p *Pool) repeatAfresh(scenario string, runs []pastRun) (hidden bool, _ error) {
+	printable.Fprintf(p.Notices, "zoobreak: %s: repeating %d of the earlier runs without a snapshot\n", scenario, len(runs))
+	for batch := range slices.Chunk(runs, p.Size()) {
+		fresh, errs := make([]*outcome.Outcome, len(batch)), make([]error, len(batch))
+		var running sync.WaitGroup
+		for i, x := range batch {
+			running.Go(func() { fresh[i], errs[i] = p.RunFresh(x.request) })
+		}
+		running.Wait()
+		if err := errors.Join(errs...); err != nil {
+			return true, err // the passes remain in doubt
+		}
+		for i, x := range batch {
+			if x.hid(fresh[i]) {
+				printable.Fprintf(p.Notices, "zoobreak: %s: seed %s does not pass without a snapshot (%s)\n", scenario, x.outcome.Seed, difference(x.outcome, fresh[i]))
+				return true, nil
+			}
+		}
+	}
+	return false, nil
+}
+
+// hid reports whether the run's repetition has a finding that the run did not have, or lacks the verdict that it had.
+func (x pastRun) hid(fresh *outcome.Outcome) bool {
+	seen := signatures(x.outcome)
+	return stoppedShort(fresh) && !stoppedShort(x.outcome) ||
+		slices.ContainsFunc(signatures(fresh), func(s string) bool { return !slices.Contains(seen, s) })
 }

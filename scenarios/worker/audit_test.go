@@ -139,8 +139,8 @@ func TestASingleUseWorkerIsKilledUnlessItMayHaveRealFiles(t *testing.T) {
 	for scenario, killed := range map[string]bool{"server with a disk": true, "counts runs": false} {
 		p, _, _ := audited(t, scenario, 3)
 		require.NotNil(t, p.Isolation(scenario))
-		c := <-p.idle
-		p.idle <- c
+		c := p.idle.take(nil)
+		p.idle.put(c)
 		require.Equal(t, killed, c == nil, scenario)
 	}
 }

@@ -55,8 +55,8 @@ type Pool struct {
 	NoAudits bool
 
 	command func() *exec.Cmd
-	way     string      // to talk with them
-	idle    chan *child // room for n; a nil child is a worker that is not started
+	way     string // to talk with them
+	idle    *idleWorkers
 
 	interrupted context.Context
 	interrupt   context.CancelFunc
@@ -73,25 +73,22 @@ type Pool struct {
 
 // NewPool makes a pool. Command makes the command line of a worker.
 func NewPool(n int, command func() *exec.Cmd) *Pool {
-	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: make(chan *child, n), busy: map[*child]bool{}}
+	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: newIdleWorkers(n), busy: map[*child]bool{}}
 	p.Notices, p.audits, p.secondStarts = os.Stderr, map[string]*audit{}, map[string][]outcome.Finding{}
 	p.interrupted, p.interrupt = context.WithCancel(context.Background())
-	for range n {
-		p.idle <- nil
-	}
 	return p
 }
 
 // Size returns how many workers there are.
-func (p *Pool) Size() int { return cap(p.idle) }
+func (p *Pool) Size() int { return cap(p.idle.count) }
 
 // Program returns the file that workers run.
 func (p *Pool) Program() string { return p.command().Path }
 
 // Close ends all workers. No run may be under way.
 func (p *Pool) Close() {
-	for range cap(p.idle) {
-		if c := <-p.idle; c != nil {
+	for range p.Size() {
+		if c := p.idle.take(nil); c != nil {
 			c.end()
 		}
 	}
@@ -126,9 +123,7 @@ func (p *Pool) Ask(q Request) (Answer, error) {
 	switch {
 	case err != nil:
 	case ofProcesses(a.Outcome) && !isolated:
-		if p.processesDue(q, a.Outcome) {
-			return p.Audit(q, a.Outcome)
-		}
+		return p.auditProcesses(q, a)
 	case !reused:
 		err = p.repeat(q, a.Outcome)
 	case p.due(q, a.Outcome):
@@ -155,7 +150,7 @@ func (p *Pool) runOnce(q Request, fresh bool) (_ Answer, reused bool, _ error) {
 
 // runControl is runOnce for a control run, unless that is empty.
 func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused bool, _ error) {
-	c, giveBack := p.take(fresh)
+	c, giveBack := p.take(q, fresh)
 	if p.interrupted.Err() != nil {
 		giveBack(c)
 		return Answer{}, false, ErrInterrupted
@@ -174,6 +169,7 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	q.Loops, q.CPULimit = p.knownLoops(), p.CPULimit
 	a, err := c.ask(controlRequest{q, how, !fresh})
 	c.hasSnapshots = c.hasSnapshots || a.Snapshot != tape.Use{}
+	c.startups = a.Startups
 	p.countSnapshot(a.Snapshot)
 	p.set(c, false)
 	p.noteLoops(a.Outcome)
@@ -198,28 +194,8 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	if a.Error != "" {
 		return Answer{}, reused, &RefusedError{a.Error}
 	}
-	a.Answer.killedGuests = a.KilledGuests
+	a.Answer.killedGuests, a.Answer.startups = a.KilledGuests, a.Startups
 	return a.Answer, reused, nil
-}
-
-// take returns an idle worker, or nil if one is to be started, and the function that makes its place idle again. A worker
-// that has snapshots stands aside for a run in a new process, in place of being ended.
-func (p *Pool) take(fresh bool) (c *child, giveBack func(*child)) {
-	c = <-p.idle
-	if c != nil && fresh && c.hasSnapshots {
-		aside := c
-		return nil, func(c *child) {
-			if c != nil {
-				c.end()
-			}
-			p.idle <- aside
-		}
-	}
-	if c != nil && (fresh || !c.ready()) {
-		c.end()
-		c = nil
-	}
-	return c, func(c *child) { p.idle <- c }
 }
 
 // Abort ends the runs that are under way, and all later ones, at once: each gives the
@@ -258,6 +234,7 @@ type child struct {
 	output  func(history.OutputLine)
 
 	hasSnapshots bool
+	startups     []tape.Key // of which it has snapshots
 
 	patience time.Duration
 	deadline time.Time   // zero: none

@@ -70,7 +70,8 @@ type Answer struct {
 	Between codecov.Hits `json:"between,omitempty"`
 
 	killedGuests bool
-	snapshot     tape.Use // no part of the result: it depends on what the worker has run before
+	snapshot     tape.Use   // no part of the result: it depends on what the worker has run before
+	startups     []tape.Key // of which the worker has snapshots now
 }
 
 // answer is a line from a worker: the outcome of the run, and then, after its guests are
@@ -85,9 +86,10 @@ type answer struct {
 	// Printed comes on lines of its own during such a run: see Request.Output.
 	Printed *history.OutputLine `json:"printed,omitempty"`
 	// Disposable says that winding the guests down frees nothing outside the worker, so it may be killed instead.
-	Disposable   bool     `json:"disposable,omitempty"`
-	KilledGuests bool     `json:"killed_guests,omitempty"` // carries Answer.killedGuests
-	Snapshot     tape.Use `json:"snapshot,omitzero"`       // carries Answer.snapshot
+	Disposable   bool       `json:"disposable,omitempty"`
+	KilledGuests bool       `json:"killed_guests,omitempty"` // carries Answer.killedGuests
+	Snapshot     tape.Use   `json:"snapshot,omitzero"`       // carries Answer.snapshot
+	Startups     []tape.Key `json:"startups,omitempty"`      // carries Answer.startups
 }
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
@@ -196,7 +198,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 		if evidence == nil && (o.Verdict == outcome.Fail || scenarios.NeedsTierB(o) != "") { // it could not go on, so second was not called
 			monitor.judge(o, o.History)
 		}
-		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked)), snapshot: snapshots.TakeUse()}
+		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked)), snapshot: snapshots.TakeUse(), startups: snapshots.Startups()}
 		if evidence != nil {
 			a.Outages = recovery.Of(evidence, time.Duration(plan.Session))
 			a.Strikes, a.Cost = coverage.Strikes(evidence), cost
@@ -247,7 +249,7 @@ func writer(answers *json.Encoder, disposable bool) (write func(Answer), end fun
 	go func() {
 		for a := range outcomes {
 			a.Outcome.WallNS, a.CPU = int64(time.Since(start)), cpuTime()-cpu
-			answers.Encode(answer{Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot})
+			answers.Encode(answer{Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot, Startups: a.startups})
 			written <- struct{}{}
 		}
 	}()

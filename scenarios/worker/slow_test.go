@@ -29,10 +29,10 @@ func TestASlowRunOfRealProcessesIsUndecided(t *testing.T) {
 	t.Parallel()
 	p, _ := fakePool(t, 1)
 	mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 1}})
-	c := <-p.idle
+	c := p.idle.take(nil)
 	require.True(t, c.ready())
 	c.patience = 2 * time.Second // only now, because a worker can be slow to start
-	p.idle <- c
+	p.idle.put(c)
 	out := mustRun(t, p, Request{Scenario: "slow command", Seed: scenarios.Seed{Root: 1}})
 	require.Equal(t, outcome.Unknown, out.Verdict)
 	require.Empty(t, out.Findings())

@@ -341,6 +341,8 @@ var Arrows = []Arrow{
 	{"scenarios/campaign", to("reports/correct"), "explains the names of checkers and preconditions"},
 	{"scenarios/campaign", to("scenarios/search"), "runs what a strategy asks for"},
 	{"scenarios/campaign", to("scenarios/campaign/internal/aim"), "aims the faults of real processes at what exists"},
+	{"scenarios/campaign", to("scenarios/campaign/internal/dispatch"), "gives each worker runs that share a start-up"},
+	{"scenarios/campaign/internal/dispatch", nil, "leaf: it knows a run by its number and its start-up"},
 	{"scenarios/campaign/internal/aim", to("sim/fault clock internal/lib/rng"), "changes the targets and times of drawn faults"},
 	{"cmd/zoobreak", to("scenarios/search scenarios/zoo"), "hunts by a strategy, and measures them"},
 	{"scenarios/worker", to("scenarios/card"), "tells how hard a run was, while its evidence is there"},

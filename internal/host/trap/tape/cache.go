@@ -125,6 +125,16 @@ func (c *Cache) TakeUse() (u Use) {
 	return u
 }
 
+// Startups returns the keys that have a snapshot.
+func (c *Cache) Startups() (keys []Key) {
+	for _, x := range c.snapshots {
+		if !slices.Contains(keys, x.key) {
+			keys = append(keys, x.key)
+		}
+	}
+	return keys
+}
+
 func (c *Cache) maxMemory() int64 { return cmp.Or(c.Memory, maxMemory) }
 
 // mayExtend reports whether a snapshot may get a checkpoint.
