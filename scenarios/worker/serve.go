@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"runtime"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
+	"github.com/zoobreak/zoobreak/internal/host/trap/affinity"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
@@ -124,6 +126,8 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 	defer counters.Restore()
 	var snapshots tape.Cache
 	defer snapshots.Close()
+	var pin affinity.Pin
+	defer pin.Release()
 	for {
 		var q controlRequest
 		if err := requests.Decode(&q); err != nil {
@@ -132,9 +136,14 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 			}
 			return fmt.Errorf("worker: bad request: %w", err)
 		}
+		ended := pin.Release
+		if s, err := find(q.Scenario); err == nil && hasCommands(s) && runtime.GOMAXPROCS(0) == 1 { // otherwise this process is more than a worker
+			ended = pin.Measure()
+		}
 		if clean := serveOne(q, answers, find, monitor, &counters, &snapshots); !clean || monitor() != nil {
 			return nil
 		}
+		ended()
 		if err := answers.Encode(answer{Ready: true}); err != nil {
 			return err
 		}

@@ -33,6 +33,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/machine/image", "reads the real machine's files"},
 	{"internal/host/machine/memfile", "makes real memory files"},
 	{"internal/host/trap", "answers the system calls of real processes"},
+	{"internal/host/trap/affinity", "compares processor time with real time"},
 	{"internal/host/trap/budget", "samples the memory of real processes in real time"},
 	{"internal/host/trap/child", "starts and kills real processes"},
 	{"internal/host/trap/tape", "keeps the templates of real processes"},

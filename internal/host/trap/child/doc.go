@@ -20,7 +20,7 @@
 //
 // Does not own: the simulation, or which calls are trapped.
 //
-// May import: its own subpackage rewrite.
+// May import: its own subpackage rewrite, and affinity.
 //
 // Start reading at: Start, then Thread.Return.
 package child

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"slices"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/affinity"
 )
 
 // Template is a group whose processes never run again. Each has one thread left, which waits in the agent and forks a copy
@@ -140,6 +142,7 @@ func (m *Template) Copy() (*Group, []*Thread, error) {
 // copy stays in the agent.
 func (p *frozenProcess) copy(g *Group, threads []*Thread) error {
 	const thread = syscall.CLONE_VM | syscall.CLONE_FS | syscall.CLONE_FILES | syscall.CLONE_SIGHAND | syscall.CLONE_THREAD | syscall.CLONE_CHILD_CLEARTID
+	affinity.Share(p.parent.tid)
 	main := p.parent.spawn(syscall.CLONE_PARENT|uint64(syscall.SIGCHLD), 0, g)
 	main.advise(p.regions, true)
 	all := make([]*held, len(p.states))

@@ -1,0 +1,13 @@
+// Package affinity keeps a worker and its real processes on one processor.
+//
+// Only one of their threads runs at a time, but at each trapped call two are runnable for a moment. The kernel then moves one to
+// another processor, whose caches are cold, and starts new threads there too. Programs see a simulated affinity, so no result depends on this.
+//
+// Owns: when this process is pinned.
+//
+// Does not own: which processor that is. The kernel chooses it, so workers and hunts need not know of each other.
+//
+// May import: nothing of this project. It is outside the pure zone, because it measures real time.
+//
+// Start reading at: Pin.Measure.
+package affinity

@@ -1,0 +1,90 @@
+//go:build linux && amd64
+
+package affinity
+
+import (
+	"os"
+	"strconv"
+	"syscall"
+	"time"
+	"unsafe"
+)
+
+// mask is a set of processors. Pinning only saves time, so errors are ignored, such as those of a machine that has more.
+type mask [16]uint64
+
+func maskOf(tid int) (m mask, ok bool) {
+	_, _, errno := syscall.RawSyscall(syscall.SYS_SCHED_GETAFFINITY, uintptr(tid), unsafe.Sizeof(m), uintptr(unsafe.Pointer(&m)))
+	return m, errno == 0
+}
+
+func (m *mask) applyTo(tid int) {
+	syscall.RawSyscall(syscall.SYS_SCHED_SETAFFINITY, uintptr(tid), unsafe.Sizeof(*m), uintptr(unsafe.Pointer(m)))
+}
+
+// applyToProcess covers all threads, because a goroutine may run on any. New threads and processes inherit the mask.
+func (m *mask) applyToProcess() {
+	threads, _ := os.ReadDir("/proc/self/task")
+	for _, t := range threads {
+		if tid, err := strconv.Atoi(t.Name()); err == nil {
+			m.applyTo(tid)
+		}
+	}
+}
+
+// Share gives the caller's affinity to a thread that has inherited an earlier one.
+func Share(tid int) {
+	if m, ok := maskOf(0); ok {
+		m.applyTo(tid)
+	}
+}
+
+// Pin is the state of this process. The zero value is not pinned.
+type Pin struct {
+	allowed *mask // from before it was pinned; nil if it is not
+}
+
+// Measure begins a run, and returns the function to call when its processes have been reaped. After a run that had a processor to
+// itself, this process stays where it is. After any other the kernel may move it again, so a competitor slows down one run only.
+func (p *Pin) Measure() (end func()) {
+	began, before := time.Now(), processorTime()
+	return func() { p.decide(processorTime()-before, time.Since(began)) }
+}
+
+func (p *Pin) decide(used, elapsed time.Duration) {
+	if alone := used >= elapsed*4/5; !alone {
+		p.Release()
+	} else if p.allowed == nil {
+		p.stay()
+	}
+}
+
+func (p *Pin) stay() {
+	const sysGetcpu = 309
+	var cpu uint32
+	_, _, errno := syscall.RawSyscall(sysGetcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0)
+	if allowed, ok := maskOf(0); ok && errno == 0 {
+		var here mask
+		here[cpu/64] = 1 << (cpu % 64)
+		here.applyToProcess()
+		p.allowed = &allowed
+	}
+}
+
+// Release gives this process all its processors back.
+func (p *Pin) Release() {
+	if p.allowed != nil {
+		p.allowed.applyToProcess()
+		p.allowed = nil
+	}
+}
+
+// processorTime is that of this process and of the children that it has reaped.
+func processorTime() (total time.Duration) {
+	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
+		var u syscall.Rusage
+		syscall.Getrusage(who, &u)
+		total += time.Duration(u.Utime.Nano() + u.Stime.Nano())
+	}
+	return total
+}
