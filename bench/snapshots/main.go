@@ -51,7 +51,7 @@ func main() {
 	before, after := flag.String("before", "", "the `binary` to compare with"), flag.String("after", "bin/zoobreak", "the `binary` to measure")
 	rows := flag.String("rows", "runs,finding,shrink,digests", "what to measure; arguments select the scenarios whose names contain one of them")
 	seeds := flag.Int("seeds", 0, "runs, digests: how many seeds (default: by scenario)")
-	flag.IntVar(&b.first, "first", 160001, "the first seed")
+	flag.IntVar(&b.first, "first", 400001, "the first seed")
 	flag.IntVar(&b.workers, "workers", 1, "of each hunt")
 	flag.IntVar(&b.ranges, "ranges", 2, "finding: how many ranges of seeds")
 	flag.IntVar(&b.runs, "runs", 20, "shrink: the most runs")
