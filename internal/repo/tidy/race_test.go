@@ -25,6 +25,7 @@ var unraced = map[string]string{
 	"internal/host/trap":                     "it starts no goroutine: the threads are those of other processes",
 	"internal/lib/ownfiles":                  "it starts no goroutine",
 	"internal/host/machine/image":            "it starts no goroutine",
+	"internal/host/trap/affinity":            "starts no goroutine",
 	"internal/host/trap/budget":              "it starts no goroutine",
 	"internal/host/trap/child":               "it starts no goroutine",
 	"internal/host/trap/tape":                "it starts no goroutine",
