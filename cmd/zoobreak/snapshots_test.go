@@ -96,11 +96,13 @@ func TestWorkersThatGoAheadChangeNoResult(t *testing.T) {
 	_, alone := hunt("--workers", "1", "--seeds", "200..600")
 	require.Greater(t, len(alone), 100, "workers go ahead only after the first roots")
 	plan := contentOf(t, onlyFinding(t, dir), "plan.json")
+	require.NoError(t, os.RemoveAll(onlyFinding(t, dir)))
 	_, together := hunt("--workers", "6", "--seeds", "200..600")
 	assert.Equal(t, alone, together)
 	assert.Equal(t, plan, contentOf(t, onlyFinding(t, dir), "plan.json"))
 
-	seeds, _ := hunt("--workers", "6", "--keep-going", "--for", "3s")
+	seeds, _ := hunt("--workers", "6", "--keep-going", "--for", "8s")
+	require.NotEmpty(t, seeds)
 	for i, seed := range seeds {
 		require.Equal(t, seeds[0]+i, seed, "a hunt for a time leaves out no seed")
 	}

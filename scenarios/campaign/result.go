@@ -27,7 +27,7 @@ type Result struct {
 	Runs     []Run   // by seed, and of one seed by scenario
 	Findings []Told  // in the same order, and of one run by signature
 	Canary   *Canary // that was planted, if one was
-	// Unseen counts the runs that passed from a snapshot, and showed a finding when a hunt repeated them without.
+	// Unseen counts the scenarios with passes from a snapshot that a hunt could not confirm without one.
 	Unseen int
 }
 
@@ -239,7 +239,7 @@ func (r *Result) Summary() Summary {
 	return s
 }
 
-// mismatches counts the replays that differed. One hunt replays each signature once, and repeats its last run only if it has
+// mismatches counts the replays that differed. One hunt replays each signature once, and repeats its passes only if it has
 // no finding, so what several shards did alike counts once.
 func (r *Result) mismatches() (n int) {
 	counted := map[string]bool{}

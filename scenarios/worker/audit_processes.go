@@ -109,7 +109,7 @@ func (p *Pool) auditStop(q Request, restored *outcome.Outcome) (Answer, error) {
 
 // FinishAudits is for a hunt that has found nothing. It returns the number of scenarios of real processes in which a snapshot has
 // hidden a failure. It audits the latest run of a hunt that was too short to have a sample. If any audit has shown that snapshots
-// change runs, the recent passes prove nothing, and it repeats them.
+// change runs, the recent passes prove nothing, and it repeats them. A scenario also counts if an error cuts that short.
 func (p *Pool) FinishAudits() (hidden int, _ error) {
 	p.mu.Lock()
 	scenarios := slices.Sorted(maps.Keys(p.audits))
