@@ -10,6 +10,7 @@
 //     are rdtsc and rdrand (processor.go). It also has code that a thread is led through, such as one more call (interject.go).
 //   - A tracer (tracer.go) is attached with ptrace within one call of this package, never longer: to park a thread that spins
 //     (spin.go), to correct what a signal handler gets (signal.go), and in a container to fix a new program's addresses (layout.go).
+//   - The inbox (inbox.go) lets this process wait for a trap with one system call. It takes over SIGSTKFLT for its timeout.
 //   - The lifeline (launch.go) is a pipe whose closing makes the kernel kill the program's process group, however this process ends.
 //
 // A group can be frozen into a Template (template.go), of which copies are made with fork.

@@ -35,22 +35,28 @@ func (k *oldKernel) intercept(request uintptr, argument unsafe.Pointer) {
 	}
 }
 
-// signaledWrite runs a shell up to its first write, signals it, answers that the write is done, and reports whether the shell writes again.
-func signaledWrite(t *testing.T, signal func(*Thread)) (again bool, lost int) {
+// stoppedInWrite runs a shell up to its first write. Its calls of kill are not trapped.
+func stoppedInWrite(t *testing.T, script string) *Thread {
 	var policy Policy
 	for number := range uint32(512) {
 		if number != syscall.SYS_WRITE && number != syscall.SYS_EXECVE && number != syscall.SYS_EXIT_GROUP {
 			policy.Native = append(policy.Native, number)
 		}
 	}
-	thread, err := Start(Command{Path: "/bin/sh", Args: []string{"sh", "-c", "trap : USR1; echo once"}, Dir: "/"}, policy)
+	thread, err := Start(Command{Path: "/bin/sh", Args: []string{"sh", "-c", script}, Dir: "/"}, policy)
 	if err != nil {
 		t.Skip(err)
 	}
-	defer thread.Process.Group().Close()
+	t.Cleanup(thread.Process.Group().Close)
 	for thread.Number != syscall.SYS_WRITE {
 		require.NoError(t, thread.Continue())
 	}
+	return thread
+}
+
+// signaledWrite runs a shell up to its first write, signals it, answers that the write is done, and reports whether the shell writes again.
+func signaledWrite(t *testing.T, signal func(*Thread)) (again bool, lost int) {
+	thread := stoppedInWrite(t, "trap : USR1; echo once")
 	k := oldKernel{thread: thread}
 	thread.Process.group.intercept = k.intercept
 	signal(thread)
