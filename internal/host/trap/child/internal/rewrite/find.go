@@ -100,12 +100,19 @@ func (p *Plan) locate(f *elf.File, content []byte) (text []byte) {
 
 // suspectsIn returns the addresses, in order, of bytes that look like one of the instructions. Most are parts of others.
 func suspectsIn(text []byte, start uint64) (all []uint64) {
-	var pair uint16 // bytes.Index would stop at each 0x0f, which begins every instruction with a long opcode
-	for i, b := range text {
-		if pair = pair<<8 | uint16(b); pair == 0x0f31 || pair == 0x0fc7 || pair == 0x0f01 && i+1 < len(text) && text[i+1] == 0xf9 {
-			all = append(all, start+uint64(i-1))
+	for _, opcode := range []string{"\x0f\x31", "\x0f\xc7", "\x0f\x01\xf9"} {
+		// The search is for the last byte, because 0x0f begins every instruction with a long opcode.
+		for end := 0; ; {
+			i := bytes.IndexByte(text[end:], opcode[len(opcode)-1])
+			if i < 0 {
+				break
+			}
+			if end += i + 1; bytes.HasSuffix(text[:end], []byte(opcode)) {
+				all = append(all, start+uint64(end-len(opcode)))
+			}
 		}
 	}
+	slices.Sort(all)
 	return all
 }
 
@@ -124,7 +131,22 @@ func functions(frames []byte, address uint64) func(yield func(from, to uint64) b
 	}
 }
 
+// hasNamed reports whether the code has one of the instructions. Most suspected functions have none, and some are very long.
+func hasNamed(code []byte) bool {
+	for len(code) > 0 {
+		in, ok := decode(code)
+		if !ok || in.name() != "" {
+			return ok
+		}
+		code = code[len(in.code):]
+	}
+	return false
+}
+
 func (p *Plan) addFunction(code []byte, start uint64) {
+	if !hasNamed(code) {
+		return
+	}
 	var all []instruction
 	targets := map[uint64]bool{}
 	for rest, address := code, start; len(rest) > 0; {

@@ -90,3 +90,8 @@ func TestLengthsAgreeWithObjdump(t *testing.T) {
 	}
 	assert.Greater(t, compared, 100_000)
 }
+
+func TestSuspectsAreInOrderUpToBothEnds(t *testing.T) {
+	assert.Equal(t, []uint64{100, 105, 111, 114}, suspectsIn(bytesOf(t, "0fc7 31c7f9 0f01f9 0f01f8 0f31 0f 0f31"), 100))
+	assert.Empty(t, suspectsIn(bytesOf(t, "31 01f9 0f01"), 100))
+}
