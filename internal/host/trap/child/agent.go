@@ -100,10 +100,10 @@ func tell[T comparable](h *held, v T, number int32, args ...uint64) {
 	h.call(number, args...)
 }
 
-// spawn makes a thread, or a process of the group, which is held too.
-func (h *held) spawn(flags, clears uint64, into *Group) *held {
+// spawn makes a thread, or a process of the group, which is held too. It has the FS of a saved thread.
+func (h *held) spawn(flags uint64, like *threadState, into *Group) *held {
 	born := &Thread{Process: h.Process}
-	if h.request(syscall.SYS_CLONE, flags, 0, 0, clears); h.err == nil {
+	if h.request(syscall.SYS_CLONE, flags|syscall.CLONE_SETTLS, 0, 0, like.thread.clears, like.fs); h.err == nil {
 		h.respond(response{flags: flagContinue})
 	}
 	for stopped := 0; stopped < 2 && h.err == nil; stopped++ {

@@ -143,12 +143,12 @@ func (m *Template) Copy() (*Group, []*Thread, error) {
 func (p *frozenProcess) copy(g *Group, threads []*Thread) error {
 	const thread = syscall.CLONE_VM | syscall.CLONE_FS | syscall.CLONE_FILES | syscall.CLONE_SIGHAND | syscall.CLONE_THREAD | syscall.CLONE_CHILD_CLEARTID
 	affinity.Share(p.parent.tid)
-	main := p.parent.spawn(syscall.CLONE_PARENT|uint64(syscall.SIGCHLD), 0, g)
+	main := p.parent.spawn(syscall.CLONE_PARENT|uint64(syscall.SIGCHLD), &p.states[p.kept], g)
 	main.advise(p.regions, true)
 	all := make([]*held, len(p.states))
 	for i := range p.states {
 		if all[i] = main; !p.states[i].main {
-			all[i] = main.spawn(thread, p.states[i].thread.clears, g)
+			all[i] = main.spawn(thread, &p.states[i], g)
 		}
 	}
 	for i, h := range all {

@@ -24,10 +24,10 @@ type threadState struct {
 }
 
 const (
-	setGS, setFS, getFS, getGS = 0x1001, 0x1002, 0x1003, 0x1004
-	setSignalMask              = 2
-	signalSetSize              = 8
-	robustListSize             = 24
+	setGS, getFS, getGS = 0x1001, 0x1003, 0x1004
+	setSignalMask       = 2
+	signalSetSize       = 8
+	robustListSize      = 24
 )
 
 // save holds the thread for good, and returns its state.
@@ -64,7 +64,7 @@ func (h *held) takePending(field string) (all []SignalInfo) {
 }
 
 // prepare gives a new thread what the kernel keeps of the saved one. Each call is a trap, so it leaves out what the thread has
-// already: the mask and GS of the template's thread, and no signal stack unless it is the copy of that one.
+// already: its FS, the mask and GS of the template's thread, and no signal stack unless it is the copy of that one.
 func (s *threadState) prepare(h *held, parent *threadState) {
 	if s.mask != parent.mask {
 		tell(h, s.mask, syscall.SYS_RT_SIGPROCMASK, setSignalMask, agentBuffer, 0, signalSetSize)
@@ -72,7 +72,7 @@ func (s *threadState) prepare(h *held, parent *threadState) {
 	if size := s.signalStack[2]; size != 0 {
 		tell(h, s.signalStack, syscall.SYS_SIGALTSTACK, agentBuffer, 0)
 	}
-	if h.call(syscall.SYS_ARCH_PRCTL, setFS, s.fs); s.gs != parent.gs {
+	if s.gs != parent.gs {
 		h.call(syscall.SYS_ARCH_PRCTL, setGS, s.gs)
 	}
 	h.call(syscall.SYS_SET_ROBUST_LIST, s.robustList, robustListSize)

@@ -70,7 +70,7 @@ func (g *Group) forget(ended func(*Thread) bool) { g.threads = slices.DeleteFunc
 // sumOfClock covers all that the programs can read in the clock page.
 func (g *Group) sumOfClock() uint64 {
 	c := g.Clock
-	return sumOf(g.session, child.Clock{Now: c.Now, Limit: c.Limit, Offsets: c.Offsets, Step: c.Step, Jitter: c.Jitter, Random: c.Random})
+	return sumOf(g.session, [2][child.Clocks]int64{c.Offsets, {c.Now, c.Limit, c.Step, c.Jitter, int64(c.Random)}})
 }
 
 // Watch sets child.Group.MayGoOn.
