@@ -198,6 +198,22 @@ func TestARolesFilesAreInstalled(t *testing.T) {
 	assert.Equal(t, "/var/lib/new/data\nbin\nown\na\nb", g.output())
 }
 
+func TestAHiddenDirectoryIsNotInTheWayOfARolesFile(t *testing.T) {
+	w, hidden := newWorld(t, 1), realTree(t, "/tmp")
+	w.adjust = func(c *trap.Config) {
+		files := map[string]string{"/opt/start": "#!/bin/sh\ncat " + hidden, hidden: "own\n"}
+		c.Program = must(program.Template{Args: []string{"/opt/start"}, Files: files}.For(nil))
+	}
+	g := w.start("true")
+	w.pass(time.Second)
+	assert.Equal(t, "own", g.output())
+
+	for _, visible := range []string{"/etc", "/tmp", hidden + "/sub"} {
+		_, err := program.Template{Args: []string{"true"}, Dir: hidden, Files: map[string]string{visible: ""}}.For(nil)
+		assert.EqualError(t, err, fmt.Sprintf("the file %q is a directory", visible))
+	}
+}
+
 func TestARealLinkIntoTmpWorks(t *testing.T) {
 	dir, hidden := realTree(t, "/var/tmp"), realTree(t, "/tmp")
 	check(os.Symlink(hidden+"/sub", dir+"/away"))

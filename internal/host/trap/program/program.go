@@ -95,7 +95,21 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 		return nil, err
 	}
 	p.Exposed = exposed(slices.Concat(p.Args, p.Env, []string{p.Path, realPath(p.Path), p.Dir}), p.Dir)
+	if i := slices.IndexFunc(p.Files, p.replacesDirectory); i >= 0 {
+		return nil, fmt.Errorf("the file %q is a directory", p.Files[i].Name)
+	}
 	return p, nil
+}
+
+// replacesDirectory reports whether the program would see a real directory where the file is to be.
+func (p *Program) replacesDirectory(f File) bool {
+	private := strings.HasPrefix(f.Name, TempDir+"/") || strings.HasPrefix(f.Name, "/dev/shm/")
+	exposes := func(entry string) bool { return strings.HasPrefix(f.Name+"/", entry+"/") }
+	if !path.IsAbs(f.Name) || private && !slices.ContainsFunc(p.Exposed, exposes) {
+		return false
+	}
+	info, err := os.Stat(f.Name)
+	return err == nil && info.IsDir()
 }
 
 var variableName = regexp.MustCompile(`^[^=\x00\s]+$`)
@@ -121,13 +135,12 @@ func (t Template) environment(variables map[string]string, expand func(string) s
 func (t Template) files(expand func(string) string) (all []File, err error) {
 	for _, name := range slices.Sorted(maps.Keys(t.Files)) {
 		clean := strings.TrimPrefix(path.Clean(expand(name)), DiskDir+"/")
-		info, err := os.Stat(clean)
 		switch {
 		case !path.IsAbs(clean) && (!filepath.IsLocal(clean) || clean == "."):
 			return nil, fmt.Errorf("the file %q is not on the disk; give a path below %s, or an absolute one", name, DiskDir)
 		case path.IsAbs(clean) && isSpecial(clean):
 			return nil, fmt.Errorf("the file %q is one of the kernel's, and cannot be given", name)
-		case clean == DiskDir || path.IsAbs(clean) && err == nil && info.IsDir():
+		case clean == DiskDir:
 			return nil, fmt.Errorf("the file %q is a directory", name)
 		}
 		all = append(all, File{clean, expand(t.Files[name])})
