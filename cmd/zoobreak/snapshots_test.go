@@ -260,6 +260,17 @@ func TestAProgramIsNotBlamedForWhatStopsOnlyItsCopy(t *testing.T) {
 	assert.Contains(t, r.out, "undecided")
 }
 
+func TestAProgramIsNotBlamedIfOnlyItsCopySpins(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const locks = `say("zoobreak: acquired"); say("zoobreak: released");`
+	r := huntCopyDetector(t, `watch(); sleep(1); if (copied()) for (volatile unsigned long i = 0;; i++);`+locks, "--seeds", "1..1")
+	assert.Contains(t, r.err, "snapshots are off: seed 1 ")
+	assert.Zero(t, r.code, r.out)
+}
+
 func TestACheckpointThatChangesARunTurnsSnapshotsOff(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
