@@ -100,7 +100,7 @@ func tell[T comparable](h *held, v T, number int32, args ...uint64) {
 	h.call(number, args...)
 }
 
-// spawn makes a thread, or a process of the group, which is held too. It has the FS of a saved thread.
+// spawn makes a thread, or a process of the group, which is held too. Like gives its FS base, and the word that is cleared at its exit.
 func (h *held) spawn(flags uint64, like *threadState, into *Group) *held {
 	born := &Thread{Process: h.Process}
 	if h.request(syscall.SYS_CLONE, flags|syscall.CLONE_SETTLS, 0, 0, like.thread.clears, like.fs); h.err == nil {

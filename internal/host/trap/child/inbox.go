@@ -11,25 +11,28 @@ import (
 )
 
 // Waiting in the ioctl that receives a notification is cheaper than polling first. But that ioctl has no timeout, and
-// does not return when a process dies. So a timer ends it: the handler of the timer's signal writes to the ioctl's buffer, the
-// kernel restarts the ioctl, and that refuses a buffer which is not zeroed. The same happens if the signal comes just before the
-// ioctl, so it cannot be missed. Other calls of this process are restarted as after any signal of the Go runtime.
+// need not return when a process dies. So a timer ends it: the handler of the timer's signal writes to the ioctl's buffer, the
+// interrupted ioctl is made again, and it refuses a buffer which is not zeroed. The same happens if the signal comes just before the
+// ioctl, so it cannot be missed. To other calls of this process the signal is like Go's preemption signal.
 
 const (
-	// inboxTimeout bounds how much later a death or a spinning thread is noticed.
+	// inboxTimeout bounds how much later a death or a spinning thread is noticed, and how long the garbage collector waits.
 	inboxTimeout = 10 * time.Millisecond
+	// staleAfter is about 100 ms, in cycles. The signal is lost if its thread ends, and a much later thread may get the same id.
+	staleAfter = 1 << 28
 	// The kernel never raises timeoutSignal. Go unblocks it in every thread, and package os/signal cannot change its handler.
 	timeoutSignal = syscall.SIGSTKFLT
 )
 
 // timedBuffer is a buffer for notifications, with its timer.
 //
-// Invariant: if tid is not 0, then either buffer.flags is not 0, or the handler is still to run in that thread.
+// Invariant: if tid is not 0, then buffer.flags is not 0, or the handler is still to run in that thread, or the thread has ended.
 type timedBuffer struct {
 	buffer notification
-	inUse  atomic.Bool
-	tid    int32 // of the thread that the timer signals; 0 if there is no timer
+	inUse  uint32 // not an atomic.Bool, whose methods are scheduling points in tier B
+	tid    int32  // of the thread that the timer signals; 0 if there is no timer
 	timer  int32
+	setAt  uint64 // in cycles
 }
 
 // inbox is the only timedBuffer, because the handler must know its address.
@@ -38,20 +41,23 @@ var inbox timedBuffer
 // timeoutHandler returns the addresses of the signal handler, and of the code to which it returns.
 func timeoutHandler() (handler, restorer uintptr)
 
-// receive waits for the group's next notification. It fails at least once in each inboxTimeout, whether there is one or not,
-// and while another goroutine waits here. The caller must then poll.
+// cycles reads the time stamp counter. Package time would give virtual time in a synctest bubble.
+func cycles() uint64
+
+// receive waits for the group's next notification. If it fails, the caller must poll. It fails whenever it has no running timer for
+// this thread, and so about once in each inboxTimeout even if notifications keep coming. Group.MayGoOn is asked only then.
 func (b *timedBuffer) receive(g *Group) (n notification, ok bool) {
-	if !b.inUse.CompareAndSwap(false, true) {
+	if !atomic.CompareAndSwapUint32(&b.inUse, 0, 1) {
 		return n, false
 	}
 	runtime.LockOSThread()
-	if tid := int32(syscall.Gettid()); tid != b.tid || atomic.LoadUint32(&b.buffer.flags) != 0 {
+	if tid := int32(syscall.Gettid()); tid != b.tid || atomic.LoadUint32(&b.buffer.flags) != 0 || cycles()-b.setAt > staleAfter {
 		b.restartTimer(tid)
 	} else if ok = g.ioctl(ioctlReceive, unsafe.Pointer(&b.buffer)) == 0; ok {
 		n = b.take()
 	}
 	runtime.UnlockOSThread()
-	b.inUse.Store(false)
+	atomic.StoreUint32(&b.inUse, 0)
 	return n, ok
 }
 
@@ -62,11 +68,11 @@ func (b *timedBuffer) take() notification {
 	return n
 }
 
-// restartTimer makes a new timer each time, because a timer cannot change its thread. It fires once, so an idle process gets no signals.
+// restartTimer makes a new timer each time, because a timer cannot change its thread. It fires once, so an idle process stays idle.
 func (b *timedBuffer) restartTimer(tid int32) {
 	const clockMonotonic, signalThread = 1, 4
 	b.deleteTimer()
-	b.buffer = notification{}
+	b.buffer, b.setAt = notification{}, cycles()
 	event := struct { // struct sigevent
 		_                   uint64
 		signal, notify, tid int32

@@ -13,6 +13,14 @@ TEXT returnFromHandler<>(SB), NOSPLIT|NOFRAME, $0
 	MOVL $SYS_rt_sigreturn, AX
 	SYSCALL
 
+// func cycles() uint64
+TEXT ·cycles(SB), NOSPLIT, $0-8
+	RDTSC
+	SHLQ $32, DX
+	ORQ  DX, AX
+	MOVQ AX, ret+0(FP)
+	RET
+
 // func timeoutHandler() (handler, restorer uintptr)
 TEXT ·timeoutHandler(SB), NOSPLIT, $0-16
 	LEAQ onTimeout<>(SB), AX

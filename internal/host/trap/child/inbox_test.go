@@ -48,8 +48,16 @@ func TestTheInboxTimesOut(t *testing.T) {
 			}
 		})
 	})
-	t.Run("if the program ignores the signal", func(t *testing.T) {
+	t.Run("if this process ignores the signal", func(t *testing.T) {
 		waitInVain(t, thread, func() { signal.Ignore(timeoutSignal) })
+	})
+	t.Run("if an earlier thread with the same id has lost the signal", func(t *testing.T) {
+		runtime.LockOSThread()
+		defer runtime.UnlockOSThread()
+		waitInVain(t, thread, func() {})
+		inbox.buffer.flags = 0
+		inbox.setAt -= staleAfter
+		waitInVain(t, thread, func() {})
 	})
 	t.Run("if another thread has set the timer and ended", func(t *testing.T) {
 		var other sync.WaitGroup

@@ -24,7 +24,7 @@ type Group struct {
 	Clock *Clock
 	// Patience is how much processor time a thread may use between two trapped calls.
 	Patience time.Duration
-	// MayGoOn, if set, is asked often while a thread runs, also one that makes no call.
+	// MayGoOn, if set, is asked every few tens of milliseconds at least while a thread runs, also one that makes no call.
 	MayGoOn func() bool
 
 	policy      Policy
