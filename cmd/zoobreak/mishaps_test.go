@@ -2,6 +2,7 @@ package main_test
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -149,5 +150,35 @@ func TestAMistakeInTheTestIsNamed(t *testing.T) {
 		{redis + "check: redis-cli -e ping", 1, "the check exchanged no data with any server"},
 		{redis + "check: redis-cli -h redis no-such-command", 0, `the check prints "ERR unknown command`},
 		{redis + slowCalls + shifted, 1, "differs by +1"},
+	})
+}
+
+func TestClientsThatDoNotShareTheirLockGetAWarning(t *testing.T) {
+	files := map[string]string{"lock.sh": `exec 9>$1
+while sleep 0.1; do
+  flock 9; echo "zoobreak: acquired $2"
+  sleep 0.1
+  echo "zoobreak: releasing"; flock -u 9; echo "zoobreak: released"
+done`}
+	const workers = "duration: 2s\n" + noFaults + "roles:\n- name: worker\n  count: 2\n  volumes: [/shared]\n  command: sh lock.sh "
+	assertRuns(t, files, []fileCase{
+		{workers + "/shared/lock jobs", 0, ""},
+		{workers + "/tmp/lock jobs", 1, "each may have locked something of its own"},
+		{workers + "/tmp/lock $(hostname)", 0, "mutual exclusion is not checked"},
+	})
+}
+
+func TestAClientsCommandThatNeverSucceedsGetsAWarning(t *testing.T) {
+	if _, err := exec.LookPath("redis-server"); err != nil {
+		t.Skip(err)
+	}
+	system := func(command string) string {
+		return "duration: 2s\n" + noFaults + "probe: redis-cli -e -h db1 ping\nroles:\n- {name: db, server: true, command: redis-server --protected-mode no}\n" +
+			"- name: teller\n  command: while sleep 0.2; do cat /missing; redis-cli -h db1 ping; redis-cli -e " + command + "; done"
+	}
+	assertRuns(t, nil, []fileCase{
+		{system("-h db1 decrby a 10"), 0, ""},
+		{system("-h db1 decr a 10"), 0, `"redis-cli -e -h db1 decr a 10" never succeeds`},
+		{system("-h bd1 decrby a 10"), 0, "never succeeds"},
 	})
 }

@@ -72,7 +72,7 @@ func mistakeNotes(o *outcome.Outcome) (notes []string) {
 	}
 	for _, w := range o.Warnings {
 		switch w.Kind {
-		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, runchecks.ServersUnreached:
+		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, runchecks.ServersUnreached, runchecks.LockUnshared:
 			notes = append(notes, "Check the test: "+w.Message+". Remedy: "+w.Remedy+".")
 		}
 	}

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
@@ -90,4 +92,65 @@ func shiftedOffsets(reads []*history.Op, writes map[string]*history.Op) *history
 		Message: fmt.Sprintf("every offset that append returns differs by %+d from the one that read returns", shift),
 		Remedy:  "make both calls count from the same number; append must return the entry's offset, not the log's new length",
 	}
+}
+
+// LimitedRead warns if the final read looks like one page of a longer result: it has a round number of values, and lacks one
+// that was written when no fault or crash could lose it any more.
+func (w Workload) LimitedRead(log *history.Log) []history.Warning {
+	if w.Kind != Set && w.Kind != Log {
+		return nil
+	}
+	count := 0
+	for i := range log.Ops {
+		if op := &log.Ops[i]; returnsValues(op) && opname.Is(op, opname.FinalRead) {
+			count = len(valuesOf(op))
+		}
+	}
+	var calmFrom uint64
+	for i := range log.Facts {
+		if f := &log.Facts[i]; f.Kind == history.FaultOn || f.Kind == history.FaultOff || f.Kind == history.Stopped {
+			calmFrom = f.Seq
+		}
+	}
+	if !isPageSize(count) || !slices.ContainsFunc(w.Losses(log.Ops).Missing, func(x Written) bool { return x.Call > calmFrom }) {
+		return nil
+	}
+	return []history.Warning{{
+		Kind: CallsSuspect, Subject: "limited read",
+		Message: fmt.Sprintf("the final read returns exactly %d values, and lacks one that no fault followed, so it may return only one page", count),
+		Remedy:  "make read return everything: remove its limit, or follow its cursor to the end",
+	}}
+}
+
+// isPageSize reports whether people choose such a limit. An inclusive range from 0 gives one more.
+func isPageSize(n int) bool {
+	return n >= 10 && (n%10 <= 1 || n%25 == 0 || n&(n-1) == 0)
+}
+
+// noMatch matches how command-line clients end their output if a conditional write has changed nothing.
+var noMatch = regexp.MustCompile(`(?i)(^|[\s(])(0|f|false|failure|nil|null)\)?$`)
+
+// UnmatchedSwaps warns about an acknowledged compare-and-set whose output says that it did not match. It is silent if one
+// that has taken effect printed the same. Output returns what the command for a value printed.
+func UnmatchedSwaps(ops []history.Op, output func(value string) []string) []history.Warning {
+	var denied []*history.Op
+	read := map[string]bool{}
+	printed := func(op *history.Op) string { return strings.Join(output(valueOf(op)), " ") }
+	for i := range ops {
+		switch op := &ops[i]; {
+		case op.Status != history.OK:
+		case op.Kind == edn.RegisterRead:
+			read[op.Text] = true
+		case op.Kind == edn.CompareAndSet && noMatch.MatchString(printed(op)):
+			denied = append(denied, op)
+		}
+	}
+	if len(denied) == 0 || slices.ContainsFunc(denied, func(op *history.Op) bool { return read[valueOf(op)] }) {
+		return nil
+	}
+	return []history.Warning{{
+		Kind: CallsSuspect, Subject: "unmatched cas",
+		Message: fmt.Sprintf("the command for %s exited with 0, but printed %.200q, and its value is never read", Describe(denied[0]), printed(denied[0])),
+		Remedy:  "if that means that the old value did not match, make the command exit with 200",
+	}}
 }

@@ -1,12 +1,14 @@
 package workload
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 func TestSuspects(t *testing.T) {
@@ -38,5 +40,36 @@ func TestSuspects(t *testing.T) {
 			got += w.Subject
 		}
 		assert.Equal(t, c.want, got, "case %d", i)
+	}
+}
+
+func TestAReadLooksLimitedOnlyIfNoFaultExplainsIt(t *testing.T) {
+	warnings := func(returned int, facts ...history.Fact) []history.Warning {
+		log, values := &history.Log{Facts: facts}, []string{}
+		for i := range uint64(30) {
+			values = append(values, strconv.FormatUint(i, 10))
+			log.Ops = append(log.Ops, history.Op{Kind: history.Operation, Name: Add, Args: toJSON(values[i]), Status: history.OK, Call: i + 1, Return: i + 1})
+		}
+		log.Ops = append(log.Ops, history.Op{Kind: history.Operation, Name: opname.FinalRead, Result: toJSON(values[:returned]), Status: history.OK, Call: 99})
+		return Workload{Kind: Set}.LimitedRead(log)
+	}
+	assert.Len(t, warnings(20), 1)
+	assert.Len(t, warnings(20, history.Fact{Kind: history.Stopped, Seq: 25}), 1)
+	assert.Empty(t, warnings(20, history.Fact{Kind: history.Stopped, Seq: 50}))
+	assert.Empty(t, warnings(23))
+	assert.Empty(t, warnings(30))
+}
+
+func TestASwapIsUnmatchedIfItSaysSoAndIsNeverRead(t *testing.T) {
+	warnings := func(printed, read string) []history.Warning {
+		ops := []history.Op{{Kind: edn.CompareAndSet, Text: "1 -> 2", Status: history.OK}, {Kind: edn.RegisterRead, Text: read, Status: history.OK}}
+		return UnmatchedSwaps(ops, func(string) []string { return []string{printed} })
+	}
+	for _, printed := range []string{"0", "UPDATE 0", "FAILURE", "false", "(nil)"} {
+		assert.Len(t, warnings(printed, "1"), 1, printed)
+		assert.Empty(t, warnings(printed, "2"), printed)
+	}
+	for _, printed := range []string{"", "1", "UPDATE 1", "revision 10"} {
+		assert.Empty(t, warnings(printed, "1"), printed)
 	}
 }

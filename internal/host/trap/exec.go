@@ -64,8 +64,8 @@ func (t *thread) executeAt(at location, name string, argv, envp uint64) result {
 	if t.faulted {
 		return fail(syscall.EFAULT)
 	}
-	if h := t.host; h.guest.watchesScript() && slices.Equal(t.process.args, h.first.args) {
-		h.guest.script.executes(t.process.id, args)
+	if h := t.host; slices.Equal(t.process.args, h.first.args) {
+		h.guest.scriptExecutes(t.process.id, args)
 	}
 	t.addJVMOptions(&e, args, func() []string {
 		_, env := t.arguments(envp)

@@ -34,7 +34,8 @@ type Guest struct {
 	divert  func(line string) // if set, takes all output: see Stacks
 	branch  *rng.Key          // nil until Reseed
 	conduct
-	script scriptWatch
+	script   scriptWatch
+	commands commandTally
 
 	// The latest incarnation.
 	machine    *machine.Machine

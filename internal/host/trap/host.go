@@ -176,6 +176,7 @@ func (h *host) ended() bool { return h.over }
 // the background goes on, unless it must finish: a test may leave a helper behind. A container always ends with its first process.
 func (h *host) processEnded(p *process) {
 	h.guest.script.exited(p.id, p.exit)
+	h.guest.commands.exited(p.id, p.exit, h.guest.kernel.Now())
 	if p.exit == (Exit{}) && p != h.first {
 		h.guest.refusals.surviveIn(p.id)
 	}

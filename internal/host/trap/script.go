@@ -33,8 +33,15 @@ func (g *Guest) watchesScript() bool {
 
 func (s *scriptWatch) restart() { s.running, s.failed = map[int][]string{}, nil }
 
-// executes is called when a copy of the first process executes a program.
-func (s *scriptWatch) executes(process int, args []string) { s.running[process] = args }
+// scriptExecutes is called when a copy of the first process executes a program.
+func (g *Guest) scriptExecutes(process int, args []string) {
+	switch {
+	case g.watchesScript():
+		g.script.running[process] = args
+	case !g.isServer():
+		g.commands.executes(process, args)
+	}
+}
 
 func (s *scriptWatch) exited(process int, how Exit) {
 	if args := s.running[process]; len(args) > 0 && how != (Exit{}) {

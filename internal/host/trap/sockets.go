@@ -181,6 +181,7 @@ func (t *thread) connect(d *description, s *socketFile) result {
 	if errno != 0 {
 		return fail(errno)
 	}
+	t.host.guest.commands.connects(t.process.id)
 	if !d.blocks() {
 		return fail(s.Connect(to))
 	}

@@ -61,6 +61,7 @@ func (w *world) recordMishaps() {
 		return
 	}
 	w.warnOfUnconnectedRoles(r)
+	w.warnOfFailingCommands(r)
 	for _, g := range r.guests {
 		if system := w.scenario.System; system != nil && (g == r.probe || g == r.workload.readerGuest) {
 			w.warnOfIgnoredFailures(system.ProbeScript, g)

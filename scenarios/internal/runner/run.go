@@ -115,7 +115,7 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 	log := w.Log.Sorted()
 	log.End = w.end(err)
 	out = w.judge(log)
-	w.warnOfSuspectCalls(log, out)
+	w.warnOfLikelyMistakes(log, out)
 	if w.programs != nil {
 		w.programs.stop()
 	}

@@ -181,14 +181,21 @@ func (w *world) warnOfOddOutput(losses workload.Losses) {
 	}
 }
 
-// warnOfSuspectCalls looks only at a run that has failed, because it decodes every read. The warnings go into the history too,
-// so that a saved one gives the same outcome.
-func (w *world) warnOfSuspectCalls(log *history.Log, out *outcome.Outcome) {
+// warnOfLikelyMistakes looks at the calls only if the run has failed, because that decodes every read. The warnings go into the
+// history too, so that a saved one gives the same outcome.
+func (w *world) warnOfLikelyMistakes(log *history.Log, out *outcome.Outcome) {
+	var all []history.Warning
 	if w.claims.Kind != "" && out.Verdict == outcome.Fail {
-		suspects := workload.Suspects(log.Ops)
-		log.End.Warnings = append(log.End.Warnings, suspects...)
-		out.Warn(suspects...)
+		all = slices.Concat(workload.Suspects(log.Ops), w.claims.LimitedRead(log))
+		if program := w.workloadProgram(); program.HasCommands() {
+			all = append(all, workload.UnmatchedSwaps(log.Ops, program.Output)...)
+		}
 	}
+	if _, isReal := w.runtimeOf(RealProcess).(*commandRuntime); isReal {
+		all = append(all, runchecks.UnsharedLocks(log, out.Findings())...)
+	}
+	log.End.Warnings = append(log.End.Warnings, all...)
+	out.Warn(all...)
 }
 
 // awaitFinalRead gives the final read of a workload in Go the time that it is due beyond the settle time.
