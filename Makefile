@@ -32,7 +32,8 @@ QUICK = GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w -gcflags=all=-
 
 # Most of make test is compiling, and without inlining that takes a quarter less. The standard library keeps it, because the tests
 # spend their time there. So do the end-to-end tests, which run long, and check the code as users get it.
-QUICKER = $(if $(E2E_TESTS),$(QUICK),GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w '-gcflags=all=-l -dwarf=false' -gcflags=std=-dwarf=false")
+# Packages already compile in parallel, so more threads in each compiler only cost time.
+QUICKER = $(if $(E2E_TESTS),$(QUICK),GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w '-gcflags=all=-l -c=1 -dwarf=false' -gcflags=std=-dwarf=false")
 
 # Race builds share no compiled package with plain builds. Without inlining and debug information they compile
 # in 60 % of the time, and the detector sees the same memory accesses.

@@ -37,7 +37,7 @@ func isAlive(pid string) bool {
 // None of these commands would end by itself within the test's bound. The go command is a script with a child, as the real
 // one has a test binary.
 func TestNoProcessOutlivesZoobreak(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return
 	}

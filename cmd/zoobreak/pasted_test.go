@@ -99,6 +99,7 @@ func TestAProgramOffThePathIsNamedByItsPath(t *testing.T) {
 }
 
 func TestUsersTextStaysOnItsLine(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	const hostile = `x\u001b[2J\n::error::forged`
 	dir := t.TempDir()

@@ -70,7 +70,7 @@ faults: {kinds: [powerloss]}
 `
 
 func TestARoleWaitsForAnotherToFinish(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return
 	}
