@@ -116,10 +116,12 @@ func NewEngine(t testing.TB) Engine {
 	return Engine(dir)
 }
 
-// Tag gives an image a name without a slash.
+// Tag gives an image a name.
 func (e Engine) Tag(t testing.TB, name string, image v1.Image) {
 	id, err := image.ConfigName()
 	require.NoError(t, err)
 	Save(t, filepath.Join(string(e), id.String()+".tar"), image)
-	require.NoError(t, os.WriteFile(filepath.Join(string(e), name+".id"), []byte(id.String()), 0o644))
+	file := filepath.Join(string(e), name+".id")
+	require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+	require.NoError(t, os.WriteFile(file, []byte(id.String()), 0o644))
 }

@@ -109,8 +109,8 @@ func describe(c v1.Config) *container.Image {
 
 // origin is what a name or an archive has led to.
 type origin struct {
-	Digest           string
-	Engine, EngineID string // if it came from a local engine
+	Digest   string
+	EngineID string // what a local engine had under the name at that time, if anything
 }
 
 func (s Store) originFile(key string) string {

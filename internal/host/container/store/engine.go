@@ -28,16 +28,19 @@ func imageID(engine string, n named) string {
 	return strings.TrimSpace(string(id))
 }
 
-// isRebuilt reports whether the engine from which an image came has another of that name now. A hunt must not test the old code.
-func (o origin) isRebuilt(n named) bool {
-	if o.Engine == "" {
-		return false
+// localImage is an image in an engine. The zero value says that none has it.
+type localImage struct{ engine, id string }
+
+func (s Store) askEngines(n named) localImage {
+	for _, engine := range s.Engines {
+		if id := imageID(engine, n); id != "" {
+			return localImage{engine, id}
+		}
 	}
-	id := imageID(o.Engine, n)
-	return id != "" && id != o.EngineID
+	return localImage{}
 }
 
-func (s Store) fromEngine(engine, id string, n named) (*container.Image, error) {
+func (s Store) fromEngine(local localImage, n named) (*container.Image, error) {
 	saved, err := os.CreateTemp(s.Dir, "*.partial")
 	if err != nil {
 		return nil, err
@@ -45,14 +48,10 @@ func (s Store) fromEngine(engine, id string, n named) (*container.Image, error) 
 	defer os.Remove(saved.Name())
 	defer saved.Close()
 	var complaint bytes.Buffer
-	save := exec.Command(engine, "image", "save", "--", id)
+	save := exec.Command(local.engine, "image", "save", "--", local.id)
 	save.Stdout, save.Stderr = saved, &complaint
 	if err := save.Run(); err != nil {
-		return nil, fmt.Errorf("%s image save: %w: %s", engine, err, bytes.TrimSpace(complaint.Bytes()))
+		return nil, fmt.Errorf("%s image save: %w: %s", local.engine, err, bytes.TrimSpace(complaint.Bytes()))
 	}
-	m, err := s.fromArchive(file{path: saved.Name()}, fmt.Sprintf("unpacking %s from %s", n.reference, filepath.Base(engine)))
-	if err != nil {
-		return nil, err
-	}
-	return m, s.remember(n.String(), origin{m.Digest, engine, id})
+	return s.fromArchive(file{path: saved.Name()}, fmt.Sprintf("unpacking %s from %s", n.reference, filepath.Base(local.engine)))
 }

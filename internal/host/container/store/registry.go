@@ -18,11 +18,7 @@ func (s Store) pull(n named) (*container.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	m, err := s.add(image, "pulling "+n.reference.String())
-	if err != nil {
-		return nil, err
-	}
-	return m, s.remember(n.String(), origin{Digest: m.Digest})
+	return s.add(image, "pulling "+n.reference.String())
 }
 
 func remoteImage(n named) (v1.Image, error) {

@@ -134,20 +134,24 @@ type named struct{ reference name.Reference }
 
 func (n named) String() string { return n.reference.Name() }
 
-func (n named) open(s Store) (*container.Image, error) {
-	if s.Pull == Always {
-		return s.pull(n)
+// open passes over the cache if the name has been built since, even if it was pulled: a hunt must not test the old code.
+func (n named) open(s Store) (m *container.Image, err error) {
+	local := s.askEngines(n)
+	cached, known := s.recall(n.String())
+	switch {
+	case s.Pull == Always:
+		m, err = s.pull(n)
+	case cached != nil && (local.id == "" || local.id == known.EngineID):
+		return cached, nil
+	case local.id != "":
+		m, err = s.fromEngine(local, n)
+	case s.Pull == Never:
+		err = ErrNotLocal
+	default:
+		m, err = s.pull(n)
 	}
-	if m, known := s.recall(n.String()); m != nil && !known.isRebuilt(n) {
-		return m, nil
+	if err != nil {
+		return nil, err
 	}
-	for _, engine := range s.Engines {
-		if id := imageID(engine, n); id != "" {
-			return s.fromEngine(engine, id, n)
-		}
-	}
-	if s.Pull == Never {
-		return nil, ErrNotLocal
-	}
-	return s.pull(n)
+	return m, s.remember(n.String(), origin{Digest: m.Digest, EngineID: local.id})
 }

@@ -251,4 +251,15 @@ func TestPulls(t *testing.T) {
 	assert.Zero(t, requests.Load())
 	s.Pull = Always
 	assert.Equal(t, "two", versionOf(t, s, app, ""))
+
+	engine := ti.NewEngine(t)
+	engine.Tag(t, app, version(t, "built"))
+	s.Engines = []string{string(engine) + "/podman"}
+	for _, step := range []struct {
+		pull Pull
+		want string
+	}{{Missing, "built"}, {Always, "two"}, {Missing, "two"}} {
+		s.Pull = step.pull
+		assert.Equal(t, step.want, versionOf(t, s, app, ""), "the latest build or pull counts")
+	}
 }
