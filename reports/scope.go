@@ -96,6 +96,7 @@ func ScopeOf(endings outcome.Endings, declared outcome.Declared, examined map[st
 	if clientsDeclare {
 		s.addUndeclared(examined, ofZooKeeper)
 	}
+	s.addUnread(endings)
 	s.addDeaths(endings)
 	s.addAssertions(declared)
 	s.addIgnored(declared)
@@ -226,6 +227,14 @@ func (s *Scope) addUndeclared(examined map[string]int, ofZooKeeper bool) {
 	}
 	if len(topics) > 0 {
 		s.Unchecked = append(s.Unchecked, "what no program declared: "+strings.Join(topics, "; "))
+	}
+}
+
+func (s *Scope) addUnread(endings outcome.Endings) {
+	for _, r := range endings {
+		if r.Unread {
+			s.Unchecked = append(s.Unchecked, "the data in "+r.Role+": the workload does not call it; if it is a replica, put it into one role with its primary")
+		}
 	}
 }
 

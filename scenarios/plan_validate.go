@@ -9,12 +9,12 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // The sizes of worlds that make sense, and that a machine can hold.
 const (
-	maxServers  = 9
 	maxClients  = 64
 	maxDuration = clock.Span(3600e9)
 )
@@ -32,6 +32,7 @@ const (
 
 // Validate says what is wrong with the plan, if anything is.
 func (p *Plan) Validate() error {
+	maxServers := deploy.ServerLimit(p.GuestServers && p.Service != "")
 	switch {
 	case p.Version != PlanVersion:
 		return fmt.Errorf("version is %d; this zoobreak reads %d", p.Version, PlanVersion)

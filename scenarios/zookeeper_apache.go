@@ -101,7 +101,7 @@ func (s *Scenario) OnApache() error {
 	service.Server, service.Watch, service.Marks, service.Bugs, service.Canary = nil, nil, nil, nil, ""
 	service.Survives, service.hooks = fault.NoDamage, apacheHooks{release: apachezk.Release()}
 	// The plan says how many of them there are.
-	service.Roles = []Role{{Name: "apache", Count: maxServers, Disk: true, SyncCommitsName: true, Command: &Command{
+	service.Roles = []Role{{Name: "apache", Count: deploy.MaxEnsemble, Disk: true, SyncCommitsName: true, Command: &Command{
 		Args: apache.Args(apachezk.Java(), classPath), Dir: "/simdisk",
 	}}}
 	fix := s.Fix

@@ -50,7 +50,9 @@ func describeCompose(w io.Writer, s *scenarios.Scenario, verbose bool) {
 			services = append(services, c.Name)
 		}
 		kind := "clients"
-		if r.Server {
+		if slices.Contains(s.System.CalledRoles(), r.Name) {
+			kind = "servers, called by the workload"
+		} else if r.Server {
 			kind = "servers"
 		} else if r.Task != nil {
 			kind = "runs once"
@@ -68,12 +70,6 @@ func suggestWorkload(w io.Writer, s *scenarios.Scenario) {
 	if !fromFile || s.System == nil || s.System.Compose == nil || !s.System.Compose.Bare {
 		return
 	}
-	largest := s.System.Roles[0]
-	for _, r := range s.System.Roles {
-		if r.Server && r.Count > largest.Count {
-			largest = r
-		}
-	}
 	printable.Fprintf(w, `Only crashes and recovery are checked. To check the data too, hunt a scenario file beside it (docs/compose.md):
     compose: %q
     workload:
@@ -82,7 +78,7 @@ func suggestWorkload(w io.Writer, s *scenarios.Scenario) {
       commands:
         add: COMMAND that stores $VALUE on $HOST
         read: COMMAND that prints all values on $HOST
-`, filepath.Base(d.file.Compose.File[0]), largest.Name)
+`, filepath.Base(d.file.Compose.File[0]), s.System.Compose.LikelyStore)
 }
 
 // changedImages says how the images of a scenario differ from those that a finding ran.

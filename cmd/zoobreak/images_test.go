@@ -154,7 +154,7 @@ func TestMistakesAboutImagesNameTheirPlace(t *testing.T) {
 		"roles: [{name: a, image: app, volumes: ['./x:/x']}]":     "roles[0].volumes: stat ",
 		"compose: compose.yaml\nroles: [{name: a1, ready: 80}]":   "line 2, roles[0].name: \"a1\" has no command or image, and is not among the roles of the Compose file: a, b",
 		"compose: {file: compose.yaml, clients: [c]}":             `clients has "c", which is not among the services: a1, b`,
-		"compose: compose.yaml\nworkload: {kind: set, driver: x}": "line 2, workload: it needs a role",
+		"compose: compose.yaml\nworkload: {kind: set, driver: x}": `line 2, workload: say which servers it calls: add a line such as "role: a" to it`,
 		"services: {a: {image: app, command: ls}}":                "bad.yaml: services.a, its entrypoint or command: ls is not in the PATH",
 	} {
 		require.NoError(t, os.WriteFile(p.dir+"/bad.yaml", []byte(text), 0o666))

@@ -15,6 +15,7 @@ type RoleEnding struct {
 	MustFinish bool   `json:"must_finish,omitempty"` // they had to exit with 0 by themselves
 	Terminated int    `json:"terminated,omitempty"`  // how many clients were still running at the end, and got SIGTERM
 	Died       int    `json:"died,omitempty"`        // how often a driver of a ready workload died
+	Unread     bool   `json:"unread,omitempty"`      // they may be replicas, and the ready workload does not call them
 }
 
 // Add returns the sum of both. It changes neither.
@@ -29,6 +30,7 @@ func (e Endings) Add(more Endings) Endings {
 		t := &total[i]
 		t.Server, t.MustFinish, t.Terminated = t.Server || r.Server, t.MustFinish && r.MustFinish, t.Terminated+r.Terminated
 		t.Died += r.Died
+		t.Unread = t.Unread || r.Unread
 	}
 	return total
 }

@@ -139,9 +139,6 @@ func (f *File) loadCompose(images opened, dir string) (path string, err error) {
 	return "workload", f.aimWorkload()
 }
 
-// maxServers is the most that a scenario can have.
-const maxServers = 9
-
 // servicesFlaw finds the service that cannot run.
 func servicesFlaw(p *compose.Project) error {
 	servers := 0
@@ -156,8 +153,8 @@ func servicesFlaw(p *compose.Project) error {
 			servers += len(g.Containers())
 		}
 	}
-	if servers > maxServers {
-		return fmt.Errorf("services: %d are servers, and the limit is %d; in a scenario file, list some under compose.without, compose.clients or compose.once", servers, maxServers)
+	if servers > deploy.MaxServers {
+		return fmt.Errorf("services: %d are servers, and the limit is %d; in a scenario file, list some under compose.without, compose.clients or compose.once", servers, deploy.MaxServers)
 	}
 	return nil
 }
@@ -169,38 +166,21 @@ func (r *role) become(g *compose.Group) (field string, err error) {
 		return "count", errors.New("the Compose file says how many there are")
 	case r.Entrypoint != nil:
 		return "entrypoint", errors.New("the Compose file says what a service runs")
+	case r.Server && g.Kind != compose.Server:
+		return "server", errors.New("the service is a client, or runs once")
 	case r.Once && g.Kind != compose.Once:
 		return "once", errors.New("list the service under compose.once")
 	}
 	r.containers = g.Containers()
 	count := len(r.containers)
-	r.Count, r.Server, r.Once, r.Sequential = &count, g.Kind == compose.Server, g.Kind == compose.Once, r.Sequential || g.Sequential
+	r.Count = &count
+	r.Server, r.Once = g.Kind == compose.Server, g.Kind == compose.Once
+	r.Sequential = r.Sequential || g.Sequential
 	r.DependsOn = slices.Concat(r.DependsOn, g.DependsOn)
 	for _, v := range g.Volumes {
 		r.Volumes = append(r.Volumes, deploy.Volume{Name: v.Name, Path: v.Path})
 	}
 	return "", nil
-}
-
-// aimWorkload lets the workload name a service. A Compose file has no first role, which would be the default.
-func (f *File) aimWorkload() error {
-	w := f.Workload
-	if w == nil {
-		return nil
-	}
-	if r, _ := f.roleOrService(cmp.Or(w.Role, w.Image, f.Image)); r.Server {
-		w.Role = r.Name
-	}
-	var servers []string
-	for _, r := range f.Roles {
-		if r.Server {
-			servers = append(servers, r.Name)
-		}
-	}
-	if w.Role == "" && len(servers) > 1 {
-		return fmt.Errorf("it needs a role, whose servers it calls: one of %s", strings.Join(servers, ", "))
-	}
-	return nil
 }
 
 // roleOrService returns the process that a name stands for, or the zero role. Instance 0 is each process of the role.
@@ -226,7 +206,7 @@ func (f *File) composeSummary() *deploy.Compose {
 	if f.project == nil {
 		return nil
 	}
-	c := &deploy.Compose{Ignored: f.project.Ignored}
+	c := &deploy.Compose{Ignored: f.project.Ignored, Replicas: f.replicas, LikelyStore: f.project.LikelyStore()}
 	for _, g := range f.project.Groups {
 		c.Roles = append(c.Roles, g.Name)
 	}
@@ -240,7 +220,7 @@ func (f *File) composeWarnings() (all []warning) {
 	for _, text := range f.project.Warnings {
 		all = append(all, warning{"compose", errors.New(text)})
 	}
-	return all
+	return append(all, f.strangerWarnings()...)
 }
 
 func composeSchema() object {

@@ -22,8 +22,9 @@ type images struct {
 	Compose *composeFile `json:"compose,omitempty"`
 	Image   string       `json:"image,omitempty"` // of the commands that belong to no role
 
-	tools   container.Group // for those commands
-	project *compose.Project
+	tools    container.Group // for those commands
+	project  *compose.Project
+	replicas []string // the roles that the workload calls besides its own
 }
 
 // roleImage is the same for a role.
@@ -113,13 +114,26 @@ func (f *File) toolsIn(name string, images opened, dir string) (tools container.
 	var c *container.Spec
 	if r, instance := f.roleOrService(name); r.containers != nil {
 		c = r.containers.Of(instance).ForCommands()
-		c.Env = slices.Concat(c.Env, r.convert(dir).Command.Env)
+		addVariables(c, r.convert(dir).Command.Env)
 	} else if c, err = images.container(name, dir); err != nil {
 		return nil, err
 	}
 	c.Name, c.HostName, c.WorkDir = "", "", toolsDir
 	err = c.Mount(dir, toolsDir)
 	return container.Group{c.ForCommands()}, err
+}
+
+// addVariables takes those of a role. A name alone stands for its value on this machine, which may be a secret.
+func addVariables(c *container.Spec, env []string) {
+	c.Env = slices.Clone(c.Env)
+	for _, entry := range env {
+		if strings.Contains(entry, "=") {
+			c.Env = append(c.Env, entry)
+		} else if value, isSet := os.LookupEnv(entry); isSet {
+			c.Env = append(c.Env, entry+"="+value)
+			c.Secret = true
+		}
+	}
 }
 
 func (r *role) loadImage(images opened, dir string) (field string, err error) {
@@ -141,7 +155,8 @@ func (r *role) loadImage(images opened, dir string) (field string, err error) {
 			return field, err
 		}
 	}
-	r.Command, r.Dir, r.Disk, r.Volumes = r.containers[0].Args, "", cmp.Or(r.Disk, "ext4"), slices.DeleteFunc(r.Volumes, isBind)
+	r.Command, r.Disk = r.containers[0].Args, cmp.Or(r.Disk, "ext4")
+	r.Dir, r.Volumes = "", slices.DeleteFunc(r.Volumes, isBind) // the containers have them now
 	return "", nil
 }
 

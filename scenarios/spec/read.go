@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -167,8 +168,8 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 		return "name", fmt.Errorf("%q is not a valid name: use lower-case letters, digits and dashes", f.Name)
 	case f.Name != f.Like && builtIn(f.Name) != nil:
 		return "name", fmt.Errorf("%q is the name of a built-in scenario", f.Name)
-	case f.Servers < 1 || f.Servers > maxServers:
-		return "servers", fmt.Errorf("%d is not 1 to %d", f.Servers, maxServers)
+	case f.Servers < 1 || f.Servers > deploy.ServerLimit(f.hasServers()):
+		return "servers", fmt.Errorf("%d is not 1 to %d", f.Servers, deploy.ServerLimit(f.hasServers()))
 	case f.Clients < 0 || f.Clients > 64:
 		return "clients", fmt.Errorf("%d is not 0 to 64", f.Clients)
 	case f.Duration == 0 || f.Session == 0:

@@ -42,7 +42,7 @@ type Spec struct {
 func New(m *Image) (*Spec, error) {
 	s := &Spec{
 		Image: m, Root: m.Root(), Env: slices.Clone(m.Env), WorkDir: path.Join("/", m.WorkDir), User: m.User,
-		Dirs: slices.Clone(m.Volumes), Health: m.Health, Ports: m.Ports, StopSignal: signals["TERM"],
+		Dirs: slices.Clone(m.Volumes), Health: m.Health, Ports: m.Ports, StopSignal: signals["TERM"], Files: map[string]string{},
 	}
 	return s, s.SetStopSignal(m.StopSignal)
 }

@@ -6,11 +6,36 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container"
 )
 
-// Compose is what users are told about a Compose file that has been read.
+// Compose describes a Compose file that has been read.
 type Compose struct {
 	Roles   []string // those that it has made
 	Ignored []string // the keys that have no effect
 	Bare    bool     // no scenario file adds to it
+
+	Replicas    []string // the roles that the workload calls besides its own
+	LikelyStore string   // the role to suggest for a workload
+}
+
+// CalledRoles returns the roles that the workload calls, with its own first. The system may be nil, or have no workload.
+func (s *System) CalledRoles() []string {
+	if s.ReadyWorkload() == nil {
+		return nil
+	}
+	roles := []string{s.Workload.Servers}
+	if s.Compose != nil {
+		roles = append(roles, s.Compose.Replicas...)
+	}
+	return roles
+}
+
+// MayBeUnreadReplica reports whether the workload leaves out a role that has the image of the servers that it calls.
+func (s *System) MayBeUnreadReplica(role string) bool {
+	called := s.CalledRoles()
+	if called == nil || slices.Contains(called, role) {
+		return false
+	}
+	own, other := s.ContainersOf(role).Of(1), s.ContainersOf(called[0]).Of(1)
+	return own != nil && other != nil && own.Image.Digest == other.Image.Digest
 }
 
 // ContainersOf returns the containers of a role, if it has any. The system may be nil.

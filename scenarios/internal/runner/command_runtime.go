@@ -239,6 +239,9 @@ func (w *world) endings() (all outcome.Endings) {
 			if !e.Server && r.roles[k] == role.Name && g.Terminated() {
 				e.Terminated++
 			}
+			if e.Server && r.roles[k] == role.Name && g.HasListened() {
+				e.Unread = w.scenario.System.MayBeUnreadReplica(role.Name)
+			}
 		}
 		all = all.Add(outcome.Endings{e})
 	}

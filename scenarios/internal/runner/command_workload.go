@@ -61,12 +61,14 @@ func (r *commandRuntime) addDriven(spec guest.Spec, c trap.Config) guestProcess 
 func (r *commandRuntime) newWorkload() *driver.Run {
 	run := &driver.Run{Config: r.w.scenario.System.Workload, Kernel: r.w.Kernel, Log: r.w.Log}
 	run.State = r.w.claims.State
-	numbers := map[string]int{}
+	numbers, hosts := map[string]int{}, map[string][]string{}
 	for i, role := range r.w.scenario.Servers {
 		n, name := i+1, r.w.processName(role.Name, role.Instance)
-		if numbers[name], numbers[sim.ServerHost(n)] = n, n; role.Name == run.Servers {
-			run.Hosts = append(run.Hosts, name)
-		}
+		numbers[name], numbers[sim.ServerHost(n)] = n, n
+		hosts[role.Name] = append(hosts[role.Name], name)
+	}
+	for _, role := range r.w.scenario.System.CalledRoles() {
+		run.Hosts = append(run.Hosts, hosts[role]...)
 	}
 	run.Server = func(host string) int { return numbers[host] }
 	run.Misuse = func(process, cause, remedy string) {

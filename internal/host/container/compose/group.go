@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,6 +21,9 @@ type Group struct {
 	DependsOn     []string // other groups
 	Sequential    bool     // a service depends on an earlier one of the group
 	HealthAwaited bool     // a service does not start before one of these is healthy
+	Replicas      []string // the groups that a workload calls together with this one
+
+	chosen bool // by the user
 }
 
 // Containers returns those of all its services.
@@ -66,6 +68,7 @@ func group(services []*Service, o Options) ([]*Group, error) {
 			return nil, fmt.Errorf("services.%s: it runs once, so it can have neither replicas nor a group", g.Services[0].Name)
 		}
 		all.order(g)
+		g.Replicas = all.replicasOf(g)
 	}
 	return all, nil
 }
@@ -85,7 +88,7 @@ func chosenGroups(services []*Service, chosen map[string][]string) (all grouping
 		name := groupOf[s.Name]
 		switch i := slices.IndexFunc(all, func(g *Group) bool { return g.Name == name }); {
 		case name == "" || i < 0:
-			all = append(all, &Group{Name: name, Kind: s.kind, Services: []*Service{s}, Volumes: s.shared})
+			all = append(all, &Group{Name: name, Kind: s.kind, Services: []*Service{s}, Volumes: s.shared, chosen: name != ""})
 		case all[i].Kind != s.kind || !slices.Equal(all[i].Volumes, s.shared):
 			return nil, fmt.Errorf("groups.%s: %s and %s must both be servers or both be clients, and share the same volumes", name, all[i].Services[0].Name, s.Name)
 		default:
@@ -97,9 +100,15 @@ func chosenGroups(services []*Service, chosen map[string][]string) (all grouping
 
 // belongTogether never joins groups of which one waits for the other, so the dependencies of roles have no cycle.
 func (all grouping) belongTogether(a, b *Group) bool {
-	x, y := a.Services[0], b.Services[0]
-	alike := a.Kind == b.Kind && x.Containers[0].Image.Digest == y.Containers[0].Image.Digest && x.program == y.program && slices.Equal(a.Volumes, b.Volumes)
-	return alike && a.Name == "" && b.Name == "" && a.Kind != Once && !all.waitsFor(a, b) && !all.waitsFor(b, a)
+	if a.chosen || b.chosen || a.Kind == Once {
+		return false
+	}
+	return a.Services[0].runsLike(b.Services[0]) && slices.Equal(a.Volumes, b.Volumes) && !all.waitsFor(a, b) && !all.waitsFor(b, a)
+}
+
+// runsLike reports whether two services run the same program of the same image, in the same part.
+func (s *Service) runsLike(other *Service) bool {
+	return s.kind == other.kind && s.program == other.program && s.Containers[0].Image.Digest == other.Containers[0].Image.Digest
 }
 
 func (all grouping) waitsFor(from, to *Group) bool {
@@ -180,37 +189,4 @@ func commonWords(services []*Service) string {
 		common = common[:n]
 	}
 	return strings.Join(common, "")
-}
-
-var (
-	// launcher matches the programs that run another, which one of their arguments names.
-	launcher   = regexp.MustCompile(`^((ba|da|a)?sh|env|exec|run|tini|dumb-init|python[\d.]*|node|npm|yarn|java|ruby|bundle|php|perl|dotnet|[gu][nv]icorn|.*entrypoint.*)$`)
-	subcommand = regexp.MustCompile(`^[a-z][a-z-]*$`)
-)
-
-// programOf returns the words of a command that say which program it is, and not how one member of a cluster is configured.
-func programOf(spec *container.Spec) string {
-	words := strings.Fields(strings.Join(spec.Args, " "))
-	if own := spec.Image.Entrypoint; len(own) > 0 && len(spec.Args) >= len(own) && slices.Equal(spec.Args[:len(own)], own) {
-		words = words[len(strings.Fields(strings.Join(own, " "))):]
-		if len(words) > 0 && strings.HasPrefix(words[0], "-") && !launcher.MatchString(path.Base(own[len(own)-1])) {
-			return ""
-		}
-		if len(words) > 0 && strings.HasPrefix(words[0], "--") { // options for the image's own server
-			words = spec.Image.Cmd
-		}
-	}
-	for i, w := range words {
-		isClassPath := i > 0 && (words[i-1] == "-cp" || words[i-1] == "-classpath")
-		if strings.HasPrefix(w, "-") || strings.Contains(w, "=") || isClassPath || roleName(w) == "" || launcher.MatchString(path.Base(w)) {
-			continue
-		}
-		if slices.ContainsFunc(words, func(w string) bool { return w == "&&" || strings.HasSuffix(w, ";") }) { // a script, which may begin with anything
-			w = strings.Join(words, " ")
-		} else if w = path.Base(w); i+1 < len(words) && subcommand.MatchString(words[i+1]) {
-			w += " " + words[i+1]
-		}
-		return digits.ReplaceAllString(w, "")
-	}
-	return ""
 }

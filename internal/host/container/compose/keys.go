@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,10 +13,10 @@ import (
 
 // appliedKeys have their effect, or checkValues refuses the values that would not.
 var appliedKeys = strings.Fields(`- #extensions name profiles extends image platform pull_policy entrypoint command environment env_file user working_dir
-	init stop_signal healthcheck depends_on deploy scale volumes tmpfs configs secrets hostname domainname container_name networks links`)
+	init stop_signal healthcheck depends_on deploy scale volumes tmpfs configs secrets hostname domainname container_name networks links extra_hosts`)
 
 // ignoredKeys concern the real machine, its privileges and its resources, or the tools around Compose.
-var ignoredKeys = strings.Fields(`ports expose restart build dockerfile develop attach pull_refresh_after network_mode extra_hosts
+var ignoredKeys = strings.Fields(`ports expose restart build dockerfile develop attach pull_refresh_after network_mode ipc
 	annotations labels label_file logging log_driver log_opt stdin_open tty stop_grace_period read_only
 	cap_add cap_drop privileged security_opt group_add userns_mode runtime isolation cgroup cgroup_parent sysctls ulimits pids_limit
 	blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpus cpuset cpu_shares storage_opt volume_driver
@@ -25,9 +24,12 @@ var ignoredKeys = strings.Fields(`ports expose restart build dockerfile develop 
 
 const ownHost = "each service has a simulated host of its own"
 
+// leaveOut is the remedy for a service that watches the real machine, as monitors and proxies do.
+const leaveOut = "if the test does not need this service, list it under compose.without in a scenario file"
+
 // refusals explain the keys that are likely to be met. All other keys are refused too.
 var refusals = map[string]string{
-	"pid": ownHost, "ipc": ownHost, "uts": ownHost, "net": ownHost,
+	"pid": ownHost, "uts": ownHost, "net": ownHost,
 	"devices": "a simulated host has no real devices", "gpus": "a simulated host has no real devices",
 	"volumes_from":   "list the volumes themselves",
 	"external_links": "no container outside the file can be reached",
@@ -42,8 +44,8 @@ func keyError(service, key string, err error) error {
 	return fmt.Errorf("services.%s.%s: %w", service, key, err)
 }
 
-// keysOf returns the keys that a service sets.
-func keysOf(s types.ServiceConfig) (keys []string) {
+// keysOf returns the keys that are set.
+func keysOf[T types.ServiceConfig | types.DeployConfig](s T) (keys []string) {
 	value := reflect.ValueOf(s)
 	for _, f := range reflect.VisibleFields(value.Type()) {
 		field := value.FieldByIndex(f.Index)
@@ -63,8 +65,13 @@ func (c *converter) checkKeys(s types.ServiceConfig) error {
 			return keyError(s.Name, key, errors.New(cmp.Or(refusals[key], "it is not simulated")))
 		}
 	}
-	if d := s.Deploy; d != nil && (d.Resources.Limits != nil || d.Resources.Reservations != nil) {
-		c.ignored["deploy.resources"] = true
+	for _, key := range keysOf(*cmp.Or(s.Deploy, &types.DeployConfig{})) {
+		if key != "replicas" && key != "#extensions" {
+			c.ignored["deploy."+key] = true
+		}
+	}
+	if s.PullPolicy == types.PullPolicyAlways {
+		c.ignored["pull_policy (use --pull)"] = true
 	}
 	if key, err := checkValues(s); err != nil {
 		return keyError(s.Name, key, err)
@@ -79,18 +86,8 @@ func checkValues(s types.ServiceConfig) (key string, err error) {
 	if _, processor, _ := strings.Cut(s.Platform, "/"); processor != "" && processor != "x86_64" && !strings.HasPrefix(processor, "amd64") {
 		return "platform", fmt.Errorf("it is %s, and zoobreak runs only linux/amd64", s.Platform)
 	}
-	for _, name := range slices.Sorted(maps.Keys(s.Networks)) {
-		const fixed = "zoobreak chooses the addresses; remove it, and refer to the service by its name"
-		if n := s.Networks[name]; n != nil && n.Ipv4Address != "" {
-			return "networks." + name + ".ipv4_address", errors.New(fixed)
-		} else if n != nil && n.Ipv6Address != "" {
-			return "networks." + name + ".ipv6_address", errors.New(fixed)
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(s.ExtraHosts)) {
-		if !slices.Equal(s.ExtraHosts[name], []string{"host-gateway"}) {
-			return "extra_hosts", fmt.Errorf("%s has a fixed address, and zoobreak chooses the addresses; make it an alias of a service", name)
-		}
+	if !slices.Contains([]string{"", "private", "shareable"}, s.Ipc) {
+		return "ipc", errors.New(ownHost)
 	}
 	if s.GetScale() > maxReplicas {
 		return "deploy.replicas", fmt.Errorf("%d is more than %d", s.GetScale(), maxReplicas)

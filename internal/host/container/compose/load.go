@@ -42,34 +42,53 @@ type Project struct {
 // Load reads the files, with the variables of this process and of .env, and opens their images.
 func Load(o Options) (*Project, error) {
 	taken := variables{}
-	file, warnings, err := parse(o, taken)
+	var file *types.Project
+	var err error
+	warnings := captureLog(func() { file, err = parse(o, taken) })
 	if err != nil {
-		return nil, err
+		return nil, shortened(err)
 	}
 	if err := o.checkNames(file); err != nil {
 		return nil, err
 	}
-	c := &converter{options: o, file: file, taken: taken, ignored: map[string]bool{}, warnings: append(warnings, unreadOverrides(o.Files)...)}
+	c := &converter{options: o, file: file, taken: taken, references: map[string]references{}, ignored: map[string]bool{}}
+	c.warnings = append(warnings, unreadOverrides(o.Files)...)
 	services, err := c.convert()
 	if err != nil {
 		return nil, err
 	}
 	groups, err := group(services, o)
-	return &Project{Groups: groups, Ignored: slices.Sorted(maps.Keys(c.ignored)), Warnings: c.warnings}, err
+	if err != nil {
+		return nil, err
+	}
+	return &Project{Groups: groups, Ignored: slices.Sorted(maps.Keys(c.ignored)), Warnings: c.warnings}, nil
 }
 
-func parse(o Options, taken variables) (file *types.Project, warnings []string, err error) {
-	warnings = captureLog(func() {
-		steps := []cli.ProjectOptionsFn{cli.WithOsEnv, cli.WithEnvFiles(), cli.WithDotEnv, cli.WithDefaultProfiles(o.Profiles...), cli.WithLoadOptions(taken.watch), nameAnyDirectory}
-		var options *cli.ProjectOptions
-		if options, err = cli.NewProjectOptions(o.Files, steps...); err == nil {
-			file, err = options.LoadProject(context.Background())
-		}
-	})
+func parse(o Options, taken variables) (*types.Project, error) {
+	options, err := cli.NewProjectOptions(o.Files,
+		cli.WithOsEnv, cli.WithEnvFiles(), cli.WithDotEnv, cli.WithDefaultProfiles(o.Profiles...),
+		cli.WithLoadOptions(taken.watch), cli.WithoutEnvironmentResolution, nameAnyDirectory)
 	if err != nil {
-		return nil, nil, fmt.Errorf("%.400s", strings.Join(strings.Fields(err.Error()), " ")) // it may list every line of the file
+		return nil, err
 	}
-	return file, warnings, nil
+	file, err := options.LoadProject(context.Background())
+	if err != nil {
+		return nil, err
+	}
+	for name, s := range file.Services {
+		if slices.Contains(o.Without, name) { // its env_file need not exist
+			s.EnvFiles = nil
+			file.Services[name] = s
+		}
+	}
+	return file.WithServicesEnvironmentResolved(false)
+}
+
+// shortened returns the start of an error of compose-go as one line. The whole may list every line of the file.
+func shortened(err error) error {
+	lines := strings.Split(err.Error(), "\n")
+	start := strings.Join(lines[:min(len(lines), 2)], " ")
+	return fmt.Errorf("%.400s", strings.Join(strings.Fields(start), " "))
 }
 
 // nameAnyDirectory names a project whose directory has no character that Compose allows in a name.
@@ -126,7 +145,9 @@ func (o Options) checkNames(file *types.Project) error {
 	}
 	for _, key := range slices.Sorted(maps.Keys(lists)) {
 		for _, name := range lists[key] {
-			if _, exists := file.Services[name]; !exists {
+			_, exists := file.Services[name]
+			_, isDisabled := file.DisabledServices[name] // by its profile
+			if !exists && !(isDisabled && key == "without") {
 				return fmt.Errorf("%s has %q, which is not among the services: %s", key, name, strings.Join(file.ServiceNames(), ", "))
 			}
 		}

@@ -18,12 +18,19 @@ import (
 // Volume is a directory that several containers share. It is on no disk.
 type Volume struct{ Name, Path string }
 
+// ofEveryHost are mounted in Docker only to make them larger or faster.
+var ofEveryHost = []string{"/dev/shm", "/dev/random", "/dev/urandom"}
+
 // mountVolumes returns those that the service shares. Any other volume is only a directory, since all of a container's files are on its disk.
 func (c *converter) mountVolumes(spec *container.Spec, s types.ServiceConfig) (shared []Volume, err error) {
 	outerFirst := func(a, b types.ServiceVolumeConfig) int { return cmp.Compare(len(a.Target), len(b.Target)) }
 	for _, v := range slices.SortedStableFunc(slices.Values(s.Volumes), outerFirst) {
-		if v = c.withDriver(v); path.Clean(v.Target) == "/dev/shm" { // every host has it
+		v = c.withDriver(v)
+		if slices.Contains(ofEveryHost, path.Clean(v.Target)) {
 			continue
+		}
+		if v.Volume != nil && v.Volume.NoCopy {
+			c.ignored["volumes.volume.nocopy"] = true
 		}
 		if v.ReadOnly {
 			c.ignored["volumes.read_only"] = true
@@ -31,6 +38,8 @@ func (c *converter) mountVolumes(spec *container.Spec, s types.ServiceConfig) (s
 		at, err := spec.MountPoint(v.Target)
 		switch {
 		case err != nil:
+		case v.Source == "/dev/null": // it hides a file of the image
+			spec.Files[at] = ""
 		case c.isShared(v):
 			shared = append(shared, Volume{c.volumeName(v), at})
 			c.warn("several containers share the volume " + c.volumeName(v) + ", so it starts empty, and no power loss reaches it")
@@ -131,7 +140,6 @@ func (c *converter) mountOthers(spec *container.Spec, s types.ServiceConfig) (ke
 			return "tmpfs", err
 		}
 	}
-	spec.Files = map[string]string{}
 	for _, f := range s.Configs {
 		if err := c.mountFile(spec, "/", types.FileReferenceConfig(f), types.FileObjectConfig(c.file.Configs[f.Source])); err != nil {
 			return "configs", err

@@ -8,7 +8,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -37,15 +36,17 @@ type Service struct {
 	dependsOn     []string
 	healthAwaited bool
 	shared        []Volume
+	references    references
 }
 
 type converter struct {
-	options  Options
-	file     *types.Project
-	taken    variables
-	running  []types.ServiceConfig
-	ignored  map[string]bool
-	warnings []string
+	options    Options
+	file       *types.Project
+	taken      variables
+	running    []types.ServiceConfig
+	references map[string]references // by service
+	ignored    map[string]bool
+	warnings   []string
 }
 
 // convert checks all keys before it opens an image, which may take minutes.
@@ -53,12 +54,15 @@ func (c *converter) convert() (all []*Service, err error) {
 	for _, name := range slices.SortedFunc(maps.Keys(c.file.Services), compareNames) {
 		if s := c.file.Services[name]; s.GetScale() > 0 && !slices.Contains(c.options.Without, name) {
 			c.running = append(c.running, s)
-			err = cmp.Or(err, c.checkKeys(s))
+			c.references[name] = c.referencesOf(s)
+		}
+	}
+	for _, s := range c.running {
+		if err := cmp.Or(c.checkKeys(s), c.checkNetwork(s)); err != nil {
+			return nil, err
 		}
 	}
 	switch {
-	case err != nil:
-		return nil, err
 	case len(c.file.Jobs) > 0:
 		return nil, errors.New("jobs: they are not run; make them services, and list those under compose.once")
 	case !slices.ContainsFunc(c.running, func(s types.ServiceConfig) bool { return c.kindOf(s.Name) == Server }):
@@ -110,11 +114,15 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 		return nil, "image", err
 	}
 	converted = &Service{
-		Name: s.Name, kind: c.kindOf(s.Name), dependsOn: slices.Sorted(maps.Keys(s.DependsOn)), healthAwaited: c.isAwaited(s.Name, types.ServiceConditionHealthy),
+		Name:          s.Name,
+		kind:          c.kindOf(s.Name),
+		references:    c.references[s.Name],
+		dependsOn:     slices.Sorted(maps.Keys(s.DependsOn)),
+		healthAwaited: c.isAwaited(s.Name, types.ServiceConditionHealthy),
 	}
 	converted.shared, err = c.mountVolumes(spec, s)
 	if err != nil {
-		return nil, "volumes", err
+		return nil, "volumes", fmt.Errorf("%w; %s", err, leaveOut)
 	}
 	if key, err := c.mountOthers(spec, s); err != nil {
 		return nil, key, err
@@ -126,11 +134,11 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 		return nil, key, err
 	}
 	setChecks(spec, s)
-	c.markSecrets(spec, s)
+	spec.Secret = c.mayKnowSecrets(s)
 	if converted.healthAwaited && spec.Health == nil {
 		return nil, "healthcheck", errors.New("another service waits for service_healthy, but neither the service nor its image has a health check")
 	}
-	converted.program, converted.Containers = programOf(spec), c.replicas(spec, s)
+	converted.program, converted.Containers = programOf(spec, s.Name), c.replicas(spec, s)
 	return converted, "", nil
 }
 
@@ -138,6 +146,11 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 func (c *converter) image(s types.ServiceConfig) (m *container.Image, key string, err error) {
 	local := s.Image == "" || s.PullPolicy == types.PullPolicyNever || s.PullPolicy == types.PullPolicyBuild
 	m, err = c.options.Open(cmp.Or(s.Image, c.file.Name+"-"+strings.ToLower(s.Name)), c.file.WorkingDir, local)
+	if err != nil && s.Image == "" { // podman-compose and the first Compose use an underscore
+		if built, err := c.options.Open(c.file.Name+"_"+strings.ToLower(s.Name), c.file.WorkingDir, local); err == nil {
+			return built, "", nil
+		}
+	}
 	if err != nil && s.Build != nil {
 		return nil, "build", fmt.Errorf("zoobreak builds no image, so run docker compose build first (%w)", err)
 	}
@@ -164,26 +177,57 @@ func setProcess(spec *container.Spec, s types.ServiceConfig) (key string, err er
 
 // setChecks sets what shows that the service is up.
 func setChecks(spec *container.Spec, s types.ServiceConfig) {
-	if h := s.HealthCheck; h != nil && h.Disable {
-		spec.Health = nil
-	} else if h != nil && len(h.Test) > 0 {
-		spec.Health = container.NewHealth(h.Test, time.Duration(*cmp.Or(h.Timeout, new(types.Duration))))
+	spec.Health = healthOf(s.HealthCheck, spec.Health)
+	ports := portsOf(s)
+	if ports != nil {
+		spec.Ports = ports
 	}
-	var ports []uint16
-	for _, p := range s.Ports {
+	spec.MayFinish = ports == nil && spec.Health == nil && !restartsAlways(s)
+}
+
+// healthOf takes what a service leaves out from the check of its image. Each of the three may be nil.
+func healthOf(own *types.HealthCheckConfig, ofImage *container.Health) *container.Health {
+	if own == nil {
+		return ofImage
+	}
+	if own.Disable {
+		return nil
+	}
+	var test []string
+	var timeout time.Duration
+	if ofImage != nil {
+		test, timeout = slices.Concat([]string{"CMD"}, ofImage.Args), ofImage.Timeout
+	}
+	if len(own.Test) > 0 {
+		test = own.Test
+	}
+	if own.Timeout != nil {
+		timeout = time.Duration(*own.Timeout)
+	}
+	return container.NewHealth(test, timeout)
+}
+
+// portsOf returns the ports of TCP that a service publishes or exposes.
+func portsOf(s types.ServiceConfig) (ports []uint16) {
+	all := slices.Clone(s.Ports)
+	for _, text := range s.Expose {
+		exposed, _ := types.ParsePortConfig(text) // it may be a range; a port only hints at when the service is up
+		all = append(all, exposed...)
+	}
+	for _, p := range all {
 		if p.Protocol != "udp" {
 			ports = append(ports, uint16(p.Target))
 		}
 	}
-	for _, port := range s.Expose {
-		if n, err := strconv.ParseUint(strings.TrimSuffix(port, "/tcp"), 10, 16); err == nil {
-			ports = append(ports, uint16(n))
-		}
+	return ports
+}
+
+// restartsAlways reports whether Docker would start the service again after an exit with 0.
+func restartsAlways(s types.ServiceConfig) bool {
+	if s.Deploy != nil && s.Deploy.RestartPolicy != nil {
+		return s.Deploy.RestartPolicy.Condition == "any"
 	}
-	if ports != nil {
-		spec.Ports = ports
-	}
-	spec.MayFinish = ports == nil && spec.Health == nil && s.Restart != types.RestartPolicyAlways && s.Restart != types.RestartPolicyUnlessStopped
+	return s.Restart == types.RestartPolicyAlways || s.Restart == types.RestartPolicyUnlessStopped
 }
 
 func (c *converter) replicas(spec *container.Spec, s types.ServiceConfig) (all container.Group) {
@@ -197,26 +241,4 @@ func (c *converter) replicas(spec *container.Spec, s types.ServiceConfig) (all c
 		all = append(all, &one)
 	}
 	return all
-}
-
-// aliases returns the names that all replicas of a service have.
-func (c *converter) aliases(s types.ServiceConfig) []string {
-	names := []string{s.Name}
-	if s.DomainName != "" {
-		names = append(names, cmp.Or(s.Hostname, s.Name)+"."+s.DomainName)
-	}
-	for _, network := range slices.Sorted(maps.Keys(s.Networks)) {
-		names = append(names, s.Name+"."+c.file.Networks[network].Name)
-		if n := s.Networks[network]; n != nil {
-			names = append(names, n.Aliases...)
-		}
-	}
-	for _, other := range c.running {
-		for _, link := range other.Links {
-			if alias, ok := strings.CutPrefix(link, s.Name+":"); ok {
-				names = append(names, alias)
-			}
-		}
-	}
-	return names
 }

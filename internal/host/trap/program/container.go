@@ -59,7 +59,7 @@ func (p *Program) locateInContainer() error {
 	case !strings.Contains(name, "/"):
 		return fmt.Errorf("%s is not in the PATH of the image %s", name, c.Image.Name)
 	case exists(p.resolve(name)):
-		return fmt.Errorf("%s is not executable", name)
+		return fmt.Errorf("%s is not executable; use chmod +x on it", name)
 	}
 	return fmt.Errorf("%s is neither in the image %s nor in a bind mount", name, c.Image.Name)
 }
