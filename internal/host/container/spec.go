@@ -36,6 +36,7 @@ type Spec struct {
 	Health     *Health        // may be nil
 	Ports      []uint16       // it is expected to listen on one of these
 	MayFinish  bool           // nothing restarts it after an exit with 0, so it may be a job of the start
+	Retries    bool           // its restart policy starts it again after an error
 }
 
 // New returns the container that an image describes.

@@ -55,7 +55,7 @@ type Config struct {
 	Abort func(history.Limit)
 	// Setup, if set, is called when the program seems to be run wrongly. It reports whether that has ended the run.
 	Setup func(*history.SetupError) bool
-	// Repair, if set, gets the last lines of a program that has failed. If it has removed the cause, the exit is no crash.
+	// Repair, if set, gets the last lines of a program that has failed. If it has removed the cause, or expects the exit, that is no crash.
 	Repair func(output []string) (repaired bool)
 }
 

@@ -1,7 +1,7 @@
 package deploy
 
 const (
-	// MaxEnsemble is the most servers that a built-in service can have. Its audits go through all their subsets.
+	// MaxEnsemble is the most servers that a built-in service can have.
 	MaxEnsemble = 9
 	// MaxServers is the most that can be the user's programs. A sharded cluster has over a dozen.
 	MaxServers = 32

@@ -114,8 +114,11 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 	return trap.Config{
 		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, Date: r.w.plan.Date, Limit: r.reach, Abort: r.abort,
 		Tape: r.w.tape, Budget: r.budget, Rules: r.w.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
-		Setup:      func(e *history.SetupError) bool { return r.setupFailed(e, role.Name) },
-		Repair:     func(output []string) bool { return r.w.removeBlankPIDFile(spec, role.Name, output) },
+		Setup: func(e *history.SetupError) bool { return r.setupFailed(e, role.Name) },
+		Repair: func(output []string) bool {
+			isServer := spec.Index < 0
+			return r.w.removeBlankPIDFile(spec, role.Name, output) || isServer && r.w.excusesExit(p.Container)
+		},
 		Volumes:    r.w.volumesOf(role.Name),
 		Jobs:       r.w.scenario.System.HasJobs(),
 		Root:       r.w.startsAsRoot(role.Name),

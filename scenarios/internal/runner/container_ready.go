@@ -17,13 +17,14 @@ const listenPatience = 20 * time.Second
 // containerProcess is a server or a client that has a container.
 type containerProcess struct {
 	*trap.Guest
-	spec *container.Spec
-	name string
+	spec   *container.Spec
+	name   string
+	number int
 }
 
 func (s *starter) containerOf(r deploy.Role, n int) containerProcess {
 	g, name, _ := s.process(r, n, nil)
-	return containerProcess{g, r.Containers.Of(1 + slices.Index(s.system.Numbers(r), n)), name}
+	return containerProcess{g, r.Containers.Of(1 + slices.Index(s.system.Numbers(r), n)), name, n}
 }
 
 // containerServers leaves out the services that have finished.
@@ -67,6 +68,9 @@ func (s *starter) lastStart(server int) clock.Instant {
 
 // awaitContainers waits until all servers pass their health checks, and notes which of them listen.
 func (s *starter) awaitContainers() error {
+	if err := s.awaitRetries(); err != nil {
+		return err
+	}
 	servers := s.containerServers()
 	if s.system.ProbesContainers && len(servers) == 0 {
 		return s.neverReady("every service has exited, so there is nothing to test", nil)

@@ -51,12 +51,12 @@ func (s *starter) startTask(r deploy.Role) {
 	s.tasks[r.Name] = g.RunStep(p)
 }
 
-// awaitTask waits until that command has exited with 0. It is never repeated: what it does may not be safe to do twice.
+// awaitTask waits until that command has exited with 0.
 func (s *starter) awaitTask(r deploy.Role) error {
-	step := s.tasks[r.Name]
-	if err := s.until(func() bool { return step.Exit != nil }); err != nil {
+	if err := s.awaitAttempts(r); err != nil {
 		return err
 	}
+	step := s.tasks[r.Name]
 	if runtime := s.commands(); step.Succeeded() {
 		s.warnOfIgnoredFailures(r.TaskScript, runtime.guests[slices.Index(runtime.roles, r.Name)])
 		return nil
@@ -72,7 +72,7 @@ func (s *starter) awaitTask(r deploy.Role) error {
 func (s *starter) unreadyDependencies(r deploy.Role) (notes []string) {
 	for _, needed := range s.system.Roles {
 		builtIn := needed.Dependency || needed.UnderTest
-		if slices.Contains(r.DependsOn, needed.Name) && !needed.ShowsReadiness() && !builtIn {
+		if slices.Contains(r.DependsOn, needed.Name) && !needed.ShowsReadiness() && !builtIn && needed.Containers == nil {
 			notes = append(notes, fmt.Sprintf("%s has no ready, so %s started half a second after it", needed.Name, r.Name))
 		}
 	}

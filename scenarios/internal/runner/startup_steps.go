@@ -39,12 +39,15 @@ type starter struct {
 	operator *trap.Guest           // on setupHost
 	checker  *simnet.Host          // checkerHost, once an endpoint is checked
 	tasks    map[string]*trap.Step // by role
+	retries  map[string]int        // the excused exits of each service; nil except during the first start
 }
 
 // bringUp runs until the system is ready.
 func (w *world) bringUp() error {
 	s := w.ownStarter()
+	s.retries = map[string]int{}
 	err := s.run()
+	s.retries = nil
 	var setup *history.SetupError
 	switch {
 	case errors.Is(err, errStopped):

@@ -154,7 +154,7 @@ func TestOrdinaryFormsOfAFile(t *testing.T) {
 		assert.Equal(t, []string{"/data"}, db.Dirs)
 		assert.Equal(t, []Volume{{"keys", "/keys"}}, p.Groups[0].Volumes)
 		assert.Equal(t, Once, p.Groups[1].Kind)
-		assert.Equal(t, []string{"ports", "restart"}, p.Ignored)
+		assert.Equal(t, []string{"ports"}, p.Ignored)
 		assert.Regexp(t, `^The "ZOOBREAK_TEST_UNSET" variable is not set.*\nseveral containers share the volume keys.*$`, strings.Join(p.Warnings, "\n"))
 	}
 }
@@ -216,7 +216,7 @@ func TestHarmlessKeysAreAccepted(t *testing.T) {
     ipc: shareable
     networks: {default: {ipv4_address: 10.1.1.1}}
     volumes: ["/dev/urandom:/dev/random", "/dev/null:/etc/db.conf"]
-    deploy: {restart_policy: {condition: any}}
+    deploy: {restart_policy: {condition: any}, mode: global}
   web: {image: b, extra_hosts: [store=10.1.1.1]}
   mail: {image: c, env_file: missing.env}
   debug: {image: c, profiles: [debug]}
@@ -226,7 +226,7 @@ func TestHarmlessKeysAreAccepted(t *testing.T) {
 	assert.Contains(t, db.Aliases, "store")
 	assert.Equal(t, map[string]string{"/etc/db.conf": ""}, db.Files)
 	assert.False(t, db.MayFinish)
-	assert.Equal(t, []string{"deploy.restart_policy", "ipc"}, p.Ignored)
+	assert.Equal(t, []string{"deploy.mode", "ipc"}, p.Ignored)
 	assert.Contains(t, p.Warnings[0], "ipv4_address has no effect")
 }
 

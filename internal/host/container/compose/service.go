@@ -182,7 +182,8 @@ func setChecks(spec *container.Spec, s types.ServiceConfig) {
 	if ports != nil {
 		spec.Ports = ports
 	}
-	spec.MayFinish = ports == nil && spec.Health == nil && !restartsAlways(s)
+	spec.MayFinish = ports == nil && spec.Health == nil && restartCondition(s) != "any"
+	spec.Retries = restartCondition(s) != "none"
 }
 
 // healthOf takes what a service leaves out from the check of its image. Each of the three may be nil.
@@ -222,12 +223,17 @@ func portsOf(s types.ServiceConfig) (ports []uint16) {
 	return ports
 }
 
-// restartsAlways reports whether Docker would start the service again after an exit with 0.
-func restartsAlways(s types.ServiceConfig) bool {
-	if s.Deploy != nil && s.Deploy.RestartPolicy != nil {
-		return s.Deploy.RestartPolicy.Condition == "any"
+// restartCondition returns after which exits Docker would start the service again: any, on-failure or none.
+func restartCondition(s types.ServiceConfig) string {
+	switch {
+	case s.Deploy != nil && s.Deploy.RestartPolicy != nil:
+		return cmp.Or(s.Deploy.RestartPolicy.Condition, "any")
+	case s.Restart == types.RestartPolicyAlways || s.Restart == types.RestartPolicyUnlessStopped:
+		return "any"
+	case strings.HasPrefix(s.Restart, types.RestartPolicyOnFailure):
+		return "on-failure"
 	}
-	return s.Restart == types.RestartPolicyAlways || s.Restart == types.RestartPolicyUnlessStopped
+	return "none"
 }
 
 func (c *converter) replicas(spec *container.Spec, s types.ServiceConfig) (all container.Group) {
