@@ -1,6 +1,10 @@
 package member
 
 import (
+	"strconv"
+	"strings"
+	"sync/atomic"
+
 	"go.uber.org/zap"
 	"go.uber.org/zap/zapcore"
 
@@ -36,6 +40,29 @@ func (c withMilestones) With(fields []zapcore.Field) zapcore.Core {
 func (c withMilestones) Check(e zapcore.Entry, checked *zapcore.CheckedEntry) *zapcore.CheckedEntry {
 	if e.Level < zapcore.WarnLevel && !milestones[e.Message] {
 		return checked
+	}
+	return c.Core.Check(e, checked)
+}
+
+// noteElections returns a logger that stores the term of each election that the member wins. etcd reports it only in its log.
+func noteElections(l *zap.Logger, won *atomic.Uint64) *zap.Logger {
+	return zap.New(withElections{l.Core(), won})
+}
+
+type withElections struct {
+	zapcore.Core
+	won *atomic.Uint64
+}
+
+func (c withElections) With(fields []zapcore.Field) zapcore.Core {
+	return withElections{c.Core.With(fields), c.won}
+}
+
+func (c withElections) Check(e zapcore.Entry, checked *zapcore.CheckedEntry) *zapcore.CheckedEntry {
+	if _, number, found := strings.Cut(e.Message, " became leader at term "); found {
+		if term, err := strconv.ParseUint(number, 10, 64); err == nil {
+			c.won.Store(term)
+		}
 	}
 	return c.Core.Check(e, checked)
 }

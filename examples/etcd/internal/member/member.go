@@ -1,6 +1,7 @@
 package member
 
 import (
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/etcd/server/v3/embed"
@@ -33,7 +34,8 @@ func run(p *zootest.Process, reportKeys bool) {
 	}
 	generation := roster.generation(p.Instance())
 	attempt := roster.attempts.Load()
-	config := newConfig(p, generation, attempt)
+	var won atomic.Uint64
+	config := newConfig(p, generation, attempt, &won)
 	var r recorder
 	if reportKeys {
 		r = recorder{truthOf(p), p}
@@ -52,7 +54,7 @@ func run(p *zootest.Process, reportKeys bool) {
 		go r.attend(e)
 		go formAgainIfBlank(p, e, roster, attempt)
 	}
-	serve(p, e, roster, func() bool { return roster.generation(p.Instance()) != generation || roster.attempts.Load() != attempt })
+	serve(p, e, roster, &won, func() bool { return roster.generation(p.Instance()) != generation || roster.attempts.Load() != attempt })
 }
 
 // formAgainIfBlank does what an operator would if all members have crashed between creating their logs and writing the
@@ -74,8 +76,9 @@ func formAgainIfBlank(p *zootest.Process, e *embed.Etcd, roster *Roster, attempt
 	}
 }
 
-// serve reports when the member leads, until it must stop.
-func serve(p *zootest.Process, e *embed.Etcd, roster *Roster, replaced func() bool) {
+// serve reports when the member leads, until it must stop. Server.Term is that of the last applied entry, so a new leader
+// has a predecessor's term until it reaches the one that it has won.
+func serve(p *zootest.Process, e *embed.Etcd, roster *Roster, won *atomic.Uint64, replaced func() bool) {
 	poll := time.NewTicker(pollInterval)
 	defer poll.Stop()
 	var led uint64 // the term in which this member leads, or 0
@@ -83,7 +86,7 @@ func serve(p *zootest.Process, e *embed.Etcd, roster *Roster, replaced func() bo
 		roster.blank[p.Instance()].Store(p.Elapsed()-started > blankAfter && e.Server.CommittedIndex() == 0)
 		elected := e.Server.FirstCommitInTermNotify()
 		switch leads, term := e.Server.Leader() == idOf(e), e.Server.Term(); {
-		case leads && term != led:
+		case leads && term != led && term == won.Load():
 			led = term
 			p.Leads(term)
 		case !leads && led != 0:
