@@ -123,7 +123,7 @@ func (b *Book) addTriggers() {
 		switch {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
-		case x.Name == fault.OnDiskCall, x.Name == fault.OnNetWrite, x.Name == fault.OnSyncPoint:
+		case c.AtCrashPoint():
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it in tier B"}}
 		case slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}

@@ -76,6 +76,24 @@ func TestAKillAtEachDiskCall(t *testing.T) {
 	}
 }
 
+func TestAKillAfterEachRenameOrDeletion(t *testing.T) {
+	rotate := func(p *guest.Process) {
+		entries, _ := os.ReadDir(p.Dir())
+		p.Printf("found %v", entries)
+		os.WriteFile(p.Dir()+"/new", nil, 0o600)
+		time.Sleep(2 * time.Second)
+		os.Remove(p.Dir() + "/missing")
+		os.Rename(p.Dir()+"/new", p.Dir()+"/old")
+		os.Remove(p.Dir() + "/old")
+		os.WriteFile(p.Dir()+"/done", nil, 0o600)
+		<-p.Context().Done()
+	}
+	for nth, want := range []string{"[- old]", "[]"} {
+		out := runUnder(t, oneServer(rotate), fmt.Sprintf("at 1s on renamed %d for 100ms kill server 1", nth+1))
+		require.Equal(t, []string{"[]", want}, linesAfter(out, "found "))
+	}
+}
+
 func TestAPauseAtANetworkWrite(t *testing.T) {
 	out := runUnder(t, oneServer(func(p *guest.Process) {
 		l, _ := net.Listen("tcp", ":1")

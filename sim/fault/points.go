@@ -12,6 +12,7 @@ import (
 // goroutine that reaches one waits there until the fault has begun. Only tier B has them.
 const (
 	OnDiskCall  = "diskcall"
+	OnRenamed   = "renamed"
 	OnNetWrite  = "netwrite"
 	OnSyncPoint = "syncpoint"
 )
@@ -21,7 +22,7 @@ const Goroutine = "goroutine"
 
 // AtCrashPoint reports whether the clause waits for a crash point.
 func (c Clause) AtCrashPoint() bool {
-	return c.On == OnDiskCall || c.On == OnNetWrite || c.On == OnSyncPoint
+	return c.On == OnDiskCall || c.On == OnRenamed || c.On == OnNetWrite || c.On == OnSyncPoint
 }
 
 func (c Clause) holdsGoroutine() bool { return c.Kind == Stall && c.Stage == Goroutine }

@@ -54,6 +54,7 @@ var events = []Event{
 	{OnAuthenticating, "a guest has sent its credentials", AClient},
 	{OnRewatching, "a guest has reconnected, and asks for its watches to be restored", AClient},
 	{OnDiskCall, "crash point: a guest is about to change or sync its disk (tier B)", AServer | AClient},
+	{OnRenamed, "crash point: a guest has just renamed or deleted a file on its disk (tier B)", AServer | AClient},
 	{OnNetWrite, "crash point: a guest is about to write to a connection (tier B)", AServer | AClient},
 	{OnSyncPoint, "crash point: a guest server is about to lock a mutex or use a channel; only for stall with stage goroutine (tier B)", AServer | AClient},
 }

@@ -56,6 +56,7 @@ func (e *diskEnv) Now() time.Time         { return time.Now() }
 func (e *diskEnv) Sleep(d time.Duration)  { time.Sleep(d) }
 func (e *diskEnv) Noise() rng.Key         { return e.noise }
 func (e *diskEnv) BeforeChange()          { e.p.reachPoint(diskCall) }
+func (e *diskEnv) AfterRename()           { e.p.reachPoint(renamed) }
 func (e *diskEnv) Elapsed() clock.Instant { return e.p.b.now() }
 
 func (e *diskEnv) AwaitSync(s *fs.Sync) {

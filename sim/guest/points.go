@@ -23,6 +23,7 @@ type CrashPoints interface {
 // The events, as sim/fault names them.
 const (
 	diskCall  = "diskcall"
+	renamed   = "renamed"
 	netWrite  = "netwrite"
 	syncPoint = "syncpoint"
 	unsynced  = "unsynced"

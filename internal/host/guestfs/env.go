@@ -33,6 +33,8 @@ type Env interface {
 	Sleep(time.Duration)
 	// BeforeChange is called before each system call that changes or syncs the disk.
 	BeforeChange()
+	// AfterRename is called when a file on the disk has been renamed or deleted.
+	AfterRename()
 	// AwaitSync returns when a sync has taken its time.
 	AwaitSync(*fs.Sync)
 	// BusError ends the process as SIGBUS does.

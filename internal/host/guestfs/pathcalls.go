@@ -21,6 +21,7 @@ type pathSpec struct {
 	at           bool // the argument before each path is the directory at which it starts
 	changes      bool
 	creates      bool // it gives its last path to a file
+	unlinks      bool // it takes its first path from a file
 }
 
 var pathCalls = map[uintptr]pathSpec{
@@ -42,15 +43,15 @@ var pathCalls = map[uintptr]pathSpec{
 
 	syscall.SYS_MKDIRAT:      {path: 1, at: true, changes: true, creates: true},
 	syscall.SYS_MKNODAT:      {path: 1, at: true, changes: true, creates: true},
-	syscall.SYS_UNLINKAT:     {path: 1, at: true, changes: true},
+	syscall.SYS_UNLINKAT:     {path: 1, at: true, changes: true, unlinks: true},
 	syscall.SYS_FCHMODAT:     {path: 1, at: true, changes: true},
 	sysFchmodat2:             {path: 1, at: true, changes: true},
 	syscall.SYS_FCHOWNAT:     {path: 1, at: true, changes: true},
 	syscall.SYS_UTIMENSAT:    {path: 1, at: true, changes: true},
 	syscall.SYS_SYMLINKAT:    {path: 2, at: true, changes: true, creates: true},
 	syscall.SYS_LINKAT:       {path: 1, second: 3, at: true, changes: true, creates: true},
-	syscall.SYS_RENAMEAT:     {path: 1, second: 3, at: true, changes: true, creates: true},
-	sysRenameat2:             {path: 1, second: 3, at: true, changes: true, creates: true},
+	syscall.SYS_RENAMEAT:     {path: 1, second: 3, at: true, changes: true, creates: true, unlinks: true},
+	sysRenameat2:             {path: 1, second: 3, at: true, changes: true, creates: true, unlinks: true},
 	syscall.SYS_TRUNCATE:     {changes: true},
 	syscall.SYS_SETXATTR:     {changes: true},
 	syscall.SYS_LSETXATTR:    {changes: true},
@@ -105,6 +106,9 @@ func (s *Session) pathCall(c Call, spec pathSpec) (r int, errno syscall.Errno, h
 		s.crashPoint(l.mount)
 	}
 	r, errno = s.nameCall(c, l, second)
+	if errno == 0 && spec.unlinks && l.mount == s.disk {
+		s.unlocked(s.env.AfterRename)
+	}
 	return r, errno, true
 }
 

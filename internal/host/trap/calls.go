@@ -41,6 +41,7 @@ const (
 	takesNoTime                    // it does not count towards a time slice
 	readsFile                      // it takes no time if its first argument is the descriptor of a real file
 	untrapped                      // the filter fails it with ENOSYS, so it does not affect the schedule
+	unlinks                        // it renames or deletes a file, so a crash point follows it
 )
 
 func (c *call) has(t traits) bool { return c.traits&t != 0 }

@@ -63,12 +63,20 @@ func (t *thread) openOnDisk(at location, flags, mode int) result {
 
 func (t *thread) permissions(mode int) uint32 { return uint32(mode & 0o7777 &^ t.process.umask) }
 
-// change makes a call that changes or syncs a file system. On the disk that is a crash point.
+// change makes a call that changes or syncs a file system. On the disk that is a crash point, and a rename or
+// a deletion has a second one after it.
 func (t *thread) change(at location, do func() result) result {
 	if at.mount != t.host.disk || t.host.points == nil {
 		return do()
 	}
-	return t.atPoint(fault.OnDiskCall, at.name(), do)
+	name := at.name()
+	return t.atPoint(fault.OnDiskCall, name, func() result {
+		r := do()
+		if r != 0 || !t.row().has(unlinks) {
+			return r
+		}
+		return t.atPoint(fault.OnRenamed, name, func() result { return r })
+	})
 }
 
 func (t *thread) stat() result  { return t.statPath(path0, t.Args[1], true) }
