@@ -55,6 +55,9 @@ func (s *Scenario) drawForCluster(key rng.Key, p *Plan) (long []fault.Clause) {
 	outages := s.drawOutages(key.Of("system").Of("outages"), p, episodes == episodesPerStorm)
 	aimed := slices.Concat(outages, cluster.Recoveries(key.Of("recoveries"), episodes, slices.Concat(long, outages)))
 	p.Faults = append(p.Faults, aimed...)
+	if episodes != episodesPerStorm { // a storm's restarts rename files too, and would use these up
+		p.Faults = append(p.Faults, cluster.CrashesBetweenFiles(key.Of("between files"))...)
+	}
 	p.Faults = append(p.Faults, cluster.LostReplies(key.Of("lost replies"), aimed)...)
 	p.Faults = append(p.Faults, cluster.JoinPartners(key.Of("joined"), aimed)...)
 	p.Faults = append(p.Faults, cluster.Partners(key.Of("partners"))...)

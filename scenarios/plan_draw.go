@@ -83,7 +83,7 @@ func (s *Scenario) draw(seed uint64, engine int) *Plan {
 	} else if s.Production {
 		p.Faults = append(p.Faults, patterns.Production(key.Of("production"), s.Faults, seed)...)
 	}
-	s.drawSystem(p, key.Of("system"))
+	s.drawSystem(p, key.Of("system"), seed)
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	if s.Core {
 		p.Lasting = patterns.Lasting(key.Of("lasting"), s.Servers, s.Settle)
@@ -156,7 +156,7 @@ func (p *Plan) drawForUnknownGuests(key rng.Key) {
 }
 
 // drawSystem adds to a plan what only a scenario file has. It is called when the plan has all other faults.
-func (s *Scenario) drawSystem(p *Plan, key rng.Key) {
+func (s *Scenario) drawSystem(p *Plan, key rng.Key, seed uint64) {
 	if s.System == nil {
 		return
 	}
@@ -166,7 +166,7 @@ func (s *Scenario) drawSystem(p *Plan, key rng.Key) {
 	p.DurableSetup = p.FromReady && (s.System.Setup != nil || s.System.HasContainerServers()) && !s.System.StartupCrashes
 	p.Faults = append(p.Faults, s.System.DrawActions(key.Of("actions"), s.Faults, p.Faults)...)
 	if s.drawsClusterDefaults() {
-		p.Faults = s.System.OpenWithAction(key.Of("opening"), s.Faults, p.Faults)
+		p.Faults = s.takeTurns(key, seed, p.Faults)
 	}
 	if crashes := s.System.DrawStartupCrashes(key.Of("startup"), s.Faults); crashes != nil {
 		p.Faults, p.FromReady = crashes, false

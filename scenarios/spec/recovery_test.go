@@ -2,7 +2,9 @@ package spec_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -59,4 +61,33 @@ func TestAnOptInOnlyAddsFaults(t *testing.T) {
 	assert.Greater(t, countPlans(more, func(failure, dark fault.Clause) bool {
 		return failure.Kind == fault.FailSync && dark.Kind == fault.PowerLoss && dark.Who == failure.Who && failure.At <= dark.At && dark.At <= failure.At+failure.For
 	}), 4)
+}
+
+func TestPlansTakeTheRivalsOfAReturningServerAway(t *testing.T) {
+	assert.Greater(t, countPlans(plansOf(t, twoRoles), func(deposed, rival fault.Clause) bool {
+		returns := deposed.At + deposed.For
+		return deposed.Who == fault.LeaderAndClients() && rival.Who == fault.Follower() && time.Duration(returns-rival.At) == 2*time.Millisecond
+	}), 3)
+}
+
+func TestPlansCrashAServerAfterARename(t *testing.T) {
+	afterRename := func(c, _ fault.Clause) bool { return c.On == fault.OnRenamed }
+	assert.Greater(t, countPlans(plansOf(t, twoRoles), afterRename), 6)
+	assert.Zero(t, countPlans(plansOf(t, strings.Replace(twoRoles, "disk: true, ", "", 1)), afterRename))
+}
+
+func TestEverySixthPlanCrashesOnlyADependency(t *testing.T) {
+	plans := plansOf(t, twoRoles+"    depends_on: [db]")
+	for seed := 3; seed < len(plans); seed += 6 {
+		crashed := map[fault.Who]bool{}
+		for _, c := range plans[seed].Faults {
+			if c.Who == fault.It() {
+				c.Who = c.Of
+			}
+			if slices.Contains([]fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}, c.Kind) && c.Who != fault.Client(c.Who.Index) {
+				crashed[c.Who] = true
+			}
+		}
+		assert.Equal(t, map[fault.Who]bool{fault.Server(1): true, fault.Server(2): true, fault.Server(3): true}, crashed, "seed %d", seed)
+	}
 }

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
@@ -20,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -205,21 +205,18 @@ func addCalls(s *scenarios.Scenario, c *driver.Config) {
 		if run := rng.New(p.Noise[0].Key).Of("workload"); c.Kind == workload.Transactions {
 			p.Driven.Shape = transactions.DrawShape(run)
 		} else {
-			p.Ops = c.Vary(run, engine.For(p.Engine), p.Ops, faultTimes(p), duration)
+			p.Ops = c.Vary(run, engine.For(p.Engine), p.Ops, knownFaults(p), duration, span(p.Session))
 		}
 	}
 }
 
-// faultTimes returns when the faults of a plan begin, or begin to wait for their trigger. It returns none for the plan on which
+// knownFaults returns the faults to which the operations of a plan are adapted. It returns none for the plan on which
 // the class archives of Java programs are trained, which must stay the same whatever faults a later engine draws.
-func faultTimes(p *scenarios.Plan) (all []time.Duration) {
+func knownFaults(p *scenarios.Plan) []fault.Clause {
 	if p.LeanJVM && p.Seed == "1" {
 		return nil
 	}
-	for _, c := range p.Faults {
-		all = append(all, span(c.At))
-	}
-	return all
+	return p.Faults
 }
 
 // addChecks adds the checkers of the workload, and the time for its final read.

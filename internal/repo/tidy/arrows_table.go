@@ -465,6 +465,7 @@ var Arrows = []Arrow{
 	{"internal/histories/collections", to("internal/histories/opname"), "checks those operations"},
 	{"scenarios/campaign", to("internal/histories/workload scenarios/internal/runchecks"), "puts their warnings about the test beside a finding"},
 	{"internal/histories/workload", to("internal/histories/opname"), "records those operations"},
+	{"scenarios/internal/driver", to("sim/fault"), "times operations by the faults of a plan"},
 	{"scenarios/internal/driver", to("internal/histories/opname"), "records those operations"},
 	{"zootest", to("internal/histories/workload"), "the calls and checkers of its workloads"},
 	{"scenarios/internal/driver", to("checkers clock history history/edn history/outcome internal/histories/collections internal/histories/workload internal/host/machine/record internal/lib/rng sim/kernel workloads"), "makes a workload's calls in virtual time, and records them"},

@@ -13,26 +13,28 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-func TestSomePlansOpenWithAnActionAndAnUnnoticedOutage(t *testing.T) {
-	system := &deploy.System{Actions: []deploy.Action{{Name: "backup"}}}
+func TestEachActionGetsEachOpeningInTurn(t *testing.T) {
+	system := &deploy.System{Actions: []deploy.Action{{Name: "backup"}, {Name: "switchover"}}}
 	menu := fault.Menu{
 		Kinds: []fault.Kind{fault.Isolate, fault.Pause, fault.Kill}, Max: 3, Servers: 3, From: time.Second, Until: time.Minute, Session: 8 * time.Second,
 	}
 	early, late := fault.Clause{At: clock.Span(2 * time.Second)}, fault.Clause{At: clock.Span(50 * time.Second)}
-	opened := 0
-	for seed := range uint64(300) {
+	type combination struct {
+		action, outage fault.Kind
+		interrupted    bool
+	}
+	seen := map[combination]bool{}
+	for turn := uint64(101); turn <= 116; turn++ {
 		drawn := []fault.Clause{early, late}
-		require.Equal(t, drawn, new(deploy.System).OpenWithAction(rng.New(seed), menu, drawn))
-		faults := system.OpenWithAction(rng.New(seed), menu, drawn)
-		if faults[0] == early {
-			continue
-		}
-		opened++
+		require.Equal(t, drawn, new(deploy.System).OpenWithAction(rng.New(turn), turn, menu, drawn))
+		faults := system.OpenWithAction(rng.New(turn), turn, menu, drawn)
+		require.Len(t, faults, 3)
 		outage, action := faults[1], faults[2]
 		assert.Equal(t, late, faults[0])
 		assert.NoError(t, system.AdmitAction(action))
-		assert.Greater(t, time.Duration(outage.For), menu.Session)
+		assert.GreaterOrEqual(t, time.Duration(outage.For), 3*menu.Session)
 		assert.LessOrEqual(t, time.Duration(action.At-outage.At).Abs(), menu.Session/4)
+		seen[combination{action.Kind, outage.Kind, action.At < outage.At}] = true
 	}
-	assert.InDelta(t, 100, opened, 30)
+	assert.Len(t, seen, 10)
 }

@@ -1,7 +1,6 @@
 package driver
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,7 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
@@ -75,34 +73,6 @@ func (c *Config) Draw(key rng.Key, client int, duration time.Duration) (ops []wo
 	}
 	return ops
 }
-
-// Vary applies the mix of a run to the operations of all its clients. Faults are the times at which its faults begin.
-func (c *Config) Vary(run rng.Key, rules engine.Rules, ops []workloads.Op, faults []time.Duration, duration time.Duration) []workloads.Op {
-	turns := faults
-	if len(turns) == 0 {
-		turns = workload.EvenTurns(duration)
-	}
-	shared := workload.Run{Workload: c.Workload, Times: c.Times, State: &workload.State{Rules: rules}}
-	mix, r, varied := shared.DrawMix(run, turns), &keyed{run.Of("operations")}, []workloads.Op{}
-	for _, op := range ops {
-		for _, choice := range mix.Apply(choiceOf(op), time.Duration(op.At), r) {
-			varied = append(varied, opOf(op.Client, time.Duration(op.At), choice))
-		}
-	}
-	if len(ops) == 0 || rules.UniformOperations || !mix.ReadsBeforeFaults() {
-		return varied
-	}
-	for _, at := range slices.Compact(slices.Clone(faults)) {
-		if at -= readAhead; at > 0 && at < duration {
-			varied = append(varied, opOf(ops[r.IntN(len(ops))].Client, at, workload.Choice{Do: workload.Read}))
-		}
-	}
-	slices.SortStableFunc(varied, func(a, b workloads.Op) int { return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.At, b.At)) })
-	return varied
-}
-
-// readAhead is how long before a fault a read begins that should end before it.
-const readAhead = 20 * time.Millisecond
 
 // Operations lists what a plan may ask of a client.
 func (c *Config) Operations() []string {

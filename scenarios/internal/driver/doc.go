@@ -7,7 +7,7 @@
 //
 // May import: checkers, clock, history, history/outcome, internal/histories/collections, internal/histories/workload,
 // internal/histories/transactions,
-// internal/engine, internal/host/machine/record, internal/lib/rng, sim/kernel, workloads.
+// internal/engine, internal/host/machine/record, internal/lib/rng, sim/fault, sim/kernel, workloads.
 //
 // Start reading at: protocol.go, then Client.
 package driver

@@ -20,16 +20,15 @@ func (c Cluster) Recoveries(key rng.Key, most int, outages []fault.Clause) (all 
 	}
 	at := clock.Span(c.Menu.From)
 	if most == 1 {
-		at = drawer{c.Menu, key}.at()
+		at = drawer{c.Menu, key}.span("at", c.Menu.From, (c.Menu.From+c.Menu.Until)/2)
 	}
 	for i := range most {
 		if at = firstGap(at, clock.Span(c.Menu.Session), outages); at > clock.Span(c.Menu.Until) {
 			break
 		}
 		e := c.episode(key.Int(uint64(i)), at)
-		draw := rng.Pick(e.key.Of("episode"), e.choices()...)
-		faults, end := draw(e)
-		all, at = append(all, faults...), end+e.timeouts("rest", 0.1, 0.5)
+		faults, end := e.draw()
+		all, at = append(all, faults...), end+e.rest()
 	}
 	return c.possible(all)
 }
@@ -73,17 +72,38 @@ func (c Cluster) episode(key rng.Key, start clock.Span) episode {
 	return episode{drawer{c.Menu, key}, start, servers}
 }
 
+// rest draws the time until the next episode. Nothing serves in place of a lone server, so clients need longer to write what
+// the next crash can lose.
+func (e episode) rest() clock.Span {
+	if len(e.servers) == 1 {
+		return e.timeouts("rest", 0.5, 2)
+	}
+	return e.timeouts("rest", 0.1, 0.5)
+}
+
 // pattern returns the faults of an episode, and when the cluster can be expected to work again.
 type pattern func(episode) (faults []fault.Clause, end clock.Span)
+
+// draw prefers a pattern whose faults all begin in time, because the last is often the one that matters.
+func (e episode) draw() (faults []fault.Clause, end clock.Span) {
+	const attempts = 4
+	for i := range uint64(attempts) {
+		faults, end = rng.Pick(e.key.Of("episode").Int(i), e.choices()...)(e)
+		if !slices.ContainsFunc(faults, func(f fault.Clause) bool { return f.At > clock.Span(e.Until) }) {
+			break
+		}
+	}
+	return faults, end
+}
 
 // choices returns the patterns that the role is large enough for, each as often as its weight.
 func (e episode) choices() []pattern {
 	all := []pattern{episode.crashLoop, episode.crashLoop}
 	if len(e.servers) >= 2 {
-		all = append(all, episode.failover, episode.failover, episode.comeback, episode.comeback)
+		all = append(all, episode.failover, episode.failover, episode.comeback, episode.comeback, episode.staleComeback, episode.staleComeback, episode.catchUp)
 	}
 	if len(e.servers) >= 2 && slices.Contains(e.Events, fault.OnUnsynced) {
-		all = append(all, episode.shortReign, episode.shortReign)
+		all = append(all, episode.shortReign)
 	}
 	if e.Clients > 0 && slices.Contains(e.Kinds, fault.Cut) {
 		all = append(all, episode.lateRetry, episode.lateRetry)
@@ -134,20 +154,6 @@ func (e episode) shortReign() (faults []fault.Clause, end clock.Span) {
 	return []fault.Clause{deposed, successor}, e.start + successor.For + clock.Span(e.Session)
 }
 
-// comeback brings back a leader that has uncommitted writes, and takes its successor away soon after it has caught up.
-// Clients often see what is wrong with a replica only if it leads, and this one now has a good chance to.
-func (e episode) comeback() (faults []fault.Clause, end clock.Span) {
-	away := e.timeouts("away", 1, 1.6)
-	faults = []fault.Clause{e.depose(away)}
-	if e.key.Of("crashes").Chance(2, 3) { // so that it finds the writes on its disk, and no delayed message reaches it
-		alone := e.timeouts("alone", 0.15, 0.4)
-		faults = []fault.Clause{e.depose(alone), e.part("crash").fault(fault.Leader(), e.start+alone-step, away-alone, fault.Kill, fault.PowerLoss)}
-	}
-	at := e.start + away + e.timeouts("after", 0.2, 0.6)
-	successor := e.part("successor").fault(fault.Leader(), at, e.timeouts("for", 0.8, 1.2), fault.Kill, fault.Kill, fault.Isolate)
-	return append(faults, successor), at + successor.For
-}
-
 // lateRetry restarts all servers between a call and its retry.
 func (e episode) lateRetry() (faults []fault.Clause, end clock.Span) {
 	crash := e.part("crash").restartAll(e.start + e.timeouts("after", 0.5, 1))
@@ -166,7 +172,7 @@ func (d drawer) withholdReply(from, until clock.Span) fault.Clause {
 func (c Cluster) LostReplies(key rng.Key, faults []fault.Clause) (all []fault.Clause) {
 	for _, f := range faults {
 		d := drawer{c.Menu, key.Int(uint64(f.At))}
-		crashesAll := f.Who == fault.Servers() && slices.Contains([]fault.Kind{fault.Restart, fault.Kill, fault.PowerLoss}, f.Kind)
+		crashesAll := f.Who == fault.Servers() && isCrash(f)
 		from := f.At - d.timeouts("before", 0.4, 0.9)
 		if crashesAll && d.Clients > 0 && from >= clock.Span(d.From) && d.key.Chance(1, 2) {
 			all = append(all, d.withholdReply(from, f.At))
