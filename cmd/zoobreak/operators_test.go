@@ -95,3 +95,24 @@ func TestActionsReachTheirServer(t *testing.T) {
 	assert.Equal(t, 0, r.code, r.out+r.err)
 	assert.Contains(t, r.out, "Received SIGTERM")
 }
+
+// rotatingServer says what it finds at each start. Only two of its calls rename or delete a file on the disk.
+const rotatingServer = `roles:
+  - name: db
+    server: true
+    count: 2
+    disk: true
+    command: cd /simdisk; echo "found <$(ls -m)>"; touch a b /tmp/a; sleep 2; rm -f /tmp/a missing; mv a c; rm b; touch d; exec sleep 9999
+probe: "true"
+`
+
+func TestAKillAfterEachRenameOrDeletion(t *testing.T) {
+	run := runsPlan(t)
+	if run == nil {
+		return
+	}
+	for nth, want := range map[string]string{"1": "found <b, c>", "2": "found <c>"} {
+		r := run(rotatingServer, "1", `{"kind": "kill", "who": "server 1", "at": "0s", "for": "1s", "on": "renamed", "nth": `+nth+`}`)
+		assert.Contains(t, r.out, want, r.err)
+	}
+}

@@ -68,6 +68,14 @@ func (s *schedule) add(client int, at clock.Span, choice workload.Choice) {
 	}
 }
 
+// eachOwnKey gives the clients one operation each, a gap apart, and on different keys as far as there are enough.
+func (s *schedule) eachOwnKey(do string, at, gap clock.Span) {
+	keys := workload.Keys()
+	for i, client := range s.clients {
+		s.add(client, at+gap*clock.Span(i), workload.Choice{Do: do, Key: keys[i%len(keys)]})
+	}
+}
+
 func (s *schedule) clear(from, until clock.Span) {
 	s.ops = slices.DeleteFunc(s.ops, func(op workloads.Op) bool { return from <= op.At && op.At < until })
 }
@@ -83,7 +91,12 @@ func (s *schedule) follow(key rng.Key, faults []fault.Clause) {
 		case key.Chance(1, 5):
 		case f.Kind == fault.Cut && f.On == fault.OnReplying && slices.Contains(s.clients, f.Who.Index):
 			s.overtake(key, f)
-		case f.Who == fault.LeaderAndClients() && s.Kind == workload.Register:
+		case s.Kind != workload.Register || f.Waits():
+		case f.Kind == fault.FailSync || f.Kind == fault.SlowDisk: // some mixes would give the disk nothing to sync
+			s.eachOwnKey(workload.Write, f.At+justAfter, f.For/16)
+		case f.Kind == fault.PowerLoss && f.Who == fault.Servers(): // before a write hides what was lost
+			s.eachOwnKey(workload.Read, f.At+justAfter, 0)
+		case f.Who == fault.LeaderAndClients():
 			if until, ok := s.nextFailover(f, faults[i+1:]); ok {
 				s.diverge(f.At, until)
 			}
@@ -108,8 +121,8 @@ func (s *schedule) diverge(from, until clock.Span) {
 	s.clear(from-readAhead, from+2*justAfter) // a call that hangs would hold up the write
 	keys := workload.Keys()
 	s.readOnly(from, until, keys...)
-	for i, client := range s.clients {
-		s.add(client, from+justAfter, workload.Choice{Do: workload.Write, Key: keys[i%len(keys)]})
+	s.eachOwnKey(workload.Write, from+justAfter, 0)
+	for _, client := range s.clients {
 		for _, name := range keys {
 			s.add(client, until-justAfter, workload.Choice{Do: workload.Read, Key: name})
 		}

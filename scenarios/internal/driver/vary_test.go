@@ -63,3 +63,13 @@ func TestManyWritesOvertakeARetry(t *testing.T) {
 	assert.Greater(t, surges(workload.Log), 10)
 	assert.Zero(t, surges(workload.Jobs), "workers might not keep up")
 }
+
+func TestABriefDiskErrorMeetsWrites(t *testing.T) {
+	met := 0
+	for _, keys := range writtenKeys(t, workload.Register, 2020*time.Millisecond, "at 2s for 20ms failsync servers") {
+		if len(slices.Concat(keys[:]...)) >= 3 {
+			met++
+		}
+	}
+	assert.Greater(t, met, 10)
+}
