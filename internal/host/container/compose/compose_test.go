@@ -52,6 +52,7 @@ func TestGroups(t *testing.T) {
 		{services: "web: {image: a, command: app web}, job: {image: a, command: app job}", want: "job[job] web[web]"},
 		{services: "w: {image: a, command: wait-for db -- uv run web}, j: {image: a, command: wait-for db -- uv run job}", want: "j[j] w[w]"},
 		{services: `d: {image: a, command: [sh, -c, "set -e\ndb"]}, i: {image: a, command: [sh, -c, "set -e\ninit"]}`, want: "d[d] i[i]"},
+		{services: "d: {image: a, entrypoint: /db-entrypoint.sh}, r: {image: a, entrypoint: /router-entrypoint.sh}", want: "d[d] r[r]"},
 		{services: chain, want: "n[n1] n-b[n2]"},
 		{services: chain, Options: Options{Groups: map[string][]string{"node": {"n1", "n2"}}}, want: "node[n2 n1]"},
 		{services: chain, Options: Options{Without: []string{"n2"}, Taken: []string{"n"}}, want: "n-b[n1]"},
@@ -188,7 +189,7 @@ func TestReplicas(t *testing.T) {
 		assert.Equal(t, isReplica, p.IsReplica("copy"), keys)
 		assert.False(t, p.IsReplica("main"))
 	}
-	chain := services("admin: {image: b}, n1: {image: a}, n2: {image: a, depends_on: [n1]}, n3: {image: a, depends_on: [n2]}")
+	chain := services("admin: {image: b}, n1: {image: a}, n2: {image: a, depends_on: [n1]}, n3: {image: a, entrypoint: /join.sh, depends_on: [n2]}")
 	p, err := load(t, chain, Options{})
 	require.NoError(t, err)
 	assert.Equal(t, []string{"n-b", "n-c"}, p.Group(p.LikelyStore()).Replicas)
@@ -236,4 +237,22 @@ func TestAHealthCheckInheritsFromItsImage(t *testing.T) {
 	assert.Equal(t, time.Second, healthOf(&types.HealthCheckConfig{Test: []string{"CMD", "true"}}, ofImage).Timeout)
 	assert.Nil(t, healthOf(&types.HealthCheckConfig{Test: []string{"NONE"}}, ofImage))
 	assert.Nil(t, healthOf(&types.HealthCheckConfig{Timeout: &minute}, nil))
+}
+
+func TestSharedVolumes(t *testing.T) {
+	for _, c := range []struct {
+		source, job string
+		want        []Volume
+	}{
+		{"data", "chown -R 70 /in", nil},
+		{"data", "sh -c 'chown 70 /in && chmod 700 /in'", nil},
+		{"data", "sh -c 'chown 70 /in; make-keys'", []Volume{{"data", "/data"}}},
+		{"./new", "make-keys", []Volume{{"./new", "/data"}}},
+		{t.TempDir(), "make-keys", []Volume{{"db:/data", "/data"}}},
+	} {
+		text := fmt.Sprintf("db: {image: a, volumes: ['%s:/data']}, job: {image: b, volumes: ['%[1]s:/in'], command: %q}", c.source, c.job)
+		p, err := load(t, services(text), Options{})
+		require.NoError(t, err)
+		assert.Equal(t, c.want, p.Group("db").Volumes, text)
+	}
 }

@@ -2,11 +2,9 @@ package compose
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -14,9 +12,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 )
-
-// Volume is a directory that several containers share. It is on no disk.
-type Volume struct{ Name, Path string }
 
 // ofEveryHost are mounted in Docker only to make them larger or faster.
 var ofEveryHost = []string{"/dev/shm", "/dev/random", "/dev/urandom"}
@@ -41,8 +36,7 @@ func (c *converter) mountVolumes(spec *container.Spec, s types.ServiceConfig) (s
 		case v.Source == "/dev/null": // it hides a file of the image
 			spec.Files[at] = ""
 		case c.isShared(v):
-			shared = append(shared, Volume{c.volumeName(v), at})
-			c.warn("several containers share the volume " + c.volumeName(v) + ", so it starts empty, and no power loss reaches it")
+			shared = append(shared, Volume{c.share(v), at})
 		case v.Type == types.VolumeTypeBind:
 			err = spec.Mount(v.Source, at)
 		case v.Type == types.VolumeTypeVolume:
@@ -92,43 +86,6 @@ func (c *converter) withDriver(v types.ServiceVolumeConfig) types.ServiceVolumeC
 		v.Type = types.VolumeTypeTmpfs
 	}
 	return v
-}
-
-// volumeName does not depend on where the project is, because the order of a volume's files depends on it.
-func (c *converter) volumeName(v types.ServiceVolumeConfig) string {
-	if relative, err := filepath.Rel(c.file.WorkingDir, v.Source); err == nil {
-		return "./" + relative
-	}
-	if v.Volume != nil {
-		return path.Join(v.Source, v.Volume.Subpath)
-	}
-	return v.Source
-}
-
-// isShared reports whether several containers mount a named volume, or a real directory that has nothing for them to read yet.
-func (c *converter) isShared(v types.ServiceVolumeConfig) bool {
-	if v.Source == "" || v.Type == types.VolumeTypeBind && (strings.HasSuffix(v.Source, ".sock") || !isVacant(v.Source)) {
-		return false
-	}
-	users, writable := 0, false
-	for _, s := range c.running {
-		for _, other := range s.Volumes {
-			if c.volumeName(c.withDriver(other)) == c.volumeName(v) {
-				users, writable = users+s.GetScale(), writable || !other.ReadOnly
-				break
-			}
-		}
-	}
-	return users > 1 && writable
-}
-
-func isVacant(dir string) bool {
-	info, err := os.Stat(dir)
-	if err != nil || !info.IsDir() {
-		return errors.Is(err, os.ErrNotExist)
-	}
-	entries, err := os.ReadDir(dir)
-	return err == nil && !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".git") })
 }
 
 func (c *converter) mountOthers(spec *container.Spec, s types.ServiceConfig) (key string, err error) {

@@ -64,23 +64,27 @@ func ownArguments(spec *container.Spec) []string {
 	return slices.Concat([]string{"default"}, args)
 }
 
-// programName returns the first word that names a program other than a launcher, with its subcommand.
-func programName(words []string, service string) string {
+// programName returns the first word that names a program other than a launcher, with its subcommand, or else the last launcher.
+func programName(words []string, service string) (name string) {
 	if i := slices.Index(words, "--"); i >= 0 && strings.HasPrefix(path.Base(words[0]), "wait") { // as in wait-for-it.sh db:5432 -- app
 		words = words[i+1:]
 	}
 	for i, w := range words {
 		isClassPath := i > 0 && (words[i-1] == "-cp" || words[i-1] == "-classpath")
 		isSetting := strings.HasPrefix(w, "-") || strings.Contains(w, "=") || roleName(w) == ""
-		if isClassPath || isSetting || launcher.MatchString(path.Base(w)) {
+		if isClassPath || isSetting {
+			continue
+		}
+		name = path.Base(w)
+		if launcher.MatchString(name) {
 			continue
 		}
 		if i+1 < len(words) && subcommand.MatchString(words[i+1]) && !isSameStem(words[i+1], service) {
-			return path.Base(w) + " " + words[i+1]
+			return name + " " + words[i+1]
 		}
-		return path.Base(w)
+		return name
 	}
-	return ""
+	return name
 }
 
 // memberMark matches what tells the members of a cluster apart, as in node1 or node-a.

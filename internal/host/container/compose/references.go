@@ -49,9 +49,13 @@ func (r references) addMount(source string) {
 	}
 }
 
+func commandLine(s types.ServiceConfig) string {
+	return strings.Join(slices.Concat(s.Entrypoint, s.Command), " ")
+}
+
 // settings returns the texts that the Compose file itself gives to the programs of a service.
 func (c *converter) settings(s types.ServiceConfig) []string {
-	texts := []string{strings.Join(slices.Concat(s.Entrypoint, s.Command), " ")}
+	texts := []string{commandLine(s)}
 	if s.HealthCheck != nil {
 		texts = append(texts, s.HealthCheck.Test...)
 	}

@@ -13,7 +13,7 @@ func (all grouping) replicasOf(g *Group) (names []string) {
 	cluster := slices.Clone(g.Services)
 	for i := 0; i < len(cluster); i++ { // a replica may name only another replica
 		member := cluster[i]
-		isReplica := func(s *Service) bool { return s.runsLike(member) && s.sharesPort(member) && s.isRelated(member) }
+		isReplica := func(s *Service) bool { return s.replicates(member) }
 		for _, other := range all {
 			if other == g || slices.Contains(names, other.Name) || !all.waitsFor(other, g) {
 				continue
@@ -25,6 +25,14 @@ func (all grouping) replicasOf(g *Group) (names []string) {
 		}
 	}
 	return names
+}
+
+// replicates lets numbered services differ in their programs: all but the first often start with a script that joins the cluster.
+func (s *Service) replicates(other *Service) bool {
+	if s.kind != other.kind || s.Containers[0].Image.Digest != other.Containers[0].Image.Digest || !s.sharesPort(other) {
+		return false
+	}
+	return isSameStem(s.Name, other.Name) || s.program == other.program && s.isRelated(other)
 }
 
 func every(services []*Service, holds func(*Service) bool) bool {
