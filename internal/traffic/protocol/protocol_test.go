@@ -89,6 +89,8 @@ var examples = []struct {
 		"*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\n*2\r\n$3\r\nGET\r\n$1\r\nk\r\n", "-ERR no\r\n>1\r\n+push\r\n$-1\r\n",
 		"*2\r\n$7\r\nHGETALL\r\n$3\r\na b\r\n", "%1\r\n+n\r\n:2\r\n",
 	}, []string{"AUTH => ERR no", "GET k => (nil)", `HGETALL "a b" => [n, 2]`}},
+	{"Redis replica", []string{"*1\r\n$5\r\nPSYNC\r\n", "\n\n+FULLRESYNC a 0\r\n"}, []string{"PSYNC => FULLRESYNC a 0"}},
+	{"HTTP with a reply in another protocol", []string{"GET / HTTP/1.1\r\n\r\n", "-ERR what\r\n"}, []string{`GET / => "-ERR what"`}},
 	{"PostgreSQL", []string{
 		pg("", "\x00\x03\x00\x00user\x00app\x00\x00"), pg("R", "\x00\x00\x00\x03"), pg("p", "secret\x00"), pg("R", zeros(4)) + pgReady,
 		pg("P", "\x00SELECT n FROM t WHERE id = $1\x00\x00\x00") + pg("B", "\x00\x00\x00\x01\x00\x01\x00\x01\x00\x00\x00\x04\xff\xff\xff\xfe\x00\x00") + pg("E", zeros(5)) + pg("S", ""),
@@ -116,6 +118,12 @@ func TestEachCallIsOneLine(t *testing.T) {
 			assert.Equal(t, x.want, linesOf(dialogue(size, x.turns...)), x.name)
 		}
 	}
+}
+
+func TestShorteningMakesUpNoNumber(t *testing.T) {
+	assert.Equal(t, "1001 1002 ... 1006", shorten("1001 1002 1003 1004 1005 1006", 18))
+	assert.Equal(t, "1001 1002 1003 ... 1006", shorten("1001 1002 1003 1004 1005 1006", 24))
+	assert.Len(t, shorten(strings.Repeat("a", 200), 90), 95)
 }
 
 func TestACutCaptureDoesNotShiftReplies(t *testing.T) {

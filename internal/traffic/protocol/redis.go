@@ -34,6 +34,9 @@ func decodeRedis(requests, replies []byte) (all []exchange) {
 		for out.peek() == '|' || out.peek() == '>' && !last { // attributes and pushes answer no request
 			respValue(out, 0)
 		}
+		for out.peek() == '\n' { // a primary sends these until it can answer PSYNC
+			out.take(1)
+		}
 		failed := out.peek() == '-' || out.peek() == '!'
 		if reply := respValue(out, 0); !out.bad {
 			x.reply, x.replyEnd, x.Failed = reply, out.at, failed

@@ -14,6 +14,8 @@ type stream struct {
 	dialer, listener side
 	writes           []*write // of both sides, in order
 	opened           bool     // the capture has its handshake
+	// unanswered is the decoded call after the last one with a reply. What the listener has sent besides may answer it.
+	unanswered *Call
 }
 
 // side is what one end of a connection has sent.
@@ -87,7 +89,9 @@ func (s *stream) decoded() (all []*Call) {
 			c.Decoded, c.Meaning = true, x.Meaning
 			if x.replyEnd > 0 {
 				reply := s.listener.take(x.reply, x.replyEnd)
-				c.Reply = &reply
+				c.Reply, s.unanswered = &reply, nil
+			} else if s.unanswered == nil {
+				s.unanswered = c
 			}
 			all = append(all, c)
 		}
@@ -116,7 +120,7 @@ func (d *side) writeUpTo(offset int) *write {
 
 // undecoded returns the calls in the bytes that decoded has left.
 func (s *stream) undecoded() (all []*Call) {
-	var open *Call // the dialer's last write, until the listener writes
+	open := s.unanswered // the dialer's last write, until the listener writes
 	encrypted := false
 	for _, w := range s.writes {
 		if w.from < w.to && w.to <= w.by.decoded {

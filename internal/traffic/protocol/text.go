@@ -17,11 +17,24 @@ const (
 // line makes one line of a text. Of a long one it keeps both ends: a statement ends with its condition and its parameters.
 func line(text string) string { return shorten(strings.Join(strings.Fields(text), " "), maxLine) }
 
+// shorten splits no short word, because a part of a number or an id would read as another one.
 func shorten(text string, most int) string {
 	if len(text) > most {
-		text = text[:most*2/3] + " ... " + text[len(text)-most/3:]
+		text = strings.TrimSpace(text[:wordBoundary(text, most*2/3, -1)]) + " ... " + strings.TrimSpace(text[wordBoundary(text, len(text)-most/3, 1):])
 	}
 	return strings.ToValidUTF8(text, "?")
+}
+
+// wordBoundary returns the first offset in a direction that is not inside a word, or else the one at which it began.
+func wordBoundary(text string, from, direction int) int {
+	const longestWord = 20
+	inWord := func(b byte) bool { return b >= utf8.RuneSelf || unicode.IsLetter(rune(b)) || unicode.IsDigit(rune(b)) }
+	for n := range longestWord {
+		if at := from + n*direction; at == 0 || at == len(text) || !inWord(text[at-1]) || !inWord(text[at]) {
+			return at
+		}
+	}
+	return from
 }
 
 func isText(b []byte) bool {
