@@ -61,7 +61,8 @@ type DiskEvent struct {
 type DiskLoss struct {
 	DiskEvent
 	Requests int  `json:"requests"`
-	Torn     bool `json:"torn,omitempty"` // part of one of the writes survived
+	Torn     bool `json:"torn,omitempty"`  // part of one of the writes survived
+	Zeros    bool `json:"zeros,omitempty"` // the file has zeros in place of some of the lost data
 }
 
 // DamageKind is what the fault rot did to a file.

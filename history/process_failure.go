@@ -40,6 +40,8 @@ type ProcessFailure struct {
 	Assertion string `json:"assertion,omitempty"` // the name of the one that failed
 	// Error is the line with which a program that crashed said why, without its logger's prefix. It is empty if there is none.
 	Error string `json:"error,omitempty"`
+	// Code is the code that a server or the system gave Error, if Node.js has printed it: "57P03".
+	Code string `json:"code,omitempty"`
 	// Test is the first test that failed in a test runner, or the one in which it hangs.
 	Test *FailedTest `json:"test,omitempty"`
 	// Unfinished says that the program which hangs had to exit by itself, and so was sent no SIGTERM.

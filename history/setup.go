@@ -6,11 +6,12 @@ import "strings"
 // no finding. A guest runtime ends a run with it.
 type SetupError struct {
 	Kind    SetupKind `json:"kind"`
-	Process string    `json:"process"`          // the guest's name
-	Role    string    `json:"role,omitempty"`   // of the process
-	Cause   string    `json:"cause"`            // completes a sentence that begins with Process
-	Output  []string  `json:"output,omitempty"` // the last lines that the program printed
-	Notes   []string  `json:"notes,omitempty"`  // what else may explain it
+	Process string    `json:"process"`             // the guest's name
+	Host    string    `json:"host_name,omitempty"` // its name in End.HostNames, if it has one
+	Role    string    `json:"role,omitempty"`      // of the process
+	Cause   string    `json:"cause"`               // completes a sentence that begins with Process
+	Output  []string  `json:"output,omitempty"`    // the last lines that the program printed
+	Notes   []string  `json:"notes,omitempty"`     // what else may explain it
 	// Servers has the last output of each server, if the system as a whole has failed.
 	Servers []LastOutput `json:"servers,omitempty"`
 }
@@ -42,6 +43,9 @@ const (
 
 // What returns the process and the cause, as one clause.
 func (e *SetupError) What() string {
+	if e.Host != "" {
+		return e.Host + " " + e.Cause
+	}
 	if e.Role == "" || strings.HasSuffix(e.Process, e.Role) {
 		return e.Process + " " + e.Cause
 	}

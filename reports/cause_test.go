@@ -119,7 +119,7 @@ func TestAPowerLossListsWhatItDroppedAndWhereThatWasWritten(t *testing.T) {
 		return history.DiskEvent{At: s.now, Client: -1, Op: history.DiskWrite, Path: file, Offset: 8, Length: 4, Site: save}
 	}
 	s.at(100)
-	lost := []history.DiskLoss{{DiskEvent: write("conf/index"), Requests: 3, Torn: true}}
+	lost := []history.DiskLoss{{DiskEvent: write("conf/index"), Requests: 3, Torn: true, Zeros: true}}
 	s.log.Disk = append(s.log.Disk, write("conf/index"))
 	s.at(200)
 	for range 50 {
@@ -141,7 +141,7 @@ func TestAPowerLossListsWhatItDroppedAndWhereThatWasWritten(t *testing.T) {
 		"server 2 fails to sync wal (input/output error)", "server 1 logs: index is corrupt", "probe fails to use the service",
 	}, sentencesOf(steps))
 	listed := strings.Split(steps[1].Block, "\n")
-	require.Equal(t, "torn: write conf/index, bytes 8 to 11 (3 requests since 0.100000s, in shop.save (shop/disk.go:12))", listed[0], "the server complains about it")
+	require.Equal(t, "torn, leaving zeros: write conf/index, bytes 8 to 11 (3 requests since 0.100000s, in shop.save (shop/disk.go:12))", listed[0], "the server complains about it")
 	require.Equal(t, "(and 49 more)", listed[timelineLosses])
 	require.Len(t, f.Losses().Rows, 52)
 	require.Len(t, f.DiskRequests().Rows, requestsBeforeStop+1)

@@ -67,6 +67,9 @@ func lossText(l *history.DiskLoss) string {
 	if l.Torn {
 		fate = "torn"
 	}
+	if l.Zeros {
+		fate += ", leaving zeros"
+	}
 	if l.Requests > 1 {
 		when = fmt.Sprintf("%d requests since %s", l.Requests, l.At)
 	}

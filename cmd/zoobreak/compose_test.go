@@ -94,7 +94,7 @@ func TestARestartPolicyRetriesDuringTheStart(t *testing.T) {
 		want     string
 	}{
 		{"", "", 0, "idle-10"},
-		{"restart: always,", "", 64, "(worker) ends with exit code 1"},
+		{"restart: always,", "", 64, "set-up error: worker ends with exit code 1"},
 		{"restart: on-failure,", "", 64, "migrate, which runs once, ends with exit code 1"},
 		{"db ping &&", "db -p 1 ping &&", 64, "worker keeps exiting"},
 		{"exec sleep 1000", "sleep 25; exit 3", 1, "process-crash"},

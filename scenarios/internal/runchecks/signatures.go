@@ -40,6 +40,9 @@ func (roles Roles) crashShape(shape string, f *history.Fact) string {
 	if role == "" {
 		return shape
 	}
+	if x.Code != "" && !strings.Contains(x.Error, x.Code) { // a server words one error in several ways
+		return finer(shape, role, "error "+x.Code)
+	}
 	return finer(shape, role, logline.Shape(strings.TrimPrefix(x.Error, x.Exception)))
 }
 

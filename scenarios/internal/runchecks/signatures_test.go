@@ -32,6 +32,15 @@ func TestCrashesDifferByRoleAndError(t *testing.T) {
 	assert.Equal(t, []string{"; role worker; job # is gone", "; role worker; no lease", "; role db; no lease"}, parts)
 }
 
+func TestCrashesWithOneCodeShareASignature(t *testing.T) {
+	a, b := crashWith(1, "it is starting up"), crashWith(2, "it is in recovery mode")
+	a.Guest.Failure.Code, b.Guest.Failure.Code = "57P03", "57P03"
+	found := runchecks.Processes(engine.Rules{}, nil, twoRoles).Check(logOf(a, b)).Findings
+	if assert.Len(t, found, 1) {
+		assert.Equal(t, "process-crash: exit code 1; role worker; error 57P03", found[0].Signature)
+	}
+}
+
 // causeIn returns what NameCauses appends to a finding of a history with these events.
 func causeIn(rule, events string, errors ...history.StorageError) string {
 	isolate := &history.Fault{Kind: "isolate", Who: history.Target{Kind: "server", Index: 1}}

@@ -17,6 +17,7 @@ func (w *world) end(err error) *history.End {
 		end.Abort.Client = w.panicked(err)
 	}
 	if errors.As(err, &end.Setup) {
+		end.Setup.Host = w.hostNameOf(end.Setup.Process)
 		end.Abort = &history.Abort{Kind: history.SetupFailed, Message: end.Setup.What()}
 	}
 	if r, ok := w.runtimeOf(RealProcess).(*commandRuntime); ok {
@@ -42,6 +43,11 @@ func (w *world) end(err error) *history.End {
 		observe(end)
 	}
 	return end
+}
+
+// hostNameOf returns the name in the scenario file of the guest that the history calls, say, "server 1". It is "" without one.
+func (w *world) hostNameOf(guestName string) string {
+	return w.hostNames()[w.guestNumber(guestName)]
 }
 
 func abortOf(err error) *history.Abort {
@@ -70,8 +76,13 @@ func (w *world) panicked(err error) int {
 	if !errors.As(err, &p) {
 		return 0
 	}
+	return w.guestNumber(p.Process)
+}
+
+// guestNumber is the inverse of history.ClientName. It returns 0 for any other name.
+func (w *world) guestNumber(name string) int {
 	for client := history.ServerAsClient(w.plan.Servers); client <= w.plan.Clients; client++ {
-		if history.ClientName(client) == p.Process {
+		if history.ClientName(client) == name {
 			return client
 		}
 	}

@@ -281,6 +281,7 @@ func (s *starter) neverReady(what string, step *trap.Step) *history.SetupError {
 		e.Notes = append(e.Notes, "setup, ready and probe run on a host of their own, where localhost is no server and no role's files exist; ready_timeout allows more time")
 	}
 	for _, l := range s.commands().reached[:min(3, len(s.commands().reached))] {
+		l.Process = cmp.Or(s.hostNameOf(l.Process), l.Process)
 		e.Notes = append(e.Notes, l.What())
 	}
 	return e

@@ -153,6 +153,7 @@ func (f *content) undone(c crashmodel.Choice, path string) (all []history.DiskLo
 		end := max(l.Offset+l.Length, int64(r.offset+r.length))
 		l.Offset = min(l.Offset, int64(r.offset))
 		l.Length, l.Requests, l.Torn = end-l.Offset, l.Requests+1, l.Torn || torn
+		l.Zeros = l.Zeros || !r.resizes() && f.leavesZeros(r, c)
 	}
 	return all
 }
@@ -171,4 +172,21 @@ func (f *content) missing(r request, c crashmodel.Choice) (offset, length int, t
 		at = next
 	}
 	return offset, length, torn
+}
+
+// leavesZeros reports whether, in some sector, a state of the medium has only zeros where a write has put data.
+func (f *content) leavesZeros(r request, c crashmodel.Choice) bool {
+	for at, end := r.offset, min(r.offset+r.length, c.Size); at < end; {
+		sector := at / f.sector
+		start := sector * f.sector
+		next := min(end, start+f.sector)
+		isBlank := func(data []byte) bool {
+			return len(trimZeros(data[min(at-start, len(data)):min(next-start, len(data))])) == 0
+		}
+		if left, dirty := c.Sectors[sector]; dirty && isBlank(left) && !isBlank(f.view(start, f.sector)) {
+			return true
+		}
+		at = next
+	}
+	return false
 }

@@ -247,6 +247,21 @@ func TestAPowerLossListsExactlyWhatItUndid(t *testing.T) {
 	require.ElementsMatch(t, append(want, "log=b synced=a: ", "log=b: create synced 0 0 false"), slices.Collect(maps.Keys(seen)))
 }
 
+func TestALossSaysWhetherItLeftZeros(t *testing.T) {
+	seen := map[bool]bool{}
+	for i := range uint64(100) {
+		h := newHost(fs.Strict, 0)
+		h.disk.WriteFile("log", []byte("aaaa"), 0o600)
+		h.write("log", strings.Repeat("b", 600), 4)
+		h.Unmount()
+		for _, l := range h.disk.PowerOff(rng.New(i)).Undone {
+			require.Equal(t, strings.Contains(image(h.disk), "0"), l.Zeros, image(h.disk))
+			seen[l.Zeros] = true
+		}
+	}
+	require.Len(t, seen, 2)
+}
+
 func TestTempSurvivesAKillAndNoPowerLoss(t *testing.T) {
 	d := fs.New(fs.Config{})
 	temp := host{mount(d.Temp()), d.Temp()}

@@ -31,6 +31,8 @@ var (
 	damageWords  = regexp.MustCompile(`(?i)corrupt|\btorn\b|(checksum|crc\w*) (mismatch|error|fail)|(bad|invalid|wrong) (checksum|crc)`)
 	networkWords = regexp.MustCompile(`(?i)connect|socket|stream|\bpeer|\bsend|receiv|timed? ?out`)
 	javaThread   = regexp.MustCompile(`^Exception in thread ".*?" `)
+	// codeField matches the code of an error as Node.js prints it. Its own codes, such as ERR_ASSERTION, are too broad, and do not match.
+	codeField = regexp.MustCompile(`^  code: '([0-9A-Z]+|ER_\w+)',?$`)
 )
 
 // Errors finds the errors in the output of all incarnations of a program. The zero value is ready for use.
@@ -47,6 +49,7 @@ type printed struct {
 	text    string
 	isError bool // it was written to standard error
 	at      clock.Instant
+	code    string // from the indented lines below it
 }
 
 // Read takes the next line of output. Incarnations count from 1.
@@ -57,9 +60,12 @@ func (e *Errors) Read(text string, isError bool, incarnation int, at clock.Insta
 	// Frames of stacks and fields of dumped objects are indented. So is the message of an exception in C++.
 	text = strings.TrimPrefix(text, "  what():  ")
 	if text == "" || text[0] == ' ' || text[0] == '\t' {
+		if m := codeField.FindStringSubmatch(text); m != nil && len(e.recent) > 0 {
+			e.recent[len(e.recent)-1].code = m[1]
+		}
 		return
 	}
-	e.recent = append(e.recent[max(0, len(e.recent)-recentLines):], printed{text, isError, at})
+	e.recent = append(e.recent[max(0, len(e.recent)-recentLines):], printed{text: text, isError: isError, at: at})
 	e.count++
 	if e.count <= recoveryLines && !e.storage.Fatal {
 		e.readStorageError(text, at)
@@ -119,6 +125,16 @@ func (e *Errors) OfCrash(cause history.ProcessFailure, bySignal bool, incarnatio
 		return ""
 	}
 	return e.latest(now.Add(-shutdownTime), states)
+}
+
+// CodeOf returns the code that was printed with a result of OfCrash, or "".
+func (e *Errors) CodeOf(message string) string {
+	for _, p := range slices.Backward(e.recent) {
+		if messageOf(p.text) == message {
+			return p.code
+		}
+	}
+	return ""
 }
 
 // latest returns the message of the latest line that fits. One that ends with a colon continues in the next line.

@@ -68,3 +68,12 @@ func TestErrorsOfStorageCountAfterARestart(t *testing.T) {
 		assert.Equal(t, step.want, got.Message, step.line)
 	}
 }
+
+func TestACodeBelongsToTheErrorAboveIt(t *testing.T) {
+	var e lines.Errors
+	for _, line := range []string{"  code: 'A'", "error: starting up", "  code: '57P03',", "}", "Error: 1 == 2", "  code: 'ERR_ASSERTION'", "}"} {
+		e.Read(line, true, 1, 0)
+	}
+	assert.Equal(t, "57P03", e.CodeOf("starting up"))
+	assert.Empty(t, e.CodeOf("Error: 1 == 2"))
+}
