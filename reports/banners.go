@@ -59,6 +59,7 @@ func (n *narrator) markBanner(entries []*output.Entry, usual map[string]bool) {
 			continue
 		case room > 0:
 			room--
+			n.restartLines = append(n.restartLines, e)
 			continue
 		}
 		for _, op := range e.Notes {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
@@ -72,12 +71,6 @@ func Resolved(f *history.Fact) *history.Fault {
 func customText(op *history.Op) string {
 	switch op.Kind {
 	case history.Operation:
-		if op.Name == opname.FinalRead {
-			return finalReadText(op)
-		}
-		if op.Name == opname.ReplicaRead {
-			return replicaReadText(op)
-		}
 		call := "calls " + invocation(op)
 		if op.Result != "" {
 			return ended(op, call+" and gets "+name(string(op.Result)), call+", which fails")

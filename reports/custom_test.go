@@ -52,7 +52,7 @@ func TestTheTimelineOfAClusterShowsLeadersCrashesAndOperations(t *testing.T) {
 	require.Equal(t, []string{
 		"server 1 becomes the leader in term 2",
 		`client A calls put {"a":1}`,
-		"server 1 logs: zoobreak: crash point diskcall in store.save",
+		"the simulator notes about server 1: crash point diskcall in store.save",
 		"fault begins: server 1 loses power and its unsynced data (powerloss)",
 		"server 1 stops: " + string(history.PowerLost),
 		"server 2 becomes the leader in term 3",

@@ -98,7 +98,7 @@ var (
 func TestDiagramOfAnyNamesKeepsItsGrammar(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		steps := Story(withNames(rapid.String().Draw(t, "name")))
-		lines := strings.Split(strings.TrimSpace(sequence(steps)), "\n")
+		lines := strings.Split(strings.TrimSpace(sequence(steps, nil)), "\n")
 		require.Equal(t, "sequenceDiagram", lines[0])
 		for _, l := range lines[1:] {
 			require.Regexp(t, diagramLine, l)

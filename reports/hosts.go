@@ -73,3 +73,13 @@ func (n *narrator) stopAfter(process int, at clock.Instant) *history.Fact {
 	}
 	return nil
 }
+
+// isDown reports whether a process has stopped or crashed, and not started again by the last evidence.
+func (n *narrator) isDown(process int) (down bool) {
+	for i := range n.log.Facts {
+		if f := &n.log.Facts[i]; f.Seq <= n.to && processOf(f) == process {
+			down = isStop(f) || isCrash(f) || down && !isStart(f)
+		}
+	}
+	return down
+}

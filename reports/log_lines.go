@@ -48,7 +48,7 @@ func (n *narrator) withOutput(events []event) []event {
 			line.pos, line.At, line.Contradiction = events[i].pos, events[i].At, true
 		}
 		if i := slices.IndexFunc(picks, func(p *output.Pick) bool { return p.Line == e.Line && slices.Equal(p.More, e.More) }); i >= 0 {
-			line.Remark, picks = remark(picks[i]), slices.Delete(picks, i, i+1)
+			line.Remark, picks = n.remark(picks[i]), slices.Delete(picks, i, i+1)
 		}
 		if events = slices.DeleteFunc(events, isPart); line.Contradiction || line.Remark != "" || !n.isOfLoop(e) {
 			lines = append(lines, line)
@@ -56,7 +56,7 @@ func (n *narrator) withOutput(events []event) []event {
 	}
 	for _, p := range picks {
 		line := n.entryEvent(p.Entry)
-		line.Remark = remark(p)
+		line.Remark = n.remark(p)
 		lines = append(lines, line)
 	}
 	events = append(events, lines...)
@@ -80,9 +80,10 @@ func (n *narrator) entryEvent(e *output.Entry) event {
 	return line
 }
 
-func remark(p *output.Pick) string {
+// remark does not call a routine line of a restart unusual: a run without faults lacks it only because nothing restarts there.
+func (n *narrator) remark(p *output.Pick) string {
 	var unusual string
-	if p.Unusual {
+	if p.Unusual && !slices.Contains(n.restartLines, p.Entry) {
 		unusual = "only with faults"
 	}
 	return commaSeparated(unusual, moreLikeIt(p.Repeats))
@@ -93,4 +94,14 @@ func moreLikeIt(repeats int) string {
 		return ""
 	}
 	return fmt.Sprintf("%d more like it", repeats)
+}
+
+func isSimulatorNote(op *history.Op) bool {
+	return op.Kind == history.Note && op.Source == history.FromSimulator
+}
+
+// simulatorNoteText leaves out the prefix that sets such a note apart in the output of a real process or a Go guest.
+func (n *narrator) simulatorNoteText(op *history.Op) string {
+	text := strings.TrimPrefix(strings.TrimPrefix(op.Name, "[simulator] "), "zoobreak: ")
+	return "notes about " + n.log.HostName(op.Client) + ": " + output.Abridge(text)
 }

@@ -144,7 +144,7 @@ func chart(f Finding) string {
 	if len(steps) == 0 {
 		return ""
 	}
-	return fenced("mermaid", sequence(steps))
+	return fenced("mermaid", sequence(steps, f.Outcome.History))
 }
 
 // meaning is what there is to know of the names in the finding.

@@ -6,21 +6,22 @@ import (
 	"io"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
 
 // Mermaid writes the story of the finding as a sequence diagram.
 func Mermaid(w io.Writer, f Finding) error {
-	_, err := io.WriteString(w, sequence(Story(f)))
+	_, err := io.WriteString(w, sequence(Story(f), f.Outcome.History))
 	return err
 }
 
 // sequence draws the steps as a Mermaid sequence diagram: clients to the left, the
 // servers, then the resources; faults and what servers do as notes.
-func sequence(steps []Step) string {
+func sequence(steps []Step, log *history.Log) string {
 	d := diagram{ids: map[actor.Actor]string{}, names: map[actor.Actor]string{}}
 	d.line("sequenceDiagram")
-	d.participants(steps)
+	d.participants(steps, log)
 	for _, s := range steps {
 		d.step(s, Mark(s, steps))
 	}
@@ -40,11 +41,11 @@ func (d *diagram) line(format string, args ...any) {
 
 var service = actor.Actor{Kind: actor.Service}
 
-func (d *diagram) participants(steps []Step) {
+func (d *diagram) participants(steps []Step, log *history.Log) {
 	var processes, resources []actor.Actor
 	for _, s := range steps {
 		if s.Actor.Kind == actor.Client {
-			processes, d.names[s.Actor] = append(processes, s.Actor), cmp.Or(d.names[s.Actor], s.Who)
+			processes, d.names[s.Actor] = append(processes, s.Actor), s.Actor.NameIn(log)
 		}
 		if k := s.Target.Kind; k == actor.Server || k == actor.Client || k == actor.Probe { // a call between two hosts
 			processes, d.names[s.Actor], d.names[s.Target] = append(processes, s.Actor, s.Target), s.Who, s.To
@@ -90,7 +91,7 @@ func (d *diagram) link(s Step, from string) string {
 	case s.Fault:
 		return "Note over " + d.across()
 	case from == "":
-		return "Note over " + d.ids[service]
+		return "Note over " + cmp.Or(d.ids[s.Actor], d.ids[service])
 	case s.Target.Kind == actor.None:
 		return "Note over " + from
 	case s.Refused:

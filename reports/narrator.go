@@ -37,6 +37,8 @@ type narrator struct {
 	entries []*output.Entry // see readOutput
 	notable []*output.Pick
 	banners map[*history.Op]bool // see findBanners
+	// restartLines are the routine lines of restarts that are no banners.
+	restartLines []*output.Entry
 
 	processes   bool             // the guests are real processes
 	compared    bool             // their output was compared with that of a run without faults
@@ -239,7 +241,7 @@ func (n *narrator) ops() []event {
 		if e.weight == grant && op.Kind == history.Acquire && len(n.relied) > 0 && !n.relied[pos] {
 			e.weight = read // one of many turns in which nothing went wrong
 		}
-		e.Step = opStep(op, at, cmp.Or(transactionText(n.transactions, op), n.opText(op)+n.acknowledged(op)))
+		e.Step = opStep(op, at, cmp.Or(transactionText(n.transactions, op), n.opText(op)))
 		events = append(events, n.marked(e, op.Call))
 	}
 	return events

@@ -56,3 +56,28 @@ func TestATimelineHasTheFailedCallAndMarksTheCause(t *testing.T) {
 	text, _ := textAndMarkdown(t, f)
 	assert.Regexp(t, `exists /gone.*<- the cause`, text)
 }
+
+func TestARoutineRestartIsNotMarkedAsUnusual(t *testing.T) {
+	s := &script{}
+	s.at(4000)
+	s.fact(history.Fact{Kind: history.Started, Server: 1})
+	s.prints(history.ServerAsClient(1), "keys loaded: 7, keys expired: 0.", "the log is truncated")
+	s.at(6000)
+	f := s.ofProcesses()
+	f.OnlyWithFaults = OnlyWithFaults(&s.log, &history.Log{})
+	text, _ := textAndMarkdown(t, f)
+	assert.Regexp(t, `expired: 0\.\n.*truncated +<- only with faults`, text)
+}
+
+func TestIdleClientsAreNotListed(t *testing.T) {
+	f := (&script{}).ofProcesses()
+	f.Outcome.Processes.Servers, f.Outcome.Processes.Clients = nil, []string{"app", "app", "app", "app", "cron"}
+	f.Outcome.Plan = []byte(`{"idle": [2, 5]}`)
+	assert.Equal(t, []string{"client A (app)", "client C to client D (app)"}, f.Roles())
+}
+
+func TestAClientKeepsItsNameInTheDiagram(t *testing.T) {
+	restart := processStep(clientA, 0, "start")
+	restart.Who = "client A and client B"
+	assert.Contains(t, sequence([]Step{restart}, nil), "participant C1 as client A\n")
+}

@@ -33,7 +33,7 @@ func Run(w io.Writer, o *outcome.Outcome) {
 	if o.Beyond {
 		b.WriteString("  the faults are outside the fault model: only safety is checked\n")
 	}
-	runChecks(&b, o.Checks, o.Endings)
+	runChecks(&b, o.Checks, len(o.Endings) > 0)
 	for _, u := range o.Unchecked {
 		fmt.Fprintf(&b, "  not checked: %s, because %s\n", oneLine(u.Name), oneLine(u.Reason))
 	}
@@ -44,8 +44,8 @@ func Run(w io.Writer, o *outcome.Outcome) {
 	_, _ = io.WriteString(w, b.String())
 }
 
-// runChecks lists the checks. With real processes it adds what each is about, because their users have not chosen them.
-func runChecks(b *strings.Builder, checks []outcome.Check, endings outcome.Endings) {
+// runChecks lists the checks. Explain adds what each is about, for users who have not chosen them.
+func runChecks(b *strings.Builder, checks []outcome.Check, explain bool) {
 	width := 0
 	for _, c := range checks {
 		width = max(width, utf8.RuneCountInString(oneLine(c.Name)))
@@ -55,7 +55,7 @@ func runChecks(b *strings.Builder, checks []outcome.Check, endings outcome.Endin
 		if c.Reason != "" {
 			fmt.Fprintf(b, " (%s)", oneLine(c.Reason))
 		}
-		if purpose := correct.Checker(c.Name); len(endings) > 0 && purpose != "" {
+		if purpose := correct.Checker(c.Name); explain && purpose != "" {
 			b.WriteString(": " + purpose)
 		}
 		b.WriteString("\n")

@@ -58,7 +58,13 @@ func target(op *history.Op) actor.Actor {
 }
 
 func (n *narrator) opText(op *history.Op) string {
-	text := opAction(op) + n.answeredBy(op)
+	text := opAction(op)
+	switch {
+	case n.isWorkloadCall(op):
+		text = n.returnText(op)
+	case isSimulatorNote(op):
+		text = n.simulatorNoteText(op)
+	}
 	if op.Kind != history.Release && op.Return != 0 && op.ReturnAt.Sub(op.CallAt) >= long {
 		text += " (called at " + op.CallAt.String() + ")"
 	}

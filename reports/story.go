@@ -40,6 +40,9 @@ func opStep(op *history.Op, at clock.Instant, text string) Step {
 	s := processStep(op.Client, at, text)
 	s.Target, s.Refused = target(op), op.Status == history.Fail
 	s.To = s.Target.String()
+	if isSimulatorNote(op) {
+		s.Who = "the simulator"
+	}
 	return s
 }
 

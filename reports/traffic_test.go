@@ -113,6 +113,7 @@ func TestATimelineFollowsALostValue(t *testing.T) {
 	text, _ := textAndMarkdown(t, s.finding(s.log.Ops[add].Call, s.fact(history.Fact{Kind: history.Settled})))
 	assert.Regexp(t, `5 undecoded bytes .*contains 1056\s+on web1:\n.*sync wal, which never finishes\n.* reply`, text)
 	assert.Contains(t, text, "LPOP q => 1056 [the reply is never delivered]")
+	assert.Regexp(t, `(?s)user1 -> web1.*user1 gets the acknowledgment of add "1056"`, text)
 	assert.NotContains(t, text, "10567")
 }
 
@@ -146,6 +147,10 @@ func TestAnOutageNamesWhatPrecededIt(t *testing.T) {
 	s.fails(web2, history.ProcessFailure{Kind: history.Crashed, Exit: "exit code 1"})
 	assert.Regexp(t, `(?s)^web2 crashed \(exit code 1\), and.*web2 logs: Error: gone.*web1 has not dialed db1`, outage())
 
+	s.fails(db1, history.ProcessFailure{Kind: history.Crashed})
+	assert.NotContains(t, outage(), "runs again")
+
+	s.fact(history.Fact{Kind: history.Started, Server: 1})
 	s.fact(history.Fact{Kind: history.Started, Server: 3})
 	s.send(web1, db1, true, "").Kind = capture.SYN
 	assert.NotRegexp(t, "web2 crashed|has not dialed", outage())

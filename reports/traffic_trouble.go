@@ -43,7 +43,7 @@ func (n *narrator) missingReconnects() (events []event) {
 	end := n.endOfStory()
 	for _, server := range n.traffic.Hosts {
 		for _, h := range n.traffic.Hosts {
-			if h == server || h.Process == 0 || server.Process >= 0 {
+			if h == server || h.Process == 0 || server.Process >= 0 || n.isDown(server.Process) {
 				continue
 			}
 			dialed, closed := n.lastConnection(h, server, end)

@@ -2,56 +2,62 @@ package reports
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
-// answeredBy names the server that answered a call of a workload, if its client has said so.
-func (n *narrator) answeredBy(op *history.Op) string {
-	server := n.log.HostName(history.ServerAsClient(op.Server))
+// isWorkloadCall reports whether an operation is told by returnText.
+func (n *narrator) isWorkloadCall(op *history.Op) bool {
+	return opname.IsCall(op) && (n.workload || n.processes || op.Server != 0 || opname.Is(op, opname.FinalRead, opname.ReplicaRead))
+}
+
+// returnText describes a call of a workload as of its return. A timeline has it there, after the requests that it made.
+func (n *narrator) returnText(op *history.Op) string {
+	call, result := callText(op), resultText(op)
+	if op.Server != 0 && !opname.Is(op, opname.ReplicaRead) {
+		call += " at " + n.log.HostName(history.ServerAsClient(op.Server))
+	}
 	switch {
-	case op.Server == 0:
-		return ""
-	case op.Status == history.OK && opname.IsWrite(op):
-		return ", which " + server + " acknowledges"
-	}
-	return ", at " + server
-}
-
-// acknowledged says that a write of a workload succeeded, where answeredBy cannot.
-func (n *narrator) acknowledged(op *history.Op) string {
-	if n.workload && op.Server == 0 && op.Status == history.OK && opname.IsWrite(op) {
-		return ", which is acknowledged"
-	}
-	return ""
-}
-
-// finalReadText counts the values of a final read. What matters is those that it lacks, which the finding names.
-func finalReadText(op *history.Op) string {
-	var set []string
-	var log map[int64]string
-	if op.Status != history.OK || op.Result.Decode(&set) != nil && op.Result.Decode(&log) != nil {
-		return ended(op, "makes the final read", "makes the final read, which fails")
-	}
-	return fmt.Sprintf("makes the final read, and gets %s", count(len(set)+len(log), "value"))
-}
-
-// replicaReadText describes a read that compares one server with the others.
-func replicaReadText(op *history.Op) string {
-	var at opname.Replica
-	var set []string
-	var log map[int64]string
-	op.Args.Decode(&at) // without it the text only lacks the names
-	asks := "asks " + name(at.Host) + " for " + cmp.Or(name(at.Key), "its content")
-	switch {
+	case opname.Is(op, opname.Done):
+		return "declares the job " + name(string(op.Args)) + " done"
+	case op.Return == 0:
+		return ended(op, "begins "+call, "")
 	case op.Status != history.OK:
-		return ended(op, asks, asks+", which fails")
-	case op.Result.Decode(&set) == nil || op.Result.Decode(&log) == nil:
-		return asks + ", and gets " + count(len(set)+len(log), "value")
+		return ended(op, "gets no result from "+call, "learns that "+call+" has failed")
+	case opname.IsWrite(op) && result != "":
+		return "gets the acknowledgment of " + call + ", with " + result
+	case opname.IsWrite(op):
+		return "gets the acknowledgment of " + call
+	case result != "":
+		return "gets " + result + " from " + call
 	}
-	return asks + ", and gets " + name(string(op.Result))
+	return "completes " + call
+}
+
+// callText names a call of a workload, as a noun.
+func callText(op *history.Op) string {
+	switch {
+	case op.Kind != history.Operation:
+		return name(string(op.Kind)) + " " + operation(op)
+	case op.Name == opname.FinalRead:
+		return "the final read"
+	case op.Name == opname.ReplicaRead:
+		var at opname.Replica
+		op.Args.Decode(&at) // without it the text only lacks the names
+		return "a read of " + cmp.Or(name(at.Key), "everything") + " at " + name(at.Host)
+	}
+	return invocation(op)
+}
+
+// resultText only counts the values of a read after the faults. What matters is those that it lacks, which the finding names.
+func resultText(op *history.Op) string {
+	var set []string
+	var log map[int64]string
+	if opname.Is(op, opname.FinalRead, opname.ReplicaRead) && (op.Result.Decode(&set) == nil || op.Result.Decode(&log) == nil) {
+		return count(len(set)+len(log), "value")
+	}
+	return name(string(op.Result))
 }
 
 // workloadContext returns the first write that each other server acknowledges after the first of the evidence: it shows

@@ -128,7 +128,7 @@ func TestAnOptionalRuleIsAFindingOnlyWithAllChecks(t *testing.T) {
 	assert.Contains(t, r.out, "warning: replicas-agree is violated: redis2 still lacks")
 	r = runFile(unreplicated+"checks: all\n", "--seed", "1")
 	assert.Equal(t, 1, r.code, r.out+r.err)
-	assert.Contains(t, r.out, "asks redis2 for its content, and gets 0 values")
+	assert.Contains(t, r.out, "gets 0 values from a read of everything at redis2")
 }
 
 // redisTransactions runs each transaction as one MULTI. MISTAKE is a statement that may spoil that.

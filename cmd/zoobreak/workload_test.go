@@ -35,7 +35,7 @@ func TestCommandLinesOfAWorkload(t *testing.T) {
 		{add, read + " | sort", 0, "PASS"},
 		{"'[ $VALUE != 1003 ] || exit 200; " + add + "'", read, 0, "PASS"},
 		{"'[ $VALUE != 1003 ] || sleep 99; " + add + "'", read, 0, "PASS"},
-		{"redis-cli -e -h $HOST sadd $(test $VALUE = 1003 && echo t || echo s) $VALUE", read, 1, `calls add "1003", which redis1 acknowledges`},
+		{"redis-cli -e -h $HOST sadd $(test $VALUE = 1003 && echo t || echo s) $VALUE", read, 1, `gets the acknowledgment of add "1003" at redis1`},
 		{add, "false | sort", 2, "read never succeeded"},
 		{add, "echo OK", 64, "the result of read must be the values"},
 		{"no-such-program", read, 64, "the command cannot run: exit code 127"},

@@ -54,6 +54,11 @@ func IsWrite(op *history.Op) bool {
 	return Is(op, Add, Append, Enqueue, Submit) || op.Kind == edn.RegisterWrite || op.Kind == edn.CompareAndSet
 }
 
+// IsCall reports whether an operation is of a kind that a ready workload records.
+func IsCall(op *history.Op) bool {
+	return op.Kind == history.Operation || op.Kind == edn.RegisterRead || IsWrite(op)
+}
+
 // Written returns the value that an operation writes, or "".
 func Written(op *history.Op) (value string) {
 	if !IsWrite(op) {

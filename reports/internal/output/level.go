@@ -1,6 +1,10 @@
 package output
 
-import "github.com/zoobreak/zoobreak/internal/lib/logline"
+import (
+	"regexp"
+
+	"github.com/zoobreak/zoobreak/internal/lib/logline"
+)
 
 type level = logline.Level
 
@@ -15,10 +19,17 @@ const (
 // levelOf returns the level that a line names. Without one, or with a low one, a line that mentions a failure is suspect.
 func levelOf(line string) level {
 	named, _ := logline.LevelOf(line)
-	if named == routine && (logline.MentionsFailure(line) || logline.Mentions(line, dataWords)) {
+	if named == routine && mentionsTrouble(line) && mentionsTrouble(zeroCount.ReplaceAllString(line, "")) {
 		return suspect
 	}
 	return named
+}
+
+// zeroCount matches a count which says that something has not happened: "expired: 0".
+var zeroCount = regexp.MustCompile(`\w+[=:] ?0([,;)]|\.?$)`)
+
+func mentionsTrouble(line string) bool {
+	return logline.MentionsFailure(line) || logline.Mentions(line, dataWords)
 }
 
 // level is at least failure for a stack trace.
