@@ -57,7 +57,7 @@ func (g *Group) EndBoot() {
 		b.freezeBoot(g)
 	}
 	switch {
-	case b.is(playing) && len(b.tape) > 0:
+	case b.is(playing) && b.tape.size > 0:
 		b.mode = failed
 	case b.is(playing) && !run.is(playing):
 		if err := g.attach(b.snapshot.templates[0]); err != nil {
@@ -86,11 +86,11 @@ func (s *Session) freezeBoot(g *Group) {
 		startup.boots = map[string]*snapshot{}
 	}
 	s.snapshot = &snapshot{tape: s.tape, templates: []*child.Template{m}}
-	s.mode, s.tape, g.real, startup.boots[s.boot.host] = playing, nil, nil, s.snapshot
+	s.mode, s.tape, g.real, startup.boots[s.boot.host] = playing, reel{}, nil, s.snapshot
 	if err := m.Freeze(); err != nil {
 		s.spoil(startup, "no snapshot can be made: "+err.Error())
 	}
-	startup.memory += m.Memory() + int64(cap(s.snapshot.tape))
+	startup.memory += m.Memory() + s.snapshot.tape.allocated
 }
 
 // adopt takes over the group of a boot that has ended. One entry of the tape stands for the whole boot, because a start-up has

@@ -3,6 +3,7 @@
 package tape
 
 import (
+	"bytes"
 	"errors"
 	"hash/maphash"
 	"time"
@@ -19,7 +20,7 @@ type Session struct {
 	shared   time.Duration // see Cache.Sessions
 	mode     mode
 	why      string    // it has failed
-	tape     []byte    // what has been recorded, or is left to play
+	tape     reel      // what has been recorded, or is left to play
 	snapshot *snapshot // that is played, or that the processes are copies of
 
 	groups  []*Group
@@ -73,7 +74,7 @@ func (s *Session) refuse(why string) {
 	} else if s.snapshot == nil { // a run without a checkpoint has lost nothing
 		s.cache.use.Why = why
 	}
-	s.mode, s.tape = live, nil
+	s.mode, s.tape = live, reel{}
 }
 
 // ask begins an entry of the tape, and reports whether the real process is to answer. Calls of keep follow, for the answer.
@@ -95,18 +96,31 @@ func (s *Session) ask(what string, arguments ...uint64) (real bool) {
 // keepBytes records b, or fills it from the tape.
 func (s *Session) keepBytes(b []byte) {
 	switch {
-	case s.is(recording) && len(s.tape)+len(b) > maxTape:
+	case s.is(recording) && s.tape.size+len(b) > maxTape:
 		s.refuse("the start-up is too long to record")
 	case s.is(recording):
-		if need := len(s.tape) + len(b); need > cap(s.tape) { // append grows by a quarter, and so would copy a long tape five times over
-			s.tape = append(make([]byte, 0, min(2*need, maxTape)), s.tape...)
-		}
-		s.tape = append(s.tape, b...)
-	case s.is(playing) && len(s.tape) < len(b):
+		s.tape.write(b)
+	case s.is(playing) && s.tape.size < len(b):
 		s.mode = failed
 	case s.is(playing):
-		s.tape = s.tape[copy(b, s.tape):]
+		s.tape.read(b)
 	}
+}
+
+var zeroBlock [512]byte
+
+// keepSparse is keepBytes for a program's data. It leaves out blocks of zeros, with which databases fill new files and pages.
+func (s *Session) keepSparse(b []byte) {
+	for ; s.taping() && len(b) >= len(zeroBlock); b = b[len(zeroBlock):] {
+		block := b[:len(zeroBlock)]
+		isZero := s.is(recording) && bytes.Equal(block, zeroBlock[:])
+		if keep(s, &isZero); isZero {
+			clear(block)
+		} else {
+			s.keepBytes(block)
+		}
+	}
+	s.keepBytes(b)
 }
 
 // keep is keepBytes for a value that has no pointers.

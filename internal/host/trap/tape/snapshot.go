@@ -14,7 +14,7 @@ import (
 // snapshot is a world of real processes at the end of a tape.
 type snapshot struct {
 	lineage
-	tape      []byte
+	tape      reel
 	templates []*child.Template // of each group that the tape starts; nil if it had been closed
 	files     []*savedFile      // likewise, of each memory file
 
@@ -38,7 +38,7 @@ func (s *Session) Reach(at time.Duration) bool {
 			s.restore()
 		}
 	case s.is(playing) && at < s.snapshot.at:
-	case s.is(playing) && len(s.tape) > 0:
+	case s.is(playing) && s.tape.size > 0:
 		s.mode = failed
 	case s.is(playing):
 		if s.restore(); s.mode == live {
@@ -46,7 +46,7 @@ func (s *Session) Reach(at time.Duration) bool {
 		}
 	}
 	if s.is(live) && s.snapshot != nil && at < s.shared && s.cache.mayExtend(s.snapshot) {
-		s.mode, s.tape = recording, slices.Clip(s.snapshot.tape)
+		s.mode, s.tape = recording, s.snapshot.tape.continued()
 	}
 	return !s.is(failed)
 }
@@ -69,7 +69,7 @@ func (s *Session) Forgo() bool {
 		s.mode = failed
 		return false
 	}
-	s.mode, s.tape = live, nil
+	s.mode, s.tape = live, reel{}
 	return true
 }
 
@@ -98,13 +98,13 @@ func (s *Session) freeze(at time.Duration) {
 		}
 		x.memory += m.Memory()
 	}
-	s.mode, s.tape, s.snapshot = playing, nil, x
+	s.mode, s.tape, s.snapshot = playing, reel{}, x
 }
 
 // prepareSnapshot changes nothing.
 func (s *Session) prepareSnapshot(at time.Duration) (*snapshot, error) {
 	x := &snapshot{tape: s.tape, templates: make([]*child.Template, len(s.groups))}
-	x.lineage = lineage{key: s.key, parent: s.snapshot, at: at, memory: int64(cap(s.tape))}
+	x.lineage = lineage{key: s.key, parent: s.snapshot, at: at, memory: s.tape.allocated}
 	var private []child.Mapping
 	for i, g := range s.groups {
 		if g.real == nil {

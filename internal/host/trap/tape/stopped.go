@@ -16,7 +16,7 @@ func (t *Thread) Read(address uint64, b []byte) (ok bool) {
 	if t.session.ask("read", t.number, address, uint64(len(b))) {
 		ok = t.real.Read(address, b)
 	}
-	t.session.keepBytes(b)
+	t.session.keepSparse(b)
 	keep(t.session, &ok)
 	return ok
 }
