@@ -84,7 +84,7 @@ type chunk struct {
 	bytes   []byte
 }
 
-// maxShared bounds one mapping of anonymous shared memory. Only reading it shows which of its pages are in use.
+// maxShared bounds one mapping of anonymous shared memory. With swap in use, only reading it shows which of its pages are in use.
 const maxShared = 2 << 30
 
 func (r region) checkShared() error {
@@ -106,21 +106,36 @@ func (r region) sameMemory(o region) bool {
 // save keeps the pages that are not zero, and returns their size.
 func (c *sharedContent) save() (size int64, err error) {
 	var zeros [pageSize]byte
-	buffer := make([]byte, 256*pageSize)
-	for address := c.From; address < c.To; {
-		b := buffer[:min(uint64(len(buffer)), c.To-address)]
-		if !c.through.Read(address, b) {
+	buffer := make([]byte, pagesPerRead*pageSize)
+	for from := c.From; from < c.To; from += uint64(len(buffer)) {
+		b := buffer[:c.usedBytes(from)]
+		if !c.through.Read(from, b) {
 			return 0, errors.New("shared memory cannot be read")
 		}
-		for page := range slices.Chunk(b, pageSize) {
-			if !bytes.Equal(page, zeros[:]) {
-				c.add(address, page)
+		for at := 0; at < len(b); at += pageSize {
+			if page := b[at:][:pageSize]; !bytes.Equal(page, zeros[:]) {
+				c.add(from+uint64(at), page)
 				size += pageSize
 			}
-			address += pageSize
 		}
 	}
-	return size, nil
+	return size, c.through.err
+}
+
+const pagesPerRead = 64
+
+// usedBytes returns the size of the next pagesPerRead pages, without those at their end that have never been touched. Reading
+// such a page would allocate it, and most of a database's buffers are still unused.
+func (c *sharedContent) usedBytes(from uint64) uint64 {
+	pages := min(pagesPerRead, (c.To-from)/pageSize)
+	resident := ask[[pagesPerRead]byte](c.through, syscall.SYS_MINCORE, from, pages*pageSize, agentBuffer)
+	// To mincore, a page in swap looks untouched.
+	var info syscall.Sysinfo_t
+	nothingSwapped := syscall.Sysinfo(&info) == nil && info.Freeswap == info.Totalswap
+	for nothingSwapped && pages > 0 && resident[pages-1]&1 == 0 {
+		pages--
+	}
+	return pages * pageSize
 }
 
 func (c *sharedContent) add(address uint64, page []byte) {

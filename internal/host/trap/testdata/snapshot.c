@@ -65,7 +65,9 @@ int main(int count, char **arguments) {
 	char *private = map("/tmp/private", MAP_PRIVATE), *wiped = map(NULL, MAP_PRIVATE), *hidden = map(NULL, MAP_PRIVATE), stored = 0;
 	shared[2][0] = 1;
 	if (read(open("/tmp/shared", O_RDONLY), &stored, 1) != 1) return 1;
+	char *sparse = mmap(NULL, 1000 * page, both, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	if (fork() == 0) {
+		for (int i = 0; i < 1000; i += 111) sparse[i * page] = 1; // the parent's page table lacks these
 		sleep(3);
 		for (int i = 0; i < 3; i++) shared[i][0]++, shared[i][page]++;
 		return 0;
@@ -79,6 +81,8 @@ int main(int count, char **arguments) {
 	pthread_join(other, NULL);
 	wait(NULL);
 
+	for (int i = 0; i < 1000; i++)
+		if (sparse[i * page]++ != (i % 111 == 0)) return 1;
 	for (int i = 0; i < 3; i++) printf("shared %d %d\n", shared[i][0], shared[i][page]);
 	printf("private %d %d %d %d, signal %d\n", stored, private[0]++, wiped[0], hidden[0], take(SIGUSR1));
 	int status;
