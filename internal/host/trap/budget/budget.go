@@ -82,16 +82,22 @@ func (b *Budget) Print(h Host, bytes, lines int) bool {
 	return false
 }
 
-// CheckMemory is cheap to call often. It measures every 50 ms, or so that measuring takes a tenth of the time.
+// fastestGrowth is about the most bytes that a thread gets from the kernel in a millisecond. Only one thread runs at a time.
+const fastestGrowth = 8 << 20
+
+// CheckMemory is cheap to call often. It measures when the run could have reached its limit, but at most every 50 ms, and for at
+// most a tenth of the time.
 func (b *Budget) CheckMemory() bool {
 	start := time.Now()
 	if start.Before(b.nextSample) {
 		return true
 	}
-	defer func() { b.nextSample = start.Add(max(50*time.Millisecond, 10*time.Since(start))) }()
 	atMost := func(h Host) int64 { return h.Memory(false) }
 	exactly := func(h Host) int64 { return h.Memory(true) }
-	if b.sum(atMost) <= b.limits.Memory || b.sum(exactly) <= b.limits.Memory {
+	room := b.limits.Memory - b.sum(atMost)
+	safeFor := time.Duration(room/fastestGrowth) * time.Millisecond
+	defer func() { b.nextSample = start.Add(max(safeFor, 50*time.Millisecond, 10*time.Since(start))) }()
+	if room >= 0 || b.sum(exactly) <= b.limits.Memory {
 		return true
 	}
 	return b.blame(exactly, size(b.limits.Memory)+" of memory", "give the programs smaller heaps and caches, or look for a leak")
