@@ -94,7 +94,10 @@ func (p *process) open(f file, flags int) result {
 }
 
 func (p *process) install(d *description, from int, closeOnExec bool) result {
-	for fd, end := max(from, 0), p.descriptorLimit(); fd < end; fd++ {
+	for p.descriptors[p.usedBelow].description != nil {
+		p.usedBelow++
+	}
+	for fd, end := max(from, p.usedBelow), p.descriptorLimit(); fd < end; fd++ {
 		if p.available(fd, d) {
 			d.references++
 			p.descriptors[fd] = descriptor{d, closeOnExec}
@@ -113,6 +116,7 @@ func (p *process) close(fd int) result {
 		return fail(syscall.EBADF)
 	}
 	delete(p.descriptors, fd)
+	p.usedBelow = min(p.usedBelow, fd)
 	if f, ok := d.file.(*diskFile); ok && (!f.Real() || f.Locked()) {
 		f.releaseLocks(p)
 		p.host.changed()

@@ -120,7 +120,7 @@ func (t *thread) pwrite(_ *description, f *diskFile) result  { return t.writeAt(
 func (t *thread) pwritev(_ *description, f *diskFile) result { return t.writeAt(f, t.vector()) }
 
 func (t *thread) writeAt(f *diskFile, from segments) result {
-	b := t.gather(from)
+	b := t.borrow(from)
 	if t.faulted {
 		return fail(syscall.EFAULT)
 	}
@@ -309,7 +309,7 @@ func (t *thread) memoryOf(fd, prot, flags int) (real int, errno syscall.Errno) {
 		return 0, syscall.ENODEV
 	}
 	if source, ok := f.Source().(*image.File); ok {
-		return source.Fd, 0
+		return source.Fd()
 	}
 	if t.host.isVolume(f.Mount()) {
 		t.refuse("mmap of a file on a volume", syscall.ENODEV)

@@ -27,6 +27,7 @@ type process struct {
 	dir            string   // a special directory
 	umask          int
 	descriptors    map[int]descriptor
+	usedBelow      int // all descriptors below it are open
 	alarm          timer
 	used, reaped   int64                  // processor time in nanoseconds: its own, and that of the children that it has waited for
 	signals        int                    // counts the signals that were left pending

@@ -4,6 +4,7 @@ package trap
 
 import (
 	"math"
+	"slices"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
@@ -59,6 +60,7 @@ type thread struct {
 	clearID      uint64    // the word that is cleared, and woken, when it exits
 	kernelClears bool      // the real kernel knows of that word
 	partial      [2][]byte // the incomplete lines that it has written to standard output and error
+	borrowed     []byte    // see borrow
 }
 
 // wait is what a stopped thread waits for.
@@ -168,8 +170,19 @@ func (s segments) size() (n int) {
 	return min(n, maxTransfer)
 }
 
-func (t *thread) gather(s segments) []byte {
-	b := make([]byte, s.size())
+func (t *thread) gather(s segments) []byte { return t.gatherInto(make([]byte, s.size()), s) }
+
+// borrow is gather for bytes that nothing keeps after the current call. They stay valid while that call waits.
+func (t *thread) borrow(s segments) []byte {
+	const maxKept = 256 << 10
+	if s.size() > maxKept {
+		return t.gather(s)
+	}
+	t.borrowed = slices.Grow(t.borrowed[:0], s.size())
+	return t.gatherInto(t.borrowed[:s.size()], s)
+}
+
+func (t *thread) gatherInto(b []byte, s segments) []byte {
 	for rest := b; len(rest) > 0; s = s[1:] {
 		n := min(s[0].size, uint64(len(rest)))
 		t.faulted = t.faulted || !t.Read(s[0].address, rest[:n])

@@ -75,6 +75,9 @@ func (t *thread) readInto(d *description, to segments) result {
 }
 
 func (t *thread) writeFrom(d *description, from segments) result {
+	if _, onDisk := d.file.(*diskFile); onDisk {
+		return t.writeBytes(d, t.borrow(from))
+	}
 	return t.writeBytes(d, t.gather(from))
 }
 

@@ -126,8 +126,8 @@ var directoryTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
 func (m *Image) lookupReal(name string) (fs.Info, bool) {
 	var st syscall.Stat_t
-	file, _ := m.real(name)
-	if m.hides(name) || syscall.Lstat(file, &st) != nil {
+	file, isUnpacked := m.real(name)
+	if m.hides(name) || installed.lstat(file, &st) != nil {
 		return fs.Info{}, false
 	}
 	info := fs.Info{Mode: st.Mode, Modified: time.Unix(st.Mtim.Unix())}
@@ -136,6 +136,7 @@ func (m *Image) lookupReal(name string) (fs.Info, bool) {
 		info.Size, info.OfRoot = int(st.Size), m.belongsToRoot(name, st.Uid)
 	case fs.TypeDirectory:
 		info.Mode, info.Modified = info.Mode|0o700, directoryTime
+		installed.enter(file, &st, isUnpacked || m.isInstalled(file) && !isBelow(file, "/etc"))
 	case fs.TypeSymlink:
 		target, err := os.Readlink(file)
 		if m.container != nil {
@@ -165,6 +166,7 @@ func (m *Image) List(dir string) (all []fs.Name) {
 	if !isPrivate || m.ListsExposed {
 		entries = m.readDir(dir)
 	}
+	all = make([]fs.Name, 0, len(entries)+len(added))
 	for _, e := range entries {
 		if t, shown := types[e.Type()]; shown && !slices.Contains(added, e.Name()) && !(isPrivate && m.hides(path.Join(dir, e.Name()))) {
 			all = append(all, fs.Name{Name: e.Name(), Type: t})
@@ -179,13 +181,7 @@ func (m *Image) List(dir string) (all []fs.Name) {
 
 func (m *Image) readDir(dir string) []os.DirEntry {
 	dir, isUnpacked := m.real(dir)
-	fd, err := syscall.Open(dir, readOnly|syscall.O_DIRECTORY, 0)
-	if err != nil {
-		return nil
-	}
-	f := os.NewFile(uintptr(fd), dir)
-	defer f.Close()
-	entries, _ := f.ReadDir(-1)
+	entries := slices.Clone(installed.list(dir))
 	if m.container != nil {
 		slices.SortFunc(entries, func(a, b os.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
 	}
@@ -197,10 +193,12 @@ func (m *Image) readDir(dir string) []os.DirEntry {
 
 // isInstalled reports whether a directory belongs to installed software. Runtimes list many large ones, and zoobreak writes to none.
 func (m *Image) isInstalled(dir string) bool {
-	below := func(top string) bool { return strings.HasPrefix(dir+"/", top+"/") }
+	below := func(top string) bool { return isBelow(dir, top) }
 	return strings.Contains(dir, "/site-packages") || strings.Contains(dir, "/node_modules") ||
 		!below(m.WorkDir) && slices.ContainsFunc([]string{"/usr/bin", "/usr/lib", "/usr/local/lib", "/usr/share", "/etc"}, below)
 }
+
+func isBelow(dir, top string) bool { return strings.HasPrefix(dir+"/", top+"/") }
 
 const readOnly = syscall.O_RDONLY | syscall.O_CLOEXEC | syscall.O_NOCTTY
 
@@ -210,24 +208,48 @@ func (m *Image) Open(name string) (fs.Source, syscall.Errno) {
 		return text(content), 0
 	}
 	name, _ = m.real(name)
-	// A file that has been replaced by a FIFO since it was looked up must not block the simulation.
-	fd, err := syscall.Open(name, readOnly|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
-	if err != nil {
-		return nil, err.(syscall.Errno)
+	f := &File{Path: name, cached: installed.content(name)}
+	if f.cached == nil {
+		if _, errno := f.Fd(); errno != 0 {
+			return nil, errno
+		}
 	}
-	return &File{Path: name, Fd: fd}, 0
+	return f, 0
 }
 
 // File is a real file that is open for reading.
 type File struct {
 	Path string
-	Fd   int
+
+	cached []byte // its content, or nil
+	fd     int
+	hasFd  bool
+}
+
+// Fd returns the file's real descriptor, which a cached file gets only now.
+func (f *File) Fd() (int, syscall.Errno) {
+	if !f.hasFd {
+		// A file that has been replaced by a FIFO since it was looked up must not block the simulation.
+		fd, err := syscall.Open(f.Path, readOnly|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
+		if err != nil {
+			return 0, err.(syscall.Errno)
+		}
+		f.fd, f.hasFd = fd, true
+	}
+	return f.fd, 0
 }
 
 // ReadAt implements fs.Source.
 func (f *File) ReadAt(b []byte, at int) (done int, errno syscall.Errno) {
+	if f.cached != nil {
+		return copy(b, f.cached[min(at, len(f.cached)):]), 0
+	}
+	fd, errno := f.Fd()
+	if errno != 0 {
+		return 0, errno
+	}
 	for done < len(b) {
-		switch n, err := syscall.Pread(f.Fd, b[done:], int64(at+done)); {
+		switch n, err := syscall.Pread(fd, b[done:], int64(at+done)); {
 		case err == syscall.EINTR:
 		case err != nil:
 			return 0, err.(syscall.Errno)
@@ -241,7 +263,11 @@ func (f *File) ReadAt(b []byte, at int) (done int, errno syscall.Errno) {
 }
 
 // Close implements fs.Source.
-func (f *File) Close() { syscall.Close(f.Fd) }
+func (f *File) Close() {
+	if f.hasFd {
+		syscall.Close(f.fd)
+	}
+}
 
 // text is the content of a file that is not real.
 type text string

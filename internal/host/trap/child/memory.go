@@ -39,7 +39,7 @@ func (t *Thread) String(address uint64) (string, bool) {
 			break
 		}
 		if end := bytes.IndexByte(b, 0); end >= 0 {
-			return string(append(s, b[:end]...)), true
+			return string(s) + string(b[:end]), true
 		}
 		s, address = append(s, b...), address+uint64(len(b))
 	}

@@ -124,9 +124,10 @@ func (t *Thread) respond(r response) {
 	if t.signals != g.signals {
 		t.addDescriptor(math.MaxInt32, g.lifeline)
 	}
-	r.id = t.id
+	g.reply = r
+	g.reply.id = t.id
 	g.Clock.polls = 0
-	g.ioctl(ioctlSend, unsafe.Pointer(&r))
+	g.ioctl(ioctlSend, unsafe.Pointer(&g.reply))
 }
 
 func (g *Group) ioctl(request uintptr, argument unsafe.Pointer) syscall.Errno {
