@@ -37,7 +37,9 @@ func newAimer(pool *worker.Pool) *aimer {
 func PlanOf(pool *worker.Pool, s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
 	p, err := s.DrawSeed(seed)
 	if err == nil {
-		newAimer(pool).aim(s, p)
+		a := newAimer(pool)
+		a.fresh = true // a single run uses no snapshot
+		a.aim(s, p)
 	}
 	return p, err
 }

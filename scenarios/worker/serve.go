@@ -130,6 +130,7 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 	defer snapshots.Close()
 	var pin affinity.Pin
 	defer pin.Release()
+	var garbage collector
 	for {
 		var q controlRequest
 		if err := requests.Decode(&q); err != nil {
@@ -141,6 +142,7 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 		ended := pin.Release
 		if s, err := find(q.Scenario); err == nil && hasCommands(s) && runtime.GOMAXPROCS(0) == 1 { // otherwise this process is more than a worker
 			ended = pin.Measure()
+			garbage.collectIfLarge()
 		}
 		if clean := serveOne(q, answers, find, monitor, &counters, &snapshots); !clean || monitor() != nil {
 			return nil
