@@ -42,7 +42,7 @@ var syntaxes = map[string]string{
 {"process":1,"type":"ok","f":"read","value":1}`,
 	"history.txt": "0\t:invoke\t:cas\t[1 \"a b\"]\n:nemesis\t:info\t:start\tCut off {n1\n0\t:info\t:cas\t[1 \"a b\"]\tjava.io.IOException:\n\tat Foo.bar\n" +
 		"1   :invoke :read   nil\n1\t:ok\t:read\t1\n",
-	"log": "2020-01-02 03:04:05,678{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test\n" +
+	"log": "2020-01-02 03:04:05,678{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test\n{:concurrency 2\n :nemesis\n #object[n]\n :nemesis [:kill]}\n" +
 		"INFO  jepsen.util - 0\t:invoke\t:cas\t[1 \"a b\"]\n" +
 		"INFO [2020-01-02 03:04:05,678] jepsen nemesis - jepsen.util :nemesis\t:info\t:start\tnil\n" +
 		"2020-01-02 03:04:05,678{GMT}\tINFO\t[jepsen worker 0] jepsen.print: 0\t:info\t:cas\t[1 \"a b\"]\t:timeout\n" +

@@ -67,6 +67,9 @@ func startsWithProcess(message string) bool {
 
 // operationIn returns a line without the logger's prefix.
 func operationIn(line string, isLog bool) (message string, ok bool) {
+	if isLog && strings.HasPrefix(line, ":nemesis") { // a log begins with the test's map, which has that key too
+		return line, opInLine.MatchString(line)
+	}
 	if ok := startsWithProcess(line); ok || !isLog {
 		return line, ok
 	}
