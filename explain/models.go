@@ -25,7 +25,11 @@ func (b *Book) addOfModels() {
 	}
 	for _, r := range transactions.Rules() {
 		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote}
-		e.Text = []string{"The transactions workload checks it, at " + string(r.ForbiddenFrom) + " and every stronger level. Only strict-serializable forbids a cycle that needs the real-time order."}
+		e.Text = []string{"The transactions workload checks it, at " + string(r.ForbiddenFrom) + " and every stronger level."}
+		if r.RealTime {
+			e.aliases = []string{r.ID + "-realtime"}
+			e.Text[0] += " Only strict-serializable forbids " + e.aliases[0] + ", whose cycle needs the real-time order."
+		}
 		e.detail(right, correct.Answer(r.ID))
 		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
 		b.add(e)

@@ -44,9 +44,9 @@ func transactionText(cited []outcome.Transaction, op *history.Op) string {
 	return ended(op, fmt.Sprintf("commits T%d", i+1), fmt.Sprintf("runs T%d, which aborts", i+1))
 }
 
-// AllowedAnomalies says which anomalies of transactions were seen that their isolation level allows, given the sum of the
+// allowedAnomalies says which anomalies of transactions were seen that their isolation level allows, given the sum of the
 // runs' threats. That shows what the test is able to provoke. It returns "" if no transactions were checked.
-func AllowedAnomalies(threats map[string]int) string {
+func allowedAnomalies(threats map[string]int) string {
 	if threats[opname.Overlapping] == 0 {
 		return ""
 	}
@@ -63,9 +63,9 @@ func AllowedAnomalies(threats map[string]int) string {
 		count(threats[opname.Overlapping], "committed transaction"), strings.Join(seen, ", "))
 }
 
-// WithTransactions adds AllowedAnomalies to a scope, which may be nil, and returns it.
+// WithTransactions adds the anomalies that were seen and are allowed to a scope, which may be nil, and returns it.
 func (s *Scope) WithTransactions(threats map[string]int) *Scope {
-	if text := AllowedAnomalies(threats); s != nil && text != "" {
+	if text := allowedAnomalies(threats); s != nil && text != "" {
 		s.Checked = append(s.Checked, text)
 	}
 	return s

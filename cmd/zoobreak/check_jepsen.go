@@ -22,6 +22,9 @@ func (r *recorded) checkJepsen(c *cobra.Command, f checkFlags) error {
 	if slices.ContainsFunc(f.models, func(name string) bool { return !models.Has(name) }) {
 		return r.checkConverted(c, f)
 	}
+	if err := h.RegisterLookalike(); err != nil && len(f.models) == 0 && f.initial == "" {
+		return r.notUnderstood(c, err.Error()+". If it is a history of registers, name its --model")
+	}
 	asRead := slices.Clone(h.Ops)
 	keysErr := h.ChooseKeys(f.keys)
 	if r.notes = h.Notes; keysErr != nil {

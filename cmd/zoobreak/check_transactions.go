@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -11,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
-	"github.com/zoobreak/zoobreak/reports"
 )
 
 // forModels reports whether a flag is given that only other histories than list-append have.
@@ -25,6 +26,8 @@ func (r *recorded) checkIfTransactions(c *cobra.Command, f checkFlags) (done boo
 	switch {
 	case asked && level.Validate() != nil:
 		return true, usage("--isolation: %v", level.Validate())
+	case slices.Contains(f.models, "list-append"):
+		return true, usage("a list-append history needs no --model; name its level with --isolation")
 	case asked && f.forModels():
 		return true, usage("--isolation cannot be combined with --model, --keys, --initial or --out")
 	case !asked && (f.forModels() || !jepsen.MayAppend(r.text)):
@@ -63,8 +66,7 @@ func (r *recorded) checkTransactions(c *cobra.Command, h *jepsen.ListAppend, ask
 	}
 	level := cmp.Or(asked, isolation.StrictSerializable)
 	check := transactions.Recorded{History: &h.Transactions, Origin: func(txn int) (uint64, string) {
-		op := &h.Ops[txn]
-		return op.Call, fmt.Sprintf("process %s, line %d", op.Process, cmp.Or(op.ReturnLine, op.Line))
+		return h.Ops[txn].Call, originOf(&h.Ops[txn])
 	}}.Judge(level, found)
 	strongest := found.Strongest()
 	if h.Untimed && strongest == isolation.StrictSerializable {
@@ -74,20 +76,40 @@ func (r *recorded) checkTransactions(c *cobra.Command, h *jepsen.ListAppend, ask
 			check.Settle()
 		}
 	}
-	if check.Examined > 0 {
+	if found.Reads > 0 || check.Verdict == outcome.Fail {
 		r.strongest = cmp.Or(strongest, "none")
 		r.notes = append(r.notes, "the strongest level that holds: "+string(r.strongest))
 	}
-	switch {
-	case check.Verdict != outcome.Pass || h.Untimed:
-	case found.Overlapped == 0:
-		r.notes = append(r.notes, "no committed transactions overlapped, so their isolation was not put to the test")
-	default:
-		r.notes = append(r.notes, reports.AllowedAnomalies(check.Threats))
+	if check.Verdict == outcome.Pass {
+		r.notes = append(r.notes, notesOnPass(found, h.Untimed)...)
 	}
 	o := &outcome.Outcome{Checks: []outcome.Check{check}, Ops: operations}
 	o.Settle(0)
 	return r.report(c, o)
+}
+
+// originOf says where a transaction is in its file. The line alone does not, since JSON often has only one.
+func originOf(op *jepsen.Op) string {
+	text := fmt.Sprintf("process %s, line %d", op.Process, cmp.Or(op.ReturnLine, op.Line))
+	if op.Index >= 0 {
+		text += fmt.Sprintf(", index %d", op.Index)
+	}
+	return text
+}
+
+// notesOnPass says how much a history that has passed was able to show.
+func notesOnPass(found *isolation.Report, untimed bool) (notes []string) {
+	if found.Observed == 0 {
+		notes = append(notes, "no read saw another transaction's append; check that each :ok has the lists that were read")
+	}
+	if found.Overlapped == 0 && !untimed {
+		notes = append(notes, "no committed transactions overlapped, so their isolation was not put to the test")
+	}
+	var allowed []string
+	for _, a := range found.Anomalies {
+		allowed = append(allowed, a.Type.String())
+	}
+	return append(notes, "anomalies seen that the level allows: "+cmp.Or(strings.Join(allowed, ", "), "none"))
 }
 
 // otherWorkload returns why a transactional history that no model has understood is refused, or "" if it is not one.

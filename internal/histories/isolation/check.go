@@ -10,6 +10,7 @@ import (
 type Anomaly struct {
 	Type
 	Txns    []int  // indexes of History.Txns. The sentences call them T1, T2 and so on
+	Keys    []int  // that it involves
 	Summary string // one sentence
 	Edges   []Edge // of a cycle: Edges[i] leads from Txns[i] to the next, and the last to the first
 }
@@ -28,6 +29,7 @@ type Report struct {
 
 	Committed  int // transactions
 	Overlapped int // committed transactions that were concurrent with another
+	Reads      int // of committed transactions, on keys that some transaction tried to append to
 	Observed   int // reads that saw another transaction's append
 }
 
@@ -105,7 +107,7 @@ func (c *checker) add(a Anomaly) {
 
 // addReads adds an anomaly that is no cycle. The steps are those of T1, T2 and so on.
 func (c *checker) addReads(k Kind, summary string, steps ...place) {
-	a := Anomaly{Type: Type{Kind: k}, Summary: summary}
+	a := Anomaly{Type: Type{Kind: k}, Keys: []int{c.at(steps[0]).Key}, Summary: summary}
 	for _, p := range steps {
 		a.Txns = append(a.Txns, int(p.txn))
 	}
@@ -113,9 +115,9 @@ func (c *checker) addReads(k Kind, summary string, steps ...place) {
 	c.add(a)
 }
 
-// didRead begins a sentence about a read of the nth transaction of an anomaly.
-func (c *checker) didRead(n int, read place) string {
-	return fmt.Sprintf("T%d read key %s as %s", n, c.name(c.at(read).Key), c.list(c.at(read).List))
+// didRead begins a sentence about a read of the nth transaction of an anomaly. Cited are the values that it is about.
+func (c *checker) didRead(n int, read place, cited ...int) string {
+	return fmt.Sprintf("T%d read key %s as %s", n, c.name(c.at(read).Key), c.list(c.at(read).List, cited...))
 }
 
 func (c *checker) countOverlaps() {

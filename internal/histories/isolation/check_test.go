@@ -133,5 +133,14 @@ func TestARepeatedAppendIsRefused(t *testing.T) {
 func TestCounts(t *testing.T) {
 	r, err := Check(parse("x+1 x=1", "> x=1", "y=", "! y+1", "> x=1"))
 	require.NoError(t, err)
-	require.Equal(t, &Report{Committed: 4, Overlapped: 2, Observed: 2}, r)
+	require.Equal(t, &Report{Committed: 4, Overlapped: 2, Reads: 4, Observed: 2}, r)
+}
+
+func TestWhatIsShortenedStillShowsTheAnomaly(t *testing.T) {
+	h := parse("x+0", "x+1", "x+2 x+3 x+4 x+5 x+6 x+7 x+8 x+9", "a= b= c= d= x=0,1,2,3,4,5,6,7,8,9,1 e= f= g= h=")
+	r, err := Check(h)
+	require.NoError(t, err)
+	a := r.Anomalies[0]
+	require.Equal(t, "T1 read key x as [... 1 ... 4 5 6 7 8 9 1], which has 1 twice, but T2 appended it once", a.Summary)
+	require.Equal(t, "read(x) = [... 4 5 6 7 8 9 1], and 8 more on other keys", h.Describe(h.Txns[a.Txns[0]], a.Keys...))
 }

@@ -13,7 +13,11 @@ func (c *checker) explain(kind Kind, cycle []edge, keys []key) Anomaly {
 	for i, e := range cycle {
 		a.Txns = append(a.Txns, int(e.from.txn))
 		a.Edges = append(a.Edges, c.explainEdge(e, i+1, (i+1)%len(cycle)+1, keys))
-		a.RealTime = a.RealTime || e.dependency == RealTime
+		if e.dependency == RealTime {
+			a.RealTime = true
+		} else {
+			a.Keys = append(a.Keys, c.at(e.from).Key)
+		}
 		fmt.Fprintf(&path, "T%d -%s-> ", i+1, e.dependency)
 	}
 	a.Summary = fmt.Sprintf("each of %d transactions must precede the next, in the cycle %sT1", len(cycle), &path)

@@ -2,6 +2,7 @@ package isolation
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -52,29 +53,42 @@ func (h *History) name(n int) string {
 // shownValues is how much of a long list is printed. Its end matters most, since that identifies the version.
 const shownValues = 8
 
-func (h *History) list(values []int) string {
+// list prints values. Of a long list it prints the end, and the cited values wherever they are.
+func (h *History) list(values []int, cited ...int) string {
 	var words []string
-	if len(values) > shownValues {
-		words, values = []string{"..."}, values[len(values)-shownValues+1:]
-	}
-	for _, v := range values {
-		words = append(words, h.name(v))
+	skipping := false
+	for i, v := range values {
+		shown := len(values) <= shownValues || i > len(values)-shownValues || slices.Contains(cited, v)
+		if shown {
+			words = append(words, h.name(v))
+		} else if !skipping {
+			words = append(words, "...")
+		}
+		skipping = !shown
 	}
 	return "[" + strings.Join(words, " ") + "]"
 }
 
-// Describe returns the steps of a transaction, such as "read(4) = [1 2], append(5, 3)".
-func (h *History) Describe(t Txn) string {
-	steps := make([]string, len(t.Steps))
-	for i, s := range t.Steps {
+// shownSteps is the length of the longest transaction that is always printed in full. A final read has dozens of steps.
+const shownSteps = 8
+
+// Describe returns the steps of a transaction, such as "read(4) = [1 2], append(5, 3)". If keys are given, a long transaction's
+// steps on other keys are only counted.
+func (h *History) Describe(t Txn, keys ...int) string {
+	var steps []string
+	for _, s := range t.Steps {
 		switch {
+		case len(t.Steps) > shownSteps && len(keys) > 0 && !slices.Contains(keys, s.Key):
 		case s.Append:
-			steps[i] = fmt.Sprintf("append(%s, %s)", h.name(s.Key), h.name(s.Value))
+			steps = append(steps, fmt.Sprintf("append(%s, %s)", h.name(s.Key), h.name(s.Value)))
 		case t.Status == Committed:
-			steps[i] = fmt.Sprintf("read(%s) = %s", h.name(s.Key), h.list(s.List))
+			steps = append(steps, fmt.Sprintf("read(%s) = %s", h.name(s.Key), h.list(s.List)))
 		default:
-			steps[i] = fmt.Sprintf("read(%s)", h.name(s.Key))
+			steps = append(steps, fmt.Sprintf("read(%s)", h.name(s.Key)))
 		}
+	}
+	if hidden := len(t.Steps) - len(steps); hidden > 0 {
+		steps = append(steps, fmt.Sprintf("and %d more on other keys", hidden))
 	}
 	return strings.Join(steps, ", ")
 }

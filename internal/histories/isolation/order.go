@@ -68,6 +68,9 @@ func (c *checker) orderAppends(k *key, writers map[int]*write) error {
 	if err := c.indexWrites(k, writers); err != nil || len(k.reads) == 0 {
 		return err
 	}
+	if len(k.writes) > 0 {
+		c.report.Reads += len(k.reads)
+	}
 	longest := slices.MaxFunc(k.reads, func(a, b place) int { return len(c.at(a).List) - len(c.at(b).List) })
 	k.longest = c.at(longest).List
 	k.order = c.traceValues(k, longest, 1, writers)
@@ -80,11 +83,13 @@ func (c *checker) orderAppends(k *key, writers map[int]*write) error {
 		if len(list) == 0 {
 			continue
 		}
+		if slices.ContainsFunc(order[:len(list)], func(w *write) bool { return w != nil && w.txn != read.txn }) {
+			c.report.Observed++
+		}
 		last := order[len(list)-1]
 		if last == nil || last.txn == read.txn {
 			continue
 		}
-		c.report.Observed++
 		if last.next != nil && c.first(G1b) {
 			c.addReads(G1b, fmt.Sprintf("%s, which has T2's append of %s but not its later append of %s",
 				c.didRead(1, read), c.valueOf(last.place), c.valueOf(last.next.place)), read, last.place)
@@ -130,7 +135,8 @@ func (c *checker) wrongValue(kind Kind, read place, index int, w *write) {
 	if !c.first(kind) {
 		return
 	}
-	did, value := c.didRead(1, read), c.name(c.at(read).List[index])
+	wrong := c.at(read).List[index]
+	did, value := c.didRead(1, read, wrong), c.name(wrong)
 	if kind == Unwritten {
 		c.addReads(kind, fmt.Sprintf("%s, but no transaction appended %s to that key", did, value), read)
 		return
@@ -165,5 +171,5 @@ func (c *checker) incompatible(k *key, read, longest place) {
 		other = 1
 	}
 	c.addReads(IncompatibleOrder, fmt.Sprintf("%s, and %s: element %d is %s in one and %s in the other",
-		c.didRead(1, read), c.didRead(other, longest), at+1, c.name(list[at]), c.name(k.longest[at])), read, longest)
+		c.didRead(1, read, list[at]), c.didRead(other, longest, k.longest[at]), at+1, c.name(list[at]), c.name(k.longest[at])), read, longest)
 }

@@ -25,7 +25,7 @@ func (c *checker) checkOwnSteps(k *key) {
 			}
 		case future >= 0:
 			if c.first(Internal) {
-				c.addReads(Internal, fmt.Sprintf("%s, before it appended %s itself", c.didRead(1, read), c.name(after[future])), read)
+				c.addReads(Internal, fmt.Sprintf("%s, before it appended %s itself", c.didRead(1, read, after[future]), c.name(after[future])), read)
 			}
 		case i > 0 && previous.txn == read.txn && !slices.Equal(c.at(previous).List[:previousOthers], list[:others]):
 			if c.first(NonRepeatableRead) {

@@ -66,6 +66,9 @@ func ReadListAppend(file []byte) (*ListAppend, error) {
 	if h.History, err = historyOf(events, notes); err != nil {
 		return nil, err
 	}
+	if r.appended {
+		h.skipValueless()
+	}
 	if err := h.otherWorkload(r.appended); err != nil {
 		return nil, err
 	}
@@ -91,6 +94,17 @@ func withInvocations(completions []event) (events []event) {
 	return events
 }
 
+// skipValueless removes operations such as :init, which Elle takes for transactions without steps.
+func (h *ListAppend) skipValueless() {
+	valueless := func(op Op) bool {
+		return op.F != "txn" && op.invoked == nil && op.completed == nil && op.Arg.IsNil() && op.Result.IsNil()
+	}
+	if i := slices.IndexFunc(h.Ops, valueless); i >= 0 {
+		h.Notes = append(h.Notes, fmt.Sprintf("skipped the operations without a value, such as :%s of line %d", h.Ops[i].F, h.Ops[i].Line))
+		h.Ops = slices.DeleteFunc(h.Ops, valueless)
+	}
+}
+
 func (h *ListAppend) transaction(op *Op) (isolation.Txn, error) {
 	t := isolation.Txn{Steps: op.invoked}
 	if !h.Untimed {
@@ -105,19 +119,32 @@ func (h *ListAppend) transaction(op *Op) (isolation.Txn, error) {
 	if t.Steps == nil && op.Outcome != OK {
 		t.Steps = op.completed
 	}
-	alike := func(a, b isolation.Step) bool { return a.Append == b.Append && a.Key == b.Key && a.Value == b.Value }
 	switch {
-	case op.Outcome != OK || op.invoked == nil || slices.EqualFunc(op.invoked, op.completed, alike):
+	case op.invoked == nil || slices.EqualFunc(op.invoked, op.completed, alike):
+	case op.Outcome != OK && !slices.ContainsFunc(op.completed, op.isForeignAppend): // it may list only the steps that it got to
 	case op.completed == nil && !slices.ContainsFunc(op.invoked, func(s isolation.Step) bool { return !s.Append }):
 		t.Steps = op.invoked // it has no result to report
 	default:
-		return t, errorAt(int32(op.ReturnLine), "the :ok of process %s does not have the steps of its :invoke of line %d", op.Process, op.Line)
+		return t, errorAt(int32(op.ReturnLine), "the %s of process %s does not have the steps of its :invoke of line %d", op.Outcome, op.Process, op.Line)
 	}
 	return t, nil
 }
 
+// alike compares steps without their results.
+func alike(a, b isolation.Step) bool {
+	return a.Append == b.Append && a.Key == b.Key && a.Value == b.Value
+}
+
+// isForeignAppend reports whether a step is an append that the invocation lacks.
+func (op *Op) isForeignAppend(s isolation.Step) bool {
+	return s.Append && !slices.ContainsFunc(op.invoked, func(invoked isolation.Step) bool { return alike(s, invoked) })
+}
+
 // otherWorkload returns an error if a client's operation is no list-append transaction.
 func (h *ListAppend) otherWorkload(appended bool) error {
+	if err := h.RegisterLookalike(); err != nil && !appended {
+		return err
+	}
 	e := &OtherWorkloadError{Operations: len(h.Ops) + len(h.Nemesis), Appends: appended}
 	for i := range h.Ops {
 		op := &h.Ops[i]

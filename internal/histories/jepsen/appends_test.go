@@ -59,3 +59,20 @@ func TestWhatIsNoListAppendIsRefused(t *testing.T) {
 		require.ErrorContains(t, err, want)
 	}
 }
+
+func TestOperationsWithoutAValueAreSkipped(t *testing.T) {
+	h, err := ReadListAppend([]byte(`{:type :invoke, :f :init} {:type :ok, :f :init} {:type :invoke, :value [[:append 1 1]]}`))
+	require.NoError(t, err)
+	require.Equal(t, []string{"? 3-0 append(1, 1)"}, described(h))
+	require.Equal(t, []string{"skipped the operations without a value, such as :init of line 1"}, h.Notes)
+}
+
+func TestAFailureIsNotTakenForAnotherTransactions(t *testing.T) {
+	const both = `{:type :invoke, :value [[:append 1 1]]} {:type :invoke, :value [[:append 1 2] [:append 1 3]]}`
+	_, err := ReadListAppend([]byte(both + `{:type :fail, :value [[:append 1 1]]}`))
+	require.ErrorContains(t, err, "the :fail of process 0 does not have the steps of its :invoke")
+
+	h, err := ReadListAppend([]byte(both + `{:type :fail, :value [[:append 1 2]]}`))
+	require.NoError(t, err)
+	require.Equal(t, []string{"? 1-0 append(1, 1)", "fail 2-3 append(1, 2), append(1, 3)"}, described(h))
+}

@@ -25,6 +25,7 @@ type Op struct {
 	Error       string
 
 	Line, ReturnLine int
+	Index            int64 // the :index of its last event, by which Elle names it; negative if absent
 	Time, ReturnTime int64
 	// Call and Return are distinct positions in the order of all events, from 1. Return is 0 without a completion.
 	Call, Return uint64
@@ -175,7 +176,7 @@ func pair(o order, others map[int][]*event) (*History, error) {
 
 func (p *pairer) begin(e *event) Op {
 	p.advance(e)
-	return Op{Process: e.process, F: e.f, Final: e.final, Arg: e.value, Result: Nil, Line: int(e.line), Time: p.time, Call: p.position, invoked: e.steps}
+	return Op{Process: e.process, F: e.f, Final: e.final, Arg: e.value, Result: Nil, Line: int(e.line), Index: e.index, Time: p.time, Call: p.position, invoked: e.steps}
 }
 
 func (p *pairer) advance(e *event) {
@@ -214,6 +215,6 @@ func (p *pairer) add(e *event, moment uint64) error {
 	op := &p.Ops[i]
 	op.Outcome, op.Result, op.Error, op.Final = e.typ, e.value, e.err, op.Final || e.final
 	op.ReturnLine, op.ReturnTime, op.Return, op.To = int(e.line), p.time, p.position, moment
-	op.completed = e.steps
+	op.Index, op.completed = e.index, e.steps
 	return nil
 }

@@ -26,17 +26,22 @@ func (h Recorded) Judge(level isolation.Level, r *isolation.Report) outcome.Chec
 			continue
 		}
 		f := h.finding(ruleOf(a.Kind), shapeOf(a.Type), a)
-		f.Message = fmt.Sprintf("%s, which %s forbids: %s", a.Type, level, a.Summary)
+		f.Message = fmt.Sprintf("%s; %s forbids that", a.Summary, level)
 		if a.RealTime {
-			f.Headline = "transactions contradict their order in real time"
+			f.Headline = "Transactions contradict their order in real time"
+			f.Message += fmt.Sprintf(" (%s)", a.Type)
 		}
 		if level == isolation.RepeatableRead && r.Holds(isolation.SnapshotIsolation) {
 			f.Message += ". The history keeps snapshot isolation, which is what PostgreSQL and some others call repeatable read; for those, name snapshot-isolation"
 		}
 		c.Findings = append(c.Findings, f)
 	}
-	if open := r.Undecided(level); len(open) > 0 && len(c.Findings) == 0 {
+	switch open := r.Undecided(level); {
+	case len(c.Findings) > 0:
+	case len(open) > 0:
 		c.Reason = fmt.Sprintf("the search for %s ran out of its budget", open[0])
+	case r.Committed > 0 && r.Reads == 0:
+		c.Reason = "no committed transaction read a key that has an append, so no anomaly could show"
 	}
 	c.Settle()
 	return c
@@ -65,7 +70,7 @@ func (h Recorded) finding(rule Rule, shape string, a isolation.Anomaly) outcome.
 		if a.Edges != nil && h.Txns[txn].Status == isolation.Unknown {
 			ending += ", but a read has seen it"
 		}
-		t := outcome.Transaction{Call: call, Origin: origin + ", " + ending, Steps: h.Describe(h.Txns[txn])}
+		t := outcome.Transaction{Call: call, Origin: origin + ", " + ending, Steps: h.Describe(h.Txns[txn], a.Keys...)}
 		if a.Edges != nil {
 			t.Next = &outcome.Dependency{Kind: a.Edges[i].Dependency.String(), Key: a.Edges[i].Key, Sentence: a.Edges[i].Sentence}
 		}

@@ -1,6 +1,8 @@
 package transactions
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
@@ -11,11 +13,12 @@ import (
 type Rule struct {
 	checkers.Rule
 	ForbiddenFrom isolation.Level // the weakest level that has the rule
+	RealTime      bool            // it is a cycle, which the strict level also forbids with edges of real time
 }
 
 func newRule(kind isolation.Kind, id, quote string) Rule {
 	r := checkers.Rule{ID: id, Checker: opname.Isolation, Quote: quote, Class: outcome.Bug, Severity: checkers.Safety, Threat: opname.Overlapping}
-	return Rule{r, isolation.Type{Kind: kind}.ForbiddenFrom()}
+	return Rule{r, isolation.Type{Kind: kind}.ForbiddenFrom(), slices.Contains(isolation.Types(), isolation.Type{Kind: kind, RealTime: true})}
 }
 
 var quotes = [...]struct{ id, quote string }{
