@@ -14,7 +14,7 @@ for line in sys.stdin:
     lists: list[list[int]] = []
     committing = False
     try:
-        if not db or not db.connection.open:
+        if not db or not db.connection.open or db.connection.host != host:
             level = "set session transaction isolation level " + os.environ["LEVEL"]
             db = pymysql.connect(host=host, user="root", database="test", init_command=level).cursor()
         for step in json.loads(steps):

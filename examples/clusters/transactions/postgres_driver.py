@@ -14,7 +14,7 @@ for line in sys.stdin:
     lists: list[list[int]] = []
     committing = False
     try:
-        if not db or db.connection.closed:
+        if not db or db.connection.closed or db.connection.info.host != host:
             db = psycopg2.connect(host=host, user="postgres", sslmode="disable", gssencmode="disable").cursor()
             db.connection.set_session(isolation_level=os.environ["LEVEL"])
         for step in json.loads(steps):
