@@ -1,35 +1,36 @@
-# MONGOD is the server's program. Release 4.2.6 is that of Jepsen's analysis; the current one is the control.
+# MONGOBIN is the folder of mongod and mongos. Release 4.2.6 is that of Jepsen's analysis; the current one is the control.
+# Each replica set has one member, which keeps runs cheap. Its restart stands for a failover.
+x-mongod: &mongod
+  mongod.conf: |
+    net: {bindIpAll: true, port: 27017}
+    replication: {replSetName: "${ZOOBREAK_ROLE}${ZOOBREAK_INSTANCE}", oplogSizeMB: 50}
+    storage: {dbPath: /simdisk, wiredTiger: {engineConfig: {cacheSizeGB: 0.25, configString: "log=(file_max=1MB,prealloc=false)"}}}
+    systemLog: {quiet: true}
+    setParameter: {diagnosticDataCollectionEnabled: false, transactionLifetimeLimitSeconds: 2}
 roles:
-  - name: mongo
+  - name: shard
     server: true
-    count: 3
-    disk: true
-    env: [MONGOD]
-    command: exec ${MONGOD:-mongod} --config /simdisk/mongod.conf
-    patterns:
-      - {match: '[Tt]ransition to primary complete', declare: leads}
-      - {match: 'transition to SECONDARY|"newState":"SECONDARY"', declare: follows}
-    files:
-      mongod.conf: |
-        net: {bindIpAll: true}
-        replication: {replSetName: rs, oplogSizeMB: 50}
-        storage: {dbPath: /simdisk, wiredTiger: {engineConfig: {cacheSizeGB: 0.25, configString: "log=(file_max=1MB,prealloc=false)"}}}
-        systemLog: {quiet: true}
-        setParameter: {diagnosticDataCollectionEnabled: false, transactionLifetimeLimitSeconds: 2}
-setup: |
-  /usr/bin/python3 -c 'import pymongo
-  pymongo.MongoClient("mongo1").admin.command("replSetInitiate", {
-      "_id": "rs", "members": [{"_id": i, "host": f"mongo{i}"} for i in (1, 2, 3)],
-      "settings": {"electionTimeoutMillis": 2000, "heartbeatIntervalMillis": 500}})'
-# This also creates the collections, which a transaction of release 4.2 cannot do.
-ready: |
-  /usr/bin/python3 -c 'import pymongo
-  db = pymongo.MongoClient("mongo1", replicaSet="rs", w=3).test
-  for table in "t1", "t2", "t3", "t4": db[table].insert_one({})'
+    count: 2
+    env: [MONGOBIN]
+    command: exec $MONGOBIN/mongod --shardsvr --config /simdisk/mongod.conf
+    files: *mongod
+  - name: config
+    server: true
+    env: [MONGOBIN]
+    command: exec $MONGOBIN/mongod --configsvr --config /simdisk/mongod.conf
+    files: *mongod
+  - name: router
+    server: true
+    env: [MONGOBIN]
+    command: exec $MONGOBIN/mongos --configdb config1/config1:27017 --bind_ip_all --quiet --setParameter diagnosticDataCollectionEnabled=false
+setup: /usr/bin/python3 mongodb_setup.py
 workload:
   kind: transactions
   isolation: snapshot-isolation
+  role: router
   driver: /usr/bin/python3 mongodb_driver.py
   interval: 50ms
+  timeout: 30s # a commit is retried until its shards are back
+faults: {spare: [router, config]}
 session_timeout: 2s
-settle: 40s
+settle: 60s
