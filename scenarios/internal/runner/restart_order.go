@@ -35,7 +35,18 @@ type rebooted struct {
 	number  int
 	machine *sim.GuestServer
 	// due is when a held server starts at the latest, and when one that has started is checked next.
-	due clock.Instant
+	due     clock.Instant
+	started clock.Instant
+}
+
+// nextCheck returns when a server that has just failed its check gets the next. Each check starts processes, and one that
+// has failed for long may never succeed, so those become rarer.
+func (r *rebooted) nextCheck(now clock.Instant) clock.Instant {
+	const long = 5 * time.Second
+	if waited := now.Sub(r.started); waited >= long {
+		return now.Add(waited / 4)
+	}
+	return now.Add(WarmUp)
 }
 
 // orderRestarts is called when the system is ready. A quarter of the plans keep no order, since nothing enforces one
@@ -104,7 +115,7 @@ func (r *rebooted) dependsOn(other *rebooted) bool {
 }
 
 func (o *restartOrder) release(server *rebooted) {
-	server.due = o.Kernel.Now().Add(WarmUp)
+	server.started, server.due = o.Kernel.Now(), o.Kernel.Now().Add(WarmUp)
 	o.held, o.starting = without(o.held, server), append(o.starting, server)
 	server.machine.Release()
 }
@@ -117,7 +128,7 @@ func (o *restartOrder) checkReadiness() {
 			return
 		}
 		c.close()
-		o.check, c.server.due = nil, o.Kernel.Now().Add(WarmUp)
+		o.check, c.server.due = nil, c.server.nextCheck(o.Kernel.Now())
 		if ready {
 			o.starting = without(o.starting, c.server)
 		}
