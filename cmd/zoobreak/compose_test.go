@@ -103,3 +103,20 @@ func TestARestartPolicyRetriesDuringTheStart(t *testing.T) {
 		assert.Contains(t, p.expect(c.code, "run", "--no-faults", "compose.yaml"), c.want)
 	}
 }
+
+func TestAWarningQuotesNoSecret(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	p := newRedisProject(t, map[string]string{
+		"app.yaml": "compose: {file: compose.yaml, clients: app}",
+		"app.env":  "KEY=from-the-env-file",
+		"compose.yaml": `services:
+  db: {image: redis, command: redis-server --protected-mode no}
+  app: {image: redis, env_file: app.env, command: sh -c 'while sleep 1; do redis-cli -e -h db auth $$KEY; done'}
+`})
+	out := p.expect(0, "run", "--no-faults", "app.yaml")
+	assert.Contains(t, out, `"redis-cli ..." never succeeds`)
+	assert.NotContains(t, out, "from-the-env-file")
+}
