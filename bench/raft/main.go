@@ -22,7 +22,7 @@ const bugs = "partial-read,snap-no-fsync,compact-before-snap,local-read,truncate
 func main() {
 	var h hunter
 	flag.StringVar(&h.zoobreak, "zoobreak", "zoobreak", "the binary that hunts")
-	flag.IntVar(&h.first, "first", 20001, "the first seed")
+	flag.IntVar(&h.first, "first", 30001, "the first seed")
 	flag.IntVar(&h.seeds, "seeds", 150, "how many seeds a bug gets at most")
 	flag.IntVar(&h.workers, "workers", 1, "how many runs happen at a time")
 	chosen := flag.String("bugs", bugs, "the bugs to hunt; none is the correct store")
