@@ -35,6 +35,8 @@ type Config struct {
 	Finish bool
 	// Jobs says that a workload checks the jobs that the program declares done.
 	Jobs bool
+	// Secret says that the program may know a secret of the user, so the arguments of its commands are not shown.
+	Secret bool
 	// Budget is shared by the guests of a run; nil: there are no limits.
 	Budget *budget.Budget
 	// Operator, if set, starts and ends the program, and takes its answers.

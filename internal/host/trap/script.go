@@ -39,7 +39,7 @@ func (g *Guest) scriptExecutes(process int, args []string) {
 	case g.watchesScript():
 		g.script.running[process] = args
 	case !g.isServer():
-		g.commands.executes(process, g.config.Program.Container.Shown(args))
+		g.commands.executes(process, args, g.config.Secret)
 	}
 }
 

@@ -28,12 +28,12 @@ func (w *world) warnOfFailingCommands(r *commandRuntime) {
 		all = append(all, g.ClientCommands()...)
 	}
 	for _, c := range all {
-		worked := func(other trap.ClientCommand) bool { return other.Pattern == c.Pattern && other.Succeeded > 0 }
+		worked := func(other trap.ClientCommand) bool { return other.Same(c) && other.Succeeded > 0 }
 		if c.Failed < enoughFailures || c.FirstEndedAt >= firstFault || slices.ContainsFunc(all, worked) {
 			continue
 		}
 		w.warn(history.Warning{
-			Kind: commandAlwaysFails, Subject: fmt.Sprintf("%.200q", c.Pattern),
+			Kind: commandAlwaysFails, Subject: fmt.Sprintf("%.200q", c.Name()),
 			Message: fmt.Sprintf("a client's command %.200q never succeeds, so what depends on it is not tested; before any fault, it ended with %s", c.Line, c.FirstExit),
 			Remedy:  "check its arguments and its host; zoobreak run --no-faults shows its output",
 		})

@@ -109,8 +109,8 @@ func (r *commandRuntime) add(spec guest.Spec, role Role) guestProcess {
 }
 
 func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) trap.Config {
-	name := r.w.processName(role.Name, spec.Instance)
-	r.hosts = append(r.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: role.mayKnowSecrets(p)})
+	name, secret := r.w.processName(role.Name, spec.Instance), role.mayKnowSecrets(p)
+	r.hosts = append(r.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: secret})
 	return trap.Config{
 		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, Date: r.w.plan.Date, Limit: r.reach, Abort: r.abort,
 		Tape: r.w.tape, Budget: r.budget, Rules: r.w.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
@@ -121,6 +121,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 		},
 		Volumes:    r.w.volumesOf(role.Name),
 		Jobs:       r.w.scenario.System.HasJobs(),
+		Secret:     secret,
 		Root:       r.w.startsAsRoot(role.Name),
 		Transcript: r.transcribe(spec.Name, r.w.hostNames()[spec.Index], role),
 		Machine: machine.Config{
