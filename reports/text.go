@@ -50,7 +50,11 @@ func writeCaveats(b *strings.Builder, f Finding) {
 		conditions = append(conditions, oneLine(c))
 	}
 	if len(conditions) > 0 {
-		fmt.Fprintf(b, "  %s\n", strings.Join(conditions, "  "))
+		separator := "  "
+		if f.hasTraffic() { // what is said of hosts and of their traffic is too long for one line
+			separator = "\n  "
+		}
+		fmt.Fprintf(b, "  %s\n", strings.Join(conditions, separator))
 	}
 	for _, n := range f.Notes[:min(len(f.Notes), maxNotes)] {
 		fmt.Fprintf(b, "  Note: %s\n", oneLine(n))
