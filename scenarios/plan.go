@@ -105,7 +105,9 @@ func ParsePlan(b []byte) (*Plan, error) {
 // rules resolves what the plan means.
 func (p *Plan) rules() engine.Rules {
 	r := engine.For(p.Engine)
-	r.Choices = engine.Choices{TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, LeanJVM: p.LeanJVM}
+	r.Choices = engine.Choices{
+		TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, LeanJVM: p.LeanJVM, NoZeroTails: p.Knobs.NoZeroTails,
+	}
 	return r
 }
 

@@ -80,6 +80,7 @@ func (s *Scenario) draw(seed uint64, engine int) *Plan {
 	var outages []fault.Clause
 	if s.service().isCluster() {
 		outages = s.drawForCluster(key, p)
+		p.Knobs.NoZeroTails = s.omitsZeroTails(seed)
 	} else if s.Production {
 		p.Faults = append(p.Faults, patterns.Production(key.Of("production"), s.Faults, seed)...)
 	}
@@ -153,6 +154,12 @@ func (p *Plan) drawForUnknownGuests(key rng.Key) {
 	if !p.GuestServers { // ZooKeeper looks once a minute, which a run of seconds would never see
 		p.Knobs.ContainerCheck = workloads.AnyOrder(key.Of("containers"), 200*time.Millisecond, 5*time.Second)
 	}
+}
+
+// omitsZeroTails leaves one kind of crash state out of every other plan, as swarm testing does. Many stock servers refuse to
+// start from a log that ends in zeros. Such a run never reads the data back, so that one failure would hide every lost write.
+func (s *Scenario) omitsZeroTails(seed uint64) bool {
+	return seed%2 == 1 && slices.ContainsFunc(s.service().Roles, func(r Role) bool { return r.Command != nil && r.Disk })
 }
 
 // drawSystem adds to a plan what only a scenario file has. It is called when the plan has all other faults.

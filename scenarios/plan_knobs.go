@@ -39,6 +39,7 @@ type Knobs struct {
 	Turns          bool       `json:"turns,omitempty"`            // a server submits its saves at the end of a turn, as a real one does
 	IllegalOneIn   int        `json:"illegal_one_in,omitempty"`   // steps of a conversation for each that an illegal message follows
 	TCPBackoff     bool       `json:"tcp_backoff,omitempty"`      // what a fault has lost arrives with TCP's next retransmission, not when the fault ends
+	NoZeroTails    bool       `json:"no_zero_tails,omitempty"`    // a power loss leaves a prefix of a guest's unsynced appends, and never zeros in their place
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it
@@ -169,4 +170,5 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.Turns = false },
 	func(k *Knobs) { k.IllegalOneIn = 0 },
 	func(k *Knobs) { k.TCPBackoff = false },
+	func(k *Knobs) { k.NoZeroTails = false },
 }

@@ -37,7 +37,7 @@ func (s *Scenario) trainingPlan(engine int) *Plan {
 	plain.variant = nil
 	p := plain.draw(1, engine)
 	p.Faults, p.Lasting, p.LeanJVM = nil, nil, false
-	p.Knobs.TCPBackoff = false
+	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails = false, false
 	if p.Root != nil {
 		p.Root.FixedBoots = false
 	}

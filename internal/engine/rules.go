@@ -83,4 +83,5 @@ type Rules struct {
 type Choices struct {
 	TimeZone                         string
 	FromReady, DurableSetup, LeanJVM bool
+	NoZeroTails                      bool
 }

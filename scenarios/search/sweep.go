@@ -155,6 +155,7 @@ func (w *sweep) crash(s *scenarios.Scenario, key rng.Key) *scenarios.Plan {
 	}
 	p := *w.plan
 	p.Faults, p.DiskImage = inOrder(append([]fault.Clause{c}, p.Faults...)), next.image
+	p.Knobs.NoZeroTails = false // a sweep samples all crash states
 	return &p
 }
 

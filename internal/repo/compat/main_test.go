@@ -26,20 +26,12 @@ type release struct {
 	pytest bool
 	// hunts has, for each rule that its sample programs break, the arguments that name the program.
 	hunts map[string][]string
-	// trueBugs is an accepted.json with the true bugs that today's hunts find in its sample program, and that the release missed.
-	trueBugs string
 }
-
-// redisRefusesZeros is valkey-io/valkey#1148. The release's disk left such zeros too, but its faults seldom hit an unsynced append.
-const redisRefusesZeros = `[
-	{"rule": "process-crash: exit code 1; role redis; Bad file format reading the append only file #: make", "reason": "its log ends in zeros"},
-	{"rule": "service-recovers: the probe never succeeds; role redis crashes", "reason": "it follows from that; any other crash still fails"}
-]`
 
 var releases = []*release{
 	{commit: "53ec400", samples: "."},
 	{commit: "62bd9105", samples: "62bd9105"},
-	{commit: "50c244a8", samples: "50c244a8", processes: true, trueBugs: redisRefusesZeros, hunts: map[string][]string{
+	{commit: "50c244a8", samples: "50c244a8", processes: true, hunts: map[string][]string{
 		"registered-once": {"--", "python3", "worker.py"}, "process-fail": {"redis.yaml"},
 	}},
 	{commit: "8a812f80", samples: "8a812f80", processes: true, pytest: true, hunts: map[string][]string{

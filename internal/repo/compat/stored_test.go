@@ -117,10 +117,6 @@ func programPasses(t *testing.T, r *release) {
 		pytestPasses(t, dir)
 		return
 	}
-	if r.trueBugs != "" {
-		require.NoError(t, os.MkdirAll(filepath.Join(dir, "testdata/zoobreak"), 0o777))
-		require.NoError(t, os.WriteFile(filepath.Join(dir, "testdata/zoobreak/accepted.json"), []byte(r.trueBugs), 0o666))
-	}
 	require.NoError(t, execute(dir, "go", "mod", "edit", "-replace", modulePath+"="+currentTree))
 	require.NoError(t, execute(dir, "go", "mod", "tidy"))
 	command := []string{"bash", "cmd"}

@@ -24,6 +24,8 @@ type crash struct {
 	key    rng.Key
 	seen   map[*node]bool
 	limits map[*node]int // the latest mark whose size a file may have, if a lost truncation bounds it
+
+	noZeroTails bool // appended data survives with the size that covers it
 }
 
 // PowerOff leaves what a power loss may leave; equal keys leave the same. The disk must not be mounted.
@@ -33,7 +35,7 @@ func (d *Disk) PowerOff(key rng.Key) Loss {
 		return Loss{}
 	}
 	d.commitSurvivors(key)
-	c := crash{key: key, seen: map[*node]bool{}, limits: map[*node]int{}}
+	c := crash{key: key, seen: map[*node]bool{}, limits: map[*node]int{}, noZeroTails: d.rules.NoZeroTails}
 	var names []history.DiskLoss
 	for _, lost := range d.journal.pending {
 		if len(lost.edits) > 0 {
@@ -94,6 +96,9 @@ func (c *crash) recoverFile(f *node, path string) {
 		limit, bounded := c.limits[f]
 		if !bounded {
 			limit = f.medium.Mark()
+		}
+		if c.noZeroTails {
+			f.medium.OrderAppends(0)
 		}
 		choice := f.medium.ChooseUpTo(c.key.Of(path), f.sectorData, limit)
 		undone := f.undone(choice, path)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
@@ -294,10 +295,12 @@ func TestRotDoesWhatItReportsForGood(t *testing.T) {
 	require.Len(t, kinds, 3)
 }
 
-func TestOnExt4ZerosNeedTimeForACommit(t *testing.T) {
+func TestWhenAnAppendLeavesZeros(t *testing.T) {
+	var rules engine.Rules
 	leavesZeros := func(mode fs.Mode, age time.Duration) bool {
 		for key := range rng.Key(200) {
 			d := fs.New(fs.Config{Mode: mode, MinSync: time.Millisecond, MaxSync: time.Millisecond})
+			d.SetRules(rules)
 			d.WriteFile("log", []byte("a"), 0o600)
 			h := host{mount(d), d}
 			h.write("log", "b", 1)
@@ -312,4 +315,8 @@ func TestOnExt4ZerosNeedTimeForACommit(t *testing.T) {
 	require.False(t, leavesZeros(fs.Ext4, 0))
 	require.True(t, leavesZeros(fs.Ext4, time.Millisecond))
 	require.True(t, leavesZeros(fs.Strict, 0))
+
+	rules.NoZeroTails = true
+	require.False(t, leavesZeros(fs.Ext4, time.Millisecond))
+	require.False(t, leavesZeros(fs.Strict, 0))
 }
