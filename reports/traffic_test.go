@@ -117,6 +117,20 @@ func TestATimelineFollowsALostValue(t *testing.T) {
 	assert.NotContains(t, text, "10567")
 }
 
+func TestATimelineFollowsAnEncodedValue(t *testing.T) {
+	const queue = "queue-of-all-tenants-in-2026"
+	s := &system{}
+	s.redis(user2, "RPUSH "+queue+" W1siMTA1NSJdXQ", "1")
+	add := s.log.Call(s.now, history.Op{Client: user1, Kind: history.Operation, Name: "add", Args: `"1056"`})
+	s.redis(user1, "RPUSH "+queue+" W1siMTA1NiJdXQ", "2")
+	s.log.Return(add, s.now, history.OK, nil)
+	s.redis(web1, "LPOP "+queue, "W1siMTA1NSJdXQ")
+	s.redis(web2, "LPOP "+queue, "W1siMTA1NiJdXQ").Arrived = clock.Never
+	text, _ := textAndMarkdown(t, s.finding(s.log.Ops[add].Call, s.fact(history.Fact{Kind: history.Settled})))
+	assert.Contains(t, text, "=> W1siMTA1NiJdXQ [the reply is never delivered]")
+	assert.NotContains(t, text, "W1siMTA1NSJdXQ")
+}
+
 func TestFaultsNameTheirHostsAndDoNotCrowdOutTheCause(t *testing.T) {
 	s := race("stock")
 	for range 40 {

@@ -69,6 +69,7 @@ func Follow(calls []*protocol.Call, anchors []Anchor) []*Link {
 			family = append(family, s.descend(c, maxDepth)...)
 		}
 		if a.Value != "" { // it tells its own story, and all other values go to the same objects
+			a.Value = s.traceable(a.Value, own)
 			s.followValue(a)
 		} else if !a.Alone {
 			s.findConflicts(family)

@@ -19,6 +19,26 @@ func identifiers(text string) []string {
 	return slices.DeleteFunc(words, func(w string) bool { return len(w) < shortest || !strings.ContainsFunc(w, unicode.IsDigit) })
 }
 
+// traceable returns the word by which a written value can be followed. If the client has encoded the value, as in base64, that
+// is the longest word of its write that no earlier call has, such as the id of a message.
+func (s *search) traceable(value string, own []*protocol.Call) string {
+	const shortestID = 12
+	if slices.ContainsFunc(own, func(c *protocol.Call) bool { return contains(&c.Request, value) }) {
+		return value
+	}
+	var id string
+	for _, c := range filter(own, func(c *protocol.Call) bool { return c.Effect == protocol.Writes }) {
+		earlier := s.calls[:slices.Index(s.calls, c)]
+		for _, word := range identifiers(c.Request.Text) {
+			hasIt := func(e *protocol.Call) bool { return contains(&e.Request, word) }
+			if len(word) >= shortestID && len(word) > len(id) && !slices.ContainsFunc(earlier, hasIt) {
+				id = word
+			}
+		}
+	}
+	return cmp.Or(id, value)
+}
+
 // followValue adds the first and the last calls that contain the anchor's value: where it went, and where it was last seen.
 func (s *search) followValue(a Anchor) {
 	carriers := filter(s.calls, func(c *protocol.Call) bool {
