@@ -82,6 +82,7 @@ func TestAHuntSaysWhetherItCanShowALostWrite(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{syncedRedis + noFaults + redisSet, ""},
 		{jobs(syncedRedis), ""},
+		{strings.NewReplacer("name: worker,", "name: worker, server: true,", "max: 0", "max: 0, spare: redis").Replace(jobs(syncedRedis)), ""},
 		{onVolume + noFaults + "setup: redis-cli -e -h redis1 flushall\n" + redisSet, cannot + ".*the volume data of redis"},
 		{jobs(onVolume), cannot + ".*the volume data of redis"},
 		{strings.Replace(syncedRedis, "duration", "  - {name: web, server: true, command: sleep 9999}\nduration", 1) + "faults: {max: 0, spare: redis}\n" + redisSet, cannot + ".*the spared role redis"},

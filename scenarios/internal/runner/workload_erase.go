@@ -174,7 +174,7 @@ func (e *eraser) holdWorkers() error {
 	runtime := e.commands()
 	for _, op := range e.jobsDone() {
 		role := runtime.roleOf(e.guestOf(op.Client))
-		if role == runtime.workload.Servers {
+		if role == runtime.workload.Servers || e.testsOnlyWorkers(role) {
 			return errNothingToLose
 		}
 		for i, g := range runtime.guests {
@@ -185,6 +185,13 @@ func (e *eraser) holdWorkers() error {
 		}
 	}
 	return nil
+}
+
+// testsOnlyWorkers reports whether faults hit a role of workers, and spare all other servers. Such a test can fail although
+// its broker keeps everything, because a worker that is killed can lose the job that it holds.
+func (e *eraser) testsOnlyWorkers(role string) bool {
+	exposed := slices.DeleteFunc(slices.Clone(e.system.Roles), func(r deploy.Role) bool { return e.erasedProcesses(r) == nil })
+	return len(exposed) == 1 && exposed[0].Name == role
 }
 
 // tolerate notes the failure of a step, which need not keep the system from working: what it was to make may have survived.
