@@ -1,4 +1,4 @@
-# By default a worker acknowledges a job before it runs it, so a crash loses the job. The control: ACKS_LATE=1 zoobreak hunt celery.yaml
+# By default a worker acknowledges a job before it runs it, so a crash loses the job. The control is control.yaml.
 roles:
   - name: redis
     server: true
