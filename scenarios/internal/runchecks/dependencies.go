@@ -20,6 +20,9 @@ const (
 	firstSteps = time.Second
 	// leastStart is the least time that a server which has restarted is taken to need before it serves.
 	leastStart = 2 * time.Second
+	// leastRecovery replaces it if the other server exits in its first steps. After a crash PostgreSQL syncs a thousand files,
+	// which takes seconds that its first start does not predict.
+	leastRecovery = 10 * time.Second
 )
 
 // reportEarlyExit reports a failure as a limitation if it is an exit for want of a dependency, and says whether it has.
@@ -49,10 +52,14 @@ func (d Dependencies) unavailableAtStart(log *history.Log, crash *history.Fact) 
 	if len(own) == 0 {
 		return 0
 	}
+	from, until := own[len(own)-1].Add(firstSteps), crash.At
+	least := leastStart
+	if until <= from {
+		least = leastRecovery
+	}
 	for _, dependency := range d[server] {
 		// The first start waited for the dependency to be ready. A start after a crash has more to do.
-		startTime := max(leastStart, 2*own[0].Sub(slices.Min(append(startsOf(log, dependency), own[0]))))
-		from, until := own[len(own)-1].Add(firstSteps), crash.At
+		startTime := max(least, 2*own[0].Sub(slices.Min(append(startsOf(log, dependency), own[0]))))
 		if isDown(log, dependency, startTime, from, until) || isUnreachable(log, server, dependency, from, until) {
 			return dependency
 		}
