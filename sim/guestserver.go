@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 )
 
@@ -16,6 +17,7 @@ type GuestServer struct {
 	givenUp  bool    // its last exit found no restart left
 
 	lastDelay time.Duration // see ResumeRestarts
+	notBefore clock.Instant // the end of that delay, once it has begun
 }
 
 // AddGuestServer adds the next server, on a machine of its own.
@@ -108,6 +110,7 @@ func (s *GuestServer) scheduleRestart() {
 	delay := RestartDelay
 	if s.restarts == MaxRestarts {
 		delay = max(delay, s.lastDelay)
+		s.notBefore = s.world.Kernel.Now().Add(s.lastDelay)
 	}
 	s.world.Kernel.At(s.world.Kernel.Now().Add(delay), s.world.actor, serverRestarts, uint64(s.serverID))
 	s.lodger.supervised = true
@@ -140,9 +143,10 @@ func (w *World) ForgetRestarts() {
 	}
 }
 
-// restart starts the server again, unless a fault has done so since it exited.
+// restart starts the server again, unless a fault has done so since it exited. The timer of such an earlier exit
+// still fires, and must not use up the last restart ahead of its time.
 func (s *GuestServer) restart() {
-	if s.lodger.supervised {
+	if s.lodger.supervised && s.world.Kernel.Now() >= s.notBefore {
 		s.lodger.Start()
 	}
 }
