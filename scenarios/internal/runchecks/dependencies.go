@@ -53,11 +53,11 @@ func (d Dependencies) unavailableAtStart(log *history.Log, crash *history.Fact) 
 		return 0
 	}
 	from, until := own[len(own)-1].Add(firstSteps), crash.At
-	least := leastStart
-	if until <= from {
-		least = leastRecovery
-	}
 	for _, dependency := range d[server] {
+		least := leastStart
+		if until <= from || isUnreachable(log, server, dependency, from, until.Add(-firstSteps)) { // a partition delays its first steps
+			least = leastRecovery
+		}
 		// The first start waited for the dependency to be ready. A start after a crash has more to do.
 		startTime := max(least, 2*own[0].Sub(slices.Min(append(startsOf(log, dependency), own[0]))))
 		if isDown(log, dependency, startTime, from, until) || isUnreachable(log, server, dependency, from, until) {

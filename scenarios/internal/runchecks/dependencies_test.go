@@ -33,6 +33,12 @@ func isolated(server int, from float64) []history.Fact {
 	return []history.Fact{{Kind: history.FaultOn, At: seconds(from), Fault: &history.Fault{Kind: "isolate"}, Hosts: &history.Hosts{Servers: []int{server}}}}
 }
 
+func healed(server int, at float64) []history.Fact {
+	f := isolated(server, at)
+	f[0].Kind = history.FaultOff
+	return f
+}
+
 func classOf(t *testing.T, rules engine.Rules, facts []history.Fact) outcome.Class {
 	facts = append([]history.Fact{{Kind: history.Started, Server: database}, {Kind: history.Started, Server: app, At: seconds(1)}}, facts...)
 	slices.SortStableFunc(facts, func(a, b history.Fact) int { return int(a.At - b.At) })
@@ -51,6 +57,7 @@ func TestAnExitForWantOfADependencyIsALimitation(t *testing.T) {
 		"it is down for long":        {slices.Concat(down(database, 10, 50), down(app, 10, 11), crash(41)), outcome.Limitation},
 		"it is unreachable":          {slices.Concat(isolated(database, 9), down(app, 10, 11), crash(16)), outcome.Limitation},
 		"it is still recovering":     {slices.Concat(down(database, 10, 11), down(app, 10, 14), crash(14.1)), outcome.Limitation},
+		"it is reached only now":     {slices.Concat(isolated(database, 9), blackout, healed(database, 14), crash(14.1)), outcome.Limitation},
 		"both have run for seconds":  {slices.Concat(blackout, crash(14.1)), outcome.Bug},
 		"it recovered long ago":      {slices.Concat(down(database, 10, 11), down(app, 10, 30), crash(30.1)), outcome.Bug},
 		"it has long been up":        {slices.Concat(blackout, crash(20)), outcome.Bug},
