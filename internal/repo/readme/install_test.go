@@ -66,7 +66,7 @@ func TestEachPackageHuntsWithoutGo(t *testing.T) {
 			x.expect(only+"zoobreak version", 0, "the go command is not on PATH")
 			x.expect(only+"zoobreak hunt --seeds 1..1 -- /bin/sh -c 'echo zoobreak: fail on purpose'", 1, "on purpose")
 			if slowtest.Long() {
-				x.expect(only+x.commands[0], 1, "naive recipes")
+				x.expect(only+commandOf(t, "docs/install.md", "zoobreak hunt"), 1, "naive recipes")
 			}
 		})
 	}

@@ -121,7 +121,7 @@ func TestThePytestPlugin(t *testing.T) {
 		"PASSED test_uses.py::test_until_sigterm", "PASSED test_uses.py::test_unmarked_fixture_is_not_shared",
 		"XFAIL test_uses.py::test_expected_to_fail", "test_short ends within 2 s", "the hunt has no verdict",
 		"the test was skipped under zoobreak", "the marker zoobreak has no argument 'seed'", "plan.json is unreadable",
-		`--with: `, "5 failed, 4 passed, 1 skipped, 1 xfailed",
+		`--with: `, "5 failed, 5 passed, 1 skipped, 1 xfailed",
 	} {
 		require.Contains(t, out, want)
 	}

@@ -1,4 +1,5 @@
 import os
+import subprocess
 import time
 import unittest
 
@@ -43,6 +44,11 @@ def test_until_sigterm():
 @pytest.mark.zoobreak(seeds=1)
 def test_short():
     pass
+
+
+@pytest.mark.zoobreak(seeds=1)
+def test_undecided():
+    subprocess.run(["unshare", "-m", "true"], check=True)  # the simulator refuses that call
 
 
 def test_unmarked_fixture_is_not_shared(request):
