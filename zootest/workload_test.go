@@ -113,14 +113,15 @@ func serveStore(forgetful bool) func(*zootest.Process) {
 		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
 			go func() {
 				defer c.Close()
-				lines := bufio.NewScanner(c)
-				for lines.Scan() {
+				lines := bufio.NewReader(c) // a Scanner would also return the part of a line that precedes a reset
+				line, err := lines.ReadString('\n')
+				for ; err == nil; line, err = lines.ReadString('\n') {
 					storeMu.Lock()
-					result := s.apply(strings.Fields(lines.Text()))
+					result := s.apply(strings.Fields(line))
 					storeMu.Unlock()
 					fmt.Fprintln(c, result)
 				}
-				if storeMu.Lock(); forgetful && lines.Err() != nil {
+				if storeMu.Lock(); forgetful && err != io.EOF {
 					s.keys, s.list = map[string]string{}, nil
 				}
 				storeMu.Unlock()
