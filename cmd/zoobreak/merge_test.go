@@ -51,7 +51,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 
 	all := zoobreakIn(t, dir, "merge", "1.json", "2.json", "part.json", "--json").lines(t)
 	require.Equal(t, findingFields, all[0].fields())
-	require.Equal(t, summaryFields, all[len(all)-1].fields())
+	require.ElementsMatch(t, append([]string{"seeds"}, summaryFields...), all[len(all)-1].fields())
 }
 
 // A campaign is not clean as long as a shard is missing.
