@@ -24,6 +24,7 @@ type Evidence struct {
 	closings map[wire.SessionID][]history.Fact // SessionClosing, in order
 	cuts     map[int][]uint64                  // where clients were disconnected, in order
 	leases   map[int][]*history.Fact           // LeaseGranted, in order
+	permits  map[string]int                    // of each semaphore
 	holds    []*Hold                           // set by the first endOfHold
 
 	guestServers bool // the service has no sessions that the history knows of
@@ -35,7 +36,7 @@ func gather(l *history.Log) (*Evidence, error) {
 		return nil, err
 	}
 	e := &Evidence{
-		Log: l, Died: l.Deaths(), sessions: map[int][]wire.SessionID{}, owner: map[wire.SessionID]int{},
+		Log: l, Died: l.Deaths(), permits: l.Permits(), sessions: map[int][]wire.SessionID{}, owner: map[wire.SessionID]int{},
 		closings: map[wire.SessionID][]history.Fact{}, cuts: map[int][]uint64{}, leases: map[int][]*history.Fact{},
 	}
 	for i := range l.Ops {

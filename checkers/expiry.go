@@ -19,10 +19,10 @@ type expiry struct {
 }
 
 // excuse returns the expiry that let a second client in: that of the client which was granted the lock first, before the
-// other's acquire returned. Tokens show who was first. Without them it may have been either, because a partitioned client
+// other's acquire returned. The tokens of exclusive holders show who was first. Otherwise it may have been either, because a partitioned client
 // can learn of its grant long after it has lost it.
 func (e *Evidence) excuse(a, b *history.Op) *expiry {
-	tokens := a.Token > 0 && b.Token > 0 && a.Token != b.Token
+	tokens := a.Token > 0 && b.Token > 0 && a.Token != b.Token && e.isExclusive(a) && e.isExclusive(b)
 	if tokens && b.Token < a.Token {
 		a, b = b, a
 	}
@@ -34,7 +34,7 @@ func (e *Evidence) excuse(a, b *history.Op) *expiry {
 
 // expiredBefore returns how the lock of an acquire expired before another operation ended, or nil.
 func (e *Evidence) expiredBefore(acquire, other *history.Op) *expiry {
-	if lost := e.Lost(acquire.Client, acquire.Call, End(other)); len(lost) > 0 {
+	if lost := e.Lost(acquire.Client, acquire.Requested(), End(other)); len(lost) > 0 {
 		f := lost[0]
 		how := fmt.Sprintf("; session %s of %s had begun to close at %s", f.Session, ClientName(acquire.Client), f.At)
 		return &expiry{afterSessionLoss, how, []uint64{f.Seq}}

@@ -11,7 +11,7 @@ import (
 // and without warning, so every lock has two holders under it, and a finding would say nothing about this one.
 func (e *Evidence) deposedByForce(before uint64, acquires ...*history.Op) bool {
 	for _, a := range acquires {
-		if a != nil && slices.ContainsFunc(e.Lost(a.Client, a.Call, before), func(end history.Fact) bool { return e.unannounced(&end, a) }) {
+		if a != nil && slices.ContainsFunc(e.Lost(a.Client, a.Requested(), before), func(end history.Fact) bool { return e.unannounced(&end, a) }) {
 			return true
 		}
 		if a != nil && e.reportedLeaseEnd(a, before, revokedByOperator) != nil {

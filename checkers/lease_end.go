@@ -12,7 +12,7 @@ import (
 func (e *Evidence) reportedLeaseEnd(acquire *history.Op, before uint64, how func(*history.ServiceEvent) bool) *history.Fact {
 	for i := range e.Facts {
 		f := &e.Facts[i]
-		if f.Kind != history.ServiceActed || f.Service == nil || f.Client != acquire.Client || f.Seq < acquire.Call || !how(f.Service) {
+		if f.Kind != history.ServiceActed || f.Service == nil || f.Client != acquire.Client || f.Seq < acquire.Requested() || !how(f.Service) {
 			continue
 		}
 		if released := e.endOfHold(acquire); f.Seq < before || f.Seq < released && released != Endless {

@@ -25,11 +25,41 @@ func Lock() Checker { return lockWithin(stepBudget) }
 
 func lockWithin(budget int) Checker {
 	return builtIn(lockChecker, func(e *Evidence, r *Result) {
-		for _, o := range grants.Lock().Objects(e.Log, e.Died) {
+		for _, o := range grants.Lock().Objects(e.exclusiveGrants(), e.Died) {
 			(&lock{r, o, budget}).judge()
 		}
 		r.Threat(lostWhileHeld, e.lostHolds())
 	})
+}
+
+// exclusiveGrants returns the history for the model of a lock. Of a guest's grants, it leaves without a token those that the
+// model does not describe: shared ones, permits, and a node that is used again, as after a disconnect.
+func (e *Evidence) exclusiveGrants() *history.Log {
+	if !slices.ContainsFunc(e.Facts, func(f history.Fact) bool { return f.Kind == history.Census }) {
+		return e.Log
+	}
+	type place struct {
+		client int
+		lock   string
+	}
+	previous, l := map[place]*history.Op{}, &history.Log{Facts: e.Facts} // releases that no grant has followed
+	for i, op := range e.Ops {
+		if op.Kind == history.Release {
+			previous[place{op.Client, op.Name}] = &e.Ops[i]
+		}
+		if op.Kind == history.Acquire && op.Status == history.OK {
+			at := place{op.Client, op.Name}
+			release := previous[at]
+			if !e.isExclusive(&op) || release != nil && release.Token == op.Token && release.Session == op.Session {
+				op.Token = 0
+			}
+			delete(previous, at)
+		}
+		if op.Kind != history.Wire && op.Kind != history.Note {
+			l.Ops = append(l.Ops, op)
+		}
+	}
+	return l
 }
 
 type lockStep = grants.Step[grants.Held]

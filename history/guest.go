@@ -84,6 +84,10 @@ type Guest struct {
 	Notice time.Duration `json:"notice,omitempty"`
 	// Strict is set in a Census or Settled fact if known defects of a client library are findings.
 	Strict bool `json:"strict,omitempty"`
+	// HoldRules is Log.HoldRules, in a Census or ProgressAwaited fact.
+	HoldRules bool `json:"hold_rules,omitempty"`
+	// Permits is set in a DeclaredPermits fact.
+	Permits int `json:"permits,omitempty"`
 	// Failure is set in a ProcessFailed fact.
 	Failure *ProcessFailure `json:"failure,omitempty"`
 	// Connections is set in a ConnectionsListed fact.

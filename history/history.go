@@ -229,7 +229,10 @@ type Log struct {
 	// ServerWaits makes guest servers record AcquireBegan, as clients always do. A waiter can make a run longer, so it is
 	// off for plans that were drawn without it.
 	ServerWaits bool `json:"-"`
-	seq         uint64
+	// HoldRules lets a process hold several locks, and applies the same rules to locks and leadership. These can make a run
+	// longer too, so it is off for plans that were drawn without it.
+	HoldRules bool `json:"-"`
+	seq       uint64
 }
 
 // Handle finds an operation that has been called and may yet return.
@@ -343,5 +346,6 @@ func (l *Log) resume() {
 func (l *Log) Sorted() *Log {
 	ops := slices.Clone(l.Ops)
 	slices.SortFunc(ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
-	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), Disk: l.Disk, Exchanges: l.Exchanges, HalfOpen: l.HalfOpen, End: l.End, seq: l.seq}
+	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), Disk: l.Disk, Exchanges: l.Exchanges, HalfOpen: l.HalfOpen, End: l.End,
+		HoldRules: l.HoldRules, seq: l.seq}
 }

@@ -64,6 +64,8 @@ func detailText(f *history.Fact, path string) string {
 			return fmt.Sprintf("fails an assertion (after %s)", g.Since)
 		}
 		return "fails an assertion"
+	case history.DeclaredPermits:
+		return "declares that " + path + " has " + count(g.Permits, "permit")
 	case history.LeaseGranted:
 		return fmt.Sprintf("is granted a lease of %s, which lasts at least until %s", g.TTL, g.Since.Add(g.TTL))
 	case history.FinalCheckEnded:

@@ -99,10 +99,14 @@ func acquireText(op *history.Op) string {
 	if op.Status != history.OK {
 		return ended(op, "requests "+name(op.Name), "fails to acquire "+name(op.Name))
 	}
-	if op.Token == 0 {
-		return "acquires " + name(op.Name) + " (no token)"
+	lock := name(op.Name)
+	if op.Text == history.SharedHold {
+		lock += " as a reader"
 	}
-	return fmt.Sprintf("acquires %s (token %#x)", name(op.Name), op.Token)
+	if op.Token == 0 {
+		return "acquires " + lock + " (no token)"
+	}
+	return fmt.Sprintf("acquires %s (token %#x)", lock, op.Token)
 }
 
 func writeText(op *history.Op) string {

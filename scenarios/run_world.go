@@ -83,6 +83,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	about.Guests, about.hasCommands = s.hasGuestClients(), slices.Contains(s.guestKinds(), runner.RealProcess)
 	about.initial, a.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
 	a.Log.ServerWaits = s.awaitsServers(p)
+	a.Log.HoldRules = !p.rules().FewerHoldRules
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)

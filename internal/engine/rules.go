@@ -48,6 +48,7 @@ type Rules struct {
 	BlankPIDFilesStay     bool // nobody removes the blank PID file that keeps a server from starting after a crash
 	UnorderedRestarts     bool // after a power loss all roles start at once, whatever they depend on
 	ServersAwaitNoLocks   bool // a run ends although a server waits for a lock that has no holder
+	FewerHoldRules        bool // a process holds one lock at a time, leaders may overlap, and only declared waiters count
 	AwaitsDeadRoles       bool // a run waits a minute for a late recovery although no server of a role will start again
 	NoFinalServerChecks   bool // servers that exit repeatedly, or recover late, are not examined at the end
 	PythonStacksOnAbort   bool // Python is asked for its stacks with SIGABRT, which ends a worker of gunicorn

@@ -54,6 +54,7 @@ func For(engine int) Rules {
 		BlankPIDFilesStay:     until(6),
 		UnorderedRestarts:     until(6),
 		ServersAwaitNoLocks:   until(5),
+		FewerHoldRules:        until(7),
 		AwaitsDeadRoles:       until(6),
 		NoFinalServerChecks:   until(5),
 		PythonStacksOnAbort:   until(6),

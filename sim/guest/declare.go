@@ -31,9 +31,9 @@ func (p *Process) ViewChildren(parent string, children []string) {
 // exactly one there, also if its session has expired meanwhile. See View for what all declarations share.
 func (p *Process) Registered(path string) { p.record(record.Registered{Path: path}) }
 
-// Leading declares that the program leads the election, or holds the lock, whose nodes are at or below path. If it loses its
-// node, or another program leads too, it must call NotLeading: within a session timeout plus 2s while it is connected, and
-// in any case within the settle time. Like Acquired, it fires the trigger acquire. See View for what all declarations share.
+// Leading declares that the program leads the election, or owns the shard, whose nodes are at or below path. It must call
+// NotLeading before it gives up its node, when it loses its node, and before it has been disconnected for a session timeout.
+// Like Acquired, it fires the trigger acquire. See View for what all declarations share.
 func (p *Process) Leading(path string) { p.record(record.Leading{Path: path}) }
 
 // NotLeading declares that the program was told that it no longer leads, or that it steps down.

@@ -2,6 +2,7 @@ package guest
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
@@ -16,9 +17,22 @@ func (p *Process) Acquiring(lock string) { p.perform(record.Acquiring{Lock: lock
 // the lock, or 0.
 func (p *Process) Acquired(token int64) { p.AcquiredAs("", token, 0) }
 
-// AcquiredAs is Acquired for a named lock, in a known session.
+// AcquiredAs is Acquired for a named lock, in a known session or 0. A process can hold several locks.
 func (p *Process) AcquiredAs(lock string, token, session int64) {
 	p.perform(record.Acquired{Lock: lock, Token: token, Session: session})
+}
+
+// AcquiredShared is AcquiredAs for a reader of a read-write lock. It may overlap other shared holders, but no other holder.
+func (p *Process) AcquiredShared(lock string, token, session int64) {
+	p.perform(record.Acquired{Lock: lock, Token: token, Session: session, Shared: true})
+}
+
+// Permits declares that the named lock is a semaphore, which n processes may hold at once. It does not block.
+func (p *Process) Permits(lock string, n int) {
+	if n < 1 {
+		panic(fmt.Sprintf("guest: %s calls Permits with %d permits for %q; there must be at least 1", p.spec.Name, n, lock))
+	}
+	p.record(record.Permits{Lock: lock, N: n})
 }
 
 // AcquireFailed declares that the request for the lock failed. The request may still have taken effect, unless
@@ -31,8 +45,14 @@ func (p *Process) Phantom(reason string) { p.perform(record.Phantom{Reason: reas
 // Releasing declares that the program is about to release the lock. It is optional.
 func (p *Process) Releasing() { p.perform(record.Releasing{}) }
 
-// Released declares that the program has released the lock.
+// ReleasingAs is Releasing for a named lock.
+func (p *Process) ReleasingAs(lock string) { p.perform(record.Releasing{Lock: lock}) }
+
+// Released declares that the program has released the lock. If it holds several, that is the one that it acquired last.
 func (p *Process) Released() { p.perform(record.Released{}) }
+
+// ReleasedAs is Released for a named lock.
+func (p *Process) ReleasedAs(lock string) { p.perform(record.Released{Lock: lock}) }
 
 // ReleaseFailed declares that the release failed. The error is interpreted as in AcquireFailed.
 func (p *Process) ReleaseFailed(err error) { p.perform(record.ReleaseFailed(failureOf(err))) }

@@ -197,6 +197,7 @@ func (t *tenancy[S]) acquires(op *history.Op) func(S) (S, bool) {
 func (t *tenancy[S]) grants(op *history.Op) *Step[S] {
 	s := Asked(op, "acquire", t.acquires(op))
 	if !t.Handed {
+		s.Call = op.Requested()
 		return s
 	}
 	s.Call = 0

@@ -15,15 +15,19 @@ var TokensRule = checkers.Rule{
 	Quote: "A grant of a lock has a higher fencing token than every grant that came before it was requested.",
 }
 
-// Tokens checks that fencing tokens rise. One client may get its token again, as with a reentrant lock or a session that it kept.
+// Tokens checks that the fencing tokens of exclusive holders rise.
+// One client may get its token again, as with a reentrant lock or a session that it kept.
 func Tokens() Checker {
 	return Checker{checkers.New(TokensRule.Checker, []checkers.Rule{TokensRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		var grants []*history.Op
+		permits := e.Permits()
 		for i := range e.Ops {
-			if op := &e.Ops[i]; op.Kind == history.Acquire && op.Status == history.OK && op.Token != 0 {
+			op := &e.Ops[i]
+			if op.Kind == history.Acquire && op.Status == history.OK && op.Token != 0 && op.Text != history.SharedHold && permits[op.Name] <= 1 {
 				grants = append(grants, op)
 			}
 		}
+		slices.SortStableFunc(grants, func(a, b *history.Op) int { return cmp.Compare(a.Requested(), b.Requested()) })
 		r.Examined(len(grants))
 		r.Threat(TokensRule.Threat, len(e.FaultSpans()))
 		checkTokens(r, grants)
@@ -34,7 +38,7 @@ func checkTokens(r *checkers.Result, byCall []*history.Op) {
 	byReturn := slices.SortedFunc(slices.Values(byCall), func(a, b *history.Op) int { return cmp.Compare(a.Return, b.Return) })
 	highest := map[string]*history.Op{} // by lock, among the grants that have returned
 	for _, g := range byCall {
-		for ; len(byReturn) > 0 && byReturn[0].Return < g.Call; byReturn = byReturn[1:] {
+		for ; len(byReturn) > 0 && byReturn[0].Return < g.Requested(); byReturn = byReturn[1:] {
 			if earlier := byReturn[0]; highest[earlier.Name] == nil || earlier.Token > highest[earlier.Name].Token {
 				highest[earlier.Name] = earlier
 			}

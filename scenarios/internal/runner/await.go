@@ -61,7 +61,7 @@ func (w *world) awaitProgress() error {
 		}
 	}
 	if w.Kernel.Now() > start {
-		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict}
+		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: w.Log.HoldRules}
 		w.Log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.Kernel.Now(), Guest: limits})
 	}
 	return nil

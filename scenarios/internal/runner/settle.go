@@ -122,6 +122,7 @@ func (w *world) converge(atLeast time.Duration) (held bool, err error) {
 func (w *world) takeCensus(stoppedAt clock.Instant) {
 	c := w.scenario.GuestChecks
 	limits := &history.Guest{Since: stoppedAt, Patience: c.Patience, Notice: cmp.Or(c.Converge, w.session()+2*time.Second), Strict: c.Strict}
+	limits.HoldRules = w.Log.HoldRules
 	w.Log.Fact(history.Fact{Kind: history.Census, At: w.Kernel.Now(), Guest: limits})
 	for _, r := range w.runtimes {
 		for _, f := range r.census() {

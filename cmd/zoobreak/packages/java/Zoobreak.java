@@ -160,7 +160,22 @@ public final class Zoobreak {
     /** It holds the lock. A fencing token or session of 0 means none. */
     public static void acquired(String lock, long token, long session) { declare("acquired", word(lock), token, session); }
 
-    /** It begins to release the lock. */
+    /** It holds the lock as a reader, which may overlap other readers. */
+    public static void acquiredShared(String lock) { acquiredShared(lock, 0, 0); }
+
+    /** It holds the lock as a reader. A fencing token or session of 0 means none. */
+    public static void acquiredShared(String lock, long token, long session) { declare("acquired-shared", word(lock), token, session); }
+
+    /** The lock is a semaphore, which n processes may hold at once. */
+    public static void permits(String lock, int n) { declare("permits", word(lock), n); }
+
+    /** It begins to release the named lock. */
+    public static void releasing(String lock) { declare("releasing", word(lock)); }
+
+    /** It has released the named lock. */
+    public static void released(String lock) { declare("released", word(lock)); }
+
+    /** It begins to release the lock that it acquired last. */
     public static void releasing() { declare("releasing"); }
 
     /** It has released the lock. */

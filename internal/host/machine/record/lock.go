@@ -11,7 +11,7 @@ import (
 // defaultLock is the name of a lock that its program does not name.
 const defaultLock = "lock"
 
-// The steps of a lock. An empty Lock means the one named last.
+// The steps of a lock. In an acquisition, an empty Lock means the one named last.
 type (
 	// Acquiring says that the lock is about to be requested. It is optional.
 	Acquiring struct{ Lock string }
@@ -19,18 +19,26 @@ type (
 	Acquired struct {
 		Lock           string
 		Token, Session int64
+		Shared         bool // other shared holders may overlap it
 	}
 	// AcquireFailed says that the request for the lock failed.
 	AcquireFailed Failure
 	// Phantom says that the lock was granted, but that the node which proves it does not exist.
 	Phantom struct{ Reason string }
 	// Releasing says that the release is about to be requested. It is optional.
-	Releasing struct{}
+	Releasing Target
 	// Released says that the lock was released.
-	Released struct{}
+	Released Target
 	// ReleaseFailed says that the release failed.
 	ReleaseFailed Failure
 )
+
+// Target names the lock of a release. Without a name it is the one acquired last, among those that are still held.
+type Target struct {
+	Lock string
+	// IfKnown ignores a name that the process has never used: a line may have any word there, such as its token.
+	IfKnown bool
+}
 
 // Failure is why a request failed. Unless it is definite, the request may have taken effect.
 type Failure struct {
@@ -53,15 +61,28 @@ func (a Acquiring) start(r *Recorder) {
 	if counts && (!l.waiting || name != l.name) {
 		Fact{Kind: history.AcquireBegan, Path: wire.Path(name)}.apply(r)
 	}
+	l.held.several = l.held.several || l.requested != nil && name != l.name
 	l.name, l.waiting = name, true
 	here := l.here()
-	l.requested = &here
+	l.requested, l.held.named(name).idleSince = &here, here.seq
 }
 
 func (a Acquired) start(r *Recorder) {
 	l := &r.lock
+	l.endRelease()
 	l.name, l.token, l.session = cmp.Or(a.Lock, l.name), a.Token, wire.SessionID(a.Session)
-	l.acquire(history.Op{Kind: history.Acquire, Status: history.OK, Token: l.token, Session: l.session})
+	c := l.held.named(l.name)
+	c.token, c.session = l.token, l.session
+	l.held.push(c)
+	op := history.Op{Kind: history.Acquire, Status: history.OK, Token: l.token, Session: l.session}
+	if a.Shared {
+		op.Text = history.SharedHold
+	}
+	if l.held.several && r.cfg.Log.HoldRules {
+		op.Detail = &history.Detail{Requested: c.idleSince}
+	}
+	l.acquire(op)
+	c.idleSince = l.idleSince.seq
 }
 
 func (f AcquireFailed) start(r *Recorder) {
@@ -72,9 +93,14 @@ func (p Phantom) start(r *Recorder) {
 	r.lock.acquire(history.Op{Kind: history.Phantom, Status: history.OK, Error: p.Reason})
 }
 
-func (Releasing) start(r *Recorder)       { r.lock.releasing() }
-func (Released) start(r *Recorder)        { r.lock.released(history.OK, "") }
-func (f ReleaseFailed) start(r *Recorder) { r.lock.released(Failure(f).status(), f.Reason) }
+func (t Releasing) start(r *Recorder) {
+	l := &r.lock
+	l.held.drop(l.held.leaving)
+	l.releasing(l.target(Target(t)))
+}
+
+func (t Released) start(r *Recorder)      { r.lock.released(Target(t), history.OK, "") }
+func (f ReleaseFailed) start(r *Recorder) { r.lock.released(Target{}, Failure(f).status(), f.Reason) }
 
 // lock turns the steps of a lock into operations of the history.
 type lock struct {
@@ -86,6 +112,8 @@ type lock struct {
 	requested *position       // set from Acquiring until its outcome
 	waiting   bool            // the history has an AcquireBegan fact that no operation has ended
 	release   *history.Handle // set from Releasing until its outcome
+	releaseOf string          // the lock of release
+	held      heldLocks
 }
 
 // position is a place in the history.
@@ -102,7 +130,7 @@ func (l *lock) idle() { l.idleSince = l.here() }
 // endRelease ends a release whose outcome the program did not report, before another operation begins.
 func (l *lock) endRelease() {
 	if l.release != nil {
-		l.released(history.Unknown, "the program never said how it ended")
+		l.finishRelease(history.Unknown, "the program never said how it ended")
 	}
 }
 
@@ -124,18 +152,28 @@ func (l *lock) acquire(op history.Op) {
 	l.idle()
 }
 
-func (l *lock) releasing() {
+func (l *lock) releasing(c *claim) {
 	l.endRelease()
-	c := &l.r.cfg
-	h := c.Log.Call(c.Kernel.Now(), history.Op{Client: c.Client, Kind: history.Release, Name: l.name, Token: l.token, Session: l.session})
-	l.release, l.waiting = &h, false
+	cfg := &l.r.cfg
+	h := cfg.Log.Call(cfg.Kernel.Now(), history.Op{Client: cfg.Client, Kind: history.Release, Name: c.name, Token: c.token, Session: c.session})
+	l.release, l.releaseOf, l.waiting = &h, c.name, false
+	l.held.leaving, c.idleSince = c, cfg.Log.Ops[h].Call
+	if l.requested == nil { // otherwise the next Acquired is about the lock that was requested
+		l.name = c.name
+	}
 }
 
 // released may come without releasing; the operation then takes no time.
-func (l *lock) released(s history.Status, reason string) {
-	if l.release == nil {
-		l.releasing()
+func (l *lock) released(t Target, s history.Status, reason string) {
+	c := l.target(t)
+	if l.release == nil || l.releaseOf != c.name {
+		l.releasing(c)
 	}
+	l.held.drop(c)
+	l.finishRelease(s, reason)
+}
+
+func (l *lock) finishRelease(s history.Status, reason string) {
 	l.r.cfg.Log.Return(*l.release, l.r.cfg.Kernel.Now(), s, func(op *history.Op) {
 		op.Error = reason
 		l.r.fold(op)

@@ -58,7 +58,7 @@ func New(c Config) *Recorder { return newIncarnation(c, 1) }
 func newIncarnation(c Config, n int) *Recorder {
 	c.Lines = cmp.Or(c.Lines, defaultLines)
 	r := &Recorder{cfg: c, incarnation: n, declared: map[string]history.Fact{}}
-	r.lock = lock{r: r, name: defaultLock}
+	r.lock = lock{r: r, name: defaultLock, held: heldLocks{claims: map[string]*claim{}}}
 	name := "process " + c.Name // an actor's name is part of the digest
 	if n > 1 {
 		name = fmt.Sprintf("%s, life %d", name, n)
@@ -77,7 +77,10 @@ func (r *Recorder) Next() *Recorder {
 }
 
 // Start notes that the program begins now. An acquisition without Acquiring counts from here.
-func (r *Recorder) Start() { r.lock.idle() }
+func (r *Recorder) Start() {
+	r.lock.idle()
+	r.lock.held.started = r.lock.idleSince.seq
+}
 
 // Do carries out a request. It never waits.
 func (r *Recorder) Do(q Request) { q.apply(r) }

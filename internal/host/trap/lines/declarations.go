@@ -25,14 +25,17 @@ func step(s record.Step) record.Request { return &record.Task{Step: s} }
 
 var declarations = map[string]declaration{
 	"acquiring":      {usage: "[LOCK]", parse: func(a *arguments) record.Request { return step(record.Acquiring{Lock: a.word()}) }},
-	"acquired":       {usage: "[LOCK] [TOKEN [SESSION]]", parse: parseAcquired},
+	"acquired":       {usage: "[LOCK] [TOKEN [SESSION]]", parse: func(a *arguments) record.Request { return step(a.acquired(false)) }},
 	"acquire-failed": {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.AcquireFailed{Reason: a.all()}) }},
 	"phantom":        {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.Phantom{Reason: a.all()}) }},
-	"releasing":      {usage: "[LOCK]", parse: func(a *arguments) record.Request { a.word(); return step(record.Releasing{}) }},
-	"released":       {usage: "[LOCK]", parse: func(a *arguments) record.Request { a.word(); return step(record.Released{}) }},
+	"releasing":      {usage: "[LOCK]", parse: func(a *arguments) record.Request { return step(record.Releasing(a.target())) }},
+	"released":       {usage: "[LOCK]", parse: func(a *arguments) record.Request { return step(record.Released(a.target())) }},
 	"release-failed": {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.ReleaseFailed{Reason: a.all()}) }},
 	"lease":          {usage: "TTL", parse: parseLease},
 	"lease-granted":  {parse: parseLeaseGranted},
+
+	"acquired-shared": {usage: "[LOCK] [TOKEN [SESSION]]", parse: func(a *arguments) record.Request { return step(a.acquired(true)) }},
+	"permits":         {usage: "LOCK N", parse: parsePermits},
 
 	"leading":     {usage: "PATH", parse: func(a *arguments) record.Request { return record.Leading{Path: a.required()} }},
 	"not-leading": {usage: "PATH", parse: func(a *arguments) record.Request { return record.NotLeading{Path: a.required()} }},
@@ -138,14 +141,22 @@ func (a *arguments) json() history.JSON {
 	return history.JSON(text)
 }
 
-func parseAcquired(a *arguments) record.Request {
-	var q record.Acquired
+func (a *arguments) acquired(shared bool) record.Acquired {
+	q := record.Acquired{Shared: shared}
 	first, _ := cut(a.rest)
 	if _, isToken := parseNumber(first); !isToken {
 		q.Lock = a.word()
 	}
 	q.Token, q.Session = a.optionalNumber(), a.optionalNumber()
-	return step(q)
+	return q
+}
+
+func (a *arguments) target() record.Target { return record.Target{Lock: a.word(), IfKnown: true} }
+
+func parsePermits(a *arguments) record.Request {
+	lock, n := a.required(), a.number()
+	a.check(n >= 1, "there must be at least 1 permit")
+	return record.Permits{Lock: lock, N: int(n)}
 }
 
 func parseApplied(a *arguments) record.Request {

@@ -19,7 +19,7 @@ func TestDeclarations(t *testing.T) {
 		"acquiring":                   task(record.Acquiring{}),
 		"acquired 0000000019":         task(record.Acquired{Token: 19}),
 		"acquired /lock 7 0x1f":       task(record.Acquired{Lock: "/lock", Token: 7, Session: 31}),
-		"released ":                   task(record.Released{}),
+		"released ":                   task(record.Released{IfKnown: true}),
 		"acquire-failed no  luck":     task(record.AcquireFailed{Reason: "no  luck"}),
 		"leading /election":           record.Leading{Path: "/election"},
 		"view /a  two blanks ":        record.View{Path: "/a", Data: " two blanks "},

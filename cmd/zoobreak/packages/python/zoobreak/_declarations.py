@@ -23,14 +23,24 @@ def acquired(lock: str | None = None, *, token: int = 0, session: int = 0) -> No
     _declare("acquired", lock and word(lock), token, session)
 
 
-def releasing() -> None:
-    """It begins to release the lock."""
-    _declare("releasing")
+def acquired_shared(lock: str | None = None, *, token: int = 0, session: int = 0) -> None:
+    """It holds the lock as a reader, which may overlap other readers."""
+    _declare("acquired-shared", lock and word(lock), token, session)
 
 
-def released() -> None:
+def permits(lock: str, n: int) -> None:
+    """The lock is a semaphore, which n processes may hold at once."""
+    _declare("permits", word(lock), n)
+
+
+def releasing(lock: str | None = None) -> None:
+    """It begins to release the lock: by default, the one that it acquired last."""
+    _declare("releasing", lock and word(lock))
+
+
+def released(lock: str | None = None) -> None:
     """It has released the lock."""
-    _declare("released")
+    _declare("released", lock and word(lock))
 
 
 def acquire_failed(reason: object = "") -> None:

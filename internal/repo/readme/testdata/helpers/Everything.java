@@ -18,6 +18,10 @@ class Everything {
         if (read("n") != 3 || read("n", 7) != null || write("n", 4, 7)) throw new AssertionError();
         releasing();
         released();
+        permits("s", 2);
+        acquiredShared("r");
+        releasing("r");
+        released("r");
         leading("/e");
         notLeading("/e");
         registered("/r");
