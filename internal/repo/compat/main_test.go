@@ -37,6 +37,9 @@ var releases = []*release{
 	{commit: "8a812f80", samples: "8a812f80", processes: true, pytest: true, hunts: map[string][]string{
 		"registered-once": {"--", "python3", "worker.py"}, "set-lost": {"replica.yaml"},
 	}},
+	{commit: "f92b9bcd", samples: "f92b9bcd", processes: true, hunts: map[string][]string{
+		"internal": {"lists.yaml"}, "final-check": {"operator.yaml"},
+	}},
 }
 
 // forEachRelease runs a parallel subtest for each.
@@ -49,6 +52,8 @@ func forEachRelease(t *testing.T, test func(*testing.T, *release)) {
 		})
 	}
 }
+
+var prebuilt = flag.String("binary", "", "test the zoobreak command in this `file`, instead of building this checkout")
 
 // TestMain sets these once for all tests.
 var (
@@ -80,6 +85,10 @@ func prepare(scratch string) (err error) {
 		if err := r.extract(scratch); err != nil {
 			return err
 		}
+	}
+	if *prebuilt != "" {
+		binary, err = filepath.Abs(*prebuilt)
+		return err
 	}
 	binary = filepath.Join(scratch, "zoobreak")
 	return build(currentTree, binary)
@@ -115,8 +124,9 @@ func execute(dir, name string, args ...string) error {
 type cli struct {
 	t         *testing.T
 	path, dir string
-	tier      string // empty for the default
-	offline   bool   // it runs in a network namespace of its own
+	tier      string   // empty for the default
+	offline   bool     // it runs in a network namespace of its own
+	env       []string // more variables
 }
 
 type output struct {
@@ -133,6 +143,7 @@ func (z cli) run(args ...string) output {
 	}
 	c := exec.Command(command[0], command[1:]...)
 	c.Dir, c.Env = z.dir, append(os.Environ(), "ZOOBREAK_TIER="+z.tier)
+	c.Env = append(c.Env, z.env...)
 	if z.offline {
 		c.Env = append(c.Env, "PATH=/usr/bin:"+os.Getenv("PATH")) // the system's Python has kazoo
 	}

@@ -23,24 +23,30 @@ type pin struct {
 func TestPinnedPlansKeepTheirDigestsAndSignatures(t *testing.T) {
 	t.Parallel()
 	need(t, "cc and the kernel's headers", `echo '#include <asm/unistd.h>' | cc -E -`)
-	z := cli{t: t, path: binary, dir: t.TempDir(), offline: true}
-	require.NoError(t, os.CopyFS(z.dir, os.DirFS("testdata/pinned")))
-	for _, program := range []string{"calls", "store"} {
-		require.NoError(t, execute(z.dir, "cc", "-O1", "-static", "-nostdlib", "-ffreestanding", "-fno-stack-protector", "-o", program, program+".c"))
-	}
-	files := filesBelow(t, z.dir, ".jsonl")
+	dir := buildPinnedPrograms(t)
+	files := filesBelow(t, dir, ".jsonl")
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		content, err := os.ReadFile(file)
 		require.NoError(t, err)
 		for i, p := range decodeLines[pin](t, output{stdout: content}) {
-			where := fmt.Sprintf("%s:%d", filepath.Base(file), i+1)
-			require.NoError(t, os.WriteFile(filepath.Join(z.dir, "plan.json"), p.Plan, 0o666))
-			run := z.run("run", p.File, "--plan", "plan.json", "--json")
-			assert.Equal(t, p.Digest, digestIn(t, run), where)
-			assert.ElementsMatch(t, p.Signatures, signaturesIn(t, run), where)
+			t.Run(fmt.Sprintf("%s:%d:%s", filepath.Base(file), i+1, p.File), func(t *testing.T) {
+				require.NoError(t, os.WriteFile(filepath.Join(dir, "plan.json"), p.Plan, 0o666))
+				z := cli{t: t, path: binary, dir: dir, offline: true, env: []string{"XDG_CACHE_HOME=" + filepath.Join(dir, "cache")}}
+				run := z.run("run", p.File, "--plan", "plan.json", "--json")
+				assert.Equal(t, p.Digest, digestIn(t, run))
+				assert.ElementsMatch(t, p.Signatures, signaturesIn(t, run))
+			})
 		}
 	}
+}
+
+// buildPinnedPrograms returns a copy of testdata/pinned, with its programs and its container image.
+func buildPinnedPrograms(t *testing.T) string {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/pinned")))
+	require.NoError(t, execute(dir, "sh", "build.sh"))
+	return dir
 }
 
 // digestIn returns the digest of the first run.

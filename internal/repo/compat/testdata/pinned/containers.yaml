@@ -1,0 +1,1 @@
+compose: {file: containers.compose.yaml, clients: [user]}
