@@ -5,6 +5,7 @@ import (
 	"errors"
 	"path"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -30,6 +31,8 @@ func TestCorrectProgramsPass(t *testing.T) {
 		"queue-election": {queueElection, nil},
 		"lock":           {locker(time.Hour), []Option{lostLock}},
 		"lock-deadline":  {locker(700 * time.Millisecond), []Option{lostLock}},
+		"lock-instant":   {instantLocker, []Option{lostLock}},
+		"shards":         {shards, []Option{lostLock}},
 		"short-sessions": {shortSessions, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -92,13 +95,64 @@ func discovery(p *Process, conn *zk.Conn) {
 }
 
 func election(p *Process, conn *zk.Conn) {
-	follow(p, func() (<-chan zk.Event, error) {
-		p.NotLeading("/leader")
+	for p.NotLeading("/leader"); p.Running(); time.Sleep(100 * time.Millisecond) {
 		own, events, err := claim(conn, "/leader")
 		if own {
 			p.Leading("/leader")
 		}
-		return events, err
+		if err == nil {
+			whileConnected(p, conn, events)
+		}
+		p.NotLeading("/leader")
+	}
+}
+
+// whileConnected waits for an event, a disconnect or the end of the run.
+func whileConnected(p *Process, conn *zk.Conn, events <-chan zk.Event) {
+	for p.Running() && conn.State() == zk.StateHasSession {
+		select {
+		case <-events:
+			return
+		case <-time.After(200 * time.Millisecond):
+		}
+	}
+}
+
+// shards competes for several locks at once, and keeps those that it gets.
+func shards(p *Process, conn *zk.Conn) {
+	var owners sync.WaitGroup
+	for i, shard := range []string{"/s0", "/s1", "/s2"} {
+		owners.Go(func() {
+			for p.Running() {
+				time.Sleep(time.Duration(1+(i+p.Index())%3) * 100 * time.Millisecond)
+				switch own, events, err := claim(conn, shard); {
+				case own:
+					p.AcquiredAs(shard, 0, 0)
+					whileConnected(p, conn, events)
+					p.ReleasedAs(shard)
+				case err == nil:
+					whileConnected(p, conn, events)
+				}
+			}
+		})
+	}
+	owners.Wait()
+}
+
+// instantLocker holds the lock for no time, and does not declare its waits.
+func instantLocker(p *Process, conn *zk.Conn) {
+	inSessions(p, conn, func(conn *zk.Conn) {
+		for ; p.Running(); time.Sleep(200 * time.Millisecond) {
+			node, _, _, err := awaitTurn(p.Context(), conn, "/lock")
+			if err != nil {
+				return
+			}
+			p.Acquired(0)
+			p.Released()
+			if conn.Delete(node, -1) != nil {
+				return
+			}
+		}
 	})
 }
 
@@ -156,10 +210,7 @@ func queueElection(p *Process, conn *zk.Conn) {
 	inSessions(p, conn, func(conn *zk.Conn) {
 		if _, _, gone, err := awaitTurn(p.Context(), conn, "/election"); err == nil {
 			p.Leading("/election")
-			select {
-			case <-gone:
-			case <-p.Context().Done():
-			}
+			whileConnected(p, conn, gone)
 			p.NotLeading("/election")
 		}
 	})

@@ -104,11 +104,15 @@ func TestADeposedLeaderMustNoticeInTime(t *testing.T) {
 	require.Empty(t, rulesBroken(underIn(t, World{Clients: 1, Settle: 20 * time.Second}, leading(8*time.Second), deposes)))
 }
 
-func TestAPartitionedLeaderIsAKnownDefect(t *testing.T) {
+func TestAPartitionedLeaderIsAKnownDefectOnlyInOlderPlans(t *testing.T) {
 	s := scenario("partitioned", World{Clients: 1}.orDefault(), leading(0))
 	p := s.Draw(1)
 	p.Faults = []fault.Clause{{Kind: fault.Cut, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(8 * time.Second)}}
 	out, _ := scenarios.Run(s, p, scenarios.Options{})
+	require.Equal(t, []string{"leader-notified: it is partitioned"}, signaturesOf(out))
+
+	p.Engine = 7
+	out, _ = scenarios.Run(s, p, scenarios.Options{})
 	require.Empty(t, rulesBroken(out))
 	require.Equal(t, 1, threats(out, "known defect of go-zookeeper/zk: no expiry while disconnected"))
 

@@ -24,8 +24,9 @@ type moment struct {
 	*queues
 	now clock.Instant
 	// calm is since when the service has worked, or clock.Never.
-	calm    clock.Instant
-	waiting []*history.Fact // the AcquireBegan of each running program that has declared no outcome
+	calm       clock.Instant
+	waiting    []*history.Fact // the AcquireBegan of each running program that has declared no outcome
+	undeclared []*history.Fact // the same for programs that wait without declaring it
 }
 
 // atMoment calls use with the end of a history, unless that is invalid or its faults have not ended.
@@ -41,6 +42,7 @@ func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 		} else if slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isProbe(&op) }) {
 			m.calm = clock.Never
 		}
+		m.undeclared = m.undeclaredLockWaiters()
 		use(m)
 	}).Check(l)
 }
@@ -75,13 +77,14 @@ func (m *moment) lasted(s stall, patience time.Duration) bool {
 }
 
 // Undecided reports whether the programs of a history should go on for a while before they are told to stop: a lock or an
-// election may have stalled, or a client may never come to rest, and it is too early to say. Stopping would hide that.
+// election may have stalled, a deposed holder may never let go, or a client may never come to rest, and it is too early to say.
+// Stopping would hide that.
 // The history must be sorted, and patience is how long a stall must last.
 func Undecided(l *history.Log, now clock.Instant, patience time.Duration) (undecided bool) {
 	atMoment(l, now, func(m *moment) {
 		stalls := m.stalls()
 		decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
-		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.guests, m.isRestless))
+		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.guests, m.isRestless) || m.awaitsOverstay(patience))
 	})
 	return undecided
 }
@@ -93,7 +96,7 @@ func Contenders(l *history.Log, now clock.Instant) (clients []int) {
 		for _, g := range m.grants {
 			clients = append(clients, g.client)
 		}
-		for _, w := range m.waiting {
+		for _, w := range slices.Concat(m.waiting, m.undeclared, m.undeclaredWaiters(true)) {
 			clients = append(clients, w.Client)
 		}
 		for _, t := range m.triesSince(0) {
@@ -178,7 +181,7 @@ func (x *run) hasStuckProgram() bool {
 
 // before returns the history as it was before its i-th fact. An acquire is recorded only when it ends.
 func (x *run) before(i int) *history.Log {
-	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End}, x.Facts[i].Seq
+	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End, HoldRules: x.holdRules}, x.Facts[i].Seq
 	for _, op := range x.Ops {
 		open := checkers.End(&op) > end
 		if op.Call > end || open && (op.Kind == history.Acquire || op.Kind == history.Phantom) {

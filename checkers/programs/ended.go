@@ -31,6 +31,9 @@ func checkGrants(x *run, r *checkers.Result) {
 			q.checkReplaced(g, r)
 		}
 	}
+	if x.holdRules {
+		checkExclusion(q, r)
+	}
 }
 
 // hasOtherNode reports whether a grant may rest on another node than its own. A service of guests can report a node after
@@ -48,7 +51,8 @@ func (q *queues) hasOtherNode(g *grant) bool {
 func (q *queues) predecessor(g *grant) (before *grant) {
 	for _, o := range q.grants {
 		rivals := o.client != g.client && o.name == g.name && o.election == g.election && o.node != nil && o.node.dir() == g.node.dir()
-		if rivals && o.node.born < g.node.born && o.node.ended > g.node.born && (before == nil || o.node.ended > before.node.ended) {
+		excludes := q.permits[g.name] <= 1 && !(g.isShared() && o.isShared())
+		if rivals && excludes && o.node.born < g.node.born && o.node.ended > g.node.born && (before == nil || o.node.ended > before.node.ended) {
 			before = o
 		}
 	}

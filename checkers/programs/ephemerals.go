@@ -25,6 +25,7 @@ type ephemeral struct {
 	removal          removal
 	// endRevision is that of its deletion, if the service numbers its states and has reported it. Otherwise it is 0.
 	endRevision int64
+	deletedBy   int // the client, if a service of guests has reported it
 }
 
 // removal is why an ephemeral node was deleted.
@@ -70,9 +71,7 @@ func (x *run) ephemerals() (all []*ephemeral) {
 }
 
 // hasSessions reports whether the service is ZooKeeper, whose traffic is in the history.
-func (x *run) hasSessions() bool {
-	return slices.ContainsFunc(x.Ops, func(op history.Op) bool { return op.Kind == history.Wire && isHandshake(&op) })
-}
+func (x *run) hasSessions() bool { return x.zooKeeper }
 
 func (x *run) reportedEphemerals() (all []*ephemeral) {
 	existing := map[wire.Path]*ephemeral{}
@@ -84,7 +83,7 @@ func (x *run) reportedEphemerals() (all []*ephemeral) {
 		if n := existing[f.Path]; n != nil && (f.Guest.Missing || f.Session != n.session) {
 			n.ended, n.deleted, n.removal = int64(f.Seq), f.Seq, removalOf(f)
 			if f.Service != nil {
-				n.endRevision = f.Service.Revision
+				n.endRevision, n.deletedBy = f.Service.Revision, f.Service.By
 			}
 			delete(existing, f.Path)
 		}

@@ -1,7 +1,10 @@
 package programs
 
 import (
+	"cmp"
+	"path"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -21,14 +24,34 @@ type grant struct {
 	at                 clock.Instant // of the declaration
 	evidence           uint64
 	// node is the last ephemeral node that the program created for this lock or election before the declaration, or nil.
-	node *ephemeral
+	node    *ephemeral
+	acquire *history.Op // nil in an election
+}
+
+func (g *grant) isShared() bool { return g.acquire != nil && g.acquire.Text == history.SharedHold }
+
+// endOf returns when a program ended a hold, or ended itself. It is clock.Never if it has done neither.
+func (x *run) endOf(g *grant) clock.Instant {
+	if g.until == checkers.Endless {
+		if g.client > 0 && x.guest(g.client).returned != nil {
+			return x.guest(g.client).returned.At
+		}
+		return clock.Never
+	}
+	i, found := sort.Find(len(x.Ops), func(i int) int { return cmp.Compare(g.until, x.Ops[i].Call) })
+	if found {
+		return x.Ops[i].CallAt
+	}
+	return x.timeOf(g.until)
 }
 
 // queues is the locks and elections of a run, with the nodes that implement them.
 type queues struct {
 	*run
-	nodes  []*ephemeral
-	grants []*grant
+	nodes   []*ephemeral
+	grants  []*grant
+	faults  []history.FaultSpan
+	permits map[string]int
 	// lockDirs are the parents of the nodes of locks. A declaration need not name them, so they are inferred: a lock's node is the
 	// last one that its holder creates while it acquires, and it is deleted before its session ends.
 	lockDirs []wire.Path
@@ -39,7 +62,7 @@ func newQueues(x *run) *queues {
 	if len(q.grants) == 0 && !slices.ContainsFunc(x.Facts, isContending) {
 		return q
 	}
-	q.nodes = x.ephemerals()
+	q.nodes, q.faults, q.permits = x.ephemerals(), x.FaultSpans(), x.Permits()
 	for _, g := range q.grants {
 		n := last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) })
 		if !g.election && n != nil && n.created > g.start && !n.exists() && n.removal != withSession && !slices.Contains(q.lockDirs, n.dir()) {
@@ -48,8 +71,22 @@ func newQueues(x *run) *queues {
 	}
 	for _, g := range q.grants {
 		g.node = last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && q.serves(g, n) })
+		if g.isOneOfSeveral() {
+			g.node = last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && n.isNamed(g.name) })
+		}
 	}
 	return q
+}
+
+// isOneOfSeveral reports whether the holder of a lock holds others too. Only a name then tells which node is this lock's.
+func (g *grant) isOneOfSeveral() bool {
+	return g.acquire != nil && g.acquire.Detail != nil && g.acquire.Detail.Requested != 0
+}
+
+// isNamed reports whether a lock is named after the node or its parent.
+func (n *ephemeral) isNamed(lock string) bool {
+	name := path.Clean("/" + lock)
+	return strings.HasSuffix(string(n.path), name) || strings.HasSuffix(string(n.dir()), name)
 }
 
 func isContending(f history.Fact) bool {
@@ -76,7 +113,7 @@ func (q *queues) ofLock(name string, n *ephemeral) bool {
 func (x *run) lockGrants() (all []*grant) {
 	for _, h := range x.Holds() {
 		a := h.Acquire
-		all = append(all, &grant{client: a.Client, name: a.Name, start: a.Call, from: a.Return, until: h.Until, at: a.ReturnAt, evidence: a.Call})
+		all = append(all, &grant{client: a.Client, name: a.Name, start: a.Requested(), from: a.Return, until: h.Until, at: a.ReturnAt, evidence: a.Call, acquire: a})
 	}
 	return all
 }

@@ -56,8 +56,9 @@ func (n *noticeCheck) before(next *history.Fact, d *ledger, r *checkers.Result) 
 				"at %s, after %s connected and without faults, %s", next.At, n.bound, deposed.text)
 		case !n.unheard(f.Client, since, next.At):
 		case n.strict:
-			r.Find(deposed.rule, "it is partitioned", outcome.Bug, append(deposed.evidence, f.Seq),
+			r.Find(deposed.rule, partitioned, outcome.Bug, append(deposed.evidence, f.Seq),
 				"at %s, after %s without a message from the servers, %s", next.At, n.bound, deposed.text)
+		case n.holdRules: // checkOverstays decides
 		case !slices.Contains(n.counted, f):
 			n.counted = append(n.counted, f)
 			r.Threat(n.guest(f.Client).partitionDefect().ID, 1)

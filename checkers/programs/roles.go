@@ -62,6 +62,7 @@ func (d *ledger) wrote(client int, n *history.Fact) bool {
 const (
 	registeredTwice = "registered more than once"
 	twoLeaders      = "two leaders"
+	partitioned     = "it is partitioned"
 )
 
 func (d *ledger) checkLeader(f *history.Fact, t *tree) *mismatch {

@@ -24,6 +24,8 @@ const (
 	LeaderElected   = "leader-elected"
 	LockGranted     = "lock-granted"
 	GrantIsLive     = "grant-is-live"
+	OneHolder       = "one-holder"
+	HolderNotified  = "holder-notified"
 )
 
 // The checkers.
@@ -43,6 +45,7 @@ const (
 	reauthenticating = "client with credentials reconnected"
 	viewedChanged    = "viewed node changed"
 	registeredLost   = "session lost while registered"
+	holderLost       = "node lost while holding"
 	leaderLost       = "session lost while leading"
 	lostWhileWaiting = "session lost before a grant"
 )
@@ -66,6 +69,8 @@ var rules = []checkers.Rule{
 	rule(LeaderElected, waitersName, checkers.Progress, leaderLost, "Once the faults are over, an election that has a candidate gets a leader."),
 	rule(LockGranted, waitersName, checkers.Progress, waited, "Once the faults are over, a lock that has waiters gets a holder."),
 	rule(GrantIsLive, grantsName, checkers.Safety, lostWhileWaiting, "A program does not get a lock, or become the leader, on a session or lease that has already ended."),
+	rule(OneHolder, grantsName, checkers.Safety, lostWhileWaiting, "While a holder or a leader has its session or lease, no other program takes its place."),
+	rule(HolderNotified, declarationsName, checkers.Progress, holderLost, "A running holder without a fencing token gives up its lock when its session or lease has run out."),
 }
 
 // Rules returns the rules of this package.
@@ -79,7 +84,7 @@ func All() []checkers.Checker {
 // Waiters checks that locks get holders and elections get leaders after the faults.
 func Waiters() checkers.Checker { return checker(waitersName, checkWaiters) }
 
-// Grants checks that no lock or leadership is acquired on a session or lease that has ended.
+// Grants checks that no lock or leadership is acquired on a session or lease that has ended, or beside a live holder.
 func Grants() checkers.Checker { return checker(grantsName, checkGrants) }
 
 // Clients checks that clients recover, come to rest, keep their credentials, and leak neither goroutines nor connections.
@@ -88,7 +93,9 @@ func Clients() checkers.Checker {
 }
 
 // Declarations checks what programs declare against the true state of the nodes.
-func Declarations() checkers.Checker { return checker(declarationsName, checkDeclarations) }
+func Declarations() checkers.Checker {
+	return checker(declarationsName, checkDeclarations, checkOverstays)
+}
 
 // Hangs checks that programs return.
 func Hangs() checkers.Checker { return checker(hangsName, checkHangs) }

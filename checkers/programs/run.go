@@ -3,8 +3,10 @@ package programs
 import (
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 )
 
@@ -19,6 +21,10 @@ type run struct {
 	guests   []*guest      // that have dialed or returned, in that order
 	// contenders are the processes that have an AcquireBegan.
 	contenders map[int]bool
+	holdRules  bool                  // see history.Log.HoldRules
+	stallTime  time.Duration         // the Patience of ProgressAwaited, or 0
+	sent       map[int][]*history.Op // set by the first requestsBetween
+	zooKeeper  bool                  // see hasSessions
 }
 
 // census is what the programs had at one instant.
@@ -36,7 +42,8 @@ type guest struct {
 }
 
 func newRun(e *checkers.Evidence) *run {
-	x := &run{Evidence: e, contenders: map[int]bool{}}
+	x := &run{Evidence: e, contenders: map[int]bool{}, holdRules: e.HoldRules}
+	x.zooKeeper = slices.ContainsFunc(e.Ops, func(op history.Op) bool { return op.Kind == history.Wire && isHandshake(&op) })
 	for i := range e.Facts {
 		switch f := &e.Facts[i]; f.Kind {
 		case history.Healed:
@@ -60,7 +67,10 @@ func (x *run) indexDetail(f *history.Fact) {
 	case f.Kind == history.Dialed:
 		g := x.guest(f.Client)
 		g.dials = append(g.dials, f)
+	case f.Kind == history.ProgressAwaited:
+		x.holdRules, x.stallTime = x.holdRules || f.Guest.HoldRules, f.Guest.Patience
 	case f.Kind == history.Census:
+		x.holdRules = x.holdRules || f.Guest.HoldRules
 		x.censuses = append(x.censuses, &census{Fact: f})
 	case f.Guest.Group == nil || len(x.censuses) == 0:
 	case f.Kind == history.Blocked:
@@ -70,6 +80,14 @@ func (x *run) indexDetail(f *history.Fact) {
 		c := x.censuses[len(x.censuses)-1]
 		c.connections = append(c.connections, f)
 	}
+}
+
+// stoppedAt returns when all programs were told to stop, or clock.Never.
+func (x *run) stoppedAt() clock.Instant {
+	if len(x.censuses) == 0 {
+		return clock.Never
+	}
+	return x.censuses[0].Guest.Since
 }
 
 func (x *run) guest(client int) *guest {

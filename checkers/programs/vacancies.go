@@ -11,10 +11,14 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// vacancies returns the stalls of the elections that have a candidate and no leader.
+// vacancies returns the stalls of the elections that have a candidate and no leader, or that have lost a candidate for good.
 func (m *moment) vacancies() (all []stall) {
 	for _, path := range m.elections() {
-		all = append(all, m.vacancy(path)...)
+		stalls := m.vacancy(path)
+		if len(stalls) == 0 && m.holdRules {
+			stalls = m.dropouts(path)
+		}
+		all = append(all, stalls...)
 	}
 	return all
 }
@@ -68,7 +72,8 @@ func (m *moment) vacancy(path wire.Path) []stall {
 		s.since, s.evidence = max(vacant, m.timeOf(lost.deleted)), append(s.evidence, lost.deleted)
 		s.text += fmt.Sprintf("; the node %s of %s was deleted when its session expired at %s, and no program has a node now", lost.path, who(m, lost.client), m.timeOf(lost.deleted))
 	default:
-		return nil
+		s.since = vacant
+		return m.deserted(path, s)
 	}
 	return []stall{s}
 }

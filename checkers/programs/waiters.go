@@ -41,8 +41,9 @@ func (x *run) openAcquires() (all []*history.Fact) {
 // holders returns the grants that have not ended, of every lock and election: a waiter may be waiting for a lock that another
 // program calls by another name. A holder that waits for a lock itself is left out, because that may be a deadlock.
 func (m *moment) holders() []*grant {
+	waiting := slices.Concat(m.waiting, m.undeclared)
 	return slices.DeleteFunc(slices.Clone(m.grants), func(g *grant) bool {
-		return g.until != checkers.Endless || slices.ContainsFunc(m.waiting, func(w *history.Fact) bool { return w.Client == g.client })
+		return g.until != checkers.Endless || slices.ContainsFunc(waiting, func(w *history.Fact) bool { return w.Client == g.client })
 	})
 }
 
@@ -73,9 +74,13 @@ func (m *moment) idleLock() []stall {
 		return nil
 	}
 	s, name := stall{rule: LockGranted, shape: "no waiter gets the lock", evidence: m.lastTurn()}, ""
+	waiting := m.waiting
+	if len(waiting) == 0 && m.now.Sub(free) > busyGap {
+		waiting = m.undeclared
+	}
 	switch tries := m.triesSince(free); {
-	case len(m.waiting) > 0:
-		w := m.waiting[0]
+	case len(waiting) > 0:
+		w := waiting[0]
 		name, s.since, s.evidence = string(w.Path), max(free, w.At), append(s.evidence, w.Seq)
 		s.text = fmt.Sprintf("%s has waited for %s since %s", who(m, w.Client), name, w.At)
 	case len(tries) == 0 || m.now.Sub(tries[len(tries)-1].at) > retryGap:
@@ -87,12 +92,21 @@ func (m *moment) idleLock() []stall {
 		name, s.since, s.evidence = latest.lock, first.at, append(s.evidence, first.position, latest.position)
 		s.text = fmt.Sprintf("all %d attempts to get the lock from %s to %s have failed", len(tries), first.at, latest.at)
 	}
+	if m.holdRules && slices.ContainsFunc(m.grants, func(g *grant) bool { return g.name == name && g.until == checkers.Endless && m.waitsForAnother(g) }) {
+		s.shape += outcome.Finer + "the holders wait for each other"
+		s.text += ", and every program that holds a lock waits for another"
+		return []stall{s}
+	}
 	s.text += ", although no program holds a lock"
 	if head := m.head(name); head != nil {
 		s.shape += outcome.Finer + "behind a node whose owner does not hold it"
 		m.blame(&s, head)
 	}
 	return []stall{s}
+}
+
+func (m *moment) waitsForAnother(g *grant) bool {
+	return slices.ContainsFunc(slices.Concat(m.waiting, m.undeclared), func(w *history.Fact) bool { return w.Client == g.client && string(w.Path) != g.name })
 }
 
 // head returns the oldest existing node of a lock, or nil.
@@ -169,13 +183,27 @@ func (m *moment) triesSince(since clock.Instant) (all []try) {
 	return all
 }
 
+// isOvertaken reports whether several attempts have got a lock that began after a waiter's last request about a node.
+func (m *moment) isOvertaken(w *history.Fact) bool {
+	latest := last(m.requestsBetween(w.Client, 0, checkers.Endless), func(op *history.Op) bool { return op.Path != "" })
+	turns := 0
+	for _, g := range m.grants {
+		if g.name == string(w.Path) && g.start > latest.Call {
+			turns++
+		}
+	}
+	return latest.Watches && turns >= minTries
+}
+
 // forgottenWaiters returns the ZooKeeper clients that began to wait during the faults, and do nothing while later requests get the
 // lock. No lock allows that: a fair one is not overtaken, and the waiters of an unfair one try again.
 func (m *moment) forgottenWaiters() (all []stall) {
 	if slices.ContainsFunc(m.holders(), func(g *grant) bool { return m.now.Sub(g.at) > recently }) {
 		return nil
 	}
-	for _, w := range m.waiting {
+	// Undeclared waiters are watched only once they have been overtaken, so that a fair lock prolongs no run.
+	overtaken := slices.DeleteFunc(slices.Clone(m.undeclared), func(w *history.Fact) bool { return !m.isOvertaken(w) })
+	for _, w := range slices.Concat(m.waiting, overtaken) {
 		latest := last(m.requests(m.guest(w.Client), checkers.Endless), func(*history.Op) bool { return true })
 		if w.At > m.healed.At || latest == nil {
 			continue

@@ -1,0 +1,83 @@
+package programs_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// stop tells the programs of a run with the rules of holds to stop.
+func (s *script) stop() *script {
+	s.now = s.now.Add(time.Second)
+	s.tell(0, history.Census, "", &history.Guest{Since: s.now, HoldRules: true})
+	return s
+}
+
+func (s *script) fault(kind string, client int, from, to time.Duration) {
+	f, hosts := &history.Fault{Kind: kind}, &history.Hosts{Clients: []int{client}}
+	s.at(from).fact(history.Fact{Kind: history.FaultOn, Fault: f, Hosts: hosts})
+	s.at(to).fact(history.Fact{Kind: history.FaultOff, Fault: f, Hosts: hosts})
+}
+
+func TestOneHolder(t *testing.T) {
+	const live = "one-holder: overlap with a live session"
+	twoLeaders := func(between func(*script)) *script {
+		s := begin()
+		s.change(lockNode(1), 1, "")
+		s.change(lockNode(2), 2, "")
+		s.tell(1, history.DeclaredLeader, "/lock", nil)
+		between(s.at(time.Second))
+		s.tell(2, history.DeclaredLeader, "/lock", nil)
+		s.tell(1, history.DeclaredNotLeader, "/lock", nil)
+		return s.stop()
+	}
+	deletedBy := func(client int) func(*script) {
+		return func(s *script) {
+			s.send(client, history.Op{Name: "delete", Path: lockNode(1)}, history.Pending)
+			s.change(lockNode(1), 1)
+		}
+	}
+	twoLeaders(func(*script) {}).finds(t, live)
+	twoLeaders(deletedBy(1)).finds(t, live+"; after deleting its own node")
+	twoLeaders(deletedBy(2)).finds(t, live)
+	twoLeaders(deletedBy(3)).finds(t)
+	twoLeaders(func(s *script) { s.tell(1, history.DeclaredNotLeader, "/lock", nil) }).finds(t)
+	twoLeaders(func(s *script) {
+		s.fact(history.Fact{Kind: history.SessionClosing, Server: 1, Session: 1})
+		s.expire(1, lockNode(1))
+	}).finds(t)
+}
+
+func TestOverstays(t *testing.T) {
+	// Client 1 is cut off from a service without sessions, and client 2 takes the lock.
+	replaced := func(lease time.Duration) *script {
+		s := &script{log: history.Log{HoldRules: true}}
+		if lease > 0 {
+			s.tell(1, history.LeaseGranted, "", &history.Guest{TTL: lease, Since: clock.Instant(0)})
+		}
+		s.lockOp(1, history.Acquire, history.OK, func() {})
+		s.fault("cut", 1, time.Second, healed)
+		s.lockOp(2, history.Acquire, history.OK, func() {})
+		return s.heal()
+	}
+	const lease, late = 2 * time.Second, healed + 5*time.Second
+	require.True(t, replaced(lease).undecided())
+	require.False(t, replaced(lease).at(late).undecided())
+	replaced(lease).at(late).stop().finds(t, "holder-notified: its lease ran out")
+
+	paused := replaced(lease)
+	paused.fault("pause", 1, healed, late)
+	paused.stop().finds(t)
+
+	require.True(t, replaced(0).at(late).undecided())
+	replaced(0).giveUp().stop().finds(t, "holder-notified: two holders")
+
+	letsGo := replaced(0).at(late)
+	letsGo.lockOp(1, history.Release, history.OK, func() {})
+	require.False(t, letsGo.undecided())
+	letsGo.giveUp().stop().finds(t)
+}
