@@ -43,6 +43,7 @@ func TestAProcessHoldsSeveralLocks(t *testing.T) {
 			p.AcquiredAs("common", 0, 0)
 			p.AcquiredAs(p.Host(), 0, 0)
 			release(p)
+			briefly(p)
 		}
 	}
 	require.Empty(t, twoClients(t, taking(func(p *Process) { p.Released(); p.Released() })))
@@ -92,6 +93,20 @@ func TestAHoldThatTakesNoTimeLastsUntilItsNodeIsDeleted(t *testing.T) {
 		conn.Delete(node, -1)
 	})
 	require.Equal(t, []string{"one-holder: overlap with a live session; before the holder's node was deleted"}, found)
+}
+
+func TestClosingItsOwnSessionExcusesNoHolder(t *testing.T) {
+	closing := func(then func(*Process)) func(*Process, *zk.Conn) {
+		return func(p *Process, conn *zk.Conn) {
+			awaitTurn(p.Context(), conn, "/election")
+			p.Leading("/election")
+			briefly(p)
+			conn.Close()
+			then(p)
+		}
+	}
+	require.Empty(t, twoClients(t, closing(func(*Process) {})))
+	require.Equal(t, []string{"one-holder: overlap after closing its own session"}, twoClients(t, closing(briefly)))
 }
 
 func TestAHolderThatIsCutOffMustLetGo(t *testing.T) {

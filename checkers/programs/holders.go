@@ -47,11 +47,14 @@ func (q *queues) exclude(grants []*grant, r *checkers.Result) {
 	}
 	for _, o := range q.Overlaps(holds) {
 		first, second := grantOf[o.First], grantOf[o.Second]
-		if o.Class != outcome.Bug || first.client == second.client || q.cannotKnow(first, second) || q.cannotKnow(second, second) {
+		closed := q.outstaysClose(first, second)
+		if o.Class != outcome.Bug && !closed || first.client == second.client || q.cannotKnow(first, second) || q.cannotKnow(second, second) {
 			continue
 		}
 		shape, state, proof := o.Shape, "still held it", []uint64{first.evidence, second.evidence}
 		switch n := first.node; {
+		case closed:
+			shape, proof = "overlap after closing its own session", append(proof, n.deleted)
 		case first.until < second.from:
 			shape += outcome.Finer + "before the holder's node was deleted"
 			state, proof = fmt.Sprintf("still had its node %s", n.path), append(proof, n.deleted)
@@ -62,6 +65,18 @@ func (q *queues) exclude(grants []*grant, r *checkers.Result) {
 		r.Find(OneHolder, shape, outcome.Bug, proof, "%s %s at %s, and %s when %s also got it at %s%s",
 			who(r, first.client), first.verb(), first.at, state, who(r, second.client), second.at, o.Detail)
 	}
+}
+
+// outstaysClose reports whether a holder closed the session of its node, and then went on beside the next. A program may
+// end its hold right after the close, as by returning.
+func (q *queues) outstaysClose(g, next *grant) bool {
+	n, end := g.node, q.endOf(g)
+	if n == nil || n.removal != withSession || n.deleted > next.from || end <= next.at || q.wasHindered(g, g.from, g.until) {
+		return false
+	}
+	return slices.ContainsFunc(q.requestsBetween(g.client, g.from, n.deleted), func(op *history.Op) bool {
+		return isClose(op) && op.Session == n.session && op.Status == history.OK && end > op.ReturnAt.Add(reactionBesideRival)
+	})
 }
 
 // asHold describes a grant for checkers.Evidence.Overlaps, with what its node adds to the declarations.

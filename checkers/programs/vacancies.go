@@ -128,7 +128,8 @@ func (m *moment) lastDeclaration(client int, path wire.Path) *history.Fact {
 func (m *moment) endedUnasked(n *ephemeral) bool {
 	expired := func(f history.Fact) bool { return f.Kind == history.SessionExpired && f.Session == n.session }
 	resigns := func(op history.Op) bool {
-		return op.Kind == history.Wire && op.Session == n.session && (isClose(&op) || op.Name == wire.OpDelete.String() && op.Path == n.path)
+		inTime := op.Call < n.deleted || !m.holdRules
+		return inTime && op.Kind == history.Wire && op.Session == n.session && (isClose(&op) || op.Name == wire.OpDelete.String() && op.Path == n.path)
 	}
 	return (n.removal == withData || n.removal == withSession && slices.ContainsFunc(m.Facts, expired)) && !slices.ContainsFunc(m.Ops, resigns)
 }
