@@ -17,11 +17,11 @@ import (
 )
 
 // Draw draws the plan of a seed.
-func (s *Scenario) Draw(seed uint64) *Plan { return s.draw(seed, Engine) }
+func (s *Scenario) Draw(seed uint64) *Plan { return s.draw(seed, Engine, (*patterns.System).Draw) }
 
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class
 // archives of stored plans are trained on such a plan.
-func (s *Scenario) draw(seed uint64, engine int) *Plan {
+func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
 	key := rng.New(seed).Of(s.Name)
 	p := &Plan{
 		Version: PlanVersion, Scenario: s.Name, Seed: strconv.FormatUint(seed, 10), Noise: noise(key.Of("noise").Uint64()),
@@ -67,33 +67,11 @@ func (s *Scenario) draw(seed uint64, engine int) *Plan {
 	for c := 1; s.Ops != nil && c <= s.Clients; c++ {
 		p.Ops = append(p.Ops, s.Ops(key.Of("ops").Int(uint64(c)), c)...)
 	}
-	p.Faults = append(p.Faults, s.drawBasicFaults(key, p)...)
-	if s.troubles != nil && s.Faults.Max > 0 {
-		p.Faults = append([]fault.Clause{}, s.troubles(key.Of("troubles"), p, p.Faults)...)
-	}
 	if s.unknownGuests {
 		p.drawForUnknownGuests(key.Of("guests"))
 	}
-	if s.Story != nil {
-		p.Faults = append(p.Faults, s.Story(key.Of("story"))...)
-	}
-	var outages []fault.Clause
-	if s.service().isCluster() {
-		outages = s.drawForCluster(key, p)
-		p.Knobs.NoZeroTails = s.omitsZeroTails(seed)
-	} else if s.Production {
-		p.Faults = append(p.Faults, patterns.Production(key.Of("production"), s.Faults, seed)...)
-	}
-	s.drawSystem(p, key.Of("system"), seed)
-	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
-	if s.Core {
-		p.Lasting = patterns.Lasting(key.Of("lasting"), s.Servers, s.Settle)
-	}
-	if s.Fix != nil {
-		s.Fix(p)
-	}
-	s.LimitRestarts(p)
-	p.makeRoomFor(outages)
+	s.setStartup(p)
+	s.setFaults(p, faults(s.forPatterns(p, seed), seed))
 	s.drawRoot(p, settings)
 	return p
 }
@@ -138,59 +116,23 @@ func (s *Scenario) date() time.Time {
 	return s.Date.UTC()
 }
 
-// drawForUnknownGuests adapts a new plan to programs that choose their own session timeouts and leases. It must be called
-// while the plan has only the faults of the fault set.
+// drawForUnknownGuests adapts a new plan to programs that choose their own session timeouts and leases.
 func (p *Plan) drawForUnknownGuests(key rng.Key) {
 	p.FollowSessions = true
 	// Other plans deliver a backlog at the moment of healing. That is what Linux does at best, and it has races of its own.
 	p.Knobs.TCPBackoff = key.Of("tcp backoff").Chance(1, 3)
-	// The timeout of a cluster is that of its servers, so half of its plans keep their faults around that.
-	if !p.GuestServers || key.Of("scaled").Chance(1, 2) {
-		patterns.Scale(p.Faults)
-	}
-	if p.GuestServers && p.Servers == 1 && p.Clients > 0 {
-		patterns.AimAtOnlyServer(p.Faults)
-	}
 	if !p.GuestServers { // ZooKeeper looks once a minute, which a run of seconds would never see
 		p.Knobs.ContainerCheck = workloads.AnyOrder(key.Of("containers"), 200*time.Millisecond, 5*time.Second)
 	}
 }
 
-// omitsZeroTails leaves one kind of crash state out of every other plan, as swarm testing does. Many stock servers refuse to
-// start from a log that ends in zeros. Such a run never reads the data back, so that one failure would hide every lost write.
-func (s *Scenario) omitsZeroTails(seed uint64) bool {
-	return seed%2 == 1 && slices.ContainsFunc(s.service().Roles, func(r Role) bool { return r.Command != nil && r.Disk })
-}
-
-// drawSystem adds to a plan what only a scenario file has. It is called when the plan has all other faults.
-func (s *Scenario) drawSystem(p *Plan, key rng.Key, seed uint64) {
-	if s.System == nil {
-		return
-	}
-	if p.FromReady = s.knowsReadiness(); s.System.Workload != nil {
+// setStartup records how the programs of a scenario file are brought up and driven.
+func (s *Scenario) setStartup(p *Plan) {
+	if s.System.ReadyWorkload() != nil {
 		p.Driven = driver.DefaultOptions()
 	}
+	p.FromReady = s.knowsReadiness()
 	p.DurableSetup = p.FromReady && (s.System.Setup != nil || s.System.HasContainerServers()) && !s.System.StartupCrashes
-	p.Faults = append(p.Faults, s.System.DrawActions(key.Of("actions"), s.Faults, p.Faults)...)
-	if s.drawsClusterDefaults() {
-		p.Faults = s.takeTurns(key, seed, p.Faults)
-	}
-	if crashes := s.System.DrawStartupCrashes(key.Of("startup"), s.Faults); crashes != nil {
-		p.Faults, p.FromReady = crashes, false
-	}
-	if s.System.OnlyListedKinds { // crash points stall a thread whatever the kinds are
-		p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() && !slices.Contains(s.Faults.Kinds, c.Kind) })
-	}
-	p.Faults = s.System.Spare(p.Noise[0].Key, p.Faults)
-}
-
-// makeRoomFor lengthens the plan by each outage that Scenario.Fix has left in it.
-func (p *Plan) makeRoomFor(outages []fault.Clause) {
-	for _, c := range outages {
-		if slices.Contains(p.Faults, c) {
-			p.Duration = min(p.Duration+c.For, max(p.Duration, maxDuration))
-		}
-	}
 }
 
 const (

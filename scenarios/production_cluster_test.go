@@ -65,7 +65,13 @@ func TestALongOutageLengthensThePlanUnlessItIsLeftOut(t *testing.T) {
 	for seed := range uint64(100) {
 		p := s.Draw(seed)
 		require.NoError(t, s.Admit(p))
-		if extra := p.Duration - clock.Span(s.Duration); extra > 0 {
+		usual := clock.Span(s.Duration)
+		for _, c := range p.Faults {
+			if c.Pattern == "deposed-leader" {
+				usual = max(usual, c.At+c.For)
+			}
+		}
+		if extra := p.Duration - usual; extra > 0 {
 			long++
 			require.True(t, slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.For == extra && c.At+c.For < p.Duration }))
 		}

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -35,7 +36,9 @@ func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
 func (s *Scenario) trainingPlan(engine int) *Plan {
 	plain := *s
 	plain.variant = nil
-	p := plain.draw(1, engine)
+	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
+		return system.DrawTraining(seed, s.System != nil)
+	})
 	p.Faults, p.Lasting, p.LeanJVM = nil, nil, false
 	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails = false, false
 	if p.Root != nil {

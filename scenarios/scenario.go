@@ -49,6 +49,8 @@ type Scenario struct {
 	// Production adds what guests meet in production: session expiries, broken connections, rolling restarts and DNS failures.
 	// A cluster gets long outages in place of the expiries.
 	Production bool
+	// excluded are the kinds that were given to Without.
+	excluded []fault.Kind
 	// Core says that in the end only a quorum of the servers is healed. The others stay broken, and Settle
 	// is how long the quorum then has.
 	Core bool

@@ -24,65 +24,28 @@ func (s *Scenario) AddStory(draw func(key rng.Key) []fault.Clause) {
 
 // StoryOf returns the faults that the Story adds to the plan of a seed.
 func (s *Scenario) StoryOf(seed uint64) []fault.Clause {
-	if s.Story == nil {
-		return nil
-	}
-	return s.Story(rng.New(seed).Of(s.Name).Of("story"))
+	return s.storySystem(seed).DueStory(seed)
 }
 
 // Without leaves faults of these kinds out of all plans.
 func (s *Scenario) Without(kinds ...fault.Kind) {
 	unwanted := func(k fault.Kind) bool { return slices.Contains(kinds, k) }
 	s.Faults.Kinds = slices.DeleteFunc(slices.Clone(s.Faults.Kinds), unwanted)
-	s.alsoFix(func(p *Plan) {
-		p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return unwanted(c.Kind) })
-	})
+	s.excluded = slices.Concat(s.excluded, kinds)
 }
 
 // MoveServers restarts all servers at new addresses in half of the plans: at once, or one after the other.
-func (s *Scenario) MoveServers() { s.inHalfOfPlans("moves", patterns.Moves) }
+func (s *Scenario) MoveServers() { s.AddStory(patterns.Moves(s.Faults)) }
 
 // LoseData brings the ensemble back empty, or from an old backup, in half of the plans.
-func (s *Scenario) LoseData() { s.inHalfOfPlans("data loss", patterns.DataLoss) }
-
-func (s *Scenario) inHalfOfPlans(purpose string, draw func(rng.Key, fault.Menu) []fault.Clause) {
-	menu := s.Faults
-	s.AddStory(func(key rng.Key) []fault.Clause {
-		if key = key.Of(purpose); key.Chance(1, 2) {
-			return nil
-		}
-		return draw(key, menu)
-	})
-}
-
-// What can happen to controlled guests, besides pauses.
-var (
-	deaths = []fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}
-	skews  = []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}
-)
-
-// diskErrors are the faults that make calls on a disk fail.
-var diskErrors = []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}
+func (s *Scenario) LoseData() { s.AddStory(patterns.DataLoss(s.Faults)) }
 
 // KillGuests makes guests die now and then, and begin again; most often when they have just got a lock. Only
 // tier B can run what is drawn then.
-func (s *Scenario) KillGuests() { s.drawForGuests("deaths of guests", deaths) }
+func (s *Scenario) KillGuests() { s.AddStory(patterns.Kills(s.Faults, s.unknownGuests)) }
 
 // SkewGuests makes the clocks of guests run at other rates, stand still, and show other times; likewise.
-func (s *Scenario) SkewGuests() { s.drawForGuests("clocks of guests", skews) }
-
-// drawForGuests adds up to three faults to each plan, and leaves the rest of it as it was.
-func (s *Scenario) drawForGuests(purpose string, kinds []fault.Kind) {
-	menu, unknown := s.Faults, s.unknownGuests
-	menu.Guests, menu.ClientsOnly, menu.Kinds, menu.Max = false, true, kinds, 3
-	s.AddStory(func(key rng.Key) []fault.Clause {
-		faults := fault.Draw(key.Of(purpose), menu)
-		if unknown {
-			patterns.Scale(faults)
-		}
-		return faults
-	})
-}
+func (s *Scenario) SkewGuests() { s.AddStory(patterns.Clocks(s.Faults, s.unknownGuests)) }
 
 // LimitRestarts removes faults that restart guests, until the plan has no more incarnations than a run has room for.
 // It picks them at random, so that the others stay spread over the run, and keeps those at crash points longest.
@@ -90,7 +53,7 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 	for s.admitIncarnations(p) != nil {
 		var restarts, timed []int
 		for i, c := range p.Faults {
-			if !slices.Contains(deaths, c.Kind) && !slices.Contains(diskErrors, c.Kind) {
+			if !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(patterns.DiskErrorKinds, c.Kind) {
 				continue
 			}
 			if restarts = append(restarts, i); !c.AtCrashPoint() {
@@ -129,9 +92,9 @@ func (s *Scenario) incarnations(p *Plan, k *runner.Kind) (n int) {
 		n = servers*(1+sim.MaxRestarts) + 1 // and the probe
 	}
 	for _, c := range p.Faults {
-		if c.NeedsOwnClient() && slices.Contains(deaths, c.Kind) {
+		if c.NeedsOwnClient() && slices.Contains(patterns.CrashKinds, c.Kind) {
 			n += min(clients, 1)
-		} else if slices.Contains(deaths, c.Kind) || slices.Contains(diskErrors, c.Kind) || c.Kind.Damages() {
+		} else if slices.Contains(patterns.CrashKinds, c.Kind) || slices.Contains(patterns.DiskErrorKinds, c.Kind) || c.Kind.Damages() {
 			n += servers
 		}
 	}

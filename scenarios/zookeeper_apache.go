@@ -109,7 +109,7 @@ func (s *Scenario) OnApache() error {
 		if fix != nil {
 			fix(p)
 		}
-		p.Faults, p.Knobs, p.Modes = slices.DeleteFunc(p.Faults, needsBuiltInServers), p.Knobs.onApache(), Modes{}
+		p.Knobs, p.Modes = p.Knobs.onApache(), Modes{}
 	}
 	return cmp.Or(trap.Available(), err)
 }

@@ -237,7 +237,7 @@ func TestADefaultHuntSweepsTheFirstRequests(t *testing.T) {
 	}
 	for _, on := range []string{fault.OnRequest, fault.OnReply, fault.OnCommitted} {
 		for i := range 3 * 33 {
-			c := fault.Clause{Kind: fault.Reset, Who: fault.Client(1 + i%3), On: on, Nth: 1 + i/3}
+			c := fault.Clause{Kind: fault.Reset, Who: fault.Client(1 + i%3), On: on, Nth: 1 + i/3, Pattern: "reset-sweep"}
 			require.True(t, slices.Contains(drawn, c), c)
 		}
 	}

@@ -155,6 +155,8 @@ type FaultCount struct {
 	Refused  int    `json:"refused"`  // it would have been more than the service promises to survive
 	// Seen is how often the trigger of a fault happened, if that was too seldom for the fault to begin.
 	Seen int `json:"seen,omitempty"`
+	// Pattern is that of the fault in the plan.
+	Pattern string `json:"pattern,omitempty"`
 }
 
 // Totals sums lines of ledgers.

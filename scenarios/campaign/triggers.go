@@ -56,9 +56,8 @@ func (a *aimer) aim(s *scenarios.Scenario, p *scenarios.Plan) {
 	if w.DependsOnPrograms(p.Faults) {
 		w.Counts = a.counterOf(s, p)()
 	}
-	if p.Faults = w.Aim(p.Faults, p.Noise[0].Key); s.System != nil {
-		p.Faults = s.System.Spare(p.Noise[0].Key, p.Faults)
-	}
+	p.Faults = w.Aim(p.Faults, p.Noise[0].Key)
+	s.Restrict(p)
 }
 
 // counterOf returns the function that gives the counts for a plan.

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -22,7 +23,7 @@ func (d deck) aftershocks(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	q := newQuakes(s, key)
 	p.Faults = p.Faults[:0]
 	for i, at := range epicentres(p, s.Faults, key) {
-		p.Faults = append(p.Faults, q.draw(at, key.Int(uint64(i)))...)
+		p.Faults = append(p.Faults, patterns.Named(Aftershocks, q.draw(at, key.Int(uint64(i))))...)
 	}
 	p.Faults = inOrder(slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return c.At >= p.Duration }))
 	return p

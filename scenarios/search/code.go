@@ -4,6 +4,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -105,7 +106,7 @@ func eventful(p *scenarios.Plan, key rng.Key) clock.Span {
 func refault(s *scenarios.Scenario, p *scenarios.Plan, key rng.Key) *scenarios.Plan {
 	q := *p
 	q.Noise = scenarios.Noise{{Key: key.Of("noise").Uint64()}}
-	q.Faults = fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))
+	q.Faults = patterns.Named(Guided, fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key)))
 	for i, c := range p.Faults {
 		if key.Of("keep").Int(uint64(i)).Chance(1, 2) {
 			q.Faults = append(q.Faults, c)

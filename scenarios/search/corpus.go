@@ -78,7 +78,7 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 			return t, false
 		}
 		t.Plan.Seed = by(way, t.Plan.Seed)
-		s.LimitRestarts(t.Plan)
+		s.Restrict(t.Plan)
 		return t, t.Plan.Validate() == nil
 	}
 	var parent *scenarios.Plan
@@ -104,7 +104,7 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 		t.Plan = change(parent, other, at, key)
 	}
 	t.Plan.Seed = by(way, t.Plan.Seed)
-	s.LimitRestarts(t.Plan)
+	s.Restrict(t.Plan)
 	return t, t.Plan.Validate() == nil && s.Admit(t.Plan) == nil
 }
 

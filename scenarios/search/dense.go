@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -24,14 +25,14 @@ func (d deck) dense(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 		crowd(p, key.Of("crowd"))
 	}
 	if s.Program != nil && key.Of("steps").Chance(2, 3) {
-		p.Faults = inOrder(append([]fault.Clause{}, stepFaults(s, p, key.Of("steps"))...))
+		p.Faults = inOrder(patterns.Named(Dense, stepFaults(s, p, key.Of("steps"))))
 		return p
 	}
-	p.Faults = append(p.Faults, fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))...)
+	more := fault.Draw(key.Of("faults"), denser(s.MenuFor(p), key))
 	if key.Of(Priorities).Chance(1, 2) {
-		p.Faults = slices.Concat(p.Faults, ranks(s.MenuFor(p), key), changePoints(s.Faults, key))
+		more = slices.Concat(more, ranks(s.MenuFor(p), key), changePoints(s.Faults, key))
 	}
-	p.Faults = inOrder(p.Faults)
+	p.Faults = inOrder(append(p.Faults, patterns.Named(Dense, more)...))
 	return p
 }
 

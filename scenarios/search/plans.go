@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -28,7 +29,7 @@ func (d deck) anew(way string) func(s *scenarios.Scenario, seed uint64) *scenari
 	}
 	return func(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 		p := draw(s, seed)
-		s.LimitRestarts(p)
+		s.Restrict(p)
 		return p
 	}
 }
@@ -40,19 +41,15 @@ func (deck) swarm(s *scenarios.Scenario, seed uint64) *scenarios.Plan { return s
 // menu and the rates are those of swarm, and what one fault is says nothing about the next.
 func (d deck) uniform(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	p := s.Draw(seed)
-	var story []fault.Clause
-	if s.Story != nil {
-		story = s.Story(rng.New(seed).Of(s.Name).Of("story"))
-	}
 	menu := s.MenuFor(p)
 	menu.Max = 1
-	faults := slices.DeleteFunc(story, func(c fault.Clause) bool { // a plan may have fewer servers than its scenario
+	faults := slices.DeleteFunc(s.StoryOf(seed), func(c fault.Clause) bool { // a plan may have fewer servers than its scenario
 		who, _ := c.Who.Named()
 		of, _ := c.Of.Named()
 		return slices.Max(slices.Concat(who, of, []int{0})) > p.Servers
 	})
-	for i := uint64(0); len(faults) < len(p.Faults); i++ {
-		faults = append(faults, fault.Draw(d.key.Of("uniform").Int(seed).Int(i), menu)...)
+	for i := uint64(0); len(faults) < len(p.Faults) && i < uint64(len(p.Faults)); i++ { // an empty fault set draws nothing
+		faults = append(faults, patterns.Named(Uniform, fault.Draw(d.key.Of("uniform").Int(seed).Int(i), menu))...)
 	}
 	p.Faults = inOrder(faults)
 	p.Seed = by(Uniform, p.Seed)

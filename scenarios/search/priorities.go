@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -21,7 +22,8 @@ import (
 func (d deck) priorities(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 	p, key := s.Draw(seed), d.key.Of(Priorities).Of(s.Name).Int(seed)
 	if s.Faults.Max > 0 {
-		p.Faults = inOrder(slices.Concat(p.Faults, ranks(s.MenuFor(p), key), changePoints(s.Faults, key)))
+		more := append(ranks(s.MenuFor(p), key), changePoints(s.Faults, key)...)
+		p.Faults = inOrder(append(p.Faults, patterns.Named(Priorities, more)...))
 	}
 	p.Seed = by(Priorities, p.Seed)
 	return p

@@ -85,7 +85,7 @@ func New(name string, all []*scenarios.Scenario, seed uint64) (Strategy, error) 
 	case Portfolio:
 		return newPortfolio(d, []string{Swarm, Priorities, Dense, Aftershocks, Crashes, Branches, Guided}), nil
 	case Crashes:
-		return sweeper{d, newCorpus()}, nil
+		return newSweeper(d)
 	case Branches, Guided:
 		return newLearner(d, name), nil
 	}
@@ -95,7 +95,7 @@ func New(name string, all []*scenarios.Scenario, seed uint64) (Strategy, error) 
 // newMixture is a portfolio of some ways, each of which is there once.
 func newMixture(d deck, ways []string) (Strategy, error) {
 	for i, way := range ways {
-		if _, err := New(way, d.scenarios, d.first); err != nil {
+		if _, err := New(way, nil, d.first); err != nil { // only the name: the others stand in for one that does not fit
 			return nil, err
 		}
 		if way == Portfolio || slices.Contains(ways[:i], way) {

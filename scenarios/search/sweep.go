@@ -68,13 +68,49 @@ type sweepPoint struct {
 	images int
 }
 
+// sweptKinds returns the crashes of a sweep. A scenario that draws no faults by itself gets only the mildest that it allows.
+func sweptKinds(s *scenarios.Scenario) []fault.Kind {
+	kinds := among(s.Faults.Kinds, fault.Kill, fault.PowerLoss)
+	switch {
+	case s.Faults.ClientsOnly:
+		return nil
+	case s.Faults.Max == 0 && len(kinds) > 0:
+		return kinds[:1]
+	}
+	return kinds
+}
+
+// crash returns the fault at the point. It has no kind if the scenario allows no crash.
+func (p sweepPoint) crash(s *scenarios.Scenario, image int, key rng.Key) fault.Clause {
+	c := p.Clause
+	c.Pattern, c.For = Crashes, millis(key.Of("for"), 20, 3000)
+	switch kinds := sweptKinds(s); {
+	case c.On == fault.OnSyncPoint:
+		c.Kind, c.Stage = fault.Stall, fault.Goroutine
+	case len(kinds) > 0 && !c.Waits() && image == 0:
+		c.Kind = rng.Pick(key.Of("kind"), kinds...)
+	case len(kinds) > 0:
+		c.Kind = kinds[len(kinds)-1] // a power loss can leave whatever a kill leaves
+	}
+	return c
+}
+
+// allowedIn reports whether the fault at the point passes the gate unchanged. A sweep must not count another as covered.
+func (p sweepPoint) allowedIn(t Try) bool {
+	c, plan := p.crash(t.Scenario, 0, rng.New(0)), *t.Plan
+	plan.Faults = []fault.Clause{c}
+	t.Scenario.Restrict(&plan)
+	return slices.Contains(plan.Faults, c)
+}
+
 type sweepCrash struct{ point, image int }
 
 // newSweep follows the sweep before, which may be nil.
 func newSweep(t Try, s Seen, before *sweep) *sweep {
 	w := &sweep{plan: t.Plan, points: slices.Concat(timedPoints(s.Points, s.Ready, t.Plan.Duration), guestPoints(s.Reached))}
+	w.points = slices.DeleteFunc(w.points, func(p sweepPoint) bool { return !p.allowedIn(t) })
 	for i := range w.points {
-		if !slices.Contains(crashes(t.Scenario), fault.PowerLoss) {
+		if !slices.Contains(sweptKinds(t.Scenario), fault.PowerLoss) {
 			w.points[i].images = 1
 		}
 	}
@@ -143,16 +179,7 @@ func (w *sweep) crash(s *scenarios.Scenario, key rng.Key) *scenarios.Plan {
 	if w.done() {
 		w.progress.Finished++
 	}
-	c := w.points[next.point].Clause
-	c.Kind, c.For = fault.Kill, millis(key.Of("for"), 20, 3000) // a scenario without crashes gets kills
-	switch kinds := crashes(s); {
-	case c.On == fault.OnSyncPoint:
-		c.Kind, c.Stage = fault.Stall, fault.Goroutine
-	case len(kinds) > 0 && !c.Waits() && next.image == 0:
-		c.Kind = rng.Pick(key.Of("kind"), kinds...)
-	case len(kinds) > 0:
-		c.Kind = kinds[len(kinds)-1] // a power loss can leave whatever a kill leaves
-	}
+	c := w.points[next.point].crash(s, next.image, key)
 	p := *w.plan
 	p.Faults, p.DiskImage = inOrder(append([]fault.Clause{c}, p.Faults...)), next.image
 	p.Knobs.NoZeroTails = false // a sweep samples all crash states
@@ -163,6 +190,15 @@ func (w *sweep) crash(s *scenarios.Scenario, key rng.Key) *scenarios.Plan {
 type sweeper struct {
 	deck
 	corpus *corpus
+}
+
+// newSweeper refuses scenarios that all rule out crashes. Those of tier A only lack them in this build, and get an empty sweep.
+func newSweeper(d deck) (Strategy, error) {
+	mayCrash := func(s *scenarios.Scenario) bool { return len(sweptKinds(s)) > 0 || !s.Exact() }
+	if len(d.scenarios) > 0 && !slices.ContainsFunc(d.scenarios, mayCrash) {
+		return nil, fmt.Errorf("the strategy %s needs the fault kill or powerloss, and %s allows neither for its servers", Crashes, d.scenarios[0].Name)
+	}
+	return sweeper{d, newCorpus()}, nil
 }
 
 // Next implements Strategy. The first sweep of guest servers has no other fault, so that it reaches every point of

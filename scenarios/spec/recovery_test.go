@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -76,11 +78,15 @@ func TestPlansCrashAServerAfterARename(t *testing.T) {
 	assert.Zero(t, countPlans(plansOf(t, strings.Replace(twoRoles, "disk: true, ", "", 1)), afterRename))
 }
 
-func TestEverySixthPlanCrashesOnlyADependency(t *testing.T) {
+func TestOnePlanInFourCrashesOnlyADependency(t *testing.T) {
 	plans := plansOf(t, twoRoles+"    depends_on: [db]")
-	for seed := 3; seed < len(plans); seed += 6 {
+	for block := range slices.Chunk(plans[1:57], 4) {
+		i := slices.IndexFunc(block, func(p *scenarios.Plan) bool {
+			return slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Pattern == "one-role-crashes" })
+		})
+		require.NotEqual(t, -1, i, "from seed %s", block[0].Seed)
 		crashed := map[fault.Who]bool{}
-		for _, c := range plans[seed].Faults {
+		for _, c := range block[i].Faults {
 			if c.Who == fault.It() {
 				c.Who = c.Of
 			}
@@ -88,6 +94,6 @@ func TestEverySixthPlanCrashesOnlyADependency(t *testing.T) {
 				crashed[c.Who] = true
 			}
 		}
-		assert.Equal(t, map[fault.Who]bool{fault.Server(1): true, fault.Server(2): true, fault.Server(3): true}, crashed, "seed %d", seed)
+		assert.Equal(t, map[fault.Who]bool{fault.Server(1): true, fault.Server(2): true, fault.Server(3): true}, crashed, "seed %s", block[i].Seed)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -163,10 +164,10 @@ var extras = []extra{
 	{name: "clocks", add: (*scenarios.Scenario).SkewGuests},
 	{name: "moves", add: (*scenarios.Scenario).MoveServers, needsEnsemble: true},
 	{name: "data-loss", add: (*scenarios.Scenario).LoseData, needsEnsemble: true},
-	{name: "server-clocks", kinds: []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}, needsServers: true},
+	{name: "server-clocks", kinds: patterns.ClockKinds, needsServers: true},
 	{name: startupCrashes, needsServers: true}, // see deployment
-	{name: "disk-damage", add: surviveDamage, kinds: []fault.Kind{fault.Rot, fault.Rot, fault.Wipe}, needsServers: true},
-	{name: "disk-errors", kinds: []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}, needsServers: true},
+	{name: "disk-damage", add: surviveDamage, kinds: patterns.DamageKinds, needsServers: true},
+	{name: "disk-errors", kinds: patterns.DiskErrorKinds, needsServers: true},
 }
 
 func extraNames() (names []string) {

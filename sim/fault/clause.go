@@ -28,6 +28,10 @@ type Clause struct {
 	// Scaled says that For was drawn around the plan's session timeout. If clients have been granted other session
 	// timeouts or leases when the fault begins, it lasts longer or shorter by the same factor.
 	Scaled bool `json:"scaled,omitempty"`
+
+	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It has no effect on a run, and
+	// is no part of the text form.
+	Pattern string `json:"pattern,omitempty"`
 }
 
 // says returns the parameters that the clause has.

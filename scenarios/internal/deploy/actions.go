@@ -6,11 +6,8 @@ import (
 	"slices"
 	"strings"
 	"syscall"
-	"time"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -55,7 +52,7 @@ func (s *System) AdmitAction(c fault.Clause) error {
 	}
 	ofRole := c.Who == fault.Server(c.Who.Index) && slices.Contains(s.Numbers(s.RoleNamed(a.Role)), c.Who.Index)
 	switch {
-	case c != fault.Clause{Kind: c.Kind, Who: c.Who, At: c.At, On: c.On, Of: c.Of, Nth: c.Nth}:
+	case c != fault.Clause{Kind: c.Kind, Who: c.Who, At: c.At, On: c.On, Of: c.Of, Nth: c.Nth, Pattern: c.Pattern}:
 		return errors.New("an action has a time, a trigger and a target, and no length or other parameter")
 	case a.Role == "" && c.Who != fault.Servers():
 		return fmt.Errorf("the action %s has no role, so its target must be servers", a.Name)
@@ -65,46 +62,16 @@ func (s *System) AdmitAction(c fault.Clause) error {
 	return nil
 }
 
-// DrawActions draws the actions of a plan that has these faults. A lone action is in two plans of three, and each of
-// many in fewer, so that a plan has about two at most.
-func (s *System) DrawActions(key rng.Key, m fault.Menu, faults []fault.Clause) (all []fault.Clause) {
-	for _, a := range s.Actions {
-		key := key.Of(a.Name)
-		if m.Max == 0 || !key.Chance(2, uint64(len(s.Actions))+2) {
-			continue
-		}
-		for i := range 1 + key.Of("count").Below(2) {
-			c := fault.Clause{Kind: a.Kind(), Who: s.drawTarget(key.Int(i).Of("who"), a), At: drawMoment(key.Int(i), m, faults)}
-			all = append(all, c)
-		}
-	}
-	return all
-}
-
-func (s *System) drawTarget(key rng.Key, a Action) fault.Who {
+// TargetsOf returns the targets that a drawn clause of the action may have.
+func (s *System) TargetsOf(a Action) (all []fault.Who) {
 	switch {
 	case a.Role == "":
-		return fault.Servers()
+		return []fault.Who{fault.Servers()}
 	case a.Target != fault.Who{}:
-		return a.Target
+		return []fault.Who{a.Target}
 	}
-	return fault.Server(rng.Pick(key, s.Numbers(s.RoleNamed(a.Role))...))
-}
-
-// drawMoment draws when an operator acts: in half of the cases during a fault of servers, often before anyone has noticed
-// that, and in a quarter just before one, which then interrupts the action.
-func drawMoment(key rng.Key, m fault.Menu, faults []fault.Clause) clock.Span {
-	lasting := slices.DeleteFunc(slices.Clone(faults), func(c fault.Clause) bool {
-		return c.For == 0 || c.Waits() || c.Who.Kind == fault.Client(1).Kind
-	})
-	when := key.Of("when").Below(4)
-	if len(lasting) == 0 || when == 0 {
-		return span(key.Of("at"), m.From, m.Until)
+	for _, server := range s.Numbers(s.RoleNamed(a.Role)) {
+		all = append(all, fault.Server(server))
 	}
-	c := rng.Pick(key.Of("fault"), lasting...)
-	at := c.At + span(key.Of("after"), time.Millisecond, time.Duration(c.For)>>key.Of("order").Below(4))
-	if when == 1 {
-		at = c.At - span(key.Of("before"), time.Millisecond, m.Session>>key.Of("order").Below(6))
-	}
-	return min(max(at, clock.Span(m.From)), clock.Span(m.Until))
+	return all
 }

@@ -17,9 +17,9 @@ var lastingKinds = []struct {
 	from, to int64 // by how many milliseconds it makes slow
 }{{kind: fault.Kill}, {kind: fault.PowerLoss}, {kind: fault.Isolate}, {kind: fault.Pause}, {fault.SlowDisk, 10, 250}, {fault.SlowCPU, 1, 20}, {fault.SlowLink, 5, 250}}
 
-// Lasting breaks at least one server, and spares a majority. In half of the plans the leader is
+// lastingFaults breaks at least one server, and spares a majority. In half of the plans the leader is
 // among them, whoever that is then.
-func Lasting(key rng.Key, servers int, settle time.Duration) (lasting []fault.Clause) {
+func lastingFaults(key rng.Key, servers int, settle time.Duration) (lasting []fault.Clause) {
 	first := key.Of("first").Below(uint64(servers))
 	for i := range 1 + key.Of("count").Below(uint64((servers-1)/2)) {
 		key := key.Int(i)

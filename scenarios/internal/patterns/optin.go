@@ -9,77 +9,98 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// optIn is a group of faults that the servers of a cluster get only on request. Alone such a fault seldom does harm that a
-// client can see, so partner draws it together with the fault that exposes it.
-type optIn struct {
-	name    string
-	kinds   []fault.Kind
-	partner func(episode) []fault.Clause // nil for damage, whose partner is failingDisk
+// The groups of kinds that a user can ask for. A kind that appears twice is drawn twice as often.
+var (
+	CrashKinds     = []fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}
+	ClockKinds     = []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}
+	DiskErrorKinds = []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}
+	DamageKinds    = []fault.Kind{fault.Rot, fault.Rot, fault.Wipe}
+)
+
+// optInKinds are those that the servers of a cluster get only on request.
+var optInKinds = slices.Concat(ClockKinds, DiskErrorKinds, DamageKinds)
+
+func isOptIn(k fault.Kind) bool { return slices.Contains(optInKinds, k) }
+
+// needsRequest is needsKind for the kinds that an entry of with adds to the fault set.
+func needsRequest(entry string, kinds ...fault.Kind) Need {
+	return Need{"`" + entry + "`", needsKind(kinds...).Met}
 }
 
-var optIns = []optIn{
-	{"clocks", []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}, episode.clockBehind},
-	{"disk errors", []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}, episode.crashAfterDiskError},
-	{"disk damage", []fault.Kind{fault.Rot, fault.Wipe}, nil},
-}
+var (
+	serverClocks = optInRow("server-clocks", ClockKinds, "Up to three times the clocks of servers run fast or slow, freeze, or are set.")
+	diskErrors   = optInRow("disk-errors", DiskErrorKinds, "Up to three times servers get `failwrite`, `fill` or `failsync`.")
+	diskDamage   = optInRow("disk-damage", DamageKinds, "Up to three times servers of one minority get `rot` or `wipe`.")
+)
 
-func (o optIn) has(k fault.Kind) bool { return slices.Contains(o.kinds, k) }
-
-// WithoutOptIns returns the kinds that belong to no opt-in group.
-func WithoutOptIns(kinds []fault.Kind) []fault.Kind {
-	return slices.DeleteFunc(slices.Clone(kinds), func(k fault.Kind) bool {
-		return slices.ContainsFunc(optIns, func(o optIn) bool { return o.has(k) })
-	})
-}
-
-// OptIns draws up to three faults of each opt-in group of the fault set, in a third of the plans. Each group has its own
-// randomness, so turning one on only adds faults to a plan.
-func (c Cluster) OptIns(key rng.Key) (all []fault.Clause) {
-	for _, o := range optIns {
-		m := c.Menu
-		m.Kinds, m.Max, m.Points = slices.DeleteFunc(slices.Clone(m.Kinds), func(k fault.Kind) bool { return !o.has(k) }), min(m.Max, 3), nil
-		if key := key.Of(o.name); key.Chance(1, 3) {
-			all = append(all, fault.Draw(key, m)...)
-		}
+// optInRow makes the row that draws a group of kinds at random. Kinds that a file lists are among the basic faults instead.
+func optInRow(name string, kinds []fault.Kind, summary string) *Pattern {
+	draw := func(d drawer) []fault.Clause {
+		d.Kinds = slices.DeleteFunc(slices.Clone(d.Kinds), func(k fault.Kind) bool { return !slices.Contains(kinds, k) })
+		d.Max, d.Points = min(d.Max, maxRequested), nil
+		return fault.Draw(d.key, d.Menu)
 	}
-	if c.Servers == 1 {
-		AimAtOnlyServer(all)
+	return &Pattern{
+		Name: name, Summary: summary, Needs: []Need{needsCluster, needsDefaults, needsRequest(name, kinds...)}, Share: oneIn(3),
+		Requested: true, Draw: adds(draw),
 	}
-	return all
 }
 
-// Partners draws a fault of each opt-in group of the fault set together with its partner, in a third of the plans.
-func (c Cluster) Partners(key rng.Key) (all []fault.Clause) {
-	for _, o := range optIns {
-		key := key.Of(o.name)
-		if o.partner == nil || c.Menu.Max == 0 || len(c.Roles) == 0 || !slices.ContainsFunc(c.Menu.Kinds, o.has) || !key.Chance(1, 3) {
-			continue
-		}
-		start := clock.Span(c.Menu.From) // before other faults have stopped the cluster
-		if key.Of("later").Chance(1, 2) {
-			start = drawer{c.Menu, key}.at()
-		}
-		all = append(all, o.partner(c.episode(key, start))...)
-	}
-	return c.possible(all)
+// Alone such a fault seldom does harm that a client can see. The next patterns draw it together with one that exposes it.
+
+var clockBehind = &Pattern{
+	Name:      "clock-behind",
+	Summary:   "A clock falls behind on a leader that is isolated, or on a server that then restarts.",
+	Needs:     []Need{needsCluster, needsTargets, needsRequest("server-clocks", ClockKinds...)},
+	Share:     oneIn(3),
+	Requested: true,
+	Kinds:     ClockKinds,
+	Draw:      addsPair(episode.clockBehind),
 }
 
-// JoinPartners adds an opt-in fault to some of the partners that a plan has anyway. Such a pair needs no time of its own, and
-// the plan has kept other outages away from it.
-func (c Cluster) JoinPartners(key rng.Key, faults []fault.Clause) (all []fault.Clause) {
-	for _, f := range faults {
-		e := episode{drawer: drawer{c.Menu, key.Int(uint64(f.At))}}
+var errorThenCrash = &Pattern{
+	Name:      "error-then-crash",
+	Summary:   "Power fails just after a disk error.",
+	Needs:     []Need{needsCluster, needsTargets, needsRequest("disk-errors", DiskErrorKinds...)},
+	Share:     oneIn(3),
+	Requested: true,
+	Kinds:     DiskErrorKinds,
+	Draw:      addsPair(episode.crashAfterDiskError),
+}
+
+func addsPair(pair func(episode) []fault.Clause) func(*Draft) {
+	return func(d *Draft) {
+		start := clock.Span(d.Menu.From) // before other faults have stopped the cluster
+		if d.Key.Of("later").Chance(1, 2) {
+			start = d.drawer().at()
+		}
+		d.Add(d.possible(pair(d.episode(d.Key, start))...)...)
+	}
+}
+
+var duringOutage = &Pattern{
+	Name:      "during-outage",
+	Summary:   "Where another pattern deposes a leader, its clock often falls behind. Where all servers lose power, their syncs often fail before that.",
+	Needs:     []Need{needsCluster, {"`server-clocks` or `disk-errors`", needsKind(slices.Concat(ClockKinds, DiskErrorKinds)...).Met}},
+	Share:     always,
+	Requested: true,
+	Draw:      joinOutages,
+}
+
+// joinOutages makes pairs that need no time of their own, and from which the plan has kept other outages away.
+func joinOutages(d *Draft) {
+	for _, f := range d.faultsOf(deposedLeader, blackout, storm, oneEpisode) {
+		e := episode{drawer: drawer{d.Menu, d.Key.Int(uint64(f.At))}}
 		switch {
 		case f.Waits():
 		case f.Who == fault.LeaderAndClients() && e.key.Chance(2, 3):
-			all = append(all, e.slowClock(fault.Leader(), f.At+step, f.For))
+			d.Add(d.possible(e.slowClock(fault.Leader(), f.At+step, f.For))...)
 		case f.Kind == fault.PowerLoss && f.Who == fault.Servers() && e.key.Chance(1, 3):
 			if from := f.At - e.timeouts("before", 0.1, 0.4); from >= clock.Span(e.From) {
-				all = append(all, e.fault(f.Who, from, f.At-from, fault.FailSync))
+				d.Add(d.possible(e.fault(f.Who, from, f.At-from, fault.FailSync))...)
 			}
 		}
 	}
-	return c.possible(all)
 }
 
 // clockBehind holds back the clock of an isolated leader, so that its lease seems to last while another server leads. Or

@@ -8,25 +8,14 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Production draws the faults of Scenario.Production. Each group is in some of the plans, independently of the others.
-func Production(key rng.Key, menu fault.Menu, seed uint64) (all []fault.Clause) {
-	d := drawer{menu, key}
-	for _, group := range []struct {
-		purpose string
-		oneIn   uint64
-		draw    func(drawer) []fault.Clause
-	}{
-		{"holder", 2, drawer.deposeHolder},
-		{"expiry", 3, drawer.endSession},
-		{"reconnect", 4, drawer.breakReconnect},
-		{"rolling restart", 8, func(d drawer) []fault.Clause { return d.rolling(fault.Kill) }},
-		{"dns", 6, drawer.disturbDNS},
-	} {
-		if key := d.key.Of(group.purpose); key.Chance(1, group.oneIn) {
-			all = append(all, group.draw(drawer{d.Menu, key})...)
-		}
-	}
-	return append(all, d.sweep(seed)...)
+// The default patterns for clients of ZooKeeper.
+
+var deposedHolder = &Pattern{
+	Name:    "deposed-holder",
+	Summary: "A client that has just declared a lock or leadership loses its session.",
+	Needs:   []Need{needsZooKeeper, needsDefaults},
+	Share:   oneIn(2),
+	Draw:    adds(drawer.deposeHolder),
 }
 
 // deposeHolder ends the session of a client that has just acquired a lock or become leader. Only a forced expiry reaches
@@ -43,6 +32,14 @@ func (d drawer) deposeHolder() []fault.Clause {
 		c.On = fault.OnRead
 	}
 	return []fault.Clause{c}
+}
+
+var lostSession = &Pattern{
+	Name:    "lost-session",
+	Summary: "A client loses its session at any time, or while it waits for a watch, authenticates or restores its watches.",
+	Needs:   []Need{needsZooKeeper, needsDefaults},
+	Share:   oneIn(3),
+	Draw:    adds(drawer.endSession),
 }
 
 // endSession ends the session of a client at any time, once it has set a watch, or during a reconnect. The partitions
@@ -62,6 +59,14 @@ func (d drawer) endSession() []fault.Clause {
 	return []fault.Clause{c}
 }
 
+var brokenReconnect = &Pattern{
+	Name:    "broken-reconnect",
+	Summary: "A connection is reset, and again during the reconnect.",
+	Needs:   []Need{needsZooKeeper, needsDefaults},
+	Share:   oneIn(4),
+	Draw:    adds(drawer.breakReconnect),
+}
+
 // breakReconnect resets a client's connections, and again at one of the first steps of its reconnect: the handshake, the
 // credentials or the watches.
 func (d drawer) breakReconnect() []fault.Clause {
@@ -69,6 +74,24 @@ func (d drawer) breakReconnect() []fault.Clause {
 	again := first
 	again.On, again.Nth = rng.Pick(d.key.Of("on"), fault.OnRequest, fault.OnReply), d.nth(3)
 	return []fault.Clause{first, again}
+}
+
+var ensembleRestart = &Pattern{
+	Name:    "ensemble-restart",
+	Summary: "The servers restart one after the other.",
+	Needs:   []Need{needsZooKeeper, needsDefaults},
+	Share:   oneIn(8),
+	Draw:    adds(drawer.restartInTurn),
+}
+
+func (d drawer) restartInTurn() []fault.Clause { return d.rolling(fault.Kill) }
+
+var ensembleLookups = &Pattern{
+	Name:    "ensemble-lookups",
+	Summary: "A client's connection is reset while its DNS lookups fail or are slow.",
+	Needs:   []Need{needsZooKeeper, needsDefaults},
+	Share:   oneIn(6),
+	Draw:    adds(drawer.disturbDNS),
 }
 
 // startUp is when programs have resolved their first names. Many exit if that fails, and rightly so.
@@ -89,18 +112,21 @@ func (d drawer) disturbDNS() []fault.Clause {
 // sweepLength is the greatest n of a sweep. The 200 seeds of a default hunt cover half of it.
 const sweepLength = 64
 
-// sweep resets the connections of every client after its n-th request or reply, or after the n-th commit, when a write
-// has taken effect and its reply is still to come. Even seeds go through all three in the order of n, so none is left to chance.
-func (d drawer) sweep(seed uint64) (all []fault.Clause) {
-	if seed%2 != 0 {
-		return nil
-	}
+var resetSweep = &Pattern{
+	Name:    "reset-sweep",
+	Summary: "Each client's connection is reset after its n-th request or reply, or after the n-th commit. Its turns take n from 1 to 64.",
+	Needs:   []Need{needsZooKeeper, needsDefaults},
+	Share:   oneIn(2),
+	Draw:    sweepResets,
+}
+
+// sweepResets includes commits because a write has then taken effect, and its reply is still to come.
+func sweepResets(d *Draft) {
 	moments := []string{fault.OnRequest, fault.OnReply, fault.OnCommitted}
-	step := int((seed/2 - 1) % uint64(len(moments)*sweepLength))
-	for client := 1; client <= d.Clients; client++ {
-		all = append(all, fault.Clause{Kind: fault.Reset, Who: fault.Client(client), On: moments[step%len(moments)], Nth: 1 + step/len(moments)})
+	step := int(d.Turn % uint64(len(moments)*sweepLength))
+	for client := 1; client <= d.Menu.Clients; client++ {
+		d.Add(fault.Clause{Kind: fault.Reset, Who: fault.Client(client), On: moments[step%len(moments)], Nth: 1 + step/len(moments)})
 	}
-	return all
 }
 
 // drawer draws the parts of clauses within the bounds of a menu.
@@ -116,6 +142,11 @@ func (d drawer) span(purpose string, lo, hi time.Duration) clock.Span {
 }
 
 func (d drawer) at() clock.Span { return d.span("at", d.From, d.Until) }
+
+// instant draws a time in whole milliseconds, which may be 0. It is lo if hi is less.
+func (d drawer) instant(lo, hi time.Duration) clock.Span {
+	return clock.Span(Millis(d.key.Of("at"), lo.Milliseconds(), max(lo, hi).Milliseconds()))
+}
 
 func (d drawer) outage() clock.Span { return d.span("for", 100*time.Millisecond, d.Session) }
 
@@ -145,27 +176,25 @@ func (d drawer) rolling(kind fault.Kind) (all []fault.Clause) {
 	return all
 }
 
-// Moves restarts all servers at new addresses: at once, or one after the other.
-func Moves(key rng.Key, menu fault.Menu) []fault.Clause {
-	d := drawer{menu, key}
-	if key.Of("rolling").Chance(1, 2) {
+// moveServers restarts all servers at new addresses: at once, or one after the other.
+func (d drawer) moveServers() []fault.Clause {
+	if d.key.Of("rolling").Chance(1, 2) {
 		return d.rolling(fault.Move)
 	}
 	return []fault.Clause{{Kind: fault.Move, Who: fault.Servers(), At: d.at(), For: d.outage()}}
 }
 
-// DataLoss brings the ensemble back empty, or from an old backup.
-func DataLoss(key rng.Key, menu fault.Menu) []fault.Clause {
-	d := drawer{menu, key}
+// loseData brings the ensemble back empty, or from an old backup.
+func (d drawer) loseData() []fault.Clause {
 	c := fault.Clause{Kind: fault.Redeploy, Who: fault.Servers(), At: d.span("at", d.Until/2, d.Until), For: d.outage()}
-	if key.Of("backup").Chance(1, 2) {
+	if d.key.Of("backup").Chance(1, 2) {
 		c.Kind, c.Extra = fault.Restore, d.span("age", time.Duration(c.At)/8, time.Duration(c.At)*3/4)
 	}
 	return []fault.Clause{c}
 }
 
-// Scale marks the lengths of faults as drawn around the session timeout.
-func Scale(faults []fault.Clause) {
+// scale marks the lengths of faults as drawn around the session timeout.
+func scale(faults []fault.Clause) {
 	for i := range faults {
 		faults[i].Scaled = faults[i].For != 0
 	}

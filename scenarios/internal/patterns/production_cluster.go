@@ -9,43 +9,19 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Cluster is a world whose servers are guests.
-type Cluster struct {
-	Menu             fault.Menu
-	Servers, Clients int
-	GuestClients     bool
-	Roles            [][]int // the servers of each role that episodes aim at
-}
-
-// AddProduction adds the faults of Scenario.Production to those of a cluster's plan. They assume nothing about the
-// protocol, and use only kinds of the fault set, apart from those of DNS. It returns the long outage, if it drew one.
-func (c Cluster) AddProduction(key rng.Key, faults *[]fault.Clause) (outage []fault.Clause) {
-	if c.Menu.Max == 0 || c.Servers+c.Clients < 2 {
-		return nil
-	}
-	connects := c.Clients > 0 && c.GuestClients && slices.Contains(c.Menu.Kinds, fault.Reset)
-	draw := func(purpose string, oneIn uint64, possible bool, group func(drawer) []fault.Clause) (all []fault.Clause) {
-		if key := key.Of(purpose); possible && key.Chance(1, oneIn) {
-			all = group(drawer{c.Menu, key})
-		}
-		if c.Servers == 1 {
-			AimAtOnlyServer(all)
-		}
-		*faults = append(*faults, all...)
-		return all
-	}
-	draw("calls", 2, connects, drawer.breakCalls)
-	draw("reconnect", 3, connects, drawer.breakCallAndReconnect)
-	draw("backlog", 4, connects && slices.Contains(c.Menu.Kinds, fault.Cut), drawer.breakBacklog)
-	draw("dns", 8, connects, drawer.disturbDNS)
-	draw("rolling restart", 8, c.Servers > 1 && slices.Contains(c.Menu.Kinds, fault.Kill), func(d drawer) []fault.Clause { return d.rolling(fault.Kill) })
-	draw("failing disk", 2, c.Servers > 2 && slices.Contains(c.Menu.Kinds, fault.Rot), func(d drawer) []fault.Clause { return d.failingDisk(*faults) })
-	return draw("long outage", 5, true, drawer.longOutage)
-}
+// The default patterns for a cluster. They assume nothing about its protocol.
 
 // stepOfCall draws a moment: before the server has the request, before the client has the reply, or just after that.
 func (d drawer) stepOfCall() string {
 	return rng.Pick(d.key.Of("on"), fault.OnRequest, fault.OnReplying, fault.OnReply)
+}
+
+var brokenCalls = &Pattern{
+	Name:    "broken-calls",
+	Summary: "Connections are reset during one to three calls.",
+	Needs:   []Need{needsCluster, needsDefaults, needsClients, needsKind(fault.Reset)},
+	Share:   oneIn(2),
+	Draw:    adds(drawer.breakCalls),
 }
 
 // breakCalls resets connections during up to three calls. A reset at a random time nearly always finds them idle.
@@ -55,6 +31,14 @@ func (d drawer) breakCalls() (all []fault.Clause) {
 		all = append(all, fault.Clause{Kind: fault.Reset, Who: d.client(), At: d.at(), On: d.stepOfCall(), Nth: d.nth(4)})
 	}
 	return all
+}
+
+var brokenRetry = &Pattern{
+	Name:    "broken-retry",
+	Summary: "A call is reset. During the reconnect there is another reset, or the servers lose power.",
+	Needs:   []Need{needsCluster, needsDefaults, needsClients, needsKind(fault.Reset)},
+	Share:   oneIn(3),
+	Draw:    adds(drawer.breakCallAndReconnect),
 }
 
 // breakCallAndReconnect resets a connection during a call, and again at one of the first steps of the next connection.
@@ -71,10 +55,44 @@ func (d drawer) breakCallAndReconnect() []fault.Clause {
 	return []fault.Clause{first, again}
 }
 
+var brokenBacklog = &Pattern{
+	Name:    "broken-backlog",
+	Summary: "A connection is reset while a backlog arrives after a partition.",
+	Needs:   []Need{needsCluster, needsDefaults, needsClients, needsKind(fault.Reset), needsKind(fault.Cut)},
+	Share:   oneIn(4),
+	Draw:    adds(drawer.breakBacklog),
+}
+
 // breakBacklog resets a connection while the client receives what has piled up during a partition, and so is at its busiest.
 func (d drawer) breakBacklog() []fault.Clause {
 	cut := fault.Clause{Kind: fault.Cut, Who: d.client(), At: d.at(), For: d.outage()}
 	return []fault.Clause{cut, {Kind: fault.Reset, Who: cut.Who, At: cut.At, On: fault.OnReply, Nth: d.nth(6)}}
+}
+
+var failedLookups = &Pattern{
+	Name:    "failed-lookups",
+	Summary: "A client's connections are reset while its DNS lookups fail or are slow.",
+	Needs:   []Need{needsCluster, needsDefaults, needsClients, needsKind(fault.Reset)},
+	Share:   oneIn(8),
+	Draw:    adds(drawer.disturbDNS),
+}
+
+var rollingRestart = &Pattern{
+	Name:    "rolling-restart",
+	Summary: "The servers restart one after the other.",
+	Needs:   []Need{needsCluster, needsDefaults, needsServers(2), needsKind(fault.Kill)},
+	Share:   oneIn(8),
+	Draw:    adds(drawer.restartInTurn),
+}
+
+var failingDisk = &Pattern{
+	Name:      "failing-disk",
+	Summary:   "One server is damaged six times, and the leader is often killed just after.",
+	Needs:     []Need{needsCluster, needsDefaults, needsServers(3), needsRequest("disk-damage", fault.Rot)},
+	Share:     oneIn(2),
+	Requested: true,
+	Kinds:     DamageKinds,
+	Draw:      func(d *Draft) { d.Add(d.drawer().failingDisk(d.Faults)...) },
 }
 
 // failingDisk damages one server again and again, once it has data. The leader is often killed soon afterwards, because
@@ -95,6 +113,24 @@ func (d drawer) failingDisk(others []fault.Clause) (all []fault.Clause) {
 		}
 	}
 	return all
+}
+
+var longOutage = &Pattern{
+	Name:    "long-outage",
+	Summary: "For 4 to 64 s a client is partitioned, or servers are down, isolated or paused, or a disk stalls.",
+	Needs:   []Need{needsCluster, needsDefaults, needsPeers},
+	Share:   oneIn(5),
+	Draw:    func(d *Draft) { d.addOutage(d.aimed(d.drawer().longOutage())...) },
+}
+
+// IdleTime returns the length of the long outages among the faults. A plan grows by it, so that as much time is left for work.
+func IdleTime(faults []fault.Clause) (total clock.Span) {
+	for _, c := range faults {
+		if longOutage.drew(c) {
+			total += c.For
+		}
+	}
+	return total
 }
 
 // longOutage lasts 4 to 64 s, whatever the cluster's timeout: keep-alives, leases and limits of retries have defaults
@@ -119,9 +155,9 @@ func (d drawer) longOutage() []fault.Clause {
 	return []fault.Clause{c}
 }
 
-// AimAtOnlyServer names the only server wherever a fault selects the leader or a group. A lone server seldom declares
+// aimAtOnlyServer names the only server wherever a fault selects the leader or a group. A lone server seldom declares
 // that it leads, and has no followers, so such a fault would never fire.
-func AimAtOnlyServer(faults []fault.Clause) {
+func aimAtOnlyServer(faults []fault.Clause) {
 	only := fault.Server(1)
 	for i := range faults {
 		c := &faults[i]

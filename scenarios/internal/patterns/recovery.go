@@ -13,24 +13,46 @@ import (
 // is over in milliseconds, so a fault at a drawn time hardly ever meets one. All lengths are multiples of the cluster's
 // timeout, and nothing depends on its protocol.
 
-// Recoveries draws up to so many episodes, one after the other. They avoid the outages, during which nothing would recover.
-func (c Cluster) Recoveries(key rng.Key, most int, outages []fault.Clause) (all []fault.Clause) {
-	if c.Menu.Max == 0 || len(c.Roles) == 0 {
-		return nil
-	}
-	at := clock.Span(c.Menu.From)
-	if most == 1 {
-		at = drawer{c.Menu, key}.span("at", c.Menu.From, (c.Menu.From+c.Menu.Until)/2)
-	}
-	for i := range most {
-		if at = firstGap(at, clock.Span(c.Menu.Session), outages); at > clock.Span(c.Menu.Until) {
-			break
+var storm = &Pattern{
+	Name:    "storm",
+	Summary: "A series of [episodes](#during-recovery) replaces the basic faults.",
+	Needs:   []Need{needsCluster, needsDefaults, needsTargets},
+	Share:   oneIn(3),
+	Draw: func(d *Draft) {
+		before := len(d.Faults)
+		d.addEpisodes(episodesPerStorm, clock.Span(d.Menu.From))
+		if len(d.Faults) > before {
+			d.Remove(basic.drew) // they last for seconds, in which little would recover
 		}
-		e := c.episode(key.Int(uint64(i)), at)
-		faults, end := e.draw()
-		all, at = append(all, faults...), end+e.rest()
+	},
+}
+
+// episodesPerStorm is more than fit into a default duration.
+const episodesPerStorm = 8
+
+var oneEpisode = &Pattern{
+	Name:    "episode",
+	Summary: "One [episode](#during-recovery), in the first half of the run.",
+	Needs:   []Need{needsCluster, needsTargets},
+	Share:   oneIn(2),
+	Unless:  storm,
+	Draw: func(d *Draft) {
+		d.addEpisodes(1, d.drawer().span("at", d.Menu.From, (d.Menu.From+d.Menu.Until)/2))
+	},
+}
+
+// addEpisodes adds up to so many episodes, one after the other. They avoid the outages, during which nothing would recover.
+func (d *Draft) addEpisodes(most uint64, at clock.Span) {
+	for i := range most {
+		at = firstGap(at, clock.Span(d.Menu.Session), d.outages)
+		if at > clock.Span(d.Menu.Until) {
+			return
+		}
+		e := d.episode(d.Key.Int(i), at)
+		name, faults, end := e.draw()
+		d.AddVariant(name, d.possible(faults...)...)
+		at = end + e.rest()
 	}
-	return c.possible(all)
 }
 
 // firstGap returns the first time from at on that is in no outage, and has the margin before the next one.
@@ -45,8 +67,8 @@ func firstGap(at, margin clock.Span, outages []fault.Clause) clock.Span {
 }
 
 // possible leaves out the faults for which the fault set has no kind, no trigger or no time.
-func (c Cluster) possible(faults []fault.Clause) []fault.Clause {
-	return slices.DeleteFunc(faults, func(f fault.Clause) bool { return f.At > clock.Span(c.Menu.Until) || f.Validate() != nil })
+func (s *System) possible(faults ...fault.Clause) []fault.Clause {
+	return slices.DeleteFunc(faults, func(f fault.Clause) bool { return f.At > clock.Span(s.Menu.Until) || f.Validate() != nil })
 }
 
 // step orders two faults. Each selects its target among the servers that the one before has left.
@@ -59,17 +81,17 @@ type episode struct {
 	servers []int // of one role, in a random order
 }
 
-func (c Cluster) episode(key rng.Key, start clock.Span) episode {
+func (s *System) episode(key rng.Key, start clock.Span) episode {
 	var weighted [][]int // a role is as likely as it is large
-	for _, role := range c.Roles {
-		weighted = append(weighted, slices.Repeat([][]int{role}, len(role))...)
+	for _, role := range s.Roles {
+		weighted = append(weighted, slices.Repeat([][]int{role.Servers}, len(role.Servers))...)
 	}
 	servers := slices.Clone(rng.Pick(key.Of("role"), weighted...))
 	for i := range servers {
 		j := i + int(key.Of("order").Int(uint64(i)).Below(uint64(len(servers)-i)))
 		servers[i], servers[j] = servers[j], servers[i]
 	}
-	return episode{drawer{c.Menu, key}, start, servers}
+	return episode{drawer{s.Menu, key}, start, servers}
 }
 
 // rest draws the time until the next episode. Nothing serves in place of a lone server, so clients need longer to write what
@@ -81,38 +103,60 @@ func (e episode) rest() clock.Span {
 	return e.timeouts("rest", 0.1, 0.5)
 }
 
-// pattern returns the faults of an episode, and when the cluster can be expected to work again.
-type pattern func(episode) (faults []fault.Clause, end clock.Span)
+// episodeKind is a variant of the patterns storm and episode.
+type episodeKind struct {
+	name   string
+	weight int
+	needs  []Need // of the role that the episode hits
+	// draw returns the faults, and when the cluster can be expected to work again.
+	draw    func(episode) (faults []fault.Clause, end clock.Span)
+	summary string
+}
 
-// draw prefers a pattern whose faults all begin in time, because the last is often the one that matters.
-func (e episode) draw() (faults []fault.Clause, end clock.Span) {
+var needsSyncs = Need{"disks", func(s *System) bool { return slices.Contains(s.Menu.Events, fault.OnUnsynced) }}
+
+var episodeKinds = []episodeKind{
+	{"crash-loop", 2, nil, episode.crashLoop,
+		"One server or all crash, often during a sync. Then a crash hits one of the first disk calls, syncs or messages after the restart."},
+	{"failover", 2, []Need{needsServers(2)}, episode.failover,
+		"The leader leaves, often with clients. Its successor fails at its election, or at one of its first syncs or messages."},
+	{"comeback", 2, []Need{needsServers(2)}, episode.comeback,
+		"A leader with uncommitted writes returns and catches up. Then its successor and its rivals fail, so that it is likely to lead again."},
+	{"stale-comeback", 2, []Need{needsServers(2)}, episode.staleComeback,
+		"The same, but it has no time to catch up, and so must not win."},
+	{"catch-up", 1, []Need{needsServers(2)}, episode.catchUp,
+		"A follower returns after a crash. Then the leader and other followers fail, so that it is likely to lead, and clients read its data."},
+	{"short-reign", 1, []Need{needsServers(2), needsSyncs}, episode.shortReign,
+		"A deposed leader collects writes. Its successor fails after one or two, so the longer log is the older one."},
+	{"late-retry", 2, []Need{needsClients, needsKind(fault.Cut)}, episode.lateRetry,
+		"A client misses a reply. All servers restart before its retry arrives."},
+	{"unsynced-quorum", 2, []Need{needsServers(2), needsKind(fault.SlowDisk), needsKind(fault.PowerLoss)}, episode.unsyncedQuorum,
+		"The leader has only the followers that it needs. Power fails inside a slow sync of one, and the leader stays away."},
+	{"rival-candidates", 2, []Need{needsServers(3), needsKind(fault.Cut)}, episode.rivalCandidates,
+		"An election begins while two servers cannot reach each other. A third restarts as soon as one of them has won."},
+}
+
+// draw prefers a kind whose faults all begin in time, because the last is often the one that matters.
+func (e episode) draw() (name string, faults []fault.Clause, end clock.Span) {
 	const attempts = 4
 	for i := range uint64(attempts) {
-		faults, end = rng.Pick(e.key.Of("episode").Int(i), e.choices()...)(e)
+		kind := rng.Pick(e.key.Of("episode").Int(i), e.choices()...)
+		name = kind.name
+		faults, end = kind.draw(e)
 		if !slices.ContainsFunc(faults, func(f fault.Clause) bool { return f.At > clock.Span(e.Until) }) {
 			break
 		}
 	}
-	return faults, end
+	return name, faults, end
 }
 
-// choices returns the patterns that the role is large enough for, each as often as its weight.
-func (e episode) choices() []pattern {
-	all := []pattern{episode.crashLoop, episode.crashLoop}
-	if len(e.servers) >= 2 {
-		all = append(all, episode.failover, episode.failover, episode.comeback, episode.comeback, episode.staleComeback, episode.staleComeback, episode.catchUp)
-	}
-	if len(e.servers) >= 2 && slices.Contains(e.Events, fault.OnUnsynced) {
-		all = append(all, episode.shortReign)
-	}
-	if e.Clients > 0 && slices.Contains(e.Kinds, fault.Cut) {
-		all = append(all, episode.lateRetry, episode.lateRetry)
-	}
-	if len(e.servers) >= 2 && slices.Contains(e.Kinds, fault.SlowDisk) && slices.Contains(e.Kinds, fault.PowerLoss) {
-		all = append(all, episode.unsyncedQuorum, episode.unsyncedQuorum)
-	}
-	if len(e.servers) >= 3 && slices.Contains(e.Kinds, fault.Cut) {
-		all = append(all, episode.rivalCandidates, episode.rivalCandidates)
+// choices returns the kinds whose needs the role meets, each as often as its weight.
+func (e episode) choices() (all []episodeKind) {
+	role := &System{Menu: e.Menu, Servers: len(e.servers), Clients: e.Clients, GuestClients: true}
+	for _, kind := range episodeKinds {
+		if role.meets(kind.needs) {
+			all = append(all, slices.Repeat([]episodeKind{kind}, kind.weight)...)
+		}
 	}
 	return all
 }
@@ -167,18 +211,25 @@ func (d drawer) withholdReply(from, until clock.Span) fault.Clause {
 	return cut
 }
 
-// LostReplies withholds a reply before half of the crashes of all servers. They must then recognize the retry from what
-// they have persisted.
-func (c Cluster) LostReplies(key rng.Key, faults []fault.Clause) (all []fault.Clause) {
-	for _, f := range faults {
-		d := drawer{c.Menu, key.Int(uint64(f.At))}
-		crashesAll := f.Who == fault.Servers() && isCrash(f)
-		from := f.At - d.timeouts("before", 0.4, 0.9)
-		if crashesAll && d.Clients > 0 && from >= clock.Span(d.From) && d.key.Chance(1, 2) {
-			all = append(all, d.withholdReply(from, f.At))
+var replyBeforeCrash = &Pattern{
+	Name:    "reply-before-crash",
+	Summary: "Before half of the crashes of all servers in a blackout or an episode, a client misses a reply.",
+	Needs:   []Need{needsCluster, needsClients, needsKind(fault.Cut)},
+	Share:   always,
+	Draw:    withholdReplies,
+}
+
+// withholdReplies makes the servers recognize a retry from what they have persisted.
+func withholdReplies(d *Draft) {
+	var all []fault.Clause
+	for _, f := range d.faultsOf(blackout, storm, oneEpisode) {
+		r := drawer{d.Menu, d.Key.Int(uint64(f.At))}
+		from := f.At - r.timeouts("before", 0.4, 0.9)
+		if f.Who == fault.Servers() && isCrash(f) && from >= clock.Span(r.From) && r.key.Chance(1, 2) {
+			all = append(all, r.withholdReply(from, f.At))
 		}
 	}
-	return c.possible(slices.Compact(all))
+	d.Add(d.possible(slices.Compact(all)...)...)
 }
 
 // hitNewLeader draws a fault at the election of the next leader, or at one of its first syncs or messages.

@@ -1,0 +1,74 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// Gate is what a user allows. Every drawn plan passes it last, so patterns and strategies need not know about it.
+type Gate struct {
+	Kinds    []fault.Kind // of the fault set
+	Listed   bool         // a file lists them, and so rules out the kinds that only patterns draw
+	Excluded []fault.Kind
+	Actions  []fault.Kind
+	// Exposed, if set, are the only hosts that faults may name.
+	Exposed *Hosts
+}
+
+// Hosts are numbers of servers and of clients.
+type Hosts struct{ Servers, Clients []int }
+
+// Pass returns the faults that are allowed, with another host in place of each that is spared. The seed chooses those hosts.
+// Passing the result again changes nothing.
+func (g Gate) Pass(seed uint64, faults []fault.Clause) []fault.Clause {
+	kept := make([]fault.Clause, 0, len(faults))
+	for _, c := range faults {
+		if c, possible := g.spare(seed, c); possible && g.allows(c) {
+			kept = append(kept, c)
+		}
+	}
+	return kept
+}
+
+func (g Gate) allows(c fault.Clause) bool {
+	if slices.Contains(g.Excluded, c.Kind) {
+		return false
+	}
+	if slices.Contains(g.Kinds, c.Kind) || slices.Contains(g.Actions, c.Kind) {
+		return true
+	}
+	switch p := rowOf(c); {
+	case p == custom:
+		return true
+	case g.Listed: // a request adds to the list only what the list cannot ask for
+		return p != nil && p.requests(c) && (c.NeedsOwnClient() || c.Kind.IsOptional())
+	case p == nil: // a strategy keeps to the fault set, whose crash points imply stalls
+		return c.Kind == fault.Stall && c.AtCrashPoint()
+	}
+	return true
+}
+
+// spare replaces the spared hosts of a fault. It reports false if no other host can take the place of one.
+func (g Gate) spare(seed uint64, c fault.Clause) (_ fault.Clause, possible bool) {
+	if g.Exposed == nil || slices.Contains(g.Actions, c.Kind) { // an action names its role itself
+		return c, true
+	}
+	exposed := map[string][]int{fault.Server(1).Kind: g.Exposed.Servers, fault.Client(1).Kind: g.Exposed.Clients}
+	possible = len(g.Exposed.Servers) > 0 || c.Who.Kind == fault.Client(1).Kind || c.Who == fault.It()
+	replace := func(kind string, index *int) {
+		switch others, numbered := exposed[kind]; {
+		case !numbered || slices.Contains(others, *index):
+		case len(others) == 0:
+			possible = false
+		default: // always by the same one, so that faults that belong together stay so
+			*index = rng.Pick(rng.New(seed).Of("spare").Of(kind).Int(uint64(*index)), others...)
+		}
+	}
+	replace(c.Who.Kind, &c.Who.Index)
+	replace(c.Of.Kind, &c.Of.Index)
+	replace(c.Who.Link.A.Kind, &c.Who.Link.A.Index)
+	replace(c.Who.Link.B.Kind, &c.Who.Link.B.Index)
+	return c, possible && c.Validate() == nil // a link may have got the same host at both ends
+}

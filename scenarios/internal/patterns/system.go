@@ -1,0 +1,96 @@
+package patterns
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// System is all that patterns know of what is tested, whether a file or a Go test describes it.
+type System struct {
+	Name     string     // of the scenario
+	Menu     fault.Menu // the scenario's fault set
+	PlanMenu fault.Menu // the same, with the servers of the plan and a mark at each operation
+	Gate     Gate
+
+	Servers, Clients           int
+	Usual, Settle              time.Duration // the duration of a plan that is not lengthened, and the time after it
+	GuestServers, GuestClients bool
+	Cluster                    bool // the servers are guests whose protocol is unknown
+	UnknownTimeouts            bool // the programs choose their own sessions and leases
+
+	Roles   []Role // of the servers that patterns aim at
+	Actions []Action
+
+	Defaults       bool  // the user has not chosen the kinds of faults
+	CrashAtStartup []int // the servers that may crash during their first start
+	HealsQuorum    bool  // only a quorum of the servers is healed
+
+	Story []fault.Clause // what Scenario.Story has drawn for the seed
+	// Tailor is set by a built-in scenario that aims at its own operations or servers. It replaces the basic faults.
+	Tailor func(key rng.Key, basic []fault.Clause) []fault.Clause
+}
+
+// Role is a role of servers.
+type Role struct {
+	Servers []int
+	Needed  bool // other servers depend on it
+}
+
+// Action is something that an operator does.
+type Action struct {
+	Name    string
+	Kind    fault.Kind
+	Targets []fault.Who // each is as likely as the others
+}
+
+// Need is a condition under which a pattern applies.
+type Need struct {
+	Text string // for the manual; empty if the section that lists the pattern implies it
+	Met  func(*System) bool
+}
+
+var (
+	needsDefaults  = Need{"default kinds", func(s *System) bool { return s.Defaults }}
+	needsZooKeeper = Need{"", func(s *System) bool { return !s.Cluster }}
+	// A Go test that clears Scenario.Production gets only the basic faults and its own.
+	needsCluster = Need{"", func(s *System) bool { return s.Cluster && s.Menu.Max > 0 && (s.Defaults || s.Gate.Listed) }}
+	needsTargets = Need{"", func(s *System) bool { return len(s.Roles) > 0 }}
+	needsFaults  = Need{"", func(s *System) bool { return s.Menu.Max > 0 }}
+	needsClients = Need{"clients", func(s *System) bool { return s.Clients > 0 && s.GuestClients }}
+	needsPeers   = Need{"2 hosts", func(s *System) bool { return s.Servers+s.Clients >= 2 }}
+	needsRoles   = Need{"2 roles of servers", func(s *System) bool { return len(s.Roles) >= 2 }}
+	needsDisks   = Need{"disks", func(s *System) bool { return slices.Contains(s.Menu.Points, fault.OnDiskCall) }}
+	needsActions = Need{"actions", func(s *System) bool { return len(s.Actions) > 0 }}
+)
+
+func needsServers(n int) Need {
+	return Need{fmt.Sprintf("%d servers", n), func(s *System) bool { return s.Servers >= n }}
+}
+
+// needsKind is met if the fault set has any of the kinds.
+func needsKind(kinds ...fault.Kind) Need {
+	var names []string
+	for _, k := range kinds {
+		names = append(names, "`"+string(k)+"`")
+	}
+	return Need{strings.Join(slices.Compact(names), " or "), func(s *System) bool { return slices.ContainsFunc(kinds, s.has) }}
+}
+
+func (s *System) meets(needs []Need) bool {
+	return !slices.ContainsFunc(needs, func(n Need) bool { return !n.Met(s) })
+}
+
+func (s *System) has(k fault.Kind) bool { return slices.Contains(s.Menu.Kinds, k) }
+
+// aimed adapts new faults to a cluster that has only one server.
+func (s *System) aimed(faults []fault.Clause) []fault.Clause {
+	if s.Cluster && s.Servers == 1 {
+		aimAtOnlyServer(faults)
+	}
+	return faults
+}

@@ -1,0 +1,116 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// section is a part of the table, and one table of the manual.
+type section struct {
+	name string
+	rows []*Pattern
+}
+
+// table has the patterns in the order in which they draw. Each sees the faults of those before it. So that a request only adds
+// faults, no pattern after the opt-in ones may place its faults by those of the draft.
+var table = []section{
+	{"general", []*Pattern{
+		basic,
+		tailored,
+		brokenMinority,
+	}},
+	{"zookeeper", []*Pattern{
+		deposedHolder,
+		lostSession,
+		brokenReconnect,
+		ensembleRestart,
+		ensembleLookups,
+		resetSweep,
+	}},
+	{"cluster", []*Pattern{
+		brokenCalls,
+		brokenRetry,
+		brokenBacklog,
+		failedLookups,
+		rollingRestart,
+		longOutage,
+		deposedLeader,
+		blackout,
+		storm,
+		oneEpisode,
+		crashBetweenFiles,
+		replyBeforeCrash,
+		actions,
+	}},
+	{"opt-in", []*Pattern{
+		custom,
+		clientPauses,
+		clientKills,
+		clientClocks,
+		moves,
+		dataLoss,
+		serverClocks,
+		clockBehind,
+		diskErrors,
+		errorThenCrash,
+		diskDamage,
+		failingDisk,
+		duringOutage,
+	}},
+	{"replacing", []*Pattern{
+		actionInOutage,
+		oneRoleCrashes,
+		startupCrashes,
+	}},
+}
+
+// rows yields the patterns in the order of the table.
+func rows(yield func(*Pattern) bool) {
+	for _, s := range table {
+		for _, p := range s.rows {
+			if !yield(p) {
+				return
+			}
+		}
+	}
+}
+
+// rowOf returns the pattern that drew a fault, or nil if a strategy did.
+func rowOf(c fault.Clause) *Pattern {
+	if c.Pattern == "" {
+		return custom
+	}
+	for p := range rows {
+		if p.drew(c) {
+			return p
+		}
+	}
+	return nil
+}
+
+// Draw lets each pattern draw whose turn it is. The faults have yet to pass the gate.
+func (s *System) Draw(seed uint64) Drawn {
+	d := s.newDraft(seed)
+	for p := range rows {
+		if turn, due := s.turn(p, seed); due {
+			d.pattern, d.Key, d.Turn = p, d.planKey.Of("pattern").Of(p.Name), turn
+			p.Draw(d)
+		}
+	}
+	return d.Drawn
+}
+
+func (s *System) newDraft(seed uint64) *Draft {
+	return &Draft{System: s, Drawn: Drawn{Duration: clock.Span(s.Usual)}, planKey: rng.New(seed).Of(s.Name)}
+}
+
+// DueStory returns the faults of the story whose patterns have their turn at a seed.
+func (s *System) DueStory(seed uint64) []fault.Clause {
+	return slices.DeleteFunc(slices.Clone(s.Story), func(c fault.Clause) bool {
+		_, due := s.turn(rowOf(c), seed)
+		return !due
+	})
+}

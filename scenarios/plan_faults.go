@@ -1,0 +1,108 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// forPatterns describes the scenario to the table of fault patterns, for one of its plans.
+func (s *Scenario) forPatterns(p *Plan, seed uint64) *patterns.System {
+	system := s.storySystem(seed)
+	system.Menu, system.PlanMenu, system.Gate = s.Faults, s.MenuFor(p), s.gate()
+	system.Servers, system.Clients, system.Roles = s.Servers, s.Clients, s.targetRoles()
+	system.Usual, system.Settle = s.Duration, s.Settle
+	system.GuestServers, system.GuestClients = p.GuestServers, s.hasGuestClients()
+	system.Cluster, system.UnknownTimeouts = s.service().isCluster(), s.unknownGuests
+	system.Defaults, system.HealsQuorum = s.Production, s.Core
+	if s.troubles != nil {
+		system.Tailor = func(key rng.Key, basic []fault.Clause) []fault.Clause { return s.troubles(key, p, basic) }
+	}
+	if s.System == nil {
+		return system
+	}
+	for _, a := range s.System.Actions {
+		system.Actions = append(system.Actions, patterns.Action{Name: a.Name, Kind: a.Kind(), Targets: s.System.TargetsOf(a)})
+	}
+	if s.System.StartupCrashes {
+		system.CrashAtStartup = s.System.Exposed(true)
+	}
+	return system
+}
+
+// storySystem returns the part of that description on which the faults of the Story depend.
+func (s *Scenario) storySystem(seed uint64) *patterns.System {
+	system := &patterns.System{Name: s.Name}
+	if s.Story != nil {
+		system.SetStory(s.Story(rng.New(seed).Of(s.Name).Of("story")))
+	}
+	return system
+}
+
+// targetRoles returns the roles of the user's own servers that are not spared.
+func (s *Scenario) targetRoles() (all []patterns.Role) {
+	server := 0
+	for _, r := range s.service().Roles {
+		role := patterns.Role{Needed: s.System.IsNeeded(r.Name)}
+		for range min(r.Count, s.Servers-server) {
+			server++
+			role.Servers = append(role.Servers, server)
+		}
+		if len(role.Servers) > 0 && s.System.IsTarget(r.Name) {
+			all = append(all, role)
+		}
+	}
+	return all
+}
+
+// setFaults gives a new plan the faults that the patterns have drawn, as far as they are allowed.
+func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
+	// Fix may adapt the operations to the faults, so it must not see those that the gate removes.
+	p.Faults, p.Lasting = s.gate().Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
+	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	p.FromReady = p.FromReady && !drawn.AtStartup
+	p.lengthenTo(drawn.Duration)
+	if s.Fix != nil {
+		s.Fix(p)
+	}
+	s.Restrict(p)
+	p.lengthenTo(p.Duration + patterns.IdleTime(p.Faults))
+}
+
+func (p *Plan) lengthenTo(duration clock.Span) {
+	p.Duration = max(p.Duration, min(duration, maxDuration))
+}
+
+// Restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
+// Draw ends with it. Code that then adds or changes faults, such as a search strategy, must call it again.
+func (s *Scenario) Restrict(p *Plan) {
+	gate := s.forPlan(p).gate()
+	p.Faults = gate.Pass(p.Noise[0].Key, p.Faults)
+	if p.Lasting != nil {
+		p.Lasting = gate.Pass(p.Noise[0].Key, p.Lasting)
+	}
+	if s.service().observed() != nil {
+		p.Faults = slices.DeleteFunc(p.Faults, needsBuiltInServers)
+	}
+	s.LimitRestarts(p)
+}
+
+func (s *Scenario) gate() patterns.Gate {
+	g := patterns.Gate{Kinds: s.Faults.Kinds, Excluded: s.excluded}
+	if s.System == nil {
+		return g
+	}
+	g.Listed = s.System.OnlyListedKinds
+	for _, a := range s.System.Actions {
+		g.Actions = append(g.Actions, a.Kind())
+	}
+	if slices.ContainsFunc(s.System.Roles, func(r deploy.Role) bool { return r.Spared }) {
+		g.Exposed = &patterns.Hosts{Servers: s.System.Exposed(true), Clients: s.System.Exposed(false)}
+	}
+	return g
+}
