@@ -231,6 +231,7 @@ go-suite:
 docs:
 	E2E_TESTS=1 go test -count=1 ./internal/repo/readme -run=Course -rewrite
 	go test -count=1 ./internal/host/trap -run=ReferencePage -rewrite
+	go test -count=1 ./scenarios/internal/patterns -run=Manual -rewrite
 
 bench:
 	go test -run '^$$' -bench . -benchmem $(BENCH_PACKAGES)

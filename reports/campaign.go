@@ -26,7 +26,8 @@ type Campaign struct {
 	Findings   []Entry                   `json:"findings,omitempty"`
 	Planted    []Entry                   `json:"planted,omitempty"` // what came of mistakes that were made on purpose, in hunts of their own
 	Properties []Property                `json:"properties,omitempty"`
-	Faults     map[string]outcome.Totals `json:"faults,omitempty"` // by kind
+	Faults     map[string]outcome.Totals `json:"faults,omitempty"`   // by kind
+	Patterns   map[string]PatternCount   `json:"patterns,omitempty"` // of faults, by name
 	Coverage   Coverage                  `json:"coverage"`
 	Strategies []Strategy                `json:"strategies,omitempty"`
 	Slowest    []SlowRun                 `json:"slowest,omitempty"`

@@ -192,13 +192,17 @@ func (f Finding) Origin() string {
 	return fmt.Sprintf("%s, seed %s", program, f.Outcome.Seed)
 }
 
-// Conditions says what the processes are, if they have roles, and where the program holds and breaks, as far as known.
+// Conditions says what the processes are, if they have roles, which patterns drew the faults, and where the
+// program holds and breaks, as far as known.
 func (f Finding) Conditions() []string {
 	var all []string
 	for _, c := range []struct {
 		label string
 		items []string
-	}{{"Processes", f.Roles()}, {"Traffic", f.trafficGaps()}, {"Holds", f.Holds}, {"Breaks", f.Breaks}, {"Not exercised", f.NotExercised}} {
+	}{
+		{"Processes", f.Roles()}, {"Traffic", f.trafficGaps()}, {"Fault patterns", f.patterns()},
+		{"Holds", f.Holds}, {"Breaks", f.Breaks}, {"Not exercised", f.NotExercised},
+	} {
 		if len(c.items) > 0 {
 			all = append(all, c.label+": "+strings.Join(c.items, ", ")+".")
 		}

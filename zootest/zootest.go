@@ -247,9 +247,7 @@ func (h *hunt) search(ctx context.Context) {
 	c, tested := h.config(e), false
 	var stalled mutexStalls
 	var unknown string // why the first undecided run is
-	asked := newAskedFaults(h.scenario, h.kinds)
 	c.Listen.Run = func(o *outcome.Outcome) {
-		asked.count(o)
 		tested = tested || h.conclusive(o)
 		stalled.count(o)
 		if o.Verdict == outcome.Unknown {
@@ -275,9 +273,7 @@ func (h *hunt) search(ctx context.Context) {
 			warn(h.t, stalled.describe(summary))
 		}
 		warnOfLimits(h.t, summary)
-		for _, line := range asked.warnings() {
-			warn(h.t, line)
-		}
+		h.warnOfUnfired(summary)
 		h.pass(early, e, summary)
 	}
 }

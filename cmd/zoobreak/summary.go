@@ -34,6 +34,7 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 	printThreats(t, s)
 	printMeasured(t, s)
 	printFaults(t, s)
+	printPatterns(t, s)
 	printMarks(t, s)
 	t.Flush()
 	printRecovery(w, s)
@@ -127,6 +128,11 @@ func printGaps(w io.Writer, s campaign.Summary) {
 		printable.Fprintf(w, "crash sweep of %s: %s\n", sweep.Scenario, sweep)
 	}
 	printNeverHeld(w, s.Declared)
+	for _, u := range s.Unfired() {
+		if !u.Vacuous && s.Findings == 0 && s.Unknown < s.Runs {
+			printable.Fprintf(w, "not tested: %s\n", u)
+		}
+	}
 	for _, h := range s.Hollow {
 		printable.Fprintf(w, "vacuous: %s\n", h)
 	}
@@ -214,6 +220,17 @@ func printFaults(w io.Writer, s campaign.Summary) {
 	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
 		t := s.Faults[kind]
 		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", kind, t.Armed, t.Fired, t.Mattered, t.Refused)
+	}
+}
+
+func printPatterns(w io.Writer, s campaign.Summary) {
+	if len(s.Patterns) == 0 {
+		return
+	}
+	printable.Fprintf(w, "\nfault pattern\truns\tfired in\tfailed\tfindings\n")
+	for _, name := range slices.Sorted(maps.Keys(s.Patterns)) {
+		p := s.Patterns[name]
+		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", name, p.Runs, p.Fired, p.Failing, len(p.Findings))
 	}
 }
 

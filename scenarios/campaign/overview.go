@@ -18,7 +18,7 @@ const overviewFormat = 1
 func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 	c := &reports.Campaign{
 		Version: overviewFormat, Scenarios: p.Scenarios, Bugs: p.Bugs, Strategy: p.Strategy, Runs: s.Runs, Verdicts: s.Verdicts,
-		Doubts: s.doubts(), Warnings: s.Warnings, Scope: s.Scope, Card: s.cardTable(found...), Faults: s.Faults,
+		Doubts: s.doubts(), Warnings: s.Warnings, Scope: s.Scope, Card: s.cardTable(found...), Faults: s.Faults, Patterns: s.Patterns,
 	}
 	s.Survey.fill(c)
 	c.Coverage.Marks, c.Coverage.Code = s.Marks, s.Code

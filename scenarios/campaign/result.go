@@ -93,6 +93,10 @@ type Run struct {
 
 	// MissedDefaults are the kinds in Faults that did not fire, and that the user did not ask for.
 	MissedDefaults []string `json:"missed_defaults,omitempty"`
+	// Asked is the part of Faults that the user has asked for. It is nil if that is all of them.
+	Asked map[string]outcome.Totals `json:"asked,omitzero"`
+	// Patterns says how many faults of each pattern of the plan have fired.
+	Patterns map[string]int `json:"patterns,omitempty"`
 
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
@@ -234,7 +238,8 @@ func recordOf(j job, a worker.Answer) Run {
 		t.Add(f)
 		x.Faults[f.Kind] = t
 	}
-	x.MissedDefaults = missedDefaults(j, x.Faults)
+	x.recordAsked(j.scenario, out.Faults)
+	x.Patterns = firedByPattern(out.Faults)
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class})
 	}

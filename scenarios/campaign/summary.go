@@ -54,13 +54,15 @@ type Summary struct {
 	Stopped StopReason `json:"stopped,omitempty"`
 	// Seeds has the first seeds that showed each signature.
 	Seeds map[string][]scenarios.Seed `json:"seeds,omitempty"`
+	// Patterns counts the runs and findings of each pattern of faults.
+	Patterns map[string]reports.PatternCount `json:"patterns,omitempty"`
 	// Warnings are about the test: first those of the hunt as a whole, then those of its runs.
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 
-	missedDefaults map[string]int   // how many of the planned faults of each kind were in some run's MissedDefaults
-	scenarios      []*scenarioTally // in the order of the hunt
-	sharesRuns     bool             // a strategy divides the runs among the scenarios
-	gapsOfAll      []string         // the entries of Hollow that are about all runs together
+	asked      map[string]outcome.Totals // the part of Faults that the user has asked for
+	scenarios  []*scenarioTally          // in the order of the hunt
+	sharesRuns bool                      // a strategy divides the runs among the scenarios
+	gapsOfAll  []string                  // the entries of Hollow that are about all runs together
 }
 
 // StopReason says why a hunt ended early.
@@ -77,7 +79,7 @@ func newSummary(accept []string) Summary {
 	s := Summary{
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
-		Seeds: map[string][]scenarios.Seed{}, Survey: newSurvey(), missedDefaults: map[string]int{},
+		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]reports.PatternCount{}, Survey: newSurvey(), asked: map[string]outcome.Totals{},
 	}
 	for _, rule := range accept {
 		s.Accepted[rule] = 0
@@ -87,7 +89,7 @@ func newSummary(accept []string) Summary {
 
 // newCounts returns a summary that is good only for count and gaps.
 func newCounts() Summary {
-	return Summary{Faults: map[string]outcome.Totals{}, Examined: map[string]int{}, missedDefaults: map[string]int{}}
+	return Summary{Faults: map[string]outcome.Totals{}, Examined: map[string]int{}, asked: map[string]outcome.Totals{}}
 }
 
 // count adds what says how much a run has tested.
@@ -102,13 +104,7 @@ func (s *Summary) count(x Run) {
 	s.Endings = s.Endings.Add(x.Endings)
 	s.Declared = s.Declared.Add(x.Declared)
 	addUp(s.Examined, x.Examined)
-	for kind, n := range x.Faults {
-		t := s.Faults[kind]
-		s.Faults[kind] = outcome.Totals{Armed: t.Armed + n.Armed, Fired: t.Fired + n.Fired, Mattered: t.Mattered + n.Mattered, Refused: t.Refused + n.Refused}
-	}
-	for _, kind := range x.MissedDefaults {
-		s.missedDefaults[kind] += x.Faults[kind].Armed
-	}
+	s.countFaults(x)
 }
 
 // add counts a run. A finding of an accepted rule is counted as such, and does not fail it.
@@ -138,6 +134,7 @@ func (s *Summary) add(x Run, accept []string) {
 		}
 	}
 	s.judged(x)
+	s.countPatterns(x, accept)
 	s.Survey.add(x, accept)
 }
 
@@ -264,15 +261,7 @@ func (s *Summary) idleCheckers() (all []string) {
 
 // gaps says what the runs were to test, and did not.
 func (s *Summary) gaps() (all []string) {
-	for kind, t := range s.Faults {
-		if t.Fired == 0 && t.Armed > 0 && !s.missedByChance(kind) {
-			why := ""
-			if t.Refused > 0 {
-				why = fmt.Sprintf("; %s it was outside the fault model", times(t.Refused))
-			}
-			all = append(all, fmt.Sprintf("%s was planned %s and never fired%s", kind, times(t.Armed), why))
-		}
-	}
+	all = s.unfiredGaps()
 	all = append(all, s.idleCheckers()...)
 	switch {
 	case s.Runs == 0:

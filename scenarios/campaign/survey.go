@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
@@ -18,8 +19,10 @@ import (
 const slowestKept = 10
 
 // sampled reports whether the states of a run are kept. Those of every run would be most of a result; and the seed
-// decides, so that shards sample what one hunt would. The modulus is prime, because scenarios take turns.
-func sampled(seed scenarios.Seed) bool { return seed.Root%17 == 1 }
+// decides, so that shards sample what one hunt would. Seed 1 gives a short hunt a sample too.
+func sampled(seed scenarios.Seed) bool {
+	return seed.Root == 1 || rng.New(seed.Root).Of("sampled").Chance(1, 17)
+}
 
 // Survey counts what only the report of a campaign tells. It keeps no runs but the slowest.
 type Survey struct {

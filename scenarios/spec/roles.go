@@ -281,7 +281,6 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	s.AllChecks = f.Checks == allChecks
 	for _, x := range extras {
 		if slices.Contains(f.With, x.name) && (s.Clients > 0 || x.needsServers) {
-			s.System.AddedKinds = append(s.System.AddedKinds, x.kinds...)
 			if s.Faults.Kinds = append(s.Faults.Kinds, x.kinds...); x.add != nil {
 				x.add(s)
 			}

@@ -1,18 +1,6 @@
 package deploy
 
-import (
-	"slices"
-
-	"github.com/zoobreak/zoobreak/sim/fault"
-)
-
-// AsksFor reports whether the file's list of kinds, what it adds for its servers, or an action has a kind of fault drawn.
-func (s *System) AsksFor(k fault.Kind) bool {
-	_, isAction := s.Action(k)
-	return isAction || s.OnlyListedKinds || slices.Contains(s.AddedKinds, k) || s.StartupCrashes && slices.Contains(startupKinds(), k)
-}
-
-func startupKinds() []fault.Kind { return []fault.Kind{fault.Kill, fault.PowerLoss} }
+import "slices"
 
 // IsTarget reports whether a role is one of the user's own that faults may select. Without a system every role is.
 func (s *System) IsTarget(role string) bool {

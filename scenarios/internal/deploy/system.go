@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
-	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // ZooKeeper names the role of the ensemble that runs beside the user's servers.
@@ -38,8 +37,6 @@ type System struct {
 	StartupCrashes bool
 	// OnlyListedKinds says that the file lists the kinds of faults.
 	OnlyListedKinds bool
-	// AddedKinds are those that the file adds to the default kinds of faults.
-	AddedKinds []fault.Kind
 	// Actions are what operators do while faults happen.
 	Actions []Action
 	// Workload, if set, is the ready workload that the last role of clients runs.

@@ -114,3 +114,13 @@ func (s *System) DueStory(seed uint64) []fault.Clause {
 		return !due
 	})
 }
+
+// Asked reports whether the user has asked for a fault, by its pattern and its kind. OwnKinds says that the user has chosen
+// the fault set. Any other fault is a default one, which need not be able to fire.
+func Asked(pattern string, kind fault.Kind, ownKinds bool) bool {
+	c := fault.Clause{Pattern: pattern, Kind: kind}
+	if p := rowOf(c); p != nil && p.Requested {
+		return p.requests(c)
+	}
+	return ownKinds || isOptIn(kind) || kind.Foreign() // the kind of an action is foreign
+}
