@@ -83,9 +83,12 @@ func TestEveryStrategyObeysTheUser(outer *testing.T) {
 	})
 }
 
-func TestAListOfKindsKeepsTheRequestedFaultsOfClients(t *testing.T) {
-	plans := plansOf(t, gated+"with: [kills]\nfaults: {kinds: [isolate]}")
-	assert.Equal(t, len(plans), countPlans(plans, func(a, b fault.Clause) bool { return a.NeedsOwnClient() && b.Kind == fault.Isolate }))
+func TestARequestForClientsHitsThemAndNoServer(t *testing.T) {
+	for name, rest := range map[string]string{"kills": "faults: {kinds: [isolate]}", "clocks": ""} {
+		plans := plansOf(t, gated+"with: ["+name+"]\n"+rest)
+		assert.Greater(t, countPlans(plans, func(c, _ fault.Clause) bool { return c.Pattern == name }), 50, name)
+		assert.Zero(t, countPlans(plans, func(c, _ fault.Clause) bool { return c.Pattern == name && !c.NeedsOwnClient() }), name)
+	}
 }
 
 func TestASweepCountsOnlyThePointsThatItMayHit(t *testing.T) {

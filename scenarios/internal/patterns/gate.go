@@ -42,9 +42,11 @@ func (g Gate) allows(c fault.Clause) bool {
 	switch p := rowOf(c); {
 	case p == custom:
 		return true
-	case g.Listed: // a request adds to the list only what the list cannot ask for
-		return p != nil && p.requests(c) && (c.NeedsOwnClient() || c.Kind.IsOptional())
-	case p == nil: // a strategy keeps to the fault set, whose crash points imply stalls
+	case p != nil && p.requests(c) && (c.NeedsOwnClient() || c.Kind.IsOptional()): // a fault set cannot ask for these
+		return true
+	case g.Listed:
+		return false
+	case p == nil || p.inStory: // strategies and requests keep to the fault set, whose crash points imply stalls
 		return c.Kind == fault.Stall && c.AtCrashPoint()
 	}
 	return true
