@@ -18,17 +18,32 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var samples = flag.String("samples", "../../../../shared/cases/released", "a directory with findings/, data/ and program/ of the first release, and one such directory for each later release")
-
-// copyOfSample returns a writable copy. The samples are kept outside the repository.
+// copyOfSample returns a writable copy of a directory of the release's samples. Server data is kept as an archive, because
+// its log is a mebibyte of mostly zeros.
 func (r *release) copyOfSample(t *testing.T, name string) string {
 	t.Helper()
-	if _, err := os.Stat(*samples); os.IsNotExist(err) {
-		t.Skipf("%s does not exist; see -samples", *samples)
+	parent := t.TempDir()
+	source, dir := filepath.Join(r.sampleDir(), name), filepath.Join(parent, name)
+	if exists(source) {
+		require.NoError(t, os.CopyFS(dir, os.DirFS(source)))
+	} else {
+		require.NoError(t, execute(".", "tar", "-xzf", source+".tar.gz", "-C", parent))
 	}
-	dir := filepath.Join(t.TempDir(), name)
-	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(*samples, r.samples, name))))
 	return dir
+}
+
+var otherSamples = flag.String("samples", "", "use the samples in this `directory`: those of the first release, and a directory for each later one")
+
+func (r *release) sampleDir() string {
+	if *otherSamples != "" {
+		return filepath.Join(*otherSamples, r.samples)
+	}
+	return filepath.Join("testdata", "samples", r.commit)
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }
 
 func TestStoredFindingsReplayAndRender(t *testing.T) { forEachRelease(t, findingsReplayAndRender) }
