@@ -40,6 +40,8 @@ func (h *hunt) result(s campaign.Summary, tested bool, stalled mutexStalls, late
 		return verdict.Result{Hollow: []string{stalled.describe(s)}}
 	case !tested && late:
 		return verdict.Result{Hollow: []string{"that proves nothing: " + noTime()}}
+	case s.Runs == 0:
+		return verdict.Result{Hollow: []string{"no run finished in time; raise -zoobreak.for"}}
 	case !tested:
 		gap = fmt.Sprintf("%d runs prove nothing: %d were vacuous, %d undecided.\n%s", s.Runs, s.Runs-s.Unknown, s.Unknown, remedies)
 	case len(idle) > 0:

@@ -93,6 +93,7 @@ func (s *scheduler) run(ctx context.Context) {
 
 // timeIsUp reports whether it is too late to start a run. A hunt of real processes that has found nothing ends with control runs,
 // which take about as long as its first run did, and must end before its deadline too. They get at most half of its time.
+// The first run always starts: on a busy machine, the canary alone can use up the time.
 func (s *scheduler) timeIsUp() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -100,7 +101,7 @@ func (s *scheduler) timeIsUp() bool {
 	if s.hunt.limited && len(s.firstOf) == 0 {
 		last -= min(max(0, s.firstTook+s.latestTook-overtime(last)), last/2)
 	}
-	return s.hunt.For > 0 && time.Since(s.began) > last
+	return s.hunt.For > 0 && s.queue.Started() > 0 && time.Since(s.began) > last
 }
 
 func (s *scheduler) noteTime(took time.Duration) {
