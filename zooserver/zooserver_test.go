@@ -71,15 +71,15 @@ func (c *client) create(path string, flags int32) {
 	require.NoError(c.t, err)
 }
 
-func event(t testing.TB, w <-chan zk.Event) zk.Event {
+// receive fails the test if nothing arrives within bound.
+func receive[T any](t testing.TB, c <-chan T) (value T) {
 	t.Helper()
 	select {
-	case ev := <-w:
-		return ev
+	case value = <-c:
 	case <-time.After(bound):
-		require.Fail(t, "the event never comes")
+		t.Fatalf("nothing arrived within %v", bound)
 	}
-	panic("unreachable")
+	return value
 }
 
 func fired(t testing.TB, f *zooserver.Fault) {
@@ -148,7 +148,7 @@ func TestExpireSession(t *testing.T) {
 		for id := 1; id <= len(z.Addrs()); id++ {
 			require.Empty(t, z.Server(id).Tree().String(), "on every server")
 		}
-		require.Equal(t, zk.EventNodeDeleted, event(t, gone).Type)
+		require.Equal(t, zk.EventNodeDeleted, receive(t, gone).Type)
 		a.until(zk.StateExpired)
 		a.until(zk.StateHasSession)
 		require.NotEqual(t, session, a.SessionID())
@@ -263,7 +263,7 @@ func TestDelayWatch(t *testing.T) {
 		require.NoError(t, err)
 		_, err = a.Set("/n", []byte("2"), 1)
 		require.NoError(t, err)
-		event(t, seen)
+		receive(t, seen)
 		require.Len(t, late.Firings(), 1, "once")
 	})
 }
@@ -284,7 +284,7 @@ func TestAFaultOfOneSession(t *testing.T) {
 	late := z.Arm(zooserver.Spec{Kind: zooserver.DelayWatch, Path: "/n", Session: all[1].ID, Delay: 1 << 40})
 	_, err = a.Set("/n", nil, 0)
 	require.NoError(t, err)
-	event(t, hears)
+	receive(t, hears)
 	fired(t, late)
 	require.Equal(t, all[1].ID, late.Firings()[0].Session)
 }
@@ -304,7 +304,7 @@ func TestPause(t *testing.T) {
 		case <-time.After(50 * time.Millisecond):
 		}
 		z.Resume()
-		require.NoError(t, <-done)
+		require.NoError(t, receive(t, done))
 		z.Pause(10 * time.Millisecond)
 		_, _, err := c.Get("/a")
 		require.NoError(t, err, "it ends by itself")
@@ -406,7 +406,7 @@ func TestNothingIsLeft(t *testing.T) {
 			require.ErrorContains(t, err, "refused")
 		}
 		c.Close()
-		require.Error(t, <-answered, "its reply was behind the event")
+		require.Error(t, receive(t, answered), "its reply was behind the event")
 	}
 	for end := time.Now().Add(bound); runtime.NumGoroutine() > before && time.Now().Before(end); {
 		runtime.Gosched()

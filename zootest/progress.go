@@ -26,7 +26,7 @@ var quietFor = 10 * time.Second
 var interrupted atomic.Bool
 
 // interruptGrace is how long runs may go on after Ctrl-C. It is enough to replay a finding of a fast test for its timeline.
-const interruptGrace = time.Second
+var interruptGrace = time.Second
 
 // follow makes a hunt print how many runs it has made, each finding when it is first seen, and the progress of shrinking.
 // Ctrl-C cancels the returned context in place of ending the test binary, so that the result so far is reported. A second

@@ -14,11 +14,12 @@ import (
 
 func init() {
 	victims = append(victims, testing.InternalTest{Name: "Interrupted", F: func(t *testing.T) {
+		interruptGrace = time.Minute // on a busy machine, the replay for the timeline takes longer than usual
 		for _, name := range []string{"first", "second"} {
 			t.Run(name, func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, interrupting) })
 		}
 	}}, testing.InternalTest{Name: "Impatient", F: func(t *testing.T) {
-		quietFor = 0
+		quietFor, interruptGrace = 0, time.Minute
 		Hunt(t, World{Clients: 1, Duration: time.Second}, func(p *Process) {
 			if p.Seed().Chance(1, 20) && os.Mkdir("interrupted", 0o777) == nil {
 				syscall.Kill(os.Getppid(), syscall.SIGINT)

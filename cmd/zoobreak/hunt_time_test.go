@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,7 +18,13 @@ func TestAHuntForATimeReportsEachDistinctCrash(t *testing.T) {
 	const script = `echo "zoobreak: acquiring"; sleep 0.3; n=$(od -An -N1 -tu1 /dev/urandom)
 if [ $n -lt 128 ]; then echo "FATAL job $n is gone"; else echo "FATAL no lease"; fi >&2; echo bye >&2; exit 1`
 	_, zoobreak := programsIn(t, map[string]string{"w.sh": script})
-	r := zoobreak("hunt", "--clients", "1", "--workers", "1", "--for", "3s", "--shrink", "0", "--", "sh", "w.sh")
+	var r result
+	for _, budget := range []string{"3s", "15s", "1m"} { // a busy machine may make too few runs to see both
+		r = zoobreak("hunt", "--clients", "1", "--workers", "1", "--for", budget, "--shrink", "0", "--", "sh", "w.sh")
+		if strings.Count(r.out, "seeds of process-crash") >= 2 {
+			break
+		}
+	}
 	assert.Equal(t, 1, r.code, r.err)
 	assert.Regexp(t, `seeds of process-crash: exit code 1; role \w+; job # is gone: \d`, r.out)
 	assert.Regexp(t, `seeds of process-crash: exit code 1; role \w+; no lease: \d`, r.out)

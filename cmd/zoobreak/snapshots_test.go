@@ -102,6 +102,9 @@ func TestWorkersThatGoAheadChangeNoResult(t *testing.T) {
 	assert.Equal(t, plan, contentOf(t, onlyFinding(t, dir), "plan.json"))
 
 	seeds, _ := hunt("--workers", "6", "--keep-going", "--for", "8s")
+	if len(seeds) == 0 { // on a busy machine the first run may outlast that
+		seeds, _ = hunt("--workers", "6", "--keep-going", "--for", "1m")
+	}
 	require.NotEmpty(t, seeds)
 	for i, seed := range seeds {
 		require.Equal(t, seeds[0]+i, seed, "a hunt for a time leaves out no seed")

@@ -22,6 +22,17 @@ import (
 // bound is how long what must happen may take.
 const bound = 30 * time.Second
 
+// receive fails the test if nothing arrives within bound.
+func receive[T any](t testing.TB, c <-chan T) (value T) {
+	t.Helper()
+	select {
+	case value = <-c:
+	case <-time.After(bound):
+		t.Fatalf("nothing arrived within %v", bound)
+	}
+	return value
+}
+
 // desk is a server, a client of it, and the endpoint.
 type desk struct {
 	t        *testing.T
@@ -40,7 +51,7 @@ func open(t *testing.T) *desk {
 	s, err := server.Start(server.Config{Client: "127.0.0.1:0", Files: memdisk.New(), Faults: menu})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Stop()) })
-	<-s.Ready()
+	receive(t, s.Ready())
 	d := &desk{t: t, events: make(chan zk.Event, 1000)}
 	d.endpoint, err = control.Open(control.New(menu, func() []*server.Server { return []*server.Server{s} }))
 	require.NoError(t, err)
@@ -148,7 +159,7 @@ func TestALateEventOverHTTP(t *testing.T) {
 	d.post("/delay-watch", `{"path": "/n", "delay": "20ms", "session": "`+d.session+`"}`)
 	_, err = d.client.Set("/n", nil, 0)
 	require.NoError(t, err)
-	require.Equal(t, zk.EventNodeDataChanged, (<-seen).Type)
+	require.Equal(t, zk.EventNodeDataChanged, receive(t, seen).Type)
 	require.Equal(t, true, d.get("/faults/1")["fired"])
 
 	d.post("/delay-watch", `{"path": "/n", "delay": "1h"}`)
@@ -157,7 +168,7 @@ func TestALateEventOverHTTP(t *testing.T) {
 	require.NoError(t, err)
 	_, err = d.client.Set("/n", nil, 1)
 	require.NoError(t, err)
-	<-seen
+	receive(t, seen)
 	require.Equal(t, false, d.get("/faults/2")["fired"], "it was withdrawn")
 }
 
@@ -175,7 +186,7 @@ func TestPauseOverHTTP(t *testing.T) {
 	require.Equal(t, http.StatusServiceUnavailable, code)
 	require.Equal(t, "the server is paused", answer["error"])
 	d.post("/resume", "")
-	require.NoError(t, <-done)
+	require.NoError(t, receive(t, done))
 }
 
 // Everything but the right token is refused, and nothing is done.

@@ -5,6 +5,7 @@ package readme
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -39,7 +41,13 @@ func TestOtherLanguages(t *testing.T) {
 		require.Contains(t, ready, key)
 	}
 	require.Len(t, ready, len(shown))
-	conn, events, err := zk.Connect([]string{ready["connect"]}, 10*time.Second, zk.WithLogInfo(false), zk.WithLogger(quiet{}))
+	var expired atomic.Bool
+	noteExpiry := zk.WithEventCallback(func(ev zk.Event) { // the library's channel drops events when it is full
+		if ev.State == zk.StateExpired {
+			expired.Store(true)
+		}
+	})
+	conn, _, err := zk.Connect([]string{ready["connect"]}, 30*time.Second, zk.WithLogger(quiet{}), noteExpiry)
 	require.NoError(t, err)
 	defer conn.Close()
 	_, err = conn.Create("/alive", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll))
@@ -56,11 +64,7 @@ func TestOtherLanguages(t *testing.T) {
 	require.Len(t, answers[6]["faults"], 2)
 	require.Equal(t, false, answers[7]["fired"])
 	require.Equal(t, "2s", answers[9]["for"])
-	for ev := range events {
-		if ev.State == zk.StateExpired {
-			break
-		}
-	}
+	require.Eventually(t, expired.Load, time.Minute, 10*time.Millisecond, "the client learns that its session has expired")
 	answers, err = sent(t, ready, 0, `curl -H "Authorization: Bearer $TOKEN" "$FAULTS/tree"`)
 	require.NoError(t, err)
 	require.Equal(t, "", answers[0]["text"], "the session has expired")
@@ -75,7 +79,9 @@ func (quiet) Printf(string, ...any) {}
 // serving starts a server, and returns what it prints.
 func serving(t *testing.T, args []string) map[string]string {
 	t.Helper()
-	c := exec.Command(zoobreak, args...)
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute) // this ends every wait for the server
+	t.Cleanup(cancel)
+	c := exec.CommandContext(ctx, zoobreak, args...)
 	c.Stderr = os.Stderr
 	out, err := c.StdoutPipe()
 	require.NoError(t, err)
