@@ -39,6 +39,10 @@ QUICKER = $(if $(E2E_TESTS),$(QUICK),GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=o
 # in 60 % of the time, and the detector sees the same memory accesses.
 RACE_GCFLAGS = '-gcflags=all=-l -dwarf=false'
 
+# Runs a command that prints the events of go test -json. It prints go test's usual lines, and then counts the skipped tests.
+# If EXPECTED_SKIPS names a file, as in CI, a skip that is not listed there fails.
+COUNT_SKIPS = go run ./internal/repo/skips -expect='$(EXPECTED_SKIPS)'
+
 # More packages at a time than cores, because some tests mostly wait.
 JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 
@@ -147,12 +151,12 @@ build:
 	$(QUICK) go build ./...
 
 test:
-	$(QUICKER) go test -p $(JOBS) -timeout=60m $(FIRST) ./...
-	for module in $(TOOLS); do $(QUICKER) go test -C $$module ./... || exit 1; done
+	$(QUICKER) $(COUNT_SKIPS) sh -ec 'go test -json -p $(JOBS) -timeout=60m $(FIRST) ./...; \
+		for module in $(TOOLS); do go test -C $$module -json ./...; done'
 
 # One package at a time, or two of them would compile tier B at once.
 test-rebuilds:
-	REBUILD_TESTS=1 $(QUICK) go test -p 1 -timeout=30m -run="^($$(echo $(REBUILD_TESTS) | tr ' ' '|'))$$" $(sort $(dir $(REBUILD_FILES)))
+	REBUILD_TESTS=1 $(QUICK) $(COUNT_SKIPS) go test -json -p 1 -timeout=30m -run="^($$(echo $(REBUILD_TESTS) | tr ' ' '|'))$$" $(sort $(dir $(REBUILD_FILES)))
 
 test-long:
 	LONG_TESTS=1 $(QUICK) go test -timeout=60m ./...
@@ -169,12 +173,12 @@ bin/lint:
 	go build -C internal/repo/lint -o $(CURDIR)/$@ .
 
 examples: bin/lint
-	export $(QUICK) && for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -short ./...) || exit 1; done
+	$(QUICK) $(COUNT_SKIPS) sh -c 'for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -json -short ./...) || exit 1; done'
 
 # The checks run in tier B too, so that etcd is compiled once.
 etcd: bin/lint
 	go build -o bin/zoobreak ./cmd/zoobreak
-	export $(QUICK) && cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -count=1 ./...
+	$(QUICK) $(COUNT_SKIPS) sh -c 'cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -json -count=1 ./...'
 
 etcd-bugs:
 	examples/etcd/releases/replay.sh
@@ -221,7 +225,7 @@ check: bin/lint
 	cd internal/repo/lint && ../../../bin/lint . && go test -vet=off .
 
 compat:
-	cd internal/repo/compat && $(QUICK) go test -count=1 -timeout=30m .
+	$(QUICK) $(COUNT_SKIPS) go test -C internal/repo/compat -json -count=1 -timeout=30m .
 
 go-suite:
 	mkdir -p bin
@@ -250,8 +254,8 @@ bench-large:
 	go test -count=1 -run '^$$' -bench '^BenchmarkLarge$$' -benchtime 1x -timeout 30m ./cmd/zoobreak -large 1000000
 
 race:
-	SLOW_TESTS=1 $(QUICK) go test -race $(RACE_GCFLAGS) -short -p $(JOBS) -timeout=30m $(filter-out $(RACE_IN_PART) $(RACE_IN_PART:=/...),$(RACE_PACKAGES))
-	SLOW_TESTS=1 $(QUICK) go test -race $(RACE_GCFLAGS) -short -timeout=30m -run="^Test($$(echo $(RACE_TESTS) | tr ' ' '|'))$$" $(RACE_IN_PART)
+	SLOW_TESTS=1 $(QUICK) $(COUNT_SKIPS) go test -json -race $(RACE_GCFLAGS) -short -p $(JOBS) -timeout=30m $(filter-out $(RACE_IN_PART) $(RACE_IN_PART:=/...),$(RACE_PACKAGES))
+	SLOW_TESTS=1 $(QUICK) $(COUNT_SKIPS) go test -json -race $(RACE_GCFLAGS) -short -timeout=30m -run="^Test($$(echo $(RACE_TESTS) | tr ' ' '|'))$$" $(RACE_IN_PART)
 
 # The race detector changes timing and memory layout, so it exposes a run that depends on either.
 determinism:

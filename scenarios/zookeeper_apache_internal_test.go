@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/node"
@@ -37,14 +38,14 @@ func withoutCrashPoints(p *Plan) {
 	}
 }
 
-// With -v it logs the rates by which the patterns are tuned.
+// With LONG_TESTS=1 and -v it logs the rates by which the patterns are tuned.
 func TestApacheFaultsFindTheSwitchedBugs(t *testing.T) {
 	slowtest.EndToEnd(t)
 	s, seeds := apacheOnBuiltIn(), uint64(200)
 	s.Fix = withoutCrashPoints
 	for _, bug := range []bugs.Bug{"", bugs.EpochBeforeHistory, bugs.HistoryAckedUnsaved, bugs.ProposalsDropped, bugs.AcksBeforeHistory} {
 		failed, lost := 0, 0
-		for seed := uint64(1); seed <= seeds && (testing.Verbose() || failed == 0 && (bug != "" || seed <= 20)); seed++ {
+		for seed := uint64(1); seed <= seeds && (slowtest.Long() || failed == 0 && (bug != "" || seed <= 20)); seed++ {
 			p := s.Draw(seed)
 			if bug != "" {
 				p.Bugs = []string{string(bug)}
@@ -135,10 +136,12 @@ func TestWhatApachesServersCannotDoIsRefused(t *testing.T) {
 func TestEachVariantOfTheSweepHappensOnApachesServers(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Setenv(apachezk.HomeEnv, "")
-	s, err := ApacheSweep()
-	if err != nil || apachezk.DebianRelease() != string(wire.Version38) {
-		t.Skip("needs Debian's package zookeeper 3.8.0, and real processes")
+	realproc.Need(t)
+	if _, err := apachezk.ClassPath(); err != nil || apachezk.DebianRelease() != string(wire.Version38) {
+		t.Skip("needs Debian's package zookeeper 3.8.0")
 	}
+	s, err := ApacheSweep()
+	require.NoError(t, err)
 	if !netns.Enter(t) {
 		return
 	}

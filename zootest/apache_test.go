@@ -7,8 +7,8 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 )
@@ -31,8 +31,9 @@ func init() { victims = append(victims, testing.InternalTest{Name: "OnApache", F
 
 func TestAHuntOnApachesServers(t *testing.T) {
 	slowtest.EndToEnd(t)
-	if _, err := apachezk.ClassPath(); err != nil || trap.Available() != nil {
-		t.Skip("needs Apache ZooKeeper, and real processes")
+	realproc.Need(t)
+	if _, err := apachezk.ClassPath(); err != nil {
+		t.Skip("needs Apache ZooKeeper")
 	}
 	if !netns.Enter(t) {
 		return

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/zootest"
@@ -40,8 +40,9 @@ func ask(ctx context.Context, c net.Conn, command string) (string, error) {
 }
 
 func redis(t *testing.T, fsync string) zootest.Cluster {
-	if _, err := exec.LookPath("redis-server"); err != nil || trap.Available() != nil {
-		t.Skip("it needs redis-server, and real processes")
+	realproc.Need(t)
+	if _, err := exec.LookPath("redis-server"); err != nil {
+		t.Skip("it needs redis-server")
 	}
 	command := &zootest.Command{Args: []string{"redis-server", "--protected-mode", "no", "--dir", "/simdisk", "--appendonly", "yes", "--appendfsync", fsync}}
 	return zootest.Cluster{
@@ -84,9 +85,7 @@ func TestCommandsThatCheckThemselvesPassIfAClientReachesAServer(t *testing.T) {
 }
 
 func TestACommandThatDiesAtItsStartIsASetupError(t *testing.T) {
-	if trap.Available() != nil {
-		t.Skip(trap.Available())
-	}
+	realproc.Need(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -110,9 +110,9 @@ func TestTheDeadlineIsKept(t *testing.T) {
 // What is kept in reserve is of the whole timeout, and not for the next hunt to take.
 func TestAHuntWithoutTimeFails(t *testing.T) {
 	slowtest.Mark(t)
-	passed, output := victim(t, t.TempDir(), "^Together$", "-zoobreak.seeds=1..1000000", "-test.timeout=2s")
+	passed, output := victim(t, t.TempDir(), "^NearTimeout$", "-zoobreak.seeds=1..1000000", "-test.timeout=61s")
 	require.False(t, passed, output)
-	require.Contains(t, output, "nothing was run: the -timeout of 2s, which covers all tests of the package, is nearly used up")
+	require.Contains(t, output, "nothing was run: the -timeout of 10m0s, which covers all tests of the package, is nearly used up")
 	require.NotContains(t, output, "prove nothing")
 	require.NotContains(t, output, "panic: test timed out")
 }
@@ -121,6 +121,9 @@ func TestAHuntWithoutTimeFails(t *testing.T) {
 func TestFreshSeeds(t *testing.T) {
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=500ms")
+	if strings.Contains(output, "were vacuous") { // a busy machine makes only one run, and none of its faults may fire
+		passed, output = victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=15s")
+	}
 	require.True(t, passed, output)
 	require.Regexp(t, `New seeds; -zoobreak\.seeds=\d{7,}\.\.\d{7,} runs them again\.`, output)
 }

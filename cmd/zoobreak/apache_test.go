@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 )
@@ -20,8 +20,9 @@ import (
 func withApache(t *testing.T) bool {
 	slowtest.EndToEnd(t)
 	t.Setenv(apachezk.HomeEnv, "") // a later release has the fixes
-	if _, err := apachezk.ClassPath(); err != nil || trap.Available() != nil {
-		t.Skip("needs Debian's package zookeeper, and real processes")
+	realproc.Need(t)
+	if _, err := apachezk.ClassPath(); err != nil {
+		t.Skip("needs Debian's package zookeeper")
 	}
 	return netns.Enter(t)
 }
@@ -70,8 +71,9 @@ func bugOfPlan(file string) string {
 
 func TestEachPlanOfTodaysApacheShowsItsBug(t *testing.T) {
 	slowtest.LongOnly(t, "each plan starts three JVMs")
-	if apachezk.Release() != "3.9.5" || trap.Available() != nil {
-		t.Skip("needs real processes, and ZooKeeper 3.9.5 in " + apachezk.HomeEnv)
+	realproc.Need(t)
+	if apachezk.Release() != "3.9.5" {
+		t.Skip("needs ZooKeeper 3.9.5 in " + apachezk.HomeEnv)
 	}
 	if !netns.Enter(t) {
 		return
@@ -85,9 +87,7 @@ func TestEachPlanOfTodaysApacheShowsItsBug(t *testing.T) {
 }
 
 func TestAMissingInstallationOfApacheIsOneSentence(t *testing.T) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	r := run(t, exec.Command(binary, "hunt", "apache", "--zookeeper", t.TempDir()))
 	assert.Equal(t, 64, r.code)
 	assert.Regexp(t, `^zoobreak: .* is no installation of Apache ZooKeeper: .*\n$`, r.err)

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
@@ -34,9 +34,7 @@ type libraryTest struct {
 // enterLibrary returns nil if the test has run in a child process. It skips the test unless all the files exist.
 func enterLibrary(t *testing.T, needs []string, program ...string) *libraryTest {
 	slowtest.EndToEnd(t)
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	for _, file := range needs {
 		if _, err := os.Stat(file); err != nil {
 			t.Skip(err)

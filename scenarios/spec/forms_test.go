@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
@@ -61,9 +61,7 @@ func TestAMistakeIsNamedByItsCause(t *testing.T) {
 }
 
 func TestAVariableThatStaysLiteralGetsAWarning(t *testing.T) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	for fields, want := range map[string]string{
 		`command: [echo, $ZOOBREAK_INSTANCE]`:                      "line 2, roles[0].command: $ZOOBREAK_INSTANCE stays as it is, because no shell reads it; write ${ZOOBREAK_INSTANCE}",
 		`command: [sh, -c, 'echo $0', $USER]`:                      "$USER stays",

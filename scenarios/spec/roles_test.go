@@ -10,15 +10,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 func readYAML(t *testing.T, text string) (*scenarios.Scenario, error) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	file := filepath.Join(t.TempDir(), "mine.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o666))
 	s, _, err := spec.ReadFile(file)

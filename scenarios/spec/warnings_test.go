@@ -9,15 +9,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 // assertWarnings takes YAML files, each with a part of its warning, or "" if it has none.
 func assertWarnings(t *testing.T, files map[string]string) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	for text, want := range files {
 		file := filepath.Join(t.TempDir(), "mine.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o666))

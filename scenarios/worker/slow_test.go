@@ -8,7 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -22,9 +22,7 @@ func slowCommand(name string) *scenarios.Scenario {
 }
 
 func TestASlowRunOfRealProcessesIsUndecided(t *testing.T) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	p, _ := fakePool(t, 1)

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim"
@@ -47,9 +48,7 @@ type guest struct {
 func (g *guest) output() string { return strings.Join(g.lines, "\n") }
 
 func newWorld(t testing.TB, seed uint64) *world {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	w := &world{t: t, seed: seed, kernel: kernel.New()}
 	w.net = simnet.New(w.kernel, sim.LocalLink)
 	return w

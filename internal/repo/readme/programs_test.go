@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
@@ -32,12 +32,10 @@ type tutorial struct {
 
 // openTutorial skips the test unless the command that checks for the page's programs succeeds.
 func openTutorial(t *testing.T, page, check string) *tutorial {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	x := &tutorial{t: t, dir: t.TempDir()}
 	if out, code := x.sh(check); code != 0 {
-		t.Skipf("%s: %s", check, out)
+		t.Skipf("it needs this command to succeed: %s\n%s", check, out)
 	}
 	for _, m := range runBlock.FindAllStringSubmatch(document(t, page), -1) {
 		x.blocks = append(x.blocks, m[1])

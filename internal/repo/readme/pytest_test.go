@@ -3,7 +3,6 @@
 package readme
 
 import (
-	"cmp"
 	"os"
 	"testing"
 
@@ -46,8 +45,11 @@ func TestPytestPassesOptionsOn(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	for name, python := range map[string]string{"system": "python3", "other": cmp.Or(os.Getenv("OTHER_PYTHON"), "false")} {
+	for name, python := range map[string]string{"system": "python3", "other": os.Getenv("OTHER_PYTHON")} {
 		t.Run(name, func(t *testing.T) {
+			if python == "" {
+				t.Skip("OTHER_PYTHON names no second interpreter")
+			}
 			x := openTutorial(t, keepingPage, python+" -c 'import pytest'")
 			x.copyIn("cmd/zoobreak/packages/python")
 			x.write("conftest.py", optionsConftest)

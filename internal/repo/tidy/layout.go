@@ -17,6 +17,7 @@ var testingAllowed = []struct{ Path, Reason string }{
 	{"zootest", "its functions take a *testing.T"},
 	{"internal/testkit/testimage", "its functions take a testing.TB, and only tests import it"},
 	{"internal/testkit/netns", "its function takes a *testing.T, and only tests import it"},
+	{"internal/testkit/realproc", "its functions take a testing.TB, and only tests import it"},
 	{"zooserver", "its functions take a *testing.T"},
 	{"clock/clocktest", "its suite takes a *testing.T, as testing/fstest does"},
 	{"net/nettest", "its suite takes a *testing.T, as testing/fstest does"},

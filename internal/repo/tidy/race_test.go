@@ -35,6 +35,8 @@ var unraced = map[string]string{
 	"internal/host/trap/tape":                "it starts no goroutine",
 	"internal/host/trap/program":             "it starts no goroutine",
 	"internal/testkit/testimage":             "it starts no goroutine",
+	"internal/testkit/realproc":              "it starts no goroutine",
+	"internal/repo/skips":                    "it starts the go command",
 	"internal/testkit/netns":                 "it starts no goroutine",
 	"internal/cli/progress":                  "its one goroutine shares nothing",
 	"internal/cli/self":                      "it starts the go command",

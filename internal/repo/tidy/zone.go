@@ -44,6 +44,8 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/trap/tape", "keeps the templates of real processes"},
 	{"internal/host/trap/program", "looks for executables, and reads the environment"},
 	{"internal/testkit/testimage", "copies this machine's programs"},
+	{"internal/testkit/realproc", "asks the real kernel"},
+	{"internal/repo/skips", "runs the go command"},
 	{"internal/testkit/netns", "starts a test again as a process"},
 	{"sim/exact", "is calls into the Go runtime, about goroutines"},
 	{"sim/exact/overlay", "reads the files of a Go release, and runs the go command"},

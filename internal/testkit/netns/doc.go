@@ -5,7 +5,7 @@
 //
 // Does not own: the guards around real processes (internal/host/trap).
 //
-// May import: nothing of this project.
+// May import: internal/testkit/testlog.
 //
 // Start reading at: Enter.
 package netns

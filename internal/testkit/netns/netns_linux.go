@@ -10,7 +10,10 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/testlog"
 )
 
 // insideEnv is set in a process that Enter has started.
@@ -29,6 +32,9 @@ func Enter(t *testing.T) (inside bool) {
 	if testing.Short() {
 		args = append(args, "-test.short")
 	}
+	if deadline, ok := t.Deadline(); ok { // a child that hangs must end first, to show its stacks
+		args = append(args, "-test.timeout="+(time.Until(deadline)*9/10).String())
+	}
 	c := exec.Command(os.Args[0], args...)
 	c.Env = append(os.Environ(), insideEnv+"=1")
 	c.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}
@@ -43,10 +49,23 @@ func Enter(t *testing.T) (inside bool) {
 		t.Errorf("%s", out)
 	case err != nil:
 		t.Skipf("no network namespace can be made: %v", err)
-	case strings.Contains(string(out), "--- SKIP: "+t.Name()+" "):
-		t.Skipf("%s", out)
+	default:
+		repeatSkips(t, testlog.Skips(string(out)))
 	}
 	return false
+}
+
+// repeatSkips skips what was skipped in the namespace, subtests included, so that those skips are counted too.
+func repeatSkips(t *testing.T, skips []testlog.Skip) {
+	t.Helper()
+	for _, skip := range skips {
+		if skip.Test == t.Name() {
+			t.Skip(skip.Reason)
+		}
+		if subtest, ok := strings.CutPrefix(skip.Test, t.Name()+"/"); ok {
+			t.Run(subtest, func(t *testing.T) { t.Skip(skip.Reason) })
+		}
+	}
 }
 
 // onlyLoopback ignores interfaces that are down, such as the tunnels that every new namespace has.

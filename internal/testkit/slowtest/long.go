@@ -16,7 +16,7 @@ func Long() bool { return os.Getenv("LONG_TESTS") != "" }
 func LongOnly(t testing.TB, reason string) {
 	t.Helper()
 	if !Long() {
-		t.Skipf("%s: run make test-long, or set LONG_TESTS=1", reason)
+		t.Skipf("it is a long test: run make test-long, or set LONG_TESTS=1\n%s", reason) // skips are counted by their first line
 	}
 }
 

@@ -9,6 +9,15 @@ import (
 
 var rapidChecks = flag.Int("rapid.checks", 100, "stands in for rapid's flag")
 
+// skipProbe notes a skip, which would otherwise be counted as a real one.
+type skipProbe struct {
+	testing.TB
+	skipped bool
+}
+
+func (p *skipProbe) Skip(...any)          { p.skipped = true }
+func (p *skipProbe) Skipf(string, ...any) { p.skipped = true }
+
 func TestLongTestsRunAtFullSize(t *testing.T) {
 	type seen struct {
 		size, checks int
@@ -20,8 +29,9 @@ func TestLongTestsRunAtFullSize(t *testing.T) {
 		t.Run("LONG_TESTS="+setting, func(t *testing.T) {
 			RapidChecks(t, 10)
 			got.size, got.checks = Size(2, 20), *rapidChecks
-			LongOnly(t, "it is an example")
-			got.ranLong = true
+			probe := &skipProbe{TB: t}
+			LongOnly(probe, "it is an example")
+			got.ranLong = !probe.skipped
 		})
 		require.Equal(t, want, got)
 		require.Equal(t, 100, *rapidChecks, "the limit ends with the test")
@@ -35,8 +45,9 @@ func TestEndToEndTestsRunOnRequest(t *testing.T) {
 			t.Setenv("E2E_TESTS", "")
 			t.Setenv("LONG_TESTS", "")
 			t.Setenv(variable, "1")
-			EndToEnd(t)
-			ran = true
+			probe := &skipProbe{TB: t}
+			EndToEnd(probe)
+			ran = !probe.skipped
 		})
 		require.Equal(t, want, ran, variable)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/kernel"
@@ -25,9 +26,7 @@ import (
 
 // This runs TestFilesAgreeWithLinux as a simulated real process, whose kernel is then the front end for system calls.
 func TestRealProcessesAgreeToo(t *testing.T) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	self, err := os.Executable()
 	require.NoError(t, err)
 	args := []string{self, "-test.run=^TestFilesAgreeWithLinux$", "-rapid.nofailfile", "-rapid.shrinktime=0", fmt.Sprint("-rapid.checks=", slowtest.Size(30, 2000))}

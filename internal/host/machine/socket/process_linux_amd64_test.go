@@ -20,6 +20,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/net"
 )
 
@@ -51,9 +52,7 @@ const endOfSequence = "end of the sequence"
 
 // The same sequences, as system calls of a real process on a simulated host. That is slower, so it plays fewer.
 func TestARealProcessAgreesWithLinux(t *testing.T) {
-	if err := trap.Available(); err != nil {
-		t.Skip(err)
-	}
+	realproc.Need(t)
 	if !inOwnNetwork(t) {
 		return
 	}

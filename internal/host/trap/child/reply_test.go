@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 )
 
 // oldKernel does to replies the worst that a kernel without Linux commit cce436aafc2a can: a thread with a signal sees its
@@ -37,6 +39,7 @@ func (k *oldKernel) intercept(request uintptr, argument unsafe.Pointer) {
 
 // stoppedInWrite runs a shell up to its first write. Its calls of kill are not trapped.
 func stoppedInWrite(t *testing.T, script string) *Thread {
+	realproc.Need(t)
 	var policy Policy
 	for number := range uint32(512) {
 		if number != syscall.SYS_WRITE && number != syscall.SYS_EXECVE && number != syscall.SYS_EXIT_GROUP {
@@ -44,9 +47,7 @@ func stoppedInWrite(t *testing.T, script string) *Thread {
 		}
 	}
 	thread, err := Start(Command{Path: "/bin/sh", Args: []string{"sh", "-c", script}, Dir: "/"}, policy)
-	if err != nil {
-		t.Skip(err)
-	}
+	require.NoError(t, err)
 	t.Cleanup(thread.Process.Group().Close)
 	for thread.Number != syscall.SYS_WRITE {
 		require.NoError(t, thread.Continue())

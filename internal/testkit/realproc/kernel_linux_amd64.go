@@ -1,0 +1,101 @@
+package realproc
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"syscall"
+	"unsafe"
+)
+
+func askKernel() (missing string, err error) {
+	child := exec.Command("/proc/self/exe")
+	child.Env, child.Stderr = []string{childEnv + "=1"}, os.Stderr
+	if _, err := child.StdinPipe(); err != nil { // it stays open, and ends the child if this process dies
+		return "", err
+	}
+	out, err := child.StdoutPipe()
+	if err != nil {
+		return "", err
+	}
+	if err := child.Start(); err != nil {
+		return "", err
+	}
+	defer child.Wait()
+	defer child.Process.Kill()
+	var report childReport
+	if err := json.NewDecoder(out).Decode(&report); err != nil {
+		return "", fmt.Errorf("reading the child's report: %w", err)
+	}
+	return firstMissing(child.Process.Pid, report), nil
+}
+
+func firstMissing(pid int, report childReport) string {
+	for _, need := range []struct {
+		what string
+		err  error
+	}{
+		{"seccomp user notification with killable waits (Linux 5.19)", asError(report.Seccomp)},
+		{"process_vm_readv", readMemory(pid, report.ReadOnly)},
+		{"writes to /proc/PID/mem", writeMemory(pid, report.ReadOnly)},
+		{"personality or ptrace", fixAddresses(pid, report)},
+		{"executable memory files", createExecutable()},
+	} {
+		if need.err != nil {
+			return fmt.Sprintf("%s: %v", need.what, need.err)
+		}
+	}
+	return ""
+}
+
+func asError(errno syscall.Errno) error {
+	if errno == 0 {
+		return nil
+	}
+	return errno
+}
+
+func readMemory(pid int, address uintptr) error {
+	const sysProcessVMReadv = 310
+	local, remote := syscall.Iovec{Base: new(byte), Len: 1}, [2]uintptr{address, 1}
+	_, _, errno := syscall.Syscall6(sysProcessVMReadv, uintptr(pid), uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
+	return asError(errno)
+}
+
+// writeMemory returns errors without the path, so that all packages skip for the same reason.
+func writeMemory(pid int, address uintptr) error {
+	fd, err := syscall.Open(fmt.Sprintf("/proc/%d/mem", pid), syscall.O_RDWR|syscall.O_CLOEXEC, 0)
+	if err != nil {
+		return err
+	}
+	defer syscall.Close(fd)
+	_, err = syscall.Pwrite(fd, []byte{0}, int64(address))
+	return err
+}
+
+// fixAddresses tries ptrace where address randomization cannot be turned off, as under Docker's default profile.
+func fixAddresses(pid int, report childReport) error {
+	if report.Personality == 0 {
+		return nil
+	}
+	const seize = 0x4206
+	_, _, errno := syscall.Syscall(syscall.SYS_PTRACE, seize, uintptr(pid), 0)
+	return asError(errno)
+}
+
+func createExecutable() error {
+	const sysMemfdCreate, closeOnExec = 319, 1
+	fd, _, errno := syscall.Syscall(sysMemfdCreate, uintptr(unsafe.Pointer(new(byte))), closeOnExec, 0)
+	if errno != 0 {
+		return errno
+	}
+	file := os.NewFile(fd, "memory file")
+	defer file.Close()
+	info, err := file.Stat()
+	if err == nil && info.Mode()&0o100 == 0 {
+		return errors.New("vm.memfd_noexec is set")
+	}
+	return err
+}

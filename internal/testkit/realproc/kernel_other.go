@@ -1,0 +1,5 @@
+//go:build !(linux && amd64)
+
+package realproc
+
+func askKernel() (missing string, err error) { return "linux/amd64", nil }
