@@ -66,6 +66,7 @@ type Guest struct {
 	Missing  bool     `json:"missing,omitempty"`
 	Children []string `json:"children,omitempty"` // sorted
 	Index    uint64   `json:"index,omitempty"`    // in a replicated log
+	Parties  int      `json:"parties,omitempty"`  // of a barrier
 
 	Event   wire.EventType `json:"event,omitempty"`
 	Address string         `json:"address,omitempty"`

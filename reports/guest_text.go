@@ -81,7 +81,7 @@ func detailText(f *history.Fact, path string) string {
 	case history.Census:
 		return "lists the goroutines and connections that are left"
 	}
-	return ""
+	return flowText(f, path)
 }
 
 // failureText describes how a real process failed. The message of a crash is in the output that precedes it.

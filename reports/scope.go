@@ -51,6 +51,8 @@ var programChecks = []struct {
 	{name: "grants", failure: "a lock error"},
 	{name: "tokens", holds: "fencing tokens rise", failure: "a lock error"},
 	{name: "waiters", failure: "a stalled lock or election"},
+	{name: "barriers", failure: "a barrier error"},
+	{name: "items", failure: "a queue error"},
 	{name: "effects", failure: "a lost update", needs: "updates under a lock"},
 	{name: "fenced-effects", failure: "a lost update"},
 	{name: "declarations", failure: "a wrong view, registration or leader", needs: "views, registrations and leaders"},

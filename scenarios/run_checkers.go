@@ -92,6 +92,9 @@ func (s *Scenario) guestCheckers(p *Plan) []checkers.Checker {
 	if s.awaitsServers(p) || s.hasGuestClients() && s.System.ReadyWorkload() == nil {
 		waiters = append(waiters, guestchecks.Waiters())
 	}
+	if s.hasGuestClients() || p.GuestServers {
+		waiters = append(waiters, guestchecks.Barriers(), guestchecks.Items())
+	}
 	if !s.hasGuestClients() {
 		return waiters
 	}
@@ -258,9 +261,9 @@ func (c *watchChecker) Check(log *history.Log) outcome.Check {
 }
 
 // excuseDataLoss leaves out the checkers that assume that committed transactions last: those of the servers, and those
-// of locks, whose nodes and fencing tokens are lost too. The checks of guests and the user's own checkers remain.
+// of locks, barriers and queues, whose nodes are lost too. The other checks of guests and the user's own checkers remain.
 func (set *CheckerSet) excuseDataLoss() {
-	void := append(lockCheckers(), guestchecks.Grants(), optional.Tokens())
+	void := append(lockCheckers(), guestchecks.Grants(), guestchecks.Barriers(), guestchecks.Items(), optional.Tokens())
 	isVoid := func(c checkers.Checker) bool { return runchecks.Named(void, c.Name()) != nil }
 	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
 	set.always, set.cross = nil, CrossChecks{}

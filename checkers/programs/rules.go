@@ -26,6 +26,12 @@ const (
 	GrantIsLive     = "grant-is-live"
 	OneHolder       = "one-holder"
 	HolderNotified  = "holder-notified"
+
+	barrierHolds  = "barrier-holds"
+	barrierOpens  = "barrier-opens"
+	itemProcessed = "item-processed"
+	itemEnqueued  = "item-enqueued"
+	itemOnce      = "item-once"
 )
 
 // The checkers.
@@ -36,6 +42,8 @@ const (
 	declarationsName = "declarations"
 	waitersName      = "waiters"
 	grantsName       = "grants"
+	barriersName     = "barriers"
+	itemsName        = "items"
 )
 
 // The threats.
@@ -48,6 +56,8 @@ const (
 	holderLost       = "node lost while holding"
 	leaderLost       = "session lost while leading"
 	lostWhileWaiting = "session lost before a grant"
+	waitedAtBarrier  = "waited for another party"
+	faultWhileQueued = "fault while an item was queued"
 )
 
 func rule(id, checker string, severity checkers.Severity, threat, quote string) checkers.Rule {
@@ -71,6 +81,11 @@ var rules = []checkers.Rule{
 	rule(GrantIsLive, grantsName, checkers.Safety, lostWhileWaiting, "A program does not get a lock, or become the leader, on a session or lease that has already ended."),
 	rule(OneHolder, grantsName, checkers.Safety, lostWhileWaiting, "While a holder or a leader has its session or lease, no other program takes its place."),
 	rule(HolderNotified, declarationsName, checkers.Progress, holderLost, "A running holder without a fencing token gives up its lock when its session or lease has run out."),
+	rule(barrierHolds, barriersName, checkers.Safety, waitedAtBarrier, "No party passes a barrier before all have arrived, or leaves it while another is at work."),
+	rule(barrierOpens, barriersName, checkers.Progress, waitedAtBarrier, "Once the faults are over and all parties have arrived, each passes the barrier."),
+	rule(itemProcessed, itemsName, checkers.Progress, faultWhileQueued, "Once the faults are over, each item whose put was acknowledged is processed."),
+	rule(itemEnqueued, itemsName, checkers.Safety, faultWhileQueued, "Only items that were put into a queue are processed."),
+	rule(itemOnce, itemsName, checkers.Safety, faultWhileQueued, "A queue that is declared at-most-once has no item processed twice."),
 }
 
 // Rules returns the rules of this package.
@@ -78,8 +93,14 @@ func Rules() []checkers.Rule { return slices.Clone(rules) }
 
 // All returns the checkers. Each examines nothing in a history without guests.
 func All() []checkers.Checker {
-	return []checkers.Checker{Clients(), Declarations(), Hangs(), Loops(), Waiters(), Grants()}
+	return []checkers.Checker{Clients(), Declarations(), Hangs(), Loops(), Waiters(), Grants(), Barriers(), Items()}
 }
+
+// Barriers checks that no party passes a declared barrier early, and that all pass in the end.
+func Barriers() checkers.Checker { return checker(barriersName, checkBarriers) }
+
+// Items checks that declared queues neither lose nor invent items, and repeat none if they promise that.
+func Items() checkers.Checker { return checker(itemsName, checkItems) }
 
 // Waiters checks that locks get holders and elections get leaders after the faults.
 func Waiters() checkers.Checker { return checker(waitersName, checkWaiters) }

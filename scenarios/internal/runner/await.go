@@ -27,7 +27,7 @@ func (w *world) awaitsProgress() bool {
 // stopUnneeded tells the guests to stop that have made no declaration, so that the nodes stop changing and views can converge.
 // It spares the clients that needed selects from the history, and real processes whose connections seem to leak.
 func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
-	if len(w.unfinished()) > 0 { // see awaitFinish
+	if len(w.unfinished()) > 0 || w.awaitsFlows() { // see awaitFinish and awaitFlows
 		return
 	}
 	var spared []int

@@ -21,6 +21,9 @@ func (w *world) settleGuests() error {
 	if err := w.awaitFinish(); err != nil || w.Kernel.Stopped() {
 		return err
 	}
+	if err := w.awaitFlows(); err != nil || w.Kernel.Stopped() {
+		return err
+	}
 	if err := w.awaitProgress(); err != nil || w.Kernel.Stopped() {
 		return err
 	}

@@ -216,6 +216,30 @@ public final class Zoobreak {
         declare("children", word(path), names.stream().map(Zoobreak::word).sorted().collect(Collectors.joining(" ")));
     }
 
+    /** It is about to enter a barrier for that many processes. */
+    public static void arrived(String barrier, int parties) { declare("arrived", word(barrier), parties); }
+
+    /** The barrier has let it through. */
+    public static void passed(String barrier) { declare("passed", word(barrier)); }
+
+    /** It is about to leave a double barrier. */
+    public static void leaving(String barrier) { declare("leaving", word(barrier)); }
+
+    /** It has left the double barrier. */
+    public static void left(String barrier) { declare("left", word(barrier)); }
+
+    /** It is about to put an item into a queue. */
+    public static void enqueuing(String queue, String item) { declare("enqueuing", word(queue), text(item)); }
+
+    /** The put was acknowledged, so the item must be processed. */
+    public static void enqueued(String queue, String item) { declare("enqueued", word(queue), text(item)); }
+
+    /** It has finished its work on the item. */
+    public static void processed(String queue, String item) { declare("processed", word(queue), text(item)); }
+
+    /** No item of the queue may be processed twice. */
+    public static void atMostOnce(String queue) { declare("at-most-once", word(queue)); }
+
     /** Its declarations about the path end. */
     public static void retract(String path) { declare("retract", word(path)); }
 

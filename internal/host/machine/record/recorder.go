@@ -31,7 +31,7 @@ type Config struct {
 // Request is something that a process says or asks for. It is one of:
 //
 //   - output: Output
-//   - declarations: View, ViewMissing, ViewChildren, Registered, Leading, NotLeading, Retract, *Lease, LeaseGranted
+//   - declarations: View, ViewMissing, ViewChildren, Registered, Leading, NotLeading, Retract, Flow, *Lease, LeaseGranted
 //   - its own operations: *Call, Return
 //   - from a server: Leads, Follows, Applied, Exited, NodeChanged, NodeDeleted, ServiceFact
 //   - from the front end: Dialed, Returned, Fact

@@ -45,6 +45,15 @@ var declarations = map[string]declaration{
 	"view":        {usage: "PATH DATA", parse: func(a *arguments) record.Request { return record.View{Path: a.required(), Data: a.all()} }},
 	"children":    {usage: "PATH NAMES", parse: parseChildren},
 
+	"arrived":      {usage: "BARRIER PARTIES", parse: parseArrived},
+	"passed":       {usage: "BARRIER", parse: parseFlow(history.DeclaredPassed)},
+	"leaving":      {usage: "BARRIER", parse: parseFlow(history.DeclaredLeaving)},
+	"left":         {usage: "BARRIER", parse: parseFlow(history.DeclaredLeft)},
+	"enqueuing":    {usage: "QUEUE ITEM", parse: parseItem(history.DeclaredEnqueuing)},
+	"enqueued":     {usage: "QUEUE ITEM", parse: parseItem(history.DeclaredEnqueued)},
+	"processed":    {usage: "QUEUE ITEM", parse: parseItem(history.DeclaredProcessed)},
+	"at-most-once": {usage: "QUEUE", parse: parseFlow(history.DeclaredAtMostOnce)},
+
 	"read":   {usage: "COUNTER [TOKEN]", parse: func(a *arguments) record.Request { return a.fenced(record.Access{Name: a.required()}) }},
 	"write":  {usage: "COUNTER VALUE [TOKEN]", parse: parseWrite},
 	"call":   {usage: "THREAD get KEY, call THREAD put KEY VALUE or call THREAD NAME [JSON]", parse: parseCall},

@@ -98,6 +98,46 @@ def children(path: str, names: Iterable[str]) -> None:
     _declare("children", word(path), *sorted(map(word, names)))
 
 
+def arrived(barrier: str, parties: int) -> None:
+    """It is about to enter a barrier for that many processes."""
+    _declare("arrived", word(barrier), parties)
+
+
+def passed(barrier: str) -> None:
+    """The barrier has let it through."""
+    _declare("passed", word(barrier))
+
+
+def leaving(barrier: str) -> None:
+    """It is about to leave a double barrier."""
+    _declare("leaving", word(barrier))
+
+
+def left(barrier: str) -> None:
+    """It has left the double barrier."""
+    _declare("left", word(barrier))
+
+
+def enqueuing(queue: str, item: str | bytes) -> None:
+    """It is about to put an item into a queue."""
+    _declare("enqueuing", word(queue), text(item))
+
+
+def enqueued(queue: str, item: str | bytes) -> None:
+    """The put was acknowledged, so the item must be processed."""
+    _declare("enqueued", word(queue), text(item))
+
+
+def processed(queue: str, item: str | bytes) -> None:
+    """It has finished its work on the item."""
+    _declare("processed", word(queue), text(item))
+
+
+def at_most_once(queue: str) -> None:
+    """No item of the queue may be processed twice."""
+    _declare("at-most-once", word(queue))
+
+
 def retract(path: str) -> None:
     """Its declarations about the path end."""
     _declare("retract", word(path))

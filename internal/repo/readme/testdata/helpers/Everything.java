@@ -29,6 +29,14 @@ class Everything {
         missing("/v");
         children("/c", List.of("b", "a"));
         retract("/c");
+        arrived("/b", 1);
+        passed("/b");
+        leaving("/b");
+        left("/b");
+        enqueuing("/q", "job 1");
+        enqueued("/q", "job 1");
+        processed("/q", "job 1");
+        atMostOnce("/q");
         leads(2);
         follows();
         node("/v", "x");
