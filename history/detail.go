@@ -34,6 +34,8 @@ type Detail struct {
 	TimeoutMillis int64 `json:"timeout_millis,omitempty"`
 	// HeardAt is, for a connection of the wire, when the client last heard anything on it.
 	HeardAt clock.Instant `json:"heard_at,omitempty"`
+	// Closed says that the client's end of that connection is closed. It is recorded for guests, under Log.HoldRules.
+	Closed bool `json:"closed,omitempty"`
 	// Requested is set in the Acquire of a process that holds several locks. Read it with Op.Requested.
 	Requested uint64 `json:"requested,omitempty"`
 	// Within is the time after which the context of the call ended, and Failure how the call failed. See Op.Ended.

@@ -129,6 +129,7 @@ func TestAHolderThatIsCutOffMustLetGo(t *testing.T) {
 		p.Counter("db").Read()
 	}
 	require.Empty(t, twoClients(t, holding(false, whileConnected), cut))
+	require.Empty(t, twoClients(t, holding(false, whileConnected), "at 1s for 7s isolate client 1"))
 	require.Equal(t, []string{lost, "holder-notified: it is partitioned"}, twoClients(t, holding(false, sleeps), cut))
 	require.Equal(t, []string{lost}, twoClients(t, holding(true, sleeps), cut))
 	require.Equal(t, []string{lost}, twoClients(t, holding(false, calls), "at 1s for 7s oneway client 1"))

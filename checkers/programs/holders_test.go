@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // stop tells the programs of a run with the rules of holds to stop.
@@ -52,12 +52,28 @@ func TestOneHolder(t *testing.T) {
 	}).finds(t)
 }
 
+func TestAProtectedCreateThatMissesItsParentIsAKnownDefect(t *testing.T) {
+	const prefix = "/lock/_c_0123456789abcdef0123456789abcdef-lock-"
+	lookUp := func(code wire.Code, status history.Status) *script {
+		s := begin()
+		s.log.HoldRules = true
+		s.send(1, history.Op{Name: "create", Path: prefix}, history.Unknown)
+		s.send(1, history.Op{Name: "getChildren2", Path: "/lock", Code: code}, status)
+		s.change(prefix+"0000000000", 1, "")
+		s.tell(2, history.AcquireBegan, "/lock", nil)
+		return s.heal().giveUp()
+	}
+	lookUp(wire.NoNode, history.Fail).finds(t)
+	require.Equal(t, 1, lookUp(wire.NoNode, history.Fail).knownDefects(t))
+	lookUp(wire.OK, history.Unknown).finds(t, "lock-granted: no waiter gets the lock; behind a node whose owner does not hold it")
+}
+
 func TestOverstays(t *testing.T) {
 	// Client 1 is cut off from a service without sessions, and client 2 takes the lock.
 	replaced := func(lease time.Duration) *script {
 		s := &script{log: history.Log{HoldRules: true}}
 		if lease > 0 {
-			s.tell(1, history.LeaseGranted, "", &history.Guest{TTL: lease, Since: clock.Instant(0)})
+			s.tell(1, history.LeaseGranted, "", &history.Guest{TTL: lease})
 		}
 		s.lockOp(1, history.Acquire, history.OK, func() {})
 		s.fault("cut", 1, time.Second, healed)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Defect is a known defect of the current release of a client library. Its users cannot fix it, so a run that shows it is
@@ -81,9 +82,26 @@ var protectedName = regexp.MustCompile(`^.*/_c_[0-9a-f]{32}-`)
 func (x *run) createdTwice(node *history.Fact) bool {
 	id := protectedName.FindString(string(node.Path))
 	owner, _ := x.Owner(node.Session)
-	return id != "" && x.guest(owner).usesCurrentZK() && slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
+	if id == "" || !x.guest(owner).usesCurrentZK() {
+		return false
+	}
+	return x.holdRules && x.missedParent(owner, id, node.Path.Parent()) || slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
 		return f.Kind == history.NodeCreated && f.Session == node.Session && f.Path != node.Path && strings.HasPrefix(string(f.Path), id)
 	})
+}
+
+// missedParent reports whether a protected create lost its reply, and then looked for its node on a server that did not have
+// the parent yet. Lock then creates its second node under another id.
+func (x *run) missedParent(client int, id string, parent wire.Path) bool {
+	lost := false
+	for _, op := range x.requestsBetween(client, 0, checkers.Endless) {
+		if isCreate(op) && strings.HasPrefix(string(op.Path), id) {
+			lost = op.Status == history.Unknown
+		} else if lost && op.Path == parent {
+			return isRead(op) && op.Code == wire.NoNode
+		}
+	}
+	return false
 }
 
 // onlyCreatedTwice reports whether a single protected create has made all of the nodes.

@@ -50,6 +50,9 @@ func (t *Tap) Got(at clock.Instant, b []byte) {
 // Broken is told that the connection ended. What was not answered never will be.
 func (t *Tap) Broken(at clock.Instant) {
 	t.deaf = true
+	if t.line != nil && t.guest && t.log.HoldRules {
+		t.line.Closed = true
+	}
 	lost := func(op *history.Op) { op.Error = "connection lost" }
 	if t.connect != nil {
 		t.log.Return(*t.connect, at, history.Unknown, lost)

@@ -10,7 +10,7 @@ import (
 // Acquiring declares that the program is about to request the named lock. It is optional: without it, the request
 // counts as made when the last operation of this process ended.
 //
-// The methods that describe a lock block while a fault isolates the process.
+// The methods that describe a lock block while a fault isolates the process, unless its client has noticed that.
 func (p *Process) Acquiring(lock string) { p.perform(record.Acquiring{Lock: lock}) }
 
 // Acquired declares that the program believes that it holds the lock. Token is the fencing token that came with

@@ -62,6 +62,17 @@ func (h *heldLocks) drop(c *claim) {
 	h.leaving = nil
 }
 
+// isDisconnected reports whether the process has seen the end of its latest connection to ZooKeeper.
+func (r *Recorder) isDisconnected() bool {
+	ops := r.cfg.Log.Ops
+	for i := len(ops) - 1; i >= 0; i-- {
+		if op := &ops[i]; op.Client == r.cfg.Client && op.Kind == history.Wire && op.Name == history.Handshake && op.Detail != nil {
+			return op.Detail.Closed
+		}
+	}
+	return false
+}
+
 // target returns the lock that a step of a release is about.
 func (l *lock) target(t Target) *claim {
 	switch h := &l.held; {

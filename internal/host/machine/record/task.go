@@ -71,7 +71,7 @@ func (r *Recorder) proceed() {
 	for len(q.queue) > 0 && q.running == nil {
 		t := q.queue[0]
 		_, remote := t.Step.(Access)
-		if !r.closed && (r.killed || !remote && q.holds > 0) {
+		if !r.closed && (r.killed || !remote && q.holds > 0 && !r.isDisconnected()) {
 			return
 		}
 		q.queue, q.running = q.queue[1:], t
@@ -92,8 +92,8 @@ func (q *tasks) finish() {
 	t.complete()
 }
 
-// Hold delays the steps of the lock while the process is isolated: what an isolated process says
-// about itself reaches nobody. The network delays its accesses. Holds nest.
+// Hold delays the steps of the lock while the process is isolated, which stands in for a pause. The network delays its accesses.
+// A step that follows a disconnect is not delayed: a holder that lets go in time must not count as one. Holds nest.
 func (r *Recorder) Hold() { r.tasks.holds++ }
 
 // Unhold lifts one Hold. After the last, the delayed steps take effect.
