@@ -69,7 +69,7 @@ func (n *noticeCheck) before(next *history.Fact, d *ledger, r *checkers.Result) 
 // unheard reports whether a ZooKeeper client, whose process and clock ran normally, got nothing from any server.
 func (n *noticeCheck) unheard(client int, from, to clock.Instant) (wasConnected bool) {
 	for _, s := range n.faults {
-		if s.On.At < to && s.End() > from && (s.On.Fault.Is("pause") || s.On.Fault.AffectsClock()) && s.On.Hosts != nil && slices.Contains(s.On.Hosts.Clients, client) {
+		if s.On.At < to && s.End() > from && (s.On.Fault.Is("pause", "slowcpu") || s.On.Fault.AffectsClock()) && s.On.Hosts != nil && slices.Contains(s.On.Hosts.Clients, client) {
 			return false
 		}
 	}

@@ -2,6 +2,7 @@ package record
 
 import (
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
@@ -62,12 +63,14 @@ func (h *heldLocks) drop(c *claim) {
 	h.leaving = nil
 }
 
-// isDisconnected reports whether the process has seen the end of its latest connection to ZooKeeper.
+// isDisconnected reports whether the process has seen the end of its latest connection to ZooKeeper. Clients give up after
+// two thirds of a session without a message, and a step that reacts to that may be recorded before the close.
 func (r *Recorder) isDisconnected() bool {
 	ops := r.cfg.Log.Ops
 	for i := len(ops) - 1; i >= 0; i-- {
 		if op := &ops[i]; op.Client == r.cfg.Client && op.Kind == history.Wire && op.Name == history.Handshake && op.Detail != nil {
-			return op.Detail.Closed
+			limit := time.Duration(op.Detail.TimeoutMillis*2/3) * time.Millisecond
+			return op.Detail.Closed || r.cfg.Log.HoldRules && r.cfg.Kernel.Now().Sub(op.Detail.HeardAt) >= limit
 		}
 	}
 	return false
