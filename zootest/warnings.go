@@ -7,12 +7,13 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // warnOfUnfired names the kinds of fault that the test has asked for, and that have tested nothing.
 func (h *hunt) warnOfUnfired(s campaign.Summary) {
-	for _, u := range s.Unfired(h.kinds...) {
+	for _, u := range verdict.FaultsOf(s.Results()).Unfired(h.kinds...) {
 		if u.Asked || u.Vacuous {
 			warn(h.t, u.String())
 		}

@@ -25,10 +25,10 @@ import (
 var (
 	runFields     = []string{"checks", "digest", "events", "exact", "faults", "marks", "ops", "scenario", "seed", "tier", "type", "verdict", "virtual_ns", "wall_ns"}
 	checkFields   = []string{"examined", "findings", "name", "threats", "verdict"}
-	faultFields   = []string{"armed", "clause", "fired", "kind", "mattered", "refused"}
+	faultFields   = []string{"armed", "clause", "fired", "kind", "mattered", "pattern", "refused"}
 	brokenFields  = []string{"checker", "class", "evidence", "message", "quote", "rule", "signature"} // findings of a check
 	findingFields = []string{"checker", "class", "dir", "of", "reproduced", "rule", "scenario", "seed", "signature", "type"}
-	summaryFields = []string{"accepted", "canary", "card", "decision", "events", "examined", "failing", "faults", "findings", "marks", "mismatches", "ops", "recovery", "runs", "threats", "type", "unknown", "vacuous", "verdicts", "virtual_ns", "wall_ns"}
+	summaryFields = []string{"accepted", "canary", "card", "decision", "events", "examined", "failing", "faults", "findings", "marks", "mismatches", "ops", "patterns", "recovery", "runs", "threats", "type", "unknown", "vacuous", "verdicts", "virtual_ns", "wall_ns"}
 )
 
 func requireRun(t *testing.T, o object) {
@@ -74,6 +74,7 @@ func TestHuntAsJSON(t *testing.T) {
 	require.EqualValues(t, 20, summary["runs"])
 	require.EqualValues(t, 0, summary["findings"])
 	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "nothing found in 20 runs")
+	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "<td>basic</td><td>20</td>")
 	requireSchemas(t, filepath.Join(dir, "zoobreak-out"))
 }
 

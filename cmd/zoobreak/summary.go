@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -128,7 +129,7 @@ func printGaps(w io.Writer, s campaign.Summary) {
 		printable.Fprintf(w, "crash sweep of %s: %s\n", sweep.Scenario, sweep)
 	}
 	printNeverHeld(w, s.Declared)
-	for _, u := range s.Unfired() {
+	for _, u := range verdict.FaultsOf(s.Results()).Unfired() {
 		if !u.Vacuous && s.Findings == 0 && s.Unknown < s.Runs {
 			printable.Fprintf(w, "not tested: %s\n", u)
 		}

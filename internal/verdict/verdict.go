@@ -26,6 +26,8 @@ type Result struct {
 	Unreadable string
 	// Tolerant lets it pass with up to half of its runs undecided. A Go test has no third outcome to report them with.
 	Tolerant bool
+	// Faults is set for a hunt as a whole.
+	Faults Faults
 }
 
 // Status is what a verdict amounts to. A greater one is worse.

@@ -79,7 +79,8 @@ func newSummary(accept []string) Summary {
 	s := Summary{
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
-		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]reports.PatternCount{}, Survey: newSurvey(), asked: map[string]outcome.Totals{},
+		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]reports.PatternCount{}, Survey: newSurvey(),
+		asked: map[string]outcome.Totals{},
 	}
 	for _, rule := range accept {
 		s.Accepted[rule] = 0
@@ -218,13 +219,6 @@ func (s *Summary) NeverReached() (names []string) {
 	return names
 }
 
-func times(n int) string {
-	if n == 1 {
-		return "once"
-	}
-	return fmt.Sprintf("%d times", n)
-}
-
 // conclude adds what can be said only of all runs together.
 func (s *Summary) conclude() {
 	if s.Findings == 0 && s.Unknown < s.Runs {
@@ -261,7 +255,7 @@ func (s *Summary) idleCheckers() (all []string) {
 
 // gaps says what the runs were to test, and did not.
 func (s *Summary) gaps() (all []string) {
-	all = s.unfiredGaps()
+	all = s.faultTotals().Gaps()
 	all = append(all, s.idleCheckers()...)
 	switch {
 	case s.Runs == 0:

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -54,7 +55,7 @@ func TestOnlyAFaultThatWasAskedForMustFire(t *testing.T) {
 			out.Faults = append(out.Faults, outcome.FaultCount{Kind: string(c.fires), Pattern: "basic", Armed: 1, Fired: 1})
 		}
 		s, got := summaryOf(t, &scenarios.Scenario{Production: !c.listed}, slices.Repeat([]*outcome.Outcome{out}, c.runs)...), silent
-		switch unfired := s.Unfired(); {
+		switch unfired := verdict.FaultsOf(s.Results()).Unfired(); {
 		case len(s.Hollow) > 0:
 			got = vacuous
 		case len(unfired) > 0 && unfired[0].Asked:
@@ -71,10 +72,10 @@ func TestAFindingCountsForThePatternsThatFiredInItsRun(t *testing.T) {
 	lost := outcome.Check{Verdict: outcome.Fail, Findings: []outcome.Finding{{Rule: "SET-lost", Signature: "SET-lost: x"}}}
 	failed := &outcome.Outcome{Verdict: outcome.Fail, Faults: faults, Checks: []outcome.Check{lost}}
 	s := summaryOf(t, &scenarios.Scenario{}, failed, failed, &outcome.Outcome{Verdict: outcome.Pass, Faults: faults[:1]})
-	assert.Equal(t, [][]string{
-		{"blackout", "3", "3", "2", "1"},
-		{"custom", "2", "2", "2", "1"},
-		{"storm/failover", "2", "0", "0", "0"},
-	}, s.Overview(campaign.Program{}, nil).PatternTable().Rows)
+	assert.Equal(t, map[string]reports.PatternCount{
+		"blackout":       {Runs: 3, Fired: 3, Failing: 2, Findings: []string{"SET-lost: x"}},
+		"custom":         {Runs: 2, Fired: 2, Failing: 2, Findings: []string{"SET-lost: x"}},
+		"storm/failover": {Runs: 2},
+	}, s.Overview(campaign.Program{}, nil).Patterns)
 	assert.Equal(t, []string{"Fault patterns: blackout, storm/failover."}, reports.Finding{Outcome: failed}.Conditions())
 }

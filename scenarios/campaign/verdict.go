@@ -62,7 +62,7 @@ func (s *Summary) Results() []verdict.Result {
 	for _, t := range s.scenarios {
 		all = append(all, s.resultOf(t))
 	}
-	whole := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches}
+	whole := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches, Faults: s.faultTotals()}
 	if len(s.Failing) == 0 { // a finding ends most hunts before they have covered much
 		whole.Hollow = s.gapsOfAll
 	}

@@ -196,7 +196,8 @@ type sweeper struct {
 func newSweeper(d deck) (Strategy, error) {
 	mayCrash := func(s *scenarios.Scenario) bool { return len(sweptKinds(s)) > 0 || !s.Exact() }
 	if len(d.scenarios) > 0 && !slices.ContainsFunc(d.scenarios, mayCrash) {
-		return nil, fmt.Errorf("the strategy %s needs the fault kill or powerloss, and %s allows neither for its servers", Crashes, d.scenarios[0].Name)
+		return nil, fmt.Errorf("the strategy %s needs the fault kill or powerloss, and %s allows neither for its servers",
+			Crashes, d.scenarios[0].Name)
 	}
 	return sweeper{d, newCorpus()}, nil
 }

@@ -39,22 +39,32 @@ func triesOf(strategy search.Strategy, n uint64) (all []*scenarios.Plan) {
 	return all
 }
 
-func someOf(t *rapid.T, label string, all ...string) []string {
-	return rapid.SliceOfDistinct(rapid.SampledFrom(all), rapid.ID).Draw(t, label)
+// oneOf draws one of some lists, which are written with commas.
+func oneOf(t *rapid.T, label string, lists ...string) []string {
+	return strings.FieldsFunc(rapid.SampledFrom(lists).Draw(t, label), func(r rune) bool { return r == ',' })
 }
 
 func TestEveryStrategyObeysTheUser(outer *testing.T) {
-	rapid.Check(outer, func(t *rapid.T) {
-		listed := someOf(t, "listed", "kill", "powerloss", "pause", "isolate", "reset", "slowlink", "failsync")
-		with := someOf(t, "with", "pauses", "kills", "clocks", "server-clocks", "disk-errors")
-		spared := someOf(t, "spared", "web", "app")
+	files := map[string]scenarios.Scenario{} // reading one costs more than all its tries
+	read := func(listed, with, spared []string) *scenarios.Scenario {
 		text := fmt.Sprintf("%swith: [%s]\nfaults:\n  spare: [%s]\n", gated, strings.Join(with, ","), strings.Join(spared, ","))
 		if len(listed) > 0 {
 			text += fmt.Sprintf("  kinds: [%s]\n", strings.Join(listed, ","))
 		}
-		s, err := readYAML(outer, text)
-		require.NoError(t, err)
-		excluded := someOf(t, "excluded", "powerloss", "stall", "pause", "reset", "dnsfail")
+		if _, known := files[text]; !known {
+			s, err := readYAML(outer, text)
+			require.NoError(outer, err)
+			files[text] = *s
+		}
+		s := files[text]
+		return &s
+	}
+	rapid.Check(outer, func(t *rapid.T) {
+		listed := oneOf(t, "listed", "", "kill", "isolate,reset", "powerloss,pause,slowlink,failsync")
+		with := oneOf(t, "with", "", "pauses,kills,clocks,server-clocks,disk-errors")
+		spared := oneOf(t, "spared", "", "web", "web,app")
+		kinds := rapid.SampledFrom([]string{"powerloss", "stall", "pause", "reset", "dnsfail"})
+		s, excluded := read(listed, with, spared), rapid.SliceOfN(kinds, 0, 3).Draw(t, "excluded")
 		for _, kind := range excluded {
 			s.Without(fault.Kind(kind))
 		}

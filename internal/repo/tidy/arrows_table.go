@@ -33,7 +33,7 @@ var Arrows = []Arrow{
 	{"history", to("clock wire"), "evidence is made of instants, zxids and codes"},
 	{"history/tap", to("history wire clock"), "turns the bytes of one connection into evidence"},
 	{"history/outcome", to("history clock"), "an outcome carries its evidence"},
-	{"internal/verdict", to("history/outcome"), "decides on plain results"},
+	{"internal/verdict", to("history/outcome sim/fault"), "decides on plain results"},
 	{"scenarios/campaign", to("internal/verdict"), "counts the results that a verdict rests on"},
 	{"cmd/zoobreak", to("internal/verdict"), "exits with the verdict"},
 	{"zootest", to("internal/verdict"), "passes or fails a test by the verdict"},

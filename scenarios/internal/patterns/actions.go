@@ -10,8 +10,9 @@ import (
 )
 
 var actions = &Pattern{
-	Name:      "actions",
-	Summary:   "An operator acts once or twice, mostly during a fault of servers or just before one. Each of n actions is in 2 of n+2 runs.",
+	Name: "actions",
+	Summary: "An operator acts once or twice, mostly during a fault of servers or just before one. " +
+		"Each of n actions is in 2 of n+2 runs.",
 	Needs:     []Need{needsFaults, needsActions},
 	Share:     always,
 	Requested: true,
@@ -61,14 +62,17 @@ func (d drawer) momentToAct(faults []fault.Clause) clock.Span {
 
 var actionInOutage = &Pattern{
 	Name: "action-in-outage",
-	Summary: "The run begins with an action, just before or after the leader is isolated, killed or paused for 3 to 4 `session_timeout`s. " +
-		"No other fault begins until that ends. The actions and the outages take turns, and every other outage is a partition before the action.",
+	Summary: "The run begins with an action, just before or after the leader is isolated, killed or " +
+		"paused for 3 to 4 `session_timeout`s. " +
+		"No other fault begins until that ends. " +
+		"The actions and the outages take turns, and every other outage is a partition before the action.",
 	Needs: []Need{needsCluster, needsDefaults, needsActions, needsServers(2)},
 	Share: oneIn(3),
 	Draw:  openWithAction,
 }
 
-// openings are the ways in which an action meets an outage of the leader. A partition is the only outage in which both sides go on deciding.
+// openings are the ways in which an action meets an outage of the leader.
+// A partition is the only outage in which both sides go on deciding.
 var openings = []struct {
 	kind       fault.Kind
 	interrupts bool // the outage begins just after the action, and not before it

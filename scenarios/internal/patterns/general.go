@@ -10,11 +10,12 @@ import (
 // These patterns take their randomness from the key of the seed, under the purposes that built-in scenarios have always used.
 
 var basic = &Pattern{
-	Name:    "basic",
-	Summary: "One to `faults.max` (6) faults of a random subset of the kinds, at random times or triggers. In a cluster, often some at [crash points](#crash-points) too.",
-	Needs:   []Need{needsFaults},
-	Share:   always,
-	Draw:    drawBasic,
+	Name: "basic",
+	Summary: "One to `faults.max` (6) faults of a random subset of the kinds, at random times or triggers. " +
+		"In a cluster, often some at [crash points](#crash-points) too.",
+	Needs: []Need{needsFaults},
+	Share: always,
+	Draw:  drawBasic,
 }
 
 func drawBasic(d *Draft) {

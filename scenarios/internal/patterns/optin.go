@@ -79,8 +79,9 @@ func addsPair(pair func(episode) []fault.Clause) func(*Draft) {
 }
 
 var duringOutage = &Pattern{
-	Name:      "during-outage",
-	Summary:   "Where another pattern deposes a leader, its clock often falls behind. Where all servers lose power, their syncs often fail before that.",
+	Name: "during-outage",
+	Summary: "Where another pattern deposes a leader, its clock often falls behind. " +
+		"Where all servers lose power, their syncs often fail before that.",
 	Needs:     []Need{needsCluster, {"`server-clocks` or `disk-errors`", needsKind(slices.Concat(ClockKinds, DiskErrorKinds)...).Met}},
 	Share:     always,
 	Requested: true,

@@ -113,11 +113,12 @@ func (d drawer) disturbDNS() []fault.Clause {
 const sweepLength = 64
 
 var resetSweep = &Pattern{
-	Name:    "reset-sweep",
-	Summary: "Each client's connection is reset after its n-th request or reply, or after the n-th commit. Its turns take n from 1 to 64.",
-	Needs:   []Need{needsZooKeeper, needsDefaults},
-	Share:   oneIn(2),
-	Draw:    sweepResets,
+	Name: "reset-sweep",
+	Summary: "Each client's connection is reset after its n-th request or reply, or after the n-th commit. " +
+		"Its turns take n from 1 to 64.",
+	Needs: []Need{needsZooKeeper, needsDefaults},
+	Share: oneIn(2),
+	Draw:  sweepResets,
 }
 
 // sweepResets includes commits because a write has then taken effect, and its reply is still to come.

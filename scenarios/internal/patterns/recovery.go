@@ -117,15 +117,18 @@ var needsSyncs = Need{"disks", func(s *System) bool { return slices.Contains(s.M
 
 var episodeKinds = []episodeKind{
 	{"crash-loop", 2, nil, episode.crashLoop,
-		"One server or all crash, often during a sync. Then a crash hits one of the first disk calls, syncs or messages after the restart."},
+		"One server or all crash, often during a sync. " +
+			"Then a crash hits one of the first disk calls, syncs or messages after the restart."},
 	{"failover", 2, []Need{needsServers(2)}, episode.failover,
 		"The leader leaves, often with clients. Its successor fails at its election, or at one of its first syncs or messages."},
 	{"comeback", 2, []Need{needsServers(2)}, episode.comeback,
-		"A leader with uncommitted writes returns and catches up. Then its successor and its rivals fail, so that it is likely to lead again."},
+		"A leader with uncommitted writes returns and catches up. " +
+			"Then its successor and its rivals fail, so that it is likely to lead again."},
 	{"stale-comeback", 2, []Need{needsServers(2)}, episode.staleComeback,
 		"The same, but it has no time to catch up, and so must not win."},
 	{"catch-up", 1, []Need{needsServers(2)}, episode.catchUp,
-		"A follower returns after a crash. Then the leader and other followers fail, so that it is likely to lead, and clients read its data."},
+		"A follower returns after a crash. " +
+			"Then the leader and other followers fail, so that it is likely to lead, and clients read its data."},
 	{"short-reign", 1, []Need{needsServers(2), needsSyncs}, episode.shortReign,
 		"A deposed leader collects writes. Its successor fails after one or two, so the longer log is the older one."},
 	{"late-retry", 2, []Need{needsClients, needsKind(fault.Cut)}, episode.lateRetry,

@@ -26,7 +26,8 @@ var clientPauses = storyRow("pauses", always, []fault.Kind{fault.Pause},
 	"Up to three pauses, of clients too, as in a long garbage collection. A client mostly stops just after it has acquired a lock.")
 
 var clientKills = storyRow("kills", always, CrashKinds,
-	"Up to three times a client is killed or loses power, and starts again, unless it has ended. Its pending operations stay undecided.")
+	"Up to three times a client is killed or loses power, and starts again, unless it has ended. "+
+		"Its pending operations stay undecided.")
 
 var clientClocks = storyRow("clocks", always, ClockKinds,
 	"Up to three times a client's clock runs fast or slow, freezes, or is set. Clocks survive a kill.")

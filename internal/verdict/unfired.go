@@ -1,0 +1,96 @@
+package verdict
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// fewPlanned is how often a kind of fault may miss by chance: it may be drawn for a process that is down, or wait for a
+// request that is never made. A short hunt of slow runs plans most kinds only a few times.
+const fewPlanned = 5
+
+// Faults is what the faults of a hunt did, by kind.
+type Faults struct {
+	Runs  int
+	All   map[string]outcome.Totals
+	Asked map[string]outcome.Totals // the part that the user has asked for
+}
+
+// FaultsOf returns those of the hunt that has these results. The last is that of the hunt as a whole.
+func FaultsOf(results []Result) Faults { return results[len(results)-1].Faults }
+
+// Unfired is a kind of fault that has tested nothing in a hunt.
+type Unfired struct {
+	Kind fault.Kind
+	// Totals counts only the faults that were asked for, if there are any, so that default ones cannot hide them.
+	Totals  outcome.Totals
+	Asked   bool
+	Vacuous bool // the hunt cannot pass for it
+}
+
+func (u Unfired) String() string {
+	switch t := u.Totals; {
+	case t.Fired > 0:
+		return fmt.Sprintf("the fault %s fired %s and never affected the program", u.Kind, times(t.Fired))
+	case t.Refused > 0:
+		return fmt.Sprintf("the fault %s never fired: it was refused %s, as outside the fault model", u.Kind, times(t.Refused))
+	case !u.Asked:
+		return fmt.Sprintf("the default fault %s never fired (planned %s)", u.Kind, times(t.Armed))
+	}
+	return fmt.Sprintf("the fault %s never fired (planned %s)", u.Kind, times(u.Totals.Armed))
+}
+
+// Unfired returns the kinds of fault that have tested nothing, by name. The kinds in alsoAsked count as asked for,
+// although the scenario has them among its defaults.
+func (f Faults) Unfired(alsoAsked ...fault.Kind) (all []Unfired) {
+	kinds, anyFired := slices.Clone(alsoAsked), false
+	for kind, t := range f.All {
+		kinds, anyFired = append(kinds, fault.Kind(kind)), anyFired || t.Fired > 0
+	}
+	slices.Sort(kinds)
+	for _, kind := range slices.Compact(kinds) {
+		total, asked := f.All[string(kind)], f.Asked[string(kind)]
+		u := Unfired{Kind: kind, Totals: total, Asked: slices.Contains(alsoAsked, kind)}
+		if !u.Asked && asked.Armed > 0 {
+			u.Totals, u.Asked = asked, true
+		}
+		// A default fault may have no target in this system. That makes a hunt vacuous only if no fault has one.
+		u.Vacuous = total.Fired == 0 && (f.beyondChance(asked.Armed) || !anyFired && f.beyondChance(total.Armed))
+		idle := u.Totals.Fired == 0 || u.Totals.Mattered == 0 && kind.IsOptional()
+		if u.Vacuous || u.Asked && idle || total.Fired == 0 && total.Armed > fewPlanned {
+			all = append(all, u)
+		}
+	}
+	return all
+}
+
+// beyondChance reports whether so many faults cannot all have missed by chance. One for each run is too many.
+func (f Faults) beyondChance(planned int) bool {
+	return planned > fewPlanned || planned > 0 && planned >= f.Runs
+}
+
+// Gaps words the kinds that make the hunt vacuous, for Result.Hollow.
+func (f Faults) Gaps() (all []string) {
+	for _, u := range f.Unfired() {
+		if !u.Vacuous {
+			continue
+		}
+		t := f.All[string(u.Kind)]
+		gap := fmt.Sprintf("%s was planned %s and never fired", u.Kind, times(t.Armed))
+		if t.Refused > 0 {
+			gap += fmt.Sprintf("; %s it was outside the fault model", times(t.Refused))
+		}
+		all = append(all, gap)
+	}
+	return all
+}
+
+func times(n int) string {
+	if n == 1 {
+		return "once"
+	}
+	return fmt.Sprintf("%d times", n)
+}
