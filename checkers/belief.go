@@ -5,9 +5,8 @@ package checkers
 // have the same token. A program whose lock is no ZooKeeper node records its lease with p.Lease.
 func Belief() Checker {
 	return builtIn(beliefChecker, func(e *Evidence, r *Result) {
-		holds := e.Holds()
-		r.Examined(len(holds))
-		for _, o := range e.Overlaps(holds) {
+		r.Examined(len(e.Holds()))
+		for _, o := range e.locks().Overlaps() {
 			first, second := o.First.Acquire, o.Second.Acquire
 			r.Find(meBelief, o.Shape, o.Class, append(o.Proof, first.Call, second.Call),
 				"%s had held %s since %s without releasing it when %s also acquired it at %s%s",

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // Effects checks the resources that ignore tokens. An update that was lost because a stale writer's session or lease had
@@ -148,15 +149,15 @@ func between(writes []accepted, w accepted) (accepted, bool) {
 // updateLost tells the story in the order in which it happened.
 func (f *effects) updateLost(w, lost accepted) {
 	class, proof := outcome.Bug, []uint64{w.read.Call, lost.Call, w.Call}
-	shape, how := f.unexcused(w.Client, lost.Client)
+	shape, how := f.locks().Unexcused(w.Client, lost.Client)
 	if w.acquire != nil {
 		proof = append(proof, w.acquire.Call)
 	}
 	if x := f.letIn(w, lost); x != nil {
-		if !f.fenced && f.deposedByForce(End(w.Op), w.acquire, lost.acquire) {
+		if !f.fenced && f.locks().DeposedByForce(End(w.Op), w.acquire, lost.acquire) {
 			return
 		}
-		class, shape, how, proof = outcome.Limitation, x.shape, x.how+", which freed the lock", append(proof, x.proof...)
+		class, shape, how, proof = outcome.Limitation, x.Shape, x.How+", which freed the lock", append(proof, x.Proof...)
 	}
 	if shape = "update lost " + shape; f.fenced {
 		class, shape = outcome.Bug, "update lost"
@@ -169,16 +170,16 @@ func (f *effects) updateLost(w, lost accepted) {
 
 // letIn returns the expiry that let both clients in. Usually the one that overwrites
 // is stale, but a stale write may also slip in between its successor's read and write.
-func (f *effects) letIn(w, lost accepted) *expiry {
+func (f *effects) letIn(w, lost accepted) *held.Expiry {
 	switch {
 	case w.acquire == nil:
 		return nil
 	case lost.acquire == nil && End(w.Op) < End(lost.Op):
-		return f.expiredBefore(w.acquire, w.Op)
+		return f.locks().ExpiredBefore(w.acquire, w.Op)
 	case lost.acquire == nil:
-		return f.expiredBefore(w.acquire, lost.Op)
+		return f.locks().ExpiredBefore(w.acquire, lost.Op)
 	}
-	return f.excuse(w.acquire, lost.acquire)
+	return f.locks().Excuse(w.acquire, lost.acquire)
 }
 
 func (f *effects) judgeTokens(writes []accepted) {

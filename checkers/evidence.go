@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -23,11 +24,8 @@ type Evidence struct {
 	owner    map[wire.SessionID]int            // the client of each session
 	closings map[wire.SessionID][]history.Fact // SessionClosing, in order
 	cuts     map[int][]uint64                  // where clients were disconnected, in order
-	leases   map[int][]*history.Fact           // LeaseGranted, in order
-	permits  map[string]int                    // of each semaphore
-	holds    []*Hold                           // set by the first endOfHold
 
-	guestServers bool // the service has no sessions that the history knows of
+	lockIndex *held.Index // set by the first call of locks
 }
 
 func gather(l *history.Log) (*Evidence, error) {
@@ -36,8 +34,8 @@ func gather(l *history.Log) (*Evidence, error) {
 		return nil, err
 	}
 	e := &Evidence{
-		Log: l, Died: l.Deaths(), permits: l.Permits(), sessions: map[int][]wire.SessionID{}, owner: map[wire.SessionID]int{},
-		closings: map[wire.SessionID][]history.Fact{}, cuts: map[int][]uint64{}, leases: map[int][]*history.Fact{},
+		Log: l, Died: l.Deaths(), sessions: map[int][]wire.SessionID{}, owner: map[wire.SessionID]int{},
+		closings: map[wire.SessionID][]history.Fact{}, cuts: map[int][]uint64{},
 	}
 	for i := range l.Ops {
 		e.claim(&l.Ops[i])
@@ -46,13 +44,8 @@ func gather(l *history.Log) (*Evidence, error) {
 		}
 	}
 	for i := range l.Facts {
-		switch f := &l.Facts[i]; {
-		case f.Kind == history.SessionClosing:
+		if f := &l.Facts[i]; f.Kind == history.SessionClosing {
 			e.closings[f.Session] = append(e.closings[f.Session], *f)
-		case f.Kind == history.LeaseGranted && f.Guest != nil:
-			e.leases[f.Client] = append(e.leases[f.Client], f)
-		case f.Kind == history.Started && f.Client < 0:
-			e.guestServers = true
 		}
 	}
 	return e, nil

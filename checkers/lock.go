@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/internal/grants"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // stepBudget bounds one search in steps of the model, so that the same log gets the same
@@ -28,7 +29,7 @@ func lockWithin(budget int) Checker {
 		for _, o := range grants.Lock().Objects(e.exclusiveGrants(), e.Died) {
 			(&lock{r, o, budget}).judge()
 		}
-		r.Threat(lostWhileHeld, e.lostHolds())
+		r.Threat(lostWhileHeld, e.locks().LostHolds())
 	})
 }
 
@@ -42,6 +43,7 @@ func (e *Evidence) exclusiveGrants() *history.Log {
 		client int
 		lock   string
 	}
+	permits := held.PermitsOf(e.Log)
 	previous, l := map[place]*history.Op{}, &history.Log{Facts: e.Facts} // releases that no grant has followed
 	for i, op := range e.Ops {
 		if op.Kind == history.Release {
@@ -50,7 +52,7 @@ func (e *Evidence) exclusiveGrants() *history.Log {
 		if op.Kind == history.Acquire && op.Status == history.OK {
 			at := place{op.Client, op.Name}
 			release := previous[at]
-			if !e.isExclusive(&op) || release != nil && release.Token == op.Token && release.Session == op.Session {
+			if !permits.Exclusive(&op) || release != nil && release.Token == op.Token && release.Session == op.Session {
 				op.Token = 0
 			}
 			delete(previous, at)

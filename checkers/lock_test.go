@@ -273,5 +273,5 @@ func TestOneTokenTellsNoOrder(t *testing.T) {
 	}).Log
 	e, err := gather(l)
 	require.NoError(t, err)
-	require.Contains(t, e.excuse(&l.Ops[0], &l.Ops[1]).how, sessionOf(1).String())
+	require.Contains(t, e.locks().Excuse(&l.Ops[0], &l.Ops[1]).How, sessionOf(1).String())
 }

@@ -36,7 +36,7 @@ type Detail struct {
 	HeardAt clock.Instant `json:"heard_at,omitempty"`
 	// Closed says that the client's end of that connection is closed. It is recorded for guests, under Log.HoldRules.
 	Closed bool `json:"closed,omitempty"`
-	// Requested is set in the Acquire of a process that holds several locks. Read it with Op.Requested.
+	// Requested is set in the Acquire of a process that holds several locks. It may have been granted from this position on.
 	Requested uint64 `json:"requested,omitempty"`
 	// Within is the time after which the context of the call ended, and Failure how the call failed. See Op.Ended.
 	Within  clock.Span `json:"within,omitempty"`

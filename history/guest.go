@@ -36,6 +36,8 @@ const (
 	// AcquireBegan says that the program has declared that it requests the lock named Path. It waits until its next Acquire,
 	// Phantom or Release operation ends.
 	AcquireBegan FactKind = "declared.acquiring"
+	// DeclaredPermits says that the lock named Path admits Guest.Permits holders at once.
+	DeclaredPermits FactKind = "declared.permits"
 	// ProgressAwaited says that the programs ran on after the faults because progress was in doubt, and are now told to stop.
 	// A lock or an election that has been stalled for Guest.Patience is a finding.
 	ProgressAwaited FactKind = "progress.awaited"

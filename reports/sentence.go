@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
@@ -100,7 +101,7 @@ func acquireText(op *history.Op) string {
 		return ended(op, "requests "+name(op.Name), "fails to acquire "+name(op.Name))
 	}
 	lock := name(op.Name)
-	if op.Text == history.SharedHold {
+	if op.Text == held.Shared {
 		lock += " as a reader"
 	}
 	if op.Token == 0 {

@@ -105,7 +105,8 @@ func TestDeclarationsAreCheckedAgainstTheServers(t *testing.T) {
 				follow(p, func() (<-chan zk.Event, error) { return read(p, conn) }, goOn)
 			})
 			require.True(t, slices.ContainsFunc(out.History.Facts, func(f history.Fact) bool { return f.Kind == history.SessionExpired }))
-			return found
+			// Both forms of the leader ignore the disconnect. They differ in what they do once they learn of the expiry.
+			return slices.DeleteFunc(found, func(s string) bool { return s == "leader-notified: it is partitioned" })
 		}
 		require.Empty(t, run(always), signature)
 		require.Equal(t, []string{signature}, run(untilExpiry))

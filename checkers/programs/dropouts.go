@@ -31,12 +31,15 @@ func (m *moment) dropouts(path wire.Path) (all []stall) {
 		later := m.requestsBetween(n.client, n.created, checkers.Endless)
 		reconnects := func(op *history.Op) bool { return isHandshake(op) && isAnswered(op) && op.Return > n.deleted }
 		stands := func(op *history.Op) bool {
-			return op.Session != n.session && (op.Watches || isRead(op) && m.now.Sub(op.CallAt) <= retryGap || op.Path != "" && within(op.Path, path))
+			polls := isRead(op) && m.now.Sub(op.CallAt) <= retryGap
+			return op.Session != n.session && (op.Watches || polls || op.Path != "" && within(op.Path, path))
 		}
 		if slices.ContainsFunc(later, reconnects) && !slices.ContainsFunc(later, stands) {
 			all = append(all, stall{
-				rule: LeaderElected, shape: "a candidate does not join again after a session expiry", since: m.timeOf(n.deleted), evidence: []uint64{n.created, n.deleted},
-				text: fmt.Sprintf("%s has sent no request about %s since its node %s was deleted with its session at %s", who(m, n.client), path, n.path, m.timeOf(n.deleted)),
+				rule: LeaderElected, shape: "a candidate does not join again after a session expiry",
+				since: m.timeOf(n.deleted), evidence: []uint64{n.created, n.deleted},
+				text: fmt.Sprintf("%s has sent no request about %s since its node %s was deleted with its session at %s",
+					who(m, n.client), path, n.path, m.timeOf(n.deleted)),
 			})
 		}
 	}

@@ -31,8 +31,9 @@ func checkGrants(x *run, r *checkers.Result) {
 			q.checkReplaced(g, r)
 		}
 	}
-	if x.holdRules {
+	if x.holdRules && len(q.grants) > 0 {
 		checkExclusion(q, r)
+		q.checkOverstays(holderNotified, r)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -28,7 +29,7 @@ type grant struct {
 	acquire *history.Op // nil in an election
 }
 
-func (g *grant) isShared() bool { return g.acquire != nil && g.acquire.Text == history.SharedHold }
+func (g *grant) isShared() bool { return g.acquire != nil && g.acquire.Text == held.Shared }
 
 // endOf returns when a program ended a hold, or ended itself. It is clock.Never if it has done neither.
 func (x *run) endOf(g *grant) clock.Instant {
@@ -62,7 +63,7 @@ func newQueues(x *run) *queues {
 	if len(q.grants) == 0 && !slices.ContainsFunc(x.Facts, isContending) {
 		return q
 	}
-	q.nodes, q.faults, q.permits = x.ephemerals(), x.FaultSpans(), x.Permits()
+	q.nodes, q.faults, q.permits = x.ephemerals(), x.FaultSpans(), held.PermitsOf(x.Log)
 	for _, g := range q.grants {
 		n := last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) })
 		if !g.election && n != nil && n.created > g.start && !n.exists() && n.removal != withSession && !slices.Contains(q.lockDirs, n.dir()) {
@@ -113,7 +114,7 @@ func (q *queues) ofLock(name string, n *ephemeral) bool {
 func (x *run) lockGrants() (all []*grant) {
 	for _, h := range x.Holds() {
 		a := h.Acquire
-		all = append(all, &grant{client: a.Client, name: a.Name, start: a.Requested(), from: a.Return, until: h.Until, at: a.ReturnAt, evidence: a.Call, acquire: a})
+		all = append(all, &grant{client: a.Client, name: a.Name, start: held.Requested(a), from: a.Return, until: h.Until, at: a.ReturnAt, evidence: a.Call, acquire: a})
 	}
 	return all
 }

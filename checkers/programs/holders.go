@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -18,8 +19,12 @@ const instant = 100 * time.Microsecond
 // checkExclusion applies the mutual exclusion of checkers.Belief to what that cannot see: leaders, and overlaps of lock holders
 // that only their nodes show to be bugs. An overlap that a lost session explains is left to Belief, and to checkOverstays.
 func checkExclusion(q *queues, r *checkers.Result) {
+	var declared []*held.Hold
+	for _, h := range q.Holds() {
+		declared = append(declared, (*held.Hold)(h))
+	}
 	reported := map[string]bool{}
-	for _, o := range q.Overlaps(q.Holds()) {
+	for _, o := range held.NewIndex(q.Log, q.Lost, declared).Overlaps() {
 		if o.Class == outcome.Bug {
 			reported[o.First.Acquire.Name] = true
 		}
@@ -40,12 +45,12 @@ func checkExclusion(q *queues, r *checkers.Result) {
 }
 
 func (q *queues) exclude(grants []*grant, r *checkers.Result) {
-	holds, grantOf := make([]*checkers.Hold, len(grants)), map[*checkers.Hold]*grant{}
+	holds, grantOf := make([]*held.Hold, len(grants)), map[*held.Hold]*grant{}
 	for i, g := range grants {
 		holds[i] = q.asHold(g)
 		grantOf[holds[i]] = g
 	}
-	for _, o := range q.Overlaps(holds) {
+	for _, o := range held.NewIndex(q.Log, q.Lost, holds).Overlaps() {
 		first, second := grantOf[o.First], grantOf[o.Second]
 		closed := q.outstaysClose(first, second)
 		if o.Class != outcome.Bug && !closed || first.client == second.client || q.cannotKnow(first, second) || q.cannotKnow(second, second) {
@@ -62,7 +67,7 @@ func (q *queues) exclude(grants []*grant, r *checkers.Result) {
 			shape += outcome.Finer + "after deleting its own node"
 			state, proof = fmt.Sprintf("still held it, after deleting its node %s,", n.path), append(proof, n.deleted)
 		}
-		r.Find(OneHolder, shape, outcome.Bug, proof, "%s %s at %s, and %s when %s also got it at %s%s",
+		r.Find(oneHolder, shape, outcome.Bug, proof, "%s %s at %s, and %s when %s also got it at %s%s",
 			who(r, first.client), first.verb(), first.at, state, who(r, second.client), second.at, o.Detail)
 	}
 }
@@ -79,17 +84,17 @@ func (q *queues) outstaysClose(g, next *grant) bool {
 	})
 }
 
-// asHold describes a grant for checkers.Evidence.Overlaps, with what its node adds to the declarations.
-func (q *queues) asHold(g *grant) *checkers.Hold {
+// asHold describes a grant for package held, with what its node adds to the declarations.
+func (q *queues) asHold(g *grant) *held.Hold {
 	acquire := history.Op{Client: g.client, Kind: history.Acquire, Name: g.name, Status: history.OK, Return: g.from, ReturnAt: g.at}
 	if g.acquire != nil {
 		acquire.Token, acquire.Text = g.acquire.Token, g.acquire.Text
 	}
 	acquire.Call = q.atRiskFrom(g)
 	if q.lastsUntilDeleted(g) {
-		return &checkers.Hold{Acquire: &acquire, Until: g.node.deleted}
+		return &held.Hold{Acquire: &acquire, Until: g.node.deleted}
 	}
-	return &checkers.Hold{Acquire: &acquire, Until: g.until}
+	return &held.Hold{Acquire: &acquire, Until: g.until}
 }
 
 // atRiskFrom returns the position from which the end of a session or lease of its client may have ended a grant.
@@ -109,7 +114,8 @@ func (q *queues) atRiskFrom(g *grant) uint64 {
 // holds never overlap as declared. But until that deletion nothing can have told another client that its turn has come.
 func (q *queues) lastsUntilDeleted(g *grant) bool {
 	n := g.node
-	if n == nil || g.until == checkers.Endless || q.endOf(g).Sub(g.at) > instant || n.removal != byRequest || n.created < g.start || n.deleted < g.until {
+	takesTime := g.until == checkers.Endless || q.endOf(g).Sub(g.at) > instant
+	if n == nil || takesTime || n.removal != byRequest || n.created < g.start || n.deleted < g.until {
 		return false
 	}
 	var deletion *history.Op

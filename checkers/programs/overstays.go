@@ -25,14 +25,18 @@ type overstay struct {
 	evidence      []uint64
 }
 
-// checkOverstays finds the holders and leaders that go on after their session or lease, although they could have noticed.
-func checkOverstays(x *run, r *checkers.Result) {
-	if !x.holdRules || len(x.censuses) == 0 {
-		return
+func checkLeaderOverstays(x *run, r *checkers.Result) {
+	if x.holdRules && slices.ContainsFunc(x.Facts, func(f history.Fact) bool { return f.Kind == history.DeclaredLeader }) {
+		newQueues(x).checkOverstays(LeaderNotified, r)
 	}
-	q := newQueues(x)
+}
+
+// checkOverstays finds the leaders, or the holders of locks, that go on after their session or lease although they could have noticed.
+func (q *queues) checkOverstays(rule string, r *checkers.Result) {
 	for _, g := range q.grants {
-		r.Examined(1)
+		if g.election != (rule == LeaderNotified) || len(q.censuses) == 0 {
+			continue
+		}
 		if !g.election && g.node != nil && g.node.removal == withSession && g.node.deleted < g.until {
 			r.Threat(holderLost, 1)
 		}
@@ -40,14 +44,14 @@ func checkOverstays(x *run, r *checkers.Result) {
 		if end.Sub(g.at) < reactionBesideRival {
 			continue
 		}
-		all := q.overstays(g, x.censuses[0].Guest.Notice, x.stallTime)
+		all := q.overstays(g, q.censuses[0].Guest.Notice, q.stallTime)
 		i := slices.IndexFunc(all, func(o overstay) bool { return o.due < end })
 		if i < 0 {
 			continue
 		}
-		o, rule, verb := all[i], HolderNotified, "holds"
+		o, verb := all[i], "holds"
 		if g.election {
-			rule, verb = LeaderNotified, "leads"
+			verb = "leads"
 		}
 		r.Find(rule, o.shape, outcome.Bug, append(o.evidence, g.evidence), "at %s %s still %s %s, although it is running and %s",
 			o.due, who(r, g.client), verb, g.name, o.reason)
@@ -84,7 +88,8 @@ func (q *queues) overstays(g *grant, notice, patience time.Duration) []overstay 
 func (q *queues) replacement(g *grant) *grant {
 	n := q.basis(g)
 	for _, o := range q.grants {
-		if o.from < g.from || o.from > g.until || o.client == g.client || o.name != g.name || o.election != g.election || g.isShared() && o.isShared() {
+		rivals := o.client != g.client && o.name == g.name && o.election == g.election && !(g.isShared() && o.isShared())
+		if !rivals || o.from < g.from || o.from > g.until {
 			continue
 		}
 		switch {
@@ -137,8 +142,10 @@ func (q *queues) pastSession(g, rival *grant) []overstay {
 	heard, timeout := hello.Detail.HeardAt, time.Duration(hello.Detail.TimeoutMillis)*time.Millisecond
 	since, hindered := max(heard, g.at), q.hindrances(g)
 	o := overstay{
-		due: max(afterFree(since, timeout+reaction, hindered), q.timeOf(n.deleted)), shape: partitioned, evidence: []uint64{n.deleted},
-		reason: fmt.Sprintf("has heard nothing in its session of %s since %s; the session expired at %s", timeout, heard, q.timeOf(n.deleted)),
+		due:   max(afterFree(since, timeout+reaction, hindered), q.timeOf(n.deleted)),
+		shape: partitioned, evidence: []uint64{n.deleted},
+		reason: fmt.Sprintf("has heard nothing in its session of %s since %s; the session expired at %s",
+			timeout, heard, q.timeOf(n.deleted)),
 	}
 	if rival != nil {
 		o.due = min(o.due, max(afterFree(since, timeout+reactionBesideRival, hindered), rival.at))
@@ -152,7 +159,8 @@ func (q *queues) pastSession(g, rival *grant) []overstay {
 func (q *queues) timedOut(n *ephemeral) bool {
 	i := slices.IndexFunc(q.Facts, func(f history.Fact) bool { return f.Kind == history.SessionExpired && f.Session == n.session })
 	return i >= 0 && !slices.ContainsFunc(q.faults, func(s history.FaultSpan) bool {
-		return s.On.Fault.Is("expire") && n.opened < s.On.Seq && s.On.At <= q.Facts[i].At && s.On.Hosts != nil && slices.Contains(s.On.Hosts.Clients, n.client)
+		hits := s.On.Hosts != nil && slices.Contains(s.On.Hosts.Clients, n.client)
+		return hits && s.On.Fault.Is("expire") && n.opened < s.On.Seq && s.On.At <= q.Facts[i].At
 	})
 }
 
@@ -162,7 +170,8 @@ func (q *queues) pastLease(g, rival *grant) []overstay {
 	var lease *history.Fact
 	for i := range q.Facts {
 		f := &q.Facts[i]
-		if f.Kind == history.LeaseGranted && f.Guest != nil && f.Client == g.client && f.Seq < g.until && !q.Died.Between(g.client, f.Seq, g.from) {
+		granted := f.Kind == history.LeaseGranted && f.Guest != nil && f.Client == g.client
+		if granted && f.Seq < g.until && !q.Died.Between(g.client, f.Seq, g.from) {
 			lease = f
 		}
 	}
@@ -176,7 +185,8 @@ func (q *queues) pastLease(g, rival *grant) []overstay {
 	return []overstay{{
 		due:   max(afterFree(max(lease.At, g.at), lease.Guest.TTL+reaction, excused), rival.at.Add(reaction)),
 		shape: "its lease ran out", evidence: []uint64{lease.Seq, rival.evidence},
-		reason: fmt.Sprintf("its lease of %s was last renewed at %s; %s took over at %s", lease.Guest.TTL, lease.At, who(q, rival.client), rival.at),
+		reason: fmt.Sprintf("its lease of %s was last renewed at %s; %s took over at %s",
+			lease.Guest.TTL, lease.At, who(q, rival.client), rival.at),
 	}}
 }
 

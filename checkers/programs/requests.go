@@ -23,7 +23,9 @@ func (x *run) requestsBetween(client int, from, to uint64) []*history.Op {
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].Call >= to })]
 }
 
-var reads = []string{wire.OpExists.String(), wire.OpGetData.String(), wire.OpGetChildren.String(), wire.OpGetChildren2.String(), wire.OpSync.String()}
+var reads = []string{
+	wire.OpExists.String(), wire.OpGetData.String(), wire.OpGetChildren.String(), wire.OpGetChildren2.String(), wire.OpSync.String(),
+}
 
 func isRead(op *history.Op) bool   { return slices.Contains(reads, op.Name) }
 func isDelete(op *history.Op) bool { return op.Name == wire.OpDelete.String() }

@@ -24,8 +24,8 @@ const (
 	LeaderElected   = "leader-elected"
 	LockGranted     = "lock-granted"
 	GrantIsLive     = "grant-is-live"
-	OneHolder       = "one-holder"
-	HolderNotified  = "holder-notified"
+	oneHolder       = "one-holder"
+	holderNotified  = "holder-notified"
 
 	barrierHolds  = "barrier-holds"
 	barrierOpens  = "barrier-opens"
@@ -79,8 +79,8 @@ var rules = []checkers.Rule{
 	rule(LeaderElected, waitersName, checkers.Progress, leaderLost, "Once the faults are over, an election that has a candidate gets a leader."),
 	rule(LockGranted, waitersName, checkers.Progress, waited, "Once the faults are over, a lock that has waiters gets a holder."),
 	rule(GrantIsLive, grantsName, checkers.Safety, lostWhileWaiting, "A program does not get a lock, or become the leader, on a session or lease that has already ended."),
-	rule(OneHolder, grantsName, checkers.Safety, lostWhileWaiting, "While a holder or a leader has its session or lease, no other program takes its place."),
-	rule(HolderNotified, declarationsName, checkers.Progress, holderLost, "A running holder without a fencing token gives up its lock when its session or lease has run out."),
+	rule(oneHolder, grantsName, checkers.Safety, lostWhileWaiting, "While a holder or a leader has its session or lease, no other program takes its place."),
+	rule(holderNotified, grantsName, checkers.Progress, holderLost, "A running holder without a fencing token gives up its lock when its session or lease has run out."),
 	rule(barrierHolds, barriersName, checkers.Safety, waitedAtBarrier, "No party passes a barrier before all have arrived, or leaves it while another is at work."),
 	rule(barrierOpens, barriersName, checkers.Progress, waitedAtBarrier, "Once the faults are over and all parties have arrived, each passes the barrier."),
 	rule(itemProcessed, itemsName, checkers.Progress, faultWhileQueued, "Once the faults are over, each item whose put was acknowledged is processed."),
@@ -105,7 +105,8 @@ func Items() checkers.Checker { return checker(itemsName, checkItems) }
 // Waiters checks that locks get holders and elections get leaders after the faults.
 func Waiters() checkers.Checker { return checker(waitersName, checkWaiters) }
 
-// Grants checks that no lock or leadership is acquired on a session or lease that has ended, or beside a live holder.
+// Grants checks that no lock or leadership is acquired on a session or lease that has ended, or beside a live holder,
+// and that no lock is held past its session or lease.
 func Grants() checkers.Checker { return checker(grantsName, checkGrants) }
 
 // Clients checks that clients recover, come to rest, keep their credentials, and leak neither goroutines nor connections.
@@ -115,7 +116,7 @@ func Clients() checkers.Checker {
 
 // Declarations checks what programs declare against the true state of the nodes.
 func Declarations() checkers.Checker {
-	return checker(declarationsName, checkDeclarations, checkOverstays)
+	return checker(declarationsName, checkDeclarations, checkLeaderOverstays)
 }
 
 // Hangs checks that programs return.

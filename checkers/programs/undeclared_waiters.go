@@ -64,7 +64,9 @@ func (m *moment) undeclaredWaiters(election bool) (all []*history.Fact) {
 	for _, p := range m.places(election) {
 		for _, g := range m.guests {
 			if create := m.waitOf(g, p); create != nil && (election || !m.contenders[g.client]) {
-				all = append(all, &history.Fact{Kind: history.AcquireBegan, Seq: create.Call, At: create.CallAt, Client: g.client, Path: wire.Path(p.name)})
+				all = append(all, &history.Fact{
+					Kind: history.AcquireBegan, Seq: create.Call, At: create.CallAt, Client: g.client, Path: wire.Path(p.name),
+				})
 			}
 		}
 	}

@@ -92,7 +92,8 @@ func (m *moment) idleLock() []stall {
 		name, s.since, s.evidence = latest.lock, first.at, append(s.evidence, first.position, latest.position)
 		s.text = fmt.Sprintf("all %d attempts to get the lock from %s to %s have failed", len(tries), first.at, latest.at)
 	}
-	if m.holdRules && slices.ContainsFunc(m.grants, func(g *grant) bool { return g.name == name && g.until == checkers.Endless && m.waitsForAnother(g) }) {
+	blocks := func(g *grant) bool { return g.name == name && g.until == checkers.Endless && m.waitsForAnother(g) }
+	if m.holdRules && slices.ContainsFunc(m.grants, blocks) {
 		s.shape += outcome.Finer + "the holders wait for each other"
 		s.text += ", and every program that holds a lock waits for another"
 		return []stall{s}
@@ -106,7 +107,9 @@ func (m *moment) idleLock() []stall {
 }
 
 func (m *moment) waitsForAnother(g *grant) bool {
-	return slices.ContainsFunc(slices.Concat(m.waiting, m.undeclared), func(w *history.Fact) bool { return w.Client == g.client && string(w.Path) != g.name })
+	return slices.ContainsFunc(slices.Concat(m.waiting, m.undeclared), func(w *history.Fact) bool {
+		return w.Client == g.client && string(w.Path) != g.name
+	})
 }
 
 // head returns the oldest existing node of a lock, or nil.

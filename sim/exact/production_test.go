@@ -3,6 +3,7 @@
 package exact_test
 
 import (
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -14,20 +15,25 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// leadsByName resolves names and dials through package net, and starts again with a new client after each event or error.
+// leadsByName resolves names and dials through package net, and starts again with a new client after each disconnect or error.
 func leadsByName(p *guest.Process, _ []workloads.Op) {
 	for ; p.Running(); time.Sleep(200 * time.Millisecond) {
-		conn, _, err := zk.Connect([]string{"zookeeper:2181"}, 4*time.Second, zk.WithLogger(p))
+		var disconnects atomic.Int32
+		count := func(e zk.Event) {
+			if e.State == zk.StateDisconnected {
+				disconnects.Add(1)
+			}
+		}
+		conn, _, err := zk.Connect([]string{"zookeeper:2181"}, 4*time.Second, zk.WithLogger(p), zk.WithEventCallback(count))
 		if err != nil {
 			continue
 		}
 		if _, err := conn.Create("/leader", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll)); err == nil {
 			p.Leading("/leader")
-			if there, _, gone, _ := conn.ExistsW("/leader"); there {
-				select {
-				case <-gone:
-				case <-p.Context().Done():
-				}
+			before := disconnects.Load()
+			conn.ExistsW("/leader")
+			for p.Running() && disconnects.Load() == before {
+				time.Sleep(100 * time.Millisecond)
 			}
 			p.NotLeading("/leader")
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -197,7 +198,7 @@ func (t *tenancy[S]) acquires(op *history.Op) func(S) (S, bool) {
 func (t *tenancy[S]) grants(op *history.Op) *Step[S] {
 	s := Asked(op, "acquire", t.acquires(op))
 	if !t.Handed {
-		s.Call = op.Requested()
+		s.Call = held.Requested(op)
 		return s
 	}
 	s.Call = 0

@@ -66,7 +66,7 @@ func TestElection(t *testing.T) {
 			}
 			kv.Close()
 		}
-	})
+	}, zootest.Accept("leader-notified: it is partitioned", "the library reports no disconnect; see the case isolated-leader"))
 }
 
 // As TestWatch, with a session that may expire.

@@ -67,5 +67,5 @@ func TestElection(t *testing.T) {
 			}
 			kv.Close()
 		}
-	})
+	}, zootest.Accept("leader-notified: it is partitioned", "the library reports no disconnect; see the case isolated-leader"))
 }

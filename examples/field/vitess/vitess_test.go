@@ -40,5 +40,5 @@ func TestElection(t *testing.T) {
 				p.NotLeading("/elections/vtctld")
 			}
 		}
-	})
+	}, zootest.Accept("leader-notified: it is partitioned", "the library reports no disconnect; see the case isolated-leader"))
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // TokensRule is the rule of Tokens.
@@ -20,14 +21,14 @@ var TokensRule = checkers.Rule{
 func Tokens() Checker {
 	return Checker{checkers.New(TokensRule.Checker, []checkers.Rule{TokensRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		var grants []*history.Op
-		permits := e.Permits()
+		permits := held.PermitsOf(e.Log)
 		for i := range e.Ops {
 			op := &e.Ops[i]
-			if op.Kind == history.Acquire && op.Status == history.OK && op.Token != 0 && op.Text != history.SharedHold && permits[op.Name] <= 1 {
+			if op.Kind == history.Acquire && op.Status == history.OK && op.Token != 0 && permits.Exclusive(op) {
 				grants = append(grants, op)
 			}
 		}
-		slices.SortStableFunc(grants, func(a, b *history.Op) int { return cmp.Compare(a.Requested(), b.Requested()) })
+		slices.SortStableFunc(grants, func(a, b *history.Op) int { return cmp.Compare(held.Requested(a), held.Requested(b)) })
 		r.Examined(len(grants))
 		r.Threat(TokensRule.Threat, len(e.FaultSpans()))
 		checkTokens(r, grants)
@@ -38,7 +39,7 @@ func checkTokens(r *checkers.Result, byCall []*history.Op) {
 	byReturn := slices.SortedFunc(slices.Values(byCall), func(a, b *history.Op) int { return cmp.Compare(a.Return, b.Return) })
 	highest := map[string]*history.Op{} // by lock, among the grants that have returned
 	for _, g := range byCall {
-		for ; len(byReturn) > 0 && byReturn[0].Return < g.Requested(); byReturn = byReturn[1:] {
+		for ; len(byReturn) > 0 && byReturn[0].Return < held.Requested(g); byReturn = byReturn[1:] {
 			if earlier := byReturn[0]; highest[earlier.Name] == nil || earlier.Token > highest[earlier.Name].Token {
 				highest[earlier.Name] = earlier
 			}

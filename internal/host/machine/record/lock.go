@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -76,7 +77,7 @@ func (a Acquired) start(r *Recorder) {
 	l.held.push(c)
 	op := history.Op{Kind: history.Acquire, Status: history.OK, Token: l.token, Session: l.session}
 	if a.Shared {
-		op.Text = history.SharedHold
+		op.Text = held.Shared
 	}
 	if l.held.several && r.cfg.Log.HoldRules {
 		op.Detail = &history.Detail{Requested: c.idleSince}

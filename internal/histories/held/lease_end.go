@@ -1,4 +1,4 @@
-package checkers
+package held
 
 import (
 	"fmt"
@@ -9,13 +9,13 @@ import (
 // reportedLeaseEnd returns the first report of the service that a lease of an acquire's client ended in a given way,
 // after the acquire began and before a position. A slow server may report it after the next holder has the lock, so
 // a report before the release counts too.
-func (e *Evidence) reportedLeaseEnd(acquire *history.Op, before uint64, how func(*history.ServiceEvent) bool) *history.Fact {
+func (e *Index) reportedLeaseEnd(acquire *history.Op, before uint64, how func(*history.ServiceEvent) bool) *history.Fact {
 	for i := range e.Facts {
 		f := &e.Facts[i]
-		if f.Kind != history.ServiceActed || f.Service == nil || f.Client != acquire.Client || f.Seq < acquire.Requested() || !how(f.Service) {
+		if f.Kind != history.ServiceActed || f.Service == nil || f.Client != acquire.Client || f.Seq < Requested(acquire) || !how(f.Service) {
 			continue
 		}
-		if released := e.endOfHold(acquire); f.Seq < before || f.Seq < released && released != Endless {
+		if released := e.endOfHold(acquire); f.Seq < before || f.Seq < released && released != endless {
 			return f
 		}
 	}
@@ -28,12 +28,12 @@ func revokedByOperator(s *history.ServiceEvent) bool {
 
 // endedByService returns the end of an acquire's lease that the service has reported, or nil. A reported expiry counts
 // only for a client that does not record its leases. For one that does, the times decide, so that an early expiry is a bug.
-func (e *Evidence) endedByService(acquire, other *history.Op) *expiry {
-	f := e.reportedLeaseEnd(acquire, End(other), func(s *history.ServiceEvent) bool {
+func (e *Index) endedByService(acquire, other *history.Op) *Expiry {
+	f := e.reportedLeaseEnd(acquire, endOf(other), func(s *history.ServiceEvent) bool {
 		return s.Kind == history.LeaseRevoked && s.By != acquire.Client || s.Kind == history.LeaseExpired && len(e.leases[acquire.Client]) == 0
 	})
 	if f == nil {
 		return nil
 	}
-	return &expiry{afterLeaseExpiry, fmt.Sprintf("; lease %x of %s ended at %s", f.Service.Lease, e.HostName(acquire.Client), f.At), []uint64{f.Seq}}
+	return &Expiry{afterLeaseExpiry, fmt.Sprintf("; lease %x of %s ended at %s", f.Service.Lease, e.HostName(acquire.Client), f.At), []uint64{f.Seq}}
 }

@@ -1,4 +1,4 @@
-package checkers
+package held
 
 import (
 	"slices"
@@ -6,12 +6,12 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 )
 
-// deposedByForce reports whether an expire fault ended the session behind one of the acquires before a position, and the
+// DeposedByForce reports whether an expire fault ended the session behind one of the acquires before a position, and the
 // client had not heard of that when the acquire returned, or an operator revoked its lease. Such a fault ends a lease early
 // and without warning, so every lock has two holders under it, and a finding would say nothing about this one.
-func (e *Evidence) deposedByForce(before uint64, acquires ...*history.Op) bool {
+func (e *Index) DeposedByForce(before uint64, acquires ...*history.Op) bool {
 	for _, a := range acquires {
-		if a != nil && slices.ContainsFunc(e.Lost(a.Client, a.Requested(), before), func(end history.Fact) bool { return e.unannounced(&end, a) }) {
+		if a != nil && slices.ContainsFunc(e.lost(a.Client, Requested(a), before), func(end history.Fact) bool { return e.unannounced(&end, a) }) {
 			return true
 		}
 		if a != nil && e.reportedLeaseEnd(a, before, revokedByOperator) != nil {
@@ -22,14 +22,14 @@ func (e *Evidence) deposedByForce(before uint64, acquires ...*history.Op) bool {
 }
 
 // unannounced reports whether the end of a session was forced, and no handshake had reported it when the acquire returned.
-func (e *Evidence) unannounced(end *history.Fact, acquire *history.Op) bool {
-	opened := Endless
+func (e *Index) unannounced(end *history.Fact, acquire *history.Op) bool {
+	opened := endless
 	for i := range e.Ops {
 		switch op := &e.Ops[i]; {
 		case op.Session != end.Session || op.Name != history.Handshake:
 		case op.Status == history.OK:
 			opened = min(opened, op.Return)
-		case op.Status == history.Fail && op.Return < End(acquire):
+		case op.Status == history.Fail && op.Return < endOf(acquire):
 			return false
 		}
 	}

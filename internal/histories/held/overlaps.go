@@ -1,4 +1,4 @@
-package checkers
+package held
 
 import (
 	"fmt"
@@ -18,35 +18,27 @@ type Overlap struct {
 	Proof  []uint64 // positions, besides those of the two holds
 }
 
-// Overlaps applies mutual exclusion to holds of any kind, given in the order in which they began. Shared holders may overlap
+// Overlaps applies mutual exclusion to the holds. Shared holders may overlap
 // each other, and a semaphore admits as many as it has permits. Overlaps that an operator's expiry forced are left out.
-func (e *Evidence) Overlaps(holds []*Hold) (all []Overlap) {
-	scoped := *e
-	scoped.holds = holds
+func (e *Index) Overlaps() (all []Overlap) {
 	open := map[string][]*Hold{}
-	for _, h := range holds {
+	for _, h := range e.holds {
 		name := h.Acquire.Name
 		open[name] = slices.DeleteFunc(open[name], func(o *Hold) bool { return o.Until < h.from() })
-		all = append(all, scoped.admit(h, open[name])...)
+		all = append(all, e.admit(h, open[name])...)
 		open[name] = append(open[name], h)
 	}
 	return all
 }
 
-func isShared(acquire *history.Op) bool { return acquire.Text == history.SharedHold }
-
-func (e *Evidence) isExclusive(acquire *history.Op) bool {
-	return !isShared(acquire) && e.permits[acquire.Name] <= 1
-}
-
 // admit returns the overlaps of a new hold with those that have not ended.
-func (e *Evidence) admit(h *Hold, open []*Hold) (all []Overlap) {
+func (e *Index) admit(h *Hold, open []*Hold) (all []Overlap) {
 	var peers []*Hold // they compete with h for permits
 	for _, earlier := range open {
 		switch {
-		case isShared(earlier.Acquire) != isShared(h.Acquire):
+		case IsShared(earlier.Acquire) != IsShared(h.Acquire):
 			all = append(all, e.overlaps(h, earlier)...)
-		case !isShared(h.Acquire):
+		case !IsShared(h.Acquire):
 			peers = append(peers, earlier)
 		}
 	}
@@ -79,20 +71,20 @@ func excess(overlaps []Overlap, permits int) []Overlap {
 }
 
 // overlaps classifies the overlap of a hold with each of some earlier ones.
-func (e *Evidence) overlaps(h *Hold, earlier ...*Hold) (all []Overlap) {
+func (e *Index) overlaps(h *Hold, earlier ...*Hold) (all []Overlap) {
 	for _, other := range earlier {
 		first, second := other.Acquire, h.Acquire
 		o := Overlap{First: other, Second: h, Class: outcome.Bug}
-		switch x := e.excuse(first, second); {
+		switch x := e.Excuse(first, second); {
 		case x == nil:
-			o.Shape, o.Detail = e.unexcused(first.Client, second.Client)
-		case e.deposedByForce(End(second), first, second):
+			o.Shape, o.Detail = e.Unexcused(first.Client, second.Client)
+		case e.DeposedByForce(endOf(second), first, second):
 			continue
 		case e.defeatsFencing(first, second):
-			o.Shape, o.Proof = x.shape+outcome.Finer+"with the same token", x.proof
+			o.Shape, o.Proof = x.Shape+outcome.Finer+"with the same token", x.Proof
 			o.Detail = fmt.Sprintf(", with the same token %d, so fencing cannot tell them apart", first.Token)
 		default:
-			o.Class, o.Shape, o.Detail, o.Proof = outcome.Limitation, x.shape, x.how, x.proof
+			o.Class, o.Shape, o.Detail, o.Proof = outcome.Limitation, x.Shape, x.How, x.Proof
 		}
 		o.Shape = "overlap " + o.Shape
 		all = append(all, o)
@@ -102,8 +94,8 @@ func (e *Evidence) overlaps(h *Hold, earlier ...*Hold) (all []Overlap) {
 
 // defeatsFencing reports whether two exclusive holders have the same token, although the service cannot have forgotten it.
 // A user's server need not promise to keep it across a restart.
-func (e *Evidence) defeatsFencing(first, second *history.Op) bool {
-	if first.Token == 0 || first.Token != second.Token || !e.isExclusive(first) || !e.isExclusive(second) {
+func (e *Index) defeatsFencing(first, second *history.Op) bool {
+	if first.Token == 0 || first.Token != second.Token || !e.permits.Exclusive(first) || !e.permits.Exclusive(second) {
 		return false
 	}
 	return !slices.ContainsFunc(e.Facts, func(f history.Fact) bool {
