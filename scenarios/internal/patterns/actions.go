@@ -18,10 +18,7 @@ var actions = &Pattern{
 	Requested: true,
 	Draw: func(d *Draft) {
 		share := Share{2, uint64(len(d.Actions)) + 2} // so that a plan has about two at most
-		d.addActions(func(a Action) bool {
-			_, due := share.at(d.scheduleKey(d.pattern).Of(a.Name), d.Turn)
-			return due
-		})
+		d.addActions(func(a Action) bool { return d.due(a.Name, share) })
 	},
 }
 

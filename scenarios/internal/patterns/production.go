@@ -15,23 +15,23 @@ var deposedHolder = &Pattern{
 	Summary: "A client that has just declared a lock or leadership loses its session.",
 	Needs:   []Need{needsZooKeeper, needsDefaults},
 	Share:   oneIn(2),
-	Draw:    adds(drawer.deposeHolder),
+	Draw:    deposeHolder,
 }
 
 // deposeHolder ends the session of a client that has just acquired a lock or become leader. Only a forced expiry reaches
 // one that holds briefly, and only a partition shows whether it stops before its lease ends.
-func (d drawer) deposeHolder() []fault.Clause {
+func deposeHolder(d *Draft) {
 	c := fault.Clause{Kind: fault.Expire, Who: fault.It(), On: fault.OnAcquire, Nth: 1}
-	if d.key.Of("later").Chance(1, 4) {
-		c.Nth += d.nth(3)
+	if d.due("later", oneIn(4)) {
+		c.Nth += d.drawer().nth(3)
 	}
-	if d.key.Of("partition").Chance(1, 4) {
-		c.Kind, c.For, c.Scaled = rng.Pick(d.key.Of("kind"), fault.Isolate, fault.Cut), d.pastSession(), true
+	if d.due("partition", oneIn(4)) {
+		c.Kind, c.For, c.Scaled = rng.Pick(d.Key.Of("kind"), fault.Isolate, fault.Cut), d.drawer().pastSession(), true
 	}
 	if c.Kind == fault.Isolate { // it also holds back the write to a protected resource, which matters after a read
 		c.On = fault.OnRead
 	}
-	return []fault.Clause{c}
+	d.Add(c)
 }
 
 var lostSession = &Pattern{

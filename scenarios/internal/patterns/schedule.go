@@ -54,3 +54,9 @@ func (s *System) leftBy(p *Pattern, seed uint64) (position uint64, free bool) {
 }
 
 func (s *System) scheduleKey(p *Pattern) rng.Key { return rng.New(0).Of(s.Name).Of(p.Name) }
+
+// due schedules a case within the pattern that is drawing: it is true in a share of that pattern's turns.
+func (d *Draft) due(purpose string, share Share) bool {
+	_, due := share.at(d.scheduleKey(d.pattern).Of(purpose), d.Turn)
+	return due
+}
