@@ -143,6 +143,7 @@ func TestAPowerLossListsWhatItDroppedAndWhereThatWasWritten(t *testing.T) {
 	listed := strings.Split(steps[1].Block, "\n")
 	require.Equal(t, "torn, leaving zeros: write conf/index, bytes 8 to 11 (3 requests since 0.100000s, in shop.save (shop/disk.go:12))", listed[0], "the server complains about it")
 	require.Equal(t, "(and 49 more)", listed[timelineLosses])
+	require.Equal(t, zerosNote, listed[timelineLosses+1])
 	require.Len(t, f.Losses().Rows, 52)
 	require.Len(t, f.DiskRequests().Rows, requestsBeforeStop+1)
 }

@@ -104,12 +104,18 @@ func lossLines(d *history.Disk, complaints string, most int) (lines []string) {
 	return lines
 }
 
+// zerosNote lets the reader judge how likely such a loss is on a real machine.
+const zerosNote = "(on ext4 an append leaves zeros only if a commit of the journal comes before its sync: after 5 s, or when another file is synced)"
+
 // diskContext returns what faults did to the disks of guests: losses, damage, and the first requests that failed.
 func (n *narrator) diskContext() (events []event) {
 	for i := range n.log.Facts {
 		if f := &n.log.Facts[i]; f.Disk != nil && f.Seq <= n.to {
 			e := event{pos: f.Seq, weight: faultStart, lifecycle: true, Step: n.factStep(f)}
 			e.Block = strings.Join(lossLines(f.Disk, n.complaints(), timelineLosses), "\n")
+			if slices.ContainsFunc(f.Disk.Lost, func(l history.DiskLoss) bool { return l.Zeros }) {
+				e.Block += "\n" + zerosNote
+			}
 			events = append(events, e)
 		}
 	}

@@ -106,7 +106,8 @@ func ParsePlan(b []byte) (*Plan, error) {
 func (p *Plan) rules() engine.Rules {
 	r := engine.For(p.Engine)
 	r.Choices = engine.Choices{
-		TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, LeanJVM: p.LeanJVM, NoZeroTails: p.Knobs.NoZeroTails,
+		TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, LeanJVM: p.LeanJVM,
+		NoZeroTails: p.Knobs.NoZeroTails, UnorderedAppends: p.Knobs.UnorderedAppends,
 	}
 	return r
 }

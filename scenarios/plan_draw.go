@@ -70,6 +70,9 @@ func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, u
 	if s.unknownGuests {
 		p.drawForUnknownGuests(key.Of("guests"))
 	}
+	if len(s.commandRoles()) > 0 && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
+		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
+	}
 	s.setStartup(p)
 	s.setFaults(p, faults(s.forPatterns(p, seed), seed))
 	s.drawRoot(p, settings)

@@ -40,6 +40,8 @@ type Knobs struct {
 	IllegalOneIn   int        `json:"illegal_one_in,omitempty"`   // steps of a conversation for each that an illegal message follows
 	TCPBackoff     bool       `json:"tcp_backoff,omitempty"`      // what a fault has lost arrives with TCP's next retransmission, not when the fault ends
 	NoZeroTails    bool       `json:"no_zero_tails,omitempty"`    // a power loss leaves a prefix of a guest's unsynced appends, and never zeros in their place
+
+	UnorderedAppends bool `json:"unordered_appends,omitempty"` // a power loss may leave zeros in any unsynced append of a real process
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it
@@ -171,4 +173,5 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.IllegalOneIn = 0 },
 	func(k *Knobs) { k.TCPBackoff = false },
 	func(k *Knobs) { k.NoZeroTails = false },
+	func(k *Knobs) { k.UnorderedAppends = false },
 }

@@ -40,7 +40,7 @@ func (s *Scenario) trainingPlan(engine int) *Plan {
 		return system.DrawTraining(seed, s.System != nil)
 	})
 	p.Faults, p.Lasting, p.LeanJVM = nil, nil, false
-	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails = false, false
+	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails, p.Knobs.UnorderedAppends = false, false, false
 	if p.Root != nil {
 		p.Root.FixedBoots = false
 	}

@@ -222,6 +222,7 @@ func listKnobs() []item {
 		{Name: "knobs.connect", Summary: "plan: timeout of an unanswered dial; default 127 s"},
 		{Name: "knobs.tcp_backoff", Summary: "plan: data that a fault has lost arrives with the next retransmission, as on Linux; needs guests"},
 		{Name: "knobs.no_zero_tails", Summary: "plan: a power loss leaves no zeros in place of a guest's unsynced appends"},
+		{Name: "knobs.unordered_appends", Summary: "plan: a power loss may leave zeros in any unsynced append of a real process"},
 		{Name: "knobs.sector", Summary: "plan: bytes that a disk writes atomically; default 512"},
 		{Name: "knobs.append", Summary: "plan: maximum latency of an append to a file; default 0"},
 		{Name: "knobs.snapshot_every", Summary: "plan: transactions between two snapshots of a server; default 60"},

@@ -18,6 +18,7 @@ type Rules struct {
 	MinimalProc         bool // /proc shows a process only itself, and few files
 	AllSyncsCommitNames bool // on ext4 each kind of sync commits the journal, exactly up to the last change of its own file
 	OrderedAppends      bool // on ext4 appended data is durable before the size that covers it
+	ZerosAnywhere       bool // any sector that a real process has appended may be left as zeros, without a commit of the journal
 
 	// Processes and time.
 	FewerCalls             bool // some system calls and options are refused, or have no effect: see the overlay in package trap
@@ -35,6 +36,7 @@ type Rules struct {
 	OnlyCyclesAreParked    bool // a loop without a system call is parked only if its state repeats
 	UnfilteredMemoryCalls  bool // mincore and all flags of an anonymous mmap reach the real kernel
 	RealGroups             bool // getgroups returns the groups of the real user, and setgroups has no effect
+	IdenticalHosts         bool // all hosts have the same clocks, process ids and ports, and a Go guest keeps its boot id
 
 	// The network.
 	BasicSockets    bool // sockets have few options, requests and statistics, and there is no syslog
@@ -84,5 +86,5 @@ type Rules struct {
 type Choices struct {
 	TimeZone                         string
 	FromReady, DurableSetup, LeanJVM bool
-	NoZeroTails                      bool
+	NoZeroTails, UnorderedAppends    bool
 }

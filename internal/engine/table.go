@@ -27,6 +27,7 @@ func For(engine int) Rules {
 		MinimalProc:         until(5),
 		AllSyncsCommitNames: until(6),
 		OrderedAppends:      until(6),
+		ZerosAnywhere:       until(7),
 
 		FewerCalls:             until(5),
 		NoTerminals:            until(5),
@@ -43,6 +44,7 @@ func For(engine int) Rules {
 		OnlyCyclesAreParked:    until(6),
 		UnfilteredMemoryCalls:  until(6),
 		RealGroups:             until(6),
+		IdenticalHosts:         until(7),
 
 		BasicSockets:    until(5),
 		SharedHostNames: until(5),

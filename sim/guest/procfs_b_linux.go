@@ -73,6 +73,7 @@ func (p *Process) procView(name string) procfs.View {
 		Host:    procfs.Host{Name: p.Host(), Addr: addr, Boot: time.Unix(0, p.b.start), Uptime: p.Elapsed(), Key: rng.New(0).Of(p.spec.Name)},
 		Process: procfs.Process{PID: maxRealPID + p.number, Parent: 1},
 	}
+	v.Host.Boots = p.machine.Disk.Reboots()
 	if path.Base(name) == "uuid" {
 		v.Random = rng.New(rand.Uint64()) // from the guest's own stream
 	}

@@ -117,7 +117,7 @@ func (h history) versions(sector, at int) []version {
 	}
 	all, freed := []version{{math.MinInt, first}}, h.freedAfter(sector, at)
 	for i, t := range touches {
-		if t.step >= freed {
+		if t.step >= freed || t.how == OrderedCut && t.step > at {
 			break
 		}
 		if t.how != Written && t.step <= at {

@@ -34,10 +34,11 @@ type How uint8
 
 // The ways to alter a sector.
 const (
-	Written How = iota
-	Cut         // its end was zeroed, in place
-	Freed       // it no longer belongs to the file; later writes go to another place
-	Ordered     // it was written, and reaches the medium before the size that covers it
+	Written    How = iota
+	Cut            // its end was zeroed, in place
+	Freed          // it no longer belongs to the file; later writes go to another place
+	Ordered        // it was written, and reaches the medium before the size that covers it
+	OrderedCut     // it was Cut, and neither that nor a later write survives without the new size
 )
 
 // Content returns a sector as the process sees it. It may leave out zeros at the end.
@@ -78,6 +79,9 @@ func (f *File) Durable(size int) bool { return !f.Unsynced() && len(f.dropped) =
 
 // DurableSize is the size on the medium if no unsynced change survives.
 func (f *File) DurableSize() int { return f.size }
+
+// DurableMark is the mark as of which the medium has that size.
+func (f *File) DurableMark() int { return f.synced }
 
 // Mark names the changes made so far, for SyncTo.
 func (f *File) Mark() int { return f.synced + len(f.steps) }

@@ -16,8 +16,9 @@ type Config struct {
 	Kernel  *kernel.Kernel
 	Host    *simnet.Host
 	Key     rng.Key
+	Traits  Traits
 	Disk    *fs.Disk      // nil: it has none
-	Sockets socket.Config // Boot sets Kernel, Host and Incarnation
+	Sockets socket.Config // Boot sets Kernel, Host, Incarnation and PortOffset
 	Record  record.Config // Boot sets Kernel and Network
 }
 
@@ -49,7 +50,7 @@ func (m *Machine) Next() *Machine {
 
 func (m *Machine) attach() *Machine {
 	sockets := m.config.Sockets
-	sockets.Incarnation = m.Incarnation
+	sockets.Incarnation, sockets.PortOffset = m.Incarnation, m.config.Traits.Port
 	m.Sockets, m.Disk = socket.NewStack(sockets), m.config.Disk
 	m.config.Host.Run(m)
 	return m

@@ -43,7 +43,8 @@ type host struct {
 	semaphores []*semaphoreSet
 
 	clock   *simclock.Clock
-	date    time.Time
+	date    time.Time // what the wall clock shows at the start of the run
+	uptime  int64     // the same for the monotonic clock
 	page    *child.Clock
 	mono    int64 // the host's monotonic clock, as last read
 	started int64
@@ -94,7 +95,7 @@ const idsPerIncarnation = 1000
 func startHost(g *Guest, p *program.Program) (*host, error) {
 	c := &g.config
 	h := &host{
-		guest: g, program: p, key: g.key(), points: c.Points, sockets: g.machine.Sockets, clock: g.clock, date: c.Date,
+		guest: g, program: p, key: g.key(), points: c.Points, sockets: g.machine.Sockets, clock: g.clock,
 		rules: &c.Rules, table: callsFor(&c.Rules), lastID: g.machine.Incarnation * idsPerIncarnation,
 	}
 	if g.step != nil {
@@ -103,6 +104,7 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	if h.booting = g.hasFixedBoot(); h.booting {
 		h.lastID = fixedIncarnation * idsPerIncarnation
 	}
+	h.lastID += c.Machine.Traits.PID
 	address, _ := netip.ParseAddr(c.Machine.Host.Name())
 	h.about = procfs.Host{Name: c.HostName, Addr: address, NameServer: socket.NameServer, Key: c.Machine.Key, Boots: g.machine.Incarnation - 1}
 	launcher, first, err := h.startLauncher()

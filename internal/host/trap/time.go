@@ -11,8 +11,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock/simclock"
 )
 
-// uptime is what the monotonic clock shows at the start of a run. Programs take a value near 0 for "never".
-const uptime = int64(1000 * time.Second)
+// minUptime is the least that a monotonic clock shows at the start of a run. Programs take a value near 0 for "never".
+const minUptime = int64(1000 * time.Second)
 
 // clockLead is how far readings may take a program's clock ahead of the host's before it has to wait.
 const clockLead = int64(time.Millisecond)
@@ -38,6 +38,11 @@ func (h *host) wallClock() time.Time { return time.Unix(0, h.now()+h.offset(cloc
 const readingStep, readingJitter = 1000, 1023
 
 func (h *host) startClock() {
+	traits := h.guest.config.Machine.Traits
+	h.date, h.uptime = h.guest.config.Date.Add(traits.Skew), minUptime+int64(traits.Uptime)
+	if h.container() != nil { // containers may rely on sharing one kernel's clock
+		h.uptime = minUptime + int64(traits.Skew)
+	}
 	h.readClock()
 	h.started = h.mono
 	h.page.Offsets[clockProcessCPU], h.page.Offsets[clockThreadCPU] = -h.started, -h.started
@@ -53,7 +58,7 @@ func (h *host) readClock() {
 	if !h.booting {
 		now = h.clock.Now()
 	}
-	h.mono = uptime + int64(now.Mono)
+	h.mono = h.uptime + int64(now.Mono)
 	h.page.Now, h.page.Limit = max(h.page.Now, h.mono), h.mono+clockLead
 	wall := h.date.UnixNano() + int64(now.Wall-simclock.Start) - h.mono
 	h.page.Offsets[clockRealtime], h.page.Offsets[clockRealtimeCoarse] = wall, wall
@@ -63,7 +68,7 @@ func (h *host) wakeAt(mono int64) {
 	if mono == never {
 		h.clock.Set(clock.Never)
 	} else {
-		h.clock.Set(clock.Instant(max(mono, h.mono) - uptime))
+		h.clock.Set(clock.Instant(max(mono, h.mono) - h.uptime))
 	}
 }
 

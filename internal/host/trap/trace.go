@@ -45,5 +45,5 @@ func (h *host) trace(t *thread, r result) {
 	case r < 0:
 		outcome = syscall.Errno(-r).Error()
 	}
-	fmt.Fprintf(traceFile(), "%.6f %s %d %s = %s\n", float64(h.now()-uptime)/1e9, h.about.Name, t.id, call, outcome)
+	fmt.Fprintf(traceFile(), "%.6f %s %d %s = %s\n", float64(h.now()-h.uptime)/1e9, h.about.Name, t.id, call, outcome)
 }

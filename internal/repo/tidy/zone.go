@@ -33,6 +33,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/container/compose", "reads Compose files and the environment"},
 	{"internal/host/container/store", "pulls and unpacks images"},
 	{"internal/host/guestfs", "is called by the goroutines of guests, and maps memory by system calls"},
+	{"internal/host/stagger", "sleeps on the goroutine of a guest"},
 	{"internal/lib/lifeline", "starts processes, and passes signals on"},
 	{"internal/lib/ownfiles", "marks and recognizes real files"},
 	{"internal/host/machine/image", "reads the real machine's files"},

@@ -125,7 +125,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 		Root:       r.w.startsAsRoot(role.Name),
 		Transcript: r.transcribe(spec.Name, r.w.hostNames()[spec.Index], role),
 		Machine: machine.Config{
-			Kernel: r.w.Kernel, Host: spec.Host, Key: r.w.plan.startupKey(spec), Disk: spec.Disk,
+			Kernel: r.w.Kernel, Host: spec.Host, Key: r.w.plan.startupKey(spec), Disk: spec.Disk, Traits: r.w.traitsOf(spec),
 			Record: record.Config{
 				Log: spec.Log, Client: spec.Index, Name: spec.Name, Resource: spec.Resource, Elected: spec.Elected, Supervisor: spec.Supervisor,
 				Lines: commandLines, Echo: func(line string) { r.print(spec.Name, line) },

@@ -20,6 +20,9 @@ func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
 	if role.Disk {
 		spec.Disk = w.AddGuestDisk(m, role.SyncCommitsName)
 		spec.Disk.SetRules(w.plan.Rules)
+		if role.Command != nil && !w.plan.Rules.ZerosAnywhere && !w.plan.Rules.UnorderedAppends {
+			spec.Disk.LimitZerosToTails()
+		}
 		if w.keepsHistory {
 			spec.Disk.KeepEvents()
 		}

@@ -4,6 +4,7 @@ package runner
 
 import (
 	"slices"
+	"time"
 
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
@@ -51,6 +52,7 @@ func knownLoop(signatures []string) func(*guest.Loop) bool {
 // bubbleRuntime implements guestRuntime for in-process guests.
 type bubbleRuntime struct {
 	bubble *guest.Bubble
+	w      *world
 }
 
 func openBubble(w *world) guestRuntime {
@@ -58,11 +60,13 @@ func openBubble(w *world) guestRuntime {
 	guest.Share(w.bubble, &w.claims.Run)
 	w.bubble.Divide(w.plan.Duration / history.Periods)
 	w.bubble.WatchTest(w.scenario.GuestChecks.Failed)
-	return bubbleRuntime{w.bubble}
+	return bubbleRuntime{w.bubble, w}
 }
 
 func (r bubbleRuntime) add(spec guest.Spec, role Role) guestProcess {
-	return &inProcessGuest{Process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil}
+	g := &inProcessGuest{Process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil}
+	g.setSkew(r.w.traitsOf(spec).Skew)
+	return g
 }
 
 func (r bubbleRuntime) effect(q resource.Request, reply resource.Reply) { r.bubble.Effect(q, reply) }
@@ -83,6 +87,7 @@ type inProcessGuest struct {
 	role    Role
 	server  bool
 	started bool
+	stagger time.Duration // the skew that tier A cannot give its clock
 }
 
 func (g *inProcessGuest) start(ops []workloads.Op) {
@@ -93,11 +98,11 @@ func (g *inProcessGuest) start(ops []workloads.Op) {
 	case g.role.Probe != nil:
 		g.Probe(g.role.Probe)
 	case g.server:
-		g.Serve(g.role.Run)
+		g.Serve(g.staggered(g.role.Run))
 	case g.role.RunOps != nil:
-		g.Start(func(p *guest.Process) { g.role.RunOps(p, ops) })
+		g.Start(g.staggered(func(p *guest.Process) { g.role.RunOps(p, ops) }))
 	default:
-		g.Start(g.role.Run)
+		g.Start(g.staggered(g.role.Run))
 	}
 }
 

@@ -32,14 +32,16 @@ type content struct {
 
 	// delayed has, in mode Ext4, the dirty pages whose writeback needs the journal: they extend the file, or have no written block yet.
 	delayed        spans
-	orderedAppends bool // see engine.Rules
+	orderedAppends bool // appended data reaches the medium before the size that covers it
+	orderedCuts    bool // a lost truncation leaves no zeros
+	committedSize  int  // the size that the journal may have committed ahead of the data; at most size
 }
 
 func (d *Disk) newContent(size int) content {
 	c := d.config
 	return content{
 		mode: c.Mode, sector: c.Sector, size: size, pages: map[int]*page{}, medium: crashmodel.NewFile(c.Sector, size),
-		orderedAppends: d.rules.OrderedAppends,
+		orderedAppends: d.onlyZeroTails || c.Mode == Ext4 && d.rules.OrderedAppends, orderedCuts: d.onlyZeroTails,
 	}
 }
 
@@ -103,7 +105,7 @@ func (f *content) writeSector(b []byte, at, flags int) {
 	if f.mode != Volatile {
 		how, size := crashmodel.Written, max(f.size, at+len(b))
 		// ext4 journals the size of a direct append after its data is written, and that of a buffered one before.
-		if f.mode == Ext4 && size > f.size && (flags&Direct != 0 || f.orderedAppends) {
+		if size > f.size && (f.mode == Ext4 && flags&Direct != 0 || f.orderedAppends) {
 			how = crashmodel.Ordered
 		}
 		if i := at / pageSize; f.mode == Ext4 && (size > f.size || f.pages[i] == nil) && !f.delayed.has(i) {
@@ -173,6 +175,7 @@ func (f *content) resize(size int) {
 	if size < f.size {
 		f.touchFrom(size)
 		f.discardFrom(size)
+		f.committedSize = min(f.committedSize, size)
 		for i := range f.unsynced { // what the program cuts off is no loss
 			if r := &f.unsynced[i]; !r.resizes() {
 				r.length = max(0, min(r.length, size-r.offset))
@@ -191,7 +194,11 @@ func (f *content) resize(size int) {
 // touchFrom records the sectors that a truncation alters.
 func (f *content) touchFrom(size int) {
 	if size%f.sector > 0 {
-		f.medium.Touch(size/f.sector, crashmodel.Cut, f.sectorData(size/f.sector))
+		how := crashmodel.Cut
+		if f.orderedCuts {
+			how = crashmodel.OrderedCut
+		}
+		f.medium.Touch(size/f.sector, how, f.sectorData(size/f.sector))
 	}
 	for _, i := range f.pagesFrom(size) {
 		for at := i * pageSize; at < min((i+1)*pageSize, f.size); at += f.sector {

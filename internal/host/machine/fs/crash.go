@@ -30,6 +30,7 @@ type crash struct {
 
 // PowerOff leaves what a power loss may leave; equal keys leave the same. The disk must not be mounted.
 func (d *Disk) PowerOff(key rng.Key) Loss {
+	d.powerLosses++
 	if d.temp = nil; d.config.Mode == Volatile {
 		d.format()
 		return Loss{}
@@ -44,14 +45,15 @@ func (d *Disk) PowerOff(key rng.Key) Loss {
 			c.limits[lost.file] = lost.mark - 1
 		}
 	}
-	d.journal.pending, d.device.writes = nil, nil
+	d.journal.pending, d.journal.running, d.device.writes = nil, transaction{}, nil
 	c.recover(d.top, "")
 	return Loss{c.Amount + len(names), append(c.Undone, names...)}
 }
 
 // PowerOffAt is PowerOff at a known time. On ext4 a size outlives its data only through a commit of the journal, which takes
-// as long as a sync. So an append that is younger than the shortest sync leaves no zeros.
+// as long as a sync. So an append that is younger than the shortest sync leaves no hole.
 func (d *Disk) PowerOffAt(now clock.Instant, key rng.Key) Loss {
+	d.journal.running.commitIfDue(now)
 	if d.config.Mode == Ext4 && !d.rules.OrderedAppends {
 		d.eachFile(func(_ string, n *node) {
 			if i := slices.IndexFunc(n.unsynced, func(r request) bool { return now.Sub(r.at) < d.config.MinSync }); i >= 0 {
@@ -60,6 +62,14 @@ func (d *Disk) PowerOffAt(now clock.Instant, key rng.Key) Loss {
 		})
 	}
 	return d.PowerOff(key)
+}
+
+// Reboots returns how often the disk's host has lost power, for its boot id. A nil disk has seen none.
+func (d *Disk) Reboots() int {
+	if d == nil || d.rules.IdenticalHosts {
+		return 0
+	}
+	return d.powerLosses
 }
 
 // commitSurvivors chooses the changes in the journal that had reached the medium.
@@ -92,7 +102,7 @@ func (c *crash) recover(dir *node, at string) {
 }
 
 func (c *crash) recoverFile(f *node, path string) {
-	if !f.medium.Durable(f.size) {
+	if !f.medium.Durable(f.size) && !c.leaveZeroTail(f, path, c.key.Of(path)) {
 		limit, bounded := c.limits[f]
 		if !bounded {
 			limit = f.medium.Mark()
@@ -106,7 +116,7 @@ func (c *crash) recoverFile(f *node, path string) {
 			c.Amount, c.Undone = c.Amount+changed, append(c.Undone, undone...)
 		}
 	}
-	f.unsynced, f.delayed, f.age = nil, nil, 0
+	f.unsynced, f.delayed, f.age, f.committedSize = nil, nil, 0, 0
 }
 
 // become makes the file what is on the medium, and returns how many bytes that changes.

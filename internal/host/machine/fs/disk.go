@@ -52,6 +52,9 @@ type Disk struct {
 	rotted  bool     // Rot has damaged a file since the disk was empty
 	temp    *Disk    // nil until it is used
 
+	onlyZeroTails bool // see LimitZerosToTails
+	powerLosses   int
+
 	lower        Lower  // nil unless it is a layer
 	origin, home string // see Overlay
 }

@@ -92,6 +92,9 @@ func (f *File) write(b []byte, at int) (int, syscall.Errno) {
 	}
 	m.written = true
 	node.remember(r)
+	if m.disk.onlyZeroTails && at+n > node.size && f.flags&Direct == 0 {
+		m.disk.journal.running.add(node, r.at)
+	}
 	node.writeWith(b[:n], at, f.flags)
 	if f.flags&Direct != 0 && node.mode == Ext4 {
 		m.disk.device.add(node, span{at, at + n})

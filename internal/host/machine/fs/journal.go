@@ -9,7 +9,8 @@ import (
 // journal is the changes of metadata that are not yet durable, oldest first.
 type journal struct {
 	pending []change
-	count   int // of all changes ever; the last one has this number
+	count   int         // of all changes ever; the last one has this number
+	running transaction // empty unless zeros are limited to tails
 }
 
 // change is one atomic step. A rename has two edits, and a truncation none.

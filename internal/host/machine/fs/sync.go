@@ -82,6 +82,7 @@ func (f *File) beginSync(scope Scope, from, to int, r request) *Sync {
 	n.absorb(from, to)
 	s := f.mount.newSync(n, r)
 	s.file, s.from, s.to = f, from, to
+	needsJournal := scope == AllMetadata || n.kind == directory || n.size != n.medium.DurableSize() || len(n.delayed) > 0
 	if n.kind == regular {
 		s.data, s.Dirty = []marked{{n, n.medium.Mark()}}, n.medium.Unsynced()
 	}
@@ -92,6 +93,7 @@ func (f *File) beginSync(scope Scope, from, to int, r request) *Sync {
 		s.names = n.journaled
 	}
 	s.Dirty = s.Dirty || s.names > 0 && slices.ContainsFunc(d.journal.pending, func(c change) bool { return s.covers(&c) })
+	d.journal.running.beginSync(n, r.at, s.Dirty && needsJournal)
 	return s
 }
 
@@ -114,6 +116,7 @@ func (m *Mount) BeginSyncAll() *Sync {
 	d.absorbAll()
 	s := m.newSync(d.root, m.request(history.DiskSyncAll, 0, 0))
 	s.to, s.names, s.Dirty = maxSize, d.journal.count, len(d.journal.pending) > 0
+	d.journal.running = transaction{} // all data is written before this commit
 	d.eachFile(func(_ string, n *node) {
 		if n.medium.Unsynced() {
 			s.data, s.Dirty = append(s.data, marked{n, n.medium.Mark()}), true

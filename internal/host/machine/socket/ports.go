@@ -22,7 +22,9 @@ const (
 )
 
 // firstPort returns the port after which an incarnation begins to assign ephemeral ones.
-func firstPort(incarnation int) uint16 { return uint16(40000 + max(incarnation-1, 0)*1009%10000) }
+func firstPort(incarnation, offset int) uint16 {
+	return uint16(40000 + (offset+max(incarnation-1, 0)*1009)%10000)
+}
 
 // bindIP is bind for TCP and UDP.
 func (s *Socket) bindIP(at Addr) syscall.Errno {

@@ -18,6 +18,7 @@ type Config struct {
 	Kernel      *kernel.Kernel
 	Names       Names
 	Incarnation int   // of the host's process, from 1; each begins at other ephemeral ports
+	PortOffset  int   // makes those ports differ between hosts
 	Paths       Paths // nil: the path of a unix socket is in no file system, and is free again when the socket closes
 
 	// Detailed is for a front end that has control messages. Sockets then make them, UDP keeps a queue of errors, a unix
@@ -73,7 +74,7 @@ type Stack struct {
 // NewStack returns a stack without sockets, and attaches it to the host.
 func NewStack(cfg Config) *Stack {
 	st := &Stack{
-		cfg: cfg, lastPort: firstPort(cfg.Incarnation),
+		cfg: cfg, lastPort: firstPort(cfg.Incarnation, cfg.PortOffset),
 		ports: map[portKey][]*Socket{}, unixNames: map[unixKey]*Socket{}, conns: map[net.Conn]*Socket{},
 	}
 	st.address, _ = netip.ParseAddr(cfg.Host.Name()) // a host with another name has only loopback addresses
