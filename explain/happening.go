@@ -66,10 +66,7 @@ func targets(k fault.Info) (all []string) {
 			all = append(all, t.said)
 		}
 	}
-	switch {
-	case k.Kind == fault.SlowCPU:
-		all = append(all, "but not a guest")
-	case k.Can&fault.Own != 0:
+	if k.Can&fault.Own != 0 {
 		all = append(all, "but a guest only in tier B")
 	}
 	return all
@@ -119,13 +116,17 @@ func (b *Book) addTriggers() {
 		e := &Entry{Kind: trigger, Name: x.Name, Summary: x.Summary}
 		e.Text = []string{"A fault can wait for this event, and so hit a narrow window."}
 		c := fault.Clause{On: x.Name, Nth: 3, For: clock.Span(5 * time.Second), Kind: fault.Isolate, Who: fault.It()}
+		ofMessage := x.Name == fault.OnSending || x.Name == fault.OnReceiving
+		if ofMessage {
+			c.Kind, c.For = fault.Reset, 0
+		}
 		e.detail("In a plan", fmt.Sprintf("%s (at the third occurrence, to the process that caused it)", c))
 		switch {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case c.AtCrashPoint():
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it in tier B"}}
-		case slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
+		case ofMessage, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
 		case x.By == fault.AClient:
 			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}

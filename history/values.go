@@ -55,6 +55,8 @@ type Hosts struct {
 	Weights []Weight `json:"weights,omitempty"`
 	// Blocked has the links that a partition of guest servers has chosen, if its targets do not say which they are.
 	Blocked []Link `json:"blocked,omitempty"`
+	// Partial has the messages that a fault has cut short.
+	Partial []PartialMessage `json:"partial,omitempty"`
 }
 
 // Weight is what a voter counts in its group.

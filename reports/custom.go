@@ -26,6 +26,8 @@ func (n *narrator) factText(f *history.Fact) string {
 		return fmt.Sprintf("has applied index %d, and its state is %s", f.Guest.Index, name(f.Guest.Data))
 	case f.Kind == history.FaultOn && f.Fault.Who.Kind == "leader+clients" && f.Hosts != nil && len(processesOf(f.Hosts)) > 1:
 		return "begins: " + n.hostList(processesOf(f.Hosts)) + " are cut off from the rest (isolate)"
+	case f.Kind == history.FaultOn && cutsMessage(f):
+		return "begins: " + n.partialText(f)
 	case f.Kind == history.FaultOn:
 		return "begins: " + clip(n.faultText(n.resolved(f), f.Hosts), 2*maxName)
 	case f.Kind == history.FaultOff:

@@ -268,6 +268,9 @@ func (n *narrator) faults() []event {
 		if f.Seq < n.from {
 			e.weight = distantFault
 		}
+		if cutsMessage(f) { // its first bytes may stay in a buffer for long
+			e.weight = faultStart
+		}
 		if n.custom && f.Kind == history.FaultOn { // what a fault does may show much later
 			if e.weight = max(e.weight, context); !f.Fault.Is("reset") { // of which a plan has many
 				e.weight = faultStart

@@ -20,6 +20,7 @@ func (s *Scenario) forPatterns(p *Plan, seed uint64) *patterns.System {
 	system.GuestServers, system.GuestClients = p.GuestServers, s.hasGuestClients()
 	system.Cluster, system.UnknownTimeouts = s.service().isCluster(), s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
+	system.ControlledServers = kindsOf(s.service().Roles).Controlled()
 	if s.troubles != nil {
 		system.Tailor = func(key rng.Key, basic []fault.Clause) []fault.Clause { return s.troubles(key, p, basic) }
 	}

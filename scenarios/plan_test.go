@@ -235,7 +235,7 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 	p.Ops[2].Do = "set"
 	q := lockScenario().Draw(1)
 	q.Faults = []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), For: 1}, {Kind: fault.Kill, Who: fault.Server(1), For: 1}, {Kind: fault.SlowCPU, Who: fault.Client(1), For: 1, Extra: 1}}
-	require.EqualError(t, lockScenario().Admit(q), "faults[2]: slowcpu cannot happen to the clients of scenario lock: they are guests, which can only be paused, killed, or given network and clock faults")
+	require.Equal(t, guest.Exact, lockScenario().Admit(q) == nil, "only tier B slows a guest")
 	q.Faults[2].Kind, q.Faults[2].Extra = fault.Pause, 0
 	if guest.Exact {
 		require.NoError(t, lockScenario().Admit(q))

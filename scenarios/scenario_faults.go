@@ -47,6 +47,9 @@ func (s *Scenario) KillGuests() { s.AddStory(patterns.Kills(s.Faults, s.unknownG
 // SkewGuests makes the clocks of guests run at other rates, stand still, and show other times; likewise.
 func (s *Scenario) SkewGuests() { s.AddStory(patterns.Clocks(s.Faults, s.unknownGuests)) }
 
+// SlowGuests makes a client slow in half of the plans. A Go function can be slowed in tier B only.
+func (s *Scenario) SlowGuests() { s.AddStory(patterns.Slowness(s.Faults, s.unknownGuests)) }
+
 // LimitRestarts removes faults that restart guests, until the plan has no more incarnations than a run has room for.
 // It picks them at random, so that the others stay spread over the run, and keeps those at crash points longest.
 func (s *Scenario) LimitRestarts(p *Plan) {

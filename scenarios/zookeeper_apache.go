@@ -126,7 +126,7 @@ func (s *Scenario) fitsApache() error {
 
 // needsBuiltInServers reports whether a fault reaches into a server, or replaces its address or its data.
 func needsBuiltInServers(c fault.Clause) bool {
-	ofServers := c.Kind == fault.SlowCPU && !c.NeedsOwnClient() || c.Kind == fault.Stall && c.Stage != fault.Goroutine
+	ofServers := c.Kind == fault.Stall && c.Stage != fault.Goroutine
 	return ofServers || c.Kind == fault.Move || c.Kind.LosesData() || c.Kind.Damages()
 }
 

@@ -32,6 +32,7 @@ func (w *World) Arm(clauses []fault.Clause) {
 		}
 	}
 	w.watch()
+	w.watchMessages()
 	w.drawBudget(clauses)
 }
 
@@ -92,8 +93,9 @@ func (w *World) lift(i int) {
 func (w *World) began(o order) {
 	hosts := w.hostsOf(o.on)
 	if hosts != nil {
-		hosts.Blocked = w.chosenLinks(o)
+		hosts.Blocked, hosts.Partial = w.chosenLinks(o), w.partial
 	}
+	w.partial = nil
 	w.fact(0, history.Fact{Kind: history.FaultOn, Fault: o.Record(), Hosts: hosts, Note: o.Clause.String()})
 }
 

@@ -43,6 +43,7 @@ type Guest interface {
 func (w *World) Lodge(client int, g Guest, c Clocks) {
 	m := w.clients[client-1]
 	m.tenant, m.clocks = &lodger{world: w, machine: m, client: client, guest: g}, c
+	m.guestCPU = cpuOf(g)
 }
 
 // lodger is a guest as a tenant.
@@ -95,6 +96,7 @@ func (l *lodger) PowerOff() (lost int) {
 func (l *lodger) stop(how history.Cause, disconnect func()) (ended int) {
 	if l.Running() {
 		l.guest.Kill()
+		l.machine.guestCPU.Drain() // the next incarnation inherits no backlog
 		l.killed, l.exited, l.paused = true, false, nil
 		l.record(history.Stopped, history.ClientStopped, how)
 		ended++

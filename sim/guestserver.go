@@ -33,6 +33,7 @@ func (w *World) AddGuestServer() *GuestServer {
 func (s *GuestServer) Lodge(g Guest, c Clocks) {
 	s.lodger = &lodger{world: s.world, machine: s.Machine, guest: g}
 	s.tenant, s.clocks = s.lodger, c
+	s.guestCPU = cpuOf(g)
 }
 
 // HoldAfterPowerLoss keeps a lodged server down whenever its power returns, until Release. Held is called each time.

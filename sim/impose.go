@@ -36,7 +36,7 @@ var imposers = map[fault.Kind]imposer{
 	fault.Fill:      eachDisk(fs.Full, (*Process).fillFor),
 	fault.Wipe:      eachServerDisk((*guestDisk).wipe, (*Process).wipeFor),
 	fault.Rot:       eachServerDisk((*guestDisk).rot, (*Process).rotFor),
-	fault.SlowCPU:   eachProcess((*Process).slowCPUFor),
+	fault.SlowCPU:   eachTenant((*Machine).slowDown),
 
 	fault.ClockRate:   eachTenant((*Machine).clockRateFor),
 	fault.ClockFreeze: eachTenant((*Machine).clockFreezeFor),
@@ -78,6 +78,10 @@ func (w *World) impose(i int) (lift func(), ok bool) {
 	o.Clause = w.scale(o)
 	w.imposed[i] = o.Clause
 	do := imposers[o.Kind]
+	w.partial = nil
+	if m, broken := w.waiting.broken[i]; broken {
+		do = brokeInside(m)
+	}
 	switch {
 	case strikes[o.Kind] != nil:
 		return w.strike(o)

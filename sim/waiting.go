@@ -18,6 +18,8 @@ type waiting struct {
 	elected clock.Instant          // when the leader was; 0 if that was before the faults were armed
 	stopped map[int]clock.Instant  // by server: when its process last ended
 	applied []int64                // by server; kept only if somebody waits for unapplied
+
+	broken map[int]history.PartialMessage // by clause: the message inside which it has broken a connection
 }
 
 func newWaiting(clauses []fault.Clause) waiting {
@@ -150,8 +152,8 @@ func (w *World) concerns(c fault.Clause, it fault.End) bool {
 	if of == (fault.Who{}) && it.Kind == "client" && c.Who.Kind == "client" {
 		of = c.Who // the client that the fault selects
 	}
-	if of == (fault.Who{}) && c.AtCrashPoint() && slices.Contains([]string{"server", "client", "leader"}, c.Who.Kind) {
-		of = c.Who // a crash point is one of the process that the fault selects
+	if of == (fault.Who{}) && (c.AtCrashPoint() || awaitsMessage(c)) && slices.Contains([]string{"server", "client", "leader"}, c.Who.Kind) {
+		of = c.Who // a crash point or a message is one of the process that the fault selects
 	}
 	switch of.Kind {
 	case "":

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
+	guestcpu "github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -104,7 +105,8 @@ type World struct {
 	// Expirer, if set, expires sessions in place of the leader, which is a guest.
 	Expirer Expirer
 
-	lastBlocked []direction // by the latest partition
+	lastBlocked []direction              // by the latest partition
+	partial     []history.PartialMessage // cut short by the fault that is being imposed
 
 	cfg         Config
 	servers     []*Process // the built-in ones
@@ -136,13 +138,14 @@ type Machine struct {
 	// calls wait with their bytes.
 	Hold func(on bool)
 
-	serverID    int          // 0: not a server's
-	guestServer *GuestServer // nil unless the machine is one's
-	guestDisk   *guestDisk   // nil unless a guest has a disk here
-	process     *Process     // the built-in process; nil on the machine of a guest
-	tenant      tenant       // that process, or a guest; nil if only the network reaches who is there
-	clocks      Clocks       // of the tenant
-	dark        bool         // the machine has no power
+	serverID    int            // 0: not a server's
+	guestServer *GuestServer   // nil unless the machine is one's
+	guestDisk   *guestDisk     // nil unless a guest has a disk here
+	guestCPU    *guestcpu.Core // nil unless a guest can be slowed here
+	process     *Process       // the built-in process; nil on the machine of a guest
+	tenant      tenant         // that process, or a guest; nil if only the network reaches who is there
+	clocks      Clocks         // of the tenant
+	dark        bool           // the machine has no power
 }
 
 // New returns a world without machines.

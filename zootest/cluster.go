@@ -51,6 +51,8 @@ type Cluster struct {
 	DiskErrors   bool // the disks of servers fail with EIO and ENOSPC; a server that then exits or panics is restarted
 	ClientClocks bool // in tier B, the clocks of clients fail too
 	DiskDamage   bool // files of one minority of the servers are corrupted, or their disks wiped; such a server may exit or panic
+
+	ClientSlowness bool // in tier B, clients become slow too
 }
 
 // Scenario returns the cluster as a scenario, to be changed and given to HuntScenario.
@@ -65,7 +67,7 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	s := scenarios.Cluster(service, cmp.Or(c.Timeout, time.Second), cmp.Or(c.Duration, 10*time.Second), c.Clients...)
 	s.Settle = cmp.Or(c.Settle, s.Settle)
 	if controlled(c.Clients...) && s.Clients > 0 {
-		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.ClientClocks}.trouble(s)
+		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.ClientClocks, Slowness: c.ClientSlowness}.trouble(s)
 	}
 	if controlled(c.Servers...) && c.ServerClocks {
 		s.Faults.Kinds = append(s.Faults.Kinds, fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump)
@@ -85,7 +87,7 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 }
 
 // HuntCluster is Hunt for servers of your own. The network fails in every way, and in tier B servers are also killed,
-// lose power and pause. Clients record what they saw with p.Invoke, for the checkers that Judge adds.
+// lose power, pause and become slow. Clients record what they saw with p.Invoke, for the checkers that Judge adds.
 func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	t.Helper()
 	if err := c.check(); err != nil {

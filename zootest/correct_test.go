@@ -36,7 +36,7 @@ func TestCorrectProgramsPass(t *testing.T) {
 		"short-sessions": {shortSessions, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			Hunt(t, World{Pauses: guest.Exact, Kills: guest.Exact}, func(p *Process) {
+			Hunt(t, World{Pauses: guest.Exact, Kills: guest.Exact, Slowness: guest.Exact}, func(p *Process) {
 				withSession(p, func(conn *zk.Conn) { c.program(p, conn) })
 			}, c.options...)
 		})

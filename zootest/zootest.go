@@ -45,9 +45,10 @@ type World struct {
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
 	DataLoss bool // the ensemble comes back empty, or from an old backup; the rules of servers and locks skip such a run
 
-	Pauses bool // in tier B, processes are also paused, as by a long garbage collection
-	Kills  bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
-	Clocks bool // in tier B, their clocks also run fast or slow, freeze, and jump
+	Pauses   bool // in tier B, processes are also paused, as by a long garbage collection
+	Kills    bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
+	Clocks   bool // in tier B, their clocks also run fast or slow, freeze, and jump
+	Slowness bool // in tier B, they are also slow: their reads and writes on the network take time, and queue up
 
 	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default) or "3.9".
 	ZooKeeper string
@@ -67,6 +68,9 @@ func (w World) trouble(s *scenarios.Scenario) {
 	}
 	if w.Kills {
 		s.KillGuests()
+	}
+	if w.Slowness {
+		s.SlowGuests()
 	}
 	if w.Clocks {
 		s.SkewGuests()
@@ -106,8 +110,8 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	if err := w.check(); err != nil {
 		t.Fatalf("zootest: invalid world: %v", err)
 	}
-	if (w.Pauses || w.Kills || w.Clocks) && !guest.Exact && os.Getenv(worker.Env) == "" {
-		warn(t, "Pauses, Kills and Clocks are left out in tier A: run this test with zoobreak test to get them")
+	if (w.Pauses || w.Kills || w.Clocks || w.Slowness) && !guest.Exact && os.Getenv(worker.Env) == "" {
+		warn(t, "Pauses, Kills, Clocks and Slowness are left out in tier A: run this test with zoobreak test to get them")
 	}
 	s := scenario(t.Name(), w.orDefault(), program)
 	if err := w.setUpZooKeeper(t, s); err != nil {

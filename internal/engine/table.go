@@ -58,6 +58,7 @@ func For(engine int) Rules {
 		ServersAwaitNoLocks:   until(5),
 		FewerHoldRules:        until(7),
 		AwaitsDeadRoles:       until(6),
+		GuestsAreNeverSlow:    until(7),
 		NoFinalServerChecks:   until(5),
 		PythonStacksOnAbort:   until(6),
 		CrashLoopsStayDown:    until(6),

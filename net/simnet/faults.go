@@ -167,7 +167,10 @@ func (n *Net) cutShort(e *end) (last clock.Instant) {
 	k := n.keyOf(e.peer).Of("reset").Int(s.hash).Int(uint64(flying))
 	kept := int(k.Below(uint64(flying + 1)))
 	if kept < flying {
-		kept += n.cutFrame(e.in.at(e.waiting+kept), k.Of("cut"))
+		first := e.in.at(e.waiting + kept) // of those that do not arrive whole
+		cut := n.cutFrame(first, k.Of("cut"))
+		n.notePartial(e, *first, cut*len(first.data))
+		kept += cut
 	}
 	n.lost(e, kept)
 	if kept == 0 {

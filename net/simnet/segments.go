@@ -32,6 +32,8 @@ type segment struct {
 	hash uint64        // of data, or of the flag
 	left clock.Instant // when all of it is on its way
 	at   clock.Instant // when it arrives if nothing holds it up
+
+	offset, writeSize int32 // where data begins in the write that it is a part of, and the length of that
 }
 
 func control(f flag) segment { return segment{flag: f, hash: uint64(f)} }

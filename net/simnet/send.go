@@ -45,12 +45,15 @@ func (h *Host) Send(c net.Conn, b []byte) bool {
 		return false
 	}
 	e.unread += len(b)
-	hash := rng.HashBytes(b)
+	if h.net.breaksInside(e, b) {
+		return false
+	}
+	hash, size := rng.HashBytes(b), int32(len(b))
 	if cut := h.net.cut(e, b, hash); cut > 0 {
-		h.net.transmit(e, segment{data: b[:cut:cut], hash: rng.Mix(hash, 1)})
+		h.net.transmit(e, segment{data: b[:cut:cut], hash: rng.Mix(hash, 1), writeSize: size})
 		b, hash = b[cut:], rng.Mix(hash, 2)
 	}
-	h.net.transmit(e, segment{data: b, hash: hash})
+	h.net.transmit(e, segment{data: b, hash: hash, offset: size - int32(len(b)), writeSize: size})
 	if h.net.sent != nil {
 		h.net.sent(h, e.peer.host)
 	}

@@ -162,6 +162,7 @@ var extras = []extra{
 	{name: "pauses", add: campaign.Pauses},
 	{name: "kills", add: (*scenarios.Scenario).KillGuests},
 	{name: "clocks", add: (*scenarios.Scenario).SkewGuests},
+	{name: "slowness", add: (*scenarios.Scenario).SlowGuests},
 	{name: "moves", add: (*scenarios.Scenario).MoveServers, needsEnsemble: true},
 	{name: "data-loss", add: (*scenarios.Scenario).LoseData, needsEnsemble: true},
 	{name: "server-clocks", kinds: patterns.ClockKinds, needsServers: true},

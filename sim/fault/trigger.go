@@ -30,6 +30,13 @@ const (
 	OnStopped     = "stopped"
 )
 
+// The events of a message: one write to a connection between servers or clients, in any protocol. A Reset of the host that has
+// the event breaks only that connection, after a part of the message has arrived.
+const (
+	OnSending   = "sending"
+	OnReceiving = "receiving"
+)
+
 var events = []Event{
 	{OnAcquire, "a client has acquired a lock, or declared that it leads", AClient},
 	{OnRelease, "a client has released a lock", AClient},
@@ -57,6 +64,8 @@ var events = []Event{
 	{OnRenamed, "crash point: a guest has just renamed or deleted a file on its disk (tier B)", AServer | AClient},
 	{OnNetWrite, "crash point: a guest is about to write to a connection (tier B)", AServer | AClient},
 	{OnSyncPoint, "crash point: a guest server is about to lock a mutex or use a channel; only for stall with stage goroutine (tier B)", AServer | AClient},
+	{OnSending, "a host is sending a message; a reset of that host breaks the connection inside it", AServer | AClient},
+	{OnReceiving, "a message is on its way to a host; a reset of that host breaks the connection inside it", AServer | AClient},
 }
 
 // Events lists what a clause can wait for.

@@ -69,6 +69,9 @@ func (c *Conn) receive(name string, b []byte) (m socket.Message, err error) {
 		}
 		return errno
 	})
+	if m.N > 0 {
+		c.awaitCPU()
+	}
 	return m, err
 }
 
@@ -80,6 +83,7 @@ func (c *Conn) Write(b []byte) (int, error) {
 
 func (c *Conn) send(name string, b []byte, to socket.Addr) (n int, err error) {
 	c.p.usesConnection(true)
+	c.awaitCPU()
 	c.p.reachPoint(netWrite)
 	if err := c.block(name, &c.write, c.beginWrite); err != nil {
 		return 0, err

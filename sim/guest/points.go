@@ -33,7 +33,7 @@ const (
 // synchronization point, so counting neither recurses nor changes the schedule.
 var counting sync.Mutex
 
-// heldGoroutine is one that waits at a crash point. For the driver.
+// heldGoroutine is one that waits at a crash point, or for a slow processor. For the driver.
 type heldGoroutine struct {
 	event   string
 	release chan struct{}

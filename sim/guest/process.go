@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
+	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
@@ -31,6 +32,7 @@ type Spec struct {
 	Seed     rng.Key
 
 	Disk   *fs.Disk    // nil: the program uses the real file system
+	CPU    *cpu.Core   // nil: no fault slows the program
 	Points CrashPoints // nil: no fault waits for one
 	// SyncPointsFrom is the instant before which Points awaits no synchronization point. Those are too frequent to ask at each.
 	SyncPointsFrom clock.Instant

@@ -23,6 +23,9 @@ func (p *Process) socketCall(call exact.Syscall) (r int, errno syscall.Errno, ha
 	switch call.Trap() {
 	case syscall.SYS_READ, syscall.SYS_RECVFROM:
 		r, errno = c.receiveCall(call)
+		if r > 0 {
+			c.awaitCPU()
+		}
 	case syscall.SYS_WRITE, syscall.SYS_SENDTO:
 		r, errno = c.sendCall(call)
 	case syscall.SYS_SHUTDOWN:
@@ -52,6 +55,7 @@ func (c *Conn) sendCall(call exact.Syscall) (n int, errno syscall.Errno) {
 			return 0, errno
 		}
 	}
+	c.awaitCPU()
 	c.p.reachPoint(netWrite)
 	errno = c.try(func() (errno syscall.Errno) {
 		n, errno = c.socket.Send(callBytes(call, 1, call.Int(2)), to)

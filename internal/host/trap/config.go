@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
+	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap/budget"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
@@ -22,6 +23,7 @@ type Config struct {
 	Program  *program.Program
 	HostName string
 	Points   CrashPoints // nil: no fault waits for one
+	CPU      *cpu.Core   // nil: no fault slows the program
 	Date     time.Time   // what its wall clock shows at the start of the run
 	// Upgraded, if set, replaces Program after the first incarnation.
 	Upgraded *program.Program

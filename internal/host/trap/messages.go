@@ -145,6 +145,9 @@ func (t *thread) transmit(d *description, s *socketFile, o *outgoing, flags int)
 	if s.Family() == socket.Unix {
 		return send()
 	}
+	if t.host.isSlowOn(s) {
+		return t.awaitCPU(func() result { return t.atPoint(fault.OnNetWrite, "", send) })
+	}
 	return t.atPoint(fault.OnNetWrite, "", send)
 }
 
@@ -243,6 +246,7 @@ func (t *thread) receiveAtOnce(s *socketFile, m message, flags int, blocks bool)
 	case errno != 0:
 		return fail(errno)
 	}
+	t.noteRead(s, got.N)
 	return t.deliverTo(m, incoming{b[:got.N], max(got.Size, got.N), got.From.Sockaddr(), got.Control}, flags)
 }
 
@@ -260,6 +264,7 @@ func (t *thread) receiveAll(s *socketFile, m message, flags int, deadline int64)
 				in.control = got.Control
 			}
 			if got.N == 0 || got.N == len(b) || in.control != nil && len(in.control.Rights) > 0 {
+				t.noteRead(s, in.size)
 				return t.deliverTo(m, in, flags)
 			}
 		}

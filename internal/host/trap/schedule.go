@@ -170,6 +170,10 @@ func (h *host) turn(t *thread, r result) {
 			t.wait = done(r)
 			return
 		}
+		if t.owesCPU {
+			t.payForRead(r)
+			return
+		}
 		if r != again && !h.release(t, r) {
 			return
 		}

@@ -55,6 +55,7 @@ type thread struct {
 	signaled bool                // a handler will run when it is resumed
 	cost     cost                // of the current call
 	faulted  bool                // the current call has touched memory that is not mapped
+	owesCPU  bool                // the current call has read from the network while the host was slow
 	epilogue func(result) result // if set, it gets the result of the current call, however long that waits
 
 	clearID      uint64    // the word that is cleared, and woken, when it exits

@@ -21,6 +21,7 @@ type System struct {
 	Usual, Settle              time.Duration // the duration of a plan that is not lengthened, and the time after it
 	GuestServers, GuestClients bool
 	Cluster                    bool // the servers are guests whose protocol is unknown
+	ControlledServers          bool // faults reach their processes, and not only their network
 	UnknownTimeouts            bool // the programs choose their own sessions and leases
 
 	Roles   []Role // of the servers that patterns aim at

@@ -118,6 +118,8 @@ func isUnreachable(log *history.Log, server, dependency int, from, until clock.I
 		switch f := s.On.Fault; fault.Kind(f.Kind) {
 		case fault.Pause, fault.Refuse:
 			return hits(dependency)
+		case fault.SlowCPU: // either may make a call time out
+			return hits(dependency) || hits(server)
 		case fault.Isolate, fault.OneWay:
 			return hits(dependency) != hits(server)
 		case fault.Cut:

@@ -141,7 +141,7 @@ func (l loss) crashOf(f *history.Fact) crash {
 func (l loss) separates(s history.FaultSpan) bool {
 	switch f := s.On.Fault; fault.Kind(f.Kind) {
 	case fault.Halves, fault.Bridge, fault.Ring, fault.Scatter:
-	case fault.Isolate, fault.OneWay, fault.Pause, fault.Cut:
+	case fault.Isolate, fault.OneWay, fault.Pause, fault.SlowCPU, fault.Cut:
 		if slices.Contains([]string{f.Who.Kind, f.From.Kind, f.To.Kind}, fault.Client(1).Kind) {
 			return false
 		}

@@ -6,16 +6,20 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// equip gives a guest the crash points of its machine, and the disk that its role asks for.
+// equip gives a guest the crash points and the processor of its machine, and the disk that its role asks for.
 func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
 	if w.tallies || w.readiness.awaited || slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
 		spec.Points, spec.SyncPointsFrom = w.CrashPointsOf(m), w.firstSyncPoint()
+	}
+	if role.Kind.Controlled && !w.plan.Rules.GuestsAreNeverSlow {
+		spec.CPU = cpu.New(w.Kernel, m.Host.Name())
 	}
 	if role.Disk {
 		spec.Disk = w.AddGuestDisk(m, role.SyncCommitsName)

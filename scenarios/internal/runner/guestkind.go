@@ -13,7 +13,7 @@ import (
 // Kind is one way to run guests. A nil kind stands for a built-in process, which is a state machine.
 // What a world can do to a guest depends only on its kind.
 type Kind struct {
-	// Controlled says that guests can be paused and killed, and can have clock faults, disks and crash points.
+	// Controlled says that guests can be paused, slowed and killed, and can have clock faults, disks and crash points.
 	// Otherwise only the network fails.
 	Controlled bool
 	// deterministic says that equal plans give equal digests.

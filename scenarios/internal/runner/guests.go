@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
@@ -76,7 +77,11 @@ type guestClient struct {
 	guestProcess
 	w      *world
 	client int
+	core   *cpu.Core
 }
+
+// CPU implements cpu.User.
+func (g *guestClient) CPU() *cpu.Core { return g.core }
 
 func (w *world) addGuestClient(i int) {
 	m := w.AddClient()
@@ -86,7 +91,7 @@ func (w *world) addGuestClient(i int) {
 	w.equip(&spec, role, m)
 	w.connect(&spec)
 	w.tapTraffic(&spec, role)
-	g := &guestClient{w.runtimeOf(role.Kind).add(spec, role), w, i}
+	g := &guestClient{w.runtimeOf(role.Kind).add(spec, role), w, i, spec.CPU}
 	// In a cluster an isolated client goes on recording: one that gives up its lock in time must not count as a holder.
 	if !w.scenario.Cluster {
 		m.Hold = g.hold
@@ -116,7 +121,11 @@ func (g *guestClient) Restart() {
 type guestServer struct {
 	guestProcess
 	machine *sim.GuestServer
+	core    *cpu.Core
 }
+
+// CPU implements cpu.User.
+func (g guestServer) CPU() *cpu.Core { return g.core }
 
 func (w *world) addGuestServer(i int) {
 	m := w.AddGuestServer()
@@ -124,7 +133,7 @@ func (w *world) addGuestServer(i int) {
 	spec := w.guestSpec(history.ServerAsClient(i), m.Machine)
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, m
 	w.equip(&spec, role, m.Machine)
-	g := guestServer{w.runtimeOf(role.Kind).add(spec, role), m}
+	g := guestServer{w.runtimeOf(role.Kind).add(spec, role), m, spec.CPU}
 	if role.Kind.Controlled {
 		m.Lodge(g, g.clocks())
 	}

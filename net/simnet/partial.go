@@ -1,0 +1,40 @@
+package simnet
+
+import "github.com/zoobreak/zoobreak/internal/lib/rng"
+
+// BreakWrites lets connections break inside a write. Either function may be nil.
+//
+// Choose is called for each write of at least two bytes that can reach its peer. If it returns a number from 1 to size-1, only so
+// many bytes arrive, and then the connection is reset. If it returns 0, the write goes on as usual.
+// Partial is called when Reset or Kill happens to let only the first bytes of a write arrive.
+func (n *Net) BreakWrites(choose func(from, to *Host, size int) int, partial func(from, to *Host, arrived, size int)) {
+	n.breakAt, n.partial = choose, partial
+}
+
+// breaksInside reports whether the connection has broken inside a write of e.
+func (n *Net) breaksInside(e *end, b []byte) bool {
+	if n.breakAt == nil || len(b) < 2 || !e.reachesPeer() {
+		return false
+	}
+	at := n.breakAt(e.host, e.peer.host, len(b))
+	if at == 0 {
+		return false
+	}
+	n.transmit(e, segment{data: b[:at:at], hash: rng.HashBytes(b[:at])})
+	e.c.path = broken
+	n.at(e.last+1, aborted, e.peer)
+	n.breakOff(e, aborted)
+	return true
+}
+
+func (e *end) reachesPeer() bool {
+	return e.c.path == whole && e.peer.state != gone && e.peer.heldBy == nil && len(e.out.blocks) == 0
+}
+
+// notePartial is called when a segment for e is lost, except for its first bytes, and all before it arrive.
+func (n *Net) notePartial(e *end, s segment, kept int) {
+	arrived := int(s.offset) + kept
+	if n.partial != nil && arrived > 0 {
+		n.partial(e.peer.host, e.host, arrived, int(s.writeSize))
+	}
+}
