@@ -125,7 +125,8 @@ func (c *collector) add(w accepted) {
 
 func (f *effects) judgeUpdates(writes []accepted) {
 	for _, w := range writes {
-		if w.read == nil {
+		// A stale write of a greater amount looks atomic too. A program with a lock relies on its read, so it is not excused.
+		if w.read == nil || w.Atomic && w.acquire == nil {
 			continue
 		}
 		if lost, ok := between(writes, w); ok {

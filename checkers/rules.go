@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 )
 
 // Severity says what a broken rule costs.
@@ -35,7 +36,7 @@ const (
 	stoppedAfterAck  = "server stopped after an acknowledged write"
 	faultBeforeHeal  = "fault before healing"
 	brokenToTheEnd   = "server broken to the end"
-	lostWhileHeld    = "session lost while held"
+	lostWhileHeld    = declared.HolderDeposed
 	lostWhileAcquire = "session lost while acquiring"
 	staleRejected    = "stale token rejected"
 	lockCallFailed   = "lock call failed"

@@ -66,6 +66,7 @@ type Op struct {
 	Tries   int            `json:"tries,omitempty"` // calls: how often the request was sent
 	Token   int64          `json:"token,omitempty"`
 	Fenced  bool           `json:"fenced,omitempty"`  // effects: the resource checks tokens
+	Atomic  bool           `json:"atomic,omitempty"`  // effects: the change visibly kept those since its client's last read
 	Watches bool           `json:"watches,omitempty"` // wire, of a guest: the request asks for a watch
 	Value   int64          `json:"value,omitempty"`   // effects: what was read or written
 	Text    string         `json:"text,omitempty"`    // calls, and services of your own: what was read or written

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -18,6 +19,9 @@ func Run(w io.Writer, o *outcome.Outcome) {
 	fmt.Fprintf(&b, "%s  %s, seed %s\n", strings.ToUpper(o.Verdict.String()), oneLine(o.Scenario), commaSeparated(oneLine(o.Seed), tier(o)))
 	if o.Reason != "" {
 		fmt.Fprintf(&b, "  because %s\n", oneLine(o.Reason))
+	}
+	if o.Recipes != nil && o.Verdict == outcome.Pass {
+		fmt.Fprintf(&b, "  %s\n", declared.Seen(o.Recipes))
 	}
 	for _, x := range o.Warnings {
 		fmt.Fprintf(&b, "  warning: %s\n", strings.Join(Warning{Warning: x}.Lines(), "\n  "))

@@ -16,7 +16,8 @@ const maxStuckSteps = 10
 func (n *narrator) printedStacks() (events []event) {
 	outage := slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Kind == history.RecoveryOverdue })
 	waits := slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
-		return f.Kind == history.ProgressAwaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
+		awaited := f.Kind == history.ProgressAwaited || f.Kind == history.FlowsAwaited
+		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
 	})
 	for _, f := range n.dumps {
 		if !(waits && n.clients[f.Client] || outage && f.Client <= 0) || len(events) == maxStuckSteps {

@@ -93,7 +93,7 @@ func (s *Scenario) guestCheckers(p *Plan) []checkers.Checker {
 		waiters = append(waiters, guestchecks.Waiters())
 	}
 	if s.hasGuestClients() || p.GuestServers {
-		waiters = append(waiters, guestchecks.Barriers(), guestchecks.Items())
+		waiters = append(waiters, flowCheckers...)
 	}
 	if !s.hasGuestClients() {
 		return waiters
@@ -222,7 +222,9 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 		out.Warn(log.End.Warnings...)
 		runchecks.WarnOfLostFiles(log, out)
 	}
+	out.Recipes = set.scenario.countRecipes(log, out.Checks)
 	out.Settle(set.scenario.requiredOps(log))
+	set.requireCompletion(out)
 	if log.End != nil && log.End.Stopped {
 		out.Verdict, out.Reason = outcome.Unknown, runchecks.StoppedEarly
 	}
@@ -263,7 +265,7 @@ func (c *watchChecker) Check(log *history.Log) outcome.Check {
 // excuseDataLoss leaves out the checkers that assume that committed transactions last: those of the servers, and those
 // of locks, barriers and queues, whose nodes are lost too. The other checks of guests and the user's own checkers remain.
 func (set *CheckerSet) excuseDataLoss() {
-	void := append(lockCheckers(), guestchecks.Grants(), guestchecks.Barriers(), guestchecks.Items(), optional.Tokens())
+	void := append(slices.Concat(lockCheckers(), flowCheckers), guestchecks.Grants(), optional.Tokens())
 	isVoid := func(c checkers.Checker) bool { return runchecks.Named(void, c.Name()) != nil }
 	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
 	set.always, set.cross = nil, CrossChecks{}

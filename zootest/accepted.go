@@ -18,6 +18,6 @@ func (h *hunt) acceptStanding() {
 		h.t.Logf("%s: the acceptance of %s has expired", campaign.Acceptances, printable.Line(a.Rule))
 	}
 	for _, a := range accepted {
-		h.accepted = append(h.accepted, acceptance{a.Rule, a.Reason, new(int), true})
+		h.accepted = append(h.accepted, acceptance{rule: a.Rule, reason: a.Reason, standing: true})
 	}
 }

@@ -61,7 +61,8 @@ func ExampleJudge_model() {
 		return []*linear.Object[int64]{db}
 	})
 	goTest(func(t *testing.T) {
-		zootest.Hunt(t, zootest.World{Clients: 2}, adder, zootest.Judge(adding), zootest.Accept("ME-effect", "ADD says it"), zootest.Accept("ME-belief", "they do not ask"))
+		zootest.Hunt(t, zootest.World{Clients: 2}, adder, zootest.Judge(adding),
+			zootest.Accept("ME-effect [bug]", "ADD says it"), zootest.Accept("ME-belief [bug]", "the adders use no lock"))
 	})
 	// Output: fails: ADD [bug]
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -47,7 +48,7 @@ func (h *hunt) demand(ctx context.Context) {
 }
 
 func (h *hunt) expects(f outcome.Finding) bool {
-	return h.expected != "" && outcome.Matches(h.expected, f.Rule, f.Signature)
+	return h.expected != "" && verdict.Pattern(h.expected).Selects(f)
 }
 
 // telling is the finding to tell of a run that has several.

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -91,27 +92,26 @@ func (h *hunt) efforts() effort {
 	return e
 }
 
-// Accept counts the findings of a rule instead of failing the test. For example, a client of any lease-based lock can
-// believe in a lock that it has lost (ME-belief), which is harmless if a fencing token is checked. The test's log says how
-// often the acceptance was used, and warns if it never was.
+// Accept counts the findings that match a pattern instead of failing the test. For example, a client of any lease-based lock can
+// believe in a lock that it has lost, which is harmless if a fencing token is checked: "ME-belief [limitation]" accepts only that.
+// A rule without a class also accepts its bugs, with a warning. The test's log says in how many runs the acceptance was used, and
+// warns if it never was.
 //
 // Instead of a rule, the pattern may be a signature; its first parts, up to a "; ", which match all finer ones; or the rule
 // and one later part, as in "program-stuck: the handshake is not answered". All assertions of a program share one signature,
 // so test-failed accepts them all.
 //
 // Acceptances for a whole package go into testdata/zoobreak/accepted.json, with an optional expiry date: [{"rule":
-// "ME-belief", "reason": "...", "until": "2027-01-31"}].
+// "ME-belief [limitation]", "reason": "...", "until": "2027-01-31"}].
 func Accept(rule, reason string) Option {
-	return func(h *hunt) { h.accepted = append(h.accepted, acceptance{rule, reason, new(int), false}) }
+	return func(h *hunt) { h.accepted = append(h.accepted, acceptance{rule: rule, reason: reason}) }
 }
 
 type acceptance struct {
 	rule, reason string
-	runs         *int // that broke the rule
+	inPlan       bool // a saved plan needed it
 	standing     bool // it is meant for all tests of the package, and may be for nothing in this one
 }
-
-func (a acceptance) seen(runs int) { *a.runs += runs }
 
 func (h *hunt) rules() (rules []string) {
 	for _, a := range h.accepted {
@@ -126,7 +126,7 @@ func (h *hunt) admitAcceptances() {
 	h.t.Helper()
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.accepted {
-		rule, _, _ := strings.Cut(a.rule, ": ") // which a signature begins with
+		rule := verdict.Pattern(a.rule).Rule()
 		if !foreign && !a.standing && !card.Claims(rule) && rule != string(history.TimeStuck) && rule != failedRule {
 			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
 		}
@@ -134,11 +134,15 @@ func (h *hunt) admitAcceptances() {
 }
 
 // acceptances says how often each accepted rule was broken.
-func (h *hunt) acceptances() string {
+func (h *hunt) acceptances(s campaign.Summary) string {
 	var b strings.Builder
 	for _, a := range h.accepted {
-		if *a.runs > 0 {
-			printable.Fprintf(&b, "\nAccepted: %s, violated in %d runs: %s", a.rule, *a.runs, a.reason)
+		if runs := s.Accepted[a.rule]; runs > 0 {
+			printable.Fprintf(&b, "\nAccepted: %s, violated in %d runs: %s", a.rule, runs, a.reason)
+			continue
+		}
+		if a.inPlan {
+			printable.Fprintf(&b, "\nAccepted: %s, violated only in saved plans: %s", a.rule, a.reason)
 			continue
 		}
 		if a.standing {

@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -43,7 +43,7 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	}
 	out := replayed.Outcome
 	x.out, x.note = out, replayed.Note
-	h.countAccepted(out)
+	h.noteAccepted(out)
 	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
 	switch x.state = r.State(out, h.rules()); x.state {
 	case campaign.Fails:
@@ -64,10 +64,15 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	return x
 }
 
-func (h *hunt) countAccepted(out *outcome.Outcome) {
-	for _, a := range h.accepted {
-		if slices.ContainsFunc(out.Findings(), func(f outcome.Finding) bool { return outcome.Matches(a.rule, f.Rule, f.Signature) }) {
-			a.seen(1)
+// noteAccepted marks the acceptances that the run of a plan needed, and warns of the bugs that they hide.
+func (h *hunt) noteAccepted(out *outcome.Outcome) {
+	for _, f := range out.Findings() {
+		for i, a := range h.accepted {
+			h.accepted[i].inPlan = a.inPlan || verdict.Pattern(a.rule).Selects(f)
+		}
+		if verdict.HidesBug(h.rules(), f) && !h.expects(f) {
+			w := verdict.HiddenBug(f)
+			warn(h.t, "in a saved plan, "+w.Message+"; "+w.Remedy)
 		}
 	}
 }
@@ -90,6 +95,7 @@ func (h *hunt) tellAlone(x examined) {
 	h.tell(x)
 	switch x.state {
 	case campaign.Fixed:
+		h.tellSeen(x.summary)
 		h.t.Log(verdictCard(x.summary))
 	case campaign.Drifted:
 		h.warnOfDrift(1, 1)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -40,7 +42,7 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 		k.Says += "; the file does not say what it showed"
 		return k, nil
 	}
-	if f, shown := x.out.Find(x.repro.Signature); shown && h.tolerates(f.Rule, f.Signature) {
+	if f, shown := x.out.Find(x.repro.Signature); shown && h.tolerates(f) {
 		k.State, k.Says = campaign.Expected, f.Signature
 		return k, nil
 	}
@@ -52,9 +54,8 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 }
 
 // tolerates reports whether the test passes with a finding.
-func (h *hunt) tolerates(rule, signature string) bool {
-	_, accepted := campaign.AcceptedAs(h.rules(), rule, signature)
-	return accepted || h.expected != ""
+func (h *hunt) tolerates(f outcome.Finding) bool {
+	return verdict.Accepts(h.rules(), f) || h.expected != ""
 }
 
 // doubt tries a plan that seems fixed with other latencies, and returns the variant that shows the same again, if one does.
@@ -87,7 +88,7 @@ func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan,
 		return nil
 	}
 	k.State, k.Refreshed, k.Says = campaign.Fails, true, fmt.Sprintf("%s, with another plan; the saved plan: %s", r.Signature, k.Says)
-	if h.tolerates(f.Finding.Rule, r.Signature) {
+	if h.tolerates(f.Finding) {
 		k.State = campaign.Expected
 	}
 	file := k.File

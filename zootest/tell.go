@@ -9,7 +9,10 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -37,9 +40,17 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 		h.t.Error(printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, h.replayCommand(line)))
 	}
 	if !h.expects(f.Finding) {
-		h.t.Log(printable.Sprintf("A hunt stops at its first finding, which can hide others. To look past this one, add the option zootest.Accept(%q, \"why\").", f.Finding.Signature))
+		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(f.Finding))
 	}
 	h.t.Log(verdictCard(s, f))
+}
+
+// howToGoOn offers a line to paste only for a limitation. Accepting anything else should take a decision.
+func howToGoOn(f outcome.Finding) string {
+	if f.Class == outcome.Limitation {
+		return printable.Sprintf("To look past this one, add the option zootest.Accept(%q, \"why\").", verdict.OfClass(f.Rule, f.Class))
+	}
+	return printable.Sprintf("This one is a %s. If you cannot fix it, zootest.Accept takes its signature, %q.", f.Class, f.Signature)
 }
 
 // rank puts last that somebody waits for ever: often it comes of something else.
@@ -119,6 +130,17 @@ func (h *hunt) attributes(all map[string]string) {
 	}
 }
 
+// tellSeen begins the report of a pass. That nothing was declared is a warning, unless the test has its own checker.
+func (h *hunt) tellSeen(s campaign.Summary) {
+	h.t.Helper()
+	switch seen := declared.Seen(s.Recipes); {
+	case declared.Nothing(s.Recipes) && len(h.judges) == 0:
+		warn(h.t, seen)
+	case seen != "":
+		h.t.Log(seen)
+	}
+}
+
 // pass says how far a result without failures reaches.
 func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 	h.t.Helper()
@@ -133,7 +155,7 @@ func (h *hunt) pass(early string, e effort, s campaign.Summary) {
 			warn(h.t, "the crash sweep is "+sweep.String())
 		}
 	}
-	h.t.Log(early + clean(s) + h.acceptances() + knownDefects(s) + codeCoverage(s.Code))
+	h.t.Log(early + clean(s) + h.acceptances(s) + knownDefects(s) + codeCoverage(s.Code))
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }
 

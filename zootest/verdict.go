@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -19,6 +20,8 @@ const remedies = `A run is vacuous if nothing that the program did was checked, 
   - Report a lock with p.Acquired and p.Released, or use a p.Counter.
   - Check a property of your own with a Promise, or pass a checker to Judge.
   - If no fault fired, run more seeds, or keep the program working while p.Running() is true.`
+
+const incompleteRemedy = "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error."
 
 // conclusive reports whether a run says anything about the program. One whose findings are all accepted does only if it
 // would not have been vacuous without them.
@@ -35,6 +38,7 @@ func (h *hunt) result(s campaign.Summary, tested bool, stalled mutexStalls, late
 	r := s.Results()[0]
 	r.Tolerant, r.Missing, r.Mismatches = true, 0, s.Mismatches
 	var gap string
+	incomplete := declared.Incomplete(s.Recipes)
 	switch idle := h.idle(s); {
 	case !tested && stalled.runs > 0: // this and the next also explain the undecided runs, and the canary
 		return verdict.Result{Hollow: []string{stalled.describe(s)}}
@@ -42,6 +46,8 @@ func (h *hunt) result(s campaign.Summary, tested bool, stalled mutexStalls, late
 		return verdict.Result{Hollow: []string{"that proves nothing: " + noTime()}}
 	case s.Runs == 0:
 		return verdict.Result{Hollow: []string{"no run finished in time; raise -zoobreak.for"}}
+	case len(incomplete) > 0:
+		gap = fmt.Sprintf("%d runs prove nothing: %s.\n%s", s.Runs, strings.Join(incomplete, "; "), incompleteRemedy)
 	case !tested:
 		gap = fmt.Sprintf("%d runs prove nothing: %d were vacuous, %d undecided.\n%s", s.Runs, s.Runs-s.Unknown, s.Unknown, remedies)
 	case len(idle) > 0:

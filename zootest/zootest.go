@@ -259,9 +259,6 @@ func (h *hunt) search(ctx context.Context) {
 		}
 	}
 	summary, found, err := h.huntWith(ctx, c)
-	for _, a := range h.accepted {
-		a.seen(summary.Accepted[a.rule])
-	}
 	warnOfTest(h.t, summary)
 	early := cutShort(ctx, summary)
 	if err != nil {
@@ -273,6 +270,7 @@ func (h *hunt) search(ctx context.Context) {
 	case v.Status != verdict.Pass:
 		h.t.Errorf("%szootest: %s", early, whyNoPass(v, summary, unknown))
 	default:
+		h.tellSeen(summary)
 		if stalled.runs > 0 {
 			warn(h.t, stalled.describe(summary))
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 )
 
 // stall is a lock or an election that makes no progress. It is a finding once it has lasted long enough.
@@ -78,10 +79,14 @@ func (m *moment) lasted(s stall, patience time.Duration) bool {
 
 // Undecided reports whether the programs of a history should go on for a while before they are told to stop: a lock or an
 // election may have stalled, a deposed holder may never let go, or a client may never come to rest, and it is too early to say.
-// Stopping would hide that.
+// Stopping would hide that. Barriers and queues are awaited first, until the fact FlowsAwaited.
 // The history must be sorted, and patience is how long a stall must last.
 func Undecided(l *history.Log, now clock.Instant, patience time.Duration) (undecided bool) {
 	atMoment(l, now, func(m *moment) {
+		if declared.OpenFlows(l) {
+			undecided = m.flowsUndecided(patience)
+			return
+		}
 		stalls := m.stalls()
 		decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
 		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.guests, m.isRestless) || m.awaitsOverstay(patience))

@@ -26,14 +26,11 @@ func (m *moment) horizon() clock.Instant {
 	return m.calm.Add(flowHorizon)
 }
 
-// FlowsUndecided is Undecided for barriers and queues.
-func FlowsUndecided(l *history.Log, now clock.Instant, patience time.Duration) (undecided bool) {
-	atMoment(l, now, func(m *moment) {
-		stalls := slices.Concat(m.closedBarriers(), m.unprocessedItems(m.replayItems()))
-		decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
-		undecided = !decided && (len(stalls) > 0 || now < m.horizon())
-	})
-	return undecided
+// flowsUndecided reports whether a barrier or a queue may have stalled, and it is too early to say.
+func (m *moment) flowsUndecided(patience time.Duration) bool {
+	stalls := slices.Concat(m.closedBarriers(), m.unprocessedItems(m.replayItems()))
+	decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
+	return !decided && (len(stalls) > 0 || m.now < m.horizon())
 }
 
 // checkFlowStalls reports the stalls that had lasted long enough when the run stopped waiting for them.

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 )
 
 // The rules.
@@ -42,8 +43,8 @@ const (
 	declarationsName = "declarations"
 	waitersName      = "waiters"
 	grantsName       = "grants"
-	barriersName     = "barriers"
-	itemsName        = "items"
+	barriersName     = declared.BarrierChecker
+	itemsName        = declared.ItemChecker
 )
 
 // The threats.
@@ -54,7 +55,7 @@ const (
 	viewedChanged    = "viewed node changed"
 	registeredLost   = "session lost while registered"
 	holderLost       = "node lost while holding"
-	leaderLost       = "session lost while leading"
+	leaderLost       = declared.LeaderDeposed
 	lostWhileWaiting = "session lost before a grant"
 	waitedAtBarrier  = "waited for another party"
 	faultWhileQueued = "fault while an item was queued"
@@ -93,14 +94,11 @@ func Rules() []checkers.Rule { return slices.Clone(rules) }
 
 // All returns the checkers. Each examines nothing in a history without guests.
 func All() []checkers.Checker {
-	return []checkers.Checker{Clients(), Declarations(), Hangs(), Loops(), Waiters(), Grants(), Barriers(), Items()}
+	return []checkers.Checker{
+		Clients(), Declarations(), Hangs(), Loops(), Waiters(), Grants(),
+		checker(barriersName, checkBarriers), checker(itemsName, checkItems),
+	}
 }
-
-// Barriers checks that no party passes a declared barrier early, and that all pass in the end.
-func Barriers() checkers.Checker { return checker(barriersName, checkBarriers) }
-
-// Items checks that declared queues neither lose nor invent items, and repeat none if they promise that.
-func Items() checkers.Checker { return checker(itemsName, checkItems) }
 
 // Waiters checks that locks get holders and elections get leaders after the faults.
 func Waiters() checkers.Checker { return checker(waitersName, checkWaiters) }

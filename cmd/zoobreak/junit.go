@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -103,6 +104,9 @@ func addScope(x *export.Suite, summary campaign.Summary) {
 	}
 	if summary.Findings > 0 {
 		return
+	}
+	if summary.Recipes != nil && summary.Findings == 0 {
+		x.Notes = append(x.Notes, declared.Seen(summary.Recipes))
 	}
 	x.Notes = slices.Concat(x.Notes, summary.Scope.Lines(), []string{summary.VerdictCard(nil).Bound()})
 	if summary.Scope != nil && len(summary.Scope.Unchecked) > 0 {

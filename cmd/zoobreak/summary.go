@@ -10,6 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -26,6 +27,7 @@ func printSummary(w io.Writer, speed string, s campaign.Summary, found []campaig
 
 // printAccount shows all of it but what was found.
 func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaign.Told) {
+	printSeen(w, s)
 	printWarnings(w, s)
 	printable.Fprintf(w, "\n%s\n", speed)
 	t := tabwriter.NewWriter(w, 2, 0, 2, ' ', 0)
@@ -54,6 +56,7 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 	if subject != "" {
 		fmt.Fprint(w, tourLegend)
 	}
+	printSeen(w, s)
 	printWarnings(w, s)
 	var verdicts []string
 	for _, v := range []struct{ verdict, meaning string }{
@@ -101,7 +104,14 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 	fmt.Fprintln(w, "Counts, coverage and the results matrix are in the hunt's report, and under -v.")
 }
 
-// printWarnings comes first in a summary, because a warning limits what the rest of it means.
+// printSeen begins the summary of a hunt that found nothing with what its programs declared.
+func printSeen(w io.Writer, s campaign.Summary) {
+	if s.Recipes != nil && s.Findings == 0 && s.Unknown < s.Runs {
+		fmt.Fprintf(w, "\n%s\n", declared.Seen(s.Recipes))
+	}
+}
+
+// printWarnings comes before the verdicts, because a warning limits what the rest of it means.
 func printWarnings(w io.Writer, s campaign.Summary) {
 	for _, x := range s.Warnings {
 		fmt.Fprintf(w, "\nwarning: %s\n", strings.Join(x.Lines(), "\n"))

@@ -206,6 +206,8 @@ type Outcome struct {
 	// Declared is what the real processes of each role declared, with the tallies of their assertions.
 	Declared Declared `json:"declared,omitempty"`
 	Start    Start    `json:"start,omitzero"`
+	// Recipes is nil unless the run tests a user's recipes.
+	Recipes *Recipes `json:"recipes,omitempty"`
 	// Endings says how the real processes ended.
 	Endings Endings `json:"endings,omitempty"`
 	// Limits are where guests depended on something that is not simulated. Doubts are the failures that they can explain.

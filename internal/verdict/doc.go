@@ -3,11 +3,12 @@
 //
 // Each Result is decided by itself, and the verdict is the worst of them. So no scenario can hide the failure of another.
 //
-// Owns: Result, Status and its exit codes, the reasons for a verdict, and which faults count as never fired.
+// Owns: Result, Status and its exit codes, the reasons for a verdict, the patterns that accept findings,
+// and which faults count as never fired.
 //
 // Does not own: the verdict of one run (history/outcome), or counting runs (scenarios/campaign).
 //
-// May import: history/outcome, sim/fault.
+// May import: history, history/outcome, sim/fault.
 //
 // Start reading at: Decide.
 package verdict

@@ -9,13 +9,15 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
 // Acceptance says that findings of a rule are no failure, and why: hunts go on behind a known limitation.
 type Acceptance struct {
-	Rule   string `json:"rule"` // or a signature, to go on failing where the rule is broken otherwise
+	Rule   string `json:"rule"` // or a narrower pattern, such as a signature or "ME-belief [limitation]"
 	Reason string `json:"reason"`
 	Until  string `json:"until,omitempty"` // the last day on which it counts, 2027-01-31; empty is for good
 }
@@ -23,13 +25,39 @@ type Acceptance struct {
 // Acceptances is the file that has them for everything that is hunted in a directory.
 var Acceptances = filepath.Join(KeptDir, AcceptedFile)
 
-// AcceptedAs returns which of the acceptances a finding is covered by, if it is by any.
+// AcceptedAs returns the first pattern that accepts a finding whatever its class. NotAccepted also applies those that name a class.
 func AcceptedAs(accept []string, rule, signature string) (which string, ok bool) {
 	i := slices.IndexFunc(accept, func(a string) bool { return outcome.Matches(a, rule, signature) })
 	if i < 0 {
 		return "", false
 	}
 	return accept[i], true
+}
+
+func (f Sight) finding() outcome.Finding {
+	return outcome.Finding{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature, Class: f.Class}
+}
+
+func (f Sight) acceptedBy(patterns []string) bool { return verdict.Accepts(patterns, f.finding()) }
+
+// countAccepted counts a run once for each pattern that it needed, however many findings it has.
+func (s *Summary) countAccepted(x Run, patterns []string) {
+	for i, p := range patterns {
+		selected := func(f Sight) bool { return verdict.Pattern(p).Selects(f.finding()) }
+		if slices.Index(patterns, p) == i && slices.ContainsFunc(x.Seen, selected) {
+			s.Accepted[p]++
+		}
+	}
+}
+
+// hiddenBugs returns a warning for each bug of a run that passes only because its whole rule is accepted.
+func hiddenBugs(x Run, patterns []string) (all []history.Warning) {
+	for _, f := range x.Seen {
+		if w := verdict.HiddenBug(f.finding()); verdict.HidesBug(patterns, f.finding()) && !slices.ContainsFunc(all, w.Same) {
+			all = append(all, w)
+		}
+	}
+	return all
 }
 
 // ReadAcceptances returns what a file accepts today, and what it no longer does; without the file that is nothing.

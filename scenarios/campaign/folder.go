@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -112,7 +113,7 @@ func (r *Repro) Classify(ctx context.Context, pool *worker.Pool, accepted []stri
 func (c *Classified) judge(r *Repro, accepted []string) {
 	o := c.Outcome
 	own, shown := o.Find(r.Signature)
-	_, isAccepted := AcceptedAs(accepted, own.Rule, own.Signature)
+	isAccepted := verdict.Accepts(accepted, own)
 	switch others, missing := NotAccepted(o, accepted), r.Missing(o); {
 	case shown && !isAccepted:
 		c.State, c.Finding = Fails, own

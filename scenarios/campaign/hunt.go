@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -383,7 +384,7 @@ func (h *hunt) take(j job, a worker.Answer) {
 		slices.SortStableFunc(findings, func(a, b outcome.Finding) int { return rank(a, true) - rank(b, true) })
 	}
 	for _, f := range findings {
-		if _, accepted := AcceptedAs(h.Accept, f.Rule, f.Signature); accepted || h.Wanted != "" && !outcome.Matches(h.Wanted, f.Rule, f.Signature) {
+		if verdict.Accepts(h.Accept, f) || h.Wanted != "" && !verdict.Pattern(h.Wanted).Selects(f) {
 			continue
 		}
 		h.see(j, Seen(j.scenario, j.plan, out, f))

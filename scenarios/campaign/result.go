@@ -101,6 +101,7 @@ type Run struct {
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
 	Declared outcome.Declared `json:"declared,omitempty"`
+	Recipes  *outcome.Recipes `json:"recipes,omitempty"`
 
 	Endings outcome.Endings `json:"endings,omitempty"`
 
@@ -118,10 +119,7 @@ type Run struct {
 const accepted = "accepted"
 
 func (x *Run) verdict(accept []string) string {
-	fails := func(f Sight) bool {
-		_, ok := AcceptedAs(accept, f.Rule, f.Signature)
-		return !ok
-	}
+	fails := func(f Sight) bool { return !f.acceptedBy(accept) }
 	if x.Verdict == outcome.Fail && !slices.ContainsFunc(x.Seen, fails) {
 		return accepted
 	}
@@ -217,7 +215,7 @@ func recordOf(j job, a worker.Answer) Run {
 		Examined: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Marks: out.Marks, Outages: a.Outages,
 		By: j.by, Strikes: a.Strikes, Cost: a.Cost, Undecided: undecidedOf(j, out), Endings: out.Endings,
 	}
-	x.Declared, x.Warnings = out.Declared, out.Warnings
+	x.Declared, x.Recipes, x.Warnings = out.Declared, out.Recipes, out.Warnings
 	if sampled(j.seed) {
 		for _, s := range a.States {
 			x.States = append(x.States, s.ID)
@@ -327,7 +325,7 @@ func (r *Result) Table() (all []Told) {
 	for _, x := range r.Runs {
 		for _, f := range x.Seen {
 			_, known := place[f.Signature]
-			if _, accepted := AcceptedAs(r.Program.Accept, f.Rule, f.Signature); !known && !accepted {
+			if !known && !f.acceptedBy(r.Program.Accept) {
 				place[f.Signature] = len(place)
 			}
 		}

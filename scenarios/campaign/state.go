@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -63,8 +64,7 @@ func (r *Repro) Recurs(ctx context.Context, pool *worker.Pool) (variant *scenari
 // NotAccepted returns the findings of a run that fail it.
 func NotAccepted(o *outcome.Outcome, accepted []string) []outcome.Finding {
 	return slices.DeleteFunc(o.Findings(), func(f outcome.Finding) bool {
-		_, ok := AcceptedAs(accepted, f.Rule, f.Signature)
-		return ok
+		return verdict.Accepts(accepted, f)
 	})
 }
 

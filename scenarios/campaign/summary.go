@@ -3,9 +3,10 @@ package campaign
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -42,6 +43,8 @@ type Summary struct {
 	Survey     *Survey                   `json:"-"`
 	// Declared is what the real processes of each role declared in all runs, with the tallies of their assertions.
 	Declared outcome.Declared `json:"declared,omitempty"`
+	// Recipes counts what a user's programs declared in all runs.
+	Recipes *outcome.Recipes `json:"recipes,omitempty"`
 	// Undecided names the first few limits of the simulator that have left runs without a verdict.
 	Undecided []Undecided `json:"undecided,omitempty"`
 	// Hollow says what makes the campaign vacuous as a whole: a kind of fault that was
@@ -104,6 +107,7 @@ func (s *Summary) count(x Run) {
 	}
 	s.Endings = s.Endings.Add(x.Endings)
 	s.Declared = s.Declared.Add(x.Declared)
+	s.Recipes = declared.Sum(s.Recipes, x.Recipes)
 	addUp(s.Examined, x.Examined)
 	s.countFaults(x)
 }
@@ -125,10 +129,9 @@ func (s *Summary) add(x Run, accept []string) {
 		s.Marks[name] += min(n, 1)
 	}
 	s.Recovery.Add(x.Outages...)
+	s.countAccepted(x, accept)
 	for _, f := range x.Seen {
-		if which, ok := AcceptedAs(accept, f.Rule, f.Signature); ok {
-			s.Accepted[which]++
-		} else {
+		if !f.acceptedBy(accept) {
 			s.Failing[f.Signature]++
 			s.addSeed(f.Signature, x.Seed)
 			own.violated[f.Rule] = true
@@ -168,8 +171,7 @@ func (s *Summary) VerdictCard(found []Told) *card.Card {
 		c.Covers = s.Scope.Covers
 	}
 	for which, n := range s.Accepted {
-		rule, _, _ := strings.Cut(which, ": ") // which a signature begins with
-		c.Accepted[rule] += n
+		c.Accepted[verdict.Pattern(which).Rule()] += n
 	}
 	for _, f := range found {
 		c.Links = append(c.Links, card.Link{Rule: f.Finding.Rule, Hardest: f.Hardest, ID: idOf(f.Finding.Signature)})
@@ -256,7 +258,7 @@ func (s *Summary) idleCheckers() (all []string) {
 // gaps says what the runs were to test, and did not.
 func (s *Summary) gaps() (all []string) {
 	all = s.faultTotals().Gaps()
-	all = append(all, s.idleCheckers()...)
+	all = slices.Concat(all, s.idleCheckers(), declared.Incomplete(s.Recipes))
 	switch {
 	case s.Runs == 0:
 		all = append(all, "nothing was run")

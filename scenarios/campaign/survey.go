@@ -66,7 +66,7 @@ func (s *Survey) add(x Run, accept []string) {
 // signatures are those of the findings that fail the run, each once.
 func (x *Run) signatures(accept []string) (all []string) {
 	for _, f := range x.Seen {
-		if _, ok := AcceptedAs(accept, f.Rule, f.Signature); !ok && !slices.Contains(all, f.Signature) {
+		if !f.acceptedBy(accept) && !slices.Contains(all, f.Signature) {
 			all = append(all, f.Signature)
 		}
 	}

@@ -25,6 +25,7 @@ type Bubble struct {
 	collector collector
 	prober    prober
 	shared    sync.Map    // by type: what programs have in common
+	modeled   sync.Map    // the entries of shared that programs have created
 	over      atomic.Bool // Teardown has begun: what programs do concerns nobody
 	torn      bool        // it has ended
 	clean     bool

@@ -17,6 +17,10 @@ func (p *Process) Query(name string, do func() error) error {
 
 // Effect is Query for a change. If do returns an error, the change counts as refused, as by a row that checks a
 // fencing token. After ErrOver, do may or may not have been called.
+//
+// An Effect counts as based on the last Query of its name, so a change by another process in between is a lost update. That does
+// not apply if it visibly keeps that change in the Shared state, as an increment or an append does, and the process declares no
+// lock. Give any other atomic change a name that no Query uses.
 func (p *Process) Effect(name string, do func() error) error {
 	return p.visit(context.Background(), name, true, do)
 }
@@ -38,7 +42,7 @@ func (p *Process) visit(ctx context.Context, name string, write bool, do func() 
 		return err
 	}
 	step := p.reach(name).step(write, 0)
-	step.Apply = do
+	step.Apply, step.State = do, p.b.copyShared
 	t := p.performUntil(ctx, step)
 	if t.Outcome == record.Canceled {
 		return ctx.Err()
@@ -49,7 +53,10 @@ func (p *Process) visit(ctx context.Context, name string, write bool, do func() 
 // Shared returns the one T that all programs of a run share, initially zero: for example the table of a database
 // that the test models. Use it only inside Query and Effect, so that programs reach it over the network.
 func Shared[T any](p *Process) *T {
-	v, _ := p.b.shared.LoadOrStore(reflect.TypeFor[T](), new(T))
+	v, known := p.b.shared.LoadOrStore(reflect.TypeFor[T](), new(T))
+	if !known {
+		p.b.modeled.Store(reflect.TypeFor[T](), v)
+	}
 	return v.(*T)
 }
 

@@ -98,7 +98,7 @@ func TestLock(t *testing.T) {
 				time.Sleep(100 * time.Millisecond)
 			}
 		}
-	}, zootest.Accept("ME-belief", "true of every lock that is a lease"))
+	}, zootest.Accept("ME-belief [limitation]", "true of every lock that is a lease"))
 }
 
 // A job keeps one connection while the ensemble is redeployed, and ends with a successful write.

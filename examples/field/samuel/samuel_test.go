@@ -166,5 +166,5 @@ func TestLock(t *testing.T) {
 				time.Sleep(100 * time.Millisecond)
 			}
 		}
-	}, zootest.Accept("ME-belief", "true of every lock that is a lease"))
+	}, zootest.Accept("ME-belief [limitation]", "true of every lock that is a lease"))
 }

@@ -36,7 +36,7 @@ func TestStepDown(t *testing.T) {
 			p.Released()
 			lock.Unlock()
 		}
-	}, zootest.Accept("ME-belief", "true of every lock that is a lease"))
+	}, zootest.Accept("ME-belief [limitation]", "true of every lock that is a lease"))
 }
 
 // One node is active again and again, and loses its session each time.

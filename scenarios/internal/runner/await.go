@@ -8,6 +8,7 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 )
 
 const (
@@ -27,7 +28,7 @@ func (w *world) awaitsProgress() bool {
 // stopUnneeded tells the guests to stop that have made no declaration, so that the nodes stop changing and views can converge.
 // It spares the clients that needed selects from the history, and real processes whose connections seem to leak.
 func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
-	if len(w.unfinished()) > 0 || w.awaitsFlows() { // see awaitFinish and awaitFlows
+	if len(w.unfinished()) > 0 || declared.OpenFlows(w.Log) { // see awaitFinish and awaitFlows
 		return
 	}
 	var spared []int

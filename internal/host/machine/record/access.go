@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/fieldtree"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/kernel"
@@ -21,6 +22,8 @@ type Access struct {
 	// called at the instant at which the request arrives, and an error refuses the request. The counter
 	// then only counts the changes.
 	Apply func() error
+	// State, if set, copies the state on which Apply works.
+	State func() *fieldtree.Tree
 }
 
 // client is a process's end of the connection to the resource.
@@ -31,6 +34,7 @@ type client struct {
 	lastID    uint64
 	pending   *sent   // the request without an answer
 	abandoned []*sent // canceled writes, which may still arrive
+	queried   map[string]queried
 }
 
 // sent is a request on its way.
@@ -132,7 +136,8 @@ func (r *Recorder) Effect(q resource.Request, reply resource.Reply) {
 	}
 	if s := r.client.find(q.ID); s != nil {
 		if s.Apply != nil {
-			s.err = s.Apply()
+			atomic := r.client.applyShared(s, reply.Version)
+			r.cfg.Log.Ops[s.handle].Atomic = atomic
 		}
 		s.noteVersion(&r.cfg.Log.Ops[s.handle], reply)
 	}

@@ -63,7 +63,7 @@ func newIncarnation(c Config, n int) *Recorder {
 	if n > 1 {
 		name = fmt.Sprintf("%s, life %d", name, n)
 	}
-	r.client = client{r: r, caller: resource.NewCaller(c.Network, c.Resource)}
+	r.client = client{r: r, caller: resource.NewCaller(c.Network, c.Resource), queried: map[string]queried{}}
 	r.client.actor = c.Kernel.Register(name, &r.client)
 	return r
 }

@@ -74,6 +74,10 @@ func (r *Reader) withoutFields(text string) (declaration string, certain bool) {
 	switch usage := declarations[words[0]].usage; {
 	case strings.HasSuffix(usage, "MESSAGE") || strings.HasSuffix(usage, "[DETAILS]"):
 		return text, true
+	case strings.HasSuffix(usage, "ITEM"): // it loses the same words when it is put and when it is processed
+		_, rest := cut(text)
+		_, item := cut(rest)
+		return trimFields(text, len(text)-len(item)), true
 	case !hasData || len(words) <= start:
 		return trimFields(text, 0), true
 	case words[0] == "call" && words[2] == "put":

@@ -1,0 +1,105 @@
+package declared
+
+import (
+	"cmp"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// The checkers of barriers and queues.
+const (
+	BarrierChecker = "barriers"
+	ItemChecker    = "items"
+)
+
+// The threats under which checkers count those that lost their session.
+const (
+	HolderDeposed = "session lost while held"
+	LeaderDeposed = "session lost while leading"
+)
+
+// Count returns what a history declares. Deposed is left to the caller, because only checkers know it.
+func Count(log *history.Log) outcome.Recipes {
+	var n outcome.Recipes
+	for i := range log.Ops {
+		switch op := &log.Ops[i]; {
+		case op.Kind == history.Acquire && op.Status == history.OK:
+			n.Attempts++
+			n.Acquisitions++
+		case op.Kind == history.Acquire, op.Kind == history.Phantom:
+			n.Attempts++
+		case op.Kind == history.EffectWrite && op.Version > 0:
+			n.Updates++
+		case op.Kind == history.Observation, op.Kind == history.Operation:
+			n.OwnChecks++
+		}
+	}
+	waits := 0 // one that never ends has no operation
+	for i := range log.Facts {
+		countFact(&n, log.Facts[i].Kind)
+		if log.Facts[i].Kind == history.AcquireBegan {
+			waits++
+		}
+	}
+	n.Attempts = max(n.Attempts, waits)
+	return n
+}
+
+func countFact(n *outcome.Recipes, kind history.FactKind) {
+	switch kind {
+	case history.DeclaredNotLeader:
+		n.Candidacies++
+	case history.DeclaredLeader:
+		n.Terms++
+	case history.DeclaredArrived:
+		n.Arrivals++
+	case history.DeclaredPassed:
+		n.Passes++
+	case history.DeclaredLeaving:
+		n.Leaving++
+	case history.DeclaredLeft:
+		n.Left++
+	case history.DeclaredEnqueuing:
+		n.Puts++
+	case history.DeclaredEnqueued:
+		n.Enqueued++
+	case history.DeclaredProcessed:
+		n.Processed++
+	case history.DeclaredData, history.DeclaredChildren:
+		n.Views++
+	case history.DeclaredRegistered:
+		n.Registrations++
+	}
+}
+
+// Sum adds two counts, and changes neither. Nil stands for runs that are not about a user's recipes.
+func Sum(a, b *outcome.Recipes) *outcome.Recipes {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	return &outcome.Recipes{
+		Attempts: a.Attempts + b.Attempts, Acquisitions: a.Acquisitions + b.Acquisitions,
+		Candidacies: a.Candidacies + b.Candidacies, Terms: a.Terms + b.Terms, Deposed: a.Deposed + b.Deposed,
+		Arrivals: a.Arrivals + b.Arrivals, Passes: a.Passes + b.Passes, Leaving: a.Leaving + b.Leaving, Left: a.Left + b.Left,
+		Puts: a.Puts + b.Puts, Enqueued: a.Enqueued + b.Enqueued, Processed: a.Processed + b.Processed,
+		Views: a.Views + b.Views, Registrations: a.Registrations + b.Registrations,
+		Updates: a.Updates + b.Updates, OwnChecks: a.OwnChecks + b.OwnChecks,
+	}
+}
+
+// Nothing reports whether the programs could have declared a recipe, and declared nothing.
+func Nothing(n *outcome.Recipes) bool { return n != nil && *n == outcome.Recipes{} }
+
+// OpenFlows reports whether a run has a barrier or a queue, and has not finished waiting for them.
+func OpenFlows(log *history.Log) (open bool) {
+	for i := range log.Facts {
+		switch log.Facts[i].Kind {
+		case history.DeclaredArrived, history.DeclaredEnqueuing, history.DeclaredEnqueued:
+			open = true
+		case history.FlowsAwaited:
+			return false
+		}
+	}
+	return open
+}

@@ -1,0 +1,62 @@
+package verdict
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// Pattern selects findings, to accept or to expect them. It is a pattern of outcome.Matches, which a class may follow as reports
+// print it: "ME-belief [limitation]".
+type Pattern string
+
+// OfClass returns the pattern for the findings of a rule that have one class.
+func OfClass(rule string, class outcome.Class) Pattern {
+	return Pattern(rule + " [" + string(class) + "]")
+}
+
+func (p Pattern) split() (string, outcome.Class) {
+	for _, class := range []outcome.Class{outcome.Limitation, outcome.Misuse, outcome.Bug} {
+		if rest, ok := strings.CutSuffix(string(p), " ["+string(class)+"]"); ok {
+			return rest, class
+		}
+	}
+	return string(p), ""
+}
+
+// Rule returns the rule that the pattern begins with.
+func (p Pattern) Rule() string {
+	rest, _ := p.split()
+	rule, _, _ := strings.Cut(rest, ": ")
+	return rule
+}
+
+// Selects reports whether the pattern matches a finding. A signature that itself ends like a class still matches as a whole.
+func (p Pattern) Selects(f outcome.Finding) bool {
+	rest, class := p.split()
+	return outcome.Matches(string(p), f.Rule, f.Signature) || class == f.Class && outcome.Matches(rest, f.Rule, f.Signature)
+}
+
+// Accepts reports whether any of the patterns selects a finding.
+func Accepts(patterns []string, f outcome.Finding) bool {
+	return slices.ContainsFunc(patterns, func(p string) bool { return Pattern(p).Selects(f) })
+}
+
+// HidesBug reports whether a finding is a bug that is accepted only because its whole rule is.
+func HidesBug(patterns []string, f outcome.Finding) bool {
+	names := func(p string) bool { return p != f.Rule && Pattern(p).Selects(f) }
+	return f.Class == outcome.Bug && slices.Contains(patterns, f.Rule) && !slices.ContainsFunc(patterns, names)
+}
+
+// HiddenBug returns the warning about such a finding.
+func HiddenBug(f outcome.Finding) history.Warning {
+	return history.Warning{
+		Kind:    "bug-accepted",
+		Subject: f.Signature,
+		Message: fmt.Sprintf("the acceptance of all of %s hides a bug: %q", f.Rule, f.Signature),
+		Remedy:  fmt.Sprintf("accept only %q; if you mean to accept this bug, give its signature", OfClass(f.Rule, outcome.Limitation)),
+	}
+}

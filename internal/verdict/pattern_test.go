@@ -1,0 +1,29 @@
+package verdict_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+)
+
+func TestPatternsWithAClass(t *testing.T) {
+	bug := outcome.Finding{Rule: "r", Signature: "r: live [misuse]", Class: outcome.Bug}
+	limitation := outcome.Finding{Rule: "r", Signature: "r: expired; paused", Class: outcome.Limitation}
+	for pattern, want := range map[verdict.Pattern][2]bool{
+		"r":                       {true, true},
+		"r [limitation]":          {false, true},
+		"r [bug]":                 {true, false},
+		"r: expired [limitation]": {false, true},
+		"r: expired [bug]":        {false, false},
+		"r: live [misuse]":        {true, false},
+	} {
+		require.Equal(t, want, [2]bool{pattern.Selects(bug), pattern.Selects(limitation)}, pattern)
+		require.Equal(t, "r", pattern.Rule())
+	}
+	require.True(t, verdict.HidesBug([]string{"r [limitation]", "r"}, bug))
+	require.False(t, verdict.HidesBug([]string{"r"}, limitation))
+	require.False(t, verdict.HidesBug([]string{"r", bug.Signature}, bug))
+}

@@ -1,0 +1,44 @@
+package scenarios
+
+import (
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+)
+
+// flowCheckers are those of declared barriers and queues.
+var flowCheckers = []checkers.Checker{
+	runchecks.Named(programs.All(), declared.BarrierChecker),
+	runchecks.Named(programs.All(), declared.ItemChecker),
+}
+
+// countRecipes returns what a user's programs declared in a run. It is nil for built-in programs, and for a cluster that
+// declares no recipe, since its test is about something else.
+func (s *Scenario) countRecipes(log *history.Log, checks []outcome.Check) *outcome.Recipes {
+	if !s.unknownGuests {
+		return nil
+	}
+	n := declared.Count(log)
+	n.OwnChecks += runchecks.ClientAssertions(log)
+	hasRecipe := n != outcome.Recipes{OwnChecks: n.OwnChecks}
+	if !hasRecipe && (s.service().isCluster() || s.System.ReadyWorkload() != nil) {
+		return nil
+	}
+	// Several checkers count the same losses, and a leader may also be declared as a holder.
+	for _, c := range checks {
+		n.Deposed = max(n.Deposed, c.Threats[declared.HolderDeposed]+c.Threats[checkers.LeaseExpired], c.Threats[declared.LeaderDeposed])
+	}
+	return &n
+}
+
+// requireCompletion makes a fault-free run vacuous if it began a recipe and never completed it. Under faults that can be right,
+// so there only a hunt as a whole must complete it.
+func (set *CheckerSet) requireCompletion(out *outcome.Outcome) {
+	gaps := declared.Incomplete(out.Recipes)
+	if len(gaps) > 0 && out.Verdict == outcome.Pass && len(set.plan.Faults) == 0 && !set.plan.rules().FewerHoldRules {
+		out.Verdict, out.Reason = outcome.Vacuous, gaps[0]
+	}
+}
