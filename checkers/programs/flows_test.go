@@ -22,6 +22,9 @@ func (s *script) flow(steps string) *script {
 			s.tell(client, history.ClientStopped, "", nil)
 		case "expires":
 			s.fact(history.Fact{Kind: history.SessionExpired, Server: 1, Session: s.session[client]})
+		case "opens":
+			s.tell(client, history.DeclaredArrived, "/f", &history.Guest{Parties: 1})
+			s.flow(words[0] + " passed")
 		case "watches":
 			s.send(client, history.Op{Name: "getChildren", Path: "/f", Watches: true}, history.OK)
 		case "puts":
@@ -73,8 +76,10 @@ func TestBarrierOpens(t *testing.T) {
 	flowFinds(t, "1 arrived, 1 dies, 2 arrived, 1 arrived", "barrier-opens: nobody passes")
 	flowFinds(t, "1 arrived, 2 arrived, 2 passed, 2 returns", "barrier-opens: a party is left behind")
 	flowFinds(t, fullRound+"1 leaving, 2 leaving, 2 left", "barrier-opens: a party cannot leave")
+	flowFinds(t, "1 arrived, 2 opens", "barrier-opens: a party is left behind")
 
 	flowFinds(t, "1 arrived")
+	flowFinds(t, "2 opens, 1 arrived, 1 passed")
 	flowFinds(t, fullRound+"1 leaving")
 	flowFinds(t, fullRound+"1 dies, 1 arrived")
 	flowFinds(t, "3 arrived, "+fullRound+"1 returns")
