@@ -310,6 +310,7 @@ var Arrows = []Arrow{
 	{"scenarios/internal/runner", to("internal/host/trap internal/host/trap/budget internal/host/trap/lines internal/host/trap/program internal/host/trap/tape"), "runs commands as guests, within a budget, and from snapshots"},
 	{"scenarios/internal/runner", to("internal/host/machine internal/host/machine/fs internal/host/machine/record internal/host/machine/socket internal/histories/etcdtap"), "sets up their hosts, and follows etcd's locks in their traffic"},
 	{"scenarios/internal/runner", to("internal/host/stagger"), "starts the guests of tier A apart"},
+	{"internal/host/stagger", nil, "leaf: it only sleeps"},
 	{"scenarios/internal/runner", to("scenarios/internal/deploy scenarios/internal/driver internal/histories/workload"), "starts the roles of a file in order, and runs its workload"},
 	{"scenarios/internal/runner", to("client client/native client/record history/tap scenarios/internal/frames sim/proc wire"), "built-in programs are coroutines, and what they ask of their clients is recorded"},
 	{"scenarios/internal/runchecks", to("checkers checkers/programs clock history history/outcome scenarios/internal/traceback"), "checks how a run ended, and gives the finding of a panic its stack"},
