@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -47,8 +48,9 @@ func (u Unfired) String() string {
 // although the scenario has them among its defaults.
 func (f Faults) Unfired(alsoAsked ...fault.Kind) (all []Unfired) {
 	kinds, anyFired := slices.Clone(alsoAsked), false
-	for kind, t := range f.All {
-		kinds, anyFired = append(kinds, fault.Kind(kind)), anyFired || t.Fired > 0
+	for _, kind := range slices.Sorted(maps.Keys(f.All)) {
+		kinds = append(kinds, fault.Kind(kind))
+		anyFired = anyFired || f.All[kind].Fired > 0
 	}
 	slices.Sort(kinds)
 	for _, kind := range slices.Compact(kinds) {
