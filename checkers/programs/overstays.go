@@ -133,6 +133,11 @@ func (q *queues) pastSession(g, rival *grant) []overstay {
 	if rival == nil && (n != g.node || n.deleted < g.start) { // nothing shows that the hold depends on this node
 		return nil
 	}
+	if n == g.node {
+		if _, read := q.successor(g); read != nil { // it was connected, in a new session: see checkReplaced
+			return nil
+		}
+	}
 	hello := last(q.requestsBetween(g.client, 0, checkers.Endless), func(op *history.Op) bool {
 		return isHandshake(op) && op.Session == n.session && op.Status == history.OK && op.Detail != nil
 	})
