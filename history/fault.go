@@ -25,6 +25,8 @@ type Fault struct {
 	On  string     `json:"on,omitempty"` // the trigger: the fault began at the Nth event On, of Of
 	Nth int        `json:"nth,omitempty"`
 	Of  Target     `json:"of,omitzero"`
+	// Request is the class of requests to which the trigger was narrowed.
+	Request string `json:"request,omitempty"`
 
 	Extra     clock.Span    `json:"extra,omitempty"`
 	Shift     time.Duration `json:"shift,omitempty"`

@@ -7,6 +7,9 @@ func (f *Fault) String() string {
 	s := "at " + f.At.String()
 	if f.On != "" {
 		s += " on " + f.On
+		if f.Request != "" {
+			s += " [" + f.Request + "]"
+		}
 		if f.Of.Kind != "" {
 			s += " of " + f.Of.String()
 		}

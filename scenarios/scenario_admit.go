@@ -210,6 +210,8 @@ func (s *Scenario) admitOptional(p *Plan) error {
 		switch {
 		case !s.hasGuestClients() && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
+		case (c.Request != "" || c.On == fault.OnWaiting) && (!s.hasGuestClients() || s.service().Decode == nil):
+			return fmt.Errorf("faults[%d]: %s: that needs guests as clients of ZooKeeper, and scenario %s has none", i, c, s.Name)
 		case p.GuestServers && c.Kind.IsOptional() && !ofDNS:
 			return fmt.Errorf("faults[%d]: %s needs the built-in servers, and those of scenario %s are guests", i, c.Kind, s.Name)
 		}

@@ -7,7 +7,8 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// ClientDid counts an event of a client that the world cannot see by itself, such as fault.OnRequest.
+// ClientDid counts an event of a client that the world cannot see by itself, such as fault.OnRequest. For a clause
+// with a Request, the event is its On, a space, and that Request.
 func (w *World) ClientDid(client int, event string) {
 	w.happened(event, fault.End{Kind: "client", Index: client})
 }

@@ -106,6 +106,7 @@ func (s *Strike) Do(c fault.Clause) bool {
 func (s *Strike) part(c fault.Clause) fault.Clause {
 	now, own := s.world.Kernel.Now(), s.order
 	c.At, c.Who, c.On, c.Of, c.Nth = clock.Span(now), own.Who, "", fault.Who{}, 0
+	c.Request = ""
 	if c.Who == fault.It() {
 		c.Who = fault.Who{Kind: own.it.Kind, Index: own.it.Index}
 	}

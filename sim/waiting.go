@@ -20,6 +20,7 @@ type waiting struct {
 	applied []int64                // by server; kept only if somebody waits for unapplied
 
 	broken map[int]history.PartialMessage // by clause: the message inside which it has broken a connection
+	terms  terms
 }
 
 func newWaiting(clauses []fault.Clause) waiting {
@@ -31,7 +32,11 @@ func newWaiting(clauses []fault.Clause) waiting {
 		if v.on == nil {
 			v.on, v.held, v.resets = map[string][]int{}, map[int]*heldGoroutine{}, map[int]clock.Instant{}
 		}
-		v.on[c.On] = append(v.on[c.On], i)
+		event := c.On
+		if c.Request != "" {
+			event += " " + c.Request
+		}
+		v.on[event] = append(v.on[event], i)
 	}
 	return v
 }
@@ -48,7 +53,7 @@ func (v *waiting) any(events ...string) bool {
 
 // watch asks to be told of what somebody waits for, and of nothing else.
 func (w *World) watch() {
-	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching) {
+	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching, fault.OnHolding) {
 		w.Log.Watch = w.returned
 	}
 	if w.waiting.any(fault.OnReplying) {
@@ -131,6 +136,9 @@ func (w *World) compareApplied(server int, f history.Fact) {
 // happened counts an event, and begins the clauses for which it was the one they waited
 // for, in an event of their own at this instant.
 func (w *World) happened(on string, it fault.End) {
+	if on == fault.OnAcquire && w.awaitsHolder() {
+		w.termBegan(it.Index)
+	}
 	for _, i := range w.waiting.on[on] {
 		e := w.ledger[i]
 		if w.healed || w.Kernel.Now() < w.due(e.Clause) || !w.concerns(e.Clause, it) {

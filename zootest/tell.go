@@ -7,12 +7,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"testing"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -170,6 +172,9 @@ func clean(s campaign.Summary) string {
 	}
 	if s.Canary != nil {
 		printable.Fprintf(&b, "\nCanary: %v.", s.Canary)
+	}
+	for _, line := range caveats.Lines(s.Aimed, testing.Verbose()) {
+		printable.Fprintf(&b, "\n%s", line)
 	}
 	b.WriteString("\nPreconditions of the rules, and how often each was reached:")
 	occurred, never := s.Endangered()

@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -43,6 +44,7 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 	printRecovery(w, s)
 	fmt.Fprintln(w)
 	printScope(w, s)
+	printAimed(w, s, true)
 	s.VerdictCard(found).Write(w)
 	printGaps(w, s)
 }
@@ -77,6 +79,7 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 	t.Flush()
 	if s.Findings == 0 {
 		printScope(w, s)
+		printAimed(w, s, false)
 		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
 	}
 	switch {
@@ -121,6 +124,13 @@ func printWarnings(w io.Writer, s campaign.Summary) {
 // printScope says what a hunt that found nothing has checked of real processes.
 func printScope(w io.Writer, s campaign.Summary) {
 	for _, line := range s.Scope.Lines() {
+		printable.Fprintf(w, "%s\n", line)
+	}
+}
+
+// printAimed says which steps of a recipe have met which caveats.
+func printAimed(w io.Writer, s campaign.Summary, verbose bool) {
+	for _, line := range caveats.Lines(s.Aimed, verbose) {
 		printable.Fprintf(w, "%s\n", line)
 	}
 }

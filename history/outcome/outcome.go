@@ -157,6 +157,8 @@ type FaultCount struct {
 	Seen int `json:"seen,omitempty"`
 	// Pattern is that of the fault in the plan.
 	Pattern string `json:"pattern,omitempty"`
+	// Request is the class of requests that the fault waited for: by its name, if one has triggered it.
+	Request string `json:"request,omitempty"`
 }
 
 // Totals sums lines of ledgers.
@@ -201,6 +203,8 @@ type Outcome struct {
 	Unchecked []Unchecked `json:"unchecked,omitempty"`
 	// Marks counts how often the run reached each rare branch that a campaign must reach.
 	Marks map[string]int `json:"marks,omitempty"`
+	// Aimed counts, for each step of a ZooKeeper recipe and each caveat that it has, the faults that fired there.
+	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Processes names the roles of the servers and clients, if they have any.
 	Processes *Processes `json:"processes,omitempty"`
 	// Declared is what the real processes of each role declared, with the tallies of their assertions.

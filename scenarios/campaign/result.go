@@ -97,6 +97,8 @@ type Run struct {
 	Asked map[string]outcome.Totals `json:"asked,omitzero"`
 	// Patterns says how many faults of each pattern of the plan have fired.
 	Patterns map[string]int `json:"patterns,omitempty"`
+	// Aimed is that of the outcome.
+	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
@@ -237,7 +239,7 @@ func recordOf(j job, a worker.Answer) Run {
 		x.Faults[f.Kind] = t
 	}
 	x.recordAsked(j.scenario, out.Faults)
-	x.Patterns = firedByPattern(out.Faults)
+	x.Patterns, x.Aimed = firedByPattern(out.Faults), out.Aimed
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class})
 	}

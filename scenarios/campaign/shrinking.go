@@ -34,14 +34,15 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	s := &shrinking{Triager: t, found: f, signature: signature}
 	s.smallest.Store(f.Original)
 	s.finest = sync.OnceValue(s.finestSignature)
+	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
+	f.shrunkTo(f.Original)
+	start := s.nameRequests(fails)
 	search, budget := scenarios.Shrink, max(t.Runs, t.mostRuns)
 	if t.Quick {
 		search = scenarios.ShrinkQuickly
-		s.ahead = newLookahead(t.Pool.Size(), budget, s.run, func(fails func(*scenarios.Plan) bool, runs int) { search(f.Original, fails, runs) })
+		s.ahead = newLookahead(t.Pool.Size(), budget, s.run, func(fails func(*scenarios.Plan) bool, runs int) { search(start, fails, runs) })
 	}
-	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
-	f.shrunkTo(f.Original)
-	f.Plan, _ = search(f.Original, fails, budget)
+	f.Plan, _ = search(start, fails, budget)
 	if s.ahead != nil {
 		s.ahead.wait()
 		s.ahead = nil

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -59,6 +60,8 @@ type Summary struct {
 	Seeds map[string][]scenarios.Seed `json:"seeds,omitempty"`
 	// Patterns counts the runs and findings of each pattern of faults.
 	Patterns map[string]reports.PatternCount `json:"patterns,omitempty"`
+	// Aimed is the sum of Outcome.Aimed.
+	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Warnings are about the test: first those of the hunt as a whole, then those of its runs.
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 
@@ -137,6 +140,7 @@ func (s *Summary) add(x Run, accept []string) {
 			own.violated[f.Rule] = true
 		}
 	}
+	s.Aimed = caveats.Sum(s.Aimed, x.Aimed)
 	s.judged(x)
 	s.countPatterns(x, accept)
 	s.Survey.add(x, accept)

@@ -20,6 +20,10 @@ type Clause struct {
 	On  string `json:"on,omitempty"`
 	Nth int    `json:"nth,omitempty"`
 	Of  Who    `json:"of,omitzero"`
+	// Request narrows OnRequest, OnReplying and OnReply to one class of ZooKeeper requests: an operation with the shape of its
+	// path, as in "delete:/lock/*", or "#3" for the third class that appears in the run. A Reset of that client then always
+	// loses the request at OnRequest, and the reply at OnReplying.
+	Request string `json:"request,omitempty"`
 
 	Shift     Signed `json:"shift,omitempty"`     // Shift
 	Percent   int    `json:"percent,omitempty"`   // Percent

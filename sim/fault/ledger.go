@@ -44,7 +44,7 @@ func (l Ledger) Counts() []outcome.FaultCount {
 	out := make([]outcome.FaultCount, len(l))
 	for i, e := range l {
 		out[i] = outcome.FaultCount{Clause: e.Clause.String(), Kind: string(e.Clause.Kind), Armed: 1, Fired: e.Fired, Mattered: e.mattered(), Refused: e.Refused}
-		out[i].Pattern = e.Clause.Pattern
+		out[i].Pattern, out[i].Request = e.Clause.Pattern, e.Clause.Request
 		if e.Seen < e.Clause.Nth {
 			out[i].Seen = e.Seen
 		}

@@ -22,7 +22,7 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 		add(func(d *Clause) { d.Who = w })
 	}
 	if c.Waits() {
-		add(func(d *Clause) { d.On, d.Of, d.Nth = "", Who{}, 0 })
+		add(func(d *Clause) { d.On, d.Of, d.Nth, d.Request = "", Who{}, 0, "" })
 		add(func(d *Clause) { d.Of = Who{} })
 	}
 	add(func(d *Clause) { d.For = half(c.For) })

@@ -33,6 +33,9 @@ func (c Clause) String() string {
 	s := "at " + c.At.String()
 	if c.On != "" {
 		s += " on " + c.On
+		if c.Request != "" {
+			s += " [" + c.Request + "]"
+		}
 		if c.Of != (Who{}) {
 			s += " of " + c.Of.String()
 		}
@@ -145,6 +148,14 @@ func (p *parser) span(key string, to *clock.Span) {
 
 func (p *parser) trigger(on string) {
 	p.c.On = on
+	if len(p.words) > 0 && strings.HasPrefix(p.words[0], "[") {
+		word, _ := p.word()
+		class, closed := strings.CutSuffix(word[1:], "]")
+		if !closed || class == "" {
+			p.fail(fmt.Errorf("%q is not a class of requests in brackets, such as [delete:/lock/*]", word))
+		}
+		p.c.Request = class
+	}
 	if len(p.words) > 0 && p.words[0] == "of" {
 		p.words = p.words[1:]
 		p.c.Of = p.who()

@@ -60,6 +60,8 @@ var events = []Event{
 	{OnWatching, "a guest has set a watch, and is about to wait for it", AClient},
 	{OnAuthenticating, "a guest has sent its credentials", AClient},
 	{OnRewatching, "a guest has reconnected, and asks for its watches to be restored", AClient},
+	{OnHolding, "a client has held a lock or led for three quarters of the previous term, or for a quarter of a session", AClient},
+	{OnWaiting, "a guest waits for a ZooKeeper watch, and another has begun to wait behind it", AClient},
 	{OnDiskCall, "crash point: a guest is about to change or sync its disk (tier B)", AServer | AClient},
 	{OnRenamed, "crash point: a guest has just renamed or deleted a file on its disk (tier B)", AServer | AClient},
 	{OnNetWrite, "crash point: a guest is about to write to a connection (tier B)", AServer | AClient},
@@ -85,6 +87,9 @@ func (c Clause) Waits() bool { return c.On != "" }
 
 // validateTrigger says what is wrong with On, Of and Nth, if anything is.
 func (c Clause) validateTrigger() error {
+	if err := c.validateRequest(); err != nil {
+		return err
+	}
 	e, ok := event(c.On)
 	switch {
 	case c.On == "" && c.Nth != 0, c.On != "" && c.Nth < 1:

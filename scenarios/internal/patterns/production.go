@@ -15,6 +15,7 @@ var deposedHolder = &Pattern{
 	Summary: "A client that has just declared a lock or leadership loses its session.",
 	Needs:   []Need{needsZooKeeper, needsDefaults},
 	Share:   oneIn(2),
+	Unless:  expiriesInTurn,
 	Draw:    deposeHolder,
 }
 
@@ -38,7 +39,8 @@ var lostSession = &Pattern{
 	Name:    "lost-session",
 	Summary: "A client loses its session at any time, or while it waits for a watch, authenticates or restores its watches.",
 	Needs:   []Need{needsZooKeeper, needsDefaults},
-	Share:   oneIn(3),
+	Share:   Share{2, 3},
+	Unless:  lostRequests,
 	Draw:    adds(drawer.endSession),
 }
 
@@ -109,16 +111,17 @@ func (d drawer) disturbDNS() []fault.Clause {
 	return []fault.Clause{c, {Kind: fault.Reset, Who: c.Who, At: c.At}}
 }
 
-// sweepLength is the greatest n of a sweep. The 200 seeds of a default hunt cover half of it.
+// sweepLength is the greatest n of a sweep. The 200 seeds of a default hunt cover a third of it.
 const sweepLength = 64
 
 var resetSweep = &Pattern{
 	Name: "reset-sweep",
 	Summary: "Each client's connection is reset after its n-th request or reply, or after the n-th commit. " +
 		"Its turns take n from 1 to 64.",
-	Needs: []Need{needsZooKeeper, needsDefaults},
-	Share: oneIn(2),
-	Draw:  sweepResets,
+	Needs:  []Need{needsZooKeeper, needsDefaults},
+	Share:  Share{3, 4},
+	Unless: expiriesInTurn,
+	Draw:   sweepResets,
 }
 
 // sweepResets includes commits because a write has then taken effect, and its reply is still to come.

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -40,12 +41,14 @@ type world struct {
 	claims       claims
 	warnings     []history.Warning
 	tape         *tape.Session // nil without snapshots
+	faultsOver   bool          // the time for faults has passed
 	finished     bool          // it has been judged
 	backingOff   bool          // a connection waits for a delayed retransmission
 	keepsHistory bool
 	debugging    trap.Debugging
 	exchanges    exchanges           // of the clients of a cluster, if it does
 	packets      *capture.Recorder   // nil: traffic is not captured
+	requests     *caveats.Observer   // nil unless guests use ZooKeeper
 	tallies      bool                // crash points are counted
 	sampler      *divergence.Sampler // nil: nobody looks
 }

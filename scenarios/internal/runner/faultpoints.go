@@ -78,6 +78,7 @@ func (w *world) connect(spec *guest.Spec) {
 			return nil
 		}
 	}
+	w.observeRequests(spec)
 }
 
 func isOptional(c fault.Clause) bool { return c.Kind.IsOptional() }

@@ -71,6 +71,7 @@ func (w *world) proceed(err error, o Options) (out *outcome.Outcome, clean bool)
 	if err == nil {
 		err = w.awaitScaledFaults()
 	}
+	w.faultsOver = true
 	if err == nil {
 		err = w.awaitRetransmissions()
 	}
@@ -176,6 +177,7 @@ func (w *world) judge(log *history.Log) *outcome.Outcome {
 	out := newOutcome(w.scenario, w.plan)
 	out.Digest, out.Events, out.VirtualNS = w.digest(), w.Kernel.Events(), int64(w.Kernel.Now())
 	out.Faults, out.Calls, out.Endings, out.Declared = w.Ledger().Counts(), w.trappedCalls(), w.endings(), w.declared()
+	out.Aimed = w.aimedPairs(log)
 	w.describeStart(log, out)
 	w.service.Judge(log, out)
 	return out

@@ -111,6 +111,9 @@ func (s tcp) write(b []byte) {
 	if s.tap != nil {
 		s.tap.Sent(s.st.cfg.Kernel.Now(), b)
 	}
+	if loses(s.tap) {
+		return
+	}
 	if s.full = !s.st.cfg.Host.Send(s.conn, b); s.full {
 		s.st.reprobe()
 	}
@@ -202,12 +205,16 @@ func (s tcp) received(b []byte) {
 		s.fail(syscall.ECONNRESET)
 		return
 	}
-	s.in.write(b)
 	if s.tap != nil {
-		if s.tap.Got(cfg.Kernel.Now(), b); cfg.Reset != nil && cfg.Reset() {
-			s.fail(syscall.ECONNRESET)
-			return
-		}
+		s.tap.Got(cfg.Kernel.Now(), b)
+	}
+	if loses(s.tap) {
+		return
+	}
+	s.in.write(b)
+	if s.tap != nil && cfg.Reset != nil && cfg.Reset() {
+		s.fail(syscall.ECONNRESET)
+		return
 	}
 	if s.in.size >= s.receiveLimit() && !s.paused {
 		s.paused = true

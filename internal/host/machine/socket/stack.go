@@ -54,6 +54,18 @@ type Tap interface {
 	Broken(at clock.Instant)
 }
 
+// LossyTap is a Tap that can trigger a reset of its connection.
+type LossyTap interface {
+	Tap
+	// Lost reports whether the bytes that it saw last, and all later ones, are lost to a reset at this instant.
+	Lost() bool
+}
+
+func loses(t Tap) bool {
+	lossy, ok := t.(LossyTap)
+	return ok && lossy.Lost()
+}
+
 // Stack is the sockets of a host during one incarnation. The owner of the host must pass it NetEvent and PeerClosedWrite.
 type Stack struct {
 	cfg     Config

@@ -182,6 +182,6 @@ func (w World) timed(c fault.Clause, key rng.Key) fault.Clause {
 	if c.At == 0 {
 		c.At = clock.Span(time.Duration(key.Of("at").Between(w.From.Milliseconds(), max(w.From, w.Until).Milliseconds())) * time.Millisecond)
 	}
-	c.On, c.Of, c.Nth = "", fault.Who{}, 0
+	c.On, c.Of, c.Nth, c.Request = "", fault.Who{}, 0, ""
 	return c
 }

@@ -1,0 +1,155 @@
+package caveats
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// The caveats, and the targets that are no class of requests. They are keys in stored JSON.
+const (
+	lostRequest    = "lost request"
+	lostReply      = "lost reply"
+	lostConnection = "lost connection" // of a holder or a waiter, which has no request under way
+	expiry         = "expiry"
+	cutOff         = "cut off"
+
+	holder = "holder"
+	waiter = "waiter"
+)
+
+// Pairs counts how often each target met each caveat. A pair that was possible and did not fire has the count 0.
+type Pairs map[string]map[string]int
+
+// mostTargets bounds the pairs of a program whose paths have no common shapes.
+const mostTargets = 200
+
+func (p Pairs) add(target string, n int, caveats ...string) {
+	if p[target] == nil {
+		if len(p) >= mostTargets {
+			return
+		}
+		p[target] = map[string]int{}
+	}
+	for _, c := range caveats {
+		p[target][c] += n
+	}
+}
+
+// Pairs returns the pairs of the run, or nil if it had no request. Session returns a client's session timeout.
+func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duration) Pairs {
+	if len(o.classes.all) == 0 {
+		return nil
+	}
+	p := Pairs{}
+	if hasHolder(log) {
+		p.add(holder, 0, lostConnection, expiry, cutOff)
+	}
+	if o.line.formed {
+		p.add(waiter, 0, lostConnection, expiry, cutOff)
+	}
+	for _, c := range o.classes.all {
+		p.add(c.name, 0, lostRequest, cutOff)
+		if c.answered {
+			p.add(c.name, 0, expiry)
+		}
+		if c.losable {
+			p.add(c.name, 0, lostReply)
+		}
+	}
+	for _, s := range log.FaultSpans() {
+		target := targetOf(s.On.Fault)
+		if target == "" || s.On.Hosts == nil || len(s.On.Hosts.Clients) != 1 {
+			continue
+		}
+		if caveat := caveatOf(s, session); caveat != "" {
+			p.add(target, 1, caveat)
+		}
+	}
+	return p
+}
+
+func hasHolder(log *history.Log) bool {
+	for i := range log.Ops {
+		if log.Ops[i].Kind == history.Acquire && log.Ops[i].Status == history.OK {
+			return true
+		}
+	}
+	for i := range log.Facts {
+		if log.Facts[i].Kind == history.DeclaredLeader {
+			return true
+		}
+	}
+	return false
+}
+
+func targetOf(f *history.Fault) string {
+	switch f.On {
+	case fault.OnHolding:
+		return holder
+	case fault.OnWaiting:
+		return waiter
+	}
+	return f.Request
+}
+
+// caveatOf returns what a fault has done to its client, or "". A partition counts only if it really outlasted the session.
+func caveatOf(s history.FaultSpan, session func(client int) time.Duration) string {
+	switch f := s.On.Fault; fault.Kind(f.Kind) {
+	case fault.Expire:
+		return expiry
+	case fault.Cut, fault.Isolate:
+		if s.End().Sub(s.On.At) > session(s.On.Hosts.Clients[0]) {
+			return cutOff
+		}
+	case fault.Reset:
+		return lostByReset[f.On]
+	}
+	return ""
+}
+
+var lostByReset = map[string]string{
+	fault.OnRequest: lostRequest, fault.OnReplying: lostReply, fault.OnHolding: lostConnection, fault.OnWaiting: lostConnection,
+}
+
+// Sum adds the pairs of a run to those of a hunt, which may be nil, and returns the result.
+func Sum(sum, more Pairs) Pairs {
+	if sum == nil && len(more) > 0 {
+		sum = Pairs{}
+	}
+	for _, target := range slices.Sorted(maps.Keys(more)) {
+		for _, caveat := range slices.Sorted(maps.Keys(more[target])) {
+			sum.add(target, more[target][caveat], caveat)
+		}
+	}
+	return sum
+}
+
+// Lines says how many pairs have fired, and with verbose which have not. It returns nothing if no fault was aimed.
+func Lines(p Pairs, verbose bool) []string {
+	var others []string
+	fired, all := 0, 0
+	for _, target := range slices.Sorted(maps.Keys(p)) {
+		missed := slices.DeleteFunc(slices.Sorted(maps.Keys(p[target])), func(c string) bool { return p[target][c] > 0 })
+		all += len(p[target])
+		fired += len(p[target]) - len(missed)
+		if len(missed) > 0 {
+			others = append(others, fmt.Sprintf("  %s: %s", target, strings.Join(missed, ", ")))
+		}
+	}
+	line := fmt.Sprintf("Aimed faults: %d of %d pairs of a recipe's step and a caveat fired", fired, all)
+	switch {
+	case fired == 0:
+		return nil
+	case fired == all:
+		return []string{line + "."}
+	case !verbose:
+		return []string{line + "; -v lists the others."}
+	}
+	return append([]string{line + ". These did not:"}, others...)
+}

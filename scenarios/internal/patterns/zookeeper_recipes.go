@@ -1,0 +1,199 @@
+package patterns
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// These patterns aim at the steps of a recipe. A plan applies one caveat to many steps, because caveats hide each other: an
+// expiry removes the node that a lost reply has left behind. So the first six rows divide all seeds among themselves.
+
+const (
+	// classesPerPlan is how many classes of requests a plan aims at. A fault for a class that the run lacks does nothing.
+	classesPerPlan = 16
+	// firstTurns of a pattern are systematic and dense. Later ones vary more, for programs that do not survive a dense plan.
+	firstTurns = 4
+)
+
+var needsRecipe = []Need{needsZooKeeper, needsDefaults, needsClients}
+
+var lateHolder = &Pattern{
+	Name:    "late-holder",
+	Summary: "Late in its term, a holder or leader is cut off, expired or disconnected; or it is isolated between a read and a write.",
+	Needs:   needsRecipe,
+	Share:   oneIn(5),
+	Draw:    aimAtHolder,
+}
+
+func aimAtHolder(d *Draft) {
+	d.spareSessions()
+	on := func(event string, nth int, kind fault.Kind) { d.Add(d.drawer().caveat(kind, event, nth)) }
+	nth := 1
+	if d.Turn >= firstTurns {
+		nth = d.drawer().nth(4)
+	}
+	switch d.Turn % 4 {
+	case 0:
+		on(fault.OnHolding, nth, fault.Cut)
+	case 1:
+		on(fault.OnRead, nth, fault.Isolate)
+		on(fault.OnHolding, nth, fault.Reset)
+	case 2:
+		on(fault.OnAcquire, nth, fault.Cut) // for work that takes less than the estimate of a term
+	case 3:
+		on(fault.OnHolding, nth, fault.Expire)
+		on(fault.OnRead, nth+3, fault.Isolate)
+	}
+}
+
+var lostReplies = &Pattern{
+	Name:    "lost-replies",
+	Summary: "A request of each [class](#aiming-at-a-recipe) takes effect, and its reply is lost.",
+	Needs:   needsRecipe,
+	Share:   oneIn(4),
+	Unless:  lateHolder,
+	Draw:    func(d *Draft) { d.loseEach(fault.OnReplying) },
+}
+
+var lostRequests = &Pattern{
+	Name:    "lost-requests",
+	Summary: "A request of each class is lost.",
+	Needs:   needsRecipe,
+	Share:   oneIn(6),
+	Unless:  lostReplies,
+	Draw:    func(d *Draft) { d.loseEach(fault.OnRequest) },
+}
+
+// loseEach resets a connection at a request of each class. Sometimes it also loses the next of that class, which may be the retry.
+func (d *Draft) loseEach(event string) {
+	d.spareSessions()
+	for _, c := range d.atClasses(fault.Reset, event, 1) {
+		d.Add(c)
+		if d.Key.Of("again").Of(c.Request).Chance(1, 4) {
+			c.Nth++
+			d.Add(c)
+		}
+	}
+}
+
+var expiriesInTurn = &Pattern{
+	Name:    "expiries-in-turn",
+	Summary: "The session of each client expires, one after the other.",
+	Needs:   needsRecipe,
+	Share:   oneIn(5),
+	Unless:  lostRequests,
+	Draw:    expireInTurn,
+}
+
+// expireInTurn leaves no client that could stand in for those that never recover from an expiry.
+func expireInTurn(d *Draft) {
+	d.spareSessions()
+	start := time.Duration(d.drawer().span("start", d.Menu.Until/4, d.Menu.Until/2))
+	gap := (max(0, d.Menu.Until-start) / time.Duration(max(1, d.Clients-1))).Truncate(time.Millisecond)
+	first := int(d.Key.Of("first").Below(uint64(d.Clients)))
+	for i := range d.Clients {
+		who := fault.Client(1 + (first+i)%d.Clients)
+		d.Add(fault.Clause{Kind: fault.Expire, Who: who, At: clock.Span(start + time.Duration(i)*gap)})
+	}
+}
+
+var expiryAfterRequests = &Pattern{
+	Name:    "expiry-after-requests",
+	Summary: "A session expires just after a request, for every second class.",
+	Needs:   needsRecipe,
+	Share:   oneIn(2),
+	Unless:  expiriesInTurn,
+	Draw:    func(d *Draft) { d.Add(d.atClasses(fault.Expire, fault.OnReply, 2)...) },
+}
+
+var cutAtRequests = &Pattern{
+	Name:    "cut-at-requests",
+	Summary: "A client is cut off at a request for longer than its session, for every fourth class.",
+	Needs:   needsRecipe,
+	Share:   always,
+	Unless:  expiryAfterRequests,
+	Draw: func(d *Draft) {
+		d.Add(d.atClasses(fault.Cut, rng.Pick(d.Key.Of("on"), fault.OnRequest, fault.OnReply), 4)...)
+	},
+}
+
+var middleWaiter = &Pattern{
+	Name:    "middle-waiter",
+	Summary: "A waiter that has another behind it is expired, cut off or disconnected.",
+	Needs:   needsRecipe,
+	Share:   oneIn(2),
+	Unless:  lostRequests,
+	Draw:    aimAtWaiter,
+}
+
+// aimAtWaiter prefers expiries, because only those remove a waiter before a short term ahead of it is over.
+func aimAtWaiter(d *Draft) {
+	kind := []fault.Kind{fault.Expire, fault.Cut, fault.Expire, fault.Reset}[d.Turn%4]
+	d.Add(d.drawer().caveat(kind, fault.OnWaiting, 1))
+	d.Add(d.drawer().caveat(fault.Expire, fault.OnWaiting, 1+d.drawer().nth(4)))
+}
+
+var lateRequests = &Pattern{
+	Name:    "late-requests",
+	Summary: "A request of each class is delayed, so that other clients act between it and the one before.",
+	Needs:   needsRecipe,
+	Share:   oneIn(4),
+	Unless:  lateHolder,
+	Draw:    delayRequests,
+}
+
+func delayRequests(d *Draft) {
+	for _, c := range d.atClasses(fault.Cut, fault.OnRequest, 1) {
+		c.For = drawer{d.Menu, d.Key.Of(c.Request)}.span("delay", d.Menu.Session/100, d.Menu.Session/5)
+		d.Add(c)
+	}
+}
+
+// atClasses returns a fault for every stride-th class of requests. Consecutive turns take the other classes. A class alternates
+// between its first request, which may be its only one, and a later one, which meets a recipe that is under way.
+func (d *Draft) atClasses(kind fault.Kind, event string, stride uint64) (all []fault.Clause) {
+	classes, oneIn := uint64(classesPerPlan), uint64(1)
+	if d.Turn >= firstTurns {
+		oneIn = rng.Pick[uint64](d.Key.Of("density"), 1, 1, 2, 3)
+		classes *= oneIn // a sparse plan has room for the classes of a large program
+	}
+	for class := d.Turn % stride; class < classes; class += stride {
+		own := drawer{d.Menu, d.Key.Int(class)}
+		if !own.key.Of("chosen").Chance(1, oneIn) {
+			continue
+		}
+		c := own.caveat(kind, event, 1)
+		c.Request = caveats.Numbered(int(class) + 1)
+		switch first := (class/stride+d.Turn/stride)%2 == 0; {
+		case first:
+		case own.key.Of("timed").Chance(1, 3):
+			c.At = own.at()
+		default:
+			c.Nth += own.nth(4)
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// caveat returns a fault of the client that has an event. A partition lasts until the session has expired, another client has
+// taken over, and the first has had the time to notice.
+func (d drawer) caveat(kind fault.Kind, event string, nth int) fault.Clause {
+	c := fault.Clause{Kind: kind, Who: fault.It(), On: event, Nth: nth}
+	if kind == fault.Cut || kind == fault.Isolate {
+		c.For, c.Scaled = d.span("for", d.Session*3/2+time.Second, d.Session*7/4+time.Second), true
+	}
+	return c
+}
+
+// spareSessions removes the basic faults that are long enough to end a session, or to keep the servers from ending one.
+// Half of the later turns keep them, so that the pattern meets them too.
+func (d *Draft) spareSessions() {
+	if d.Turn < firstTurns || d.Key.Of("calm").Chance(1, 2) {
+		d.Remove(func(c fault.Clause) bool { return basic.drew(c) && time.Duration(c.For) > d.Menu.Session/4 })
+	}
+}

@@ -1,0 +1,27 @@
+package fault
+
+import (
+	"fmt"
+	"regexp"
+)
+
+// The events of a client's place in a recipe.
+const (
+	OnHolding = "holding"
+	OnWaiting = "waiting"
+)
+
+// requestClass matches the values of Clause.Request.
+var requestClass = regexp.MustCompile(`^(#[1-9][0-9]*|[a-z][A-Za-z0-9]*(\+watch)?(:/[-A-Za-z*/]*)?)$`)
+
+func (c Clause) validateRequest() error {
+	switch {
+	case c.Request == "":
+		return nil
+	case c.On != OnRequest && c.On != OnReplying && c.On != OnReply:
+		return fmt.Errorf("%s: only the triggers request, replying and reply take a class of requests, such as %q", c.Kind, c.Request)
+	case !requestClass.MatchString(c.Request):
+		return fmt.Errorf("%s: %q is no class of requests, such as #3, multi or exists+watch:/lock/*", c.Kind, c.Request)
+	}
+	return nil
+}
