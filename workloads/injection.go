@@ -15,6 +15,8 @@ type Injection struct {
 	Nth  int           `json:"nth"`
 	Kind InjectionKind `json:"kind"`
 	For  clock.Span    `json:"for,omitempty"` // throttle: for how long all later requests fail too; delay: for how long it waits
+	// Call, if set, makes Nth count from the start of that call of the operation. In a turn under a lock, 2 is the release.
+	Call int `json:"call,omitempty"`
 }
 
 // InjectionKind says how a request fails.
@@ -28,15 +30,16 @@ const (
 	LoseReply   InjectionKind = "lose-reply"   // the connection breaks after it is carried out
 	Resend      InjectionKind = "resend"       // the same, and the client sends it again by itself
 	Delay       InjectionKind = "delay"        // it is sent late, so that other clients act between it and the one before
+	GiveUp      InjectionKind = "give-up"      // the context of its call ends, For after it is sent; without For, just before
 )
 
 // InjectionKinds returns all kinds.
 func InjectionKinds() []InjectionKind {
-	return []InjectionKind{Refuse, Throttle, LoseRequest, LoseReply, Resend, Delay}
+	return []InjectionKind{Refuse, Throttle, LoseRequest, LoseReply, Resend, Delay, GiveUp}
 }
 
 // Lasts reports whether an injection of the kind has a For.
-func (k InjectionKind) Lasts() bool { return k == Throttle || k == Delay }
+func (k InjectionKind) Lasts() bool { return k == Throttle || k == Delay || k == GiveUp }
 
 // LongestInjection keeps injections well below the time limits of the checkers.
 const LongestInjection = 250 * time.Millisecond
@@ -45,6 +48,8 @@ func (i Injection) validate() error {
 	switch {
 	case i.Nth < 1:
 		return fmt.Errorf("nth is %d; it must be at least 1", i.Nth)
+	case i.Call < 0:
+		return fmt.Errorf("call is %d; calls count from 1", i.Call)
 	case !slices.Contains(InjectionKinds(), i.Kind):
 		return fmt.Errorf("kind is %q; it must be one of %q", i.Kind, InjectionKinds())
 	case i.For != 0 && !i.Kind.Lasts():

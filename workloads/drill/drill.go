@@ -97,6 +97,10 @@ func (u *user) did(op history.Op, within clock.Span, do func(ctx context.Context
 	ended := u.Began(op)
 	ctx, cancel := u.within(within)
 	defer cancel()
+	limit := &deadline{began: u.Now(), after: time.Duration(within), cancel: cancel}
+	if u.in != nil && within > 0 {
+		ctx = context.WithValue(ctx, deadlineKey{}, limit)
+	}
 	done := op
 	name := op.Name
 	if op.Kind != history.Recipe {
@@ -113,7 +117,7 @@ func (u *user) did(op history.Op, within clock.Span, do func(ctx context.Context
 			op.Text = gaveUp
 		}
 		if u.Detailed {
-			op.Ended(time.Duration(within), failure(op, err))
+			op.Ended(limit.after, failure(op, err))
 		}
 	})
 	if op.Process != 0 && status(err) == history.Unknown {

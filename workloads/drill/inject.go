@@ -20,6 +20,7 @@ type injector struct {
 	dir       client.Path      // of the operation
 	planned   []workloads.Injection
 	requests  int           // since the operation began
+	calls     []int         // for each call of the operation, how many requests came before it
 	expires   clock.Instant // later requests are not the operation's
 	throttled clock.Instant // until when
 	// streak counts the requests that were throttled at one instant.
@@ -35,6 +36,15 @@ const mostAtOnce = 200
 
 func (in *injector) begin(op workloads.Op) {
 	in.dir, in.planned, in.requests, in.expires = op.Path, op.Inject, 0, in.p.Now().Add(time.Duration(op.For+op.Within)+aftermath)
+	in.calls = nil
+}
+
+// due reports whether an injection is for the latest request.
+func (in *injector) due(x workloads.Injection) bool {
+	if x.Call == 0 {
+		return x.Nth == in.requests
+	}
+	return x.Call <= len(in.calls) && in.calls[x.Call-1]+x.Nth == in.requests
 }
 
 // request is one that a recipe is about to make.
@@ -52,11 +62,14 @@ func (in *injector) next(ctx context.Context, r request) workloads.InjectionKind
 		return workloads.Throttle
 	}
 	in.requests++
-	i := slices.IndexFunc(in.planned, func(x workloads.Injection) bool { return x.Nth == in.requests })
+	i := slices.IndexFunc(in.planned, in.due)
 	if i < 0 || in.p.Now() > in.expires {
 		return ""
 	}
 	x := in.planned[i]
+	if x.Kind == workloads.GiveUp && deadlineOf(ctx) == nil {
+		return ""
+	}
 	if x.Kind == workloads.Refuse && caller == nil && !r.write {
 		x.Kind = workloads.LoseRequest // a background task that may not read gives up, or hides the node, as documented
 	}
@@ -66,6 +79,10 @@ func (in *injector) next(ctx context.Context, r request) workloads.InjectionKind
 	}
 	event.Ended(time.Duration(x.For), "")
 	in.p.Began(event)(history.OK, nil)
+	if x.Kind == workloads.GiveUp {
+		deadlineOf(ctx).shorten(ctx, in.p, time.Duration(x.For))
+		return ""
+	}
 	if x.Kind == workloads.Delay {
 		in.p.Sleep(ctx, time.Duration(x.For)) // if that fails, so does the request
 		return ""

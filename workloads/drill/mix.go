@@ -51,6 +51,7 @@ type pace struct {
 	aligned                      bool          // clients act at the same moments
 	long, hurried, cancel, brief uint64        // shares of long holds, short limits, cancellations and limits on releases
 	failing, again               uint64        // shares of operations with injections, and with Again
+	quitting                     uint64        // share of operations that give up at a request
 	kinds                        []workloads.InjectionKind
 }
 
@@ -62,6 +63,7 @@ func (m Mix) Draw(key rng.Key, c Cast) (all []workloads.Op) {
 		cancel: rng.Pick[uint64](key.Of("cancel"), 0, 8), brief: rng.Pick[uint64](key.Of("brief"), 0, 0, 5),
 	}
 	p.failing, p.again = rng.Pick[uint64](key.Of("failing"), 0, 0, 4, 10, 16), rng.Pick[uint64](key.Of("again"), 0, 8)
+	p.quitting = rng.Pick[uint64](key.Of("quitting"), 0, 4, 8, 12)
 	for _, kind := range workloads.InjectionKinds() {
 		p.kinds = append(p.kinds, slices.Repeat([]workloads.InjectionKind{kind}, rng.Pick(key.Of("kind").Of(string(kind)), 0, 1, 3))...)
 	}
@@ -122,6 +124,9 @@ func (p pace) vary(key rng.Key, op *workloads.Op, i, count int) {
 	op.Again = key.Of("again").Chance(p.again, 16)
 	if key.Of("failing").Chance(p.failing, 16) {
 		op.Inject = p.drawInjections(key.Of("inject"))
+	}
+	if key.Of("quitting").Chance(p.quitting, 16) {
+		drawGivingUp(key.Of("give up"), op)
 	}
 }
 

@@ -33,6 +33,7 @@ func (u *user) calling(ctx context.Context, name string, dir client.Path, do fun
 	if u.in == nil {
 		return do(ctx)
 	}
+	u.in.calls = append(u.in.calls, u.in.requests)
 	c := &call{name: name, dir: dir}
 	err := do(context.WithValue(ctx, callKey{}, c))
 	if c.refused != nil {
