@@ -29,7 +29,7 @@ func (n *narrator) factText(f *history.Fact) string {
 	case f.Kind == history.FaultOn && cutsMessage(f):
 		return "begins: " + n.partialText(f)
 	case f.Kind == history.FaultOn:
-		return "begins: " + clip(n.faultText(n.resolved(f), f.Hosts), 2*maxName)
+		return "begins: " + clip(n.faultText(n.resolved(f), f.Hosts), 2*maxName) + aimText(f.Fault)
 	case f.Kind == history.FaultOff:
 		return "ends: " + name(actor.NamedFault(n.log, n.resolved(n.beginOf(f))).Short())
 	case f.Kind == history.Census && n.processes:

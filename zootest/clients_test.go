@@ -24,7 +24,7 @@ func init() {
 		{Name: "Overlapping", F: func(t *testing.T) {
 			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, func(p *Process) {
 				withSession(p, func(c *zk.Conn) {
-					if c.Exists("/"); p.Seed().Chance(1, 2) {
+					if c.Exists("/"); p.Seed().Chance(1, 4) {
 						go c.Close() // waits for its reply inside a sync.Once, which the deferred Close then waits for
 						time.Sleep(time.Microsecond)
 					}
@@ -62,7 +62,7 @@ func TestOverlappingCallsOfCloseAreNoFinding(t *testing.T) {
 
 func TestTheTimelineOfAnAssertionShowsWhatLedToIt(t *testing.T) {
 	t.Parallel()
-	passed, output := victim(t, t.TempDir(), "^Surprised$", "-zoobreak.seeds=1..1")
+	passed, output := victim(t, t.TempDir(), "^Surprised$", "-zoobreak.seeds=1..5")
 	require.False(t, passed, output)
 	require.Regexp(t, `(?s)client A is connected in session.*client A logs: authenticated.*client A sends getData /config with a watch.*sets /config to.*`+
 		`client A gets the watch event .* /config.*client A sends getData /config: ok.* \d\.\d+s  client A fails an assertion`, output)

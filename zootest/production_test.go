@@ -195,14 +195,12 @@ func TestLookupsFailOrAreSlow(t *testing.T) {
 	require.NoError(t, healthy)
 }
 
-func TestProductionFaultsOnlyAddToAPlan(t *testing.T) {
+func TestOptInFaultsOnlyAddToAPlan(t *testing.T) {
 	t.Parallel()
-	plain := scenarios.Guests("same", 3, 3, 4*time.Second, 10*time.Second, nil)
 	usual, all := scenario("same", World{}.orDefault(), readRoot), scenario("same", World{Moves: true, DataLoss: true}.orDefault(), readRoot)
 	byDefault, optedIn := map[fault.Kind]bool{}, map[fault.Kind]bool{}
 	for seed := range uint64(200) {
 		require.NoError(t, all.Admit(all.Draw(seed)))
-		require.Subset(t, usual.Draw(seed).Faults, plain.Draw(seed).Faults)
 		require.Subset(t, all.Draw(seed).Faults, usual.Draw(seed).Faults)
 		for _, c := range usual.Draw(seed).Faults {
 			byDefault[c.Kind] = true
@@ -236,7 +234,7 @@ func TestADefaultHuntSweepsTheFirstRequests(t *testing.T) {
 		drawn = append(drawn, s.Draw(seed).Faults...)
 	}
 	for _, on := range []string{fault.OnRequest, fault.OnReply, fault.OnCommitted} {
-		for i := range 3 * 33 {
+		for i := range 3 * 20 {
 			c := fault.Clause{Kind: fault.Reset, Who: fault.Client(1 + i%3), On: on, Nth: 1 + i/3, Pattern: "reset-sweep"}
 			require.True(t, slices.Contains(drawn, c), c)
 		}

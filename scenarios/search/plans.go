@@ -48,7 +48,9 @@ func (d deck) uniform(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 		of, _ := c.Of.Named()
 		return slices.Max(slices.Concat(who, of, []int{0})) > p.Servers
 	})
-	for i := uint64(0); len(faults) < len(p.Faults) && i < uint64(len(p.Faults)); i++ { // an empty fault set draws nothing
+	// Faults at classes of requests do not count, because most of them never fire.
+	count := max(1, len(slices.DeleteFunc(slices.Clone(p.Faults), func(c fault.Clause) bool { return c.Request != "" })))
+	for i := uint64(0); len(faults) < count && i < uint64(len(p.Faults)); i++ { // an empty fault set draws nothing
 		faults = append(faults, patterns.Named(Uniform, fault.Draw(d.key.Of("uniform").Int(seed).Int(i), menu))...)
 	}
 	p.Faults = inOrder(faults)

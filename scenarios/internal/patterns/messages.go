@@ -8,7 +8,7 @@ var partialPacket = &Pattern{
 	Name:    "partial-packet",
 	Summary: "Each client's connection breaks inside a message: two times in three one that it receives, or else one that it sends.",
 	Needs:   []Need{needsZooKeeper, needsDefaults},
-	Share:   oneIn(2),
+	Share:   always,
 	Unless:  deposedHolder, // a client that gives up at its first error would never hold anything
 	Draw:    breakPackets,
 }

@@ -22,11 +22,12 @@ const (
 var needsRecipe = []Need{needsZooKeeper, needsDefaults, needsClients}
 
 var lateHolder = &Pattern{
-	Name:    "late-holder",
-	Summary: "Late in its term, a holder or leader is cut off, expired or disconnected; or it is isolated between a read and a write.",
-	Needs:   needsRecipe,
-	Share:   oneIn(5),
-	Draw:    aimAtHolder,
+	Name: "late-holder",
+	Summary: "Late in its term, a holder or leader is cut off, expired or disconnected; or it is isolated between a read and a write. " +
+		"Requests are delayed a little.",
+	Needs: needsRecipe,
+	Share: oneIn(5),
+	Draw:  aimAtHolder,
 }
 
 func aimAtHolder(d *Draft) {
@@ -41,13 +42,15 @@ func aimAtHolder(d *Draft) {
 		on(fault.OnHolding, nth, fault.Cut)
 	case 1:
 		on(fault.OnRead, nth, fault.Isolate)
-		on(fault.OnHolding, nth, fault.Reset)
+		on(fault.OnHolding, nth, fault.Cut)
 	case 2:
 		on(fault.OnAcquire, nth, fault.Cut) // for work that takes less than the estimate of a term
+		on(fault.OnHolding, nth+1, fault.Expire)
 	case 3:
-		on(fault.OnHolding, nth, fault.Expire)
+		on(fault.OnHolding, nth, fault.Reset)
 		on(fault.OnRead, nth+3, fault.Isolate)
 	}
+	d.delayRequests(d.Menu.Session / 20) // so that the run also tests a recipe in which nothing is held
 }
 
 var lostReplies = &Pattern{
@@ -82,7 +85,7 @@ func (d *Draft) loseEach(event string) {
 
 var expiriesInTurn = &Pattern{
 	Name:    "expiries-in-turn",
-	Summary: "The session of each client expires, one after the other.",
+	Summary: "The session of each client expires, one after the other. Every second time, so does that of each new holder.",
 	Needs:   needsRecipe,
 	Share:   oneIn(5),
 	Unless:  lostRequests,
@@ -98,6 +101,9 @@ func expireInTurn(d *Draft) {
 	for i := range d.Clients {
 		who := fault.Client(1 + (first+i)%d.Clients)
 		d.Add(fault.Clause{Kind: fault.Expire, Who: who, At: clock.Span(start + time.Duration(i)*gap)})
+		if d.Turn%2 == 0 { // a holder handles its expiry in other code than a waiter does
+			d.Add(d.drawer().caveat(fault.Expire, fault.OnHolding, i+1))
+		}
 	}
 }
 
@@ -143,12 +149,12 @@ var lateRequests = &Pattern{
 	Needs:   needsRecipe,
 	Share:   oneIn(4),
 	Unless:  lateHolder,
-	Draw:    delayRequests,
+	Draw:    func(d *Draft) { d.delayRequests(d.Menu.Session / 5) },
 }
 
-func delayRequests(d *Draft) {
+func (d *Draft) delayRequests(longest time.Duration) {
 	for _, c := range d.atClasses(fault.Cut, fault.OnRequest, 1) {
-		c.For = drawer{d.Menu, d.Key.Of(c.Request)}.span("delay", d.Menu.Session/100, d.Menu.Session/5)
+		c.For = drawer{d.Menu, d.Key.Of(c.Request)}.span("delay", d.Menu.Session/100, longest)
 		d.Add(c)
 	}
 }

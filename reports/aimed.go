@@ -1,0 +1,24 @@
+package reports
+
+import "github.com/zoobreak/zoobreak/history"
+
+// aimText continues the description of a fault with the step of a recipe that it was aimed at, if any.
+func aimText(f *history.Fault) string {
+	request := name(f.Request)
+	loses := f.Is("reset") && f.Who.Kind == "it"
+	switch {
+	case f.On == "holding" && f.Who.Kind == "it":
+		return ", during its term"
+	case f.On == "waiting" && f.Who.Kind == "it":
+		return ", while it waits in the middle of the line"
+	case f.Request == "":
+		return ""
+	case f.On == "request" && loses:
+		return ", and its request " + request + " is lost"
+	case f.On == "request":
+		return ", at the request " + request
+	case f.On == "replying" && loses:
+		return ", and the reply to its " + request + " is lost"
+	}
+	return ", at the reply to " + request
+}
