@@ -107,6 +107,7 @@ func (u *user) did(op history.Op, within clock.Span, do func(ctx context.Context
 		name = string(op.Kind)
 	}
 	err := u.calling(ctx, name, op.Path, func(ctx context.Context) error { return do(ctx, &done) })
+	err = limit.settle(err)
 	ended(status(err), func(op *history.Op) {
 		op.Name, op.Token, op.Session, op.Value, op.Version, op.Text, op.Zxid = done.Name, done.Token, done.Session, done.Value, done.Version, done.Text, done.Zxid
 		if err != nil {

@@ -3,6 +3,7 @@ package drill
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -18,6 +19,28 @@ type deadline struct {
 	began  clock.Instant
 	after  time.Duration
 	cancel context.CancelFunc
+	ended  clock.Instant // when an injection ended the call, or 0
+}
+
+// shortened is the error of a call that an injection has ended.
+type shortened struct {
+	error
+	at clock.Instant
+}
+
+func (s shortened) Unwrap() error { return s.error }
+
+// settle corrects the limit of a call that has returned, and returns its error. The error carries the correction, because a
+// call for several locks is recorded once for each, and only the innermost has the context.
+func (d *deadline) settle(err error) error {
+	if err != nil && d.ended > 0 {
+		err = shortened{err, d.ended}
+	}
+	var s shortened
+	if errors.As(err, &s) {
+		d.after = min(d.after, s.at.Sub(d.began))
+	}
+	return err
 }
 
 type deadlineKey struct{}
@@ -31,7 +54,7 @@ func deadlineOf(ctx context.Context) *deadline {
 func (d *deadline) shorten(ctx context.Context, p *workloads.Process, left time.Duration) {
 	end := func() {
 		if p.Sleep(ctx, max(left, time.Microsecond)) == nil { // the history takes a limit of 0 for none
-			d.after = min(d.after, p.Now().Sub(d.began))
+			d.ended = p.Now()
 			d.cancel()
 		}
 	}
