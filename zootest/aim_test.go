@@ -56,13 +56,14 @@ func TestAHolderIsHitLateInItsTerm(t *testing.T) {
 	assert.Equal(t, 1, out.Aimed["holder"]["expiry"])
 }
 
-func TestTheWaiterInTheMiddleIsHit(t *testing.T) {
-	out := underIn(t, World{Servers: 1, Duration: 2 * time.Second}, func(p *Process) {
+func TestPlacesInALineNeedNoDeclarations(t *testing.T) {
+	out := underIn(t, World{Servers: 1, Duration: 3 * time.Second}, func(p *Process) {
 		withSession(p, func(conn *zk.Conn) {
 			time.Sleep(time.Duration(p.Index()) * 100 * time.Millisecond)
-			inTurn(p, conn, "/line", func(string, int64, <-chan zk.Event) { time.Sleep(time.Second) })
+			inTurn(p, conn, "/line", func(string, int64, <-chan zk.Event) { time.Sleep(2 * time.Second) })
 		})
-	}, "on waiting 1 expire it")
+	}, "on waiting 1 expire it", "on holding 1 expire it")
+	assert.Equal(t, []int{1}, out.History.FaultSpans()[1].On.Hosts.Clients)
 	assert.Equal(t, []int{2}, out.History.FaultSpans()[0].On.Hosts.Clients)
 	assert.Equal(t, 1, out.Aimed["waiter"]["expiry"])
 }

@@ -7,4 +7,12 @@
 //
 // A plan is drawn before the program has run, so it selects a class by its number in the order of first appearance.
 // A run learns nothing from other runs, and so depends on its plan alone.
+//
+// Owns: classes of requests, places in a line, and the count of pairs.
+//
+// Does not own: drawing the faults (scenarios/internal/patterns), or executing them (sim).
+//
+// May import: clock, history, wire, sim/fault, internal/host/machine/socket.
+//
+// Start reading at: Observer.
 package caveats

@@ -11,8 +11,9 @@ import (
 // other than the one it created last, until it is notified or disconnected.
 type line struct {
 	created map[int]wire.Path // by client
-	waiters []watcher          // in the order in which they began to wait
+	waiters []watcher         // in the order in which they began to wait
 	formed  bool              // some waiter has had another behind it
+	heads   map[int]bool      // by client: it was found to hold the node that it created last
 }
 
 type watcher struct {
@@ -24,9 +25,9 @@ type watcher struct {
 func (l *line) answered(op *history.Op) (middle int) {
 	if op.Status == history.OK && slices.Contains(creates, op.Name) {
 		if l.created == nil {
-			l.created = map[int]wire.Path{}
+			l.created, l.heads = map[int]wire.Path{}, map[int]bool{}
 		}
-		l.created[op.Client] = op.Path
+		l.created[op.Client], l.heads[op.Client] = op.Path, false
 	}
 	watches := op.Watches && (op.Status == history.OK || op.Name == wire.OpExists.String())
 	if !watches || op.Path == l.created[op.Client] {
@@ -44,6 +45,16 @@ func (l *line) answered(op *history.Op) (middle int) {
 	l.waiters = append(l.waiters, watcher{op.Client, op.Path})
 	l.formed = l.formed || middle > 0
 	return middle
+}
+
+// newHead reports, once for each node, that others wait for a client's node or its directory, and the client waits for nothing.
+func (l *line) newHead(client int) bool {
+	node := l.created[client]
+	if node == "" || l.heads[client] || slices.ContainsFunc(l.waiters, func(w watcher) bool { return w.client == client }) {
+		return false
+	}
+	l.heads[client] = slices.ContainsFunc(l.waiters, func(w watcher) bool { return w.watches == node || w.watches == node.Parent() })
+	return l.heads[client]
 }
 
 func (l *line) woken(client int) {

@@ -24,6 +24,7 @@ type Observer struct {
 
 	classes classes
 	line    line
+	held    bool // a holder was inferred
 }
 
 // Tap wraps the tap that records a connection of a client.
@@ -54,6 +55,14 @@ func (o *Observer) report(client int, event string, c *class) (reset bool) {
 		}
 	}
 	return reset
+}
+
+// pinged infers the holder of a program that declares none. By its next ping, the head of a line has usually learned of its turn.
+func (o *Observer) pinged(client int) {
+	if o.Armed() && o.line.newHead(client) && !hasHolder(o.Log) {
+		o.held = true
+		o.Faults.ClientDid(client, fault.OnHolding)
+	}
 }
 
 // connection implements socket.LossyTap.
@@ -115,8 +124,11 @@ func (c *connection) arriving(b []byte) (answered []request) {
 			continue
 		}
 		header := wire.DecodeReplyHeader(wire.NewDecoder(frame))
-		if header.Xid == wire.XidNotification {
+		switch header.Xid {
+		case wire.XidNotification:
 			c.o.line.woken(c.client)
+		case wire.XidPing:
+			c.o.pinged(c.client)
 		}
 		i := slices.IndexFunc(c.pending, func(r request) bool { return r.xid == header.Xid })
 		if i < 0 {

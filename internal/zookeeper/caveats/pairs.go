@@ -47,7 +47,7 @@ func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duratio
 		return nil
 	}
 	p := Pairs{}
-	if hasHolder(log) {
+	if o.held || hasHolder(log) {
 		p.add(holder, 0, lostConnection, expiry, cutOff)
 	}
 	if o.line.formed {
