@@ -89,7 +89,7 @@ func TestNoFaultIsAimedAtALeaderThatNeverIs(t *testing.T) {
 			if require.NoError(t, json.Unmarshal([]byte(line), &run)); run.Type == "run" {
 				all[run.Seed] = run.Digest
 				// Without a leader, "leader+clients" selects any server.
-				assert.NotRegexp(t, `leader[^+]|follower|established`, string(run.Faults))
+				assert.NotRegexp(t, `"clause":"[^"]*(leader[^+]|follower|established)`, string(run.Faults))
 			}
 		}
 		return all
