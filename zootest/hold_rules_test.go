@@ -163,6 +163,28 @@ func TestWaitersNeedNoDeclaration(t *testing.T) {
 	require.Equal(t, []string{"lock-granted: no waiter gets the lock; the holders wait for each other"}, found)
 }
 
+func TestAWaiterMustNotSleepThroughItsExpiry(t *testing.T) {
+	locker := func(afterExpiry func(*Process)) func(*Process, *zk.Conn) {
+		return func(p *Process, conn *zk.Conn) {
+			for p.Running() {
+				if _, err := conn.Create("/lock", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll)); err == nil {
+					p.Acquired(0)
+					time.Sleep(time.Second)
+					p.Released()
+					conn.Delete("/lock", -1)
+					time.Sleep(100 * time.Millisecond)
+				} else if _, _, gone, err := conn.GetW("/lock"); err == nil && (<-gone).Type == zk.EventNotWatching {
+					afterExpiry(p)
+				}
+			}
+		}
+	}
+	expiries := []string{"at 2500ms expire client 1", "at 2500ms expire client 2"}
+	const forgotten = "lock-granted: a waiter is never woken"
+	require.NotContains(t, twoClients(t, locker(func(*Process) {}), expiries...), forgotten)
+	require.Contains(t, twoClients(t, locker(func(p *Process) { <-p.Context().Done() }), expiries...), forgotten)
+}
+
 func TestACandidateMustStandAgainAfterAnExpiry(t *testing.T) {
 	const first, second = "at 1s expire client 1", "at 3s expire client 2"
 	once := func(then func(*Process)) func(*Process, *zk.Conn) {
@@ -180,6 +202,27 @@ func TestACandidateMustStandAgainAfterAnExpiry(t *testing.T) {
 	require.Empty(t, twoClients(t, once(func(p *Process) { p.Retract("/election"); idles(p) }), first, second))
 	require.Equal(t, []string{"leader-elected: a candidate does not join again after a session expiry"}, twoClients(t, once(idles), first))
 	require.Equal(t, []string{"leader-elected: no leader; the candidates returned after a session expiry"}, twoClients(t, once(func(*Process) {}), first, second))
+}
+
+func TestAFollowerWithoutANodeMustStandAgain(t *testing.T) {
+	once := func(then func(*Process)) func(*Process, *zk.Conn) {
+		return func(p *Process, conn *zk.Conn) {
+			_, lost := conn.Create("/leader", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll))
+			_, _, gone, _ := conn.ExistsW("/leader")
+			if lost == nil {
+				p.Leading("/leader")
+			}
+			whileConnected(p, conn, gone)
+			p.NotLeading("/leader")
+			then(p)
+		}
+	}
+	const follower, leader = "at 1s expire client 2", "at 5s expire client 1"
+	idles, returns := once(func(p *Process) { <-p.Context().Done() }), once(func(*Process) {})
+	require.Equal(t, []string{"leader-elected: a candidate does not join again after a session expiry"}, twoClients(t, idles, follower))
+	require.Empty(t, twoClients(t, returns, follower))
+	found := twoClients(t, returns, follower, leader)
+	require.Equal(t, []string{"leader-elected: no leader; the candidates returned after a session expiry"}, found)
 }
 
 func TestFollowersWithoutNodesAreCandidates(t *testing.T) {

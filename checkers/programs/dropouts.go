@@ -10,6 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+const dropsOut = "a candidate does not join again after a session expiry"
+
 // lastCandidacies returns the last node that each client's last incarnation has had in an election, newest first.
 func (m *moment) lastCandidacies(path wire.Path) (all []*ephemeral) {
 	for _, n := range slices.Backward(m.nodes) {
@@ -36,14 +38,61 @@ func (m *moment) dropouts(path wire.Path) (all []stall) {
 		}
 		if slices.ContainsFunc(later, reconnects) && !slices.ContainsFunc(later, stands) {
 			all = append(all, stall{
-				rule: LeaderElected, shape: "a candidate does not join again after a session expiry",
+				rule: LeaderElected, shape: dropsOut,
 				since: m.timeOf(n.deleted), evidence: []uint64{n.created, n.deleted},
 				text: fmt.Sprintf("%s has sent no request about %s since its node %s was deleted with its session at %s",
 					who(m, n.client), path, n.path, m.timeOf(n.deleted)),
 			})
 		}
 	}
+	if len(all) > 0 {
+		return all
+	}
+	return m.sleepingFollowers(path)
+}
+
+// sleepingFollowers is dropouts for an election with a single node, whose followers only watch it.
+func (m *moment) sleepingFollowers(path wire.Path) (all []stall) {
+	for _, w := range m.undeclaredWaiters(true) {
+		watch := m.lastRequestIn(w.Client, path)
+		if w.Path != path || watch == nil || m.leads(w.Client) || m.hasRetracted(w.Client, path) || !m.sleepsThroughExpiry(watch) {
+			continue
+		}
+		all = append(all, stall{
+			rule: LeaderElected, shape: dropsOut, since: watch.CallAt, evidence: []uint64{w.Seq, watch.Call},
+			text: fmt.Sprintf("%s has lost the session in which it watched %s, and has sent no request since", who(m, w.Client), watch.Path),
+		})
+	}
 	return all
+}
+
+// lastRequestIn returns a client's last request at or below a path, or nil.
+func (m *moment) lastRequestIn(client int, path wire.Path) *history.Op {
+	return last(m.requestsBetween(client, m.guest(client).born, checkers.Endless), func(op *history.Op) bool {
+		return op.Path != "" && within(op.Path, path)
+	})
+}
+
+func (m *moment) hasRetracted(client int, path wire.Path) bool {
+	declared := m.lastDeclaration(client, path)
+	return declared != nil && declared.Kind == history.Retracted
+}
+
+// followerQuitAtExpiry reports whether a client other than the leader has returned after the session expired in which it
+// last watched an election.
+func (m *moment) followerQuitAtExpiry(path wire.Path, leader int) bool {
+	return slices.ContainsFunc(m.guests, func(g *guest) bool {
+		watch := m.lastRequestIn(g.client, path)
+		if g.client == leader || g.returned == nil || watch == nil || !watch.Watches || m.hasRetracted(g.client, path) {
+			return false
+		}
+		stood := slices.ContainsFunc(m.requestsBetween(g.client, g.born, watch.Call), func(op *history.Op) bool {
+			return isCreate(op) && op.Path == watch.Path
+		})
+		return stood && slices.ContainsFunc(m.Facts, func(f history.Fact) bool {
+			return f.Kind == history.SessionExpired && f.Session == watch.Session && f.Seq < g.returned.Seq
+		})
+	})
 }
 
 func (m *moment) leads(client int) bool {
@@ -53,8 +102,7 @@ func (m *moment) leads(client int) bool {
 // deserted completes the stall of an election that has no leader, and in which no running program has a node or has lost one.
 func (m *moment) deserted(path wire.Path, s stall) []stall {
 	for _, w := range m.undeclaredWaiters(true) {
-		declared := m.lastDeclaration(w.Client, path)
-		if w.Path == path && (declared == nil || declared.Kind != history.Retracted) {
+		if w.Path == path && !m.hasRetracted(w.Client, path) {
 			s.shape += outcome.Finer + "a candidate waits"
 			s.since, s.evidence = max(s.since, w.At), append(s.evidence, w.Seq)
 			s.text += fmt.Sprintf("; %s has waited for it since %s", who(m, w.Client), w.At)
@@ -64,7 +112,8 @@ func (m *moment) deserted(path wire.Path, s stall) []stall {
 	// Programs may lead for one term and return. So a return counts only if expiries ended every candidacy, and there were several.
 	nodes := m.lastCandidacies(path)
 	resigned := func(n *ephemeral) bool { return m.guest(n.client).returned == nil || !m.endedUnasked(n) }
-	if !m.holdRules || len(nodes) < 2 || slices.ContainsFunc(nodes, resigned) {
+	several := len(nodes) > 1 || len(nodes) == 1 && m.followerQuitAtExpiry(path, nodes[0].client)
+	if !m.holdRules || !several || slices.ContainsFunc(nodes, resigned) {
 		return nil
 	}
 	s.shape += outcome.Finer + "the candidates returned after a session expiry"

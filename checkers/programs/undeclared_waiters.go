@@ -94,10 +94,22 @@ func (m *moment) waitOf(g *guest, p place) *history.Op {
 	}
 	queued := slices.ContainsFunc(m.nodes, func(n *ephemeral) bool { return n.exists() && n.client == g.client && p.has(n.path) })
 	polls := m.now.Sub(create.CallAt) <= retryGap || queued && isRead(latest) && m.now.Sub(latest.CallAt) <= retryGap
-	if polls || m.stillWatches(latest) {
+	persistent := p.election || since > g.born // a client that has had no turn at a lock may have wanted just one attempt
+	if polls || m.stillWatches(latest) || persistent && m.sleepsThroughExpiry(latest) {
 		return first
 	}
 	return nil
+}
+
+// sleepsThroughExpiry reports whether a request has asked for a watch, and its client has got a new session since, but sent
+// nothing in it.
+func (m *moment) sleepsThroughExpiry(watch *history.Op) bool {
+	later := m.requestsBetween(watch.Client, watch.Call, checkers.Endless)
+	renews := func(op *history.Op) bool {
+		return isHandshake(op) && op.Status == history.OK && op.Session != watch.Session
+	}
+	acts := func(op *history.Op) bool { return op.Path != "" || isClose(op) }
+	return watch.Watches && isAnswered(watch) && slices.ContainsFunc(later, renews) && !slices.ContainsFunc(later, acts)
 }
 
 // stillWatches reports whether a request has asked for a watch that has not fired, in a session that lives.
