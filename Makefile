@@ -95,7 +95,7 @@ ZOOKEEPER =
 # The tests that make go-suite runs, as a pattern such as ^os.TestFifo.
 GO_SUITE = .
 
-.PHONY: dist go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large bench-raft bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: dist go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large bench-raft bench-recipes bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -144,6 +144,7 @@ help:
 	@echo '  make bench               run the Go benchmarks of the main module'
 	@echo '  make bench-snapshots     compare hunts of real processes with the binary BEFORE; SNAPSHOTS has more flags'
 	@echo '  make bench-raft          hunt the bugs that are planted in a small Raft store; RAFT has more flags'
+	@echo '  make bench-recipes       hunt the mistakes that are planted in recipes on go-zookeeper/zk; RECIPES has more flags'
 	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
 	@echo '  make screenshots         save every page (light, dark, phone, print) and plot in screenshots/'
 
@@ -249,6 +250,12 @@ bench-snapshots:
 bench-raft:
 	go build -o bin/zoobreak ./cmd/zoobreak
 	go run -C bench ./raft -zoobreak $(CURDIR)/bin/zoobreak $(RAFT)
+
+bench-recipes:
+	go build -o bin/zoobreak ./cmd/zoobreak
+	go test -C bench -c -o $(CURDIR)/bin/tier-a ./recipes/coord
+	tier_b=$$(bin/zoobreak env) && eval "$$tier_b" && go test -C bench -c -o $(CURDIR)/bin/tier-b ./recipes/coord
+	go run -C bench ./recipes $(RECIPES) $(CURDIR)/bin/tier-a $(CURDIR)/bin/tier-b
 
 bench-large:
 	go test -count=1 -run '^$$' -bench '^BenchmarkLarge$$' -benchtime 1x -timeout 30m ./cmd/zoobreak -large 1000000

@@ -1,0 +1,38 @@
+package coord
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+// hunt runs a program with a connected client. The variable MISTAKE switches a mistake on. SUBTEST gives the test
+// another name, and so other plans.
+func hunt(t *testing.T, program func(*zootest.Process, *Client), options ...zootest.Option) {
+	var mistake Mistake
+	if name := os.Getenv("MISTAKE"); name != "" {
+		i := slices.IndexFunc(Mistakes, func(m Mistake) bool { return m.Name == name })
+		require.GreaterOrEqual(t, i, 0, "MISTAKE: there is no %q; see mistakes.go", name)
+		mistake = Mistakes[i]
+	} else {
+		options = append(options, zootest.Seeds(8)) // for make test
+	}
+	test := func(t *testing.T) {
+		zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {
+			c, err := Connect(p.Servers(), fmt.Sprint("c", p.Index()), p.Dial, p, mistake)
+			require.NoError(t, err)
+			defer c.Close()
+			program(p, c)
+		}, options...)
+	}
+	if name := os.Getenv("SUBTEST"); name != "" {
+		t.Run(name, test)
+	} else {
+		test(t)
+	}
+}

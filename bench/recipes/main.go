@@ -1,0 +1,75 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"log"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/bench/recipes/coord"
+)
+
+// shortSeeds is how many seeds go test -short runs.
+const shortSeeds = 20
+
+func main() {
+	names := flag.String("names", "orders,billing,search", "the names of subtests; each draws other plans from the same seeds")
+	only := flag.String("mistakes", "", "hunt only the mistakes that match this regular expression")
+	seeds := flag.Int("seeds", 200, "how many seeds a mistake gets at most")
+	flag.Parse()
+	log.SetFlags(0)
+	pattern, err := regexp.Compile(*only)
+	if err != nil {
+		log.Fatal("recipes: -mistakes: ", err)
+	}
+	if flag.NArg() == 0 {
+		log.Fatal("usage: recipes [flags] TEST-BINARY-OF-COORD...")
+	}
+	var columns []hunter
+	for _, binary := range flag.Args() {
+		for name := range strings.SplitSeq(*names, ",") {
+			columns = append(columns, hunter{binary: binary, name: name, seeds: *seeds})
+		}
+	}
+	mistakes := slices.DeleteFunc(slices.Clone(coord.Mistakes), func(m coord.Mistake) bool { return !pattern.MatchString(m.Name) })
+	if err := measure(columns, mistakes); err != nil {
+		log.Fatal("recipes: ", err)
+	}
+}
+
+// measure prints a Markdown table with the first failing seed of each mistake.
+func measure(columns []hunter, mistakes []coord.Mistake) error {
+	fmt.Print("| mistake |")
+	for _, h := range columns {
+		fmt.Printf(" %s, %s |", filepath.Base(h.binary), h.name)
+	}
+	fmt.Printf(" rules |\n%s|\n", strings.Repeat("|---", len(columns)+2))
+	early, found := make([]int, len(columns)), make([]int, len(columns))
+	for _, m := range mistakes {
+		fmt.Printf("| %s (%s) |", m.Name, m.Catalogue)
+		var rules []string
+		for i, h := range columns {
+			f, err := h.find(m)
+			if err != nil {
+				return fmt.Errorf("%s: %w", m.Name, err)
+			}
+			if f == nil {
+				fmt.Print(" missed |")
+				continue
+			}
+			fmt.Printf(" %d |", f.Plan.Seed)
+			rules = append(rules, f.Rule)
+			found[i]++
+			if f.Plan.Seed <= shortSeeds {
+				early[i]++
+			}
+		}
+		slices.Sort(rules)
+		fmt.Printf(" %s |\n", strings.Join(slices.Compact(rules), ", "))
+	}
+	fmt.Printf("\nOf %d mistakes, the first %d seeds found %v, and all seeds %v.\n", len(mistakes), shortSeeds, early, found)
+	return nil
+}
