@@ -48,6 +48,10 @@ type ProcessFailure struct {
 	Unfinished bool `json:"unfinished,omitempty"`
 	// KeepsExiting says that the crash is that of a server which exits with 0 after each start.
 	KeepsExiting bool `json:"keeps_exiting,omitempty"`
+	// Away is the dependency that a server which crashed had to do without, if any.
+	Away *Absence `json:"away,omitempty"`
+	// ByPolicy says that a fault explains the exit, and that the server's restart policy is meant to handle it.
+	ByPolicy bool `json:"by_policy,omitempty"`
 	// Refusal is the refused call from which the failure follows, if it does. It is then no finding.
 	Refusal *Limit `json:"refusal,omitempty"`
 }

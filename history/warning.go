@@ -31,7 +31,7 @@ const (
 	ErrorMayBeHidden WarningKind = "error-may-be-hidden"
 	// NoDisk: a finding follows a power loss that took files of a role which were not on a disk.
 	NoDisk WarningKind = "no-disk"
-	// PIDFileRemoved: a server could not start until the PID file that a crash had left blank was removed.
+	// PIDFileRemoved: a server could not start until the PID or lock file that a crash had left blank was removed.
 	PIDFileRemoved WarningKind = "pid-file-removed"
 	// CannotShowLoss: a ready workload passes even if all its servers lose their disks.
 	CannotShowLoss WarningKind = "cannot-show-loss"

@@ -74,6 +74,12 @@ func detailText(f *history.Fact, path string) string {
 		return noted("has written an assertion that cannot be read", g.Error)
 	case history.RecoveryOverdue:
 		return "stops waiting for the service to recover"
+	case history.ReadyAgain:
+		return "is ready again"
+	case history.ReadyLate:
+		return fmt.Sprintf("was ready again only at %s", g.Since.Add(g.Patience))
+	case history.NotReadyAgain:
+		return noted("is not ready again", g.Error)
 	case history.ConnectionsListed:
 		return "has " + count(len(g.Connections), "connection")
 	case history.Settled:

@@ -182,6 +182,8 @@ func subject(f *history.Fact) (actor.Actor, string) {
 		return actor.ServerNumber(f.Server), actor.ServerNumber(f.Server).String()
 	case f.Client == 0 && (f.Kind == history.TestFailed || f.Kind == history.Blocked || f.Kind == history.Spinning):
 		return actor.Actor{}, "a client"
+	case f.Kind == history.ReadyAgain || f.Kind == history.ReadyLate || f.Kind == history.NotReadyAgain:
+		return actor.Actor{Kind: actor.Service}, "the system"
 	case f.Client != 0 || actor.IsOfProcess(f):
 		return actor.Process(f.Client), ClientName(f.Client)
 	}

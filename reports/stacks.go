@@ -14,7 +14,9 @@ const maxStuckSteps = 10
 // printedStacks returns where the real processes that a finding is about were waiting, and their connections, if the finding
 // is that they wait. If the service does not recover, that is all servers.
 func (n *narrator) printedStacks() (events []event) {
-	outage := slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Kind == history.RecoveryOverdue })
+	outage := slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
+		return f.Kind == history.RecoveryOverdue || f.Kind == history.NotReadyAgain
+	})
 	waits := slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
 		awaited := f.Kind == history.ProgressAwaited || f.Kind == history.FlowsAwaited
 		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung

@@ -54,6 +54,9 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 			set.service = append(set.service, c)
 		}
 	}
+	if recovers := runchecks.Recovers(); s.System != nil && applies(recovers) && runchecks.Named(set.own, recovers.Name()) == nil {
+		set.service = append(set.service, recovers) // without a probe, the servers must still be ready again
+	}
 	if s.System != nil && s.System.Check != nil {
 		set.service = append(set.service, runchecks.FinalCheck())
 	}
@@ -220,6 +223,9 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	if log.End != nil {
 		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack
 		out.Warn(log.End.Warnings...)
+		if set.scenario.System.HasContainerServers() {
+			out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
+		}
 		runchecks.WarnOfLostFiles(log, out)
 	}
 	out.Recipes = set.scenario.countRecipes(log, out.Checks)

@@ -99,7 +99,7 @@ func (w *World) emptied(server int, f history.Fact) {
 // bringBackGuests starts the guest servers that have used up their restarts on a damaged disk.
 func (w *World) bringBackGuests() {
 	for _, m := range w.serverHosts {
-		if s := m.guestServer; s != nil && s.givenUp && w.damaged[m.serverID] {
+		if s := m.guestServer; s != nil && s.GivenUp() && w.damaged[m.serverID] {
 			m.tenant.Start()
 		}
 	}

@@ -1,6 +1,9 @@
 package sim
 
-import "github.com/zoobreak/zoobreak/history"
+import (
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+)
 
 // Erase cuts the power of a server, from 1, and empties its disk. It is no fault: the server is as before its first start,
 // and nothing restarts it. A guest must be lodged.
@@ -12,7 +15,8 @@ func (w *World) Erase(server int) {
 	} else {
 		l := m.guestServer.lodger
 		l.stop(history.PowerLost, m.Host.PowerOff)
-		l.killed, l.supervised = false, false
+		l.killed = false
+		w.notify(supervisor.Erased, server)
 		if m.guestDisk != nil {
 			m.guestDisk.powerOff()
 			m.guestDisk.Wipe()

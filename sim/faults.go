@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -59,7 +60,7 @@ func (w *World) Fire(kind int32, arg uint64) {
 		w.serverHosts[i-1].guestServer.exit()
 		return
 	case kind == serverRestarts:
-		w.serverHosts[i-1].guestServer.restart()
+		w.notify(supervisor.RestartDue, i)
 		return
 	case !w.healed:
 		w.begin(i)
@@ -168,6 +169,7 @@ func (w *World) HealCore(lasting []fault.Clause) {
 // EndFaults is the part of Heal that ends the faults. It demands no progress yet, so their effects can pass before Heal.
 func (w *World) EndFaults() {
 	w.healed = true
+	w.notify(supervisor.FaultsEnded, 0)
 	for _, i := range slices.Sorted(maps.Keys(w.active)) {
 		w.lift(i)
 	}

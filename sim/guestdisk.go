@@ -142,7 +142,7 @@ func eachDisk(f fs.Fault, builtIn func(*Process, order) (func(), bool)) imposer 
 		repair := m.guestDisk.Impose(f, time.Duration(o.Extra), o.mattered)
 		return func() {
 			repair()
-			if f != fs.Slow && m.guestServer.givenUp { // it has used up its restarts on the broken disk
+			if f != fs.Slow && m.guestServer.GivenUp() { // it has used up its restarts on the broken disk
 				m.tenant.Start()
 			}
 		}, true

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 )
 
 // tenant is who lives on a machine, as faults see it.
@@ -48,16 +49,15 @@ func (w *World) Lodge(client int, g Guest, c Clocks) {
 
 // lodger is a guest as a tenant.
 type lodger struct {
-	world      *World
-	machine    *Machine
-	client     int // 0: it is a server
-	guest      Guest
-	killed     bool
-	exited     bool   // a server's program has returned, and its process is about to be ended
-	supervised bool   // it is down because it exited, and a restart is due
-	held       bool   // it is down after a power loss, and only Release starts it
-	paused     *int   // the counter of the pause that this life is in
-	onHold     func() // see GuestServer.HoldAfterPowerLoss
+	world   *World
+	machine *Machine
+	client  int // 0: it is a server
+	guest   Guest
+	killed  bool
+	exited  bool   // a server's program has returned, and its process is about to be ended
+	held    bool   // it is down after a power loss, and only Release starts it
+	paused  *int   // the counter of the pause that this life is in
+	onHold  func() // see GuestServer.HoldAfterPowerLoss
 }
 
 func (l *lodger) Running() bool { return l.guest.Alive() }
@@ -65,8 +65,9 @@ func (l *lodger) Running() bool { return l.guest.Alive() }
 // Start brings back who was killed. A program that has come to its end is not run again.
 func (l *lodger) Start() error {
 	if l.killed && !l.held && !l.machine.dark {
-		l.killed, l.supervised = false, false
+		l.killed = false
 		l.record(history.Started, history.ClientStarted, "")
+		l.notify(supervisor.Started)
 		l.guest.Restart()
 	}
 	return nil
@@ -79,6 +80,12 @@ func (l *lodger) record(ofServer, ofClient history.FactKind, how history.Cause) 
 		f.Kind, f.Client = ofServer, history.ServerAsClient(id)
 	}
 	l.world.fact(l.machine.serverID, f)
+}
+
+func (l *lodger) notify(kind supervisor.EventKind) {
+	if id := l.machine.serverID; id > 0 {
+		l.world.notify(kind, id)
+	}
 }
 
 func (l *lodger) Kill() (broken int) { return l.stop(history.Killed, l.machine.Host.Kill) }
@@ -99,6 +106,7 @@ func (l *lodger) stop(how history.Cause, disconnect func()) (ended int) {
 		l.machine.guestCPU.Drain() // the next incarnation inherits no backlog
 		l.killed, l.exited, l.paused = true, false, nil
 		l.record(history.Stopped, history.ClientStopped, how)
+		l.notify(supervisor.Stopped)
 		ended++
 	}
 	ended += l.machine.Host.Connections()

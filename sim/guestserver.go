@@ -3,21 +3,16 @@ package sim
 import (
 	"time"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 )
 
 // GuestServer is a server whose program is a guest. Faults select it like any other server. Those of the network always
 // reach it; those of processes and clocks do once it is lodged.
 type GuestServer struct {
 	*Machine
-	world    *World
-	lodger   *lodger // nil until Lodge
-	restarts int     // after exits
-	givenUp  bool    // its last exit found no restart left
-
-	lastDelay time.Duration // see ResumeRestarts
-	notBefore clock.Instant // the end of that delay, once it has begun
+	world  *World
+	lodger *lodger // nil until Lodge
 }
 
 // AddGuestServer adds the next server, on a machine of its own.
@@ -25,6 +20,9 @@ func (w *World) AddGuestServer() *GuestServer {
 	i := len(w.serverHosts) + 1
 	s := &GuestServer{Machine: &Machine{Host: w.Net.AddHost(ServerHost(i)), serverID: i}, world: w}
 	s.guestServer = s
+	if w.supervisor == nil {
+		w.supervise(&supervisor.Driver{Supervisor: supervisor.New(supervisor.NewPolicy(0, false)), Now: w.Kernel.Now})
+	}
 	w.serverHosts = append(w.serverHosts, s.Machine)
 	return s
 }
@@ -33,6 +31,9 @@ func (w *World) AddGuestServer() *GuestServer {
 func (s *GuestServer) Lodge(g Guest, c Clocks) {
 	s.lodger = &lodger{world: s.world, machine: s.Machine, guest: g}
 	s.tenant, s.clocks = s.lodger, c
+	if own, ok := g.(supervised); ok {
+		s.world.supervise(own.Supervisor())
+	}
 	s.guestCPU = cpuOf(g)
 }
 
@@ -58,6 +59,7 @@ func (s *GuestServer) heldAtPowerOn() bool {
 // Started records the first start of the program.
 func (s *GuestServer) Started() {
 	s.world.fact(s.serverID, history.Fact{Kind: history.Started, Client: history.ServerAsClient(s.serverID)})
+	s.world.notify(supervisor.Started, s.serverID)
 }
 
 // Report records what the server was observed to do. Faults can wait for it, as for the facts of a built-in server.
@@ -74,12 +76,11 @@ func (s *GuestServer) Follows() {
 	s.world.fact(s.serverID, history.Fact{Kind: history.Role, Role: history.Following, Note: string(history.Following)})
 }
 
-// A server that exits is restarted after RestartDelay, as by an init system, at most MaxRestarts times in a run.
-// The last lateRestarts of them are kept for when the faults are over.
+// A server that exits is restarted after RestartDelay, as by an init system. Unless a missing dependency explains the exits of a
+// real process, that happens at most MaxRestarts times in a run.
 const (
-	RestartDelay = time.Second
-	MaxRestarts  = 8
-	lateRestarts = 2
+	RestartDelay = supervisor.RestartDelay
+	MaxRestarts  = supervisor.MaxRestarts
 )
 
 // Exited records that the program has returned, and ends the process in an event of its own. A guest that is not
@@ -99,55 +100,42 @@ func (s *GuestServer) exit() {
 	}
 	s.lodger.stop(history.Exited, s.Host.Kill)
 	s.guestDisk.replaceIfDamaged()
-	s.scheduleRestart()
-}
-
-func (s *GuestServer) scheduleRestart() {
-	s.givenUp = s.restarts >= MaxRestarts || !s.world.healed && s.restarts >= MaxRestarts-lateRestarts
-	if s.givenUp {
-		return
-	}
-	s.restarts++
-	delay := RestartDelay
-	if s.restarts == MaxRestarts {
-		delay = max(delay, s.lastDelay)
-		s.notBefore = s.world.Kernel.Now().Add(s.lastDelay)
-	}
-	s.world.Kernel.At(s.world.Kernel.Now().Add(delay), s.world.actor, serverRestarts, uint64(s.serverID))
-	s.lodger.supervised = true
+	s.world.notify(supervisor.Reaped, s.serverID)
 }
 
 // ResumeRestarts, called after EndFaults, restarts the guest servers that are down because they exited too often during the faults.
 // The last restart of each server then waits for lastDelay, so that the servers which it needs have time to recover.
 func (w *World) ResumeRestarts(lastDelay time.Duration) {
-	for _, m := range w.serverHosts {
-		s := m.guestServer
-		if s == nil {
-			continue
-		}
-		s.lastDelay = lastDelay
-		if s.givenUp && s.lodger.killed {
-			s.scheduleRestart()
-		}
+	if w.supervisor != nil {
+		w.supervisor.Send(supervisor.Event{Kind: supervisor.ResumeRestarts, Delay: lastDelay})
 	}
 }
 
 // GivenUp reports whether the server has exited, and is not restarted any more.
-func (s *GuestServer) GivenUp() bool { return s.givenUp }
+func (s *GuestServer) GivenUp() bool { return s.world.supervisor.Status(s.serverID).GivenUp }
 
 // ForgetRestarts gives every guest server its restarts back.
-func (w *World) ForgetRestarts() {
-	for _, m := range w.serverHosts {
-		if s := m.guestServer; s != nil && !s.givenUp {
-			s.restarts = 0
+func (w *World) ForgetRestarts() { w.notify(supervisor.ForgetRestarts, 0) }
+
+// supervised is a Guest that brings the supervisor of all guest servers. That replaces the default, which only restarts them.
+type supervised interface{ Supervisor() *supervisor.Driver }
+
+func (w *World) supervise(d *supervisor.Driver) {
+	w.supervisor = d
+	d.Restarts = func(e supervisor.Effect) {
+		switch s := w.serverHosts[e.Server-1].guestServer; e.Kind {
+		case supervisor.ScheduleRestart:
+			w.Kernel.At(e.At, w.actor, serverRestarts, uint64(e.Server))
+		case supervisor.Restart:
+			s.lodger.Start()
+		case supervisor.Release:
+			s.Release()
 		}
 	}
 }
 
-// restart starts the server again, unless a fault has done so since it exited. The timer of such an earlier exit
-// still fires, and must not use up the last restart ahead of its time.
-func (s *GuestServer) restart() {
-	if s.lodger.supervised && s.world.Kernel.Now() >= s.notBefore {
-		s.lodger.Start()
+func (w *World) notify(kind supervisor.EventKind, server int) {
+	if w.supervisor != nil {
+		w.supervisor.Send(supervisor.Event{Kind: kind, Server: server})
 	}
 }

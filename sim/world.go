@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
 	guestcpu "github.com/zoobreak/zoobreak/internal/host/machine/cpu"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -129,6 +130,8 @@ type World struct {
 	actor       kernel.Actor
 	leader      int  // the server that last became leader
 	healed      bool // no fault begins any more
+
+	supervisor *supervisor.Driver // nil without guest servers
 }
 
 // Machine is a host of the world, with or without a Process of ours on it.

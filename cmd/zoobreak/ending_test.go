@@ -168,7 +168,7 @@ func TestAServiceThatDoesNotRecover(t *testing.T) {
 	assert.Contains(t, zoobreak("run", "late.yaml").out, "it recovered at 6")
 	r = zoobreak("run", "never.yaml")
 	assert.Equal(t, 1, r.code, r.err)
-	for _, want := range []string{"had not recovered 1m0s later", "at warm_up (db.py:2)", "port 7000 with probe1:"} {
+	for _, want := range []string{"had not recovered 3m0s later", "at warm_up (db.py:2)", "port 7000 with probe1:"} {
 		assert.Contains(t, r.out, want)
 	}
 }

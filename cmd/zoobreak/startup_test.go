@@ -68,7 +68,7 @@ func TestClientsAndFaultsWaitForTheStart(t *testing.T) {
 	}
 	r := run(orderedSystem, "--seed", "2")
 	assert.Equal(t, 0, r.code, r.out+r.err)
-	assert.Regexp(t, `the system was ready at 1\d\.`, r.out)
+	assert.Regexp(t, `the system was ready at 2\d\.`, r.out, "its ready runs twice")
 	assert.Regexp(t, `powerloss.*fired [1-9]`, r.out)
 }
 

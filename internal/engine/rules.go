@@ -40,6 +40,7 @@ type Rules struct {
 
 	// The network.
 	BasicSockets    bool // sockets have few options, requests and statistics, and there is no syslog
+	StoppedResolve  bool // the names of a Compose service resolve after it has stopped
 	SharedHostNames bool // the simulator's own hosts keep their names even if a role of servers has the same
 
 	// Drawing a plan, and the phases of its run.
@@ -58,6 +59,7 @@ type Rules struct {
 	CrashLoopsStayDown    bool // a server that has exited too often during the faults is not restarted after them
 	NoConnectionCensus    bool // connections are not listed when a program hangs, or checked for leaks
 	UnconnectedServerBugs bool // a server that nothing ever connected to can be blamed for not recovering
+	RecoveryIsEstimated   bool // the supervisor watches no server and traces no exit to a fault: see Policy.Estimates in its package
 
 	// The ready workloads.
 	ShortFinalRead       bool // missing values count as lost after half of settle, and each empty poll interrupts a drain

@@ -47,6 +47,7 @@ func For(engine int) Rules {
 		IdenticalHosts:         until(7),
 
 		BasicSockets:    until(5),
+		StoppedResolve:  until(7),
 		SharedHostNames: until(5),
 
 		NoRoots:               until(5),
@@ -64,6 +65,7 @@ func For(engine int) Rules {
 		CrashLoopsStayDown:    until(6),
 		NoConnectionCensus:    until(5),
 		UnconnectedServerBugs: until(5),
+		RecoveryIsEstimated:   until(7),
 
 		ShortFinalRead:       until(6),
 		CallsAreTrusted:      until(6),

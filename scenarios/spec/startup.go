@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -223,6 +224,7 @@ func (f *File) deployment(dir string) *deploy.System {
 			}
 		}
 	}
+	s.ExpectsCrash = slices.Contains(strings.Fields(strings.ReplaceAll(f.Expects, ",", " ")), string(history.Crashed))
 	s.ProbesContainers = s.HasContainerServers() && len(f.Probe) == 0 && f.Workload == nil
 	for i, r := range s.Roles {
 		s.Roles[i].Spared = r.Task != nil || slices.Contains(f.Faults.Spare, r.Name) || f.Faults.Roles != nil && !slices.Contains(f.Faults.Roles, r.Name)

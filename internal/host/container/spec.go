@@ -37,6 +37,7 @@ type Spec struct {
 	Ports      []uint16       // it is expected to listen on one of these
 	MayFinish  bool           // nothing restarts it after an exit with 0, so it may be a job of the start
 	Retries    bool           // its restart policy starts it again after an error
+	Repeats    bool           // and also after an exit with 0
 }
 
 // New returns the container that an image describes.

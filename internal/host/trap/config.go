@@ -2,6 +2,7 @@ package trap
 
 import (
 	"fmt"
+	"net/netip"
 	"syscall"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap/budget"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
@@ -59,8 +61,10 @@ type Config struct {
 	Abort func(history.Limit)
 	// Setup, if set, is called when the program seems to be run wrongly. It reports whether that has ended the run.
 	Setup func(*history.SetupError) bool
-	// Repair, if set, gets the last lines of a program that has failed. If it has removed the cause, or expects the exit, that is no crash.
-	Repair func(output []string) (repaired bool)
+	// Exited, if set, rules on each exit of the program. Without it the program is treated as a client.
+	Exited func(supervisor.Exit) supervisor.Ruling
+	// Dialed, if set, is called when an attempt to connect has succeeded or failed.
+	Dialed func(to netip.Addr, errno syscall.Errno)
 }
 
 // Volume is a file system that several hosts mount. No fault reaches it.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
@@ -65,17 +66,13 @@ func (g *Guest) Listens() bool {
 // HasListened reports whether Listens has ever been true.
 func (g *Guest) HasListened() bool { return g.listened }
 
-// Finished reports whether the container was a job, and is done.
-func (g *Guest) Finished() bool { return g.finished }
-
-// finishes ends a server for good whose exit shows that it is none. Compose files have such services, to set up the others.
-func (g *Guest) finishes(how Exit, wasTold bool) bool {
-	c := g.config.Program.Container
-	if c == nil || !c.MayFinish || !g.isServer() || g.listened || how != (Exit{}) || wasTold || g.endsOnRequest(how) {
-		return false
+// stayDown ends a server for good.
+func (g *Guest) stayDown(why supervisor.Class) {
+	if why == supervisor.JobDone {
+		g.explain("the service has finished, and is not started again")
+	} else {
+		g.explain("the service has exited with 0 after a fault, and its restart policy does not start it again")
 	}
-	g.explain("the service has finished, and is not started again")
 	g.End()
-	g.finished, g.stopped = true, true
-	return true
+	g.stopped = true
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/net"
 )
 
@@ -20,7 +21,6 @@ type conduct struct {
 	fatal     []history.Limit // the refusals that it has failed of
 	stalledBy []history.Limit // those that it had not got past when it was told to stop
 	listened  bool            // see HasListened
-	finished  bool            // see Finished
 	exits     int             // of a server with 0, or of a probe with another code
 	longest   time.Duration   // of the incarnations that ended so
 	startedAt clock.Instant   // of the latest incarnation
@@ -56,7 +56,9 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		g.operatedEnded(how)
 		return
 	}
-	if g.finishes(how, wasTold) {
+	ruling := g.rule(how, wasTold)
+	if ruling.Class == supervisor.JobDone || ruling.Class == supervisor.GaveUp {
+		g.stayDown(ruling.Class)
 		return
 	}
 	g.RecordStacks() // Go exits when it has printed them
@@ -71,11 +73,10 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		return
 	}
 	switch {
-	case wasTold || g.endsOnRequest(how) || g.host.diskFailed(): // failing fast is the right answer to a disk error
-	case how != Exit{} && how.Signal == 0 && g.config.Repair != nil && g.config.Repair(g.lastLines):
-	case how != Exit{}:
+	case ruling.Class == supervisor.Crash:
+		failure.Away, failure.ByPolicy = ruling.Away, ruling.ByPolicy
 		g.crashed(failure)
-	case g.isServer():
+	case ruling.Class == supervisor.Return && g.isServer():
 		g.blame(&g.last) // a shell may have dropped the exit code
 		g.exits, g.longest = g.exits+1, max(g.longest, g.kernel.Now().Sub(g.startedAt))
 	}
@@ -87,6 +88,18 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	g.machine.Record.Do(record.Returned{})
 	g.machine.Record.Kill()
 	g.config.Machine.Host.Kill() // for the connections of processes that the first one has left behind
+}
+
+// rule asks what an exit means.
+func (g *Guest) rule(how Exit, wasTold bool) supervisor.Ruling {
+	x := supervisor.Exit{
+		Code: how.Code, Signal: int(how.Signal), Requested: wasTold || g.endsOnRequest(how),
+		DiskFailed: g.host.diskFailed(), Listened: g.listened, Output: g.output.from(0, 0),
+	}
+	if g.config.Exited == nil {
+		return supervisor.ClassifyClient(x)
+	}
+	return g.config.Exited(x)
 }
 
 // crashOf describes an exit as a crash, with what the program has printed about it.

@@ -134,6 +134,9 @@ func (g *Guest) dialed(s *socket.Socket, to netip.AddrPort, errno syscall.Errno)
 		g.connected(s, to)
 	}
 	g.machine.Record.Do(d)
+	if g.config.Dialed != nil {
+		g.config.Dialed(to.Addr().Unmap(), errno)
+	}
 	const clientPort = 2181 // the default of every client library
 	if variable := g.config.Ensemble; variable != "" && errno == syscall.ECONNREFUSED && to.Addr().Unmap().IsLoopback() && to.Port() == clientPort {
 		g.abort("dials "+string(d.To)+", but the servers are on other simulated hosts", "give its client the connect string in the environment variable "+variable)

@@ -45,6 +45,8 @@ type System struct {
 	Tools container.Group
 	// ProbesContainers says that the servers' ports and health checks stand in for a probe.
 	ProbesContainers bool
+	// ExpectsCrash says that the file expects the rule process-crash to be violated.
+	ExpectsCrash bool
 	// Compose is nil unless roles come from a Compose file.
 	Compose *Compose
 	// FixedDuration is the file's duration under the rule FixedDefaultDuration.

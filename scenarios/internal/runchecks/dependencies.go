@@ -2,134 +2,74 @@ package runchecks
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 )
 
 // Dependencies has, for the number of each server, the servers that it depends on.
 type Dependencies map[int][]int
 
-const (
-	// firstSteps is how long a server counts as starting although all that it depends on is up.
-	firstSteps = time.Second
-	// leastStart is the least time that a server which has restarted is taken to need before it serves.
-	leastStart = 2 * time.Second
-	// leastRecovery replaces it if the other server exits in its first steps. After a crash PostgreSQL syncs a thousand files,
-	// which takes seconds that its first start does not predict.
-	leastRecovery = 10 * time.Second
-)
-
 // reportEarlyExit reports a failure as a limitation if it is an exit for want of a dependency, and says whether it has.
+// The supervisor has recorded that with the failure. For older plans it is estimated from d.
 func (d Dependencies) reportEarlyExit(e *checkers.Evidence, r *checkers.Result, f *history.Fact, roles Roles) bool {
-	dependency := d.unavailableAtStart(e.Log, f)
+	x, dependency, how := f.Guest.Failure, d.unavailableAtStart(e.Log, f), ""
+	if isEarlyExit(e.Log, f) {
+		dependency, how = x.Away.Server, " ("+absenceText(e.Log, x.Away)+")"
+	}
 	if dependency == 0 {
 		return false
 	}
-	x := f.Guest.Failure
 	shape := finer("a server exits at its start while a dependency is down", roles.part(f.Client))
 	r.Find(string(history.Crashed), shape, outcome.Limitation, append(lastLine(e, f), f.Seq),
-		"at %s %s ends with %s during its start, while %s, on which it depends, is unavailable; it recovers later: %s",
-		f.At, r.HostName(f.Client), x.Exit, r.HostName(history.ServerAsClient(dependency)), cmp.Or(x.Error, x.Message, "it prints no error"))
+		"at %s %s ends with %s during its start, while %s, on which it depends, is unavailable%s; it recovers later: %s",
+		f.At, r.HostName(f.Client), x.Exit, r.HostName(history.ServerAsClient(dependency)), how,
+		cmp.Or(x.Error, x.Message, "it prints no error"))
 	r.Headline("Server cannot start without its dependency")
 	return true
 }
 
-// unavailableAtStart returns the dependency that a server has had to do without from its start until it crashed, provided
-// that the server recovered later. Otherwise it returns 0. Many servers exit if their database is away when they start,
-// and rely on their supervisor to try again.
-func (d Dependencies) unavailableAtStart(log *history.Log, crash *history.Fact) int {
-	server, x := -crash.Client, crash.Guest.Failure
-	if x.Kind != history.Crashed || x.KeepsExiting || len(d[server]) == 0 || !recovered(log, server, crash.Seq) {
-		return 0
-	}
-	own := slices.DeleteFunc(startsOf(log, server), func(at clock.Instant) bool { return at > crash.At })
-	if len(own) == 0 {
-		return 0
-	}
-	from, until := own[len(own)-1].Add(firstSteps), crash.At
-	for _, dependency := range d[server] {
-		least := leastStart
-		if until <= from || isUnreachable(log, server, dependency, from, until.Add(-firstSteps)) { // a partition delays its first steps
-			least = leastRecovery
-		}
-		// The first start waited for the dependency to be ready. A start after a crash has more to do.
-		startTime := max(least, 2*own[0].Sub(slices.Min(append(startsOf(log, dependency), own[0]))))
-		if isDown(log, dependency, startTime, from, until) || isUnreachable(log, server, dependency, from, until) {
-			return dependency
-		}
-	}
-	return 0
+func isEarlyExit(log *history.Log, f *history.Fact) bool {
+	return f.Kind == history.ProcessFailed && f.Guest.Failure.Away != nil && f.Guest.Failure.Away.AtStart && cameBack(log, f)
 }
 
-func startsOf(log *history.Log, server int) (all []clock.Instant) {
+func absenceText(log *history.Log, a *history.Absence) string {
+	if a == nil {
+		return "a fault had hit it"
+	}
+	return supervisor.Describe(a, log.HostName(history.ServerAsClient(a.Server)))
+}
+
+// cameBack reports whether a server that has failed was ready in the end, or was excused from that.
+func cameBack(log *history.Log, failed *history.Fact) bool {
+	return !slices.ContainsFunc(log.Facts, func(f history.Fact) bool {
+		return f.Kind == history.NotReadyAgain && f.Client == failed.Client
+	})
+}
+
+// Tolerated reports whether a fact is an exit after which the restart that the user asked for has helped. That is no finding.
+func Tolerated(log *history.Log, f *history.Fact) bool {
+	return f.Kind == history.ProcessFailed && f.Guest.Failure.ByPolicy && cameBack(log, f)
+}
+
+// RestartNotes returns a warning for each such exit.
+func (roles Roles) RestartNotes(log *history.Log) (all []history.Warning) {
 	for i := range log.Facts {
-		if f := &log.Facts[i]; f.Server == server && f.Kind == history.Started {
-			all = append(all, f.At)
+		f := &log.Facts[i]
+		if !Tolerated(log, f) {
+			continue
 		}
+		x, rule := f.Guest.Failure, string(history.Crashed)
+		all = append(all, history.Warning{
+			Kind: history.OptionalRuleBroken, Rule: rule, Subject: finer(rule+": "+x.Exit, roles.part(f.Client)),
+			Message: fmt.Sprintf("at %s %s ends with %s (%s), and its restart policy starts it again",
+				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away)),
+			Remedy: `if it must not rely on a restart, write "checks: all" in the file`,
+		})
 	}
 	return all
-}
-
-// recovered reports whether a server is running at the end, in a later incarnation, or the service works without it.
-func recovered(log *history.Log, server int, after uint64) bool {
-	for _, f := range slices.Backward(log.Facts) {
-		if f.Server == server && (f.Kind == history.Started || f.Kind == history.Stopped) {
-			if f.Kind == history.Started && f.Seq > after {
-				return true
-			}
-			break
-		}
-	}
-	return slices.ContainsFunc(log.Ops, func(op history.Op) bool {
-		return op.Kind == history.Probe && op.Status == history.OK && op.Return > after
-	})
-}
-
-// isDown reports whether a server is down or starting at until, and has been since from or earlier.
-func isDown(log *history.Log, server int, startTime time.Duration, from, until clock.Instant) bool {
-	var down, up clock.Instant // the latest outage
-	for i := range log.Facts {
-		switch f := &log.Facts[i]; {
-		case f.Server != server || f.At > until:
-		case f.Kind == history.Stopped && f.At > up:
-			down, up = f.At, clock.Never
-		case f.Kind == history.Stopped:
-			up = clock.Never
-		case f.Kind == history.Started && up == clock.Never:
-			up = max(f.At.Add(startTime), log.AfterBackoff(f.At))
-		}
-	}
-	return down <= from && until < up
-}
-
-// isUnreachable reports whether a fault that began at from or earlier may still keep two servers apart at until.
-func isUnreachable(log *history.Log, server, dependency int, from, until clock.Instant) bool {
-	return slices.ContainsFunc(log.FaultSpans(), func(s history.FaultSpan) bool {
-		hits := func(n int) bool { return s.On.Hosts != nil && slices.Contains(s.On.Hosts.Servers, n) }
-		if s.On.At > from || log.AfterBackoff(s.End()) < until {
-			return false
-		}
-		switch f := s.On.Fault; fault.Kind(f.Kind) {
-		case fault.Pause, fault.Refuse:
-			return hits(dependency)
-		case fault.SlowCPU: // either may make a call time out
-			return hits(dependency) || hits(server)
-		case fault.Isolate, fault.OneWay:
-			return hits(dependency) != hits(server)
-		case fault.Cut:
-			other := func(end history.Target) bool {
-				return end.Index > 0 && (end.Kind != "server" || end.Index != server && end.Index != dependency)
-			}
-			return f.Who.Kind == "link" && !other(f.From) && !other(f.To)
-		case fault.Halves, fault.Scatter: // the history does not say which links these block
-			return true
-		}
-		return false
-	})
 }

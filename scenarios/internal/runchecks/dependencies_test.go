@@ -65,7 +65,7 @@ func TestAnExitForWantOfADependencyIsALimitation(t *testing.T) {
 		"the server had started":     {slices.Concat(down(database, 10, 20), crash(10.1)), outcome.Bug},
 		"the server never recovered": {slices.Concat(blackout, crash(11.1)[:2]), outcome.Bug},
 	} {
-		assert.Equal(t, c.want, classOf(t, engine.For(engine.Latest), c.facts), name)
+		assert.Equal(t, c.want, classOf(t, engine.For(7), c.facts), name)
 	}
 	assert.Equal(t, outcome.Bug, classOf(t, engine.For(6), slices.Concat(blackout, crash(11.1))))
 }

@@ -30,7 +30,7 @@ var processRules = []checkers.Rule{
 
 // Processes checks the real processes of a run.
 func Processes(rules engine.Rules, needs Dependencies, roles Roles) checkers.Checker {
-	if rules.EarlyExitsAreBugs {
+	if rules.EarlyExitsAreBugs || !rules.RecoveryIsEstimated {
 		needs = nil
 	}
 	shapeOf := shapeWithoutIDs
@@ -46,7 +46,7 @@ func Processes(rules engine.Rules, needs Dependencies, roles Roles) checkers.Che
 			case history.AssertionUnreadable:
 				r.Undecided(fmt.Sprintf("%s wrote an assertion that cannot be read, and may have failed (%s): %s", r.HostName(f.Client), f.Guest.Error, f.Guest.Data))
 			case history.ProcessFailed:
-				if !needs.reportEarlyExit(e, r, f, roles) {
+				if !Tolerated(e.Log, f) && !needs.reportEarlyExit(e, r, f, roles) {
 					reportFailure(e, r, f, roles, shapeOf)
 				}
 			}

@@ -15,7 +15,7 @@ var recoversRule = checkers.Rule{
 	Quote: "Once all faults are over, the service works again.",
 }
 
-// Recovers checks that an attempt of the guest probe succeeded.
+// Recovers checks that an attempt of the guest probe succeeded, and that whatever was ready is ready again.
 func Recovers() checkers.Checker {
 	return checkers.New(recoversRule.Checker, []checkers.Rule{recoversRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		for i := range e.Facts {
@@ -26,11 +26,14 @@ func Recovers() checkers.Checker {
 		attempts := slices.DeleteFunc(slices.Clone(e.Ops), func(op history.Op) bool { return op.Kind != history.Probe })
 		r.Examined(len(attempts))
 		overdue := slices.IndexFunc(e.Facts, func(f history.Fact) bool { return f.Kind == history.RecoveryOverdue })
+		works := len(attempts) == 0 || attempts[len(attempts)-1].Status == history.OK
+		if works {
+			reportReadiness(e, r, overdue >= 0)
+		}
 		if len(attempts) > 0 && overdue >= 0 {
 			reportOverdue(r, attempts, &e.Facts[overdue], faultsOver(e.Log, attempts[0].CallAt))
-			return
 		}
-		if len(attempts) == 0 || attempts[len(attempts)-1].Status == history.OK {
+		if works || overdue >= 0 {
 			return
 		}
 		last, result := attempts[len(attempts)-1], "its only attempt never returned"
@@ -64,10 +67,14 @@ func reportOverdue(r *checkers.Result, attempts []history.Op, overdue *history.F
 		}
 	}
 	shape, later := "the probe never succeeds", fmt.Sprintf("it had not recovered %v later either", overdue.Guest.Patience)
-	if last := attempts[len(attempts)-1]; last.Status == history.OK {
+	last := attempts[len(attempts)-1]
+	if last.Status == history.OK {
 		shape, later = "the probe succeeds late", fmt.Sprintf("it recovered at %s, so raise settle if that is soon enough", last.ReturnAt)
 		evidence = append(evidence, last.Call)
 	}
 	r.Find(recoversRule.ID, shape, outcome.Bug, evidence,
 		"all faults were over at %s, and the service did not work by %s; %s. The probe's %s", over, overdue.At, later, result)
+	if last.Status == history.OK {
+		r.Headline(fmt.Sprintf("Service recovers %v late", rounded(last.ReturnAt.Sub(overdue.At))))
+	}
 }

@@ -1,7 +1,6 @@
 package runchecks
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -54,7 +53,7 @@ func (roles Roles) NameCauses(log *history.Log, checks []outcome.Check) {
 			case isLoss(f):
 				f.Signature = finer(f.Signature, lossOf(log, f).cause(), roles.storageError(log))
 			case f.Rule == recoversRule.ID:
-				f.Signature = finer(f.Signature, cmp.Or(roles.crashedForGood(log), probeError(log)))
+				f.Signature = finer(f.Signature, roles.outageCause(log, f))
 			}
 		}
 	}
@@ -70,17 +69,21 @@ func (roles Roles) storageError(log *history.Log) string {
 	return roles[history.ServerAsClient(e.Server)] + " logs: " + logline.Shape(e.Message)
 }
 
-// crashedForGood names the role of the first server that has not been started again since its last crash.
+// crashedForGood names the role of the first server that has not been started again since its last crash, or keeps crashing.
 func (roles Roles) crashedForGood(log *history.Log) string {
-	var down []int
+	var down, crashed, looping []int
 	for i := range log.Facts {
 		switch f := &log.Facts[i]; {
 		case f.Kind == history.Started:
 			down = slices.DeleteFunc(down, func(server int) bool { return server == f.Server })
+		case f.Kind == history.NotReadyAgain && f.Cause == history.Exited && slices.Contains(crashed, f.Server):
+			looping = append(looping, f.Server)
+		case Tolerated(log, f) || isEarlyExit(log, f):
 		case f.Kind == history.ProcessFailed && f.Guest.Failure.Kind == history.Crashed && f.Client < 0 && roles[f.Client] != "":
-			down = append(down, -f.Client)
+			down, crashed = append(down, -f.Client), append(crashed, -f.Client)
 		}
 	}
+	down = append(down, looping...)
 	if len(down) == 0 {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -52,6 +53,7 @@ func (a *action) perform(server int, succeeded func()) (began bool) {
 	case a.step != nil && a.step.Exit == nil:
 		return false
 	}
+	a.w.notify(supervisor.ActedOn, server)
 	step := a.operator.RunStep(a.program(server))
 	step.Ended = func() {
 		a.operator.Explain(fmt.Sprintf("the action %s ends with %v", a.Name, step.Exit))

@@ -38,6 +38,7 @@ type world struct {
 	volumes      map[string]*fs.Disk // by name
 	readiness    readiness
 	starter      *starter // see ownStarter
+	supervisor   supervision
 	claims       claims
 	warnings     []history.Warning
 	tape         *tape.Session // nil without snapshots
@@ -74,6 +75,7 @@ func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
 	w.tallies = o.CrashPoints
 	w.watchClaims()
 	w.enableBackoff()
+	w.addSupervisor()
 	w.populate()
 	return w
 }

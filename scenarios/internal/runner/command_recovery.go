@@ -5,114 +5,115 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
 
-const (
-	// probeAttempts is how many the default settle time allows a probe, if they end within probePatience. The first may
-	// begin before the servers are up, and then wait for all of its timeout.
-	probeAttempts = 3
-	probePatience = time.Minute
-	// lateRecovery is how long the probe goes on after its time, to show whether the service is slow or stuck.
-	lateRecovery = time.Minute
-	// hopelessRecovery replaces it if a whole role is down for good. Clients that retry without a pause make waiting costly.
-	hopelessRecovery = 2 * time.Second
-)
-
-// prober makes attempts until the service works: the probe's command, or the final reader of a workload.
+// prober makes attempts until the service works: the probe's command, the final reader of a workload, or the built-in probe.
 type prober interface {
 	Alive() bool
-	Failures() int
 	Overdue()
 }
 
-// commandProbe implements prober.
-type commandProbe struct{ *trap.Guest }
-
-func (p commandProbe) Failures() int {
-	failed, _ := p.Exits()
-	return failed
+// prober returns that of the run, or nil, and how many attempts a program of the user has failed.
+func (r *commandRuntime) prober() (p prober, failures int) {
+	switch {
+	case r.probe != nil:
+		failures, _ = r.probe.Exits()
+		return r.probe, failures
+	case r.workload.reader != nil:
+		return r.workload.reader, r.workload.reader.Failures()
+	case r.containerProbe != nil:
+		return r.containerProbe, 0
+	}
+	return nil, 0
 }
 
-// settleServers ends the run for the real processes that are not clients.
-func (w *world) settleServers() error {
+// settleServers ends the run for the real processes that are not clients. The settle time counts from an instant.
+func (w *world) settleServers(since clock.Instant) error {
 	r, ok := w.runtimeOf(RealProcess).(*commandRuntime)
 	if !ok || w.plan.Rules.NoFinalServerChecks || w.Kernel.Stopped() {
 		return nil
 	}
-	var probe prober
-	switch err := r.checkServersStayUp(); {
-	case err == nil && r.probe != nil:
-		probe = commandProbe{r.probe}
-	case err == nil && r.workload.reader != nil:
-		probe = r.workload.reader
-	case err == nil && r.containerProbe != nil:
-		probe = r.containerProbe
-	default:
+	if err := r.checkServersStayUp(); err != nil {
 		return err
 	}
-	stuck, err := r.awaitOverdue(probe)
-	if err != nil || len(stuck) == 0 {
+	stuck, err := r.awaitOverdue()
+	due, probeFailed := since.Add(w.readyTime()), len(stuck) > 0
+	if err == nil && !probeFailed {
+		stuck, err = r.awaitReadiness(due)
+	}
+	if err != nil || w.Kernel.Stopped() {
 		return err
+	}
+	w.supervisor.Send(supervisor.Event{Kind: supervisor.Conclude, Due: due})
+	if !probeFailed {
+		if err := r.recordStacks(stuck, (*trap.Guest).Examine); err != nil {
+			return err
+		}
 	}
 	return r.recordStacks(stuck, (*trap.Guest).ExamineLast)
 }
 
+// probeHadItsChance reports whether the settle time needs no extension. The default one is extended until the user's probe has
+// made a few attempts, and has had that time with servers that are ready.
+func (r *commandRuntime) probeHadItsChance() bool {
+	w := r.w
+	_, failures := r.prober()
+	return !w.scenario.DefaultSettle ||
+		failures >= w.policy().ProbeAttempts && w.supervisor.BackAt() <= max(0, w.Kernel.Now().Add(-w.scenario.Settle))
+}
+
 // awaitOverdue is called when the settle time is over, and gives a probe what more it is due. If it has not succeeded
 // then, it records what the servers are waiting for, and whether they recover later. It returns the guests that are still stuck.
-func (r *commandRuntime) awaitOverdue(p prober) (stuck []*trap.Guest, err error) {
+func (r *commandRuntime) awaitOverdue() (stuck []*trap.Guest, err error) {
 	w := r.w
-	err = r.awaitProbe(p, probePatience, func() bool { return !w.scenario.DefaultSettle || p.Failures() >= probeAttempts })
+	p, _ := r.prober()
+	if p == nil {
+		return nil, nil
+	}
+	err = w.passWhile(w.policy().Extension, func() bool { return p.Alive() && !r.probeHadItsChance() })
 	if reader := r.workload.reader; err == nil && reader != nil {
-		err = r.awaitProbe(p, math.MaxInt64, func() bool { return w.Kernel.Now() >= reader.ProgressAt().Add(w.scenario.Settle) })
+		err = w.passWhile(math.MaxInt64, func() bool { return p.Alive() && w.Kernel.Now() < reader.ProgressAt().Add(w.scenario.Settle) })
 	}
 	if err != nil || w.Kernel.Stopped() || !p.Alive() || r.probe != nil && r.neverBegan(r.probe) {
 		return nil, err
 	}
-	if stuck = slices.Clone(r.servers); r.probe != nil && p.Failures() == 0 {
+	stuck = slices.Clone(r.servers)
+	if _, failures := r.prober(); r.probe != nil && failures == 0 {
 		stuck = append(stuck, r.probe)
 	}
 	p.Overdue()
-	patience := lateRecovery
-	if !w.plan.Rules.AwaitsDeadRoles && w.hasDeadRole() {
-		patience = hopelessRecovery
-	}
+	patience := w.supervisor.Patience()
 	w.Log.Fact(history.Fact{Kind: history.RecoveryOverdue, At: w.Kernel.Now(), Guest: &history.Guest{Patience: patience}})
 	if err := r.recordStacks(stuck, (*trap.Guest).Examine); err != nil {
 		return nil, err
 	}
-	if err := r.awaitProbe(p, patience, func() bool { return false }); err != nil || !p.Alive() {
+	if err := w.passWhile(patience, p.Alive); err != nil || !p.Alive() {
 		return nil, err
 	}
 	return stuck, nil
 }
 
-// hasDeadRole reports whether all servers of a role have exited so often that they are not restarted any more.
-func (w *world) hasDeadRole() bool {
-	servers := w.scenario.Servers[len(w.Servers()):][:len(w.guestServers)]
-	alive := map[string]bool{}
-	for i, g := range w.guestServers {
-		if !g.machine.GivenUp() || w.isUp(len(w.Servers())+i+1) { // the end of a fault may have started it
-			alive[servers[i].Name] = true
-		}
+// awaitLateGoProbe lets a probe in Go go on after the settle time, to tell a service that is slow from one that is stuck.
+func (w *world) awaitLateGoProbe() error {
+	if w.scenario.Probe.Kind != InProcess || w.policy().Estimates || w.Kernel.Stopped() || !w.guestProbe.Alive() {
+		return nil
 	}
-	return slices.ContainsFunc(servers, func(p Process) bool { return !alive[p.Name] })
+	due := w.Kernel.Now()
+	err := w.passWhile(min(w.policy().GoOvertime, w.supervisor.Patience()), w.guestProbe.Alive)
+	if now := w.Kernel.Now(); !w.guestProbe.Alive() {
+		w.Log.Fact(history.Fact{Kind: history.ReadyLate, At: now, Guest: &history.Guest{Since: due, Patience: now.Sub(due)}})
+	}
+	return err
 }
 
-func (w *world) isUp(server int) bool {
-	for _, f := range slices.Backward(w.Log.Facts) {
-		if f.Server == server && (f.Kind == history.Started || f.Kind == history.Stopped) {
-			return f.Kind == history.Started
-		}
-	}
-	return false
-}
-
-// awaitProbe runs until the probe has succeeded, it has had enough, or the time is over.
-func (r *commandRuntime) awaitProbe(p prober, most time.Duration, enough func() bool) (err error) {
-	for ; most > 0 && err == nil && !r.w.Kernel.Stopped() && p.Alive() && !enough(); most -= recoveryStep {
-		err = r.w.pass(recoveryStep)
+// passWhile runs while a condition holds, for at most some time.
+func (w *world) passWhile(most time.Duration, holds func() bool) (err error) {
+	for ; most > 0 && err == nil && !w.Kernel.Stopped() && holds(); most -= recoveryStep {
+		err = w.pass(recoveryStep)
 	}
 	return err
 }

@@ -80,6 +80,9 @@ func (r *commandRuntime) add(spec guest.Spec, role Role) guestProcess {
 		}
 	}
 	c := r.config(spec, role, p)
+	if spec.Supervisor != nil {
+		r.w.supervise(&c, spec)
+	}
 	if spec.Index == runchecks.ProbeClient {
 		c.HostName = hostName(r.w.ownHost(role.Name), spec.Instance)
 	}
@@ -115,11 +118,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: spec.CPU,
 		Date: r.w.plan.Date, Limit: r.reach, Abort: r.abort,
 		Tape: r.w.tape, Budget: r.budget, Rules: r.w.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
-		Setup: func(e *history.SetupError) bool { return r.setupFailed(e, role.Name) },
-		Repair: func(output []string) bool {
-			isServer := spec.Index < 0
-			return r.w.removeBlankPIDFile(spec, role.Name, output) || isServer && r.w.excusesExit(p.Container)
-		},
+		Setup:      func(e *history.SetupError) bool { return r.setupFailed(e, role.Name) },
 		Volumes:    r.w.volumesOf(role.Name),
 		Jobs:       r.w.scenario.System.HasJobs(),
 		Secret:     secret,
@@ -132,7 +131,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 				Lines: commandLines, Echo: func(line string) { r.print(spec.Name, line) },
 			},
 			Sockets: socket.Config{
-				Names: r.names(spec), Reset: spec.Reset, Tap: func(port net.Port) socket.Tap { return spec.Decode(spec.Log, spec.Index, port) },
+				Names: r.names(spec, role.Name), Reset: spec.Reset, Tap: func(port net.Port) socket.Tap { return spec.Decode(spec.Log, spec.Index, port) },
 			},
 		},
 	}
@@ -153,7 +152,7 @@ func (w *world) ownHost(name string) string {
 	return name
 }
 
-func (r *commandRuntime) names(spec guest.Spec) socket.Names {
+func (r *commandRuntime) names(spec guest.Spec, role string) socket.Names {
 	clients := socket.Group{Each: "client"}
 	for i := 1; i <= r.w.plan.Clients; i++ {
 		clients.Hosts = append(clients.Hosts, sim.ClientHost(i))
@@ -162,6 +161,9 @@ func (r *commandRuntime) names(spec guest.Spec) socket.Names {
 		socket.Group{Each: r.w.ownHost("probe"), Hosts: []string{ProbeHost}}, socket.Group{Each: r.w.ownHost("setup"), Hosts: []string{setupHost}})}
 	names.Groups = append(names.Groups, r.w.taskNames()...)
 	names.Named = r.w.serviceNames()
+	if isService(r.w.scenario.System.ContainersOf(role)) && !r.w.plan.Rules.StoppedResolve {
+		names.Hides = r.w.hidesStopped(spec)
+	}
 	if spec.DNS != nil {
 		names.Faults = &spec.DNS.Faults
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/sim"
 )
 
 // setupFailed ends the run with a set-up error of a guest, and reports whether it has. A death that a fault may have
@@ -46,10 +45,10 @@ func (r *commandRuntime) checkServersStayUp() error {
 		if before == 0 {
 			continue
 		}
-		if err := r.w.pass(sim.RestartDelay + longest + time.Second); err != nil || r.w.Kernel.Stopped() {
+		if err := r.w.pass(r.w.policy().RestartDelay + longest + time.Second); err != nil || r.w.Kernel.Stopped() {
 			return err
 		}
-		if exits, _ := g.Exits(); exits == before && g.Alive() || exits == 1 {
+		if exits, _ := g.Exits(); exits == before && g.Alive() || exits == 1 || r.w.supervisor.MayBeRemoved(-g.Number()) {
 			continue
 		}
 		if r.neverBegan(g) {

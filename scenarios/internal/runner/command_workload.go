@@ -154,7 +154,7 @@ func (w *world) awaitJobs() (err error) {
 		err = w.pass(recoveryStep)
 	}
 	if r := w.commands(); err == nil {
-		_, err = r.awaitOverdue(r.workload.reader)
+		_, err = r.awaitOverdue()
 	}
 	w.guestProbe.Stop()
 	return err

@@ -26,7 +26,7 @@ func (w *world) runApart(p *program.Program, result string) []byte {
 	g := (&commandRuntime{w: apart}).addOperator(apart.guestSpec(runchecks.ProbeClient, apart.AddMachine(setupHost)), "setup")
 	defer g.Close()
 	step := g.RunStep(p)
-	for left := readyTimeout; left > 0 && step.Exit == nil; left -= time.Second {
+	for left := w.policy().Start; left > 0 && step.Exit == nil; left -= time.Second {
 		if apart.pass(time.Second) != nil {
 			return nil
 		}

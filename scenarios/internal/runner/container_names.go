@@ -6,7 +6,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // processName is hostName, but a service of a Compose file keeps its name.
@@ -49,3 +51,39 @@ func (w *world) serviceNames() (all []socket.NamedHost) {
 	}
 	return all
 }
+
+// hidesStopped returns the filter of a service's lookups. As in Docker, it finds no other service that has stopped.
+// One that has yet to start is found, because here the later roles start much later than in Docker.
+func (w *world) hidesStopped(asker guest.Spec) func(host string) bool {
+	system := w.scenario.System
+	return func(host string) bool {
+		if host == asker.Host.Name() {
+			return false
+		}
+		for _, r := range system.Roles {
+			if r.Task != nil && isService(r.Containers) && taskHost(system, r.Name) == host {
+				return w.starter != nil && w.starter.tasks[r.Name] != nil && w.starter.tasks[r.Name].Exit != nil
+			}
+		}
+		n := w.stoppedService(host)
+		if n > 0 && asker.Supervisor != nil {
+			w.supervisor.Send(supervisor.Event{Kind: supervisor.Unresolved, Server: -asker.Index, Peer: n})
+		}
+		return n > 0
+	}
+}
+
+// stoppedService returns the number of the server on a host if that is a service and has stopped, or else 0.
+func (w *world) stoppedService(host string) int {
+	for n := 1; n <= w.plan.Servers; n++ {
+		state := w.supervisor.Status(n).State
+		stopped := state != supervisor.Unstarted && state != supervisor.Running
+		if stopped && sim.ServerHost(n) == host && isService(w.deployedRole(n).Containers) {
+			return n
+		}
+	}
+	return 0
+}
+
+// isService reports whether the containers of a role come from a Compose file.
+func isService(g container.Group) bool { return len(g) > 0 && g[0].Name != "" }

@@ -2,17 +2,12 @@ package runner
 
 import (
 	"slices"
-	"time"
 
-	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 )
-
-// listenPatience is how long a container gets to open a port. It need not: a worker often has the image of a web server.
-const listenPatience = 20 * time.Second
 
 // containerProcess is a server or a client that has a container.
 type containerProcess struct {
@@ -21,6 +16,8 @@ type containerProcess struct {
 	name   string
 	number int
 }
+
+func (c containerProcess) isServer() bool { return c.Number() < 0 }
 
 func (s *starter) containerOf(r deploy.Role, n int) containerProcess {
 	g, name, _ := s.process(r, n, nil)
@@ -36,7 +33,11 @@ func (s *starter) containerServers() (all []containerProcess) {
 			}
 		}
 	}
-	return slices.DeleteFunc(all, containerProcess.Finished)
+	return slices.DeleteFunc(all, s.finished)
+}
+
+func (s *starter) finished(c containerProcess) bool {
+	return c.isServer() && s.supervisor.Status(c.number).State == supervisor.Finished
 }
 
 // awaitContainer stands in for the ready of a role. A health check may need the later roles, so it is awaited only if one asks for that.
@@ -45,9 +46,9 @@ func (s *starter) awaitContainer(r deploy.Role, n int) error {
 		return nil
 	}
 	c := s.containerOf(r, n)
-	if r.Server && (len(c.spec.Ports) > 0 || c.spec.MayFinish) {
-		end := s.lastStart(n).Add(listenPatience)
-		if err := s.until(func() bool { return c.Listens() || c.Finished() || s.Kernel.Now() >= end }); err != nil {
+	if r.Server && (len(c.spec.Ports) > 0 || s.mayFinish(c.spec)) {
+		end := s.supervisor.Status(n).StartedAt.Add(s.policy().Listen)
+		if err := s.until(func() bool { return c.Listens() || s.finished(c) || s.Kernel.Now() >= end }); err != nil {
 			return err
 		}
 	}
@@ -57,17 +58,49 @@ func (s *starter) awaitContainer(r deploy.Role, n int) error {
 	return s.awaitHealthy(c)
 }
 
-func (s *starter) lastStart(server int) clock.Instant {
-	for _, f := range slices.Backward(s.Log.Facts) {
-		if f.Kind == history.Started && f.Server == server {
-			return f.At
+// awaitServiceJobs lets the services that may be jobs run to their end. Only time tells one from a worker, so that time
+// does not count toward the limit of the start.
+func (s *starter) awaitServiceJobs() error {
+	for _, c := range s.containerServers() {
+		if s.policy().Estimates || !s.mayFinish(c.spec) {
+			continue
+		}
+		undecided := func() bool { return !s.finished(c) && !c.Listens() && !s.supervisor.Status(c.number).Ready }
+		since, end := s.Kernel.Now(), s.supervisor.Status(c.number).StartedAt.Add(s.policy().Job)
+		if err := s.passWhile(end.Sub(since), func() bool { return undecided() && !s.supervisor.HasGivenUp() }); err != nil {
+			return err
+		}
+		if undecided() {
+			s.unfinished = append(s.unfinished, c.name)
+		}
+		s.latest = s.latest.Add(s.Kernel.Now().Sub(since))
+		s.deadline = s.latest
+	}
+	return nil
+}
+
+// awaitRetries waits until the servers that came too early stay up. Many Compose files rely on restarts instead of an order.
+func (s *starter) awaitRetries() error {
+	for _, c := range s.containerServers() {
+		settled := func() bool {
+			v := s.supervisor.Status(c.number)
+			return v.Retries == 0 || s.finished(c) || c.Alive() && s.Kernel.Now().Sub(v.StartedAt) >= s.policy().StayUp
+		}
+		if err := s.until(settled); err != nil {
+			return err
+		}
+		if !settled() {
+			return s.neverReady(c.name+" keeps exiting", nil)
 		}
 	}
-	return s.Kernel.Now()
+	return nil
 }
 
 // awaitContainers waits until all servers pass their health checks, and notes which of them listen.
 func (s *starter) awaitContainers() error {
+	if err := s.awaitServiceJobs(); err != nil {
+		return err
+	}
 	if err := s.awaitRetries(); err != nil {
 		return err
 	}
@@ -86,49 +119,44 @@ func (s *starter) awaitContainers() error {
 	return nil
 }
 
+// awaitHealthy asks for a new result: an image's first start may run a temporary server, which passes the check too.
 func (s *starter) awaitHealthy(c containerProcess) error {
-	for since := s.Kernel.Now(); c.spec.Health != nil; {
-		check := s.beginHealthCheck(c)
-		if err := s.until(check.ended); err != nil || check.Succeeded() {
+	if c.spec.Health == nil {
+		return nil
+	}
+	if !c.isServer() || !s.supervisor.Status(c.number).Watched {
+		return s.repeatHealthCheck(c)
+	}
+	s.notify(supervisor.AwaitHealth, c.number)
+	healthy := func() bool { return s.supervisor.Status(c.number).Ready || s.finished(c) }
+	if err := s.until(healthy); err != nil || healthy() {
+		return err
+	}
+	return s.neverHealthy(c)
+}
+
+// repeatHealthCheck is for a container that the supervisor does not watch.
+func (s *starter) repeatHealthCheck(c containerProcess) error {
+	for since := s.Kernel.Now(); ; {
+		check := s.checkHealth(c)
+		err := s.until(func() bool { return check.poll(s.Kernel.Now()) })
+		if err != nil || check.over && check.failure == "" {
 			return err
 		}
 		if err := s.pause(since); err != nil {
 			return err
 		}
 		if s.hopeless() {
-			e := s.neverReady("the health check of "+c.name, check.Step)
-			e.Notes = append(e.Notes, "a health check runs inside its container; a ready of the role replaces it")
-			return e
+			return s.neverHealthy(c)
 		}
 	}
-	return nil
 }
 
-// healthCheck is one attempt of a container's check.
-type healthCheck struct {
-	*trap.Step
-	ended func() bool // kills it when its time is over
-}
-
-func (s *starter) beginHealthCheck(c containerProcess) healthCheck {
-	step, end := c.CheckHealth(), s.Kernel.Now().Add(c.spec.Health.Timeout)
-	return healthCheck{step, func() bool {
-		if step.Exit == nil && s.Kernel.Now() >= end {
-			c.CancelHealthCheck()
-		}
-		return step.Exit != nil
-	}}
-}
-
-// beginContainerCheck is beginCheck for a role without a ready.
-func (s *starter) beginContainerCheck(server *rebooted) *readyCheck {
-	if server.role.Containers == nil {
-		return nil
+func (s *starter) neverHealthy(c containerProcess) error {
+	if s.lastHealth[c.name] == nil {
+		return s.neverReady(c.name+" is not running", nil)
 	}
-	c := s.containerOf(server.role, server.number)
-	if c.spec.Health == nil || !server.role.HealthAwaited {
-		return &readyCheck{server: server, result: func() (bool, bool) { return true, !c.HasListened() || c.Listens() }, close: func() {}}
-	}
-	check := s.beginHealthCheck(c)
-	return &readyCheck{server: server, result: func() (bool, bool) { return check.ended(), check.Succeeded() }, close: c.CancelHealthCheck}
+	e := s.neverReady("the health check of "+c.name, s.lastHealth[c.name])
+	e.Notes = append(e.Notes, "a health check runs inside its container; a ready of the role replaces it")
+	return e
 }

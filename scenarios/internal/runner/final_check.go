@@ -54,7 +54,7 @@ func (w *world) runFinalCheck() error {
 	since, limit := w.Kernel.Now(), max(exitPatience, w.scenario.Settle)
 	c := w.startFinalCheck()
 	for !c.ended && w.Kernel.Now().Sub(since) < limit {
-		if err := w.pass(stepPoll); err != nil || w.Kernel.Stopped() {
+		if err := w.pass(w.policy().Poll); err != nil || w.Kernel.Stopped() {
 			return err
 		}
 	}
@@ -80,17 +80,20 @@ func cannotRun(f *history.ProcessFailure) bool {
 	return f.Exit == trap.Exit{Code: 126}.String() || f.Exit == trap.Exit{Code: 127}.String()
 }
 
-// recovered reports whether the probe has succeeded in time, if there is one.
+// recovered reports whether the probe has succeeded in time, if there is one, and no server is missing.
 func (w *world) recovered() bool {
 	succeeded := func(op history.Op) bool { return op.Kind == history.Probe && op.Status == history.OK }
-	overdue := func(f history.Fact) bool { return f.Kind == history.RecoveryOverdue }
-	return w.guestProbe == nil || slices.ContainsFunc(w.Log.Ops, succeeded) && !slices.ContainsFunc(w.Log.Facts, overdue)
+	overdue := func(f history.Fact) bool { return f.Kind == history.RecoveryOverdue || f.Kind == history.NotReadyAgain }
+	return (w.guestProbe == nil || slices.ContainsFunc(w.Log.Ops, succeeded)) && !slices.ContainsFunc(w.Log.Facts, overdue)
 }
 
-// awaitServersAgain gives the servers the settle time to be ready. The check has only one attempt, and the probe may have
-// succeeded without the server that it needs.
+// awaitServersAgain gives the servers the settle time to be ready, unless the supervisor has watched them. The check has only
+// one attempt, and the probe may have succeeded without the server that it needs.
 func (w *world) awaitServersAgain() error {
 	s := w.ownStarter()
+	if s.wasReady && !w.policy().Estimates {
+		return nil
+	}
 	s.deadline = w.Kernel.Now().Add(w.scenario.Settle)
 	s.latest = s.deadline
 	for _, r := range s.system.Roles {

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
@@ -120,9 +121,13 @@ func (g *guestClient) Restart() {
 // guestServer is a server that is a guest. It implements sim.Guest.
 type guestServer struct {
 	guestProcess
-	machine *sim.GuestServer
-	core    *cpu.Core
+	machine    *sim.GuestServer
+	core       *cpu.Core
+	supervisor *supervisor.Driver
 }
+
+// Supervisor makes the world report to the supervisor of the run.
+func (g guestServer) Supervisor() *supervisor.Driver { return g.supervisor }
 
 // CPU implements cpu.User.
 func (g guestServer) CPU() *cpu.Core { return g.core }
@@ -133,7 +138,7 @@ func (w *world) addGuestServer(i int) {
 	spec := w.guestSpec(history.ServerAsClient(i), m.Machine)
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, m
 	w.equip(&spec, role, m.Machine)
-	g := guestServer{w.runtimeOf(role.Kind).add(spec, role), m, spec.CPU}
+	g := guestServer{w.runtimeOf(role.Kind).add(spec, role), m, spec.CPU, w.supervisor.Driver}
 	if role.Kind.Controlled {
 		m.Lodge(g, g.clocks())
 	}

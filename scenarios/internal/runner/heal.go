@@ -14,7 +14,10 @@ func (w *world) settle() error {
 		if err := w.settleGuests(); err != nil || w.Kernel.Stopped() {
 			return err
 		}
-		return w.runFinalCheck()
+		if err := w.runFinalCheck(); err != nil || w.Kernel.Stopped() {
+			return err
+		}
+		return w.awaitSystemAgain()
 	}
 	if err := w.phase(w.demandProgress, w.scenario.Settle); err != nil {
 		return err
@@ -41,6 +44,7 @@ func (w *world) demandProgress() {
 		w.Heal()
 		w.resumeRestarts()
 	}
+	w.demandReadiness()
 	w.stopUnneeded(guestchecks.Contenders)
 	switch {
 	case w.guestProbe != nil:
@@ -53,7 +57,7 @@ func (w *world) demandProgress() {
 // resumeRestarts lets a server recover that has kept exiting because of the faults, as a supervisor would.
 func (w *world) resumeRestarts() {
 	if !w.plan.Rules.CrashLoopsStayDown {
-		w.ResumeRestarts(w.scenario.Settle / 3)
+		w.ResumeRestarts(w.policy().Dependencies)
 	}
 }
 

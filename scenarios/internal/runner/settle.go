@@ -52,7 +52,10 @@ func (w *world) settleGuests() error {
 		err = w.awaitExits(stoppedAt)
 	}
 	if err == nil {
-		err = w.settleServers()
+		err = w.awaitLateGoProbe()
+	}
+	if err == nil {
+		err = w.settleServers(stoppedAt)
 	}
 	// A goroutine that waits for a timer is no leak, so a run that seems to have one goes on before the next census.
 	for _, more := range w.leakWaits() {

@@ -2,7 +2,9 @@ package runner
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -123,5 +125,9 @@ func (w *world) describeStart(log *history.Log, out *outcome.Outcome) {
 		out.Start.Note = "the probe does not succeed without clients, so clients and faults did not wait for it; give the file a ready command, which also saves time"
 	case w.scenario.System != nil && !w.scenario.System.AwaitsReport && slices.ContainsFunc(log.Facts, late):
 		out.Start.Note = `a process reported setup_complete after faults could begin; write "ready: setup_complete" to wait for it`
+	case w.starter != nil && w.starter.wasReady && len(w.starter.unfinished) > 0:
+		out.Start.Note = fmt.Sprintf("tested as a server, because it had neither finished nor opened a port after %v: %s; "+
+			`list a job under compose.once, and give a worker "restart: always" or a health check, which saves that wait`,
+			w.policy().Job, strings.Join(w.starter.unfinished, ", "))
 	}
 }

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"encoding/base64"
 	"fmt"
 	"regexp"
@@ -16,18 +17,27 @@ import (
 // checkerHost is the machine from which ports and URLs are checked. The simulator is the client there, so no program is needed.
 const checkerHost = "10.0.2.3"
 
-// awaitEndpoint waits until each process that an endpoint names answers there.
-func (s *starter) awaitEndpoint(e deploy.Endpoint) error {
+// endpointHost is a process that an endpoint names.
+type endpointHost struct{ name, host string }
+
+func (s *starter) hostsOf(e deploy.Endpoint) (all []endpointHost) {
 	r := s.system.Roles[slices.IndexFunc(s.system.Roles, func(r deploy.Role) bool { return r.Name == e.Role })]
 	for i, n := range s.system.Numbers(r) {
-		if e.Instance != 0 && e.Instance != i+1 {
-			continue
-		}
 		host := sim.ClientHost(n)
 		if r.Server {
 			host = sim.ServerHost(n)
 		}
-		if err := s.awaitAnswer(e, s.processName(r.Name, i+1), net.MakeAddr(host, net.Port(e.Port))); err != nil {
+		if e.Instance == 0 || e.Instance == i+1 {
+			all = append(all, endpointHost{s.processName(r.Name, i+1), host})
+		}
+	}
+	return all
+}
+
+// awaitEndpoint waits until each process that an endpoint names answers there.
+func (s *starter) awaitEndpoint(e deploy.Endpoint) error {
+	for _, host := range s.hostsOf(e) {
+		if err := s.awaitAnswer(e, host); err != nil {
 			return err
 		}
 	}
@@ -35,27 +45,24 @@ func (s *starter) awaitEndpoint(e deploy.Endpoint) error {
 }
 
 // awaitAnswer repeats the check of one process until it succeeds.
-func (s *starter) awaitAnswer(e deploy.Endpoint, name string, at net.Addr) error {
-	if s.checker == nil {
-		s.checker = s.AddMachine(checkerHost).Host
-	}
-	failure, limit := "has not answered", firstAttemptLimit
+func (s *starter) awaitAnswer(e deploy.Endpoint, at endpointHost) error {
+	failure, limit := "", s.policy().CheckLimit
 	for since := s.Kernel.Now(); ; {
-		a, began := &attempt{host: s.checker, request: httpRequest(e, name)}, s.Kernel.Now()
-		s.checker.Run(a)
-		a.conn = s.checker.Dial(at)
-		err := s.until(func() bool { return a.ended || s.Kernel.Now().Sub(began) >= limit })
-		s.checker.Close(a.conn)
+		c := s.checkEndpoint(e, at)
+		c.deadline = s.Kernel.Now().Add(limit)
+		err := s.until(func() bool { return c.poll(s.Kernel.Now()) })
+		answered := c.over && !c.timedOut
+		c.end()
 		switch {
-		case err != nil || a.ended && a.failure == "":
+		case err != nil || answered && c.failure == "":
 			return err
-		case a.ended:
-			failure = a.failure
+		case answered:
+			failure = c.failure
 		default: // it may only be slow
 			limit = min(2*limit, time.Hour)
 		}
 		if s.hopeless() {
-			return s.neverReady(describeEndpoint(e, name)+" "+failure, nil)
+			return s.neverReady(cmp.Or(failure, c.overdue), nil)
 		}
 		if err := s.pause(since); err != nil {
 			return err
@@ -92,6 +99,7 @@ type attempt struct {
 	host      *simnet.Host
 	conn      net.Conn
 	request   []byte
+	wasReady  bool // so the endpoint is written correctly
 	connected bool
 	answer    []byte // its first maxAnswer bytes
 	ended     bool
@@ -133,9 +141,12 @@ func (a *attempt) answered(status string) {
 
 func (a *attempt) closed() {
 	a.ended = true
+	failure, advice := "refuses connections", " from other hosts; the server must listen on 0.0.0.0, and not on localhost"
 	if a.connected {
-		a.failure = "closes the connection without an HTTP answer; for another protocol write the port alone"
-	} else {
-		a.failure = "refuses connections from other hosts; the server must listen on 0.0.0.0, and not on localhost"
+		failure, advice = "closes the connection without an HTTP answer", "; for another protocol write the port alone"
+	}
+	a.failure = failure
+	if !a.wasReady {
+		a.failure += advice
 	}
 }

@@ -68,6 +68,24 @@ func (s *starter) awaitTask(r deploy.Role) error {
 	return e
 }
 
+// awaitAttempts waits for the exit of a role that runs once. Only a restart policy says that it is safe to repeat after an error.
+func (s *starter) awaitAttempts(r deploy.Role) error {
+	since, c := s.Kernel.Now(), r.Containers.Of(1)
+	for {
+		step := s.tasks[r.Name]
+		if err := s.until(func() bool { return step.Exit != nil }); err != nil {
+			return err
+		}
+		if step.Succeeded() || c == nil || !c.Retries {
+			return nil
+		}
+		if err := s.pause(since); err != nil || s.hopeless() {
+			return err
+		}
+		s.startTask(r)
+	}
+}
+
 // unreadyDependencies names the roles that may still have been starting when a role began.
 func (s *starter) unreadyDependencies(r deploy.Role) (notes []string) {
 	for _, needed := range s.system.Roles {

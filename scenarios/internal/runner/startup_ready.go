@@ -27,7 +27,7 @@ func (s *starter) awaitProcess(r deploy.Role, n int) error {
 		return s.awaitContainer(r, n)
 	}
 	_, name, p := s.process(r, n, r.Ready)
-	return s.repeat(check{name: "the ready command of " + name, program: onOperator(p), script: r.ReadyScript, limit: firstAttemptLimit})
+	return s.repeat(check{name: "the ready command of " + name, program: onOperator(p), script: r.ReadyScript, limit: s.policy().CheckLimit})
 }
 
 // awaitEnsemble waits until the servers of ZooKeeper have a leader.
@@ -47,7 +47,7 @@ func (s *starter) awaitSystem() error {
 		return s.awaitEndpoint(*e)
 	}
 	if !s.scenario.Startup.ProbeServes {
-		return s.repeat(check{name: "the ready command", program: s.operatorProgram(s.system.Ready), script: s.system.ReadyScript, limit: firstAttemptLimit})
+		return s.repeat(check{name: "the ready command", program: s.operatorProgram(s.system.Ready), script: s.system.ReadyScript, limit: s.policy().CheckLimit})
 	}
 	if s.readiness.failedAlone != nil || !s.readiness.awaited {
 		return nil
@@ -57,11 +57,11 @@ func (s *starter) awaitSystem() error {
 		others -= s.scenario.drivenRole().Count
 	}
 	if s.system.Timeout == 0 && (others > 0 || s.scenario.Probe.Command != nil) {
-		s.deadline = min(s.deadline, s.Kernel.Now().Add(probeTimeout))
+		s.deadline = min(s.deadline, s.Kernel.Now().Add(s.policy().ProbeAlone))
 	}
 	if probe := s.scenario.Probe; probe.Command != nil {
 		p := s.stepProgram(probe, probe.Command.Args, place{1, setupHost, s.scenario.Addresses})
-		err = s.repeat(check{name: "the probe", program: p, script: s.system.ProbeScript, limit: firstAttemptLimit, unless: s.reported})
+		err = s.repeat(check{name: "the probe", program: p, script: s.system.ProbeScript, limit: s.policy().CheckLimit, unless: s.reported})
 	} else {
 		err = s.awaitWrite()
 	}
@@ -117,9 +117,6 @@ type check struct {
 	unless  func() bool      // if set, it can show success between two attempts
 }
 
-// firstAttemptLimit ends an attempt that has connected to a server which was not able to answer yet, and never will.
-const firstAttemptLimit = 10 * time.Second
-
 func (s *starter) repeat(c check) error {
 	var failed *trap.Step
 	for since := s.Kernel.Now(); c.program != nil && (c.unless == nil || !c.unless()); {
@@ -149,7 +146,7 @@ func (s *starter) repeat(c check) error {
 	return nil
 }
 
-// pause waits between two attempts. It grows with the time since the first, because each costs the start of a program.
+// pause waits between two attempts.
 func (s *starter) pause(since clock.Instant) error {
-	return s.wait(min(max(250*time.Millisecond, s.Kernel.Now().Sub(since)/4), 5*time.Second))
+	return s.wait(s.policy().StartPause.After(s.Kernel.Now().Sub(since)))
 }

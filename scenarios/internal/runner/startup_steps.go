@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/net/simnet"
@@ -17,15 +18,8 @@ import (
 	"github.com/zoobreak/zoobreak/sim"
 )
 
-const (
-	// setupHost is the machine of the commands that set a system up and check that it is ready. No fault selects it.
-	setupHost = "10.0.2.2"
-	// readyTimeout is the default of how long a start may take, and probeTimeout of how much of that the probe gets.
-	readyTimeout = 3 * time.Minute
-	probeTimeout = time.Minute
-	// stepPoll is how often a start looks whether it can go on.
-	stepPoll = 20 * time.Millisecond
-)
+// setupHost is the machine of the commands that set a system up and check that it is ready. No fault selects it.
+const setupHost = "10.0.2.2"
 
 // errStopped ends a start whose kernel has been stopped.
 var errStopped = errors.New("the run was stopped")
@@ -39,15 +33,20 @@ type starter struct {
 	operator *trap.Guest           // on setupHost
 	checker  *simnet.Host          // checkerHost, once an endpoint is checked
 	tasks    map[string]*trap.Step // by role
-	retries  map[string]int        // the excused exits of each service; nil except during the first start
+
+	wasReady   bool                  // the first start has succeeded
+	lastHealth map[string]*trap.Step // the health check that ended last, by the name of its container
+	readyOnce  map[int]bool          // the servers whose ready cannot be repeated, and perhaps wholeSystem
+	standbys   map[string]bool       // the roles in which some container had no port when the system was ready
+	unfinished []string              // the services that might have been jobs, but have kept running
 }
 
 // bringUp runs until the system is ready.
 func (w *world) bringUp() error {
 	s := w.ownStarter()
-	s.retries = map[string]int{}
+	w.notify(supervisor.StartBegan, 0)
 	err := s.run()
-	s.retries = nil
+	w.notify(supervisor.StartEnded, 0)
 	var setup *history.SetupError
 	switch {
 	case errors.Is(err, errStopped):
@@ -55,6 +54,7 @@ func (w *world) bringUp() error {
 	case errors.As(err, &setup) && w.hadFault(): // then it is the probe's to report, after the faults
 		return w.phase(s.startRemaining, 0)
 	case err == nil:
+		s.wasReady = true
 		w.ForgetRestarts()
 		s.orderRestarts()
 	}
@@ -64,8 +64,11 @@ func (w *world) bringUp() error {
 // ownStarter returns the world's starter. Its time begins with the first call.
 func (w *world) ownStarter() *starter {
 	if system := w.scenario.System; w.starter == nil {
-		latest := w.Kernel.Now().Add(cmp.Or(system.Timeout, readyTimeout))
-		w.starter = &starter{world: w, system: system, latest: latest, deadline: latest, operator: w.addOperator(), tasks: map[string]*trap.Step{}}
+		latest := w.Kernel.Now().Add(cmp.Or(system.Timeout, w.policy().Start))
+		w.starter = &starter{
+			world: w, system: system, latest: latest, deadline: latest, operator: w.addOperator(), tasks: map[string]*trap.Step{},
+			lastHealth: map[string]*trap.Step{}, readyOnce: map[int]bool{}, standbys: map[string]bool{},
+		}
 	}
 	return w.starter
 }
@@ -94,6 +97,9 @@ func (s *starter) run() error {
 		return err
 	}
 	if err := s.awaitSystem(); err != nil {
+		return err
+	}
+	if err := s.confirmReadiness(); err != nil {
 		return err
 	}
 	for _, r := range late {
@@ -184,7 +190,7 @@ func (s *starter) startRemaining() {
 }
 
 func (s *starter) hasStarted(server int) bool {
-	return slices.ContainsFunc(s.Log.Facts, func(f history.Fact) bool { return f.Kind == history.Started && f.Server == server })
+	return s.supervisor.Status(server).State != supervisor.Unstarted
 }
 
 // process returns the guest of a process, its name, and the program that runs args in its place.
@@ -241,13 +247,13 @@ func (s *starter) initialize(r deploy.Role, numbers ...int) error {
 
 // hopeless reports whether the time is over, or a server has exited so often that it is not restarted.
 func (s *starter) hopeless() bool {
-	return s.Kernel.Now() >= s.deadline || slices.ContainsFunc(s.guestServers, func(g guestServer) bool { return g.machine.GivenUp() })
+	return s.Kernel.Now() >= s.deadline || s.supervisor.HasGivenUp()
 }
 
 // until runs until a condition holds, or that is hopeless.
 func (s *starter) until(done func() bool) (err error) {
 	for err == nil && !done() && !s.hopeless() {
-		err = s.wait(stepPoll)
+		err = s.wait(s.policy().Poll)
 	}
 	return err
 }
@@ -275,7 +281,7 @@ func (s *starter) neverReady(what string, step *trap.Step) *history.SetupError {
 			e.Servers = append(e.Servers, history.LastOutput{Process: s.processName(role.Name, role.Instance), Lines: s.lastLines(history.ServerAsClient(n))})
 		}
 	}
-	if slices.ContainsFunc(s.guestServers, func(g guestServer) bool { return g.machine.GivenUp() }) {
+	if s.supervisor.HasGivenUp() {
 		e.Notes = append(e.Notes, "a server has exited again and again")
 	} else if s.Kernel.Now() >= s.deadline {
 		e.Notes = append(e.Notes, "setup, ready and probe run on a host of their own, where localhost is no server and no role's files exist; ready_timeout allows more time")

@@ -133,7 +133,7 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 	if key, err := setProcess(spec, s); err != nil {
 		return nil, key, err
 	}
-	setChecks(spec, s)
+	setChecks(spec, s, converted.healthAwaited)
 	spec.Secret = c.mayKnowSecrets(s)
 	if converted.healthAwaited && spec.Health == nil {
 		return nil, "healthcheck", errors.New("another service waits for service_healthy, but neither the service nor its image has a health check")
@@ -176,14 +176,16 @@ func setProcess(spec *container.Spec, s types.ServiceConfig) (key string, err er
 }
 
 // setChecks sets what shows that the service is up.
-func setChecks(spec *container.Spec, s types.ServiceConfig) {
+func setChecks(spec *container.Spec, s types.ServiceConfig, healthAwaited bool) {
 	spec.Health = healthOf(s.HealthCheck, spec.Health)
 	ports := portsOf(s)
 	if ports != nil {
 		spec.Ports = ports
 	}
-	spec.MayFinish = ports == nil && spec.Health == nil && restartCondition(s) != "any"
-	spec.Retries = restartCondition(s) != "none"
+	spec.Retries, spec.Repeats = restartCondition(s) != "none", restartCondition(s) == "any"
+	// A job often has the image of a server, and with it a health check that says nothing about the job.
+	hasOwnCheck := spec.Health != nil && (s.HealthCheck != nil || healthAwaited)
+	spec.MayFinish = ports == nil && !hasOwnCheck && !spec.Repeats
 }
 
 // healthOf takes what a service leaves out from the check of its image. Each of the three may be nil.

@@ -14,6 +14,8 @@ type Names struct {
 	Named  []NamedHost // these answer before the groups
 	Groups []Group     // the first that has a name or a host answers for it
 	Faults *NameFaults // nil: none
+	// Hides, if set, is called for each host that a lookup finds, and reports whether to leave it out.
+	Hides func(host string) bool
 }
 
 // NamedHost is a host with any names. The first is that of its address, and other hosts may have the same ones.
@@ -48,7 +50,9 @@ func (n Names) Lookup(name string) (addresses []string) {
 		return []string{loopback4.String()}
 	}
 	for _, host := range n.hosts(strings.TrimSuffix(name, ".")) {
-		addresses = append(addresses, n.Faults.AddressOf(host))
+		if n.Hides == nil || !n.Hides(host) {
+			addresses = append(addresses, n.Faults.AddressOf(host))
+		}
 	}
 	return addresses
 }
