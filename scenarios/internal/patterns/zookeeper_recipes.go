@@ -159,6 +159,27 @@ func (d *Draft) delayRequests(longest time.Duration) {
 	}
 }
 
+var writesInDoubt = &Pattern{
+	Name:    "writes-in-doubt",
+	Summary: "Connections are reset while a write waits for slow disks, so its client can reconnect and read before it commits.",
+	Needs:   needsRecipe,
+	Share:   oneIn(4),
+	Unless:  lateHolder,
+	Draw:    doubtWrites,
+}
+
+// doubtWrites resets all clients, because a sync does not say whose write it is for.
+func doubtWrites(d *Draft) {
+	for i := range uint64(3) {
+		own := drawer{d.Menu, d.Key.Int(i)}
+		at, delay := own.at(), own.span("delay", d.Menu.Session/8, d.Menu.Session/4)
+		d.Add(fault.Clause{Kind: fault.SlowDisk, Who: fault.Servers(), At: at, For: delay, Extra: delay})
+		for client := 1; client <= d.Clients; client++ {
+			d.Add(fault.Clause{Kind: fault.Reset, Who: fault.Client(client), At: at, On: fault.OnUnsynced, Of: fault.Leader(), Nth: 1})
+		}
+	}
+}
+
 // atClasses returns a fault for every stride-th class of requests. Consecutive turns take the other classes. A class alternates
 // between its first request, which may be its only one, and a later one, which meets a recipe that is under way.
 func (d *Draft) atClasses(kind fault.Kind, event string, stride uint64) (all []fault.Clause) {
