@@ -2,6 +2,7 @@ package drill
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
@@ -104,14 +105,19 @@ func (s *sharing) write(op workloads.Op, h *Held) bool {
 // downgrade goes on as a reader. In the evidence it is another acquire, without a release before.
 func (s *sharing) downgrade(op workloads.Op, h *Held) {
 	on := history.Op{Kind: history.Acquire, Name: string(op.Path)}
-	if s.did(on, op.Finish, func(ctx context.Context, done *history.Op) error {
+	err := s.did(on, op.Finish, func(ctx context.Context, done *history.Op) error {
 		r, err := asShared(s.lock.Downgrade)(ctx)
 		if err == nil {
 			*h = *r
 			s.tell(done, h)
 		}
 		return err
-	}) != nil {
+	})
+	if errors.As(err, new(shortened)) && errors.Is(err, client.ErrUnknownOutcome) {
+		// The recipe promises to give the grant up by itself. Releasing it would hide a failure to do so.
+		h.Release = func(context.Context) error { return nil }
+	}
+	if err != nil {
 		return
 	}
 	ctx, released := context.WithCancel(context.Background())
