@@ -31,6 +31,8 @@ func (s *script) flow(steps string) *script {
 			s.flow(words[0] + " enqueuing " + item)
 			s.change(wire.Path("/f/n"+item), 0, `{"id":"`+item+`"}`)
 			s.flow(words[0] + " enqueued " + item)
+		case "notes":
+			s.change(wire.Path("/receipts/"+item), 0, "")
 		case "deletes":
 			s.change(wire.Path("/f/n"+item), 0)
 		default:
@@ -99,6 +101,7 @@ func TestItemProcessed(t *testing.T) {
 	flowFinds(t, "1 at-most-once, 1 puts x, 2 deletes x", never+"; its node is gone")
 
 	flowFinds(t, "1 at-most-once, 1 puts x, 2 deletes x, 2 dies")
+	flowFinds(t, "1 at-most-once, 1 watches, 1 puts x, 1 notes x, 2 deletes x, 2 dies")
 	flowFinds(t, "1 puts x")
 	flowFinds(t, "1 enqueuing x, 1 puts y, 2 processed y")
 	for _, gone := range []string{"2 dies", "2 returns", "2 retracted"} {

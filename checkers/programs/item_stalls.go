@@ -51,10 +51,11 @@ func (m *moment) firstStalled(q *workQueue, owed []*item) (stall, bool) {
 		put := it.acknowledged
 		s := stall{rule: itemProcessed, shape: "never processed", evidence: []uint64{put.Seq}}
 		s.text = fmt.Sprintf("no program has processed %q, which %s put into %s at %s", it.id, who(m, put.Client), q.name, put.At)
-		if node := last(nodes, it.isIn); node != nil {
-			if !consumed {
-				continue
-			}
+		node, gone := last(nodes, it.isIn), m.deletionOf(it)
+		if node != nil && !consumed {
+			continue
+		}
+		if node != nil && gone == nil { // if a node of the put is gone, what remains may be only a receipt
 			s.shape += outcome.Finer + "its node remains"
 			s.text += fmt.Sprintf("; it is still in %s", node.Path)
 			return s, true
@@ -62,7 +63,7 @@ func (m *moment) firstStalled(q *workQueue, owed []*item) (stall, bool) {
 		if q.atMostOnce && m.anyKilledAfter(q, it.puts[0].Seq) {
 			continue
 		}
-		if gone := m.deletionOf(it); gone != nil && !truth.gaps {
+		if gone != nil && !truth.gaps {
 			s.shape += outcome.Finer + "its node is gone"
 			s.text += fmt.Sprintf("; its node %s was deleted at %s", gone.Path, gone.At)
 			s.evidence, s.cause = append(s.evidence, gone.Seq), m.deleteRequest(gone)
