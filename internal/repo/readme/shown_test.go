@@ -25,6 +25,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"go test", "TestTheGoCommandsOfTheDebuggingPage"}, {"eval", "TestTheGoCommandsOfTheDebuggingPage"},
 		{"go install github.com/go-delve", "TestTheGoCommandsOfTheDebuggingPage"}, {"dlv test", "TestTheGoCommandsOfTheDebuggingPage"},
 	},
+	"docs/go-recipes.md": {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
 	"docs/go-servers.md": {{"go mod", "TestAddingZoobreakFromAClone"}, {"go tool zoobreak test", "TestInstalling"}},
 	"docs/go-test.md":    {{"go mod", "TestAddingZoobreakFromAClone"}, {"go tool zoobreak test", "TestInstalling"}},
 	"docs/histories.md":  {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
