@@ -27,6 +27,7 @@ var ofRuns = append([]Named{
 	{"stuck", "A guest blocks only on channels, timers and the simulated network (in tier B also on mutexes), and backs off between retries."},
 	{"guest-panic", "A program under test does not panic."},
 	{"process-crash", "A process neither crashes nor fails before it is told to stop."},
+	{"background-crash", "No uncaught exception ends a thread, and no worker process crashes."},
 	{"process-hang", "A process ends after SIGTERM, or by itself if it must finish."},
 	{"process-fail", "A process never declares a failure."},
 	{"assert-always", "The condition of an \"always\" assertion is true each time."},

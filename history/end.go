@@ -28,6 +28,10 @@ type End struct {
 	FilesLost []FilesLost `json:"files_lost,omitempty"`
 	// StorageErrors has at most one for each server that is a real process, in the order of the servers.
 	StorageErrors []StorageError `json:"storage_errors,omitempty"`
+	// BackgroundCrashes has the first crash of each kind below each real process, in the order of time.
+	BackgroundCrashes []BackgroundCrash `json:"background_crashes,omitempty"`
+	// Uses has, by the number in Op.Client, the servers that a process depends on or has dialed. It is nil unless servers are real processes.
+	Uses map[int][]int `json:"uses,omitempty"`
 	// Warnings are what the simulator saw go wrong in the test itself.
 	Warnings []Warning `json:"warnings,omitempty"`
 	// HostNames has the names that a scenario file gives its hosts, by the number in Op.Client.

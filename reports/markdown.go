@@ -30,6 +30,7 @@ func Markdown(w io.Writer, f Finding) error {
 		{"Reproduce", reproduction(f)},
 		{"The transactions", transactionsSection(f)},
 		{"What happened", narrative(f)},
+		{"Consequences", list(f.Aftermath())},
 		{"Output and log files", links(f.Links())},
 		{"What the power losses dropped", rowsOf(f.Losses())},
 		{"Diagram", chart(f)},

@@ -65,6 +65,9 @@ func runChecks(b *strings.Builder, checks []outcome.Check, explain bool) {
 		b.WriteString("\n")
 		for _, f := range c.Findings {
 			fmt.Fprintf(b, "         %s\n", oneLine(Finding{Finding: f}.heading()))
+			if f.Follows.Rule != "" {
+				fmt.Fprintf(b, "           It follows from: %s\n", oneLine(f.Follows.Signature))
+			}
 		}
 	}
 }

@@ -24,6 +24,9 @@ func Text(w io.Writer, f Finding) error {
 	}
 	b.WriteString(f.Transactions(2))
 	writeStory(&b, f)
+	for _, line := range f.Aftermath() {
+		fmt.Fprintf(&b, "  %s\n", Printable(line))
+	}
 	fmt.Fprintf(&b, "  %s\n", f.Shrunk())
 	fmt.Fprintf(&b, "  %s: %s.\n", oneLine(f.Origin()), f.Confirmed())
 	writeCaveats(&b, f)

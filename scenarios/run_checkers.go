@@ -67,6 +67,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		set.always = append(set.always, runchecks.Programs{})
 	}
 	if len(s.commandRoles()) > 0 {
+		set.service = append(set.service, optional.Checker{Checker: runchecks.Background(s.signatureRoles(p))})
 		set.always = append(set.always, runchecks.Processes(p.rules(), s.System.Dependencies(), s.signatureRoles(p)))
 	}
 	if service.Watch != nil {
@@ -228,6 +229,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 		}
 		runchecks.WarnOfLostFiles(log, out)
 	}
+	set.relateFindings(log, out)
 	out.Recipes = set.scenario.countRecipes(log, out.Checks)
 	out.Settle(set.scenario.requiredOps(log))
 	set.requireCompletion(out)

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -127,7 +127,7 @@ func (h *hunt) admitAcceptances() {
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.accepted {
 		rule := verdict.Pattern(a.rule).Rule()
-		if !foreign && !a.standing && !card.Claims(rule) && rule != string(history.TimeStuck) && rule != failedRule {
+		if !foreign && !a.standing && !card.Claims(rule) && correct.Title(rule) == "" {
 			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -45,9 +46,13 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 	x.out, x.note = out, replayed.Note
 	h.noteAccepted(out)
 	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
-	switch x.state = r.State(out, h.rules()); x.state {
+	findings := slices.DeleteFunc(out.Findings(), func(f outcome.Finding) bool { return !verdict.Reported(h.rules(), f, h.expects(f)) })
+	x.state = r.State(out, h.rules())
+	if len(findings) > 0 { // an expected one counts even if its cause is accepted
+		x.state = campaign.Fails
+	}
+	switch x.state {
 	case campaign.Fails:
-		findings := campaign.NotAccepted(out, h.rules())
 		x.found = campaign.Seen(h.scenario, replayed.Plan, out, h.telling(findings))
 		x.found.Original, x.found.Reproduced, x.found.Of = r.Plan, 1, 1
 		x.says = x.found.Finding.Signature

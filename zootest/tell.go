@@ -47,10 +47,13 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	h.t.Log(verdictCard(s, f))
 }
 
-// howToGoOn offers a line to paste only for a limitation. Accepting anything else should take a decision.
+// howToGoOn offers a line to paste only for a limitation or a dependency. Accepting anything else should take a decision.
 func howToGoOn(f outcome.Finding) string {
 	if f.Class == outcome.Limitation {
 		return printable.Sprintf("To look past this one, add the option zootest.Accept(%q, \"why\").", verdict.OfClass(f.Rule, f.Class))
+	}
+	if f.Dependency != nil {
+		return printable.Sprintf("If %s is not your code, add the option zootest.Accept(%q, \"why\").", f.Dependency.Role, f.Signature)
 	}
 	return printable.Sprintf("This one is a %s. If you cannot fix it, zootest.Accept takes its signature, %q.", f.Class, f.Signature)
 }

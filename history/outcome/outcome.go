@@ -89,6 +89,10 @@ type Finding struct {
 	Evidence []uint64 `json:"evidence,omitempty"`
 	// Cause is the position of the event from which the violation follows, if the checker knows it. It need not be evidence.
 	Cause uint64 `json:"cause,omitempty"`
+	// Follows is set if another finding explains this one. A hunt then reports only the other, and accepting that accepts both.
+	Follows Origin `json:"follows,omitzero"`
+	// Dependency is set if the finding is the failure of a server that other roles use.
+	Dependency *UsedRole `json:"dependency,omitempty"`
 	// Stack is that of a panic, innermost call first.
 	Stack []history.Site `json:"stack,omitempty"`
 	// Visible is what a second opinion says of the run.

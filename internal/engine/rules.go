@@ -75,6 +75,7 @@ type Rules struct {
 	UnnamedGaps          bool // a call that fails as on an older kernel is not recorded
 	RefusalsExplainAll   bool // any refused call sets a failure aside, whether or not it caused it
 	NoStartFailures      bool // a program that exits before it has done anything has crashed, and is no set-up error
+	OnlyMainCrashes      bool // the crash of a thread or a child process goes unnoticed
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
 	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids

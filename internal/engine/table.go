@@ -79,6 +79,7 @@ func For(engine int) Rules {
 		UnnamedGaps:          until(5),
 		RefusalsExplainAll:   until(5),
 		NoStartFailures:      until(5),
+		OnlyMainCrashes:      until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),

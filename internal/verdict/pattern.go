@@ -40,8 +40,19 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 	return outcome.Matches(string(p), f.Rule, f.Signature) || class == f.Class && outcome.Matches(rest, f.Rule, f.Signature)
 }
 
-// Accepts reports whether any of the patterns selects a finding.
+// Accepts reports whether any of the patterns selects a finding, or the one from which it follows.
 func Accepts(patterns []string, f outcome.Finding) bool {
+	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Class: f.Follows.Class}
+	return selected(patterns, f) || cause.Rule != "" && selected(patterns, cause)
+}
+
+// Reported reports whether a finding counts by itself. One that follows from another does only if the test expects it, and then
+// even if its cause is accepted.
+func Reported(accepted []string, f outcome.Finding, expected bool) bool {
+	return !selected(accepted, f) && (f.Follows.Rule == "" || expected)
+}
+
+func selected(patterns []string, f outcome.Finding) bool {
 	return slices.ContainsFunc(patterns, func(p string) bool { return Pattern(p).Selects(f) })
 }
 

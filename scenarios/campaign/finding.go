@@ -60,6 +60,9 @@ func Telling(all []outcome.Finding) outcome.Finding {
 // An outage comes after the other findings of its weight, because one of those is often its cause.
 func rank(f outcome.Finding, processes bool) int {
 	place := weight(f)
+	if f.Follows.Rule != "" {
+		place += 6 // after any cause
+	}
 	if processes && (f.Class == outcome.Limitation || knownInRelease(f)) {
 		place += 3
 	}

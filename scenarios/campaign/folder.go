@@ -115,7 +115,7 @@ func (c *Classified) judge(r *Repro, accepted []string) {
 	own, shown := o.Find(r.Signature)
 	isAccepted := verdict.Accepts(accepted, own)
 	switch others, missing := NotAccepted(o, accepted), r.Missing(o); {
-	case shown && !isAccepted:
+	case shown && !isAccepted && own.Follows.Rule == "":
 		c.State, c.Finding = Fails, own
 	case len(others) > 0:
 		c.State, c.Finding = Fails, Telling(others)

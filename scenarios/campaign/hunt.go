@@ -384,7 +384,8 @@ func (h *hunt) take(j job, a worker.Answer) {
 		slices.SortStableFunc(findings, func(a, b outcome.Finding) int { return rank(a, true) - rank(b, true) })
 	}
 	for _, f := range findings {
-		if verdict.Accepts(h.Accept, f) || h.Wanted != "" && !verdict.Pattern(h.Wanted).Selects(f) {
+		expected := h.Wanted != "" || slices.Contains(h.Expected[j.scenario.Name], f.Rule)
+		if !verdict.Reported(h.Accept, f, expected) || h.Wanted != "" && !verdict.Pattern(h.Wanted).Selects(f) {
 			continue
 		}
 		h.see(j, Seen(j.scenario, j.plan, out, f))

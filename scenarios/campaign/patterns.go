@@ -21,8 +21,7 @@ func firedByPattern(faults []outcome.FaultCount) map[string]int {
 }
 
 // countPatterns credits a run, and its findings, to each pattern that fired in it.
-func (s *Summary) countPatterns(x Run, accept []string) {
-	signatures := x.signatures(accept)
+func (s *Summary) countPatterns(x Run, signatures []string) {
 	for name, fired := range x.Patterns {
 		c := s.Patterns[name]
 		c.Runs++

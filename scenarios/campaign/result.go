@@ -130,10 +130,11 @@ func (x *Run) verdict(accept []string) string {
 
 // Sight is a finding in one run.
 type Sight struct {
-	Signature string        `json:"signature"`
-	Checker   string        `json:"checker"`
-	Rule      string        `json:"rule"`
-	Class     outcome.Class `json:"class"`
+	Signature string         `json:"signature"`
+	Checker   string         `json:"checker"`
+	Rule      string         `json:"rule"`
+	Class     outcome.Class  `json:"class"`
+	Follows   outcome.Origin `json:"follows,omitzero"`
 }
 
 // Told is a finding that a hunt has told: the run in which it was first seen, and what
@@ -241,7 +242,7 @@ func recordOf(j job, a worker.Answer) Run {
 	x.recordAsked(j.scenario, out.Faults)
 	x.Patterns, x.Aimed = firedByPattern(out.Faults), out.Aimed
 	for _, f := range out.Findings() {
-		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class})
+		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows})
 	}
 	return x
 }

@@ -89,6 +89,7 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	s.calls += out.Calls
 	finding, shown := out.Find(s.signature)
 	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finest()) && !s.lacksPeer(c, finding)
+	shown = shown && !s.gainsCause(finding)
 	if shown {
 		s.best = out
 		s.smallest.Store(c)
@@ -100,6 +101,12 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 		s.Progress(reports.ShrinkStep{Runs: f.Runs, Size: f.Shrinking[len(f.Shrinking)-1].Size})
 	}
 	return shown
+}
+
+// gainsCause reports whether a finding that stood alone follows from another in a candidate, which then shows a different bug.
+func (s *shrinking) gainsCause(finding outcome.Finding) bool {
+	first, known := s.seenFinding()
+	return known && first.Follows.Rule == "" && finding.Follows.Rule != ""
 }
 
 // dependOnPeers are the checkers that a correct program can fail when another one never runs: it waits for that peer,

@@ -133,17 +133,21 @@ func (s *Summary) add(x Run, accept []string) {
 	}
 	s.Recovery.Add(x.Outages...)
 	s.countAccepted(x, accept)
+	var reported []string // each signature once
 	for _, f := range x.Seen {
-		if !f.acceptedBy(accept) {
+		if verdict.Reported(accept, f.finding(), slices.Contains(own.expected, f.Rule)) {
 			s.Failing[f.Signature]++
 			s.addSeed(f.Signature, x.Seed)
 			own.violated[f.Rule] = true
+			if !slices.Contains(reported, f.Signature) {
+				reported = append(reported, f.Signature)
+			}
 		}
 	}
 	s.Aimed = caveats.Sum(s.Aimed, x.Aimed)
 	s.judged(x)
-	s.countPatterns(x, accept)
-	s.Survey.add(x, accept)
+	s.countPatterns(x, reported)
+	s.Survey.add(x, accept, reported)
 }
 
 // maxSeeds bounds the seeds that a summary lists for one signature.

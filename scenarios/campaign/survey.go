@@ -49,28 +49,18 @@ func newSurvey() *Survey {
 	return s
 }
 
-func (s *Survey) add(x Run, accept []string) {
+func (s *Survey) add(x Run, accept, shown []string) {
 	s.addStrikes(x.Strikes)
 	s.addStates(x.States)
 	s.addCost(x.Cost)
 	s.addTime(reports.SlowRun{Scenario: x.Scenario, Seed: x.Seed.String(), Verdict: x.verdict(accept), Events: x.Events, WallNS: x.WallNS})
-	y, shown := s.yieldOf(cmp.Or(x.By, search.Swarm)), x.signatures(accept)
+	y := s.yieldOf(cmp.Or(x.By, search.Swarm))
 	y.add(x, shown)
 	for _, signature := range shown {
 		if s.failing[signature]++; s.failing[signature] == 1 {
 			y.First++
 		}
 	}
-}
-
-// signatures are those of the findings that fail the run, each once.
-func (x *Run) signatures(accept []string) (all []string) {
-	for _, f := range x.Seen {
-		if !f.acceptedBy(accept) && !slices.Contains(all, f.Signature) {
-			all = append(all, f.Signature)
-		}
-	}
-	return all
 }
 
 func (s *Survey) yieldOf(name string) *yield {

@@ -65,13 +65,17 @@ func joinWarnings(a, b []reports.Warning) []reports.Warning {
 	return slices.CompactFunc(all, func(a, b reports.Warning) bool { return a.Scenario == b.Scenario && a.Same(b.Warning) })
 }
 
-// mistakeNotes are the warnings of a finding's run which say that the test itself may be the cause.
+// mistakeNotes are the warnings of a finding's run which say that the test itself, or a thread or worker that crashed, may be the cause.
 func mistakeNotes(o *outcome.Outcome) (notes []string) {
 	if o == nil {
 		return nil
 	}
 	for _, w := range o.Warnings {
 		switch w.Kind {
+		case history.OptionalRuleBroken:
+			if w.Rule == runchecks.BackgroundCrash {
+				notes = append(notes, "In this run "+w.Message)
+			}
 		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, runchecks.ServersUnreached, runchecks.LockUnshared:
 			notes = append(notes, "Check the test: "+w.Message+". Remedy: "+w.Remedy+".")
 		}

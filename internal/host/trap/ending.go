@@ -57,6 +57,9 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		return
 	}
 	ruling := g.rule(how, wasTold)
+	if how != (Exit{}) && ruling.Class != supervisor.Expected {
+		g.dropFatalBackground()
+	}
 	if ruling.Class == supervisor.JobDone || ruling.Class == supervisor.GaveUp {
 		g.stayDown(ruling.Class)
 		return

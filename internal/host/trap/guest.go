@@ -37,6 +37,9 @@ type Guest struct {
 	script   scriptWatch
 	commands commandTally
 
+	background  []history.BackgroundCrash
+	dialedHosts []netip.Addr
+
 	// The latest incarnation.
 	machine    *machine.Machine
 	host       *host // nil before the first start
@@ -124,7 +127,13 @@ func (g *Guest) Start() {
 	g.host, g.alive = h, true
 }
 
+// DialedHosts returns the hosts that any incarnation has tried to connect to.
+func (g *Guest) DialedHosts() []netip.Addr { return g.dialedHosts }
+
 func (g *Guest) dialed(s *socket.Socket, to netip.AddrPort, errno syscall.Errno) {
+	if host := to.Addr().Unmap(); !slices.Contains(g.dialedHosts, host) {
+		g.dialedHosts = append(g.dialedHosts, host)
+	}
 	d := record.Dialed{To: net.MakeAddr(to.Addr().Unmap().String(), net.Port(to.Port()))}
 	if errno != 0 {
 		d.Error = errno.Error()

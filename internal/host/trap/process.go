@@ -7,6 +7,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 )
@@ -34,6 +35,7 @@ type process struct {
 	dumpSignal     syscall.Signal         // was sent to have the stacks printed, and must not end the process
 	vforker        *thread                // waits in vfork until this process executes a program or ends
 	limits         map[int]syscall.Rlimit // those that have been set
+	uncaught       history.ProcessFailure // the exception that has ended its main thread
 	kinship
 	stopState
 	posixTimers
@@ -208,6 +210,7 @@ func (t *thread) exit() result {
 		return gone
 	}
 	t.flushLines()
+	t.noteEnd()
 	t.abandonFutexes()
 	t.host.threads = slices.DeleteFunc(t.host.threads, func(o *thread) bool { return o == t })
 	if t.kernelClears {
@@ -237,6 +240,7 @@ func (p *process) end(how Exit, stop func()) {
 		return
 	}
 	p.ended, p.exit = true, how
+	p.noteEnd(how)
 	p.abandonFutexes()
 	p.dropThreads(nil)
 	p.leaveParent(func(*tape.Process) bool { stop(); return true })

@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
+	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 )
 
@@ -62,6 +63,8 @@ type thread struct {
 	kernelClears bool      // the real kernel knows of that word
 	partial      [2][]byte // the incomplete lines that it has written to standard output and error
 	borrowed     []byte    // see borrow
+
+	lastWords lines.LastWords
 }
 
 // wait is what a stopped thread waits for.

@@ -85,6 +85,7 @@ func (t *thread) writeBytes(d *description, b []byte) result {
 	if t.faulted || d.flags&syscall.O_ACCMODE == syscall.O_RDONLY {
 		return fail(syscall.EBADF)
 	}
+	t.noteWrite(d, b)
 	switch f := d.file.(type) {
 	case *socketFile:
 		return t.transmit(d, f, &outgoing{data: b}, 0)

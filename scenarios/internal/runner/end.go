@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -22,6 +23,7 @@ func (w *world) end(err error) *history.End {
 	}
 	if r, ok := w.runtimeOf(RealProcess).(*commandRuntime); ok {
 		end.DiedAtStart, end.FilesLost = r.diedAtStart, r.filesLost()
+		end.Uses, end.BackgroundCrashes = r.uses(), r.backgroundCrashes()
 		for _, g := range r.servers {
 			if e, found := g.StorageError(); found {
 				end.StorageErrors = append(end.StorageErrors, e)
@@ -43,6 +45,14 @@ func (w *world) end(err error) *history.End {
 		observe(end)
 	}
 	return end
+}
+
+func (r *commandRuntime) backgroundCrashes() (all []history.BackgroundCrash) {
+	for _, g := range r.guests {
+		all = append(all, g.BackgroundCrashes()...)
+	}
+	slices.SortStableFunc(all, func(a, b history.BackgroundCrash) int { return cmp.Compare(a.At, b.At) })
+	return all
 }
 
 // hostNameOf returns the name in the scenario file of the guest that the history calls, say, "server 1". It is "" without one.

@@ -1,0 +1,105 @@
+package lines
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+const (
+	// reportTime is how long a runtime may take from the first line about an exception to the end of the thread.
+	reportTime = 2 * time.Second
+	// reportBytes is enough for the 1,024 frames that Java prints at most.
+	reportBytes = 256 << 10
+)
+
+// LastWords is what one thread has lately written to standard error. It is parsed only when the thread ends, so an exception
+// that a program logs and survives never counts. The zero value is ready for use.
+type LastWords struct {
+	writes []printed
+	size   int
+}
+
+// Add takes the bytes of a write.
+func (w *LastWords) Add(b []byte, now clock.Instant) {
+	w.writes, w.size = append(w.writes, printed{text: string(b), at: now}), w.size+len(b)
+	w.forget(now)
+}
+
+func (w *LastWords) forget(now clock.Instant) {
+	for len(w.writes) > 0 && (w.size > reportBytes || now.Sub(w.writes[0].at) > reportTime) {
+		w.writes, w.size = w.writes[1:], w.size-len(w.writes[0].text)
+	}
+}
+
+func (w *LastWords) lines(now clock.Instant) []string {
+	w.forget(now)
+	var b strings.Builder
+	for _, p := range w.writes {
+		b.WriteString(p.text)
+	}
+	return strings.FieldsFunc(b.String(), func(r rune) bool { return r == '\n' || r == '\r' })
+}
+
+// threadHeading matches the first line of the report about a thread, by Python and Java, Ruby, Rust and Perl.
+var threadHeading = regexp.MustCompile(`^(Exception (in|ignored in) thread |#<Thread:.* terminated with exception|` +
+	`thread '.*' (\(\d+\) )?panicked at |Thread \d+ terminated abnormally: )`)
+
+// The reports that trace does not read.
+var (
+	rubyError = regexp.MustCompile("^\\S+:\\d+:in [`'](.*?)': (.*) \\(([A-Z][\\w:]*)\\)$")
+	rustPanic = regexp.MustCompile(`^thread '.*' (?:\(\d+\) )?panicked at (?:'(.*)', )?(?:\S*/)?(\S+?):\d+:\d+:?$`)
+	perlDeath = regexp.MustCompile(`^Thread \d+ terminated abnormally: (.*)`)
+	phpError  = regexp.MustCompile(`^(?:PHP )?Fatal error: +Uncaught (([\w\\]+).*)`)
+)
+
+// requestsToEnd are the exceptions by which a program ends a thread or a worker on purpose.
+var requestsToEnd = []string{"SystemExit", "KeyboardInterrupt", "Interrupt", "SignalException", "java.lang.ThreadDeath"}
+
+// OfThread returns the uncaught exception that ends the thread now. Without one the result has no Exception.
+// Main says that it is the main thread of Java, which ends before its process does.
+func (w *LastWords) OfThread(now clock.Instant) (f history.ProcessFailure, main bool) {
+	all := w.lines(now)
+	for i, line := range slices.Backward(all) {
+		if threadHeading.MatchString(line) {
+			return exceptionIn(all[i:]), strings.HasPrefix(line, `Exception in thread "main" `)
+		}
+	}
+	return f, false
+}
+
+// OfProcess returns the exception with which the thread's process fails now. Without one the result has no Exception.
+func (w *LastWords) OfProcess(now clock.Instant) history.ProcessFailure {
+	return exceptionIn(w.lines(now))
+}
+
+func exceptionIn(report []string) history.ProcessFailure {
+	var t trace
+	for i, line := range report {
+		if m := rubyError.FindStringSubmatch(line); m != nil {
+			t.failure = history.ProcessFailure{Exception: m[3], Place: m[1], Message: m[3] + ": " + m[2]}
+		} else if m := rustPanic.FindStringSubmatch(line); m != nil {
+			if m[1] == "" && i+1 < len(report) {
+				m[1] = report[i+1]
+			}
+			t.failure = history.ProcessFailure{Exception: "panic", Place: m[2], Message: m[1]}
+		} else if m := perlDeath.FindStringSubmatch(line); m != nil {
+			t.failure = history.ProcessFailure{Exception: "die", Message: m[1]}
+		} else if m := phpError.FindStringSubmatch(line); m != nil {
+			t.failure = history.ProcessFailure{Exception: m[2], Message: m[1]}
+		} else {
+			t.read(javaThread.ReplaceAllLiteralString(line, `Exception in thread "" `)) // a long name would displace the message
+		}
+	}
+	f := t.failure
+	if f.Exception == "" || slices.Contains(requestsToEnd, f.Exception) {
+		return history.ProcessFailure{}
+	}
+	f.Message = javaThread.ReplaceAllLiteralString(f.Message, "")
+	f.Message = strings.ToValidUTF8(f.Message[:min(len(f.Message), maxMessage)], "")
+	return f
+}

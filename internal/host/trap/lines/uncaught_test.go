@@ -1,0 +1,35 @@
+package lines
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+func TestTheExceptionThatEndsAThread(t *testing.T) {
+	const traceback = "Traceback (most recent call last):\n  File \"/app/a.py\", line 3, in poll\n    get()\n"
+	for _, c := range []struct{ output, exception, place, message string }{
+		{"Exception in thread Thread-1 (poll):\n" + traceback + "OSError: down\n", "OSError", "a.py:poll", "OSError: down"},
+		{"Exception in thread \"pool-1\" a.Down: db\n\tat a.B.poll(B.java:3)\n", "a.Down", "a.B.poll", "a.Down: db"},
+		{"#<Thread:0x1 a.rb:1 run> terminated with exception (report_on_exception is true):\na.rb:2:in `poll': down (IOError)\n",
+			"IOError", "poll", "IOError: down"},
+		{"\nthread '<unnamed>' (7) panicked at src/poll.rs:2:5:\ndown\nnote: run with\n", "panic", "poll.rs", "down"},
+		{"thread 'poll' panicked at 'down', src/poll.rs:2:5\n", "panic", "poll.rs", "down"},
+		{"Thread 1 terminated abnormally: down\n", "die", "", "down"},
+		{output: traceback + "OSError: only logged\n"},
+		{output: "Exception in thread Thread-1:\n" + traceback + "KeyboardInterrupt\n"},
+	} {
+		var w LastWords
+		for _, b := range []byte(c.output) {
+			w.Add([]byte{b}, 0)
+		}
+		got, _ := w.OfThread(0)
+		assert.Equal(t, history.ProcessFailure{Exception: c.exception, Place: c.place, Message: c.message}, got, c.output)
+		got, _ = w.OfThread(clock.Instant(time.Minute))
+		assert.Zero(t, got, "a thread that ends much later has survived it")
+	}
+}

@@ -1,0 +1,34 @@
+package reports
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+)
+
+// Aftermath lists the findings of the run that followed from this one. For a finding in a dependency, it also says how to go on.
+func (f Finding) Aftermath() (lines []string) {
+	if cause := f.Finding.Follows; cause.Rule != "" {
+		return []string{"It follows from: " + cause.Signature}
+	}
+	if f.Outcome != nil {
+		for _, other := range f.Outcome.Findings() {
+			if other.Follows.Rule != "" && other.Follows.Signature == f.Finding.Signature {
+				lines = append(lines, "What followed: "+other.Signature)
+			}
+		}
+	}
+	d := f.Finding.Dependency
+	if d == nil {
+		return lines
+	}
+	signature, _ := json.Marshal(f.Finding.Signature) // a string cannot fail
+	lines = append(lines,
+		fmt.Sprintf("Other roles depend on %s. If it is not your own code, you can go on testing that:", d.Role),
+		fmt.Sprintf(`Accept this finding and its outage in testdata/zoobreak/accepted.json: [{"rule": %s, "reason": "why"}]`, signature))
+	if d.Spare != nil {
+		lines = append(lines, fmt.Sprintf("Or spare the role in the scenario file, in place of any faults.roles: faults: {spare: [%s]}",
+			strings.Join(d.Spare, ", ")))
+	}
+	return lines
+}

@@ -1,0 +1,62 @@
+package runchecks
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+)
+
+// BackgroundCrash is the id of the rule about threads and child processes.
+const BackgroundCrash = "background-crash"
+
+var backgroundRule = checkers.Rule{
+	ID: BackgroundCrash, Checker: BackgroundCrash, Class: outcome.Bug, Severity: checkers.Progress, Threat: processRules[0].Threat,
+	Quote: "No uncaught exception ends a thread, and no worker process crashes.",
+}
+
+// Background reports the crashes below the main processes. It examines nothing if there are none.
+func Background(roles Roles) checkers.Checker {
+	return checkers.New(backgroundRule.Checker, []checkers.Rule{backgroundRule}, func(e *checkers.Evidence, r *checkers.Result) {
+		if e.Log.End == nil {
+			return
+		}
+		for _, c := range e.Log.End.BackgroundCrashes {
+			x, host := c.Failure, r.HostName(c.Client)
+			part, text := "thread", "an uncaught exception ends a thread of "+host
+			if c.Command != "" {
+				part, text = "child process", fmt.Sprintf("a child process of %s (%s) ends with %s", host, c.Command, x.Exit)
+			}
+			r.Examined(1)
+			r.Find(BackgroundCrash, roles.backgroundShape(c), outcome.Bug, backgroundEvidence(e.Log, c),
+				"at %s %s", c.At, strings.TrimSuffix(text+": "+x.Message, ": "))
+			r.Headline(fmt.Sprintf("A %s of %s crashed: %.120s", part, cmp.Or(roles[c.Client], host), cmp.Or(x.Exception, x.Exit)))
+		}
+	})
+}
+
+func (roles Roles) backgroundShape(c history.BackgroundCrash) string {
+	x := c.Failure
+	shape := strings.TrimSuffix(cmp.Or(x.Exception, x.Exit)+" in "+cmp.Or(x.Place, c.Command), " in ")
+	return finer(shape, roles.part(c.Client))
+}
+
+// backgroundEvidence returns the line with the error. If the history lacks it, the last event before the crash ends the timeline.
+func backgroundEvidence(log *history.Log, c history.BackgroundCrash) []uint64 {
+	message := c.Failure.Message
+	for _, op := range slices.Backward(log.Ops) {
+		if op.Kind == history.Note && op.Client == c.Client && op.CallAt <= c.At && message != "" && strings.Contains(op.Name, message) {
+			return []uint64{op.Call}
+		}
+	}
+	for _, f := range slices.Backward(log.Facts) {
+		if f.At <= c.At {
+			return []uint64{f.Seq}
+		}
+	}
+	return nil
+}
