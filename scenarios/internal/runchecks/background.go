@@ -39,8 +39,12 @@ func Background(roles Roles) checkers.Checker {
 	})
 }
 
+// backgroundShape has one shape for all the ways in which a function can fail to reach a server.
 func (roles Roles) backgroundShape(c history.BackgroundCrash) string {
 	x := c.Failure
+	if x.Exception != "" && missesServer.MatchString(x.Message) && !statesViolation.MatchString(x.Message) {
+		x.Exception = "a network error"
+	}
 	shape := strings.TrimSuffix(cmp.Or(x.Exception, x.Exit)+" in "+cmp.Or(x.Place, c.Command), " in ")
 	return finer(shape, roles.part(c.Client))
 }

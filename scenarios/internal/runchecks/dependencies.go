@@ -24,9 +24,12 @@ func (d Dependencies) reportEarlyExit(e *checkers.Evidence, r *checkers.Result, 
 	if dependency == 0 {
 		return false
 	}
+	if e.Log.End == nil || roles.outageOf(e.Log, history.ServerAsClient(dependency)).fact == nil {
+		how += "; it recovers later"
+	}
 	shape := finer("a server exits at its start while a dependency is down", roles.part(f.Client))
 	r.Find(string(history.Crashed), shape, outcome.Limitation, append(lastLine(e, f), f.Seq),
-		"at %s %s ends with %s during its start, while %s, on which it depends, is unavailable%s; it recovers later: %s",
+		"at %s %s ends with %s during its start, while %s, on which it depends, is unavailable%s: %s",
 		f.At, r.HostName(f.Client), x.Exit, r.HostName(history.ServerAsClient(dependency)), how,
 		cmp.Or(x.Error, x.Message, "it prints no error"))
 	r.Headline("Server cannot start without its dependency")

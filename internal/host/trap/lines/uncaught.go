@@ -1,6 +1,8 @@
 package lines
 
 import (
+	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -99,7 +101,30 @@ func exceptionIn(report []string) history.ProcessFailure {
 	if f.Exception == "" || slices.Contains(requestsToEnd, f.Exception) {
 		return history.ProcessFailure{}
 	}
+	f.Place = cmp.Or(ownFrame(report), f.Place)
 	f.Message = javaThread.ReplaceAllLiteralString(f.Message, "")
 	f.Message = strings.ToValidUTF8(f.Message[:min(len(f.Message), maxMessage)], "")
 	return f
+}
+
+var (
+	javaFrame   = regexp.MustCompile(`^\tat (?:\S+/)?([\w.$<>]+)\(`)
+	javaLibrary = regexp.MustCompile(`^(javax?|jdk|sun|kotlinx?|scala)\.`)
+)
+
+// ownFrame returns the function that lacks a handler, which is the same wherever a library raises the exception. That is Python's
+// innermost frame outside its libraries, and Java's outermost. It is "" for other runtimes.
+func ownFrame(report []string) (place string) {
+	for _, line := range report {
+		if strings.HasPrefix(line, "Caused by: ") {
+			break
+		}
+		if m := pythonFrame.FindStringSubmatch(line); m != nil && !strings.Contains(m[1], "/lib/python") {
+			place = path.Base(m[1]) + ":" + m[2]
+		}
+		if m := javaFrame.FindStringSubmatch(line); m != nil && !javaLibrary.MatchString(m[1]) {
+			place = m[1]
+		}
+	}
+	return place
 }
