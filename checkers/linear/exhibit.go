@@ -26,11 +26,21 @@ type Annotation struct {
 	From, To            uint64
 }
 
+// userModel is the checker of a test's own Porcupine model. Its counterexample comes before any other object.
+type userModel interface {
+	Counterexample(*history.Log) (Exhibit, bool)
+}
+
 // Choose returns the object that says most about a finding: one without an order before one that has some, then the one
 // with most of the evidence among its steps, then the busiest. Checkers that are no Model are passed over.
 func Choose(models []checkers.Checker, l *history.Log, evidence []uint64) (best Exhibit, ok bool) {
 	var all []Exhibit
 	for _, c := range models {
+		if m, is := c.(userModel); is {
+			if x, found := m.Counterexample(l); found {
+				return x, true
+			}
+		}
 		if m, is := c.(interface {
 			exhibits(*history.Log, []uint64) []Exhibit
 		}); is {
