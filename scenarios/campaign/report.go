@@ -55,6 +55,10 @@ func (f *Found) notes() (notes []string) {
 	notes = slices.Concat(limitNotes(f.Outcome), mistakeNotes(f.Outcome), f.Notes)
 	switch differ := max(f.Mismatches, f.Of-f.Reproduced); {
 	case differ == 0:
+	case f.Unconfirmed() && f.Scenario.HasInProcessGuests():
+		notes = append(notes, "No replay in a new process showed it. The usual cause is a captured or package-level variable, "+
+			"which keeps its value between the runs of a worker: declare it in the program, or use zootest.Shared. "+
+			"docs/go-determinism.md lists the other causes.")
 	case !f.Scenario.Exact():
 		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: in tier A, goroutines may be scheduled differently.", differ, f.Of))
 	case realProcesses(f.Scenario) && f.Unconfirmed():

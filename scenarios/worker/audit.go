@@ -104,7 +104,7 @@ func (p *Pool) compare(q Request, reused, fresh *outcome.Outcome) error {
 	if err != nil {
 		return err
 	}
-	reason := fmt.Sprintf("package-level state carries over between runs: seed %s ran differently in a reused process and in a new one (%s)", reused.Seed, differs)
+	reason := fmt.Sprintf("captured or package-level state carries over between runs: seed %s ran differently in a reused process and in a new one (%s)", reused.Seed, differs)
 	if ofProcesses(reused) {
 		reason = fmt.Sprintf("snapshots are off: seed %s ran differently from a snapshot and in a new process (%s)", reused.Seed, differs)
 	}

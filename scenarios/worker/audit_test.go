@@ -75,7 +75,7 @@ func TestAuditsLeaveAStatelessProgramAlone(t *testing.T) {
 func TestCarriedOverStateGivesEachRunAProcess(t *testing.T) {
 	tierB(t)
 	p, outs, notices := audited(t, "counts runs", 12)
-	require.Regexp(t, `^zoobreak: counts runs: using one process per run: package-level state carries over between runs: seed 2 .*\(digest \w+, then \w+\)\n$`, notices)
+	require.Regexp(t, `^zoobreak: counts runs: using one process per run: captured or package-level state carries over between runs: seed 2 .*\(digest \w+, then \w+\)\n$`, notices)
 	require.Zero(t, p.Isolation("counts runs").Unaudited)
 	require.Nil(t, p.Isolation("stateless"))
 	for i, out := range outs {

@@ -129,6 +129,8 @@ func (p *Pool) Ask(q Request) (Answer, error) {
 		err = p.repeat(q, a.Outcome)
 	case p.due(q, a.Outcome):
 		return p.Audit(q, a.Outcome)
+	case a.Outcome.Tier == "A":
+		return p.auditTierA(q, a)
 	}
 	return a, err
 }
