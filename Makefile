@@ -14,7 +14,7 @@ RACE_TESTS = DoctorFindsNothingWithoutALeak ALongBuildIsAFewLinesOfALog WithoutT
 	AGuestServerThatExitsIsRestarted ABusyLoopIsABugWithAHistory \
 	TheListenerHearsEverythingInOrder AnInterruptedHuntTellsWhatItHas AHuntByTimeEnds AHangIsToldAtOnce ALostWorkerIsAskedAgain \
 	ADamagedJournalCostsOnlyRuns AStrategyHuntsForATime ASoakThatEndsEarlyTellsWhatItSaw \
-	AFailedAssertionIsAFinding ParallelHuntsTakeTurns AHuntWithoutTimeFails
+	AFailedAssertionIsAFinding ADataRaceIsAFinding ParallelHuntsTakeTurns AHuntWithoutTimeFails
 
 # The tests that call slowtest.Rebuilds, and their packages.
 REBUILD_FILES = $(shell grep -rlF --include='*_test.go' slowtest.Rebuilds .)

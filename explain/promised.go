@@ -43,6 +43,8 @@ var ofRuns = append([]Named{
 	{"final-check", "The check of the scenario file succeeds once the system has recovered."},
 	{"states-agree", "All servers of a role that have applied an index have the same state at it."},
 	{"test-failed", "A test's assertions hold in every run."},
+	{"data-race", "A program under test has no data race."},
+	{"model-linearizable", "The recorded calls are linearizable under the test's model."},
 	{"worker-crashed", "A program under test neither crashes nor hangs its process."},
 	{"worker-hung", "A program under test neither crashes nor hangs its process."},
 }, ofGuests()...)

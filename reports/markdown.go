@@ -28,6 +28,7 @@ func Markdown(w io.Writer, f Finding) error {
 	b.WriteString(introduction(f))
 	for _, s := range []section{
 		{"Reproduce", reproduction(f)},
+		{"Details", codeBlock(f.Finding.Detail, 0)},
 		{"The transactions", transactionsSection(f)},
 		{"What happened", narrative(f)},
 		{"Consequences", list(f.Aftermath())},

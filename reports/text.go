@@ -22,6 +22,7 @@ func Text(w io.Writer, f Finding) error {
 	if right := f.Correct(); right != "" {
 		fmt.Fprintf(&b, "  Expected: %s\n", oneLine(right))
 	}
+	b.WriteString(indented(f.Finding.Detail, 2))
 	b.WriteString(f.Transactions(2))
 	writeStory(&b, f)
 	for _, line := range f.Aftermath() {

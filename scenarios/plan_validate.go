@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -96,8 +97,8 @@ func (p *Plan) Validate() error {
 		if op.Client < 1 || op.Client > p.Clients {
 			return fmt.Errorf("ops[%d]: client is %d; the plan has clients 1 to %d", i, op.Client, p.Clients)
 		}
-		if p.Service != "" {
-			continue // only the service knows its operations: see Scenario.Admit
+		if p.Service != "" || planned.IsOwn(op.Do) {
+			continue // only the service or the program knows its operations: see Scenario.Admit
 		}
 		if err := op.Validate(); err != nil {
 			return fmt.Errorf("ops[%d]: %w", i, err)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
+	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -77,6 +78,9 @@ func (s *Scenario) admitKind(c fault.Clause) error {
 
 // admitOp says why the scenario's clients cannot carry out an operation, if they cannot.
 func (s *Scenario) admitOp(op workloads.Op) error {
+	if planned.IsOwn(op.Do) && s.clientKind(op.Client) == runner.InProcess {
+		return nil
+	}
 	service := s.service()
 	if service.definesOperations() {
 		return service.admitOp(op)

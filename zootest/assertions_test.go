@@ -55,7 +55,7 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 	slowtest.Mark(t)
 	for name, says := range map[string]string{
 		"Asserting": `41 is not 42\n`,
-		"Requiring": `Error Trace: .* Error: out of luck`,
+		"Requiring": `out of luck\n`,
 	} {
 		dir := t.TempDir()
 		passed, output := victim(t, dir, "^"+name+"$", "-zoobreak.seeds=1..1")
@@ -113,5 +113,7 @@ func TestAnEarlierFailureAboveIsNoFinding(t *testing.T) {
 
 func TestALogInOneLine(t *testing.T) {
 	log := "    a_test.go:7: first\n        \tgoes on: 1: 2\n    a_test.go:9: other\n    a_test.go:7: again\n"
-	require.Equal(t, "a_test.go:7: first goes on: 1: 2; a_test.go:9: other", firstOfEachLine(log))
+	message, detail := describeLog(log)
+	require.Equal(t, "a_test.go:7: first goes on: 1: 2; a_test.go:9: other", message)
+	require.Equal(t, "a_test.go:7:\n  first\n      goes on: 1: 2\n", detail)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
-var firstRule = regexp.MustCompile(`(?m)_test\.go:\d+: (\S+ \[\w+\])`)
+var firstRule = regexp.MustCompile(`(?m)_test\.go:\d+: (?:.*?, rule )?(\S+ \[\w+\])`)
 
 // goTest runs what an example shows as go test would, in a directory that goes, and prints how it ends. The test has the
 // example's name, because workers run it again by that.

@@ -68,9 +68,14 @@ func Without(kinds ...fault.Kind) Option {
 
 // Operations replaces what the clients of a scenario do. Draw returns the operations of one client, numbered from 1. They
 // are saved in the plan, and shrinking removes those that a failure does not need. Draw must use only r for randomness.
+//
+// The program of Hunt reads them with [Planned], and their names and arguments are its own. If none has a time, they are
+// spread over the time in which faults happen.
 func Operations(draw func(r *rand.Rand, client int) []workloads.Op) Option {
 	return func(h *hunt) {
-		h.scenario.Ops = func(key rng.Key, client int) []workloads.Op { return draw(chance(key), client) }
+		h.scenario.Ops = func(key rng.Key, client int) []workloads.Op {
+			return spread(draw(chance(key), client), key, h.scenario.Duration)
+		}
 	}
 }
 

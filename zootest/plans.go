@@ -60,6 +60,8 @@ func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
 		x.says = "the run is " + out.Verdict.String()
 		if l, ok := out.Undecided(); ok {
 			x.says = "the run is undecided: " + l.Error()
+		} else if out.Verdict == outcome.Unknown {
+			x.says = "the run is undecided: " + out.Reason
 		} else if missing := r.Missing(out); len(missing) > 0 {
 			x.says = "this no longer happens: " + strings.Join(missing, "; ")
 		}
@@ -118,8 +120,12 @@ func (h *hunt) warnOfDrift(drifted, of int) {
 const onlyInTierB = "pauses or kills a client, or sets its clock, which needs zoobreak test"
 
 // runnable returns the saved plans of the test that this tier can run, and says which it cannot.
+// With -zoobreak.seed there are none: a saved plan that fails would keep that seed from running.
 func (h *hunt) runnable() (files []string) {
 	h.t.Helper()
+	if chosen(h.t) == "seed" {
+		return nil
+	}
 	h.refuseOrphans()
 	for _, file := range savedPlans(h.t.Name()) {
 		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {

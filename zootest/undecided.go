@@ -25,11 +25,11 @@ func whyUndecided(s campaign.Summary, reason string) string {
 	return b.String()
 }
 
-// warnOfLimits names the limits of the simulator in a hunt that passes. It prints, because the log of a test that passes
+// warnOfLimits gives the reasons of the undecided runs in a hunt that passes. It prints, because the log of a test that passes
 // is shown under -v only.
-func warnOfLimits(t *testing.T, s campaign.Summary) {
-	if len(s.Undecided) > 0 {
+func warnOfLimits(t *testing.T, s campaign.Summary, reason string) {
+	if s.Unknown > 0 || len(s.Undecided) > 0 {
 		warn(t, fmt.Sprintf("%d of %d runs have no verdict", s.Unknown, s.Runs))
-		fmt.Fprintln(os.Stdout, strings.TrimPrefix(whyUndecided(s, ""), "\n"))
+		fmt.Fprintln(os.Stdout, strings.TrimPrefix(whyUndecided(s, reason), "\n"))
 	}
 }

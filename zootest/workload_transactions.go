@@ -33,7 +33,7 @@ type Step struct {
 	List       []int // to be set by a read. A key that does not exist has an empty list
 }
 
-// ErrAborted says that a transaction of [Transactions] has no effect, and never will.
+// ErrAborted says that a transaction of [Transactions], or a call of [Record], has no effect, and never will.
 var ErrAborted = errors.New("the transaction was aborted")
 
 func (w Transactions[C]) admit() error {

@@ -117,12 +117,13 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	if err := w.setUpZooKeeper(t, s); err != nil {
 		t.Fatalf("zootest: %s", printable.Line(err.Error()))
 	}
-	HuntScenario(t, s, options...)
+	HuntScenario(t, s, append(slices.Clip(options), operationsOfProgram)...)
 }
 
 // HuntScenario is Hunt for a custom scenario, which takes the test's name. See package scenarios.
 func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	t.Helper()
+	refuseLostInputs(t)
 	own := *s
 	own.Name, own.Checkers = t.Name(), slices.Clone(s.Checkers)
 	h := &hunt{t: t, scenario: &own, caller: userLine()}
@@ -138,7 +139,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	h.admit()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = worker.NewPool(runtime.NumCPU(), command(t.Name()))
+	h.pool = worker.NewPool(runtime.NumCPU(), h.logRaces(command(t.Name())))
 	defer h.pool.Close()
 	h.run()
 }
@@ -274,7 +275,7 @@ func (h *hunt) search(ctx context.Context) {
 		if stalled.runs > 0 {
 			warn(h.t, stalled.describe(summary))
 		}
-		warnOfLimits(h.t, summary)
+		warnOfLimits(h.t, summary, unknown)
 		h.warnOfUnfired(summary)
 		h.pass(early, e, summary)
 	}

@@ -84,6 +84,8 @@ type Finding struct {
 	Quote     string `json:"quote"`   // the guarantee that is broken, in a sentence
 	// Headline, if set, names the anomaly better than the title of the rule does: "3 acknowledged writes are lost".
 	Headline string `json:"headline,omitempty"`
+	// Detail has the lines that another tool wrote about it, such as an assertion's diff or the race detector's stacks.
+	Detail string `json:"detail,omitempty"`
 	// Evidence are the positions (Op.Call or Fact.Seq) of the events that contradict
 	// each other, in order.
 	Evidence []uint64 `json:"evidence,omitempty"`

@@ -53,6 +53,7 @@ type Rules struct {
 	ServersAwaitNoLocks   bool // a run ends although a server waits for a lock that has no holder
 	FewerHoldRules        bool // a process holds one lock at a time, leaders may overlap, and only declared waiters count
 	AwaitsDeadRoles       bool // a run waits a minute for a late recovery although no server of a role will start again
+	NoTestCleanups        bool // what a Go guest gives to t.Cleanup never runs
 	GuestsAreNeverSlow    bool // slowcpu does not fire on a guest
 	NoFinalServerChecks   bool // servers that exit repeatedly, or recover late, are not examined at the end
 	PythonStacksOnAbort   bool // Python is asked for its stacks with SIGABRT, which ends a worker of gunicorn

@@ -59,6 +59,7 @@ func For(engine int) Rules {
 		ServersAwaitNoLocks:   until(5),
 		FewerHoldRules:        until(7),
 		AwaitsDeadRoles:       until(6),
+		NoTestCleanups:        until(7),
 		GuestsAreNeverSlow:    until(7),
 		NoFinalServerChecks:   until(5),
 		PythonStacksOnAbort:   until(6),

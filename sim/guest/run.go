@@ -133,6 +133,7 @@ func enter(o Options, b *Bubble, body func(*Bubble), ended chan<- ending) {
 	}
 	outside := make(chan struct{})
 	b.turn.residents = []int{thisGoroutine().id}
+	defer func() { ended <- ending{} }() // after a data race, synctest.Test leaves by runtime.Goexit
 	synctest.Test(t, func(*testing.T) {
 		e := ending{exited: true}
 		defer func() {
@@ -148,5 +149,4 @@ func enter(o Options, b *Bubble, body func(*Bubble), ended chan<- ending) {
 		e.err = b.live(o, body)
 		e.exited = false
 	})
-	ended <- ending{}
 }

@@ -1,10 +1,20 @@
-// Package zoorapid draws plans for property tests with pgregory.net/rapid.
+// Package zoorapid connects hunts with the generators of pgregory.net/rapid.
 //
-// Owns: a generator of plans that shrinks as rapid's others do: fewer faults and operations, earlier and shorter ones.
+// [Operations] gives each client of a hunt operations of your own type, and [Planned] reads them:
+//
+//	zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {
+//		for op := range zoorapid.Planned[request](p) {
+//			// carry out op
+//		}
+//	}, zoorapid.Operations(rapid.SliceOfN(requests, 10, 30)))
+//
+// [Plan] draws whole plans, for a property test that runs them itself.
+//
+// Owns: operations and plans that come from generators.
 //
 // Does not own: plans, and running them (scenarios).
 //
-// May import: scenarios, sim/fault, clock, and rapid. It is a package of its own, so that who does not use rapid does not build it.
+// May import: zootest, scenarios, sim/fault, clock, and rapid. It is a separate package, so that other tests do not build rapid.
 //
-// Start reading at: Plan.
+// Start reading at: Operations.
 package zoorapid

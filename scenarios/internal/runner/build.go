@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
@@ -52,6 +53,8 @@ type world struct {
 	requests     *caveats.Observer   // nil unless guests use ZooKeeper
 	tallies      bool                // crash points are counted
 	sampler      *divergence.Sampler // nil: nobody looks
+
+	cleanups *gotest.Run // nil outside the worker of a Go test
 }
 
 // builtInClient is a client that is a state machine.
@@ -164,6 +167,9 @@ func (w *world) startServers() {
 }
 
 func (w *world) startClients() {
+	if len(w.guestServers) > 0 {
+		w.cleanups.ClientsStart()
+	}
 	for _, c := range w.clients {
 		if !w.plan.idle(c.client) {
 			mustStart(c.Process)

@@ -9,6 +9,8 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -53,6 +55,7 @@ func knownLoop(signatures []string) func(*guest.Loop) bool {
 type bubbleRuntime struct {
 	bubble *guest.Bubble
 	w      *world
+	ops    planned.Table[workloads.Op]
 }
 
 func openBubble(w *world) guestRuntime {
@@ -60,11 +63,14 @@ func openBubble(w *world) guestRuntime {
 	guest.Share(w.bubble, &w.claims.Run)
 	w.bubble.Divide(w.plan.Duration / history.Periods)
 	w.bubble.WatchTest(w.scenario.GuestChecks.Failed)
-	return bubbleRuntime{w.bubble, w}
+	w.cleanups = gotest.Begin(!w.plan.Rules.NoTestCleanups)
+	ops := make(planned.Table[workloads.Op], w.plan.Clients)
+	guest.Share(w.bubble, &ops)
+	return bubbleRuntime{w.bubble, w, ops}
 }
 
 func (r bubbleRuntime) add(spec guest.Spec, role Role) guestProcess {
-	g := &inProcessGuest{Process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil}
+	g := &inProcessGuest{Process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil, ops: r.ops}
 	g.setSkew(r.w.traitsOf(spec).Skew)
 	return g
 }
@@ -85,6 +91,7 @@ func (r bubbleRuntime) teardown() bool { return r.bubble.Teardown() }
 type inProcessGuest struct {
 	*guest.Process
 	role    Role
+	ops     planned.Table[workloads.Op]
 	server  bool
 	started bool
 	stagger time.Duration // the skew that tier A cannot give its clock
@@ -93,6 +100,9 @@ type inProcessGuest struct {
 func (g *inProcessGuest) start(ops []workloads.Op) {
 	if g.started {
 		g.Process = g.Next()
+	}
+	if client := g.Index(); 1 <= client && client <= len(g.ops) {
+		g.ops[client-1] = ops
 	}
 	switch g.started = true; {
 	case g.role.Probe != nil:

@@ -92,6 +92,9 @@ func (w *world) proceed(err error, o Options) (out *outcome.Outcome, clean bool)
 	if err == nil && !w.Kernel.Stopped() {
 		err = w.checkClaims()
 	}
+	if err == nil && !w.Kernel.Stopped() {
+		err = w.cleanUpServers()
+	}
 	if w.tape.Failed() {
 		return nil, w.discard()
 	}

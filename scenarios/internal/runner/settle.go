@@ -57,6 +57,9 @@ func (w *world) settleGuests() error {
 	if err == nil {
 		err = w.settleServers(stoppedAt)
 	}
+	if err == nil {
+		err = w.cleanUpClients()
+	}
 	// A goroutine that waits for a timer is no leak, so a run that seems to have one goes on before the next census.
 	for _, more := range w.leakWaits() {
 		if err == nil {

@@ -17,6 +17,9 @@ type Call struct {
 func (c *Call) apply(r *Recorder) {
 	if !r.closed {
 		c.Op.Client = r.cfg.Client
+		if c.Op.Process == AnyProcess {
+			c.Op.Process = r.assigned.take(c)
+		}
 		c.handle = r.cfg.Log.Call(r.cfg.Kernel.Now(), c.Op)
 	}
 }
@@ -34,6 +37,9 @@ type Return struct {
 func (q Return) apply(r *Recorder) {
 	if r.closed {
 		return
+	}
+	if q.Status != history.Unknown {
+		r.assigned.release(q.Call)
 	}
 	r.cfg.Log.Return(q.Call.handle, r.cfg.Kernel.Now(), q.Status, func(op *history.Op) {
 		op.Text, op.Result, op.Error = cmp.Or(q.Text, op.Text), cmp.Or(q.Result, op.Result), cmp.Or(q.Error, op.Error)

@@ -49,6 +49,7 @@ type Recorder struct {
 	declared map[string]history.Fact // the latest declaration about each path
 	lock     lock
 	tasks    tasks
+	assigned assigned
 	client   client
 }
 

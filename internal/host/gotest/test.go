@@ -1,0 +1,78 @@
+package gotest
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"testing"
+)
+
+// Test points at the private fields of one testing.T.
+type Test struct {
+	name       *string
+	creator    *[]uintptr
+	ctx        *context.Context
+	raceLogged *atomic.Bool
+
+	mu       *sync.RWMutex // guards the rest
+	failed   *bool
+	output   *[]byte
+	cleanups *[]func()
+	read     int // how much of output Unread has returned
+}
+
+// Lineage returns a test and those that it is a subtest of, innermost first: a program may use the t of any of them.
+// It returns an error if this release of Go lacks one of the fields.
+func Lineage(t *testing.T) (tests []*Test, err error) {
+	for p := reflect.ValueOf(t); p.Kind() == reflect.Pointer && !p.IsNil(); p = p.Elem().FieldByName("parent") {
+		tests = append(tests, &Test{
+			name:       field[string](p, "name", &err),
+			creator:    field[[]uintptr](p, "creator", &err),
+			ctx:        field[context.Context](p, "ctx", &err),
+			raceLogged: field[atomic.Bool](p, "raceErrorLogged", &err),
+			mu:         field[sync.RWMutex](p, "mu", &err),
+			failed:     field[bool](p, "failed", &err),
+			output:     field[[]byte](p, "output", &err),
+			cleanups:   field[[]func()](p, "cleanups", &err),
+		})
+	}
+	return tests, err
+}
+
+// field returns a pointer to a field. For one that is missing it sets err, and returns a stand-in, so that the others still work.
+func field[T any](test reflect.Value, name string, err *error) *T {
+	f := test.Elem().FieldByName(name)
+	if !f.IsValid() || f.Type() != reflect.TypeFor[T]() {
+		*err = fmt.Errorf("the testing.T of %s has no field %s of type %v", runtime.Version(), name, reflect.TypeFor[T]())
+		return new(T)
+	}
+	return (*T)(f.Addr().UnsafePointer())
+}
+
+// Creator returns the stack of the call of t.Run that started the test.
+func (t *Test) Creator() []uintptr { return *t.creator }
+
+// Failed reports whether the test has failed. It takes no lock, so all programs must be blocked.
+func (t *Test) Failed() bool { return *t.failed }
+
+// Unread returns what the test has logged since the last call. All programs must be blocked.
+func (t *Test) Unread() string {
+	log := string((*t.output)[t.read:])
+	t.read = len(*t.output)
+	return log
+}
+
+// IgnoreRaces keeps a data race from failing the test, so that a failure always means an assertion.
+func (t *Test) IgnoreRaces() { t.raceLogged.Store(true) }
+
+// takeCleanups removes and returns all cleanups of the test.
+func (t *Test) takeCleanups() []func() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	taken := *t.cleanups
+	*t.cleanups = nil
+	return taken
+}

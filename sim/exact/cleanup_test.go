@@ -1,0 +1,33 @@
+//go:build zoobreak_exact
+
+package exact_test
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+func TestACleanupBelongsToItsIncarnation(t *testing.T) {
+	kill := zootest.Faults(func(*rand.Rand) []fault.Clause {
+		return []fault.Clause{{Kind: fault.Kill, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(time.Second)}}
+	})
+	zootest.Hunt(t, zootest.World{Servers: 1, Clients: 1, Kills: true}, func(p *zootest.Process) {
+		returned := false
+		t.Cleanup(func() {
+			if !returned || exact.Current() != exact.World(p) {
+				t.Error("a cleanup ran for a killed incarnation, or outside its process")
+			}
+			if p.Life() > 1 {
+				p.Counter("db").Read() // the only operation, so that the hunt is vacuous unless this runs
+			}
+		})
+		<-p.Context().Done()
+		returned = true
+	}, kill, zootest.Seeds(4))
+}

@@ -1,0 +1,26 @@
+package zoorapid_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/zoobreak/zoobreak/zootest"
+	"github.com/zoobreak/zoobreak/zootest/zoorapid"
+)
+
+func TestOperationsReachTheClientsOfACluster(t *testing.T) {
+	type step struct{ number int }
+	server := zootest.Role{Name: "server", Count: 1, Run: func(p *zootest.Process) { <-p.Context().Done() }}
+	client := zootest.Role{Name: "client", Count: 2, Run: func(p *zootest.Process) {
+		next := 1
+		for s := range zoorapid.Planned[step](p) {
+			require.Equal(t, next, s.number)
+			next++
+			p.Counter("db").Read() // without operations the hunt is vacuous, and fails
+		}
+	}}
+	cluster := zootest.Cluster{Servers: []zootest.Role{server}, Clients: []zootest.Role{client}}
+	zootest.HuntCluster(t, cluster, zoorapid.Operations(rapid.Just([]step{{1}, {2}, {3}})), zootest.Seeds(3))
+}
