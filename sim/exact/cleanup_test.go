@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/sim/exact"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 func TestACleanupBelongsToItsIncarnation(t *testing.T) {
+	runs := zootest.Promise{ID: "runs", Quote: "A cleanup runs.", Class: outcome.Bug}
 	kill := zootest.Faults(func(*rand.Rand) []fault.Clause {
 		return []fault.Clause{{Kind: fault.Kill, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(time.Second)}}
 	})
@@ -24,10 +26,10 @@ func TestACleanupBelongsToItsIncarnation(t *testing.T) {
 				t.Error("a cleanup ran for a killed incarnation, or outside its process")
 			}
 			if p.Life() > 1 {
-				p.Counter("db").Read() // the only operation, so that the hunt is vacuous unless this runs
+				runs.Looked(p, "") // the only operation, so that the hunt is vacuous unless this runs
 			}
 		})
 		<-p.Context().Done()
 		returned = true
-	}, kill, zootest.Seeds(4))
+	}, kill, zootest.Judge(runs.Checker()), zootest.Seeds(4))
 }

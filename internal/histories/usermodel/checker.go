@@ -174,16 +174,16 @@ func (c *Checker) report(part []*call, culprit *call, r *checkers.Result) {
 		return fmt.Sprintf("%s by %s at %s", c.describe(x), r.HostName(x.Client), checkers.When(x.Op))
 	}
 	evidence, after := []uint64{culprit.Call}, ""
-	changes, state := c.changesBefore(part, culprit)
-	for _, x := range slices.Backward(changes) { // back to the first whose effect the culprit had to see
+	changes := c.changesBefore(part, culprit)
+	for _, x := range slices.Backward(changes) { // back to the state that the culprit seems to have seen
 		evidence = append(evidence, x.Call)
-		if checkers.End(x.Op) < culprit.Call || len(evidence) == mostEvidence {
+		if x.fits || len(evidence) == mostEvidence {
 			break
 		}
 	}
 	if len(changes) > 0 {
 		last := changes[len(changes)-1]
-		after = fmt.Sprintf("; one order of those ends in the state %s, after %s", c.model.DescribeState(state), by(last))
+		after = fmt.Sprintf("; one order of those ends in the state %s, after %s", c.model.DescribeState(last.state), by(last.call))
 	}
 	r.Find(RuleID, "calls of "+c.input, outcome.Bug, evidence, "%s cannot be linearized with the calls before it%s", by(culprit), after)
 }

@@ -30,15 +30,21 @@ func (c *Checker) blame(part []*call) (*call, error) {
 	return culprit, s.doubt()
 }
 
-// changesBefore returns the calls that change the state in one linearization of what precedes the culprit's return,
-// and the state at its end.
-func (c *Checker) changesBefore(part []*call, culprit *call) (changes []*call, state any) {
+// change is a call that changes the state, in one linearization of what precedes a culprit's return.
+type change struct {
+	*call
+	state any  // after it
+	fits  bool // the culprit would be legal in that state
+}
+
+func (c *Checker) changesBefore(part []*call, culprit *call) (changes []change) {
 	s := c.newSearch(part, culprit.Return-1)
 	result, info := porcupine.CheckOperationsVerbose(s.porcupine(), s.operationsWithEnd(), 0)
 	if result != porcupine.Ok {
-		return nil, nil
+		return nil
 	}
-	s.left, state = stepBudget, c.model.Init()
+	s.left = stepBudget
+	state := c.model.Init()
 	for _, op := range info.PartialLinearizationsOperations()[0][0] {
 		x, isCall := op.Input.(*call)
 		if !isCall {
@@ -46,11 +52,12 @@ func (c *Checker) changesBefore(part []*call, culprit *call) (changes []*call, s
 		}
 		_, next := s.step(state, x, nil)
 		if !c.model.Equal(state, next) {
-			changes = append(changes, x)
+			fits, _ := s.try(next, culprit.input, culprit.output)
+			changes = append(changes, change{x, next, fits})
 		}
 		state = next
 	}
-	return changes, state
+	return changes
 }
 
 // search looks for a linearization of the history up to a position. A call that has not succeeded by then is open: it may

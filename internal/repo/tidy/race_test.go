@@ -24,6 +24,7 @@ var unraced = map[string]string{
 	"internal/cli/cmdline":                   "it has no goroutines",
 	"internal/cli/codecov":                   "it starts the go command",
 	"internal/host/trap":                     "it starts no goroutine: the threads are those of other processes",
+	"internal/lib/gojson":                    "it starts no goroutine",
 	"internal/lib/ownfiles":                  "it starts no goroutine",
 	"internal/host/container":                "it starts no goroutine",
 	"internal/host/container/compose":        "it starts no goroutine",

@@ -72,6 +72,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"scenarios/play/web", "answers HTTP, one request at a time"},
 	{"internal/traffic/protocol", "parses captured bytes with net/http, after the run"},
 	{"reports/ui", "serves HTTP, and looks at files again and again, in real time"},
+	{"zootest/zoorapid", "seeds generators from the rand.Rand of zootest.Operations"},
 	{"zootest", "is called by go test: flags, files, parallel workers"},
 	{"examples/webapp", "is a web service, written as others are: goroutines, signals, sockets"},
 	{"examples/database", "is a service, written as others are"},
