@@ -40,7 +40,7 @@ var programChecks = []struct {
 	needs   string // the declarations without which it examines nothing, if their absence is worth a word
 }{
 	{name: processChecker, holds: noCrashes, failure: "a crash"},
-	{name: probeChecker, holds: "the probe succeeds after the faults", failure: "a failed probe"},
+	{name: probeChecker, holds: "the service recovers after the faults", failure: "a failed recovery"},
 	{name: finalChecker, holds: "the final check succeeds", failure: "a failed final check"},
 	{name: "leaks", holds: "clients leak no connections", failure: "a leak"},
 	{name: "clients", holds: "clients reconnect, and leak no sessions or connections", failure: "a stuck or leaking client"},
@@ -206,7 +206,7 @@ func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
 func (s *Scope) addServers(names string, examined map[string]int, declares bool) {
 	only := "only crashes were checked"
 	if examined[probeChecker] > 0 {
-		only = "only the probe and crashes were checked"
+		only = "only recovery and crashes were checked"
 	} else {
 		s.Unchecked = append(s.Unchecked, "whether "+names+" recovers, because no probe ran")
 	}

@@ -14,7 +14,7 @@ import (
 // slowToReturn takes some seconds for each start but its first. The probe does not need it.
 const slowToReturn = `probe: 'true'
 faults: {kinds: [kill]}
-settle: 10s
+settle: 8s
 roles:
   - name: db
     server: true
@@ -52,7 +52,7 @@ const impatientWorker = `services:
   seed: {image: tools, command: sh -c 'sleep 45; echo seeded'}
   worker:
     image: tools
-    command: bash -c 'while getent ahostsv4 store >/dev/null; do sleep 2; done; exit %d'
+    command: bash -c 'while getent ahostsv4 store >/dev/null; do sleep 0.3; done; exit %d'
     restart: %s
 `
 

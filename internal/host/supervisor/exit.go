@@ -98,14 +98,15 @@ func (s *Supervisor) exited(v *server, x Exit) {
 	case r.Class == GaveUp:
 		s.stopped(v, Quit)
 		v.failure = v.Name + " is not running: it has exited with 0 after a fault, and its restart policy leaves it down"
-	case r.Class == TooEarly:
-		s.excuseRetry(v)
 	case r.Class == Cycle && v.Always && ran > s.Policy.StayUp: // it has done a turn of its work
 		v.loopSince, v.probation = 0, 0
-	case excused:
+	case excused || r.Class == TooEarly:
 		v.probation = s.Policy.StayUp + min(ran, s.Policy.Probation)
 	case r.Class == BlankLock && v.free:
 		v.probation = s.Policy.StayUp
+	}
+	if r.Class == TooEarly {
+		s.excuseRetry(v)
 	}
 	r.ByPolicy = r.ByPolicy && !s.Policy.Strict
 	s.emit(Effect{Kind: Rule, Server: v.number, Ruling: r})
