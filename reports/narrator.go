@@ -65,7 +65,7 @@ func newNarrator(f Finding) *narrator {
 		n.serverRoles = f.Outcome.Processes.Servers
 		n.serverCount = len(n.serverRoles)
 	}
-	n.stack, n.processes = f.Finding.Stack, f.Outcome.Tier == "process"
+	n.stack, n.processes = f.Finding.Stack, f.Outcome.Tier == "process" || n.custom && f.Outcome.Calls > 0
 	n.workload = opname.IsChecker(f.Finding.Checker)
 	n.transactions = f.Finding.Transactions
 	n.translate()
@@ -133,7 +133,7 @@ func (n *narrator) placeFacts() {
 		n.places, n.proof = append(n.places, f.Seq), append(n.proof, f)
 		if client, ok := n.owner[f.Session]; ok {
 			n.clients[client] = true
-		} else if f.Client > 0 && f.Guest != nil {
+		} else if f.Client > 0 && (f.Guest != nil || f.Kind == history.AcquireBegan) {
 			n.clients[f.Client] = true
 		} else if f.Server > 0 && f.Kind != history.NodeChanged {
 			n.servers = true

@@ -69,7 +69,7 @@ func (n *narrator) processEvents(f Finding) []event {
 	if n.custom {
 		events = n.condensed(events)
 	}
-	return slices.Concat(events, calls, n.diskBeforeStops(), n.missingReconnects())
+	return slices.Concat(events, calls, n.clientTraffic(calls), n.diskBeforeStops(), n.missingReconnects())
 }
 
 // rate weighs a line of output or an operation that is no evidence. Began is the time of the first call that led to the
@@ -80,7 +80,7 @@ func (n *narrator) rate(e *event, began clock.Instant) {
 		return
 	}
 	if e.entry == nil {
-		e.folded = e.op != nil && n.isUnrelated(e.op)
+		e.folded = e.folded || e.op != nil && n.isUnrelated(e.op)
 		return
 	}
 	rank := slices.IndexFunc(n.notable, func(p *output.Pick) bool { return p.Template() == e.entry.Template() })

@@ -11,16 +11,13 @@ import (
 // maxStuckSteps bounds the stacks and lists of connections in a timeline. The history has those of the other processes.
 const maxStuckSteps = 10
 
-// printedStacks returns where the real processes that a finding is about were waiting, and their connections, if the finding
+// printedStacks returns where the processes that a finding is about were waiting, and their connections, if the finding
 // is that they wait. If the service does not recover, that is all servers.
 func (n *narrator) printedStacks() (events []event) {
 	outage := slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
 		return f.Kind == history.RecoveryOverdue || f.Kind == history.NotReadyAgain
 	})
-	waits := slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
-		awaited := f.Kind == history.ProgressAwaited || f.Kind == history.FlowsAwaited
-		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
-	})
+	waits := n.isWait()
 	for _, f := range n.dumps {
 		if !(waits && n.clients[f.Client] || outage && f.Client <= 0) || len(events) == maxStuckSteps {
 			continue

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
@@ -139,16 +140,21 @@ func (s *Scenario) setStartup(p *Plan) {
 }
 
 const (
-	// seedsPerRoot weighs the cost of start-ups against their number.
-	seedsPerRoot = 32
-	// seedsPerSettings replaces it if a root draws the settings of the servers too. Some bugs need rare ones, and a hunt of 300
-	// seeds would otherwise try only ten.
-	seedsPerSettings = 16
+	// seedsPerSettings replaces the usual number if a root draws the settings of the servers too. Some bugs need rare ones, and
+	// a hunt of 300 seeds would otherwise try only ten.
+	seedsPerSettings = defaults.SeedsPerRoot / 2
 	// clientStartup is the longest Root.Clients that is drawn. It ends before the background writer's first change.
 	clientStartup = 180 * time.Millisecond
 )
 
-func (s *Scenario) hasRoots(p *Plan) bool { return !p.rules().NoRoots && !s.HasInProcessGuests() }
+// hasRoots reports whether plans share their start-up. No snapshot has goroutines, so Go functions must start after it.
+func (s *Scenario) hasRoots(p *Plan) bool {
+	if p.rules().NoRoots || !s.HasInProcessGuests() {
+		return !p.rules().NoRoots
+	}
+	realServers := p.GuestServers && slices.Equal(kindsOf(s.service().Roles), runner.Kinds{runner.RealProcess})
+	return realServers && !p.rules().NoRootsForGoClients
+}
 
 func (s *Scenario) hasVolumes() bool {
 	return s.System != nil && slices.ContainsFunc(s.System.Roles, func(r deploy.Role) bool { return len(r.Volumes) > 0 })
@@ -159,7 +165,7 @@ func (s *Scenario) settingsKey(seed uint64, p *Plan) rng.Key {
 	if !s.hasRoots(p) {
 		return rng.New(seed).Of(s.Name)
 	}
-	seeds := uint64(seedsPerRoot)
+	seeds := uint64(defaults.SeedsPerRoot)
 	if s.settings != nil || s.Knobs || s.Modes {
 		seeds = seedsPerSettings
 	}
@@ -180,7 +186,7 @@ func (s *Scenario) drawRoot(p *Plan, key rng.Key) {
 	}
 	p.Root.FixedBoots = s.service().observed() != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
-	if s.hasGuestClients() && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() {
+	if s.hasGuestClients() && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() && !s.HasInProcessGuests() {
 		p.Root.Clients = clock.Span(clientStartup)
 	}
 }

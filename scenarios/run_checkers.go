@@ -177,6 +177,9 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 		if roles := set.scenario.signatureRoles(set.plan); roles != nil {
 			roles.NameCauses(log, checks)
 		}
+		if set.scenario.service().GuestProbe != nil && !set.plan.rules().CoarseGoFindings {
+			runchecks.NameProbeError(log, checks)
+		}
 		out.Checks = append(out.Checks, set.scenario.withoutUnused(checks, log)...)
 	}
 	for _, c := range set.always {

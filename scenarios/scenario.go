@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -137,7 +138,10 @@ func (s *Scenario) alsoFix(fix func(*Plan)) {
 
 // knowsReadiness reports whether something in the scenario can show that the system is ready.
 func (s *Scenario) knowsReadiness() bool {
-	return s.System != nil && !s.HasInProcessGuests() && (s.System.HasSteps() || s.service().ProbeCommand != nil || s.System.Workload != nil)
+	if s.System == nil || s.HasInProcessGuests() && !s.System.HasGoClients {
+		return false
+	}
+	return s.System.HasSteps() || s.service().ProbeCommand != nil || s.System.Workload != nil
 }
 
 func (s *Scenario) hasSteps() bool { return s.knowsReadiness() && s.System.HasSteps() }
@@ -154,5 +158,5 @@ func (s *Scenario) hasDefaultSettle() bool {
 	if w := s.System.ReadyWorkload(); w != nil {
 		settle -= w.FinalTime()
 	}
-	return settle == clusterSettle(s.Session)
+	return settle == defaults.Settle(s.Session)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -244,7 +245,7 @@ func (s *Scenario) admitToClients(c fault.Clause) error {
 	}
 	switch {
 	case len(kinds) == 0 || !c.NeedsOwnClient():
-	case c.Kind != fault.Pause && c.Kind != fault.SlowCPU && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(patterns.ClockKinds, c.Kind):
+	case c.Kind != fault.Pause && c.Kind != fault.SlowCPU && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, slowed, killed, or given network and clock faults", c.Kind, s.Name)
 	case !kinds.Controlled():
 		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)

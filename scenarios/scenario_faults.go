@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -56,7 +57,7 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 	for s.admitIncarnations(p) != nil {
 		var restarts, timed []int
 		for i, c := range p.Faults {
-			if !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(patterns.DiskErrorKinds, c.Kind) {
+			if !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.DiskErrorKinds, c.Kind) {
 				continue
 			}
 			if restarts = append(restarts, i); !c.AtCrashPoint() {
@@ -97,7 +98,7 @@ func (s *Scenario) incarnations(p *Plan, k *runner.Kind) (n int) {
 	for _, c := range p.Faults {
 		if c.NeedsOwnClient() && slices.Contains(patterns.CrashKinds, c.Kind) {
 			n += min(clients, 1)
-		} else if slices.Contains(patterns.CrashKinds, c.Kind) || slices.Contains(patterns.DiskErrorKinds, c.Kind) || c.Kind.Damages() {
+		} else if slices.Contains(patterns.CrashKinds, c.Kind) || slices.Contains(defaults.DiskErrorKinds, c.Kind) || c.Kind.Damages() {
 			n += servers
 		}
 	}

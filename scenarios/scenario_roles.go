@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -77,7 +78,7 @@ func Cluster(service *Service, timeout, duration time.Duration, clients ...Role)
 	s := &Scenario{
 		Name: own.Name, Summary: "unmodified Go servers and clients under faults",
 		Service: &own, Roles: clients, Servers: count(own.Roles), Clients: count(clients),
-		Duration: duration, Settle: clusterSettle(timeout), Session: timeout, MinOps: 1, Production: true, unknownGuests: true,
+		Duration: duration, Settle: defaults.Settle(timeout), Session: timeout, MinOps: 1, Production: true, unknownGuests: true,
 	}
 	// Guest is implied by the roles. It is set for programs that read or wrap it.
 	if s.HasInProcessGuests() && !slices.ContainsFunc(clients, func(r Role) bool { return r.kind() != runner.InProcess }) {
@@ -111,9 +112,6 @@ func Cluster(service *Service, timeout, duration time.Duration, clients ...Role)
 	}
 	return s
 }
-
-// clusterSettle is the default settle time of a cluster.
-func clusterSettle(timeout time.Duration) time.Duration { return max(10*time.Second, 10*timeout) }
 
 var roleName = regexp.MustCompile(`^[a-z]([a-z0-9-]*[a-z])?$`)
 

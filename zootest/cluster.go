@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -64,19 +65,19 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	if len(c.Servers) > 0 {
 		service.Name = c.Servers[0].Name
 	}
-	s := scenarios.Cluster(service, cmp.Or(c.Timeout, time.Second), cmp.Or(c.Duration, 10*time.Second), c.Clients...)
+	s := scenarios.Cluster(service, cmp.Or(c.Timeout, defaults.Timeout), cmp.Or(c.Duration, defaults.Duration), c.Clients...)
 	s.Settle = cmp.Or(c.Settle, s.Settle)
 	if controlled(c.Clients...) && s.Clients > 0 {
 		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.ClientClocks, Slowness: c.ClientSlowness}.trouble(s)
 	}
 	if controlled(c.Servers...) && c.ServerClocks {
-		s.Faults.Kinds = append(s.Faults.Kinds, fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump)
+		s.Faults.Kinds = append(s.Faults.Kinds, defaults.ClockKinds...)
 	}
 	if c.DiskDamage {
-		s.Service.Survives, s.Faults.Kinds = fault.AnyMinority, append(s.Faults.Kinds, fault.Rot, fault.Rot, fault.Wipe)
+		s.Service.Survives, s.Faults.Kinds = fault.AnyMinority, append(s.Faults.Kinds, defaults.DamageKinds...)
 	}
 	if c.DiskErrors {
-		s.Faults.Kinds = append(s.Faults.Kinds, fault.FailWrite, fault.FailSync, fault.Fill)
+		s.Faults.Kinds = append(s.Faults.Kinds, defaults.DiskErrorKinds...)
 	}
 	if within := s.Faults; c.Faults != nil {
 		s.AddStory(func(key scenarios.Key) []fault.Clause {

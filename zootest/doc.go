@@ -1,28 +1,94 @@
-// Package zootest tests your coordination code under injected faults, from go test.
+// Package zootest tests your coordination code under injected faults, from go test. It needs no server and no network.
 //
-// [Hunt] runs your program, unmodified, as several clients of a simulated ZooKeeper ensemble. Each seed draws a plan of
-// faults, and checkers examine the history of each run. If a rule is violated, for example by a lost update under your
-// lock, the test fails with a timeline and a shrunk plan that replays. No server, network or build tag is needed.
+// # A first test
 //
-// [HuntCluster] does the same for your own servers, and [HuntScenario] for a custom scenario. [Judge] adds a checker to
-// any of them. [Run] replays one plan that is written in the test.
+// [Hunt] runs a function as several clients of a simulated ZooKeeper ensemble, with any client library:
+//
+//	func TestLock(t *testing.T) {
+//		zootest.Hunt(t, zootest.World{Clients: 3}, func(p *zootest.Process) {
+//			conn, _, err := zk.Connect(p.Servers(), 4*time.Second, zk.WithDialer(p.Dial), zk.WithLogger(p))
+//			if err != nil {
+//				return
+//			}
+//			defer conn.Close()
+//			lock := zk.NewLock(conn, "/lock", zk.WorldACL(zk.PermAll))
+//			for p.Running() && lock.Lock() == nil {
+//				p.Acquired(0)
+//				time.Sleep(time.Second) // virtual time
+//				p.Released()
+//				lock.Unlock()
+//			}
+//		})
+//	}
+//
+// Each of 200 seeds draws a plan of faults, and checkers examine the history of its run. If a rule is violated, the test
+// fails with a timeline, and saves a shrunk plan under testdata/zoobreak. Commit that plan: it runs first from then on.
 //
 // Under plain go test (tier A) a replay can occasionally differ. Under "zoobreak test" (tier B) the seed also schedules
 // goroutines, so runs are deterministic, and processes can be paused and killed.
 //
-// Flags choose what is run. With go test ./..., use the environment variables, because packages that do not import
-// zootest reject the flags.
+// # What a program calls
 //
-//	-zoobreak.seed     ZOOBREAK_SEED      one seed
-//	-zoobreak.seeds    ZOOBREAK_SEEDS     a range of seeds, first..last
-//	-zoobreak.for      ZOOBREAK_FOR       new seeds for this long, such as 10m; add -count=1, or a pass is cached
-//	-zoobreak.strategy ZOOBREAK_STRATEGY  a search strategy, such as portfolio; seeds are then run numbers
-//	-zoobreak.plan     ZOOBREAK_PLAN      one plan: a file, or the zb1: line that a failure prints
-//	-zoobreak.out      ZOOBREAK_OUT       the directory for reports of failures
-//	-zoobreak.break    ZOOBREAK_BREAK     with a plan or a seed: stop before this event, in the debugger if attached
-//	-zoobreak.exact    ZOOBREAK_EXACT     fail unless the test runs in tier B
-//	-zoobreak.schedule ZOOBREAK_SCHEDULE  the goroutine order in tier B
-//	-zoobreak.shrink   ZOOBREAK_SHRINK    the most runs to spend on shrinking a failure (default 150)
+// A program declares what it believes, and the checkers compare that with what happened. Most need only these methods of
+// [Process]:
+//
+//	p.Servers(), p.Dial              reach the servers
+//	p.Running(), p.Context()         work until these end, and then return
+//	p.Printf(format, args...)        add a line to the timeline
+//	p.Acquiring(lock)                it waits for a lock,
+//	p.Acquired(token), p.Released()  and holds it between these; 0 is no fencing token
+//	p.Leading(path)                  it leads an election,
+//	p.NotLeading(path)               until this
+//	p.View(path, data)               what a watcher believes; see Writes
+//	p.Registered(path)               its ephemeral node exists
+//	p.Counter(name)                  a database that shows lost updates
+//
+// For a barrier start at Arrived, for a queue at Enqueuing, and for a server at Listen, Dir and Leads. A call of t.Error
+// is a finding too. To read about a method, or without its name to list all:
+//
+//	go doc github.com/zoobreak/zoobreak/sim/guest.Process.Acquired
+//
+// Programs run in worker processes, so the test does not see what they assign to captured variables.
+//
+// # Other libraries
+//
+// [Linearizable] checks the calls that [Record] records against your Porcupine model. Package zoorapid draws each client's
+// operations with rapid. Assertions of testify work as usual, and with -race a data race is a finding.
+//
+// # Other servers
+//
+// [HuntCluster] runs your own Go servers or a storage engine, and a [Workload] supplies their clients and checks.
+// [HuntScenario] runs any scenario, such as Go clients of the PostgreSQL or the containers in a scenario file: see
+// [github.com/zoobreak/zoobreak/scenarios/spec.ReadWithClients].
+//
+// # Options
+//
+//   - Faults: [NoFaults], [Without], [Kinds], [Faults], and the fields of [World].
+//   - Checks: [AllChecks], and [Judge] with a [Promise] or another checker.
+//   - Known findings: [Accept] and [Expect].
+//   - Effort: [Seeds], [KeepGoing] and [Workers].
+//
+// # Flags
+//
+// Each flag has an environment variable, such as ZOOBREAK_KEEP_GOING=1. Use those with go test ./..., because packages
+// that do not import zootest reject the flags.
+//
+//	-zoobreak.seed        one seed
+//	-zoobreak.seeds       a range of seeds, first..last
+//	-zoobreak.for         new seeds for this long, such as 10m; add -count=1, or a pass is cached
+//	-zoobreak.plan        one plan: a file, or the zb1: line that a failure prints
+//	-zoobreak.no-faults   no faults and no saved plans, to try the test itself
+//	-zoobreak.keep-going  continue after the first finding
+//	-zoobreak.workers     the number of worker processes
+//	-zoobreak.verbose     with -v: the counts and the results matrix of a pass
+//	-zoobreak.out         the directory for reports
+//	-zoobreak.shrink      the most runs to spend on shrinking (default 150; fewer for costly real processes)
+//	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
+//	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
+//	-zoobreak.exact       fail unless the test runs in tier B
+//	-zoobreak.schedule    the goroutine order in tier B
+//
+// # For contributors
 //
 // Owns: the entry points for go test, their flags, the saved plans of tests, and annotations for CI.
 //

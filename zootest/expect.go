@@ -32,19 +32,7 @@ func (h *hunt) demand(ctx context.Context) {
 			return
 		}
 	}
-	c := h.config(h.efforts())
-	c.Wanted, c.Extra = h.expected, 0
-	summary, found, err := h.huntWith(ctx, c)
-	switch {
-	case err != nil:
-		h.t.Fatalf("zootest: %v", err)
-	case len(found) > 0:
-		h.fail(summary, found)
-	case ctx.Err() != nil:
-		h.t.Errorf("%szootest: %q is expected, and was not seen so far: %s", cutShort(ctx, summary), h.expected, noTime())
-	default:
-		h.t.Errorf("zootest: %q is expected, and none of %d runs shows it. If it was fixed, remove the Expect.", h.expected, summary.Runs)
-	}
+	h.search(ctx)
 }
 
 func (h *hunt) expects(f outcome.Finding) bool {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -28,6 +29,11 @@ var (
 	orderFlag = text("schedule", "goroutine order in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 
 	shrinkFlag = text("shrink", "the most runs to spend on shrinking a failure; 0 reports it as found (default 150)")
+
+	noFaultsFlag  = boolean("no-faults", "inject no faults and run no saved plan, to try the test itself")
+	keepGoingFlag = boolean("keep-going", "continue after the first finding, and report each distinct one")
+	workersFlag   = text("workers", "number of worker processes (default: one for each processor)")
+	verboseFlag   = boolean("verbose", "log the counts and the results matrix of a pass")
 )
 
 func text(name, usage string) *string {
@@ -47,7 +53,9 @@ func boolean(name, usage string) *string {
 }
 
 // variable names what means the same as a flag.
-func variable(flag string) string { return "ZOOBREAK_" + strings.ToUpper(flag) }
+func variable(flag string) string {
+	return "ZOOBREAK_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
+}
 
 // dependOnVariables reads them once more. Go test notes only what is read while tests run: without this it would answer
 // ZOOBREAK_SEEDS=1..100000 with the pass of 200 seeds that it has in its cache.
@@ -102,13 +110,10 @@ func efforts(t *testing.T) (e effort) {
 		if e.lasts <= 0 {
 			t.Fatalf("zootest: -zoobreak.for is %v; it must be more than 0", e.lasts)
 		}
-		e.seeds = scenarios.Seeds{First: fresh()}
+		e.seeds = scenarios.Seeds{First: defaults.FreshSeed(rand.Uint64())}
 	}
 	return e
 }
-
-// fresh is a seed that most likely nobody has run, nor those behind it.
-func fresh() uint64 { return 1_000_000 + rand.Uint64N(1_000_000_000_000) }
 
 // chosen names the flag that says what to hunt; empty is none.
 func chosen(t *testing.T) string {
@@ -163,15 +168,21 @@ func shrinkBudget(t *testing.T) int {
 	return runs
 }
 
+// isOn returns the value of a boolean flag, or otherwise if it is not set.
+func isOn(t *testing.T, name, value string, otherwise bool) bool {
+	t.Helper()
+	if value == "" {
+		return otherwise
+	}
+	on, err := strconv.ParseBool(value)
+	refuse(t, name, err)
+	return on
+}
+
 // demandExact fails the test if guests are to repeat exactly and do not.
 func demandExact(t *testing.T, s *scenarios.Scenario) {
 	t.Helper()
-	if *exactFlag == "" {
-		return
-	}
-	want, err := strconv.ParseBool(*exactFlag)
-	refuse(t, "exact", err)
-	if want && !s.Exact() {
+	if isOn(t, "exact", *exactFlag, false) && !s.Exact() {
 		t.Fatal("zootest: -zoobreak.exact: on the stock Go runtime a replay may differ; run zoobreak test instead of go test, with the same arguments")
 	}
 }
@@ -190,8 +201,12 @@ func out(t *testing.T) string {
 	return cmp.Or(*outFlag, "zoobreak-out")
 }
 
-// forwarded are the arguments that a program under test may depend on: flags of its own, and -short.
+// forwarded are the arguments that a program under test may depend on: flags of its own, -short, and the one that
+// changes which plans a worker draws.
 func forwarded() (args []string) {
+	if given("no-faults") {
+		args = append(args, "-zoobreak.no-faults="+*noFaultsFlag)
+	}
 	flag.Visit(func(f *flag.Flag) {
 		if f.Name == "test.short" || !strings.HasPrefix(f.Name, "test.") && !strings.HasPrefix(f.Name, "zoobreak.") {
 			args = append(args, "-"+f.Name+"="+f.Value.String())

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -100,7 +101,7 @@ func (h *hunt) efforts() effort {
 // Accept counts the findings that match a pattern instead of failing the test. For example, a client of any lease-based lock can
 // believe in a lock that it has lost, which is harmless if a fencing token is checked: "ME-belief [limitation]" accepts only that.
 // A rule without a class also accepts its bugs, with a warning. The test's log says in how many runs the acceptance was used, and
-// warns if it never was.
+// warns if it never was, except for a limitation.
 //
 // Instead of a rule, the pattern may be a signature; its first parts, up to a "; ", which match all finer ones; or the rule
 // and one later part, as in "program-stuck: the handshake is not answered". All assertions of a program share one signature,
@@ -148,6 +149,10 @@ func (h *hunt) acceptances(s campaign.Summary) string {
 		}
 		if a.inPlan {
 			printable.Fprintf(&b, "\nAccepted: %s, violated only in saved plans: %s", a.rule, a.reason)
+			continue
+		}
+		if p := verdict.Pattern(a.rule); p == verdict.OfClass(p.Rule(), outcome.Limitation) { // it may be rare, and hides no bug
+			printable.Fprintf(&b, "\nAccepted: %s, not seen in these runs: %s", a.rule, a.reason)
 			continue
 		}
 		if a.standing {

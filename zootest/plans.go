@@ -103,7 +103,9 @@ func (h *hunt) tellAlone(x examined) {
 	switch x.state {
 	case campaign.Fixed:
 		h.tellSeen(x.summary)
-		h.t.Log(verdictCard(x.summary))
+		if h.verbose {
+			h.t.Log(verdictCard(x.summary))
+		}
 	case campaign.Drifted:
 		h.warnOfDrift(1, 1)
 	}
@@ -162,7 +164,8 @@ func (h *hunt) runKept(ctx context.Context) bool {
 		if x.state == campaign.Drifted {
 			drifted++
 		}
-		if h.tell(x); h.t.Failed() {
+		h.tell(x)
+		if h.t.Failed() && !h.keepGoing {
 			return false
 		}
 	}
@@ -179,6 +182,7 @@ func (h *hunt) tell(x examined) {
 	case campaign.Unreadable:
 		h.t.Fatalf("zootest: %s", printable.Line(x.says))
 	case campaign.Fails:
+		h.failing = append(h.failing, x.found.Finding.Signature)
 		x.found.FindCause(h.pool)
 		h.tellFailure(x.found, x.file)
 		h.t.Log(verdictCard(x.summary, x.found))

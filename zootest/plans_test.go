@@ -53,7 +53,8 @@ func TestAPlanOfATestThatIsGone(t *testing.T) {
 }
 
 func TestAPlanThatPassesHasACard(t *testing.T) {
-	passed, output := victim(t, keeping(t, "Fine-1.json", calm("Fine")), "^Fine$", "-zoobreak.plan="+filepath.Join(kept, "Fine-1.json"))
+	passed, output := victim(t, keeping(t, "Fine-1.json", calm("Fine")), "^Fine$",
+		"-zoobreak.plan="+filepath.Join(kept, "Fine-1.json"), "-zoobreak.verbose")
 	require.True(t, passed, output)
 	require.Regexp(t, `(?s)Results, as numbers of runs:.*0 violations in 1 runs`, output)
 }

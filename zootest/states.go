@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -102,7 +103,7 @@ func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan,
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
 func (h *hunt) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*campaign.Found, int, error) {
 	if variant != nil {
-		f, err := campaign.TriageUntil(ctx, h.pool, h.scenario, variant, signature, shrinkBudget(h.t), confirmations)
+		f, err := campaign.TriageUntil(ctx, h.pool, h.scenario, variant, signature, shrinkBudget(h.t), defaults.Confirmations)
 		return &f, 0, err
 	}
 	c := h.config(h.efforts())

@@ -1,51 +1,19 @@
 package zootest
 
 import (
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"testing"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
-
-// fail keeps the most telling finding and fails the test with its story. Others are named, with their plans.
-func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
-	h.t.Helper()
-	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
-	f := found[0]
-	plan := planFile(h.t.Name(), f)
-	var err error
-	if f.Unconfirmed() { // as a regression test it would pass, and so claim that the bug is fixed
-		f.Notes = append(f.Notes, "The plan was not saved in "+kept+": no new process showed the failure again.")
-		plan, _ = repro(f).Line()
-	} else {
-		err = keep(f, plan)
-	}
-	h.tellFailure(f, plan)
-	if err != nil {
-		h.t.Errorf("zootest: the finding could not be saved: %v", err)
-	}
-	for _, f := range found[1:] {
-		line, _ := repro(f).Line()
-		h.t.Error(printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, h.replayCommand(line)))
-	}
-	if !h.expects(f.Finding) {
-		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(f.Finding))
-	}
-	h.t.Log(verdictCard(s, f))
-}
 
 // howToGoOn offers a line to paste only for a limitation or a dependency. Accepting anything else should take a decision.
 func howToGoOn(f outcome.Finding) string {
@@ -133,65 +101,6 @@ func (h *hunt) attributes(all map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		h.t.Attr("zoobreak."+name, printable.Line(all[name]))
 	}
-}
-
-// tellSeen begins the report of a pass. That nothing was declared is a warning, unless the test has its own checker.
-func (h *hunt) tellSeen(s campaign.Summary) {
-	h.t.Helper()
-	switch seen := declared.Seen(s.Recipes); {
-	case declared.Nothing(s.Recipes) && len(h.judges) == 0:
-		warn(h.t, seen)
-	case seen != "":
-		h.t.Log(seen)
-	}
-}
-
-// pass says how far a result without failures reaches.
-func (h *hunt) pass(early string, e effort, s campaign.Summary) {
-	h.t.Helper()
-	if e.lasts > 0 {
-		early += fmt.Sprintf("New seeds; -zoobreak.seeds=%d..%d runs them again.\n", e.seeds.First, e.seeds.First+uint64(s.Runs)-1)
-	}
-	if *wayFlag != "" {
-		early += fmt.Sprintf("Seeds are run numbers of -zoobreak.strategy=%s.\n", *wayFlag)
-	}
-	for _, sweep := range s.Sweeps {
-		if sweep.Finished == 0 {
-			warn(h.t, "the crash sweep is "+sweep.String())
-		}
-	}
-	h.t.Log(early + clean(s) + h.acceptances(s) + knownDefects(s) + codeCoverage(s.Code))
-	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
-}
-
-func clean(s campaign.Summary) string {
-	var b strings.Builder
-	printable.Fprintf(&b, "%d runs, %d of them vacuous, no failure: %s.", s.Runs, s.Vacuous, bound(s))
-	if s.Unknown > 0 {
-		printable.Fprintf(&b, "\n%d of the runs are undecided, and do not count.", s.Unknown)
-	}
-	for _, sweep := range s.Sweeps {
-		printable.Fprintf(&b, "\nCrash sweep: %s.", sweep)
-	}
-	if s.Canary != nil {
-		printable.Fprintf(&b, "\nCanary: %v.", s.Canary)
-	}
-	for _, line := range caveats.Lines(s.Aimed, testing.Verbose()) {
-		printable.Fprintf(&b, "\n%s", line)
-	}
-	b.WriteString("\nPreconditions of the rules, and how often each was reached:")
-	occurred, never := s.Endangered()
-	for _, name := range occurred {
-		printable.Fprintf(&b, "\n  %6d  %s", s.Threats[name], correct.Precondition(name))
-	}
-	if len(never) > 0 {
-		printable.Fprintf(&b, "\n   never  %s", correct.Preconditions(never))
-	}
-	b.WriteString("\nFaults, and how often each had an effect:")
-	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
-		printable.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
-	}
-	return b.String() + "\n" + verdictCard(s)
 }
 
 // verdictCard is that of some runs, with links to the findings that have a report.

@@ -1,12 +1,12 @@
 package zootest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -23,52 +23,69 @@ const remedies = `A run is vacuous if nothing that the program did was checked, 
 
 const incompleteRemedy = "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error."
 
-// conclusive reports whether a run says anything about the program. One whose findings are all accepted does only if it
-// would not have been vacuous without them.
-func (h *hunt) conclusive(o *outcome.Outcome) bool {
-	if o.Verdict != outcome.Fail {
-		return o.Verdict == outcome.Pass
-	}
-	return !h.scenario.Partial || !slices.ContainsFunc(o.Checks, func(c outcome.Check) bool { return c.Verdict == outcome.Vacuous })
+// ending is what a hunt has come to.
+type ending struct {
+	campaign.Summary
+	early   string // see cutShort
+	unknown string // why the first undecided run is
+	stalled mutexStalls
 }
 
-// result returns what the verdict of a hunt rests on. Tested says that a run was conclusive, and late that the test's timeout
-// ended the hunt. Seeds left unused for that reason, and faults that never fired, are reported without failing the test.
-func (h *hunt) result(s campaign.Summary, tested bool, stalled mutexStalls, late bool) verdict.Result {
-	r := s.Results()[0]
-	r.Tolerant, r.Missing, r.Mismatches = true, 0, s.Mismatches
-	var gap string
-	incomplete := declared.Incomplete(s.Recipes)
-	switch idle := h.idle(s); {
-	case !tested && stalled.runs > 0: // this and the next also explain the undecided runs, and the canary
-		return verdict.Result{Hollow: []string{stalled.describe(s)}}
-	case !tested && late:
-		return verdict.Result{Hollow: []string{"that proves nothing: " + noTime()}}
-	case s.Runs == 0:
-		return verdict.Result{Hollow: []string{"no run finished in time; raise -zoobreak.for"}}
-	case len(incomplete) > 0:
-		gap = fmt.Sprintf("%d runs prove nothing: %s.\n%s", s.Runs, strings.Join(incomplete, "; "), incompleteRemedy)
-	case !tested:
-		gap = fmt.Sprintf("%d runs prove nothing: %d were vacuous, %d undecided.\n%s", s.Runs, s.Runs-s.Unknown, s.Unknown, remedies)
-	case len(idle) > 0:
-		gap = printable.Sprintf("%d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?", s.Runs, strings.Join(idle, ", "))
-	default:
-		return r
+func (e *ending) count(o *outcome.Outcome) {
+	e.stalled.count(o)
+	if o.Verdict == outcome.Unknown {
+		e.unknown = cmp.Or(e.unknown, o.Reason)
 	}
-	r.Hollow = []string{gap}
-	return r
 }
 
-// whyNoPass words the first reason of a verdict. Unknown is why the first undecided run is.
-func whyNoPass(v verdict.Verdict, s campaign.Summary, unknown string) string {
-	switch reason := v.Reasons[0]; {
-	case slices.ContainsFunc(v.Reasons, func(r verdict.Reason) bool { return r.Cause == verdict.UndecidedRuns }):
-		return fmt.Sprintf("undecided: %d of %d runs have no verdict.%s", s.Unknown, s.Runs, whyUndecided(s, unknown))
-	case reason.Cause == verdict.CanaryMissed:
-		return fmt.Sprintf("%d runs prove nothing: %v", s.Runs, s.Canary)
-	default:
-		return reason.Text
+// policy returns the rules of the test's verdict.
+func (h *hunt) policy() verdict.GoTest {
+	return verdict.GoTest{Checkers: h.judges, Expect: verdict.Pattern(h.expected)}
+}
+
+// whyNoPass words the reason of a verdict that explains the most.
+func (h *hunt) whyNoPass(v verdict.Verdict, e *ending) string {
+	gaps := h.policy().Gaps(e.Results())
+	untested := slices.ContainsFunc(gaps, func(g verdict.Gap) bool {
+		return g.Kind == verdict.NoRuns || g.Kind == verdict.NoConclusiveRun
+	})
+	switch {
+	case v.Has(verdict.NotViolated) && e.early != "":
+		return fmt.Sprintf("%q is expected, and was not seen so far: %s", h.expected, noTime())
+	case v.Has(verdict.NotViolated):
+		return fmt.Sprintf("%q is expected, and none of %d runs shows it. If it was fixed, remove the Expect.", h.expected, e.Runs)
+	case untested && e.stalled.runs > 0:
+		return e.stalled.describe(e.Summary)
+	case untested && e.early != "":
+		return "that proves nothing: " + noTime()
+	case e.Runs == 0:
+		return "no run finished in time; raise -zoobreak.for"
+	case v.Has(verdict.UndecidedRuns):
+		return fmt.Sprintf("undecided: %d of %d runs have no verdict.%s", e.Unknown, e.Runs, whyUndecided(e.Summary, e.unknown))
+	case v.Has(verdict.CanaryMissed):
+		return fmt.Sprintf("%d runs prove nothing: %v", e.Runs, e.Canary)
+	case v.Has(verdict.Vacuous):
+		return describeGaps(gaps, e.Summary)
 	}
+	return v.Explain(false)
+}
+
+// describeGaps words the gaps of the first kind, with their remedy.
+func describeGaps(gaps []verdict.Gap, s campaign.Summary) string {
+	var subjects []string
+	for _, g := range gaps {
+		if g.Kind == gaps[0].Kind {
+			subjects = append(subjects, g.Subject)
+		}
+	}
+	switch gaps[0].Kind {
+	case verdict.IncompleteRecipe:
+		return fmt.Sprintf("%d runs prove nothing: %s.\n%s", s.Runs, strings.Join(subjects, "; "), incompleteRemedy)
+	case verdict.IdleChecker:
+		return printable.Sprintf("%d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
+			s.Runs, strings.Join(subjects, ", "))
+	}
+	return fmt.Sprintf("%d runs prove nothing: %d were vacuous, %d undecided.\n%s", s.Runs, s.Runs-s.Unknown, s.Unknown, remedies)
 }
 
 // bound says which failures a clean hunt rules out.

@@ -31,3 +31,12 @@ func warnOfTest(t *testing.T, s campaign.Summary) {
 		fmt.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", printable.Line(t.Name()), strings.Join(w.Lines(), "\n"))
 	}
 }
+
+// warnOfFile prints the likely mistakes in the scenario file, if the scenario comes from one.
+func (h *hunt) warnOfFile() {
+	if system := h.scenario.System; system != nil {
+		for _, w := range system.Warnings {
+			warn(h.t, "in the scenario file: "+w.Error())
+		}
+	}
+}

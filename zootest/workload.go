@@ -15,7 +15,7 @@ import (
 // Calls should return when their context ends. Values are decimal numbers, and each is written once.
 //
 // In a cluster without Servers the workload tests a storage engine. One process with a disk calls Open, which opens the
-// engine at p.Dir(), and several goroutines share the result.
+// engine at p.Dir(), and several goroutines share the result. If Close returns an error, the process exits and is restarted.
 type Workload interface {
 	admit() error
 	describe() workload.Workload
@@ -25,14 +25,14 @@ type Workload interface {
 // connection is an open client of a workload.
 type connection struct {
 	do    func(context.Context, workload.Call) (workload.Reply, error)
-	close func()
+	close func() error
 }
 
 func connect[C any](open func(*Process, string) (C, error), p *Process, host string, do func(context.Context, C, workload.Call) (workload.Reply, error)) (connection, error) {
 	var client C
 	c := connection{
 		do:    func(ctx context.Context, call workload.Call) (workload.Reply, error) { return do(ctx, client, call) },
-		close: func() {},
+		close: func() error { return nil },
 	}
 	if open == nil {
 		return c, nil
@@ -40,9 +40,12 @@ func connect[C any](open func(*Process, string) (C, error), p *Process, host str
 	client, err := open(p, host)
 	switch closer := any(client).(type) {
 	case interface{ Close() }:
-		c.close = closer.Close
+		c.close = func() error {
+			closer.Close()
+			return nil
+		}
 	case interface{ Close() error }:
-		c.close = func() { closer.Close() }
+		c.close = closer.Close
 	}
 	return c, err
 }

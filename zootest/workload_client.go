@@ -79,9 +79,7 @@ func (c *remoteClient) disconnect() {
 	}
 }
 
-// move goes to the next server half of the time: a client that always left would never read from a deposed leader, and one
-// that never left would not find the new one.
-func (c *remoteClient) move() { c.host += c.random.IntN(2) }
+func (c *remoteClient) move() { c.host = workload.Failover(c.host, c.random.Uint64N) }
 
 // finalReader implements workload.Caller for one attempt at the calls after the faults.
 type finalReader struct {
@@ -113,7 +111,7 @@ func (f *finalReader) connect(host string) {
 	f.conn.close()
 	conn, err := f.open(f.p, host)
 	if err != nil {
-		conn.close = func() {}
+		conn.close = func() error { return nil }
 		conn.do = func(context.Context, workload.Call) (workload.Reply, error) {
 			return workload.Reply{}, fmt.Errorf("open: %w", err)
 		}

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -25,9 +26,9 @@ type workloadRun struct {
 
 // withWorkload returns the cluster with the roles and the probe of its Workload in place of it.
 func (c Cluster) withWorkload() Cluster {
-	timeout := cmp.Or(c.Timeout, time.Second)
-	settle := cmp.Or(c.Settle, max(10*time.Second, 10*timeout))
-	w := workloadRun{workload: c.Workload, probe: c.Probe, duration: cmp.Or(c.Duration, 10*time.Second)}
+	timeout := cmp.Or(c.Timeout, defaults.Timeout)
+	settle := cmp.Or(c.Settle, defaults.Settle(timeout))
+	w := workloadRun{workload: c.Workload, probe: c.Probe, duration: cmp.Or(c.Duration, defaults.Duration)}
 	w.times = c.Workload.describe().Paced(workload.TimesFor(w.duration, timeout, settle), w.duration)
 	if len(c.Servers) == 0 {
 		c.Servers = []Role{{Name: "engine", Count: 1, Disk: true, SyncCommitsName: true, Run: w.runEngine}}
@@ -72,20 +73,21 @@ func (w workloadRun) finalRead(p *Process) error {
 	hosts := p.HostsOf(w.role)
 	attempt := withState(p, func(s *workloadState) int { s.attempts++; return s.attempts })
 	first := attempt % len(hosts)
-	return w.finish(p, slices.Concat(hosts[first:], hosts[:first])...)
+	err, _ := w.finish(p, slices.Concat(hosts[first:], hosts[:first])...)
+	return err
 }
 
 // finish makes the final read at the first of the hosts, and compares them all.
-func (w workloadRun) finish(p *Process, hosts ...string) error {
+func (w workloadRun) finish(p *Process, hosts ...string) (err, closeErr error) {
 	c, err := w.workload.open(p, hosts[0])
 	if err != nil {
-		return fmt.Errorf("open: %w", err)
+		return fmt.Errorf("open: %w", err), nil
 	}
 	f := &finalReader{caller: w.newCaller(p), open: w.workload.open, host: hosts[0]}
 	f.conn = &c
-	defer func() { f.conn.close() }()
+	defer func() { closeErr = f.conn.close() }()
 	f.drive(func() { f.run.Finish(f, hosts, func(_ workload.Call, failure error) { err = failure }) })
-	return err
+	return err, nil
 }
 
 // engineState connects the probe with the process of a storage engine, which alone can make the final read.
@@ -105,20 +107,32 @@ func (w workloadRun) runEngine(p *Process) {
 	for ; p.Running() && !engineOf(p).finishing; time.Sleep(w.times.Pause) {
 		if c, err := w.workload.open(p, p.Host()); err != nil {
 			p.Printf("open: %v", err)
-		} else {
-			w.useEngine(p, c)
+		} else if needsNewProcess(p, w.useEngine(p, c)) {
+			return
 		}
 	}
 	for ; p.Running() && !engineOf(p).finished; time.Sleep(w.times.Pause) {
-		err := w.finish(p, p.Host())
+		err, closeErr := w.finish(p, p.Host())
 		updateState(p, func(s *workloadState) { s.engine.finished, s.engine.err = err == nil, err })
+		if err != nil && needsNewProcess(p, closeErr) {
+			return
+		}
 	}
 	<-p.Context().Done()
 }
 
+// needsNewProcess reports whether the process of an engine must exit. An engine whose Close has failed may keep its file locks
+// and goroutines, so opening it again beside them would test what no user does.
+func needsNewProcess(p *Process, closeErr error) bool {
+	if closeErr == nil || Shared[workload.Run](p).Rules.CloseErrorsIgnored {
+		return false
+	}
+	p.Printf("close: %v; the engine will be opened in a new process", closeErr)
+	return true
+}
+
 // useEngine closes the engine at the first error, since many refuse all writes after one.
-func (w workloadRun) useEngine(p *Process, c connection) {
-	defer c.close()
+func (w workloadRun) useEngine(p *Process, c connection) (closeErr error) {
 	var callers sync.WaitGroup
 	var failed atomic.Bool
 	for range w.workload.describe().ClientCount() {
@@ -127,6 +141,7 @@ func (w workloadRun) useEngine(p *Process, c connection) {
 		callers.Go(func() { by.drive(func() { by.run.Serve(by) }) })
 	}
 	callers.Wait()
+	return c.close()
 }
 
 // awaitEngine is one attempt of the probe of a storage engine.

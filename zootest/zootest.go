@@ -6,13 +6,12 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"runtime"
 	"slices"
 	"sync"
 	"testing"
 	"time"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -23,7 +22,8 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Process is one client process, as the program under test sees it.
+// Process is one client process, as the program under test sees it. The package's overview has the methods that most programs need,
+// and "go doc github.com/zoobreak/zoobreak/sim/guest.Process" lists all.
 type Process = guest.Process
 
 // Shared returns the T that all programs of a run share, initially zero, such as the table of a mock database. Access it
@@ -78,19 +78,8 @@ func (w World) trouble(s *scenarios.Scenario) {
 }
 
 func (w World) orDefault() World {
-	set := func(p *int, v int) {
-		if *p == 0 {
-			*p = v
-		}
-	}
-	set(&w.Servers, 3)
-	set(&w.Clients, 3)
-	if w.Session == 0 {
-		w.Session = 4 * time.Second
-	}
-	if w.Duration == 0 {
-		w.Duration = 10 * time.Second
-	}
+	w.Servers, w.Clients = cmp.Or(w.Servers, 3), cmp.Or(w.Clients, 3)
+	w.Session, w.Duration = cmp.Or(w.Session, defaults.Session), cmp.Or(w.Duration, defaults.Duration)
 	return w
 }
 
@@ -120,7 +109,8 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	HuntScenario(t, s, append(slices.Clip(options), operationsOfProgram)...)
 }
 
-// HuntScenario is Hunt for a custom scenario, which takes the test's name. See package scenarios.
+// HuntScenario is Hunt for a custom scenario, which takes the test's name. See package scenarios. For Go clients of the servers
+// in a scenario file, see [github.com/zoobreak/zoobreak/scenarios/spec.ReadWithClients].
 func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	t.Helper()
 	refuseLostInputs(t)
@@ -130,6 +120,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	for _, o := range options {
 		o(h)
 	}
+	h.applyControls()
 	if os.Getenv(worker.Env) != "" {
 		serve(t, h.scenario)
 	}
@@ -137,9 +128,10 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	dependOnVariables()
 	h.acceptStanding()
 	h.admit()
+	h.warnOfFile()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = worker.NewPool(runtime.NumCPU(), h.logRaces(command(t.Name())))
+	h.pool = worker.NewPool(h.workers, h.logRaces(command(t.Name())))
 	defer h.pool.Close()
 	h.run()
 }
@@ -199,6 +191,9 @@ type hunt struct {
 	kinds    []fault.Kind // given to Kinds
 	seeds    uint64       // at most; 0 is as many as usual
 	expected string       // the signature of what is to be found; empty is nothing
+	failing  []string     // the signatures with which saved plans have failed
+
+	controls
 }
 
 // admit fails the test if what is asked for cannot be.
@@ -233,57 +228,43 @@ func (h *hunt) run() {
 		h.tellKept(ctx, told)
 	case h.expected != "":
 		h.demand(ctx)
-	case h.runKept(ctx):
+	case h.faultsOffByFlag || h.runKept(ctx): // saved plans have faults
 		h.search(ctx)
 	}
 }
 
 // What is done about a finding.
 const (
-	confirmations = 20
-	shrinkRuns    = 150
-	canaryRuns    = 5  // at most, in which a planted bug must be noticed; the first is nearly always enough
-	extraRuns     = 30 // after a finding that is not about effects, to find one that is
+	shrinkRuns = 150 // fewer than a command takes, because a test has a timeout
+	extraRuns  = 30  // after a finding that is not about effects, to find one that is
 )
 
 func (h *hunt) search(ctx context.Context) {
 	h.t.Helper()
-	e := h.efforts()
-	c, tested := h.config(e), false
-	var stalled mutexStalls
-	var unknown string // why the first undecided run is
-	c.Listen.Run = func(o *outcome.Outcome) {
-		tested = tested || h.conclusive(o)
-		stalled.count(o)
-		if o.Verdict == outcome.Unknown {
-			unknown = cmp.Or(unknown, o.Reason)
-		}
+	effort, end := h.efforts(), &ending{}
+	c := h.config(effort)
+	c.Listen.Run, c.KeepGoing = end.count, h.keepGoing
+	if h.expected != "" {
+		c.Wanted, c.Extra = h.expected, 0
 	}
 	summary, found, err := h.huntWith(ctx, c)
 	warnOfTest(h.t, summary)
-	early := cutShort(ctx, summary)
+	end.Summary, end.early = summary, cutShort(ctx, summary)
 	if err != nil {
-		h.t.Fatalf("%szootest: %s", early, printable.Lines(err.Error()))
+		h.t.Fatalf("%szootest: %s", end.early, printable.Lines(err.Error()))
 	}
-	switch v := verdict.Decide(h.result(summary, tested, stalled, early != "")); {
-	case len(found) > 0:
+	v := h.policy().Decide(summary.Results())
+	if len(found) > 0 {
 		h.fail(summary, found)
-	case v.Status != verdict.Pass:
-		h.t.Errorf("%szootest: %s", early, whyNoPass(v, summary, unknown))
-	default:
-		h.tellSeen(summary)
-		if stalled.runs > 0 {
-			warn(h.t, stalled.describe(summary))
-		}
-		warnOfLimits(h.t, summary, unknown)
-		h.warnOfUnfired(summary)
-		h.pass(early, e, summary)
 	}
-}
-
-// idle names the caller's judges that passed without looking. In a few runs that may be chance.
-func (h *hunt) idle(s campaign.Summary) []string {
-	return slices.DeleteFunc(slices.Clone(h.judges), func(name string) bool { return s.Runs < shortSeeds || s.Examined[name] > 0 })
+	switch {
+	case v.Has(verdict.Violation) && len(found) > 0: // the findings have said why
+		h.t.Fail()
+	case v.Status != verdict.Pass:
+		h.t.Errorf("%szootest: %s", end.early, h.whyNoPass(v, end))
+	case h.expected == "":
+		h.pass(effort, end)
+	}
 }
 
 func (h *hunt) config(e effort) campaign.Config {
@@ -292,8 +273,9 @@ func (h *hunt) config(e effort) campaign.Config {
 	}
 	return campaign.Config{
 		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
-		Schedule: schedule(h.t), Extra: extraRuns, Accept: h.rules(), Confirm: confirmations, Shrink: shrinkBudget(h.t),
-		Strategy: *wayFlag, FinishSweep: chosen(h.t) == "" && h.seeds == 0 && !testing.Short(), Canary: canaryRuns, Pool: h.pool,
+		Schedule: schedule(h.t), Extra: extraRuns, Accept: h.rules(), Shrink: shrinkBudget(h.t), ShrinkByCost: *shrinkFlag == "",
+		Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
+		Strategy: *wayFlag, FinishSweep: chosen(h.t) == "" && h.seeds == 0 && !testing.Short(), Pool: h.pool,
 	}
 }
 

@@ -159,7 +159,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 
 // A clean hunt says how far it reaches.
 func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
-	passed, output := victim(t, t.TempDir(), "^Fine$")
+	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.verbose")
 	require.True(t, passed, output)
 	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure: too few runs to bound the probability of one.")
 	require.Contains(t, output, "Preconditions of the rules, and how often each was reached:")

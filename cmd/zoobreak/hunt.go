@@ -16,6 +16,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -26,11 +27,9 @@ import (
 
 // What hunt does when it is not told otherwise.
 const (
-	defaultSeeds  = "1..300"
-	defaultOut    = "zoobreak-out"
-	confirmations = 20
-	shrinkRuns    = 400
-	canaryRuns    = 5 // it shows in every one, so the first is nearly always enough
+	defaultSeeds = "1..300"
+	defaultOut   = "zoobreak-out"
+	shrinkRuns   = 400
 )
 
 // huntFlags are the command's flags as given.
@@ -104,7 +103,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 }
 
 func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {
-	cfg = campaign.Config{Scenarios: hunted, For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: confirmations, Shrink: f.shrink, Canary: canaryRuns, From: 1}
+	cfg = campaign.Config{Scenarios: hunted, For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: defaults.Confirmations, Shrink: f.shrink, Canary: defaults.CanaryRuns, From: 1}
 	for _, s := range cfg.Scenarios {
 		if err := s.AdmitBugs(f.bugs); err != nil && s.Test == nil { // a test says so itself
 			return cfg, usage("%v", err)
@@ -148,7 +147,7 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 		return cfg, err
 	}
 	if f.shard == "" { // shards must agree on their seeds
-		cfg.From = 1 + 1024*(1000+rand.Uint64N(1_000_000_000)) // the first of the seeds that share a start-up
+		cfg.From = defaults.FreshSeed(rand.Uint64())
 	}
 	return cfg, nil
 }

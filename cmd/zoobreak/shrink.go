@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -45,7 +46,7 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 		return usage("--test: scenario %s is a file, which must go with the test; see: zoobreak help export", s.scenario.Name)
 	}
 	shown := &printer{c: c, out: c.OutOrStdout(), dir: flags.out, test: s.test, json: asJSON(c), started: time.Now(), status: newStatusLine()}
-	t := campaign.Triager{Pool: s.pool, Runs: flags.runs, Replays: confirmations, Progress: shown.shrinking(flags.runs)}
+	t := campaign.Triager{Pool: s.pool, Runs: flags.runs, Replays: defaults.Confirmations, Progress: shown.shrinking(flags.runs)}
 	t.Quick = isApache(s.scenario.Name) || onApache() // each run takes seconds
 	f, err := s.shrink(c, t)
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -103,7 +104,7 @@ func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, co
 	at := commit()
 	for i, s := range chosen {
 		p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), status: newStatusLine(), verbose: true, started: time.Now()}
-		cfg := campaign.Config{Confirm: confirmations, Shrink: shrinkRuns, Canary: canaryRuns, Listen: campaign.Listener{Progress: p.progress, Finding: p.finding}}
+		cfg := campaign.Config{Confirm: defaults.Confirmations, Shrink: shrinkRuns, Canary: defaults.CanaryRuns, Listen: campaign.Listener{Progress: p.progress, Finding: p.finding}}
 		first := l.Next(s.Name)
 		line, err := campaign.Soak(ctx, s, first, first+f.seeds-1, [2]*worker.Pool{one, two}, cfg)
 		if err == nil || line.Violations+line.Mismatches > 0 { // bad news is kept, however the soak has ended

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -52,7 +53,7 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	printable.Fprintf(p.out, "previewing %s in tier A (the stock Go runtime): %s\n", lock[0].Name, lock[0].Summary)
 	campaign.Hunt(context.Background(), campaign.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
-		Confirm: confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
+		Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
 	})
 	fmt.Fprintln(p.out)
 	if p.inFull {
@@ -73,7 +74,7 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 		}
 		s, found, err := campaign.Hunt(ctx, campaign.Config{
 			Scenarios: []*scenarios.Scenario{m.Naive}, From: 1, To: lessonSeeds, Wanted: m.Rule,
-			Confirm: confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.lesson(m)},
+			Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.lesson(m)},
 		})
 		if err != nil {
 			return taught, err

@@ -45,6 +45,7 @@ type Rules struct {
 
 	// Drawing a plan, and the phases of its run.
 	NoRoots               bool // plans share no start-up
+	NoRootsForGoClients   bool // nor do those with Go clients of real servers
 	NoReadiness           bool // clients and faults do not wait until the system is ready, and no role must finish
 	ServersAreOneGroup    bool // faults select among all servers, whatever their roles
 	FixedDefaultDuration  bool // the default duration does not follow the session timeout
@@ -63,12 +64,14 @@ type Rules struct {
 	RecoveryIsEstimated   bool // the supervisor watches no server and traces no exit to a fault: see Policy.Estimates in its package
 
 	// The ready workloads.
+	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process
 	ShortFinalRead       bool // missing values count as lost after half of settle, and each empty poll interrupts a drain
 	CallsAreTrusted      bool // an impossible acknowledgment, or calls that do not fit together, give a finding
 	FinalReadAtOneServer bool // the contents of the servers are not compared
 	UniformOperations    bool // every run overwrites all keys at one rate, and reads a set only after the faults
 
 	// What is read from programs, and how findings are named.
+	CoarseGoFindings     bool // the error of a probe in Go is in no signature, and the stack of a Go client that waits is not recorded
 	NoAntithesisSDK      bool // the output of the Antithesis SDKs is not read
 	DroppedAssertions    bool // an SDK's record must be strict JSON with booleans, and a run with an unreadable assertion can pass
 	OneSignaturePerTest  bool // all failures of one test of a test runner share a signature

@@ -51,6 +51,7 @@ func For(engine int) Rules {
 		SharedHostNames: until(5),
 
 		NoRoots:               until(5),
+		NoRootsForGoClients:   until(7),
 		NoReadiness:           until(5),
 		ServersAreOneGroup:    until(5),
 		FixedDefaultDuration:  until(5),
@@ -68,11 +69,13 @@ func For(engine int) Rules {
 		UnconnectedServerBugs: until(5),
 		RecoveryIsEstimated:   until(7),
 
+		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),
 		CallsAreTrusted:      until(6),
 		FinalReadAtOneServer: until(6),
 		UniformOperations:    until(6),
 
+		CoarseGoFindings:     until(7),
 		NoAntithesisSDK:      until(5),
 		DroppedAssertions:    until(6),
 		OneSignaturePerTest:  until(6),

@@ -26,8 +26,11 @@ type Result struct {
 	Unreadable string
 	// Tolerant lets it pass with up to half of its runs undecided. A Go test has no third outcome to report them with.
 	Tolerant bool
-	// Faults is set for a hunt as a whole.
-	Faults Faults
+
+	// These are set for a hunt as a whole.
+	Faults   Faults
+	Tested   Tested
+	Findings []outcome.Finding // the rule, class and signature of each that is not accepted
 }
 
 // Status is what a verdict amounts to. A greater one is worse.
@@ -56,6 +59,11 @@ func (s Status) ExitCode() int { return [...]int{0, 2, 1, 64, 70}[s] }
 type Verdict struct {
 	Status  Status   `json:"status"`
 	Reasons []Reason `json:"reasons,omitempty"`
+}
+
+// Has reports whether one of the reasons has the cause.
+func (v Verdict) Has(cause Cause) bool {
+	return slices.ContainsFunc(v.Reasons, func(r Reason) bool { return r.Cause == cause })
 }
 
 // Reason is one reason for a status.

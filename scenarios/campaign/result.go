@@ -91,6 +91,9 @@ type Run struct {
 	Outages   []recovery.Outage         `json:"outages,omitempty"`
 	Seen      []Sight                   `json:"seen,omitempty"`
 
+	// Unexercised says that a run which fails would be vacuous without its findings. Accepting them does not make it count.
+	Unexercised bool `json:"unexercised,omitempty"`
+
 	// MissedDefaults are the kinds in Faults that did not fire, and that the user did not ask for.
 	MissedDefaults []string `json:"missed_defaults,omitempty"`
 	// Asked is the part of Faults that the user has asked for. It is nil if that is all of them.
@@ -226,6 +229,9 @@ func recordOf(j job, a worker.Answer) Run {
 	}
 	for _, c := range out.Checks {
 		x.Examined[c.Name] += c.Examined
+		if out.Verdict == outcome.Fail && j.scenario.Partial && c.Verdict == outcome.Vacuous {
+			x.Unexercised = true
+		}
 		for name, n := range c.Threats {
 			x.Threats[name] += n
 			if n > 0 && !card.Judges(c.Name) && !slices.Contains(x.Endangered, c.Name) {

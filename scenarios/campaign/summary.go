@@ -66,6 +66,8 @@ type Summary struct {
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 
 	asked      map[string]outcome.Totals // the part of Faults that the user has asked for
+	conclusive int                       // runs that say something about the program
+	failures   []Sight                   // the distinct findings that are not accepted
 	scenarios  []*scenarioTally          // in the order of the hunt
 	sharesRuns bool                      // a strategy divides the runs among the scenarios
 	gapsOfAll  []string                  // the entries of Hollow that are about all runs together
@@ -108,6 +110,9 @@ func (s *Summary) count(x Run) {
 	case outcome.Vacuous:
 		s.Vacuous++
 	}
+	if x.Verdict == outcome.Pass || x.Verdict == outcome.Fail && !x.Unexercised {
+		s.conclusive++
+	}
 	s.Endings = s.Endings.Add(x.Endings)
 	s.Declared = s.Declared.Add(x.Declared)
 	s.Recipes = declared.Sum(s.Recipes, x.Recipes)
@@ -142,6 +147,9 @@ func (s *Summary) add(x Run, accept []string) {
 			if !slices.Contains(reported, f.Signature) {
 				reported = append(reported, f.Signature)
 			}
+		}
+		if verdict.Reported(accept, f.finding(), true) && !slices.Contains(s.failures, f) { // a Go test may expect it
+			s.failures = append(s.failures, f)
 		}
 	}
 	s.Aimed = caveats.Sum(s.Aimed, x.Aimed)
@@ -249,30 +257,25 @@ func (s *Summary) explained(checker string) string {
 	return checker
 }
 
-// idleCheckers names the checkers that examined nothing. Real processes that declare nothing leave many so, for that one reason.
-func (s *Summary) idleCheckers() (all []string) {
-	for name, n := range s.Examined {
-		if n == 0 {
-			all = append(all, s.explained(name)+" never had anything to examine")
+// gaps words what the runs were to test, and did not.
+func (s *Summary) gaps() (all []string) {
+	var idle []string
+	gaps := s.whole().Gaps()
+	for _, gap := range gaps {
+		switch {
+		case gap.Kind == verdict.IdleChecker:
+			gap.Subject = s.explained(gap.Subject)
+			idle = append(idle, gap.String())
+		case gap.Kind == verdict.NoConclusiveRun && (len(gaps) > 1 || s.Vacuous < s.Runs): // another reason says more
+		default:
+			all = append(all, gap.String())
 		}
 	}
 	declares := func(r outcome.RoleDeclared) bool { return len(r.Kinds) > 0 }
-	if len(all) > 1 && len(s.Endings) > 0 && !slices.ContainsFunc(s.Declared, declares) {
-		return []string{"no program declared anything, so the checks of declarations never had anything to examine"}
+	if len(idle) > 1 && len(s.Endings) > 0 && !slices.ContainsFunc(s.Declared, declares) {
+		idle = []string{"no program declared anything, so the checks of declarations never had anything to examine"}
 	}
-	return all
-}
-
-// gaps says what the runs were to test, and did not.
-func (s *Summary) gaps() (all []string) {
-	all = s.faultTotals().Gaps()
-	all = slices.Concat(all, s.idleCheckers(), declared.Incomplete(s.Recipes))
-	switch {
-	case s.Runs == 0:
-		all = append(all, "nothing was run")
-	case s.Vacuous == s.Runs && len(all) == 0:
-		all = append(all, "every run was vacuous")
-	}
+	all = append(all, idle...)
 	slices.Sort(all)
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
@@ -62,11 +63,21 @@ func (s *Summary) Results() []verdict.Result {
 	for _, t := range s.scenarios {
 		all = append(all, s.resultOf(t))
 	}
-	whole := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches, Faults: s.faultTotals()}
+	whole := s.whole()
 	if len(s.Failing) == 0 { // a finding ends most hunts before they have covered much
 		whole.Hollow = s.gapsOfAll
 	}
 	return append(all, whole)
+}
+
+// whole returns the counts of the hunt as a whole.
+func (s *Summary) whole() verdict.Result {
+	r := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches, Faults: s.faultTotals()}
+	r.Tested = verdict.Tested{Conclusive: s.conclusive, Examined: s.Examined, Incomplete: declared.Incomplete(s.Recipes)}
+	for _, f := range s.failures {
+		r.Findings = append(r.Findings, f.finding())
+	}
+	return r
 }
 
 func (s *Summary) resultOf(t *scenarioTally) verdict.Result {

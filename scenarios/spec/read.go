@@ -33,7 +33,9 @@ func Open(name string) *scenarios.Scenario {
 
 // ReadFile reads a scenario from a file, which is YAML if its name says so and otherwise JSON. Its commands start in its directory.
 // It may be a Compose file. Reading gets the container images that the file names, which may pull them.
-func ReadFile(name string) (*scenarios.Scenario, *File, error) {
+func ReadFile(name string) (*scenarios.Scenario, *File, error) { return readFile(name, nil) }
+
+func readFile(name string, goClients []scenarios.Role) (*scenarios.Scenario, *File, error) {
 	text, err := os.ReadFile(name)
 	if err != nil {
 		return nil, nil, err
@@ -42,14 +44,14 @@ func ReadFile(name string) (*scenarios.Scenario, *File, error) {
 	extension := filepath.Ext(name)
 	if err == nil && (strings.EqualFold(extension, ".yaml") || strings.EqualFold(extension, ".yml")) {
 		if isCompose(text) {
-			return readCompose(name, dir)
+			return readCompose(name, dir, goClients)
 		}
 		text, err = fromYAML(text)
 	}
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
-	s, f, err := read(text, dir, strings.TrimSuffix(filepath.Base(name), extension))
+	s, f, err := read(text, dir, strings.TrimSuffix(filepath.Base(name), extension), goClients...)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
@@ -60,7 +62,7 @@ func ReadFile(name string) (*scenarios.Scenario, *File, error) {
 func Read(text []byte) (*scenarios.Scenario, *File, error) { return read(text, ".", "") }
 
 // read takes the directory and the name of the file, without its extension.
-func read(text []byte, dir, name string) (*scenarios.Scenario, *File, error) {
+func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenarios.Scenario, *File, error) {
 	var only File
 	decoder := jsonplace.Decoder{Unknown: unknownKey}
 	if err := decoder.Decode(text, &only); err != nil {
@@ -71,6 +73,9 @@ func read(text []byte, dir, name string) (*scenarios.Scenario, *File, error) {
 	}
 	if path, err := only.loadImages(dir); err != nil {
 		return nil, nil, jsonplace.At(text, path, err)
+	}
+	if err := only.addGoClients(goClients); err != nil {
+		return nil, nil, err
 	}
 	base, path, err := only.base(dir)
 	if err != nil {
@@ -95,6 +100,9 @@ func read(text []byte, dir, name string) (*scenarios.Scenario, *File, error) {
 	}
 	for _, w := range slices.Concat(f.composeWarnings(), f.literalVariables(), f.readyWarnings(), f.unawaitedClients(), f.misplacedFiles(dir), f.idleFaults(s), f.unknownRules(), f.uselessTests(dir)) {
 		f.warnings = append(f.warnings, jsonplace.At(text, w.path, w.err))
+	}
+	if len(f.Roles) > 0 {
+		s.System.Warnings = f.warnings
 	}
 	return s, f, nil
 }

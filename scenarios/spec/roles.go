@@ -11,14 +11,13 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/registers"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -54,6 +53,8 @@ type role struct {
 
 	roleStartup
 	roleImage
+
+	inGo *scenarios.Role // set if a test has added it; it then has only a name and a count
 }
 
 type pattern struct {
@@ -165,10 +166,10 @@ var extras = []extra{
 	{name: "slowness", add: (*scenarios.Scenario).SlowGuests},
 	{name: "moves", add: (*scenarios.Scenario).MoveServers, needsEnsemble: true},
 	{name: "data-loss", add: (*scenarios.Scenario).LoseData, needsEnsemble: true},
-	{name: "server-clocks", kinds: patterns.ClockKinds, needsServers: true},
+	{name: "server-clocks", kinds: defaults.ClockKinds, needsServers: true},
 	{name: startupCrashes, needsServers: true}, // see deployment
-	{name: "disk-damage", add: surviveDamage, kinds: patterns.DamageKinds, needsServers: true},
-	{name: "disk-errors", kinds: patterns.DiskErrorKinds, needsServers: true},
+	{name: "disk-damage", add: surviveDamage, kinds: defaults.DamageKinds, needsServers: true},
+	{name: "disk-errors", kinds: defaults.DiskErrorKinds, needsServers: true},
 }
 
 func extraNames() (names []string) {
@@ -249,12 +250,6 @@ func (r role) convert(dir string) scenarios.Role {
 	return scenarios.Role{Name: r.Name, Count: count, Command: c, Disk: mode != "", SyncCommitsName: mode == "ext4"}
 }
 
-// The defaults of a file with roles are those of zootest.World and zootest.Cluster.
-const (
-	defaultDuration = 10 * time.Second
-	defaultTimeout  = time.Second
-)
-
 // world returns the scenario that a file with roles starts from. The rest of the file then changes it.
 func (f *File) world(dir string) *scenarios.Scenario {
 	var servers, clients []scenarios.Role
@@ -262,11 +257,11 @@ func (f *File) world(dir string) *scenarios.Scenario {
 		if r.Server {
 			servers = append(servers, r.convert(dir))
 		} else if !r.Once {
-			clients = append(clients, r.convert(dir))
+			clients = append(clients, r.forScenario(dir))
 		}
 	}
 	var s *scenarios.Scenario
-	if duration := cmp.Or(span(f.Duration), defaultDuration); len(servers) == 0 {
+	if duration := cmp.Or(span(f.Duration), defaults.Duration); len(servers) == 0 {
 		s = f.ensembleWorld(clients, duration)
 	} else {
 		service := &scenarios.Service{Name: servers[0].Name, Roles: servers, Survives: fault.NoDamage, Checkers: []checkers.Checker{registers.Model()}}
@@ -281,7 +276,7 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	}
 	s.AllChecks = f.Checks == allChecks
 	for _, x := range extras {
-		if slices.Contains(f.With, x.name) && (s.Clients > 0 || x.needsServers) {
+		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers) {
 			if s.Faults.Kinds = append(s.Faults.Kinds, x.kinds...); x.add != nil {
 				x.add(s)
 			}
@@ -308,7 +303,7 @@ func (f *File) roleFlaw(dir string) (path string, err error) {
 		if _, err := os.Stat(filepath.Join(dir, r.Dir)); err != nil && !filepath.IsAbs(r.Dir) && r.Dir != "" { // only an absolute one is made
 			return fmt.Sprintf("roles[%d].dir", i), fmt.Errorf("%s is not a directory", filepath.Join(dir, r.Dir))
 		}
-		if err := r.convert(dir).Validate(); err != nil {
+		if err := r.forScenario(dir).Validate(); err != nil {
 			return fmt.Sprintf("roles[%d]", i), cmp.Or(adviceOnCommand(r.Command, err), err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -196,9 +197,9 @@ func (f *File) awaitsReport() bool { return slices.Equal(f.Ready, words{setupCom
 // deployment returns what the file says about its programs as a whole.
 func (f *File) deployment(dir string) *deploy.System {
 	s := &deploy.System{
-		Setup: f.Setup, Ready: f.Ready.command(), Dir: dir, Timeout: span(f.ReadyTimeout), FixedDuration: cmp.Or(span(f.Duration), defaultDuration),
+		Setup: f.Setup, Ready: f.Ready.command(), Dir: dir, Timeout: span(f.ReadyTimeout), FixedDuration: cmp.Or(span(f.Duration), defaults.Duration),
 		StartupCrashes: slices.Contains(f.With, startupCrashes), OnlyListedKinds: f.Faults.Kinds != nil, Actions: f.deployedActions(dir),
-		Check: f.checkCommand(), Tools: f.tools, Compose: f.composeSummary(),
+		Check: f.checkCommand(), Tools: f.tools, Compose: f.composeSummary(), HasGoClients: f.hasGoClients(),
 
 		SetupScript: role{}.script("setup", f.Setup, dir),
 		ReadyScript: role{}.script("ready", f.Ready.command(), dir),
@@ -262,11 +263,11 @@ func (f *File) clusterWorld(service *scenarios.Service, clients []scenarios.Role
 	if n := f.ensembleSize(); n > 0 {
 		addEnsemble(service, n)
 	}
-	timeout := cmp.Or(span(f.Session), defaultTimeout)
+	timeout := cmp.Or(span(f.Session), defaults.Timeout)
 	// Four timeouts have room for a failover, and for work before and after it.
-	s := scenarios.Cluster(service, timeout, cmp.Or(span(f.Duration), max(defaultDuration, min(4*timeout, 5*time.Minute))), clients...)
+	s := scenarios.Cluster(service, timeout, cmp.Or(span(f.Duration), max(defaults.Duration, min(4*timeout, 5*time.Minute))), clients...)
 	if f.Duration == 0 {
-		s.Faults.From = defaultDuration / 10
+		s.Faults.From = defaults.Duration / 10
 	}
 	s.Production, s.Settle = f.Faults.Kinds == nil, min(s.Settle, maxSettle)
 	large := func(r scenarios.Role) bool {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
@@ -107,7 +108,7 @@ func (f *File) workloadFlaw(dir string) (path string, err error) {
 	case w.Role != "" && !slices.ContainsFunc(f.Roles, func(r role) bool { return r.Server && r.Name == w.Role }):
 		return "workload.role", fmt.Errorf("no role with server: true is called %q", w.Role)
 	}
-	if least := cmp.Or(span(f.Duration), max(defaultDuration, 4*span(f.Session))) / maxOperations; w.Interval > 0 && span(w.Interval) < least {
+	if least := cmp.Or(span(f.Duration), max(defaults.Duration, 4*span(f.Session))) / maxOperations; w.Interval > 0 && span(w.Interval) < least {
 		return "workload.interval", fmt.Errorf("%v would give each client over %d operations; the least for this duration is %v", w.Interval, maxOperations, least)
 	}
 	if field, err := w.flaw(dir); err != nil {

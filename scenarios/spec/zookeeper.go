@@ -9,17 +9,16 @@ import (
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-const defaultSession = 4 * time.Second
-
 // ensembleWorld returns the world of programs that are clients of the built-in servers.
 func (f *File) ensembleWorld(clients []scenarios.Role, duration time.Duration) *scenarios.Scenario {
-	n, session := 0, cmp.Or(span(f.Session), defaultSession)
+	n, session := 0, cmp.Or(span(f.Session), defaults.Session)
 	for _, r := range clients {
 		n += r.Count
 	}

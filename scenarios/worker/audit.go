@@ -49,7 +49,13 @@ func (p *Pool) auditOf(scenario string) *audit {
 
 // sampled reports whether the nth run on a reused worker is audited. Most carried-over state shows at once, so
 // audits are dense at first; later they cost about one percent of a hunt.
-func sampled(n int) bool { return n <= 8 || n <= 256 && n%32 == 0 || n%256 == 0 }
+// With real servers an audit costs a start-up, so only the first of the dense ones is made.
+func sampled(n int, o *outcome.Outcome) bool {
+	if o.Calls > 0 {
+		return n == 1 || sampledProcesses(n)
+	}
+	return n <= 8 || n <= 256 && n%32 == 0 || n%256 == 0
+}
 
 // due reports whether the outcome of a reused worker must be audited: a sample of all runs, and each new signature.
 func (p *Pool) due(q Request, o *outcome.Outcome) bool {
@@ -65,7 +71,7 @@ func (p *Pool) due(q Request, o *outcome.Outcome) bool {
 		return false
 	}
 	a.reused++
-	if sampled(a.reused) || slices.ContainsFunc(signatures(o), func(s string) bool { return !a.signatures[s] }) {
+	if sampled(a.reused, o) || slices.ContainsFunc(signatures(o), func(s string) bool { return !a.signatures[s] }) {
 		return true
 	}
 	a.unaudited++

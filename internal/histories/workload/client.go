@@ -80,3 +80,8 @@ func (r Run) followUp(op Operation, reply Reply) (next Call, ok bool) {
 	}
 	return Call{}, false
 }
+
+// Failover returns the number of the server that a client uses after a failure. Below returns a random number below n.
+// The client moves on half of the time: one that always left would never read from a deposed leader, and one that never left
+// would not find the new one.
+func Failover(server int, below func(n uint64) uint64) int { return server + int(below(2)) }

@@ -60,5 +60,5 @@ func TestAddingZoobreakFromAClone(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(mine, "lock_test.go"), []byte(test), 0o666))
 	edit := commandOf(t, "docs/go-test.md", "go mod edit")
 	require.Equal(t, edit, commandOf(t, "docs/go-servers.md", "go mod edit"))
-	sh(mine, "go mod init example.org/mine; "+edit+"; go mod tidy; go tool zoobreak test --tier A | grep -e '--- FAIL: TestLock'")
+	sh(mine, "go mod init example.org/mine; "+edit+"; go mod tidy; $GOBIN/zoobreak test --tier A | grep -e '--- FAIL: TestLock'")
 }

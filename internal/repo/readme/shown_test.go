@@ -26,8 +26,8 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"go install github.com/go-delve", "TestTheGoCommandsOfTheDebuggingPage"}, {"dlv test", "TestTheGoCommandsOfTheDebuggingPage"},
 	},
 	"docs/go-recipes.md": {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
-	"docs/go-servers.md": {{"go mod", "TestAddingZoobreakFromAClone"}, {"go tool zoobreak test", "TestInstalling"}},
-	"docs/go-test.md":    {{"go mod", "TestAddingZoobreakFromAClone"}, {"go tool zoobreak test", "TestInstalling"}},
+	"docs/go-servers.md": {{"go mod", "TestAddingZoobreakFromAClone"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/go-test.md":    {{"go mod", "TestAddingZoobreakFromAClone"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
 	"docs/histories.md":  {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
 	"docs/hunting.md":    {{"zoobreak hunt", "TestTheFirstHunt"}},
 	"docs/install.md": {
@@ -50,7 +50,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/findings.md": {
 		{"zoobreak replay", "TestTheReplaysOfTheFindingsPage"}, {"cd examples/etcd", "TestTheEtcdBugOfTheFindingsPage"}, {"cd examples", "TestTheReplaysOfTheFindingsPage"},
 	},
-	"docs/go-determinism.md": {{"go tool zoobreak test", "TestInstalling"}},
+	"docs/go-determinism.md": {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
 	"docs/plans.md":          {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}},
 	"docs/reports.md":        {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestTheClusterOfTheREADME"}},
 	"docs/transactions.md":   {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},

@@ -37,6 +37,13 @@ var Arrows = []Arrow{
 	{"scenarios/campaign", to("internal/verdict"), "counts the results that a verdict rests on"},
 	{"cmd/zoobreak", to("internal/verdict"), "exits with the verdict"},
 	{"zootest", to("internal/verdict"), "passes or fails a test by the verdict"},
+	{"internal/defaults", to("sim/fault"), "lists the kinds of each opt-in fault"},
+	{"cmd/zoobreak", to("internal/defaults"), "files and Go tests have the same defaults"},
+	{"zootest", to("internal/defaults"), "files and Go tests have the same defaults"},
+	{"scenarios", to("internal/defaults"), "files and Go tests have the same defaults"},
+	{"scenarios/spec", to("internal/defaults"), "files and Go tests have the same defaults"},
+	{"scenarios/internal/patterns", to("internal/defaults"), "files and Go tests have the same defaults"},
+	{"scenarios/spec", to("sim/guest"), "Go clients can be killed and paused only in tier B"},
 	{"scenarios/outcome", to("history/outcome"), "the former import path: aliases only"},
 
 	// The real world, and the suites that hold it to what the simulated one promises.

@@ -49,6 +49,10 @@ type System struct {
 	ExpectsCrash bool
 	// Compose is nil unless roles come from a Compose file.
 	Compose *Compose
+	// HasGoClients says that a test has added clients that are Go functions. They take no part in the start.
+	HasGoClients bool
+	// Warnings are the likely mistakes in the file.
+	Warnings []error
 	// FixedDuration is the file's duration under the rule FixedDefaultDuration.
 	FixedDuration time.Duration
 }

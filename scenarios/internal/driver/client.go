@@ -61,12 +61,11 @@ func (c *Client) Next(then func(workload.Operation)) {
 	}
 }
 
-// Rest implements workload.Client. After a failure it moves to the next server half of the time: a client that always left
-// would never read from a deposed leader, and one that never left would not find the new one.
+// Rest implements workload.Client.
 func (c *Client) Rest(failed bool, then func()) {
 	c.busy = false
 	if failed {
-		c.host += int(c.key.Int(uint64(c.current.At) + c.inRound).Below(2))
+		c.host = workload.Failover(c.host, c.key.Int(uint64(c.current.At)+c.inRound).Below)
 	}
 	if failed && !c.stopped {
 		c.after(c.backoff(), then)

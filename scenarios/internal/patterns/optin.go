@@ -5,20 +5,16 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// The groups of kinds that a user can ask for. A kind that appears twice is drawn twice as often.
-var (
-	CrashKinds     = []fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}
-	ClockKinds     = []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}
-	DiskErrorKinds = []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}
-	DamageKinds    = []fault.Kind{fault.Rot, fault.Rot, fault.Wipe}
-)
+// CrashKinds end a process.
+var CrashKinds = []fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}
 
 // optInKinds are those that the servers of a cluster get only on request.
-var optInKinds = slices.Concat(ClockKinds, DiskErrorKinds, DamageKinds)
+var optInKinds = slices.Concat(defaults.ClockKinds, defaults.DiskErrorKinds, defaults.DamageKinds)
 
 func isOptIn(k fault.Kind) bool { return slices.Contains(optInKinds, k) }
 
@@ -28,9 +24,9 @@ func needsRequest(entry string, kinds ...fault.Kind) Need {
 }
 
 var (
-	serverClocks = optInRow("server-clocks", ClockKinds, "Up to three times the clocks of servers run fast or slow, freeze, or are set.")
-	diskErrors   = optInRow("disk-errors", DiskErrorKinds, "Up to three times servers get `failwrite`, `fill` or `failsync`.")
-	diskDamage   = optInRow("disk-damage", DamageKinds, "Up to three times servers of one minority get `rot` or `wipe`.")
+	serverClocks = optInRow("server-clocks", defaults.ClockKinds, "Up to three times the clocks of servers run fast or slow, freeze, or are set.")
+	diskErrors   = optInRow("disk-errors", defaults.DiskErrorKinds, "Up to three times servers get `failwrite`, `fill` or `failsync`.")
+	diskDamage   = optInRow("disk-damage", defaults.DamageKinds, "Up to three times servers of one minority get `rot` or `wipe`.")
 )
 
 // optInRow makes the row that draws a group of kinds at random. Kinds that a file lists are among the basic faults instead.
@@ -51,20 +47,20 @@ func optInRow(name string, kinds []fault.Kind, summary string) *Pattern {
 var clockBehind = &Pattern{
 	Name:      "clock-behind",
 	Summary:   "A clock falls behind on a leader that is isolated, or on a server that then restarts.",
-	Needs:     []Need{needsCluster, needsTargets, needsRequest("server-clocks", ClockKinds...)},
+	Needs:     []Need{needsCluster, needsTargets, needsRequest("server-clocks", defaults.ClockKinds...)},
 	Share:     oneIn(3),
 	Requested: true,
-	Kinds:     ClockKinds,
+	Kinds:     defaults.ClockKinds,
 	Draw:      addsPair(episode.clockBehind),
 }
 
 var errorThenCrash = &Pattern{
 	Name:      "error-then-crash",
 	Summary:   "Power fails just after a disk error.",
-	Needs:     []Need{needsCluster, needsTargets, needsRequest("disk-errors", DiskErrorKinds...)},
+	Needs:     []Need{needsCluster, needsTargets, needsRequest("disk-errors", defaults.DiskErrorKinds...)},
 	Share:     oneIn(3),
 	Requested: true,
-	Kinds:     DiskErrorKinds,
+	Kinds:     defaults.DiskErrorKinds,
 	Draw:      addsPair(episode.crashAfterDiskError),
 }
 
@@ -82,7 +78,7 @@ var duringOutage = &Pattern{
 	Name: "during-outage",
 	Summary: "Where another pattern deposes a leader, its clock often falls behind. " +
 		"Where all servers lose power, their syncs often fail before that.",
-	Needs:     []Need{needsCluster, {"`server-clocks` or `disk-errors`", needsKind(slices.Concat(ClockKinds, DiskErrorKinds)...).Met}},
+	Needs:     []Need{needsCluster, {"`server-clocks` or `disk-errors`", needsKind(slices.Concat(defaults.ClockKinds, defaults.DiskErrorKinds)...).Met}},
 	Share:     always,
 	Requested: true,
 	Draw:      joinOutages,

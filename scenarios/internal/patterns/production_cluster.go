@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -91,7 +92,7 @@ var failingDisk = &Pattern{
 	Needs:     []Need{needsCluster, needsDefaults, needsServers(3), needsRequest("disk-damage", fault.Rot)},
 	Share:     oneIn(2),
 	Requested: true,
-	Kinds:     DamageKinds,
+	Kinds:     defaults.DamageKinds,
 	Draw:      func(d *Draft) { d.Add(d.drawer().failingDisk(d.Faults)...) },
 }
 

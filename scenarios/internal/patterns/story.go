@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -29,7 +30,7 @@ var clientKills = storyRow("kills", always, CrashKinds,
 	"Up to three times a client is killed or loses power, and starts again, unless it has ended. "+
 		"Its pending operations stay undecided.")
 
-var clientClocks = storyRow("clocks", always, ClockKinds,
+var clientClocks = storyRow("clocks", always, defaults.ClockKinds,
 	"Up to three times a client's clock runs fast or slow, freezes, or is set. Clocks survive a kill.")
 
 var moves = storyRow("moves", oneIn(2), []fault.Kind{fault.Move},

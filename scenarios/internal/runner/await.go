@@ -62,6 +62,7 @@ func (w *world) awaitProgress() error {
 		}
 	}
 	if w.Kernel.Now() > start {
+		w.recordWaiters(start, patience)
 		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: w.Log.HoldRules}
 		w.Log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.Kernel.Now(), Guest: limits})
 	}

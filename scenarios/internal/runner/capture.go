@@ -39,7 +39,10 @@ func (w *world) traffic(log *history.Log, findings []outcome.Finding) []byte {
 }
 
 func (w *world) capturedHosts() []capture.Host {
-	all := slices.Clone(w.runtimeOf(RealProcess).(*commandRuntime).hosts)
+	all := slices.Concat(w.commands().hosts, w.goClientHosts())
+	if w.scenario.Probe.Kind == InProcess {
+		all = append(all, capture.Host{Addr: netip.MustParseAddr(ProbeHost), Name: "probe"})
+	}
 	secrets := slices.ContainsFunc(all, func(h capture.Host) bool { return h.Secret })
 	for i := range all {
 		if all[i].Process == 0 { // steps run there with the environments of roles
@@ -72,7 +75,7 @@ func (w *world) hostNames() map[int]string {
 		return nil
 	}
 	names := map[int]string{}
-	for _, h := range r.hosts {
+	for _, h := range slices.Concat(r.hosts, w.goClientHosts()) {
 		if h.Process != 0 {
 			names[h.Process] = h.Name
 		}

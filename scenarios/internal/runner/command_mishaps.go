@@ -83,5 +83,8 @@ func (w *world) warnOfUnconnectedRoles(r *commandRuntime) {
 			roles[g.Number()] = r.roles[i]
 		}
 	}
+	for _, h := range w.goClientHosts() {
+		roles[h.Process] = w.scenario.Clients[h.Process-1].Name
+	}
 	w.warnings = append(w.warnings, runchecks.UnconnectedRoles(w.Log.Facts, roles)...)
 }

@@ -25,6 +25,7 @@ func (w *world) awaitFlows() error {
 			return err
 		}
 	}
+	w.recordWaiters(start, patience)
 	w.Log.Fact(history.Fact{Kind: history.FlowsAwaited, At: w.Kernel.Now(), Guest: &history.Guest{Patience: patience}})
 	w.stopUnneeded(guestchecks.Contenders)
 	return nil

@@ -29,15 +29,27 @@ func runInBubble(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean b
 	o.Guest.Key, o.Guest.Schedule = p.Key.Of("guests"), p.Schedule
 	o.Guest.KnownLoop, o.Guest.Date = knownLoop(o.KnownLoops), p.Date
 	o.Guest.RealInputs = o.Look != nil
+	o.Shared = 0 // a checkpoint would lack the goroutines
+	for o.tape = range o.sessions(s, p) {
+		out, clean = runSession(s, p, o)
+		if out != nil {
+			break
+		}
+	}
+	return out, clean
+}
+
+// runSession has no outcome if the run must be repeated without its snapshot. No Go function has started then.
+func runSession(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	var w *world
 	err := guest.Run(o.Guest, func(b *guest.Bubble) {
 		w = build(s, p, o, b)
-		out, clean = w.run(o)
+		out, clean = w.proceed(w.startWithoutGoClients(o), o)
 	})
 	if w != nil && !w.finished { // the watchdog has ended the run, and left its history to this goroutine
 		out = w.finish(err, o)
 	}
-	if out == nil {
+	if out == nil && err != nil {
 		out = failed(s, p, runchecks.Failure(abortOf(err)))
 	}
 	return out, clean && err == nil

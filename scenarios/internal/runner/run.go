@@ -57,8 +57,6 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 // reportedLines is how many lines of each guest are kept of a run whose history is asked for.
 const reportedLines = 20_000
 
-func (w *world) run(o Options) (out *outcome.Outcome, clean bool) { return w.proceed(w.start(o), o) }
-
 // proceed is the run of a world that has started, on one screen. Err is why the start has failed, if it has.
 // There is no outcome if the run must be repeated without its snapshot.
 func (w *world) proceed(err error, o Options) (out *outcome.Outcome, clean bool) {

@@ -93,7 +93,7 @@ func (s *starter) awaitReport() error {
 		return nil
 	}
 	for _, g := range s.guests {
-		if !s.scenario.isDriven(g.client) {
+		if !s.scenario.isDriven(g.client) && s.scenario.Clients[g.client-1].Kind != InProcess {
 			s.startGuestClient(g)
 			s.readiness.early = append(s.readiness.early, g.client)
 		}

@@ -123,7 +123,7 @@ func turningPoints(log *history.Log) (all []clock.Instant) {
 		switch f := &log.Facts[i]; f.Kind {
 		case history.FaultOn:
 			all = append(all, f.At)
-		case history.ProcessFailed:
+		case history.ProcessFailed, history.StackPrinted:
 			fails(f.Client, f.At)
 		}
 	}

@@ -1,0 +1,34 @@
+package defaults
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// The times of a world.
+const (
+	Duration = 10 * time.Second // in which faults happen
+	Session  = 4 * time.Second  // of a client of ZooKeeper
+	Timeout  = time.Second      // after which the servers of a cluster consider a peer dead
+)
+
+// Settle returns the time in which a cluster must recover.
+func Settle(timeout time.Duration) time.Duration { return max(10*time.Second, 10*timeout) }
+
+// The kinds that the opt-in faults of servers add to a fault set. A repeated kind is drawn more often.
+var (
+	ClockKinds     = []fault.Kind{fault.ClockRate, fault.ClockFreeze, fault.ClockStep, fault.ClockJump}
+	DiskErrorKinds = []fault.Kind{fault.FailWrite, fault.FailSync, fault.Fill}
+	DamageKinds    = []fault.Kind{fault.Rot, fault.Rot, fault.Wipe}
+)
+
+// The effort of a hunt.
+const (
+	Confirmations = 20 // replays of a finding
+	CanaryRuns    = 5  // in which a planted bug must be noticed; the first is nearly always enough
+	SeedsPerRoot  = 32 // consecutive seeds that share a start-up, from seed 1
+)
+
+// FreshSeed turns a random number into a seed that most likely nobody has run. It is the first of its start-up.
+func FreshSeed(random uint64) uint64 { return 1 + SeedsPerRoot*(1<<15+random%(1<<35)) }

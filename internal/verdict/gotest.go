@@ -1,0 +1,50 @@
+package verdict
+
+import "slices"
+
+// GoTest has every rule by which the verdict of a Go test differs from that of a command. A test has no third outcome, so it
+// passes although seeds are left at its timeout, up to half of its runs are undecided, a kind of fault never fired, or a
+// built-in checker examined nothing.
+type GoTest struct {
+	Checkers []string // that the test has added
+	// Expect, if set, is the only question of the hunt: it passes if a finding matches, whatever else has happened.
+	Expect Pattern
+}
+
+// fewRuns is the number of runs below which a checker may have examined nothing by chance.
+const fewRuns = 20
+
+// Decide returns the verdict on the results of a hunt. The last is that of the hunt as a whole.
+func (t GoTest) Decide(results []Result) Verdict {
+	whole := results[len(results)-1]
+	if t.Expect != "" {
+		return Decide(t.expecting(whole))
+	}
+	excused := slices.Clone(results)
+	for i := range excused {
+		excused[i].Tolerant, excused[i].Missing, excused[i].Hollow = true, 0, nil
+	}
+	for _, gap := range t.Gaps(results) {
+		excused = append(excused, Result{Hollow: []string{gap.String()}})
+	}
+	return Decide(excused...)
+}
+
+func (t GoTest) expecting(whole Result) Result {
+	r := Result{Runs: whole.Runs, Expected: []string{string(t.Expect)}}
+	if slices.ContainsFunc(whole.Findings, t.Expect.Selects) {
+		r.Violated = r.Expected
+	}
+	return r
+}
+
+// Gaps returns those that keep the test from passing.
+func (t GoTest) Gaps(results []Result) []Gap {
+	whole := results[len(results)-1]
+	return slices.DeleteFunc(whole.Gaps(t.Checkers...), func(g Gap) bool {
+		if g.Kind == IdleChecker {
+			return whole.Runs < fewRuns || !slices.Contains(t.Checkers, g.Subject)
+		}
+		return g.Kind == UnfiredFault
+	})
+}

@@ -1,0 +1,126 @@
+package reports
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+)
+
+// isWait reports whether the finding is that a program waits for ever.
+func (n *narrator) isWait() bool {
+	return slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
+		awaited := f.Kind == history.ProgressAwaited || f.Kind == history.FlowsAwaited
+		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
+	})
+}
+
+// clientTraffic returns the connections that the clients of a finding were slow to replace, each with its last call, and the
+// last calls of a client that waits. It leaves out the calls that the timeline shows anyway.
+func (n *narrator) clientTraffic(shown []event) (events []event) {
+	const lastCalls = 2
+	var calls []*protocol.Call
+	for _, lost := range n.lostConnections() {
+		events = append(events, n.eventBetween(lost.client, lost.stop.At, n.lostText(lost)))
+		calls = append(calls, tail(n.callsBefore(lost.client, lost.stop.At), 1)...)
+	}
+	for _, client := range slices.Sorted(maps.Keys(n.clients)) {
+		if client > 0 && n.isWait() {
+			calls = append(calls, tail(n.callsBefore(client, n.endOfStory()), lastCalls)...)
+		}
+	}
+	for i, c := range calls {
+		isShown := slices.ContainsFunc(shown, func(e event) bool { return e.call == c && !e.folded })
+		if !isShown && !slices.Contains(calls[:i], c) {
+			events = append(events, n.callEvent(c, false))
+		}
+	}
+	for i := range events {
+		events[i].weight = sessionEnd
+	}
+	return events
+}
+
+// callsBefore returns those that a client sent before an instant, without pings and the like.
+func (n *narrator) callsBefore(client int, end clock.Instant) []*protocol.Call {
+	return slices.DeleteFunc(slices.Clone(n.calls), func(c *protocol.Call) bool {
+		return c.From.Process != client || c.Request.Sent >= end || c.Effect == protocol.Routine
+	})
+}
+
+// lostConnection is one that a client had when its server stopped.
+type lostConnection struct {
+	client   int
+	stop     *history.Fact
+	redialed clock.Instant // may be clock.Never
+}
+
+// slowRedial is longer than a client needs that has noticed the loss, and tries to reconnect.
+const slowRedial = 3 * time.Second
+
+// lostConnections returns, for each client of the finding, the last one that it was slow to replace. See missingReconnects
+// for an outage.
+func (n *narrator) lostConnections() (all []lostConnection) {
+	if n.traffic == nil || n.traffic.Omitted > 0 || !n.guest || n.isOutage() {
+		return nil
+	}
+	for _, client := range n.traffic.Hosts {
+		if client.Process <= 0 || !n.clients[client.Process] {
+			continue
+		}
+		for i := range slices.Backward(n.log.Facts) {
+			if lost, ok := n.lostAt(client, &n.log.Facts[i]); ok {
+				all = append(all, lost)
+				break
+			}
+		}
+	}
+	return all
+}
+
+func (n *narrator) lostAt(client capture.Host, stop *history.Fact) (lostConnection, bool) {
+	lost := lostConnection{client: client.Process, stop: stop, redialed: clock.Never}
+	i := slices.IndexFunc(n.traffic.Hosts, func(h capture.Host) bool { return h.Process < 0 && h.Process == processOf(stop) })
+	if !isKill(stop) || stop.Seq > n.to || i < 0 {
+		return lost, false
+	}
+	server, end := n.traffic.Hosts[i], n.endOfStory()
+	dialed, closed := n.lastConnection(client, server, stop.At)
+	if dialed == clock.Never || closed < stop.At || n.stopAfter(server.Process, dialed) != stop {
+		return lost, false
+	}
+	for _, p := range n.traffic.Packets {
+		dials := p.Kind == capture.SYN && p.From.Addr() == client.Addr
+		if dials && stop.At <= p.Sent && p.Sent <= end {
+			lost.redialed = min(lost.redialed, p.Sent)
+		}
+	}
+	return lost, min(lost.redialed, end).Sub(stop.At) >= slowRedial && n.stopAfter(client.Process, dialed) == nil
+}
+
+func (n *narrator) lostText(lost lostConnection) string {
+	text := "loses its connection to " + n.log.HostName(processOf(lost.stop))
+	if lost.redialed == clock.Never {
+		return text + ", and never dials again"
+	}
+	return text + ", and does not dial again until " + lost.redialed.String()
+}
+
+// serverDisks returns what the servers lost and read on their disks. That is only in the long form if a lost connection
+// explains more: its client waits, or no client had written anything that it could now miss.
+func (n *narrator) serverDisks() []event {
+	unrelated := slices.ContainsFunc(n.lostConnections(), func(lost lostConnection) bool {
+		return n.isWait() || !slices.ContainsFunc(n.calls, func(c *protocol.Call) bool {
+			return c.From.Process > 0 && c.Request.Sent < lost.stop.At && (!c.Decoded || c.Effect == protocol.Writes)
+		})
+	})
+	events := slices.Concat(n.diskContext(), n.recoveryReads())
+	for i := range events {
+		events[i].folded = unrelated
+	}
+	return events
+}
