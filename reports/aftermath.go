@@ -24,7 +24,7 @@ func (f Finding) Aftermath() (lines []string) {
 	}
 	signature, _ := json.Marshal(f.Finding.Signature) // a string cannot fail
 	lines = append(lines,
-		fmt.Sprintf("Other roles depend on %s. If it is not your own code, you can go on testing that:", d.Role),
+		fmt.Sprintf("Other roles depend on %s. To go on testing them:", d.Role),
 		fmt.Sprintf(`Accept this finding and its outage in testdata/zoobreak/accepted.json: [{"rule": %s, "reason": "why"}]`, signature))
 	if d.Spare != nil {
 		lines = append(lines, fmt.Sprintf("Or spare the role in the scenario file, in place of any faults.roles: faults: {spare: [%s]}",
