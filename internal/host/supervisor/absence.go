@@ -25,7 +25,7 @@ func Describe(a *history.Absence, name string) string {
 	case howUnresolved:
 		return name + " was stopped, so its name did not resolve"
 	case howStarting:
-		return name + " had restarted, and was not known to be ready"
+		return name + " had restarted earlier, and may not have been ready"
 	case howDisturbed:
 		return "a fault had hit " + name
 	}

@@ -16,6 +16,7 @@ type Event struct {
 	Exit    Exit          // of Exited
 	Delay   time.Duration // of ResumeRestarts: the wait before a server's last restart
 	Hit     []int         // of Recover: the servers under a lasting fault
+	Workers []int         // of Recover: the containers that have no port
 	Due     clock.Instant // of Conclude: when the servers had to be ready
 	Task    Task          // of Tick
 	Results []Result      // of Tick: the task's checks that have ended

@@ -38,7 +38,8 @@ type Policy struct {
 	// After the faults.
 	Grace         time.Duration // before the first check, so that broken connections are noticed
 	RecoverPause  Backoff       // between two checks
-	Probation     time.Duration // the most by which an exit lengthens StayUp
+	Probation     time.Duration // the most by which an exit lengthens StayUp, and how long a restarted worker is observed
+	Recheck       time.Duration // after which the check of a worker is repeated; 0: it is not
 	ProbePause    time.Duration // between two attempts of the built-in probe
 	ProbeAttempts int           // that the default settle time allows a probe; the first may wait for all of its timeout
 	Extension     time.Duration // the most that is added to the default settle time
@@ -65,7 +66,7 @@ func NewPolicy(settle time.Duration, estimates bool) Policy {
 		RestartDelay: RestartDelay, Restarts: MaxRestarts, LateRestarts: 2, Dependencies: settle / 3, SlowBoot: 5 * s,
 		OutageDelay: Backoff{s, time.Minute, 2}, RecoverDelay: Backoff{s, 30 * s, 4},
 
-		Grace: s, RecoverPause: Backoff{500 * ms, 10 * s, 4}, Probation: 30 * s, ProbePause: s, ProbeAttempts: 3,
+		Grace: s, RecoverPause: Backoff{500 * ms, 10 * s, 4}, Probation: 30 * s, Recheck: time.Minute, ProbePause: s, ProbeAttempts: 3,
 		Extension: time.Minute, Overtime: max(3*time.Minute, 2*settle), GoOvertime: max(time.Minute, 2*settle), Hopeless: 2 * s,
 	}
 	if estimates {

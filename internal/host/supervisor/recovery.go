@@ -17,6 +17,22 @@ type comeback struct {
 	exitedAt  clock.Instant // of its latest exit
 	// probation is how long an incarnation must run to show that it has got past the exit of the one before.
 	probation time.Duration
+
+	worker        bool          // it has no port
+	observedUntil clock.Instant // the run goes on until then, although it is ready
+	recheck       bool          // its check is to be repeated, although it is ready
+}
+
+// observe is called when a server is first ready again. That shows little of a worker. Without a check it may still be warming up,
+// and a check may have read a heartbeat from before the faults.
+func (s *Supervisor) observe(v *server) {
+	switch {
+	case !v.worker:
+	case v.Thorough && s.Policy.Recheck > 0:
+		v.recheck, v.checkAt = true, s.now.Add(s.Policy.Recheck)
+	case v.incarnations > 1:
+		v.observedUntil = v.StartedAt.Add(s.Policy.Probation)
+	}
 }
 
 func (v *server) missedAt(at clock.Instant) {
@@ -43,13 +59,14 @@ func (s *Supervisor) MayBeRemoved(n int) bool {
 }
 
 // beginRecovery exempts the whole role of a server under a lasting fault, because a check may count the members.
-func (s *Supervisor) beginRecovery(hit []int) {
+func (s *Supervisor) beginRecovery(hit, workers []int) {
 	s.recovering = true
 	lacking := func(v *server) bool {
 		return v.NeedsClient || slices.ContainsFunc(hit, func(n int) bool { return s.server(n).Role == v.Role })
 	}
 	for _, v := range s.servers {
 		v.exempt, v.backAt = lacking(v) || slices.ContainsFunc(s.needs(v), lacking), clock.Never
+		v.worker = slices.Contains(workers, v.number)
 		if v.State == Running {
 			v.failure = ""
 		}
@@ -75,7 +92,8 @@ func (s *Supervisor) Missing(now clock.Instant) (servers []int) {
 
 // Waits reports whether the run should go on for the sake of a server, if all were due at an instant.
 func (s *Supervisor) Waits(now, due clock.Instant) bool {
-	return slices.ContainsFunc(s.Missing(now), func(n int) bool {
+	observed := func(v *server) bool { return v.Watched && v.Ready && (v.recheck || now < v.observedUntil) }
+	return s.some(observed) || slices.ContainsFunc(s.Missing(now), func(n int) bool {
 		switch {
 		case s.server(n).lost() || s.heldUp(s.server(n), (*server).lost):
 			return false

@@ -148,7 +148,7 @@ func (s *Supervisor) stepRun(e Event) {
 	case ResumeRestarts:
 		s.resumeRestarts(e.Delay)
 	case Recover:
-		s.beginRecovery(e.Hit)
+		s.beginRecovery(e.Hit, e.Workers)
 	case Conclude:
 		s.conclude(e.Due)
 	case ProbeBegan:

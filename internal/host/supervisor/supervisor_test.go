@@ -131,3 +131,27 @@ func TestTheBuiltInProbeSucceedsWhenAllContainersAreReady(t *testing.T) {
 		assert.False(t, w.Probing())
 	}
 }
+
+func TestAWorkerIsObservedAfterItSeemsReady(t *testing.T) {
+	for name, c := range map[string]struct {
+		hasCheck bool
+		exit     *Exit // ten seconds after each start
+		lastBeat float64
+		want     []string
+	}{
+		"it works":                   {hasCheck: true, lastBeat: 1e6},
+		"its heartbeat is old":       {hasCheck: true, lastBeat: 9, want: []string{"db: unhealthy"}},
+		"it fails after its warm-up": {exit: &Exit{Code: 1}, want: []string{"db: db keeps exiting"}},
+		"it is a periodic task":      {exit: &Exit{}},
+	} {
+		w := runningWorld(Spec{Container: true, Thorough: c.hasCheck, OnFailure: true, Always: true, DependsOn: []int{app}}, Spec{})
+		w.healthy = func(int) bool { return !c.hasCheck || w.now < sec(c.lastBeat+30) }
+		w.reboot(app)
+		if c.exit != nil {
+			w.program = func(n int) { w.at(w.now.Add(10*time.Second), func() { w.exit(n, *c.exit) }) }
+		}
+		w.reboot(db)
+		w.Send(Event{Kind: Recover, Workers: []int{db}})
+		assert.Equal(t, c.want, w.complaints(), name)
+	}
+}

@@ -50,7 +50,7 @@ func (s *Supervisor) endCheck(v *server) {
 }
 
 func (v *server) awaitsCheck() bool {
-	return v.Watched && v.State == Running && !v.Ready && !v.checking
+	return v.Watched && v.State == Running && (!v.Ready || v.recheck) && !v.checking
 }
 
 // scheduleWatch makes sure that a tick comes when a watch next has something to do.
@@ -111,7 +111,7 @@ func (s *Supervisor) beginCheck(v *server) {
 }
 
 func (s *Supervisor) checked(v *server, r Result) {
-	v.Ready, v.failure = r.Failure == "", r.Failure
+	v.Ready, v.failure, v.recheck = r.Failure == "", r.Failure, false
 	if r.TimedOut { // it may only be slow
 		v.checkLimit *= 2
 	}
@@ -120,7 +120,10 @@ func (s *Supervisor) checked(v *server, r Result) {
 		v.checkAt = s.now.Add(s.Policy.StartPause.After(waited))
 	case v.Ready:
 		s.prove(v)
-		v.backAt = min(v.backAt, s.now)
+		if v.backAt == clock.Never {
+			v.backAt = s.now
+			s.observe(v)
+		}
 		s.record(v, history.Fact{Kind: history.ReadyAgain, Guest: &history.Guest{}})
 	default:
 		v.missedAt(v.checkAt)

@@ -69,8 +69,8 @@ func (roles Roles) RestartNotes(log *history.Log) (all []history.Warning) {
 		x, rule := f.Guest.Failure, string(history.Crashed)
 		all = append(all, history.Warning{
 			Kind: history.OptionalRuleBroken, Rule: rule, Subject: finer(rule+": "+x.Exit, roles.part(f.Client)),
-			Message: fmt.Sprintf("at %s %s ends with %s (%s), and its restart policy starts it again",
-				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away)),
+			Message: fmt.Sprintf("at %s %s ends with %s (%s), and its restart policy starts it again: %s",
+				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away), cmp.Or(x.Error, x.Message, "it prints no error")),
 			Remedy: `if it must not rely on a restart, write "checks: all" in the file`,
 		})
 	}

@@ -22,6 +22,9 @@ func (w *world) addSupervisor() {
 	if w.plan.Rules.AwaitsDeadRoles {
 		policy.Hopeless = policy.Overtime
 	}
+	if w.plan.Clients > 0 { // they have been stopped by then, and a worker may be healthy only while it gets work
+		policy.Recheck = 0
+	}
 	var specs []supervisor.Spec
 	for n := 1; n <= w.plan.Servers && len(w.scenario.Kinds) > 0; n++ {
 		specs = append(specs, w.serverSpec(n))

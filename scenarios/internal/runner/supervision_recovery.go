@@ -83,6 +83,13 @@ func (w *world) demandReadiness() {
 			e.Hit = append(e.Hit, w.serversHit(span.On)...)
 		}
 	}
+	if system.HasContainerServers() && w.hadFault() {
+		for _, c := range w.ownStarter().containerServers() {
+			if !c.HasListened() && !w.serverSpec(c.number).Remote {
+				e.Workers = append(e.Workers, c.number)
+			}
+		}
+	}
 	w.supervisor.Send(e)
 }
 
