@@ -133,6 +133,10 @@ func TestAHolderThatIsCutOffMustLetGo(t *testing.T) {
 	require.Equal(t, []string{lost, "holder-notified: it is partitioned"}, twoClients(t, holding(false, sleeps), cut))
 	require.Equal(t, []string{lost}, twoClients(t, holding(true, sleeps), cut))
 	require.Equal(t, []string{lost}, twoClients(t, holding(false, calls), "at 1s for 7s oneway client 1"))
+
+	const expire = "at 2s expire client 1"
+	require.Empty(t, twoClients(t, holding(false, whileConnected), expire))
+	require.Equal(t, []string{"holder-notified: two holders"}, twoClients(t, holding(false, sleeps), expire))
 }
 
 func TestWaitersNeedNoDeclaration(t *testing.T) {
@@ -186,7 +190,7 @@ func TestAWaiterMustNotSleepThroughItsExpiry(t *testing.T) {
 }
 
 func TestACandidateMustStandAgainAfterAnExpiry(t *testing.T) {
-	const first, second = "at 1s expire client 1", "at 3s expire client 2"
+	const first, second = "at 1s expire client 1", "at 4s expire client 2"
 	once := func(then func(*Process)) func(*Process, *zk.Conn) {
 		return func(p *Process, conn *zk.Conn) {
 			if _, _, gone, err := awaitTurn(p.Context(), conn, "/election"); err == nil {
@@ -198,6 +202,7 @@ func TestACandidateMustStandAgainAfterAnExpiry(t *testing.T) {
 		}
 	}
 	idles := func(p *Process) { <-p.Context().Done() }
+	require.Empty(t, twoClients(t, once(func(*Process) {}), first, "at 2s expire client 2"), "each has had one short term")
 	require.Empty(t, twoClients(t, queueElection, first, second))
 	require.Empty(t, twoClients(t, once(func(p *Process) { p.Retract("/election"); idles(p) }), first, second))
 	require.Equal(t, []string{"leader-elected: a candidate does not join again after a session expiry"}, twoClients(t, once(idles), first))

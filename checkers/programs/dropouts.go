@@ -3,6 +3,7 @@ package programs
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -99,6 +100,20 @@ func (m *moment) leads(client int) bool {
 	return slices.ContainsFunc(m.grants, func(g *grant) bool { return g.election && g.client == client && g.until == checkers.Endless })
 }
 
+// shortTerm is the longest term that suggests a program which leads for one task.
+const shortTerm = 2 * time.Second
+
+// meantToStay reports whether there were several candidates, and not each of them just had one short term, which faults may have cut.
+func (m *moment) meantToStay(path wire.Path, nodes []*ephemeral) bool {
+	if len(nodes) == 1 {
+		return m.followerQuitAtExpiry(path, nodes[0].client)
+	}
+	return slices.ContainsFunc(nodes, func(n *ephemeral) bool {
+		term := last(m.grants, func(g *grant) bool { return g.election && g.client == n.client && g.from > n.created })
+		return term == nil || m.endOf(term).Sub(term.at) > shortTerm
+	})
+}
+
 // deserted completes the stall of an election that has no leader, and in which no running program has a node or has lost one.
 func (m *moment) deserted(path wire.Path, s stall) []stall {
 	for _, w := range m.undeclaredWaiters(true) {
@@ -109,11 +124,10 @@ func (m *moment) deserted(path wire.Path, s stall) []stall {
 			return []stall{s}
 		}
 	}
-	// Programs may lead for one term and return. So a return counts only if expiries ended every candidacy, and there were several.
+	// Programs may lead for one term and return. So a return counts only if expiries ended every candidacy.
 	nodes := m.lastCandidacies(path)
 	resigned := func(n *ephemeral) bool { return m.guest(n.client).returned == nil || !m.endedUnasked(n) }
-	several := len(nodes) > 1 || len(nodes) == 1 && m.followerQuitAtExpiry(path, nodes[0].client)
-	if !m.holdRules || !several || slices.ContainsFunc(nodes, resigned) {
+	if !m.holdRules || !m.meantToStay(path, nodes) || slices.ContainsFunc(nodes, resigned) {
 		return nil
 	}
 	s.shape += outcome.Finer + "the candidates returned after a session expiry"

@@ -18,6 +18,8 @@ const (
 	reactionBesideRival = 250 * time.Millisecond
 )
 
+const twoHolders = "two holders"
+
 // overstay is a deadline by which a holder should have known that it is deposed.
 type overstay struct {
 	due           clock.Instant // clock.Never if it never had the chance
@@ -75,7 +77,7 @@ func (q *queues) overstays(g *grant, notice, patience time.Duration) []overstay 
 	rival := q.replacement(g)
 	all := q.pastSession(g, rival)
 	if rival != nil {
-		all = slices.Concat(all, q.pastLease(g, rival), q.besideRival(g, rival, notice, patience))
+		all = slices.Concat(all, q.pastLease(g, rival), q.besideRival(g, rival, notice, patience), q.pastRefusal(g, rival, notice))
 	}
 	if len(all) > 0 && q.isFenced(g) {
 		return nil
@@ -195,10 +197,32 @@ func (q *queues) pastLease(g, rival *grant) []overstay {
 	}}
 }
 
+// pastRefusal returns the deadline of a lock's holder whose session a server has refused as expired. Its library knows from then
+// on, so neither the cause of the expiry nor later faults of the network excuse it.
+func (q *queues) pastRefusal(g, rival *grant, notice time.Duration) []overstay {
+	n := q.basis(g)
+	if g.election || notice == 0 || n == nil || n.removal != withSession || q.mayCallService(g) {
+		return nil
+	}
+	refusal := last(q.requestsBetween(g.client, g.from, g.until), func(op *history.Op) bool {
+		return isHandshake(op) && op.Status == history.Fail && op.Session == n.session
+	})
+	if refusal == nil {
+		return nil
+	}
+	allowed := max(notice-reaction, reaction) // a session timeout, as for a holder that hears nothing
+	return []overstay{{
+		due:   max(afterFree(refusal.ReturnAt, allowed, q.hindrances(g)), rival.at),
+		shape: twoHolders, evidence: []uint64{refusal.Return, rival.evidence},
+		reason: fmt.Sprintf("learned at %s that its session has expired; %s took over at %s",
+			refusal.ReturnAt, who(q, rival.client), rival.at),
+	}}
+}
+
 // besideRival returns the deadline of a holder that was replaced after a fault, and that nothing keeps from hearing so.
 // A leader on ZooKeeper has it from noticeCheck, which needs no rival.
 func (q *queues) besideRival(g, rival *grant, notice, patience time.Duration) []overstay {
-	bound, shape := patience, "two holders"
+	bound, shape := patience, twoHolders
 	if g.election {
 		shape = twoLeaders
 	}
