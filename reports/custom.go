@@ -35,7 +35,7 @@ func (n *narrator) factText(f *history.Fact) string {
 	case f.Kind == history.Census && n.processes:
 		return "lists the connections that are left"
 	}
-	return factText(f, n.owner)
+	return factText(f, n.owner) + n.requester(f)
 }
 
 // resolved is Resolved, except that a role such as ZooKeeper's leader says more than a number.

@@ -24,12 +24,12 @@ func (s Size) String() string {
 // Finding is everything that a report says about one broken rule.
 type Finding struct {
 	Outcome *outcome.Outcome // the run that shows it, with History and Plan
-	Finding outcome.Finding
-	Title   string // heading of the Markdown report; empty means rule, class and message
-	Program string // what was run: a scenario, or a package and a test function
-	Command string // the command that replays it
-	Export  string // the command that writes a module in which go test shows it, if one can
-	Analyse string // the command that adds an analysis, if one can
+	Finding outcome.Finding  // without a Rule, the report is of a run that violated none
+	Title   string           // heading of the Markdown report; empty means rule, class and message
+	Program string           // what was run: a scenario, or a package and a test function
+	Command string           // the command that replays it
+	Export  string           // the command that writes a module in which go test shows it, if one can
+	Analyse string           // the command that adds an analysis, if one can
 
 	Commands  []Detail // further commands, each after what it is for
 	Arguments []string // end each command that runs the plan
@@ -79,7 +79,15 @@ type Message struct {
 // Outside is the host of what a lock protects, which is no part of the service.
 const Outside = "outside"
 
+// violatesNothing reports whether the report is of a run without a finding.
+func (f Finding) violatesNothing() bool {
+	return f.Finding.Rule == "" && f.Outcome != nil && f.Outcome.Verdict != outcome.Fail
+}
+
 func (f Finding) heading() string {
+	if f.violatesNothing() {
+		return fmt.Sprintf("No violation found [%s]: %s", f.Kind(), f.Finding.Message)
+	}
 	return fmt.Sprintf("%s: %s", f.Label(), f.Finding.Message)
 }
 
@@ -98,6 +106,9 @@ func (f Finding) RuleName() string { return correct.Name(f.Finding.Rule) }
 
 // Kind is the class of the finding, and who can notice it if that is known.
 func (f Finding) Kind() string {
+	if f.violatesNothing() {
+		return f.Outcome.Verdict.String()
+	}
 	if f.Finding.Visible == "" {
 		return string(f.Finding.Class)
 	}
@@ -123,6 +134,8 @@ func (f Finding) Shape() string {
 		return panicTitle(f.Finding.Stack)
 	case f.anomaly() != "":
 		return f.anomaly()
+	case f.violatesNothing():
+		return "no violation found"
 	case shape == "":
 		return f.RuleName()
 	case title != "":

@@ -70,8 +70,12 @@ func (s section) fit(budget int) string {
 func introduction(f Finding) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n\n", markdown(f.Headline()))
-	fmt.Fprintf(&b, "**%s**, class *%s*, found by the checker %s: %s\n\n",
-		markdown(f.RuleName()), markdown(f.Kind()), markdown(f.Finding.Checker), markdown(f.Finding.Message))
+	if f.violatesNothing() {
+		fmt.Fprintf(&b, "Verdict **%s**: %s\n\n", f.Kind(), markdown(f.Finding.Message))
+	} else {
+		fmt.Fprintf(&b, "**%s**, class *%s*, found by the checker %s: %s\n\n",
+			markdown(f.RuleName()), markdown(f.Kind()), markdown(f.Finding.Checker), markdown(f.Finding.Message))
+	}
 	if f.Finding.Quote != "" {
 		fmt.Fprintf(&b, "> %s\n\n", markdown(f.Finding.Quote))
 	}
@@ -257,9 +261,14 @@ func (f Finding) Caveats() []string {
 		}
 	}
 	for _, c := range f.Outcome.Faults {
-		if c.Fired == 0 {
+		if c.Fired == 0 && f.violatesNothing() {
+			all = append(all, fmt.Sprintf("The fault %s never fired, so it was not tested.", name(c.Clause)))
+		} else if c.Fired == 0 {
 			all = append(all, fmt.Sprintf("The fault %s never fired, so it is not a cause.", name(c.Clause)))
 		}
+	}
+	if f.violatesNothing() {
+		return append(all, "One run says nothing about other seeds.")
 	}
 	return append(all, "One failing run proves that the rule can be violated, not how often.")
 }

@@ -96,11 +96,24 @@ func story(f Finding) (steps []Step, leftOut int) {
 func (n *narrator) candidates(f Finding) []event {
 	n.readOutput(f.OnlyWithFaults)
 	events := slices.Concat(n.withoutInstantEnds(n.faults()), n.facts(), n.ops())
+	if f.violatesNothing() && len(n.evidence) == 0 {
+		events = append(events, n.elections()...)
+	}
 	if events = append(events, n.context(events)...); n.stepwise {
 		events = n.serverSteps()
 	}
 	if f.Finding.Cause != 0 {
 		events = n.withCause(events, f.Finding.Cause)
+	}
+	return n.foldRepeats(events)
+}
+
+// elections returns the events in which a client begins or ceases to lead.
+func (n *narrator) elections() (events []event) {
+	for i := range n.log.Facts {
+		if f := &n.log.Facts[i]; f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader {
+			events = append(events, event{pos: f.Seq, weight: grant, Step: n.factStep(f)})
+		}
 	}
 	return events
 }
@@ -121,6 +134,7 @@ func (n *narrator) steps(events []event) (steps []Step) {
 type event struct {
 	Step
 	pos     uint64 // in the order of recorded events
+	lastPos uint64 // of the last repeat that it stands for, if any
 	between bool   // it has no position of its own, and follows the event at pos
 	weight  int    // how much the story loses without it
 	folded  bool   // only LongStory has it
@@ -157,9 +171,10 @@ const (
 // mostTelling keeps so many events of most weight, the nearest to the evidence first
 // among equals, in the order in which they happened.
 func (n *narrator) mostTelling(events []event, room int) []event {
+	distance := func(e event) uint64 { return min(n.distance(e.pos), n.distance(max(e.pos, e.lastPos))) }
 	events = slices.Clone(events)
 	slices.SortStableFunc(events, func(a, b event) int {
-		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(n.distance(a.pos), n.distance(b.pos)), cmp.Compare(a.pos, b.pos))
+		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(distance(a), distance(b)), cmp.Compare(a.pos, b.pos))
 	})
 	events = events[:min(len(events), room)]
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Or(comparePositions(a, b), cmp.Compare(a.At, b.At)) })

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -111,7 +112,7 @@ func TestStoryKeepsTheMostTelling(t *testing.T) {
 	s.op(acquire(clientA, sessionA, 1))
 	first := s.op(effectOp(clientA, history.EffectWrite, 1, 1))
 	for i := range 100 {
-		s.op(effectOp(clientA, history.EffectRead, int64(i), 1))
+		s.op(history.Op{Client: clientA, Kind: history.EffectRead, Name: strconv.Itoa(i), Status: history.OK})
 	}
 	s.fact(history.Fact{Kind: history.FaultOn, Note: "isolate client 1"})
 	last := s.op(effectOp(clientA, history.EffectWrite, 2, 2))

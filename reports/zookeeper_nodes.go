@@ -3,6 +3,7 @@ package reports
 import (
 	"fmt"
 	"slices"
+	"sort"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
@@ -57,6 +58,25 @@ func (n *narrator) guestFacts(paths map[wire.Path]bool) []event {
 // hasChange reports whether some server's report of this change is evidence.
 func (n *narrator) hasChange(f *history.Fact) bool {
 	return slices.ContainsFunc(n.proof, func(e *history.Fact) bool { return e.Zxid == f.Zxid && e.Path == f.Path })
+}
+
+// requester names the client that a server changes a node for. The change directly follows the transaction that makes it.
+func (n *narrator) requester(f *history.Fact) string {
+	if n.custom || f.Kind != history.NodeChanged && f.Kind != history.NodeCreated && f.Kind != history.NodeDeleted {
+		return ""
+	}
+	facts := n.log.Facts
+	i := sort.Search(len(facts), func(i int) bool { return facts[i].Seq >= f.Seq })
+	for i--; i >= 0 && facts[i].Zxid == f.Zxid; i-- {
+		switch txn, client := &facts[i], n.owner[facts[i].Session]; {
+		case txn.Kind != history.Applied || client <= 0:
+		case txn.Op == wire.OpCloseSession:
+			return ", as the session of " + n.log.HostName(client) + " ends"
+		default:
+			return ", for " + n.log.HostName(client)
+		}
+	}
+	return ""
 }
 
 func changeText(g *history.Guest, path string) string {

@@ -61,6 +61,22 @@ func TestInABrowser(t *testing.T) {
 	}
 }
 
+func TestTheDiagramOpensWithAllStepsInView(t *testing.T) {
+	slowtest.EndToEnd(t)
+	slowtest.Mark(t)
+	p, show := open(t)
+	const inView = `[...document.querySelectorAll("#scroller .step")].filter(e => {
+		const step = e.getBoundingClientRect(), frame = document.getElementById("scroller").getBoundingClientRect();
+		return frame.left <= step.left && step.right <= frame.right;
+	}).length`
+	f := longer(lostUpdate(t), 5)
+	for _, width := range []int{1280, 600, 360} {
+		require.NoError(t, p.Look(width, 900, "light", "screen"))
+		show(f)
+		require.Len(t, reports.Story(f), ask[int](t, p, inView), "%d pixels", width)
+	}
+}
+
 // The slider, its keys and the sentences of the story lead to a moment, and everything is as it was then.
 func TestTimeTravel(t *testing.T) {
 	slowtest.EndToEnd(t)

@@ -27,22 +27,49 @@ function make(kind, attributes, parent, text) {
 
 const middle = lane => head + lane * rowHeight + rowHeight / 2;
 
-// place gives each event its x. Unless the drawing is to be true to time, events of the story stand
-// apart, however close they were, and what is between them is narrow.
+// The diagram opens on the events from the first step of the timeline to the last, with a margin on both sides.
+const anchors = told.length > 1 ? told : [...new Set([0, ...told, count - 1])];
+const firstStep = anchors[0], lastStep = anchors[anchors.length - 1];
+const margin = () => Math.min(60, find("scroller").clientWidth / 14);
+const sum = all => all.reduce((a, b) => a + b, 0);
+
+// spacing returns the distance of each event from the one before it, so that the steps fill a width. Steps stand apart,
+// however close they were. The rest of the width goes to the gaps in which time passed, or much happened.
+function spacing(room) {
+  const gaps = anchors.slice(1).map((to, n) => [anchors[n], to]), least = Math.min(27, room / gaps.length);
+  const weights = gaps.map(([from, to]) => Math.log1p(to - from) + 2 * Math.log1p(Math.max(0, data.at[to] - data.at[from]) / 1e5));
+  const spare = (room - least * gaps.length) / sum(weights);
+  const outside = Math.min(4, (view.paper ? 50 : 2000) / (count - (lastStep - firstStep)));
+  const widths = new Array(count).fill(outside);
+  gaps.forEach(([from, to], n) => widths.fill((least + spare * weights[n]) / (to - from), from + 1, to + 1));
+  return widths;
+}
+
+// place gives each event its x, and returns the width of the drawing.
 function place() {
-  const room = view.paper ? paperWidth : find("scroller").clientWidth - 30, widths = [20];
-  const rest = Math.min(5, 500 / count);
-  const apart = [rest, 27, view.paper ? 54 : 27]; // by how many of two neighbours are told; paper squeezes all of it
-  for (let i = 1; i < count; i++) widths.push(apart[isTold.has(i) + isTold.has(i - 1)]);
-  const natural = widths.reduce((a, b) => a + b, 0);
-  const stretch = view.paper ? room / natural : Math.max(1, room / natural) * view.zoom;
-  const from = data.at[0], span = Math.max(1, data.at[count - 1] - from);
-  let x = 0;
-  view.x = widths.map((w, i) => {
-    x += w * stretch;
-    return view.real ? 20 + (data.at[i] - from) / span * (room - 30) * (view.paper ? 1 : view.zoom) : x;
-  });
+  const room = view.paper ? paperWidth - 70 : find("scroller").clientWidth - 2 * margin();
+  const zoom = view.paper ? 1 : view.zoom, whole = Math.max(1, data.at[count - 1] - data.at[0]);
+  const span = view.paper ? whole : Math.max(whole / 50, data.at[lastStep] - data.at[firstStep]);
+  let x = 20;
+  view.x = view.real ? data.at.map(at => 20 + (at - data.at[0]) / span * room * zoom) : spacing(room).map(w => x += w * zoom);
   return view.x[count - 1] + 40;
+}
+
+// fit brings all steps into view.
+function fit() {
+  view.zoom = 1;
+  draw();
+  find("scroller").scrollLeft = view.x[firstStep] - margin();
+}
+
+// sparse returns a filter that passes one mark of a key in so many pixels. Zooming in shows the others.
+function sparse(pixels) {
+  const previous = new Map();
+  return (key, x) => {
+    if (x - (previous.get(key) ?? -Infinity) < pixels) return false;
+    previous.set(key, x);
+    return true;
+  };
 }
 
 // xOf finds a place for an instant between two events.
@@ -66,7 +93,8 @@ function draw() {
   for (const b of data.bars) if (b.kind === "fault") shade(svg, b);
   if (data.messages) messages(svg);
   ticks(svg);
-  for (const b of data.bars) bar(svg, b);
+  const free = sparse(5); // many short holds must not merge into one long one
+  for (const b of data.bars) if (b.kind === "fault" || span(b).width > 2 || free(b.lane + b.kind, view.x[b.from])) bar(svg, b);
   stages(svg);
   view.cursor = make("line", { class: "cursor", y1: 16, y2: height }, svg);
   steps(svg);
@@ -120,15 +148,20 @@ function gap(b, needed) {
 
 // ticks are the events that the story does not tell: one path for each lane, since there are many.
 function ticks(svg) {
-  const paths = data.lanes.map(() => []);
-  for (let i = 0; i < count; i++) if (!isTold.has(i) && data.lane[i] >= 0) paths[data.lane[i]].push(`M${view.x[i].toFixed(1)} ${middle(data.lane[i]) - 4}v8`);
+  const paths = data.lanes.map(() => []), free = sparse(4);
+  data.lane.forEach((lane, i) => {
+    if (!isTold.has(i) && lane >= 0 && free(lane, view.x[i])) paths[lane].push(`M${view.x[i].toFixed(1)} ${middle(lane) - 4}v8`);
+  });
   for (const p of paths) if (p.length) make("path", { class: "tick", d: p.join("") }, svg);
 }
 
 // stages mark where a server has logged, committed and applied: a square and a triangle above its bar, a dot below.
 function stages(svg) {
   const shapes = ["m-2 -11h4v4h-4z", "m0 -18l3 6h-6z", "m-2 10a2 2 0 1 0 4 0a2 2 0 1 0 -4 0"];
-  data.stages.forEach((events, n) => make("path", { class: "stage", d: events.map(i => `M${view.x[i].toFixed(1)} ${middle(data.lane[i])}${shapes[n]}`).join("") }, svg));
+  data.stages.forEach((events, n) => {
+    const free = sparse(8), drawn = events.filter(i => free(data.lane[i], view.x[i]));
+    make("path", { class: "stage", d: drawn.map(i => `M${view.x[i].toFixed(1)} ${middle(data.lane[i])}${shapes[n]}`).join("") }, svg);
+  });
 }
 
 // messages are drawn where they arrive; those between servers, and those that say next to nothing,
@@ -140,7 +173,8 @@ function messages(svg) {
     const down = Math.sign(to - from) * 5, x = xOf(us).toFixed(1);
     return `M${x} ${middle(from)}V${middle(to)}m-2.5 ${-down}l2.5 ${down}l2.5 ${-down}`;
   };
-  make("path", { class: "message", d: lines.map(arrow).join("") }, svg);
+  const free = sparse(view.messages ? 0 : 14), drawn = lines.filter(([us, from, to]) => free(`${from} ${to}`, xOf(us)));
+  make("path", { class: "message", d: drawn.map(arrow).join("") }, svg);
 }
 
 // steps are the events of the story, with their numbers, and above them when they were.
@@ -185,7 +219,7 @@ function nearest(e) {
 
 function zoom(by) {
   const s = find("scroller"), share = (s.scrollLeft + s.clientWidth / 2) / s.scrollWidth;
-  view.zoom = by ? Math.min(200, Math.max(1, view.zoom * by)) : 1;
+  view.zoom = Math.min(200, view.zoom * Math.max(by, s.clientWidth / s.scrollWidth)); // out as far as the whole run
   draw();
   s.scrollLeft = share * s.scrollWidth - s.clientWidth / 2;
 }
@@ -303,8 +337,8 @@ function listen() {
   const on = (id, what, f) => find(id).addEventListener(what, f);
   on("in", "click", () => zoom(1.6));
   on("out", "click", () => zoom(1 / 1.6));
-  on("fit", "click", () => zoom(0));
-  on("real", "change", e => { view.real = e.target.checked; draw(); });
+  on("fit", "click", fit);
+  on("real", "change", e => { view.real = e.target.checked; fit(); });
   on("messages", "change", e => { view.messages = e.target.checked; draw(); });
   on("past", "change", e => { view.past = e.target.checked; fade(); });
   on("scroller", "pointermove", e => { const i = nearest(e); find("hover").textContent = seconds(data.at[i]) + "  " + word(data.text[i]); });
@@ -314,7 +348,7 @@ function listen() {
   on("on", "click", () => step(1));
   on("previous", "click", () => step(-1, isTold));
   on("next", "click", () => step(1, isTold));
-  const keys = { PageUp: () => step(-1, isTold), PageDown: () => step(1, isTold), ArrowLeft: () => step(-1), ArrowRight: () => step(1), "+": () => zoom(1.6), "-": () => zoom(1 / 1.6), 0: () => zoom(0) };
+  const keys = { PageUp: () => step(-1, isTold), PageDown: () => step(1, isTold), ArrowLeft: () => step(-1), ArrowRight: () => step(1), "+": () => zoom(1.6), "-": () => zoom(1 / 1.6), 0: fit };
   for (const id of ["scroller", "moment"]) on(id, "keydown", e => {
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey) return;
     e.preventDefault();
@@ -324,7 +358,7 @@ function listen() {
   for (const [what, paper] of [["beforeprint", true], ["afterprint", false]]) addEventListener(what, () => { view.paper = paper; draw(); });
   matchMedia("print").addEventListener("change", e => { view.paper = e.matches; draw(); });
   let width = innerWidth;
-  addEventListener("resize", () => { if (innerWidth !== width) { width = innerWidth; draw(); } });
+  addEventListener("resize", () => { if (innerWidth !== width) { width = innerWidth; fit(); } });
 }
 
 function copying() {
@@ -343,7 +377,7 @@ if (count) {
   find("moment").max = count - 1;
   data.lanes.forEach((n, lane) => { const o = element("option", word(n)); o.value = lane; find("whose").append(o); });
   names();
-  draw();
+  fit();
   listen();
-  show(data.wrong.length ? data.wrong[data.wrong.length - 1] : 0, true);
+  show(data.wrong.length ? data.wrong[data.wrong.length - 1] : firstStep);
 }

@@ -11,7 +11,8 @@ import (
 
 // What clients have. Besides there is what each believes of a resource.
 const (
-	seen = "last zxid seen"
+	seen     = "last zxid seen"
+	election = "election " // followed by its path
 )
 
 // What clients have, as far as they know: what was acquired and not released, and the session.

@@ -232,6 +232,10 @@ func (t *traveller) world(f *history.Fact) {
 		if f.Guest != nil {
 			t.setState(actor.Process(f.Client), Lease, "until "+f.Guest.Since.Add(f.Guest.TTL).String(), actor.Leased)
 		}
+	case history.DeclaredLeader:
+		t.setState(actor.Process(f.Client), election+string(f.Path), "leads "+string(f.Path), actor.Holding)
+	case history.DeclaredNotLeader, history.Retracted:
+		t.setState(actor.Process(f.Client), election+string(f.Path), "", actor.Holding)
 	case history.ClientStarted:
 		t.set(actor.Process(f.Client), Program, "runs")
 	case history.ClientStopped:

@@ -8,7 +8,7 @@ const (
 	Other          State = iota
 	Waiting              // an operation has begun, or has ended
 	FaultActive          // of Faults
-	Holding              // the client believes that it holds a lock
+	Holding              // the client believes that it holds a lock, or leads
 	Leased               // the client was granted a lease
 	InSession            // the client believes that its session is open
 	SessionOverdue       // it believes so, but the servers have ended the session
