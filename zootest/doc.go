@@ -81,6 +81,7 @@
 //	-zoobreak.keep-going  continue after the first finding
 //	-zoobreak.workers     the number of worker processes
 //	-zoobreak.verbose     with -v: the counts and the results matrix of a pass
+//	-zoobreak.report      with a seed or a plan: write its report and plots, even if it passes
 //	-zoobreak.out         the directory for reports
 //	-zoobreak.shrink      the most runs to spend on shrinking (default 150; fewer for costly real processes)
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers

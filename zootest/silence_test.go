@@ -100,7 +100,7 @@ func TestNothingOfATestIsDropped(t *testing.T) {
 		{"Diffed", false, `(?s)\[bug\]: silence_test.go:\d+: members: Not equal.*\n +- \(string\) \(len=1\) "b"\n +\+ `},
 		{"Modeled", true, `PASS`},
 		{"Mistyped", false, `the model takes inputs of type string, and the programs have recorded only int`},
-		{"Misanswered", false, `4 -> 5 by client A at \S+ cannot be linearized`},
+		{"Misanswered", false, `(?s)4 -> 5 by client A at \S+ cannot be linearized.*Porcupine: .*porcupine.html`},
 	} {
 		t.Run(c.victim, func(t *testing.T) {
 			t.Parallel()

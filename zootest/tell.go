@@ -48,25 +48,6 @@ func keep(f campaign.Found, plan string) error {
 	return campaign.WriteFile(plan, repro(f).JSON())
 }
 
-// writeReport writes all that is known of a finding, for people and machines, and returns the page to begin with.
-func (h *hunt) writeReport(f campaign.Found) (page string, err error) {
-	f.Package, f.Tags = thisPackage(), buildTags()
-	reports, err := filepath.Abs(out(h.t)) // the reader need not be in the package's directory
-	if err != nil {
-		return "", err
-	}
-	name := findingName(h.t.Name(), f)
-	if err := f.SaveAs(reports, name); err != nil {
-		return "", err
-	}
-	dir := filepath.Join(reports, name)
-	saved, err := campaign.Open(dir)
-	if err != nil {
-		return "", err
-	}
-	return filepath.Join(dir, campaign.PageFile), campaign.Render(dir, saved)
-}
-
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
 func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	h.t.Helper()
@@ -82,10 +63,8 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	} else {
 		printable.Fprintf(&b, "  In one line:   too long (%d bytes); keep the file\n", len(line))
 	}
-	if page, err := h.writeReport(f); err != nil {
+	if err := h.writeReport(&b, f); err != nil {
 		h.t.Errorf("zootest: the report could not be written: %v", err)
-	} else {
-		printable.Fprintf(&b, "  Report:        %s\n", page)
 	}
 	h.complain(f.Finding)("%s", b.String())
 	h.attributes(map[string]string{"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature})

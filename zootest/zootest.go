@@ -133,7 +133,11 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	defer turn.Unlock()
 	h.pool = worker.NewPool(h.workers, h.logRaces(command(t.Name())))
 	defer h.pool.Close()
+	report := h.wantsReport()
 	h.run()
+	if report {
+		h.reportRun()
+	}
 }
 
 // hunting has the tests that have called Hunt, and have not ended.

@@ -137,6 +137,10 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	require.Contains(t, output, "Report:        "+filepath.Join(dir, report))
 	require.FileExists(t, filepath.Join(dir, report))
 	require.FileExists(t, filepath.Join(dir, "zoobreak-out/.gitignore"))
+	for _, picture := range []string{"timeline.svg", "measures.svg"} {
+		require.FileExists(t, filepath.Join(dir, filepath.Dir(report), picture))
+		require.Contains(t, output, picture)
+	}
 
 	for _, args := range [][]string{{"-zoobreak.plan=testdata/zoobreak/" + name}, {"-zoobreak.seeds=no range"}} {
 		require.NoError(t, os.RemoveAll(filepath.Join(dir, "zoobreak-out")))

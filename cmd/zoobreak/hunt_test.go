@@ -88,7 +88,9 @@ func TestARunAsJSON(t *testing.T) {
 	requireRun(t, run)
 	require.FileExists(t, filepath.Join(out, ".gitignore"))
 	kept := filepath.Join(out, "servers-seed-3")
-	require.FileExists(t, filepath.Join(kept, "outcome.json"))
+	for _, file := range []string{"outcome.json", "report.html", "timeline.svg", "measures.svg"} {
+		require.FileExists(t, filepath.Join(kept, file))
+	}
 	again := zoobreak(t, "run", "servers", "--plan", filepath.Join(kept, "plan.json"), "--json")
 	require.Equal(t, run["digest"], again.lines(t)[0]["digest"])
 	require.Equal(t, run["digest"], zoobreak(t, "replay", kept, "--json").lines(t)[0]["digest"])

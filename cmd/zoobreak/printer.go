@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -247,7 +248,7 @@ func publish(f campaign.Found, out string, withPlots bool) (dir string, err erro
 		}
 		var shown reports.Finding
 		if shown, unrendered = renderReports(staged, filepath.Join(out, f.Name())); unrendered == nil && withPlots {
-			unrendered = savePlots(shown.Outcome, staged)
+			unrendered = reportdir.Plots(staged, shown)
 		}
 		return nil
 	})

@@ -11,12 +11,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/explain"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
-	"github.com/zoobreak/zoobreak/reports/plots"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -109,7 +108,7 @@ func render(dir string) (reports.Finding, error) {
 	if err != nil {
 		return f, err
 	}
-	return f, savePlots(f.Outcome, dir)
+	return f, reportdir.Plots(dir, f)
 }
 
 // renderReports is render without the files of the plots. The commands in the reports call the directory named.
@@ -161,20 +160,4 @@ func explanation(e *explain.Entry, repeats bool) reports.Explanation {
 		x.Details = append(x.Details, reports.Detail(d))
 	}
 	return x
-}
-
-// savePlots draws the run, and what it was like for its clients.
-func savePlots(o *outcome.Outcome, dir string) error {
-	for _, f := range []plots.Format{plots.SVG, plots.PNG} {
-		for name, draw := range map[string]func(*outcome.Outcome, plots.Format) ([]byte, error){"timeline": plots.Timeline, "measures": plots.Measures} {
-			picture, err := draw(o, f)
-			if err != nil {
-				return err
-			}
-			if err := campaign.WriteFile(filepath.Join(dir, name+"."+string(f)), picture); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }

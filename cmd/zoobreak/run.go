@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -32,6 +32,7 @@ func runCommand() *cobra.Command {
 		Use: "run SCENARIO|FILE.json --seed S", Short: "Run and check one seed or one plan of a scenario", Args: cobra.ExactArgs(1),
 		Long: `Run runs one plan, drawn from a seed or read from a file, and prints the verdict of each checker.
 The scenario is a built-in one or a scenario file. For a file or a program, the seed defaults to 1.
+With --out it writes the report and the plots, even if the run passes.
 
 Try a program with --no-faults first: it shows what the program prints, with virtual times.`,
 		Example: `  zoobreak run --no-faults -- python3 worker.py
@@ -86,7 +87,7 @@ Try a program with --no-faults first: it shows what the program prints, with vir
 	}
 	c.Flags().TextVar(&seed, "seed", scenarios.Seed{}, "the `seed` that draws the plan; 42@1500:7 runs seed 42 up to event 1500, then seed 7")
 	c.Flags().StringVar(&planFile, "plan", "", "run the plan in this `file` instead")
-	c.Flags().StringVar(&f.out, "out", "", "save the plan and the outcome under this `directory`")
+	c.Flags().StringVar(&f.out, "out", "", "save the plan, the outcome, the report and the plots under this `directory`")
 	c.Flags().BoolVar(&f.noFaults, "no-faults", false, "leave out the plan's faults; implies --output")
 	c.Flags().BoolVar(&f.output, "output", false, "show the output of real processes as it comes, with virtual times")
 	c.MarkFlagsMutuallyExclusive("seed", "plan")
@@ -145,7 +146,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 		warnOfLateOps(c, p, o)
 	}
 	if f.out != "" {
-		if err := keepRun(o, f.out); err != nil {
+		if err := keepRun(s, o, f.out, again); err != nil {
 			return internal(err)
 		}
 	}
@@ -157,6 +158,9 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 	} else {
 		reports.Run(c.OutOrStdout(), o)
 		err = tellRun(c, s, o, again)
+		if f.out != "" {
+			printable.Fprintf(c.OutOrStdout(), "report:  %s\n", filepath.Join(runDir(o, f.out), campaign.PageFile))
+		}
 	}
 	if err != nil {
 		return internal(err)
@@ -203,22 +207,18 @@ func tellRun(c *cobra.Command, s *scenarios.Scenario, o *outcome.Outcome, again 
 	return err
 }
 
-// keepRun saves what one run was, and what it saw.
-func keepRun(o *outcome.Outcome, out string) error {
+func runDir(o *outcome.Outcome, out string) string {
+	return filepath.Join(out, o.Scenario+"-seed-"+strings.ReplaceAll(o.Seed, ":", "-"))
+}
+
+// keepRun saves one run, with its reports. Again repeats it.
+func keepRun(s *scenarios.Scenario, o *outcome.Outcome, out string, again cmdline.Command) error {
 	if err := campaign.MakeOut(out); err != nil {
 		return err
 	}
-	dir := filepath.Join(out, o.Scenario+"-seed-"+strings.ReplaceAll(o.Seed, ":", "-"))
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+	dir := runDir(o, out)
+	if err := reportdir.Run(dir, s, o, again.String()); err != nil {
 		return err
 	}
-	if err := campaign.WriteFile(filepath.Join(dir, campaign.PlanFile), append(o.Plan, '\n')); err != nil {
-		return err
-	}
-	if s, err := find(o.Scenario); err == nil {
-		if err := keepScenario(s, dir); err != nil {
-			return err
-		}
-	}
-	return cmp.Or(campaign.SaveOutcome(dir, o), saveOutput(o, dir))
+	return cmp.Or(keepScenario(s, dir), saveOutput(o, dir))
 }

@@ -1,47 +1,23 @@
 package plots
 
 import (
-	"math"
+	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 )
 
 // builder turns evidence into marks.
-type builder struct {
-	*chart
-	rowOf map[source]int
-}
+type builder struct{ *chart }
 
-// add records a mark, if its row is shown, inside the time axis.
-func (b *builder) add(k kind, who source, from, to clock.Instant) {
-	row, shown := b.rowOf[who]
-	if !shown {
-		return
-	}
+// add records a mark, if its row and a part of its time are shown.
+func (b *builder) add(k kind, who source, from, to clock.Instant) { b.addNamed(k, who, from, to, "") }
+
+func (b *builder) addNamed(k kind, who source, from, to clock.Instant, name string) {
 	from = min(max(from, 0), b.end)
-	b.marks = append(b.marks, mark{kind: k, row: row, from: from, to: min(max(to, from), b.end)})
-}
-
-// faults pairs the start of each clause with its end, or with the healing, or with the
-// end of the run.
-func (b *builder) faults(facts []history.Fact) {
-	open := newIntervals[history.Fault]()
-	for i := range facts {
-		f := &facts[i]
-		switch f.Upgrade(); f.Kind {
-		case history.FaultOn:
-			open.begin(*f.Fault, f.At)
-		case history.FaultOff:
-			open.end(*f.Fault, f.At)
-		case history.Healed:
-			open.endAll(f.At)
-			b.add(healed, source{}, f.At, f.At)
-		}
-	}
-	open.endAll(b.end)
-	for _, iv := range open.all {
-		b.add(fault, source{}, iv.from, iv.to)
+	to = min(max(to, from), b.end)
+	if row, ok := b.rowOf[who]; ok && b.axis.shows(seconds(from), seconds(to)) {
+		b.marks = append(b.marks, mark{kind: k, row: row, from: from, to: to, name: shown(name)})
 	}
 }
 
@@ -50,7 +26,7 @@ func (b *builder) servers(facts []history.Fact) {
 	up, leads := newIntervals[source](), newIntervals[source]()
 	for i := range facts {
 		f := &facts[i]
-		who := source{2, f.Server}
+		who := source{serverRank, f.Server}
 		switch f.Kind {
 		case history.Started:
 			up.begin(who, f.At)
@@ -68,31 +44,18 @@ func (b *builder) servers(facts []history.Fact) {
 	b.addIntervals(leading, leads)
 }
 
-// beliefs shows from when to when each client believed that it held a lock: from the
-// answer to its request until it asks for the release, or dies.
-func (b *builder) beliefs(ops []history.Op, facts []history.Fact) {
-	held := newIntervals[source]()
-	deaths := func(before uint64) {
-		for ; len(facts) > 0 && facts[0].Seq < before; facts = facts[1:] {
-			if f := facts[0]; f.Kind == history.ClientStopped || f.Kind == history.Stopped && f.Client != 0 {
-				held.end(sourceOf(f.Client), f.At)
-			}
+// requests shows how long each request took. An error code of the service is a reply like any other.
+func (b *builder) requests(ops []history.Op) {
+	for _, op := range requestsOf(ops) {
+		switch who := sourceOf(op.Client); {
+		case op.Return == 0:
+			b.add(failed, who, op.CallAt, b.end)
+		case op.Status == history.Unknown || op.Status == history.Fail && op.Code == 0:
+			b.add(failed, who, op.CallAt, op.ReturnAt)
+		default:
+			b.add(request, who, op.CallAt, op.ReturnAt)
 		}
 	}
-	for i := range ops {
-		op := &ops[i]
-		who := sourceOf(op.Client)
-		deaths(op.Call)
-		switch {
-		case op.Kind == history.Acquire && op.Status == history.OK:
-			held.end(who, op.ReturnAt)
-			held.begin(who, op.ReturnAt)
-		case op.Kind == history.Release:
-			held.end(who, op.CallAt)
-		}
-	}
-	deaths(math.MaxUint64)
-	b.addIntervals(belief, held)
 }
 
 func (b *builder) addIntervals(k kind, iv *intervals[source]) {
@@ -102,6 +65,9 @@ func (b *builder) addIntervals(k kind, iv *intervals[source]) {
 	}
 }
 
+// lateWrite is the delay from which a write to a resource also shows when it was sent.
+const lateWrite = 100 * time.Millisecond
+
 // instants shows the operations that are points.
 func (b *builder) instants(ops []history.Op) {
 	for i := range ops {
@@ -109,6 +75,9 @@ func (b *builder) instants(ops []history.Op) {
 		k, at, ok := point(op)
 		if ok {
 			b.add(k, sourceOf(op.Client), at, at)
+		}
+		if ok && op.Kind == history.EffectWrite && op.ReturnAt.Sub(op.CallAt) >= lateWrite {
+			b.add(request, sourceOf(op.Client), op.CallAt, at)
 		}
 	}
 }
@@ -120,8 +89,6 @@ func point(op *history.Op) (k kind, at clock.Instant, ok bool) {
 		at = op.CallAt
 	}
 	switch op.Kind {
-	case history.Wire, history.Operation:
-		return request, op.CallAt, true
 	case history.Phantom:
 		return phantom, at, true
 	case history.EffectRead:

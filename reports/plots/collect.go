@@ -21,59 +21,90 @@ type mark struct {
 	kind     kind
 	row      int
 	from, to clock.Instant
+	name     string // of the lock or election
 }
 
-// chart is what is to be drawn, without any geometry.
+// chart is what a timeline shows.
 type chart struct {
 	rows       []string
+	rowOf      map[source]int
 	hiddenRows int
-	end        clock.Instant
+	end        clock.Instant // of the run
+	axis       timeAxis
+	faults     []faultBar
 	marks      []mark
 	found      [kinds]int // marks of each kind before thinning
 	kept       [kinds]int
 }
 
-// source is who a row belongs to; faults have the first.
-type source struct {
-	rank, number int // rank 0 faults, 1 clients, 2 servers
-}
+// source is the host that a row belongs to.
+type source struct{ rank, number int }
+
+const clientRank, serverRank = 1, 2
 
 // sourceOf returns whose row has the operations of a client number. Guest servers record under negative numbers.
 func sourceOf(client int) source {
 	if client < 0 {
-		return source{2, -client}
+		return source{serverRank, -client}
 	}
-	return source{1, client}
+	return source{clientRank, client}
 }
 
-func collect(o *outcome.Outcome) *chart {
-	c := &chart{end: lastInstant(o)}
-	log := o.History
-	if log == nil {
-		log = &history.Log{}
+func seconds(i clock.Instant) float64 { return float64(i) / 1e9 }
+
+func logOf(o *outcome.Outcome) *history.Log { return cmp.Or(o.History, &history.Log{}) }
+
+func collect(o *outcome.Outcome, v violation) *chart {
+	c, log := &chart{end: lastInstant(o)}, logOf(o)
+	c.faults = faultsOf(log, c.end)
+	c.axis = axisAround(c.instantsToShow(log, v), seconds(c.end))
+	c.assignRows(log, v)
+	labels := textStyle(plainText).Width("faults")
+	for _, name := range c.rows {
+		labels = max(labels, textStyle(plainText).Width(name))
 	}
-	rowOf := c.assignRows(log)
-	b := builder{chart: c, rowOf: rowOf}
-	b.faults(log.Facts)
+	c.axis.spread(edge+labels+6, width-edge)
+	b := builder{c}
 	b.servers(log.Facts)
 	b.sessions(log)
-	b.beliefs(log.Ops, log.Facts)
+	b.beliefs(log)
+	b.requests(log.Ops)
 	b.instants(log.Ops)
 	c.thin()
 	return c
 }
 
-// assignRows gives a row to whoever occurs in the log: faults, clients, servers, each in
-// order of number.
-func (c *chart) assignRows(log *history.Log) map[source]int {
-	seen := map[source]bool{{}: true}
+// instantsToShow returns those of the violation. Without one, they are the start, the last request, the faults, and
+// the first seconds after each, in which the system recovers.
+func (c *chart) instantsToShow(log *history.Log, v violation) []float64 {
+	end, all := seconds(c.end), slices.Clone(v.instants)
+	if len(all) == 0 {
+		active := cmp.Or(lastActivity(requestsOf(log.Ops)), end)
+		all = []float64{0, min(longWait, active), active}
+		for _, f := range c.faults {
+			all = append(all, f.from, f.to, f.to+longWait/4)
+		}
+	}
+	for i := range all {
+		all[i] = min(max(all[i], 0), end)
+	}
+	return all
+}
+
+// assignRows gives a row to each client and then each server. The probe has one only if it is part of the violation.
+func (c *chart) assignRows(log *history.Log, v violation) {
+	seen := map[source]bool{}
 	for i := range log.Ops {
 		seen[sourceOf(log.Ops[i].Client)] = true
 	}
 	for i := range log.Facts {
 		if s := log.Facts[i].Server; s > 0 {
-			seen[source{2, s}] = true
+			seen[source{serverRank, s}] = true
 		}
+		seen[sourceOf(log.Facts[i].Client)] = true
+	}
+	if probe := sourceOf(0); !slices.ContainsFunc(v.steps, func(s keyStep) bool { return s.who == probe }) {
+		delete(seen, probe)
 	}
 	all := make([]source, 0, len(seen))
 	for s := range seen { //tidy:order-free sorted below
@@ -82,25 +113,21 @@ func (c *chart) assignRows(log *history.Log) map[source]int {
 	slices.SortFunc(all, func(a, b source) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.number, b.number)) })
 	shown := all[:min(len(all), maxRows)]
 	c.hiddenRows = len(all) - len(shown)
-	rowOf := map[source]int{}
+	c.rowOf = map[source]int{}
 	for i, s := range shown {
-		rowOf[s] = i
-		c.rows = append(c.rows, s.label(log))
+		c.rowOf[s] = i
+		c.rows = append(c.rows, shownUpTo(s.label(log), 24))
 	}
-	return rowOf
 }
 
 func (s source) label(log *history.Log) string {
-	switch s.rank {
-	case 0:
-		return "faults"
-	case 1:
+	if s.rank == clientRank {
 		return log.HostName(s.number)
 	}
 	return log.HostName(history.ServerAsClient(s.number))
 }
 
-// lastInstant is the end of the time axis, never zero.
+// lastInstant is the end of the run, never zero.
 func lastInstant(o *outcome.Outcome) clock.Instant {
 	end := max(clock.Instant(0), finite(clock.Instant(o.VirtualNS)))
 	if o.History != nil {

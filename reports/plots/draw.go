@@ -2,134 +2,111 @@ package plots
 
 import (
 	"fmt"
-	"image/color"
+	"slices"
 
-	"gonum.org/v1/plot"
-	"gonum.org/v1/plot/font"
-	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-
-	"github.com/zoobreak/zoobreak/clock"
 )
 
-// textStyle is one typeface for everything, so that a drawing embeds one font.
-func textStyle(size vg.Length) text.Style {
-	return text.Style{
-		Color:   color.Black,
-		Font:    font.Font{Typeface: "Liberation", Variant: "Sans", Size: size},
-		Handler: plot.DefaultTextHandler,
+// lanes draws the rows of a chart, from top downwards.
+type lanes struct {
+	geometry
+	*chart
+	top vg.Length
+}
+
+func (l lanes) bottom() vg.Length { return l.top - rowHeight*vg.Length(len(l.rows)) }
+
+// middle is the height of a row's bars. The space above them is for the numbers of steps.
+func (l lanes) middle(row int) vg.Length { return l.top - rowHeight*(vg.Length(row)+0.63) }
+
+// middleOf is that of a host's row. A step without one is shown among the faults.
+func (l lanes) middleOf(who source) vg.Length {
+	if row, shown := l.rowOf[who]; shown {
+		return l.middle(row)
+	}
+	return l.top - pinHeight/2
+}
+
+// drawRows names the rows, and shades each while a fault affects its host.
+func (l lanes) drawRows() {
+	for _, f := range l.faults {
+		for _, who := range f.hit {
+			if row, shown := l.rowOf[who]; shown && l.axis.shows(f.from, f.to) {
+				top := l.top - rowHeight*vg.Length(row)
+				l.box(shade, l.axis.x(f.from), l.axis.x(f.to), top-rowHeight, top)
+			}
+		}
+	}
+	for row, name := range l.rows {
+		top := l.top - rowHeight*vg.Length(row)
+		l.area.StrokeLine2(hairline(grey), l.axis.left(), top, l.axis.right(), top)
+		l.rowLabel(l.axis, l.middle(row), name)
 	}
 }
 
-// restyle gives s the common typeface and keeps its alignment.
-func restyle(s *text.Style, size vg.Length) { s.Font = textStyle(size).Font }
-
-func seconds(i clock.Instant) float64 { return float64(i) / 1e9 }
-
-// draw draws axes and marks on the canvas.
-func (c *chart) draw(area draw.Canvas, title string) {
-	p := plot.New()
-	p.Title.Text, p.X.Label.Text, p.Y.Label.Text = title, "virtual time (s)", "process"
-	restyle(&p.Title.TextStyle, 11)
-	for _, a := range []*plot.Axis{&p.X, &p.Y} {
-		restyle(&a.Label.TextStyle, 10)
-		restyle(&a.Tick.Label, 9)
+// drawAxis draws the time axis and its grid.
+func (l lanes) drawAxis() {
+	y, style := l.bottom(), textStyle(plainText)
+	style.XAlign = draw.XCenter
+	for _, t := range l.axis.ticks() {
+		x := l.axis.x(t.Value)
+		l.area.StrokeLine2(hairline(mist), x, y, x, l.top)
+		l.area.StrokeLine2(hairline(black), x, y, x, y-4)
+		l.text(style, x, y-11, t.Label)
 	}
-	p.X.Min, p.X.Max = 0, seconds(c.end)
-	p.Y.Min, p.Y.Max = -float64(len(c.rows))+0.5, 0.5
-	p.Y.Tick.Marker, p.Y.Tick.Length = plot.ConstantTicks(c.rowTicks()), 0
-	p.Add(c)
-	p.Draw(area)
+	l.text(style, (l.axis.left()+l.axis.right())/2, y-25, timeLabel)
+	l.area.StrokeLine2(hairline(black), l.axis.left(), y, l.axis.right(), y)
 }
 
-func (c *chart) rowTicks() []plot.Tick {
-	var ticks []plot.Tick
-	for i, label := range c.rows {
-		ticks = append(ticks, plot.Tick{Value: -float64(i), Label: label})
-	}
-	return ticks
-}
-
-// Plot draws the marks: it makes a chart a plot.Plotter.
-func (c *chart) Plot(area draw.Canvas, p *plot.Plot) {
-	x, y := p.Transforms(&area)
-	g := geometry{area: area, x: func(i clock.Instant) vg.Length { return x(seconds(i)) }, y: y}
-	g.bands(c.marks)
-	g.layer(c.marks, false)
-	g.layer(c.marks, true)
-	g.faultNumbers(c.marks)
-}
-
-// layer draws either the points or everything else, kind after kind: no bar hides a point.
-func (g geometry) layer(marks []mark, points bool) {
-	for k := range kind(kinds) {
-		if (looks[k].glyph != nil) != points {
+// drawWaits fades the compressed parts of the axis, and says how long they are.
+func (l lanes) drawWaits() {
+	y, style := l.bottom(), textStyle(smallText)
+	style.XAlign = draw.XCenter
+	for _, s := range l.axis {
+		if !s.compressed {
 			continue
 		}
-		for _, m := range marks {
-			if m.kind == k {
-				g.mark(m)
+		l.box(veil, s.left, s.right, y, l.top)
+		for _, x := range []vg.Length{s.left, s.right} {
+			l.area.StrokeLine2(breakLine, x, y-4, x, l.top)
+		}
+		l.text(style, (s.left+s.right)/2, y-9, fmt.Sprintf("%.0f s", s.to-s.from))
+		l.text(style, (s.left+s.right)/2, y-17, "compressed")
+	}
+}
+
+// drawMarks draws bars before points, so that no bar hides a point.
+func (l lanes) drawMarks() {
+	for _, points := range []bool{false, true} {
+		for k := range kind(kinds) {
+			if (looks[k].glyph != nil) == points {
+				l.drawKind(k)
 			}
 		}
 	}
 }
 
-// geometry places marks on a canvas.
-type geometry struct {
-	area draw.Canvas
-	x    func(clock.Instant) vg.Length
-	y    func(float64) vg.Length
-}
-
-// bands shades the whole height under each fault.
-func (g geometry) bands(marks []mark) {
-	for _, m := range marks {
-		if m.kind == fault {
-			g.box(shade, g.x(m.from), g.x(m.to), g.area.Min.Y, g.area.Max.Y)
-		}
+// drawKind leaves out each mark that would all but cover the one before it. A busy run has thousands of those.
+func (l lanes) drawKind(k kind) {
+	look := looks[k]
+	if (k == request || k == failed) && l.found[belief]+l.found[elected]+l.found[read]+l.found[accepted] == 0 {
+		look.offset = -3 // nothing else needs the middle of a client's row
 	}
-}
-
-func (g geometry) mark(m mark) {
-	l := looks[m.kind]
-	middle := -float64(m.row) + l.offset
-	switch {
-	case m.kind == healed:
-		g.area.StrokeLine2(healedLine, g.x(m.from), g.area.Min.Y, g.x(m.from), g.area.Max.Y)
-	case l.glyph != nil:
-		g.area.DrawGlyphNoClip(l.glyphStyle(), vg.Point{X: g.x(m.from), Y: g.y(middle)})
-	case l.height > 0:
-		g.box(l.color, g.x(m.from), g.x(m.to), g.y(middle-l.height/2), g.y(middle+l.height/2))
-	default:
-		g.area.StrokeLine2(hairline(l.color), g.x(m.from), g.y(middle-0.1), g.x(m.from), g.y(middle+0.1))
-	}
-}
-
-// box fills a rectangle that is at least visible: the shortest interval is an event too.
-func (g geometry) box(c color.Color, x0, x1, y0, y1 vg.Length) {
-	x1 = max(x1, x0+0.8)
-	g.area.FillPolygon(c, []vg.Point{{X: x0, Y: y0}, {X: x1, Y: y0}, {X: x1, Y: y1}, {X: x0, Y: y1}})
-}
-
-// faultNumbers writes which fault each bar is, counted from the first to begin, where
-// there is room for it.
-func (g geometry) faultNumbers(marks []mark) {
-	style := textStyle(8)
-	style.YAlign = -0.5
-	free := g.area.Min.X
-	n := 0
-	for _, m := range marks {
-		if m.kind != fault {
+	previous := slices.Repeat([][2]vg.Length{{-width, -width}}, len(l.rows))
+	for _, m := range l.marks {
+		if m.kind != k {
 			continue
 		}
-		n++
-		label := fmt.Sprint(n)
-		at := g.x(m.from) + 2
-		if at < free || at+style.Width(label) > g.area.Max.X {
+		left, right := l.axis.x(seconds(m.from)), l.axis.x(seconds(m.to))
+		if p := previous[m.row]; left >= p[0] && left < p[0]+look.spacing() && right < p[1]+look.spacing() {
 			continue
 		}
-		g.area.FillText(style, vg.Point{X: at, Y: g.y(-float64(m.row))}, label)
-		free = at + style.Width(label) + 2
+		previous[m.row] = [2]vg.Length{left, right}
+		y := l.middle(m.row) + look.offset
+		look.draw(l.geometry, left, right, y)
+		if style := textStyle(smallText); m.name != "" && style.Width(m.name)+2*gap < right-left {
+			l.text(style, left+gap, y, m.name)
+		}
 	}
 }

@@ -3,7 +3,6 @@ package plots
 import (
 	"fmt"
 	"image/color"
-	"slices"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/plotter"
@@ -108,6 +107,9 @@ func (a Axis) place(v float64) float64 {
 	return v
 }
 
+// crowd is the number of points above which a series has smaller ones.
+const crowd = 100
+
 func (g Graph) add(p *plot.Plot, s Series, nth int) error {
 	var at plotter.XYs
 	for _, x := range s.Points {
@@ -131,6 +133,9 @@ func (g Graph) add(p *plot.Plot, s Series, nth int) error {
 		return err
 	}
 	points.GlyphStyle = glyph(nth)
+	if len(at) > crowd {
+		points.Radius /= 2
+	}
 	p.Add(spans{g, s, nth}, points)
 	return nil
 }
@@ -259,16 +264,4 @@ func (k key) draw(area draw.Canvas, left, top vg.Length) {
 		}
 		area.FillText(style, vg.Point{X: x + swatch + 4, Y: y}, shown(s.Name))
 	}
-}
-
-// evenlyOf keeps at most n points, evenly: more than that nobody can tell apart, and a file would be large.
-func evenlyOf(points []Point, n int) []Point {
-	if len(points) <= n {
-		return points
-	}
-	kept := make([]Point, 0, n)
-	for i := range n {
-		kept = append(kept, points[i*len(points)/n])
-	}
-	return slices.Clip(kept)
 }

@@ -1,82 +1,171 @@
 package plots
 
 import (
+	"fmt"
+	"math"
 	"slices"
-	"time"
+
+	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
-// maxPoints is how many of one series are drawn.
-const maxPoints = 1500
+const (
+	panelHeight  = 150 * vg.Length(1)
+	panelLeft    = 72 * vg.Length(1)
+	leastLatency = 0.1 // in milliseconds; a logarithmic axis has no 0
+)
 
-// Measures draws what a run was like for its clients, over virtual time and under its faults: how long answers took, by how
-// they came out; how many there were; and how far behind they were.
+// Measures draws the latency and the throughput of a run's requests below its faults, and for ZooKeeper how stale the
+// replies were.
 func Measures(o *outcome.Outcome, f Format) ([]byte, error) {
-	log, end := o.History, seconds(lastInstant(o))
-	if log == nil {
-		log = &history.Log{}
+	log, end := logOf(o), lastInstant(o)
+	requests, faults := requestsOf(log.Ops), faultsOf(log, end)
+	axis := measuredTime(requests, faults, seconds(end))
+	axis.spread(panelLeft, width-edge)
+	graphs := []Graph{
+		{Y: Axis{Label: "latency (ms)", Log: true, Least: leastLatency}, Series: latencies(requests, axis, seconds(end))},
+		{Y: Axis{Label: "throughput (1/s)"}, Series: throughput(requests, axis)},
 	}
-	time, drawn := Axis{Most: end}, collect(o)
-	var shaded [][2]float64
-	for _, m := range drawn.marks {
-		if m.kind == fault {
-			shaded = append(shaded, [2]float64{seconds(m.from), seconds(m.to)})
+	if behind := staleness(log, axis); len(behind) > 0 && !(reports.Finding{Outcome: o}).Custom() {
+		graphs = append(graphs, Graph{Y: Axis{Label: "transactions behind", Most: mostBehind(behind)}, Series: behind})
+	}
+	panels, err := panelsOf(graphs, faults, axis)
+	if err != nil {
+		return nil, err
+	}
+	strip := newFaultStrip(faults, axis)
+	return f.paint(width, headerHeight+strip.height()+panelHeight*vg.Length(len(panels))+4, func(area draw.Canvas) {
+		g := geometry{area}
+		top := g.header(runTitle(o), summary(requests)+" "+extent(axis, seconds(end), strip))
+		strip.draw(g, axis, top)
+		top -= strip.height()
+		for i, p := range panels {
+			graphs[i].key(width).draw(area, axis.left(), top)
+			drawPanel(p, area, axis, top-panelHeight, top-lineHeight-2)
+			top -= panelHeight
 		}
-	}
-	latency := Graph{Title: heading(o, drawn) + ". Latency of replies; faults are shaded", X: time, Y: Axis{Label: "latency (ms)", Log: true, Least: 0.1}, Series: latencies(log.Ops)}
-	rate := Graph{Title: "Throughput", X: time, Y: Axis{Label: "replies (1/s)"}, Series: throughput(log.Ops, end)}
-	behind := Graph{Title: "Staleness", X: time, Y: Axis{Label: "transactions"}, Series: staleness(log)}
-	behind.X.Label = "virtual time (s)"
-	latency.Shades, rate.Shades, behind.Shades = shaded, shaded, shaded
-	if (reports.Finding{Outcome: o}).Custom() { // it has no zxids by which to measure staleness
-		rate.X.Label = behind.X.Label
-		return Graphs(f, 2.2, []Graph{latency}, []Graph{rate})
-	}
-	return Graphs(f, 2.2, []Graph{latency}, []Graph{rate}, []Graph{behind})
+	})
 }
 
-// asked reports whether an operation is a request to the service, rather than what a recipe made of some.
-func asked(op *history.Op) bool { return op.Kind == history.Wire || op.Kind == history.Operation }
+func panelsOf(graphs []Graph, faults []faultBar, a timeAxis) (all []*plot.Plot, err error) {
+	for _, g := range graphs {
+		g.X = Axis{Least: a.from(), Most: a.to()}
+		for _, f := range faults {
+			g.Shades = append(g.Shades, [2]float64{f.from, f.to})
+		}
+		p, err := g.plot()
+		if err != nil {
+			return nil, err
+		}
+		p.X.Tick.Marker = plot.ConstantTicks(a.ticks())
+		all = append(all, p)
+	}
+	all[len(all)-1].X.Label.Text = timeLabel
+	return all, nil
+}
 
-// latencies has a series for each way in which a request can come out.
-func latencies(ops []history.Op) []Series {
-	all := []Series{{Name: "done"}, {Name: "refused"}, {Name: "outcome unknown"}}
-	for i := range ops {
-		op, way := &ops[i], 0
-		if !asked(op) || op.Return == 0 {
+// drawPanel draws a plot so that its data lines up with a time axis.
+func drawPanel(p *plot.Plot, area draw.Canvas, a timeAxis, bottom, top vg.Length) {
+	label := textStyle(10)
+	label.Rotation, label.XAlign = math.Pi/2, draw.XCenter
+	geometry{area}.text(label, edge+6, (bottom+top)/2+12, p.Y.Label.Text)
+	p.Y.Label.Text = "" // on a logarithmic axis, gonum would reserve room for it above the data
+	area.Min.Y, area.Max.Y = bottom, top
+	data := p.DataCanvas(area)
+	p.Draw(draw.Crop(area, a.left()-data.Min.X, a.right()-data.Max.X, 0, 0))
+}
+
+// measuredTime covers the faults, the requests that did not end well, and the recovery from those. A run may go on for
+// many times as long.
+func measuredTime(requests []*history.Op, faults []faultBar, end float64) timeAxis {
+	trouble, activity := 0.0, lastActivity(requests)
+	for _, f := range faults {
+		trouble = max(trouble, f.to)
+	}
+	for _, op := range requests {
+		if op.Return != 0 && op.Status != history.OK && op.Code == 0 {
+			trouble = max(trouble, seconds(op.ReturnAt))
+		}
+	}
+	if trouble > 0 {
+		activity = max(trouble, min(activity, trouble+longWait))
+	}
+	if activity > 0 {
+		end = min(end, activity*1.02)
+	}
+	return timeAxis{{to: end}}
+}
+
+// summary counts the requests of the whole run, and gives quantiles of the latency of those that succeeded.
+func summary(requests []*history.Op) string {
+	if len(requests) == 0 {
+		return "No request was recorded: that takes a workload, or a client that records its operations."
+	}
+	var took []float64
+	for _, op := range requests {
+		if endingOf(op) == endedOK {
+			took = append(took, 1000*(seconds(op.ReturnAt)-seconds(op.CallAt)))
+		}
+	}
+	s := fmt.Sprintf("Requests: %d, ok: %d.", len(requests), len(took))
+	if n := len(took); n > 0 {
+		slices.Sort(took)
+		s += fmt.Sprintf(" Their latency: median %.1f ms, p99 %.1f ms, max %.1f ms.", took[n/2], took[n*99/100], took[n-1])
+	}
+	return s
+}
+
+// latencies has a point where each request was sent. One that was never answered lasts until the end of the run.
+func latencies(requests []*history.Op, a timeAxis, end float64) []Series {
+	var points [neverEnded + 1][]Point
+	for _, op := range requests {
+		ending, sent, ended := endingOf(op), seconds(op.CallAt), seconds(op.ReturnAt)
+		if ending == neverEnded {
+			ended = end
+		}
+		points[ending] = append(points[ending], Point{X: sent, Y: 1000 * (ended - sent)})
+	}
+	for i := range points {
+		points[i] = distinct(points[i], a)
+	}
+	return bySeries(points, false)
+}
+
+// distinct keeps one of the points on the axis that would cover each other. Unlike sampling, that keeps every outlier.
+func distinct(points []Point, a timeAxis) []Point {
+	const cellWidth, cellsPerDecade = 3, 10
+	taken := map[[2]int]bool{}
+	return slices.DeleteFunc(points, func(p Point) bool {
+		cell := [2]int{int(a.x(p.X) / cellWidth), int(cellsPerDecade * math.Log10(max(1, p.Y/leastLatency)))}
+		if taken[cell] || !a.shows(p.X, p.X) {
+			return true
+		}
+		taken[cell] = true
+		return false
+	})
+}
+
+// throughput counts the requests that ended in each of some equal parts of an axis, which begins at 0.
+func throughput(requests []*history.Op, a timeAxis) []Series {
+	parts := min(max(len(requests)/8, 20), 60) // few requests in a part would give noise
+	step := a.to() / float64(parts)
+	var points [neverEnded + 1][]Point
+	for _, op := range requests {
+		ending, at := endingOf(op), seconds(op.ReturnAt)
+		if ending == neverEnded || !a.shows(at, at) {
 			continue
 		}
-		switch {
-		case op.Status == history.Unknown:
-			way = 2
-		case op.Status == history.Fail || op.Code != 0:
-			way = 1
+		for i := len(points[ending]); i <= parts; i++ {
+			points[ending] = append(points[ending], Point{X: step * float64(i)})
 		}
-		took := float64(op.ReturnAt.Sub(op.CallAt)) / float64(time.Millisecond)
-		all[way].Points = append(all[way].Points, Point{X: seconds(op.CallAt), Y: took})
+		line := points[ending]
+		line[min(int(at/step), parts-1)].Y += 1 / step
+		line[parts].Y = line[parts-1].Y
 	}
-	for i := range all {
-		all[i].Points = evenlyOf(all[i].Points, maxPoints)
-	}
-	return slices.DeleteFunc(all, func(s Series) bool { return len(s.Points) == 0 })
-}
-
-// throughput counts answers in a hundred parts of the run.
-func throughput(ops []history.Op, end float64) []Series {
-	const parts = 100
-	var n [parts]int
-	for i := range ops {
-		if op := &ops[i]; asked(op) && op.Return != 0 && op.Status != history.Unknown {
-			n[min(max(int(seconds(op.ReturnAt)/end*parts), 0), parts-1)]++
-		}
-	}
-	line := Series{Line: true}
-	for i, n := range n {
-		line.Points = append(line.Points, Point{X: end * float64(i) / parts, Y: float64(n) * parts / end})
-	}
-	line.Points = append(line.Points, Point{X: end, Y: line.Points[parts-1].Y})
-	return []Series{line}
+	return bySeries(points, true)
 }

@@ -13,6 +13,8 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+var oneSecond = timeAxis{{to: 1, right: 600}}
+
 func TestMeasures(t *testing.T) {
 	slowtest.Mark(t)
 	for _, o := range []*outcome.Outcome{busyRun(), {}, {History: &history.Log{}}} {
@@ -48,7 +50,7 @@ func TestStaleness(t *testing.T) {
 	require.Equal(t, []Series{
 		{Name: "client A", Points: []Point{{X: 0.025}, {X: 0.035, Y: 1}, {X: 0.1, Y: 2}}},
 		{Name: "client B", Points: []Point{{X: 0.1}}},
-	}, staleness(l))
+	}, staleness(l, oneSecond))
 }
 
 func TestLatenciesByOutcome(t *testing.T) {
@@ -57,5 +59,33 @@ func TestLatenciesByOutcome(t *testing.T) {
 	done(l, 10, 12, history.Op{Kind: history.Wire, Status: history.OK, Code: -101})
 	done(l, 10, 19, history.Op{Kind: history.Wire, Status: history.Unknown})
 	done(l, 10, 0, history.Op{Kind: history.Wire})
-	require.Equal(t, []Series{{Name: "done", Points: []Point{{Y: 5}}}, {Name: "refused", Points: []Point{{X: 0.01, Y: 2}}}, {Name: "outcome unknown", Points: []Point{{X: 0.01, Y: 9}}}}, latencies(l.Ops))
+	got := latencies(requestsOf(l.Ops), oneSecond, 1)
+	for ending, want := range []float64{endedOK: 5, endedInError: 2, endedUnknown: 9, neverEnded: 990} {
+		require.Len(t, got[ending].Points, 1)
+		require.InDelta(t, want, got[ending].Points[0].Y, 1e-6)
+	}
+}
+
+func TestEveryWorkloadIsMeasured(t *testing.T) {
+	for _, k := range []history.Kind{"register.read", "register.cas", "a user's kind", history.Operation, history.Acquire, history.Probe} {
+		l := &history.Log{}
+		done(l, 0, 5, history.Op{Kind: k, Status: history.OK})
+		done(l, 6, 6, history.Op{Kind: history.Note, Status: history.OK})
+		require.Len(t, latencies(requestsOf(l.Ops), oneSecond, 1)[endedOK].Points, 1, k)
+		line := throughput(requestsOf(l.Ops), oneSecond)[endedOK].Points
+		require.InDelta(t, 1, line[0].Y*line[1].X, 1e-9, "%s: the area is the number of requests", k)
+	}
+}
+
+func TestACallAndItsRequestCountOnce(t *testing.T) {
+	ops := []history.Op{{Client: 1, Kind: history.Acquire}, {Client: 1, Kind: history.Call}, {Client: 1, Kind: history.Wire}}
+	require.Equal(t, []*history.Op{&ops[2]}, requestsOf(ops))
+	ops[1].Client, ops[2].Client = 0, 0
+	require.Equal(t, []*history.Op{&ops[0]}, requestsOf(ops), "the probe does not displace the clients")
+}
+
+func TestThinningKeepsAnOutlier(t *testing.T) {
+	points := make([]Point, 10_000)
+	points[4321].Y = 500
+	require.Equal(t, []Point{{}, {Y: 500}}, distinct(points, oneSecond))
 }

@@ -13,18 +13,19 @@ type kind uint8
 
 const (
 	request kind = iota
+	failed
 	running
 	session
 	read
 	leading
 	belief
+	elected
 	accepted
 	unanswered
 	refused
 	phantom
-	fault
-	healed
-	kinds = int(healed) + 1
+	expiry
+	kinds = int(expiry) + 1
 )
 
 // The palette of Okabe and Ito, which colour-blind readers can tell apart. Shapes differ too.
@@ -37,40 +38,68 @@ var (
 	vermillion = color.NRGBA{R: 213, G: 94, B: 0, A: 255}
 	purple     = color.NRGBA{R: 204, G: 121, B: 167, A: 255}
 	grey       = color.NRGBA{R: 190, G: 190, B: 190, A: 255}
-	shade      = color.NRGBA{R: 230, G: 159, B: 0, A: 48}
 )
 
-// look is the style of a kind. Bars have a height, points a glyph, ticks neither.
+// Backgrounds and lesser text. The shade is opaque, so that faults which overlap do not darken a plot.
+var (
+	amber = color.NRGBA{R: 242, G: 190, B: 75, A: 255}
+	shade = color.NRGBA{R: 252, G: 241, B: 217, A: 255}
+	slate = color.NRGBA{R: 85, G: 92, B: 100, A: 255}
+	mist  = color.NRGBA{R: 228, G: 228, B: 228, A: 255}
+	veil  = color.NRGBA{R: 245, G: 245, B: 245, A: 180}
+)
+
+// look is the style of a kind. A bar has a height and a point a glyph. A request has neither: it is a tick, with a line
+// until its end.
 type look struct {
 	label  string
 	color  color.Color
-	height float64 // of a bar, in rows
-	offset float64 // of the mark's middle above the row's, in rows
+	height vg.Length
+	offset vg.Length // of the mark's middle above the row's
 	glyph  draw.GlyphDrawer
+	radius vg.Length
 }
 
 var looks = [kinds]look{
-	request:    {label: "request sent", color: black, offset: -0.34},
-	running:    {label: "server runs", color: grey, height: 0.25},
-	session:    {label: "its session exists", color: black, offset: 0.3, height: 0.06},
-	leading:    {label: "server leads", color: green, height: 0.5},
-	belief:     {label: "believes that it holds the lock", color: sky, height: 0.42},
-	read:       {label: "reads", color: black, glyph: draw.RingGlyph{}},
-	accepted:   {label: "write accepted", color: blue, glyph: draw.CircleGlyph{}},
-	unanswered: {label: "write unanswered", color: black, glyph: draw.SquareGlyph{}},
-	refused:    {label: "write refused", color: vermillion, glyph: boldCross{}},
-	phantom:    {label: "phantom grant", color: purple, glyph: draw.PyramidGlyph{}},
-	fault:      {label: "fault", color: orange, height: 0.5},
-	healed:     {label: "healed", color: green},
+	request:    {label: "request, until its reply", color: slate, offset: -10.5},
+	failed:     {label: "request that fails or has no reply", color: vermillion, offset: -10.5},
+	running:    {label: "server runs", color: grey, height: 5},
+	session:    {label: "session", color: black, offset: 8.5, height: 1},
+	leading:    {label: "server leads", color: green, height: 10},
+	belief:     {label: "believes that it holds the lock", color: sky, height: 12},
+	elected:    {label: "believes that it leads", color: sky, height: 12},
+	read:       {label: "read", color: black, glyph: draw.RingGlyph{}, radius: 2.2},
+	accepted:   {label: "write", color: blue, glyph: draw.CircleGlyph{}, radius: 2.4},
+	unanswered: {label: "write unanswered", color: black, glyph: draw.SquareGlyph{}, radius: 3},
+	refused:    {label: "write refused", color: vermillion, glyph: boldCross{}, radius: 3},
+	phantom:    {label: "phantom grant", color: purple, glyph: draw.PyramidGlyph{}, radius: 4},
+	expiry:     {label: "session expires", color: black, offset: 8.5, glyph: boldCross{}, radius: 2.5},
 }
 
-const glyphRadius = 3.5 * vg.Length(1)
-
-func (l look) glyphStyle() draw.GlyphStyle {
-	return draw.GlyphStyle{Color: l.color, Radius: glyphRadius, Shape: l.glyph}
+// spacing is the least distance at which two marks can be told apart.
+func (l look) spacing() vg.Length {
+	if l.glyph != nil {
+		return 6
+	}
+	return 1.5
 }
 
-var healedLine = draw.LineStyle{Color: green, Width: 1.5, Dashes: []vg.Length{5, 3}}
+func (l look) draw(g geometry, left, right, y vg.Length) {
+	switch {
+	case l.glyph != nil:
+		g.area.DrawGlyphNoClip(draw.GlyphStyle{Color: l.color, Radius: l.radius, Shape: l.glyph}, vg.Point{X: (left + right) / 2, Y: y})
+	case l.height > 0:
+		g.box(l.color, left, right, y-l.height/2, y+l.height/2)
+	default:
+		line := draw.LineStyle{Color: l.color, Width: 0.6}
+		g.area.StrokeLines(line, []vg.Point{{X: left, Y: y + 3}, {X: left, Y: y - 1.5}, {X: right, Y: y - 1.5}})
+	}
+}
+
+var (
+	violationLine = draw.LineStyle{Color: vermillion, Width: 1.1}
+	breakLine     = draw.LineStyle{Color: slate, Width: 0.7, Dashes: []vg.Length{3, 2}}
+)
 
 func hairline(c color.Color) draw.LineStyle { return draw.LineStyle{Color: c, Width: 0.5} }
 

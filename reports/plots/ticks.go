@@ -12,8 +12,10 @@ func tick(at float64) plot.Tick {
 }
 
 // evenTicks are one, two or five times a power of ten apart. Those of gonum may be as few as two.
-func evenTicks(from, to float64) (all []plot.Tick) {
-	const most = 7
+func evenTicks(from, to float64) []plot.Tick { return roundTicks(from, to, 7) }
+
+// roundTicks divides a range into at most so many such parts.
+func roundTicks(from, to, most float64) (all []plot.Tick) {
 	unit := math.Pow(10, math.Floor(math.Log10((to-from)/most)))
 	step := 10 * unit
 	for _, times := range []float64{5, 2, 1} {

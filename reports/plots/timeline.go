@@ -9,32 +9,67 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // Sizes of the drawing. Its height grows with the number of rows.
 const (
-	width     = 10 * vg.Inch
-	rowHeight = 26 * vg.Length(1) // points
-	margins   = 70 * vg.Length(1)
-	pngDPI    = 144
+	width      = 10 * vg.Inch
+	rowHeight  = 38 * vg.Length(1) // points
+	axisHeight = 36 * vg.Length(1)
+	pngDPI     = 144
 )
 
-// Timeline draws the run, in SVG with its fonts embedded: virtual time to the right, one
-// row for each client and server, faults as shaded bands. An outcome without a history
-// gives empty axes.
+const timeLabel = "virtual time (s)"
+
+// Timeline is TimelineOf for the first finding of a run, or for the run itself if it has none.
 func Timeline(o *outcome.Outcome, f Format) ([]byte, error) {
-	c := collect(o)
-	l := newLegend(c, width)
-	return f.paint(width, margins+l.height()+rowHeight*vg.Length(len(c.rows)), func(area draw.Canvas) {
-		c.draw(draw.Crop(area, 0, -10, 0, -l.height()), heading(o, c))
-		l.draw(area)
+	finding := reports.Finding{Outcome: o}
+	if all := o.Findings(); len(all) > 0 {
+		finding.Finding = all[0]
+	}
+	return TimelineOf(finding, f)
+}
+
+// TimelineOf draws the time that leads to a finding: the faults by name, a row for each host, and the steps that violate
+// the rule, with the numbers that they have in the report. An outcome without a history gives empty axes.
+func TimelineOf(finding reports.Finding, f Format) ([]byte, error) {
+	v := violationOf(finding)
+	c := collect(finding.Outcome, v)
+	strip, key := newFaultStrip(c.faults, c.axis), newLegend(c)
+	title, subtitle := runTitle(finding.Outcome), extent(c.axis, seconds(c.end), strip)
+	if finding.Finding.Rule != "" {
+		title, subtitle = finding.Label(), shownUpTo(finding.Origin(), 80)+". "+subtitle
+	}
+	if c.hiddenRows > 0 {
+		subtitle += fmt.Sprintf(" Hosts not shown: %d.", c.hiddenRows)
+	}
+	below := axisHeight + key.height() + v.captionHeight() + 6
+	return f.paint(width, headerHeight+strip.height()+rowHeight*vg.Length(len(c.rows))+below, func(area draw.Canvas) {
+		g := geometry{area}
+		top := g.header(title, subtitle)
+		l := lanes{g, c, top - strip.height()}
+		l.drawRows()
+		l.drawAxis()
+		l.drawMarks()
+		l.drawWaits()
+		v.drawLine(g, c.axis, l.bottom(), top)
+		strip.draw(g, c.axis, top)
+		v.drawPins(g, c.axis, l.middleOf)
+		key.draw(g, l.bottom()-axisHeight)
+		v.drawCaption(g, l.bottom()-axisHeight-key.height())
 	})
 }
 
-func heading(o *outcome.Outcome, c *chart) string {
-	s := fmt.Sprintf("%s, seed %s: %s", shown(o.Scenario), shown(o.Seed), o.Verdict)
-	if c.hiddenRows > 0 {
-		s += fmt.Sprintf(" (%d rows not shown)", c.hiddenRows)
+func runTitle(o *outcome.Outcome) string {
+	return fmt.Sprintf("%s, seed %s: %s", shown(o.Scenario), shown(o.Seed), o.Verdict)
+}
+
+// extent says which part of the run a plot shows.
+func extent(a timeAxis, end float64, strip faultStrip) string {
+	s := fmt.Sprintf("Shown: %.2f to %.2f s of %.2f s.", a.from(), min(a.to(), end), end)
+	if strip.hidden > 0 {
+		s += fmt.Sprintf(" Faults not shown: %d.", strip.hidden)
 	}
 	return s
 }

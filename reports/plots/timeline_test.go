@@ -60,10 +60,16 @@ func busyRun() *outcome.Outcome {
 	l.Fact(history.Fact{At: ms(11000), Server: 2, Kind: history.Stopped, Note: "killed"})
 	l.Fact(history.Fact{At: ms(12500), Server: 3, Kind: history.Role, Note: "leading"})
 	l.Fact(history.Fact{At: ms(15000), Server: 2, Kind: history.Started})
+	done(l, 15000, 16000, history.Op{Client: 1, Kind: history.Wire, Status: history.Unknown})
+	l.Fact(history.Fact{At: ms(16000), Client: 3, Kind: history.DeclaredLeader, Path: "/e"})
+	l.Fact(history.Fact{At: ms(16500), Client: 3, Kind: history.DeclaredNotLeader, Path: "/e"})
+	l.Fact(history.Fact{At: ms(17000), Server: 2, Kind: history.SessionExpired, Session: 7})
 	l.Fact(history.Fact{At: ms(17000), Server: 2, Kind: history.SessionClosed, Session: 7})
 	l.Fact(history.Fact{At: ms(22000), Kind: history.Healed})
 	return &outcome.Outcome{Scenario: "zk-lock", Seed: "42", Verdict: outcome.Fail, VirtualNS: int64(30 * time.Second), History: l}
 }
+
+func chartOf(o *outcome.Outcome) *chart { return collect(o, violation{}) }
 
 func svgOf(t require.TestingT, o *outcome.Outcome) string {
 	b, err := Timeline(o, SVG)
@@ -113,7 +119,7 @@ func TestTimelineWithoutEvidence(t *testing.T) {
 			svg := svgOf(t, o)
 			wellFormed(t, svg)
 			require.Contains(t, svg, "virtual time (s)")
-			require.NotContains(t, svg, "request sent", "nothing is explained that is not there")
+			require.NotContains(t, svg, looks[request].label, "nothing is explained that is not there")
 			b, err := Timeline(o, PNG)
 			require.NoError(t, err)
 			_, err = png.Decode(bytes.NewReader(b))
@@ -154,10 +160,10 @@ func TestMarksAreCappedAndSaidSo(t *testing.T) {
 	for i := range 20_000 {
 		done(o.History, i, i, history.Op{Client: 1, Kind: history.Wire, Status: history.OK})
 	}
-	c := collect(o)
+	c := chartOf(o)
 	require.Len(t, c.marks, maxMarks)
 	require.Equal(t, c.found[refused], c.kept[refused], "what tells most is kept")
-	require.Contains(t, svgOf(t, o), fmt.Sprintf("request sent (%d of 20060 drawn)", c.kept[request]))
+	require.Contains(t, svgOf(t, o), fmt.Sprintf("its reply (%d of %d drawn)", c.kept[request], c.found[request]))
 }
 
 func TestRowsAreCappedAndSaidSo(t *testing.T) {
@@ -166,9 +172,9 @@ func TestRowsAreCappedAndSaidSo(t *testing.T) {
 		done(l, i, i, history.Op{Client: i + 1, Kind: history.Wire, Status: history.OK})
 	}
 	o := &outcome.Outcome{History: l}
-	require.Len(t, collect(o).rows, maxRows)
-	require.Contains(t, svgOf(t, o), "(61 rows not shown)")
-	require.Equal(t, maxRows-1, collect(o).found[request])
+	require.Len(t, chartOf(o).rows, maxRows)
+	require.Contains(t, svgOf(t, o), "Hosts not shown: 60.")
+	require.Equal(t, maxRows, chartOf(o).found[request])
 }
 
 // of returns the intervals of a kind.
@@ -182,17 +188,17 @@ func of(c *chart, k kind) (all [][2]clock.Instant) {
 }
 
 func TestIntervals(t *testing.T) {
-	c := collect(busyRun())
+	c := chartOf(busyRun())
 	for k, want := range map[kind][][2]clock.Instant{
 		belief:  {{ms(2100), ms(8410)}, {ms(6400), ms(6900)}, {ms(9000), ms(10000)}, {ms(12000), ms(14000)}},
-		fault:   {{ms(2110), ms(8400)}, {ms(11000), ms(22000)}},
+		elected: {{ms(16000), ms(16500)}},
 		session: {{ms(200), ms(17000)}},
-		healed:  {{ms(22000), ms(22000)}},
 		running: {{0, ms(30000)}, {0, ms(11000)}, {0, ms(30000)}, {ms(15000), ms(30000)}},
 		leading: {{ms(400), ms(11000)}, {ms(12500), ms(30000)}},
 	} {
 		require.ElementsMatch(t, want, of(c, k), looks[k].label)
 	}
+	require.Equal(t, []float64{8.4, 22}, []float64{c.faults[0].to, c.faults[1].to}, "healing ends the second")
 	require.Len(t, of(c, accepted), 2)
 	require.Len(t, of(c, refused), 1)
 	require.Len(t, of(c, unanswered), 1)
@@ -204,7 +210,7 @@ func TestABeliefThatIsNeverReleasedLastsToTheEnd(t *testing.T) {
 	done(l, 1, 2, history.Op{Client: 1, Kind: history.Acquire, Status: history.OK})
 	done(l, 5, 5, history.Op{Client: 2, Kind: history.Acquire, Status: history.Fail})
 	done(l, 9, 9, history.Op{Client: 2, Kind: history.Wire, Status: history.OK})
-	require.Equal(t, [][2]clock.Instant{{ms(2), ms(9)}}, of(collect(&outcome.Outcome{History: l}), belief))
+	require.Equal(t, [][2]clock.Instant{{ms(2), ms(9)}}, of(chartOf(&outcome.Outcome{History: l}), belief))
 }
 
 func TestABeliefEndsWithTheLifeThatHeldIt(t *testing.T) {
@@ -214,7 +220,7 @@ func TestABeliefEndsWithTheLifeThatHeldIt(t *testing.T) {
 	l.Fact(history.Fact{Kind: history.ClientStopped, Client: 1, At: ms(4)})
 	done(l, 8, 9, history.Op{Client: 1, Kind: history.Acquire, Status: history.OK})
 	l.Fact(history.Fact{Kind: history.ClientStopped, Client: 1, At: ms(11)})
-	require.Equal(t, [][2]clock.Instant{{ms(2), ms(4)}, {ms(9), ms(11)}}, of(collect(&outcome.Outcome{History: l}), belief))
+	require.Equal(t, [][2]clock.Instant{{ms(2), ms(4)}, {ms(9), ms(11)}}, of(chartOf(&outcome.Outcome{History: l}), belief))
 }
 
 func TestFaultsOfOneNameAreAllPaired(t *testing.T) {
@@ -222,5 +228,23 @@ func TestFaultsOfOneNameAreAllPaired(t *testing.T) {
 	for i, k := range []history.FactKind{history.FaultOff, history.FaultOn, history.FaultOn, history.FaultOff, history.FaultOff} {
 		l.Fact(history.Fact{At: ms(i), Kind: k, Note: "slow"})
 	}
-	require.Equal(t, [][2]clock.Instant{{ms(1), ms(3)}, {ms(2), ms(4)}}, of(collect(&outcome.Outcome{History: l}), fault))
+	f := faultsOf(l, ms(9))
+	require.Equal(t, []float64{0.001, 0.003, 0.002, 0.004}, []float64{f[0].from, f[0].to, f[1].from, f[1].to})
+}
+
+func TestTheWaitForARetransmissionIsShown(t *testing.T) {
+	l := &history.Log{}
+	for i, k := range []history.FactKind{history.BackoffBegan, history.BackoffBegan, history.BackoffEnded} {
+		l.Fact(history.Fact{At: ms(1000 * (i + 1)), Kind: k})
+	}
+	require.Equal(t, []faultBar{{name: "TCP waits to retransmit", from: 1, to: 3}}, faultsOf(l, ms(9000)))
+}
+
+func TestEachLockHasItsOwnBelief(t *testing.T) {
+	l := &history.Log{}
+	done(l, 1, 2, history.Op{Client: 1, Kind: history.Acquire, Name: "a", Status: history.OK})
+	done(l, 3, 4, history.Op{Client: 1, Kind: history.Acquire, Name: "b", Status: history.OK})
+	done(l, 5, 6, history.Op{Client: 1, Kind: history.Release, Name: "b", Status: history.OK})
+	done(l, 7, 8, history.Op{Client: 1, Kind: history.Lost, Name: "a", Status: history.OK})
+	require.Equal(t, [][2]clock.Instant{{ms(4), ms(5)}, {ms(2), ms(7)}}, of(chartOf(&outcome.Outcome{History: l}), belief))
 }

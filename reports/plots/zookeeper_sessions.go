@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// sessions draws the interval in which each client's session was open on the servers.
+// sessions draws the interval in which each client's session was open on the servers, and its expiry.
 func (b *builder) sessions(log *history.Log) {
 	there, owner, seen := newIntervals[wire.SessionID](), reports.Owners(log.Ops), map[wire.SessionID]bool{}
 	for i := range log.Facts {
@@ -16,6 +16,10 @@ func (b *builder) sessions(log *history.Log) {
 				there.begin(f.Session, f.At)
 			}
 			seen[f.Session] = true
+		case history.SessionExpired:
+			if client, known := owner[f.Session]; known {
+				b.add(expiry, sourceOf(client), f.At, f.At)
+			}
 		case history.SessionClosed:
 			there.end(f.Session, f.At)
 		}
@@ -23,7 +27,7 @@ func (b *builder) sessions(log *history.Log) {
 	there.endAll(b.end)
 	for _, s := range there.all {
 		if client, known := owner[s.key]; known {
-			b.add(session, source{1, client}, s.from, s.to)
+			b.add(session, sourceOf(client), s.from, s.to)
 		}
 	}
 }

@@ -11,13 +11,13 @@ import (
 )
 
 // staleness has a series for each client: at each reply, how many committed transactions the client has not seen.
-func staleness(log *history.Log) []Series {
+func staleness(log *history.Log, a timeAxis) []Series {
 	committed := commits(log.Facts)
 	var all []Series
 	rows := map[int]int{}
 	for i := range log.Ops {
 		op := &log.Ops[i]
-		if !asked(op) || op.Return == 0 || op.Zxid <= 0 {
+		if op.Kind != history.Wire || op.Return == 0 || op.Zxid <= 0 {
 			continue
 		}
 		row, known := rows[op.Client]
@@ -30,9 +30,20 @@ func staleness(log *history.Log) []Series {
 	}
 	slices.SortFunc(all, func(a, b Series) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range all {
-		all[i].Points = evenlyOf(all[i].Points, maxPoints/5)
+		all[i].Points = distinct(all[i].Points, a)
 	}
 	return all[:min(len(all), len(inks))]
+}
+
+// mostBehind returns the top of the axis, which is high enough for its ticks to be whole numbers.
+func mostBehind(all []Series) float64 {
+	most := 4.0
+	for _, s := range all {
+		for _, p := range s.Points {
+			most = max(most, p.Y)
+		}
+	}
+	return most * 1.05
 }
 
 // commitment is when a transaction was committed.

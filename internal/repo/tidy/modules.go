@@ -25,7 +25,13 @@ var Lights = []Light{
 	{"client/zk", []string{"github.com/go-zookeeper/zk"}, "is that library under the interface"},
 	{"client/...", nil, "production code may use the client"},
 	{"recipes/...", nil, "production code may use the recipes"},
-	{"zootest", []string{porcupine}, "a user's go test builds the checkers; the client under test is the user's, in any version or fork"},
+	{"zootest", append([]string{porcupine}, gonumPlot...), "checks and draws; the client under test is the user's, in any version or fork"},
+}
+
+// gonumPlot is that module, and those that it needs.
+var gonumPlot = []string{
+	"gonum.org/v1/plot", "codeberg.org/go-fonts/liberation", "codeberg.org/go-latex/latex", "codeberg.org/go-pdf/fpdf",
+	"git.sr.ht/~sbinet/gg", "github.com/ajstarks/svgo", "github.com/golang/freetype", "golang.org/x/image", "golang.org/x/text",
 }
 
 // checkModules complains about third-party modules that a light package pulls in.

@@ -58,6 +58,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"scenarios/worker", "runs seeds in child processes and measures real time"},
 	{"scenarios/campaign", "keeps workers busy, in real time, and writes files; takes outcomes in the order of seeds"},
 	{"internal/cli/progress", "copies a file to a terminal, in real time"},
+	{"internal/cli/reportdir", "writes files"},
 	{"internal/cli/self", "looks at its own executable, and asks the go command"},
 	{"internal/cli/codecov", "reads the runtime's coverage counters and source files, and asks the go command"},
 	{"internal/cli/cmdline", "converts this machine's file names"},

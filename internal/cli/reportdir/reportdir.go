@@ -1,0 +1,68 @@
+package reportdir
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/plots"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// The files of the plots, without their extensions.
+const Timeline, Measures = "timeline", "measures"
+
+// Plots writes both plots of a finding, as SVG and PNG.
+func Plots(dir string, f reports.Finding) error {
+	for _, format := range []plots.Format{plots.SVG, plots.PNG} {
+		timeline, err := plots.TimelineOf(f, format)
+		if err != nil {
+			return err
+		}
+		measures, err := plots.Measures(f.Outcome, format)
+		if err != nil {
+			return err
+		}
+		err = cmp.Or(
+			campaign.WriteFile(filepath.Join(dir, Timeline+"."+string(format)), timeline),
+			campaign.WriteFile(filepath.Join(dir, Measures+"."+string(format)), measures),
+		)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Run writes the plan, the outcome, the reports and the plots of one run, whatever its verdict. Command repeats the run.
+func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) error {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+	if err := campaign.WriteFile(filepath.Join(dir, campaign.PlanFile), append(o.Plan, '\n')); err != nil {
+		return err
+	}
+	if err := campaign.SaveOutcome(dir, o); err != nil {
+		return err
+	}
+	f := reportOf(s, o, command)
+	return cmp.Or(campaign.Render(dir, f), Plots(dir, f))
+}
+
+// reportOf is about the chief finding of a run, if it has one.
+func reportOf(s *scenarios.Scenario, o *outcome.Outcome, command string) reports.Finding {
+	finding := outcome.Finding{Message: cmp.Or(o.Reason, declared.Seen(o.Recipes), "Every rule that was checked held.")}
+	if all := o.Findings(); len(all) > 0 {
+		finding = campaign.Telling(all)
+	}
+	plan, err := scenarios.ParsePlan(o.Plan)
+	if err != nil { // a worker that was lost returns none
+		return reports.Finding{Outcome: o, Finding: finding, Command: command}
+	}
+	found := campaign.Seen(s, plan, o, finding)
+	return found.Report(command)
+}

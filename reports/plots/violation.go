@@ -1,0 +1,184 @@
+package plots
+
+import (
+	"fmt"
+	"image/color"
+	"slices"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
+)
+
+const badgeRadius, pinHeight vg.Length = 6.5, 17
+
+// keyStep is a step of the report that violates the rule, or is the cause of that.
+type keyStep struct {
+	reports.Step
+	number int    // in the report
+	who    source // zero if it is no host's
+}
+
+// violation is what the plots show of a finding. It is empty for a run without one.
+type violation struct {
+	message  []string // in lines
+	steps    []keyStep
+	instants []float64 // that the time axis must cover
+}
+
+func violationOf(f reports.Finding) (v violation) {
+	if f.Finding.Rule == "" || f.Outcome.History == nil {
+		return v
+	}
+	log, story := f.Outcome.History, reports.Story(f)
+	v.message = wrapped(f.Finding.Message, textStyle(plainText), width-2*edge)
+	cause := []uint64{f.Finding.Cause}
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		if op.Call == f.Finding.Cause {
+			cause = append(cause, op.Return)
+		}
+		if op.Return == 0 && slices.Contains(f.Finding.Evidence, op.Call) { // that it never returns is part of the finding
+			v.instants = append(v.instants, seconds(lastInstant(f.Outcome)))
+		}
+	}
+	for i, s := range story {
+		if s.Contradiction || s.Pos != 0 && !s.Between && slices.Contains(cause, s.Pos) {
+			v.steps = append(v.steps, keyStep{s, i + 1, hostOf(s, log)})
+			v.instants = append(v.instants, seconds(s.At))
+		}
+	}
+	for _, s := range story {
+		if s.Fault || len(v.steps) < 2 { // a single event, such as a failed assertion, needs what led to it
+			v.instants = append(v.instants, seconds(s.At))
+		}
+	}
+	v.instants = append(v.instants, v.aftermath(log)...)
+	return v
+}
+
+// aftermath returns instants towards the ends of the faults that outlast the last step. A rule with a deadline is
+// violated by what does not happen in that time.
+func (v violation) aftermath(log *history.Log) (instants []float64) {
+	last, ok := v.last()
+	if !ok {
+		return nil
+	}
+	_, busy := splitGaps(slices.Sorted(slices.Values(v.instants)))
+	for _, s := range log.FaultSpans() {
+		if s.On.At <= last.At && last.At < s.End() {
+			instants = append(instants, min(seconds(s.End()), seconds(last.At)+busy/3))
+		}
+	}
+	return instants
+}
+
+// hostOf returns the host in whose row a step belongs. The end of a session belongs to its client.
+func hostOf(s reports.Step, log *history.Log) source {
+	switch s.Actor.Kind {
+	case actor.Client, actor.Probe:
+		return source{clientRank, s.Actor.Number}
+	case actor.Server:
+		return source{serverRank, s.Actor.Number}
+	}
+	i := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Seq == s.Pos })
+	if i < 0 || s.Actor.Kind != actor.Service {
+		return source{}
+	}
+	if client, known := reports.Owners(log.Ops)[log.Facts[i].Session]; known {
+		return sourceOf(client)
+	}
+	return source{serverRank, log.Facts[i].Server}
+}
+
+// last returns the step that completes the violation.
+func (v violation) last() (keyStep, bool) {
+	if len(v.steps) == 0 {
+		return keyStep{}, false
+	}
+	return v.steps[len(v.steps)-1], true
+}
+
+// drawLine marks the last step of the violation, with a label above top.
+func (v violation) drawLine(g geometry, a timeAxis, bottom, top vg.Length) {
+	s, ok := v.last()
+	if !ok {
+		return
+	}
+	x, label, style := a.x(seconds(s.At)), fmt.Sprintf("violation (step %d)", s.number), textStyle(plainText)
+	style.Color = vermillion
+	g.area.StrokeLine2(violationLine, x, bottom, x, top)
+	g.text(style, min(x-style.Width(label)/2, a.right()-style.Width(label)), top+7, label)
+}
+
+// drawPins puts the number of each step above its place. Middle returns that of a host's row.
+func (v violation) drawPins(g geometry, a timeAxis, middle func(source) vg.Length) {
+	rows := map[vg.Length][]keyStep{}
+	var order []vg.Length
+	for _, s := range v.steps {
+		y := middle(s.who)
+		if rows[y] == nil {
+			order = append(order, y)
+		}
+		rows[y] = append(rows[y], s)
+	}
+	for _, y := range order {
+		var places []vg.Length
+		for _, s := range rows[y] {
+			places = append(places, a.x(seconds(s.At)))
+		}
+		for i, x := range apart(places, a.right()) {
+			g.area.StrokeLine2(violationLine, places[i], y, x, y+pinHeight)
+			g.badge(x, y+pinHeight, rows[y][i].number)
+		}
+	}
+}
+
+// apart moves badges so that they keep their order, and neither overlap nor pass the right edge.
+func apart(places []vg.Length, right vg.Length) []vg.Length {
+	const distance = 2*badgeRadius + 1
+	places = slices.Clone(places)
+	for i := 1; i < len(places); i++ {
+		places[i] = max(places[i], places[i-1]+distance)
+	}
+	for i := len(places) - 1; i >= 0; i-- {
+		places[i] = min(places[i], right)
+		right = places[i] - distance
+	}
+	return places
+}
+
+func (g geometry) badge(x, y vg.Length, number int) {
+	g.area.DrawGlyphNoClip(draw.GlyphStyle{Color: vermillion, Radius: badgeRadius, Shape: draw.CircleGlyph{}}, vg.Point{X: x, Y: y})
+	style := textStyle(smallText)
+	style.Color, style.XAlign = color.White, draw.XCenter
+	g.text(style, x, y, fmt.Sprint(number))
+}
+
+func (v violation) captionHeight() vg.Length {
+	return lineHeight * vg.Length(len(v.steps)+len(v.message))
+}
+
+// drawCaption writes the message and the steps, in the words of the report.
+func (v violation) drawCaption(g geometry, top vg.Length) {
+	const timeEnd, sentenceStart = edge + 72, edge + 80
+	style, time := textStyle(plainText), faintText()
+	time.XAlign = draw.XRight
+	for _, line := range v.message {
+		g.text(style, edge, top-lineHeight/2+2, line)
+		top -= lineHeight
+	}
+	for i, s := range v.steps {
+		y := top - lineHeight*(vg.Length(i)+0.5)
+		sentence := s.Sentence()
+		if !s.Contradiction {
+			sentence = "the cause: " + sentence
+		}
+		g.badge(edge+badgeRadius, y, s.number)
+		g.text(time, timeEnd, y, s.At.String())
+		g.text(style, sentenceStart, y, fitted(sentence, style, width-edge-sentenceStart))
+	}
+}

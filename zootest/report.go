@@ -1,0 +1,103 @@
+package zootest
+
+import (
+	"cmp"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+var reportFlag = boolean("report", "with a seed or a plan: write its report and plots, even if it passes")
+
+// writeReport writes the directory of a finding, and lists in w the files to open first.
+func (h *hunt) writeReport(w io.Writer, f campaign.Found) error {
+	f.Package, f.Tags = thisPackage(), buildTags()
+	root, err := filepath.Abs(out(h.t)) // the reader need not be in the package's directory
+	if err != nil {
+		return err
+	}
+	name := findingName(h.t.Name(), f)
+	if err := f.SaveAs(root, name); err != nil {
+		return err
+	}
+	dir := filepath.Join(root, name)
+	saved, err := campaign.Open(dir)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(campaign.Render(dir, saved), reportdir.Plots(dir, saved)); err != nil {
+		return err
+	}
+	listReport(w, dir)
+	return writeOrder(w, dir, &campaign.Subject{Scenario: h.scenario, Plan: f.Plan, Finding: saved})
+}
+
+func listReport(w io.Writer, dir string) {
+	printable.Fprintf(w, "  Report:        %s\n", filepath.Join(dir, campaign.PageFile))
+	printable.Fprintf(w, "  Plots:         %s.svg and %s.svg\n", filepath.Join(dir, reportdir.Timeline), reportdir.Measures)
+}
+
+// writeOrder writes Porcupine's drawing, if the operations on some object have no linearization.
+func writeOrder(w io.Writer, dir string, s *campaign.Subject) error {
+	order, err := s.Order()
+	if err != nil || order == nil || order.Verdict != outcome.Fail {
+		return err
+	}
+	file := filepath.Join(dir, reports.OrderPage)
+	printable.Fprintf(w, "  Porcupine:     %s\n", file)
+	return campaign.WriteFile(file, order.Page)
+}
+
+// wantsReport reads -zoobreak.report, and fails the test if no single run is named.
+func (h *hunt) wantsReport() bool {
+	h.t.Helper()
+	wanted := isOn(h.t, "report", *reportFlag, false)
+	if wanted && !h.hasPlan() && chosen(h.t) != "seed" {
+		h.t.Fatal("zootest: -zoobreak.report needs -zoobreak.seed or -zoobreak.plan: a report shows one run")
+	}
+	return wanted
+}
+
+func (h *hunt) hasPlan() bool { return *planFlag != "" || inlineFor(h.t.Name()) != nil }
+
+// reportRun runs the given seed or plan once more, because a run that passes keeps no history, and writes its reports.
+// It prints their paths, because the log of a test that passes is shown only under -v.
+func (h *hunt) reportRun() {
+	h.t.Helper()
+	o, err := h.pool.RunFresh(h.requestToReport())
+	refuse(h.t, "report", err)
+	root, err := filepath.Abs(out(h.t))
+	refuse(h.t, "report", err)
+	refuse(h.t, "report", campaign.MakeOut(root))
+	dir := filepath.Join(root, campaign.FileName(h.t.Name()+"-seed-"+o.Seed))
+	again := h.replayCommand(filepath.Join(dir, campaign.PlanFile))
+	refuse(h.t, "report", reportdir.Run(dir, h.scenario, o, again.String()))
+	printable.Fprintf(os.Stdout, "zootest: %s, seed %s:\n", h.t.Name(), o.Seed)
+	listReport(os.Stdout, dir)
+}
+
+func (h *hunt) requestToReport() worker.Request {
+	h.t.Helper()
+	q := worker.Request{Scenario: h.scenario.Name, History: true}
+	if h.hasPlan() {
+		q.Plan = h.planToLookAt().JSON()
+		return q
+	}
+	seed, err := scenarios.ParseSeed(*seedFlag)
+	refuse(h.t, "seed", err)
+	q.Seed, q.Schedule = seed, schedule(h.t)
+	if h.scenario.Tier() == "process" { // a hunt adapts its faults to what the programs do
+		plan, err := campaign.PlanOf(h.pool, h.scenario, seed)
+		refuse(h.t, "seed", err)
+		q.Plan = plan.JSON()
+	}
+	return q
+}

@@ -1,0 +1,30 @@
+package zootest
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestTheReportOfAPassingSeed(t *testing.T) {
+	dir := t.TempDir()
+	passed, output := victim(t, dir, "^Fine$", "-zoobreak.report")
+	require.False(t, passed)
+	require.Contains(t, output, "-zoobreak.report needs -zoobreak.seed or -zoobreak.plan")
+
+	passed, output = victim(t, dir, "^Fine$", "-zoobreak.seeds=", "-zoobreak.seed=2", "-zoobreak.report")
+	require.True(t, passed, output)
+	report := filepath.Join(dir, "zoobreak-out", "Fine-seed-2")
+	require.Contains(t, output, filepath.Join(report, "report.html"))
+	for file, want := range map[string]string{
+		"report.html": "no violation found", "timeline.svg": "believes that it holds the lock", "measures.svg": ">ok<",
+	} {
+		got, err := os.ReadFile(filepath.Join(report, file))
+		require.NoError(t, err)
+		require.Contains(t, string(got), want)
+	}
+	passed, output = victim(t, dir, "^Fine$", "-zoobreak.plan="+filepath.Join(report, "plan.json"))
+	require.True(t, passed, output)
+}
