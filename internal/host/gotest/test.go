@@ -55,8 +55,14 @@ func field[T any](test reflect.Value, name string, err *error) *T {
 // Creator returns the stack of the call of t.Run that started the test.
 func (t *Test) Creator() []uintptr { return *t.creator }
 
-// Failed reports whether the test has failed. It takes no lock, so all programs must be blocked.
-func (t *Test) Failed() bool { return *t.failed }
+// Failed reports whether the test has failed. It never waits, because a paused program may hold the mutex.
+func (t *Test) Failed() bool {
+	if !t.mu.TryRLock() {
+		return false
+	}
+	defer t.mu.RUnlock()
+	return *t.failed
+}
 
 // Unread returns what the test has logged since the last call. All programs must be blocked.
 func (t *Test) Unread() string {
