@@ -12,7 +12,7 @@ const (
 )
 
 // requestClass matches the values of Clause.Request.
-var requestClass = regexp.MustCompile(`^(#[1-9][0-9]*|[a-z][A-Za-z0-9]*(\+watch)?(:/[-A-Za-z*/]*)?)$`)
+var requestClass = regexp.MustCompile(`^(#[1-9][0-9]*|\+watch|[a-z][A-Za-z0-9]*(\+watch)?(:/[-A-Za-z*/]*)?)$`)
 
 func (c Clause) validateRequest() error {
 	switch {

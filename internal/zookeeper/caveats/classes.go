@@ -11,12 +11,15 @@ import (
 
 // class is the requests with one operation and one shape of path.
 type class struct {
-	name   string // such as getData+watch:/lock/*-lock-*
-	number string // such as #3
-	writes bool
+	name      string   // such as getData+watch:/lock/*-lock-*
+	selectors []string // the values of fault.Clause.Request that match it
+	writes    bool
 	// answered is set once a reply has arrived, and losable once it was not the refusal of a write.
 	answered, losable bool
 }
+
+// AnyWatch is the value of fault.Clause.Request that selects all requests which set a watch.
+const AnyWatch = "+watch"
 
 // Numbered returns the value of fault.Clause.Request that selects the n-th class of a run, from 1.
 func Numbered(n int) string { return "#" + strconv.Itoa(n) }
@@ -56,13 +59,17 @@ func (cs *classes) of(op *history.Op) *class {
 	}
 	name := op.Name
 	if op.Watches {
-		name += "+watch"
+		name += AnyWatch
 	}
 	if op.Path != "" {
 		name += ":" + cs.shapeOfPath(string(op.Path))
 	}
 	if cs.byName[name] == nil {
-		cs.byName[name] = &class{name: name, number: Numbered(len(cs.all) + 1), writes: slices.Contains(writes, op.Name)}
+		selectors := []string{Numbered(len(cs.all) + 1), name}
+		if op.Watches {
+			selectors = append(selectors, AnyWatch)
+		}
+		cs.byName[name] = &class{name: name, selectors: selectors, writes: slices.Contains(writes, op.Name)}
 		cs.all = append(cs.all, cs.byName[name])
 	}
 	return cs.byName[name]

@@ -37,7 +37,7 @@ func (o *Observer) Tap(client int, recorder socket.Tap) socket.LossyTap {
 func (o *Observer) report(client int, event string, c *class) (reset bool) {
 	var waiting []*fault.Entry
 	for _, e := range o.Faults.Ledger() {
-		selects := e.Clause.Request == c.name || e.Clause.Request == c.number
+		selects := slices.Contains(c.selectors, e.Clause.Request)
 		if selects && e.Clause.On == event && e.Seen < e.Clause.Nth {
 			waiting = append(waiting, e)
 		}
@@ -45,8 +45,9 @@ func (o *Observer) report(client int, event string, c *class) (reset bool) {
 	if len(waiting) == 0 {
 		return false
 	}
-	o.Faults.ClientDid(client, event+" "+c.number)
-	o.Faults.ClientDid(client, event+" "+c.name)
+	for _, selector := range c.selectors {
+		o.Faults.ClientDid(client, event+" "+selector)
+	}
 	for _, e := range waiting {
 		if e.Seen == e.Clause.Nth {
 			e.Clause.Request = c.name

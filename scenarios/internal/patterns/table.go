@@ -31,6 +31,7 @@ var table = []section{
 		cutAtRequests,
 		middleWaiter,
 		lateRequests,
+		lateWatches,
 		writesInDoubt,
 		deposedHolder,
 		lostSession,
