@@ -202,11 +202,11 @@ func TestACandidateMustStandAgainAfterAnExpiry(t *testing.T) {
 		}
 	}
 	idles := func(p *Process) { <-p.Context().Done() }
-	require.Empty(t, twoClients(t, once(func(*Process) {}), first, "at 2s expire client 2"), "each has had one short term")
+	require.Empty(t, twoClients(t, once(func(*Process) {}), first, second), "each has had its one term")
 	require.Empty(t, twoClients(t, queueElection, first, second))
 	require.Empty(t, twoClients(t, once(func(p *Process) { p.Retract("/election"); idles(p) }), first, second))
 	require.Equal(t, []string{"leader-elected: a candidate does not join again after a session expiry"}, twoClients(t, once(idles), first))
-	require.Equal(t, []string{"leader-elected: no leader; the candidates returned after a session expiry"}, twoClients(t, once(func(*Process) {}), first, second))
+	require.Equal(t, []string{"leader-elected: no leader; the candidates returned after a session expiry"}, twoClients(t, once(func(*Process) {}), "at 1s expire client 2", "at 4s expire client 1"))
 }
 
 func TestAFollowerWithoutANodeMustStandAgain(t *testing.T) {

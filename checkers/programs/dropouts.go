@@ -3,7 +3,6 @@ package programs
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
@@ -79,18 +78,18 @@ func (m *moment) hasRetracted(client int, path wire.Path) bool {
 	return declared != nil && declared.Kind == history.Retracted
 }
 
-// followerQuitAtExpiry reports whether a client other than the leader has returned after the session expired in which it
+// followerQuitAtExpiry reports whether a follower has returned after the session expired in which it
 // last watched an election.
-func (m *moment) followerQuitAtExpiry(path wire.Path, leader int) bool {
+func (m *moment) followerQuitAtExpiry(path wire.Path) bool {
 	return slices.ContainsFunc(m.guests, func(g *guest) bool {
 		watch := m.lastRequestIn(g.client, path)
-		if g.client == leader || g.returned == nil || watch == nil || !watch.Watches || m.hasRetracted(g.client, path) {
+		if g.returned == nil || watch == nil || !watch.Watches || m.hasRetracted(g.client, path) {
 			return false
 		}
 		stood := slices.ContainsFunc(m.requestsBetween(g.client, g.born, watch.Call), func(op *history.Op) bool {
 			return isCreate(op) && op.Path == watch.Path
 		})
-		return stood && slices.ContainsFunc(m.Facts, func(f history.Fact) bool {
+		return stood && !m.ledAfter(g.client, watch.Call) && slices.ContainsFunc(m.Facts, func(f history.Fact) bool {
 			return f.Kind == history.SessionExpired && f.Session == watch.Session && f.Seq < g.returned.Seq
 		})
 	})
@@ -100,18 +99,14 @@ func (m *moment) leads(client int) bool {
 	return slices.ContainsFunc(m.grants, func(g *grant) bool { return g.election && g.client == client && g.until == checkers.Endless })
 }
 
-// shortTerm is the longest term that suggests a program which leads for one task.
-const shortTerm = 2 * time.Second
+// quitBeforeItsTerm reports whether there were several candidates, and one of them did not lead in its last candidacy.
+func (m *moment) quitBeforeItsTerm(path wire.Path, nodes []*ephemeral) bool {
+	neverLed := func(n *ephemeral) bool { return !m.ledAfter(n.client, n.created) }
+	return len(nodes) > 1 && slices.ContainsFunc(nodes, neverLed) || len(nodes) > 0 && m.followerQuitAtExpiry(path)
+}
 
-// meantToStay reports whether there were several candidates, and not each of them just had one short term, which faults may have cut.
-func (m *moment) meantToStay(path wire.Path, nodes []*ephemeral) bool {
-	if len(nodes) == 1 {
-		return m.followerQuitAtExpiry(path, nodes[0].client)
-	}
-	return slices.ContainsFunc(nodes, func(n *ephemeral) bool {
-		term := last(m.grants, func(g *grant) bool { return g.election && g.client == n.client && g.from > n.created })
-		return term == nil || m.endOf(term).Sub(term.at) > shortTerm
-	})
+func (m *moment) ledAfter(client int, position uint64) bool {
+	return slices.ContainsFunc(m.grants, func(g *grant) bool { return g.election && g.client == client && g.until > position })
 }
 
 // deserted completes the stall of an election that has no leader, and in which no running program has a node or has lost one.
@@ -124,10 +119,10 @@ func (m *moment) deserted(path wire.Path, s stall) []stall {
 			return []stall{s}
 		}
 	}
-	// Programs may lead for one term and return. So a return counts only if expiries ended every candidacy.
+	// Programs may lead for one term and return. So a return counts only if expiries ended every candidacy, one before its term.
 	nodes := m.lastCandidacies(path)
 	resigned := func(n *ephemeral) bool { return m.guest(n.client).returned == nil || !m.endedUnasked(n) }
-	if !m.holdRules || !m.meantToStay(path, nodes) || slices.ContainsFunc(nodes, resigned) {
+	if !m.holdRules || !m.quitBeforeItsTerm(path, nodes) || slices.ContainsFunc(nodes, resigned) {
 		return nil
 	}
 	s.shape += outcome.Finer + "the candidates returned after a session expiry"
