@@ -76,6 +76,10 @@ func (s *Supervisor) classify(v *server, x Exit) Ruling {
 	case v.OnFailure && s.starting && len(x.Faults) == 0:
 		return Ruling{Class: TooEarly}
 	}
+	// The final check may still run into a broken connection. But if the restart for that fails too, no fault explains it.
+	if v.clearedAt > 0 && v.StartedAt > v.clearedAt {
+		return Ruling{Class: Crash}
+	}
 	return Ruling{Class: Crash, Away: away, ByPolicy: v.OnFailure && (away != nil || s.lostTouch(v, x.Faults))}
 }
 

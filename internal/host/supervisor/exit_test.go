@@ -110,3 +110,13 @@ func TestWhichBlankFilesAreLocks(t *testing.T) {
 		assert.Equal(t, Crash, w.exit(db, x).Class, "with all checks")
 	}
 }
+
+func TestOnlyOneExitIsExcusedAfterTheRecovery(t *testing.T) {
+	w := runningWorld(Spec{}, Spec{DependsOn: []int{db}, Container: true, OnFailure: true})
+	w.reboot(db)
+	w.heal()
+	assert.Empty(t, w.complaints())
+	assert.True(t, w.exit(app, Exit{Code: 1}).ByPolicy)
+	w.runUntil(20)
+	assert.Equal(t, Ruling{Class: Crash}, w.exit(app, Exit{Code: 1}))
+}

@@ -15,6 +15,7 @@ type comeback struct {
 	backAt    clock.Instant // when it was first ready again, or Never
 	missingAt clock.Instant // the last instant before that at which it is known not to have been
 	exitedAt  clock.Instant // of its latest exit
+	clearedAt clock.Instant // when the run concluded that it has recovered, or 0
 	// probation is how long an incarnation must run to show that it has got past the exit of the one before.
 	probation time.Duration
 
@@ -127,6 +128,9 @@ func (s *Supervisor) conclude(due clock.Instant) {
 	missing := func(v *server) bool { return v.lost() || v.mustRecover() && !v.recovered(s.now) }
 	late := func(v *server) bool { return v.mustRecover() && v.missingAt > due }
 	for _, v := range s.servers {
+		if s.required(v) && !missing(v) {
+			v.clearedAt = s.now
+		}
 		switch {
 		case !s.required(v) || s.heldUp(v, missing):
 		case missing(v):
