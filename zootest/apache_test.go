@@ -38,7 +38,7 @@ func TestAHuntOnApachesServers(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	passed, output := victim(t, t.TempDir(), "^OnApache$", "-zoobreak.seeds=1..1")
+	passed, output := victim(t, t.TempDir(), "^OnApache$", "-zoobreak.seeds=1..1", "-zoobreak.verbose")
 	require.True(t, passed, output)
 	require.Regexp(t, `server-log +1 clean`, output)
 }
