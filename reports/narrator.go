@@ -49,6 +49,7 @@ type narrator struct {
 	custom      bool // the service is not ZooKeeper
 	serverCount int  // of a custom service
 	workload    bool // it is about the values of a ready workload
+	modeled     bool // it is about the user's model, so it matters which calls overlap
 	stepwise    bool // see aboutObservedServers
 
 	transactions []outcome.Transaction // that the finding cites
@@ -67,6 +68,7 @@ func newNarrator(f Finding) *narrator {
 	}
 	n.stack, n.processes = f.Finding.Stack, f.Outcome.Tier == "process" || n.custom && f.Outcome.Calls > 0
 	n.workload = opname.IsChecker(f.Finding.Checker)
+	n.modeled = f.Finding.Rule == "model-linearizable"
 	n.transactions = f.Finding.Transactions
 	n.translate()
 	n.placeOps()

@@ -66,7 +66,8 @@ func (n *narrator) opText(op *history.Op) string {
 	case isSimulatorNote(op):
 		text = n.simulatorNoteText(op)
 	}
-	if op.Kind != history.Release && op.Return != 0 && op.ReturnAt.Sub(op.CallAt) >= long {
+	startMatters := op.ReturnAt.Sub(op.CallAt) >= long || n.modeled && op.Kind == history.Operation
+	if op.Kind != history.Release && op.Return != 0 && startMatters {
 		text += " (called at " + op.CallAt.String() + ")"
 	}
 	return text

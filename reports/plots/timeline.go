@@ -67,7 +67,11 @@ func runTitle(o *outcome.Outcome) string {
 
 // extent says which part of the run a plot shows.
 func extent(a timeAxis, end float64, strip faultStrip) string {
-	s := fmt.Sprintf("Shown: %.2f to %.2f s of %.2f s.", a.from(), min(a.to(), end), end)
+	digits := 2
+	if a.to()-a.from() < 0.1 {
+		digits = 4
+	}
+	s := fmt.Sprintf("Shown: %.*f to %.*f s of %.2f s.", digits, a.from(), digits, min(a.to(), end), end)
 	if strip.hidden > 0 {
 		s += fmt.Sprintf(" Faults not shown: %d.", strip.hidden)
 	}

@@ -41,6 +41,9 @@ func violationOf(f reports.Finding) (v violation) {
 		if op.Call == f.Finding.Cause {
 			cause = append(cause, op.Return)
 		}
+		if op.Kind == history.Operation && slices.Contains(f.Finding.Evidence, op.Call) { // its step is only its return
+			v.instants = append(v.instants, seconds(op.CallAt))
+		}
 		if op.Return == 0 && slices.Contains(f.Finding.Evidence, op.Call) { // that it never returns is part of the finding
 			v.instants = append(v.instants, seconds(lastInstant(f.Outcome)))
 		}

@@ -59,3 +59,16 @@ func TestTheNamesOfFaultsDoNotOverlap(t *testing.T) {
 		require.LessOrEqual(t, free, a.right())
 	}
 }
+
+func TestShortCallsAreShownFromTheirStart(t *testing.T) {
+	op := history.Op{Client: 1, Kind: history.Operation, Name: "add", Status: history.OK}
+	op.Call, op.CallAt, op.Return, op.ReturnAt = 1, ms(540), 2, ms(544)
+	f := reports.Finding{
+		Outcome: &outcome.Outcome{History: &history.Log{Ops: []history.Op{op}}, VirtualNS: int64(ms(9000))},
+		Finding: outcome.Finding{Rule: "model-linearizable", Evidence: []uint64{1}},
+	}
+	svg, err := TimelineOf(f, Inline)
+	require.NoError(t, err)
+	require.Contains(t, string(svg), "Shown: 0.5395 to 0.5450 s")
+	require.Contains(t, string(svg), "(called at 0.54")
+}
