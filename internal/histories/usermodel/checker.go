@@ -73,9 +73,6 @@ func withDefaults(m porcupine.Model) porcupine.Model {
 	if m.Equal == nil {
 		m.Equal = func(a, b any) bool { return a == b }
 	}
-	if m.DescribeState == nil {
-		m.DescribeState = func(state any) string { return cmp.Or(fmt.Sprintf("%+v", state), `""`) }
-	}
 	return m
 }
 
@@ -87,6 +84,12 @@ type call struct {
 
 // partitions returns the model's calls, divided by its Partition. Calls that certainly had no effect are left out.
 func (c *Checker) partitions(log *history.Log) (parts [][]*call, err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			parts, err = nil, fmt.Errorf("the model's Init or Partition panicked: %v", v)
+		}
+	}()
+	c.model.Init() // Porcupine calls it on a goroutine of its own, where a panic would end the process
 	var all []porcupine.Operation
 	calls := map[int64]*history.Op{}
 	for i := range log.Ops {
@@ -170,8 +173,9 @@ func count(part []*call, r *checkers.Result) {
 const mostEvidence = 5
 
 func (c *Checker) report(part []*call, culprit *call, r *checkers.Result) {
+	d := describer{model: c.model}
 	by := func(x *call) string {
-		return fmt.Sprintf("%s by %s at %s", c.describe(x), r.HostName(x.Client), checkers.When(x.Op))
+		return fmt.Sprintf("%s by %s at %s", d.call(x), r.HostName(x.Client), checkers.When(x.Op))
 	}
 	evidence, after := []uint64{culprit.Call}, ""
 	changes := c.changesBefore(part, culprit)
@@ -183,18 +187,42 @@ func (c *Checker) report(part []*call, culprit *call, r *checkers.Result) {
 	}
 	if len(changes) > 0 {
 		last := changes[len(changes)-1]
-		after = fmt.Sprintf("; one order of those ends in the state %s, after %s", c.model.DescribeState(last.state), by(last.call))
+		after = fmt.Sprintf("; one order of those ends in the state %s, after %s", d.state(last.state), by(last.call))
 	}
-	r.Find(RuleID, "calls of "+c.input, outcome.Bug, evidence, "%s cannot be linearized with the calls before it%s", by(culprit), after)
+	message := by(culprit) + " cannot be linearized with the calls before it" + after
+	r.Find(RuleID, "calls of "+c.input, outcome.Bug, evidence, "%s%s", message, d.problem)
 }
 
-// describe keeps a nil output from the model's DescribeOperation, which rarely expects one.
-func (c *Checker) describe(x *call) string {
-	switch {
-	case x.Status != history.OK:
+// describer words calls and states. If the model panics at that, it uses the default words: the violation is still true.
+type describer struct {
+	model   porcupine.Model
+	problem string // the first panic, as the end of a message
+}
+
+// call keeps a nil output from the model's DescribeOperation, which rarely expects one.
+func (d *describer) call(x *call) (text string) {
+	if x.Status != history.OK {
 		return fmt.Sprintf("%s -> unknown", x.Args)
-	case c.model.DescribeOperation != nil:
-		return c.model.DescribeOperation(x.input, x.output)
 	}
-	return fmt.Sprintf("%s -> %s", x.Args, x.Result)
+	text = fmt.Sprintf("%s -> %s", x.Args, x.Result)
+	if d.model.DescribeOperation == nil {
+		return text
+	}
+	defer d.notePanic("DescribeOperation")
+	return d.model.DescribeOperation(x.input, x.output)
+}
+
+func (d *describer) state(state any) (text string) {
+	text = cmp.Or(fmt.Sprintf("%+v", state), `""`)
+	if d.model.DescribeState == nil {
+		return text
+	}
+	defer d.notePanic("DescribeState")
+	return d.model.DescribeState(state)
+}
+
+func (d *describer) notePanic(function string) {
+	if v := recover(); v != nil && d.problem == "" {
+		d.problem = fmt.Sprintf("; also, the model's %s panicked: %v", function, v)
+	}
 }

@@ -89,4 +89,15 @@ func TestAPanicOfTheModelLeavesTheRunUndecided(t *testing.T) {
 	c := counter(t, true)
 	c.model.Init = func() any { return "zero" }
 	require.Contains(t, c.Check(sequence([2]int{1, 1})).Reason, "the model panicked on the input 1")
+	c.model.Init = func() any { panic("no state") }
+	require.Contains(t, c.Check(sequence([2]int{1, 1})).Reason, "Init or Partition panicked: no state")
+}
+
+func TestAPanicInADescriptionKeepsTheFinding(t *testing.T) {
+	c, log := counter(t, true), sequence([2]int{1, 1}, [2]int{0, 0})
+	c.model.DescribeOperation = func(_, _ any) string { panic("no words") }
+	c.model.DescribeState = func(any) string { panic("no words") }
+	require.Regexp(t, `^0 -> 0 by .* state 1, after 1 -> 1 [^;]*; also, [^;]* panicked: no words$`, c.Check(log).Findings[0].Message)
+	x, _ := c.Counterexample(log)
+	require.NoError(t, x.Draw(&strings.Builder{}, nil))
 }

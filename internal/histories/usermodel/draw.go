@@ -29,13 +29,13 @@ func (c *Checker) Counterexample(log *history.Log) (x linear.Exhibit, ok bool) {
 }
 
 func (s *search) draw(w io.Writer, log *history.Log, notes []linear.Annotation) error {
-	model := s.porcupine()
+	model, d := s.porcupine(), describer{model: s.model}
 	model.DescribeOperation = func(input, _ any) string {
 		x := input.(*call)
-		return log.HostName(x.Client) + ": " + s.describe(x)
+		return log.HostName(x.Client) + ": " + d.call(x)
 	}
 	// Porcupine's page takes states for markup, and all else for text.
-	model.DescribeState = func(state any) string { return html.EscapeString(s.model.DescribeState(state)) }
+	model.DescribeState = func(state any) string { return html.EscapeString(d.state(state)) }
 	ops := s.operations()
 	var lanes [][2]int
 	for i, x := range s.calls {
