@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 )
@@ -20,13 +21,15 @@ type assertions struct {
 	passing []*gotest.Test   // those that had not failed before the first run
 	raceLog string           // empty without the race detector
 	race    *outcome.Finding // kept, so that the worker ends: the detector reports each race only once
+	racedBy *clock.Instant   // when the driver first saw that there was a race
+	opaque  bool             // this release of Go lacks a field that lineage reads
 }
 
 // watch begins to watch a test. What was logged before the hunt, or has failed a test above, belongs to no run.
 func watch(t *testing.T) *assertions {
-	lineage, _ := gotest.Lineage(t) // refuseLostInputs has warned of the error
+	lineage, err := gotest.Lineage(t) // refuseLostInputs has warned of the error
 	gotest.Watch(t, lineage)
-	a := &assertions{t: t, lineage: lineage, raceLog: raceLog()}
+	a := &assertions{t: t, lineage: lineage, raceLog: raceLog(), opaque: err != nil}
 	a.passing = slices.DeleteFunc(slices.Clone(lineage), (*gotest.Test).Failed)
 	a.unread()
 	if a.raceLog != "" {
@@ -37,9 +40,15 @@ func watch(t *testing.T) *assertions {
 
 // monitor implements worker.Monitor. A failed assertion comes before a race, so that accepting a race hides none.
 func (a *assertions) monitor() *outcome.Finding {
+	if f := recording.misuse.Load(); f != nil {
+		return f
+	}
 	if a.raceLog != "" && a.race == nil {
 		log, _ := os.ReadFile(a.raceLog) // the detector creates it with its first report
 		a.race = raceFinding(string(log))
+		if a.race != nil && a.racedBy != nil {
+			a.race.Message += "; both had happened by " + a.racedBy.String()
+		}
 	}
 	failed, log := a.failed(), a.unread()
 	if !failed {
@@ -58,9 +67,20 @@ func (a *assertions) monitor() *outcome.Finding {
 	}
 }
 
-// failed is called after every event of a run, so it must be cheap.
+// poll is called after every event of a run, so it must be cheap. It reports whether an assertion has failed.
+func (a *assertions) poll() bool {
+	if a.racedBy == nil && gotest.Raced() {
+		now := clock.Instant(gotest.Elapsed())
+		a.racedBy = &now
+	}
+	return a.failed()
+}
+
 func (a *assertions) failed() bool {
-	return a.t.Failed() || slices.ContainsFunc(a.passing, (*gotest.Test).Failed)
+	if a.opaque && a.t.Failed() {
+		return true
+	}
+	return a.lineage[0].Failed() || slices.ContainsFunc(a.passing, (*gotest.Test).Failed)
 }
 
 // unread returns what was logged since it was last called.

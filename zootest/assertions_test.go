@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -116,4 +117,12 @@ func TestALogInOneLine(t *testing.T) {
 	message, detail := describeLog(log)
 	require.Equal(t, "a_test.go:7: first goes on: 1: 2; a_test.go:9: other", message)
 	require.Equal(t, "a_test.go:7:\n  first\n      goes on: 1: 2\n", detail)
+}
+
+func TestAMockFailsAtTheUsersLine(t *testing.T) {
+	entry := "\n\nmock: Unexpected Method Call\n-----\n\nSend(int)\n\t\t0: 7\n\nDiff: 7 != 8\n" +
+		"at: [/my app/a_test.go:5 /my app/a_test.go:9 " + moduleRoot + "sim/guest/process.go:3 " + standardRoot + "runtime/asm.s:1]"
+	message, detail := describeLog("    mock.go:361: " + strings.ReplaceAll(entry, "\n", "\n        "))
+	require.Equal(t, "a_test.go:9: mock: Unexpected Method Call: Send(int) 0: 7", message)
+	require.Regexp(t, `7 != 8\s+Trace:\s+/my app/a_test.go:5\s+/my app/a_test.go:9\n$`, detail)
 }

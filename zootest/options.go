@@ -144,7 +144,7 @@ func (h *hunt) acceptances(s campaign.Summary) string {
 	var b strings.Builder
 	for _, a := range h.accepted {
 		if runs := s.Accepted[a.rule]; runs > 0 {
-			printable.Fprintf(&b, "\nAccepted: %s, violated in %d runs: %s", a.rule, runs, a.reason)
+			printable.Fprintf(&b, "\nAccepted: %s, violated in %s: %s", a.rule, countRuns(runs), a.reason)
 			continue
 		}
 		if a.inPlan {

@@ -43,7 +43,7 @@ func (h *hunt) tellSeen(s campaign.Summary) {
 	h.t.Helper()
 	switch seen := declared.Seen(s.Recipes); {
 	case declared.Nothing(s.Recipes) && len(h.judges) == 0:
-		warn(h.t, seen)
+		warn(h.t, seen+" The test's assertions and the checks that are always on, such as for panics and hangs, did apply.")
 	case seen != "":
 		h.t.Log(seen)
 	}
@@ -68,7 +68,7 @@ func (h *hunt) warnOfUntested(end *ending) {
 
 func clean(s campaign.Summary) string {
 	var b strings.Builder
-	printable.Fprintf(&b, "%d runs, %d of them vacuous, no failure: %s.", s.Runs, s.Vacuous, bound(s))
+	printable.Fprintf(&b, "%s, %d of them vacuous, no failure: %s.", countRuns(s.Runs), s.Vacuous, bound(s))
 	if s.Unknown > 0 {
 		printable.Fprintf(&b, "\n%d of the runs are undecided, and do not count.", s.Unknown)
 	}

@@ -28,14 +28,17 @@ func Linearizable[I, O any](model porcupine.Model) Option {
 			h.t.Fatalf("zootest: Linearizable: %v", err)
 		}
 		Judge(c)(h)
+		h.models = append(h.models, typesOf[I, O]())
 	}
 }
 
 // Record runs call, records it for [Linearizable], and returns its results. Several goroutines may use it at once.
+// The test fails unless it has a Linearizable with the same I and O, or another checker of its own.
 //
 // An error means that the outcome is unknown, unless it wraps [ErrAborted]: then the call certainly had no effect.
 // Return an answer that the model should check, such as "not found", as a part of the output.
 func Record[I, O any](p *Process, input I, call func() (O, error)) (O, error) {
+	admitRecord(typesOf[I, O]())
 	end := p.Invoke(history.Op{Name: gojson.Name[I](), Args: recordedValue(input), Process: record.AnyProcess})
 	output, err := call()
 	switch {

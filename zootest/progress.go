@@ -55,6 +55,9 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 		}
 	}
 	c.Listen.Seen = func(f campaign.Found) {
+		if _, misused := f.Outcome.Find(uncheckedRecord); misused { // a model of the wrong types finds false violations
+			return
+		}
 		if shown = time.Now(); !h.expects(f.Finding) {
 			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Finding: f.Finding}.Heading()))
 		}

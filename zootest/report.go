@@ -80,8 +80,14 @@ func (h *hunt) reportRun() {
 	dir := filepath.Join(root, campaign.FileName(h.t.Name()+"-seed-"+o.Seed))
 	again := h.replayCommand(filepath.Join(dir, campaign.PlanFile))
 	refuse(h.t, "report", reportdir.Run(dir, h.scenario, o, again.String()))
-	printable.Fprintf(os.Stdout, "zootest: %s, seed %s:\n", h.t.Name(), o.Seed)
+	printable.Fprintf(os.Stdout, "zootest: %s, seed %s, the whole run:\n", h.t.Name(), o.Seed)
 	listReport(os.Stdout, dir)
+	if all := o.Findings(); len(all) > 0 && o.History != nil {
+		plan, err := scenarios.ParsePlan(o.Plan)
+		refuse(h.t, "report", err)
+		finding := reports.Finding{Outcome: o, Finding: campaign.Telling(all)}
+		refuse(h.t, "report", writeOrder(os.Stdout, dir, &campaign.Subject{Scenario: h.scenario, Plan: plan, Finding: finding}))
+	}
 }
 
 func (h *hunt) requestToReport() worker.Request {

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestTheReportOfAPassingSeed(t *testing.T) {
@@ -27,4 +29,12 @@ func TestTheReportOfAPassingSeed(t *testing.T) {
 	}
 	passed, output = victim(t, dir, "^Fine$", "-zoobreak.plan="+filepath.Join(report, "plan.json"))
 	require.True(t, passed, output)
+}
+
+func TestTheReportOfAFailingSeedHasPorcupinesDrawing(t *testing.T) {
+	slowtest.Mark(t)
+	t.Parallel()
+	dir := t.TempDir()
+	_, output := victim(t, dir, "^Misanswered$", "-zoobreak.seeds=", "-zoobreak.seed=2", "-zoobreak.report", "-zoobreak.shrink=0")
+	require.FileExists(t, filepath.Join(dir, "zoobreak-out", "Misanswered-seed-2", "porcupine.html"), output)
 }

@@ -35,7 +35,7 @@ func TestWhatAHuntSaysOfRecipes(t *testing.T) {
 		says   string
 	}{
 		{"Fine", true, `Saw \d+ acquisitions, 0 holders lost their session or lease, \d+ updates`},
-		{"Undeclared", true, `warning: Undeclared: No recipe was checked`},
+		{"Undeclared", true, `warning: Undeclared: No recipe was checked.*assertions.*did apply`},
 		{"NeverAcquired", false, `a lock was requested 6 times, and acquired in no run`},
 		{"Forgiven", true, `the acceptance of all of ME-belief hides a bug.*\n.*3 runs.*\n.*"ME-belief \[limitation\]"`},
 		{"OnlyTheLimitation", false, `ME-belief \[bug\]`},

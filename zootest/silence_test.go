@@ -67,6 +67,8 @@ func init() {
 	}
 	add("Modeled", overlapping, Linearizable[int, int](echo))
 	add("Mistyped", overlapping, Linearizable[string, int](echo))
+	add("MistypedOutput", overlapping, Linearizable[int, int64](echo))
+	add("Unmodeled", overlapping)
 	add("Misanswered", func(_ *testing.T, p *Process) { Record(p, 4, func() (int, error) { return 5, nil }) }, Linearizable[int, int](echo))
 	victims = append(victims, []testing.InternalTest{
 		{Name: "Fuzzed", F: func(t *testing.T) {
@@ -99,8 +101,10 @@ func TestNothingOfATestIsDropped(t *testing.T) {
 		{"CleanupOfServer", false, `the server runs: false`},
 		{"Diffed", false, `(?s)\[bug\]: silence_test.go:\d+: members: Not equal.*\n +- \(string\) \(len=1\) "b"\n +\+ `},
 		{"Modeled", true, `PASS`},
-		{"Mistyped", false, `the model takes inputs of type string, and the programs have recorded only int`},
-		{"Misanswered", false, `(?s)4 -> 5 by client A at \S+ cannot be linearized.*Porcupine: .*porcupine.html`},
+		{"Mistyped", false, `Record\[int, int\], but the test has Linearizable\[string, int\]: give both the same input type`},
+		{"MistypedOutput", false, `^(=== .*\n)*.*zootest: .* has Linearizable\[int, int64\]: give both the same output type`},
+		{"Unmodeled", false, `zootest: the program calls Record\[int, int\], but nothing checks those calls`},
+		{"Misanswered", false, `(?s)4 -> 5 by client A at \S+ cannot be linearized.*gets 5 \(called at .*Porcupine: .*porcupine.html`},
 	} {
 		t.Run(c.victim, func(t *testing.T) {
 			t.Parallel()
@@ -110,7 +114,7 @@ func TestNothingOfATestIsDropped(t *testing.T) {
 			passed, output := victim(t, t.TempDir(), "^"+c.victim+"$", "-zoobreak.shrink=0")
 			require.Equal(t, c.passes, passed, output)
 			require.Regexp(t, c.says, output)
-			require.NotRegexp(t, `sim/guest|zootest\.go|asm_`, output)
+			require.NotRegexp(t, `data race|sim/guest|zootest\.go|asm_`, output)
 		})
 	}
 }
@@ -158,7 +162,7 @@ func TestADataRaceIsAFinding(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^DataRace$", "-zoobreak.shrink=0", "-test.timeout=2m")
 	require.Equal(t, buildSetting("-race") != "true", passed, output)
 	if !passed {
-		require.Regexp(t, `(?s)data-race \[bug\].*by goroutine.*silence_test.go.*Previous write.*silence_test.go.*zoobreak.seed 1`, output)
+		require.Regexp(t, `(?s)data-race \[bug\].*had happened by \d.*by goroutine.*silence_test.go.*Previous write.*silence_test.go.*zoobreak.seed 1`, output)
 		require.NotContains(t, output, "sim/guest")
 	}
 }

@@ -21,6 +21,7 @@ func describeLog(log string) (message, detail string) {
 	seen := map[string]bool{}
 	for _, m := range logEntry.FindAllStringSubmatch(log, -1) {
 		place, text := m[1], strings.ReplaceAll(m[2], "\n        ", "\n")
+		place, text = tidyMock(place, text)
 		if seen[place] {
 			continue
 		}

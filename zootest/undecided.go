@@ -29,7 +29,14 @@ func whyUndecided(s campaign.Summary, reason string) string {
 // is shown under -v only.
 func warnOfLimits(t *testing.T, s campaign.Summary, reason string) {
 	if s.Unknown > 0 || len(s.Undecided) > 0 {
-		warn(t, fmt.Sprintf("%d of %d runs have no verdict", s.Unknown, s.Runs))
+		warn(t, noVerdict(s))
 		fmt.Fprintln(os.Stdout, strings.TrimPrefix(whyUndecided(s, reason), "\n"))
 	}
+}
+
+func noVerdict(s campaign.Summary) string {
+	if s.Runs == 1 && s.Unknown == 1 {
+		return "the run has no verdict"
+	}
+	return fmt.Sprintf("%d of %s have no verdict", s.Unknown, countRuns(s.Runs))
 }

@@ -13,14 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/card"
 )
 
-// remedies lists every way to make a run count.
-const remedies = `A run is vacuous if nothing that the program did was checked, or if it had faults and none fired. Do one of these:
-  - Connect to p.Servers() through p.Dial. In tier B (zoobreak test) a plain net.Dial reaches them too.
-  - Wait for the session, or for the reply to a request, before the program returns.
-  - Report a lock with p.Acquired and p.Released, or use a p.Counter.
-  - Check a property of your own with a Promise, or pass a checker to Judge.
-  - If no fault fired, run more seeds, or keep the program working while p.Running() is true.`
-
 const incompleteRemedy = "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error."
 
 // ending is what a hunt has come to.
@@ -29,10 +21,18 @@ type ending struct {
 	early   string // see cutShort
 	unknown string // why the first undecided run is
 	stalled mutexStalls
+	vacuous vacuousRuns
+	misuse  string // see uncheckedRecord
+	stop    func() // ends the hunt
 }
 
 func (e *ending) count(o *outcome.Outcome) {
 	e.stalled.count(o)
+	e.vacuous.count(o)
+	if f, found := o.Find(uncheckedRecord); found && e.misuse == "" {
+		e.misuse = f.Message
+		e.stop()
+	}
 	if o.Verdict == outcome.Unknown {
 		e.unknown = cmp.Or(e.unknown, o.Reason)
 	}
@@ -61,17 +61,17 @@ func (h *hunt) whyNoPass(v verdict.Verdict, e *ending) string {
 	case e.Runs == 0:
 		return "no run finished in time; raise -zoobreak.for"
 	case v.Has(verdict.UndecidedRuns):
-		return fmt.Sprintf("undecided: %d of %d runs have no verdict.%s", e.Unknown, e.Runs, whyUndecided(e.Summary, e.unknown))
+		return fmt.Sprintf("undecided: %s.%s", noVerdict(e.Summary), whyUndecided(e.Summary, e.unknown))
 	case v.Has(verdict.CanaryMissed):
-		return fmt.Sprintf("%d runs prove nothing: %v", e.Runs, e.Canary)
+		return fmt.Sprintf("%s: %v", proveNothing(e.Runs), e.Canary)
 	case v.Has(verdict.Vacuous):
-		return describeGaps(gaps, e.Summary)
+		return describeGaps(gaps, e)
 	}
 	return v.Explain(false)
 }
 
 // describeGaps words the gaps of the first kind, with their remedy.
-func describeGaps(gaps []verdict.Gap, s campaign.Summary) string {
+func describeGaps(gaps []verdict.Gap, e *ending) string {
 	var subjects []string
 	for _, g := range gaps {
 		if g.Kind == gaps[0].Kind {
@@ -80,12 +80,12 @@ func describeGaps(gaps []verdict.Gap, s campaign.Summary) string {
 	}
 	switch gaps[0].Kind {
 	case verdict.IncompleteRecipe:
-		return fmt.Sprintf("%d runs prove nothing: %s.\n%s", s.Runs, strings.Join(subjects, "; "), incompleteRemedy)
+		return fmt.Sprintf("%s: %s.\n%s", proveNothing(e.Runs), strings.Join(subjects, "; "), incompleteRemedy)
 	case verdict.IdleChecker:
-		return printable.Sprintf("%d runs prove nothing about %s, which never had anything to examine. Does it call Result.Examined?",
-			s.Runs, strings.Join(subjects, ", "))
+		return printable.Sprintf("%s about %s, which never had anything to examine. Does it call Result.Examined?",
+			proveNothing(e.Runs), strings.Join(subjects, ", "))
 	}
-	return fmt.Sprintf("%d runs prove nothing: %d were vacuous, %d undecided.\n%s", s.Runs, s.Runs-s.Unknown, s.Unknown, remedies)
+	return fmt.Sprintf("%s: %d vacuous, %d undecided.%s", proveNothing(e.Runs), e.Runs-e.Unknown, e.Unknown, e.vacuous.describe())
 }
 
 // bound says which failures a clean hunt rules out.

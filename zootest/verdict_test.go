@@ -8,6 +8,7 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -46,7 +47,7 @@ func TestAnAcceptedFindingDoesNotMakeAVacuousHuntPass(t *testing.T) {
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Unconnected$")
 	require.False(t, passed, output)
-	require.Contains(t, output, "3 runs prove nothing: 3 were vacuous")
+	require.Contains(t, output, "3 runs prove nothing: 3 vacuous")
 }
 
 func TestAPlanWhoseFailureIsGoneIsFixedEvenIfItsRunIsVacuous(t *testing.T) {
@@ -56,4 +57,10 @@ func TestAPlanWhoseFailureIsGoneIsFixedEvenIfItsRunIsVacuous(t *testing.T) {
 	k := stateIn(t, dir, "^Lazy$", "")
 	require.Equal(t, filepath.Join(kept, "Lazy-1.json"), k.File)
 	require.Equal(t, campaign.Fixed, k.State, k.Says)
+}
+
+func TestAVacuousRunGetsOnlyItsOwnRemedy(t *testing.T) {
+	var v vacuousRuns
+	v.count(&outcome.Outcome{Verdict: outcome.Vacuous, Faults: []outcome.FaultCount{{Armed: 1}}})
+	require.Equal(t, "\nIn 1 run, none of the planned faults fired. "+unfiredRemedy, v.describe())
 }

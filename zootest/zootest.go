@@ -122,6 +122,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	}
 	h.applyControls()
 	if os.Getenv(worker.Env) != "" {
+		h.watchRecords()
 		serve(t, h.scenario)
 	}
 	onlyOnce(t)
@@ -175,7 +176,7 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 func serve(t *testing.T, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
 	a := watch(t)
-	s.GuestChecks.Failed = a.failed
+	s.GuestChecks.Failed = a.poll
 	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
 	if err != nil {
 		t.Log(err)
@@ -192,6 +193,7 @@ type hunt struct {
 	pool     *worker.Pool
 	accepted []acceptance
 	judges   []string     // the names of the caller's own
+	models   []callTypes  // given to Linearizable
 	kinds    []fault.Kind // given to Kinds
 	seeds    uint64       // at most; 0 is as many as usual
 	expected string       // the signature of what is to be found; empty is nothing
@@ -245,13 +247,18 @@ const (
 
 func (h *hunt) search(ctx context.Context) {
 	h.t.Helper()
-	effort, end := h.efforts(), &ending{}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	effort, end := h.efforts(), &ending{stop: stop}
 	c := h.config(effort)
 	c.Listen.Run, c.KeepGoing = end.count, h.keepGoing
 	if h.expected != "" {
 		c.Wanted, c.Extra = h.expected, 0
 	}
 	summary, found, err := h.huntWith(ctx, c)
+	if end.misuse != "" {
+		h.t.Fatalf("zootest: %s", end.misuse)
+	}
 	warnOfTest(h.t, summary)
 	end.Summary, end.early = summary, cutShort(ctx, summary)
 	if err != nil {

@@ -14,6 +14,7 @@ var watched struct {
 	t       *testing.T
 	lineage []*Test
 	run     atomic.Pointer[Run]
+	began   time.Time // of the current run, on the virtual clock
 }
 
 // Watch makes every later run of this process take the cleanups of a test, which must never return.
@@ -46,6 +47,7 @@ func Begin(withCleanups bool) *Run {
 	if watched.t == nil {
 		return nil
 	}
+	watched.began = time.Now()
 	ctx, cancel := context.WithCancel(context.Background())
 	r := &Run{cancel: cancel, pending: make([][]*Cleanup, len(watched.lineage))}
 	for _, t := range watched.lineage {
@@ -58,6 +60,9 @@ func Begin(withCleanups bool) *Run {
 	watched.run.Store(r)
 	return r
 }
+
+// Elapsed returns the virtual time of the current run. It is for the simulator's driver.
+func Elapsed() time.Duration { return time.Since(watched.began) }
 
 // Claim takes a cleanup whose owner is known, and reports whether it belongs to the run. The caller holds the mutex of the test.
 func Claim(test string, f func(), owner Owner) bool {

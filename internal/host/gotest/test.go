@@ -55,20 +55,22 @@ func field[T any](test reflect.Value, name string, err *error) *T {
 // Creator returns the stack of the call of t.Run that started the test.
 func (t *Test) Creator() []uintptr { return *t.creator }
 
-// Failed reports whether the test has failed. It never waits, because a paused program may hold the mutex.
-func (t *Test) Failed() bool {
-	if !t.mu.TryRLock() {
-		return false
-	}
-	defer t.mu.RUnlock()
-	return *t.failed
-}
+// Failed reports whether the test has failed. The flag is only ever set, so a read that misses a write sees it next time.
+// It takes no lock: a paused program may hold the mutex, and locking would order the programs' accesses and hide their races.
+//
+//go:norace
+func (t *Test) Failed() bool { return *t.failed }
 
-// Unread returns what the test has logged since the last call. All programs must be blocked.
+// Unread returns what the test has logged since the last call. All programs must be blocked, which the detector cannot know.
+//
+//go:norace
 func (t *Test) Unread() string {
-	log := string((*t.output)[t.read:])
-	t.read = len(*t.output)
-	return log
+	log := make([]byte, len(*t.output)-t.read)
+	for i := range log { // the runtime would report a copy or a conversion to the detector
+		log[i] = (*t.output)[t.read+i]
+	}
+	t.read += len(log)
+	return string(log)
 }
 
 // IgnoreRaces keeps a data race from failing the test, so that a failure always means an assertion.
