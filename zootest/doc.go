@@ -84,7 +84,7 @@
 //	-zoobreak.report      with a seed or a plan: write its report and plots, even if it passes
 //	-zoobreak.out         the directory for reports
 //	-zoobreak.shrink      the runs to spend on searching for a smaller plan (default 150; fewer for costly real
-//	                      processes); preparing and checking that plan can take a few more
+//	                      processes); a plan with many operations can take a few more
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
 //	-zoobreak.exact       fail unless the test runs in tier B
