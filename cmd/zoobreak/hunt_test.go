@@ -311,6 +311,8 @@ func TestTheLockIsHuntedInChildProcesses(t *testing.T) {
 	r := zoobreak(t, "hunt", "lock-calm", "--seeds", "1..6", "--json")
 	require.Zero(t, r.code, r.err)
 	for _, o := range r.lines(t)[:6] {
+		require.NotEmpty(t, o["aimed"]) // only guests on ZooKeeper have it
+		delete(o, "aimed")
 		requireRun(t, o)
 		require.Equal(t, false, o["exact"])
 		require.Equal(t, "A", o["tier"])

@@ -291,7 +291,12 @@ func TestACheckpointThatChangesARunTurnsSnapshotsOff(t *testing.T) {
 		return
 	}
 	const afterStartup = `usleep(200000); watch();`
-	r := huntCopyDetector(t, afterStartup+`for (int i = 0; i < 80; i++) usleep(copied() ? 99000 : 100000); say("zoobreak: fail always");`, "--shrink", "1")
+	run := buildCopyDetector(t, afterStartup+`for (int i = 0; i < 80; i++) usleep(copied() ? 99000 : 100000); say("zoobreak: fail always");`)
+	// A checkpoint comes before the first fault that shrinking removes, and many plans have one that waits from the start.
+	var r result
+	for seed := 1; seed <= 20 && !strings.Contains(r.err, "snapshots are off"); seed++ {
+		r = run("hunt", "--clients", "1", "--workers", "1", "--seeds", fmt.Sprintf("%d..%d", seed, seed+3), "--shrink", "2", "--", "./copy")
+	}
 	assert.Contains(t, r.err, "snapshots are off")
 	assert.Equal(t, 1, r.code, "a new process shows the finding too")
 }
