@@ -105,7 +105,7 @@ func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
 	report, err := os.ReadFile(reports[0])
 	require.NoError(t, err)
 	require.Contains(t, string(report), "deterministic, replayed 20 of 20")
-	require.Contains(t, string(report), "Each run had its own process: package-level state")
+	require.Contains(t, string(report), "Each run had its own process: captured or package-level state")
 }
 
 // One seed fails, and only in a new process. It passes unaudited in a reused worker, because the carried-over
