@@ -27,7 +27,7 @@ func TestEveryFieldIsStored(t *testing.T) {
 }
 
 func TestWhatWouldBeLostIsRefused(t *testing.T) {
-	type list struct{ next *list }
+	type list struct{ Next *list }
 	require.ErrorContains(t, Check[list](), "contains itself")
 	require.ErrorContains(t, Check[struct{ Err error }](), "because of error")
 	_, err := Encode("\xff")
