@@ -27,7 +27,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	},
 	"docs/go-recipes.md": {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
 	"docs/go-servers.md": {{"go mod", "TestAddingZoobreakFromAClone"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
-	"docs/go-test.md":    {{"go mod", "TestAddingZoobreakFromAClone"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/go-test.md":    {{"go mod", "TestAddingZoobreakFromAClone"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}, {"go get", "TestInstalling"}},
 	"docs/histories.md":  {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
 	"docs/hunting.md":    {{"zoobreak hunt", "TestTheFirstHunt"}},
 	"docs/install.md": {
