@@ -26,7 +26,7 @@ const (
 
 // aboutGuest reports whether the evidence is something that a guest did on its own: neither a lock nor a rule of the servers.
 func (n *narrator) aboutGuest() bool {
-	if n.observed() || len(n.stack) > 0 {
+	if n.observed() || len(n.stack) > 0 || n.race != nil {
 		return true
 	}
 	dialed := false
@@ -74,7 +74,7 @@ func (n *narrator) context(have []event) (more []event) {
 	for _, e := range n.failedCalls() {
 		more = append(slices.DeleteFunc(more, func(o event) bool { return o.op == e.op }), e)
 	}
-	more = slices.Concat(more, n.serverDisks(), n.exchangeContext(), n.halfOpenContext(), n.panicEvent(), n.printedStacks())
+	more = slices.Concat(more, n.serverDisks(), n.exchangeContext(), n.halfOpenContext(), n.panicEvent(), n.race, n.printedStacks())
 	return slices.DeleteFunc(more, func(e event) bool {
 		return slices.ContainsFunc(have, func(h event) bool { return h.pos == e.pos && !e.between || h.op != nil && h.op == e.op })
 	})

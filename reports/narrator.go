@@ -53,6 +53,8 @@ type narrator struct {
 	stepwise    bool // see aboutObservedServers
 
 	transactions []outcome.Transaction // that the finding cites
+	described    map[uint64]string     // see outcome.Finding.Calls
+	race         []event               // the report of the data race that the finding is
 }
 
 func newNarrator(f Finding) *narrator {
@@ -69,7 +71,7 @@ func newNarrator(f Finding) *narrator {
 	n.stack, n.processes = f.Finding.Stack, f.Outcome.Tier == "process" || n.custom && f.Outcome.Calls > 0
 	n.workload = opname.IsChecker(f.Finding.Checker)
 	n.modeled = f.Finding.Rule == "model-linearizable"
-	n.transactions = f.Finding.Transactions
+	n.transactions, n.described = f.Finding.Transactions, f.Finding.Calls
 	n.translate()
 	n.placeOps()
 	if client := n.panicked(); client > 0 {
@@ -85,8 +87,11 @@ func newNarrator(f Finding) *narrator {
 	if n.endless() {
 		n.to = math.MaxUint64
 	}
+	if at := f.Finding.NoticedAt; at != nil {
+		n.placeRace(*at)
+	}
 	n.guest = n.aboutGuest()
-	n.planned = !n.guest && (n.onlyRequests() || n.failedAssertion() != nil || n.hasEvidence(history.Operation))
+	n.planned = !n.guest && (n.modeled || n.onlyRequests() || n.failedAssertion() != nil || n.hasEvidence(history.Operation))
 	n.after, n.stepwise = n.nextGrant(n.to), n.aboutObservedServers()
 	return n
 }

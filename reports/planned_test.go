@@ -24,6 +24,29 @@ func TestAFailedAssertionOfAServerFollowsThePlannedOperations(t *testing.T) {
 		sentences(Story(about(&s.log))))
 }
 
+func TestAModelsTimelineHasItsWordsAndTheRequests(t *testing.T) {
+	s := &script{}
+	s.sends("setData", "/a")
+	call := s.op(history.Op{Client: clientA, Kind: history.Operation, Name: "input", Args: "1", Result: "1", Status: history.OK})
+	f := about(&s.log, call)
+	f.Finding.Rule, f.Finding.Calls = "model-linearizable", map[uint64]string{call: "add(1) -> 1"}
+	want := []string{"client A sends setData /a: ok (zxid 0x0)", "client A calls add(1) -> 1 (called at 0.000000s)"}
+	require.Equal(t, want, sentences(Story(f)))
+}
+
+func TestTheTimelineOfARaceEndsWithIt(t *testing.T) {
+	s := &script{}
+	s.at(10)
+	s.sends("getData", "/before")
+	noticed := s.now
+	s.at(20)
+	s.sends("getData", "/after")
+	f := about(&s.log)
+	f.Finding.NoticedAt = &noticed
+	want := []string{"client A sends getData /before: ok (zxid 0x0)", "the race detector reports the second of the two accesses"}
+	require.Equal(t, want, sentences(Story(f)))
+}
+
 func TestAPacketWithoutAnOperationIsShown(t *testing.T) {
 	s := &script{}
 	s.sends("setData", "/a")

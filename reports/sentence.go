@@ -59,7 +59,7 @@ func target(op *history.Op) actor.Actor {
 }
 
 func (n *narrator) opText(op *history.Op) string {
-	text := opAction(op)
+	text := n.action(op)
 	switch {
 	case n.isWorkloadCall(op):
 		text = n.returnText(op)
@@ -71,6 +71,14 @@ func (n *narrator) opText(op *history.Op) string {
 		text += " (called at " + op.CallAt.String() + ")"
 	}
 	return text
+}
+
+// action is opAction, in the words of the user's model if that has any.
+func (n *narrator) action(op *history.Op) string {
+	if text, ok := n.described[op.Call]; ok {
+		return "calls " + clip(text, 2*maxName)
+	}
+	return opAction(op)
 }
 
 func opAction(op *history.Op) string {

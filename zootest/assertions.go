@@ -46,8 +46,8 @@ func (a *assertions) monitor() *outcome.Finding {
 	if a.raceLog != "" && a.race == nil {
 		log, _ := os.ReadFile(a.raceLog) // the detector creates it with its first report
 		a.race = raceFinding(string(log))
-		if a.race != nil && a.racedBy != nil {
-			a.race.Message += "; both had happened by " + a.racedBy.String()
+		if a.race != nil {
+			a.race.NoticedAt = a.racedBy
 		}
 	}
 	failed, log := a.failed(), a.unread()

@@ -27,7 +27,7 @@ func TestWhatIsExpected(t *testing.T) {
 	t.Setenv("ZOOTEST_FIXED", "1")
 	passed, output = victim(t, dir, "^Expected$")
 	require.False(t, passed)
-	require.Contains(t, output, `"ME-effect: update lost with a live session" is expected, and none of 3 runs shows it`)
+	require.Contains(t, output, `"ME-effect: update lost with a live session" is expected, and did not show in 3 runs`)
 }
 
 // A test may hunt fewer seeds than is usual, but a flag counts more.

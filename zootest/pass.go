@@ -83,7 +83,7 @@ func (h *hunt) aimed(s campaign.Summary) string {
 	const most = 4
 	lines := caveats.Lines(s.Aimed, testing.Verbose() || h.verbose)
 	if len(lines) > most && !h.verbose {
-		lines = append(lines[:most-1], fmt.Sprintf("  and pairs of %d more steps", len(lines)-most+1))
+		lines = append(lines[:most-1], fmt.Sprintf("  and those of %d more steps", len(lines)-most+1))
 	}
 	var b strings.Builder
 	for _, line := range lines {

@@ -162,7 +162,8 @@ func TestADataRaceIsAFinding(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^DataRace$", "-zoobreak.shrink=0", "-test.timeout=2m")
 	require.Equal(t, buildSetting("-race") != "true", passed, output)
 	if !passed {
-		require.Regexp(t, `(?s)data-race \[bug\].*had happened by \d.*by goroutine.*silence_test.go.*Previous write.*silence_test.go.*zoobreak.seed 1`, output)
+		require.Regexp(t, `(?s)data-race \[bug\].*by goroutine.*silence_test.go.*Previous write.*silence_test.go.*zoobreak.seed 1`, output)
+		require.Contains(t, output, "the race detector reports")
 		require.NotContains(t, output, "sim/guest")
 	}
 }

@@ -53,7 +53,7 @@ func (h *hunt) whyNoPass(v verdict.Verdict, e *ending) string {
 	case v.Has(verdict.NotViolated) && e.early != "":
 		return fmt.Sprintf("%q is expected, and was not seen so far: %s", h.expected, noTime())
 	case v.Has(verdict.NotViolated):
-		return fmt.Sprintf("%q is expected, and none of %d runs shows it. If it was fixed, remove the Expect.", h.expected, e.Runs)
+		return fmt.Sprintf("%q is expected, and did not show in %s. If it was fixed, remove the Expect.", h.expected, countRuns(e.Runs))
 	case untested && e.stalled.runs > 0:
 		return e.stalled.describe(e.Summary)
 	case untested && e.early != "":

@@ -421,5 +421,5 @@ func TestACampaignThatMissesItsCanaryIsInvalid(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte(noticed.ReplaceAllString(head, `"rule":""`)+"\n"+runs), 0o666))
 	r := zoobreak(t, "merge", file)
 	require.Equal(t, 70, r.code)
-	require.Contains(t, r.err, "the canary, ack-before-sync, planted in servers, was detected in none of 1 runs: the hunt is invalid")
+	require.Contains(t, r.err, "the canary, ack-before-sync, planted in servers, was not detected in 1 run: the hunt is invalid")
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 )
 
@@ -89,6 +90,10 @@ type Finding struct {
 	// Evidence are the positions (Op.Call or Fact.Seq) of the events that contradict
 	// each other, in order.
 	Evidence []uint64 `json:"evidence,omitempty"`
+	// Calls describes operations in the words of the user's model, by their Op.Call.
+	Calls map[uint64]string `json:"calls,omitempty"`
+	// NoticedAt is when the race detector first objected. The history has no event for that.
+	NoticedAt *clock.Instant `json:"noticed_at,omitempty"`
 	// Cause is the position of the event from which the violation follows, if the checker knows it. It need not be evidence.
 	Cause uint64 `json:"cause,omitempty"`
 	// Follows is set if another finding explains this one. A hunt then reports only the other, and accepting that accepts both.

@@ -28,6 +28,8 @@ func (c *Canary) String() string {
 	switch {
 	case c.Skipped != "":
 		return "none: " + c.Skipped
+	case c.Missed() && c.Runs == 1:
+		return fmt.Sprintf("%s, planted in %s, was not detected in 1 run: the hunt is invalid", c.Bug, c.Scenario)
 	case c.Missed():
 		return fmt.Sprintf("%s, planted in %s, was detected in none of %d runs: the hunt is invalid", c.Bug, c.Scenario, c.Runs)
 	}

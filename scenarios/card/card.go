@@ -280,6 +280,8 @@ func (c *Card) Bound() string {
 	switch {
 	case c.Findings > 0:
 		return "where n runs are clean, a bug with a probability above 3/n per run " + reach
+	case c.Runs == 1:
+		return "0 violations in 1 run: too few to bound the probability of a bug"
 	case RuleOfThree(c.Runs) >= 1:
 		return fmt.Sprintf("0 violations in %d runs: too few to bound the probability of a bug", c.Runs)
 	}

@@ -123,6 +123,35 @@ func (c *Checker) partitions(log *history.Log) (parts [][]*call, err error) {
 
 func byCall(a, b *call) int { return cmp.Compare(a.Call, b.Call) }
 
+// Check implements checkers.Checker. A finding gets the model's own words for the calls around its evidence.
+func (c *Checker) Check(log *history.Log) outcome.Check {
+	check := c.Checker.Check(log)
+	if len(check.Findings) > 0 && c.model.DescribeOperation != nil {
+		f := &check.Findings[0] // a model has one signature
+		f.Calls = c.describeCalls(log, f.Evidence)
+	}
+	return check
+}
+
+// describeCalls describes the evidence, and as many calls before its end as a timeline has room for.
+func (c *Checker) describeCalls(log *history.Log, evidence []uint64) map[uint64]string {
+	const most = 40
+	parts, _ := c.partitions(log) // it has succeeded for the finding
+	calls := slices.SortedFunc(slices.Values(slices.Concat(parts...)), byCall)
+	d, texts, end := describer{model: c.model}, map[uint64]string{}, uint64(0)
+	for _, x := range calls {
+		if slices.Contains(evidence, x.Call) {
+			texts[x.Call], end = d.call(x), max(end, x.Return)
+		}
+	}
+	for _, x := range slices.Backward(calls) {
+		if x.Call < end && x.Status == history.OK && len(texts) < most {
+			texts[x.Call] = d.call(x)
+		}
+	}
+	return texts
+}
+
 func (c *Checker) examine(e *checkers.Evidence, r *checkers.Result) {
 	parts, err := c.partitions(e.Log)
 	if err == nil && len(parts) == 0 {

@@ -78,6 +78,13 @@ func TestTheFirstOffenderIsNamedAndDrawn(t *testing.T) {
 	require.Contains(t, page.String(), `\u0026lt;b\u0026gt;3`)
 }
 
+func TestAFindingHasTheModelsWordsForItsCalls(t *testing.T) {
+	c, log := counter(t, true), sequence([2]int{0, 0}, [2]int{1, 1}, [2]int{0, 0}, [2]int{5, 6})
+	require.Empty(t, c.Check(log).Findings[0].Calls)
+	c.model.DescribeOperation = func(input, output any) string { return fmt.Sprintf("add(%v) = %v", input, output) }
+	require.Equal(t, map[uint64]string{1: "add(0) = 0", 3: "add(1) = 1", 5: "add(0) = 0"}, c.Check(log).Findings[0].Calls)
+}
+
 func TestPartitionsAreCheckedApart(t *testing.T) {
 	c, log := counter(t, true), sequence([2]int{1, 1}, [2]int{2, 2})
 	require.Equal(t, outcome.Fail, c.Check(log).Verdict)

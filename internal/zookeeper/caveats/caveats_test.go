@@ -71,7 +71,7 @@ func TestLinesListThePairsThatNoRunFired(t *testing.T) {
 	sum := Sum(nil, Pairs{"multi": {lostReply: 0, expiry: 0}})
 	assert.Empty(t, Lines(sum, true))
 	sum = Sum(sum, Pairs{"multi": {lostReply: 2}, holder: {cutOff: 1}})
-	const count = "Aimed faults: 2 of 3 pairs of a recipe's step and a caveat fired"
+	const count = "Aimed faults: tried 2 of 3 ways to disturb a request, a holder or a waiter"
 	assert.Equal(t, []string{count + "; -v lists the others."}, Lines(sum, false))
 	assert.Equal(t, []string{count + ". These did not:", "  multi: expiry"}, Lines(sum, true))
 }

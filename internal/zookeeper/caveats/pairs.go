@@ -142,7 +142,7 @@ func Lines(p Pairs, verbose bool) []string {
 			others = append(others, fmt.Sprintf("  %s: %s", target, strings.Join(missed, ", ")))
 		}
 	}
-	line := fmt.Sprintf("Aimed faults: %d of %d pairs of a recipe's step and a caveat fired", fired, all)
+	line := fmt.Sprintf("Aimed faults: tried %d of %d ways to disturb a request, a holder or a waiter", fired, all)
 	switch {
 	case fired == 0:
 		return nil
