@@ -34,7 +34,7 @@ type Detail struct {
 	TimeoutMillis int64 `json:"timeout_millis,omitempty"`
 	// HeardAt is, for a connection of the wire, when the client last heard anything on it.
 	HeardAt clock.Instant `json:"heard_at,omitempty"`
-	// Closed says that the client's end of that connection is closed. It is recorded for guests, under Log.HoldRules.
+	// Closed says that the client's end of that connection is closed. It is recorded for guests, under Guest.HoldRules.
 	Closed bool `json:"closed,omitempty"`
 	// Requested is set in the Acquire of a process that holds several locks. It may have been granted from this position on.
 	Requested uint64 `json:"requested,omitempty"`

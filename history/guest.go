@@ -87,7 +87,7 @@ type Guest struct {
 	Notice time.Duration `json:"notice,omitempty"`
 	// Strict is set in a Census or Settled fact if known defects of a client library are findings.
 	Strict bool `json:"strict,omitempty"`
-	// HoldRules is Log.HoldRules, in a Census or ProgressAwaited fact.
+	// HoldRules says, in a Census or ProgressAwaited fact, that locks and leadership have the same rules in this run.
 	HoldRules bool `json:"hold_rules,omitempty"`
 	// Permits is set in a DeclaredPermits fact.
 	Permits int `json:"permits,omitempty"`

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -230,11 +231,15 @@ type Log struct {
 	// ServerWaits makes guest servers record AcquireBegan, as clients always do. A waiter can make a run longer, so it is
 	// off for plans that were drawn without it.
 	ServerWaits bool `json:"-"`
+	seq         uint64
+	logPrivate
+}
+
+type logPrivate = private.Field[struct {
 	// HoldRules lets a process hold several locks, and applies the same rules to locks and leadership. These can make a run
 	// longer too, so it is off for plans that were drawn without it.
-	HoldRules bool `json:"-"`
-	seq       uint64
-}
+	HoldRules bool
+}]
 
 // Handle finds an operation that has been called and may yet return.
 type Handle int
@@ -348,5 +353,5 @@ func (l *Log) Sorted() *Log {
 	ops := slices.Clone(l.Ops)
 	slices.SortFunc(ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
 	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), Disk: l.Disk, Exchanges: l.Exchanges, HalfOpen: l.HalfOpen, End: l.End,
-		HoldRules: l.HoldRules, seq: l.seq}
+		logPrivate: l.logPrivate, seq: l.seq}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 )
 
 // maxNotes bounds the caveats that are printed under a test.
@@ -25,7 +26,7 @@ func Text(w io.Writer, f Finding) error {
 	b.WriteString(indented(f.Finding.Detail, 2))
 	b.WriteString(f.Transactions(2))
 	writeStory(&b, f)
-	for _, line := range f.Aftermath() {
+	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}
 	fmt.Fprintf(&b, "  %s\n", f.Shrunk())

@@ -71,7 +71,7 @@ func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 	if s.Fix != nil {
 		s.Fix(p)
 	}
-	s.Restrict(p)
+	s.restrict(p)
 	p.lengthenTo(p.Duration + patterns.IdleTime(p.Faults))
 }
 
@@ -79,9 +79,9 @@ func (p *Plan) lengthenTo(duration clock.Span) {
 	p.Duration = max(p.Duration, min(duration, maxDuration))
 }
 
-// Restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
+// restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
 // Draw ends with it. Code that then adds or changes faults, such as a search strategy, must call it again.
-func (s *Scenario) Restrict(p *Plan) {
+func (s *Scenario) restrict(p *Plan) {
 	gate := s.forPlan(p).gate()
 	p.Faults = gate.Pass(p.Noise[0].Key, p.Faults)
 	if p.Lasting != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim"
@@ -83,7 +84,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	about.Guests, about.hasCommands = s.hasGuestClients(), slices.Contains(s.guestKinds(), runner.RealProcess)
 	about.initial, a.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
 	a.Log.ServerWaits = s.awaitsServers(p)
-	a.Log.HoldRules = !p.rules().FewerHoldRules
+	private.Of(a.Log).HoldRules = !p.rules().FewerHoldRules
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)

@@ -23,6 +23,8 @@ type Key = rng.Key
 
 // Scenario says what kind of world.
 type Scenario struct {
+	scenarioPrivate
+
 	Name    string
 	Summary string
 	// FoldedInto names the general scenario that draws what this one does. A folded scenario still runs by its name, so

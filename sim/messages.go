@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -12,12 +13,12 @@ import (
 func awaitsMessage(c fault.Clause) bool { return c.On == fault.OnSending || c.On == fault.OnReceiving }
 
 func (w *World) watchMessages() {
-	if !w.waiting.any(fault.OnSending, fault.OnReceiving) {
-		w.Net.BreakWrites(nil, w.notePartial)
-		return
+	hooks := private.Of(w.Net)
+	hooks.BreakAt, hooks.Partial = nil, w.notePartial
+	if w.waiting.any(fault.OnSending, fault.OnReceiving) {
+		w.waiting.broken = map[int]history.PartialMessage{}
+		hooks.BreakAt = w.messageSent
 	}
-	w.waiting.broken = map[int]history.PartialMessage{}
-	w.Net.BreakWrites(w.messageSent, w.notePartial)
 }
 
 // messageSent counts a message between two servers or clients. If a fault breaks it, it returns how many bytes arrive, or else 0.

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // stall is a lock or an election that makes no progress. It is a finding once it has lasted long enough.
@@ -186,7 +187,8 @@ func (x *run) hasStuckProgram() bool {
 
 // before returns the history as it was before its i-th fact. An acquire is recorded only when it ends.
 func (x *run) before(i int) *history.Log {
-	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End, HoldRules: x.holdRules}, x.Facts[i].Seq
+	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End}, x.Facts[i].Seq
+	private.Of(l).HoldRules = x.holdRules
 	for _, op := range x.Ops {
 		open := checkers.End(&op) > end
 		if op.Call > end || open && (op.Kind == history.Acquire || op.Kind == history.Phantom) {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -56,7 +57,7 @@ func TestAProtectedCreateThatMissesItsParentIsAKnownDefect(t *testing.T) {
 	const prefix = "/lock/_c_0123456789abcdef0123456789abcdef-lock-"
 	lookUp := func(code wire.Code, status history.Status) *script {
 		s := begin()
-		s.log.HoldRules = true
+		private.Of(&s.log).HoldRules = true
 		s.send(1, history.Op{Name: "create", Path: prefix}, history.Unknown)
 		s.send(1, history.Op{Name: "getChildren2", Path: "/lock", Code: code}, status)
 		s.change(prefix+"0000000000", 1, "")
@@ -71,7 +72,8 @@ func TestAProtectedCreateThatMissesItsParentIsAKnownDefect(t *testing.T) {
 func TestOverstays(t *testing.T) {
 	// Client 1 is cut off from a service without sessions, and client 2 takes the lock.
 	replaced := func(lease time.Duration) *script {
-		s := &script{log: history.Log{HoldRules: true}}
+		s := &script{}
+		private.Of(&s.log).HoldRules = true
 		if lease > 0 {
 			s.tell(1, history.LeaseGranted, "", &history.Guest{TTL: lease})
 		}

@@ -31,7 +31,7 @@ var doubleCreate = Defect{
 		"has been applied, and create a second one; the first stays until the session ends",
 }
 
-// Under history.Log.HoldRules, noLocalExpiry and partitionedLeader are bugs of the program. Only older plans count them.
+// Under history.Guest.HoldRules, noLocalExpiry and partitionedLeader are bugs of the program. Only older plans count them.
 var noLocalExpiry = Defect{
 	ID: "known defect of go-zookeeper/zk: no expiry while disconnected",
 	Text: "it and its forks report an expired session only after they reconnect, so a leader that is partitioned keeps leading " +

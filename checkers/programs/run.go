@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // probe is the client that no fault selects. It is not a guest.
@@ -21,7 +22,7 @@ type run struct {
 	guests   []*guest      // that have dialed or returned, in that order
 	// contenders are the processes that have an AcquireBegan.
 	contenders map[int]bool
-	holdRules  bool                  // see history.Log.HoldRules
+	holdRules  bool                  // see history.Guest.HoldRules
 	stallTime  time.Duration         // the Patience of ProgressAwaited, or 0
 	sent       map[int][]*history.Op // set by the first requestsBetween
 	zooKeeper  bool                  // see hasSessions
@@ -42,7 +43,7 @@ type guest struct {
 }
 
 func newRun(e *checkers.Evidence) *run {
-	x := &run{Evidence: e, contenders: map[int]bool{}, holdRules: e.HoldRules}
+	x := &run{Evidence: e, contenders: map[int]bool{}, holdRules: private.Of(e.Log).HoldRules}
 	x.zooKeeper = slices.ContainsFunc(e.Ops, func(op history.Op) bool { return op.Kind == history.Wire && isHandshake(&op) })
 	for i := range e.Facts {
 		switch f := &e.Facts[i]; f.Kind {

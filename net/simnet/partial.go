@@ -1,22 +1,27 @@
 package simnet
 
-import "github.com/zoobreak/zoobreak/internal/lib/rng"
+import (
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+)
 
-// BreakWrites lets connections break inside a write. Either function may be nil.
-//
-// Choose is called for each write of at least two bytes that can reach its peer. If it returns a number from 1 to size-1, only so
-// many bytes arrive, and then the connection is reset. If it returns 0, the write goes on as usual.
-// Partial is called when Reset or Kill happens to let only the first bytes of a write arrive.
-func (n *Net) BreakWrites(choose func(from, to *Host, size int) int, partial func(from, to *Host, arrived, size int)) {
-	n.breakAt, n.partial = choose, partial
+type netPrivate = private.Field[writeHooks]
+
+// writeHooks lets connections break inside a write. Either function may be nil.
+type writeHooks struct {
+	// BreakAt is called for each write of at least two bytes that can reach its peer. If it returns a number from 1 to size-1,
+	// only so many bytes arrive, and then the connection is reset. If it returns 0, the write goes on as usual.
+	BreakAt func(from, to *Host, size int) int
+	// Partial is called when Reset or Kill happens to let only the first bytes of a write arrive.
+	Partial func(from, to *Host, arrived, size int)
 }
 
 // breaksInside reports whether the connection has broken inside a write of e.
 func (n *Net) breaksInside(e *end, b []byte) bool {
-	if n.breakAt == nil || len(b) < 2 || !e.reachesPeer() {
+	if private.Of(n).BreakAt == nil || len(b) < 2 || !e.reachesPeer() {
 		return false
 	}
-	at := n.breakAt(e.host, e.peer.host, len(b))
+	at := private.Of(n).BreakAt(e.host, e.peer.host, len(b))
 	if at == 0 {
 		return false
 	}
@@ -34,7 +39,7 @@ func (e *end) reachesPeer() bool {
 // notePartial is called when a segment for e is lost, except for its first bytes, and all before it arrive.
 func (n *Net) notePartial(e *end, s segment, kept int) {
 	arrived := int(s.offset) + kept
-	if n.partial != nil && arrived > 0 {
-		n.partial(e.peer.host, e.host, arrived, int(s.writeSize))
+	if private.Of(n).Partial != nil && arrived > 0 {
+		private.Of(n).Partial(e.peer.host, e.host, arrived, int(s.writeSize))
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net/simnet"
 )
 
@@ -15,11 +16,11 @@ func TestAResetReportsTheWriteThatItCutsShort(t *testing.T) {
 		w := build(seed)
 		w.net.Mix(50)
 		reported := 0
-		w.net.BreakWrites(nil, func(_, _ *simnet.Host, arrived, size int) {
+		private.Of(w.net).Partial = func(_, _ *simnet.Host, arrived, size int) {
 			require.Equal(t, len(message), size)
 			reported = arrived
 			partial++
-		})
+		}
 		r := &reader{party: w.server}
 		w.server.h.Run(r)
 		w.server.h.Listen(1)

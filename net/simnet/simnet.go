@@ -66,9 +66,8 @@ type Net struct {
 	sent      func(from, to *Host)                     // nil unless sends are watched
 	delivered func(from, to *Host, sent clock.Instant) // likewise
 
-	breakAt  func(from, to *Host, size int) int      // see BreakWrites
-	partial  func(from, to *Host, arrived, size int) // likewise
-	recorder *capture.Recorder                       // nil unless packets are captured
+	netPrivate
+	recorder *capture.Recorder // nil unless packets are captured
 
 	flights  map[uint64]flight // datagrams on their way, by the number that events carry
 	launched uint64            // the last such number

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
@@ -153,3 +154,6 @@ func (view) Drawn(paragraph string) bool { return strings.HasPrefix(paragraph, "
 func (v view) Draws(kind string) bool {
 	return slices.ContainsFunc(v.Diagram.Bars, func(b bar) bool { return b.Kind == kind })
 }
+
+// Aftermath says what followed from the finding.
+func (v view) Aftermath() []string { return aftermath.Lines(v.F.Finding, v.F.Outcome) }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign/internal/aim"
 	"github.com/zoobreak/zoobreak/scenarios/campaign/internal/dispatch"
@@ -57,7 +58,7 @@ func (a *aimer) aim(s *scenarios.Scenario, p *scenarios.Plan) {
 		w.Counts = a.counterOf(s, p)()
 	}
 	p.Faults = w.Aim(p.Faults, p.Noise[0].Key)
-	s.Restrict(p)
+	private.Of(s).Restrict(s, p)
 }
 
 // counterOf returns the function that gives the counts for a plan.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -29,7 +30,7 @@ func (d deck) anew(way string) func(s *scenarios.Scenario, seed uint64) *scenari
 	}
 	return func(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 		p := draw(s, seed)
-		s.Restrict(p)
+		private.Of(s).Restrict(s, p)
 		return p
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
@@ -32,7 +33,6 @@ type Spec struct {
 	Seed     rng.Key
 
 	Disk   *fs.Disk    // nil: the program uses the real file system
-	CPU    *cpu.Core   // nil: no fault slows the program
 	Points CrashPoints // nil: no fault waits for one
 	// SyncPointsFrom is the instant before which Points awaits no synchronization point. Those are too frequent to ask at each.
 	SyncPointsFrom clock.Instant
@@ -47,7 +47,13 @@ type Spec struct {
 	Roles      map[string][]string // the hosts of each role
 	Supervisor Supervisor          // nil: it is not a server
 	Decode     Decoder             // nil: connections to port 2181 are decoded as ZooKeeper's protocol
+
+	specPrivate
 }
+
+type specPrivate = private.Field[struct {
+	CPU *cpu.Core // nil: no fault slows the program
+}]
 
 // Process is one simulated process on a host of its own, as the program under test sees it. Any goroutine of the
 // program may call its methods. Most programs need only a few:

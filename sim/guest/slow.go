@@ -1,10 +1,13 @@
 package guest
 
-import "github.com/zoobreak/zoobreak/internal/host/machine/socket"
+import (
+	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+)
 
 // awaitCPU pays for one read or write while the host is slow. The caller must hold no lock that the driver needs.
 func (c *Conn) awaitCPU() {
-	if !c.p.spec.CPU.IsSlow() || c.p.over() || c.socket.Family() == socket.Unix {
+	if !private.Of(&c.p.spec).CPU.IsSlow() || c.p.over() || c.socket.Family() == socket.Unix {
 		return
 	}
 	task := cpuTask{heldGoroutine{release: make(chan struct{})}}
@@ -21,7 +24,7 @@ func (t cpuTask) apply(p *Process) {
 		return
 	}
 	p.held = append(p.held, t.heldGoroutine)
-	p.spec.CPU.Submit(func() {
+	private.Of(&p.spec).CPU.Submit(func() {
 		p.releaseHeld(func(h heldGoroutine) bool { return h == t.heldGoroutine })
 	})
 }

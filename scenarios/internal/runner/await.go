@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 const (
@@ -63,7 +64,7 @@ func (w *world) awaitProgress() error {
 	}
 	if w.Kernel.Now() > start {
 		w.recordWaiters(start, patience)
-		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: w.Log.HoldRules}
+		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: private.Of(w.Log).HoldRules}
 		w.Log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.Kernel.Now(), Guest: limits})
 	}
 	return nil

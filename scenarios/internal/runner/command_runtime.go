@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/budget"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -115,7 +116,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 	name, secret := r.w.processName(role.Name, spec.Instance), role.mayKnowSecrets(p)
 	r.hosts = append(r.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: secret})
 	return trap.Config{
-		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: spec.CPU,
+		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: private.Of(&spec).CPU,
 		Date: r.w.plan.Date, Limit: r.reach, Abort: r.abort,
 		Tape: r.w.tape, Budget: r.budget, Rules: r.w.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
 		Setup:      func(e *history.SetupError) bool { return r.setupFailed(e, role.Name) },

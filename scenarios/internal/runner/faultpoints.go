@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -19,7 +20,7 @@ func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
 		spec.Points, spec.SyncPointsFrom = w.CrashPointsOf(m), w.firstSyncPoint()
 	}
 	if role.Kind.Controlled && !w.plan.Rules.GuestsAreNeverSlow {
-		spec.CPU = cpu.New(w.Kernel, m.Host.Name())
+		private.Of(spec).CPU = cpu.New(w.Kernel, m.Host.Name())
 	}
 	if role.Disk {
 		spec.Disk = w.AddGuestDisk(m, role.SyncCommitsName)

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
@@ -92,7 +93,7 @@ func (w *world) addGuestClient(i int) {
 	w.equip(&spec, role, m)
 	w.connect(&spec)
 	w.tapTraffic(&spec, role)
-	g := &guestClient{w.runtimeOf(role.Kind).add(spec, role), w, i, spec.CPU}
+	g := &guestClient{w.runtimeOf(role.Kind).add(spec, role), w, i, private.Of(&spec).CPU}
 	// In a cluster an isolated client goes on recording: one that gives up its lock in time must not count as a holder.
 	if !w.scenario.Cluster {
 		m.Hold = g.hold
@@ -138,7 +139,7 @@ func (w *world) addGuestServer(i int) {
 	spec := w.guestSpec(history.ServerAsClient(i), m.Machine)
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, m
 	w.equip(&spec, role, m.Machine)
-	g := guestServer{w.runtimeOf(role.Kind).add(spec, role), m, spec.CPU, w.supervisor.Driver}
+	g := guestServer{w.runtimeOf(role.Kind).add(spec, role), m, private.Of(&spec).CPU, w.supervisor.Driver}
 	if role.Kind.Controlled {
 		m.Lodge(g, g.clocks())
 	}

@@ -9,6 +9,7 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -131,7 +132,7 @@ func (w *world) converge(atLeast time.Duration) (held bool, err error) {
 func (w *world) takeCensus(stoppedAt clock.Instant) {
 	c := w.scenario.GuestChecks
 	limits := &history.Guest{Since: stoppedAt, Patience: c.Patience, Notice: cmp.Or(c.Converge, w.session()+2*time.Second), Strict: c.Strict}
-	limits.HoldRules = w.Log.HoldRules
+	limits.HoldRules = private.Of(w.Log).HoldRules
 	w.Log.Fact(history.Fact{Kind: history.Census, At: w.Kernel.Now(), Guest: limits})
 	for _, r := range w.runtimes {
 		for _, f := range r.census() {

@@ -1,28 +1,30 @@
-package reports
+package aftermath
 
 import (
 	"encoding/json"
 	"fmt"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
-// Aftermath lists the findings of the run that followed from this one. For a finding in a dependency, it also says how to go on.
-func (f Finding) Aftermath() (lines []string) {
-	if cause := f.Finding.Follows; cause.Rule != "" {
+// Lines lists the findings of the run o that followed from f. For a finding in a dependency, it also says how to go on.
+func Lines(f outcome.Finding, o *outcome.Outcome) (lines []string) {
+	if cause := f.Follows; cause.Rule != "" {
 		return []string{"It follows from: " + cause.Signature}
 	}
-	if f.Outcome != nil {
-		for _, other := range f.Outcome.Findings() {
-			if other.Follows.Rule != "" && other.Follows.Signature == f.Finding.Signature {
+	if o != nil {
+		for _, other := range o.Findings() {
+			if other.Follows.Rule != "" && other.Follows.Signature == f.Signature {
 				lines = append(lines, "What followed: "+other.Signature)
 			}
 		}
 	}
-	d := f.Finding.Dependency
+	d := f.Dependency
 	if d == nil {
 		return lines
 	}
-	signature, _ := json.Marshal(f.Finding.Signature) // a string cannot fail
+	signature, _ := json.Marshal(f.Signature) // a string cannot fail
 	lines = append(lines,
 		fmt.Sprintf("Other roles depend on %s. To go on testing them:", d.Role),
 		fmt.Sprintf(`Accept this finding and its outage in testdata/zoobreak/accepted.json: [{"rule": %s, "reason": "why"}]`, signature))

@@ -1,0 +1,9 @@
+package private
+
+// Field holds a T. Embedding it promotes no exported name, and adds nothing to JSON.
+type Field[T any] struct{ value T }
+
+func (f *Field[T]) pointer() *T { return &f.value }
+
+// Of returns the value of the Field that owner embeds.
+func Of[T any](owner interface{ pointer() *T }) *T { return owner.pointer() }
