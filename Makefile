@@ -95,7 +95,7 @@ ZOOKEEPER =
 # The tests that make go-suite runs, as a pattern such as ^os.TestFifo.
 GO_SUITE = .
 
-.PHONY: dist go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-large bench-raft bench-recipes bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: dist go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -143,6 +143,7 @@ help:
 	@echo 'Measurements and pictures:'
 	@echo '  make bench               run the Go benchmarks of the main module'
 	@echo '  make bench-snapshots     compare hunts of real processes with the binary BEFORE; SNAPSHOTS has more flags'
+	@echo '  make bench-calls         compare built-in calls with command lines; CALLS has more flags'
 	@echo '  make bench-raft          hunt the bugs that are planted in a small Raft store; RAFT has more flags'
 	@echo '  make bench-recipes       hunt the mistakes that are planted in recipes on go-zookeeper/zk; RECIPES has more flags'
 	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
@@ -246,6 +247,10 @@ bench-snapshots:
 	go build -o bin/zoobreak ./cmd/zoobreak
 	go build -C bench -o $(CURDIR)/bin/bench-snapshots ./snapshots
 	bin/bench-snapshots -before '$(BEFORE)' $(SNAPSHOTS)
+
+bench-calls:
+	go build -o bin/zoobreak ./cmd/zoobreak
+	go run -C bench ./calls -zoobreak $(CURDIR)/bin/zoobreak $(CALLS)
 
 bench-raft:
 	go build -o bin/zoobreak ./cmd/zoobreak

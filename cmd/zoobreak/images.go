@@ -75,7 +75,7 @@ func suggestWorkload(w io.Writer, s *scenarios.Scenario) {
     workload:
       kind: set
       image: %s
-      commands:
+      commands:    # or http or redis, which zoobreak sends itself (docs/data-workloads.md)
         add: COMMAND that stores $VALUE on $HOST
         read: COMMAND that prints all values on $HOST
 `, filepath.Base(d.file.Compose.File[0]), s.System.Compose.LikelyStore)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -38,10 +39,18 @@ var composeKeys = map[string]string{
 	"user":           "write user: root in a role that must start as root, and leave it out otherwise",
 }
 
+// driverKeys are what a user may try for calls that are not built in.
+var driverKeys = []string{"https", "rediss", "tls", "ssl", "cacert", "insecure", "sentinel", "grpc", "sql", "postgres", "postgresql", "mysql"}
+
+const needsDriver = "a workload's built-in calls are plain http and redis; anything more, such as TLS or SQL, needs a driver or commands"
+
 // unknownKey implements jsonplace.Decoder.Unknown.
 func unknownKey(key string) (ignore bool, advice string) {
 	if advice = composeKeys[key]; advice != "" {
 		return false, "it is a key of Docker Compose; " + advice
+	}
+	if slices.Contains(driverKeys, key) {
+		return false, needsDriver
 	}
 	return strings.HasPrefix(key, extensionPrefix), ""
 }

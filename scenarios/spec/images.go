@@ -91,7 +91,7 @@ func (f *File) loadImages(dir string) (path string, err error) {
 		return "", nil
 	}
 	f.tools, err = f.toolsIn(f.Image, images, dir)
-	if err != nil || f.Workload == nil {
+	if err != nil || f.Workload == nil || f.Workload.hasBuiltInCalls() {
 		return "image", err
 	}
 	f.Workload.containers, err = f.toolsIn(cmp.Or(f.Workload.Image, f.Image), images, dir)

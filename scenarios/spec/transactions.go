@@ -18,8 +18,8 @@ func (w *readyWorkload) transactionsFlaw() (field string, err error) {
 		return "", nil
 	case w.Isolation == "":
 		return "", fmt.Errorf("it needs the isolation that the system promises: %s", strings.Join(isolation.LevelNames(), ", "))
-	case len(w.Commands) > 0:
-		return "commands", errors.New("transactions need a driver")
+	case len(w.Commands) > 0 || w.hasBuiltInCalls():
+		return w.forms()[0], errors.New("transactions need a driver")
 	case len(w.Driver) == 0:
 		return "", errors.New("it needs a driver that runs one transaction")
 	}

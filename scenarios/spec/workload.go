@@ -16,8 +16,10 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -29,6 +31,8 @@ type readyWorkload struct {
 	Kind     workload.Kind      `json:"kind"`
 	Driver   words              `json:"driver,omitempty"`
 	Commands map[string]literal `json:"commands,omitempty"` // by the names of the calls
+	HTTP     builtInCalls       `json:"http,omitempty"`
+	Redis    builtInCalls       `json:"redis,omitempty"`
 	Env      environment        `json:"env,omitempty"`
 	Role     string             `json:"role,omitempty"` // of the servers that it calls
 	Clients  *int               `json:"clients,omitempty"`
@@ -44,21 +48,21 @@ type readyWorkload struct {
 
 	Image      string `json:"image,omitempty"`
 	containers container.Group
+	builtIn    *calls.Set // what flaw has read from HTTP or Redis
 }
 
 // maxOperations bounds the operations of one client, which are all in the plan.
 const maxOperations = 10_000
 
 func (w *readyWorkload) describe() workload.Workload {
-	_, swaps := w.Commands[workload.CompareAndSet]
-	_, acks := w.Commands[workload.Ack]
+	swaps, acks := w.hasCall(workload.CompareAndSet), w.hasCall(workload.Ack)
 	return workload.Workload{
 		Kind: w.Kind, FIFO: w.FIFO, Isolation: w.Isolation,
 		CompareAndSet: w.CompareAndSet || swaps && w.Kind == workload.Register, Acks: w.Acks || acks && w.Kind == workload.Queue,
 	}
 }
 
-// commands returns nil if there is a driver.
+// commands returns nil unless the calls are commands.
 func (w *readyWorkload) commands() (lines map[string]string) {
 	if len(w.Commands) > 0 {
 		lines = map[string]string{}
@@ -75,6 +79,9 @@ func (w *readyWorkload) role() role {
 	r := role{Name: driver.Role, Count: cmp.Or(w.Clients, &count), Command: w.Driver, Env: environment{}, Finish: &finish}
 	r.containers = w.containers
 	maps.Copy(r.Env, w.Env)
+	if w.hasBuiltInCalls() {
+		r.Command = words{program.None}
+	}
 	if len(w.Commands) > 0 {
 		args, env := driver.Shell(w.commands())
 		r.Command = args
@@ -136,8 +143,12 @@ func (w *readyWorkload) flaw(dir string) (field string, err error) {
 		return "fifo", errors.New("it excludes ack: a value whose ack is lost is delivered again")
 	case w.Clients != nil && (*w.Clients < 1 || *w.Clients > 64):
 		return "clients", fmt.Errorf("%d is not 1 to 64", *w.Clients)
-	case len(w.Driver) > 0 == (len(w.Commands) > 0):
-		return "", fmt.Errorf("it needs either a driver, or commands for %s", strings.Join(w.describe().Calls(), ", "))
+	case len(w.forms()) == 0:
+		return "", fmt.Errorf("it needs the calls %s: under http, redis or commands, or from a driver", strings.Join(w.describe().Calls(), ", "))
+	case len(w.forms()) > 1:
+		return "", fmt.Errorf("it has %s; give the calls in one form", strings.Join(w.forms(), " and "))
+	case w.hasBuiltInCalls():
+		return w.readBuiltInCalls()
 	}
 	if field, err := w.commandsFlaw(); err != nil {
 		return field, err
@@ -153,13 +164,13 @@ func (w *readyWorkload) flaw(dir string) (field string, err error) {
 }
 
 func (w *readyWorkload) commandsFlaw() (field string, err error) {
-	calls := w.describe().Calls()
+	names := w.describe().Calls()
 	for _, name := range slices.Sorted(maps.Keys(w.Commands)) {
-		if !slices.Contains(calls, name) {
-			return "commands." + name, fmt.Errorf("a %s has no such call; it has %s", w.Kind, strings.Join(calls, ", "))
+		if !slices.Contains(names, name) {
+			return "commands." + name, fmt.Errorf("a %s has no such call; it has %s", w.Kind, strings.Join(names, ", "))
 		}
 	}
-	for _, name := range calls {
+	for _, name := range names {
 		if len(w.Commands) > 0 && strings.TrimSpace(string(w.Commands[name])) == "" {
 			return "commands", fmt.Errorf("the command for %s is missing", name)
 		}
@@ -175,9 +186,10 @@ func (f *File) drive(s *scenarios.Scenario) {
 	}
 	first := f.Roles[slices.IndexFunc(f.Roles, func(r role) bool { return r.Server })]
 	c := &driver.Config{Workload: w.describe(), Servers: cmp.Or(w.Role, first.Name), Commands: w.commands(), FailOnCrash: w.FailOnCrash}
+	c.BuiltIn = w.builtIn
 	c.Times = c.Paced(workload.TimesFor(s.Duration, s.Session, s.Settle), s.Duration)
 	c.Times.Timeout = cmp.Or(span(w.Timeout), c.Times.Timeout)
-	if c.Commands != nil { // each call starts a program
+	if len(w.Driver) == 0 { // each command starts a program, and a file that moves to built-in calls keeps its plans
 		c.Times.Pause *= 4
 	}
 	c.Times.Pause = cmp.Or(span(w.Interval), c.Times.Pause)
@@ -240,6 +252,8 @@ func workloadSchema() object {
 		"kind":      described("which calls the clients make, and which rules apply", oneOf(kindsOfWorkloads())),
 		"driver":    described("a program that serves the calls on its standard input", command()),
 		"commands":  described("a command line for each call, in place of a driver", object{"type": "object", "additionalProperties": literalSchema()}),
+		"http":      described("an HTTP request for each call, which zoobreak sends itself", httpSchema()),
+		"redis":     described("a Redis command for each call, which zoobreak sends itself", redisSchema()),
 		"env":       described("variables, as those of a role", object{"type": []string{"object", "array"}}),
 		"image":     described("where the driver or the commands run: an image, or a role or a service that has one", text()),
 		"role":      described("the servers that are called; the default is the first role of servers", text()),

@@ -144,6 +144,8 @@ func mappings(value *yaml.Node) (all []*yaml.Node) {
 func partOf(t reflect.Type, key string) (part reflect.Type) {
 	switch {
 	case t == nil:
+	case t == reflect.TypeFor[json.RawMessage]() && key == "body", t == reflect.TypeFor[requestBody]():
+		part = reflect.TypeFor[requestBody]()
 	case t.Kind() == reflect.Slice || t.Kind() == reflect.Map:
 		part = t.Elem()
 	case t.Kind() == reflect.Struct:
@@ -169,6 +171,8 @@ func scalar(n *yaml.Node, t reflect.Type) []byte {
 	case n.Tag == "!!null":
 		return []byte("null")
 	case boolean != "" && t != nil && (t.Kind() == reflect.Bool || t == reflect.TypeFor[diskMode]() || t == reflect.TypeFor[ensemble]()):
+		return []byte(boolean)
+	case n.Tag == "!!bool" && boolean != "" && t == reflect.TypeFor[requestBody]():
 		return []byte(boolean)
 	case t == reflect.TypeFor[string]():
 		return quoted(n.Value)

@@ -2,6 +2,6 @@ roles:
   - {name: store, server: true, disk: true, command: node store.js}
 workload:
   kind: set
-  commands:
-    add: curl -fsS -X POST http://$HOST:8080/$VALUE
-    read: curl -fsS http://$HOST:8080/
+  http:
+    add: POST http://$HOST:8080/$VALUE
+    read: GET http://$HOST:8080/

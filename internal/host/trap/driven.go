@@ -3,6 +3,7 @@ package trap
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
@@ -36,6 +37,14 @@ func (g *Guest) Send(line string) {
 	if g.alive {
 		g.host.answer(line)
 	}
+}
+
+// Sockets lets the operator use the host's network while no program runs. After a kill it boots the next incarnation.
+func (g *Guest) Sockets() *socket.Stack {
+	if g.machine.Record.Killed() {
+		g.machine, g.ports = g.machine.Next(), nil
+	}
+	return g.machine.Sockets
 }
 
 // Record writes into the history in the name of the guest.

@@ -107,10 +107,21 @@ func TestTheDriverOfTheWorkloadsPage(t *testing.T) {
 	}
 	x := openTutorial(t, "docs/data-workloads.md", "redis-server --version && python3 -c 'import redis'")
 	x.write("driver.py", x.blocks[1])
-	roles, _, found := strings.Cut(x.blocks[0], "  commands:")
+	roles, _, found := strings.Cut(x.blocks[0], "  redis:")
 	require.True(t, found)
 	x.write("redis.yaml", roles+"  driver: python3 driver.py\n  clients: 1\nduration: 2s\n")
 	x.expect("zoobreak run --no-faults redis.yaml", 0, "PASS")
+}
+
+func TestTheBuiltInCallsOfEtcd(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	if !netns.Enter(t) {
+		return
+	}
+	x := openTutorial(t, "docs/reference/calls.md", "which etcd")
+	x.write("etcd.yaml", x.blocks[0])
+	x.expect("zoobreak run --no-faults etcd.yaml", 0, "PASS")
 }
 
 func TestTheCommandsOfTheClustersPage(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -23,8 +24,10 @@ type Config struct {
 	workload.Workload
 	Times   workload.Times
 	Servers string // the role whose hosts the requests name
-	// Commands has the command line of each call. It is nil if the user has written a driver.
+	// Commands has the command line of each call. It is nil unless the calls are commands.
 	Commands map[string]string
+	// BuiltIn has the calls if the simulator sends them itself, and is otherwise nil.
+	BuiltIn *calls.Set
 	// FailOnCrash makes the death of a driver a finding. Otherwise it is a warning.
 	FailOnCrash bool
 }
@@ -111,6 +114,9 @@ func opOf(client int, at time.Duration, choice workload.Choice) workloads.Op {
 
 // namesHost reports whether the host of a request can reach the program that serves a call.
 func (c *Config) namesHost(call string) bool {
+	if c.BuiltIn != nil {
+		return c.BuiltIn.NamesHost(call)
+	}
 	return c.Commands == nil || strings.Contains(c.Commands[call], "$HOST") || strings.Contains(c.Commands[call], "${HOST}")
 }
 

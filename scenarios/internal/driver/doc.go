@@ -1,12 +1,13 @@
-// Package driver runs a ready workload through programs: a long-lived driver that serves requests on its standard input,
-// or one command line for each call. docs/data-workloads.md has the protocol.
+// Package driver runs the ready workload of a file: through a long-lived driver that serves requests on its standard input,
+// one command line for each call, or built-in calls. docs/data-workloads.md has the protocol.
 //
 // Owns: the protocol, the operations of plans, timeouts and restarts, and when a driver's mistake makes a run undecided.
 //
-// Does not own: which calls are made (internal/histories/workload), or the processes (internal/host/trap).
+// Does not own: which calls are made (internal/histories/workload), the processes (internal/host/trap), or how a
+// built-in call is sent (scenarios/internal/calls).
 //
 // May import: checkers, clock, history, history/outcome, internal/histories/collections, internal/histories/workload,
-// internal/histories/transactions,
+// internal/histories/transactions, scenarios/internal/calls,
 // internal/engine, internal/host/machine/record, internal/lib/rng, sim/fault, sim/kernel, workloads.
 //
 // Start reading at: protocol.go, then Client.

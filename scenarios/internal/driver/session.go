@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
@@ -51,6 +52,7 @@ type session struct {
 	*Run
 	name    string
 	proc    Process
+	sender  *calls.Client // takes the place of the driver if the calls are built in
 	actor   kernel.Actor
 	process int // in the history
 	host    int // that the next request names, modulo their number
@@ -131,6 +133,10 @@ func (s *session) begin(c workload.Call, then func(workload.Reply, error)) *pend
 
 // Call implements workload.Caller. Then is called from a later event, because the answer arrives in the middle of a system call.
 func (s *session) Call(c workload.Call, then func(workload.Reply, error)) {
+	if s.sender != nil {
+		s.callBuiltIn(c, then)
+		return
+	}
 	limit := s.Times.Limit(c)
 	if !s.proc.Alive() {
 		s.proc.StartDriver()

@@ -35,6 +35,9 @@ func (t transcript) lines() []string {
 
 // describe returns a call as its program got it.
 func (r *Run) describe(p *pendingCall) string {
+	if r.BuiltIn != nil {
+		return "> " + r.BuiltIn.Describe(p.Call, p.host)
+	}
 	if r.Commands == nil {
 		return "> " + request(p.id, p.host, p.Call)
 	}

@@ -5,6 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
@@ -26,6 +27,7 @@ type drivenWorkload struct {
 	reader      *driver.Reader
 	readerGuest *trap.Guest // it runs the probe too
 	deaths      int         // of drivers
+	senders     *calls.Run  // nil unless the calls are built in
 }
 
 // addDriven makes a client of the workload, or its final reader. C is the configuration of its driver.
@@ -43,7 +45,13 @@ func (r *commandRuntime) addDriven(spec guest.Spec, c trap.Config) guestProcess 
 		client := r.workload.NewClient(spec.Name, spec.Instance, spec.Seed.Of("workload"))
 		client.Attach(p)
 		boot(client)
-		return &drivenClient{Client: client, process: p}
+		driven := &drivenClient{Client: client, process: p}
+		if r.workload.BuiltIn == nil {
+			return driven
+		}
+		sender := r.newSender(p.Guest, c, spec.Instance)
+		client.SendWith(sender)
+		return sendingClient{driven, sender}
 	}
 	var startProbe func()
 	if role := r.w.scenario.Probe; role.Command != nil {
@@ -55,6 +63,9 @@ func (r *commandRuntime) addDriven(spec guest.Spec, c trap.Config) guestProcess 
 	c.HostName = hostName(r.w.ownHost("probe"), 1)
 	boot(r.workload.reader)
 	r.workload.readerGuest = p.Guest
+	if r.workload.BuiltIn != nil {
+		r.workload.reader.SendWith(r.newSender(p.Guest, c, spec.Instance))
+	}
 	return drivenReader{Reader: r.workload.reader}
 }
 

@@ -94,6 +94,9 @@ func (r *Recorder) Kill() {
 	r.lock.flush()
 }
 
+// Killed reports whether Kill was called.
+func (r *Recorder) Killed() bool { return r.killed }
+
 // Close ends the run: it records an acquisition that is still pending and completes every task.
 // Later requests record nothing, and later tasks complete at once.
 func (r *Recorder) Close() {

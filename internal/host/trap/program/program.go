@@ -23,6 +23,9 @@ const (
 	TempDir = "/tmp"
 )
 
+// None is the command of a role whose hosts the simulator operates itself. Its Program has no Path, and is never started.
+const None = "(built-in calls)"
+
 // Program is what one process runs.
 type Program struct {
 	Path      string // of the executable, absolute
@@ -100,6 +103,10 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(env)) {
 		p.Env = append(p.Env, name+"="+env[name])
+	}
+	if p.Args[0] == None {
+		p.WorkDir = "/"
+		return p, nil
 	}
 	if p.Files, err = t.files(expand); err != nil {
 		return nil, err

@@ -1,0 +1,89 @@
+package calls
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+)
+
+func (c *httpCall) start(a *attempt) {
+	u, err := c.target(a.variables)
+	if err != nil {
+		a.fail(errors.Unwrap(err)) // without the URL, which may have a secret
+		return
+	}
+	c.send(a, u)
+}
+
+func (c *httpCall) send(a *attempt, u *url.URL) {
+	to, err := endpointOf(u)
+	if err != nil {
+		a.fail(err)
+		return
+	}
+	var reply protocol.HTTPReply
+	x := &exchange{unsent: c.encode(u, a.variables)}
+	x.read = func(data []byte, ended bool) (n int, err error) {
+		reply, n, err = protocol.ReadHTTPReply(data, c.method, ended)
+		return n, err
+	}
+	x.then = func() {
+		a.answered(fmt.Sprintf("%d %s", reply.Status, reply.Body))
+		if reply.Closes || c.closes {
+			a.hangUp()
+		} else {
+			a.keep()
+		}
+		c.answered(a, u, reply)
+	}
+	a.connect(to, func() { a.exchange(x) })
+}
+
+// answered decides by the status. One that the file does not explain proves nothing: a proxy, or a server that has given up
+// waiting for its peers, sends 4xx and 5xx for writes that take effect.
+func (c *httpCall) answered(a *attempt, u *url.URL, reply protocol.HTTPReply) {
+	switch status := reply.Status; {
+	case slices.Contains(c.failed, status):
+		a.refused()
+	case slices.Contains(c.absent, status), status == 204 && returnsValues(a.name()):
+		a.accept(readResult(a.run.kind, a.name(), node{}))
+	case slices.Contains([]int{301, 302, 303, 307, 308}, status) && reply.Location != "":
+		c.redirected(a, u, reply)
+	case status == 404 && returnsValues(a.name()) && len(c.absent) == 0 && !c.absentIfMissing:
+		// As a mere error, it would hide each read that shows a lost value.
+		a.accept(workload.Reply{}, errors.New("check the URL; if 404 means that there is no value, write absent: 404, or else failed: 404"))
+	case status/100 != 2:
+		a.fail(a.replyError())
+	case reply.Unframed && c.needsBody(a.name()) && a.run.StoppedSince(a.began):
+		a.fail(errors.New("the reply may be incomplete: it has no length, and a server has stopped"))
+	default:
+		c.read(a, reply.Body)
+	}
+}
+
+// redirected sends the same request to another URL. A server may also answer 302 or 303 to a write that it has executed, to
+// name a page with the result. So a write follows 302 only to the same path on another server, and never 303.
+func (c *httpCall) redirected(a *attempt, from *url.URL, reply protocol.HTTPReply) {
+	to, err := from.Parse(encodeIllegal(reply.Location))
+	if err != nil {
+		a.fail(fmt.Errorf("the reply is %d, and its Location is not a URL", reply.Status))
+		return
+	}
+	toPeer := to.Host != from.Host && to.Path == from.Path
+	isPlainRead := a.name() == workload.Read && c.method == "GET"
+	if !isPlainRead && (reply.Status == 303 || reply.Status == 302 && !toPeer) {
+		a.fail(fmt.Errorf("the reply is %d to %s, which does not say whether the call was executed", reply.Status, a.run.excerpt(to.Path)))
+		return
+	}
+	if err := a.follow(to.Hostname() != from.Hostname()); err != nil {
+		a.fail(err)
+		return
+	}
+	to.User = cmp.Or(to.User, from.User) // every host is one of the system under test
+	c.send(a, to)
+}

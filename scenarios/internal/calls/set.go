@@ -1,0 +1,91 @@
+package calls
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/workload"
+)
+
+// Set is the calls of a workload. It does not change once they are added, so runs can share it.
+type Set struct {
+	kind    workload.Kind
+	env     map[string]string
+	secrets []string // in each form in which a request may have them
+	login   redisLogin
+	byName  map[string]definition
+}
+
+// definition is how one call is made.
+type definition interface {
+	start(*attempt)
+	describe(variables) string
+	templates() []template
+}
+
+// NewSet returns a set without calls.
+func NewSet(kind workload.Kind) *Set {
+	return &Set{kind: kind, env: map[string]string{}, byName: map[string]definition{}}
+}
+
+// Define adds a variable for the calls that are added later. A secret one is removed from the replies that are shown.
+func (s *Set) Define(name, value string, secret bool) {
+	const shortestSecret = 4 // a shorter value is a switch, and would match any text
+	s.env[name] = value
+	if secret && len(value) >= shortestSecret {
+		s.secrets = append(s.secrets, value, percentEncode(value), inJSONString(value), toBase64(value))
+	}
+}
+
+// NamesHost reports whether a call goes to the server that the client has chosen.
+func (s *Set) NamesHost(call string) bool {
+	d := s.byName[call]
+	return d != nil && uses(d, hostVariable)
+}
+
+// Describe returns a call for people. It has no headers, no login, and only the names of the user's variables.
+func (s *Set) Describe(c workload.Call, host string) string {
+	return s.byName[c.Name].describe(variables{call: c, host: host, forPeople: true})
+}
+
+// excerpt returns the start of a reply as one line.
+func (s *Set) excerpt(reply string) string {
+	for _, secret := range s.secrets {
+		reply = strings.ReplaceAll(reply, secret, "(secret)")
+	}
+	return strings.Join(strings.Fields(strings.ToValidUTF8(fmt.Sprintf("%.250s", reply), "?")), " ")
+}
+
+// add checks that a call passes on its arguments. One that drops any would look like a server that loses writes.
+func (s *Set) add(name string, d definition) error {
+	for _, variable := range []string{keyVariable, oldVariable, valueVariable} {
+		has, used := s.hasArgument(name, variable), uses(d, variable)
+		if used && !has {
+			return fmt.Errorf("the %s of a %s has no $%s", name, s.kind, variable)
+		}
+		if has && !used && name != workload.Ack {
+			return fmt.Errorf("it must use $%s", variable)
+		}
+	}
+	s.byName[name] = d
+	return nil
+}
+
+func (s *Set) hasArgument(call, variable string) bool {
+	switch variable {
+	case keyVariable:
+		return s.kind == workload.Register
+	case oldVariable:
+		return call == workload.CompareAndSet
+	}
+	return !returnsValues(call)
+}
+
+func returnsValues(call string) bool { return call == workload.Read || call == workload.Dequeue }
+
+func hasResult(call string) bool { return returnsValues(call) || call == workload.Append }
+
+func uses(d definition, variable string) bool {
+	return slices.ContainsFunc(slices.Concat(d.templates()...), func(p part) bool { return p.variable == variable })
+}

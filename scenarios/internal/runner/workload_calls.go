@@ -1,0 +1,52 @@
+package runner
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
+)
+
+// newSender returns the client that makes built-in calls from a guest's host. It uses the guest's sockets, so that triggers,
+// timelines and captures see its traffic as they see a program's.
+func (r *commandRuntime) newSender(g *trap.Guest, c trap.Config, instance int) *calls.Client {
+	if r.workload.senders == nil {
+		r.workload.senders = &calls.Run{Set: r.workload.BuiltIn, Kernel: r.w.Kernel, StoppedSince: r.w.serverStoppedSince}
+	}
+	host := calls.Host{Address: c.Machine.Host.Name(), Instance: instance, Sockets: g.Sockets, Names: c.Machine.Sockets.Names, CPU: c.CPU}
+	return r.workload.senders.NewClient(host)
+}
+
+func (w *world) serverStoppedSince(since clock.Instant) bool {
+	for i := range slices.Backward(w.Log.Facts) {
+		if f := &w.Log.Facts[i]; f.Kind == history.Stopped {
+			return f.At >= since
+		}
+	}
+	return false
+}
+
+// sendingClient is a client of the workload whose calls are built in. Faults reach its sender, as they would reach a driver.
+type sendingClient struct {
+	*drivenClient
+	sender *calls.Client
+}
+
+func (c sendingClient) Kill() {
+	c.sender.Killed()
+	c.drivenClient.Kill()
+}
+
+func (c sendingClient) Pause() {
+	c.sender.Pause()
+	c.drivenClient.Pause()
+}
+
+func (c sendingClient) Resume() (late int) {
+	if c.sender.Resume() {
+		late++
+	}
+	return late + c.drivenClient.Resume()
+}
