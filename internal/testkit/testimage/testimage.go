@@ -98,7 +98,7 @@ func Save(t testing.TB, file string, image v1.Image) {
 const engineScript = `#!/bin/sh
 for last; do :; done
 case "$1 $2" in
-"image inspect") cat "${0%/*}/$last.id" ;;
+"image inspect") cat "${0%/*}/$last.id" 2>/dev/null || { echo "Error: No such image: $last" >&2; exit 1; } ;;
 "image save") cat "${0%/*}/$last.tar" ;;
 *) exit 1 ;;
 esac

@@ -111,6 +111,7 @@ func describe(c v1.Config) *container.Image {
 type origin struct {
 	Digest   string
 	EngineID string // what a local engine had under the name at that time, if anything
+	Engine   string // its command
 }
 
 func (s Store) originFile(key string) string {

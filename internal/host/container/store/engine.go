@@ -2,11 +2,14 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 
@@ -15,29 +18,49 @@ import (
 
 // An engine is asked through its command, which knows the user's contexts and sockets. Podman needs no service then.
 
-// imageID returns "" if the engine is not installed, does not answer, or lacks the image.
-func imageID(engine string, n named) string {
+// noSuchImage matches how Docker and Podman say that they lack an image. Their exit codes do not tell that from a failure.
+var noSuchImage = regexp.MustCompile(`(?i)no such (image|object)|image not (known|found)|(failed|unable) to find (image|a name)`)
+
+// imageID returns "" if the engine is not installed or lacks the image, and an error if it cannot tell.
+func imageID(engine string, n named) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
+	var complaint bytes.Buffer
 	inspect := exec.CommandContext(ctx, engine, "image", "inspect", "--format", "{{.Id}}", "--", n.reference.String())
-	inspect.WaitDelay = time.Second
+	inspect.WaitDelay, inspect.Stderr = time.Second, &complaint
 	id, err := inspect.Output()
-	if err != nil {
-		return ""
+	switch {
+	case err == nil:
+		return strings.TrimSpace(string(id)), nil
+	case errors.Is(err, exec.ErrNotFound) || errors.Is(err, os.ErrNotExist) || noSuchImage.Match(complaint.Bytes()):
+		return "", nil
 	}
-	return strings.TrimSpace(string(id))
+	return "", fmt.Errorf("%s image inspect: %w: %.300q", engine, cmp.Or(ctx.Err(), err), bytes.TrimSpace(complaint.Bytes()))
 }
 
-// localImage is an image in an engine. The zero value says that none has it.
-type localImage struct{ engine, id string }
+// localImage is an image in an engine. Without an id, none has it.
+type localImage struct {
+	engine, id string
+	failure    error // of the first engine that could not tell whether it has the image
+}
 
-func (s Store) askEngines(n named) localImage {
+// askEngines fails if the engine from which the cached image came does, because that may have a newer build.
+// The failure of another is no error: many machines have the command docker, and no daemon.
+func (s Store) askEngines(n named, cached origin) (local localImage, err error) {
 	for _, engine := range s.Engines {
-		if id := imageID(engine, n); id != "" {
-			return localImage{engine, id}
+		id, err := imageID(engine, n)
+		if id != "" {
+			return localImage{engine: engine, id: id}, nil
 		}
+		if err != nil && engine == cached.Engine {
+			return local, err
+		}
+		local.failure = cmp.Or(local.failure, err)
 	}
-	return localImage{}
+	if cached.EngineID != "" && cached.Engine == "" { // earlier releases did not record which engine it was
+		return local, local.failure
+	}
+	return local, nil
 }
 
 func (s Store) fromEngine(local localImage, n named) (*container.Image, error) {

@@ -136,8 +136,14 @@ func (n named) String() string { return n.reference.Name() }
 
 // open passes over the cache if the name has been built since, even if it was pulled: a hunt must not test the old code.
 func (n named) open(s Store) (m *container.Image, err error) {
-	local := s.askEngines(n)
 	cached, known := s.recall(n.String())
+	local, err := s.askEngines(n, known)
+	if err != nil && s.Pull != Always {
+		return nil, fmt.Errorf("it came from a local engine, which may have a newer build and fails: %w", err)
+	}
+	if local.failure != nil && s.Pull != Always {
+		fmt.Fprintf(s.Progress, "zoobreak: warning: any local build of %s is not used: %v\n", n.reference, local.failure)
+	}
 	switch {
 	case s.Pull == Always:
 		m, err = s.pull(n)
@@ -153,5 +159,5 @@ func (n named) open(s Store) (m *container.Image, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return m, s.remember(n.String(), origin{Digest: m.Digest, EngineID: local.id})
+	return m, s.remember(n.String(), origin{Digest: m.Digest, Engine: local.engine, EngineID: local.id})
 }

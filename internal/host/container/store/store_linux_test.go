@@ -199,6 +199,31 @@ func TestALocalEngine(t *testing.T) {
 	assert.Equal(t, "one", versionOf(t, s, "app", ""))
 }
 
+func TestAnEngineThatFails(t *testing.T) {
+	s, engine := newStore(t), ti.NewEngine(t)
+	docker, podman := string(engine)+"/docker", string(engine)+"/podman"
+	var printed strings.Builder
+	s.Engines, s.Progress = []string{docker, podman}, &printed
+	stop := func(command string) {
+		require.NoError(t, os.WriteFile(command, []byte("#!/bin/sh\necho no daemon >&2; exit 1"), 0o755))
+	}
+	engine.Tag(t, "app", version(t, "one"))
+	assert.Equal(t, "one", versionOf(t, s, "app", ""))
+
+	stop(docker)
+	_, err := s.Open("app", "")
+	assert.ErrorContains(t, err, "no daemon", "both the cache and the other engine may have an older build")
+	for _, build := range []string{"two", "three"} {
+		engine.Tag(t, "other", version(t, build))
+		assert.Equal(t, build, versionOf(t, s, "other", ""), "it never came from the engine that fails")
+	}
+	assert.NotContains(t, printed.String(), "warning")
+
+	_, err = s.Open("unknown", "")
+	assert.ErrorIs(t, err, ErrNotLocal)
+	assert.Regexp(t, "warning: any local build of unknown .*no daemon", printed.String())
+}
+
 // privateRegistry returns the address of one for the user "a" with the password "b".
 func privateRegistry(t *testing.T, requests *atomic.Int32) string {
 	inner := registry.New(registry.Logger(log.New(io.Discard, "", 0)))
