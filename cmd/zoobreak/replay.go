@@ -147,7 +147,8 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 		if s.test == nil && len(r.Commands) == 0 {
 			return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is deterministic: was the plan saved by another version?", o.Digest, r.Digest)}
 		}
-		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: this replay has digest %s and the saved run had %s: the test or the code under test has changed\n", o.Digest, r.Digest)
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: this replay has digest %s and the saved run had %s: %s\n",
+			o.Digest, r.Digest, whatChanged(r.Inputs, o))
 	}
 	return exitWithRun(o)
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -131,11 +132,11 @@ func saveHosts(dir string, hosts []trap.Host) (all []stoppedProcess, err error) 
 	defer root.Close()
 	for _, h := range hosts {
 		if len(h.Output) > 0 { // it has started
-			err = errors.Join(err, writeBelow(root, h.FileName()+"/output.log", h.Output), copyChanges(root, h))
+			err = errors.Join(err, writeBelow(root, h.FileName()+"/output.log", h.Secrets.Bytes(h.Output)), copyChanges(root, h))
 		}
 	}
 	for _, h := range hosts {
-		processes := h.Stacks()
+		processes := secret.Without(h.Secrets, h.Stacks())
 		if all = append(all, processesOf(h, processes, false)...); len(processes) > 0 {
 			err = errors.Join(err, writeBelow(root, h.FileName()+"/stacks.txt", describeStacks(processes)))
 		}
@@ -171,7 +172,7 @@ func copyChanges(root *os.Root, h trap.Host) error {
 		}
 		printable.Fprintf(&list, "%s: %s\n", c.Path, what)
 	}
-	return writeBelow(root, h.FileName()+"/changes.txt", []byte(list.String()))
+	return writeBelow(root, h.FileName()+"/changes.txt", []byte(h.Secrets.Text(list.String())))
 }
 
 func copyFile(root *os.Root, h trap.Host, c fs.Change) error {
@@ -182,7 +183,7 @@ func copyFile(root *os.Root, h trap.Host, c fs.Change) error {
 	if errno != 0 {
 		return errno
 	}
-	return writeBelow(root, path.Join(h.FileName(), "files", c.Path), content)
+	return writeBelow(root, path.Join(h.FileName(), "files", h.Secrets.Text(c.Path)), h.Secrets.Bytes(content))
 }
 
 func describeStacks(all []trap.Process) []byte {
@@ -218,7 +219,7 @@ func hold(c *cobra.Command, l stoppedLine, hosts []trap.Host) error {
 		if err != nil {
 			printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: a debugger may be unable to attach to %s: %v\n", cmp.Or(h.HostName, h.Name), err)
 		}
-		l.Processes = append(l.Processes, processesOf(h, processes, true)...)
+		l.Processes = append(l.Processes, processesOf(h, secret.Without(h.Secrets, processes), true)...)
 	}
 	if err := printStopped(c, l); err != nil || len(l.Processes) == 0 {
 		return err

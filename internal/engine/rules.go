@@ -83,6 +83,7 @@ type Rules struct {
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
 	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids
+	SecretsInSignatures  bool // signatures are made of messages in which secrets are not masked
 
 	// Apache ZooKeeper's servers.
 	FewerKnownCauses  bool // damage to a server's files is not traced, and signatures name fewer known bugs

@@ -87,6 +87,7 @@ func For(engine int) Rules {
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),
+		SecretsInSignatures:  until(7),
 
 		FewerKnownCauses:  until(5),
 		NoEpochRepair:     until(5),

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -36,6 +37,7 @@ type Repro struct {
 	Engine    int           `json:"engine,omitempty"`  // scenarios.Engine; absent means 1
 	Go        string        `json:"go,omitempty"`
 	Zoobreak  string        `json:"zoobreak,omitempty"`
+	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of Record, packed
 
 	Plan *scenarios.Plan `json:"plan"`
 
@@ -50,6 +52,7 @@ func (f *Found) Repro(pkg string) *Repro {
 	}
 	if f.Outcome != nil {
 		r.Digest, r.PlanSum = f.Outcome.Digest, sumOf(f.Plan)
+		r.Inputs = inputsOf(f.Outcome).Pack()
 		r.noteRun(f.Outcome)
 	}
 	return r
@@ -186,6 +189,6 @@ func (r *Repro) record() *Record {
 	return &Record{
 		Version: 1, Scenario: r.Plan.Scenario, Finding: outcome.Finding{Rule: r.Rule, Class: r.Class, Signature: r.Signature},
 		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Engine: r.Engine, Go: r.Go, Zoobreak: r.Zoobreak,
-		fired: r.Fired, reached: r.Reached,
+		Inputs: r.Inputs, fired: r.Fired, reached: r.Reached,
 	}
 }

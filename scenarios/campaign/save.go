@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
@@ -63,6 +64,8 @@ type Record struct {
 	Arguments []string `json:"arguments,omitempty"`
 	// OnlyWithFaults has the positions in the history of the lines of output that the plan does not print without its faults.
 	OnlyWithFaults []uint64 `json:"only_with_faults,omitzero"`
+	// Inputs identifies the processor, and the real files that real processes read. Only a saved record has it.
+	Inputs *inputs.Sums `json:"inputs,omitempty"`
 
 	fired   []string // the faults that fired in the saved run, if that is known
 	reached bool     // that run is known to have reached the precondition of the rule
@@ -123,11 +126,13 @@ func (f *Found) SaveAs(out, name string) error {
 	if err := f.dropAnalysis(dir); err != nil {
 		return err
 	}
+	record := f.Record()
+	record.Inputs = inputsOf(f.Outcome)
 	for _, file := range []struct {
 		name string
 		data []byte
 	}{
-		{PlanFile, f.Plan.JSON()}, {OriginalFile, f.Original.JSON()}, {FindingFile, Encode(f.Record())},
+		{PlanFile, f.Plan.JSON()}, {OriginalFile, f.Original.JSON()}, {FindingFile, Encode(record)},
 	} {
 		if err := WriteFile(filepath.Join(dir, file.name), file.data); err != nil {
 			return err

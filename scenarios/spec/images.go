@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container/compose"
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 )
 
@@ -126,6 +127,7 @@ func (f *File) toolsIn(name string, images opened, dir string) (tools container.
 // addVariables takes those of a role. A name alone stands for its value on this machine, which may be a secret.
 func addVariables(c *container.Spec, env []string) {
 	c.Env = slices.Clone(c.Env)
+	c.Secrets = slices.Concat(c.Secrets, secret.FromEnvironment(env))
 	for _, entry := range env {
 		if strings.Contains(entry, "=") {
 			c.Env = append(c.Env, entry)

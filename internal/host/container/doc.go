@@ -5,7 +5,8 @@
 //
 // Does not own: getting and unpacking images (store), reading Compose files (compose), or running programs (internal/host/trap).
 //
-// May import: only the standard library, because zootest depends on it. It is outside the pure zone, because it reads real files.
+// May import: internal/lib/secret, and no other module, because zootest depends on it.
+// It is outside the pure zone, because it reads real files.
 //
 // Start reading at: Spec, then Root.Resolve.
 package container

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 )
 
 // Spec is a container before it starts.
@@ -22,6 +24,8 @@ type Spec struct {
 	WorkDir, User string
 	// Secret says that it has a value from the user's environment, so findings keep neither its arguments nor its payloads.
 	Secret bool
+	// Secrets are those values, which are masked wherever they appear.
+	Secrets []secret.Value
 
 	Dirs  []string          // exist, also where the image lacks them
 	Tmpfs []string          // directories in memory, which are empty at each start

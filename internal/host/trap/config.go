@@ -55,6 +55,8 @@ type Config struct {
 
 	// Transcript, if set, gets each line of output uncut, declarations too, and the simulator's notes about the program.
 	Transcript func(line string)
+	// Opened, if set, is called whenever the program opens or executes a real file.
+	Opened func(history.Input)
 	// Limit is called when the program depends on something that is not simulated. It reports whether that is news.
 	Limit func(history.Limit) bool
 	// Abort is called when the run cannot go on.

@@ -1,6 +1,10 @@
 package trap
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
+)
 
 // A run that has been stopped for good can be examined. Stacks and Hold must not be used in a run that goes on.
 
@@ -10,6 +14,8 @@ type Host struct {
 	Name, Role string // the name is that in files and JSON, such as "client A"
 	HostName   string // that in the scenario file, such as "db1", if reports use it
 	Output     []byte
+	// Secrets must be applied to whatever is shown or saved of the host.
+	Secrets *secret.Mask
 }
 
 // FileName is the host's name in paths.

@@ -26,6 +26,8 @@ var unraced = map[string]string{
 	"internal/host/trap":                     "it starts no goroutine: the threads are those of other processes",
 	"internal/lib/gojson":                    "it starts no goroutine",
 	"internal/lib/ownfiles":                  "it starts no goroutine",
+	"internal/lib/secret":                    "it starts no goroutine",
+	"internal/host/inputs":                   "it starts no goroutine",
 	"internal/host/container":                "it starts no goroutine",
 	"internal/host/container/compose":        "it starts no goroutine",
 	"internal/host/container/store":          "it starts no goroutine: its lock is between processes",

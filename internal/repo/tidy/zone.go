@@ -40,6 +40,8 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
 	{"internal/host/stagger", "sleeps on the goroutine of a guest"},
 	{"internal/lib/lifeline", "starts processes, and passes signals on"},
+	{"internal/lib/secret", "reads the environment, and looks for real files"},
+	{"internal/host/inputs", "sums real files"},
 	{"internal/lib/ownfiles", "marks and recognizes real files"},
 	{"internal/host/machine/image", "reads the real machine's files"},
 	{"internal/host/machine/memfile", "makes real memory files"},

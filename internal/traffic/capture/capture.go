@@ -53,8 +53,8 @@ const overhead = 128
 
 func (p *Packet) size() int { return overhead + len(p.Data) }
 
-// HideSecrets removes the payloads from and to the hosts that are Secret. Searching for a secret's value would miss it in
-// any encoding, such as that of HTTP's basic authentication.
+// HideSecrets removes the payloads from and to the hosts that are Secret. Mask alone would miss a secret that they
+// compress or hash.
 func (c *Capture) HideSecrets() {
 	secret := map[netip.Addr]bool{}
 	for _, h := range c.Hosts {

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -47,6 +48,8 @@ type world struct {
 	finished     bool          // it has been judged
 	backingOff   bool          // a connection waits for a delayed retransmission
 	keepsHistory bool
+	opened       map[history.Input]bool // only if it keeps its history
+	secrets      *secret.Mask
 	debugging    trap.Debugging
 	exchanges    exchanges           // of the clients of a cluster, if it does
 	packets      *capture.Recorder   // nil: traffic is not captured
@@ -66,6 +69,7 @@ type builtInClient struct {
 // build makes the world of a plan. Each server, each client and the probe is either built in or a guest.
 func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
 	w := &world{World: sim.New(p.Sim), scenario: s, plan: p, bubble: b, keepsHistory: o.History, debugging: o.Debugging, archives: o.Archives}
+	w.secrets = s.secretMask()
 	w.beginRoot(o.tape)
 	w.beginCapture()
 	w.readiness = newReadiness(s, p, o.failedAlone)

@@ -34,6 +34,9 @@ func (w *world) traffic(log *history.Log, findings []outcome.Finding) []byte {
 	}
 	c := w.packets.Capture(w.capturedHosts())
 	c.HideSecrets()
+	if w.secrets != nil {
+		c.Mask(w.secrets.Bytes)
+	}
 	c.Cut(maxCapture, lastEvidence(log, findings))
 	return pcapng.Encode(c)
 }

@@ -35,7 +35,7 @@ func (r *commandRuntime) transcribe(name, host string, role Role) func(string) {
 		}
 		t.text = fmt.Appendf(t.text, "%11v  %s\n", w.Kernel.Now(), text)
 		if w.debugging.Print != nil {
-			w.debugging.Print(history.OutputLine{At: w.Kernel.Now(), Process: name, Host: host, Text: text})
+			w.debugging.Print(history.OutputLine{At: w.Kernel.Now(), Process: name, Host: host, Text: w.secrets.Text(text)})
 		}
 	}
 }
@@ -44,7 +44,8 @@ func (r *commandRuntime) transcribe(name, host string, role Role) func(string) {
 func (w *world) hosts() (all []trap.Host) {
 	if r, ok := w.runtimeOf(RealProcess).(*commandRuntime); ok {
 		for i, g := range r.guests {
-			all = append(all, trap.Host{Guest: g, Name: r.transcripts[i].name, HostName: r.transcripts[i].host, Role: r.roles[i], Output: r.transcripts[i].text})
+			t := r.transcripts[i]
+			all = append(all, trap.Host{Guest: g, Name: t.name, HostName: t.host, Role: r.roles[i], Output: t.text, Secrets: w.secrets})
 		}
 	}
 	return all

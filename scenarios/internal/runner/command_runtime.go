@@ -123,6 +123,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 		Volumes:    r.w.volumesOf(role.Name),
 		Jobs:       r.w.scenario.System.HasJobs(),
 		Secret:     secret,
+		Opened:     r.w.inputRecorder(),
 		Root:       r.w.startsAsRoot(role.Name),
 		Transcript: r.transcribe(spec.Name, r.w.hostNames()[spec.Index], role),
 		Machine: machine.Config{

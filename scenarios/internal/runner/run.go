@@ -116,6 +116,7 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 	w.recordMishaps()
 	log := w.Log.Sorted()
 	log.End = w.end(err)
+	w.maskMessages(log)
 	out = w.judge(log)
 	w.warnOfLikelyMistakes(log, out)
 	if w.programs != nil {
@@ -123,6 +124,7 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 	}
 	if o.History {
 		log.Disk, log.Exchanges, log.HalfOpen = w.DiskEvents(), w.exchanges.notable(log), w.HalfOpen()
+		log.Inputs = w.inputs()
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
 			log.Files, log.Traffic = w.outputFiles(), w.traffic(log, out.Findings())
@@ -133,7 +135,7 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}
-	return out
+	return w.maskOutcome(out)
 }
 
 // WarmUp is how long the servers run before the first client: programs are started when

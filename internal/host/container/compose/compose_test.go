@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 )
 
 // load reads compose.yaml among the files. Every image exists, unless it would have to be built.
@@ -118,6 +119,17 @@ func TestAValueFromTheEnvironmentMakesAServiceSecret(t *testing.T) {
 		assert.Equal(t, want, c.Secret, keys)
 		assert.NotContains(t, c.Shown(c.Args), "from-the-file")
 	}
+}
+
+func TestTheSecretsOfAService(t *testing.T) {
+	t.Setenv("TOKEN", "from-the-shell")
+	files := services("a: {image: a, command: 'db ${P}', environment: [TOKEN, Z=in-the-open], env_file: db.env, secrets: [s]}")
+	files["compose.yaml"] += "\nsecrets: {s: {file: s.txt}}"
+	files[".env"], files["db.env"], files["s.txt"] = "P=from-dot-env", `B="from a file"`, "tulips\n"
+	p, err := load(t, files, Options{})
+	require.NoError(t, err)
+	mask := secret.NewMask(p.Groups[0].Containers()[0].Secrets, nil)
+	assert.Regexp(t, `^\*+,\*+,\*+,\*+,in-the-open$`, mask.Text("from-the-shell,from-dot-env,from a file,tulips,in-the-open"))
 }
 
 const shop = `version: "3.8"

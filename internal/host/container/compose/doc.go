@@ -7,7 +7,8 @@
 //
 // Does not own: the syntax, merging and interpolation (compose-go), or what a scenario file adds (scenarios/spec).
 //
-// May import: internal/host/container, compose-go. It is outside the pure zone, and zootest must not import it.
+// May import: internal/host/container, internal/lib/secret, compose-go.
+// It is outside the pure zone, and zootest must not import it.
 //
 // Start reading at: Load, then converter.service.
 package compose

@@ -134,7 +134,8 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 		return nil, key, err
 	}
 	setChecks(spec, s, converted.healthAwaited)
-	spec.Secret = c.mayKnowSecrets(s)
+	spec.Secrets = c.secretsOf(s)
+	spec.Secret = len(spec.Secrets) > 0
 	if converted.healthAwaited && spec.Health == nil {
 		return nil, "healthcheck", errors.New("another service waits for service_healthy, but neither the service nor its image has a health check")
 	}

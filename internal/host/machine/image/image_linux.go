@@ -27,6 +27,8 @@ type Image struct {
 	WorkDir string
 	// Generated, if set, returns the content of a file that replaces the real one.
 	Generated func(path string) (content []byte, ok bool)
+	// Opened, if set, gets each real file that is opened: the path that programs see, and the real one.
+	Opened func(name, real string)
 
 	container *container.Spec // nil: the files are the real machine's
 
@@ -207,12 +209,15 @@ func (m *Image) Open(name string) (fs.Source, syscall.Errno) {
 	if content, ok := m.content(name); ok {
 		return text(content), 0
 	}
-	name, _ = m.real(name)
-	f := &File{Path: name, cached: installed.content(name)}
+	file, _ := m.real(name)
+	f := &File{Path: file, cached: installed.content(file)}
 	if f.cached == nil {
 		if _, errno := f.Fd(); errno != 0 {
 			return nil, errno
 		}
+	}
+	if m.Opened != nil {
+		m.Opened(name, file)
 	}
 	return f, 0
 }

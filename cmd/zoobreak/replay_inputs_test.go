@@ -1,0 +1,25 @@
+package main_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAReplayThatDiffersNamesTheFileThatChanged(t *testing.T) {
+	dir, zoobreak := programsIn(t, map[string]string{
+		"s.yaml": "{roles: [{name: app, command: sh app.sh}], faults: {max: 0}, duration: 2s}",
+		"app.sh": `. ./library.sh; sleep 1; echo "zoobreak: fail it is wrong"; sleep 99`, "library.sh": "echo one",
+	})
+	r := zoobreak("hunt", "s.yaml", "--seeds", "1..1", "--workers", "1", "--shrink", "0")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	finding := onlyFinding(t, dir)
+	assert.Contains(t, contentOf(t, finding, "finding.json"), `bin/sleep"`)
+	assert.Empty(t, zoobreak("replay", finding, "--", "s.yaml").err)
+
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "library.sh"), []byte("echo two"), 0o666))
+	assert.Contains(t, zoobreak("replay", finding, "--", "s.yaml").err, ": library.sh changed\n")
+}
