@@ -20,6 +20,16 @@ func open(options ...zooserver.Option) (*zooserver.Ensemble, *zk.Conn) {
 	return z, dial(z)
 }
 
+// await receives from c, with a deadline that only a hang exceeds.
+func await[T any](c <-chan T) T {
+	select {
+	case v := <-c:
+		return v
+	case <-time.After(time.Minute):
+		panic("nothing arrived in a minute")
+	}
+}
+
 func dial(z *zooserver.Ensemble) *zk.Conn {
 	conn, _, err := zk.Connect(z.Addrs(), 10*time.Second, zk.WithDialer(z.Dial), zk.WithLogger(quiet{}))
 	if err != nil {
@@ -76,7 +86,7 @@ func ExampleEnsemble_ExpireSession() {
 	if err := z.ExpireSession(worker.SessionID()); err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println((<-gone).Type)
+	fmt.Println(await(gone).Type)
 	fmt.Printf("%q\n", z.Tree())
 	// Output:
 	// EventNodeDeleted
@@ -94,7 +104,7 @@ func ExampleEnsemble_LoseReply() {
 	lost := z.LoseReply("create", "/lock/*", 1)
 	lock := zk.NewLock(conn, "/lock", zk.WorldACL(zk.PermAll))
 	fmt.Println("Lock:", lock.Lock())
-	<-lost.Fired()
+	await(lost.Fired())
 	fmt.Print(z.Tree())
 	fmt.Println("Unlock:", lock.Unlock())
 	fmt.Print(z.Tree())
@@ -140,9 +150,9 @@ func ExampleEnsemble_DelayWatch() {
 
 	late := z.DelayWatch("/config", 50*time.Millisecond)
 	writer.Set("/config", []byte("2"), 0)
-	<-late.Fired()
+	await(late.Fired())
 	fmt.Println("held back:", late.Firings()[0].What)
-	fmt.Println((<-changed).Type)
+	fmt.Println(await(changed).Type)
 	// Output:
 	// held back: dataChanged
 	// EventNodeDataChanged
