@@ -11,11 +11,8 @@ import (
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
 // Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
 func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
-	var roles []runner.Role
-	for _, r := range s.commandRoles() {
-		roles = append(roles, r.forRunner())
-	}
-	if roles = runner.JavaRoles(roles); len(roles) == 0 {
+	roles := runner.JavaRoles(s.commandsForRunner())
+	if len(roles) == 0 {
 		return runner.Archives{}
 	}
 	rules := p.rules()
@@ -27,7 +24,8 @@ func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
 	if rules.NoReadiness {
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
-	return runner.PrepareArchives(roles, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a runner.Archives) {
+	v := runner.NewView(s.commandsForRunner(), s.System, rules)
+	return runner.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a runner.Archives) {
 		run(s.forPlan(training), training, Options{}, a)
 	})
 }

@@ -28,6 +28,7 @@ func (s *Scenario) forRunner(p *Plan, o Options) *runner.Scenario {
 		GuestChecks: runner.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 		NewService:  func(a runner.Access) runner.Service { return s.newService(p, o, a) },
 	}
+	r.View = runner.NewView(s.commandsForRunner(), s.System, p.rules())
 	r.Probe.Kind, r.Probe.Probe = s.probeKind(), service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		r.Servers = append(r.Servers, p.process(roleOf(service.Roles, i)))
@@ -47,6 +48,13 @@ func (p *Plan) process(r Role, instance int) runner.Process {
 		role.Command.Finish = p.mustFinish(r)
 	}
 	return runner.Process{Role: role, Instance: instance}
+}
+
+func (s *Scenario) commandsForRunner() (all []runner.Role) {
+	for _, r := range s.commandRoles() {
+		all = append(all, r.forRunner())
+	}
+	return all
 }
 
 func (r Role) forRunner() runner.Role {

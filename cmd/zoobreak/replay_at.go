@@ -159,7 +159,7 @@ func copyChanges(root *os.Root, h trap.Host) error {
 		case kind == fs.TypeDirectory:
 			what = "directory"
 		case kind == fs.TypeSymlink:
-			what = "link to " + c.Target + ", not copied"
+			what = "link to " + h.RealPath(c.Target) + ", not copied"
 		case kind != fs.TypeRegular:
 			what = "FIFO or socket, not copied"
 		default:
@@ -170,7 +170,7 @@ func copyChanges(root *os.Root, h trap.Host) error {
 				what += ", not copied: " + err.Error()
 			}
 		}
-		printable.Fprintf(&list, "%s: %s\n", c.Path, what)
+		printable.Fprintf(&list, "%s: %s\n", h.RealPath(c.Path), what)
 	}
 	return writeBelow(root, h.FileName()+"/changes.txt", []byte(h.Secrets.Text(list.String())))
 }
@@ -183,7 +183,7 @@ func copyFile(root *os.Root, h trap.Host, c fs.Change) error {
 	if errno != 0 {
 		return errno
 	}
-	return writeBelow(root, path.Join(h.FileName(), "files", h.Secrets.Text(c.Path)), h.Secrets.Bytes(content))
+	return writeBelow(root, path.Join(h.FileName(), "files", h.Secrets.Text(h.RealPath(c.Path))), h.Secrets.Bytes(content))
 }
 
 func describeStacks(all []trap.Process) []byte {

@@ -36,6 +36,7 @@ type Rules struct {
 	OnlyCyclesAreParked    bool // a loop without a system call is parked only if its state repeats
 	UnfilteredMemoryCalls  bool // mincore and all flags of an anonymous mmap reach the real kernel
 	RealGroups             bool // getgroups returns the groups of the real user, and setgroups has no effect
+	RealUserAndPaths       bool // programs see the real user, capabilities and core, and the real paths, times, modes and order of files
 	IdenticalHosts         bool // all hosts have the same clocks, process ids and ports, and a Go guest keeps its boot id
 
 	// The network.

@@ -44,6 +44,7 @@ func For(engine int) Rules {
 		OnlyCyclesAreParked:    until(6),
 		UnfilteredMemoryCalls:  until(6),
 		RealGroups:             until(6),
+		RealUserAndPaths:       until(7),
 		IdenticalHosts:         until(7),
 
 		BasicSockets:    until(5),

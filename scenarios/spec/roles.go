@@ -250,6 +250,18 @@ func (r role) convert(dir string) scenarios.Role {
 	return scenarios.Role{Name: r.Name, Count: count, Command: c, Disk: mode != "", SyncCommitsName: mode == "ext4"}
 }
 
+// relativePaths returns the directories that convert joins to that of the file.
+func (f *File) relativePaths() (all []string) {
+	for _, r := range f.Roles {
+		if !filepath.IsAbs(r.Dir) {
+			all = append(all, r.Dir)
+		} else if len(r.Command) > 0 && !filepath.IsAbs(r.Command[0]) {
+			all = append(all, filepath.Dir(r.Command[0]))
+		}
+	}
+	return all
+}
+
 // world returns the scenario that a file with roles starts from. The rest of the file then changes it.
 func (f *File) world(dir string) *scenarios.Scenario {
 	var servers, clients []scenarios.Role

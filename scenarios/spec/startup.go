@@ -206,6 +206,7 @@ func (f *File) deployment(dir string) *deploy.System {
 		ProbeScript: role{}.script("the probe", f.Probe, dir),
 		CheckScript: role{}.script("the check", f.Check, dir),
 	}
+	s.RelativePaths = f.relativePaths()
 	s.ReadyAt, _ = f.endpoint(f.Ready, "") // startupFlaw reports the error
 	if f.Workload != nil {                 // setup often calls the driver, to create what the workload uses
 		s.Env = role{Env: f.Workload.Env}.convert(dir).Command.Env

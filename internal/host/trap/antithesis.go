@@ -23,7 +23,7 @@ const (
 func (g *Guest) variable(name string) string {
 	for _, entry := range g.config.Program.Env {
 		if value, is := strings.CutPrefix(entry, name+"="); is {
-			return value
+			return g.paths().SimulatedText(value)
 		}
 	}
 	return ""

@@ -83,7 +83,7 @@ func policyFor(rules *engine.Rules) child.Policy {
 	p := child.Policy{
 		NoTerminals: rules.NoTerminals, ParksSpinners: !rules.SpinnersKeepRunning,
 		SimulatesProcessor: !rules.RealProcessorCounters, Siblings: !rules.RealSignals,
-		PreemptsGo: !rules.OnlyCyclesAreParked, NoHugePages: !rules.UnfilteredMemoryCalls,
+		PreemptsGo: !rules.OnlyCyclesAreParked, NoHugePages: !rules.UnfilteredMemoryCalls, HidesCore: !rules.RealUserAndPaths,
 	}
 	for number, c := range callsFor(rules) {
 		switch {

@@ -22,6 +22,7 @@ func (h *host) container() *container.Spec { return h.program.Container }
 // containerImage is image for such a host.
 func (h *host) containerImage() *image.Image {
 	m := image.OfContainer(h.container())
+	m.SetView(h.program.View)
 	m.Generated, m.Private = h.generatedFile, h.guest.storage.memoryDirs()
 	for _, f := range h.program.Files {
 		if path.IsAbs(f.Name) {
@@ -59,7 +60,7 @@ func (h *host) stopContainer() bool {
 	if h.container() == nil || slices.Contains(shells, path.Base(h.first.executable)) || path.Base(h.first.executable) == "busybox" {
 		return false
 	}
-	h.first.queue(sentBy(0, h.container().StopSignal, child.FromKill))
+	h.first.queue(h.sentBy(0, h.container().StopSignal, child.FromKill))
 	return true
 }
 

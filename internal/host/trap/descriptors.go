@@ -30,7 +30,7 @@ func (inert) stat() syscall.Stat_t                       { return statOf(0o600) 
 func (inert) close()                                     {}
 
 func statOf(mode uint32) syscall.Stat_t {
-	return syscall.Stat_t{Mode: mode, Nlink: 1, Ino: 1, Blksize: 4096, Uid: user.uid, Gid: user.gid}
+	return syscall.Stat_t{Mode: mode, Nlink: 1, Ino: 1, Blksize: 4096, Uid: nobody, Gid: nobody}
 }
 
 // Programs compare inode numbers: grep prints nothing if its output has that of /dev/null, and diff does not read two

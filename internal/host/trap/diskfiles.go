@@ -309,6 +309,7 @@ func (t *thread) memoryOf(fd, prot, flags int) (real int, errno syscall.Errno) {
 		return 0, syscall.ENODEV
 	}
 	if source, ok := f.Source().(*image.File); ok {
+		t.host.noteMapped(source.Path, f.name())
 		return source.Fd()
 	}
 	if t.host.isVolume(f.Mount()) {

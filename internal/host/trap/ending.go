@@ -134,7 +134,10 @@ func (g *Guest) StartFailure() *history.SetupError {
 	case g.isServer() && g.exits > 0:
 		cause += "; a server must keep running"
 	}
-	e := &history.SetupError{Kind: history.DiedAtStart, Process: g.config.Machine.Record.Name, Cause: cause, Output: g.lastLines}
+	e := &history.SetupError{Kind: history.DiedAtStart, Process: g.config.Machine.Record.Name, Cause: cause}
+	for _, line := range g.lastLines {
+		e.Output = append(e.Output, g.paths().RealText(line))
+	}
 	if len(e.Output) == 0 {
 		e.Notes = append(e.Notes, "it printed nothing")
 	}
@@ -153,7 +156,7 @@ const maxSetupNotes = 3
 
 // cannotStart ends the run because the command cannot be executed.
 func (g *Guest) cannotStart(why string) {
-	e := &history.SetupError{Kind: history.CannotStart, Process: g.config.Machine.Record.Name, Cause: "cannot start: " + why}
+	e := &history.SetupError{Kind: history.CannotStart, Process: g.config.Machine.Record.Name, Cause: "cannot start: " + g.paths().RealText(why)}
 	if flaw := g.config.Program.Flaw(); flaw != "" {
 		e.Notes = []string{flaw}
 	}

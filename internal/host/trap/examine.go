@@ -47,7 +47,7 @@ func (g *Guest) Stacks() []Process {
 	g.divert = func(line string) {
 		for i := range all {
 			if all[i].ID == g.host.printer() {
-				all[i].Stacks = append(all[i].Stacks, line)
+				all[i].Stacks = append(all[i].Stacks, g.paths().RealText(line))
 			}
 		}
 	}
@@ -67,6 +67,6 @@ func (g *Guest) Hold() ([]Process, error) {
 // transcribe passes on a line for the guest's whole output.
 func (g *Guest) transcribe(line string) {
 	if g.config.Transcript != nil && g.divert == nil {
-		g.config.Transcript(line)
+		g.config.Transcript(g.paths().RealText(line))
 	}
 }

@@ -11,7 +11,10 @@ func (h *host) listProcesses() (all []Process) {
 		if p.ended {
 			continue
 		}
-		x := Process{ID: p.id, RealID: p.real.ID(), Args: p.args}
+		x := Process{ID: p.id, RealID: p.real.ID()}
+		for _, arg := range p.args {
+			x.Args = append(x.Args, h.guest.paths().RealText(arg))
+		}
 		for _, t := range p.threads() {
 			x.Threads = append(x.Threads, t.describe()+", in "+t.row().name)
 		}

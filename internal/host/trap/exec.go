@@ -53,6 +53,9 @@ func (t *thread) execveat() result {
 
 // executeAt executes the file that a program has called by a name. The addresses are those of its arguments and its environment.
 func (t *thread) executeAt(at location, name string, argv, envp uint64) result {
+	if t.host.isCommandLink(name) {
+		return t.executeCommand(path.Base(name), argv, envp)
+	}
 	e, errno := t.findExecutable(at, name, 0)
 	if errno != 0 {
 		if t.host.rules.RealDescriptorRange && at.real { // the real kernel was asked, with random bytes for the new program
@@ -64,9 +67,7 @@ func (t *thread) executeAt(at location, name string, argv, envp uint64) result {
 	if t.faulted {
 		return fail(syscall.EFAULT)
 	}
-	if h := t.host; slices.Equal(t.process.args, h.first.args) {
-		h.guest.scriptExecutes(t.process.id, args)
-	}
+	t.noteCommand(args)
 	t.addJVMOptions(&e, args, func() []string {
 		_, env := t.arguments(envp)
 		return env
@@ -74,11 +75,19 @@ func (t *thread) executeAt(at location, name string, argv, envp uint64) result {
 	return t.executeFound(e, name, pointers, args, envp)
 }
 
+// noteCommand reports what a copy of the first process executes.
+func (t *thread) noteCommand(args []string) {
+	if h := t.host; slices.Equal(t.process.args, h.first.args) {
+		h.guest.scriptExecutes(t.process.id, args)
+	}
+}
+
 // executeFound takes the caller's arguments with their addresses. Those that the binary gets before them replace the first.
 func (t *thread) executeFound(e executable, name string, pointers []uint64, args []string, envp uint64) result {
 	if e.Before != nil && len(args) > 0 {
 		pointers, args = pointers[1:], args[1:]
 	}
+	t.host.padPath(&e)
 	if t.Number != syscall.SYS_EXECVE || !e.isReally(name) {
 		if errno, err := t.Redirect(e.Executable, pointers, envp); !t.host.survived(t, err) {
 			return gone
@@ -90,6 +99,7 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 	if r == again {
 		t.process.setProgram(e, name)
 		t.afterExec(e.runsAsRoot)
+		t.fixAuxiliaryVector()
 	}
 	return r
 }
@@ -102,7 +112,7 @@ func (p *process) setProgram(e executable, calledAs string) {
 
 // isReally reports whether the real kernel finds the binary by this name too.
 func (e executable) isReally(name string) bool {
-	if e.Before != nil || e.Path == "" || e.inContainer || !path.IsAbs(name) {
+	if e.Before != nil || e.Path == "" || e.inContainer || len(e.Path) == paddedLength || !path.IsAbs(name) {
 		return false
 	}
 	if name == e.Path {
@@ -208,9 +218,11 @@ func (h *host) firstCommand() (child.Command, *process, syscall.Errno) {
 	}
 	e, errno := t.findExecutable(at, p.Path, 0)
 	t.addJVMOptions(&e, p.Args, func() []string { return p.Env })
+	h.padPath(&e)
 	c := child.Command{Path: e.Path, Content: e.Content, Args: p.Args, Env: h.guest.environment(h.program), Dir: p.Dir}
 	if e.Before != nil {
 		c.Args = slices.Concat(e.Before, p.Args[1:])
+		t.process.wrapper = wrapper{p.Path, p.Args[1:]}
 	} else if e.isReally(p.Path) {
 		c.Path = p.Path
 	}

@@ -27,8 +27,8 @@ import (
 type host struct {
 	guest   *Guest
 	rules   *engine.Rules
-	table   []call // the calls under those rules
-	program *program.Program
+	table   []call           // the calls under those rules
+	program *program.Program // with simulated paths
 	about   procfs.Host
 	key     rng.Key
 	points  CrashPoints
@@ -95,7 +95,7 @@ const idsPerIncarnation = 1000
 func startHost(g *Guest, p *program.Program) (*host, error) {
 	c := &g.config
 	h := &host{
-		guest: g, program: p, key: g.key(), points: c.Points, sockets: g.machine.Sockets, clock: g.clock,
+		guest: g, program: p.Simulated(), key: g.key(), points: c.Points, sockets: g.machine.Sockets, clock: g.clock,
 		rules: &c.Rules, table: callsFor(&c.Rules), lastID: g.machine.Incarnation * idsPerIncarnation,
 	}
 	if g.step != nil {
@@ -107,6 +107,7 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	h.lastID += c.Machine.Traits.PID
 	address, _ := netip.ParseAddr(c.Machine.Host.Name())
 	h.about = procfs.Host{Name: c.HostName, Addr: address, NameServer: socket.NameServer, Key: c.Machine.Key, Boots: g.machine.Incarnation - 1}
+	h.about.ListsFlags = !c.Rules.RealUserAndPaths
 	launcher, first, err := h.startLauncher()
 	if err != nil {
 		return nil, err
@@ -158,12 +159,14 @@ func (h *host) launch(launcher *tape.Thread, first *process) {
 	first.group, first.session = id, id
 	t := h.newProcess(first, launcher)
 	h.first, t.identity = t.process, h.firstIdentity()
-	h.first.becomes = first.becomes
+	h.first.becomes, h.first.wrapper = first.becomes, first.wrapper
 	h.becomeInit()
 	h.first.openStandardFiles()
 	t.wait = wait{deadline: never, attempt: func() result {
 		r := t.execute(first.args)
-		if r != again && r != gone {
+		if r == again {
+			t.fixAuxiliaryVector()
+		} else if r != gone {
 			h.over = true
 			h.guest.cannotStart(fmt.Sprint(p.Path, " cannot be executed: ", syscall.Errno(-r)))
 		}
@@ -255,7 +258,7 @@ func (h *host) terminate() {
 			return
 		}
 		for _, p := range slices.Clone(h.processes) {
-			if p.queue(sentBy(1, syscall.SIGTERM, child.FromKill)); p.stopped {
+			if p.queue(h.sentBy(1, syscall.SIGTERM, child.FromKill)); p.stopped {
 				p.signal(syscall.SIGCONT)
 			}
 		}
@@ -271,7 +274,7 @@ func (h *host) signalMain(s syscall.Signal) {
 		running := slices.DeleteFunc(slices.Clone(h.processes), func(p *process) bool { return p.ended })
 		main := slices.IndexFunc(running, func(p *process) bool { return !slices.Contains(shells, path.Base(p.executable)) })
 		if len(running) > 0 {
-			running[max(main, 0)].queue(sentBy(1, s, child.FromKill))
+			running[max(main, 0)].queue(h.sentBy(1, s, child.FromKill))
 		}
 	})
 }

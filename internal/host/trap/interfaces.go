@@ -100,7 +100,7 @@ func (t *thread) openNetlink(protocol, flags int) result {
 		return t.refuse(fmt.Sprint("a netlink socket of protocol ", protocol), syscall.EPROTONOSUPPORT)
 	}
 	f := &netlinkFile{host: h, edge: 1, inode: 1, Socket: netlink.Socket{
-		Protocol: protocol, Port: uint32(t.process.id), Interfaces: h.about.Interfaces(), Sockets: h.sockets.Statuses, UID: user.uid, Basic: h.rules.BasicSockets,
+		Protocol: protocol, Port: uint32(t.process.id), Interfaces: h.about.Interfaces(), Sockets: h.sockets.Statuses, UID: h.user().uid, Basic: h.rules.BasicSockets,
 	}}
 	if !f.Basic {
 		f.inode = h.newInode()

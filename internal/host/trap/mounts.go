@@ -25,6 +25,7 @@ type files struct {
 	fifos    map[inode]*fifo
 	watchers []*watcher
 	contexts []*aioContext
+	mapped   map[string]string // see noteMapped
 }
 
 // inode identifies a file of a host.
@@ -83,17 +84,21 @@ func (h *host) image() *image.Image {
 		exposed[name] = true
 	}
 	m := &image.Image{Private: []string{program.TempDir, sharedDir, sdkDir}, WorkDir: p.Dir, Exposed: exposed, ListsExposed: p.Dir == program.TempDir}
+	m.SetView(p.View)
+	if archive := h.guest.config.Program.Archive; archive != "" {
+		m.Lend(program.ArchivePath, archive)
+	}
 	if h.rules.SpecialEtcFiles { // they were special files
 		m.MountPoints = []string{"/etc/hostname", "/etc/hosts", "/etc/machine-id", "/etc/nsswitch.conf", "/etc/resolv.conf"}
 	} else {
 		m.Generated = h.generatedFile
 	}
-	for _, f := range h.guest.config.Program.Files {
+	for _, f := range slices.Concat(h.guest.config.Program.Files, p.Inputs) {
 		if path.IsAbs(f.Name) {
 			m.AddFile(f.Name, f.Content)
 		}
 	}
-	if p.WorkDir != p.Dir && !within(p.WorkDir, program.DiskDir) {
+	if p.WorkDir != p.View.Simulated(p.Dir) && !within(p.WorkDir, program.DiskDir) {
 		m.AddDirectory(p.WorkDir)
 	}
 	return m

@@ -253,18 +253,29 @@ func chmod(a pathArg) func(*thread) result {
 }
 
 func chown(a pathArg, flags func(*thread) int) handler {
-	return modify(a, flags, false, func(t *thread, at location) syscall.Errno {
+	ofFile := modify(a, flags, false, func(t *thread, at location) syscall.Errno {
 		if _, errno := t.statAt(at, flags(t)&fs.AtNoFollow == 0); errno != 0 {
 			return errno
 		}
 		return t.setOwner(at, t.int(a.index+1), t.int(a.index+2))
 	})
+	return func(t *thread) result {
+		r := ofFile(t)
+		if r == fail(syscall.EACCES) && t.host.callerIsRoot() && !t.host.rules.RealUserAndPaths {
+			return 0 // it is a special file: entrypoints give /proc/1/fd/1 to the server's account
+		}
+		return r
+	}
 }
 
 // setOwner changes nothing, because a host has one user. A server's scripts give its files to the account that it will switch
 // to, which must succeed. To give a file to root fails, as for any other user.
 func (t *thread) setOwner(at location, uid, gid int) syscall.Errno {
-	if st, _ := t.statAt(at, false); (uid == 0 && st.Uid != 0 || gid == 0 && st.Gid != 0) && !t.isRoot() && !t.host.rules.NoPermissionChecks {
+	st, _ := t.statAt(at, false)
+	if st.Gid == nobody {
+		st.Gid = t.host.user().gid
+	}
+	if (uid == 0 && st.Uid != 0 || gid == 0 && st.Gid != 0) && !t.isRoot() && !t.host.rules.NoPermissionChecks {
 		return syscall.EPERM
 	}
 	return 0

@@ -168,7 +168,7 @@ func (n procName) open(name string) file {
 		}
 		return listingOf(name, numerals(ids))
 	case n.rest == "maps": // glibc finds the main thread's stack there
-		return &snapshot{path: name, content: memoryFileInode.ReplaceAll(n.process.host.mapsInContainer(owner.realProcFile(n.rest)), []byte(" 00:00 0 $1"))}
+		return &snapshot{path: name, content: memoryFileInode.ReplaceAll(n.process.host.simulatedMaps(owner.realProcFile(n.rest)), []byte(" 00:00 0 $1"))}
 	case complete && (n.rest == "cmdline" || n.rest == "environ"): // they are in its memory, where servers set their titles
 		return &snapshot{path: name, content: owner.realProcFile(n.rest)}
 	}
@@ -254,7 +254,7 @@ func (n procName) describe(about *procfs.Process, reader *thread) {
 	p, owner := n.process, n.thread()
 	about.Started, about.ProcessorTime = time.Duration(p.started), time.Duration(p.used)
 	about.Name, about.Group, about.Session = p.command, p.group, p.session
-	about.UID, about.GID, about.Umask = int(user.uid), int(user.gid), p.umask
+	about.UID, about.GID, about.Umask = int(p.host.user().uid), int(p.host.user().gid), p.umask
 	if owner != nil {
 		about.UID, about.GID = int(owner.uids[effectiveID]), int(owner.gids[effectiveID])
 	}

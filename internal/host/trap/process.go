@@ -21,6 +21,7 @@ type process struct {
 	parent         *process // nil for the first process, and for orphans
 	args           []string
 	becomes        []string // the command that it is to execute, if it runs child.Spawner
+	wrapper        wrapper  // see executeCommand
 	started        int64    // on the monotonic clock
 	executable     string   // its path
 	command        string   // the name by which it was executed, as ps shows it

@@ -107,7 +107,7 @@ func (t *thread) semctl(s *semaphoreSet) result {
 		h.semaphores = slices.DeleteFunc(h.semaphores, func(o *semaphoreSet) bool { return o == s })
 		return 0
 	case ipcStat:
-		return store(t, at, semaphoreStatus{ipcPermissions: permissionsOf(s.key, s.mode), operated: s.operated, changed: s.changed, size: uint64(len(values))})
+		return store(t, at, semaphoreStatus{ipcPermissions: t.host.user().permissionsOf(s.key, s.mode), operated: s.operated, changed: s.changed, size: uint64(len(values))})
 	case ipcSet:
 		s.mode = int(load[ipcPermissions](t, at).mode & 0o777)
 		return 0

@@ -129,10 +129,26 @@ func (t *thread) prctl() result {
 		return 0
 	case syscall.PR_SET_KEEPCAPS: // it matters only to setuid, which the real kernel never makes
 		return native
-	case syscall.PR_GET_DUMPABLE, syscall.PR_GET_SECUREBITS, syscall.PR_GET_KEEPCAPS, getNoNewPrivs, readCapability:
+	case syscall.PR_GET_SECUREBITS, readCapability:
+		return t.readPrivileges()
+	case syscall.PR_GET_DUMPABLE, syscall.PR_GET_KEEPCAPS, getNoNewPrivs:
 		return native
 	}
 	return t.refuse(fmt.Sprint("prctl option ", t.int(0)), syscall.EINVAL)
+}
+
+// readPrivileges answers as for a process that nobody has restricted: it has no secure bits, and a full bounding set.
+func (t *thread) readPrivileges() result {
+	const lastCapability = 40
+	switch {
+	case t.host.rules.RealUserAndPaths:
+		return native
+	case t.int(0) == syscall.PR_GET_SECUREBITS:
+		return 0
+	case t.Args[1] > lastCapability:
+		return fail(syscall.EINVAL)
+	}
+	return 1
 }
 
 // withoutLeakSanitizer turns off the check for leaks with which a program under AddressSanitizer ends: it needs ptrace.

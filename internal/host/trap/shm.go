@@ -33,7 +33,7 @@ type ipcPermissions struct {
 	_                                           [3]uint64
 }
 
-func permissionsOf(key, mode int) ipcPermissions {
+func (user account) permissionsOf(key, mode int) ipcPermissions {
 	return ipcPermissions{key: uint32(key), uid: user.uid, gid: user.gid, creatorUID: user.uid, creatorGID: user.gid, mode: uint32(mode)}
 }
 
@@ -149,7 +149,7 @@ func (t *thread) shmctl(s *sharedSegment) result {
 		return 0
 	case ipcStat:
 		return store(t, t.Args[2], sharedStatus{
-			ipcPermissions: permissionsOf(s.key, s.mode), size: uint64(s.size), creator: int32(s.creator), attached: t.host.attachments(s),
+			ipcPermissions: t.host.user().permissionsOf(s.key, s.mode), size: uint64(s.size), creator: int32(s.creator), attached: t.host.attachments(s),
 		})
 	case ipcSet:
 		s.mode = int(load[ipcPermissions](t, t.Args[2]).mode & 0o777)

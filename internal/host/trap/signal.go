@@ -27,8 +27,8 @@ const (
 
 type siginfo = child.SignalInfo
 
-func sentBy(id int, s syscall.Signal, code int32) siginfo {
-	return siginfo{Signal: int32(s), Code: code, Sender: int32(id), User: user.uid}
+func (h *host) sentBy(id int, s syscall.Signal, code int32) siginfo {
+	return siginfo{Signal: int32(s), Code: code, Sender: int32(id), User: h.user().uid}
 }
 
 // signal sends a signal from the kernel.
@@ -37,7 +37,7 @@ func (p *process) signal(s syscall.Signal) {
 }
 
 // signal sends the thread a signal that its own call has raised.
-func (t *thread) signal(s syscall.Signal) { t.queue(sentBy(t.process.id, s, child.FromKill)) }
+func (t *thread) signal(s syscall.Signal) { t.queue(t.host.sentBy(t.process.id, s, child.FromKill)) }
 
 // queue sends a signal to the first thread that does not block it.
 func (p *process) queue(info siginfo) {
@@ -124,7 +124,7 @@ func (t *thread) send(info siginfo, to []func(siginfo)) result {
 
 // signalIn returns the signal of an argument, as the caller sends it.
 func (t *thread) signalIn(i int, code int32) siginfo {
-	return sentBy(t.process.id, syscall.Signal(t.int(i)), code)
+	return t.host.sentBy(t.process.id, syscall.Signal(t.int(i)), code)
 }
 
 func (t *thread) kill() result {

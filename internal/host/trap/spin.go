@@ -50,7 +50,7 @@ func (t *thread) park() result {
 	}
 	if t.spin.preempted {
 		t.spin.preempted = false
-		t.queue(sentBy(t.process.id, syscall.SIGURG, child.FromTkill))
+		t.queue(t.host.sentBy(t.process.id, syscall.SIGURG, child.FromTkill))
 	}
 	return t.block(wait{deadline: never, interrupted: interrupts})
 }

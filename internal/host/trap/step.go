@@ -49,7 +49,7 @@ func (g *Guest) stepPrinted(text string) {
 	text = strings.ToValidUTF8(text[:min(len(text), maxKeptLine)], "?")
 	g.machine.Record.Do(record.Output{Line: text})
 	kept := g.step.Output
-	g.step.Output = append(kept[max(0, len(kept)-stepLines+1):], text)
+	g.step.Output = append(kept[max(0, len(kept)-stepLines+1):], g.paths().RealText(text))
 }
 
 func (g *Guest) stepEnded(how Exit) {

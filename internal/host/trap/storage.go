@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 )
 
 // The directories that are in memory on every host, beside program.TempDir.
@@ -52,6 +53,17 @@ func (g *Guest) InstallFiles() {
 		}
 	}
 }
+
+// paths returns how the guest's paths differ from the real ones, or nil.
+func (g *Guest) paths() *view.View {
+	if g.config.Program.Container != nil {
+		return nil
+	}
+	return g.config.Program.View
+}
+
+// RealPath returns the path by which the user knows a file of the guest.
+func (g *Guest) RealPath(name string) string { return g.paths().RealText(name) }
 
 // fileSystem returns what is mounted at a path.
 func (g *Guest) fileSystem(at string) *fs.Disk {

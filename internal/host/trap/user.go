@@ -7,19 +7,24 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
 )
 
-const nobody = 65534
+const nobody = image.Nobody
 
-// user is who programs believe they are: the real user, or nobody in place of root, as which many servers refuse to run.
-// Config.Root overrides it. The real kernel never learns of either.
-var user = func() (u struct{ uid, gid uint32 }) {
-	if u.uid, u.gid = uint32(syscall.Geteuid()), uint32(syscall.Getegid()); u.uid == 0 {
-		u.uid, u.gid = nobody, nobody
+type account struct{ uid, gid uint32 }
+
+var realUser = account{uint32(syscall.Geteuid()), uint32(syscall.Getegid())}
+
+// user returns who programs believe they are. It is never root, as which many servers refuse to run. Config.Root and a
+// container override it. The real kernel never learns of either.
+func (h *host) user() account {
+	if h.rules.RealUserAndPaths && realUser.uid != 0 {
+		return realUser
 	}
-	return u
-}()
+	return account{nobody, nobody}
+}
 
 // ids are the real, effective and saved id of a user or a group.
 type ids [3]uint32
@@ -42,7 +47,7 @@ type identity struct {
 func (h *host) hasUsers() bool { return h.guest.config.Root || h.container() != nil }
 
 func (h *host) firstIdentity() identity {
-	uid, gid := user.uid, user.gid
+	uid, gid := h.user().uid, h.user().gid
 	if h.container() != nil {
 		uid, gid = h.program.Account.UID, h.program.Account.GID
 	} else if h.guest.config.Root {
@@ -63,7 +68,7 @@ func (i *identity) afterExec(runsAsRoot bool) {
 
 // withOwner returns a file's status as the thread sees it. Owners are not stored: a file that is not root's belongs to the caller.
 func (i *identity) withOwner(st syscall.Stat_t) syscall.Stat_t {
-	if st.Uid == user.uid {
+	if st.Uid == nobody {
 		st.Uid, st.Gid = i.uids[effectiveID], i.gids[effectiveID]
 	}
 	return st

@@ -40,7 +40,7 @@ func (c childChange) waitStatus() int32 {
 }
 
 func (c childChange) info(of *process) siginfo {
-	info := sentBy(of.id, syscall.SIGCHLD, c.code)
+	info := of.host.sentBy(of.id, syscall.SIGCHLD, c.code)
 	info.Value = uint64(c.status)
 	return info
 }
@@ -95,7 +95,7 @@ func (t *thread) leaveChildren(heir *thread) {
 
 func (p *process) mourn() {
 	if p.deathSignal != 0 && p.host.alive() {
-		p.queue(sentBy(p.parentID(), p.deathSignal, child.FromKill))
+		p.queue(p.host.sentBy(p.parentID(), p.deathSignal, child.FromKill))
 	}
 }
 
@@ -144,7 +144,7 @@ func (t *thread) waitid() result {
 	}
 	store(t, t.Args[2], head{})
 	return t.awaitChild(id, t.int(3), func(p *process, c childChange) result {
-		return store(t, t.Args[2], head{int32(syscall.SIGCHLD), 0, c.code, 0, int32(p.id), int32(user.uid), int32(c.status)})
+		return store(t, t.Args[2], head{int32(syscall.SIGCHLD), 0, c.code, 0, int32(p.id), int32(t.host.user().uid), int32(c.status)})
 	})
 }
 

@@ -37,6 +37,7 @@ var unraced = map[string]string{
 	"internal/host/trap/budget":              "it starts no goroutine",
 	"internal/host/trap/child":               "it starts no goroutine",
 	"internal/host/trap/tape":                "it starts no goroutine",
+	"internal/host/view":                     "it starts no goroutine",
 	"internal/host/trap/program":             "it starts no goroutine",
 	"internal/testkit/testimage":             "it starts no goroutine",
 	"internal/testkit/realproc":              "it starts no goroutine",

@@ -50,6 +50,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/trap/budget", "samples the memory of real processes in real time"},
 	{"internal/host/trap/child", "starts and kills real processes"},
 	{"internal/host/trap/tape", "keeps the templates of real processes"},
+	{"internal/host/view", "looks at the directories of the project and of PATH"},
 	{"internal/host/trap/program", "looks for executables, and reads the environment"},
 	{"internal/testkit/testimage", "copies this machine's programs"},
 	{"internal/testkit/realproc", "asks the real kernel"},

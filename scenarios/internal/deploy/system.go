@@ -23,6 +23,8 @@ type System struct {
 	Setup, Ready []string
 	Dir          string
 	Env          []string
+	// RelativePaths are the directories and commands that the file gives relative to Dir, and that roles have as absolute paths.
+	RelativePaths []string
 	// Check, if set, runs like Setup, but once, after the system has recovered. The run fails unless it succeeds.
 	Check []string
 	// These describe the commands that are shell scripts. They are nil for others.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 )
 
 // Archives are the class-data archives of a scenario's Java programs, by role.
@@ -23,11 +24,11 @@ func JavaRoles(roles []Role) []Role {
 
 // PrepareArchives makes the archives of these Java roles that are missing. Train must run a plan with the archives that it gets,
 // which shows the classes that belong in them. Training identifies that run. Lean is LeanJVM of the plan that will use them.
-func PrepareArchives(roles []Role, training string, lean bool, train func(Archives)) (a Archives) {
+func PrepareArchives(roles []Role, v *view.View, training string, lean bool, train func(Archives)) (a Archives) {
 	a.byRole, a.ofImages = map[string]*program.Archive{}, map[string]*program.ImageArchive{}
 	complete := true
 	for _, r := range roles {
-		p, _ := r.Program() // JavaRoles has checked it
+		p, _ := r.program(place{instance: 1}, "", v) // JavaRoles has checked it
 		if p.Container != nil {
 			archive := program.ImageArchiveFor(p, training)
 			a.ofImages[r.Name], complete = archive, archive.Exists() && complete
@@ -46,7 +47,8 @@ func PrepareArchives(roles []Role, training string, lean bool, train func(Archiv
 	lists := map[string][][]byte{}
 	train(Archives{a.byRole, a.ofImages, lists})
 	for _, r := range roles {
-		if archive := a.byRole[r.Name]; archive != nil && !archive.Exists() && archive.Make(lists[r.Name]) != nil {
+		archive := a.byRole[r.Name]
+		if archive != nil && !archive.Exists() && (archive.IsSimulated() || archive.Make(lists[r.Name]) != nil) {
 			delete(a.byRole, r.Name)
 		}
 	}

@@ -83,7 +83,7 @@ func logFiles(h trap.Host) (all []history.File) {
 		}
 		content, errno := h.ReadChangedFile(c.Path)
 		if errno == 0 && bytes.IndexByte(content[:min(len(content), 512)], 0) < 0 { // a power loss may leave zeros further on
-			all, room = append(all, history.File{Name: path.Join(h.FileName(), c.Path), Content: content}), room-len(content)
+			all, room = append(all, history.File{Name: path.Join(h.FileName(), h.RealPath(c.Path)), Content: content}), room-len(content)
 		}
 	}
 	return all

@@ -70,7 +70,7 @@ func (r *commandRuntime) add(spec guest.Spec, role Role) guestProcess {
 	} else if spec.Index == runchecks.ProbeClient {
 		spec.Instance = 1
 	}
-	p, err := role.program(place{spec.Instance, spec.Host.Name(), spec.Servers}, r.w.plan.TimeZone)
+	p, err := role.program(place{spec.Instance, spec.Host.Name(), spec.Servers}, r.w.plan.TimeZone, r.w.scenario.View)
 	if err != nil {
 		panic("runner: a command that was admitted cannot run any more: " + err.Error())
 	}
@@ -141,7 +141,7 @@ func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) 
 
 // addOperator adds a guest that runs steps: those of a start, or an action.
 func (r *commandRuntime) addOperator(spec guest.Spec, role string) *trap.Guest {
-	g := trap.New(r.config(spec, Role{Name: r.w.ownHost(role)}, &program.Program{}))
+	g := trap.New(r.config(spec, Role{Name: r.w.ownHost(role)}, &program.Program{View: r.w.scenario.View}))
 	r.guests, r.roles = append(r.guests, g), append(r.roles, r.w.ownHost(role))
 	return g
 }
@@ -174,7 +174,7 @@ func (r *commandRuntime) names(spec guest.Spec, role string) socket.Names {
 
 func (r *commandRuntime) print(process, line string) {
 	if r.echoTo != nil {
-		r.echoTo(process, line)
+		r.echoTo(process, r.w.scenario.View.RealText(line))
 	}
 }
 
@@ -214,7 +214,7 @@ func (r *commandRuntime) teardown() bool {
 			r.w.archives.lists[r.roles[i]] = append(r.w.archives.lists[r.roles[i]], g.TempFile(program.ClassList))
 		}
 	}
-	r.w.dumpImageArchives()
+	r.w.dumpArchives()
 	return true
 }
 

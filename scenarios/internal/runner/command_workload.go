@@ -55,7 +55,7 @@ func (r *commandRuntime) addDriven(spec guest.Spec, c trap.Config) guestProcess 
 	}
 	var startProbe func()
 	if role := r.w.scenario.Probe; role.Command != nil {
-		probe, _ := role.program(place{1, spec.Host.Name(), spec.Servers}, r.w.plan.TimeZone) // it has been admitted
+		probe, _ := role.program(place{1, spec.Host.Name(), spec.Servers}, r.w.plan.TimeZone, r.w.scenario.View) // it has been admitted
 		startProbe = func() { p.Run(probe) }
 	}
 	r.workload.reader = r.workload.NewReader(spec.Name, startProbe)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -34,6 +35,7 @@ type Scenario struct {
 	Outside bool
 	System  *deploy.System // nil unless the scenario is a file
 	Startup Startup
+	View    *view.View // see NewView
 
 	Session, Settle time.Duration
 	// Backoff is how much longer than usual a program may need after a long outage.

@@ -10,9 +10,15 @@ import (
 	"github.com/zoobreak/zoobreak/sim"
 )
 
-// dumpImageArchives ends a training run. Without its archive a role is only slower.
-func (w *world) dumpImageArchives() {
+// dumpArchives ends a training run. Without its archive a role is only slower.
+func (w *world) dumpArchives() {
 	a := w.archives
+	for _, role := range slices.Sorted(maps.Keys(a.byRole)) {
+		archive := a.byRole[role]
+		if a.lists != nil && archive.IsSimulated() && !archive.Exists() && archive.Dump(a.lists[role], w.runApart) != nil {
+			delete(a.byRole, role)
+		}
+	}
 	for _, role := range slices.Sorted(maps.Keys(a.ofImages)) {
 		if archive := a.ofImages[role]; a.lists != nil && !archive.Exists() && archive.Dump(a.lists[role], w.runApart) != nil {
 			delete(a.ofImages, role)

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -55,12 +56,13 @@ type place struct {
 }
 
 // Program returns what the first process of the role runs, outside any world.
-func (r Role) Program() (*program.Program, error) { return r.program(place{instance: 1}, "") }
+func (r Role) Program() (*program.Program, error) { return r.program(place{instance: 1}, "", nil) }
 
-// program returns what a process of the role runs, in the time zone of a plan.
-func (r Role) program(at place, timeZone string) (*program.Program, error) {
+// program returns what a process of the role runs, in the time zone and the view of a run.
+func (r Role) program(at place, timeZone string, v *view.View) (*program.Program, error) {
 	c := r.Command
 	t := program.Template{Args: c.Args, Env: c.Env, Dir: c.Dir, Files: c.Files, TimeZone: timeZone, Container: c.Containers.Of(at.instance)}
+	t.View = v
 	for i, p := range c.Patterns {
 		compiled, err := lines.NewPattern(p.Match, p.Declare)
 		if err != nil {

@@ -130,6 +130,7 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 			log.Files, log.Traffic = w.outputFiles(), w.traffic(log, out.Findings())
 		}
 	}
+	w.showRealPaths(out)
 	out.Records, out.Trace = w.trace, traceLines(w.trace)
 	out.CrashPoints = w.crashPointsReached()
 	if w.sampler != nil {

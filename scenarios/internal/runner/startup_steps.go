@@ -215,7 +215,7 @@ func (w *world) stepProgram(role Role, args []string, at place) *program.Program
 		return nil
 	}
 	role.Command = &Command{Args: args, Env: role.Command.Env, Dir: role.Command.Dir, Files: role.Command.Files, Containers: role.Command.Containers.ForCommands()}
-	p, err := role.program(at, w.plan.TimeZone)
+	p, err := role.program(at, w.plan.TimeZone, w.scenario.View)
 	if err != nil {
 		panic("runner: a command that was admitted cannot run any more: " + err.Error())
 	}

@@ -1,6 +1,7 @@
 package image
 
 import (
+	"cmp"
 	"path"
 	"slices"
 
@@ -24,7 +25,7 @@ func OfContainer(c *container.Spec) *Image {
 // resolve follows the symbolic links in as much of an absolute path as exists. A loop in a container stays as it is.
 func (m *Image) resolve(name string) string {
 	if m.container == nil {
-		return Resolve(name)
+		return m.view.Simulated(Resolve(name))
 	}
 	if resolved, err := m.container.Resolve(name); err == nil {
 		return resolved
@@ -35,7 +36,7 @@ func (m *Image) resolve(name string) string {
 // real returns the path of a file on the real machine, and whether that is in an unpacked image.
 func (m *Image) real(name string) (file string, isUnpacked bool) {
 	if m.container == nil {
-		return name, false
+		return cmp.Or(m.lent[name], m.view.Real(name)), false
 	}
 	file, isBound := m.container.Real(name)
 	return file, !isBound
@@ -44,7 +45,7 @@ func (m *Image) real(name string) (file string, isUnpacked bool) {
 // belongsToRoot takes the real owner of a regular file.
 func (m *Image) belongsToRoot(name string, uid uint32) bool {
 	if m.container == nil {
-		return uid == 0
+		return uid == 0 || m.uniform && uid == rootID()
 	}
 	_, isUnpacked := m.real(name)
 	return isUnpacked && m.container.Image.Owners[name] != container.OfUser

@@ -4,11 +4,11 @@
 // It only reads. Every real descriptor that it opens is read-only and has no position, and it opens nothing but regular
 // files and directories.
 //
-// Owns: which real files a host sees, and with which owner and mode; the cache of installed files.
+// Owns: which real files a host sees, and with which owner, mode and time; the cache of installed files.
 //
 // Does not own: what programs change (internal/host/machine/fs), or /proc, /sys and /dev.
 //
-// May import: internal/host/container, internal/host/machine/fs, internal/lib/ownfiles. It is outside the pure zone, because it reads real files.
+// May import: internal/host/container, internal/host/machine/fs, internal/host/view, internal/lib/ownfiles. It is outside the pure zone, because it reads real files.
 //
 // Start reading at: Image.Lookup.
 package image

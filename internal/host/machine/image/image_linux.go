@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
@@ -31,6 +32,11 @@ type Image struct {
 	Opened func(name, real string)
 
 	container *container.Spec // nil: the files are the real machine's
+
+	uniform bool              // see SetView
+	view    *view.View        // nil: paths are not translated
+	lent    map[string]string // see Lend
+	adapted map[string]string // the content of the real files that have been looked up; empty if it is the real one
 
 	files map[string]string   // the content of added files
 	dirs  map[string][]string // the names that lead to added files and directories
@@ -113,7 +119,16 @@ func (m *Image) Lookup(name string) (fs.Info, bool) {
 	if slices.Contains(m.MountPoints, name) {
 		return fs.Info{Mode: fs.TypeDirectory | 0o755, Foreign: true}, true
 	}
+	if link, ok := m.lookupLink(name); ok {
+		return link, true
+	}
+	if m.view != nil && view.Within(name, view.Root) && slices.Contains(m.view.Dirs(), name) {
+		return fs.Info{Mode: fs.TypeDirectory | 0o700, Modified: directoryTime}, true
+	}
 	info, exists := m.lookupReal(name)
+	if exists && m.uniform {
+		info, exists = m.makeUniform(name, info)
+	}
 	if m.container != nil && info.Target != "" { // if it became a directory, the real kernel would follow it
 		return info, exists
 	}
@@ -145,12 +160,11 @@ func (m *Image) lookupReal(name string) (fs.Info, bool) {
 			info.Target, info.Modified = target, directoryTime
 			return info, err == nil
 		}
+		target = m.view.Target(name, target)
 		if info.Target = target; !path.IsAbs(target) {
 			target = path.Join(path.Dir(name), target)
 		}
-		if entry := m.privateEntry(path.Clean(target)); entry != "" && !slices.Contains(m.Private, entry) {
-			m.Exposed[entry] = true
-		}
+		m.expose(target)
 		return info, err == nil
 	case fs.TypeFIFO:
 	default:
@@ -161,7 +175,8 @@ func (m *Image) lookupReal(name string) (fs.Info, bool) {
 
 var types = map[os.FileMode]uint32{0: fs.TypeRegular, os.ModeDir: fs.TypeDirectory, os.ModeSymlink: fs.TypeSymlink, os.ModeNamedPipe: fs.TypeFIFO}
 
-// List implements fs.Lower. The real names come first, in the real order unless they are a container's, without what zoobreak has written.
+// List implements fs.Lower. The real names come first, without what zoobreak has written. They are sorted if the image has a
+// view or a container.
 func (m *Image) List(dir string) (all []fs.Name) {
 	added, isPrivate := m.dirs[dir], m.hides(dir)
 	var entries []os.DirEntry
@@ -171,6 +186,9 @@ func (m *Image) List(dir string) (all []fs.Name) {
 	all = make([]fs.Name, 0, len(entries)+len(added))
 	for _, e := range entries {
 		if t, shown := types[e.Type()]; shown && !slices.Contains(added, e.Name()) && !(isPrivate && m.hides(path.Join(dir, e.Name()))) {
+			if t == fs.TypeDirectory && m.view.Link(path.Join(dir, e.Name())) != "" {
+				t = fs.TypeSymlink
+			}
 			all = append(all, fs.Name{Name: e.Name(), Type: t})
 		}
 	}
@@ -181,10 +199,13 @@ func (m *Image) List(dir string) (all []fs.Name) {
 	return all
 }
 
-func (m *Image) readDir(dir string) []os.DirEntry {
-	dir, isUnpacked := m.real(dir)
+func (m *Image) readDir(name string) []os.DirEntry {
+	dir, isUnpacked := m.real(name)
 	entries := slices.Clone(installed.list(dir))
-	if m.container != nil {
+	if m.uniform {
+		entries = m.uniformEntries(name, dir, entries)
+	}
+	if m.container != nil || m.uniform {
 		slices.SortFunc(entries, func(a, b os.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
 	}
 	if isUnpacked || m.isInstalled(dir) {
@@ -210,6 +231,12 @@ func (m *Image) Open(name string) (fs.Source, syscall.Errno) {
 		return text(content), 0
 	}
 	file, _ := m.real(name)
+	if content, ok := m.adaptedContent(name); ok {
+		if m.Opened != nil && isBytecode(name) { // it stands for its source; the sums of the others differ between equal runs
+			m.Opened(name, file)
+		}
+		return text(content), 0
+	}
 	f := &File{Path: file, cached: installed.content(file)}
 	if f.cached == nil {
 		if _, errno := f.Fd(); errno != 0 {

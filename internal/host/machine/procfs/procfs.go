@@ -33,6 +33,7 @@ type Host struct {
 	Uptime     time.Duration // since the last boot
 	Key        rng.Key       // the same for every boot; the source of the machine id
 	Boots      int           // how often the host has booted before; with Key, the source of the boot id
+	ListsFlags bool          // cpuinfo has the flags of an x86-64 processor
 }
 
 // Process describes the process, or the thread, whose files are at /proc/self.
@@ -181,7 +182,7 @@ var basicFiles = []file{
 	{"/etc/nsswitch.conf", fixed("passwd: files\ngroup: files\nhosts: files dns\n")},
 	{"/etc/resolv.conf", View.resolvConf},
 
-	{"/proc/cpuinfo", fixed(cpuinfo)},
+	{"/proc/cpuinfo", View.cpuinfo},
 	{"/proc/loadavg", View.loadavg},
 	{"/proc/meminfo", View.meminfo},
 	{"/proc/mounts", fixed(mounts)},

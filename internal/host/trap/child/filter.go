@@ -29,6 +29,8 @@ type Policy struct {
 	PreemptsGo bool
 	// SimulatesProcessor replaces rdtsc and rdrand with the clock page's time and random numbers.
 	SimulatesProcessor bool
+	// HidesCore makes rdpid and cpuid answer as on the first core. It needs SimulatesProcessor.
+	HidesCore bool
 	// Siblings makes every new process a child of this one, so that the real kernel sends a program no SIGCHLD.
 	Siblings bool
 	// NoHugePages makes an anonymous mmap with MAP_HUGETLB fail, which would draw on a pool of the whole machine.

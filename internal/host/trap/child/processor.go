@@ -28,7 +28,7 @@ var plans sync.Map // func() *rewrite.Plan by planKey
 
 type planKey struct {
 	fileID
-	countsPolls bool
+	options rewrite.Options
 }
 
 // planFor returns the plan for the file that a link of /proc leads to.
@@ -39,8 +39,10 @@ func (g *Group) planFor(link string) *rewrite.Plan {
 	if syscall.Stat(link, &st) != nil || strings.HasPrefix(path.Base(name), "ld-linux") {
 		return &rewrite.Plan{}
 	}
-	key := planKey{fileID{st.Dev, st.Ino, st.Ctim}, g.policy.PreemptsGo}
-	find, _ := plans.LoadOrStore(key, sync.OnceValue(func() *rewrite.Plan { return findPlan(link, st.Size, key.countsPolls) }))
+	// The C library is in every process too, and asks cpuid only about caches.
+	options := rewrite.Options{CountsPolls: g.policy.PreemptsGo, HidesCore: g.policy.HidesCore && path.Base(name) != "libc.so.6"}
+	key := planKey{fileID{st.Dev, st.Ino, st.Ctim}, options}
+	find, _ := plans.LoadOrStore(key, sync.OnceValue(func() *rewrite.Plan { return findPlan(link, st.Size, options) }))
 	plan := find.(func() *rewrite.Plan)()
 	for _, instruction := range plan.Left {
 		g.noteUnsimulated(Instruction{instruction, name})
@@ -54,7 +56,7 @@ func (g *Group) noteUnsimulated(in Instruction) {
 	}
 }
 
-func findPlan(file string, size int64, countsPolls bool) *rewrite.Plan {
+func findPlan(file string, size int64, options rewrite.Options) *rewrite.Plan {
 	fd, err := syscall.Open(file, syscall.O_RDONLY|syscall.O_CLOEXEC|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return &rewrite.Plan{}
@@ -65,10 +67,7 @@ func findPlan(file string, size int64, countsPolls bool) *rewrite.Plan {
 		return &rewrite.Plan{}
 	}
 	defer syscall.Munmap(content)
-	if countsPolls {
-		return rewrite.FindWithPolls(content)
-	}
-	return rewrite.Find(content)
+	return rewrite.Find(content, options)
 }
 
 // rewriteProgram is for a new program, whose entry point is at an address.

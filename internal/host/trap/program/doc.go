@@ -5,7 +5,7 @@
 //
 // Does not own: running it (internal/host/trap).
 //
-// May import: internal/host/container, internal/host/trap/lines.
+// May import: internal/host/container, internal/host/trap/lines, internal/host/view.
 //
 // Start reading at: Template, then Template.For.
 package program

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 )
 
@@ -23,6 +24,7 @@ import (
 type Archive struct {
 	java, classPath, dir string
 	file                 string // an empty one says that no archive can be made
+	view                 *view.View
 }
 
 // ClassList is the file in which a program that was given ListClasses names the classes that it loads.
@@ -42,20 +44,25 @@ func ArchiveFor(p *Program, training string) *Archive {
 	if _, err := os.Stat(jvm); err != nil || slices.ContainsFunc(p.Args, excludesArchive.MatchString) {
 		return nil
 	}
-	a := &Archive{java: java, dir: p.Dir}
+	a := &Archive{java: java, dir: p.Dir, view: p.View}
 	jars := p.leadingJars()
 	a.classPath = strings.Join(jars, ":")
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%q %q %q %q", training, p.Args, p.Dir, p.variable("JAVA_TOOL_OPTIONS"))
+	var all []string
 	for _, entry := range append(jars, jvm) { // the JVM checks these too, and ignores an archive that does not match
 		files, _ := filepath.Glob(p.absolute(entry))
+		all = append(all, files...)
 		for _, file := range files {
 			if info, err := os.Stat(file); err == nil {
 				fmt.Fprintln(sum, file, info.Size(), info.ModTime().UnixNano())
 			}
 		}
 	}
-	dir, err := archiveDir()
+	if p.View != nil {
+		describeJars(sum, p.View, all)
+	}
+	dir, err := archiveDir(p.View != nil)
 	if err != nil {
 		return nil
 	}
@@ -63,9 +70,19 @@ func ArchiveFor(p *Program, training string) *Archive {
 	return a
 }
 
-func archiveDir() (string, error) {
+// archiveDir returns the directory of archives. A run differs without its archive, so with anyHome there is one even if HOME is
+// unset or another user's.
+func archiveDir(anyHome bool) (string, error) {
+	var caches []string
 	if cache, err := os.UserCacheDir(); err == nil {
-		if dir := filepath.Join(cache, "zoobreak", "java"); os.MkdirAll(dir, 0o777) == nil {
+		caches = append(caches, cache)
+	}
+	if anyHome && os.Getuid() == 0 {
+		caches = append(caches, "/root/.cache")
+	}
+	for _, cache := range caches {
+		dir := filepath.Join(cache, "zoobreak", "java")
+		if os.MkdirAll(dir, 0o777) == nil && (!anyHome || isOwn(dir)) {
 			return dir, nil
 		}
 	}
@@ -78,6 +95,9 @@ func archiveDir() (string, error) {
 	}
 	return dir, nil
 }
+
+// isOwn reports whether this user may set the times of a file, as only its owner and root may.
+func isOwn(name string) bool { return os.Chtimes(name, time.Now(), time.Time{}) == nil }
 
 func (p *Program) absolute(name string) string {
 	if filepath.IsAbs(name) {
@@ -143,12 +163,16 @@ const quiet = "-Xlog:cds*=off,class+path=off"
 
 // Use makes the program use the archive.
 func (p *Program) Use(a *Archive) {
-	if info, err := os.Stat(a.file); err == nil && info.Size() > 0 {
-		p.Args = slices.Insert(p.Args, 1, "-XX:SharedArchiveFile="+a.file, quiet)
-		if strings.HasPrefix(a.file, TempDir+"/") {
-			p.Exposed = append(p.Exposed, a.file)
-		}
+	if info, err := os.Stat(a.file); err != nil || info.Size() == 0 {
+		return
 	}
+	name := a.file
+	if a.IsSimulated() {
+		name, p.Archive = ArchivePath, realPath(a.file)
+	} else if strings.HasPrefix(a.file, TempDir+"/") {
+		p.Exposed = append(p.Exposed, a.file)
+	}
+	p.Args = slices.Insert(p.Args, 1, "-XX:SharedArchiveFile="+name, quiet)
 }
 
 // MapArchivesInPlace keeps the JVM from moving its archives to a random address. That rewrites nearly all their pages, which

@@ -40,7 +40,7 @@ type jarVersion struct {
 	size, modified int64
 }
 
-// manifests has the results of namedByManifest, which each start of a process needs.
+// manifests has the results of manifestClassPath, which each start of a process needs.
 var manifests = struct {
 	sync.Mutex
 	names map[jarVersion][]string
@@ -48,6 +48,10 @@ var manifests = struct {
 
 // namedByManifest returns the existing files that the Class-Path of a jar names by an absolute path.
 func namedByManifest(jar string) []string {
+	return slices.DeleteFunc(slices.Clone(cachedClassPath(jar)), func(name string) bool { return !isAbsoluteFile(name) })
+}
+
+func cachedClassPath(jar string) []string {
 	info, err := os.Stat(jar)
 	if err != nil || !info.Mode().IsRegular() {
 		return nil
@@ -57,7 +61,7 @@ func namedByManifest(jar string) []string {
 	version := jarVersion{jar, info.Size(), info.ModTime().UnixNano()}
 	names, known := manifests.names[version]
 	if !known {
-		names = slices.DeleteFunc(manifestClassPath(jar), func(name string) bool { return !isAbsoluteFile(name) })
+		names = manifestClassPath(jar)
 		manifests.names[version] = names
 	}
 	return names

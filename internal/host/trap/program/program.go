@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 )
 
 // Where a program finds its simulated file systems.
@@ -36,6 +37,11 @@ type Program struct {
 	Files     []File
 	Patterns  []lines.Pattern
 
+	// View, if set, is how it sees the real machine. The paths above are real ones: see Simulated.
+	View    *view.View
+	Archive string // the real file that it sees at ArchivePath, if any
+	Inputs  []File // that it has beside those of its host's role, as a step
+
 	// Container, if set, has the files that it sees in place of the real machine's. Path and WorkDir are paths there.
 	Container *container.Spec
 	Account   container.Account
@@ -53,7 +59,8 @@ type Template struct {
 	Dir      string   // empty: the current one. An absolute one that the real machine lacks is made.
 	Files    map[string]string
 	Patterns []lines.Pattern
-	TimeZone string // the variable TZ, unless Env has it. Empty: UTC0, as stored plans expect.
+	TimeZone string     // the variable TZ, unless Env has it. Empty: UTC0, as stored plans expect.
+	View     *view.View // may be nil
 
 	Container *container.Spec // if set, it replaces Dir, and also Args if it has any
 }
@@ -93,7 +100,7 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 		pairs = append(pairs, "${"+name+"}", variables[name])
 	}
 	expand := strings.NewReplacer(pairs...).Replace
-	p := &Program{Patterns: t.Patterns, Container: t.Container, Account: account}
+	p := &Program{Patterns: t.Patterns, Container: t.Container, Account: account, View: t.View}
 	for _, a := range t.Args {
 		p.Args = append(p.Args, expand(a))
 	}
@@ -101,6 +108,8 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
+	searchPath, home := env["PATH"], env["HOME"]
+	t.fixVariables(env)
 	for _, name := range slices.Sorted(maps.Keys(env)) {
 		p.Env = append(p.Env, name+"="+env[name])
 	}
@@ -114,10 +123,13 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 	if p.Container != nil {
 		return p, p.locateInContainer()
 	}
-	if err := p.locate(expand(t.Dir), env["PATH"]); err != nil {
+	if err := p.locate(expand(t.Dir), searchPath); err != nil {
 		return nil, err
 	}
-	p.Exposed = exposed(slices.Concat(p.Args, p.Env, []string{p.Path, realPath(p.Path), p.Dir}), p.Dir)
+	p.Exposed = exposed(slices.Concat(p.Args, p.Env, []string{p.Path, realPath(p.Path), p.Dir, "PATH=" + searchPath, "HOME=" + home}), p.Dir)
+	for i, f := range p.Files {
+		p.Files[i].Content = t.View.SimulatedText(f.Content)
+	}
 	if i := slices.IndexFunc(p.Files, p.replacesDirectory); i >= 0 {
 		return nil, fmt.Errorf("the file %q is a directory", p.Files[i].Name)
 	}

@@ -7,8 +7,9 @@ type instruction struct {
 	code   []byte
 	opcode int // the offset of its first byte after the prefixes
 	// relative is the offset of an operand that counts from the next instruction, and 0 if there is none.
-	relative int
-	branches bool // that operand is the target of a jump or call, and ends the instruction
+	relative  int
+	branches  bool // that operand is the target of a jump or call, and ends the instruction
+	hidesCore bool // see Options
 }
 
 // The operands of each opcode, in rows of 16:

@@ -19,6 +19,8 @@ const (
 func (in instruction) name() string {
 	const onlyIfRDPID = 0xf3
 	switch b := in.code[in.opcode:]; {
+	case in.hidesCore && in.coreName() != "":
+		return in.coreName()
 	case string(b) == "\x0f\x31":
 		return rdtsc
 	case string(b) == "\x0f\x01\xf9":
@@ -40,7 +42,14 @@ type Plan struct {
 	// Start and End bound the executable segment, and Offset is where it starts in the file.
 	Start, End, Offset uint64
 
-	sites []site
+	options Options
+	sites   []site
+}
+
+// Options select what is rewritten beside the counter and the random numbers.
+type Options struct {
+	CountsPolls bool // see addPolls
+	HidesCore   bool // rdpid and cpuid answer as on the first core
 }
 
 // site is an instruction that is replaced, with as many of the following ones as a jump needs room.
@@ -54,16 +63,30 @@ type site struct {
 func (p *Plan) Empty() bool { return len(p.sites) == 0 }
 
 // Find returns the plan for a file, which keeps no reference to the content. It is empty unless that is an ELF file for x86-64.
-func Find(content []byte) *Plan {
-	p := &Plan{}
+func Find(content []byte, o Options) *Plan {
+	p := &Plan{options: o}
+	p.addInstructions(content)
+	if o.CountsPolls {
+		p.addPolls(content)
+	}
+	return p
+}
+
+func (p *Plan) decode(code []byte) (instruction, bool) {
+	in, ok := decode(code)
+	in.hidesCore = p.options.HidesCore
+	return in, ok
+}
+
+func (p *Plan) addInstructions(content []byte) {
 	f, err := elf.NewFile(bytes.NewReader(content))
 	if err != nil || f.Machine != elf.EM_X86_64 {
-		return p
+		return
 	}
 	text := p.locate(f, content)
 	frames := f.Section(".eh_frame")
 	if frames == nil {
-		return p
+		return
 	}
 	suspects := suspectsIn(text, p.Start)
 	for from, to := range functions(part(content, frames.Offset, frames.Size), frames.Addr) {
@@ -73,7 +96,6 @@ func Find(content []byte) *Plan {
 	}
 	slices.Sort(p.Left)
 	p.Left = slices.Compact(p.Left)
-	return p
 }
 
 // part is nil if the file is too short.
@@ -101,7 +123,7 @@ func (p *Plan) locate(f *elf.File, content []byte) (text []byte) {
 
 // suspectsIn returns the addresses, in order, of bytes that look like one of the instructions. Most are parts of others.
 func suspectsIn(text []byte, start uint64) (all []uint64) {
-	for _, opcode := range []string{"\x0f\x31", "\x0f\xc7", "\x0f\x01\xf9"} {
+	for _, opcode := range []string{"\x0f\x31", "\x0f\xc7", "\x0f\x01\xf9", cpuidCode} {
 		// The search is for the last byte, because 0x0f begins every instruction with a long opcode.
 		for end := 0; ; {
 			i := bytes.IndexByte(text[end:], opcode[len(opcode)-1])
@@ -133,9 +155,9 @@ func functions(frames []byte, address uint64) func(yield func(from, to uint64) b
 }
 
 // hasNamed reports whether the code has one of the instructions. Most suspected functions have none, and some are very long.
-func hasNamed(code []byte) bool {
+func (p *Plan) hasNamed(code []byte) bool {
 	for len(code) > 0 {
-		in, ok := decode(code)
+		in, ok := p.decode(code)
 		if !ok || in.name() != "" {
 			return ok
 		}
@@ -145,13 +167,13 @@ func hasNamed(code []byte) bool {
 }
 
 func (p *Plan) addFunction(code []byte, start uint64) {
-	if !hasNamed(code) {
+	if !p.hasNamed(code) {
 		return
 	}
 	var all []instruction
 	targets := map[uint64]bool{}
 	for rest, address := code, start; len(rest) > 0; {
-		in, ok := decode(rest)
+		in, ok := p.decode(rest)
 		if !ok {
 			return
 		}
@@ -165,7 +187,7 @@ func (p *Plan) addFunction(code []byte, start uint64) {
 		if name := all[0].name(); name != "" {
 			if displaced := displace(all, address, targets); displaced != nil {
 				passed, p.sites = displaced, append(p.sites, site{address: address, displaced: displaced})
-			} else {
+			} else if name != cpuid { // nearly all of those ask for features
 				p.Left = append(p.Left, name)
 			}
 		}

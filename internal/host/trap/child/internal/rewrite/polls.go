@@ -22,12 +22,11 @@ var stackChecks = [][]byte{
 	{0x64, 0x48, 0x8b, 0x0c, 0x25}, // MOVQ (TLS), CX, before Go 1.17
 }
 
-// FindWithPolls is Find, and also makes each poll of a Go program call Functions.Poll first.
-func FindWithPolls(content []byte) *Plan {
-	p := Find(content)
+// addPolls makes each poll of a Go program call Functions.Poll first.
+func (p *Plan) addPolls(content []byte) {
 	f, err := symbols.Open(content)
 	if err != nil || f.Machine != elf.EM_X86_64 || f.Go == nil {
-		return p
+		return
 	}
 	text := p.locate(f.File, content)
 	for _, name := range polls {
@@ -35,7 +34,6 @@ func FindWithPolls(content []byte) *Plan {
 			p.addPoll(part(text, function.Entry-p.Start, 2*longest), function.Entry)
 		}
 	}
-	return p
 }
 
 func (p *Plan) addPoll(code []byte, address uint64) {

@@ -66,7 +66,7 @@ func TestADamagedFileHasAnEmptyPlan(t *testing.T) {
 		t.Skip(err)
 	}
 	for size := 0; size < len(content); size = 3*size + 1 {
-		assert.True(t, Find(content[:size]).Empty(), size)
+		assert.True(t, Find(content[:size], Options{}).Empty(), size)
 	}
 }
 

@@ -90,6 +90,10 @@ func (a *assembler) refer(target uint64, opcode ...byte) {
 // move emits what has the effect of an instruction that was at an address.
 func (a *assembler) move(in instruction, address uint64) {
 	switch op, name := in.code[in.opcode], in.name(); {
+	case name == rdpid:
+		a.clearRegister(in)
+	case name == cpuid:
+		a.maskedCPUID()
 	case name != "":
 		a.standIn(in, name)
 	case in.relative == 0:

@@ -1,0 +1,65 @@
+package image
+
+import (
+	"encoding/binary"
+	"os"
+	"path"
+	"strings"
+)
+
+// Python uses cached bytecode if its header has the time and the size of the source. Hosts see a fixed time, so that check
+// is made here, with the real one. The bytecode of the project itself is hidden, because a fresh clone has none.
+
+const bytecodeDir, pytestCache = "__pycache__", ".pytest_cache"
+
+func isProjectCache(name, file string) bool {
+	isLibrary := strings.Contains(file, "-packages/") || strings.Contains(file, "/lib/python") || strings.Contains(file, "/lib/pypy")
+	return path.Base(name) == pytestCache || path.Base(name) == bytecodeDir && !isLibrary
+}
+
+func isBytecode(name string) bool {
+	return strings.HasSuffix(name, ".pyc") && path.Base(path.Dir(name)) == bytecodeDir
+}
+
+// sourceOf turns a/__pycache__/b.cpython-311.pyc into a/b.py.
+func sourceOf(bytecode string) string {
+	module, _, _ := strings.Cut(path.Base(bytecode), ".")
+	return path.Join(bytecode, "../..", module+".py")
+}
+
+// adaptBytecode returns the file that Python would have written on the simulated host. PEP 552 describes the header.
+func adaptBytecode(name, file string) (content string, exists bool) {
+	const flagsAt, timeAt, sizeAt, headerSize = 4, 8, 12, 16
+	content = readFile(file)
+	if len(content) < headerSize || isInstallersFile(sourceOf(name)) { // that source is adapted too
+		return "", false
+	}
+	header := content[:headerSize]
+	if hasTime := header[flagsAt:timeAt] == word(0); hasTime {
+		source, err := os.Stat(sourceOf(file))
+		if err != nil || header[timeAt:sizeAt] != word(source.ModTime().Unix()) {
+			return "", false
+		}
+		header = header[:timeAt] + word(directoryTime.Unix()) + header[sizeAt:]
+	}
+	return header + withFileName(content[headerSize:], sourceOf(name)), true
+}
+
+func word(n int64) string { return string(binary.LittleEndian.AppendUint32(nil, uint32(n))) }
+
+// withFileName replaces the path of the source in marshalled code. It is stored once, as a type, a length of one byte and the
+// text, and nothing else has a length in bytes. Python corrects that path anyway, but only after it has allocated it.
+func withFileName(code, source string) string {
+	const maxLength, isReferenced, shortStrings = 255, 0x80, "zZ"
+	suffix := strings.TrimPrefix(source, path.Join(source, "../../.."))
+	at := strings.Index(code, suffix)
+	if len(source) > maxLength || strings.ContainsFunc(source, func(r rune) bool { return r > '~' }) {
+		return code
+	}
+	for start, end := at, at+len(suffix); start >= 2 && end-start <= maxLength; start-- {
+		if code[start] == '/' && int(code[start-1]) == end-start && strings.IndexByte(shortStrings, code[start-2]&^isReferenced) >= 0 {
+			return code[:start-1] + string([]byte{byte(len(source))}) + source + code[end:]
+		}
+	}
+	return code
+}

@@ -1,0 +1,134 @@
+//go:build linux && amd64
+
+package trap
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"path"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/view"
+)
+
+// The real kernel tells a program about the real machine in two places: on its first stack, and in /proc/PID/maps.
+
+// paddedLength is the length that padPath gives a path.
+const paddedLength = 1024
+
+// padPath is for a binary whose real path differs between users. The kernel copies that path to the top of the stack, so its
+// length would move all that is below.
+func (h *host) padPath(e *executable) {
+	if h.program.View != nil && path.IsAbs(e.Path) && (e.Path != e.name || e.inContainer) {
+		h.noteMapped(e.Path, e.name)
+		e.Path = strings.Repeat("/", max(0, paddedLength-len(e.Path))) + e.Path
+	}
+}
+
+// Types of entries in the auxiliary vector.
+const auxUID, auxEffectiveUID, auxGID, auxEffectiveGID, auxRandom, auxFileName, auxSignalStack = 11, 12, 13, 14, 25, 31, 51
+
+// minSignalStack has room for the registers of AVX-512. A program must ask before it may use those of AMX.
+const minSignalStack = 4096
+
+// fixAuxiliaryVector is called when a new program has stopped in its first trapped call.
+func (t *thread) fixAuxiliaryVector() {
+	const entrySize, maxGap = 16, 15
+	if t.host.rules.RealUserAndPaths {
+		return
+	}
+	replaced := map[uint64]uint32{
+		auxUID: t.uids[realID], auxEffectiveUID: t.uids[effectiveID], auxGID: t.gids[realID], auxEffectiveGID: t.gids[effectiveID],
+		auxSignalStack: minSignalStack,
+	}
+	real, values := t.ProcFile("auxv"), map[uint64]uint64{}
+	fixed := slices.Clone(real)
+	for entry := range slices.Chunk(fixed, entrySize) {
+		kind := binary.LittleEndian.Uint64(entry)
+		values[kind] = binary.LittleEndian.Uint64(entry[8:])
+		if value, ok := replaced[kind]; ok {
+			binary.LittleEndian.PutUint64(entry[8:], uint64(value))
+		}
+	}
+	// The vector ends just below the random bytes.
+	stack := make([]byte, len(real)+maxGap)
+	from := values[auxRandom] - uint64(len(stack))
+	t.Read(from, stack)
+	if at := bytes.Index(stack, real); at >= 0 {
+		t.Write(from+uint64(at), fixed)
+	}
+	if name, _ := t.String(values[auxFileName]); len(name) == paddedLength {
+		simulated := make([]byte, paddedLength)
+		copy(simulated, t.process.executable)
+		t.Write(values[auxFileName], simulated)
+	}
+}
+
+// noteMapped remembers by which path the host knows a real file that is in a process's memory.
+func (h *host) noteMapped(file, name string) {
+	if h.mapped == nil {
+		h.mapped = map[string]string{}
+	}
+	h.mapped[file] = name
+}
+
+// simulatedMaps takes the real file maps, and replaces the paths, devices and inode numbers of files.
+func (h *host) simulatedMaps(maps []byte) (simulated []byte) {
+	if h.program.View == nil || h.container() != nil {
+		return h.mapsInContainer(maps)
+	}
+	for line := range strings.Lines(string(maps)) {
+		if at := strings.IndexByte(line, '/'); at >= 0 {
+			file := line[at : len(line)-1]
+			line = strings.Join(strings.Fields(line)[:3], " ") + " fe:00 1 " + cmp.Or(h.mapped[file], h.program.View.Simulated(file)) + "\n"
+		}
+		simulated = append(simulated, line...)
+	}
+	return simulated
+}
+
+// wrapper is a script in the user's PATH that a process has executed.
+type wrapper struct {
+	path string
+	args []string // without its name
+}
+
+// executeCommand executes a link in view.Commands as the file that it leads to, because programs look for their files beside
+// the path by which they were called.
+//
+// A wrapper, such as a shim of pyenv, removes its own directory from PATH and executes the same command again. It cannot find
+// that directory in view.SearchPath, so it is skipped here.
+func (t *thread) executeCommand(command string, argv, envp uint64) result {
+	pointers, args := t.arguments(argv)
+	if t.faulted {
+		return fail(syscall.EFAULT)
+	}
+	p, found := t.process, t.host.program.View.Find(command)
+	name, rest := found[0], args[min(1, len(args)):]
+	if next := slices.Index(found, p.wrapper.path) + 1; next < len(found) && slices.Equal(rest, p.wrapper.args) {
+		name = found[next]
+	}
+	at, errno := t.resolve(atCwd, name, true)
+	if errno != 0 {
+		return fail(errno)
+	}
+	e, errno := t.findExecutable(at, name, 0)
+	switch {
+	case errno != 0:
+		return fail(errno)
+	case e.Before != nil:
+		p.wrapper = wrapper{name, rest}
+	case len(args) > 0 && path.Base(args[0]) == command:
+		e.Before = []string{name}
+	}
+	t.noteCommand(args)
+	return t.executeFound(e, name, pointers, args, envp)
+}
+
+// isCommandLink reports whether a path is a link in view.Commands.
+func (h *host) isCommandLink(name string) bool {
+	return h.container() == nil && path.Dir(name) == view.Commands && h.program.View.Link(name) != ""
+}

@@ -1,0 +1,76 @@
+package view
+
+import (
+	"path"
+	"regexp"
+	"strings"
+)
+
+// separators may precede or follow a path in an argument, a variable or a file.
+const separators = " \t\r\n:;,='\"`()[]{}<>|&@"
+
+// pathPrefix matches the other things that may precede a path: an option such as -I, a shebang, and the scheme of a file's URL.
+var pathPrefix = regexp.MustCompile(`^(-\w+|#!|//+)?$`)
+
+// SimulatedText replaces the real paths in a text that is meant for a program. Those that it misses still work, as links.
+func (v *View) SimulatedText(text string) string {
+	return v.simulatedText(text, func(m mapping, rest string) bool {
+		// With the project in /app, /app/locks is more likely a node or a URL than a file.
+		if end := strings.IndexAny(rest, separators); end >= 0 {
+			rest = rest[:end]
+		}
+		return path.Dir(m.real) != "/" || len(rest) > 1 && exists(m.real+strings.TrimSuffix(rest, "*"))
+	})
+}
+
+// SimulatedPaths is SimulatedText for a text in which all that looks like a path is one.
+func (v *View) SimulatedPaths(text string) string {
+	return v.simulatedText(text, func(mapping, string) bool { return true })
+}
+
+func (v *View) simulatedText(text string, isFile func(m mapping, rest string) bool) string {
+	if v == nil {
+		return text
+	}
+	for _, m := range v.moved {
+		text = replace(text, m.real, m.simulated, func(before, after string) bool {
+			ends := after == "" || strings.IndexByte("/"+separators, after[0]) >= 0
+			return ends && pathPrefix.MatchString(before[strings.LastIndexAny(before, separators)+1:]) && isFile(m, after)
+		})
+	}
+	return text
+}
+
+var continuesName = regexp.MustCompile(`^[\w-]`)
+
+// RealText replaces the fixed paths in a text that is meant for the user.
+func (v *View) RealText(text string) string {
+	if v == nil || !strings.Contains(text, Root) {
+		return text
+	}
+	for _, m := range v.mounts {
+		if m.real != "" {
+			text = strings.ReplaceAll(text, m.simulated+"/", strings.TrimSuffix(m.real, "/")+"/")
+			text = replace(text, m.simulated, m.real, func(_, after string) bool { return !continuesName.MatchString(after) })
+		}
+	}
+	return text
+}
+
+// replace is strings.ReplaceAll for the occurrences whose surroundings are accepted.
+func replace(text, from, to string, accepts func(before, after string) bool) string {
+	var b strings.Builder
+	for done := 0; ; {
+		i := strings.Index(text[done:], from)
+		if i < 0 {
+			return b.String() + text[done:]
+		}
+		start, end := done+i, done+i+len(from)
+		if accepts(text[:start], text[end:]) {
+			b.WriteString(text[done:start] + to)
+		} else {
+			b.WriteString(text[done:end])
+		}
+		done = end
+	}
+}

@@ -1,0 +1,231 @@
+package view
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// The fixed paths.
+const (
+	Root = "/simhost"
+	// Project has a fixed depth, and _N is the Nth real directory above it, so that ../lib works even if a program computes
+	// that path itself. The names are identifiers, because Python may take a directory for a package.
+	Project = Root + "/_8/_7/_6/_5/_4/_3/_2/_1/_project"
+	Home    = Root + "/home"
+	// Commands has a link for each command that the user's PATH finds and the standard directories do not.
+	Commands = Root + "/bin"
+)
+
+// Config describes the real machine.
+type Config struct {
+	Project    string // empty: the current directory
+	Home, Path string // the user's variables
+	// Relative are paths that the user gave relative to Project. They move with it, even if they lead out of it.
+	Relative []string
+	// Temporary are directories with random names, such as those of a Go test.
+	Temporary []string
+}
+
+// View maps the paths of simulated hosts to real ones, and back. A nil View maps each path to itself.
+// It is not safe for concurrent use.
+type View struct {
+	// mounts say which real directory each fixed one shows. Inner ones come first.
+	mounts []mapping
+	// moved are the real directories that programs know only by a fixed path. Inner ones come first. A directory above the
+	// project is among them only if it belongs to the project, because /opt/jdk does not move with /opt/project.
+	moved []mapping
+
+	path     []string
+	commands map[string][]string
+}
+
+type mapping struct {
+	simulated string
+	real      string // empty: the directory is empty
+}
+
+// New returns the view of a project.
+func New(c Config) *View {
+	v := &View{commands: map[string][]string{}}
+	project, _ := filepath.Abs(c.Project) // without a current directory no program starts
+	if !path.IsAbs(c.Home) {
+		c.Home = ""
+	}
+	if !isShared(resolve(project)) {
+		v.addProject(project, resolve(c.Home))
+		for _, name := range c.Relative {
+			if at := path.Join(Project, name); Within(at, Root+"/_8") && !Within(at, Project) {
+				v.move(at, v.Real(at))
+			}
+		}
+	}
+	v.mount(Home, c.Home)
+	for i, dir := range c.Temporary {
+		v.mount(fmt.Sprint(Root, "/tmp", i+1), dir)
+	}
+	slices.SortStableFunc(v.moved, func(a, b mapping) int { return len(b.real) - len(a.real) })
+	for _, dir := range filepath.SplitList(c.Path) {
+		if !path.IsAbs(dir) {
+			dir = path.Join(project, dir)
+		}
+		v.path = append(v.path, path.Clean(dir))
+	}
+	return v
+}
+
+func (v *View) mount(at, dir string) {
+	real := resolve(dir)
+	v.mounts = append(v.mounts, mapping{at, real})
+	if real != "" {
+		v.move(at, real)
+		v.move(at, path.Clean(dir))
+	}
+}
+
+func (v *View) move(at, dir string) {
+	if !isShared(dir) && !slices.ContainsFunc(v.moved, func(m mapping) bool { return m.real == dir }) {
+		v.moved = append(v.moved, mapping{at, dir})
+	}
+}
+
+func (v *View) addProject(project, home string) {
+	v.mount(Project, project)
+	dir := resolve(project)
+	top := topOf(dir, home)
+	for at := path.Dir(Project); at != Root; at = path.Dir(at) {
+		dir = path.Dir(dir)
+		v.mounts = append(v.mounts, mapping{at, dir})
+		if Within(dir, top) {
+			v.move(at, dir)
+		}
+	}
+}
+
+// The entries by which the top directory of a project is recognized.
+var (
+	repositoryMarks = []string{".git", ".hg", ".jj"}
+	buildMarks      = []string{
+		"go.mod", "Cargo.toml", "package.json", "pom.xml", "settings.gradle", "settings.gradle.kts", "pyproject.toml", ".venv", "venv",
+	}
+)
+
+// topOf returns the repository that a directory is in, or else the outermost directory with a build file, or else itself.
+func topOf(dir, home string) string {
+	top := dir
+	for ; !isShared(dir) && !Within(home, dir); dir = path.Dir(dir) {
+		has := func(name string) bool { return exists(path.Join(dir, name)) }
+		if slices.ContainsFunc(repositoryMarks, has) {
+			return dir
+		}
+		if slices.ContainsFunc(buildMarks, has) {
+			top = dir
+		}
+	}
+	return top
+}
+
+var sharedDirs = []string{
+	"/", "/bin", "/dev", "/dev/shm", "/etc", "/home", "/lib", "/opt", "/run", "/sbin", "/tmp", "/usr", "/usr/bin", "/usr/lib",
+	"/usr/local", "/usr/local/bin", "/usr/sbin", "/usr/share", "/var", "/var/lib", "/var/tmp",
+}
+
+// isShared reports whether a directory belongs to the whole machine, and so must keep its path.
+func isShared(dir string) bool {
+	return !path.IsAbs(dir) || slices.Contains(sharedDirs, dir) || Within(dir, "/proc") || Within(dir, "/sys")
+}
+
+// Within reports whether a clean path is a directory other than the root, or is below it.
+func Within(name, dir string) bool {
+	rest, below := strings.CutPrefix(name, dir)
+	return below && (rest == "" || rest[0] == '/')
+}
+
+// resolve returns an absolute path without links, or "" if there is no such file.
+func resolve(name string) string {
+	if !path.IsAbs(name) {
+		return ""
+	}
+	resolved, _ := filepath.EvalSymlinks(name)
+	return resolved
+}
+
+func exists(name string) bool {
+	_, err := os.Lstat(name)
+	return err == nil
+}
+
+// Dirs returns the fixed directories. They exist whatever the real machine has.
+func (v *View) Dirs() []string {
+	all := []string{Commands}
+	for _, m := range v.mounts {
+		all = append(all, m.simulated)
+	}
+	return all
+}
+
+// Real returns the real path for a clean absolute one of a simulated host, or "" if it has none.
+func (v *View) Real(name string) string {
+	if v == nil || !Within(name, Root) {
+		return name
+	}
+	for _, m := range v.mounts {
+		if m.real != "" && Within(name, m.simulated) {
+			return path.Join(m.real, name[len(m.simulated):])
+		}
+	}
+	return ""
+}
+
+// Simulated returns the path by which programs know a real file.
+func (v *View) Simulated(file string) string {
+	if v == nil {
+		return file
+	}
+	for _, m := range v.moved {
+		if Within(file, m.real) {
+			return m.simulated + file[len(m.real):]
+		}
+	}
+	return file
+}
+
+// Link returns the target of a symbolic link that only simulated hosts have, or "". Every other path to a moved directory,
+// such as its real one, is a link to it, so a file that is written by one path can be read by the other.
+func (v *View) Link(name string) string {
+	if v == nil {
+		return ""
+	}
+	if command, ok := strings.CutPrefix(name, Commands+"/"); ok {
+		return v.commandLink(command)
+	}
+	if slices.ContainsFunc(v.mounts, func(m mapping) bool { return m.simulated == name }) {
+		return ""
+	}
+	file := v.Real(name)
+	for _, m := range v.moved {
+		if m.real == file && m.simulated != name {
+			return m.simulated
+		}
+	}
+	// A path that has gone up to the root must come down in the host's own /proc, /dev and /tmp.
+	if file != name && (path.Dir(file) == "/" || path.Dir(file) == "/dev") && exists(file) {
+		return file
+	}
+	return ""
+}
+
+// Target translates the target of the real symbolic link that a host sees at a path.
+func (v *View) Target(name, target string) string {
+	if v == nil || path.IsAbs(target) {
+		return v.Simulated(target)
+	}
+	meant := path.Join(path.Dir(v.Real(name)), target)
+	if v.Real(path.Join(path.Dir(name), target)) != meant { // it leads out of a directory whose parents are not shown
+		return v.Simulated(meant)
+	}
+	return target
+}

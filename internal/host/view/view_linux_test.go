@@ -1,0 +1,65 @@
+package view
+
+import (
+	"os"
+	"path"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// tree makes executable files in a new directory.
+func tree(t *testing.T, names ...string) string {
+	top := resolve(t.TempDir())
+	for _, name := range names {
+		require.NoError(t, os.MkdirAll(path.Dir(top+"/"+name), 0o755))
+		require.NoError(t, os.WriteFile(top+"/"+name, nil, 0o755))
+	}
+	return top
+}
+
+func TestOnlyTheProjectsOwnDirectoriesMoveWithIt(t *testing.T) {
+	home := tree(t, "src/repo/.git", "src/repo/tests/a", "src/other/a", "src/service/a")
+	v := New(Config{Project: home + "/src/repo/tests", Home: home, Relative: []string{"../../service"}})
+	for file, name := range map[string]string{
+		home + "/src/repo/tests/a":  Project + "/a",
+		home + "/src/repo/tests2":   path.Join(Project, "../tests2"),
+		home + "/src/service/a":     path.Join(Project, "../../service/a"),
+		home + "/src/other/a":       Home + "/src/other/a",
+		path.Dir(home) + "/outside": path.Dir(home) + "/outside",
+	} {
+		assert.Equal(t, name, v.Simulated(file))
+		assert.Equal(t, file, v.Real(name))
+		assert.Equal(t, `File "`+file+`".`, v.RealText(`File "`+name+`".`))
+	}
+	assert.Equal(t, Home, v.Link(home))
+	assert.Equal(t, Project, v.Link(path.Join(Project, "../tests")))
+	assert.Empty(t, v.Link(Project))
+	assert.Equal(t, path.Dir(home)+"/tools", v.Target(Home+"/link", "../tools"))
+	assert.Equal(t, "../lib", v.Target(Project+"/link", "../lib"))
+}
+
+func TestSharedDirectoriesKeepTheirPaths(t *testing.T) {
+	for _, dir := range []string{"/", "/tmp", "/usr"} {
+		assert.Equal(t, path.Join(dir, "lib"), New(Config{Project: dir, Home: dir}).Simulated(path.Join(dir, "lib")))
+	}
+	assert.Equal(t, "/proc", New(Config{Home: "/"}).Link(Home+"/proc"), "the real /proc must stay out of reach")
+	assert.Empty(t, New(Config{}).Real(Home+"/etc"))
+}
+
+func TestOnlyPathsAreTranslated(t *testing.T) {
+	v := &View{moved: []mapping{{"/P", "/srv/my app"}, {"/Q", "/usr"}}}
+	assert.Equal(t, "#!/P/py -I/P --in=/P/a:/P file:///P/b /Q/bin",
+		v.SimulatedText("#!/srv/my app/py -I/srv/my app --in=/srv/my app/a:/srv/my app file:///srv/my app/b /usr/bin"))
+	const others = "/srv/my apple /x/srv/my app ./srv/my app http://web/srv/my app zk:2181/usr/bin /usr/locks /usr"
+	assert.Equal(t, others, v.SimulatedText(others))
+}
+
+func TestCommandsFollowTheUsersPath(t *testing.T) {
+	home := tree(t, "first/sh", "last/cat", "last/own-tool")
+	v := New(Config{Home: home, Path: home + "/first:" + standardPath + ":" + home + "/last"})
+	for command, target := range map[string]string{"sh": Home + "/first/sh", "cat": "", "own-tool": Home + "/last/own-tool", "none": ""} {
+		assert.Equal(t, target, v.Link(Commands+"/"+command))
+	}
+}

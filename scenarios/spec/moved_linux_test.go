@@ -1,0 +1,83 @@
+package spec_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/spec"
+)
+
+// curiousScript prints what would differ between two checkouts. The digest covers its output.
+const curiousScript = `#!/bin/sh -e
+echo "in $PWD as $(id -un)"; env; ls -fli --full-time; ../lib/cat /proc/self/maps
+echo by either path > "$(cat ../lib/where)/new"; cat new
+tool
+basename /wrapped
+echo "zoobreak: fail cannot read $PWD/data"
+`
+
+// checkOut writes a project and a home directory with some permissions, and becomes their user.
+func checkOut(t *testing.T, folder string, perm os.FileMode, extra string) (dir string) {
+	top, err := filepath.EvalSymlinks(t.TempDir())
+	require.NoError(t, err)
+	dir, home := filepath.Join(top, folder), filepath.Join(top, "home")
+	cat, err := os.ReadFile("/bin/cat")
+	require.NoError(t, err)
+	for name, content := range map[string]string{
+		dir + "/test.yaml":     "roles: [{name: app, command: ./run}]\nduration: 1s",
+		dir + "/run":           curiousScript,
+		dir + "/../lib/cat":    string(cat),
+		dir + "/../lib/where":  dir + strings.Repeat("/", 300-len(dir)),
+		dir + "/" + extra:      "",
+		home + "/bin/tool":     "#!/bin/sh\necho called as $0",
+		home + "/bin/basename": "#!/bin/sh\nPATH=${PATH#" + home + "/bin:}; exec basename \"$@\"",
+	} {
+		name = filepath.Clean(name)
+		require.NoError(t, os.MkdirAll(filepath.Dir(name), perm))
+		require.NoError(t, os.WriteFile(name, []byte(content), perm))
+		require.NoError(t, os.Chtimes(name, time.Time{}, time.Unix(int64(perm), 0)))
+	}
+	t.Setenv("HOME", home)
+	t.Setenv("PATH", home+"/bin:/usr/bin:/bin:"+dir)
+	return dir
+}
+
+func runIn(t *testing.T, dir string, engine int) *outcome.Outcome {
+	s, _, err := spec.ReadFile(dir + "/test.yaml")
+	require.NoError(t, err)
+	p := s.Draw(1)
+	p.Engine, p.Faults = engine, nil
+	out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
+	require.Len(t, out.Findings(), 1)
+	return out
+}
+
+func TestARunIsTheSameInAnotherCheckout(t *testing.T) {
+	realproc.Need(t)
+	dir := checkOut(t, "ci/p", 0o755, ".git/HEAD")
+	first, former := runIn(t, dir, 8), runIn(t, dir, 7)
+	dir = checkOut(t, "home/src/a much longer name", 0o700, "__pycache__/m.pyc")
+	second := runIn(t, dir, 8)
+	assert.Equal(t, first.Digest, second.Digest)
+	assert.Equal(t, first.Findings()[0].Signature, second.Findings()[0].Signature)
+	assert.NotEqual(t, former.Digest, runIn(t, dir, 7).Digest)
+
+	var lines []string
+	for _, op := range second.History.Ops {
+		if op.Kind == history.Note {
+			lines = append(lines, op.Name)
+		}
+	}
+	assert.Subset(t, lines, []string{"in " + dir + " as nobody", "by either path", "called as " + os.Getenv("HOME") + "/bin/tool", "wrapped"})
+	assert.Contains(t, second.Findings()[0].Message, dir+"/data")
+}
