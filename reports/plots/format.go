@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"image/color"
+	"image/png"
 
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
@@ -37,6 +38,16 @@ func (f Format) canvas(w, h vg.Length) vg.CanvasWriterTo {
 	return vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(w, h), vgimg.UseDPI(pngDPI))}
 }
 
+// encode uses the fastest level for PNG. At the default level, compressing is the largest cost of saving a finding.
+func encode(b *bytes.Buffer, canvas vg.CanvasWriterTo) error {
+	if raster, ok := canvas.(vgimg.PngCanvas); ok {
+		encoder := png.Encoder{CompressionLevel: png.BestSpeed}
+		return encoder.Encode(b, raster.Image())
+	}
+	_, err := canvas.WriteTo(b)
+	return err
+}
+
 func (f Format) paint(w, h vg.Length, on func(draw.Canvas)) ([]byte, error) {
 	canvas := f.canvas(w, h)
 	area := draw.New(canvas)
@@ -45,7 +56,7 @@ func (f Format) paint(w, h vg.Length, on func(draw.Canvas)) ([]byte, error) {
 	}
 	on(area)
 	var b bytes.Buffer
-	if _, err := canvas.WriteTo(&b); err != nil {
+	if err := encode(&b, canvas); err != nil {
 		return nil, fmt.Errorf("plots: %s: %w", f, err)
 	}
 	if f == Inline {

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -84,7 +85,7 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 	f := Of(base)
 	if f.Name = ""; len(only.Roles) == 0 {
 		f.Summary = ""
-	} else if f.Name = "programs"; plainName.MatchString(name) && builtIn(name) == nil {
+	} else if f.Name = "programs"; plainName.MatchString(name) && !builtInNames()[name] {
 		f.Name = name
 	}
 	if err := decoder.Decode(text, f); err != nil { // again, so that what the file leaves out keeps the value of the base
@@ -138,11 +139,20 @@ func (f *File) base(dir string) (s *scenarios.Scenario, path string, err error) 
 		return nil, path, err
 	case len(f.Roles) > 0:
 		return f.world(dir), "", nil
-	case builtIn(f.Like) == nil:
+	case !builtInNames()[f.Like]:
 		return nil, "like", fmt.Errorf("no built-in scenario is called %q; zoobreak list scenarios names them, and list recipes more", f.Like)
 	}
 	return builtIn(f.Like), "", nil
 }
+
+// builtInNames spares each reading of a file the construction of the whole library.
+var builtInNames = sync.OnceValue(func() map[string]bool {
+	names := map[string]bool{}
+	for _, s := range library.All() {
+		names[s.Name] = true
+	}
+	return names
+})
 
 // builtIn returns the built-in scenario with a name, or nil.
 func builtIn(name string) *scenarios.Scenario {
@@ -174,7 +184,7 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 	switch {
 	case !plainName.MatchString(f.Name):
 		return "name", fmt.Errorf("%q is not a valid name: use lower-case letters, digits and dashes", f.Name)
-	case f.Name != f.Like && builtIn(f.Name) != nil:
+	case f.Name != f.Like && builtInNames()[f.Name]:
 		return "name", fmt.Errorf("%q is the name of a built-in scenario", f.Name)
 	case f.Servers < 1 || f.Servers > deploy.ServerLimit(f.hasServers()):
 		return "servers", fmt.Errorf("%d is not 1 to %d", f.Servers, deploy.ServerLimit(f.hasServers()))

@@ -40,7 +40,7 @@ var (
 		`|\b([A-Z]{3,8})\b` +
 		`|[\[<\t]([A-Za-z]{3,8})[\]>\t]` +
 		`|^([A-Za-z]{3,8})(?: error)?: `)
-	failureWords = regexp.MustCompile(`(?i)error|exception|fail|panic|cannot|can't|could not|couldn't|unable|unexpected|invalid|refus|denied|abort|expired|timed out|assert`)
+	failureWords = NewWords(`error|exception|fail|panic|cannot|can't|could not|couldn't|unable|unexpected|invalid|refus|denied|abort|expired|timed out|assert`)
 	// harmless matches such words in an empty field or in a setting.
 	harmless = regexp.MustCompile(`(?i)err(or)?s?"?[=:] ?"?(<nil>|nil|null|none|0\b)|\w+"?[=:] ?"?(on|off|false)\b`)
 )
@@ -66,6 +66,6 @@ func findLevel(line string) (_ Level, end int) {
 func MentionsFailure(line string) bool { return Mentions(line, failureWords) }
 
 // Mentions reports whether a line has one of the words, other than in an empty field or in a setting.
-func Mentions(line string, words *regexp.Regexp) bool {
+func Mentions(line string, words Words) bool {
 	return words.MatchString(line) && words.MatchString(harmless.ReplaceAllString(line, ""))
 }

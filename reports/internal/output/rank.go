@@ -6,13 +6,14 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/logline"
 )
 
 var (
 	// variable matches what differs between two lines from one statement: numbers, times, addresses and ids.
 	variable = regexp.MustCompile(`(?:(?:\w*\d\w*|\b[0-9a-f]{8,}\b)[^\pL\d\n]*)+`)
 	// dataWords mark a line about damaged or discarded data, which is usually close to the cause.
-	dataWords = regexp.MustCompile(`(?i)corrupt|checksum|\bcrc|mismatch|not match|truncat|torn|discard|inconsisten|malformed|missing|no such file|data loss`)
+	dataWords = logline.NewWords(`corrupt|checksum|\bcrc|mismatch|not match|truncat|torn|discard|inconsisten|malformed|missing|no such file|data loss`)
 	// connectionWords mark a line about a peer that cannot be reached, which any fault causes.
 	connectionWords = regexp.MustCompile(`(?i)connect|\bdial|unreachable|broken pipe|i/o timeout|no route to`)
 	// kernelFiles mark a line about a file that a simulated machine lacks, which servers only read for their metrics.
