@@ -22,7 +22,8 @@ type End struct {
 	Setup *SetupError `json:"setup,omitempty"`
 	// DiedAtStart says that a program died in a way that would be a set-up error, had there been no fault before.
 	DiedAtStart bool `json:"died_at_start,omitempty"`
-	// NothingReadBack says that a workload read none of its values, which would be a set-up error, had there been no fault.
+	// NothingReadBack says that a workload read none of its values, or could not read a reply. That would be a set-up error,
+	// had there been no fault.
 	NothingReadBack bool `json:"nothing_read_back,omitempty"`
 	// FilesLost lists the servers whose files a power loss has taken because they were not on a disk.
 	FilesLost []FilesLost `json:"files_lost,omitempty"`

@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -59,4 +60,27 @@ func TestBuiltInCallsGoOnInLaterIncarnations(t *testing.T) {
 		r := runFile(syncedRedis+builtInSet+faults, "--seed", seed)
 		assert.Zero(t, r.code, r.out+r.err)
 	}
+}
+
+func TestAValueThatOnlyFaultsDamageIsAFinding(t *testing.T) {
+	runFile := withRedis(t)
+	if runFile == nil {
+		return
+	}
+	const damagesAtRestart = `roles:
+  - name: redis
+    server: true
+    disk: true
+    command: |
+      sed -i s/1001/1x01/ /simdisk/appendonlydir/*.aof
+      exec redis-server --protected-mode no --dir /simdisk --appendonly yes --hz 1
+faults: {kinds: [kill], spare: [workload]}
+`
+	r := runFile(damagesAtRestart+builtInSet, "--seed", "1")
+	assert.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out, `read "1x01"`)
+
+	r = runFile(damagesAtRestart+strings.Replace(builtInSet, "SMEMBERS", "TYPE", 1), "--seed", "1")
+	assert.Equal(t, 64, r.code, r.out+r.err)
+	assert.Contains(t, r.out+r.err, "cannot read the reply")
 }

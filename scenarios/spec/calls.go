@@ -37,14 +37,15 @@ func (w *readyWorkload) readBuiltInCalls() (field string, err error) {
 	if w.FailOnCrash {
 		return "fail_on_crash", errors.New("built-in calls run no program that could crash")
 	}
-	w.builtIn = calls.NewSet(w.Kind)
-	for _, name := range slices.Sorted(maps.Keys(w.Env)) {
-		if value := w.Env[name]; value != nil {
-			w.builtIn.Define(name, string(*value), false)
+	env := map[string]string{}
+	for name, value := range w.Env {
+		if value != nil {
+			env[name] = string(*value)
 		} else {
-			w.builtIn.Define(name, os.Getenv(name), true)
+			env[name] = os.Getenv(name)
 		}
 	}
+	w.builtIn = calls.NewSet(w.Kind, env)
 	if len(w.HTTP) > 0 {
 		field, err = w.readEach(w.HTTP, nil, w.addHTTPCall)
 		return joinPath("http", field), err

@@ -38,8 +38,10 @@ type Result struct {
 	Err   error // why it did not succeed; Reply.Refused says that it certainly had no effect
 	// Unreadable says that the reply does not fit what the file says about it. Err then has the remedy.
 	Unreadable bool
-	Server     string // the address of the host that gave the final reply, or ""
-	Excerpt    string // of that reply, for people
+	// Corrupt says that only its values are wrong. Reply has them, in case the file is right and the server is not.
+	Corrupt bool
+	Server  string // the address of the host that gave the final reply, or ""
+	Excerpt string // of that reply, for people
 }
 
 // Client makes one call at a time. It acts only in kernel events of its own, because a socket's callback must not use the socket.
@@ -169,7 +171,7 @@ func (a *attempt) follow(toOtherHost bool) error {
 
 // answered notes a reply on the current connection.
 func (a *attempt) answered(reply string) {
-	a.result.Server, a.result.Excerpt = a.conn.address, a.run.excerpt(reply)
+	a.result.Server, a.result.Excerpt = a.conn.address, excerpt(reply)
 }
 
 // replyError returns the last reply as an error.
@@ -189,12 +191,10 @@ func (a *attempt) refused() {
 
 // accept ends a call with what was read from its reply.
 func (a *attempt) accept(r workload.Reply, unreadable error) {
-	if unreadable != nil {
-		a.result.Unreadable = true
-		a.fail(unreadable)
-		return
+	a.result.Err, a.result.Unreadable, a.result.Corrupt = unreadable, unreadable != nil, errors.Is(unreadable, errCorrupt)
+	if unreadable == nil || a.result.Corrupt {
+		a.result.Reply = r
 	}
-	a.result.Reply = r
 	a.finish()
 }
 

@@ -165,7 +165,7 @@ func (a *attempt) exchange(x *exchange) {
 			a.conn.surplus = a.conn.surplus || n < len(x.received) || len(x.unsent) > 0
 			x.then()
 		case !errors.Is(err, protocol.ErrIncomplete):
-			a.fail(fmt.Errorf("%w: %.40q; TLS and other protocols need a driver", err, a.run.excerpt(string(x.received))))
+			a.fail(fmt.Errorf("%w: %.40q; TLS and other protocols need a driver", err, excerpt(string(x.received))))
 		case receiveErr != nil:
 			a.broken(x, receiveErr)
 		}

@@ -77,7 +77,7 @@ func (c *httpCall) redirected(a *attempt, from *url.URL, reply protocol.HTTPRepl
 	toPeer := to.Host != from.Host && to.Path == from.Path
 	isPlainRead := a.name() == workload.Read && c.method == "GET"
 	if !isPlainRead && (reply.Status == 303 || reply.Status == 302 && !toPeer) {
-		a.fail(fmt.Errorf("the reply is %d to %s, which does not say whether the call was executed", reply.Status, a.run.excerpt(to.Path)))
+		a.fail(fmt.Errorf("the reply is %d to %s, which does not say whether the call was executed", reply.Status, excerpt(to.Path)))
 		return
 	}
 	if err := a.follow(to.Hostname() != from.Hostname()); err != nil {

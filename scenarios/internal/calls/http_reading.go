@@ -3,6 +3,7 @@ package calls
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 
@@ -76,13 +77,20 @@ func (r *reading) read(a *attempt, text []byte) {
 		matched, _ := r.matched.find(body, a.variables)
 		a.compared(matched.only())
 	case hasResult(a.name()):
-		a.accept(r.readResult(a.run.kind, body, a.variables))
+		reply, err := r.readResult(a.run.kind, body, a.variables)
+		if errors.Is(err, errCorrupt) && message.Match(text) {
+			err = errors.New("the body has words; it must be lines of numbers, or JSON")
+		}
+		a.accept(reply, err)
 	case a.name() == workload.CompareAndSet && body.only().text == "false":
 		a.accept(workload.Reply{}, errors.New("if the body says whether the comparison has matched, write matched: \".\""))
 	default:
 		a.finish()
 	}
 }
+
+// message matches a body that is no JSON list or object, and has a word or a tag. That is a page, and no damaged value.
+var message = regexp.MustCompile(`(?s)^\s*([^\s\[{].*)?([A-Za-z]{2}|</)`)
 
 func reportsError(n node) bool {
 	if n.kind == list {

@@ -80,7 +80,7 @@ func (c *httpCall) setURL(s *Set, text string) (err error) {
 	}
 	u, err := c.target(s.sample())
 	if err != nil {
-		return fmt.Errorf("it is not a URL: %s", s.excerpt(errors.Unwrap(err).Error()))
+		return fmt.Errorf("it is not a URL: %w", errors.Unwrap(err))
 	}
 	if strings.Contains(text, "#") {
 		return errors.New("no server gets the part of a URL after #; write %23 for that character")

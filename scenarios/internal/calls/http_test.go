@@ -28,7 +28,7 @@ func httpWorld(t *testing.T, call string, h calls.HTTP, script ...string) (w *wo
 	h.URL = "http://u:p@$HOST/items?" + map[string]string{
 		"set add": "$VALUE", "log append": "$VALUE", "register read": "$KEY", "register cas": "$KEY,$OLD,$VALUE",
 	}[call]
-	set := calls.NewSet(kind)
+	set := calls.NewSet(kind, nil)
 	_, err := set.AddHTTP(name, h)
 	require.NoError(t, err)
 	return newWorld(t, set, script...), name
@@ -60,6 +60,11 @@ func TestWhatAnHTTPReplyMeans(t *testing.T) {
 		{"set read", file{}, ok(`{"values": [1001]}`), "unreadable: a JSON object"},
 		{"set read", file{}, ok(`[1001, 10`), "unreadable"},
 		{"set read", file{}, ok("<p>1001</p>"), "unreadable"},
+		{"set read", file{}, ok(`"starting"`), "unreadable"},
+		{"set read", file{}, ok("1001\n10\x00\x00"), `corrupt [1001 10\x00\x00]`},
+		{"set read", file{}, ok(`[1001, "junk\r\nx"]`), `corrupt [1001 junk\r\nx]`},
+		{"log read", file{}, ok("4 1001\n4 1002"), "corrupt [1001 and 1002]"},
+		{"log read", file{}, ok("? 1001"), "unreadable"},
 		{"set read", file{}, chunked + "0\r\n\r\n", "ok [1001]"},
 		{"set read", file{}, chunked + closes, "unknown: the reply of db1:80 is incomplete"},
 		{"set read", file{}, unframed + "1001" + closes, "ok [1001]"},
@@ -143,12 +148,11 @@ func TestValuesStayData(t *testing.T) {
 		"a=$ODD&v=$VALUE_BASE64\n":                   "a=a%2Fb%3Fc%3Dd%20%23%22%5C%24VALUE%40%2B&v=MTAwMg%3D%3D",
 		"$$ODD ${VALUE}0 $ZOOBREAK_INSTANCE":         "$ODD 10020 2",
 	} {
-		set := calls.NewSet(workload.Set)
-		set.Define("ODD", odd, true)
+		set := calls.NewSet(workload.Set, map[string]string{"ODD": odd})
 		_, err := set.AddHTTP("add", calls.HTTP{URL: "http://me:$ODD@$HOST/$ODD?q=é $ODD", Headers: map[string]string{"X": "$ODD"}, Body: body})
 		require.NoError(t, err)
-		w := newWorld(t, set, status(500, odd))
-		assert.Equal(t, "unknown: the reply is 500 (secret)", w.call("add"))
+		w := newWorld(t, set, ok(""))
+		assert.Equal(t, "ok -", w.call("add"))
 		assert.Contains(t, set.Describe(callOf("add"), "db1"), "POST http://db1/$ODD?q=é $ODD ")
 
 		r := w.request(0)

@@ -14,8 +14,7 @@ import (
 )
 
 func redisSet(t *testing.T, kind workload.Kind, server calls.RedisServer, lines map[string]string) *calls.Set {
-	set := calls.NewSet(kind)
-	set.Define("PASSWORD", "open sesame", true)
+	set := calls.NewSet(kind, map[string]string{"PASSWORD": "open sesame"})
 	_, err := set.SetRedisServer(server)
 	require.NoError(t, err)
 	for name, text := range lines {
@@ -62,7 +61,7 @@ func TestWhatARedisReplyMeans(t *testing.T) {
 		{"set add", transaction, "+OK|", "failed: no answer"},
 		{"set read", "SMEMBERS s", "*2|$4|1001|$4|1002|", "ok [1001 1002]"},
 		{"set read", "SMEMBERS s", "*0|", "ok []"},
-		{"set read", "TYPE s", "+set|", "unreadable"},
+		{"set read", "TYPE s", "+set|", "corrupt [set]"},
 		{"register write", "SET $KEY $VALUE NX", "$-1|", "unknown"},
 		{"register read", "GET $KEY", "$-1|", "ok -"},
 		{"register read", "HVALS $KEY", "*2|:1001|:1002|", "unreadable"},
@@ -104,8 +103,8 @@ func TestTheRedirectsOfARedisCluster(t *testing.T) {
 
 func TestEachConnectionLogsInOnce(t *testing.T) {
 	server := calls.RedisServer{User: "app", Password: "$PASSWORD", Database: "2"}
-	w := register(t, server, resp("-ERR not open sesame|; +OK|; +OK|; +OK|; +1002|")...)
-	assert.Equal(t, "failed: the reply is ERR not (secret)", w.call("write"))
+	w := register(t, server, resp("-WRONGPASS|; +OK|; +OK|; +OK|; +1002|")...)
+	assert.Equal(t, "failed: the reply is WRONGPASS", w.call("write"))
 	assert.Equal(t, "ok -", w.call("write"))
 	assert.Equal(t, "ok 1002", w.call("read"))
 	assert.Equal(t, "db1 AUTH app open sesame; db1 AUTH app open sesame; db1 SELECT 2; db1 SET k1 1002; db1 GET k1", w.commands())

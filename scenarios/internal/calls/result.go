@@ -50,21 +50,18 @@ func (n node) only() node {
 	return n
 }
 
-// numbers returns those in a node, through lists of any depth. Anything else is an error: taken as a value, it would turn a
-// mistake in the file into lost writes.
-func (n node) numbers() ([]string, error) {
+// words returns the scalars in a node, through lists of any depth. They are printable, because a later call may send one back.
+func (n node) words() ([]string, error) {
 	all := []string{}
 	if n.kind == object {
 		return nil, errors.New("a JSON object is in the place of a value; name its field under result, as in result: items[].value")
 	}
 	if text := strings.TrimSuffix(strings.TrimSpace(n.text), ".0"); text != "" {
-		if !isDigits(strings.TrimPrefix(text, "-")) {
-			return nil, errors.New("values and offsets are decimal numbers, and the result has something else")
-		}
-		all = append(all, text)
+		quoted := strconv.QuoteToASCII(text)
+		all = append(all, quoted[1:len(quoted)-1])
 	}
 	for _, item := range n.items {
-		inner, err := item.numbers()
+		inner, err := item.words()
 		if err != nil {
 			return nil, err
 		}
@@ -75,25 +72,36 @@ func (n node) numbers() ([]string, error) {
 
 func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
-// readResult returns the result of a call that has one.
-func readResult(kind workload.Kind, call string, n node) (r workload.Reply, err error) {
+var errCorrupt = errors.New("each value must be one decimal number")
+
+// readResult returns the result of a call that has one. With errCorrupt it is complete, but has a value that no client writes.
+func readResult(kind workload.Kind, call string, n node) (workload.Reply, error) {
+	r, err := readShape(kind, call, n)
+	isCorrupt := func(value string) bool { return value != "" && !isDigits(value) }
+	if err == nil && (isCorrupt(r.Value) || slices.ContainsFunc(r.All(), isCorrupt)) {
+		err = errCorrupt
+	}
+	return r, err
+}
+
+func readShape(kind workload.Kind, call string, n node) (r workload.Reply, err error) {
 	if kind == workload.Log && call == workload.Read {
 		r.Entries, err = readEntries(n)
 		return r, err
 	}
-	numbers, err := n.numbers()
+	words, err := n.words()
 	switch {
 	case err != nil:
 	case kind == workload.Set:
-		r.Values = numbers
-	case call == workload.Append && len(numbers) != 1:
+		r.Values = words
+	case call == workload.Append && len(words) != 1:
 		err = errors.New("the result of append must be its offset")
 	case call == workload.Append:
-		r.Offset, err = readOffset(numbers[0])
-	case len(numbers) > 1:
+		r.Offset, err = readOffset(words[0])
+	case len(words) > 1:
 		err = fmt.Errorf("the result of %s must be one value, or nothing", call)
-	case len(numbers) == 1:
-		r.Value = numbers[0]
+	case len(words) == 1:
+		r.Value = words[0]
 	}
 	return r, err
 }
@@ -110,7 +118,7 @@ func readEntries(n node) (map[int64]string, error) {
 		if n.kind == object {
 			entry = listOf(scalarOf(n.keys[i]), entry)
 		}
-		pair, err := entry.numbers()
+		pair, err := entry.words()
 		if err != nil {
 			return nil, err
 		}
@@ -122,7 +130,7 @@ func readEntries(n node) (map[int64]string, error) {
 			return nil, err
 		}
 		if other, twice := entries[offset]; twice && other != pair[1] {
-			return nil, fmt.Errorf("one read has two values at offset %d", offset)
+			pair[1] = other + " and " + pair[1] // which is corrupt
 		}
 		entries[offset] = pair[1]
 	}
@@ -132,7 +140,7 @@ func readEntries(n node) (map[int64]string, error) {
 func readOffset(number string) (int64, error) {
 	offset, err := strconv.ParseInt(number, 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("the offset %.40s does not fit in 64 bits", number)
+		return 0, fmt.Errorf("the offset %.40s is not a decimal number that fits in 64 bits", number)
 	}
 	return offset, nil
 }

@@ -10,11 +10,10 @@ import (
 
 // Set is the calls of a workload. It does not change once they are added, so runs can share it.
 type Set struct {
-	kind    workload.Kind
-	env     map[string]string
-	secrets []string // in each form in which a request may have them
-	login   redisLogin
-	byName  map[string]definition
+	kind   workload.Kind
+	env    map[string]string
+	login  redisLogin
+	byName map[string]definition
 }
 
 // definition is how one call is made.
@@ -24,18 +23,9 @@ type definition interface {
 	templates() []template
 }
 
-// NewSet returns a set without calls.
-func NewSet(kind workload.Kind) *Set {
-	return &Set{kind: kind, env: map[string]string{}, byName: map[string]definition{}}
-}
-
-// Define adds a variable for the calls that are added later. A secret one is removed from the replies that are shown.
-func (s *Set) Define(name, value string, secret bool) {
-	const shortestSecret = 4 // a shorter value is a switch, and would match any text
-	s.env[name] = value
-	if secret && len(value) >= shortestSecret {
-		s.secrets = append(s.secrets, value, percentEncode(value), inJSONString(value), toBase64(value))
-	}
+// NewSet returns a set without calls. Env has the variables that they may use.
+func NewSet(kind workload.Kind, env map[string]string) *Set {
+	return &Set{kind: kind, env: env, byName: map[string]definition{}}
 }
 
 // NamesHost reports whether a call goes to the server that the client has chosen.
@@ -50,10 +40,7 @@ func (s *Set) Describe(c workload.Call, host string) string {
 }
 
 // excerpt returns the start of a reply as one line.
-func (s *Set) excerpt(reply string) string {
-	for _, secret := range s.secrets {
-		reply = strings.ReplaceAll(reply, secret, "(secret)")
-	}
+func excerpt(reply string) string {
 	return strings.Join(strings.Fields(strings.ToValidUTF8(fmt.Sprintf("%.250s", reply), "?")), " ")
 }
 

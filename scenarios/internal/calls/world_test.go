@@ -133,6 +133,8 @@ func (w *world) end() string {
 		w.TimeOut(timeout)
 	}
 	switch r := w.result; {
+	case r.Corrupt:
+		return fmt.Sprint("corrupt ", r.Reply.All())
 	case r.Unreadable:
 		return "unreadable: " + r.Err.Error()
 	case r.Reply.Refused:

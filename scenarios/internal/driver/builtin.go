@@ -27,14 +27,29 @@ func (s *session) callBuiltIn(c workload.Call, then func(workload.Reply, error))
 	s.sender.Call(p.Call, p.host, func(r calls.Result) {
 		p.transcript.add(r.Excerpt)
 		if err := checkNoRowNumbers(r.Reply, s.State.Base+1); err != nil && s.State.Base > 0 {
-			r.Reply, r.Err, r.Unreadable = workload.Reply{}, err, true
+			r.Err, r.Unreadable, r.Corrupt = err, true, true
 		}
-		if r.Unreadable && !s.isExtra(p.Call) {
-			s.cancel()
-			cause := fmt.Sprintf("cannot read the reply to its %s, `%s`: %#q", p.Name, s.BuiltIn.Describe(p.Call, p.host), r.Excerpt)
-			s.Misuse(s.name, cause, r.Err.Error())
-			return
+		if r.Unreadable {
+			s.unreadable(r)
+		} else {
+			s.finish(answer{reply: r.Reply, err: r.Err, server: r.Server})
 		}
-		s.finish(answer{reply: r.Reply, err: r.Err, server: r.Server})
 	})
+}
+
+// unreadable handles a reply that does not fit the file. Without a fault, the file is wrong. After one the server may be, so a
+// corrupt value goes to the checkers, and any other such reply is an error of the call.
+func (s *session) unreadable(r calls.Result) {
+	p := s.pending
+	problem := fmt.Sprintf("cannot read the reply to its %s, `%s`: %#q", p.Name, s.BuiltIn.Describe(p.Call, p.host), r.Excerpt)
+	afterFault := s.FaultMayExplain(p.Name, problem, r.Err.Error())
+	switch {
+	case afterFault && r.Corrupt:
+		s.finish(answer{reply: r.Reply, server: r.Server})
+	case afterFault || s.isExtra(p.Call) || s.awaitsStart:
+		s.finish(answer{err: fmt.Errorf("%w; the reply is %s", r.Err, r.Excerpt), server: r.Server})
+	default:
+		s.cancel()
+		s.Misuse(s.name, problem, r.Err.Error())
+	}
 }

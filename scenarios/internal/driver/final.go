@@ -48,7 +48,9 @@ func (f *Reader) Write(then func(error)) {
 	if f.Kind == workload.Register {
 		call.Key = workload.Keys()[0]
 	}
+	f.awaitsStart = true
 	f.Call(call, func(_ workload.Reply, err error) {
+		f.awaitsStart = false
 		if f.host++; err == nil {
 			f.proc.End()
 		}

@@ -25,7 +25,10 @@ type Run struct {
 	Server func(host string) int // returns the number of the server with a name or address, or 0
 	// Misuse ends the run, because a program does not follow the protocol.
 	Misuse func(process, cause, remedy string)
-	State  *workload.State
+	// FaultMayExplain reports whether a fault has preceded the unreadable reply to a built-in call. If so, it has a run without
+	// faults check the file.
+	FaultMayExplain func(call, problem, remedy string) bool
+	State           *workload.State
 
 	requests int
 	writes   map[string]transcript // of those that were acknowledged, by value
@@ -66,6 +69,8 @@ type session struct {
 	complaint string                           // the last line of standard error since the request
 	exited    func(succeeded bool, why string) // awaits a program that is not the driver
 	deaths    int                              // of the driver, since a call last succeeded
+
+	awaitsStart bool // the pending call only asks whether the system is ready
 }
 
 // pendingCall awaits its answer.

@@ -82,6 +82,7 @@ func (r *commandRuntime) newWorkload() *driver.Run {
 		run.Hosts = append(run.Hosts, hosts[role]...)
 	}
 	run.Server = func(host string) int { return numbers[host] }
+	run.FaultMayExplain = r.w.faultMayExplain
 	run.Misuse = func(process, cause, remedy string) {
 		r.setupFailed(&history.SetupError{Kind: history.BadAnswer, Process: process, Cause: cause, Notes: []string{remedy}}, driver.Role)
 	}

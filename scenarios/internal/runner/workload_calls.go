@@ -28,6 +28,19 @@ func (w *world) serverStoppedSince(since clock.Instant) bool {
 	return false
 }
 
+// unreadableReply is the kind of warning about a reply to a built-in call that does not fit the file, and follows a fault.
+const unreadableReply history.WarningKind = "unreadable-reply"
+
+// faultMayExplain implements driver.Run.FaultMayExplain.
+func (w *world) faultMayExplain(call, problem, remedy string) bool {
+	if !w.hadFault() {
+		return false
+	}
+	w.claims.nothingReadBack = true
+	w.warn(history.Warning{Kind: unreadableReply, Subject: call, Message: "after a fault, the workload " + problem, Remedy: remedy})
+	return true
+}
+
 // sendingClient is a client of the workload whose calls are built in. Faults reach its sender, as they would reach a driver.
 type sendingClient struct {
 	*drivenClient
