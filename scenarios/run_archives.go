@@ -24,7 +24,7 @@ func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
 	if rules.NoReadiness {
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
-	v := runner.NewView(s.commandsForRunner(), s.System, rules)
+	v := runner.NewView(s.commandsForRunner(), s.System, rules, s.apacheDirs())
 	return runner.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a runner.Archives) {
 		run(s.forPlan(training), training, Options{}, a)
 	})

@@ -28,7 +28,7 @@ func (s *Scenario) forRunner(p *Plan, o Options) *runner.Scenario {
 		GuestChecks: runner.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 		NewService:  func(a runner.Access) runner.Service { return s.newService(p, o, a) },
 	}
-	r.View = runner.NewView(s.commandsForRunner(), s.System, p.rules())
+	r.View = runner.NewView(s.commandsForRunner(), s.System, p.rules(), s.apacheDirs())
 	r.Probe.Kind, r.Probe.Probe = s.probeKind(), service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		r.Servers = append(r.Servers, p.process(roleOf(service.Roles, i)))

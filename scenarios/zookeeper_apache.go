@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -243,4 +244,18 @@ func (s *Scenario) dependOnApache() error {
 	}
 	s.Service = &service
 	return cmp.Or(trap.Available(), err)
+}
+
+// apacheDirs returns the directory of an unpacked release, if a command uses it. Each user has it elsewhere.
+func (s *Scenario) apacheDirs() []string {
+	home := apachezk.Home()
+	if home == "" {
+		return nil
+	}
+	for _, r := range s.commandRoles() {
+		if slices.ContainsFunc(r.Command.Args, func(arg string) bool { return strings.Contains(arg, home+"/") }) {
+			return []string{home}
+		}
+	}
+	return nil
 }

@@ -26,8 +26,8 @@ type Config struct {
 	Home, Path string // the user's variables
 	// Relative are paths that the user gave relative to Project. They move with it, even if they lead out of it.
 	Relative []string
-	// Temporary are directories with random names, such as those of a Go test.
-	Temporary []string
+	// Others are more directories whose paths differ between users, such as the temporary ones of a Go test.
+	Others []string
 }
 
 // View maps the paths of simulated hosts to real ones, and back. A nil View maps each path to itself.
@@ -64,8 +64,8 @@ func New(c Config) *View {
 		}
 	}
 	v.mount(Home, c.Home)
-	for i, dir := range c.Temporary {
-		v.mount(fmt.Sprint(Root, "/tmp", i+1), dir)
+	for i, dir := range c.Others {
+		v.mount(fmt.Sprint(Root, "/dir", i+1), dir)
 	}
 	slices.SortStableFunc(v.moved, func(a, b mapping) int { return len(b.real) - len(a.real) })
 	for _, dir := range filepath.SplitList(c.Path) {

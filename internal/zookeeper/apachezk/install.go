@@ -18,6 +18,15 @@ const HomeEnv = "ZOOBREAK_ZOOKEEPER_HOME"
 
 const debianJars = "/usr/share/java"
 
+// Home returns the absolute path of that directory, or "".
+func Home() string {
+	home := os.Getenv(HomeEnv)
+	if home != "" {
+		home, _ = filepath.Abs(home) // ClassPath reports that
+	}
+	return home
+}
+
 // Java returns the java command: that of JAVA_HOME, or the one in PATH.
 func Java() string {
 	if home := os.Getenv("JAVA_HOME"); home != "" {

@@ -14,12 +14,12 @@ import (
 )
 
 // NewView returns how the real processes of a run see this machine, or nil if they see it as it is. All roles share it, so
-// they can pass paths to each other. The system is nil unless the scenario is a file.
-func NewView(roles []Role, system *deploy.System, rules engine.Rules) *view.View {
+// they can pass paths to each other. The system is nil unless the scenario is a file. Others is as in view.Config.
+func NewView(roles []Role, system *deploy.System, rules engine.Rules, others []string) *view.View {
 	if len(roles) == 0 || rules.RealUserAndPaths {
 		return nil
 	}
-	c := view.Config{Home: os.Getenv("HOME"), Path: os.Getenv("PATH")}
+	c := view.Config{Home: os.Getenv("HOME"), Path: os.Getenv("PATH"), Others: others}
 	if system != nil {
 		c.Project, c.Relative = system.Dir, system.RelativePaths
 		return view.New(c)
@@ -29,7 +29,7 @@ func NewView(roles []Role, system *deploy.System, rules engine.Rules) *view.View
 			c.Relative = append(c.Relative, r.Command.Dir)
 		}
 	}
-	c.Temporary = temporaryDirs(roles)
+	c.Others = slices.Concat(others, temporaryDirs(roles))
 	return view.New(c)
 }
 
