@@ -60,10 +60,16 @@ func (t *thread) fixAuxiliaryVector() {
 	if at := bytes.Index(stack, real); at >= 0 {
 		t.Write(from+uint64(at), fixed)
 	}
-	if name, _ := t.String(values[auxFileName]); len(name) == paddedLength {
-		simulated := make([]byte, paddedLength)
+	t.fixFileName(values[auxFileName])
+}
+
+// fixFileName replaces the path that the kernel was given, if that is a padded one or one in the cache of images.
+func (t *thread) fixFileName(address uint64) {
+	name, _ := t.String(address)
+	if len(name) == paddedLength || !path.IsAbs(name) && strings.HasSuffix(name, t.process.executable) {
+		simulated := make([]byte, len(name))
 		copy(simulated, t.process.executable)
-		t.Write(values[auxFileName], simulated)
+		t.Write(address, simulated)
 	}
 }
 
