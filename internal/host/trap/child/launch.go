@@ -174,18 +174,7 @@ func (g *Group) launchFailure() error {
 		}
 	}
 	g.leader = 0
-	switch errno := syscall.Errno(status.ExitStatus()); errno {
-	case syscall.EINVAL, syscall.ENOSYS:
-		return errors.New("the kernel lacks seccomp user notification with killable waits, which Linux has from 5.19 on")
-	case syscall.EPERM, syscall.EACCES:
-		return errors.New("seccomp is denied; in a container, add --security-opt seccomp=unconfined")
-	case syscall.EBUSY:
-		return errors.New("this process is already under a seccomp listener, and Linux allows only one")
-	case syscall.EBADF, syscall.EMFILE:
-		return errors.New("the hard limit of open files is too low; raise it to 1024 or more")
-	default:
-		return fmt.Errorf("the launcher failed: %w", errno)
-	}
+	return explainLaunch(status, kernelRelease())
 }
 
 // Close kills all processes of the group, and returns when they are gone.
