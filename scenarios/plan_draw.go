@@ -103,10 +103,8 @@ var (
 	// and id generators work, and fixed, so that a seed always gives the same run. The clock of package
 	// initialization in tier B begins just before it.
 	defaultDate = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	// firstDate is when a synctest bubble begins, and with it a plan that has no date.
-	firstDate = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
-	// lastDate leaves room for clock faults before 2157, when a time.Time loses its monotonic reading.
-	lastDate = time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)
+
+	firstDate, lastDate = defaults.FirstDate, defaults.LastDate
 )
 
 // date returns the Date of the scenario's plans.

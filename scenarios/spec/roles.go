@@ -31,6 +31,7 @@ type system struct {
 	Writes         []string `json:"writes,omitempty"`
 	WritesChildren []string `json:"writes_children,omitempty"`
 	Checks         checkSet `json:"checks,omitempty"`
+	Date           date     `json:"date,omitzero"`
 
 	startup
 	images
@@ -190,6 +191,8 @@ func (f *File) systemFlaw() (path string, err error) {
 		return "roles", errors.New("probe, with and writes need roles")
 	case len(f.Roles) == 0 && f.Checks != "":
 		return "checks", errors.New("it needs roles; a built-in scenario has all its checks, unless checkers lists fewer")
+	case len(f.Roles) == 0 && !f.Date.IsZero():
+		return "date", errors.New("it needs roles")
 	case len(f.Roles) == 0:
 		return "", nil
 	case f.Like != "":
@@ -286,6 +289,7 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	if s.System.ProbesContainers {
 		s.Checkers = append(s.Checkers, runchecks.Recovers())
 	}
+	s.Date = f.Date.Time
 	s.AllChecks = f.Checks == allChecks
 	for _, x := range extras {
 		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers) {

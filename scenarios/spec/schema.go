@@ -47,6 +47,7 @@ func schema() object {
 			"probe":           described("a command that succeeds if the servers work; it is repeated after the faults", command()),
 			"setup":           described("a command that is repeated, once the servers are up, until it succeeds", command()),
 			"ready":           described("shows when clients and faults may begin: a command, ROLE:PORT, an HTTP URL or setup_complete; the default is the probe", readiness()),
+			"date":            described("what the wall clocks show when a run begins; the default is 2026-01-01", text()),
 			"ready_timeout":   described("how long the start may take; the default is 3m", reference("span")),
 			"zookeeper":       described("how many servers of ZooKeeper run beside those of the roles; true is 3", object{"enum": []any{true, false, 1, 3, 5}}),
 			"workload":        described("clients of the servers, with their checks and a final read", workloadSchema()),

@@ -173,6 +173,9 @@ func (r *commandRuntime) names(spec guest.Spec, role string) socket.Names {
 }
 
 func (r *commandRuntime) print(process, line string) {
+	if complainsOfDate(line) {
+		r.w.warn(r.w.dateTooEarly())
+	}
 	if r.echoTo != nil {
 		r.echoTo(process, r.w.scenario.View.RealText(line))
 	}

@@ -19,6 +19,7 @@ func (w *world) end(err error) *history.End {
 	}
 	if errors.As(err, &end.Setup) {
 		end.Setup.Host = w.hostNameOf(end.Setup.Process)
+		w.suggestDate(end.Setup)
 		end.Abort = &history.Abort{Kind: history.SetupFailed, Message: end.Setup.What()}
 	}
 	if r, ok := w.runtimeOf(RealProcess).(*commandRuntime); ok {
