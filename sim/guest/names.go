@@ -5,6 +5,7 @@ import (
 	"errors"
 	stdnet "net"
 	"net/netip"
+	"reflect"
 	"strings"
 	"time"
 
@@ -40,7 +41,11 @@ func (b *Bubble) names(s *Spec) socket.Names {
 		clients = b.hosts()
 	}
 	groups := append(socket.RoleGroups(s.Roles), serverNames(s.Servers), socket.Group{Each: "client", Hosts: clients})
-	return socket.Names{Groups: groups, Faults: s.DNS.faults()}
+	names := socket.Names{Groups: groups, Faults: s.DNS.faults()}
+	if services, ok := b.shared.Load(reflect.TypeFor[[]socket.NamedHost]()); ok { // those of a Compose file
+		names.Named = *services.(*[]socket.NamedHost)
+	}
+	return names
 }
 
 func errNoHost(name string) error {

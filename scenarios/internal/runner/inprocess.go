@@ -73,6 +73,8 @@ type bubbleRuntime struct {
 func openBubble(w *world) guestRuntime {
 	w.bubble.Use(w.Kernel)
 	guest.Share(w.bubble, &w.claims.Run)
+	services := w.serviceNames()
+	guest.Share(w.bubble, &services)
 	w.bubble.Divide(w.plan.Duration / history.Periods)
 	w.bubble.WatchTest(w.scenario.GuestChecks.Failed)
 	w.cleanups = gotest.Begin(!w.plan.Rules.NoTestCleanups)
