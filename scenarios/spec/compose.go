@@ -100,6 +100,7 @@ func (f *File) composeOptions(images opened, dir string) compose.Options {
 	for name, services := range c.Groups {
 		o.Groups[name] = services
 	}
+	o.MaxServers = deploy.MaxServers
 	o.Taken = []string{"localhost", driver.Role}
 	for _, r := range f.Roles {
 		if !r.amendsGroup() {
@@ -141,7 +142,6 @@ func (f *File) loadCompose(images opened, dir string) (path string, err error) {
 
 // servicesFlaw finds the service that cannot run.
 func servicesFlaw(p *compose.Project) error {
-	servers := 0
 	for _, g := range p.Groups {
 		for _, s := range g.Services {
 			r := role{Name: g.Name, Command: s.Containers[0].Args, Disk: "ext4", roleImage: roleImage{containers: s.Containers}}
@@ -149,12 +149,6 @@ func servicesFlaw(p *compose.Project) error {
 				return fmt.Errorf("services.%s, its entrypoint or command: %w", s.Name, cmp.Or(errors.Unwrap(err), err))
 			}
 		}
-		if g.Kind == compose.Server {
-			servers += len(g.Containers())
-		}
-	}
-	if servers > deploy.MaxServers {
-		return fmt.Errorf("services: %d are servers, and the limit is %d; in a scenario file, list some under compose.without, compose.clients or compose.once", servers, deploy.MaxServers)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package container
 
 import (
 	"path/filepath"
+	"slices"
 	"time"
 )
 
@@ -14,6 +15,7 @@ type Image struct {
 	Digest string
 
 	Entrypoint, Cmd, Env      []string
+	Shell                     []string // runs a health check that is a command line
 	User, WorkDir, StopSignal string
 	Volumes                   []string
 	Ports                     []uint16 // the exposed ones of TCP
@@ -43,6 +45,18 @@ func (m *Image) Root() Root { return Root{Dir: filepath.Join(m.Dir, RootDir)} }
 type Health struct {
 	Args    []string
 	Timeout time.Duration
+	InShell bool // Args begin with DefaultShell, which the image's Shell replaces
+}
+
+// DefaultShell is the Shell of an image that names none.
+var DefaultShell = []string{"/bin/sh", "-c"}
+
+// Command returns what the check executes in an image.
+func (h *Health) Command(m *Image) []string {
+	if !h.InShell || m.Shell == nil {
+		return h.Args
+	}
+	return slices.Concat(m.Shell, h.Args[len(DefaultShell):])
 }
 
 // NewHealth reads a health check as images and Compose files give it. It returns nil for one that is turned off.
@@ -52,9 +66,9 @@ func NewHealth(test []string, timeout time.Duration) *Health {
 	}
 	switch {
 	case len(test) > 1 && test[0] == "CMD":
-		return &Health{test[1:], timeout}
+		return &Health{Args: test[1:], Timeout: timeout}
 	case len(test) > 1 && test[0] == "CMD-SHELL":
-		return &Health{append([]string{"/bin/sh", "-c"}, test[1:]...), timeout}
+		return &Health{Args: slices.Concat(DefaultShell, test[1:]), Timeout: timeout, InShell: true}
 	}
 	return nil
 }

@@ -18,7 +18,11 @@ type Root struct {
 }
 
 // Bind is a real file or directory at a path of a container. Neither path has a link. Programs change only their own copy.
-type Bind struct{ Source, Target string }
+type Bind struct {
+	Source, Target string
+
+	isImageVolume bool // it shows a VOLUME of the image inside another bind
+}
 
 func within(name, dir string) bool {
 	rest, below := strings.CutPrefix(name, dir)
@@ -29,7 +33,7 @@ func within(name, dir string) bool {
 func (r Root) Real(name string) (file string, isBound bool) {
 	for _, b := range slices.Backward(r.Binds) {
 		if within(name, b.Target) {
-			return b.Source + name[len(b.Target):], true
+			return b.Source + name[len(b.Target):], !b.isImageVolume
 		}
 	}
 	return r.Dir + name, false

@@ -30,6 +30,7 @@ type Spec struct {
 	Dirs  []string          // exist, also where the image lacks them
 	Tmpfs []string          // directories in memory, which are empty at each start
 	Files map[string]string // contents by absolute path
+	Modes map[string]uint32 // the permissions of some of those
 
 	Name     string   // by which reports call it; empty: its role and number
 	HostName string   // empty: Name
@@ -48,7 +49,8 @@ type Spec struct {
 func New(m *Image) (*Spec, error) {
 	s := &Spec{
 		Image: m, Root: m.Root(), Env: slices.Clone(m.Env), WorkDir: path.Join("/", m.WorkDir), User: m.User,
-		Dirs: slices.Clone(m.Volumes), Health: m.Health, Ports: m.Ports, StopSignal: signals["TERM"], Files: map[string]string{},
+		Dirs: slices.Clone(m.Volumes), Health: m.Health, Ports: m.Ports, StopSignal: signals["TERM"],
+		Files: map[string]string{}, Modes: map[string]uint32{},
 	}
 	return s, s.SetStopSignal(m.StopSignal)
 }
@@ -122,14 +124,38 @@ func (s *Spec) Mount(source, target string) error {
 		return fmt.Errorf("%s belongs to this machine's kernel, which no simulated host can reach", source)
 	}
 	s.Binds = append(slices.Clip(s.Binds), Bind{Source: resolved, Target: at})
+	s.uncoverVolumes(at)
 	return nil
+}
+
+// uncoverVolumes shows the image's own files at each VOLUME below a bind mount, where Docker mounts an anonymous volume.
+func (s *Spec) uncoverVolumes(bound string) {
+	for _, volume := range s.Image.Volumes {
+		at, err := s.Resolve(volume)
+		own, _ := s.Image.Root().Find(volume)
+		if err == nil && own != "" && at != bound && within(at, bound) {
+			s.Binds = append(s.Binds, Bind{Source: own, Target: at, isImageVolume: true})
+		}
+	}
+}
+
+// Basic returns the container as a plan with the rule BasicContainers has it.
+func (s *Spec) Basic() *Spec {
+	basic := *s
+	basic.Modes = nil
+	basic.Binds = slices.DeleteFunc(slices.Clone(s.Binds), func(b Bind) bool { return b.isImageVolume })
+	if s.Health != nil {
+		basic.Health = &Health{Args: s.Health.Args, Timeout: s.Health.Timeout}
+	}
+	return &basic
 }
 
 // AddVolume takes a MountPoint. A volume begins with the image's files, also inside a bind mount.
 func (s *Spec) AddVolume(at string) {
 	s.Dirs = append(slices.Clip(s.Dirs), at)
 	own, _ := s.Image.Root().Find(at)
-	if _, isBound := s.Real(at); isBound && own != "" {
+	isBound := slices.ContainsFunc(s.Binds, func(b Bind) bool { return within(at, b.Target) })
+	if isBound && own != "" {
 		s.Binds = append(slices.Clip(s.Binds), Bind{Source: own, Target: at})
 	}
 }

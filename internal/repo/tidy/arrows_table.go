@@ -181,6 +181,7 @@ var Arrows = []Arrow{
 	{"scenarios/worker", to("internal/host/trap/tape"), "keeps snapshots between runs"},
 	{"internal/host/container", nil, "leaf: the files and settings of a container"},
 	{"internal/host/container/store", to("internal/host/container github.com/google/go-containerregistry"), "reads images from registries, archives and layouts"},
+	{"internal/host/container/store", to("github.com/klauspost/compress"), "reads zstd"},
 	{"internal/host/container/compose", to("internal/host/container github.com/compose-spec/compose-go/v2 github.com/sirupsen/logrus"), "reads Compose files, and takes that library's warnings"},
 	{"internal/host/machine/image", to("internal/host/container"), "shows a container's files"},
 	{"internal/host/trap", to("internal/host/container"), "executes a container's binaries"},

@@ -103,7 +103,8 @@ func (all grouping) belongTogether(a, b *Group) bool {
 	if a.chosen || b.chosen || a.Kind == Once {
 		return false
 	}
-	return a.Services[0].runsLike(b.Services[0]) && slices.Equal(a.Volumes, b.Volumes) && !all.waitsFor(a, b) && !all.waitsFor(b, a)
+	alike := a.Services[0].runsLike(b.Services[0]) && slices.Equal(a.Volumes, b.Volumes)
+	return alike && !all.waitingFor(a)[b] && !all.waitingFor(b)[a]
 }
 
 // runsLike reports whether two services run the same program of the same image, in the same part.
@@ -111,16 +112,31 @@ func (s *Service) runsLike(other *Service) bool {
 	return s.kind == other.kind && s.program == other.program && s.Containers[0].Image.Digest == other.Containers[0].Image.Digest
 }
 
-func (all grouping) waitsFor(from, to *Group) bool {
-	reached := []*Group{from}
-	for i := 0; i < len(reached); i++ {
-		for _, g := range all {
-			if !slices.Contains(reached, g) && reached[i].needs(g) {
-				reached = append(reached, g)
+// waitingFor returns a group, and all that depend on it directly or through others.
+func (all grouping) waitingFor(awaited *Group) map[*Group]bool {
+	dependents := map[string][]*Group{} // by service
+	for _, g := range all {
+		for _, s := range g.Services {
+			for _, name := range s.dependsOn {
+				dependents[name] = append(dependents[name], g)
 			}
 		}
 	}
-	return slices.Contains(reached, to)
+	reached := map[*Group]bool{}
+	var visit func(*Group)
+	visit = func(g *Group) {
+		if reached[g] {
+			return
+		}
+		reached[g] = true
+		for _, s := range g.Services {
+			for _, dependent := range dependents[s.Name] {
+				visit(dependent)
+			}
+		}
+	}
+	visit(awaited)
+	return reached
 }
 
 // order sets what a group waits for, and puts each of its services after those that it depends on. Compose allows no cycle.

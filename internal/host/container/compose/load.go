@@ -1,7 +1,6 @@
 package compose
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"maps"
@@ -27,6 +26,7 @@ type Options struct {
 	Clients, Once, Without []string
 	Groups                 map[string][]string // by the name of the role
 	Taken                  []string            // the names of other roles
+	MaxServers             int                 // how many containers may be servers; 0: any number
 
 	// Open returns an image. One that is local must not be pulled.
 	Open func(reference, dir string, local bool) (*container.Image, error)
@@ -71,7 +71,7 @@ func parse(o Options, taken variables) (*types.Project, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err := options.LoadProject(context.Background())
+	file, err := loadProject(options)
 	if err != nil {
 		return nil, err
 	}

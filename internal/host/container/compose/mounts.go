@@ -121,10 +121,25 @@ func (c *converter) mountFile(spec *container.Spec, dir string, use types.FileRe
 	}
 	if f.File == "" {
 		spec.Files[target] = cmp.Or(f.Content, c.file.Environment[f.Environment])
+		spec.Modes[target] = modeOf(use, spec.Files[target])
 		return nil
+	}
+	if use.Mode != nil { // Compose makes a bind mount too
+		c.ignored["mode (of a config or secret with a file)"] = true
 	}
 	if _, err := os.Stat(f.File); err != nil {
 		return err
 	}
 	return spec.Mount(f.File, target)
+}
+
+// modeOf returns the permissions of a config or a secret. By default a script is executable, as in the files of a role.
+func modeOf(use types.FileReferenceConfig, content string) uint32 {
+	switch {
+	case use.Mode != nil:
+		return uint32(*use.Mode) & 0o777
+	case strings.HasPrefix(content, "#!"):
+		return 0o555
+	}
+	return 0o444
 }

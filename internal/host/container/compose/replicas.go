@@ -10,15 +10,14 @@ func (all grouping) replicasOf(g *Group) (names []string) {
 	if g.chosen {
 		return nil
 	}
-	cluster := slices.Clone(g.Services)
+	cluster, candidates := slices.Clone(g.Services), all.waitingFor(g)
+	delete(candidates, g)
 	for i := 0; i < len(cluster); i++ { // a replica may name only another replica
 		member := cluster[i]
 		isReplica := func(s *Service) bool { return s.replicates(member) }
 		for _, other := range all {
-			if other == g || slices.Contains(names, other.Name) || !all.waitsFor(other, g) {
-				continue
-			}
-			if every(other.Services, isReplica) {
+			if candidates[other] && every(other.Services, isReplica) {
+				delete(candidates, other)
 				names = append(names, other.Name)
 				cluster = append(cluster, other.Services...)
 			}

@@ -68,6 +68,9 @@ func (c *converter) convert() (all []*Service, err error) {
 	case !slices.ContainsFunc(c.running, func(s types.ServiceConfig) bool { return c.kindOf(s.Name) == Server }):
 		return nil, errors.New("services: none is left to be a server; those with a profile need compose.profiles or COMPOSE_PROFILES")
 	}
+	if err := c.checkSize(); err != nil {
+		return nil, err
+	}
 	if len(c.file.Networks) > 1 {
 		c.ignored["networks (all services share one)"] = true
 	}
@@ -79,6 +82,20 @@ func (c *converter) convert() (all []*Service, err error) {
 		all = append(all, converted)
 	}
 	return all, nil
+}
+
+func (c *converter) checkSize() error {
+	servers, limit := 0, c.options.MaxServers
+	for _, s := range c.running {
+		if c.kindOf(s.Name) == Server {
+			servers += s.GetScale()
+		}
+	}
+	if limit > 0 && servers > limit {
+		return fmt.Errorf("services: %d are servers, and the limit is %d; "+
+			"in a scenario file, list some under compose.without, compose.clients or compose.once", servers, limit)
+	}
+	return nil
 }
 
 var digits = regexp.MustCompile(`\d+`)
@@ -208,7 +225,11 @@ func healthOf(own *types.HealthCheckConfig, ofImage *container.Health) *containe
 	if own.Timeout != nil {
 		timeout = time.Duration(*own.Timeout)
 	}
-	return container.NewHealth(test, timeout)
+	health := container.NewHealth(test, timeout)
+	if len(own.Test) == 0 && ofImage != nil {
+		health.InShell = ofImage.InShell
+	}
+	return health
 }
 
 // portsOf returns the ports of TCP that a service publishes or exposes.

@@ -60,11 +60,19 @@ func (s Store) add(image v1.Image, activity string) (*container.Image, error) {
 		return nil, err
 	}
 	defer unlock()
-	if cached, err := s.load(m.Digest); err == nil {
-		return cached, nil
+	cached, err := s.load(m.Digest)
+	switch {
+	case err != nil:
+		return m, s.install(m, image, config.RootFS.DiffIDs, activity)
+	case isOutdated(cached):
+		m.Owners = cached.Owners
+		return m, writeJSON(filepath.Join(m.Dir, descriptionFile), m)
 	}
-	return m, s.install(m, image, config.RootFS.DiffIDs, activity)
+	return cached, nil
 }
+
+// isOutdated reports whether a cached image was described by a release that did not read its SHELL.
+func isOutdated(m *container.Image) bool { return m.Shell == nil }
 
 func wrongPlatform(has ...string) error {
 	return fmt.Errorf("it is for %s, and zoobreak runs only %s; pull or build it with --platform %[2]s", strings.Join(has, " and "), platform)
@@ -95,6 +103,10 @@ func (s Store) install(m *container.Image, image v1.Image, sums []v1.Hash, activ
 func describe(c v1.Config) *container.Image {
 	m := &container.Image{
 		Entrypoint: c.Entrypoint, Cmd: c.Cmd, Env: c.Env, User: c.User, WorkDir: c.WorkingDir, StopSignal: c.StopSignal, Volumes: slices.Sorted(maps.Keys(c.Volumes)),
+	}
+	m.Shell = c.Shell
+	if len(m.Shell) == 0 {
+		m.Shell = container.DefaultShell
 	}
 	for _, port := range slices.Sorted(maps.Keys(c.ExposedPorts)) {
 		if n, err := strconv.ParseUint(strings.TrimSuffix(port, "/tcp"), 10, 16); err == nil {

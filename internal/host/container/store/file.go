@@ -1,8 +1,6 @@
 package store
 
 import (
-	"bufio"
-	"compress/gzip"
 	"errors"
 	"fmt"
 	"io"
@@ -22,10 +20,12 @@ import (
 // file is an OCI layout, or an archive of one or from docker save. The tag selects one of several images.
 type file struct{ path, tag string }
 
+var archiveExtensions = []string{".tar", ".gz", ".tgz", ".zst", ".zstd", ".tzst", ".xz"}
+
 // fileOf reads PATH or PATH:TAG. A directory that is called like an image, as a build context often is, is not taken for it.
 func fileOf(reference, dir string) (f file, isPath bool) {
 	f.path, f.tag, _ = strings.Cut(reference, ":")
-	isPath = strings.HasPrefix(f.path, ".") || filepath.IsAbs(f.path) || slices.Contains([]string{".tar", ".gz", ".tgz"}, filepath.Ext(f.path))
+	isPath = strings.HasPrefix(f.path, ".") || filepath.IsAbs(f.path) || slices.Contains(archiveExtensions, filepath.Ext(f.path))
 	if !filepath.IsAbs(f.path) {
 		f.path = filepath.Join(dir, f.path)
 	}
@@ -51,7 +51,8 @@ func (f file) open(s Store) (*container.Image, error) {
 		return s.fromLayout(f, activity)
 	}
 	version := fmt.Sprint(f, info.Size(), info.ModTime().UnixNano())
-	if m, _ := s.recall(version); m != nil && info.ModTime().Nanosecond() != 0 { // reproducible builds give each archive the same round time
+	hasOwnTime := info.ModTime().Nanosecond() != 0 // reproducible builds give each archive the same round time
+	if m, _ := s.recall(version); m != nil && hasOwnTime && !isOutdated(m) {
 		return m, nil
 	}
 	m, err := s.fromArchive(f, activity)
@@ -84,6 +85,14 @@ func (s Store) fromArchive(f file, activity string) (*container.Image, error) {
 	image, err := f.savedImage(manifest)
 	if err != nil {
 		return nil, err
+	}
+	if config, err := image.ConfigFile(); err == nil && !isBaseline(config.Platform()) {
+		// manifest.json names only the platform of the engine that saved the archive. Its index may list others, whose blobs
+		// are there only if the engine had them.
+		m, err := s.fromArchivedLayout(f, activity)
+		if err == nil || errors.Is(err, errDamaged) {
+			return m, err
+		}
 	}
 	return s.add(image, activity)
 }
@@ -130,21 +139,25 @@ func (s Store) fromArchivedLayout(f file, activity string) (*container.Image, er
 	return s.fromLayout(file{dir, f.tag}, activity)
 }
 
-// read opens an archive, which may be compressed with gzip.
+// read opens an archive. One that is not compressed stays seekable, so a search for an entry skips the others.
 func (f file) read() (io.ReadCloser, error) {
-	plain, err := os.Open(f.path)
+	raw, err := os.Open(f.path)
 	if err != nil {
 		return nil, err
 	}
-	if unzipped, err := gzip.NewReader(bufio.NewReader(plain)); err == nil {
-		return struct {
-			io.Reader
-			io.Closer
-		}{unzipped, plain}, nil
+	plain, wasCompressed, err := decompress(raw)
+	if err == nil && !wasCompressed {
+		_, err = raw.Seek(0, io.SeekStart)
 	}
-	if _, err := plain.Seek(0, io.SeekStart); err != nil {
-		plain.Close()
+	if err != nil {
+		raw.Close()
 		return nil, err
 	}
-	return plain, nil
+	if !wasCompressed {
+		return raw, nil
+	}
+	return struct {
+		io.Reader
+		io.Closer
+	}{plain, raw}, nil
 }

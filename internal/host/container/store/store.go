@@ -147,7 +147,7 @@ func (n named) open(s Store) (m *container.Image, err error) {
 	switch {
 	case s.Pull == Always:
 		m, err = s.pull(n)
-	case cached != nil && (local.id == "" || local.id == known.EngineID):
+	case cached != nil && (local.id == "" || local.id == known.EngineID && !isOutdated(cached)):
 		return cached, nil
 	case local.id != "":
 		m, err = s.fromEngine(local, n)

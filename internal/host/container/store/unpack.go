@@ -65,8 +65,12 @@ func (u *unpacker) applyLayer(layer v1.Layer, want v1.Hash, p *progress) error {
 		return fmt.Errorf("it cannot be read: %w", err)
 	}
 	defer content.Close()
+	plain, _, err := decompress(content) // the library takes all layers of an archive for plain if the first is
+	if err != nil {
+		return err
+	}
 	sum := sha256.New()
-	stream := bufio.NewReaderSize(io.TeeReader(content, io.MultiWriter(sum, p)), 64<<10)
+	stream := bufio.NewReaderSize(io.TeeReader(plain, io.MultiWriter(sum, p)), 64<<10)
 	if err := u.apply(stream); err != nil {
 		return err
 	}
@@ -98,9 +102,19 @@ func (u *unpacker) apply(stream io.Reader) error {
 		u.bytes += max(h.Size, 0)
 		u.entries++
 		if err := u.applyEntry(h, archive); err != nil {
-			return fmt.Errorf("%w, at %q", err, h.Name)
+			return fmt.Errorf("%w, at %.200q", err, h.Name)
 		}
 	}
+}
+
+// maxDepth bounds the directories above an entry. The time to make them grows with the square of their number.
+const maxDepth = 256
+
+func checkDepth(dir string) error {
+	if strings.Count(path.Clean(dir), "/") > maxDepth {
+		return fmt.Errorf("a path exceeds the limit of %d nested directories", maxDepth)
+	}
+	return nil
 }
 
 // locate returns the absolute path of an entry in the image, with no link before its last name.
@@ -109,8 +123,14 @@ func (u *unpacker) locate(name string) (string, error) {
 		return "", errors.New("a path leads out of the image")
 	}
 	dir, base := path.Split(path.Join("/", name))
+	if err := checkDepth(dir); err != nil {
+		return "", err
+	}
 	dir, err := u.view.Resolve(dir)
-	return path.Join(dir, base), err
+	if err != nil {
+		return "", err
+	}
+	return path.Join(dir, base), checkDepth(dir) // a link may lead deeper
 }
 
 // The names by which a layer removes a file of the lower ones, or all that these have in a directory.
