@@ -117,7 +117,7 @@ func TestOnlyAFailureThatFollowsFromARefusalIsUndecided(t *testing.T) {
 		return
 	}
 	_, zoobreak := programsIn(t, nil)
-	const prelude = `import ctypes, fcntl, os, socket, time
+	const prelude = `import ctypes, fcntl, os, select, socket, time
 def call(n): return ctypes.CDLL(None, use_errno=True).syscall(n, 0, 0, 0, 0, 0)
 def need(n): call(n); time.sleep(5); raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
 print("zoobreak: acquiring")
@@ -129,6 +129,9 @@ print("zoobreak: acquiring")
 		{`call(272); print("zoobreak: fail lost a write")`, "does not appear to be the cause: client A was refused the system call unshare", 1},
 		{`call(425); time.sleep(1); 1/0`, "does not appear to be the cause: client A was refused the system call io_uring_setup", 1},
 		{`call(425); exit(1)`, "was refused the system call io_uring_setup", 2},
+		{`loop = select.epoll(); call(425); exit(1)`, "process-crash", 1},
+		{`loop = select.epoll(); call(425); exit("no io_uring")`, "was refused the system call io_uring_setup", 2},
+		{`need(317)`, "was refused the system call seccomp", 2},
 		{`need(272)`, "was refused the system call unshare", 2},
 		{`need(237)`, "was refused the system call mbind", 2},
 		{`fcntl.ioctl(socket.socket(), 0x7777)`, "was refused the ioctl 0x7777", 2},

@@ -39,6 +39,10 @@ type Rules struct {
 	RealUserAndPaths       bool // programs see the real user, capabilities and core, and the real paths, times, modes and order of files
 	IdenticalHosts         bool // all hosts have the same clocks, process ids and ports, and a Go guest keeps its boot id
 
+	// BasicContainers: an image's SHELL, its VOLUMEs below a bind mount and the modes of configs have no effect. Nothing answers
+	// at 127.0.0.11, init makes no process 1, and a shell is stopped with SIGTERM whatever the stop signal is.
+	BasicContainers bool
+
 	// The network.
 	BasicSockets    bool // sockets have few options, requests and statistics, and there is no syslog
 	StoppedResolve  bool // the names of a Compose service resolve after it has stopped
@@ -79,6 +83,7 @@ type Rules struct {
 	NoLoggedDeclarations bool // a declaration after a logger's prefix is ordinary output
 	UnnamedGaps          bool // a call that fails as on an older kernel is not recorded
 	RefusalsExplainAll   bool // any refused call sets a failure aside, whether or not it caused it
+	CoarseRefusals       bool // trying io_uring beside epoll can explain a death, and a unix socket of another host is no refusal
 	NoStartFailures      bool // a program that exits before it has done anything has crashed, and is no set-up error
 	OnlyMainCrashes      bool // the crash of a thread or a child process goes unnoticed
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage

@@ -47,6 +47,8 @@ func For(engine int) Rules {
 		RealUserAndPaths:       until(7),
 		IdenticalHosts:         until(7),
 
+		BasicContainers: until(7),
+
 		BasicSockets:    until(5),
 		StoppedResolve:  until(7),
 		SharedHostNames: until(5),
@@ -83,6 +85,7 @@ func For(engine int) Rules {
 		NoLoggedDeclarations: until(5),
 		UnnamedGaps:          until(5),
 		RefusalsExplainAll:   until(5),
+		CoarseRefusals:       until(7),
 		NoStartFailures:      until(5),
 		OnlyMainCrashes:      until(7),
 		CoarseSignatures:     until(6),

@@ -71,6 +71,18 @@ func refused(name, why string) call {
 	return call{name: name, note: why, handle: func(t *thread) result { return t.refuse("the system call "+name, syscall.ENOSYS) }}
 }
 
+// unless makes a refusal routine for a caller that has a fallback. Event loops such as libuv try io_uring at every start.
+func (c call) unless(hasFallback func(*thread) bool) call {
+	refuse := c.handle
+	c.handle = func(t *thread) result {
+		if hasFallback(t) && !t.host.rules.CoarseRefusals {
+			return t.lack(syscall.ENOSYS)
+		}
+		return refuse(t)
+	}
+	return c
+}
+
 func fails(errno syscall.Errno) handler { return func(t *thread) result { return t.lack(errno) } }
 
 // calls is today's table. It is set by init, because its handlers refer to it.

@@ -363,7 +363,7 @@ func callTable() []call {
 		333: refused("io_pgetevents", notSimulated),
 		334: absent("rseq", "it would expose the real processor"),
 		424: refused("pidfd_send_signal", reachesOut),
-		425: refused("io_uring_setup", "its requests would bypass the simulator"),
+		425: refused("io_uring_setup", "its requests would bypass the simulator").unless((*thread).hasEpoll),
 		426: refused("io_uring_enter", bypasses),
 		427: refused("io_uring_register", bypasses),
 		428: refused("open_tree", privileged),

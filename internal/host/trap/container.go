@@ -8,6 +8,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
@@ -18,6 +19,16 @@ import (
 
 // container returns nil for a host that has the real machine's files.
 func (h *host) container() *container.Spec { return h.program.Container }
+
+// underRules returns the program with the container that a plan's engine gives it.
+func underRules(p *program.Program, rules *engine.Rules) *program.Program {
+	if p.Container == nil || !rules.BasicContainers {
+		return p
+	}
+	basic := *p
+	basic.Container = p.Container.Basic()
+	return &basic
+}
 
 // containerImage is image for such a host.
 func (h *host) containerImage() *image.Image {
@@ -62,6 +73,15 @@ func (h *host) stopContainer() bool {
 	}
 	h.first.queue(h.sentBy(0, h.container().StopSignal, child.FromKill))
 	return true
+}
+
+// stopSignal returns the container's stop signal, unless the process ignores that, as bash does SIGQUIT.
+func (p *process) stopSignal() syscall.Signal {
+	c, threads := p.host.container(), p.threads()
+	if c == nil || p.host.rules.BasicContainers || len(threads) == 0 || threads[0].Signals().Ignored.Has(c.StopSignal) {
+		return syscall.SIGTERM
+	}
+	return c.StopSignal
 }
 
 // callerIsRoot reports whether the current call is exempt from the permissions of files.

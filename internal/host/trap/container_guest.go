@@ -3,6 +3,7 @@ package trap
 import (
 	"cmp"
 	"slices"
+	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
@@ -65,6 +66,13 @@ func (g *Guest) Listens() bool {
 
 // HasListened reports whether Listens has ever been true.
 func (g *Guest) HasListened() bool { return g.listened }
+
+func (g *Guest) stopSignalName() string {
+	if c := g.config.Program.Container; c != nil && c.StopSignal != syscall.SIGTERM && !g.config.Rules.BasicContainers {
+		return "its stop signal"
+	}
+	return "SIGTERM"
+}
 
 // stayDown ends a server for good.
 func (g *Guest) stayDown(why supervisor.Class) {

@@ -55,7 +55,8 @@ func (t *thread) noteSpawn(born *thread) {
 		h.health.spawner = born
 		p.reap()
 	case t == h.health.spawner:
-		h.health.process, h.health.output, p.becomes = p, nil, h.container().Health.Args
+		h.health.process, h.health.output = p, nil
+		p.becomes = h.container().Health.Command(h.container().Image)
 		p.closeIf(func(int, descriptor) bool { return true })
 		p.open(device{host: h, minor: nullDevice}, syscall.O_RDONLY)
 		p.open(checkOutput{}, syscall.O_WRONLY)

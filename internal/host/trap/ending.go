@@ -26,6 +26,8 @@ type conduct struct {
 	startedAt clock.Instant   // of the latest incarnation
 	last      history.ProcessFailure
 	lastLines []string // of the latest incarnation that has ended
+
+	volumeSockets []uint64 // the inodes of the unix sockets that it has made in shared volumes
 }
 
 // wentOn notes a connection or a declaration.

@@ -4,6 +4,7 @@ package trap
 
 import (
 	"fmt"
+	"slices"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -41,6 +42,13 @@ func (t *thread) unknownIoctl(request int) result {
 	_, isSocket := t.fileOf(t.int(0)).(*socketFile)
 	r.routine = request>>8&0xff == terminals && !(isSocket && request == syscall.TIOCOUTQ) || request == cloneFile
 	return t.gap(r)
+}
+
+func (t *thread) hasEpoll() bool {
+	return slices.ContainsFunc(t.openDescriptors(), func(fd int) bool {
+		_, isEpoll := t.fileOf(fd).(*epoll)
+		return isEpoll
+	})
 }
 
 func (t *thread) fileOf(fd int) file {

@@ -247,7 +247,7 @@ func (g *Guest) Fire(kind int32, _ uint64) {
 		g.Start()
 	case g.alive:
 		g.RecordStacks()
-		g.transcribe("[simulator] the program is sent SIGTERM")
+		g.transcribe("[simulator] the program is sent " + g.stopSignalName())
 		g.host.terminate()
 	}
 }

@@ -54,6 +54,7 @@ type host struct {
 	budget    *budget.Budget // nil: it has no limits
 	reported  int            // of the group's instructions that are not simulated
 	first     *process
+	init      *thread    // process 1 of a container whose program is not that, or nil
 	processes []*process // running, or ended and not reaped
 	threads   []*thread
 	caller    *thread // whose call is being handled
@@ -95,7 +96,7 @@ const idsPerIncarnation = 1000
 func startHost(g *Guest, p *program.Program) (*host, error) {
 	c := &g.config
 	h := &host{
-		guest: g, program: p.Simulated(), key: g.key(), points: c.Points, sockets: g.machine.Sockets, clock: g.clock,
+		guest: g, program: underRules(p.Simulated(), &c.Rules), key: g.key(), points: c.Points, sockets: g.machine.Sockets, clock: g.clock,
 		rules: &c.Rules, table: callsFor(&c.Rules), lastID: g.machine.Incarnation * idsPerIncarnation,
 	}
 	if g.step != nil {
@@ -161,6 +162,7 @@ func (h *host) launch(launcher *tape.Thread, first *process) {
 	h.first, t.identity = t.process, h.firstIdentity()
 	h.first.becomes, h.first.wrapper = first.becomes, first.wrapper
 	h.becomeInit()
+	h.addInit(t)
 	h.first.openStandardFiles()
 	t.wait = wait{deadline: never, attempt: func() result {
 		r := t.execute(first.args)
@@ -250,7 +252,7 @@ func (h *host) later(errand func()) {
 	h.changed()
 }
 
-// terminate sends SIGTERM to all processes, as an init system does: a shell that wraps the program would not pass it on.
+// terminate signals all processes, as an init system does: a shell that wraps the program would not pass it on.
 func (h *host) terminate() {
 	h.later(func() {
 		h.stopping = true
@@ -258,7 +260,8 @@ func (h *host) terminate() {
 			return
 		}
 		for _, p := range slices.Clone(h.processes) {
-			if p.queue(h.sentBy(1, syscall.SIGTERM, child.FromKill)); p.stopped {
+			p.queue(h.sentBy(1, p.stopSignal(), child.FromKill))
+			if p.stopped {
 				p.signal(syscall.SIGCONT)
 			}
 		}

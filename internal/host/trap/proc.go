@@ -46,6 +46,8 @@ func (t *thread) procName(name string) procName {
 	case dir == "self" || isIt(t.process):
 		at.process = t.process
 	case h.rules.MinimalProc:
+	case dir == "1" && h.init != nil:
+		at.process, at.task = h.init.process, h.init
 	case slices.ContainsFunc(h.processes, isIt):
 		at.process = h.processes[slices.IndexFunc(h.processes, isIt)]
 	default:
@@ -188,11 +190,14 @@ func (f *nameFile) write(_ *thread, b []byte) (int, syscall.Errno) {
 }
 
 // realProcFile returns nothing for a nil thread.
-func (t *thread) realProcFile(name string) (content []byte) {
-	if t != nil {
-		content = t.ProcFile(name)
+func (t *thread) realProcFile(name string) []byte {
+	switch {
+	case t == nil:
+		return nil
+	case t == t.host.init:
+		return t.host.initFile(name)
 	}
-	return content
+	return t.ProcFile(name)
 }
 
 func (t *thread) descriptorInfo(fd int) []byte {
@@ -215,6 +220,9 @@ func (t *thread) withProcessEntries(dir string, names []string) []string {
 		names = append(names, "cwd", "environ", "exe", "fd", "fdinfo", "maps", "net", "root", "task")
 	case dir == "/proc":
 		names = slices.DeleteFunc(names, func(name string) bool { return name == strconv.Itoa(t.process.id) })
+		if t.host.init != nil {
+			names = append(names, "1")
+		}
 		for _, p := range t.host.processes {
 			names = append(names, strconv.Itoa(p.id))
 		}

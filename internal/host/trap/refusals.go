@@ -24,6 +24,9 @@ const (
 	maxRefusals = 64
 )
 
+// setUpRing is the first call of a program that tries io_uring.
+const setUpRing = "io_uring_setup"
+
 // refusal is a call that failed, or had no effect, where a real machine would have served it.
 type refusal struct {
 	limit history.Limit
@@ -68,7 +71,7 @@ func (all refusals) surviveIn(process int) {
 var errnoNames = map[syscall.Errno]string{
 	syscall.ENOSYS: "ENOSYS", syscall.EINVAL: "EINVAL", syscall.EROFS: "EROFS", syscall.EPERM: "EPERM", syscall.EACCES: "EACCES",
 	syscall.EAGAIN: "EAGAIN", syscall.ENOMEM: "ENOMEM", syscall.ENOSPC: "ENOSPC", syscall.EBADF: "EBADF", syscall.ENOTTY: "ENOTTY",
-	syscall.EOPNOTSUPP: "E(OP)?NOTSUPP?", syscall.ENOPROTOOPT: "ENOPROTOOPT",
+	syscall.EOPNOTSUPP: "E(OP)?NOTSUPP?", syscall.ENOPROTOOPT: "ENOPROTOOPT", syscall.ECONNREFUSED: "ECONNREFUSED",
 }
 
 func hasWord(text string, words ...string) bool {
@@ -88,7 +91,7 @@ func (r *refusal) mention(text string) int {
 	switch {
 	case namesCall && namesError:
 		return 4
-	case namesCall && !r.routine: // a program names statx in any error of it, also in one of its fallback
+	case namesCall && (!r.routine || r.name == setUpRing): // a program names statx also in an error of its fallback
 		return 3
 	case namesError && !r.routine:
 		return 2

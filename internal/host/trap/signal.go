@@ -134,6 +134,9 @@ func (t *thread) kill() result {
 			to = append(to, p.queue)
 		}
 	}
+	if t.int(0) == 1 && t.host.init != nil {
+		to = append(to, t.host.first.queue)
+	}
 	return t.send(t.signalIn(1, child.FromKill), to)
 }
 

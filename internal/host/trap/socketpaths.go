@@ -18,6 +18,7 @@ func connectSockets(g *Guest, c *socket.Config) {
 	if !g.config.Rules.BasicSockets {
 		c.Syslog = func(message []byte) { g.host.syslog(message) }
 	}
+	c.HasDockerResolver = func() bool { return g.host.container() != nil && !g.config.Rules.BasicContainers }
 	c.WallClock = func() time.Time {
 		if h := g.host; h.alive() && !h.running { // a datagram arrives between its turns
 			h.readClock()
@@ -41,7 +42,11 @@ func (p socketPaths) MakeSocket(name string) (uint64, syscall.Errno) {
 	if errno := at.mount.MakeSocket(at.dir, at.path, t.permissions(0o777)); errno != 0 {
 		return 0, errno
 	}
-	return p.FindSocket(name)
+	inode, errno := p.FindSocket(name)
+	if t.host.isVolume(at.mount) {
+		p.guest.volumeSockets = append(p.guest.volumeSockets, inode)
+	}
+	return inode, errno
 }
 
 // FindSocket finds no socket of the real machine.
@@ -52,5 +57,18 @@ func (p socketPaths) FindSocket(name string) (uint64, syscall.Errno) {
 		return 0, cmp.Or(errno, syscall.ENOENT)
 	}
 	st, errno := at.mount.Stat(at.dir, at.path, 0)
-	return st.Inode*uint64(len(h.mounts)) + uint64(slices.Index(h.mounts, at.mount)), errno
+	inode := st.Inode*uint64(len(h.mounts)) + uint64(slices.Index(h.mounts, at.mount))
+	isShared := st.Mode&syscall.S_IFMT == syscall.S_IFSOCK && h.isVolume(at.mount)
+	if isShared && h.caller.Number != syscall.SYS_BIND && !slices.Contains(p.guest.volumeSockets, inode) {
+		h.caller.refuseForeignSocket(name)
+	}
+	return inode, errno
+}
+
+// refuseForeignSocket names a connection that would succeed between containers, which share a kernel. Simulated hosts do not.
+func (t *thread) refuseForeignSocket(name string) {
+	if !t.host.rules.CoarseRefusals {
+		cause := "was refused a connection to " + name + ", a unix socket of another simulated host"
+		t.gap(t.newRefusal(cause, "connect over TCP", syscall.ECONNREFUSED))
+	}
 }

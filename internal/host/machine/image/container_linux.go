@@ -2,6 +2,7 @@ package image
 
 import (
 	"cmp"
+	"maps"
 	"path"
 	"slices"
 
@@ -11,12 +12,15 @@ import (
 // OfContainer returns the files with which a container begins. Nothing that it shows depends on where the image is unpacked,
 // when, or by whom.
 func OfContainer(c *container.Spec) *Image {
-	m := &Image{container: c}
+	m := &Image{container: c, modes: map[string]uint32{}}
 	for _, dir := range slices.Concat([]string{"/etc", c.WorkDir}, c.Dirs, c.Tmpfs) {
 		m.AddDirectory(dir)
 	}
 	for _, b := range c.Binds {
 		m.addName(b.Target)
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.Modes)) {
+		m.modes[path.Join(m.resolve(path.Dir(name)), path.Base(name))] = c.Modes[name]
 	}
 	m.AddFile("/.dockerenv", "")
 	return m

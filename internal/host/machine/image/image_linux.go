@@ -39,6 +39,7 @@ type Image struct {
 	adapted map[string]string // the content of the real files that have been looked up; empty if it is the real one
 
 	files map[string]string   // the content of added files
+	modes map[string]uint32   // the permissions of some of them
 	dirs  map[string][]string // the names that lead to added files and directories
 }
 
@@ -111,7 +112,9 @@ func (m *Image) hides(name string) bool {
 func (m *Image) Lookup(name string) (fs.Info, bool) {
 	if content, ok := m.content(name); ok {
 		info := fs.Info{Mode: fs.TypeRegular | 0o644, Size: len(content)}
-		if strings.HasPrefix(content, "#!") {
+		if mode, isSet := m.modes[name]; isSet {
+			info.Mode = fs.TypeRegular | mode
+		} else if strings.HasPrefix(content, "#!") {
 			info.Mode |= 0o111
 		}
 		return info, true

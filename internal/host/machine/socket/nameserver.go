@@ -12,7 +12,17 @@ import (
 // NameServer is the address for /etc/resolv.conf. Each stack answers the UDP queries to it, so no partition cuts it off.
 var NameServer = netip.AddrFrom4([4]byte{10, 0, 53, 53})
 
+// dockerResolver is the address of Docker's name server, which configurations of proxies name literally.
+var dockerResolver = netip.AddrFrom4([4]byte{127, 0, 0, 11})
+
 const dnsPort = 53
+
+func (st *Stack) isNameServer(to netip.AddrPort) bool {
+	if to == netip.AddrPortFrom(dockerResolver, dnsPort) {
+		return st.cfg.HasDockerResolver != nil && st.cfg.HasDockerResolver()
+	}
+	return to == netip.AddrPortFrom(NameServer, dnsPort)
+}
 
 // Numbers of RFC 1035.
 const (

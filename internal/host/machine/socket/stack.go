@@ -28,6 +28,9 @@ type Config struct {
 	Caller    func() Credentials // of the process that is making a call; nil: all are zero
 	WallClock func() time.Time   // nil: datagrams have no time stamps
 
+	// HasDockerResolver, if set, reports whether the name server also answers at 127.0.0.11.
+	HasDockerResolver func() bool
+
 	// Syslog, if set, gets each datagram that is sent to /dev/log, unless a program has made that file.
 	Syslog func(message []byte)
 

@@ -105,7 +105,7 @@ func (s udp) ready() Events { return s.commonEvents() | Writable }
 
 // sendDatagram drops a datagram to an address that no host has, which includes broadcast and multicast addresses.
 func (st *Stack) sendDatagram(d simnet.Datagram) {
-	if d.To == netip.AddrPortFrom(NameServer, dnsPort) {
+	if st.isNameServer(d.To) {
 		st.answerQuery(d)
 	} else if target, errno := st.hostAt(d.To.Addr()); errno == 0 {
 		st.cfg.Host.SendDatagram(target, d, 0)
