@@ -78,6 +78,7 @@
 //	-zoobreak.for         new seeds for this long, such as 10m; add -count=1, or a pass is cached
 //	-zoobreak.plan        one plan: a file, or the zb1: line that a failure prints
 //	-zoobreak.no-faults   no faults and no saved plans, to try the test itself
+//	-zoobreak.no-neighbors  run only the exact saved plans, and no plans near them
 //	-zoobreak.keep-going  continue after the first finding
 //	-zoobreak.workers     the number of worker processes
 //	-zoobreak.verbose     with -v: the counts and the results matrix of a pass

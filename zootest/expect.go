@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -16,7 +17,7 @@ func Expect(signature string) Option {
 	return func(h *hunt) { h.expected, h.scenario.GuestChecks.Strict = signature, true }
 }
 
-// tries is how often a saved plan may miss what is expected before another is hunted in its place. In tier A it does now and then, and
+// tries is how often a saved plan may miss what is expected before another is hunted. In tier A it does now and then, and
 // often under the race detector, which shuffles goroutines.
 const tries = 8
 
@@ -24,7 +25,7 @@ const tries = 8
 func (h *hunt) demand(ctx context.Context) {
 	h.t.Helper()
 	for _, file := range slices.Repeat(h.runnable(), tries) {
-		switch x := h.examine(file); {
+		switch x := h.examine(ctx, file, neighbors.IfDrifted); {
 		case x.state == campaign.Unreadable:
 			h.tell(x)
 		case x.state == campaign.Fails && h.expects(x.found.Finding):

@@ -1,10 +1,8 @@
 package zootest
 
 import (
-	"fmt"
-	"hash/crc32"
+	"context"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
@@ -12,13 +10,13 @@ import (
 )
 
 // fail saves and reports the most informative finding, and names the others. A hunt that keeps going reports them all.
-func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
+func (h *hunt) fail(ctx context.Context, s campaign.Summary, found []campaign.Found) {
 	h.t.Helper()
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return rank(a) - rank(b) })
 	var reported []campaign.Found
 	for i, f := range found {
 		if (i == 0 || h.keepGoing) && !slices.Contains(h.failing, f.Finding.Signature) {
-			h.saveAndReport(f)
+			h.saveAndReport(ctx, f)
 			reported = append(reported, f)
 			continue
 		}
@@ -32,29 +30,18 @@ func (h *hunt) fail(s campaign.Summary, found []campaign.Found) {
 	h.t.Log(verdictCard(s, reported...))
 }
 
-func (h *hunt) saveAndReport(f campaign.Found) {
+func (h *hunt) saveAndReport(ctx context.Context, f campaign.Found) {
 	h.t.Helper()
-	plan := h.newPlanFile(f)
+	var plan string
 	var err error
 	if f.Unconfirmed() { // as a regression test it would pass, and so claim that the bug is fixed
 		f.Notes = append(f.Notes, "The plan was not saved in "+kept+": no new process showed the failure again.")
 		plan, _ = repro(f).Line()
 	} else {
-		err = keep(f, plan)
+		plan, err = h.keep(ctx, f)
 	}
 	h.tellFailure(f, plan)
 	if err != nil {
 		h.t.Errorf("zootest: the finding could not be saved: %v", err)
 	}
-}
-
-// newPlanFile returns where the plan of a finding is saved. Another plan with its signature may be the regression test of a
-// bug that was fixed, so it stays. Only the plan of an expected finding is replaced, when it no longer shows that.
-func (h *hunt) newPlanFile(f campaign.Found) string {
-	file := planFile(h.t.Name(), f)
-	old, err := campaign.LoadRepro(file)
-	if err != nil || h.expects(f.Finding) || slices.Equal(old.Plan.JSON(), f.Plan.JSON()) {
-		return file
-	}
-	return fmt.Sprintf("%s-%08x.json", strings.TrimSuffix(file, ".json"), crc32.ChecksumIEEE(f.Plan.JSON()))
 }

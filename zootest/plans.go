@@ -2,71 +2,73 @@ package zootest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // examined is a saved plan, and what has become of it.
 type examined struct {
-	file    string
-	state   campaign.State
-	says    string
-	note    string // set if it was judged by its signature: see campaign.Replay
-	repro   *campaign.Repro
-	out     *outcome.Outcome // if it could be run
-	found   campaign.Found   // if it fails
-	summary campaign.Summary // of its one run
+	file     string
+	state    campaign.State
+	says     string
+	note     string // set if it was judged by its signature: see campaign.Replay
+	repro    *campaign.Repro
+	plan     *scenarios.Plan     // the saved one, or the neighbor that shows its failure
+	out      *outcome.Outcome    // of that plan, if it could be run
+	evidence *neighbors.Evidence // nil if no neighbor has run
+	found    campaign.Found      // if it fails
+	summary  campaign.Summary    // of its one run
 }
 
-// examine runs a plan in a process that has run nothing before.
-func (h *hunt) examine(file string) examined {
-	r, err := campaign.LoadRepro(file)
+// examine runs a plan in a process that has run nothing before, and if it passes its neighbors.
+func (h *hunt) examine(ctx context.Context, file string, when neighbors.When) examined {
+	r, err := campaign.ReproOf(file)
 	if err != nil {
 		return examined{file: file, state: campaign.Unreadable, says: err.Error()}
 	}
-	return h.examineRepro(file, r)
+	return h.examineRepro(ctx, file, r, when)
 }
 
-func (h *hunt) examineRepro(file string, r *campaign.Repro) examined {
+func (h *hunt) examineRepro(ctx context.Context, file string, r *campaign.Repro, when neighbors.When) examined {
 	x := examined{file: file, state: campaign.Unreadable, repro: r}
-	replayed, err := r.Replay(context.Background(), h.pool, worker.Request{Scenario: h.scenario.Name, History: true, Trace: true})
+	if r.Signature == "" { // it may never have failed
+		when = min(when, neighbors.IfSaved)
+	}
+	q := worker.Request{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}
+	c, err := private.Of(r).Check(ctx, r, h.pool, q, h.neighborOptions("a saved plan passes", when))
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = errors.New("not all its neighbors were run: " + noTime())
+	}
 	if err != nil {
 		x.says = file + ": " + err.Error()
 		return x
 	}
-	out := replayed.Outcome
-	x.out, x.note = out, replayed.Note
+	out := c.Outcome
+	x.state, x.says, x.note, x.plan, x.out, x.evidence = c.State, c.Says, c.Note, c.Plan, out, c.Evidence
+	if c.State == campaign.Drifted && c.Evidence == nil && out.Calls == 0 { // without neighbors, a vacuous run counts as fixed
+		x.state = r.State(out, h.rules())
+	}
 	h.noteAccepted(out)
 	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
 	findings := slices.DeleteFunc(out.Findings(), func(f outcome.Finding) bool { return !verdict.Reported(h.rules(), f, h.expects(f)) })
-	x.state = r.State(out, h.rules())
 	if len(findings) > 0 { // an expected one counts even if its cause is accepted
-		x.state = campaign.Fails
+		x.state, c.Finding = campaign.Fails, h.telling(findings)
 	}
-	switch x.state {
-	case campaign.Fails:
-		x.found = campaign.Seen(h.scenario, replayed.Plan, out, h.telling(findings))
-		x.found.Original, x.found.Reproduced, x.found.Of = r.Plan, 1, 1
+	if x.state == campaign.Fails {
+		x.found = campaign.Seen(h.scenario, c.Plan, out, c.Finding)
+		x.found.Reproduced, x.found.Of = 1, 1
 		x.says = x.found.Finding.Signature
-	case campaign.Drifted:
-		x.says = "the run is " + out.Verdict.String()
-		if l, ok := out.Undecided(); ok {
-			x.says = "the run is undecided: " + l.Error()
-		} else if out.Verdict == outcome.Unknown {
-			x.says = "the run is undecided: " + out.Reason
-		} else if missing := r.Missing(out); len(missing) > 0 {
-			x.says = "this no longer happens: " + strings.Join(missing, "; ")
-		}
-	case campaign.Fixed:
-		x.says = "it passes"
 	}
 	return x
 }
@@ -85,7 +87,7 @@ func (h *hunt) noteAccepted(out *outcome.Outcome) {
 }
 
 // runGiven runs the plan that is asked for. One that go test ./... gives to all packages is for one test only.
-func (h *hunt) runGiven(file string) {
+func (h *hunt) runGiven(ctx context.Context, file string) {
 	h.t.Helper()
 	if r, err := campaign.LoadRepro(file); err == nil && r.Plan.Scenario != h.t.Name() && !given("plan") {
 		if r.Package == thisPackage() && gone(r.Plan.Scenario) {
@@ -93,7 +95,7 @@ func (h *hunt) runGiven(file string) {
 		}
 		h.t.Skipf("zootest: %s is a plan of %s; nothing is tested unless that test runs", variable("plan"), printable.Line(r.Plan.Scenario))
 	}
-	h.tellAlone(h.examine(file))
+	h.tellAlone(h.examine(ctx, file, neighbors.IfSaved))
 }
 
 // tellAlone tells of a plan that is all that the test runs, so that no hunt says afterwards how far a pass reaches.
@@ -101,7 +103,7 @@ func (h *hunt) tellAlone(x examined) {
 	h.t.Helper()
 	h.tell(x)
 	switch x.state {
-	case campaign.Fixed:
+	case campaign.Fixed, campaign.Expected:
 		h.tellSeen(x.summary)
 		if h.verbose {
 			h.t.Log(verdictCard(x.summary))
@@ -160,7 +162,7 @@ func (h *hunt) runKept(ctx context.Context) bool {
 			h.t.Errorf("zootest: the test's timeout was too near to run %s", file)
 			return false
 		}
-		x := h.examine(file)
+		x := h.examine(ctx, file, neighbors.Always)
 		if x.state == campaign.Drifted {
 			drifted++
 		}
@@ -190,6 +192,8 @@ func (h *hunt) tell(x examined) {
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.file, x.says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.file+": "+x.says)
 	case campaign.Fixed:
-		h.t.Logf("%s: this plan does not fail", x.file)
+		h.t.Log(printable.Sprintf("%s: this plan does not fail: %s", x.file, x.says))
+	case campaign.Expected:
+		h.t.Logf("%s: this plan does not fail: its finding is accepted", x.file)
 	}
 }

@@ -49,9 +49,10 @@ func TestAPlanOfAnotherBuildIsJudgedByItsSignature(t *testing.T) {
 			r := calm("Timed")
 			r.Signature, r.Digest, r.Engine, r.Go = failedRule+": an assertion does not hold", "0123456789abcdef", c.engine, c.release
 			passed, output := victim(t, keeping(t, "Timed-1.json", r), "^Timed$", "-zoobreak.plan="+filepath.Join(kept, "Timed-1.json"))
-			require.Equal(t, c.note == "", passed, output)
+			require.False(t, passed, output)
 			if c.note == "" {
 				require.NotContains(t, output, "its signature is compared")
+				require.Contains(t, output, "it passes, but its neighbors failed 1 of ")
 				return
 			}
 			require.Contains(t, output, c.note)

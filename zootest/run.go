@@ -1,11 +1,13 @@
 package zootest
 
 import (
+	"context"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -56,7 +58,7 @@ func inlineFor(test string) *inline {
 	return nil
 }
 
-func (h *hunt) runInline(x *inline) {
+func (h *hunt) runInline(ctx context.Context, x *inline) {
 	h.t.Helper()
 	if x.repro.Plan.Scenario != h.t.Name() {
 		h.t.Skipf("zootest: the plan belongs to %s", x.repro.Plan.Scenario)
@@ -68,7 +70,7 @@ func (h *hunt) runInline(x *inline) {
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	default:
-		h.tellAlone(h.examineRepro(inlineName, x.repro))
+		h.tellAlone(h.examineRepro(ctx, inlineName, x.repro, neighbors.Always))
 	}
 }
 

@@ -1,12 +1,14 @@
 package zootest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -26,51 +28,45 @@ func (h *hunt) tellKept(ctx context.Context, into string) {
 	}
 }
 
-// stateOf looks further than go test has to, which goes on to hunt: whether what a plan no longer shows is gone.
+// stateOf returns the state of a saved plan. On request it refreshes one that no longer shows its failure itself.
 func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) {
-	x := h.examine(file)
-	k := campaign.Kept{File: file, Test: h.t.Name(), State: x.state, Says: x.says}
+	x := h.examine(ctx, file, neighbors.Always)
+	k := campaign.Kept{File: file, Test: h.t.Name(), State: x.state, Says: x.says, Neighbors: x.evidence}
 	switch {
-	case x.state == campaign.Unreadable, x.state == campaign.Fails && h.expected == "":
+	case x.state == campaign.Unreadable:
 		return k, nil
-	case h.expects(x.found.Finding):
+	case x.state != campaign.Fails || h.expected == "":
+	case h.expects(x.found.Finding) || x.showsOwn():
 		k.State = campaign.Expected
-		return k, nil
-	case x.state == campaign.Fails: // which does not fail a test that expects something
+	default: // which does not fail a test that expects something
 		k.State, k.Says = campaign.Drifted, "it shows an unexpected finding: "+x.says
 	}
-	if x.repro.Signature == "" {
+	var neighbor *scenarios.Plan
+	switch {
+	case x.plan != x.repro.Plan && x.showsOwn():
+		neighbor, k.Says = x.plan, x.repro.Signature+" ("+x.note+")"
+	case k.State == campaign.Fails || k.State == campaign.Expected:
+		return k, nil
+	case x.repro.Signature == "":
 		k.Says += "; the file does not say what it showed"
 		return k, nil
 	}
-	if f, shown := x.out.Find(x.repro.Signature); shown && h.tolerates(f) {
-		k.State, k.Says = campaign.Expected, f.Signature
+	if os.Getenv(campaign.RefreshEnv) == "" {
 		return k, nil
 	}
-	variant, err := h.doubt(ctx, x.repro, &k)
-	if err == nil && os.Getenv(campaign.RefreshEnv) != "" {
-		err = h.refresh(ctx, x, variant, &k)
-	}
+	err := h.refresh(ctx, x, neighbor, &k)
 	return k, err
+}
+
+// showsOwn reports whether the run has the finding for which the plan was saved.
+func (x examined) showsOwn() bool {
+	_, shown := x.out.Find(x.repro.Signature)
+	return shown
 }
 
 // tolerates reports whether the test passes with a finding.
 func (h *hunt) tolerates(f outcome.Finding) bool {
 	return verdict.Accepts(h.rules(), f) || h.expected != ""
-}
-
-// doubt tries a plan that seems fixed with other latencies, and returns the variant that shows the same again, if one does.
-func (h *hunt) doubt(ctx context.Context, r *campaign.Repro, k *campaign.Kept) (*scenarios.Plan, error) {
-	if k.State != campaign.Fixed {
-		return nil, nil
-	}
-	variant, runs, err := r.Recurs(ctx, h.pool)
-	if variant != nil {
-		k.State, k.Says = campaign.Drifted, fmt.Sprintf("it passes, but with other latencies it still shows %q", r.Signature)
-	} else {
-		k.Says = fmt.Sprintf("it passes, and %d runs with other latencies do not show %q", runs, r.Signature)
-	}
-	return variant, err
 }
 
 // refresh puts in the place of a plan one that shows what it showed: its variant, or what the test's seeds have. A failed
@@ -92,12 +88,17 @@ func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan,
 	if h.tolerates(f.Finding) {
 		k.State = campaign.Expected
 	}
-	file := k.File
-	if x.state == campaign.Fixed && f.Finding.Rule == failedRule {
-		file = planFile(h.t.Name(), *f)
-		k.Refreshed, k.Says = false, k.Says+"; it is kept, and the new plan is "+file
+	if variant != nil {
+		f.Original = cmp.Or(r.Neighbors.Unshrunk(), f.Original)
 	}
-	return keep(*f, file)
+	if x.state != campaign.Drifted && f.Finding.Rule == failedRule {
+		file, err := h.keep(ctx, *f)
+		k.Refreshed, k.Says = false, k.Says+"; it is kept, and the new plan is "+file
+		return err
+	}
+	refreshed := reproToKeep(*f)
+	h.measure(ctx, refreshed)
+	return campaign.WriteFile(k.File, refreshed.JSON())
 }
 
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.

@@ -43,15 +43,20 @@ func rewrite(t *testing.T, dir string, change func(r *campaign.Repro)) {
 }
 
 // A plan that passes only by its timing is not fixed.
-func TestAPlanThatMissesItsRaceHasDrifted(t *testing.T) {
+func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Racy$", "-zoobreak.seeds=1..20")
 	require.False(t, passed, output)
 	t.Setenv("ZOOTEST_MOVED", "1")
 	k := stateIn(t, dir, "^Racy$", "")
-	require.Equal(t, campaign.Drifted, k.State, k.Says)
-	require.Contains(t, k.Says, "with other latencies it still shows")
+	require.Equal(t, campaign.Fails, k.State, k.Says)
+	require.Regexp(t, `it passes, but its neighbors failed \d+ of 20 before, and 1 of \d+ now`, k.Says)
+	plan := "-zoobreak.plan=" + k.File
+	passed, output = victim(t, dir, "^Racy$", plan)
+	require.False(t, passed, output)
+	passed, output = victim(t, dir, "^Racy$", plan, "-zoobreak.no-neighbors")
+	require.True(t, passed, output)
 	k = stateIn(t, dir, "^Racy$", "true")
 	require.Equal(t, campaign.Fails, k.State, k.Says)
 	require.True(t, k.Refreshed)
@@ -69,5 +74,5 @@ func TestThePlanOfWhatIsExpected(t *testing.T) {
 	k := stateIn(t, dir, "^Expected$", "true")
 	require.Equal(t, campaign.Expected, k.State, k.Says)
 	require.True(t, k.Refreshed)
-	require.Contains(t, k.Says, "100 runs with other latencies do not show")
+	require.Contains(t, k.Says, "its neighbors failed 0 of 100 now")
 }

@@ -2,8 +2,6 @@ package zootest
 
 import (
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -38,14 +36,6 @@ func rank(f campaign.Found) int {
 func repro(f campaign.Found) *campaign.Repro {
 	f.Tags = buildTags()
 	return f.Repro(thisPackage())
-}
-
-// keep writes the plan: it is what all else can be made of.
-func keep(f campaign.Found, plan string) error {
-	if err := os.MkdirAll(filepath.Dir(plan), 0o777); err != nil {
-		return err
-	}
-	return campaign.WriteFile(plan, repro(f).JSON())
 }
 
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.

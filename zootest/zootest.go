@@ -225,11 +225,11 @@ func (h *hunt) run() {
 	case interrupted.Load():
 		h.t.Fatal("zootest: nothing was run: interrupted")
 	case inlineFor(h.t.Name()) != nil:
-		h.runInline(inlineFor(h.t.Name()))
+		h.runInline(ctx, inlineFor(h.t.Name()))
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	case *planFlag != "":
-		h.runGiven(*planFlag)
+		h.runGiven(ctx, *planFlag)
 	case told != "":
 		h.tellKept(ctx, told)
 	case h.expected != "":
@@ -266,7 +266,7 @@ func (h *hunt) search(ctx context.Context) {
 	}
 	v := h.policy().Decide(summary.Results())
 	if len(found) > 0 {
-		h.fail(summary, found)
+		h.fail(ctx, summary, found)
 	}
 	switch {
 	case v.Has(verdict.Violation) && len(found) > 0: // the findings have said why

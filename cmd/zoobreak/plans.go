@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -29,14 +30,16 @@ func plansCommand() *cobra.Command {
 		Long: `Plans runs the plans in each folder DIR against the program or scenario file after "--". Without "--", it runs
 those that Go tests have saved under testdata/zoobreak of the given packages (default: .). It prints the state of each:
 
-  fails       it still fails; for a program, also a drifted plan if one near it fails
+  fails       it still fails, or one of its neighbors shows its failure
   expected    it shows what its test expects or accepts
-  fixed       its faults fire and the failure is gone, also with other timings: it is a regression test
-  drifted     its faults no longer do what they did, or a Go test fails only with other timings: it tests nothing
+  fixed       neither it nor its neighbors show the failure: it is a regression test
+  drifted     its faults no longer do what they did, and its neighbors cannot decide: it tests nothing
   unreadable  it is not a plan, or its test cannot run it
 
-"Fixed" is about that plan only. For a Go test, --refresh also searches its seeds for the same failure.`,
-		Example: `  zoobreak plans zoobreak-plans --add zoobreak-out/program-registered-once-9fe1
+Neighbors are plans near a saved one, which find its failure again after the code has changed. With the program
+after "--", --add measures how often they fail, so keep a plan before you fix its bug.
+For a Go test, --refresh also searches its seeds for the same failure.`,
+		Example: `  zoobreak plans zoobreak-plans --add zoobreak-out/program-registered-once-9fe1 -- python3 worker.py
   zoobreak plans zoobreak-plans -- python3 worker.py
   zoobreak plans ./...`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -49,10 +52,11 @@ those that Go tests have saved under testdata/zoobreak of the given packages (de
 			if err := needsItsProgram(args); err != nil {
 				return err
 			}
-			return plans(c, args, f.refresh)
+			return plans(c, args, f)
 		},
 	}
 	c.Flags().BoolVar(&f.refresh, "refresh", false, "search for the failure that a plan no longer shows, and replace the plan if it is found")
+	addNoNeighbors(c, &f.noNeighbors)
 	c.Flags().StringArrayVar(&f.add, "add", nil, "first keep the plan of this `finding`, a directory or a zb1: line, in DIR; repeatable")
 	c.Flags().StringVar(&f.out, "out", defaultOut, "with a program: `directory` for the reports of plans that fail")
 	c.Flags().StringVar(&f.junit, "junit", "", "with a program: write a JUnit report to this `file`")
@@ -78,7 +82,7 @@ type keptLine struct {
 	planFailure
 }
 
-func plans(c *cobra.Command, args []string, refresh bool) error {
+func plans(c *cobra.Command, args []string, f plansFlags) error {
 	if len(args) == 0 {
 		args = []string{"."}
 	}
@@ -86,9 +90,15 @@ func plans(c *cobra.Command, args []string, refresh bool) error {
 	if err != nil {
 		return err
 	}
+	env, stop := progress.Relay(os.Stderr)
+	defer stop()
+	if f.noNeighbors {
+		env = append(env, noNeighborsEnv+"=true")
+	}
 	var all []keptLine
 	for _, d := range dirs {
-		lines, err := d.ask(refresh, c.ErrOrStderr())
+		d.env = env
+		lines, err := d.ask(f.refresh, c.ErrOrStderr())
 		if err != nil {
 			return err
 		}
@@ -111,6 +121,7 @@ type keeper struct {
 	dir, path string
 	files     []string // below dir
 	tags      []string // with which the tests of these plans are built
+	env       []string // more variables for those tests
 }
 
 func withPlans(patterns []string) (all []keeper, err error) {
@@ -175,7 +186,7 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	if err != nil {
 		return nil, err
 	}
-	test.Env = append(test.Environ(), campaign.PlansEnv+"="+file)
+	test.Env = slices.Concat(test.Environ(), k.env, []string{campaign.PlansEnv + "=" + file})
 	if refresh {
 		test.Env = append(test.Env, campaign.RefreshEnv+"=true")
 	}

@@ -2,7 +2,7 @@ package main
 
 import (
 	"bytes"
-	"context"
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -13,6 +13,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
@@ -26,12 +28,15 @@ const defaultPlans, plansEnv = "zoobreak-plans", "ZOOBREAK_PLANS_DIR"
 
 // plansFlags are the flags of plans, and what follows "--".
 type plansFlags struct {
-	refresh    bool
-	add        []string
-	out, junit string
+	refresh     bool
+	noNeighbors bool
+	add         []string
+	out, junit  string
 
 	program programFlags
 	words   []string // the program, or its scenario file; nil for the plans of Go tests
+
+	added []string // the files of --add
 
 	pool        *worker.Pool // see poolFor
 	poolClients int
@@ -97,29 +102,20 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 		if err != nil {
 			return usage("--add: %v", err)
 		}
-		file, err := keepPlan(folders[0], r)
+		if err := ownfiles.MakeDir(folders[0], ownfiles.Shared); err != nil {
+			return usage("--add: %v", err)
+		}
+		file, _, err := private.Of(r).Keep(r, filepath.Join(folders[0], r.FileName()))
 		if err != nil {
 			return usage("--add: %v", err)
 		}
+		f.added = append(f.added, file)
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: kept %s\n", file)
+		if f.words == nil && ofProgram(r) && !r.Neighbors.Measured() {
+			fmt.Fprintln(c.ErrOrStderr(), `zoobreak: note: to measure its neighbors, repeat this before the fix, with the program after "--"`)
+		}
 	}
 	return nil
-}
-
-// keepPlan writes a plan into a folder. It never replaces another plan, which may be for another bug with the same signature.
-func keepPlan(folder string, r *campaign.Repro) (file string, err error) {
-	if err := ownfiles.MakeDir(folder, ownfiles.Shared); err != nil {
-		return "", err
-	}
-	first := filepath.Join(folder, r.FileName())
-	file = first
-	for n := 2; exists(file); n++ {
-		if old, err := campaign.LoadRepro(file); err == nil && bytes.Equal(old.Plan.JSON(), r.Plan.JSON()) {
-			break
-		}
-		file = fmt.Sprintf("%s-%d.json", first[:len(first)-len(".json")], n)
-	}
-	return file, campaign.WriteFile(file, r.JSON())
 }
 
 // scenarioFor returns the scenario of what follows "--". That of a program has as many clients as a plan needs.
@@ -157,15 +153,49 @@ func (f *plansFlags) runPlan(c *cobra.Command, file string) (keptLine, error) {
 	if err != nil {
 		return l, err
 	}
-	x, err := r.Classify(context.Background(), pool, rules)
+	o, done := neighborOptions(s, file, neighbors.Always, f.noNeighbors)
+	defer done()
+	o.Accepted = rules
+	x, err := private.Of(r).Check(c.Context(), r, pool, worker.Request{HistoryOfFailure: true}, o)
 	if err != nil {
 		return l, internal(err)
 	}
-	if l.State, l.Says = x.State, x.Says; x.State == campaign.Fails {
-		l.Drifted = x.Plan != r.Plan
-		err = f.saveFailure(&l, s, x, pool)
+	l.State, l.Says, l.Neighbors = x.State, x.Says, x.Evidence
+	if x.State != campaign.Fails {
+		return l, nil
 	}
-	return l, internal(err)
+	l.Drifted = x.Plan != r.Plan
+	found := campaign.Seen(s, x.Plan, x.Outcome, x.Finding)
+	if err := f.saveFailure(&l, found, pool); err != nil {
+		return l, internal(err)
+	}
+	return l, internal(f.update(c, &l, r, found, o))
+}
+
+// update rewrites the file of a failing plan, if the user has asked for that. With --refresh, a neighbor that fails takes the
+// place of a plan that passes. Both --refresh and --add measure the neighbors of a plan that has no rate.
+func (f *plansFlags) update(c *cobra.Command, l *keptLine, r *campaign.Repro, found campaign.Found, o neighbors.Options) error {
+	isFinding := filepath.Base(campaign.PlanPath(l.File)) == campaign.PlanFile
+	if isFinding || !f.refresh && !slices.Contains(f.added, l.File) {
+		return nil
+	}
+	l.Refreshed = f.refresh && l.Drifted
+	if l.Refreshed {
+		original := cmp.Or(r.Neighbors.Unshrunk(), found.Plan)
+		r = found.Repro("")
+		r.Neighbors = &neighbors.Stored{Original: original}
+	}
+	_, shown := found.Outcome.Find(r.Signature)
+	if !shown || r.Neighbors.Measured() || f.noNeighbors {
+		return nil
+	}
+	if err := private.Of(r).Measure(c.Context(), r, f.pool, o); err != nil {
+		return err
+	}
+	if r.Neighbors.Measured() {
+		l.Says += "; " + r.Neighbors.String()
+	}
+	return campaign.WriteFile(l.File, r.JSON())
 }
 
 // poolFor returns a pool that keeps its snapshots from plan to plan. A worker inherits the scenario as it is when it starts, so a
@@ -203,9 +233,8 @@ func (f *plansFlags) open(file string) (*campaign.Repro, *scenarios.Scenario, er
 	return r, s, err
 }
 
-// saveFailure saves the finding of a plan with its reports. With --refresh, a plan near a drifted one takes its place.
-func (f *plansFlags) saveFailure(l *keptLine, s *scenarios.Scenario, x campaign.Classified, pool *worker.Pool) (err error) {
-	found := campaign.Seen(s, x.Plan, x.Outcome, x.Finding)
+// saveFailure saves the finding of a plan with its reports.
+func (f *plansFlags) saveFailure(l *keptLine, found campaign.Found, pool *worker.Pool) (err error) {
 	found.Variants = 1
 	found.FindCause(pool)
 	name := filepath.Base(l.File)
@@ -222,10 +251,8 @@ func (f *plansFlags) saveFailure(l *keptLine, s *scenarios.Scenario, x campaign.
 	if err := reports.Text(&text, shown); err != nil {
 		return err
 	}
-	l.Rule, l.Signature, l.Command, l.Report, l.shown = x.Finding.Rule, x.Finding.Signature, shown.Command, text.String(), &shown
-	if l.Refreshed = f.refresh && l.Drifted && campaign.PlanPath(l.File) == l.File && name != campaign.PlanFile; l.Refreshed {
-		return campaign.WriteFile(l.File, found.Repro("").JSON())
-	}
+	l.Rule, l.Signature = found.Finding.Rule, found.Finding.Signature
+	l.Command, l.Report, l.shown = shown.Command, text.String(), &shown
 	return nil
 }
 

@@ -29,6 +29,8 @@ type replayFlags struct {
 	out   string
 	at    string
 	wait  bool
+
+	noNeighbors bool
 }
 
 func replayCommand() *cobra.Command {
@@ -38,8 +40,8 @@ func replayCommand() *cobra.Command {
 		Long: `Replay runs a saved plan in a new process and says whether its failure occurs again. The plan is a file,
 a finding's directory, or a zb1: line from a log. For the plan of a go test, run it in that test's module.
 For the plan of a program, give the program or its scenario file after "--": no stored command is ever executed.
-If a change of the program has made the plan's faults harmless, the plan has drifted: replay then tries plans near
-it, and exits with 2 unless one of them shows the failure.
+If the plan passes, replay runs its neighbors: plans near it, which find its failure again after the code has changed.
+It exits with 1 if one of them shows the failure, and with 2 if neither the plan nor its neighbors test anything.
 
 --at stops a run of real processes at a virtual time, or before a step of the finding's timeline. It saves the stacks,
 the output and the changed files of each host under --out (default: zoobreak-out), and exits with 0.`,
@@ -50,6 +52,7 @@ the output and the changed files of each host under --out (default: zoobreak-out
 	c.Flags().StringVar(&f.out, "out", "", "save the finding and its HTML report under this `directory`")
 	c.Flags().StringVar(&f.at, "at", "", "stop real processes at this `time`, such as 12.5s, or before the step with this number")
 	c.Flags().BoolVar(&f.wait, "wait", false, "with --at: print the real process ids, and hold still for a debugger until Ctrl-C")
+	addNoNeighbors(c, &f.noNeighbors)
 	c.MarkFlagsMutuallyExclusive("until", "out")
 	c.MarkFlagsMutuallyExclusive("at", "until")
 	c.MarkFlagsMutuallyExclusive("at", "trace")
@@ -127,7 +130,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 		flags.out = cmp.Or(flags.out, defaultOut)
 		return s.replayAt(c, path, flags)
 	}
-	x, err := s.replay(c, worker.Request{History: true, Trace: flags.trace || flags.out != "", Until: flags.until})
+	x, evidence, err := s.replayWithNeighbors(c, path, flags)
 	if err != nil {
 		return err
 	}
@@ -140,7 +143,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 	if flags.until == 0 {
 		warnOfLateOps(c, s.plan, o)
 	}
-	if err := s.show(c, path, o, flags.out); err != nil {
+	if err := cmp.Or(s.show(c, path, o, flags.out), printEvidence(c, x, evidence)); err != nil {
 		return internal(err)
 	}
 	if r := s.record; r != nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!onApache() || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {
@@ -149,6 +152,9 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 		}
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: this replay has digest %s and the saved run had %s: %s\n",
 			o.Digest, r.Digest, whatChanged(r.Inputs, o))
+	}
+	if x.State == campaign.Fixed { // its own run may be vacuous
+		return nil
 	}
 	return exitWithRun(o)
 }
@@ -170,11 +176,16 @@ func (s *saved) replay(c *cobra.Command, options worker.Request) (campaign.Repla
 	if err != nil {
 		return x, internal(err)
 	}
+	s.adopt(c, x)
+	return x, nil
+}
+
+// adopt makes the plan of a replay the one that is shown, and prints its note.
+func (s *saved) adopt(c *cobra.Command, x campaign.Replayed) {
 	if x.Note != "" {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s\n", x.Note)
 	}
 	s.plan = x.Plan
-	return x, nil
 }
 
 // warnOfLateOps names the first operation that the run did not get to. That is no reason to refuse a plan: operations may begin

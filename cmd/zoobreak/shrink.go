@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"runtime"
@@ -51,6 +52,9 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 	f, err := s.shrink(c, t)
 	if err != nil {
 		return err
+	}
+	if r, err := campaign.ReproOf(path); err == nil { // neighbors need the load of the plan that first failed
+		f.Original = cmp.Or(r.Neighbors.Unshrunk(), f.Original)
 	}
 	if err = shown.finding(f); err == nil && flags.test != "" {
 		err = s.writeTest(f, flags.test)

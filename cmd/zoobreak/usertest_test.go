@@ -204,7 +204,7 @@ func states(t *testing.T, dir, plan string) {
 
 	idle := regexp.MustCompile(`"clients": 2,`).ReplaceAll(good, []byte(`"clients": 2, "idle": [1],`))
 	write(t, plan, strings.Replace(string(idle), `"tier":`, `"fired": ["kill server 1"], "tier":`, 1))
-	ask(2, `^drifted .*this no longer happens: kill server 1`)
+	ask(2, `^drifted .*the fault "kill server 1" no longer fires`)
 	ask(1, `^fails .*refreshed: ME-effect.*\n1 plan: 1 fail, `, "--refresh")
 	ask(1, `^fails`)
 

@@ -1,11 +1,8 @@
 package campaign
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -16,21 +13,38 @@ import (
 // A saved plan passes once its bug is fixed. It also passes once a change of the program, such as a longer timeout, has
 // made its faults harmless: it has drifted, and tests nothing.
 
-// nearbyPlans is the most timing variants that are tried for a plan that has drifted.
-const nearbyPlans = 12
-
-// drift says what the plan did when it was saved, and did not do in a replay.
-func (r *Record) drift(replay *outcome.Outcome) (lost []string) {
-	fired := Fired(replay)
-	for _, clause := range r.fired {
-		if !slices.Contains(fired, clause) {
-			lost = append(lost, fmt.Sprintf("the fault %q no longer fires", clause))
-		}
+// lost says what the plan did when it was saved, and did not do in a replay.
+func (g *regression) lost(replay *outcome.Outcome) (lost []string) {
+	var saved Repro
+	if g.record != nil {
+		saved.Signature, saved.Fired = g.record.Finding.Signature, g.record.fired
 	}
-	if precondition := card.Threat(r.Finding.Rule); r.reached && !reached(replay, precondition) {
-		lost = append(lost, fmt.Sprintf("it no longer reaches the precondition of %s (%s)", r.Finding.Rule, correct.Precondition(precondition)))
+	for _, clause := range saved.Missing(replay) {
+		lost = append(lost, fmt.Sprintf("the fault %q no longer fires", clause))
+	}
+	if g.missesPrecondition(replay) {
+		rule := g.record.Finding.Rule
+		lost = append(lost, fmt.Sprintf("it no longer reaches the precondition of %s (%s)", rule, correct.Precondition(card.Threat(rule))))
 	}
 	return lost
+}
+
+// hasDrifted reports whether real processes no longer do what they are known to have done under this very plan.
+func (g *regression) hasDrifted(replay *outcome.Outcome, lost []string) bool {
+	return len(lost) > 0 && replay.Calls > 0 && g.record != nil && !g.edited
+}
+
+func (g *regression) missesPrecondition(o *outcome.Outcome) bool {
+	return g.record != nil && !g.edited && g.record.reached && !reached(o, card.Threat(g.record.Finding.Rule))
+}
+
+func unfiredIn(o *outcome.Outcome) (clauses []string) {
+	for _, f := range o.Faults {
+		if f.Fired == 0 {
+			clauses = append(clauses, f.Clause)
+		}
+	}
+	return clauses
 }
 
 func reached(o *outcome.Outcome, precondition string) bool {
@@ -51,40 +65,18 @@ func rescaled(p *scenarios.Plan) *scenarios.Plan {
 	return &q
 }
 
-// checkDrift takes a replay of real processes that has found nothing. If the plan has drifted, the result is a plan near it
-// that shows the finding, or else undecided. Record may be nil.
-func (x Replayed) checkDrift(ctx context.Context, record *Record, run func(*scenarios.Plan) (*outcome.Outcome, error)) (Replayed, error) {
-	var lost []string
-	shows := func(o *outcome.Outcome) bool { return len(o.Findings()) > 0 }
-	if record != nil {
-		lost = record.drift(x.Outcome)
-		shows = func(o *outcome.Outcome) bool {
-			_, shown := o.Find(record.Finding.Signature)
-			return shown
-		}
-	}
-	var nearby []*scenarios.Plan
+// tryRescaled takes a replay of real processes. If that has found nothing, and the rescaled plan fails, it returns this one.
+func (g *regression) tryRescaled(x Replayed) (Replayed, error) {
+	p := rescaled(g.plan)
+	passes := x.Outcome.Verdict == outcome.Pass || x.Outcome.Verdict == outcome.Vacuous
 	// Half of a cluster's plans are drawn without scaled faults, so one of unknown origin may be meant as it is.
-	if p := rescaled(x.Plan); p != nil && (record != nil || !p.GuestServers) {
-		nearby = append(nearby, p)
+	if p == nil || !passes || g.record == nil && p.GuestServers {
+		return x, nil
 	}
-	for base, i := append(nearby, x.Plan)[0], uint64(1); len(lost) > 0 && i <= nearbyPlans; i++ {
-		nearby = append(nearby, redrawn(base, 0, i))
+	out, err := g.show(g.runExact, p)
+	if err != nil || !g.showsFailure(out) {
+		return x, err
 	}
-	for _, p := range nearby {
-		out, err := run(p)
-		if err != nil || ctx.Err() != nil {
-			return x, cmp.Or(err, ctx.Err())
-		}
-		if shows(out) {
-			why := cmp.Or(strings.Join(lost, "; "), "its faults do not follow the program's session timeout")
-			return Replayed{Plan: p, Outcome: out, Note: "the plan has drifted: " + why + "; a plan near it fails, and is shown instead"}, nil
-		}
-	}
-	if len(lost) > 0 {
-		x.Outcome.Verdict = outcome.Unknown
-		x.Outcome.Reason = fmt.Sprintf("the plan has drifted, and tests nothing: %s; %d plans near it do not show the finding either, so hunt again",
-			strings.Join(lost, "; "), len(nearby))
-	}
-	return x, nil
+	const note = "the plan has drifted: its faults do not follow the program's session timeout; a plan near it fails, and is shown instead"
+	return Replayed{Plan: p, Outcome: out, Note: note}, nil
 }

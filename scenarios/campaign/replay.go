@@ -7,13 +7,14 @@ import (
 	"runtime"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // Replayed is the result of replaying a saved plan.
 type Replayed struct {
-	Plan    *scenarios.Plan // the saved plan, or the timing variant of it that shows the finding
+	Plan    *scenarios.Plan // the saved plan, or the neighbor that shows the finding
 	Outcome *outcome.Outcome
 	// Note is set if the finding was judged by its signature alone, and says why. The saved digest does not apply then.
 	Note string
@@ -26,7 +27,10 @@ type Replayed struct {
 //
 // A plan of real processes whose faults no longer do what they did is never a pass.
 func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *Record, options worker.Request) (Replayed, error) {
-	return replayWith(ctx, pool, pool.RunFresh, p, record, options)
+	options.Fresh = true
+	g := newRegression(p, record, nil, neighbors.Options{When: neighbors.IfDrifted, Effort: neighbors.OfShortTest})
+	c, err := g.on(pool, options).check(ctx)
+	return c.Replayed, err
 }
 
 // fromSnapshots returns a function that runs plans with a root from its snapshot. A run that does not pass is repeated in a
@@ -46,43 +50,28 @@ func fromSnapshots(pool *worker.Pool) runFunc {
 	}
 }
 
-func replayWith(ctx context.Context, pool *worker.Pool, runRequest runFunc, p *scenarios.Plan, record *Record, options worker.Request) (Replayed, error) {
-	run := func(p *scenarios.Plan) (*outcome.Outcome, error) {
-		options.Scenario, options.Plan = cmp.Or(options.Scenario, p.Scenario), p.JSON()
-		return runRequest(options)
+// allowForOtherBuild takes the replay of a plan that another build may have saved, and notes how that differs. If only a
+// variant of the plan shows the finding in this build, it returns that.
+func (g *regression) allowForOtherBuild(ctx context.Context, x Replayed) (Replayed, error) {
+	if g.record != nil && g.record.otherOrigin(x.Outcome) != "" {
+		x.Note = g.record.otherOrigin(x.Outcome) + ", so its signature is compared, not its digest"
 	}
-	out, err := run(p)
-	if err == nil && out.Setup != nil {
-		err = out.Setup
-	}
-	x := Replayed{Plan: p, Outcome: out}
-	if err != nil || options.Until != 0 || record != nil && record.Edited(p) {
-		return x, err
-	}
-	if out.Calls > 0 && (out.Verdict == outcome.Pass || out.Verdict == outcome.Vacuous) {
-		if x, err = x.checkDrift(ctx, record, run); err != nil || x.Plan != p {
-			return x, err
-		}
-	}
-	if record == nil {
+	switch _, shown := g.own(x.Outcome); {
+	case shown || g.When == neighbors.Never:
+		return x, nil
+	case x.Outcome.Calls > 0: // real processes run by the rules of their plan's engine
+		return g.tryRescaled(x)
+	case x.Note == "" || g.stored.Measured() && g.When >= neighbors.IfSaved: // the measured family does better
 		return x, nil
 	}
-	origin := record.otherOrigin(out)
-	if origin == "" {
-		return x, nil
-	}
-	x.Note = origin + ", so its signature is compared, not its digest"
-	if _, shown := out.Find(record.Finding.Signature); shown {
-		return x, nil
-	}
-	variant, runs, err := (&Repro{Plan: p, Signature: record.Finding.Signature}).Recurs(ctx, pool)
+	variant, runs, err := recurs(ctx, g.runMany, g.plan, g.record.Finding.Signature)
 	if variant == nil {
 		x.Note += fmt.Sprintf("; neither the plan nor %d timing variants show it", runs)
 		return x, err
 	}
 	x.Note += fmt.Sprintf("; the plan itself does not show it, but timing variant %d does", runs)
 	x.Plan = variant
-	x.Outcome, err = run(variant)
+	x.Outcome, err = g.show(g.runExact, variant)
 	return x, err
 }
 

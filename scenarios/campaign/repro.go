@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -40,7 +41,10 @@ type Repro struct {
 	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of Record, packed
 
 	Plan *scenarios.Plan `json:"plan"`
+	// Neighbors helps to find the failure again after the code has changed. Only a plan that was kept has it.
+	Neighbors *neighbors.Stored `json:"neighbors,omitempty"`
 
+	reproPrivate
 	beside *Record // what the directory of a finding says of its plan, if that is where the plan is
 }
 
@@ -145,6 +149,9 @@ func parseRepro(b []byte) (*Repro, error) {
 	r := &Repro{}
 	if err := (&jsonplace.Decoder{IgnoreCase: true}).Decode(b, r); err != nil {
 		return nil, err
+	}
+	if err := r.Neighbors.Validate(); err != nil {
+		return nil, fmt.Errorf("line %d: neighbors.%w", jsonplace.At(b, "neighbors", err).Line, err)
 	}
 	r.Plan = p
 	return r, nil

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -20,9 +21,9 @@ type State string
 
 // The states.
 const (
-	Fails      State = "fails"      // it still shows something
+	Fails      State = "fails"      // it, or one of its neighbors, still shows something
 	Expected   State = "expected"   // it still shows what it showed, and its test expects or accepts that
-	Fixed      State = "fixed"      // its faults take place, and what it showed is not found again: a regression test
+	Fixed      State = "fixed"      // neither it nor its neighbors show what it showed: a regression test
 	Drifted    State = "drifted"    // it no longer provokes what it did: it tests nothing
 	Unreadable State = "unreadable" // it is no plan, or one that its scenario cannot run
 )
@@ -47,14 +48,18 @@ const redraws = 100
 // little: any call that a program gains or loses moves all that follows, mended or not. Nor does the shape of its run tell, which a
 // mend changes as well.
 func (r *Repro) Recurs(ctx context.Context, pool *worker.Pool) (variant *scenarios.Plan, runs int, err error) {
+	return recurs(ctx, pool.Run, r.Plan, r.Signature)
+}
+
+func recurs(ctx context.Context, run runFunc, saved *scenarios.Plan, signature string) (variant *scenarios.Plan, runs int, err error) {
 	for runs < redraws && ctx.Err() == nil {
 		runs++
-		p := redrawn(r.Plan, 0, uint64(runs))
-		out, err := pool.Run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
+		p := redrawn(saved, 0, uint64(runs))
+		out, err := run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
 		if err != nil {
 			return nil, runs, fmt.Errorf("with other latencies: %w", err)
 		}
-		if _, found := out.Find(r.Signature); found {
+		if _, found := out.Find(signature); found {
 			return p, runs, nil
 		}
 	}
@@ -98,6 +103,8 @@ type Kept struct {
 	Says  string `json:"says"` // what is broken, what is missing, or what is wrong with the file
 	// Refreshed says that another plan, which shows the same, has taken its place: State is that of the new one.
 	Refreshed bool `json:"refreshed,omitempty"`
+	// Neighbors is what the plan's neighbors have shown, if any were run.
+	Neighbors *neighbors.Evidence `json:"neighbors,omitempty"`
 }
 
 // AppendKept adds a line to a file.

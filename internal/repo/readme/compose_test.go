@@ -34,5 +34,5 @@ func TestFromAComposeFileToAFinding(t *testing.T) {
 	x.write("compose.yaml", strings.Replace(x.blocks[0], "everysec", "always", 1))
 	out, code := x.sh(x.commands[2])
 	require.Contains(t, out, "not reproduced")
-	require.True(t, code == 0 || code == 2 && strings.Contains(out, "has drifted"), out)
+	require.Zero(t, code, out)
 }

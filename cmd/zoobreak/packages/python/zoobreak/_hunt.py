@@ -51,6 +51,7 @@ class Line(TypedDict, total=False):
     file: str  # of a plan
     state: str
     says: str
+    drifted: bool  # it is a neighbor that fails
     report: str
     dir: str  # of a finding
     seed: str  # of a finding or a run
@@ -105,7 +106,7 @@ class Hunt:
         lines, problem = self._run("plans", self.plans)
         plans = [line for line in lines if line["type"] == "plan"]
         if problem is None:
-            return f"saved plans passed: {len(plans)}"
+            return "\n".join([f"saved plans passed: {len(plans)}", *(f"{p['file']}: {p['says']}" for p in plans)])
         reports = [self._describe_plan(p) for p in plans if p["state"] not in ("fixed", "expected")]
         raise Failure(_paragraphs(*reports, problem))
 
@@ -126,7 +127,8 @@ class Hunt:
 
     def _describe_plan(self, plan: Line) -> str:
         if plan["state"] == "fails":
-            return f"the saved plan {plan['file']} fails\n{plan['report']}"
+            how = f": {plan['says']}" if plan.get("drifted") else ""
+            return f"the saved plan {plan['file']} fails{how}\n{plan['report']}"
         return f"the saved plan {plan['file']} is {plan['state']}, so it tests nothing: {plan['says']}\nReplace it or remove it."
 
     def _describe_finding(self, finding: Line) -> str:

@@ -1,0 +1,75 @@
+package main
+
+import (
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// noNeighborsEnv is --no-neighbors for Go tests.
+const noNeighborsEnv = "ZOOBREAK_NO_NEIGHBORS"
+
+func addNoNeighbors(c *cobra.Command, off *bool) {
+	c.Flags().BoolVar(off, "no-neighbors", false, "run only the exact plan, and no plans near it")
+}
+
+// neighborOptions returns the options for one saved plan. They show progress until done is called.
+func neighborOptions(s *scenarios.Scenario, path string, when neighbors.When, off bool) (o neighbors.Options, done func()) {
+	if off {
+		when = neighbors.Never
+	}
+	name := filepath.Base(path)
+	if campaign.IsLine(path) {
+		name = s.Name
+	}
+	status := newStatusLine()
+	show := func(p neighbors.Progress) {
+		status.show(time.Now(), func(time.Duration) string { return printable.Sprintf("%s: %s", name, p.String()) })
+	}
+	return neighbors.Options{Scenario: s, When: when, Effort: neighbors.OfCommand, Progress: show}, status.clear
+}
+
+// replayWithNeighbors runs the plan in a new process, and if it passes its neighbors. One that fails becomes the plan.
+func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayFlags) (campaign.Classified, *neighbors.Evidence, error) {
+	r, err := campaign.ReproOf(path)
+	if err != nil {
+		return campaign.Classified{}, nil, usage("%v", err)
+	}
+	o, done := neighborOptions(s.scenario, path, neighbors.IfSaved, flags.noNeighbors)
+	q := worker.Request{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
+	x, err := private.Of(r).Check(c.Context(), r, s.pool, q, o)
+	done()
+	if err != nil {
+		return x.Classified, nil, internal(err)
+	}
+	s.adopt(c, x.Replayed)
+	return x.Classified, x.Evidence, nil
+}
+
+// neighborsLine is the JSON line that follows the run of a replay whose neighbors were run.
+type neighborsLine struct {
+	Type  string         `json:"type"`
+	State campaign.State `json:"state"`
+	Says  string         `json:"says"`
+	*neighbors.Evidence
+}
+
+// printEvidence ends the output of a replay. If a neighbor fails, a note has said so already.
+func printEvidence(c *cobra.Command, x campaign.Classified, e *neighbors.Evidence) (err error) {
+	switch {
+	case e == nil:
+	case asJSON(c):
+		err = printJSON(c, neighborsLine{"neighbors", x.State, x.Says, e})
+	case !e.Recurs():
+		_, err = printable.Fprintf(c.OutOrStdout(), "%s: %s\n", x.State, x.Says)
+	}
+	return err
+}

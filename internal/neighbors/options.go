@@ -1,0 +1,23 @@
+package neighbors
+
+import "github.com/zoobreak/zoobreak/scenarios"
+
+// When says which passing plans get neighbors. Each value includes those before it.
+type When int
+
+// The values of When.
+const (
+	Never     When = iota // only the exact plan runs
+	IfDrifted             // a plan of real processes whose faults no longer do what they did
+	IfSaved               // a plan that says what it showed, and has not been edited since
+	Always                // any plan: it is a regression test
+)
+
+// Options are what a command or a test chooses when it keeps a plan, or runs a saved one.
+type Options struct {
+	Scenario *scenarios.Scenario // may be nil
+	Accepted []string            // patterns of the findings that fail nothing
+	When     When
+	Effort   Effort
+	Progress func(Progress) // may be nil
+}

@@ -1,0 +1,53 @@
+package campaign
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// Measure adds the rate of its neighbors to a plan that still fails. It leaves out failures whose runs wait for a watchdog.
+func (reproMethods) Measure(ctx context.Context, r *Repro, pool *worker.Pool, o neighbors.Options) error {
+	g := newRegression(r.Plan, r.record(), r.Neighbors, o).on(pool, worker.Request{})
+	if g.record == nil || g.edited || needsWatchdog(g.record.Finding) {
+		return nil
+	}
+	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
+		trial, _, err := g.try(ctx, p, false)
+		return trial, err
+	}
+	measured, err := g.neighbors(nil).Measure(neighbors.Runner{Run: run, Progress: o.Progress})
+	if err == nil {
+		r.Neighbors = measured
+	}
+	return err
+}
+
+// Keep saves the plan under a name, or beside it if that is taken, and returns its file. It never replaces a file: one with the
+// same signature may be the regression test of another bug. If the plan is there already, it writes nothing.
+func (reproMethods) Keep(r *Repro, name string) (file string, isNew bool, err error) {
+	file = name
+	for n := 2; exists(file); n++ {
+		old, err := LoadRepro(file)
+		if err == nil && old.Signature == r.Signature && bytes.Equal(old.Plan.Compact(), r.Plan.Compact()) {
+			return file, false, nil
+		}
+		file = fmt.Sprintf("%s-%d.json", strings.TrimSuffix(name, ".json"), n)
+	}
+	return file, true, WriteFile(file, r.JSON())
+}
+
+// originalIn returns the unshrunk plan of a finding's directory, or nil. The shrunk plan runs without it.
+func originalIn(dir string) *neighbors.Stored {
+	original, err := LoadRepro(filepath.Join(dir, OriginalFile))
+	if err != nil {
+		return nil
+	}
+	return &neighbors.Stored{Original: original.Plan}
+}

@@ -1,0 +1,154 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// regression is a saved plan as a test. The commands and zootest all get its state from check.
+type regression struct {
+	neighbors.Options
+	plan   *scenarios.Plan
+	record *Record           // nil if the plan does not say what it showed
+	stored *neighbors.Stored // may be nil
+	edited bool              // since it was saved
+
+	request           worker.Request // says what to keep of a run that is shown
+	runExact, runMany runFunc        // runMany may reuse a process
+	runFresh          runFunc
+}
+
+// checked is Classified, with what the state rests on.
+type checked struct {
+	Classified
+	Exact    *outcome.Outcome    // the run of the saved plan itself
+	Evidence *neighbors.Evidence // nil if no neighbor has run
+}
+
+// Check runs the plan, and if that passes its neighbors. Unless the request is Fresh, the plan may start from a snapshot.
+func (reproMethods) Check(ctx context.Context, r *Repro, pool *worker.Pool, q worker.Request, o neighbors.Options) (checked, error) {
+	return newRegression(r.Plan, r.record(), r.Neighbors, o).on(pool, q).check(ctx)
+}
+
+func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, o neighbors.Options) *regression {
+	asSaved := *p
+	if stored.Unshrunk() != nil { // renaming its test is no edit
+		asSaved.Scenario = stored.Original.Scenario
+	}
+	g := &regression{Options: o, plan: p, record: record, edited: record != nil && record.Edited(p) && record.Edited(&asSaved)}
+	if !g.edited { // otherwise the rate and the original are those of another plan
+		g.stored = stored
+	}
+	return g
+}
+
+func (g *regression) on(pool *worker.Pool, q worker.Request) *regression {
+	q.Scenario = cmp.Or(q.Scenario, g.plan.Scenario)
+	g.request, g.runExact, g.runMany, g.runFresh = q, pool.RunFresh, pool.Run, pool.RunFresh
+	if g.plan.Root != nil && !q.Fresh {
+		g.runExact = fromSnapshots(pool)
+	}
+	return g
+}
+
+// show runs a plan, and keeps of it what the caller has asked for.
+func (g *regression) show(run runFunc, p *scenarios.Plan) (*outcome.Outcome, error) {
+	q := g.request
+	q.Plan = p.JSON()
+	return run(q)
+}
+
+func (g *regression) check(ctx context.Context) (c checked, err error) {
+	c.Exact, err = g.show(g.runExact, g.plan)
+	c.Plan, c.Outcome = g.plan, c.Exact
+	if err == nil && c.Exact.Setup != nil {
+		err = c.Exact.Setup
+	}
+	if err != nil || g.request.Until != 0 {
+		return c, err
+	}
+	if !g.edited {
+		c.Replayed, err = g.allowForOtherBuild(ctx, c.Replayed)
+	}
+	if err != nil || g.fails(&c.Classified) {
+		return c, err
+	}
+	lost := g.lost(c.Exact)
+	set, err := g.search(ctx, &c, lost)
+	if err != nil || g.fails(&c.Classified) {
+		return c, err
+	}
+	// A fault that no longer fires may hide the bug. Only with the original is enough known to try all that led to it.
+	standIn := c.Evidence != nil && c.Evidence.Decides() && (len(lost) == 0 || set.HasOriginal())
+	g.conclude(&c, lost, standIn)
+	return c, nil
+}
+
+// own returns the saved finding as a run shows it.
+func (g *regression) own(o *outcome.Outcome) (outcome.Finding, bool) {
+	if g.record == nil {
+		return outcome.Finding{}, false
+	}
+	return o.Find(g.record.Finding.Signature)
+}
+
+// fails reports whether the run has a finding that decides the state, and then sets that.
+func (g *regression) fails(c *Classified) bool {
+	own, shown := g.own(c.Outcome)
+	switch others := NotAccepted(c.Outcome, g.Accepted); {
+	case shown && !verdict.Accepts(g.Accepted, own) && own.Follows.Rule == "":
+		c.State, c.Finding = Fails, own
+	case len(others) > 0:
+		c.State, c.Finding = Fails, Telling(others)
+	case shown:
+		c.State, c.Finding = Expected, own
+	default:
+		return false
+	}
+	c.Says = c.Finding.Rule + ": " + c.Finding.Message
+	if c.Plan != g.plan {
+		c.Says += " (" + c.Note + ")"
+	}
+	return true
+}
+
+// conclude sets the state of a plan of which nothing has failed. If its own run tests nothing, its neighbors may stand in.
+func (g *regression) conclude(c *checked, lost []string, standIn bool) {
+	o := c.Exact
+	gap := strings.Join(lost, "; ")
+	if o.Verdict == outcome.Vacuous {
+		gap = cmp.Or(gap, "its run is vacuous ("+o.Reason+")")
+	}
+	switch {
+	case o.Verdict == outcome.Unknown:
+		c.State, c.Says = Drifted, "the run is undecided: "+whyUndecided(o)
+	case gap == "":
+		c.State, c.Says = Fixed, "it passes"
+	case standIn:
+		c.State, c.Says = Fixed, gap+", so its neighbors decide"
+	default:
+		c.State, c.Says = Drifted, gap
+	}
+	if c.Evidence != nil {
+		c.Says += "; " + c.Evidence.String()
+	} else if c.State == Fixed {
+		c.Says += "; no neighbor was run, so this shows little"
+	}
+	if c.State == Drifted && g.hasDrifted(o, lost) && o.Verdict != outcome.Unknown { // callers of Replay see only the run
+		o.Verdict, o.Reason = outcome.Unknown, "the plan has drifted, and tests nothing: "+c.Says
+	}
+}
+
+func whyUndecided(o *outcome.Outcome) string {
+	if limit, ok := o.Undecided(); ok {
+		return limit.Error()
+	}
+	return o.Reason
+}

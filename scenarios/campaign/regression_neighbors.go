@@ -1,0 +1,113 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+func (g *regression) wantsNeighbors(exact *outcome.Outcome, lost []string) bool {
+	switch {
+	case exact.Verdict == outcome.Unknown: // they would meet the same limit
+		return false
+	case g.hasDrifted(exact, lost):
+		return g.When >= neighbors.IfDrifted
+	case g.record != nil && !g.edited:
+		return g.When >= neighbors.IfSaved
+	}
+	return g.When == neighbors.Always
+}
+
+// search runs the neighbors of a passing plan, if it gets any, and returns them. One that fails takes the plan's place in c.
+func (g *regression) search(ctx context.Context, c *checked, lost []string) (set *neighbors.Set, err error) {
+	if !g.wantsNeighbors(c.Exact, lost) {
+		return nil, nil
+	}
+	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
+		trial, out, err := g.try(ctx, p, true)
+		if err != nil || trial.Result != neighbors.Failed {
+			return trial, err
+		}
+		out, err = g.confirm(p, out)
+		if err != nil {
+			return trial, err
+		}
+		trial.Result = g.resultOf(out)
+		if trial.Result == neighbors.Failed {
+			c.Plan, c.Outcome = p, out
+		}
+		return trial, nil
+	}
+	set = g.neighbors(unfiredIn(c.Exact))
+	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress}, g.Effort)
+	if err == nil && c.Evidence.Recurs() {
+		c.Note = "the plan has drifted: it passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
+	}
+	return set, err
+}
+
+func (g *regression) neighbors(unfired []string) *neighbors.Set {
+	set := neighbors.Of(g.Scenario, g.plan, g.stored, unfired)
+	if g.record != nil && !g.edited {
+		set.RedrawLoad()
+	}
+	return set
+}
+
+// try runs a neighbor on any worker. There is no outcome if the scenario refuses it.
+func (g *regression) try(ctx context.Context, p *scenarios.Plan, withHistory bool) (neighbors.Trial, *outcome.Outcome, error) {
+	out, err := g.runMany(worker.Request{Scenario: g.request.Scenario, Plan: p.Compact(), HistoryOfFailure: withHistory})
+	if errors.As(err, new(*worker.RefusedError)) {
+		return neighbors.Trial{}, nil, nil
+	}
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return neighbors.Trial{}, nil, err
+	}
+	trial := neighbors.Trial{Result: g.resultOf(out), Cost: neighbors.CostOf(out)}
+	if slices.ContainsFunc(out.Findings(), needsWatchdog) {
+		trial.Cost += neighbors.HangCost
+	}
+	return trial, out, nil
+}
+
+// needsWatchdog reports whether a run with the finding lasts until a watchdog ends it, in real time.
+func needsWatchdog(f outcome.Finding) bool { return costly(f) || f.Rule == programs.BusyLoop }
+
+// confirm repeats a failing neighbor in a new process, and returns the run that counts. In tier A a true failure need not repeat.
+func (g *regression) confirm(p *scenarios.Plan, seen *outcome.Outcome) (*outcome.Outcome, error) {
+	fresh, err := g.show(g.runFresh, p)
+	if err == nil && !fresh.Exact && g.resultOf(fresh) != neighbors.Failed {
+		return seen, nil
+	}
+	return fresh, err
+}
+
+func (g *regression) resultOf(o *outcome.Outcome) neighbors.Result {
+	switch {
+	case g.showsFailure(o):
+		return neighbors.Failed
+	case len(NotAccepted(o, g.Accepted)) > 0:
+		return neighbors.OtherFinding
+	case o.Setup != nil || o.Verdict == outcome.Unknown || o.Verdict == outcome.Vacuous || g.missesPrecondition(o):
+		return neighbors.Untested
+	}
+	return neighbors.Passed
+}
+
+// showsFailure reports whether a run has the saved finding. A finding with that signature has another cause if it follows from
+// another, or if the test accepts it and not the saved one. Any finding counts for a plan that does not say what it showed.
+func (g *regression) showsFailure(o *outcome.Outcome) bool {
+	if g.record == nil {
+		return len(NotAccepted(o, g.Accepted)) > 0
+	}
+	own, shown := g.own(o)
+	return shown && own.Follows.Rule == "" && (!verdict.Accepts(g.Accepted, own) || verdict.Accepts(g.Accepted, g.record.Finding))
+}

@@ -1,0 +1,115 @@
+package campaign
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+func keptRepro(seed uint64) *Repro {
+	original := scenarios.Servers().Draw(seed)
+	original.Ops = original.Ops[:2]
+	p := *original
+	p.Ops = nil
+	return &Repro{
+		Version: ReproVersion, Rule: "lost", Signature: "lost: a write", Fired: []string{"kill"}, Engine: scenarios.Engine,
+		Plan: &p, PlanSum: sumOf(&p), Neighbors: &neighbors.Stored{Original: original},
+	}
+}
+
+func TestTheStateOfASavedPlan(t *testing.T) {
+	run := func(v outcome.Verdict, fired int, findings ...outcome.Finding) outcome.Outcome {
+		faults := []outcome.FaultCount{{Clause: "kill", Fired: fired}}
+		return outcome.Outcome{Verdict: v, Exact: true, Calls: 1, Faults: faults, Checks: []outcome.Check{{Findings: findings}}}
+	}
+	own, crash := outcome.Finding{Rule: "lost", Signature: "lost: a write"}, outcome.Finding{Rule: "crash", Signature: "crash: exit"}
+	effect := own
+	effect.Follows.Rule = crash.Rule
+	pass, vacuous, unfired := run(outcome.Pass, 1), run(outcome.Vacuous, 1), run(outcome.Vacuous, 0)
+	fail, other := run(outcome.Fail, 1, own), run(outcome.Fail, 1, crash, effect)
+	always := func(o outcome.Outcome) runFunc {
+		return func(worker.Request) (*outcome.Outcome, error) { return &o, nil }
+	}
+	tierA := pass
+	tierA.Exact = false
+	for name, c := range map[string]struct {
+		exact, near outcome.Outcome
+		change      func(*regression)
+		state       State
+		says        string
+	}{
+		"unchanged":         {fail, pass, nil, Fails, "lost"},
+		"edited program":    {pass, fail, nil, Fails, "it passes, but its neighbors failed 1 of 1 now"},
+		"fixed":             {pass, pass, nil, Fixed, "0 of 20 now"},
+		"another cause":     {pass, other, nil, Fixed, "20 had other findings"},
+		"nothing to check":  {vacuous, pass, nil, Fixed, "its neighbors decide"},
+		"trigger is gone":   {unfired, pass, nil, Fixed, "its neighbors decide"},
+		"nothing is tested": {unfired, unfired, nil, Drifted, "20 tested nothing"},
+		"undecided":         {run(outcome.Unknown, 1), pass, nil, Drifted, "undecided"},
+		"no original":       {unfired, pass, func(g *regression) { g.stored = nil }, Drifted, "no longer fires"},
+		"exact plan only":   {pass, fail, func(g *regression) { g.When = neighbors.Never }, Fixed, "no neighbor was run"},
+		"accepted":          {pass, fail, func(g *regression) { g.Accepted = []string{"lost"} }, Expected, "lost"},
+		"only if reused":    {pass, fail, func(g *regression) { g.runFresh = always(pass) }, Fixed, "0 of 20 now"},
+		"once in tier A":    {pass, fail, func(g *regression) { g.runFresh = always(tierA) }, Fails, "1 of 1 now"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := keptRepro(1)
+			g := newRegression(r.Plan, r.record(), r.Neighbors, neighbors.Options{When: neighbors.IfSaved, Effort: neighbors.OfShortTest})
+			g.runExact, g.runMany, g.runFresh = always(c.exact), always(c.near), always(c.near)
+			if c.change != nil {
+				c.change(g)
+			}
+			x, err := g.check(t.Context())
+			require.NoError(t, err)
+			require.Equal(t, c.state, x.State, x.Says)
+			require.Contains(t, x.Says, c.says)
+		})
+	}
+}
+
+func TestAnEditedPlanLosesItsRateAndARenamedOneDoesNot(t *testing.T) {
+	r := keptRepro(1)
+	r.Plan.Scenario = "renamed"
+	require.NotNil(t, newRegression(r.Plan, r.record(), r.Neighbors, neighbors.Options{}).stored)
+	r.Plan.Idle = []int{1}
+	require.Nil(t, newRegression(r.Plan, r.record(), r.Neighbors, neighbors.Options{}).stored)
+}
+
+func TestKeepReplacesNoFile(t *testing.T) {
+	dir := t.TempDir()
+	name, conflict := filepath.Join(dir, "a.json"), []byte("<<<<<<< HEAD")
+	require.NoError(t, os.WriteFile(name, conflict, 0o666))
+	measured := keptRepro(1)
+	measured.Neighbors.Rate = neighbors.Rate{Failed: 3, Runs: 20}
+	for i, r := range []*Repro{measured, keptRepro(2), keptRepro(1)} {
+		_, isNew, err := reproMethods{}.Keep(r, name)
+		require.NoError(t, err)
+		require.Equal(t, i < 2, isNew)
+	}
+	for file, want := range map[string][]byte{"a.json": conflict, "a-2.json": measured.JSON(), "a-3.json": keptRepro(2).JSON()} {
+		got, err := os.ReadFile(filepath.Join(dir, file))
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+	}
+}
+
+func TestStoredNeighborsAreValidated(t *testing.T) {
+	r := keptRepro(1)
+	r.Neighbors.Rate = neighbors.Rate{Failed: 3, Runs: 20}
+	read, err := ParseRepro(r.JSON())
+	require.NoError(t, err)
+	require.Equal(t, r.JSON(), read.JSON())
+	_, err = ParseRepro(bytes.Replace(r.JSON(), []byte(`"failed": 3`), []byte(`"failed": 30`), 1))
+	require.ErrorContains(t, err, "neighbors.rate: failed is 30")
+	r.Neighbors.Original.Servers = 0
+	_, err = ParseRepro(r.JSON())
+	require.ErrorContains(t, err, "neighbors.original: servers is 0")
+}
