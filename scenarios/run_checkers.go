@@ -161,7 +161,7 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 	}
 	if log.End.Complete() {
 		var checks []outcome.Check
-		judge := checkers.Court(log)
+		judge := checkers.Court(set.withoutStrandedSpares(log))
 		for i, c := range slices.Concat(set.own, set.service) {
 			marked, isOptional := c.(optional.Checker)
 			if isOptional {

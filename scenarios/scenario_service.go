@@ -66,6 +66,8 @@ type Service struct {
 	Marks, ClientMarks []*invariant.Mark
 
 	hooks serviceHooks // nil: it has none
+	// alwaysReconfigures says that the built-in servers allow reconfiguration, whatever the modes of a plan are.
+	alwaysReconfigures bool
 }
 
 // serviceHooks let a built-in service take part in a run.

@@ -69,7 +69,7 @@ func (s *shrinker) singly() {
 	s.noise()
 }
 
-// knobs puts back what was turned, and the modes.
+// knobs resets each knob and mode to its default. Spares need reconfiguration to join.
 func (s *shrinker) knobs() {
 	for _, back := range usualSettings {
 		k := s.best.Knobs
@@ -79,7 +79,9 @@ func (s *shrinker) knobs() {
 	}
 	for _, back := range usualModes {
 		m := s.best.Modes
-		if back(&m); m != s.best.Modes {
+		back(&m)
+		strandsSpares := s.best.Spares > 0 && m.Reconfig != s.best.Modes.Reconfig
+		if m != s.best.Modes && !strandsSpares {
 			s.try(func(p *Plan) { back(&p.Modes) })
 		}
 	}
@@ -243,15 +245,13 @@ func (s *shrinker) triggers() {
 	}
 }
 
-// simplify weakens each fault, and removes the options of each operation.
+// simplify weakens each fault, and removes the options of each operation. A deadline stays: once the peer that an operation
+// waits for has been removed, nothing else ends that wait, and a correct program would fail.
 func (s *shrinker) simplify() {
 	for i := range s.best.Faults {
 		s.weaken(i)
 	}
 	for i := range s.best.Ops {
-		if s.best.Ops[i].Within > 0 && s.best.Workload == "" { // a workload's waits may have no other end
-			s.try(func(p *Plan) { p.Ops[i].Within = 0 })
-		}
 		if s.best.Ops[i].Cancel {
 			s.try(func(p *Plan) { p.Ops[i].Cancel = false })
 		}

@@ -59,6 +59,20 @@ func (set *CheckerSet) ModelsOf(f outcome.Finding) []checkers.Checker {
 	return slices.Concat([]checkers.Checker{crosscheck.Confirms[f.Checker], set.scenario.Model, linear.OldNode(first), linear.OldSubtree(first)}, set.own, set.service)
 }
 
+// withoutStrandedSpares hides the events of spares that can never join, because reconfiguration is off. They are no replicas, so
+// nothing is promised of their trees. Earlier releases made such plans by shrinking.
+func (set *CheckerSet) withoutStrandedSpares(log *history.Log) *history.Log {
+	p, service := set.plan, set.scenario.service()
+	if p.Spares == 0 || p.Modes.Reconfig || service.alwaysReconfigures || service.Name != ownService.Name {
+		return log
+	}
+	last := p.Servers - p.Observers
+	isSpare := func(f history.Fact) bool { return last-p.Spares < f.Server && f.Server <= last }
+	members := *log
+	members.Facts = slices.DeleteFunc(slices.Clone(log.Facts), isSpare)
+	return &members
+}
+
 // Knobs shrink limits so that short runs reach them. The functions named allowFor recognize the failures that only this causes.
 
 const reusedVersionReason = "knobs.first_version brought a node's version back to 0, and a write that was meant for the first version 0 " +

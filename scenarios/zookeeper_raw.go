@@ -185,6 +185,7 @@ func WireReconfig() *Scenario {
 // reconfigurable makes the members of a service change: by anybody, or if its clients are raw,
 // by who is above the ACLs.
 func reconfigurable(s *Service) *Service {
+	s.alwaysReconfigures = true
 	s.Marks = append(s.Marks, node.ReconfigMarks()...)
 	s.Server = func(w World, id int) sim.Boot {
 		return bootServerWith(w, id, func(c *node.Config) {
