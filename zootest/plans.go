@@ -56,7 +56,9 @@ func (h *hunt) examineRepro(ctx context.Context, file string, r *campaign.Repro,
 	}
 	out := c.Outcome
 	x.state, x.says, x.note, x.plan, x.out, x.evidence = c.State, c.Says, c.Note, c.Plan, out, c.Evidence
-	if c.State == campaign.Drifted && c.Evidence == nil && out.Calls == 0 { // without neighbors, a vacuous run counts as fixed
+	// Shrinking may leave a client that never reaches a server. That counts as fixed, unless its neighbors know better.
+	doubted := c.Evidence != nil && (r.Neighbors.Unshrunk() != nil || c.Evidence.Obscured())
+	if c.State == campaign.Drifted && out.Verdict == outcome.Vacuous && !doubted {
 		x.state = r.State(out, h.rules())
 	}
 	h.noteAccepted(out)

@@ -48,7 +48,8 @@ func TestAPlanOfAnotherBuildIsJudgedByItsSignature(t *testing.T) {
 			t.Parallel()
 			r := calm("Timed")
 			r.Signature, r.Digest, r.Engine, r.Go = failedRule+": an assertion does not hold", "0123456789abcdef", c.engine, c.release
-			passed, output := victim(t, keeping(t, "Timed-1.json", r), "^Timed$", "-zoobreak.plan="+filepath.Join(kept, "Timed-1.json"))
+			passed, output := victim(t, keeping(t, "Timed-1.json", r), "^Timed$", withNeighbors,
+				"-zoobreak.plan="+filepath.Join(kept, "Timed-1.json"))
 			require.False(t, passed, output)
 			if c.note == "" {
 				require.NotContains(t, output, "its signature is compared")
@@ -95,7 +96,7 @@ func TestThePlanOfAnOldFindingDirectoryIsJudgedByItsSignature(t *testing.T) {
 	record.Finding.Signature = failedRule + ": an assertion does not hold"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, campaign.PlanFile), calm("Timed").Plan.JSON(), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, campaign.FindingFile), campaign.Encode(record), 0o666))
-	passed, output := victim(t, t.TempDir(), "^Timed$", "-zoobreak.plan="+filepath.Join(dir, campaign.PlanFile))
+	passed, output := victim(t, t.TempDir(), "^Timed$", withNeighbors, "-zoobreak.plan="+filepath.Join(dir, campaign.PlanFile))
 	require.False(t, passed, output)
 	require.Regexp(t, `(?s)saved by engine 4.*timing variant \d+ does.*unlucky`, output)
 }

@@ -45,6 +45,9 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 	switch {
 	case x.plan != x.repro.Plan && x.showsOwn():
 		neighbor, k.Says = x.plan, x.repro.Signature+" ("+x.note+")"
+	case x.plan != x.repro.Plan: // another signature may be another bug, so the plan is not replaced
+		k.Says += " (" + x.note + ")"
+		return k, nil
 	case k.State == campaign.Fails || k.State == campaign.Expected:
 		return k, nil
 	case x.repro.Signature == "":

@@ -18,13 +18,16 @@ func racy(p *Process) {
 	}
 }
 
+// withNeighbors gives a victim the default that users have.
+const withNeighbors = "-zoobreak.no-neighbors=false"
+
 // stateIn asks a test about its one saved plan, as the command does.
 func stateIn(t *testing.T, dir, test, refresh string) campaign.Kept {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "told")
 	t.Setenv(campaign.PlansEnv, file)
 	t.Setenv(campaign.RefreshEnv, refresh)
-	passed, output := victim(t, dir, test)
+	passed, output := victim(t, dir, test, withNeighbors, "-test.short")
 	require.True(t, passed, output)
 	told, err := campaign.ReadKept(file)
 	require.NoError(t, err)
@@ -46,14 +49,14 @@ func rewrite(t *testing.T, dir string, change func(r *campaign.Repro)) {
 func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 	slowtest.Mark(t)
 	dir := t.TempDir()
-	passed, output := victim(t, dir, "^Racy$", "-zoobreak.seeds=1..20")
+	passed, output := victim(t, dir, "^Racy$", "-zoobreak.seeds=1..20", withNeighbors)
 	require.False(t, passed, output)
 	t.Setenv("ZOOTEST_MOVED", "1")
 	k := stateIn(t, dir, "^Racy$", "")
 	require.Equal(t, campaign.Fails, k.State, k.Says)
 	require.Regexp(t, `it passes, but its neighbors failed \d+ of 20 before, and 1 of \d+ now`, k.Says)
 	plan := "-zoobreak.plan=" + k.File
-	passed, output = victim(t, dir, "^Racy$", plan)
+	passed, output = victim(t, dir, "^Racy$", plan, withNeighbors)
 	require.False(t, passed, output)
 	passed, output = victim(t, dir, "^Racy$", plan, "-zoobreak.no-neighbors")
 	require.True(t, passed, output)
@@ -74,5 +77,5 @@ func TestThePlanOfWhatIsExpected(t *testing.T) {
 	k := stateIn(t, dir, "^Expected$", "true")
 	require.Equal(t, campaign.Expected, k.State, k.Says)
 	require.True(t, k.Refreshed)
-	require.Contains(t, k.Says, "its neighbors failed 0 of 100 now")
+	require.Contains(t, k.Says, "its neighbors failed 0 of 20 now")
 }

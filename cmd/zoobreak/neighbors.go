@@ -37,6 +37,19 @@ func neighborOptions(s *scenarios.Scenario, path string, when neighbors.When, of
 	return neighbors.Options{Scenario: s, When: when, Effort: neighbors.OfCommand, Progress: show}, status.clear
 }
 
+// acceptedIn returns the patterns of the findings that fail no saved plan of the scenario.
+func acceptedIn(s *scenarios.Scenario) ([]string, error) {
+	accepted, _, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
+	if err != nil {
+		return nil, usage("%v", err)
+	}
+	rules := expectations([]*scenarios.Scenario{s})
+	for _, a := range accepted {
+		rules = append(rules, a.Rule)
+	}
+	return rules, nil
+}
+
 // replayWithNeighbors runs the plan in a new process, and if it passes its neighbors. One that fails becomes the plan.
 func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayFlags) (campaign.Classified, *neighbors.Evidence, error) {
 	r, err := campaign.ReproOf(path)
@@ -44,6 +57,7 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 		return campaign.Classified{}, nil, usage("%v", err)
 	}
 	o, done := neighborOptions(s.scenario, path, neighbors.IfSaved, flags.noNeighbors)
+	o.Accepted, _ = acceptedIn(s.scenario) // a broken file of acceptances is no reason to refuse a replay
 	q := worker.Request{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
 	x, err := private.Of(r).Check(c.Context(), r, s.pool, q, o)
 	done()
@@ -51,6 +65,9 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 		return x.Classified, nil, internal(err)
 	}
 	s.adopt(c, x.Replayed)
+	if x.Plan != r.Plan && s.record != nil { // a neighbor may show the failure under another signature
+		s.record.Finding.Signature = x.Finding.Signature
+	}
 	return x.Classified, x.Evidence, nil
 }
 

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -141,13 +140,9 @@ func (f *plansFlags) runPlan(c *cobra.Command, file string) (keptLine, error) {
 		return l, nil
 	}
 	l.Test = s.Name
-	accepted, _, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
+	rules, err := acceptedIn(s)
 	if err != nil {
-		return l, usage("%v", err)
-	}
-	rules := expectations([]*scenarios.Scenario{s})
-	for _, a := range accepted {
-		rules = append(rules, a.Rule)
+		return l, err
 	}
 	pool, err := f.poolFor(s)
 	if err != nil {

@@ -153,8 +153,8 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: this replay has digest %s and the saved run had %s: %s\n",
 			o.Digest, r.Digest, whatChanged(r.Inputs, o))
 	}
-	if x.State == campaign.Fixed { // its own run may be vacuous
-		return nil
+	if evidence != nil && o.Verdict != outcome.Fail { // the neighbors decide
+		return exitWith(campaign.Kept{State: x.State, Says: x.Says}.Result())
 	}
 	return exitWithRun(o)
 }

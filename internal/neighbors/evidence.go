@@ -39,6 +39,9 @@ const fewestPasses = 3
 // Decides reports whether enough neighbors have passed to stand in for such a plan.
 func (e *Evidence) Decides() bool { return e.Passed >= fewestPasses }
 
+// Obscured reports whether more neighbors have failed in other ways than have passed.
+func (e *Evidence) Obscured() bool { return e.OtherFindings > e.Passed }
+
 // weakness says why it shows little that no neighbor has failed, or is empty.
 func (e *Evidence) weakness() string {
 	switch {

@@ -129,6 +129,8 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	switch {
 	case o.Verdict == outcome.Unknown:
 		c.State, c.Says = Drifted, "the run is undecided: "+whyUndecided(o)
+	case c.Evidence != nil && c.Evidence.Obscured():
+		c.State, c.Says = Drifted, "other findings may hide its failure"
 	case gap == "":
 		c.State, c.Says = Fixed, "it passes"
 	case standIn:

@@ -102,12 +102,19 @@ func (g *regression) resultOf(o *outcome.Outcome) neighbors.Result {
 	return neighbors.Passed
 }
 
-// showsFailure reports whether a run has the saved finding. A finding with that signature has another cause if it follows from
-// another, or if the test accepts it and not the saved one. Any finding counts for a plan that does not say what it showed.
+// showsFailure reports whether a run has the saved finding. An edit can change its signature, so any of its rule and class counts,
+// unless that follows from another finding or is accepted. For a plan that does not say what it showed, every finding counts.
 func (g *regression) showsFailure(o *outcome.Outcome) bool {
+	failing := NotAccepted(o, g.Accepted)
 	if g.record == nil {
-		return len(NotAccepted(o, g.Accepted)) > 0
+		return len(failing) > 0
 	}
+	saved := g.record.Finding
 	own, shown := g.own(o)
-	return shown && own.Follows.Rule == "" && (!verdict.Accepts(g.Accepted, own) || verdict.Accepts(g.Accepted, g.record.Finding))
+	if shown && own.Follows.Rule == "" && (!verdict.Accepts(g.Accepted, own) || verdict.Accepts(g.Accepted, saved)) {
+		return true
+	}
+	return slices.ContainsFunc(failing, func(f outcome.Finding) bool {
+		return f.Rule == saved.Rule && f.Class == cmp.Or(saved.Class, f.Class) && f.Follows.Rule == ""
+	})
 }

@@ -31,7 +31,8 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		return outcome.Outcome{Verdict: v, Exact: true, Calls: 1, Faults: faults, Checks: []outcome.Check{{Findings: findings}}}
 	}
 	own, crash := outcome.Finding{Rule: "lost", Signature: "lost: a write"}, outcome.Finding{Rule: "crash", Signature: "crash: exit"}
-	effect := own
+	effect, reworded := own, own
+	reworded.Signature = "lost: an update"
 	effect.Follows.Rule = crash.Rule
 	pass, vacuous, unfired := run(outcome.Pass, 1), run(outcome.Vacuous, 1), run(outcome.Vacuous, 0)
 	fail, other := run(outcome.Fail, 1, own), run(outcome.Fail, 1, crash, effect)
@@ -49,7 +50,8 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		"unchanged":         {fail, pass, nil, Fails, "lost"},
 		"edited program":    {pass, fail, nil, Fails, "it passes, but its neighbors failed 1 of 1 now"},
 		"fixed":             {pass, pass, nil, Fixed, "0 of 20 now"},
-		"another cause":     {pass, other, nil, Fixed, "20 had other findings"},
+		"another cause":     {pass, other, nil, Drifted, "20 had other findings"},
+		"other wording":     {pass, run(outcome.Fail, 1, reworded), nil, Fails, "1 of 1 now"},
 		"nothing to check":  {vacuous, pass, nil, Fixed, "its neighbors decide"},
 		"trigger is gone":   {unfired, pass, nil, Fixed, "its neighbors decide"},
 		"nothing is tested": {unfired, unfired, nil, Drifted, "20 tested nothing"},
