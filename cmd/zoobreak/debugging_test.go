@@ -220,7 +220,7 @@ func TestAFolderOfPlansIsARegressionTest(t *testing.T) {
 	assert.True(t, plans(1, "bug.py", "20", "--refresh")[0].Refreshed, "the session outlasts the fault, and the bug is still there")
 	assert.False(t, plans(1, "bug.py", "20")[0].Drifted)
 
-	assert.Contains(t, plans(2, "fixed.py", "4", "--add", "idle.json"), line{State: "drifted"})
+	assert.Contains(t, plans(2, "fixed.py", "4", "--add", "idle.json", "--no-neighbors"), line{State: "drifted"})
 	assert.Contains(t, contentOf(t, dir, "j.xml"), `<error message="drifted: `)
 	assert.Contains(t, zoobreak("plans", "t/plans").err, `give that, or its scenario file, after "--"`)
 

@@ -139,7 +139,7 @@ func TestAReplayAfterAChangeOfTimeoutIsNoPass(t *testing.T) {
 	assert.Equal(t, 1, r.code, r.out+r.err)
 	assert.Contains(t, r.err, "the plan has drifted")
 
-	r = zoobreak("replay", "triggered.json", "--", "python3", "-S", "w.py", "20")
+	r = zoobreak("replay", "triggered.json", "--no-neighbors", "--", "python3", "-S", "w.py", "20")
 	assert.Equal(t, 2, r.code, r.out+r.err)
 	assert.Regexp(t, "the plan has drifted.*no longer fires", r.out)
 }

@@ -61,7 +61,7 @@ func TestNoPlanThatTheShrinkerProposesFailsOnACorrectSystem(t *testing.T) {
 
 func TestNoNeighborFailsOnACorrectSystem(t *testing.T) {
 	all := library.Passing()
-	checkWithFixedSeed(t, 4, func(t *rapid.T) {
+	checkWithFixedSeed(t, 5, func(t *rapid.T) {
 		s, original, p := shrinkAtRandom(t, all)
 		run := func(q *scenarios.Plan) (neighbors.Trial, error) {
 			requireNoFinding(t, s, q)
