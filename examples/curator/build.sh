@@ -19,4 +19,7 @@ javac -J-XX:TieredStopAtLevel=1 -Xlint:all,-path,-classfile -Werror -XDstringCon
 echo org.slf4j.simpleLogger.defaultLogLevel=error >"$classes/jar/simplelogger.properties"
 # A line of a manifest has at most 72 bytes, and one that begins with a blank continues the previous one.
 echo "Class-Path: ${libraries//:/ }" | fold -w 70 | sed '2,$s/^/ /' >"$classes/manifest"
-jar --create --file "$jar" --manifest "$classes/manifest" -C "$classes/jar" .
+# Fixed times and a fixed order give the same bytes on every machine, so the saved plans keep their digests.
+export LC_ALL=C
+(cd "$classes/jar" && jar --create --file ../out.jar --manifest ../manifest --no-compress --date 2026-01-01T00:00:00Z ./*)
+mv "$classes/out.jar" "$jar"
