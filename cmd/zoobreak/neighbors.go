@@ -64,6 +64,12 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	if err != nil {
 		return x.Classified, nil, internal(err)
 	}
+	if s.record != nil {
+		r.Inputs = s.record.Inputs // those of a finding have their names
+	}
+	if note := changedInputs(r, x.Exact); note != "" && flags.until == 0 {
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s\n", note)
+	}
 	s.adopt(c, x.Replayed)
 	if x.Plan != r.Plan && s.record != nil { // a neighbor may show the failure under another signature
 		s.record.Finding.Signature = x.Finding.Signature

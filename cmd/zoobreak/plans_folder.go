@@ -151,9 +151,12 @@ func (f *plansFlags) runPlan(c *cobra.Command, file string) (keptLine, error) {
 	o, done := neighborOptions(s, file, neighbors.Always, f.noNeighbors)
 	defer done()
 	o.Accepted = rules
-	x, err := private.Of(r).Check(c.Context(), r, pool, worker.Request{HistoryOfFailure: true}, o)
+	x, err := private.Of(r).Check(c.Context(), r, pool, worker.Request{HistoryOfFailure: true, History: r.Inputs != nil}, o)
 	if err != nil {
 		return l, internal(err)
+	}
+	if note := changedInputs(r, x.Exact); note != "" {
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s: %s\n", file, note)
 	}
 	l.State, l.Says, l.Neighbors = x.State, x.Says, x.Evidence
 	if x.State != campaign.Fails {

@@ -1,17 +1,31 @@
 package main
 
 import (
+	"fmt"
+
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/inputs"
+	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// whatChanged says why a replay has another digest than the saved run, whose inputs may be unknown.
-func whatChanged(saved *inputs.Sums, replay *outcome.Outcome) string {
-	switch {
-	case replay.Calls == 0:
-		return "the test or the code under test has changed"
-	case saved == nil || replay.History == nil:
-		return "the programs, the installed files or the processor differ; the plan does not record which it had"
+// changedInputs returns a note that explains why the run of a saved plan has another digest than it had.
+// It is empty if the digest is the same or does not apply, or if the plan has no sums.
+func changedInputs(r *campaign.Repro, run *outcome.Outcome) string {
+	saved := campaign.Record{PlanSum: r.PlanSum}
+	if r.Inputs == nil || !run.Exact || run.History == nil || r.Digest == run.Digest || saved.Edited(r.Plan) {
+		return ""
 	}
-	return saved.Compare(replay.History.Inputs).String()
+	note := fmt.Sprintf("this replay has digest %s and the saved run had %s: %v", run.Digest, r.Digest, r.Inputs.Compare(run.History.Inputs))
+	if engine.For(r.Plan.Engine).RealUserAndPaths {
+		note += "; a plan from before engine 8 also depends on its folder and its user"
+	}
+	return note
+}
+
+// possibleChanges says why a replay may differ from a saved run that has no sums.
+func possibleChanges(run *outcome.Outcome) string {
+	if run.Calls == 0 {
+		return "the test or the code under test has changed"
+	}
+	return "the programs, their folder, the installed files or the processor differ; the finding has no sums that could tell which"
 }

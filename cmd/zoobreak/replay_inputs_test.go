@@ -18,8 +18,11 @@ func TestAReplayThatDiffersNamesTheFileThatChanged(t *testing.T) {
 	require.Equal(t, 1, r.code, r.out+r.err)
 	finding := onlyFinding(t, dir)
 	assert.Contains(t, contentOf(t, finding, "finding.json"), `bin/sleep"`)
-	assert.Empty(t, zoobreak("replay", finding, "--", "s.yaml").err)
+	r = zoobreak("plans", "kept", "--add", finding, "--no-neighbors", "--", "s.yaml")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	assert.NotContains(t, r.err, "digest")
 
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "library.sh"), []byte("echo two"), 0o666))
-	assert.Contains(t, zoobreak("replay", finding, "--", "s.yaml").err, ": library.sh changed\n")
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "library.sh"), []byte("sleep 99"), 0o666))
+	assert.Contains(t, zoobreak("replay", finding, "--no-neighbors", "--", "s.yaml").err, ": library.sh changed\n")
+	assert.Contains(t, zoobreak("plans", "kept", "--no-neighbors", "--", "s.yaml").err, ": library.sh changed\n")
 }

@@ -242,7 +242,7 @@ var Arrows = []Arrow{
 	{"internal/host/trap", to("internal/lib/secret"), "a stopped host comes with its mask"},
 	{"internal/host/inputs", to("history"), "sums the files that a run lists"},
 	{"scenarios/campaign", to("internal/host/inputs"), "stores the sums with findings and plans"},
-	{"cmd/zoobreak", to("internal/host/inputs internal/lib/secret"), "explains a replay that differs, and masks what --at saves"},
+	{"cmd/zoobreak", to("internal/engine internal/lib/secret"), "explains a replay that differs, and masks what --at saves"},
 	{"internal/lib/ownfiles", nil, "leaf: it marks files, and recognizes them"},
 	{"internal/host/machine/image", to("internal/lib/ownfiles"), "leaves zoobreak's own output out of listings"},
 	{"scenarios/campaign", to("internal/lib/ownfiles"), "marks its directories and temporary files"},
