@@ -33,7 +33,7 @@ func TestShell(t *testing.T) {
 		{"a link out of the disk", `ln -s /etc/passwd /simdisk/p; head -c 4 /simdisk/p`, "root"},
 		{"a file of the host as input", `head -c 4 < /etc/passwd`, "root"},
 		{"a private tmp", `ls -A /tmp | wc -l; echo y > /tmp/f; cat /tmp/f`, "0\ny"},
-		{"the machine", `hostname; nproc; getent hosts client2 | cut -d' ' -f1; cat /dev/null; echo e > /dev/stderr`, "client1\n1\n10.0.1.2\ne"},
+		{"the machine", `uname -n; nproc; getent hosts client2 | cut -d' ' -f1; cat /dev/null; echo e > /dev/stderr`, "client1\n1\n10.0.1.2\ne"},
 		{"a program in the background", `(sleep 5; echo late) &`, "late"},
 		{"never root", `[ $(id -u) != 0 ] && touch /simdisk/f && [ -O /simdisk/f ] && echo mine`, "mine"},
 		{"colors", `printf '[\033[0;93mWRN\033[0m]\r\n'`, "[WRN]"},
