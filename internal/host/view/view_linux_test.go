@@ -63,3 +63,11 @@ func TestCommandsFollowTheUsersPath(t *testing.T) {
 		assert.Equal(t, target, v.Link(Commands+"/"+command))
 	}
 }
+
+func TestATestsTemporaryDirectoryHasAFixedPath(t *testing.T) {
+	var c Config
+	dir := t.TempDir()
+	c.AddTemporary([]string{dir + "/server", "--data=" + dir, os.TempDir() + "/server.sock"})
+	assert.Len(t, c.Others, 1)
+	assert.Equal(t, Root+"/dir1/001/server", New(c).Simulated(dir+"/server"))
+}

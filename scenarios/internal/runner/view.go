@@ -1,9 +1,7 @@
 package runner
 
 import (
-	"os"
-	"path/filepath"
-	"regexp"
+	"path"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -19,33 +17,19 @@ func NewView(roles []Role, system *deploy.System, rules engine.Rules, others []s
 	if len(roles) == 0 || rules.RealUserAndPaths {
 		return nil
 	}
-	c := view.Config{Home: os.Getenv("HOME"), Path: os.Getenv("PATH"), Others: others}
+	c := view.FromEnvironment()
+	c.Others = others
 	if system != nil {
 		c.Project, c.Relative = system.Dir, system.RelativePaths
 		return view.New(c)
 	}
 	for _, r := range roles {
-		if !filepath.IsAbs(r.Command.Dir) {
+		if !path.IsAbs(r.Command.Dir) {
 			c.Relative = append(c.Relative, r.Command.Dir)
 		}
+		c.AddTemporary(slices.Concat(r.Command.Args, r.Command.Env, []string{r.Command.Dir}))
 	}
-	c.Others = slices.Concat(others, temporaryDirs(roles))
 	return view.New(c)
-}
-
-// temporaryDirs returns the directories of os.MkdirTemp that the commands name. Go tests build their programs there.
-func temporaryDirs(roles []Role) (all []string) {
-	pattern := regexp.MustCompile(regexp.QuoteMeta(filepath.Clean(os.TempDir())) + `/[^/\s:]*\d{5}\b`)
-	for _, r := range roles {
-		for _, text := range slices.Concat(r.Command.Args, r.Command.Env, []string{r.Command.Dir}) {
-			for _, dir := range pattern.FindAllString(text, -1) {
-				if !slices.Contains(all, dir) {
-					all = append(all, dir)
-				}
-			}
-		}
-	}
-	return all
 }
 
 // showRealPaths translates the texts that reports show. It follows the checks, because a signature must not depend on a real path.
