@@ -44,26 +44,30 @@ func (b *bench) measure(names []string) (err error) {
 	fmt.Println("| store | calls | seeds | operations | seeds that pass | seeds with SET-lost | CPU s | times as fast |")
 	fmt.Println("|---|---|--:|--:|--:|--:|--:|--:|")
 	for _, s := range chosen {
-		if err := cmp.Or(b.compare(s), b.checkSafe(s)); err != nil {
+		if err := cmp.Or(b.compare(s, true), b.compare(s, false), b.checkSafe(s)); err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
 	}
 	return nil
 }
 
-// compare hunts the server that loses writes in both forms. The times include confirming and saving the findings.
-func (b *bench) compare(s store) error {
-	commands, err := b.hunt(s.file(s.lossy, s.commands), b.seeds)
+// compare hunts a server in both forms. The times of one that loses writes include confirming and saving the findings.
+func (b *bench) compare(s store, loses bool) error {
+	name, arguments := s.name+", safe", s.safe
+	if loses {
+		name, arguments = s.name, s.lossy
+	}
+	commands, err := b.hunt(s.file(arguments, s.commands), b.seeds)
 	if err != nil {
 		return err
 	}
-	commands.print(s.name, "commands", "")
-	builtIn, err := b.hunt(s.file(s.lossy, s.builtIn), b.seeds)
+	commands.print(name, "commands", "")
+	builtIn, err := b.hunt(s.file(arguments, s.builtIn), b.seeds)
 	if err != nil {
 		return err
 	}
-	builtIn.print(s.name, "built in", fmt.Sprintf("%.1f", commands.cpu.Seconds()/builtIn.cpu.Seconds()))
-	if commands.lost == 0 || builtIn.lost == 0 {
+	builtIn.print(name, "built in", fmt.Sprintf("%.1f", commands.cpu.Seconds()/builtIn.cpu.Seconds()))
+	if loses && (commands.lost == 0 || builtIn.lost == 0) {
 		return fmt.Errorf("a form has not found the loss in %d seeds", b.seeds)
 	}
 	return nil
