@@ -58,7 +58,7 @@ func (s *statuses) UnmarshalJSON(b []byte) error {
 	}
 	for _, entry := range list {
 		for _, word := range strings.Fields(strings.ReplaceAll(string(entry), ",", " ")) {
-			switch code, err := strconv.Atoi(word); {
+			switch code, err := strconv.Atoi(strings.TrimSuffix(word, ".0")); {
 			case word == "missing":
 				s.missing = true
 			case err != nil || code < 200 || code > 599:

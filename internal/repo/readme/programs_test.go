@@ -108,7 +108,15 @@ func TestASystemOfPrograms(t *testing.T) {
 	x.write("redis.yaml", strings.Replace(x.blocks[0], "--appendonly yes", "--appendonly yes --appendfsync always", 1))
 	x.expect(x.commands[1], 0, "not reproduced")
 	x.expect(x.commands[0]+" --seeds 1..3", 0, "0 violations")
+}
 
+func TestASystemWithItsOwnClients(t *testing.T) {
+	slowtest.LongOnly(t, "its clients start three programs for each call")
+	t.Parallel()
+	if !netns.Enter(t) {
+		return
+	}
+	x := openTutorial(t, "docs/systems.md", "redis-server --version")
 	x.write("counter.yaml", x.blocks[1])
 	x.expect(x.commands[2]+" --shrink 0", 1, "the counter went from")
 }

@@ -41,7 +41,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/recipes.md":        {{"zoobreak hunt", "TestTheHuntsOfTheRecipesPage"}},
 	"docs/serve.md":          {{"zoobreak serve", "TestTheServersOfTheServePage"}},
 	"docs/compose.md":        {{"zoobreak", "TestFromAComposeFileToAFinding"}},
-	"docs/systems.md":        {{"zoobreak run", "TestASystemOfPrograms"}, {"zoobreak hunt", "TestASystemOfPrograms"}, {"zoobreak replay", "TestASystemOfPrograms"}},
+	"docs/systems.md":        {{"zoobreak hunt counter", "TestASystemWithItsOwnClients"}, {"zoobreak", "TestASystemOfPrograms"}},
 	"docs/test-server.md":    {{"zoobreak serve", "TestOtherLanguages"}},
 	"docs/testing.md":        {{"zoobreak hunt all", "TestHuntingAllScenarios"}},
 	"docs/checks.md":         {{"zoobreak", "TestTheLockFileOfTheChecksPage"}},
