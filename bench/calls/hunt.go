@@ -19,7 +19,8 @@ type tally struct {
 }
 
 func (t tally) print(store, form, ratio string) {
-	fmt.Printf("| %s | %s | %d | %d | %d | %d | %.1f | %s |\n", store, form, t.runs, t.operations, t.passed, t.lost, t.cpu.Seconds(), ratio)
+	fmt.Printf("| %s | %s | %d | %d | %d | %d | %.1f | %s |\n",
+		store, form, t.runs, t.operations, t.passed, t.lost, t.cpu.Seconds(), ratio)
 }
 
 // hunt runs so many seeds of a scenario file, without shrinking.

@@ -25,6 +25,14 @@ func TestBuiltInCallsOfEachKind(t *testing.T) {
 		r := runFile(syncedRedis+"faults: {max: 0}\nworkload: "+workload, "--seed", "1")
 		assert.Zero(t, r.code, "%s: %s%s", workload, r.out, r.err)
 	}
+
+	const worker = `  - name: worker
+    command: |
+      while job=$(redis-cli -e -h redis1 blmove q taken left right 0); do echo "zoobreak: done $job"; done
+duration:`
+	const jobs = "faults: {max: 0}\nworkload: {kind: jobs, interval: 500ms, redis: {submit: RPUSH q $VALUE}}"
+	r := runFile(strings.Replace(syncedRedis, "duration:", worker, 1)+jobs, "--seed", "1")
+	assert.Zero(t, r.code, r.out+r.err)
 }
 
 func TestWrongBuiltInCallsNeitherPassNorFind(t *testing.T) {

@@ -59,8 +59,8 @@ func (w *readyWorkload) readBuiltInCalls() (field string, err error) {
 
 func joinPath(parent, field string) string { return strings.TrimSuffix(parent+"."+field, ".") }
 
-// readEach adds the calls of the workload's kind. All other entries must be options.
-func (w *readyWorkload) readEach(entries builtInCalls, options []string, add func(name string) (string, error)) (field string, err error) {
+// readEach adds the calls of the workload's kind. All other entries must be options. With an error it returns the field.
+func (w *readyWorkload) readEach(entries builtInCalls, options []string, add func(name string) (string, error)) (string, error) {
 	names := w.describe().Calls()
 	known := slices.Concat(names, options)
 	for _, key := range slices.Sorted(maps.Keys(entries)) {

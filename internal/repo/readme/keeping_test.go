@@ -98,7 +98,7 @@ func TestKeepingATestWithNode(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	x := openTutorial(t, keepingPage, "node --version && curl --version")
+	x := openTutorial(t, keepingPage, "node --version")
 	node := shown(t, "    node --test")
 	x.keepsTheTest("examples/tests/node", "store.js", node, "ZOOBREAK_SEEDS=1..1 "+node, "SET-lost", "zoobreak-plans")
 }

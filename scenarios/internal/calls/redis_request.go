@@ -49,10 +49,12 @@ func (c command) encode(v variables) []byte {
 func (s *Set) SetRedisServer(r RedisServer) (field string, err error) {
 	r.Host, r.Port = cmp.Or(r.Host, "$"+hostVariable), cmp.Or(r.Port, "6379")
 	parsed := map[string]template{}
-	for _, f := range [][2]string{{"host", r.Host}, {"port", r.Port}, {"user", r.User}, {"password", r.Password}, {"database", r.Database}} {
-		parsed[f[0]], err = s.parse(f[1])
+	for _, f := range []struct{ name, text string }{
+		{"host", r.Host}, {"port", r.Port}, {"user", r.User}, {"password", r.Password}, {"database", r.Database},
+	} {
+		parsed[f.name], err = s.parse(f.text)
 		if err != nil {
-			return f[0], err
+			return f.name, err
 		}
 	}
 	value := func(field string) string { return parsed[field].expand(s.sample(), verbatim) }
@@ -61,7 +63,7 @@ func (s *Set) SetRedisServer(r RedisServer) (field string, err error) {
 	case err != nil:
 		return "port", err
 	case to.host == "" || strings.ContainsAny(to.host, ":/ "):
-		return "host", errors.New("it must be a name alone; port, user, password and database are fields of their own, and TLS needs a driver")
+		return "host", errors.New("it must be a name alone; port and password are other fields, and TLS needs a driver")
 	case value("database") != "" && !isDigits(value("database")):
 		return "database", errors.New("it must be a number")
 	}

@@ -36,7 +36,11 @@ func (s *Set) NamesHost(call string) bool {
 
 // Describe returns a call for people. It has no headers, no login, and only the names of the user's variables.
 func (s *Set) Describe(c workload.Call, host string) string {
-	return s.byName[c.Name].describe(variables{call: c, host: host, forPeople: true})
+	d := s.byName[c.Name]
+	if d == nil { // the final read of jobs sends nothing
+		return c.Name
+	}
+	return d.describe(variables{call: c, host: host, forPeople: true})
 }
 
 // excerpt returns the start of a reply as one line.
