@@ -29,14 +29,30 @@ type Message struct {
 	Sent, Arrived clock.Instant // of its last byte; Arrived may be clock.Never
 	Began         clock.Instant // when its first byte arrived, likewise
 	Binary        []byte        // its bytes, if they are neither decoded nor text
+	Bytes         []byte        // its bytes, if they are decoded. They may have passwords, so they are never shown
 }
 
 // Meaning is what a decoder knows of a call.
 type Meaning struct {
 	Effect  Effect
 	Objects []Object
-	Failed  bool // the reply is an error
+	Failed  bool // the reply has an error; of HTTP, one of the server
+	Ping    bool // it is Redis's PING, which is Routine but no part of a login
+	Answer  Answer
 }
+
+// Answer is what a reply says about its request as a whole.
+type Answer uint8
+
+// The answers.
+const (
+	NoAnswer Answer = iota // the reply is missing or incomplete, or says that only a part has succeeded
+	Accepted
+	Pending    // it has succeeded within a transaction that is still open
+	RolledBack // it has ended a transaction without a commit, and without an error of its own
+	Refused    // an error, or a redirect that asks for the request again
+	Conflict   // an error that an earlier attempt of the same write can cause, such as a duplicate key
+)
 
 // Effect is what a call does to the server's data. A call with several has the greatest.
 type Effect uint8
@@ -63,6 +79,8 @@ type exchange struct {
 	request, reply string
 	// The offsets after the request and the reply. That of a reply which is missing or incomplete is 0.
 	requestEnd, replyEnd int
+	oneWay               bool // the protocol has no reply to it
+	rollsBack            bool // its last statement is ROLLBACK
 	Meaning
 }
 

@@ -2,7 +2,7 @@
 //
 // Owns: the decoders of HTTP/1, PostgreSQL, MySQL and Redis, which are chosen by content and not by port; what a call
 // reads or writes; and the display of all other bytes. No input is an error: where a decoder stops, the rest of the
-// connection is shown as it is. Only reports use the results, so no verdict depends on them.
+// connection is shown as it is. Verdicts depend on Answer, so a decoder that is in doubt gives NoAnswer.
 //
 // Does not own: which calls matter (reports/internal/chain), or escaping for a format (reports).
 //

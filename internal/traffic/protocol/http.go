@@ -62,8 +62,23 @@ func (x *exchange) readHTTPReply(out httpReader, q *http.Request) (upgraded bool
 			x.reply += " " + httpBody(r.Body)
 		}
 		x.replyEnd, x.Failed = out.offset(), r.StatusCode >= http.StatusInternalServerError
+		x.Answer = httpAnswer(r.StatusCode)
 		return upgraded
 	}
+}
+
+// httpAnswer accepts 302 and 303, with which applications answer a form that they have processed.
+func httpAnswer(status int) Answer {
+	switch status {
+	case http.StatusConflict, http.StatusPreconditionFailed:
+		return Conflict
+	case http.StatusMovedPermanently, http.StatusTemporaryRedirect, http.StatusPermanentRedirect:
+		return Refused
+	}
+	if status >= http.StatusBadRequest {
+		return Refused
+	}
+	return Accepted
 }
 
 func httpBody(body io.Reader) string {

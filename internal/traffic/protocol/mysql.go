@@ -30,7 +30,7 @@ const (
 	myResetConnection = 0x1f
 )
 
-// The first bytes of the server's packets, and a flag of its status.
+// The first bytes of the server's packets, flags of its status, and an error code.
 const (
 	myOK       = 0x00
 	myGreeting = 0x0a
@@ -38,7 +38,10 @@ const (
 	myEOF      = 0xfe
 	myError    = 0xff
 
-	myMoreResults = 8
+	myInTransaction = 1
+	myMoreResults   = 8
+
+	myDuplicateKey = 1062
 )
 
 // myLastPrepared is MariaDB's id for the statement whose own id the client has not waited for.
@@ -134,9 +137,9 @@ func (m *mysql) command(x *exchange) bool {
 	case myExecute:
 		return m.execute(x, q)
 	case myQuit:
-		x.request = "a logout"
+		x.request, x.oneWay = "a logout", true
 	case myClose:
-		x.request = "DEALLOCATE PREPARE"
+		x.request, x.oneWay = "DEALLOCATE PREPARE", true
 	case myInitDB:
 		x.request = "USE " + value(q.rest())
 		x.myStatus(myPacket(&m.out))
@@ -209,7 +212,7 @@ func (m *mysql) rows(x *exchange, columns []myColumn, row myRowReader) (status i
 		case myEOF:
 			x.reply = joined(x.reply, result.String())
 			p.take(3) // both kinds of last packet have the status here
-			return p.littleEndian(2)
+			return x.mySuccess(p)
 		default:
 			result.add(func() []string { return row(p, columns) })
 		}
@@ -228,7 +231,7 @@ func (x *exchange) myStatus(p *cursor) int {
 		if p.peek() == '#' {
 			p.take(6) // SQLSTATE
 		}
-		x.reply, x.Failed = joined(x.reply, fmt.Sprintf("ERROR %d: %s", code, p.rest())), true
+		x.addError(fmt.Sprintf("ERROR %d: %s", code, p.rest()), code == myDuplicateKey)
 		return 0
 	}
 	x.reply = joined(x.reply, "OK")
@@ -236,5 +239,12 @@ func (x *exchange) myStatus(p *cursor) int {
 		x.reply += ", " + count(affected, "row") + " affected"
 	}
 	myInteger(p) // the last id inserted
-	return p.littleEndian(2)
+	return x.mySuccess(p)
+}
+
+// mySuccess reads the server's status after a statement that has succeeded.
+func (x *exchange) mySuccess(p *cursor) (status int) {
+	status = p.littleEndian(2)
+	x.succeed(status&myInTransaction != 0)
+	return status
 }

@@ -2,8 +2,6 @@ package protocol
 
 import (
 	"cmp"
-	"fmt"
-	"strconv"
 	"strings"
 )
 
@@ -18,12 +16,38 @@ const (
 // all up to ReadyForQuery.
 type postgres struct {
 	in, out    cursor
-	statements map[string]string // by name
-	portals    map[string]string // statements with their parameters
+	statements map[string]*pgStatement // by name
+	portals    map[string]*pgPortal
+	// What the current call has asked for, and its reply has not yet given.
+	described []*pgStatement
+	executed  []*pgPortal
+}
+
+type pgStatement struct {
+	text    string
+	types   []int // of its parameters
+	columns pgColumns
+}
+
+// pgPortal is a statement with its parameters.
+type pgPortal struct {
+	*pgStatement
+	formats       pgFormats
+	parameters    [][]byte
+	resultFormats pgFormats
+}
+
+func (p *postgres) statement(name string) *pgStatement {
+	return cmp.Or(p.statements[name], &pgStatement{text: unknownStatement})
+}
+
+func (p *postgres) portal(name string) *pgPortal {
+	return cmp.Or(p.portals[name], &pgPortal{pgStatement: &pgStatement{text: unknownStatement}})
 }
 
 func decodePostgres(requests, replies []byte) (all []exchange) {
-	p := postgres{in: cursor{data: requests}, out: cursor{data: replies}, statements: map[string]string{}, portals: map[string]string{}}
+	p := postgres{in: cursor{data: requests}, out: cursor{data: replies}}
+	p.statements, p.portals = map[string]*pgStatement{}, map[string]*pgPortal{}
 	for p.in.more() {
 		x, read := exchange{Meaning: Meaning{Effect: Routine}}, p.call
 		if p.in.peek() == 0 { // of a length, where all later messages have their type
@@ -66,24 +90,27 @@ func pgMessage(c *cursor) (kind int, body *cursor) {
 }
 
 func (p *postgres) call(x *exchange) bool {
-	prepared := ""
+	p.described, p.executed = nil, nil
+	query, fallback := "", "an empty request"
 	for complete := false; !complete && p.in.more(); {
 		kind, body := pgMessage(&p.in)
 		switch kind {
 		case 'Q':
-			x.addStatement(body.cString())
+			query = body.cString()
 		case 'P':
 			name := body.cString()
-			p.statements[name] = body.cString()
-			prepared = "PREPARE " + p.statements[name]
+			p.statements[name] = &pgStatement{text: body.cString(), types: pgIntegers(body, 4)}
+			fallback = "PREPARE " + p.statements[name].text
 		case 'B':
-			portal, name := body.cString(), body.cString()
-			p.portals[portal] = bind(cmp.Or(p.statements[name], unknownStatement), '$', pgParameters(body))
+			name := body.cString()
+			p.portals[name] = &pgPortal{p.statement(body.cString()), pgIntegers(body, 2), pgFields(body), pgIntegers(body, 2)}
+		case 'D':
+			p.describe(body)
 		case 'E':
-			x.addStatement(cmp.Or(p.portals[body.cString()], unknownStatement))
+			p.executed = append(p.executed, p.portal(body.cString()))
 		case 'X':
-			x.request = joined(x.request, "a logout")
-		case 'S', 'D', 'C', 'H':
+			fallback, x.oneWay = "a logout", true
+		case 'S', 'C', 'H':
 		default: // also the data of COPY and of replication
 			return false
 		}
@@ -92,9 +119,23 @@ func (p *postgres) call(x *exchange) bool {
 		}
 		complete = kind == 'Q' || kind == 'S'
 	}
-	x.request, x.requestEnd = cmp.Or(x.request, prepared, "an empty request"), p.in.at
-	p.reply(x)
+	x.requestEnd = p.in.at
+	executed := p.executed
+	p.reply(x) // it may name the types of the parameters
+	for _, portal := range executed {
+		x.addStatement(bind(portal.text, '$', pgValues(portal.parameters, portal.types, portal.formats)))
+	}
+	x.addStatement(query)
+	x.request = cmp.Or(x.request, fallback)
 	return true
+}
+
+func (p *postgres) describe(body *cursor) {
+	if body.littleEndian(1) == 'S' {
+		p.described = append(p.described, p.statement(body.cString()))
+	} else {
+		p.described = append(p.described, p.portal(body.cString()).pgStatement)
+	}
 }
 
 // skipCopy passes over the data that the client sends for COPY FROM STDIN.
@@ -107,29 +148,60 @@ func (p *postgres) skipCopy(x *exchange) {
 
 func (p *postgres) reply(x *exchange) {
 	var result rows
+	var columns pgColumns
 	for p.out.more() {
 		kind, body := pgMessage(&p.out)
 		if p.out.bad {
 			return
 		}
 		switch kind {
-		case 'T':
-			result = rows{columns: pgColumns(body)}
+		case 't':
+			if len(p.described) > 0 {
+				p.described[0].types = pgIntegers(body, 4)
+			}
+		case 'T', 'n':
+			columns = readPGColumns(body)
+			if len(p.described) > 0 {
+				p.described[0].columns, p.described = columns, p.described[1:]
+			}
 		case 'D':
-			result.add(func() []string { return pgValues(body) })
-		case 'C', 's':
-			x.reply, result = joined(x.reply, pgResult(body.cString(), &result)), rows{}
+			p.addRow(&result, columns, body)
+		case 'C', 's', 'I':
+			x.pgComplete(body.cString(), &result)
+			result, p.executed = rows{}, p.executed[min(1, len(p.executed)):]
 		case 'E': // no ReadyForQuery follows a fatal one
-			x.reply, x.replyEnd, x.Failed = joined(x.reply, pgError(body)), p.out.at, true
+			x.addError(pgError(body))
+			x.replyEnd = p.out.at
 		case 'G':
 			p.skipCopy(x)
 		case 'W':
 			x.reply, x.replyEnd = "a replication stream", p.out.at
 			return
 		case 'Z':
+			x.succeed(body.peek() != 'I')
 			x.reply, x.replyEnd = cmp.Or(x.reply, "OK"), p.out.at
 			return
 		}
+	}
+}
+
+// addRow takes the columns of a simple query. A prepared statement has its own, which an earlier call may have described.
+func (p *postgres) addRow(result *rows, columns pgColumns, body *cursor) {
+	if len(p.executed) > 0 {
+		if own := p.executed[0].columns; own.names != nil {
+			columns = own
+		}
+		columns.formats = p.executed[0].resultFormats
+	}
+	result.columns = columns.names
+	result.add(func() []string { return pgValues(pgFields(body), columns.types, columns.formats) })
+}
+
+// pgComplete adds the result of a statement. It goes by the tag, because the COMMIT of a failed transaction rolls back.
+func (x *exchange) pgComplete(tag string, result *rows) {
+	x.reply, x.rollsBack = joined(x.reply, pgResult(tag, result)), tag == "ROLLBACK"
+	if tag == "COMMIT" {
+		x.succeed(false)
 	}
 }
 
@@ -143,52 +215,12 @@ func pgResult(tag string, result *rows) string {
 	return tag
 }
 
-func pgColumns(body *cursor) (names []string) {
-	for n := body.bigEndian(2); n > 0 && body.more(); n-- {
-		names = append(names, body.cString())
-		body.take(18) // its table, type and format
-	}
-	return names
-}
-
-func pgParameters(body *cursor) []string {
-	body.take(2 * body.bigEndian(2)) // their formats
-	return pgValues(body)
-}
-
-func pgValues(body *cursor) (values []string) {
-	for n := body.bigEndian(2); n > 0 && body.more(); n-- {
-		if length := body.bigEndian(4); length < 0 {
-			values = append(values, "NULL")
-		} else {
-			values = append(values, pgValue(body.take(length)))
-		}
-	}
-	return values
-}
-
-// pgValue goes by the bytes, because the connection need not name the type of a binary value. It takes one for an integer
-// if it has that size and is small: floats and timestamps are not.
-func pgValue(b []byte) string {
-	const longestHex = 16
-	n := len(b)
-	if isText(b) || n > longestHex {
-		return literal(b)
-	}
-	if n == 1 || n == 2 || n == 4 || n == 8 {
-		v := (&cursor{data: b}).bigEndian(n)
-		if n <= 2 || v == signed(v, n/2+1) {
-			return strconv.Itoa(v)
-		}
-	}
-	return fmt.Sprintf(`'\x%x'`, b)
-}
-
-func pgError(body *cursor) string {
+func pgError(body *cursor) (text string, duplicateKey bool) {
+	const uniqueViolation = "23505"
 	fields := map[int]string{}
 	for body.peek() != 0 {
 		kind := body.littleEndian(1)
 		fields[kind] = body.cString()
 	}
-	return fields['S'] + " " + fields['C'] + ": " + fields['M']
+	return fields['S'] + " " + fields['C'] + ": " + fields['M'], fields['C'] == uniqueViolation
 }

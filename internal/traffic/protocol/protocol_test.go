@@ -141,12 +141,19 @@ func TestOfSecretTrafficOnlySizesAreLeft(t *testing.T) {
 
 func TestWhatAStatementTouches(t *testing.T) {
 	for sql, want := range map[string]Meaning{
-		`SELECT n FROM "t" WHERE "t"."id" = 7`:   {Effect: Reads, Objects: []Object{{"t", "id", "7"}}},
-		"select n from t for update skip locked": {Effect: Writes, Objects: []Object{{Name: "t"}}},
-		"INSERT INTO t (id, n) VALUES ('a', 1)":  {Effect: Writes, Objects: []Object{{"t", "id", "a"}}},
-		"DELETE FROM t WHERE id = 1 OR id = 2":   {Effect: Writes, Objects: []Object{{Name: "t"}}},
-		"BEGIN ISOLATION LEVEL SERIALIZABLE":     {Effect: Control},
-		"BEGIN":                                  {Effect: Routine},
+		`SELECT n FROM "t" WHERE "t"."id" = 7`:      {Effect: Reads, Objects: []Object{{"t", "id", "7"}}},
+		"select n from t for update skip locked":    {Effect: Writes, Objects: []Object{{Name: "t"}}},
+		"INSERT INTO t (id, n) VALUES ('a', 1)":     {Effect: Writes, Objects: []Object{{"t", "id", "a"}}},
+		"DELETE FROM t WHERE id = 1 OR id = 2":      {Effect: Writes, Objects: []Object{{Name: "t"}}},
+		"BEGIN ISOLATION LEVEL SERIALIZABLE":        {Effect: Control},
+		"/* web */ COMMIT":                          {Effect: Control},
+		"-- ping":                                   {Effect: Routine},
+		"select pay(1, 2)":                          {Effect: Writes},
+		"select now()":                              {Effect: Reads},
+		`select "update" from s.t where a = 'drop'`: {Effect: Reads, Objects: []Object{{"t", "a", "drop"}}},
+		"insert into t values (1, now()), (2, ')')": {Effect: Writes, Objects: []Object{{"t", "1", "1"}, {"t", "1", "2"}}},
+		"insert into t values (1), (default)":       {Effect: Writes, Objects: []Object{{Name: "t"}}},
+		"BEGIN":                                     {Effect: Routine},
 	} {
 		var x exchange
 		x.addStatement(sql)

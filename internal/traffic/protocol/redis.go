@@ -6,20 +6,23 @@ import (
 	"strings"
 )
 
-// Redis's commands by their effect and their keys. Any other writes the key in its first argument.
+// After these commands replies no longer match requests, unless the messages are pushes of RESP3.
 var (
-	redisRoutine = strings.Fields("AUTH CLIENT CLUSTER COMMAND CONFIG ECHO HELLO INFO MULTI PING QUIT READONLY REPLCONF ROLE SCRIPT SELECT SENTINEL TIME")
-	redisControl = strings.Fields("DISCARD EXEC UNWATCH WAIT WAITAOF")
-	redisReads   = strings.Fields(`EXISTS GET GETRANGE HEXISTS HGET HGETALL HKEYS HLEN HMGET HSCAN HVALS KEYS LINDEX LLEN LPOS LRANGE MGET PTTL SCAN SCARD
-		SISMEMBER SMEMBERS SSCAN STRLEN TTL TYPE WATCH XLEN XPENDING XRANGE XREAD ZCARD ZCOUNT ZRANGE ZRANGEBYSCORE ZRANK ZREVRANGE ZSCAN ZSCORE`)
-	// After these, replies no longer match requests.
-	redisStreams = strings.Fields("MONITOR PSUBSCRIBE PSYNC SSUBSCRIBE SUBSCRIBE SYNC")
+	redisStreams  = strings.Fields("MONITOR PSYNC SYNC")
+	redisChannels = strings.Fields("PSUBSCRIBE PUNSUBSCRIBE SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE")
 )
 
-// decodeRedis reads RESP2 and RESP3. Inline commands are text, and need no decoder.
+// redis is a connection in RESP2 or RESP3.
+type redis struct {
+	out              cursor
+	muted, skipsNext bool // by CLIENT REPLY
+	inMulti          bool
+}
+
+// decodeRedis leaves out inline commands, which are text and need no decoder.
 func decodeRedis(requests, replies []byte) (all []exchange) {
-	in, out := &cursor{data: requests}, &cursor{data: replies}
-	for in.peek() == '*' {
+	in, r := &cursor{data: requests}, redis{out: cursor{data: replies}}
+	for last := false; !last && in.peek() == '*'; {
 		in.take(1)
 		args := respList(in, respLength(in), 0)
 		if in.bad || len(args) == 0 {
@@ -30,64 +33,88 @@ func decodeRedis(requests, replies []byte) (all []exchange) {
 			args = args[:1]
 		}
 		x := exchange{request: strings.Join(args, " "), requestEnd: in.at, Meaning: redisMeaning(command, args[1:])}
-		last := slices.Contains(redisStreams, command)
-		for out.peek() == '|' || out.peek() == '>' && !last { // attributes and pushes answer no request
-			respValue(out, 0)
+		last = slices.Contains(redisStreams, command) || slices.Contains(redisChannels, command) && r.out.peek() != '>'
+		x.oneWay = r.suppressesReply(x.request)
+		if !x.oneWay {
+			r.skipUnrequested(command)
+			r.reply(&x, command)
 		}
-		for out.peek() == '\n' { // a primary sends these until it can answer PSYNC
-			out.take(1)
-		}
-		failed := out.peek() == '-' || out.peek() == '!'
-		if reply := respValue(out, 0); !out.bad {
-			x.reply, x.replyEnd, x.Failed = reply, out.at, failed
-		}
-		if all = append(all, x); last {
-			break
-		}
+		all = append(all, x)
 	}
 	return all
 }
 
-func redisMeaning(command string, args []string) Meaning {
-	m := Meaning{Effect: Writes}
+// suppressesReply must get each request once.
+func (r *redis) suppressesReply(request string) bool {
+	skipped := r.skipsNext
+	r.skipsNext = strings.EqualFold(request, "CLIENT REPLY SKIP")
 	switch {
-	case slices.Contains(redisRoutine, command):
-		return Meaning{Effect: Routine}
-	case slices.Contains(redisControl, command):
-		return Meaning{Effect: Control}
-	case slices.Contains(redisReads, command):
-		m.Effect = Reads
+	case strings.EqualFold(request, "CLIENT REPLY ON"), strings.EqualFold(request, "RESET"):
+		r.muted, skipped = false, false
+	case strings.EqualFold(request, "CLIENT REPLY OFF"):
+		r.muted = true
 	}
-	for _, key := range redisKeys(command, args) {
-		m.Objects = append(m.Objects, Object{Name: key})
-	}
-	return m
+	return r.muted || r.skipsNext || skipped
 }
 
-func redisKeys(command string, args []string) (keys []string) {
-	if len(args) < 2 {
-		return args
-	}
-	switch command {
-	case "DEL", "EXISTS", "MGET", "UNLINK", "WATCH":
-		return args
-	case "BLPOP", "BRPOP", "BZPOPMAX", "BZPOPMIN":
-		return args[:len(args)-1]
-	case "BLMOVE", "BRPOPLPUSH", "COPY", "LMOVE", "RENAME", "RENAMENX", "RPOPLPUSH", "SMOVE":
-		return args[:2]
-	case "EVAL", "EVALSHA", "FCALL":
-		n, _ := strconv.Atoi(args[1]) // a wrong count names no key
-		return args[2:][:max(0, min(n, len(args)-2))]
-	case "MSET", "MSETNX":
-		for pair := range slices.Chunk(args, 2) {
-			keys = append(keys, pair[0])
+// skipUnrequested passes over attributes, and over pushes other than the one that confirms the command.
+func (r *redis) skipUnrequested(command string) {
+	for r.out.peek() == '|' || r.out.peek() == '>' {
+		push := r.out
+		push.until("\r\n")
+		if slices.Contains(redisChannels, command) && strings.EqualFold(respValue(&push, 0), command) {
+			return
 		}
-		return keys
-	case "XREAD", "XREADGROUP":
-		keys = args[1+slices.IndexFunc(args, func(a string) bool { return strings.EqualFold(a, "STREAMS") }):]
-		return keys[:len(keys)/2]
+		respValue(&r.out, 0)
 	}
-	return args[:1]
+	for r.out.peek() == '\n' { // a primary sends these until it can answer PSYNC
+		r.out.take(1)
+	}
+}
+
+func (r *redis) reply(x *exchange, command string) {
+	start := r.out
+	reply := respValue(&r.out, 0)
+	if r.out.bad {
+		return
+	}
+	x.reply, x.replyEnd, x.Answer = reply, r.out.at, Accepted
+	ends := command == "EXEC" || command == "DISCARD" || command == "RESET"
+	r.inMulti = !ends && (r.inMulti || command == "MULTI" && !atRESPError(&start))
+	switch {
+	case atRESPError(&start):
+		x.Answer, x.Failed = Refused, true
+	case command == "EXEC":
+		x.Answer, x.Failed = execAnswer(&start)
+	case ends:
+		x.Answer = RolledBack
+	case r.inMulti:
+		x.Answer = Pending
+	}
+}
+
+func atRESPError(c *cursor) bool { return c.peek() == '-' || c.peek() == '!' }
+
+// execAnswer reads a complete reply to EXEC. An error of one command undoes no other.
+func execAnswer(c *cursor) (_ Answer, failed bool) {
+	c.take(1)
+	results, failures := respLength(c), 0
+	if c.bad || results < 0 { // a watched key has changed
+		return Conflict, false
+	}
+	for n := results; n > 0 && c.more(); n-- {
+		if atRESPError(c) {
+			failures++
+		}
+		respValue(c, 0)
+	}
+	switch failures {
+	case 0:
+		return Accepted, false
+	case results:
+		return Refused, true
+	}
+	return NoAnswer, true
 }
 
 func respLength(c *cursor) int {

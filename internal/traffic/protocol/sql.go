@@ -3,60 +3,45 @@ package protocol
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 )
 
-// SQL is not parsed. These patterns only decide which statements a timeline shows together.
-const sqlLiteral = `('[^']*'|-?\d+)`
-
-var (
-	sqlTable       = regexp.MustCompile(`\b(?:from|join|into|update) (?:only )?([a-z_][\w.]*)`)
-	sqlRow         = regexp.MustCompile(`\bwhere \(*(?:\w+\.)?(\w+) ?= ?` + sqlLiteral)
-	sqlNewRow      = regexp.MustCompile(`^insert into [\w.]+ ?(?:\((\w+)[^)]*\) ?)?values ?\(` + sqlLiteral)
-	sqlWrite       = regexp.MustCompile(`\b(?:insert|update|delete|merge|truncate|create|alter|drop|call|copy|lock)\b|^replace`)
-	sqlControl     = regexp.MustCompile(`^(?:commit|end|rollback|abort|xa|prepare transaction)\b|isolation level`)
-	sqlRoutine     = regexp.MustCompile(`^(?:(?:begin|start|set|show|use|discard|deallocate|savepoint|release)\b[^;]*|select 1|);?$`)
-	sqlPlaceholder = regexp.MustCompile(`'[^']*'|\$\d+|\?`)
-	sqlUnquote     = strings.NewReplacer(`"`, "", "`", "")
-)
+var sqlPlaceholder = regexp.MustCompile(sqlOpaque + `|\$\d+|\?`)
 
 // addStatement adds a statement to the request.
 func (x *exchange) addStatement(statement string) {
-	const searched = 2000
-	statement = strings.Join(strings.Fields(statement), " ")
-	x.request = joined(x.request, statement)
-	sql := sqlUnquote.Replace(strings.ToLower(statement[:min(len(statement), searched)]))
-	x.Effect = max(x.Effect, sqlEffect(sql))
-	tables, row := sqlTable.FindAllStringSubmatch(sql, -1), sqlNewRow.FindStringSubmatch(sql)
-	if row == nil && len(tables) == 1 && !strings.Contains(sql, " or ") {
-		row = sqlRow.FindStringSubmatch(sql)
-	}
-	for _, table := range tables {
-		o := Object{Name: table[1]}
-		if row != nil {
-			o.Column, o.Value = row[1], strings.Trim(row[2], "'")
-		}
-		if row != nil && o.Column == "" {
-			o.Column = "1" // by its position
-		}
-		if !slices.Contains([]string{"set", "skip", "nowait", "of"}, o.Name) { // these can follow "update"
-			x.Objects = append(x.Objects, o)
-		}
-	}
+	sql := scanSQL(statement)
+	x.request = joined(x.request, strings.Join(strings.Fields(statement), " "))
+	x.Effect, x.Objects = max(x.Effect, sql.effect()), append(x.Objects, sql.objects()...)
+	x.rollsBack = strings.HasPrefix(sql.text, "rollback")
 }
 
-func sqlEffect(sql string) Effect {
+// addError adds an error to the reply. It does not refuse a request of which a part has committed.
+func (x *exchange) addError(text string, duplicateKey bool) {
 	switch {
-	case sqlWrite.MatchString(sql):
-		return Writes
-	case sqlControl.MatchString(sql):
-		return Control
-	case sqlRoutine.MatchString(sql):
-		return Routine
+	case x.Failed:
+	case x.Answer == Accepted:
+		x.Answer = NoAnswer
+	case duplicateKey:
+		x.Answer = Conflict
+	default:
+		x.Answer = Refused
 	}
-	return Reads
+	x.reply, x.Failed = joined(x.reply, text), true
+}
+
+// succeed notes that the statements so far have succeeded.
+func (x *exchange) succeed(inTransaction bool) {
+	switch {
+	case x.Failed || x.Answer == Accepted:
+	case inTransaction:
+		x.Answer = Pending
+	case x.rollsBack:
+		x.Answer = RolledBack
+	default:
+		x.Answer = Accepted
+	}
 }
 
 // joined adds a part to a request or a reply, unless that is already much longer than what is shown.

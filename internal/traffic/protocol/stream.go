@@ -86,11 +86,14 @@ func (s *stream) decoded() (all []*Call) {
 	for _, decode := range decoders {
 		for _, x := range decode(s.dialer.data, s.listener.data) {
 			c := s.call(&s.dialer, s.dialer.take(x.request, x.requestEnd))
-			c.Decoded, c.Meaning = true, x.Meaning
+			c.Decoded, c.Meaning, c.OneWay = true, x.Meaning, x.oneWay && x.replyEnd == 0
+			if x.replyEnd == 0 {
+				c.Answer = NoAnswer
+			}
 			if x.replyEnd > 0 {
 				reply := s.listener.take(x.reply, x.replyEnd)
 				c.Reply, s.unanswered = &reply, nil
-			} else if s.unanswered == nil {
+			} else if s.unanswered == nil && !x.oneWay {
 				s.unanswered = c
 			}
 			all = append(all, c)
@@ -109,8 +112,9 @@ func (s *stream) call(by *side, request Message) *Call {
 // take returns the decoded message that ends at an offset.
 func (d *side) take(text string, end int) Message {
 	first, last := d.writeUpTo(min(d.decoded+1, end)), d.writeUpTo(end)
+	data := d.data[min(d.decoded, end):end]
 	d.decoded = end
-	return Message{Text: line(text), Sent: last.sent, Began: first.began, Arrived: last.arrived}
+	return Message{Text: line(text), Bytes: data, Sent: last.sent, Began: first.began, Arrived: last.arrived}
 }
 
 // writeUpTo returns the write that has the byte before an offset.
