@@ -28,7 +28,7 @@ func (b *Book) addOfModels() {
 		e.Text = []string{"The transactions workload checks it, at " + string(r.ForbiddenFrom) + " and every stronger level."}
 		if r.RealTime {
 			e.aliases = []string{r.ID + "-realtime"}
-			e.Text[0] += " Only strict-serializable forbids " + e.aliases[0] + ", whose cycle needs the real-time order."
+			e.Text[0] += " Of its levels, only strict-serializable forbids " + e.aliases[0] + ", whose cycle needs the real-time order."
 		}
 		e.detail(right, correct.Answer(r.ID))
 		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}

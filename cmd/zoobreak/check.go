@@ -50,7 +50,7 @@ func checkCommand() *cobra.Command {
 	c.Flags().StringArrayVar(&f.models, "model", nil, "check against this `model` only (repeatable); default: guess from the operations")
 	c.Flags().BoolVar(&keys, "keys", false, "values of a Jepsen history are [key value], with independent keys; default: guess")
 	c.Flags().StringVar(&f.initial, "initial", "", "the initial `value` in a Jepsen history, as EDN, or any")
-	c.Flags().StringVar(&f.isolation, "isolation", "", "the `level` that a list-append history must keep: "+strings.Join(isolation.LevelNames(), ", "))
+	c.Flags().StringVar(&f.isolation, "isolation", "", "the `level` that a list-append history must keep: "+strings.Join(levelsOfFiles(), ", "))
 	c.Flags().StringVar(&f.out, "out", "", "also write the history to this `file`: EDN if it ends in .edn, else JSON lines")
 	return c
 }

@@ -20,12 +20,21 @@ func (f checkFlags) forModels() bool {
 	return len(f.models) > 0 || f.keys != nil || f.initial != "" || f.out != ""
 }
 
+// levelsOfFiles names the levels at which a recorded history can be checked.
+func levelsOfFiles() []string {
+	names := isolation.LevelNames()
+	for _, l := range isolation.StrongLevels() {
+		names = append(names, string(l))
+	}
+	return names
+}
+
 // checkIfTransactions checks a list-append history. Done is false if the text is another kind, and --isolation is not given.
 func (r *recorded) checkIfTransactions(c *cobra.Command, f checkFlags) (done bool, err error) {
 	level, asked := isolation.Level(f.isolation), c.Flags().Changed("isolation")
 	switch {
-	case asked && level.Validate() != nil:
-		return true, usage("--isolation: %v", level.Validate())
+	case asked && !slices.Contains(levelsOfFiles(), f.isolation):
+		return true, usage("--isolation: %q is not among %s", f.isolation, strings.Join(levelsOfFiles(), ", "))
 	case slices.Contains(f.models, "list-append"):
 		return true, usage("a list-append history needs no --model; name its level with --isolation")
 	case asked && f.forModels():
@@ -64,17 +73,22 @@ func (r *recorded) checkTransactions(c *cobra.Command, h *jepsen.ListAppend, ask
 	if repeated := new(isolation.RepeatedAppendError); errors.As(err, &repeated) {
 		return r.noVerdict(c, fmt.Sprintf("lines %d and %d: %v", h.Ops[repeated.First].Line, h.Ops[repeated.Second].Line, err), operations)
 	}
-	level := cmp.Or(asked, isolation.StrictSerializable)
+	level, strongest := cmp.Or(asked, isolation.StrictSerializable), found.Strongest()
+	if level.OrdersSessions() && h.Unnamed {
+		return r.noVerdict(c, "an operation has no :process, so the order of each session is unknown", operations)
+	}
+	if level.OrdersSessions() {
+		found, _ = isolation.CheckSessions(&h.Transactions, h.Sessions()) // Check has returned any error
+	}
 	check := transactions.Recorded{History: &h.Transactions, Origin: func(txn int) (uint64, string) {
 		return h.Ops[txn].Call, originOf(&h.Ops[txn])
 	}}.Judge(level, found)
-	strongest := found.Strongest()
 	if h.Untimed && strongest == isolation.StrictSerializable {
 		strongest = isolation.Serializable
-		if level == isolation.StrictSerializable && check.Verdict == outcome.Pass {
-			check.Reason = "the history has no :invoke, so the real-time order of its transactions is unknown"
-			check.Settle()
-		}
+	}
+	if h.Untimed && level.OrdersRealTime() && check.Verdict == outcome.Pass {
+		check.Reason = "the history has no :invoke, so the real-time order of its transactions is unknown"
+		check.Settle()
 	}
 	if found.Reads > 0 || check.Verdict == outcome.Fail {
 		r.strongest = cmp.Or(strongest, "none")

@@ -67,3 +67,14 @@ func TestCheckSaysWhatAPassHasSeen(t *testing.T) {
 	require.Contains(t, r.out, "anomalies seen that the level allows: G-single-realtime")
 	require.Contains(t, zoobreakIn(t, dir, "explain", "G-single-realtime").out, "rule G-single")
 }
+
+func TestCheckAtTheLevelOfSessions(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for reader, code := range map[string]int{":process 0": 1, ":process 1": 0, "": 2} {
+		text := "{:type :ok :process 0 :value [[:append 1 1]]} {:type :ok " + reader + " :value [[:r 1 []]]}"
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "h.edn"), []byte(text), 0o666))
+		r := zoobreakIn(t, dir, "check", "h.edn", "--isolation", "strong-session-serializable")
+		require.Equal(t, code, r.code, r.out+r.err)
+	}
+}

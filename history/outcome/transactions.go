@@ -11,7 +11,7 @@ type Transaction struct {
 
 // Dependency says why one transaction must precede another.
 type Dependency struct {
-	Kind     string `json:"kind"` // ww, wr, rw, or rt for real time
+	Kind     string `json:"kind"` // ww, wr, rw, rt for real time, or process
 	Key      string `json:"key,omitempty"`
 	Sentence string `json:"sentence"`
 }

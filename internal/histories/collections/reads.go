@@ -69,8 +69,11 @@ func LogPrefix() optional.Checker {
 func (all writes) checkPrefix(r *checkers.Result, read *history.Op, seen map[int64]string, lasting []entry) {
 	last, reader := slices.Max(slices.Sorted(maps.Keys(seen))), r.HostName(read.Client)
 	for _, x := range lasting {
+		if x.offset > last {
+			break
+		}
 		w := all.byValue[x.value]
-		if _, has := seen[x.offset]; has || x.offset > last || w == nil {
+		if _, has := seen[x.offset]; has || w == nil {
 			continue
 		}
 		if w.Status == history.OK && w.Return < read.Call {

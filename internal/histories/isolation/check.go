@@ -18,7 +18,7 @@ type Anomaly struct {
 // Edge says why one transaction must precede another.
 type Edge struct {
 	Dependency Dependency
-	Key        string // "" for RealTime
+	Key        string // "" for RealTime and Session
 	Sentence   string
 }
 
@@ -59,28 +59,32 @@ func (r *Report) Strongest() (strongest Level) {
 // The budget of one search for cycles, in edges that it follows. The second part pays for several passes over the whole graph.
 const baseBudget, budgetPerEdge = 4_000_000, 16
 
-// Check finds the anomalies of a history. An error is a *RepeatedAppendError.
-func Check(h *History) (*Report, error) {
-	return check(h, func(edges int) int { return baseBudget + budgetPerEdge*edges })
-}
+func defaultBudget(edges int) int { return baseBudget + budgetPerEdge*edges }
 
-func check(h *History, budget func(edges int) int) (*Report, error) {
-	c := &checker{History: h, committed: make([]bool, len(h.Txns))}
+// Check finds the anomalies of a history. An error is a *RepeatedAppendError.
+func Check(h *History) (*Report, error) { return (&checker{History: h}).run(defaultBudget) }
+
+func (c *checker) run(budget func(edges int) int) (*Report, error) {
+	c.committed = make([]bool, len(c.Txns))
 	keys := c.groupByKey()
 	writers := map[int]*write{}
 	for i := range keys {
-		clear(writers)
+		writers = emptied(writers)
 		if err := c.orderAppends(&keys[i], writers); err != nil {
 			return nil, err
 		}
-		c.checkOwnSteps(&keys[i])
+		c.checkOwnSteps(&keys[i], writers)
 	}
 	// Only now is it known which transactions of unknown outcome have committed.
 	b := newBuilder(c)
 	for i := range keys {
 		b.addKey(&keys[i])
 	}
-	b.addRealTime()
+	if c.sessions != nil {
+		b.addSessions()
+	} else {
+		b.addRealTime()
+	}
 	g := b.graph()
 	c.findCycles(g, keys, budget(len(g.edges)))
 	c.countOverlaps()
@@ -90,9 +94,21 @@ func check(h *History, budget func(edges int) int) (*Report, error) {
 	return &c.report, nil
 }
 
+// emptied clears a small map and replaces a large one, which would cost its full size each time that it is cleared.
+func emptied[K comparable, V place | *write](m map[K]V) map[K]V {
+	const small = 256
+	if len(m) > small {
+		return map[K]V{}
+	}
+	clear(m)
+	return m
+}
+
 type checker struct {
 	*History
-	committed []bool // by transaction: its client says so, or a read has seen one of its appends
+	sessions  []string    // see CheckSessions; nil for real time
+	keyIndex  map[int]int // by a key's name: its place in the result of groupByKey
+	committed []bool      // by transaction: its client says so, or a read has seen one of its appends
 	found     [len(kinds)]bool
 	report    Report
 }

@@ -118,7 +118,7 @@ func TestTheShortestCycleIsReported(t *testing.T) {
 }
 
 func TestASearchWithoutBudgetIsUndecided(t *testing.T) {
-	r, err := check(parse("x+1", "y+1", "x=1 y=", "x= y=1"), func(int) int { return 0 })
+	r, err := (&checker{History: parse("x+1", "y+1", "x=1 y=", "x= y=1")}).run(func(int) int { return 0 })
 	require.NoError(t, err)
 	require.Empty(t, r.Anomalies)
 	require.Contains(t, r.Undecided(SnapshotIsolation), Type{Kind: GNonadjacent})
@@ -143,4 +143,18 @@ func TestWhatIsShortenedStillShowsTheAnomaly(t *testing.T) {
 	a := r.Anomalies[0]
 	require.Equal(t, "T1 read key x as [... 1 ... 4 5 6 7 8 9 1], which has 1 twice, but T2 appended it once", a.Summary)
 	require.Equal(t, "read(x) = [... 4 5 6 7 8 9 1], and 8 more on other keys", h.Describe(h.Txns[a.Txns[0]], a.Keys...))
+}
+
+func TestALongTransactionIsNotCopiedForEachRead(t *testing.T) {
+	const reads = 2000
+	txn := Txn{Status: Committed}
+	for i := range reads {
+		txn.Steps = append(txn.Steps, Step{}, Step{Append: true, Value: i})
+	}
+	allocations := testing.AllocsPerRun(1, func() {
+		r, err := Check(&History{Txns: []Txn{txn}})
+		require.NoError(t, err)
+		require.Equal(t, Internal, r.Anomalies[0].Kind)
+	})
+	require.Less(t, int(allocations), 3*reads)
 }

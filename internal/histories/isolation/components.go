@@ -3,7 +3,7 @@ package isolation
 // view is the part of the graph that a walk may use.
 type view struct {
 	upTo     Dependency // the last of WW, WR and RW that it has
-	realTime bool
+	realTime bool       // it has the edges of real time, or those of sessions in their place
 	// spaced forbids two rw edges in a row. Each node then has two vertices, the second for a walk that arrives by an rw edge.
 	spaced bool
 }
@@ -13,7 +13,7 @@ func (v view) follow(afterRW bool, d Dependency) (nowAfterRW, ok bool) {
 	switch d {
 	case onward:
 		return afterRW, true
-	case RealTime:
+	case RealTime, Session:
 		return false, v.realTime
 	}
 	return d == RW, d <= v.upTo && !(d == RW && afterRW && v.spaced)

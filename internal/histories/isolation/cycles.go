@@ -19,7 +19,8 @@ func (c *checker) findCycles(g *graph, keys []key, budget int) {
 			if cycle, finished := w.shortest(s, budget); cycle != nil {
 				c.add(c.explain(s.kind, cycle, keys))
 			} else if !finished {
-				c.report.Unfinished = append(c.report.Unfinished, Type{s.kind, realTime})
+				open := Type{Kind: s.kind, RealTime: realTime && c.sessions == nil, Session: realTime && c.sessions != nil}
+				c.report.Unfinished = append(c.report.Unfinished, open)
 			}
 		}
 	}

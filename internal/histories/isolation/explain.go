@@ -2,7 +2,6 @@ package isolation
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 )
 
@@ -13,9 +12,12 @@ func (c *checker) explain(kind Kind, cycle []edge, keys []key) Anomaly {
 	for i, e := range cycle {
 		a.Txns = append(a.Txns, int(e.from.txn))
 		a.Edges = append(a.Edges, c.explainEdge(e, i+1, (i+1)%len(cycle)+1, keys))
-		if e.dependency == RealTime {
+		switch e.dependency {
+		case RealTime:
 			a.RealTime = true
-		} else {
+		case Session:
+			a.Session = true
+		default:
 			a.Keys = append(a.Keys, c.at(e.from).Key)
 		}
 		fmt.Fprintf(&path, "T%d -%s-> ", i+1, e.dependency)
@@ -31,6 +33,10 @@ func (c *checker) explainEdge(e edge, from, to int, keys []key) Edge {
 		x.Sentence = fmt.Sprintf("T%d completed before T%d began", from, to)
 		return x
 	}
+	if e.dependency == Session {
+		x.Sentence = fmt.Sprintf("one process ran T%d and then T%d", from, to)
+		return x
+	}
 	name := c.at(e.from).Key
 	x.Key = c.name(name)
 	switch e.dependency {
@@ -39,12 +45,24 @@ func (c *checker) explainEdge(e edge, from, to int, keys []key) Edge {
 	case RW:
 		x.Sentence = fmt.Sprintf("%s, and missed T%d's append of %s", c.didRead(from, e.from), to, c.valueOf(e.to))
 	default:
-		k := keys[slices.IndexFunc(keys, func(k key) bool { return k.name == name })]
+		k := &keys[c.keyIndex[name]]
 		proof := fmt.Sprintf("it was read as %s, without %s", c.list(k.longest), c.valueOf(e.to))
-		if at := slices.Index(k.longest, c.at(e.to).Value); at >= 0 {
+		if at, found := k.positionOf(c.at(e.to).Value); found {
 			proof = "a read of it begins with " + c.list(k.longest[:at+1])
 		}
 		x.Sentence = fmt.Sprintf("T%d appended %s to key %s after T%d appended %s: %s", to, c.valueOf(e.to), x.Key, from, c.valueOf(e.from), proof)
 	}
 	return x
+}
+
+// positionOf returns the index of a value in the longest list. A cycle may ask that for each of its values.
+func (k *key) positionOf(value int) (at int, found bool) {
+	if k.positions == nil {
+		k.positions = make(map[int]int, len(k.longest))
+		for i, v := range k.longest {
+			k.positions[v] = i
+		}
+	}
+	at, found = k.positions[value]
+	return at, found
 }

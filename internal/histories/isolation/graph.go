@@ -16,10 +16,13 @@ const (
 	WR                         // the second read what the first appended
 	RW                         // the first read a list that lacks the second's append: an anti-dependency
 	RealTime                   // the first completed before the second began
+	Session                    // the second is a later one of the same session
 	onward                     // leaves a junction, and continues the edge that led there
 )
 
-func (d Dependency) String() string { return [...]string{"ww", "wr", "rw", "rt", "onward"}[d] }
+func (d Dependency) String() string {
+	return [...]string{"ww", "wr", "rw", "rt", "process", "onward"}[d]
+}
 
 // edge joins two nodes. Its steps are those that cause it.
 type edge struct {
@@ -95,9 +98,7 @@ func (b *builder) addKey(k *key) {
 
 // indexAppends prepares the builder for a key. It returns each committed transaction's first append that no read has seen.
 func (b *builder) indexAppends(k *key) (unseen []place) {
-	clear(b.appends)
-	clear(b.unseen)
-	clear(b.updaters)
+	b.appends, b.unseen, b.updaters = emptied(b.appends), emptied(b.unseen), emptied(b.updaters)
 	for _, w := range k.writes {
 		if w.previous == nil {
 			b.appends[w.txn] = w.place

@@ -55,6 +55,9 @@ const shownValues = 8
 
 // list prints values. Of a long list it prints the end, and the cited values wherever they are.
 func (h *History) list(values []int, cited ...int) string {
+	if len(cited) == 0 {
+		values = values[max(0, len(values)-shownValues-1):] // the others would only be skipped
+	}
 	var words []string
 	skipping := false
 	for i, v := range values {
@@ -72,13 +75,14 @@ func (h *History) list(values []int, cited ...int) string {
 // shownSteps is the length of the longest transaction that is always printed in full. A final read has dozens of steps.
 const shownSteps = 8
 
-// Describe returns the steps of a transaction, such as "read(4) = [1 2], append(5, 3)". If keys are given, a long transaction's
-// steps on other keys are only counted.
+// Describe returns the steps of a transaction, such as "read(4) = [1 2], append(5, 3)". If sorted keys are given, a long
+// transaction's steps on other keys are only counted.
 func (h *History) Describe(t Txn, keys ...int) string {
 	var steps []string
 	for _, s := range t.Steps {
+		_, involved := slices.BinarySearch(keys, s.Key)
 		switch {
-		case len(t.Steps) > shownSteps && len(keys) > 0 && !slices.Contains(keys, s.Key):
+		case len(t.Steps) > shownSteps && len(keys) > 0 && !involved:
 		case s.Append:
 			steps = append(steps, fmt.Sprintf("append(%s, %s)", h.name(s.Key), h.name(s.Value)))
 		case t.Status == Committed:

@@ -42,7 +42,10 @@ func (l Level) Validate() error {
 
 // Forbids reports whether a history with the anomaly violates the level.
 func (l Level) Forbids(t Type) bool {
-	return slices.Index(Levels(), l) >= slices.Index(Levels(), t.ForbiddenFrom())
+	if t.RealTime && !l.OrdersRealTime() || t.Session && !l.OrdersRealTime() && !l.OrdersSessions() {
+		return false
+	}
+	return slices.Index(Levels(), l.unordered()) >= slices.Index(Levels(), kinds[t.Kind].forbiddenFrom)
 }
 
 // Kind is a kind of anomaly.
@@ -86,34 +89,38 @@ var kinds = [...]struct {
 
 func (k Kind) String() string { return kinds[k].name }
 
-// Type is a kind of anomaly, and whether its cycle needs an edge of real time.
+// Type is a kind of anomaly, and whether its cycle needs an edge of real time or of a session.
 type Type struct {
 	Kind     Kind
 	RealTime bool
+	Session  bool
 }
 
 func (t Type) String() string {
 	if t.RealTime {
 		return t.Kind.String() + "-realtime"
 	}
+	if t.Session {
+		return t.Kind.String() + "-process"
+	}
 	return t.Kind.String()
 }
 
-// ForbiddenFrom returns the weakest level that forbids the anomaly.
+// ForbiddenFrom returns the weakest of Levels that forbids the anomaly.
 func (t Type) ForbiddenFrom() Level {
-	if t.RealTime {
+	if t.RealTime || t.Session {
 		return StrictSerializable
 	}
 	return kinds[t.Kind].forbiddenFrom
 }
 
-// Types lists the types, those without real time first.
+// Types lists the types that Check finds, those without real time first.
 func Types() (all []Type) {
 	for k := range kinds {
 		all = append(all, Type{Kind: Kind(k)})
 	}
 	for _, k := range []Kind{G0, G1c, GSingle, GNonadjacent, G2Item} {
-		all = append(all, Type{k, true})
+		all = append(all, Type{Kind: k, RealTime: true})
 	}
 	return all
 }

@@ -11,8 +11,9 @@ type key struct {
 	reads  []place // of committed transactions
 	writes []write
 	// longest is the longest list that was read, and order has the append of each of its values.
-	longest []int
-	order   []*write
+	longest   []int
+	order     []*write
+	positions map[int]int // see positionOf
 	// broken says that the reads give no order of appends. That violates every level, so the key is left out of the graph.
 	broken bool
 }
@@ -26,6 +27,7 @@ type write struct {
 
 func (c *checker) groupByKey() (keys []key) {
 	index := map[int]int{}
+	c.keyIndex = index
 	for t, txn := range c.Txns {
 		c.committed[t] = txn.Status == Committed
 		for s, step := range txn.Steps {

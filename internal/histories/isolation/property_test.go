@@ -186,7 +186,7 @@ func requireCyclesFitTheirKinds(t require.TestingT, r *Report) {
 		case count[WR] > 0:
 			want = G1c
 		}
-		require.Equal(t, Type{want, count[RealTime] > 0}, a.Type, a.Summary)
+		require.Equal(t, Type{Kind: want, RealTime: count[RealTime] > 0, Session: count[Session] > 0}, a.Type, a.Summary)
 		require.Len(t, slices.Compact(slices.Sorted(slices.Values(a.Txns))), len(a.Edges))
 	}
 }

@@ -17,6 +17,8 @@ type ListAppend struct {
 	Transactions isolation.History // one for each of Ops
 	// Untimed says that the file has only completions, so that no transaction is known to precede another.
 	Untimed bool
+	// Unnamed says that an operation has no :process, so that its session is not known.
+	Unnamed bool
 }
 
 // OtherWorkloadError says that a history is well-formed, but no list-append history.
@@ -60,6 +62,7 @@ func ReadListAppend(file []byte) (*ListAppend, error) {
 		return nil, err
 	}
 	h := &ListAppend{Untimed: !slices.ContainsFunc(events, func(e event) bool { return e.typ == Invoke && e.process != nemesis })}
+	h.Unnamed = slices.ContainsFunc(events, func(e event) bool { return e.unnamed })
 	if h.Untimed {
 		events = withInvocations(events)
 	}
@@ -121,7 +124,7 @@ func (h *ListAppend) transaction(op *Op) (isolation.Txn, error) {
 	}
 	switch {
 	case op.invoked == nil || slices.EqualFunc(op.invoked, op.completed, alike):
-	case op.Outcome != OK && !slices.ContainsFunc(op.completed, op.isForeignAppend): // it may list only the steps that it got to
+	case op.Outcome != OK && !op.hasForeignAppend(): // it may list only the steps that it got to
 	case op.completed == nil && !slices.ContainsFunc(op.invoked, func(s isolation.Step) bool { return !s.Append }):
 		t.Steps = op.invoked // it has no result to report
 	default:
@@ -135,9 +138,24 @@ func alike(a, b isolation.Step) bool {
 	return a.Append == b.Append && a.Key == b.Key && a.Value == b.Value
 }
 
-// isForeignAppend reports whether a step is an append that the invocation lacks.
-func (op *Op) isForeignAppend(s isolation.Step) bool {
-	return s.Append && !slices.ContainsFunc(op.invoked, func(invoked isolation.Step) bool { return alike(s, invoked) })
+// hasForeignAppend reports whether the completion has an append that the invocation lacks.
+func (op *Op) hasForeignAppend() bool {
+	invoked := map[[2]int]bool{}
+	for _, s := range op.invoked {
+		if s.Append {
+			invoked[[2]int{s.Key, s.Value}] = true
+		}
+	}
+	return slices.ContainsFunc(op.completed, func(s isolation.Step) bool { return s.Append && !invoked[[2]int{s.Key, s.Value}] })
+}
+
+// Sessions returns the process of each transaction.
+func (h *ListAppend) Sessions() []string {
+	all := make([]string, len(h.Ops))
+	for i := range h.Ops {
+		all[i] = h.Ops[i].Process
+	}
+	return all
 }
 
 // otherWorkload returns an error if a client's operation is no list-append transaction.

@@ -30,6 +30,7 @@ type event struct {
 	typ     Type
 	timed   bool
 	process string // a number, or a name without colon or quotes
+	unnamed bool   // the record has no :process
 	f       string // without the colon
 	value   Value
 	steps   []isolation.Step // in the place of the value, if that is a transaction and an appendReader has read it
@@ -72,12 +73,12 @@ func eventOf(record Value, ofElle bool) (event, error) {
 	}
 	process, typ, f := Nil, Nil, Nil
 	if ofElle {
-		process, f = Value{text: "0"}, Quote("txn")
+		process, f, e.unnamed = Value{text: "0"}, Quote("txn"), true
 	}
 	for i := 0; i < len(record.items); i += 2 {
 		switch name, v := record.items[i].Name(), record.items[i+1]; name {
 		case "process":
-			process = v
+			process, e.unnamed = v, false
 		case "type":
 			typ = v
 		case "f":

@@ -31,6 +31,8 @@ type Problem[S comparable] struct {
 	// Unknown must allow every sequence of operations that any state allows.
 	Unknown S
 	Ops     []Op[S]
+	// Size, if set, returns the bytes that a state takes. It is for states that grow with the history.
+	Size func(S) int
 }
 
 // Verdict is the answer of a search.
@@ -48,6 +50,8 @@ type Result struct {
 	Verdict Verdict
 	Stuck   int // the first operation whose return no order passed
 	Last    int // the last change in an order that got as far as that; -1 if there is none
+
+	TooLarge bool // the verdict is Undecided because the states took too much memory
 }
 
 // The budget counts configurations, so the verdict does not depend on the machine.
@@ -60,6 +64,23 @@ const (
 	thriftyPenalty = 24
 )
 
+// maxStateBytes bounds the states that the searches of one timeline keep.
+const maxStateBytes = 2 << 30
+
+// memory counts them.
+type memory[S comparable] struct {
+	size func(S) int
+	used int64
+}
+
+func (m *memory[S]) keep(state S) {
+	if m.size != nil {
+		m.used += int64(m.size(state))
+	}
+}
+
+func (m *memory[S]) full() bool { return m.used > maxStateBytes }
+
 // Check searches for an order of the operations that respects real time and in which every step is possible.
 //
 // A greedy search finds the order of most valid histories at once. Where it stalls, Check tries to refute the
@@ -68,8 +89,9 @@ const (
 func Check[S comparable](p Problem[S]) Result {
 	t, crowded := newTimeline(p.Ops)
 	if t == nil {
-		return Result{Undecided, crowded, -1}
+		return Result{Verdict: Undecided, Stuck: crowded, Last: -1}
 	}
+	t.memory.size = p.Size
 	searches := []*search[S]{newSearch(t, p.Initial, len(t.returns))}
 	furthest := searches[0]
 	for effort := firstEffort; effort <= lastEffort; effort *= 4 {
@@ -79,7 +101,7 @@ func Check[S comparable](p Problem[S]) Result {
 			searches = append(searches, thrifty)
 		}
 		for _, s := range searches {
-			if v := s.run(effort, 2*lastEffort+effortPerOp*len(p.Ops)); v != Undecided {
+			if v := s.run(effort, 2*lastEffort+effortPerOp*len(p.Ops)); v != Undecided || t.memory.full() {
 				return s.result(v)
 			}
 			if s.best.position > furthest.best.position {
@@ -103,6 +125,7 @@ func refuted[S comparable](p Problem[S], t *timeline[S], position, effort int) b
 			from, start = p.Unknown, t.time(position-width)
 		}
 		w, _ := newTimeline(window(p.Ops, start, end))
+		w.memory.size = p.Size
 		s := newSearch(w, from, w.returnsUntil(end))
 		s.reuse = true
 		if v := s.run(effort, effort); v != Linearizable || width > position {

@@ -141,6 +141,6 @@ func TestLongHistoriesAreDecided(t *testing.T) {
 func TestTooManyOverlappingOperationsAreUndecided(t *testing.T) {
 	t.Parallel()
 	h := slices.Repeat([]Access{{Call: 1, Return: 2, Writes: true}}, MaxOpen+1)
-	require.Equal(t, Result{Undecided, MaxOpen, -1}, Register(h, nil))
+	require.Equal(t, Result{Verdict: Undecided, Stuck: MaxOpen, Last: -1}, Register(h, nil))
 	require.Equal(t, Linearizable, Register(h[1:], nil).Verdict)
 }

@@ -71,7 +71,7 @@ func (s *search[S]) run(stall, total int) Verdict {
 		if len(s.queue) == 0 {
 			return Violated
 		}
-		if s.visited-since > stall || s.visited > total {
+		if s.visited-since > stall || s.visited > total || s.memory.full() {
 			return Undecided
 		}
 		if next := heap.Pop(&s.queue).(task[S]); next.indeterminate {
@@ -85,9 +85,9 @@ func (s *search[S]) run(stall, total int) Verdict {
 
 func (s *search[S]) result(v Verdict) Result {
 	if v == Linearizable {
-		return Result{v, -1, -1}
+		return Result{Verdict: v, Stuck: -1, Last: -1}
 	}
-	return Result{v, int(s.returns[s.best.position]), int(s.best.last)}
+	return Result{v, int(s.returns[s.best.position]), int(s.best.last), v == Undecided && s.memory.full()}
 }
 
 // tryOpen queues the most promising move last: that of the operation that is about to return.
@@ -175,6 +175,7 @@ func (s *search[S]) visit(c config[S]) {
 	}
 	kept := new(config[S])
 	*kept = c
+	s.memory.keep(c.state)
 	s.seen[c.place] = kept
 	if s.best == nil || c.position > s.best.position {
 		s.best = kept

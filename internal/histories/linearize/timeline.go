@@ -24,6 +24,7 @@ type class struct {
 // timeline indexes a history by position: position p is the instant just before the p-th return.
 type timeline[S comparable] struct {
 	ops     []Op[S]
+	memory  memory[S]
 	slot    []uint8    // by operation
 	returns []int32    // by position: the operation that returns
 	open    [][]int32  // by position: operations that are called and have not returned, the latest return first

@@ -149,7 +149,7 @@ func (r *run) lostAppends() (f outcome.Finding, found bool) {
 	if lost == 0 {
 		return f, false
 	}
-	f = r.finding(lostRule, "missing after the faults", isolation.Anomaly{Txns: []int{writer, lastRead[first.Key]}, Keys: []int{first.Key}})
+	f = r.finding(lostRule, lostShape, isolation.Anomaly{Txns: []int{writer, lastRead[first.Key]}, Keys: []int{first.Key}})
 	f.Message = fmt.Sprintf("T1 appended %d to key %d and committed, but the final read T2 lacks it; committed appends that are lost: %d", first.Value, first.Key, lost)
 	return f, true
 }

@@ -31,6 +31,10 @@ func (h Recorded) Judge(level isolation.Level, r *isolation.Report) outcome.Chec
 			f.Headline = "Transactions contradict their order in real time"
 			f.Message += fmt.Sprintf(" (%s)", a.Type)
 		}
+		if a.Session {
+			f.Headline = "Transactions contradict their order in one process"
+			f.Message += fmt.Sprintf(" (%s)", a.Type)
+		}
 		if level == isolation.RepeatableRead && r.Holds(isolation.SnapshotIsolation) {
 			f.Message += ". The history keeps snapshot isolation, which is what PostgreSQL and some others call repeatable read; for those, name snapshot-isolation"
 		}
@@ -52,6 +56,8 @@ func shapeOf(t isolation.Type) string {
 	switch {
 	case t.RealTime:
 		return "with real-time order"
+	case t.Session:
+		return "with process order"
 	case t.Kind == isolation.NonRepeatableRead:
 		return "non-repeatable read"
 	case t.Kind == isolation.Internal:
@@ -64,13 +70,14 @@ var endings = [...]string{isolation.Unknown: "outcome unknown", isolation.Commit
 
 func (h Recorded) finding(rule Rule, shape string, a isolation.Anomaly) outcome.Finding {
 	f := outcome.Finding{Checker: rule.Checker, Rule: rule.ID, Class: rule.Class, Signature: rule.ID + ": " + shape, Quote: rule.Quote, Message: a.Summary}
+	keys := slices.Sorted(slices.Values(a.Keys))
 	for i, txn := range a.Txns {
 		call, origin := h.Origin(txn)
 		ending := endings[h.Txns[txn].Status]
 		if a.Edges != nil && h.Txns[txn].Status == isolation.Unknown {
 			ending += ", but a read has seen it"
 		}
-		t := outcome.Transaction{Call: call, Origin: origin + ", " + ending, Steps: h.Describe(h.Txns[txn], a.Keys...)}
+		t := outcome.Transaction{Call: call, Origin: origin + ", " + ending, Steps: h.Describe(h.Txns[txn], keys...)}
 		if a.Edges != nil {
 			t.Next = &outcome.Dependency{Kind: a.Edges[i].Dependency.String(), Key: a.Edges[i].Key, Sentence: a.Edges[i].Sentence}
 		}

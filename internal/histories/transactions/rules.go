@@ -46,6 +46,23 @@ func ruleOf(kind isolation.Kind) Rule {
 // lostRule is no anomaly of Adya's: below the strict level, a transaction may always be ordered after all reads.
 var lostRule = newRule(isolation.Unwritten, "lost-append", "The final read of a key has every append that was committed before it.")
 
+const lostShape = "missing after the faults"
+
+// Signatures lists those that a run can have, the most basic first: wrong and lost values, and then the anomalies by the
+// weakest level that forbids them. The cause of an earlier one usually gives later ones too.
+func Signatures() (all []string) {
+	types := isolation.Types()
+	// Even read uncommitted forbids dirty writes, and they also break a transaction's view of its own appends.
+	types[isolation.Internal], types[isolation.G0] = types[isolation.G0], types[isolation.Internal]
+	for _, t := range types {
+		if t.Kind == isolation.IncompatibleOrder {
+			all = append(all, lostRule.ID+": "+lostShape)
+		}
+		all = append(all, ruleOf(t.Kind).ID+": "+shapeOf(t))
+	}
+	return all
+}
+
 // Rules lists the rules.
 func Rules() (all []Rule) {
 	for kind := range quotes {

@@ -17,6 +17,15 @@ type Losses struct {
 	ReadBack     bool      // some read has returned a value that a client wrote
 }
 
+// Kept returns the acknowledged writes that are not missing.
+func (l Losses) Kept() []Written {
+	missing := map[Written]bool{}
+	for _, x := range l.Missing {
+		missing[x] = true
+	}
+	return slices.DeleteFunc(slices.Clone(l.Acknowledged), func(x Written) bool { return missing[x] })
+}
+
 // Written is a write with its value.
 type Written struct {
 	*history.Op

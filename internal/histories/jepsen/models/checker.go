@@ -121,6 +121,8 @@ func (c *checker) searched(r rule, prefix string, result linearize.Result, ops [
 func (c *checker) stuck(r rule, shape string, result linearize.Result, ops []*jepsen.Op) {
 	op := ops[result.Stuck]
 	switch {
+	case result.TooLarge:
+		c.undecided("the search gave up at %s: the object has too many elements or registers", op)
 	case result.Verdict == linearize.Undecided:
 		c.undecided("the search gave up at %s: too many operations are concurrent or indeterminate", op)
 	case result.Last < 0:

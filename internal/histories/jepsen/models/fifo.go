@@ -78,6 +78,7 @@ const unknownQueue = "?"
 // problem has the codes of the queue's elements as its state.
 func (q *queueHistory) problem(ops []*jepsen.Op, distinct bool) linearize.Problem[string] {
 	p := linearize.Problem[string]{Unknown: unknownQueue}
+	p.Size = func(state string) int { return len(state) / 2 } // a dequeue shares the bytes of the state before it
 	codes, leaves := numbering{}, map[string]uint64{}
 	for _, it := range q.items {
 		leaves[codes.code(it.value)] = q.leavesFrom(it)
@@ -106,13 +107,13 @@ func (q *queueHistory) problem(ops []*jepsen.Op, distinct bool) linearize.Proble
 }
 
 // enqueue refuses to put an element after one that is still there when it is gone: the search would otherwise notice
-// that mistake only at the dequeue.
+// that mistake only at the dequeue. It looks at the last elements only, so that a long queue costs no more.
 func enqueue(code string, gone uint64, leaves map[string]uint64) func(string) (string, bool) {
 	return func(s string) (string, bool) {
 		if s == unknownQueue {
 			return s, true
 		}
-		for i := 0; i < len(s); i += codeSize {
+		for i := max(0, len(s)-codeSize*linearize.MaxOpen); i < len(s); i += codeSize {
 			if leaves[s[i:i+codeSize]] > gone {
 				return s, false
 			}

@@ -44,7 +44,7 @@ type microStep struct {
 // so here they are unknown.
 func checkMultiRegister(c *checker, ops []*jepsen.Op) error {
 	r := registers{values: numbering{}, offset: map[string]int{}}
-	var p linearize.Problem[string]
+	p := linearize.Problem[string]{Size: func(state string) int { return len(state) }}
 	ops = filter(ops, func(op *jepsen.Op) bool { return succeeded(op) || notFailed(op) && op.F != "read" })
 	for _, op := range ops {
 		steps, err := r.steps(op)
@@ -97,32 +97,42 @@ func (r *registers) steps(op *jepsen.Op) (steps []microStep, err error) {
 }
 
 // initial takes a map, in which a missing register is nil, or one value for all. :x also names the "x" of JSON.
-func (r *registers) initial(v jepsen.Value) (state string) {
+func (r *registers) initial(v jepsen.Value) string {
 	entries, isMap := v.Entries()
-	for _, name := range r.names {
-		value := v
-		if isMap {
-			value = jepsen.Nil
-		}
-		for i := 0; isMap && i < len(entries); i += 2 {
-			if entries[i].Canonical() == name.Canonical() || name.Name() != "" && entries[i].Name() == name.Name() {
-				value = entries[i+1]
-			}
-		}
-		state += r.values.code(value)
+	if !isMap {
+		return strings.Repeat(r.values.code(v), len(r.names))
 	}
-	return state
+	byForm, byName := map[string]int{}, map[string]int{} // the index of a key's value, which is never 0
+	for i := 0; i < len(entries); i += 2 {
+		byForm[entries[i].Canonical()], byName[entries[i].Name()] = i+1, i+1
+	}
+	delete(byName, "")
+	var state strings.Builder
+	for _, name := range r.names {
+		value := jepsen.Nil
+		if i := max(byForm[name.Canonical()], byName[name.Name()]); i > 0 {
+			value = entries[i]
+		}
+		state.WriteString(r.values.code(value))
+	}
+	return state.String()
 }
 
+// transact copies the state for the transaction as a whole, and not at all if each step finds its value.
 func transact(state string, steps []microStep) (string, bool) {
+	for len(steps) > 0 && state[steps[0].offset:][:codeSize] == steps[0].code {
+		steps = steps[1:]
+	}
+	if len(steps) == 0 {
+		return state, true
+	}
+	next := []byte(state)
 	for _, s := range steps {
-		switch current := state[s.offset : s.offset+codeSize]; {
-		case current == s.code:
-		case s.write || current == unknownCode:
-			state = state[:s.offset] + s.code + state[s.offset+codeSize:]
-		default:
+		current := next[s.offset:][:codeSize]
+		if !s.write && string(current) != s.code && string(current) != unknownCode {
 			return state, false
 		}
+		copy(current, s.code)
 	}
-	return state, true
+	return string(next), true
 }
