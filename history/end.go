@@ -25,6 +25,10 @@ type End struct {
 	// NothingReadBack says that a workload read none of its values, or could not read a reply. That would be a set-up error,
 	// had there been no fault.
 	NothingReadBack bool `json:"nothing_read_back,omitempty"`
+	// FailedLoad is about a role of clients that got only errors. It is a set-up error if a run without faults has it too.
+	FailedLoad *SetupError `json:"failed_load,omitempty"`
+	// LossConfirmed says that a server's reply had confirmed a command's write that was then lost.
+	LossConfirmed bool `json:"loss_confirmed,omitempty"`
 	// FilesLost lists the servers whose files a power loss has taken because they were not on a disk.
 	FilesLost []FilesLost `json:"files_lost,omitempty"`
 	// StorageErrors has at most one for each server that is a real process, in the order of the servers.

@@ -35,7 +35,8 @@ const (
 	NeverReady SetupKind = "never-ready"
 	// BadAnswer: the driver or a command of a workload gave an answer that has no meaning.
 	BadAnswer SetupKind = "bad-answer"
-	// ImpossibleAck: a call of a workload reported success for a write that no server received, and its value is missing.
+	// ImpossibleAck: a call of a workload reported success for a write that no server received, or a command for one that
+	// got an error or no reply. Its value is missing.
 	ImpossibleAck SetupKind = "impossible-ack"
 	// CallsDoNotFit: without any fault, a workload read back none of the values that it wrote.
 	CallsDoNotFit SetupKind = "calls-do-not-fit"

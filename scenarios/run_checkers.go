@@ -58,7 +58,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		set.service = append(set.service, recovers) // without a probe, the servers must still be ready again
 	}
 	if s.System != nil && s.System.Check != nil {
-		set.service = append(set.service, runchecks.FinalCheck())
+		set.service = append(set.service, runchecks.FinalCheck(p.rules()))
 	}
 	if s.unknownGuests {
 		set.service = append(set.service, optional.Tokens())
@@ -236,8 +236,20 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	out.Recipes = set.scenario.countRecipes(log, out.Checks)
 	out.Settle(set.scenario.requiredOps(log))
 	set.requireCompletion(out)
+	set.requireLoad(log.End, out)
 	if log.End != nil && log.End.Stopped {
 		out.Verdict, out.Reason = outcome.Unknown, runchecks.StoppedEarly
+	}
+}
+
+// requireLoad makes a fault-free run vacuous if a load got only errors. Faults can cause those, so then a control run decides.
+func (set *CheckerSet) requireLoad(end *history.End, out *outcome.Outcome) {
+	if end == nil || end.FailedLoad == nil || out.Verdict == outcome.Fail || out.Verdict == outcome.Unknown {
+		return
+	}
+	out.FailedLoad = end.FailedLoad
+	if len(set.plan.Faults)+len(set.plan.Lasting) == 0 {
+		out.Verdict, out.Reason, out.Setup = outcome.Vacuous, end.FailedLoad.What(), end.FailedLoad
 	}
 }
 

@@ -104,7 +104,7 @@ func TestARestartPolicyRetriesDuringTheStart(t *testing.T) {
 	}
 }
 
-func TestAWarningQuotesNoSecret(t *testing.T) {
+func TestASetupErrorQuotesNoSecret(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return
@@ -116,7 +116,7 @@ func TestAWarningQuotesNoSecret(t *testing.T) {
   db: {image: redis, command: redis-server --protected-mode no}
   app: {image: redis, env_file: app.env, command: sh -c 'while sleep 1; do redis-cli -e -h db auth $$KEY; done'}
 `})
-	out := p.expect(0, "run", "--no-faults", "app.yaml")
-	assert.Contains(t, out, `"redis-cli ..." never succeeds`)
+	out := p.expect(64, "run", "--no-faults", "app.yaml")
+	assert.Contains(t, out, "is not shown, because it may have a secret")
 	assert.NotContains(t, out, "from-the-env-file")
 }

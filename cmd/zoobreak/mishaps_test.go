@@ -141,12 +141,13 @@ func TestAMistakeInTheTestIsNamed(t *testing.T) {
 	}
 	const redis = syncedRedis + noFaults + "probe: redis-cli -e -h redis ping\n"
 	client := func(port string) string {
-		return strings.Replace(redis, "duration:", "  - {name: c, command: 'while sleep 1; do redis-cli -h redis -p "+port+" ping; done'}\nduration:", 1)
+		return strings.Replace(redis, "duration:", "  - {name: c, command: 'while sleep 0.5; do redis-cli -h redis -p "+port+" ping; done'}\nduration:", 1)
 	}
 	const shifted = "kind: log\n  commands: {append: redis-cli -e -h redis rpush l $VALUE, read: redis-cli -e -h redis lrange l 0 -1 | nl -v0}"
 	assertRuns(t, nil, []fileCase{
 		{client("6379") + "check: redis-cli -e -h redis ping", 0, ""},
-		{client("6380"), 0, "the role c never gets a connection"},
+		{client("6380"), 64, "the role c gets only errors"},
+		{client(`6380 ping; echo "zoobreak: reachable end"; :`), 0, "the role c never gets a connection"},
 		{redis + "check: redis-cli -e ping", 1, "the check exchanged no data with any server"},
 		{redis + "check: redis-cli -h redis no-such-command", 0, `the check prints "ERR unknown command`},
 		{redis + slowCalls + shifted, 1, "differs by +1"},

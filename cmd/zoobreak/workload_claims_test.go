@@ -39,13 +39,13 @@ func TestCallsThatCannotBeRightAreNoFinding(t *testing.T) {
       else [ $value != 1001 ] || redis-cli -h $host set $key $value >/dev/null; echo $id ok; fi
     done`, 64, []string{impossible, "own buffer"}},
 		{`kind: set
-  commands: {add: ` + redis + ` saddd s $VALUE, read: ` + redis + ` smembers s}`, 64, []string{misfit, "ERR unknown command"}},
+  commands: {add: ` + redis + ` saddd s $VALUE, read: ` + redis + ` smembers s}`, 64, []string{"the reply was an error", "ERR unknown command"}},
 		{`kind: register
   commands: {write: ` + redis + ` set $KEY $VALUE, read: ` + redis + ` get x$KEY}`, 64, []string{misfit}},
 		{`kind: set
   commands: {add: "` + redis + ` sadd s$(test $VALUE != 1003 || echo x) $VALUE", read: ` + redis + ` smembers s}`, 1, []string{"SET-lost"}},
 		{`kind: set
-  commands: {add: "` + redis + ` sadd$(test $VALUE != 1003 || echo x) s $VALUE", read: ` + redis + ` smembers s}`, 1, []string{"SET-lost", "exited with 0, but printed"}},
+  commands: {add: "` + redis + ` $(test $VALUE = 1003 && echo type || echo sadd s) $VALUE", read: ` + redis + ` smembers s}`, 1, []string{"SET-lost", "exited with 0, but printed"}},
 	} {
 		r := runFile(syncedRedis+noFaults+slowCalls+c.calls+"\n", "--seed", "1")
 		assert.Equal(t, c.code, r.code, "%s\n%s%s", c.calls, r.out, r.err)

@@ -234,6 +234,8 @@ type Outcome struct {
 	Setup           *history.SetupError `json:"setup,omitempty"`
 	DiedAtStart     bool                `json:"died_at_start,omitempty"`
 	NothingReadBack bool                `json:"nothing_read_back,omitempty"`
+	// FailedLoad is that of history.End, unless the run has failed or is undecided.
+	FailedLoad *history.SetupError `json:"failed_load,omitempty"`
 	// Warnings are about the test. They have no part in the verdict.
 	Warnings []history.Warning `json:"warnings,omitempty"`
 

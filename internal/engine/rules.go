@@ -72,6 +72,7 @@ type Rules struct {
 	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process
 	ShortFinalRead       bool // missing values count as lost after half of settle, and each empty poll interrupts a drain
 	CallsAreTrusted      bool // an impossible acknowledgment, or calls that do not fit together, give a finding
+	RepliesAreUnread     bool // exit code 0 acknowledges a write whatever its reply was, and a load that gets only errors passes
 	FinalReadAtOneServer bool // the contents of the servers are not compared
 	UniformOperations    bool // every run overwrites all keys at one rate, and reads a set only after the faults
 
@@ -86,6 +87,7 @@ type Rules struct {
 	CoarseRefusals       bool // trying io_uring beside epoll can explain a death, and a unix socket of another host is no refusal
 	NoStartFailures      bool // a program that exits before it has done anything has crashed, and is no set-up error
 	OnlyMainCrashes      bool // the crash of a thread or a child process goes unnoticed
+	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
 	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids

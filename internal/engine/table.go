@@ -75,6 +75,7 @@ func For(engine int) Rules {
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),
 		CallsAreTrusted:      until(6),
+		RepliesAreUnread:     until(7),
 		FinalReadAtOneServer: until(6),
 		UniformOperations:    until(6),
 
@@ -88,6 +89,7 @@ func For(engine int) Rules {
 		CoarseRefusals:       until(7),
 		NoStartFailures:      until(5),
 		OnlyMainCrashes:      until(7),
+		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),

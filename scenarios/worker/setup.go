@@ -3,12 +3,12 @@ package worker
 import "github.com/zoobreak/zoobreak/history/outcome"
 
 // CheckSetup returns a *history.SetupError if the outcome of a request shows a mistake in how a program is run. If a
-// program died at its start after a fault, a run without the faults decides.
+// fault can explain it too, a run without the faults decides.
 func (p *Pool) CheckSetup(q Request, o *outcome.Outcome) error {
 	if o.Setup != nil {
 		return o.Setup
 	}
-	if !o.DiedAtStart && !o.NothingReadBack {
+	if !o.DiedAtStart && !o.NothingReadBack && o.FailedLoad == nil {
 		return nil
 	}
 	plan, err := p.planOf(q)

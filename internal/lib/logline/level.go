@@ -45,13 +45,7 @@ var (
 	harmless = regexp.MustCompile(`(?i)err(or)?s?"?[=:] ?"?(<nil>|nil|null|none|0\b)|\w+"?[=:] ?"?(on|off|false)\b`)
 )
 
-// LevelOf returns the first level that a line names, so that an informational line which quotes an error is not one.
-func LevelOf(line string) (_ Level, named bool) {
-	level, end := findLevel(line)
-	return level, end > 0
-}
-
-// findLevel also returns where the field of the level ends, or 0 without one.
+// findLevel returns the first of levelNames in a line, and where its field ends, or 0 without one.
 func findLevel(line string) (_ Level, end int) {
 	for _, match := range levelField.FindAllStringSubmatchIndex(line[:min(len(line), headBytes)], -1) {
 		group := slices.DeleteFunc(match[2:], func(at int) bool { return at < 0 })

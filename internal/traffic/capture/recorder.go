@@ -52,3 +52,8 @@ func (r *Recorder) Arrived(id ID, bytes int, at clock.Instant) {
 func (r *Recorder) Capture(hosts []Host) *Capture {
 	return &Capture{Hosts: hosts, Omitted: r.kept.Omitted, Packets: slices.Clone(r.kept.Packets)}
 }
+
+// View is Capture without the copy. The result must not be changed, and is valid until the next packet.
+func (r *Recorder) View(hosts []Host) *Capture {
+	return &Capture{Hosts: hosts, Omitted: r.kept.Omitted, Packets: r.kept.Packets}
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
 )
 
@@ -19,7 +20,8 @@ var finalCheckRule = checkers.Rule{
 }
 
 // FinalCheck judges the result of a file's check. It examines nothing if that has not run.
-func FinalCheck() checkers.Checker {
+func FinalCheck(rules engine.Rules) checkers.Checker {
+	levels := logline.Levels{CommonOnly: rules.FewerLogLevels}
 	return checkers.New(finalCheckRule.Checker, []checkers.Rule{finalCheckRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		for i := range e.Facts {
 			switch f := &e.Facts[i]; {
@@ -27,7 +29,7 @@ func FinalCheck() checkers.Checker {
 				r.Threat(finalCheckRule.Threat, 1)
 			case f.Kind == history.FinalCheckEnded && f.Guest != nil:
 				r.Examined(1)
-				reportFinalCheck(e, r, f)
+				reportFinalCheck(e, r, f, levels)
 			}
 		}
 	})
@@ -36,7 +38,7 @@ func FinalCheck() checkers.Checker {
 // shownLines is how many of the check's last lines a finding has.
 const shownLines = 8
 
-func reportFinalCheck(e *checkers.Evidence, r *checkers.Result, f *history.Fact) {
+func reportFinalCheck(e *checkers.Evidence, r *checkers.Result, f *history.Fact, levels logline.Levels) {
 	x := f.Guest.Failure
 	if x == nil {
 		return
@@ -49,7 +51,7 @@ func reportFinalCheck(e *checkers.Evidence, r *checkers.Result, f *history.Fact)
 	for _, op := range printed[max(0, len(printed)-shownLines):] {
 		evidence, lines = append(evidence, op.Call), append(lines, fmt.Sprintf("%.300s", strings.TrimSpace(op.Name)))
 	}
-	shape, text := finer(x.Exit, logline.Shape(logline.Message(errorLine(x, printed)))), "the check ends with "+x.Exit
+	shape, text := finer(x.Exit, logline.Shape(logline.Message(errorLine(x, printed, levels)))), "the check ends with "+x.Exit
 	if x.Kind == history.Hung {
 		shape, text = "it does not end", fmt.Sprintf("the check is still running after %v", f.At.Sub(f.Guest.Since))
 	}
@@ -58,12 +60,12 @@ func reportFinalCheck(e *checkers.Evidence, r *checkers.Result, f *history.Fact)
 
 // errorLine returns what tells the failures of a check apart: its exception, or its last error, or else its last line. A
 // database prints details and context after an error.
-func errorLine(x *history.ProcessFailure, printed []history.Op) string {
+func errorLine(x *history.ProcessFailure, printed []history.Op, levels logline.Levels) string {
 	if x.Exception != "" || len(printed) == 0 {
 		return x.Message
 	}
 	for _, op := range slices.Backward(printed) {
-		if level, _ := logline.LevelOf(op.Name); level >= logline.Failure {
+		if level, _ := levels.Of(op.Name); level >= logline.Failure {
 			return op.Name
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/engine"
 )
 
 func TestTheSignatureOfAFinalCheckHasItsError(t *testing.T) {
@@ -23,7 +24,7 @@ func TestTheSignatureOfAFinalCheckHasItsError(t *testing.T) {
 			log.Add(history.Op{Kind: history.Note, Name: line, Status: history.OK, Call: log.Next(), Return: log.Next()})
 		}
 		log.Fact(history.Fact{Kind: history.FinalCheckEnded, Guest: &history.Guest{Failure: &history.ProcessFailure{Kind: history.Crashed, Exit: "exit code 3"}}})
-		found := FinalCheck().Check(log).Findings
+		found := FinalCheck(engine.Rules{}).Check(log).Findings
 		require.Len(t, found, 1)
 		assert.Equal(t, "final-check: exit code 3"+want, found[0].Signature)
 	}

@@ -19,12 +19,23 @@ import (
 // maxCapture bounds the traffic that a finding keeps, in bytes.
 const maxCapture = 16 << 20
 
-// beginCapture has the packets recorded if the run may become a finding of real processes.
+// beginCapture has the packets recorded if the run may become a finding of real processes, or its verdict depends on them.
 func (w *world) beginCapture() {
-	if w.keepsHistory && slices.Contains(w.scenario.Kinds, RealProcess) {
+	if (w.keepsHistory || w.readsReplies()) && slices.Contains(w.scenario.Kinds, RealProcess) {
 		w.packets = &capture.Recorder{}
 		w.Net.Capture(w.packets)
 	}
+}
+
+// readsReplies reports whether the replies to commands and loads have a part in the verdict.
+func (w *world) readsReplies() bool {
+	if !w.scenario.Cluster || w.plan.Rules.RepliesAreUnread {
+		return false
+	}
+	if config := w.scenario.System.ReadyWorkload(); config != nil {
+		return config.Commands != nil
+	}
+	return slices.ContainsFunc(w.scenario.Clients, func(p Process) bool { return p.Kind == RealProcess })
 }
 
 // traffic returns the value of history.Log.Traffic.

@@ -25,13 +25,16 @@ func (w *world) end(err error) *history.End {
 	if r, ok := w.runtimeOf(RealProcess).(*commandRuntime); ok {
 		end.DiedAtStart, end.FilesLost = r.diedAtStart, r.filesLost()
 		end.Uses, end.BackgroundCrashes = r.uses(), r.backgroundCrashes()
+		if end.Complete() {
+			end.FailedLoad = w.failedLoad(r)
+		}
 		for _, g := range r.servers {
 			if e, found := g.StorageError(); found {
 				end.StorageErrors = append(end.StorageErrors, e)
 			}
 		}
 	}
-	end.NothingReadBack = w.claims.nothingReadBack
+	end.NothingReadBack, end.LossConfirmed = w.claims.nothingReadBack, w.claims.lossConfirmed
 	end.Warnings = slices.Concat(end.Warnings, w.warnings, w.claims.Warnings())
 	if l := (history.Limit{}); errors.As(err, &l) {
 		end.Limits = append(end.Limits, l)

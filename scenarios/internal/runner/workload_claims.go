@@ -22,6 +22,7 @@ type claims struct {
 	workload.Run
 	deliveries      map[string][]delivery // by the host of the sender
 	nothingReadBack bool                  // see history.End
+	lossConfirmed   bool                  // likewise
 	checkHadTraffic bool                  // the final check has exchanged bytes with another host
 }
 
@@ -75,6 +76,12 @@ func (w *world) checkClaims() error {
 		return nil
 	}
 	losses := c.Losses(w.Log.Ops)
+	if len(losses.Missing) > 0 && w.readsReplies() && w.workloadProgram().HasCommands() {
+		if e := w.checkReplies(losses); e != nil {
+			return e
+		}
+		losses = c.Losses(w.Log.Ops)
+	}
 	unreceived := slices.DeleteFunc(slices.Clone(losses.Missing), c.delivered)
 	// Go functions may reach their store without the network, as those of a storage engine do.
 	if w.scenario.System == nil && !slices.ContainsFunc(losses.Acknowledged, c.delivered) {
@@ -156,7 +163,7 @@ func (w *world) callsDoNotFit(acknowledged []workload.Written) *history.SetupErr
 }
 
 // warnOfOddOutput points out a command that printed something for a missing value, and never for one that was kept. The server
-// may have refused the write, which the simulator cannot see.
+// may have refused the write, in a way that no decoder sees.
 func (w *world) warnOfOddOutput(losses workload.Losses) {
 	program := w.workloadProgram()
 	if !program.HasCommands() || len(losses.Missing) == 0 || len(losses.Missing) == len(losses.Acknowledged) {
@@ -164,10 +171,8 @@ func (w *world) warnOfOddOutput(losses workload.Losses) {
 	}
 	output := func(x workload.Written) string { return strings.Join(program.Output(x.Value), " ") }
 	usual := map[string]bool{"": true}
-	for _, x := range losses.Acknowledged {
-		if !slices.Contains(losses.Missing, x) {
-			usual[runchecks.Shape(output(x))] = true
-		}
+	for _, x := range losses.Kept() {
+		usual[runchecks.Shape(output(x))] = true
 	}
 	for _, x := range losses.Missing {
 		if shape := runchecks.Shape(output(x)); !usual[shape] {

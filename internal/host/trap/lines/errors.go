@@ -37,6 +37,8 @@ var (
 
 // Errors finds the errors in the output of all incarnations of a program. The zero value is ready for use.
 type Errors struct {
+	Levels logline.Levels
+
 	incarnation int
 	count       int       // of its lines
 	recent      []printed // the latest of them
@@ -78,11 +80,11 @@ func (e *Errors) readStorageError(text string, at clock.Instant) {
 	if !slices.ContainsFunc(storageWords, has) { // most lines need no regular expression
 		return
 	}
-	level, named := logline.LevelOf(text)
+	level, named := e.Levels.Of(text)
 	if named && level == logline.Routine {
 		return
 	}
-	level = severity(text)
+	level = e.severity(text)
 	if !damageWords.MatchString(text) && (level == logline.Routine || networkWords.MatchString(text)) {
 		return
 	}
@@ -107,13 +109,13 @@ func (e *Errors) OfCrash(cause history.ProcessFailure, bySignal bool, incarnatio
 		return ""
 	}
 	states := func(p printed) bool {
-		return severity(p.text) >= logline.Failure || cause.Exception != "" && strings.HasPrefix(p.text, cause.Message)
+		return e.severity(p.text) >= logline.Failure || cause.Exception != "" && strings.HasPrefix(p.text, cause.Message)
 	}
 	mentions := func(p printed) bool {
-		return severity(p.text) == logline.Suspect || !bySignal && badInput.MatchString(p.text)
+		return e.severity(p.text) == logline.Suspect || !bySignal && badInput.MatchString(p.text)
 	}
 	isPlain := func(p printed) bool {
-		_, named := logline.LevelOf(p.text)
+		_, named := e.Levels.Of(p.text)
 		return !bySignal && p.isError && !named
 	}
 	for _, fits := range []func(printed) bool{states, mentions, isPlain} {
@@ -156,8 +158,8 @@ func (e *Errors) latest(since clock.Instant, fits func(printed) bool) string {
 }
 
 // severity is the level that a line names, or else the one that its words suggest.
-func severity(text string) logline.Level {
-	switch level, named := logline.LevelOf(text); {
+func (e *Errors) severity(text string) logline.Level {
+	switch level, named := e.Levels.Of(text); {
 	case named && level != logline.Warning:
 		return level
 	case !named && fatalWords.MatchString(text):
