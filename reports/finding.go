@@ -54,6 +54,8 @@ type Finding struct {
 	// OnlyWithFaults has the positions of the lines of output that the plan does not print without its faults. It is nil if
 	// that was not compared.
 	OnlyWithFaults []uint64
+
+	keptTraffic
 }
 
 // Explanation is what there is to know of a rule, a mistake or a bug.

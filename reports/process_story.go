@@ -47,7 +47,7 @@ func (n *narrator) shortStory(events []event) []event {
 
 // processEvents returns all events that a timeline of real processes can have.
 func (n *narrator) processEvents(f Finding) []event {
-	n.readTraffic()
+	n.readTraffic(f)
 	events, calls := n.candidates(f), n.chainEvents()
 	began := clock.Never
 	for _, e := range calls {

@@ -33,7 +33,8 @@ func (f Finding) trafficGaps() (gaps []string) {
 	if !f.hasTraffic() {
 		return nil
 	}
-	c, err := pcapng.Decode(f.Outcome.History.Traffic)
+	decoded := f.traffic()
+	c, err := decoded.capture, decoded.err
 	if err != nil {
 		return []string{fmt.Sprintf("%s is ignored (%v)", pcapng.File, err)}
 	}
@@ -48,9 +49,10 @@ func (f Finding) trafficGaps() (gaps []string) {
 }
 
 // readTraffic decodes the capture. A history with ZooKeeper's requests has them in a better form.
-func (n *narrator) readTraffic() {
-	if c, err := pcapng.Decode(n.log.Traffic); err == nil && n.custom { // trafficGaps reports an error
-		n.traffic, n.calls = c, protocol.Calls(c)
+func (n *narrator) readTraffic(f Finding) {
+	if n.custom {
+		decoded := f.traffic() // trafficGaps reports an error
+		n.traffic, n.calls = decoded.capture, decoded.calls
 	}
 }
 

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -15,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
-	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -39,6 +37,7 @@ type printer struct {
 	inFull    bool        // a finding was printed with its timeline; unless verbose, the others get only their row in the table
 	hurried   bool        // the hunt was interrupted, so plots are left to the command report
 	status    *statusLine // nil shows no progress
+	saved     publisher
 	started   time.Time
 	err       error
 }
@@ -140,7 +139,7 @@ func (p *printer) undecided(o *outcome.Outcome) {
 func (p *printer) saveAsSeen(f campaign.Found) {
 	if f.Plan != nil && !f.SavedIn(p.dir) {
 		f.Notes = []string{"It was saved as it was found; zoobreak shrink makes it smaller."}
-		_, _ = publish(f, p.dir, false)
+		_, _ = p.saved.publish(f, p.dir, false)
 	}
 }
 
@@ -197,7 +196,7 @@ func (p *printer) finding(f campaign.Found) error {
 	}
 	dir, err := filepath.Join(p.dir, f.Name()), error(nil)
 	if unchanged := f.Of == 0 && f.Plan == f.Original; !p.hurried || !unchanged || !f.SavedIn(p.dir) {
-		if dir, err = publish(f, p.dir, !p.hurried); err != nil {
+		if dir, err = p.saved.publish(f, p.dir, !p.hurried); err != nil {
 			return err
 		}
 	}
@@ -227,32 +226,6 @@ func inOneLine(f campaign.Found) string {
 		return fmt.Sprintf("too long (%d bytes); keep the directory", len(line))
 	}
 	return line
-}
-
-// saveFound writes a finding's directory, its data before anything is rendered from it.
-func saveFound(f campaign.Found, out string) (dir string, err error) { return publish(f, out, true) }
-
-// publish is saveFound, with or without the files of the plots, which take longest.
-func publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
-	f.Package = packageOf(f.Scenario)
-	if f.Arguments = argumentsOf(f.Scenario); len(f.Arguments) > 0 {
-		f.Command = withPrograms(replayOf(filepath.Join(out, f.Name()), f.Scenario.Tier()), f.Scenario).String()
-	}
-	var unrendered error // the data is saved all the same
-	dir, err = f.Publish(out, func(staged string) error {
-		if err := keepScenario(f.Scenario, staged); err != nil {
-			return err
-		}
-		if err := saveOutput(f.Outcome, staged); err != nil {
-			return err
-		}
-		var shown reports.Finding
-		if shown, unrendered = renderReports(staged, filepath.Join(out, f.Name())); unrendered == nil && withPlots {
-			unrendered = reportdir.Plots(staged, shown)
-		}
-		return nil
-	})
-	return dir, cmp.Or(err, unrendered)
 }
 
 // summaryLine is the last JSON line of a hunt.

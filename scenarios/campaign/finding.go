@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/transactions"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -39,6 +41,15 @@ type Found struct {
 	Notes     []string      // about how it was run or replayed, for its report
 
 	OnlyWithFaults []uint64 // see reports.Finding
+
+	saving
+}
+
+type saving = private.Field[saveOptions]
+
+type saveOptions struct {
+	// LinksRun makes SaveAs leave out the history, the trace and the traffic, which the caller takes from another finding.
+	LinksRun bool
 }
 
 // Seen returns a finding as one run of a plan showed it: neither shrunk nor replayed.
@@ -57,7 +68,8 @@ func Telling(all []outcome.Finding) outcome.Finding {
 }
 
 // rank orders the findings of a hunt. One of real processes goes on past limitations, so what ended it comes before them.
-// An outage comes after the other findings of its weight, because one of those is often its cause.
+// An outage comes after the other findings of its weight, because one of those is often its cause. Anomalies of
+// transactions come before them, the most basic first.
 func rank(f outcome.Finding, processes bool) int {
 	place := weight(f)
 	if f.Follows.Rule != "" {
@@ -66,11 +78,17 @@ func rank(f outcome.Finding, processes bool) int {
 	if processes && (f.Class == outcome.Limitation || knownInRelease(f)) {
 		place += 3
 	}
-	if f.Rule == "service-recovers" {
-		return 2*place + 1
+	within := len(anomalies)
+	switch {
+	case f.Rule == "service-recovers":
+		within++
+	case slices.Contains(anomalies, f.Signature):
+		within = slices.Index(anomalies, f.Signature)
 	}
-	return 2 * place
+	return place*(len(anomalies)+2) + within
 }
+
+var anomalies = transactions.Signatures()
 
 func weight(f outcome.Finding) int {
 	switch {

@@ -201,8 +201,11 @@ type hunt struct {
 	firstRun map[string]int // by signature: the number of that run
 	aimer    *aimer
 	replays  replayMemo
+	triaged  []triaged
 	limited  bool  // the deadline of the pool is the hunt's own: see limitTime
 	setup    error // ends the hunt: see worker.Pool.CheckSetup
+	// loadsChecked names the scenarios whose load has had its control run.
+	loadsChecked []string
 	// firstUndecided is the first run without a verdict. LikeFirst counts those with its reason, itself included.
 	firstUndecided *outcome.Outcome
 	likeFirst      int
@@ -349,14 +352,6 @@ func (h *hunt) hopeless() bool {
 // stuck reports whether virtual time was stuck in a run.
 func (h *hunt) stuck() bool {
 	return slices.ContainsFunc(h.seen, func(f Found) bool { return costly(f.Finding) })
-}
-
-func (h *hunt) checkSetup(j job, o *outcome.Outcome) error {
-	q := h.request(j.scenario, j.seed)
-	if j.plan != nil && (o.DiedAtStart || o.NothingReadBack) {
-		q.Plan = j.plan.Compact()
-	}
-	return h.Pool.CheckSetup(q, o)
 }
 
 // take counts an outcome.

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -138,7 +139,11 @@ func (f *Found) SaveAs(out, name string) error {
 			return err
 		}
 	}
-	return SaveOutcome(dir, f.Outcome)
+	o := *f.Outcome
+	if private.Of(f).LinksRun {
+		o.History, o.Records = nil, nil
+	}
+	return SaveOutcome(dir, &o)
 }
 
 // SaveOutcome writes what a run was, beside its plan. What was seen, and every event, are in files of

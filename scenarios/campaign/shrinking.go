@@ -89,7 +89,7 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	s.calls += out.Calls
 	finding, shown := out.Find(s.signature)
 	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finest()) && !s.lacksPeer(c, finding)
-	shown = shown && !s.gainsCause(finding)
+	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps)
 	if shown {
 		s.best = out
 		s.smallest.Store(c)

@@ -29,7 +29,8 @@ type Triager struct {
 
 	seen     *outcome.Outcome // of the plan that is triaged, if a hunt has run it
 	replays  *replayMemo
-	mostRuns int // if above Runs, the limit for a plan with many operations: see extraShrinkCalls
+	keeps    []string // the signatures that a shrunk plan must show too
+	mostRuns int      // if above Runs, the limit for a plan with many operations: see extraShrinkCalls
 }
 
 // expensive reports whether a run takes a large part of a second, as with real servers or real processes. The plan may be nil.
@@ -45,6 +46,9 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 		}
 	}
 	seen.Original, seen.Variants = seen.Plan, h.summary.Failing[seen.Finding.Signature]
+	if shared, ok := h.fromSibling(seen); ok {
+		return shared, nil
+	}
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) || costly(seen.Finding) || interrupted(ctx, seen.Scenario) {
 		return seen, nil
 	}
@@ -60,6 +64,10 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 	}
 	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
 	f.Seed, f.Variants = seen.Seed, seen.Variants
+	if len(h.otherAnomalies(seen)) > 0 {
+		f.noteSharedPlan()
+	}
+	h.triaged = append(h.triaged, triaged{seen, f})
 	return f, err
 }
 
@@ -76,6 +84,7 @@ func (h *hunt) triager(seen Found) Triager {
 	if t.Quick && !h.KeepGoing && h.secondary(seen) {
 		t.Runs /= 10 // enough to remove most faults
 	}
+	t.keeps = h.otherAnomalies(seen)
 	if h.ShrinkByCost {
 		t.Runs, t.mostRuns = affordableRuns(seen.Outcome, t.Runs), t.Runs
 	}

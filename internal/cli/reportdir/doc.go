@@ -1,11 +1,11 @@
 // Package reportdir writes the pictures of a finding, and the directory of a single run, for the command line and for
 // zootest alike.
 //
-// Owns: the files of the plots, and what the report of a run without a finding says first.
+// Owns: the files of the plots, which files the findings of one run share, and what the report of a run without a finding says first.
 //
 // Does not own: the data and the text reports of a finding. Package campaign writes those, without a plotting library.
 //
-// May import: reports, reports/plots, scenarios, scenarios/campaign, history/outcome and internal/histories/declared.
+// May import: reports, reports/plots, scenarios, scenarios/campaign, history/outcome, pcapng and internal/histories/declared.
 //
 // Start reading at: Plots.
 package reportdir

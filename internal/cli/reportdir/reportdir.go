@@ -18,20 +18,32 @@ const Timeline, Measures = "timeline", "measures"
 
 // Plots writes both plots of a finding, as SVG and PNG.
 func Plots(dir string, f reports.Finding) error {
+	return cmp.Or(writeTimeline(dir, f), writeMeasures(dir, f.Outcome))
+}
+
+// MissingPlots is Plots after LinkRun, which may have brought the measures.
+func MissingPlots(dir string, f reports.Finding) error {
+	if _, err := os.Stat(filepath.Join(dir, Measures+".png")); err != nil {
+		return Plots(dir, f)
+	}
+	return writeTimeline(dir, f)
+}
+
+func writeTimeline(dir string, f reports.Finding) error {
+	return writePlot(filepath.Join(dir, Timeline), func(format plots.Format) ([]byte, error) { return plots.TimelineOf(f, format) })
+}
+
+func writeMeasures(dir string, o *outcome.Outcome) error {
+	return writePlot(filepath.Join(dir, Measures), func(format plots.Format) ([]byte, error) { return plots.Measures(o, format) })
+}
+
+func writePlot(stem string, draw func(plots.Format) ([]byte, error)) error {
 	for _, format := range []plots.Format{plots.SVG, plots.PNG} {
-		timeline, err := plots.TimelineOf(f, format)
+		picture, err := draw(format)
 		if err != nil {
 			return err
 		}
-		measures, err := plots.Measures(f.Outcome, format)
-		if err != nil {
-			return err
-		}
-		err = cmp.Or(
-			campaign.WriteFile(filepath.Join(dir, Timeline+"."+string(format)), timeline),
-			campaign.WriteFile(filepath.Join(dir, Measures+"."+string(format)), measures),
-		)
-		if err != nil {
+		if err := campaign.WriteFile(stem+"."+string(format), picture); err != nil {
 			return err
 		}
 	}

@@ -1,0 +1,37 @@
+package reports
+
+import (
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+)
+
+type keptTraffic = private.Field[decodedTraffic]
+
+// decodedTraffic is the capture of a run with its calls. Each format needs them, and decoding costs more than all the rest of a
+// report. So whoever renders several calls Decode once. Reports change nothing in it.
+type decodedTraffic struct {
+	capture *capture.Capture
+	calls   []*protocol.Call
+	err     error
+}
+
+// Decode reads the capture of a finding, unless that has been done.
+func (d *decodedTraffic) Decode(f Finding) {
+	if d.capture != nil || !f.hasTraffic() {
+		return
+	}
+	c, err := pcapng.Decode(f.Outcome.History.Traffic)
+	d.err = err
+	if err == nil {
+		d.capture, d.calls = c, protocol.Calls(c)
+	}
+}
+
+// traffic has no capture if the finding has none, or a damaged one.
+func (f Finding) traffic() *decodedTraffic {
+	d := private.Of(&f)
+	d.Decode(f)
+	return d
+}
