@@ -24,7 +24,7 @@ func decodeRedis(requests, replies []byte) (all []exchange) {
 	in, r := &cursor{data: requests}, redis{out: cursor{data: replies}}
 	for last := false; !last && in.peek() == '*'; {
 		in.take(1)
-		args := respList(in, respLength(in), 0)
+		args := respList(in, respLength(in))
 		if in.bad || len(args) == 0 {
 			break
 		}
@@ -62,10 +62,10 @@ func (r *redis) skipUnrequested(command string) {
 	for r.out.peek() == '|' || r.out.peek() == '>' {
 		push := r.out
 		push.until("\r\n")
-		if slices.Contains(redisChannels, command) && strings.EqualFold(respValue(&push, 0), command) {
+		if slices.Contains(redisChannels, command) && strings.EqualFold(respValue(&push), command) {
 			return
 		}
-		respValue(&r.out, 0)
+		respValue(&r.out)
 	}
 	for r.out.peek() == '\n' { // a primary sends these until it can answer PSYNC
 		r.out.take(1)
@@ -74,7 +74,7 @@ func (r *redis) skipUnrequested(command string) {
 
 func (r *redis) reply(x *exchange, command string) {
 	start := r.out
-	reply := respValue(&r.out, 0)
+	reply := respValue(&r.out)
 	if r.out.bad {
 		return
 	}
@@ -106,7 +106,7 @@ func execAnswer(c *cursor) (_ Answer, failed bool) {
 		if atRESPError(c) {
 			failures++
 		}
-		respValue(c, 0)
+		respValue(c)
 	}
 	switch failures {
 	case 0:
@@ -123,43 +123,15 @@ func respLength(c *cursor) int {
 	return int(n)
 }
 
-func respList(c *cursor, n, depth int) (all []string) {
-	const maxDepth = 16
-	c.bad = c.bad || depth > maxDepth
+func respList(c *cursor, n int) (all []string) {
 	for ; n > 0 && !c.bad; n-- {
-		all = append(all, respValue(c, depth+1))
+		all = append(all, respValue(c))
 	}
 	return all
 }
 
-func respValue(c *cursor, depth int) string {
-	const null = "(nil)"
-	switch kind := c.littleEndian(1); kind {
-	case '+', '-', ':', ',', '(', '#':
-		return c.until("\r\n")
-	case '_':
-		c.take(2)
-		return null
-	case '$', '=', '!':
-		n := respLength(c)
-		if n < 0 {
-			return null
-		}
-		text := value(c.take(n))
-		if c.take(2); n == 0 || strings.Contains(text, " ") {
-			return `"` + text + `"`
-		}
-		return text
-	case '*', '~', '>', '%', '|':
-		n := respLength(c)
-		if n < 0 {
-			return null
-		}
-		if kind == '%' || kind == '|' {
-			n *= 2
-		}
-		return "[" + strings.Join(respList(c, n, depth), ", ") + "]"
-	}
-	c.bad = true
-	return ""
+func respValue(c *cursor) string {
+	v, err := readRedisValue(c, 0)
+	c.bad = c.bad || err != nil
+	return v.String()
 }
