@@ -78,5 +78,6 @@ func (t *thread) addJVMOptions(e *executable, args []string, env func() []string
 		return
 	}
 	jvm := &program.Program{Path: e.name, Args: args, Env: env(), Dir: p.Dir, WorkDir: t.process.workDir(), Container: p.Container}
+	jvm.View = p.View // its archive is dumped with the file times that it sees
 	e.Before = slices.Concat(args[:1], p.JVMOptions(jvm))
 }
