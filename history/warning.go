@@ -37,8 +37,6 @@ const (
 	CannotShowLoss WarningKind = "cannot-show-loss"
 	// LossUnproven: the system did not come back from that, so it is not known whether it would.
 	LossUnproven WarningKind = "loss-unproven"
-	// DateTooEarly: a program has printed that a certificate is not yet valid.
-	DateTooEarly WarningKind = "date-too-early"
 )
 
 // Same reports whether two warnings are occurrences of one problem.

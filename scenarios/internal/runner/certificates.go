@@ -10,6 +10,8 @@ import (
 
 // A run begins on a fixed date, so a certificate that was made after that date is not yet valid in it.
 
+const certificateTooNew history.WarningKind = "date-too-early"
+
 // notYetValid is how OpenSSL, Go, Node, Java and rustls say so.
 var notYetValid = []string{
 	"certificate is not yet valid", "has expired or is not yet valid", "CERT_NOT_YET_VALID",
@@ -23,7 +25,7 @@ func complainsOfDate(line string) bool {
 
 func (w *world) dateTooEarly() history.Warning {
 	return history.Warning{
-		Kind:    history.DateTooEarly,
+		Kind:    certificateTooNew,
 		Message: "a program finds a certificate not yet valid: the simulated clocks start on " + w.plan.Date.Format(time.DateOnly),
 		Remedy:  `write "date: YYYY-MM-DD" in a scenario file, with a day after the one on which the certificate was made`,
 	}
