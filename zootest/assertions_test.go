@@ -68,7 +68,7 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 }
 
 func TestThePlanOfAMendedAssertionStays(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	dir := t.TempDir()
 	plans := func() []string { return files(t, filepath.Join(dir, kept, "*.json")) }
 	_, output := victim(t, dir, "^Twofold$", "-zoobreak.seeds=1..8")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -44,6 +45,7 @@ func TestAHuntWithoutFaultsOnOneWorker(t *testing.T) {
 }
 
 func TestKeepingGoingSavesEachFindingOnce(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	dir := t.TempDir()
 	var saved [2][]string
@@ -58,6 +60,7 @@ func TestKeepingGoingSavesEachFindingOnce(t *testing.T) {
 }
 
 func TestANewFindingKeepsTheSavedPlanOfItsSignature(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	dir := t.TempDir()
 	victim(t, dir, "^Broken$", "-zoobreak.shrink=0")

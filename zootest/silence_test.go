@@ -109,7 +109,7 @@ func TestNothingOfATestIsDropped(t *testing.T) {
 		t.Run(c.victim, func(t *testing.T) {
 			t.Parallel()
 			if !c.passes { // each finding is replayed in 20 new processes
-				slowtest.Mark(t)
+				slowtest.EndToEnd(t)
 			}
 			passed, output := victim(t, t.TempDir(), "^"+c.victim+"$", "-zoobreak.shrink=0")
 			require.Equal(t, c.passes, passed, output)
@@ -120,7 +120,7 @@ func TestNothingOfATestIsDropped(t *testing.T) {
 }
 
 func TestStateOfEarlierRunsIsNamed(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	seeds := "-zoobreak.seeds=1.." + strconv.Itoa(3*runtime.NumCPU()) // some worker gets a third run
 	passed, output := victim(t, t.TempDir(), "^Captured$", seeds)
@@ -133,7 +133,7 @@ func TestStateOfEarlierRunsIsNamed(t *testing.T) {
 }
 
 func TestOperationsArriveAndShrink(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Operated$")

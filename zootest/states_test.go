@@ -47,7 +47,7 @@ func rewrite(t *testing.T, dir string, change func(r *campaign.Repro)) {
 
 // A plan that passes only by its timing is not fixed.
 func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Racy$", "-zoobreak.seeds=1..20", withNeighbors)
 	require.False(t, passed, output)
@@ -68,7 +68,7 @@ func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 
 // What a test expects is no failure of its plan, and a refresh looks for it also behind a plan that seems fixed.
 func TestThePlanOfWhatIsExpected(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)

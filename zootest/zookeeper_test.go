@@ -38,7 +38,7 @@ func imported(t *testing.T) {
 func init() { victims = append(victims, testing.InternalTest{Name: "Imported", F: imported}) }
 
 func TestAHuntFromImportedDataReplays(t *testing.T) {
-	slowtest.Mark(t)
+	slowtest.EndToEnd(t)
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(filepath.Join(dir, "data"), os.DirFS("../testdata/apache-zookeeper")))
 	passed, output := victim(t, dir, "^Imported$")
