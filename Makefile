@@ -95,7 +95,10 @@ ZOOKEEPER =
 # The tests that make go-suite runs, as a pattern such as ^os.TestFifo.
 GO_SUITE = .
 
-.PHONY: dist go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+# Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
+PLANS =
+
+.PHONY: dist example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -130,6 +133,7 @@ help:
 	@echo '  make installing          test go install and go get -tool, from a local git URL and a file-based module proxy'
 	@echo '  make tier-c              check that WebAssembly guests under wazero are deterministic'
 	@echo 'Other software:'
+	@echo '  make example-plans       replay the committed plans of real processes from a new clone (PLANS=-help)'
 	@echo '  make etcd-bugs           replay the historical bugs of etcd on their affected and fixed releases'
 	@echo '  make field               hunt the reported bugs of the libraries in examples/field (FIELD="-cases confd -seeds 50")'
 	@echo '  make libraries           hunt the examples of kazoo and Curator (HUNT="--seeds 1..5"); needs both, and a JDK'
@@ -181,6 +185,10 @@ examples: bin/lint
 etcd: bin/lint
 	go build -o bin/zoobreak ./cmd/zoobreak
 	$(QUICK) $(COUNT_SKIPS) sh -c 'cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -json -count=1 ./...'
+
+example-plans:
+	go build -o bin/zoobreak ./cmd/zoobreak
+	go run ./internal/repo/exampleplans $(PLANS)
 
 etcd-bugs:
 	examples/etcd/releases/replay.sh

@@ -212,6 +212,7 @@ var Arrows = []Arrow{
 	{"internal/testkit/netns", to("internal/testkit/testlog"), "runs a test in a network namespace, and repeats its skips"},
 	{"internal/testkit/realproc", nil, "leaf: it must not depend on the launcher, whose tests it skips"},
 	{"internal/testkit/testlog", nil, "leaf: it reads the output of tests"},
+	{"internal/repo/exampleplans", to("history/outcome"), "reads the runs that zoobreak prints"},
 	{"internal/repo/skips", to("internal/testkit/testlog"), "counts skipped tests by reason"},
 	{"scenarios", to("internal/host/trap internal/host/trap/program"), "says why a command cannot run, and where its disk is"},
 	{"scenarios/spec", to("internal/host/trap/program scenarios/campaign wire internal/lib/textfile go.yaml.in/yaml/v3"), "reads roles, their faults and their paths, also from YAML"},

@@ -20,6 +20,7 @@ var unraced = map[string]string{
 	"bench/zookeeper":                        "its tests are about arithmetic",
 	"docs/course/exercises":                  "its tests run it in other builds",
 	"internal/repo/mutants":                  "it starts the go command",
+	"internal/repo/exampleplans":             "it starts no goroutine",
 	"internal/repo/readme":                   "it starts the go command",
 	"internal/cli/cmdline":                   "it has no goroutines",
 	"internal/cli/codecov":                   "it starts the go command",

@@ -54,6 +54,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/trap/program", "looks for executables, and reads the environment"},
 	{"internal/testkit/testimage", "copies this machine's programs"},
 	{"internal/testkit/realproc", "asks the real kernel"},
+	{"internal/repo/exampleplans", "runs git and zoobreak"},
 	{"internal/repo/skips", "runs the go command"},
 	{"internal/testkit/netns", "starts a test again as a process"},
 	{"sim/exact", "is calls into the Go runtime, about goroutines"},

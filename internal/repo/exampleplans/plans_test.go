@@ -1,0 +1,35 @@
+package main
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestEachPlanHasItsSignatureAndARow(t *testing.T) {
+	const dir = "../../../examples"
+	plans, err := plansIn(dir)
+	require.NoError(t, err)
+	used := map[string]bool{}
+	for _, p := range plans {
+		e, listed := exampleOf(p.file)
+		used[e.dir+"/"+e.plans] = true
+		assert.True(t, listed || p.Package != "", "%s needs a row in table.go", p.file)
+		assert.True(t, p.Signature != "" || e.prints != "", "%s records no signature; keep it with zoobreak plans", p.file)
+		if filepath.Ext(e.program) == ".yaml" {
+			assert.FileExists(t, filepath.Join(dir, e.dir, e.program))
+		}
+	}
+	for _, e := range examples {
+		assert.True(t, used[e.dir+"/"+e.plans], "no plan uses the row of %s/%s", e.dir, e.plans)
+	}
+}
+
+func TestAnotherFailureIsNoReproduction(t *testing.T) {
+	run := []byte(`{"verdict": "fail", "checks": [{"verdict": "fail", "findings": [{"signature": "a"}]}]}`)
+	assert.NoError(t, shows(run, "a"))
+	assert.EqualError(t, shows(run, "b"), `it shows ["a"], and not "b"`)
+	assert.Error(t, shows(nil, "a"))
+}
