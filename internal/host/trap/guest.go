@@ -73,6 +73,7 @@ func New(c Config) *Guest {
 	g.clock = simclock.New(m.Kernel, m.Host.Name(), nil, func() { g.host.run() })
 	g.actor = m.Kernel.Register("program "+m.Record.Name, g)
 	g.reader = lines.NewReader(c.Program.Patterns, g.isServer())
+	g.reader.MatchRealPaths(g.paths())
 	g.errors.Levels.CommonOnly = c.Rules.FewerLogLevels
 	if c.Rules.NoLoggedDeclarations {
 		g.reader.IgnoreLoggers()

@@ -56,7 +56,7 @@ func (t *thread) resolve(fd int, name string, follow bool) (location, syscall.Er
 	p := t.process
 	switch {
 	case path.IsAbs(name):
-		return t.walk(nil, name, follow)
+		return t.walk(nil, t.host.paths().Redirect(name), follow)
 	case fd == atCwd && p.cwd != nil:
 		return t.walk(p.cwd, name, follow)
 	case fd == atCwd:

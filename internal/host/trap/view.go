@@ -134,7 +134,16 @@ func (t *thread) executeCommand(command string, argv, envp uint64) result {
 	return t.executeFound(e, name, pointers, args, envp)
 }
 
-// isCommandLink reports whether a path is a link in view.Commands.
+// isCommandLink reports whether a path is a link in view.Commands to an executable file.
 func (h *host) isCommandLink(name string) bool {
-	return h.container() == nil && path.Dir(name) == view.Commands && h.program.View.Link(name) != ""
+	v := h.paths()
+	return path.Dir(name) == view.Commands && v.Link(name) != "" && len(v.Find(path.Base(name))) > 0
+}
+
+// paths returns how the host's paths differ from the real ones, or nil.
+func (h *host) paths() *view.View {
+	if h.container() != nil {
+		return nil
+	}
+	return h.program.View
 }

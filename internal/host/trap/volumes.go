@@ -14,8 +14,9 @@ import (
 // addVolumes makes the mount points of the volumes in an image of the root.
 func (h *host) addVolumes(root *image.Image) {
 	for _, v := range h.guest.config.Volumes {
-		root.MountPoints = append(root.MountPoints, v.Path)
-		if parent := path.Dir(v.Path); parent != "/" {
+		at := h.paths().Simulated(v.Path)
+		root.MountPoints = append(root.MountPoints, at)
+		if parent := path.Dir(at); parent != "/" {
 			root.AddDirectory(parent)
 		}
 	}
@@ -23,9 +24,10 @@ func (h *host) addVolumes(root *image.Image) {
 
 func (h *host) mountVolumes() {
 	for _, v := range h.guest.config.Volumes {
+		at := h.paths().Simulated(v.Path)
 		var m *fs.Mount
 		m = v.Disk.Mount(fs.Env{
-			Root: v.Path, Key: h.key.Of(v.Path), Now: h.wallClock, Elapsed: h.guest.kernel.Now, Device: uint64(len(h.mounts)), Permissions: true,
+			Root: at, Key: h.key.Of(at), Now: h.wallClock, Elapsed: h.guest.kernel.Now, Device: uint64(len(h.mounts)), Permissions: true,
 			Grows: h.guest.grows, Notify: func(n fs.Notice) { h.notify(m, n) }, Unlocked: h.changed,
 		})
 		h.mounts = append(h.mounts, m)

@@ -28,10 +28,48 @@ func (v *View) Find(command string) []string {
 
 func (v *View) commandLink(command string) string {
 	found, standard := v.Find(command), search(standardDirs, command)
+	if len(found) == 0 && len(standard) == 0 {
+		return v.findSourced(command)
+	}
 	if len(found) == 0 || len(standard) > 0 && found[0] == standard[0] {
 		return ""
 	}
+	prefix := path.Join(v.Real(found[0]), "../..")
+	if !slices.Contains(v.prefixes, prefix) {
+		v.prefixes = append(v.prefixes, prefix)
+	}
 	return found[0]
+}
+
+// findSourced finds a file in the user's PATH that is not executable. A shell's "." accepts one.
+func (v *View) findSourced(name string) string {
+	for _, dir := range v.path {
+		info, err := os.Stat(path.Join(dir, name))
+		if err == nil && info.Mode().IsRegular() && !slices.Contains(standardDirs, dir) {
+			return v.Simulated(path.Join(resolve(dir), name))
+		}
+	}
+	return ""
+}
+
+// siblingsOfBin are the directories in which commands keep their files. Other names stay missing in Root, because programs
+// search all directories above the project for names such as node_modules and .git.
+var siblingsOfBin = []string{"conf", "config", "etc", "include", "jars", "lib", "lib64", "libexec", "libs", "sbin", "share"}
+
+// besideCommands makes $(dirname $(which tool))/../lib lead to the tool's files. Of the commands that the run has looked up,
+// the newest one that has the file is meant. Any other path is returned as it is.
+func (v *View) besideCommands(name string) string {
+	rest := strings.TrimPrefix(path.Clean(name), Root+"/")
+	first, _, _ := strings.Cut(rest, "/")
+	if !slices.Contains(siblingsOfBin, first) {
+		return name
+	}
+	for _, prefix := range slices.Backward(v.prefixes) {
+		if file := path.Join(prefix, rest); exists(file) {
+			return v.Simulated(file)
+		}
+	}
+	return name
 }
 
 func search(dirs []string, command string) (all []string) {

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"os"
 	"path"
 	"regexp"
 	"strings"
@@ -12,15 +13,24 @@ const separators = " \t\r\n:;,='\"`()[]{}<>|&@"
 // pathPrefix matches the other things that may precede a path: an option such as -I, a shebang, and the scheme of a file's URL.
 var pathPrefix = regexp.MustCompile(`^(-\w+|#!|//+)?$`)
 
-// SimulatedText replaces the real paths in a text that is meant for a program. Those that it misses still work, as links.
+// SimulatedText replaces the real paths in a text that is meant for a program. Those that it misses still work: see Redirect.
 func (v *View) SimulatedText(text string) string {
 	return v.simulatedText(text, func(m mapping, rest string) bool {
-		// With the project in /app, /app/locks is more likely a node or a URL than a file.
 		if end := strings.IndexAny(rest, separators); end >= 0 {
 			rest = rest[:end]
 		}
-		return path.Dir(m.real) != "/" || len(rest) > 1 && exists(m.real+strings.TrimSuffix(rest, "*"))
+		return path.Dir(m.real) != "/" || meansFile(m.real, rest)
 	})
+}
+
+// meansFile decides about a path below a top-level directory. With the project in /app, /app/locks may well be a node or a URL,
+// even if the project has a package of that name.
+func meansFile(top, rest string) bool {
+	info, err := os.Lstat(top + strings.TrimSuffix(rest, "*"))
+	if err != nil || len(rest) <= 1 {
+		return false
+	}
+	return !info.IsDir() || strings.ContainsAny(rest[1:], "./")
 }
 
 // SimulatedPaths is SimulatedText for a text in which all that looks like a path is one.

@@ -41,6 +41,7 @@ type View struct {
 
 	path     []string
 	commands map[string][]string
+	prefixes []string // the real directories above those of the linked commands, in the order of their first use
 }
 
 type mapping struct {
@@ -193,8 +194,17 @@ func (v *View) Simulated(file string) string {
 	return file
 }
 
-// Link returns the target of a symbolic link that only simulated hosts have, or "". Every other path to a moved directory,
-// such as its real one, is a link to it, so a file that is written by one path can be read by the other.
+// Redirect returns the path to resolve for an absolute one that a program names. The real path of a moved directory then
+// behaves like a bind mount. As a link, it would not be entered by find, tar or cp -r.
+func (v *View) Redirect(name string) string {
+	if v != nil && Within(name, Root) {
+		return v.besideCommands(name)
+	}
+	return v.Simulated(name)
+}
+
+// Link returns the target of a symbolic link that only simulated hosts have, or "". Every other entry for a moved directory,
+// such as that in its parent, is a link to it, so a file that is written by one path can be read by the other.
 func (v *View) Link(name string) string {
 	if v == nil {
 		return ""

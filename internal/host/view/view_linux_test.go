@@ -36,6 +36,7 @@ func TestOnlyTheProjectsOwnDirectoriesMoveWithIt(t *testing.T) {
 	assert.Equal(t, Home, v.Link(home))
 	assert.Equal(t, Project, v.Link(path.Join(Project, "../tests")))
 	assert.Empty(t, v.Link(Project))
+	assert.Equal(t, Project, v.Redirect(home+"/src/repo/tests"), "find would not enter a link")
 	assert.Equal(t, path.Dir(home)+"/tools", v.Target(Home+"/link", "../tools"))
 	assert.Equal(t, "../lib", v.Target(Project+"/link", "../lib"))
 }
@@ -50,9 +51,9 @@ func TestSharedDirectoriesKeepTheirPaths(t *testing.T) {
 
 func TestOnlyPathsAreTranslated(t *testing.T) {
 	v := &View{moved: []mapping{{"/P", "/srv/my app"}, {"/Q", "/usr"}}}
-	assert.Equal(t, "#!/P/py -I/P --in=/P/a:/P file:///P/b /Q/bin",
-		v.SimulatedText("#!/srv/my app/py -I/srv/my app --in=/srv/my app/a:/srv/my app file:///srv/my app/b /usr/bin"))
-	const others = "/srv/my apple /x/srv/my app ./srv/my app http://web/srv/my app zk:2181/usr/bin /usr/locks /usr"
+	assert.Equal(t, "#!/P/py -I/P --in=/P/a:/P file:///P/b /Q/bin/env",
+		v.SimulatedText("#!/srv/my app/py -I/srv/my app --in=/srv/my app/a:/srv/my app file:///srv/my app/b /usr/bin/env"))
+	const others = "/srv/my apple /x/srv/my app ./srv/my app http://web/srv/my app zk:2181/usr/bin /usr/locks /usr/lib /usr"
 	assert.Equal(t, others, v.SimulatedText(others))
 }
 
@@ -62,6 +63,18 @@ func TestCommandsFollowTheUsersPath(t *testing.T) {
 	for command, target := range map[string]string{"sh": Home + "/first/sh", "cat": "", "own-tool": Home + "/last/own-tool", "none": ""} {
 		assert.Equal(t, target, v.Link(Commands+"/"+command))
 	}
+}
+
+func TestFilesBesideACommandAreFound(t *testing.T) {
+	home := tree(t, "a/bin/tool-a", "a/lib/x", "b/bin/tool-b", "b/lib/x", "b/node_modules/x")
+	require.NoError(t, os.WriteFile(home+"/b/bin/settings.sh", nil, 0o644))
+	v := New(Config{Home: home, Path: home + "/a/bin:" + home + "/b/bin"})
+	assert.Equal(t, Root+"/lib/x", v.Redirect(Root+"/lib/x"), "a run must not depend on commands that it does not use")
+	v.Link(Commands + "/tool-b")
+	assert.Equal(t, Home+"/b/lib/x", v.Redirect(Commands+"/../lib/x"))
+	assert.Equal(t, Root+"/node_modules", v.Redirect(Root+"/node_modules"))
+	assert.Equal(t, Home+"/b/bin/settings.sh", v.Link(Commands+"/settings.sh"))
+	assert.Empty(t, v.Find("settings.sh"))
 }
 
 func TestATestsTemporaryDirectoryHasAFixedPath(t *testing.T) {

@@ -48,9 +48,9 @@ func (m *Image) adaptPaths(name, real string) string {
 	case strings.Contains(real, "\x00"):
 	case base == "pyvenv.cfg":
 		adapted = m.view.SimulatedPaths(withoutLines(real, "command =", "prompt ="))
-	case strings.HasSuffix(path.Dir(name), "-packages"):
+	case strings.HasSuffix(path.Dir(name), "-packages") || base == "activate":
 		adapted = m.view.SimulatedPaths(real)
-	case strings.HasPrefix(real, "#!") || base == "activate":
+	case strings.HasPrefix(real, "#!"):
 		adapted = m.view.SimulatedText(real)
 	}
 	if adapted == real {

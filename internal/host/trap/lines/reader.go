@@ -58,6 +58,7 @@ type Line struct {
 // Reader reads the output of one incarnation.
 type Reader struct {
 	patterns    []Pattern
+	paths       Paths // may be nil
 	isServer    bool
 	noJobs      bool
 	strictSDK   bool
@@ -95,7 +96,7 @@ func (r *Reader) RefuseJobs() { r.noJobs = true }
 func (r *Reader) Next() *Reader {
 	next := NewReader(r.patterns, r.isServer)
 	next.lastProcess, next.tally, next.bareOnly, next.noJobs = r.lastProcess, r.tally, r.bareOnly, r.noJobs
-	next.strictSDK = r.strictSDK
+	next.strictSDK, next.paths = r.strictSDK, r.paths
 	return next
 }
 
@@ -117,8 +118,8 @@ func (r *Reader) Read(text string, isError bool) (line Line) {
 	}
 	logged, where := context.find(text)
 	for _, p := range r.patterns {
-		if groups := p.match.FindStringSubmatchIndex(text); groups != nil {
-			r.mustDeclare(string(p.match.ExpandString(nil, p.declare, text, groups)), &line)
+		if declaration, matches := r.applyPattern(p, text); matches {
+			r.mustDeclare(declaration, &line)
 			where = absent // the pattern says what the line means
 		}
 	}
