@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
 
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 type keptTraffic = private.Field[decodedTraffic]
 
 // decodedTraffic is the capture of a run with its calls. Each format needs them, and decoding costs more than all the rest of a

@@ -5,6 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 type netPrivate = private.Field[writeHooks]
 
 // writeHooks lets connections break inside a write. Either function may be nil.

@@ -42,6 +42,7 @@ type Found struct {
 
 	OnlyWithFaults []uint64 // see reports.Finding
 
+	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	saving
 }
 
