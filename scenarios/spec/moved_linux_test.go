@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
+	"github.com/zoobreak/zoobreak/zootest"
 )
 
 // curiousScript prints what would differ between two checkouts. The digest covers its output.
@@ -80,4 +81,36 @@ func TestARunIsTheSameInAnotherCheckout(t *testing.T) {
 	}
 	assert.Subset(t, lines, []string{"in " + dir + " as nobody", "by either path", "called as " + os.Getenv("HOME") + "/bin/tool", "wrapped"})
 	assert.Contains(t, second.Findings()[0].Message, dir+"/data")
+}
+
+func TestRealPathsKeepWorking(t *testing.T) {
+	realproc.Need(t)
+	dir := checkOut(t, "p", 0o755, "data")
+	t.Setenv("HOME", "/var/log") // a volume cannot be in /tmp
+	for name, content := range map[string]string{
+		"run": "#!/bin/sh -e\ntest ! -L " + dir + "\n: > /var/log/shared/x\ntest -f ~/shared/x\necho done in $PWD",
+		"test.yaml": "duration: 1s\nroles: [{name: app, command: ./run, volumes: [/var/log/shared], " +
+			"patterns: [{match: 'done in " + dir + "', declare: fail the pattern matches}]}]",
+	} {
+		require.NoError(t, os.WriteFile(dir+"/"+name, []byte(content), 0o755))
+	}
+	for _, engine := range []int{7, 8} {
+		assert.Contains(t, runIn(t, dir, engine).Findings()[0].Message, "the pattern matches")
+	}
+}
+
+func TestCommandsOfAGoTestRunTheSameInAnotherCheckout(t *testing.T) {
+	realproc.Need(t)
+	var digests []string
+	for _, folder := range []string{"p", "src/a-longer-name"} {
+		dir := checkOut(t, folder, 0o755, "data")
+		t.Chdir(dir)
+		command := &zootest.Command{Args: []string{"sh", "-c", `echo "zoobreak: fail in $PWD $0"; sleep 999`, dir + "/data"}}
+		s := zootest.Cluster{Servers: []zootest.Role{{Name: "app", Count: 1, Command: command}}}.Scenario().WithoutFaults()
+		out, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{})
+		require.NotEmpty(t, out.Findings())
+		assert.Contains(t, out.Findings()[0].Message, dir+"/data")
+		digests = append(digests, out.Digest)
+	}
+	assert.Equal(t, digests[0], digests[1])
 }
