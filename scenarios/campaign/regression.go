@@ -3,9 +3,11 @@ package campaign
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -123,11 +125,11 @@ func (g *regression) fails(c *Classified) bool {
 func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	o := c.Exact
 	gap := strings.Join(lost, "; ")
-	if o.Verdict == outcome.Vacuous {
+	if isVacuous(o) {
 		gap = cmp.Or(gap, "its run is vacuous ("+o.Reason+")")
 	}
 	switch {
-	case o.Verdict == outcome.Unknown:
+	case o.Verdict == outcome.Unknown && !isVacuous(o):
 		c.State, c.Says = Drifted, "the run is undecided: "+whyUndecided(o)
 	case c.Evidence != nil && c.Evidence.Obscured():
 		c.State, c.Says = Drifted, "other findings may hide its failure"
@@ -146,6 +148,16 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	if c.State == Drifted && g.hasDrifted(o, lost) && o.Verdict != outcome.Unknown { // callers of Replay see only the run
 		o.Verdict, o.Reason = outcome.Unknown, "the plan has drifted, and tests nothing: "+c.Says
 	}
+}
+
+// isVacuous also holds for a run that is undecided only because no write was acknowledged. A fix that syncs before it replies
+// often does that to a shrunk plan, whose one write comes just before the fault.
+func isVacuous(o *outcome.Outcome) bool {
+	if _, limited := o.Undecided(); o.Verdict != outcome.Unknown || limited {
+		return o.Verdict == outcome.Vacuous
+	}
+	undecided := slices.DeleteFunc(slices.Clone(o.Checks), func(c outcome.Check) bool { return c.Verdict != outcome.Unknown })
+	return len(undecided) == 1 && undecided[0].Name == opname.Acknowledged
 }
 
 func whyUndecided(o *outcome.Outcome) string {

@@ -16,7 +16,7 @@ import (
 
 func (g *regression) wantsNeighbors(exact *outcome.Outcome, lost []string) bool {
 	switch {
-	case exact.Verdict == outcome.Unknown: // they would meet the same limit
+	case exact.Verdict == outcome.Unknown && !isVacuous(exact): // they would meet the same limit
 		return false
 	case g.hasDrifted(exact, lost):
 		return g.When >= neighbors.IfDrifted

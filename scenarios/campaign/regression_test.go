@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -41,6 +42,8 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 	}
 	tierA := pass
 	tierA.Exact = false
+	unacked := run(outcome.Unknown, 1)
+	unacked.Checks = []outcome.Check{{Name: opname.Acknowledged, Verdict: outcome.Unknown}}
 	for name, c := range map[string]struct {
 		exact, near outcome.Outcome
 		change      func(*regression)
@@ -53,6 +56,8 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		"another cause":     {pass, other, nil, Drifted, "20 had other findings"},
 		"other wording":     {pass, run(outcome.Fail, 1, reworded), nil, Fails, "1 of 1 now"},
 		"nothing to check":  {vacuous, pass, nil, Fixed, "its neighbors decide"},
+		"no write is acked": {unacked, pass, nil, Fixed, "its neighbors decide"},
+		"none ever is":      {unacked, unacked, nil, Drifted, "20 tested nothing"},
 		"trigger is gone":   {unfired, pass, nil, Fixed, "its neighbors decide"},
 		"nothing is tested": {unfired, unfired, nil, Drifted, "20 tested nothing"},
 		"undecided":         {run(outcome.Unknown, 1), pass, nil, Drifted, "undecided"},
