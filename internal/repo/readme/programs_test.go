@@ -80,15 +80,15 @@ func TestFromAProgramToAFinding(t *testing.T) {
 	x.expect(replay, 1, "rule registered-once")
 	x.expect("zoobreak plans zoobreak-plans --add "+finding, 0, "kept ")
 	plans := commandOf(t, keepingPage, "zoobreak plans")
-	x.expect(plans, 1, "fails")
+	x.expect(strings.Replace(plans, " plans", " plans --refresh", 1), 1, "its neighbors fail ")
 	stop := strings.Replace(commandOf(t, "docs/debugging.md", "zoobreak replay"), "FINDING", finding+" --out stopped", 1)
 	out, _ := x.sh(stop)
 	x.expect("find stopped -name stacks.txt", 0, "stacks.txt")
 	require.Contains(t, out, "stopped")
 
 	x.write("worker.py", x.blocks[0]+x.blocks[1])
-	x.expect(replay, 0, "not reproduced")
-	x.expect(plans, 0, "fixed")
+	x.expect(strings.Replace(replay, " replay", " replay --no-neighbors", 1), 0, "not reproduced")
+	x.expect(plans, 0, " before, and 0 of ")
 	x.expect(strings.Replace(commandOf(t, keepingPage, "zoobreak hunt"), "1..20", "1..6", 1), 0, "0 violations")
 }
 

@@ -82,6 +82,6 @@ func TestScenariosShareAFolderOfPlans(t *testing.T) {
 	x.expect("zoobreak plans zoobreak-plans -- b.yaml", 0, "not run: 1 plan of the scenario a")
 	keep("b.yaml")
 	x.expect("zoobreak plans zoobreak-plans -- b.yaml", 1, "1 plan: 1 fail")
-	x.expect("FIXED=1 zoobreak plans zoobreak-plans -- a.yaml", 0, "1 plan: 0 fail, 0 expected, 1 fixed")
+	x.expect("FIXED=1 zoobreak plans zoobreak-plans --no-neighbors -- a.yaml", 0, "1 plan: 0 fail, 0 expected, 1 fixed")
 	x.expect("mv a.yaml renamed.yaml; zoobreak plans zoobreak-plans -- renamed.yaml", 64, "it is a plan of the scenario a")
 }
