@@ -95,7 +95,8 @@ func (d Difference) String() string {
 		parts = append(parts, fmt.Sprintf("the processor was %q and is %q", d.SavedProcessor, d.Processor))
 	}
 	if len(parts) == 0 {
-		parts = append(parts, "the processor and the files that both runs read are the same, so check the scenario and its variables")
+		parts = append(parts, "the processor and the files that both runs read are the same, "+
+			"so check the scenario, its variables, and the names in folders that a program lists")
 	}
 	if len(d.Added) > 0 {
 		parts = append(parts, "only this run read "+some(d.Added))
