@@ -114,3 +114,14 @@ func TestCommandsOfAGoTestRunTheSameInAnotherCheckout(t *testing.T) {
 	}
 	assert.Equal(t, digests[0], digests[1])
 }
+
+func TestMakeInARunGivesAWarning(t *testing.T) {
+	realproc.Need(t)
+	dir := checkOut(t, "p", 0o755, "data")
+	require.NoError(t, os.WriteFile(dir+"/Makefile", []byte("all:\n\t@echo zoobreak: fail it ran\n"), 0o644))
+	require.NoError(t, os.WriteFile(dir+"/test.yaml", []byte("{duration: 1s, roles: [{name: app, command: [make]}]}"), 0o644))
+	assert.Empty(t, runIn(t, dir, 7).Warnings, "it shows the real times")
+	warnings := runIn(t, dir, 8).Warnings
+	require.Len(t, warnings, 1)
+	assert.EqualValues(t, "build-in-run", warnings[0].Kind)
+}

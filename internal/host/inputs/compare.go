@@ -38,8 +38,11 @@ func (f summedFile) rank() int {
 	return 0
 }
 
-// shown returns the real path, unless the name is relative to the project or to an image.
+// shown returns the real path, unless a file's name is relative to the project or to an image.
 func (f summedFile) shown() string {
+	if f.Listing != "" {
+		return "the list of files in " + f.Path
+	}
 	if path.IsAbs(f.Name) {
 		return f.Path
 	}
@@ -49,7 +52,7 @@ func (f summedFile) shown() string {
 // byImportance sums the files. An upgrade changes many, and the largest, such as libjvm.so, says best what was upgraded.
 func byImportance(read []history.Input) (all []summedFile) {
 	for _, in := range read {
-		sum, size := sumFile(in.Path)
+		sum, size := sumInput(in)
 		all = append(all, summedFile{in, sum, size})
 	}
 	slices.SortStableFunc(all, func(a, b summedFile) int { return cmp.Or(a.rank()-b.rank(), cmp.Compare(b.size, a.size)) })
@@ -95,8 +98,7 @@ func (d Difference) String() string {
 		parts = append(parts, fmt.Sprintf("the processor was %q and is %q", d.SavedProcessor, d.Processor))
 	}
 	if len(parts) == 0 {
-		parts = append(parts, "the processor and the files that both runs read are the same, "+
-			"so check the scenario, its variables, and the names in folders that a program lists")
+		parts = append(parts, "the processor and the files that both runs read are the same, so check the scenario and its variables")
 	}
 	if len(d.Added) > 0 {
 		parts = append(parts, "only this run read "+some(d.Added))

@@ -36,10 +36,17 @@ func Sum(read []history.Input) *Sums {
 	}
 	s := &Sums{Processor: processor()}
 	for _, in := range read {
-		sum, _ := sumFile(in.Path)
+		sum, _ := sumInput(in)
 		s.Files = append(s.Files, File{in.Name, sum})
 	}
 	return s
+}
+
+func sumInput(in history.Input) (sum string, size int64) {
+	if in.Listing != "" {
+		return fmt.Sprintf("%08x", crc32.Checksum([]byte(in.Listing), castagnoli)), 0
+	}
+	return sumFile(in.Path)
 }
 
 // sumFile returns an empty sum for a file that can no longer be read.

@@ -39,6 +39,7 @@ type Guest struct {
 
 	background  []history.BackgroundCrash
 	dialedHosts []netip.Addr
+	buildTool   string
 
 	// The latest incarnation.
 	machine    *machine.Machine

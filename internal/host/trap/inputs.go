@@ -3,26 +3,55 @@
 package trap
 
 import (
+	"os"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 )
 
+// buildTools decide by the times of files what is out of date.
+var buildTools = []string{"make", "gmake", "ninja"}
+
+// BuildTool returns the name of such a tool that the guest has run while the times of files were hidden, or "".
+func (g *Guest) BuildTool() string { return g.buildTool }
+
 // opened reports a real file, given by the path that the program sees and by the real one.
 func (h *host) opened(name, real string) {
+	if tool := path.Base(name); h.program.View != nil && slices.Contains(buildTools, tool) {
+		h.guest.buildTool = tool
+	}
 	report := h.guest.config.Opened
 	if report == nil || path.Ext(real) == ".jsa" { // each machine makes its own class-data archives, from the JVM and the jars
 		return
 	}
+	report(history.Input{Name: sourceOf(h.inputName(name, real)), Path: sourceOf(real)})
+}
+
+// listed reports a real directory. One more name in it can change a run, although no program opens that file.
+func (h *host) listed(name, real string, entries []os.DirEntry) {
+	report := h.guest.config.Opened
+	if report == nil {
+		return
+	}
+	names := []string{"."}
+	for _, e := range entries {
+		names = append(names, e.Name())
+	}
+	report(history.Input{Name: h.inputName(name, real), Path: real, Listing: strings.Join(names, "/")})
+}
+
+// inputName returns the value of history.Input.Name.
+func (h *host) inputName(name, real string) string {
 	if c := h.container(); c != nil {
 		if _, isBound := c.Real(name); !isBound {
-			name = path.Base(c.Image.Name) + ":" + name
+			return path.Base(c.Image.Name) + ":" + name
 		}
-	} else if relative, inProject := strings.CutPrefix(real, h.program.Dir+"/"); inProject {
-		name = relative
+	} else if relative, inProject := strings.CutPrefix(real+"/", h.program.Dir+"/"); inProject {
+		return path.Clean(relative)
 	}
-	report(history.Input{Name: sourceOf(name), Path: sourceOf(real)})
+	return name
 }
 
 // sourceOf returns the module that a file of Python's cache stands for, and any other file as it is. Whether a module is

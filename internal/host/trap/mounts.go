@@ -45,7 +45,7 @@ func (h *host) mount() {
 		roots = append(roots[:1], g.storage.memoryDirs()...)
 	}
 	installed := h.image()
-	installed.Opened = h.opened
+	installed.Opened, installed.Listed = h.opened, h.listed
 	h.mirrors.New = h.newMemory
 	for _, root := range roots {
 		d, lower, home, key := g.fileSystem(root), *installed, "", h.key.Of(root)

@@ -54,6 +54,19 @@ func (w *world) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest) {
 	}
 }
 
+const buildInRun history.WarningKind = "build-in-run"
+
+// warnOfBuild is for a command such as "make && ./server", which would test the last build in silence.
+func (w *world) warnOfBuild(g *trap.Guest) {
+	if tool := g.BuildTool(); tool != "" {
+		w.warn(history.Warning{
+			Kind: buildInRun, Subject: tool,
+			Message: tool + " sees no edits in a run, because all your files have the same time there, so the run may test an old build",
+			Remedy:  "build before you start zoobreak, and run the program without " + tool,
+		})
+	}
+}
+
 // recordMishaps is called when the run is over.
 func (w *world) recordMishaps() {
 	r, ok := w.runtimeOf(RealProcess).(*commandRuntime)
@@ -63,6 +76,7 @@ func (w *world) recordMishaps() {
 	w.warnOfUnconnectedRoles(r)
 	w.warnOfFailingCommands(r)
 	for _, g := range r.guests {
+		w.warnOfBuild(g)
 		if system := w.scenario.System; system != nil && (g == r.probe || g == r.workload.readerGuest) {
 			w.warnOfIgnoredFailures(system.ProbeScript, g)
 		}

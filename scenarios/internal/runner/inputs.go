@@ -22,6 +22,6 @@ func (w *world) inputRecorder() func(history.Input) {
 // inputs returns the value of history.Log.Inputs.
 func (w *world) inputs() []history.Input {
 	return slices.SortedFunc(maps.Keys(w.opened), func(a, b history.Input) int {
-		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Path, b.Path))
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Path, b.Path), cmp.Compare(a.Listing, b.Listing))
 	})
 }

@@ -30,6 +30,8 @@ type Image struct {
 	Generated func(path string) (content []byte, ok bool)
 	// Opened, if set, gets each real file that is opened: the path that programs see, and the real one.
 	Opened func(name, real string)
+	// Listed, if set, likewise gets each real directory that is listed, except those of installed software.
+	Listed func(name, real string, entries []os.DirEntry)
 
 	container *container.Spec // nil: the files are the real machine's
 
@@ -214,7 +216,11 @@ func (m *Image) readDir(name string) []os.DirEntry {
 	if isUnpacked || m.isInstalled(dir) {
 		return entries
 	}
-	return slices.DeleteFunc(entries, func(e os.DirEntry) bool { return ownfiles.Is(dir, e) })
+	entries = slices.DeleteFunc(entries, func(e os.DirEntry) bool { return ownfiles.Is(dir, e) })
+	if m.Listed != nil && !m.hides(name) {
+		m.Listed(name, dir, entries)
+	}
+	return entries
 }
 
 // isInstalled reports whether a directory belongs to installed software. Runtimes list many large ones, and zoobreak writes to none.
