@@ -209,6 +209,27 @@ func TestACandidateMustStandAgainAfterAnExpiry(t *testing.T) {
 	require.Equal(t, []string{"leader-elected: no leader; the candidates returned after a session expiry"}, twoClients(t, once(func(*Process) {}), "at 1s expire client 2", "at 4s expire client 1"))
 }
 
+func TestOneReadAfterAnExpiryIsNoCandidacy(t *testing.T) {
+	readsEvery := func(gap time.Duration) []string {
+		return twoClients(t, func(p *Process, conn *zk.Conn) {
+			if _, _, gone, err := awaitTurn(p.Context(), conn, "/election"); err == nil {
+				p.Leading("/election")
+				whileConnected(p, conn, gone)
+				p.NotLeading("/election")
+			}
+			for wait := 3 * time.Second; p.Running(); wait = gap {
+				select {
+				case <-time.After(wait):
+					conn.Children("/election")
+				case <-p.Context().Done():
+				}
+			}
+		}, "at 1s expire client 1")
+	}
+	require.Empty(t, readsEvery(30*time.Second), "it may stand when it sees no leader")
+	require.Equal(t, []string{"leader-elected: a candidate does not join again after a session expiry"}, readsEvery(time.Hour))
+}
+
 func TestAFollowerWithoutANodeMustStandAgain(t *testing.T) {
 	once := func(then func(*Process)) func(*Process, *zk.Conn) {
 		return func(p *Process, conn *zk.Conn) {

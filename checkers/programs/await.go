@@ -29,6 +29,7 @@ type moment struct {
 	calm       clock.Instant
 	waiting    []*history.Fact // the AcquireBegan of each running program that has declared no outcome
 	undeclared []*history.Fact // the same for programs that wait without declaring it
+	several    []*resource     // nil unless the run has several
 }
 
 // atMoment calls use with the end of a history, unless that is invalid or its faults have not ended.
@@ -44,7 +45,7 @@ func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 		} else if slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isProbe(&op) }) {
 			m.calm = clock.Never
 		}
-		m.undeclared = m.undeclaredLockWaiters()
+		m.undeclared, m.several = m.undeclaredLockWaiters(), m.resources()
 		use(m)
 	}).Check(l)
 }
@@ -54,7 +55,11 @@ func (m *moment) stalls() []stall {
 	if slices.ContainsFunc(m.nodes, func(n *ephemeral) bool { return n.exists() && m.isCurrent(n) && m.guest(n.client).returned != nil }) {
 		return nil
 	}
-	return slices.Concat(m.idleLock(), m.forgottenWaiters(), m.vacancies())
+	idle := m.idleLock()
+	if len(idle) == 0 {
+		idle = m.idleAmongSeveral()
+	}
+	return slices.Concat(idle, m.forgottenWaiters(), m.vacancies())
 }
 
 // isCurrent reports whether the last incarnation of its owner created a node.

@@ -22,33 +22,49 @@ func (m *moment) lastCandidacies(path wire.Path) (all []*ephemeral) {
 	return all
 }
 
-// dropouts returns the stalls of the running candidates that lost their node to an expiry, and have done nothing since. Another
+// dropouts returns the stalls of the running candidates that lost their node to an expiry, and now sit idle. Another
 // may lead now, but the election runs out of candidates once each has had an expiry.
 func (m *moment) dropouts(path wire.Path) (all []stall) {
 	for _, n := range m.lastCandidacies(path) {
 		if n.removal != withSession || !m.isRunning(n.client, n.opened) || m.leads(n.client) || !m.endedUnasked(n) {
 			continue
 		}
-		// The owner of a shard may rightly wait for an assignment elsewhere, so any watch counts.
-		later := m.requestsBetween(n.client, n.created, checkers.Endless)
-		reconnects := func(op *history.Op) bool { return isHandshake(op) && isAnswered(op) && op.Return > n.deleted }
-		stands := func(op *history.Op) bool {
-			polls := isRead(op) && m.now.Sub(op.CallAt) <= retryGap
-			return op.Session != n.session && (op.Watches || polls || op.Path != "" && within(op.Path, path))
+		if !m.idlesAfter(n, path) {
+			continue
 		}
-		if slices.ContainsFunc(later, reconnects) && !slices.ContainsFunc(later, stands) {
-			all = append(all, stall{
-				rule: LeaderElected, shape: dropsOut,
-				since: m.timeOf(n.deleted), evidence: []uint64{n.created, n.deleted},
-				text: fmt.Sprintf("%s has sent no request about %s since its node %s was deleted with its session at %s",
-					who(m, n.client), path, n.path, m.timeOf(n.deleted)),
-			})
+		s := stall{rule: LeaderElected, shape: dropsOut, since: m.timeOf(n.deleted), evidence: []uint64{n.created, n.deleted}}
+		lost := fmt.Sprintf("its node %s was deleted with its session at %s", n.path, s.since)
+		s.text = fmt.Sprintf("%s has sent no request about %s since %s", who(m, n.client), path, lost)
+		if op := m.lastRequestIn(n.client, path); op != nil && op.Call > n.deleted {
+			s.since, s.evidence = op.CallAt, append(s.evidence, op.Call)
+			s.text = fmt.Sprintf("%s has no node and no watch in %s since %s; its last request there was %s at %s",
+				who(m, n.client), path, lost, op.Name, op.CallAt)
 		}
+		all = append(all, s)
 	}
 	if len(all) > 0 {
 		return all
 	}
 	return m.sleepingFollowers(path)
+}
+
+// idlesAfter reports whether the owner of an expired node has reached a server again, but neither watches nor polls. The owner of
+// a shard may rightly wait for an assignment elsewhere, so any watch counts, and any write that has succeeded in the election.
+func (m *moment) idlesAfter(n *ephemeral, election wire.Path) bool {
+	requests := m.requestsBetween(n.client, m.guest(n.client).born, checkers.Endless)
+	reconnects := func(op *history.Op) bool { return isHandshake(op) && isAnswered(op) && op.Return > n.deleted }
+	stands := func(op *history.Op) bool {
+		if op.Session == n.session {
+			return false
+		}
+		if op.Call < n.created { // perhaps on a second connection
+			return m.stillWatches(op)
+		}
+		inElection := op.Path != "" && within(op.Path, election)
+		polls := (isRead(op) || inElection) && m.now.Sub(op.CallAt) <= retryGap
+		return op.Watches || polls || inElection && !isRead(op) && op.Status == history.OK
+	}
+	return slices.ContainsFunc(requests, reconnects) && !slices.ContainsFunc(requests, stands)
 }
 
 // sleepingFollowers is dropouts for an election with a single node, whose followers only watch it.

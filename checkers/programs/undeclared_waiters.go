@@ -21,6 +21,14 @@ type place struct {
 	queue    bool
 }
 
+func placeOf(g *grant, node wire.Path) place {
+	p := place{name: g.name, election: g.election, path: node, queue: numbered.MatchString(string(node))}
+	if p.queue {
+		p.path = node.Parent()
+	}
+	return p
+}
+
 func (p place) has(node wire.Path) bool {
 	if p.queue {
 		return node != "" && node != "/" && node.Parent() == p.path
@@ -46,11 +54,7 @@ func (m *moment) places(election bool) (all []place) {
 		if !slices.ContainsFunc(m.nodes, isNode) && !slices.ContainsFunc(m.requestsBetween(g.client, g.from, checkers.Endless), deletes) {
 			continue
 		}
-		p := place{name: g.name, election: election, path: create.Path, queue: numbered.MatchString(string(create.Path))}
-		if p.queue {
-			p.path = p.path.Parent()
-		}
-		all = append(all, p)
+		all = append(all, placeOf(g, create.Path))
 	}
 	return all
 }
@@ -64,14 +68,16 @@ func (m *moment) undeclaredWaiters(election bool) (all []*history.Fact) {
 	for _, p := range m.places(election) {
 		for _, g := range m.guests {
 			if create := m.waitOf(g, p); create != nil && (election || !m.contenders[g.client]) {
-				all = append(all, &history.Fact{
-					Kind: history.AcquireBegan, Seq: create.Call, At: create.CallAt, Client: g.client, Path: wire.Path(p.name),
-				})
+				all = append(all, waitFrom(create, p))
 			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *history.Fact) int { return cmp.Compare(a.Seq, b.Seq) })
 	return all
+}
+
+func waitFrom(create *history.Op, p place) *history.Fact {
+	return &history.Fact{Kind: history.AcquireBegan, Seq: create.Call, At: create.CallAt, Client: create.Client, Path: wire.Path(p.name)}
 }
 
 // waitOf returns the first create of a client at a place since its last grant, if the client has not given up since.
@@ -121,21 +127,21 @@ func (m *moment) stillWatches(op *history.Op) bool {
 }
 
 // undeclaredLockWaiters leaves out the clients that hold a lock which is kept for good: the owner of one shard may stand by
-// for another. A lock that is taken in turns was released before the first fault.
+// for another.
 func (m *moment) undeclaredLockWaiters() []*history.Fact {
-	firstFault := checkers.Endless
-	if len(m.faults) > 0 {
-		firstFault = m.faults[0].On.Seq
-	}
 	return slices.DeleteFunc(m.undeclaredWaiters(false), func(w *history.Fact) bool {
 		return slices.ContainsFunc(m.grants, func(held *grant) bool {
 			if held.client != w.Client || held.until != checkers.Endless {
 				return false
 			}
-			turn := func(g *grant) bool {
-				return g.name == held.name && g.until < firstFault && g.node != nil && g.node.removal == byRequest
-			}
-			return held.election || held.name == string(w.Path) || !slices.ContainsFunc(m.grants, turn)
+			return held.election || held.name == string(w.Path) || !m.isTakenInTurns(held.name)
 		})
+	})
+}
+
+// isTakenInTurns reports whether a lock was released before the first fault.
+func (m *moment) isTakenInTurns(lock string) bool {
+	return slices.ContainsFunc(m.grants, func(g *grant) bool {
+		return g.name == lock && g.until < m.firstFault() && g.node != nil && g.node.removal == byRequest
 	})
 }

@@ -49,7 +49,7 @@ func (m *moment) vacancy(path wire.Path) []stall {
 	s, vacant := stall{rule: LeaderElected, shape: "no leader"}, clock.Instant(0)
 	for _, g := range m.grants {
 		switch concerned := g.election && g.name == string(path); {
-		case g.until == checkers.Endless && (concerned || !g.election): // an election may also be declared as a lock
+		case g.until == checkers.Endless && (concerned || !g.election && m.mayBlock(g, path, true)): // an election may also be declared as a lock
 			return nil
 		case concerned && m.timeOf(g.until) >= vacant:
 			vacant, s.evidence = m.timeOf(g.until), []uint64{g.until}

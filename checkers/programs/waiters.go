@@ -22,6 +22,12 @@ const (
 	minTries = 3
 )
 
+// The parts of the signature of a lock that has waiters and no holder.
+const (
+	noGrant    = "no waiter gets the lock"
+	behindNode = "behind a node whose owner does not hold it"
+)
+
 // openAcquires returns the AcquireBegan facts that no outcome follows, oldest first.
 func (x *run) openAcquires() (all []*history.Fact) {
 	ended := map[int]uint64{}
@@ -43,7 +49,8 @@ func (x *run) openAcquires() (all []*history.Fact) {
 func (m *moment) holders() []*grant {
 	waiting := slices.Concat(m.waiting, m.undeclared)
 	return slices.DeleteFunc(slices.Clone(m.grants), func(g *grant) bool {
-		return g.until != checkers.Endless || slices.ContainsFunc(waiting, func(w *history.Fact) bool { return w.Client == g.client })
+		waits := func(w *history.Fact) bool { return w.Client == g.client }
+		return g.until != checkers.Endless || slices.ContainsFunc(waiting, waits) && !m.standsBy(g)
 	})
 }
 
@@ -67,13 +74,13 @@ func (m *moment) isHandover(since clock.Instant) bool {
 	return since > m.healed.At && m.now.Sub(since) <= handover
 }
 
-// idleLock returns the stall of a lock that has waiters and no holder.
+// idleLock returns the stall of a lock that has waiters, while no lock is in use.
 func (m *moment) idleLock() []stall {
 	free := m.lastTurnAt()
 	if len(m.holders()) > 0 || m.isHandover(free) {
 		return nil
 	}
-	s, name := stall{rule: LockGranted, shape: "no waiter gets the lock", evidence: m.lastTurn()}, ""
+	s, name := stall{rule: LockGranted, shape: noGrant, evidence: m.lastTurn()}, ""
 	waiting := m.waiting
 	if len(waiting) == 0 && m.now.Sub(free) > busyGap {
 		waiting = m.undeclared
@@ -98,9 +105,13 @@ func (m *moment) idleLock() []stall {
 		s.text += ", and every program that holds a lock waits for another"
 		return []stall{s}
 	}
-	s.text += ", although no program holds a lock"
+	if slices.ContainsFunc(m.grants, func(g *grant) bool { return g.until == checkers.Endless }) {
+		s.text += ", although no other program holds it"
+	} else {
+		s.text += ", although no program holds a lock"
+	}
 	if head := m.head(name); head != nil {
-		s.shape += outcome.Finer + "behind a node whose owner does not hold it"
+		s.shape += outcome.Finer + behindNode
 		m.blame(&s, head)
 	}
 	return []stall{s}
@@ -201,12 +212,13 @@ func (m *moment) isOvertaken(w *history.Fact) bool {
 // forgottenWaiters returns the ZooKeeper clients that began to wait during the faults, and do nothing while later requests get the
 // lock. No lock allows that: a fair one is not overtaken, and the waiters of an unfair one try again.
 func (m *moment) forgottenWaiters() (all []stall) {
-	if slices.ContainsFunc(m.holders(), func(g *grant) bool { return m.now.Sub(g.at) > recently }) {
-		return nil
-	}
+	longHolds := slices.DeleteFunc(m.holders(), func(g *grant) bool { return m.now.Sub(g.at) <= recently })
 	// Undeclared waiters are watched only once they have been overtaken, so that a fair lock prolongs no run.
 	overtaken := slices.DeleteFunc(slices.Clone(m.undeclared), func(w *history.Fact) bool { return !m.isOvertaken(w) })
 	for _, w := range slices.Concat(m.waiting, overtaken) {
+		if slices.ContainsFunc(longHolds, func(g *grant) bool { return m.mayBlock(g, w.Path, false) }) {
+			continue
+		}
 		latest := last(m.requests(m.guest(w.Client), checkers.Endless), func(*history.Op) bool { return true })
 		if w.At > m.healed.At || latest == nil {
 			continue
