@@ -67,7 +67,7 @@ func (e *Evidence) String() string {
 		return text
 	}
 	if untested := e.Now.Runs + e.Others.Runs - e.Passed - e.OtherFindings; untested > 0 {
-		text += fmt.Sprintf("; %d tested nothing", untested)
+		text += fmt.Sprintf("; %d of these %d runs tested nothing", untested, e.Now.Runs+e.Others.Runs)
 	}
 	if e.OtherFindings > 0 {
 		text += fmt.Sprintf("; %d had other findings, so hunt again", e.OtherFindings)

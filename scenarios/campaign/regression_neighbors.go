@@ -49,7 +49,7 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 	set = g.neighbors(unfiredIn(c.Exact))
 	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress}, g.Effort)
 	if err == nil && c.Evidence.Recurs() {
-		c.Note = "the plan has drifted: it passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
+		c.Note = "the plan itself passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
 	}
 	return set, err
 }
