@@ -69,6 +69,9 @@ func (n *narrator) context(have []event) (more []event) {
 		more = slices.Concat(n.plannedOps(), n.packets, n.failedAssertion())
 	}
 	if n.custom {
+		for _, op := range n.explaining {
+			more = append(more, n.logLine(op))
+		}
 		more = withoutRepeats(slices.Concat(more, n.serverContext(), n.serviceContext()))
 	}
 	for _, e := range n.failedCalls() {

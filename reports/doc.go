@@ -6,7 +6,7 @@
 // Does not own: any decision: scenarios and checkers reach verdicts, shrink and confirm. Plots are in reports/plots,
 // so that zootest needs no plotting library, and the HTML report is in reports/page.
 //
-// May import: history/outcome, history, clock and wire, for values; reports/correct, reports/internal and
+// May import: history/outcome, history/edn, history, clock and wire, for values; reports/correct, reports/internal and
 // internal/traffic. Only the files named for ZooKeeper import wire.
 //
 // Start reading at: Finding, then Story.

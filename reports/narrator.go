@@ -54,6 +54,7 @@ type narrator struct {
 
 	transactions []outcome.Transaction // that the finding cites
 	described    map[uint64]string     // see outcome.Finding.Calls
+	explaining   []*history.Op         // see explainingCalls
 	race         []event               // the report of the data race that the finding is
 }
 
@@ -90,7 +91,7 @@ func newNarrator(f Finding) *narrator {
 	if at := f.Finding.NoticedAt; at != nil {
 		n.placeRace(*at)
 	}
-	n.guest = n.aboutGuest()
+	n.guest, n.explaining = n.aboutGuest(), n.explainingCalls()
 	n.planned = !n.guest && (n.modeled || n.onlyRequests() || n.failedAssertion() != nil || n.hasEvidence(history.Operation))
 	n.after, n.stepwise = n.nextGrant(n.to), n.aboutObservedServers()
 	return n

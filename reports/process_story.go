@@ -109,7 +109,7 @@ func (n *narrator) isUnrelated(op *history.Op) bool {
 	if op.Kind == history.Note {
 		return strings.TrimSpace(op.Name) == "" || op.CallAt < n.log.ReadyAt()
 	}
-	return op.Kind == history.Operation && (n.workload && op.Status != history.OK || n.isOutage())
+	return op.Kind == history.Operation && (n.workload && op.Status != history.OK && !slices.Contains(n.explaining, op) || n.isOutage())
 }
 
 // earlierFailures returns the first crash of each process before the violation, which may be its consequence.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 )
@@ -115,6 +116,22 @@ func TestATimelineFollowsALostValue(t *testing.T) {
 	assert.Contains(t, text, "LPOP q => 1056 [the reply is never delivered]")
 	assert.Regexp(t, `(?s)user1 -> web1.*user1 gets the acknowledgment of add "1056"`, text)
 	assert.NotContains(t, text, "10567")
+}
+
+func TestATimelineHasTheCallsThatExplainAValue(t *testing.T) {
+	s := &system{}
+	s.op(history.Op{Client: user2, Kind: edn.CompareAndSet, Name: "k1", Text: "1 -> 2", Status: history.OK})
+	read := s.op(history.Op{Client: user1, Kind: edn.RegisterRead, Name: "k1", Text: "2", Status: history.OK})
+	text, _ := textAndMarkdown(t, s.finding(read))
+	assert.Contains(t, text, "1 -> 2")
+
+	s = &system{}
+	enqueue := s.op(history.Op{Client: user1, Kind: history.Operation, Name: "enqueue", Args: `"1"`, Status: history.OK})
+	s.op(history.Op{Client: user2, Kind: history.Operation, Name: "dequeue", Status: history.Unknown})
+	f := s.finding(enqueue, s.fact(history.Fact{Kind: history.Settled}))
+	f.Finding.Checker = "workload"
+	text, _ = textAndMarkdown(t, f)
+	assert.Contains(t, text, "user2 gets no result from dequeue")
 }
 
 func TestATimelineFollowsAnEncodedValue(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
@@ -75,4 +76,29 @@ func (n *narrator) workloadContext() (events []event) {
 		shown[op.Server] = true
 	}
 	return events
+}
+
+// explainingCalls returns the write whose value a wrong read returned, and the first dequeue that may have taken a lost value.
+func (n *narrator) explainingCalls() (ops []*history.Op) {
+	for i := range n.log.Ops {
+		if op := n.explanationOf(&n.log.Ops[i]); op != nil {
+			ops = append(ops, op)
+		}
+	}
+	return ops
+}
+
+func (n *narrator) explanationOf(cited *history.Op) *history.Op {
+	if !n.evidence[cited.Call] {
+		return nil
+	}
+	for i := range n.log.Ops {
+		op := &n.log.Ops[i]
+		wrote := cited.Kind == edn.RegisterRead && opname.IsWrite(op) && op.Name == cited.Name && opname.Written(op) == cited.Text
+		took := opname.Is(cited, opname.Enqueue) && opname.Is(op, opname.Dequeue) && op.Status == history.Unknown && op.Return > cited.Call
+		if (wrote || took) && op.Call < n.to {
+			return op
+		}
+	}
+	return nil
 }

@@ -114,6 +114,9 @@ func (r *commandRuntime) add(spec guest.Spec, role Role) guestProcess {
 
 func (r *commandRuntime) config(spec guest.Spec, role Role, p *program.Program) trap.Config {
 	name, secret := r.w.processName(role.Name, spec.Instance), role.mayKnowSecrets(p)
+	if spec.Index == runchecks.ProbeClient && role.Name == driver.Role { // the history calls the workload's final reader so
+		name = "probe"
+	}
 	r.hosts = append(r.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: secret})
 	return trap.Config{
 		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: private.Of(&spec).CPU,
