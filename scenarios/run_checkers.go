@@ -175,7 +175,11 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 			}
 		}
 		if roles := set.scenario.signatureRoles(set.plan); roles != nil {
-			roles.NameCauses(log, checks)
+			causes := log
+			if !set.plan.rules().RecoveryIsEstimated { // stored signatures may end with a later error
+				causes = runchecks.UntilGivenUp(log)
+			}
+			roles.NameCauses(causes, checks)
 		}
 		if set.scenario.service().GuestProbe != nil && !set.plan.rules().CoarseGoFindings {
 			runchecks.NameProbeError(log, checks)

@@ -7,7 +7,7 @@
 // built-in call is sent (scenarios/internal/calls).
 //
 // May import: checkers, clock, history, history/outcome, internal/histories/collections, internal/histories/workload,
-// internal/histories/transactions, scenarios/internal/calls,
+// internal/histories/transactions, scenarios/internal/calls, scenarios/internal/runchecks,
 // internal/engine, internal/host/machine/record, internal/lib/rng, sim/fault, sim/kernel, workloads.
 //
 // Start reading at: protocol.go, then Client.

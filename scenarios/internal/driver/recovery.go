@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // Recovery wraps the check that the service recovers. If the final calls fail at one that has never succeeded in the
@@ -24,7 +25,7 @@ func (r recovery) Check(l *history.Log) outcome.Check {
 	if c.Verdict != outcome.Fail {
 		return c
 	}
-	if op := lastFailure(l); op != nil && !everWorked(l, op) {
+	if op := lastFailure(runchecks.UntilGivenUp(l)); op != nil && !everWorked(l, op) {
 		c.Verdict, c.Findings = outcome.Unknown, []outcome.Finding{}
 		c.Reason = fmt.Sprintf("the workload's %s never succeeded, so its driver or command may be wrong; the last error was: %s",
 			callName(op), cmp.Or(op.Error, "it did not return"))

@@ -52,3 +52,13 @@ func TestFindingsFromTheSupervisorsFacts(t *testing.T) {
 		assert.Len(t, roles.RestartNotes(log), c.notes, name)
 	}
 }
+
+func TestErrorsAfterTheWaitForARecoveryAreLeftOut(t *testing.T) {
+	log := &history.Log{Ops: []history.Op{
+		{Kind: history.Probe, Status: history.Fail, ReturnAt: 30, Error: "404"},
+		{Kind: history.Probe, Status: history.Fail, ReturnAt: 31, Error: "connection refused"},
+	}}
+	assert.Len(t, runchecks.UntilGivenUp(log).Ops, 2)
+	log.Fact(history.Fact{Kind: history.RecoveryOverdue, At: 10, Guest: &history.Guest{Patience: 20}})
+	assert.Equal(t, log.Ops[:1], runchecks.UntilGivenUp(log).Ops)
+}

@@ -48,6 +48,18 @@ func Recovers() checkers.Checker {
 	})
 }
 
+// UntilGivenUp returns a history without the operations that failed after the wait for a recovery had ended. The servers are then asked
+// for their stacks, which ends some of them, so later errors say nothing about the service.
+func UntilGivenUp(log *history.Log) *history.Log {
+	i := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.RecoveryOverdue })
+	if i < 0 {
+		return log
+	}
+	end, shorter := log.Facts[i].At.Add(log.Facts[i].Guest.Patience), *log
+	shorter.Ops = slices.DeleteFunc(slices.Clone(log.Ops), func(op history.Op) bool { return op.ReturnAt > end && op.Status != history.OK })
+	return &shorter
+}
+
 // faultsOver returns when the last fault and the back-off after it ended, which may be long before the probe began. Without a fault it is then.
 func faultsOver(log *history.Log, probeBegan clock.Instant) clock.Instant {
 	for _, f := range slices.Backward(log.Facts) {
