@@ -47,6 +47,7 @@ func TestWrongBuiltInCallsNeitherPassNorFind(t *testing.T) {
 	}{
 		{"add: SAD s $VALUE, read: SMEMBERS s", "ready_timeout: 2s", 64, "first write fails: the reply is ERR unknown command"},
 		{"add: SAD s $VALUE, read: SMEMBERS s", "ready: 6379", 2, "ERR unknown command"},
+		{"add: SAD s $VALUE, read: SMEMBERS s}, env: {TOKEN: ''", "ready_timeout: 2s", 64, "variable TOKEN is empty"},
 		{"add: SADD s $VALUE, read: GET s", "", 2, "WRONGTYPE"},
 		{"add: SADD s $VALUE, read: TYPE s", "", 64, "cannot read the reply to its read, `redis1: TYPE s`: `set`"},
 		{"add: SADD s $VALUE, read: SMEMBERS t", "", 64, "> redis1: SMEMBERS t"},

@@ -127,12 +127,12 @@ func isPageSize(n int) bool {
 	return n >= 10 && (n%10 <= 1 || n%25 == 0 || n&(n-1) == 0)
 }
 
-// noMatch matches how command-line clients end their output if a conditional write has changed nothing.
-var noMatch = regexp.MustCompile(`(?i)(^|[\s(])(0|f|false|failure|nil|null)\)?$`)
+// noMatch matches how command-line clients end their output if a conditional write has changed nothing, and a false field of JSON.
+var noMatch = regexp.MustCompile(`(?i)(^|[\s(])(0|f|false|failure|nil|null)\)?$|":\s*false\b`)
 
 // UnmatchedSwaps warns about an acknowledged compare-and-set whose output says that it did not match. It is silent if one
-// that has taken effect printed the same. Output returns what the command for a value printed.
-func UnmatchedSwaps(ops []history.Op, output func(value string) []string) []history.Warning {
+// that has taken effect printed the same. Output returns what the command for a value printed, or the reply to its built-in call.
+func UnmatchedSwaps(ops []history.Op, output func(value string) []string, builtIn bool) []history.Warning {
 	var denied []*history.Op
 	read := map[string]bool{}
 	printed := func(op *history.Op) string { return strings.Join(output(valueOf(op)), " ") }
@@ -148,9 +148,21 @@ func UnmatchedSwaps(ops []history.Op, output func(value string) []string) []hist
 	if len(denied) == 0 || slices.ContainsFunc(denied, func(op *history.Op) bool { return read[valueOf(op)] }) {
 		return nil
 	}
+	remedy := "make the command exit with 200"
+	if builtIn {
+		remedy = "name that field under matched"
+	}
 	return []history.Warning{{
 		Kind: CallsSuspect, Subject: "unmatched cas",
-		Message: fmt.Sprintf("the command for %s exited with 0, but printed %.200q, and its value is never read", Describe(denied[0]), printed(denied[0])),
-		Remedy:  "if that means that the old value did not match, make the command exit with 200",
+		Message: DescribeOutput(denied[0], printed(denied[0]), builtIn) + ", and its value is never read",
+		Remedy:  "if that means that the old value did not match, " + remedy,
 	}}
+}
+
+// DescribeOutput says that a write counted as acknowledged in spite of its output.
+func DescribeOutput(op *history.Op, output string, builtIn bool) string {
+	if builtIn {
+		return fmt.Sprintf("%s counts as acknowledged, but got the reply %#.200q", Describe(op), output)
+	}
+	return fmt.Sprintf("the command for %s exited with 0, but printed %.200q", Describe(op), output)
 }

@@ -63,9 +63,9 @@ func TestAReadLooksLimitedOnlyIfNoFaultExplainsIt(t *testing.T) {
 func TestASwapIsUnmatchedIfItSaysSoAndIsNeverRead(t *testing.T) {
 	warnings := func(printed, read string) []history.Warning {
 		ops := []history.Op{{Kind: edn.CompareAndSet, Text: "1 -> 2", Status: history.OK}, {Kind: edn.RegisterRead, Text: read, Status: history.OK}}
-		return UnmatchedSwaps(ops, func(string) []string { return []string{printed} })
+		return UnmatchedSwaps(ops, func(string) []string { return []string{printed} }, false)
 	}
-	for _, printed := range []string{"0", "UPDATE 0", "FAILURE", "false", "(nil)"} {
+	for _, printed := range []string{"0", "UPDATE 0", "FAILURE", "false", "(nil)", `200 {"swapped": false}`} {
 		assert.Len(t, warnings(printed, "1"), 1, printed)
 		assert.Empty(t, warnings(printed, "2"), printed)
 	}

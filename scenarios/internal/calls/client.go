@@ -207,7 +207,7 @@ func (a *attempt) compared(n node) {
 	case n.isFalse() || n.kind == null && a.run.hasMatched:
 		a.refused()
 	case n.kind == null: // a misspelled field, or a script without a result, gives this after a match too
-		a.fail(a.replyError())
+		a.fail(fmt.Errorf("%w, which lacks the result of the comparison", a.replyError()))
 	default:
 		a.accept(workload.Reply{}, errors.New("cas must give true, 1 or OK if it has matched, and otherwise false, 0 or nothing"))
 	}

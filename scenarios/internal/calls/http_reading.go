@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 )
@@ -82,6 +83,8 @@ func (r *reading) read(a *attempt, text []byte) {
 			err = errors.New("the body has words; it must be lines of numbers, or JSON")
 		}
 		a.accept(reply, err)
+	case !r.problem.given() && hasUsualError(body):
+		a.fail(a.replyError())
 	case a.name() == workload.CompareAndSet && body.only().text == "false":
 		a.accept(workload.Reply{}, errors.New("if the body says whether the comparison has matched, write matched: \".\""))
 	default:
@@ -91,6 +94,26 @@ func (r *reading) read(a *attempt, text []byte) {
 
 // message matches a body that is no JSON list or object, and has a word or a tag. That is a page, and no damaged value.
 var message = regexp.MustCompile(`(?s)^\s*([^\s\[{].*)?([A-Za-z]{2}|</)`)
+
+// hasUsualError reports whether a body denies success in one of the ways that many APIs share. Taken for an acknowledgment, it
+// would give a false loss.
+func hasUsualError(body node) bool {
+	for i, key := range body.keys {
+		value := body.items[i]
+		isNone := slices.Contains([]string{"ok", "none"}, strings.ToLower(value.text))
+		switch strings.ToLower(key) {
+		case "err", "error", "errors":
+			if reportsError(value) && !isNone {
+				return true
+			}
+		case "ok", "success":
+			if value.isFalse() {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 func reportsError(n node) bool {
 	if n.kind == list {

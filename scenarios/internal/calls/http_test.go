@@ -52,6 +52,10 @@ func TestWhatAnHTTPReplyMeans(t *testing.T) {
 		{"set add", file{}, unframed + dies, "ok -"},
 		{"set add", file{Error: "results[].error"}, ok(`{"results": [{}, {"error": "busy"}]}`), "unknown"},
 		{"set add", file{Error: "results[].error"}, ok(`{"results": [{}]}`), "ok -"},
+		{"set add", file{}, ok(`{"error": "busy"}`), "unknown"},
+		{"set add", file{}, ok(`{"Success": false}`), "unknown"},
+		{"set add", file{}, ok(`{"ok": 1, "error": null, "errors": [], "err": "OK", "cached": false}`), "ok -"},
+		{"set add", file{Error: "failure"}, ok(`{"error": "E_FINE"}`), "ok -"},
 		{"set read", file{}, ok("\ufeff1001\r\n\r\n1002, 1003\n"), "ok [1001 1002 1003]"},
 		{"set read", file{}, ok(`[1001, "1002", [1003.0]]`), "ok [1001 1002 1003]"},
 		{"set read", file{Result: `$."a.b"[*].v`}, ok(`{"a.b": [{"id": 1, "v": 1001}]}`), "ok [1001]"},
@@ -97,7 +101,7 @@ func TestWhatAnHTTPReplyMeans(t *testing.T) {
 
 func TestAMissingFieldIsAMismatchOnceTheFieldIsKnown(t *testing.T) {
 	w, cas := httpWorld(t, "register cas", calls.HTTP{Matched: "succeeded"}, ok("{}"), ok(`{"succeeded": true}`), ok("{}"))
-	assert.Equal(t, "unknown: the reply is 200 {}", w.call(cas))
+	assert.Equal(t, "unknown: the reply is 200 {}, which lacks the result of the comparison", w.call(cas))
 	assert.Equal(t, "ok -", w.call(cas))
 	assert.Equal(t, "failed: the reply is 200 {}", w.call(cas))
 	assert.Equal(t, 1, w.connections)

@@ -2,6 +2,7 @@ package calls
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,6 +27,14 @@ type definition interface {
 // NewSet returns a set without calls. Env has the variables that they may use.
 func NewSet(kind workload.Kind, env map[string]string) *Set {
 	return &Set{kind: kind, env: env, byName: map[string]definition{}}
+}
+
+// EmptyVariables returns the user's variables that have no value, sorted. S may be nil.
+func (s *Set) EmptyVariables() []string {
+	if s == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.env)), func(name string) bool { return s.env[name] != "" })
 }
 
 // NamesHost reports whether a call goes to the server that the client has chosen.

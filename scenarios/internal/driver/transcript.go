@@ -67,6 +67,9 @@ func (r *Run) keep(p *pendingCall) {
 // HasCommands reports whether the calls are command lines. The run may be nil, here and in the following methods.
 func (r *Run) HasCommands() bool { return r != nil && r.Commands != nil }
 
+// HasBuiltInCalls reports whether the simulator sends the calls itself.
+func (r *Run) HasBuiltInCalls() bool { return r != nil && r.BuiltIn != nil }
+
 // Transcript returns the acknowledged write of a value, and what its program printed, for people.
 func (r *Run) Transcript(value string) []string {
 	if r == nil {

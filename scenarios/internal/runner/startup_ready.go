@@ -84,7 +84,11 @@ func (s *starter) awaitWrite() error {
 			return err
 		}
 	}
-	return s.neverReady("the workload's first write fails: "+failure.Error(), nil)
+	e := s.neverReady("the workload's first write fails: "+failure.Error(), nil)
+	for _, name := range s.commands().workload.BuiltIn.EmptyVariables() {
+		e.Notes = append(e.Notes, "the workload's variable "+name+" is empty or not set")
+	}
+	return e
 }
 
 // awaitReport starts the clients, any of which may report that the set-up is complete, and waits for that.

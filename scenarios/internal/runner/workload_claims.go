@@ -153,6 +153,9 @@ func (w *world) callsDoNotFit(acknowledged []workload.Written) *history.SetupErr
 		Cause: fmt.Sprintf("reads back none of its %d acknowledged values, in a run without faults", len(acknowledged)),
 		Notes: []string{"the calls do not fit together: check that they use the same key, table or queue, and that the write reports its errors"},
 	}
+	if program.HasBuiltInCalls() {
+		e.Notes = append(e.Notes, "the result of a read must be the values that were written, and no version or id")
+	}
 	if w.claims.Kind == workload.Transactions {
 		e.Notes = append(e.Notes, "each transaction must commit before its answer")
 	}
@@ -162,11 +165,15 @@ func (w *world) callsDoNotFit(acknowledged []workload.Written) *history.SetupErr
 	return e
 }
 
-// warnOfOddOutput points out a command that printed something for a missing value, and never for one that was kept. The server
+// warnOfOddOutput points out an output or a reply that a missing value had, and none that was kept. The server
 // may have refused the write, in a way that no decoder sees.
 func (w *world) warnOfOddOutput(losses workload.Losses) {
 	program := w.workloadProgram()
-	if !program.HasCommands() || len(losses.Missing) == 0 || len(losses.Missing) == len(losses.Acknowledged) {
+	builtIn, remedy := program.HasBuiltInCalls(), "make the command exit with another code"
+	if builtIn {
+		remedy = "name its field under error"
+	}
+	if !program.HasCommands() && !builtIn || len(losses.Missing) == 0 || len(losses.Missing) == len(losses.Acknowledged) {
 		return
 	}
 	output := func(x workload.Written) string { return strings.Join(program.Output(x.Value), " ") }
@@ -178,8 +185,8 @@ func (w *world) warnOfOddOutput(losses workload.Losses) {
 		if shape := runchecks.Shape(output(x)); !usual[shape] {
 			w.warnings = append(w.warnings, history.Warning{
 				Kind: history.ErrorMayBeHidden, Subject: shape,
-				Message: fmt.Sprintf("the command for %s exited with 0, but printed %.200q, as no write did that was kept; its value is missing", workload.Describe(x.Op), output(x)),
-				Remedy:  "if that is an error, make the command exit with another code",
+				Message: workload.DescribeOutput(x.Op, output(x), builtIn) + ", as no write did that was kept; its value is missing",
+				Remedy:  "if that is an error, " + remedy,
 			})
 			return
 		}
@@ -192,8 +199,8 @@ func (w *world) warnOfLikelyMistakes(log *history.Log, out *outcome.Outcome) {
 	var all []history.Warning
 	if w.claims.Kind != "" && out.Verdict == outcome.Fail {
 		all = slices.Concat(workload.Suspects(log.Ops), w.claims.LimitedRead(log))
-		if program := w.workloadProgram(); program.HasCommands() {
-			all = append(all, workload.UnmatchedSwaps(log.Ops, program.Output)...)
+		if program := w.workloadProgram(); program.HasCommands() || program.HasBuiltInCalls() {
+			all = append(all, workload.UnmatchedSwaps(log.Ops, program.Output, program.HasBuiltInCalls())...)
 		}
 	}
 	if _, isReal := w.runtimeOf(RealProcess).(*commandRuntime); isReal {
