@@ -79,6 +79,7 @@ var examples = []example{
 	cluster("patroni", "findings/*", example{debian: patroni, env: "SYNC=true"}),
 	cluster("rabbitmq", "plan", example{debian: rabbitmq}),
 	cluster("rabbitmq", "findings/*", example{debian: rabbitmq, env: "QUEUE=quorum"}),
+	named("clusters/redis/store", example{debian: redis}),
 	cluster("sentinel", "plan", example{debian: redisPy}),
 
 	{dir: "clusters/transactions", plans: "mariadb-early-read.*", program: "mariadb.yaml", debian: mariadb, env: "SNAPSHOT=ON"},
