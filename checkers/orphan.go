@@ -49,7 +49,7 @@ func (o *orphan) judge() {
 
 func (o *orphan) judgeFailed(op, granted *history.Op, i int) {
 	if op.Kind == history.Acquire {
-		if n := o.leftByLock(op, o.nextAcquire(op.Client, i)); n != nil {
+		if n := o.leftByLock(op, o.nextAcquire(op.Client, i)); n != nil && !o.isAccountedFor(op, n) {
 			o.leaves("failed Lock leaves its node", outcome.Bug, "Lock", op, n)
 		}
 		return

@@ -137,3 +137,69 @@ func TestAHolderOfALockHidesNoVacancy(t *testing.T) {
 	})
 	require.Equal(t, []string{"leader-elected: no leader; the first candidate does not lead"}, found)
 }
+
+// joinQueue adds a sequential node, and does not wait for its turn.
+func joinQueue(conn *zk.Conn, dir string) string {
+	conn.Create(dir, nil, 0, zk.WorldACL(zk.PermAll))
+	node, _ := conn.Create(dir+"/n-", nil, zk.FlagEphemeral|zk.FlagSequence, zk.WorldACL(zk.PermAll))
+	return node
+}
+
+func TestAFailedAttemptMayLeaveItsNodeToTheClose(t *testing.T) {
+	fails := func(meanwhile, then func(*Process)) []string {
+		return twoClients(t, func(p *Process, conn *zk.Conn) {
+			meanwhile(p)
+			p.Acquiring("/lock")
+			joinQueue(conn, "/lock")
+			p.AcquireFailed(zk.ErrClosing)
+			then(p)
+		})
+	}
+	nothing, goesOn := func(*Process) {}, func(*Process) { time.Sleep(3 * time.Second) }
+	require.Empty(t, fails(nothing, nothing))
+	require.Equal(t, []string{"U7-orphan-node: failed Lock leaves its node"}, fails(nothing, goesOn))
+	require.Empty(t, fails(func(p *Process) { p.Acquiring("/other") }, goesOn), "the other attempt may be the one that failed")
+}
+
+func TestAGrantIsNotJudgedByTheNodeOfAnotherLock(t *testing.T) {
+	require.Empty(t, twoClients(t, func(p *Process, conn *zk.Conn) {
+		if p.Index() == 2 {
+			return
+		}
+		node := joinQueue(conn, "/a")
+		p.AcquiredAs("first", 0, 0)
+		p.Released()
+		conn.Delete(node, -1)
+		joinQueue(conn, "/a")
+		sleepUntil(p, 5*time.Second)
+		conn.Children("/a")
+		joinQueue(conn, "/b")
+		p.AcquiredAs("second", 0, 0)
+		briefly(p)
+		p.Released()
+	}, "at 2s expire client 1"))
+}
+
+func TestACandidateMustStandAgainInEachOfItsElections(t *testing.T) {
+	rejoins := func(again ...string) []string {
+		return twoClients(t, func(p *Process, conn *zk.Conn) {
+			for _, dir := range []string{"/a", "/b"} {
+				joinQueue(conn, dir)
+				if p.Index() == 1 {
+					p.Leading(dir)
+				}
+			}
+			sleepUntil(p, 5*time.Second)
+			if p.Index() == 2 {
+				for _, dir := range again {
+					joinQueue(conn, dir)
+					conn.ChildrenW(dir)
+				}
+			}
+			<-p.Context().Done()
+		}, "at 2s expire client 2")
+	}
+	require.Empty(t, rejoins("/a", "/b"))
+	require.Empty(t, rejoins("/c"), "it has moved on")
+	require.Equal(t, []string{"leader-elected: a candidate does not join again after a session expiry"}, rejoins("/a"))
+}

@@ -29,7 +29,6 @@ type moment struct {
 	calm       clock.Instant
 	waiting    []*history.Fact // the AcquireBegan of each running program that has declared no outcome
 	undeclared []*history.Fact // the same for programs that wait without declaring it
-	several    []*resource     // nil unless the run has several
 }
 
 // atMoment calls use with the end of a history, unless that is invalid or its faults have not ended.
@@ -45,7 +44,7 @@ func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 		} else if slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isProbe(&op) }) {
 			m.calm = clock.Never
 		}
-		m.undeclared, m.several = m.undeclaredLockWaiters(), m.resources()
+		m.undeclared = m.undeclaredLockWaiters()
 		use(m)
 	}).Check(l)
 }

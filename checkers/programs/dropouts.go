@@ -49,12 +49,13 @@ func (m *moment) dropouts(path wire.Path) (all []stall) {
 }
 
 // idlesAfter reports whether the owner of an expired node has reached a server again, but neither watches nor polls. The owner of
-// a shard may rightly wait for an assignment elsewhere, so any watch counts, and any write that has succeeded in the election.
+// a shard may rightly wait for an assignment elsewhere, so any watch counts, except at placesBeside. So does a write in the election.
 func (m *moment) idlesAfter(n *ephemeral, election wire.Path) bool {
 	requests := m.requestsBetween(n.client, m.guest(n.client).born, checkers.Endless)
 	reconnects := func(op *history.Op) bool { return isHandshake(op) && isAnswered(op) && op.Return > n.deleted }
+	others := m.placesBeside(n, election)
 	stands := func(op *history.Op) bool {
-		if op.Session == n.session {
+		if op.Session == n.session || slices.ContainsFunc(others, func(p place) bool { return within(op.Path, p.path) }) {
 			return false
 		}
 		if op.Call < n.created { // perhaps on a second connection
@@ -65,6 +66,19 @@ func (m *moment) idlesAfter(n *ephemeral, election wire.Path) bool {
 		return op.Watches || polls || inElection && !isRead(op) && op.Status == history.OK
 	}
 	return slices.ContainsFunc(requests, reconnects) && !slices.ContainsFunc(requests, stands)
+}
+
+// placesBeside returns the other locks and elections in which a candidate had a node at the same time. It has not moved on to those.
+func (m *moment) placesBeside(n *ephemeral, election wire.Path) (all []place) {
+	for _, r := range m.several {
+		beside := func(o *ephemeral) bool {
+			return o.client == n.client && o.created < n.deleted && n.created < o.deleted && r.has(o.path)
+		}
+		if r.path != "" && !within(r.path, election) && !within(election, r.path) && slices.ContainsFunc(m.nodes, beside) {
+			all = append(all, r.place)
+		}
+	}
+	return all
 }
 
 // sleepingFollowers is dropouts for an election with a single node, whose followers only watch it.

@@ -53,6 +53,7 @@ type queues struct {
 	grants  []*grant
 	faults  []history.FaultSpan
 	permits map[string]int
+	several []*resource // nil unless the run has several
 	// lockDirs are the parents of the nodes of locks. A declaration need not name them, so they are inferred: a lock's node is the
 	// last one that its holder creates while it acquires, and it is deleted before its session ends.
 	lockDirs []wire.Path
@@ -70,16 +71,27 @@ func newQueues(x *run) *queues {
 			q.lockDirs = append(q.lockDirs, n.dir())
 		}
 	}
+	q.several = q.resources()
 	for _, g := range q.grants {
-		g.node = last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && q.serves(g, n) })
-		if g.isOneOfSeveral() {
-			g.node = last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && n.isNamed(g.name) })
-		}
+		g.node = q.nodeOf(g)
 	}
 	return q
 }
 
-// isOneOfSeveral reports whether the holder of a lock holds others too. Only a name then tells which node is this lock's.
+// nodeOf returns the value of grant.node. Among several locks, only a place or a name tells which node is whose.
+func (q *queues) nodeOf(g *grant) *ephemeral {
+	fits := func(n *ephemeral) bool { return q.serves(g, n) }
+	switch p, known := q.placeNamed(g.name, g.election); {
+	case g.election:
+	case known:
+		fits = func(n *ephemeral) bool { return p.has(n.path) }
+	case g.isOneOfSeveral() || q.several != nil && q.hasSessions():
+		fits = func(n *ephemeral) bool { return n.isNamed(g.name) }
+	}
+	return last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && fits(n) })
+}
+
+// isOneOfSeveral reports whether the holder of a lock holds others too.
 func (g *grant) isOneOfSeveral() bool {
 	return g.acquire != nil && g.acquire.Detail != nil && g.acquire.Detail.Requested != 0
 }
@@ -108,6 +120,9 @@ func (q *queues) serves(g *grant, n *ephemeral) bool {
 }
 
 func (q *queues) ofLock(name string, n *ephemeral) bool {
+	if p, known := q.placeNamed(name, false); known {
+		return p.has(n.path)
+	}
 	return slices.Contains(q.lockDirs, n.dir()) || strings.HasPrefix(name, "/") && within(n.path, wire.Path(name))
 }
 

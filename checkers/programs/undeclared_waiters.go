@@ -43,6 +43,10 @@ func (m *moment) places(election bool) (all []place) {
 		if g.election != election || slices.ContainsFunc(all, func(p place) bool { return p.name == g.name }) {
 			continue
 		}
+		if p, known := m.placeNamed(g.name, election); known && !election {
+			all = append(all, p)
+			continue
+		}
 		create := last(m.requestsBetween(g.client, g.start, g.from), func(op *history.Op) bool {
 			return isCreate(op) && op.Status == history.OK && (!election || within(op.Path, wire.Path(g.name)))
 		})

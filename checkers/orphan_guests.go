@@ -1,0 +1,49 @@
+package checkers
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// shutdownTime is how soon after a failed call its program must close the session or end, for that to be the call's cleanup.
+const shutdownTime = time.Second
+
+// isAccountedFor reports whether a node that outlived a user's failed call for a lock is no orphan of that call.
+func (o *orphan) isAccountedFor(failed *history.Op, n *Ephemeral) bool {
+	holdRules := slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Guest != nil && f.Guest.HoldRules })
+	return holdRules && (o.shutsDown(failed, n) || o.asksInParallel(failed.Client, max(failed.Return, n.Created)))
+}
+
+// shutsDown reports whether the program gave up the node's session at once.
+func (o *orphan) shutsDown(failed *history.Op, n *Ephemeral) bool {
+	limit := failed.ReturnAt.Add(shutdownTime)
+	closes := func(op history.Op) bool {
+		return op.Kind == history.Wire && op.Name == wire.OpCloseSession.String() && op.Session == n.Session && op.CallAt <= limit
+	}
+	ends := func(f history.Fact) bool {
+		return f.Kind == history.Returned && f.Client == failed.Client && f.Seq > failed.Return && f.At <= limit
+	}
+	return slices.ContainsFunc(o.Ops, closes) || slices.ContainsFunc(o.Facts, ends)
+}
+
+// asksInParallel reports whether a client, up to a position, has asked for a lock before it knew the outcome for another.
+// A failure names no lock, so nothing then tells which of its calls have ended.
+func (o *orphan) asksInParallel(client int, until uint64) bool {
+	var previous uint64
+	for _, f := range o.Facts {
+		if f.Kind != history.AcquireBegan || f.Client != client || f.Seq > until {
+			continue
+		}
+		ends := func(op history.Op) bool {
+			return (op.Kind == history.Acquire || op.Kind == history.Phantom) && op.Client == client && previous < op.Return && op.Return < f.Seq
+		}
+		if previous != 0 && !slices.ContainsFunc(o.Ops, ends) && !o.Died.Between(client, previous, f.Seq) {
+			return true
+		}
+		previous = f.Seq
+	}
+	return false
+}
