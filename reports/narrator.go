@@ -264,7 +264,11 @@ func (n *narrator) faults() []event {
 			events = append(events, event{pos: f.Seq, weight: max(faultStart, context), Step: n.factStep(f)})
 		}
 		if (f.Kind == history.BackoffBegan || f.Kind == history.BackoffEnded) && f.Seq <= n.to {
-			events = append(events, event{pos: f.Seq, weight: faultEnd, Step: n.factStep(f)})
+			e := event{pos: f.Seq, weight: faultEnd, Step: n.factStep(f)}
+			if f.Seq < n.from { // it must not displace the fault from which it follows
+				e.weight = background
+			}
+			events = append(events, e)
 		}
 		if f.Kind != history.FaultOn && f.Kind != history.FaultOff || f.Seq > n.to {
 			continue
