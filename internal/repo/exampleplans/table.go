@@ -90,7 +90,9 @@ var examples = []example{
 	ofCurator("double_barrier_*", "double_barrier.yaml"),
 	ofCurator("double_create", "read_write.yaml"),
 	ofCurator("latch", "java -cp examples.jar Latch"),
-	ofCurator("latch_rejoin", "latch.yaml"),
+	ofCurator("latch_re*", "latch.yaml"),
+	ofCurator("abandoned_node", "selector.yaml"),
+	ofCurator("semaphore_no_node", "semaphore.yaml"),
 	ofCurator("null_path", "mutex.yaml"),
 	ofCurator("*", "NAME.yaml"),
 
