@@ -32,15 +32,21 @@ func (o *orphan) shutsDown(failed *history.Op, n *Ephemeral) bool {
 // asksInParallel reports whether a client, up to a position, has asked for a lock before it knew the outcome for another.
 // A failure names no lock, so nothing then tells which of its calls have ended.
 func (o *orphan) asksInParallel(client int, until uint64) bool {
+	var outcomes []uint64 // ascending, because a client's calls are recorded one after the other
+	for i := range o.Ops {
+		if op := &o.Ops[i]; (op.Kind == history.Acquire || op.Kind == history.Phantom) && op.Client == client && op.Return != 0 {
+			outcomes = append(outcomes, op.Return)
+		}
+	}
 	var previous uint64
-	for _, f := range o.Facts {
+	for i := range o.Facts {
+		f := &o.Facts[i]
 		if f.Kind != history.AcquireBegan || f.Client != client || f.Seq > until {
 			continue
 		}
-		ends := func(op history.Op) bool {
-			return (op.Kind == history.Acquire || op.Kind == history.Phantom) && op.Client == client && previous < op.Return && op.Return < f.Seq
-		}
-		if previous != 0 && !slices.ContainsFunc(o.Ops, ends) && !o.Died.Between(client, previous, f.Seq) {
+		next, _ := slices.BinarySearch(outcomes, previous)
+		ended := next < len(outcomes) && outcomes[next] < f.Seq
+		if previous != 0 && !ended && !o.Died.Between(client, previous, f.Seq) {
 			return true
 		}
 		previous = f.Seq
