@@ -53,7 +53,7 @@ func TestAPlanOfAnotherBuildIsJudgedByItsSignature(t *testing.T) {
 			require.False(t, passed, output)
 			if c.note == "" {
 				require.NotContains(t, output, "its signature is compared")
-				require.Contains(t, output, "it passes, but its neighbors failed 1 of ")
+				require.Contains(t, output, "the plan itself passes, but its neighbors failed 1 of ")
 				return
 			}
 			require.Contains(t, output, c.note)

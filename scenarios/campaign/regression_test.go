@@ -51,7 +51,7 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		says        string
 	}{
 		"unchanged":         {fail, pass, nil, Fails, "lost"},
-		"edited program":    {pass, fail, nil, Fails, "it passes, but its neighbors failed 1 of 1 now"},
+		"edited program":    {pass, fail, nil, Fails, "the plan itself passes, but its neighbors failed 1 of 1 now"},
 		"fixed":             {pass, pass, nil, Fixed, "0 of 20 now"},
 		"another cause":     {pass, other, nil, Drifted, "20 had other findings"},
 		"other wording":     {pass, run(outcome.Fail, 1, reworded), nil, Fails, "1 of 1 now"},
