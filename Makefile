@@ -30,10 +30,12 @@ EXAMPLES = etcd-raft hashicorp-raft memberlist valkeyrie
 # They also reach the go commands that tests start. make check runs go vet.
 QUICK = GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w -gcflags=all=-dwarf=false"
 
-# Most of make test is compiling, and without inlining that takes a quarter less. The standard library keeps it, because the tests
-# spend their time there. So do the end-to-end tests, which run long, and check the code as users get it.
+# Most of make test is compiling, and without inlining that takes a quarter less. The standard library keeps it where the tests
+# spend their time, which is outside COLD. So do the end-to-end tests, which run long, and check the code as users get it.
 # Packages already compile in parallel, so more threads in each compiler only cost time.
-QUICKER = $(if $(E2E_TESTS),$(QUICK),GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w '-gcflags=all=-l -c=1 -dwarf=false' -gcflags=std=-dwarf=false")
+COLD = archive/... crypto/... debug/... encoding/gob encoding/xml go/... html/... log/... math/big net/... testing/... text/... vendor/...
+no_inlining = $(foreach pattern,$(1),'-gcflags=$(pattern)=-l -c=1 -dwarf=false')
+QUICKER = $(if $(E2E_TESTS),$(QUICK),GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w $(call no_inlining,all) '-gcflags=std=-c=1 -dwarf=false' $(call no_inlining,$(COLD))")
 
 # Race builds share no compiled package with plain builds. Without inlining and debug information they compile
 # in 60 % of the time, and the detector sees the same memory accesses.

@@ -7,9 +7,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestAReplayThatDiffersNamesTheFileThatChanged(t *testing.T) {
+	slowtest.EndToEnd(t)
 	dir, zoobreak := programsIn(t, map[string]string{
 		"s.yaml": "{roles: [{name: app, command: sh app.sh}], faults: {max: 0}, duration: 2s}",
 		"app.sh": `echo *.sh; . ./library.sh; sleep 1; echo "zoobreak: fail it is wrong"; sleep 99`, "library.sh": "echo one",

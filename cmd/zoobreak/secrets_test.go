@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 )
 
@@ -31,6 +33,7 @@ sleep 2; echo "zoobreak: fail $token is refused"; wait
 `
 
 func TestASecretIsMaskedAfterAnotherRoleHasLearnedIt(t *testing.T) {
+	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return
 	}
