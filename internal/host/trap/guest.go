@@ -61,6 +61,9 @@ type Guest struct {
 	hang       *history.ProcessFailure // is recorded when the stacks have been read
 }
 
+// BuildTool returns the name of a tool like make that the guest has run while the times of files were hidden, or "".
+func (g *Guest) BuildTool() string { return g.buildTool }
+
 // Terminated reports whether Stop found it running.
 func (g *Guest) Terminated() bool { return g.sigterm }
 

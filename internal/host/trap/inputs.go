@@ -14,9 +14,6 @@ import (
 // buildTools decide by the times of files what is out of date.
 var buildTools = []string{"make", "gmake", "ninja"}
 
-// BuildTool returns the name of such a tool that the guest has run while the times of files were hidden, or "".
-func (g *Guest) BuildTool() string { return g.buildTool }
-
 // opened reports a real file, given by the path that the program sees and by the real one.
 func (h *host) opened(name, real string) {
 	if tool := path.Base(name); h.program.View != nil && slices.Contains(buildTools, tool) {
