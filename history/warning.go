@@ -26,7 +26,7 @@ const (
 	OptionalRuleBroken WarningKind = "optional-rule"
 	// ValuesLate: acknowledged values of a ready workload turned up only after the time that settle allows.
 	ValuesLate WarningKind = "values-late"
-	// ErrorMayBeHidden: the command for a lost write exited with 0, but printed what no other write did. Or the final check
+	// ErrorMayBeHidden: a lost write counted as acknowledged, but had an output or a reply that no other write had. Or the final check
 	// exited with 0, but printed that something is false.
 	ErrorMayBeHidden WarningKind = "error-may-be-hidden"
 	// NoDisk: a finding follows a power loss that took files of a role which were not on a disk.

@@ -80,15 +80,11 @@ func newQueues(x *run) *queues {
 
 // nodeOf returns the value of grant.node. Among several locks, only a place or a name tells which node is whose.
 func (q *queues) nodeOf(g *grant) *ephemeral {
-	fits := func(n *ephemeral) bool { return q.serves(g, n) }
-	switch p, known := q.placeNamed(g.name, g.election); {
-	case g.election:
-	case known:
-		fits = func(n *ephemeral) bool { return p.has(n.path) }
-	case g.isOneOfSeveral() || q.several != nil && q.hasSessions():
-		fits = func(n *ephemeral) bool { return n.isNamed(g.name) }
+	_, placed := q.placeNamed(g.name, g.election)
+	if !g.election && !placed && (g.isOneOfSeveral() || q.several != nil && q.hasSessions()) {
+		return last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && n.isNamed(g.name) })
 	}
-	return last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && fits(n) })
+	return last(q.nodes, func(n *ephemeral) bool { return q.ownedAt(g, n) && q.serves(g, n) })
 }
 
 // isOneOfSeveral reports whether the holder of a lock holds others too.

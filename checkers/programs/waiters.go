@@ -45,7 +45,8 @@ func (x *run) openAcquires() (all []*history.Fact) {
 }
 
 // holders returns the grants that have not ended, of every lock and election: a waiter may be waiting for a lock that another
-// program calls by another name. A holder that waits for a lock itself is left out, because that may be a deadlock.
+// program calls by another name. A holder that waits for a lock itself is left out, because that may be a deadlock,
+// unless it only stands by.
 func (m *moment) holders() []*grant {
 	waiting := slices.Concat(m.waiting, m.undeclared)
 	return slices.DeleteFunc(slices.Clone(m.grants), func(g *grant) bool {

@@ -55,7 +55,7 @@ type Config struct {
 
 	// Transcript, if set, gets each line of output uncut, declarations too, and the simulator's notes about the program.
 	Transcript func(line string)
-	// Opened, if set, is called whenever the program opens or executes a real file.
+	// Opened, if set, is called whenever the program opens or executes a real file, or lists a real directory.
 	Opened func(history.Input)
 	// Limit is called when the program depends on something that is not simulated. It reports whether that is news.
 	Limit func(history.Limit) bool
