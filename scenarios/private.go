@@ -10,3 +10,6 @@ type moduleMethods struct{}
 
 // Restrict is Scenario.restrict.
 func (moduleMethods) Restrict(s *Scenario, p *Plan) { s.restrict(p) }
+
+// TrainingPlan is trainingPlan, for the test in package spec that pins those of released engines.
+func (moduleMethods) TrainingPlan(s *Scenario, engine int) *Plan { return s.trainingPlan(engine) }
