@@ -174,7 +174,7 @@ test-long:
 # The correct programs in tier B, where they are also paused and killed. With LONG_TESTS=1 each runs 300 new seeds.
 controls:
 	go build -o bin/zoobreak ./cmd/zoobreak
-	$(QUICK) bin/zoobreak test --tier B -count=1 -timeout=60m -v -run=CorrectProgramsPass ./zootest
+	E2E_TESTS=1 $(QUICK) bin/zoobreak test --tier B -count=1 -timeout=60m -v -run=CorrectProgramsPass ./zootest
 	cd examples/etcd && $(QUICK) ../../bin/zoobreak test --tier B -count=1 -timeout=120m -v -run=CorrectProgramsPass .
 
 bin/lint:

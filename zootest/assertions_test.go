@@ -90,6 +90,7 @@ func TestThePlanOfAMendedAssertionStays(t *testing.T) {
 }
 
 func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	slowtest.Mark(t)
 	_, output := victim(t, t.TempDir(), "^Panicking$", "-zoobreak.seeds=1..1")

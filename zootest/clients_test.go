@@ -14,6 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -61,6 +62,7 @@ func TestOverlappingCallsOfCloseAreNoFinding(t *testing.T) {
 }
 
 func TestTheTimelineOfAnAssertionShowsWhatLedToIt(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Surprised$", "-zoobreak.seeds=1..5")
 	require.False(t, passed, output)
@@ -165,6 +167,7 @@ func hangsForTwoCauses(p *Process) {
 }
 
 func TestShrinkingKeepsTheCauseOfAHang(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^TwoCauses$", "-zoobreak.seeds=1..1")
 	require.False(t, passed, output)

@@ -19,7 +19,7 @@ import (
 // Each of them also is a control for the checks that are always on.
 func TestCorrectProgramsPass(t *testing.T) {
 	slowtest.Mark(t)
-	slowtest.Controls(t, 6)
+	slowtest.Controls(t, slowtest.Sample(2, 6))
 	lostLock := Accept("ME-belief: overlap after session loss", "no lock prevents that, and the counter checks tokens")
 	for name, c := range map[string]struct {
 		program func(*Process, *zk.Conn)

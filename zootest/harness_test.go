@@ -28,6 +28,8 @@ func goTest(test func(*testing.T)) {
 	}
 	flag.Set("zoobreak.seeds", "1..10") // enough to see that it works
 	defer flag.Set("zoobreak.seeds", "")
+	flag.Set("zoobreak.no-neighbors", "true") // they serve a later replay, and the saved plan is deleted
+	defer flag.Set("zoobreak.no-neighbors", "false")
 	passed := false
 	output := printed(func() {
 		passed = testing.RunTests(func(_, _ string) (bool, error) { return true, nil }, []testing.InternalTest{{Name: name, F: test}})

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -78,6 +79,7 @@ func TestASavedPlanRecordsItsEngine(t *testing.T) {
 }
 
 func TestAFailureThatNoNewProcessShowsIsNotSaved(t *testing.T) {
+	slowtest.EndToEnd(t)
 	t.Parallel()
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Unrepeatable$", "-zoobreak.seeds=1..1")

@@ -32,7 +32,7 @@ func copies() int {
 	if *rewrite || slowtest.Long() {
 		return 20
 	}
-	return 5
+	return slowtest.Sample(2, 5)
 }
 
 // budget is how many steps a model may search for an order.

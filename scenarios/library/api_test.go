@@ -25,7 +25,7 @@ func TestAPIScenariosPass(t *testing.T) {
 	for _, s := range append(scenarios.General(), catalogue.API()...) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			for seed := range uint64(slowtest.Size(3, 12) * max(len(s.Workloads), 2)) {
+			for seed := range uint64(slowtest.Size(slowtest.Sample(1, 3), 12) * max(len(s.Workloads), 2)) {
 				p := s.Draw(seed)
 				require.NoError(t, s.Admit(p), "seed %d", seed)
 				ran, _ := scenarios.Run(s, p, scenarios.Options{History: true, CrossCheck: 1})

@@ -10,6 +10,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // workload describes a valid history of clients that are always busy.
@@ -88,7 +90,8 @@ func porcupineAccepts(accesses []Access, initial string) bool {
 func TestVerdictsAgreeWithPorcupine(t *testing.T) {
 	t.Parallel()
 	verdicts, windows := map[Verdict]int{}, 0
-	for seed := range uint64(6000) {
+	histories := slowtest.Sample(1500, 6000)
+	for seed := range uint64(histories) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		h := workload{4 + r.IntN(22), 1 + r.IntN(5), r.IntN(5), 0.12 * r.Float64()}.history(r)
 		for range r.IntN(4) {
@@ -117,12 +120,13 @@ func TestVerdictsAgreeWithPorcupine(t *testing.T) {
 			}
 		}
 	}
-	require.Greater(t, min(verdicts[Linearizable], verdicts[Violated], windows), 1000)
+	require.Greater(t, min(verdicts[Linearizable], verdicts[Violated], windows), histories/6)
 }
 
 func TestLongHistoriesAreDecided(t *testing.T) {
 	t.Parallel()
-	for _, w := range []workload{{20000, 10, 0, 0}, {20000, 10, 5, 0}, {20000, 10, 0, 0.01}, {20000, 10, 5, 0.01}, {3000, 25, 5, 0.03}, {3000, 25, 0, 0.03}} {
+	crowded := slowtest.Sample(600, 3000) // operations of 25 clients on five values, the hardest case
+	for _, w := range []workload{{20000, 10, 0, 0}, {20000, 10, 5, 0}, {20000, 10, 0, 0.01}, {20000, 10, 5, 0.01}, {crowded, 25, 5, 0.03}, {3000, 25, 0, 0.03}} {
 		t.Run(fmt.Sprint(w), func(t *testing.T) {
 			h := w.history(rand.New(rand.NewPCG(1, 1)))
 			require.Equal(t, Linearizable, Register(h, nil).Verdict)

@@ -33,9 +33,19 @@ func Rebuilds(t testing.TB) {
 // or in make test-long. Such a test takes seconds, and the tests of its parts nearly always fail first.
 func EndToEnd(t testing.TB) {
 	t.Helper()
-	if !Long() && os.Getenv("E2E_TESTS") == "" {
+	if !thorough() {
 		t.Skip("it is an end-to-end test: set E2E_TESTS=1")
 	}
+}
+
+func thorough() bool { return Long() || os.Getenv("E2E_TESTS") != "" }
+
+// Sample returns how many random cases a costly test tries: many wherever end-to-end tests run, as in CI, and otherwise few.
+func Sample(few, many int) int {
+	if thorough() {
+		return many
+	}
+	return few
 }
 
 // Size returns full in make test-long, and quick otherwise.
