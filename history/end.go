@@ -2,6 +2,7 @@ package history
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // End is what only the running process could see when a run ended. With it, every rule can be checked from the
@@ -34,7 +35,7 @@ type End struct {
 	// StorageErrors has at most one for each server that is a real process, in the order of the servers.
 	StorageErrors []StorageError `json:"storage_errors,omitempty"`
 	// BackgroundCrashes has the first crash of each kind below each real process, in the order of time.
-	BackgroundCrashes []BackgroundCrash `json:"background_crashes,omitempty"`
+	BackgroundCrashes []recorded.BackgroundCrash `json:"background_crashes,omitempty"`
 	// Uses has, by the number in Op.Client, the servers that a process depends on or has dialed. It is nil unless servers are real processes.
 	Uses map[int][]int `json:"uses,omitempty"`
 	// Warnings are what the simulator saw go wrong in the test itself.

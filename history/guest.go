@@ -36,8 +36,6 @@ const (
 	// AcquireBegan says that the program has declared that it requests the lock named Path. It waits until its next Acquire,
 	// Phantom or Release operation ends.
 	AcquireBegan FactKind = "declared.acquiring"
-	// DeclaredPermits says that the lock named Path admits Guest.Permits holders at once.
-	DeclaredPermits FactKind = "declared.permits"
 	// ProgressAwaited says that the programs ran on after the faults because progress was in doubt, and are now told to stop.
 	// A lock or an election that has been stalled for Guest.Patience is a finding.
 	ProgressAwaited FactKind = "progress.awaited"
@@ -89,7 +87,7 @@ type Guest struct {
 	Strict bool `json:"strict,omitempty"`
 	// HoldRules says, in a Census or ProgressAwaited fact, that locks and leadership have the same rules in this run.
 	HoldRules bool `json:"hold_rules,omitempty"`
-	// Permits is set in a DeclaredPermits fact.
+	// Permits is set in a "declared.permits" fact.
 	Permits int `json:"permits,omitempty"`
 	// Failure is set in a ProcessFailed fact.
 	Failure *ProcessFailure `json:"failure,omitempty"`

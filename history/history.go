@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -220,8 +221,8 @@ type Log struct {
 	// Traffic has the packets of real processes as a pcapng file, likewise.
 	Traffic []byte `json:",omitempty"`
 	// Inputs are the real files that those processes opened, if the run keeps its history. WriteLines leaves them out.
-	Inputs []Input `json:",omitempty"`
-	End    *End    `json:",omitempty"` // nil until a run is over
+	Inputs []recorded.Input `json:",omitempty"`
+	End    *End             `json:",omitempty"` // nil until a run is over
 	// Watch, if set, is told of each operation when it has returned.
 	Watch func(*Op) `json:"-"`
 	// WatchFact, if set, is told of each fact as it is recorded. It must not change it, and who

@@ -1,6 +1,9 @@
 package history
 
-import "github.com/zoobreak/zoobreak/clock"
+import (
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
 
 // ProcessFailed is the kind of fact that has a Guest.Failure. Its Client is the process, which may be a server.
 const ProcessFailed FactKind = "process.failed"
@@ -49,7 +52,7 @@ type ProcessFailure struct {
 	// KeepsExiting says that the crash is that of a server which exits with 0 after each start.
 	KeepsExiting bool `json:"keeps_exiting,omitempty"`
 	// Away is the dependency that a server which crashed had to do without, if any.
-	Away *Absence `json:"away,omitempty"`
+	Away *recorded.Absence `json:"away,omitempty"`
 	// ByPolicy says that a fault explains the exit, and that the server's restart policy is meant to handle it.
 	ByPolicy bool `json:"by_policy,omitempty"`
 	// Refusal is the refused call from which the failure follows, if it does. It is then no finding.

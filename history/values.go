@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"strconv"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // ClientName is the name of a client wherever one is shown: "client A" to "client Z", then
@@ -56,7 +58,7 @@ type Hosts struct {
 	// Blocked has the links that a partition of guest servers has chosen, if its targets do not say which they are.
 	Blocked []Link `json:"blocked,omitempty"`
 	// Partial has the messages that a fault has cut short.
-	Partial []PartialMessage `json:"partial,omitempty"`
+	Partial []recorded.PartialMessage `json:"partial,omitempty"`
 }
 
 // Weight is what a voter counts in its group.

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -13,27 +14,27 @@ const (
 
 // Campaign is everything that the report of a hunt, or of merged hunts, says.
 type Campaign struct {
-	Version    int                       `json:"version"`
-	Scenarios  []string                  `json:"scenarios"`
-	Bugs       []string                  `json:"bugs,omitempty"`     // switched on in the servers
-	Strategy   string                    `json:"strategy,omitempty"` // with one, seeds are numbers of runs
-	Runs       int                       `json:"runs"`
-	Verdicts   map[string]int            `json:"verdicts"`           // runs with each
-	Doubts     []string                  `json:"doubts,omitempty"`   // why a clean result would not count
-	Warnings   []Warning                 `json:"warnings,omitempty"` // about the test
-	Scope      *Scope                    `json:"scope,omitempty"`    // what was checked of real processes
-	Card       Table                     `json:"card"`               // each guarantee by the hardest that happened
-	Findings   []Entry                   `json:"findings,omitempty"`
-	Planted    []Entry                   `json:"planted,omitempty"` // what came of mistakes that were made on purpose, in hunts of their own
-	Properties []Property                `json:"properties,omitempty"`
-	Faults     map[string]outcome.Totals `json:"faults,omitempty"`   // by kind
-	Patterns   map[string]PatternCount   `json:"patterns,omitempty"` // of faults, by name
-	Coverage   Coverage                  `json:"coverage"`
-	Strategies []Strategy                `json:"strategies,omitempty"`
-	Slowest    []SlowRun                 `json:"slowest,omitempty"`
-	Recovery   []Recovery                `json:"recovery,omitempty"`
-	Costs      []Cost                    `json:"costs,omitempty"`
-	Account    string                    `json:"account"` // as the terminal shows it
+	Version    int                              `json:"version"`
+	Scenarios  []string                         `json:"scenarios"`
+	Bugs       []string                         `json:"bugs,omitempty"`     // switched on in the servers
+	Strategy   string                           `json:"strategy,omitempty"` // with one, seeds are numbers of runs
+	Runs       int                              `json:"runs"`
+	Verdicts   map[string]int                   `json:"verdicts"`           // runs with each
+	Doubts     []string                         `json:"doubts,omitempty"`   // why a clean result would not count
+	Warnings   []Warning                        `json:"warnings,omitempty"` // about the test
+	Scope      *Scope                           `json:"scope,omitempty"`    // what was checked of real processes
+	Card       Table                            `json:"card"`               // each guarantee by the hardest that happened
+	Findings   []Entry                          `json:"findings,omitempty"`
+	Planted    []Entry                          `json:"planted,omitempty"` // what came of mistakes that were made on purpose, in hunts of their own
+	Properties []Property                       `json:"properties,omitempty"`
+	Faults     map[string]outcome.Totals        `json:"faults,omitempty"`   // by kind
+	Patterns   map[string]recorded.PatternCount `json:"patterns,omitempty"` // of faults, by name
+	Coverage   Coverage                         `json:"coverage"`
+	Strategies []Strategy                       `json:"strategies,omitempty"`
+	Slowest    []SlowRun                        `json:"slowest,omitempty"`
+	Recovery   []Recovery                       `json:"recovery,omitempty"`
+	Costs      []Cost                           `json:"costs,omitempty"`
+	Account    string                           `json:"account"` // as the terminal shows it
 }
 
 // Entry is a finding of a campaign.

@@ -4,28 +4,29 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // flowText describes a fact of a barrier or a queue. It returns "" for any other.
 func flowText(f *history.Fact, path string) string {
 	switch f.Kind {
-	case history.DeclaredArrived:
+	case factkind.DeclaredArrived:
 		return fmt.Sprintf("arrives at the barrier %s, which waits for %d", path, f.Guest.Parties)
-	case history.DeclaredPassed:
+	case factkind.DeclaredPassed:
 		return "passes the barrier " + path
-	case history.DeclaredLeaving:
+	case factkind.DeclaredLeaving:
 		return "begins to leave the barrier " + path
-	case history.DeclaredLeft:
+	case factkind.DeclaredLeft:
 		return "has left the barrier " + path
-	case history.DeclaredEnqueuing:
+	case factkind.DeclaredEnqueuing:
 		return fmt.Sprintf("begins to put %s into %s", name(f.Guest.Content()), path)
-	case history.DeclaredEnqueued:
+	case factkind.DeclaredEnqueued:
 		return fmt.Sprintf("has put %s into %s", name(f.Guest.Content()), path)
-	case history.DeclaredProcessed:
+	case factkind.DeclaredProcessed:
 		return fmt.Sprintf("has processed %s from %s", name(f.Guest.Content()), path)
-	case history.DeclaredAtMostOnce:
+	case factkind.DeclaredAtMostOnce:
 		return fmt.Sprintf("declares that no item of %s is processed twice", path)
-	case history.FlowsAwaited:
+	case factkind.FlowsAwaited:
 		return "stops waiting for barriers and queues"
 	}
 	return ""

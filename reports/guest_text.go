@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // guestText describes a fact that only runs with guests have. It returns "" for any other.
@@ -64,7 +65,7 @@ func detailText(f *history.Fact, path string) string {
 			return fmt.Sprintf("fails an assertion (after %s)", g.Since)
 		}
 		return "fails an assertion"
-	case history.DeclaredPermits:
+	case factkind.DeclaredPermits:
 		return "declares that " + path + " has " + count(g.Permits, "permit")
 	case history.LeaseGranted:
 		return fmt.Sprintf("is granted a lease of %s, which lasts at least until %s", g.TTL, g.Since.Add(g.TTL))
@@ -74,11 +75,11 @@ func detailText(f *history.Fact, path string) string {
 		return noted("has written an assertion that cannot be read", g.Error)
 	case history.RecoveryOverdue:
 		return "stops waiting for the service to recover"
-	case history.ReadyAgain:
+	case factkind.ReadyAgain:
 		return "is ready again"
-	case history.ReadyLate:
+	case factkind.ReadyLate:
 		return fmt.Sprintf("was ready again only at %s", g.Since.Add(g.Patience))
-	case history.NotReadyAgain:
+	case factkind.NotReadyAgain:
 		return noted("is not ready again", g.Error)
 	case history.ConnectionsListed:
 		return "has " + count(len(g.Connections), "connection")

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 func TestAMessageThatIsCutShortIsNamed(t *testing.T) {
@@ -17,7 +18,7 @@ func TestAMessageThatIsCutShortIsNamed(t *testing.T) {
 		f := &history.Fact{
 			Kind:  history.FaultOn,
 			Fault: &history.Fault{Kind: "reset", Who: history.Target{Kind: "client", Index: 1}, On: on},
-			Hosts: &history.Hosts{Clients: []int{1}, Partial: []history.PartialMessage{{From: -2, To: 1, Arrived: 8, Size: 98}}},
+			Hosts: &history.Hosts{Clients: []int{1}, Partial: []recorded.PartialMessage{{From: -2, To: 1, Arrived: 8, Size: 98}}},
 		}
 		require.Equal(t, want, new(narrator).partialText(f))
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
@@ -191,7 +192,7 @@ func subject(f *history.Fact) (actor.Actor, string) {
 		return actor.ServerNumber(f.Server), actor.ServerNumber(f.Server).String()
 	case f.Client == 0 && (f.Kind == history.TestFailed || f.Kind == history.Blocked || f.Kind == history.Spinning):
 		return actor.Actor{}, "a client"
-	case f.Kind == history.ReadyAgain || f.Kind == history.ReadyLate || f.Kind == history.NotReadyAgain:
+	case f.Kind == factkind.ReadyAgain || f.Kind == factkind.ReadyLate || f.Kind == factkind.NotReadyAgain:
 		return actor.Actor{Kind: actor.Service}, "the system"
 	case f.Client != 0 || actor.IsOfProcess(f):
 		return actor.Process(f.Client), ClientName(f.Client)

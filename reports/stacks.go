@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // maxStuckSteps bounds the stacks and lists of connections in a timeline. The history has those of the other processes.
@@ -15,7 +16,7 @@ const maxStuckSteps = 10
 // is that they wait. If the service does not recover, that is all servers.
 func (n *narrator) printedStacks() (events []event) {
 	outage := slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
-		return f.Kind == history.RecoveryOverdue || f.Kind == history.NotReadyAgain
+		return f.Kind == history.RecoveryOverdue || f.Kind == factkind.NotReadyAgain
 	})
 	waits := n.isWait()
 	for _, f := range n.dumps {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
@@ -14,7 +15,7 @@ import (
 // isWait reports whether the finding is that a program waits for ever.
 func (n *narrator) isWait() bool {
 	return slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
-		awaited := f.Kind == history.ProgressAwaited || f.Kind == history.FlowsAwaited
+		awaited := f.Kind == history.ProgressAwaited || f.Kind == factkind.FlowsAwaited
 		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
 	})
 }

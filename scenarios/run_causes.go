@@ -3,6 +3,7 @@ package scenarios
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -17,7 +18,7 @@ func (set *CheckerSet) relateFindings(log *history.Log, out *outcome.Outcome) {
 		for i := range c.Findings {
 			f := &c.Findings[i]
 			if process := roles.FailedProcess(log, f); set.isDependency(log, roles, process) {
-				f.Dependency = &outcome.UsedRole{Role: roles[process], Spare: set.scenario.sparedWith(roles[process])}
+				f.Dependency = &recorded.UsedRole{Role: roles[process], Spare: set.scenario.sparedWith(roles[process])}
 			}
 		}
 	}

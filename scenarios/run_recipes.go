@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -17,13 +18,13 @@ var flowCheckers = []checkers.Checker{
 
 // countRecipes returns what a user's programs declared in a run. It is nil for built-in programs, and for a cluster that
 // declares no recipe, since its test is about something else.
-func (s *Scenario) countRecipes(log *history.Log, checks []outcome.Check) *outcome.Recipes {
+func (s *Scenario) countRecipes(log *history.Log, checks []outcome.Check) *recorded.Recipes {
 	if !s.unknownGuests {
 		return nil
 	}
 	n := declared.Count(log)
 	n.OwnChecks += runchecks.ClientAssertions(log)
-	hasRecipe := n != outcome.Recipes{OwnChecks: n.OwnChecks}
+	hasRecipe := n != recorded.Recipes{OwnChecks: n.OwnChecks}
 	if !hasRecipe && (s.service().isCluster() || s.System.ReadyWorkload() != nil) {
 		return nil
 	}

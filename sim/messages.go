@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
@@ -16,7 +17,7 @@ func (w *World) watchMessages() {
 	hooks := private.Of(w.Net)
 	hooks.BreakAt, hooks.Partial = nil, w.notePartial
 	if w.waiting.any(fault.OnSending, fault.OnReceiving) {
-		w.waiting.broken = map[int]history.PartialMessage{}
+		w.waiting.broken = map[int]recorded.PartialMessage{}
 		hooks.BreakAt = w.messageSent
 	}
 }
@@ -33,7 +34,7 @@ func (w *World) messageSent(from, to *simnet.Host, size int) (arrived int) {
 	}
 	arrived = breakPoint(w.chance(w.ledger[breakers[0]].Clause), size)
 	for _, i := range breakers {
-		w.waiting.broken[i] = history.PartialMessage{From: processOf(sender), To: processOf(receiver), Arrived: arrived, Size: size}
+		w.waiting.broken[i] = recorded.PartialMessage{From: processOf(sender), To: processOf(receiver), Arrived: arrived, Size: size}
 	}
 	return arrived
 }
@@ -60,7 +61,7 @@ func (w *World) countMessage(on string, it fault.End) (breakers []int) {
 }
 
 // brokeInside is the imposer of a reset that has already broken the connection of a message. It spares the host's others.
-func brokeInside(m history.PartialMessage) imposer {
+func brokeInside(m recorded.PartialMessage) imposer {
 	return func(w *World, o order) (lift func(), ok bool) {
 		*o.mattered++
 		w.partial = append(w.partial, m)
@@ -83,7 +84,7 @@ func breakPoint(key rng.Key, size int) int {
 
 // notePartial collects the messages that the fault which is being imposed happens to cut short.
 func (w *World) notePartial(from, to *simnet.Host, arrived, size int) {
-	m := history.PartialMessage{From: processOf(w.endOn(from)), To: processOf(w.endOn(to)), Arrived: arrived, Size: size}
+	m := recorded.PartialMessage{From: processOf(w.endOn(from)), To: processOf(w.endOn(to)), Arrived: arrived, Size: size}
 	if m.From != 0 && m.To != 0 {
 		w.partial = append(w.partial, m)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -19,7 +20,7 @@ type waiting struct {
 	stopped map[int]clock.Instant  // by server: when its process last ended
 	applied []int64                // by server; kept only if somebody waits for unapplied
 
-	broken map[int]history.PartialMessage // by clause: the message inside which it has broken a connection
+	broken map[int]recorded.PartialMessage // by clause: the message inside which it has broken a connection
 	terms  terms
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	guestcpu "github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/net"
@@ -106,8 +107,8 @@ type World struct {
 	// Expirer, if set, expires sessions in place of the leader, which is a guest.
 	Expirer Expirer
 
-	lastBlocked []direction              // by the latest partition
-	partial     []history.PartialMessage // cut short by the fault that is being imposed
+	lastBlocked []direction               // by the latest partition
+	partial     []recorded.PartialMessage // cut short by the fault that is being imposed
 
 	cfg         Config
 	servers     []*Process // the built-in ones

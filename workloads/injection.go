@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Injection makes one request of a recipe fail, between the recipe and its client. A network fault seldom meets a given request,
@@ -30,16 +31,15 @@ const (
 	LoseReply   InjectionKind = "lose-reply"   // the connection breaks after it is carried out
 	Resend      InjectionKind = "resend"       // the same, and the client sends it again by itself
 	Delay       InjectionKind = "delay"        // it is sent late, so that other clients act between it and the one before
-	GiveUp      InjectionKind = "give-up"      // the context of its call ends, For after it is sent; without For, just before
 )
 
 // InjectionKinds returns all kinds.
 func InjectionKinds() []InjectionKind {
-	return []InjectionKind{Refuse, Throttle, LoseRequest, LoseReply, Resend, Delay, GiveUp}
+	return []InjectionKind{Refuse, Throttle, LoseRequest, LoseReply, Resend, Delay, recorded.GiveUp}
 }
 
 // Lasts reports whether an injection of the kind has a For.
-func (k InjectionKind) Lasts() bool { return k == Throttle || k == Delay || k == GiveUp }
+func (k InjectionKind) Lasts() bool { return k == Throttle || k == Delay || k == recorded.GiveUp }
 
 // LongestInjection keeps injections well below the time limits of the checkers.
 const LongestInjection = 250 * time.Millisecond

@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
@@ -84,9 +84,9 @@ func (x *exchange) call(p *zootest.Process) {
 }
 
 func TestAConnectionBreaksInsideAMessage(t *testing.T) {
-	request := history.PartialMessage{From: 1, To: -1, Size: requestSize}
-	reply := history.PartialMessage{From: -1, To: 1, Size: replySize}
-	for clause, want := range map[string]history.PartialMessage{
+	request := recorded.PartialMessage{From: 1, To: -1, Size: requestSize}
+	reply := recorded.PartialMessage{From: -1, To: 1, Size: replySize}
+	for clause, want := range map[string]recorded.PartialMessage{
 		"at 0s on sending 2 reset client 1":       request,
 		"at 0s on receiving 2 reset server 1":     request,
 		"at 0s on receiving 2 reset client 1":     reply,
@@ -99,7 +99,7 @@ func TestAConnectionBreaksInsideAMessage(t *testing.T) {
 		}, clause, 0)
 		require.Len(t, x.partial, 1, clause)
 		want.Arrived = x.partial[0]
-		require.Equal(t, []history.PartialMessage{want}, out.History.FaultSpans()[0].On.Hosts.Partial, clause)
+		require.Equal(t, []recorded.PartialMessage{want}, out.History.FaultSpans()[0].On.Hosts.Partial, clause)
 		require.Equal(t, 1+3, x.replies, "%s: the other connection goes on", clause)
 	}
 }

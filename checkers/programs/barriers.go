@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -41,7 +42,7 @@ func (x *run) replayBarriers() (all []*barrier) {
 	named := map[wire.Path]*barrier{}
 	for i := range x.Facts {
 		switch f := &x.Facts[i]; f.Kind {
-		case history.DeclaredArrived, history.DeclaredPassed, history.DeclaredLeaving, history.DeclaredLeft:
+		case factkind.DeclaredArrived, factkind.DeclaredPassed, factkind.DeclaredLeaving, factkind.DeclaredLeft:
 			if named[f.Path] == nil {
 				named[f.Path] = &barrier{name: f.Path}
 				all = append(all, named[f.Path])
@@ -60,15 +61,15 @@ func (x *run) replayBarriers() (all []*barrier) {
 
 func (b *barrier) step(f *history.Fact, deaths history.Deaths) {
 	switch v := b.latest(f.Client); {
-	case f.Kind == history.DeclaredArrived && f.Guest != nil:
+	case f.Kind == factkind.DeclaredArrived && f.Guest != nil:
 		b.arrive(f, deaths)
-	case v == nil, f.Kind == history.DeclaredLeft && v.leaving == nil:
+	case v == nil, f.Kind == factkind.DeclaredLeft && v.leaving == nil:
 		b.stray = f
-	case f.Kind == history.DeclaredPassed && v.passed == nil:
+	case f.Kind == factkind.DeclaredPassed && v.passed == nil:
 		v.passed = f
-	case f.Kind == history.DeclaredLeaving && v.leaving == nil:
+	case f.Kind == factkind.DeclaredLeaving && v.leaving == nil:
 		v.leaving = f
-	case f.Kind == history.DeclaredLeft && v.left == nil:
+	case f.Kind == factkind.DeclaredLeft && v.left == nil:
 		v.left = f
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -35,7 +36,7 @@ func (m *moment) flowsUndecided(patience time.Duration) bool {
 
 // checkFlowStalls reports the stalls that had lasted long enough when the run stopped waiting for them.
 func (x *run) checkFlowStalls(r *checkers.Result, stalls func(*moment) []stall) {
-	i := slices.IndexFunc(x.Facts, func(f history.Fact) bool { return f.Kind == history.FlowsAwaited && f.Guest != nil })
+	i := slices.IndexFunc(x.Facts, func(f history.Fact) bool { return f.Kind == factkind.FlowsAwaited && f.Guest != nil })
 	if i < 0 || x.healed == nil || x.Facts[i].At.Sub(x.healed.At) < x.Facts[i].Guest.Patience {
 		return
 	}

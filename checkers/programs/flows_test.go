@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -23,7 +24,7 @@ func (s *script) flow(steps string) *script {
 		case "expires":
 			s.fact(history.Fact{Kind: history.SessionExpired, Server: 1, Session: s.session[client]})
 		case "opens":
-			s.tell(client, history.DeclaredArrived, "/f", &history.Guest{Parties: 1})
+			s.tell(client, factkind.DeclaredArrived, "/f", &history.Guest{Parties: 1})
 			s.flow(words[0] + " passed")
 		case "watches":
 			s.send(client, history.Op{Name: "getChildren", Path: "/f", Watches: true}, history.OK)
@@ -43,7 +44,7 @@ func (s *script) flow(steps string) *script {
 }
 
 func (s *script) awaitFlows() *script {
-	s.at(healed+time.Minute).tell(0, history.FlowsAwaited, "", &history.Guest{Patience: time.Minute})
+	s.at(healed+time.Minute).tell(0, factkind.FlowsAwaited, "", &history.Guest{Patience: time.Minute})
 	return s
 }
 

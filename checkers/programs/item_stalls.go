@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -141,7 +142,7 @@ func (x *run) hasConsumer(q *workQueue, nodes []*history.Fact) bool {
 	}
 	stays := func(client int, since uint64) bool { return withdrawn[client] < since && !x.killedAfter(client, since) }
 	processes := func(f history.Fact) bool {
-		return f.Kind == history.DeclaredProcessed && f.Path == q.name && stays(f.Client, f.Seq)
+		return f.Kind == factkind.DeclaredProcessed && f.Path == q.name && stays(f.Client, f.Seq)
 	}
 	if slices.ContainsFunc(x.Facts, processes) {
 		return true

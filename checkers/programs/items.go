@@ -4,6 +4,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -28,13 +29,13 @@ func (x *run) replayItems() (all []*workQueue) {
 	named := map[wire.Path]*workQueue{}
 	for i := range x.Facts {
 		switch f := &x.Facts[i]; f.Kind {
-		case history.DeclaredEnqueuing, history.DeclaredEnqueued, history.DeclaredProcessed, history.DeclaredAtMostOnce:
+		case factkind.DeclaredEnqueuing, factkind.DeclaredEnqueued, factkind.DeclaredProcessed, factkind.DeclaredAtMostOnce:
 			q := named[f.Path]
 			if q == nil {
 				q = &workQueue{name: f.Path, byID: map[string]*item{}}
 				named[f.Path], all = q, append(all, q)
 			}
-			if f.Kind == history.DeclaredAtMostOnce {
+			if f.Kind == factkind.DeclaredAtMostOnce {
 				q.atMostOnce = true
 			} else if f.Guest != nil {
 				q.item(f.Guest.Data).step(f, x.Died)
@@ -53,7 +54,7 @@ func (q *workQueue) item(id string) *item {
 }
 
 func (it *item) step(f *history.Fact, deaths history.Deaths) {
-	if f.Kind == history.DeclaredProcessed {
+	if f.Kind == factkind.DeclaredProcessed {
 		it.processed = append(it.processed, f)
 		return
 	}
@@ -61,7 +62,7 @@ func (it *item) step(f *history.Fact, deaths history.Deaths) {
 	if put == nil || deaths.Between(f.Client, put.Seq, f.Seq) || it.acknowledged != nil && put.Seq <= it.acknowledged.Seq {
 		it.puts = append(it.puts, f)
 	}
-	if f.Kind == history.DeclaredEnqueued {
+	if f.Kind == factkind.DeclaredEnqueued {
 		it.acknowledged = f
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Verdict is what a check says. The zero value is Unknown, so a check that forgets to
@@ -97,9 +98,9 @@ type Finding struct {
 	// Cause is the position of the event from which the violation follows, if the checker knows it. It need not be evidence.
 	Cause uint64 `json:"cause,omitempty"`
 	// Follows is set if another finding explains this one. A hunt then reports only the other, and accepting that accepts both.
-	Follows Origin `json:"follows,omitzero"`
+	Follows recorded.Origin `json:"follows,omitzero"`
 	// Dependency is set if the finding is the failure of a server that other roles use.
-	Dependency *UsedRole `json:"dependency,omitempty"`
+	Dependency *recorded.UsedRole `json:"dependency,omitempty"`
 	// Stack is that of a panic, innermost call first.
 	Stack []history.Site `json:"stack,omitempty"`
 	// Visible is what a second opinion says of the run.
@@ -222,7 +223,7 @@ type Outcome struct {
 	Declared Declared `json:"declared,omitempty"`
 	Start    Start    `json:"start,omitzero"`
 	// Recipes is nil unless the run tests a user's recipes.
-	Recipes *Recipes `json:"recipes,omitempty"`
+	Recipes *recorded.Recipes `json:"recipes,omitempty"`
 	// Endings says how the real processes ended.
 	Endings Endings `json:"endings,omitempty"`
 	// Limits are where guests depended on something that is not simulated. Doubts are the failures that they can explain.

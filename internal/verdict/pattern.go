@@ -42,7 +42,7 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 
 // Accepts reports whether any of the patterns selects a finding, or the one from which it follows.
 func Accepts(patterns []string, f outcome.Finding) bool {
-	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Class: f.Follows.Class}
+	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Class: outcome.Class(f.Follows.Class)}
 	return selected(patterns, f) || cause.Rule != "" && selected(patterns, cause)
 }
 

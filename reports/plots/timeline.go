@@ -22,18 +22,18 @@ const (
 
 const timeLabel = "virtual time (s)"
 
-// Timeline is TimelineOf for the first finding of a run, or for the run itself if it has none.
+// Timeline draws the time that leads to the first finding of a run, or the run itself if it has none.
 func Timeline(o *outcome.Outcome, f Format) ([]byte, error) {
 	finding := reports.Finding{Outcome: o}
 	if all := o.Findings(); len(all) > 0 {
 		finding.Finding = all[0]
 	}
-	return TimelineOf(finding, f)
+	return timelineOf(finding, f)
 }
 
-// TimelineOf draws the time that leads to a finding: the faults by name, a row for each host, and the steps that violate
+// timelineOf draws the time that leads to a finding: the faults by name, a row for each host, and the steps that violate
 // the rule, with the numbers that they have in the report. An outcome without a history gives empty axes.
-func TimelineOf(finding reports.Finding, f Format) ([]byte, error) {
+func timelineOf(finding reports.Finding, f Format) ([]byte, error) {
 	v := violationOf(finding)
 	c := collect(finding.Outcome, v)
 	strip, key := newFaultStrip(c.faults, c.axis), newLegend(c)

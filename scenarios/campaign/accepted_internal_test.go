@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 func TestAnAcceptanceCountsRuns(t *testing.T) {
@@ -22,8 +23,8 @@ func TestAnAcceptanceCountsRuns(t *testing.T) {
 
 func TestARecipeMustCompleteInSomeRun(t *testing.T) {
 	s := newCounts()
-	s.count(Run{Verdict: outcome.Pass, Recipes: &outcome.Recipes{Attempts: 1, Acquisitions: 1, Arrivals: 2}})
+	s.count(Run{Verdict: outcome.Pass, Recipes: &recorded.Recipes{Attempts: 1, Acquisitions: 1, Arrivals: 2}})
 	require.Equal(t, []string{"a barrier was reached 2 times, and passed in no run"}, s.gaps())
-	s.count(Run{Verdict: outcome.Pass, Recipes: &outcome.Recipes{Attempts: 1, Arrivals: 3, Passes: 3}})
+	s.count(Run{Verdict: outcome.Pass, Recipes: &recorded.Recipes{Attempts: 1, Arrivals: 3, Passes: 3}})
 	require.Empty(t, s.gaps())
 }

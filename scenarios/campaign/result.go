@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
@@ -105,8 +106,8 @@ type Run struct {
 
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
-	Declared outcome.Declared `json:"declared,omitempty"`
-	Recipes  *outcome.Recipes `json:"recipes,omitempty"`
+	Declared outcome.Declared  `json:"declared,omitempty"`
+	Recipes  *recorded.Recipes `json:"recipes,omitempty"`
 
 	Endings outcome.Endings `json:"endings,omitempty"`
 
@@ -133,11 +134,11 @@ func (x *Run) verdict(accept []string) string {
 
 // Sight is a finding in one run.
 type Sight struct {
-	Signature string         `json:"signature"`
-	Checker   string         `json:"checker"`
-	Rule      string         `json:"rule"`
-	Class     outcome.Class  `json:"class"`
-	Follows   outcome.Origin `json:"follows,omitzero"`
+	Signature string          `json:"signature"`
+	Checker   string          `json:"checker"`
+	Rule      string          `json:"rule"`
+	Class     outcome.Class   `json:"class"`
+	Follows   recorded.Origin `json:"follows,omitzero"`
 }
 
 // Told is a finding that a hunt has told: the run in which it was first seen, and what

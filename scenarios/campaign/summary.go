@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
@@ -45,7 +46,7 @@ type Summary struct {
 	// Declared is what the real processes of each role declared in all runs, with the tallies of their assertions.
 	Declared outcome.Declared `json:"declared,omitempty"`
 	// Recipes counts what a user's programs declared in all runs.
-	Recipes *outcome.Recipes `json:"recipes,omitempty"`
+	Recipes *recorded.Recipes `json:"recipes,omitempty"`
 	// Undecided names the first few limits of the simulator that have left runs without a verdict.
 	Undecided []Undecided `json:"undecided,omitempty"`
 	// Hollow says what makes the campaign vacuous as a whole: a kind of fault that was
@@ -59,7 +60,7 @@ type Summary struct {
 	// Seeds has the first seeds that showed each signature.
 	Seeds map[string][]scenarios.Seed `json:"seeds,omitempty"`
 	// Patterns counts the runs and findings of each pattern of faults.
-	Patterns map[string]reports.PatternCount `json:"patterns,omitempty"`
+	Patterns map[string]recorded.PatternCount `json:"patterns,omitempty"`
 	// Aimed is the sum of Outcome.Aimed.
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Warnings are about the test: first those of the hunt as a whole, then those of its runs.
@@ -87,7 +88,7 @@ func newSummary(accept []string) Summary {
 	s := Summary{
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
-		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]reports.PatternCount{}, Survey: newSurvey(),
+		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]recorded.PatternCount{}, Survey: newSurvey(),
 		asked: map[string]outcome.Totals{},
 	}
 	for _, rule := range accept {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -72,7 +73,7 @@ func TestAFindingCountsForThePatternsThatFiredInItsRun(t *testing.T) {
 	lost := outcome.Check{Verdict: outcome.Fail, Findings: []outcome.Finding{{Rule: "SET-lost", Signature: "SET-lost: x"}}}
 	failed := &outcome.Outcome{Verdict: outcome.Fail, Faults: faults, Checks: []outcome.Check{lost}}
 	s := summaryOf(t, &scenarios.Scenario{}, failed, failed, &outcome.Outcome{Verdict: outcome.Pass, Faults: faults[:1]})
-	assert.Equal(t, map[string]reports.PatternCount{
+	assert.Equal(t, map[string]recorded.PatternCount{
 		"blackout":       {Runs: 3, Fired: 3, Failing: 2, Findings: []string{"SET-lost: x"}},
 		"custom":         {Runs: 2, Fired: 2, Failing: 2, Findings: []string{"SET-lost: x"}},
 		"storm/failover": {Runs: 2},

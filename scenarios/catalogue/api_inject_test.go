@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/recipes"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -37,7 +38,7 @@ func twoTurns(t *testing.T, how acquires, x workloads.Injection) (signatures []s
 	turn := workloads.Op{Client: 1, Do: "lock.turn", Path: "/lock", For: clock.Span(time.Second)}
 	p.Faults, p.Knobs, p.Ops = nil, scenarios.Knobs{}, []workloads.Op{turn, turn}
 	p.Ops[1].Again, p.Ops[1].Inject = true, []workloads.Injection{x}
-	if x.Kind == workloads.GiveUp { // only a call with a time limit does
+	if x.Kind == recorded.GiveUp { // only a call with a time limit does
 		p.Ops[1].Within, p.Ops[1].Finish = clock.Span(time.Second), clock.Span(time.Second)
 	}
 	require.NoError(t, s.Admit(p))
@@ -107,7 +108,7 @@ func TestACallGivesUpAtTheChosenRequest(t *testing.T) {
 	t.Parallel()
 	for call, kind := range map[int]history.Kind{1: history.Acquire, 2: history.Release} {
 		for _, after := range []time.Duration{0, 100 * time.Microsecond} {
-			found, log := twoTurns(t, correctly, workloads.Injection{Call: call, Nth: 1, Kind: workloads.GiveUp, For: clock.Span(after)})
+			found, log := twoTurns(t, correctly, workloads.Injection{Call: call, Nth: 1, Kind: recorded.GiveUp, For: clock.Span(after)})
 			require.Empty(t, found)
 			gaveUp := func(op history.Op) bool { return op.Kind == kind && op.Failure() == history.GaveUp }
 			require.True(t, slices.ContainsFunc(log.Ops, gaveUp), "%s after %s", kind, after)

@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // A time limit nearly always ends a call in its longest wait. What a recipe must undo differs from request to request, so the
-// injection workloads.GiveUp ends the call at a chosen one.
+// injection recorded.GiveUp ends the call at a chosen one.
 
 // deadline is the time limit of a call, which its requests find in their context. Only a call that has one may be given up.
 type deadline struct {
@@ -82,7 +83,7 @@ func drawGivingUp(key rng.Key, op *workloads.Op) {
 	if key.Of("in doubt").Chance(1, 3) {
 		next(rng.Pick(key.Of("doubt"), workloads.LoseReply, workloads.LoseRequest, workloads.Resend), 0)
 	}
-	next(workloads.GiveUp, rng.Pick(key.Of("when"), 0, 0, inFlight, inFlight, 10*time.Millisecond))
+	next(recorded.GiveUp, rng.Pick(key.Of("when"), 0, 0, inFlight, inFlight, 10*time.Millisecond))
 	for i := range key.Of("cleanups").Below(3) {
 		nth += rng.Pick(key.Of("gap").Int(i), 0, 0, 1, 2)
 		next(rng.Pick(key.Of("cleanup").Int(i), workloads.LoseRequest, workloads.LoseReply, workloads.Refuse, workloads.Resend), 0)

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -67,7 +68,7 @@ func (in *injector) next(ctx context.Context, r request) workloads.InjectionKind
 		return ""
 	}
 	x := in.planned[i]
-	if x.Kind == workloads.GiveUp && deadlineOf(ctx) == nil {
+	if x.Kind == recorded.GiveUp && deadlineOf(ctx) == nil {
 		return ""
 	}
 	if x.Kind == workloads.Refuse && caller == nil && !r.write {
@@ -79,7 +80,7 @@ func (in *injector) next(ctx context.Context, r request) workloads.InjectionKind
 	}
 	event.Ended(time.Duration(x.For), "")
 	in.p.Began(event)(history.OK, nil)
-	if x.Kind == workloads.GiveUp {
+	if x.Kind == recorded.GiveUp {
 		deadlineOf(ctx).shorten(ctx, in.p, time.Duration(x.For))
 		return ""
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/plots"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -30,7 +31,9 @@ func MissingPlots(dir string, f reports.Finding) error {
 }
 
 func writeTimeline(dir string, f reports.Finding) error {
-	return writePlot(filepath.Join(dir, Timeline), func(format plots.Format) ([]byte, error) { return plots.TimelineOf(f, format) })
+	return writePlot(filepath.Join(dir, Timeline), func(format plots.Format) ([]byte, error) {
+		return private.Of(&plots.Graph{}).Timeline(f, format)
+	})
 }
 
 func writeMeasures(dir string, o *outcome.Outcome) error {

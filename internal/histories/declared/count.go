@@ -4,7 +4,8 @@ import (
 	"cmp"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // The checkers of barriers and queues.
@@ -20,8 +21,8 @@ const (
 )
 
 // Count returns what a history declares. Deposed is left to the caller, because only checkers know it.
-func Count(log *history.Log) outcome.Recipes {
-	var n outcome.Recipes
+func Count(log *history.Log) recorded.Recipes {
+	var n recorded.Recipes
 	for i := range log.Ops {
 		switch op := &log.Ops[i]; {
 		case op.Kind == history.Acquire && op.Status == history.OK:
@@ -46,25 +47,25 @@ func Count(log *history.Log) outcome.Recipes {
 	return n
 }
 
-func countFact(n *outcome.Recipes, kind history.FactKind) {
+func countFact(n *recorded.Recipes, kind history.FactKind) {
 	switch kind {
 	case history.DeclaredNotLeader:
 		n.Candidacies++
 	case history.DeclaredLeader:
 		n.Terms++
-	case history.DeclaredArrived:
+	case factkind.DeclaredArrived:
 		n.Arrivals++
-	case history.DeclaredPassed:
+	case factkind.DeclaredPassed:
 		n.Passes++
-	case history.DeclaredLeaving:
+	case factkind.DeclaredLeaving:
 		n.Leaving++
-	case history.DeclaredLeft:
+	case factkind.DeclaredLeft:
 		n.Left++
-	case history.DeclaredEnqueuing:
+	case factkind.DeclaredEnqueuing:
 		n.Puts++
-	case history.DeclaredEnqueued:
+	case factkind.DeclaredEnqueued:
 		n.Enqueued++
-	case history.DeclaredProcessed:
+	case factkind.DeclaredProcessed:
 		n.Processed++
 	case history.DeclaredData, history.DeclaredChildren:
 		n.Views++
@@ -74,11 +75,11 @@ func countFact(n *outcome.Recipes, kind history.FactKind) {
 }
 
 // Sum adds two counts, and changes neither. Nil stands for runs that are not about a user's recipes.
-func Sum(a, b *outcome.Recipes) *outcome.Recipes {
+func Sum(a, b *recorded.Recipes) *recorded.Recipes {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
 	}
-	return &outcome.Recipes{
+	return &recorded.Recipes{
 		Attempts: a.Attempts + b.Attempts, Acquisitions: a.Acquisitions + b.Acquisitions,
 		Candidacies: a.Candidacies + b.Candidacies, Terms: a.Terms + b.Terms, Deposed: a.Deposed + b.Deposed,
 		Arrivals: a.Arrivals + b.Arrivals, Passes: a.Passes + b.Passes, Leaving: a.Leaving + b.Leaving, Left: a.Left + b.Left,
@@ -89,15 +90,15 @@ func Sum(a, b *outcome.Recipes) *outcome.Recipes {
 }
 
 // Nothing reports whether the programs could have declared a recipe, and declared nothing.
-func Nothing(n *outcome.Recipes) bool { return n != nil && *n == outcome.Recipes{} }
+func Nothing(n *recorded.Recipes) bool { return n != nil && *n == recorded.Recipes{} }
 
 // OpenFlows reports whether a run has a barrier or a queue, and has not finished waiting for them.
 func OpenFlows(log *history.Log) (open bool) {
 	for i := range log.Facts {
 		switch log.Facts[i].Kind {
-		case history.DeclaredArrived, history.DeclaredEnqueuing, history.DeclaredEnqueued:
+		case factkind.DeclaredArrived, factkind.DeclaredEnqueuing, factkind.DeclaredEnqueued:
 			open = true
-		case history.FlowsAwaited:
+		case factkind.FlowsAwaited:
 			return false
 		}
 	}

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Seen returns the sentence with which a pass begins, or "" for nil.
-func Seen(n *outcome.Recipes) string {
+func Seen(n *recorded.Recipes) string {
 	if n == nil {
 		return ""
 	}
@@ -37,7 +37,7 @@ func Seen(n *outcome.Recipes) string {
 }
 
 // Incomplete describes each kind of recipe that was begun and never completed. Its rules had nothing to check, so the runs are no pass.
-func Incomplete(n *outcome.Recipes) (gaps []string) {
+func Incomplete(n *recorded.Recipes) (gaps []string) {
 	if n == nil {
 		return nil
 	}

@@ -1,6 +1,9 @@
 package held
 
-import "github.com/zoobreak/zoobreak/history"
+import (
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+)
 
 // Shared is the Text of an Acquire that others of its kind may overlap, as the readers of a read-write lock do.
 const Shared = "shared"
@@ -24,7 +27,7 @@ type Permits map[string]int
 func PermitsOf(l *history.Log) Permits {
 	permits := Permits{}
 	for i := range l.Facts {
-		if f := &l.Facts[i]; f.Kind == history.DeclaredPermits && f.Guest != nil {
+		if f := &l.Facts[i]; f.Kind == factkind.DeclaredPermits && f.Guest != nil {
 			permits[string(f.Path)] = max(permits[string(f.Path)], f.Guest.Permits)
 		}
 	}

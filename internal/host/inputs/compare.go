@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Difference is how the inputs of a replay differ from those of the saved run.
@@ -22,7 +22,7 @@ type Difference struct {
 }
 
 type summedFile struct {
-	history.Input
+	recorded.Input
 	sum  string
 	size int64
 }
@@ -50,7 +50,7 @@ func (f summedFile) shown() string {
 }
 
 // byImportance sums the files. An upgrade changes many, and the largest, such as libjvm.so, says best what was upgraded.
-func byImportance(read []history.Input) (all []summedFile) {
+func byImportance(read []recorded.Input) (all []summedFile) {
 	for _, in := range read {
 		sum, size := sumInput(in)
 		all = append(all, summedFile{in, sum, size})
@@ -60,7 +60,7 @@ func byImportance(read []history.Input) (all []summedFile) {
 }
 
 // Compare reads the files of a replay.
-func (s *Sums) Compare(read []history.Input) Difference {
+func (s *Sums) Compare(read []recorded.Input) Difference {
 	d := Difference{SavedProcessor: s.Processor, Processor: processor()}
 	saved := map[nameHash][]fingerprint{} // roles in different folders may each have a file of one name
 	for _, f := range s.fingerprints() {

@@ -7,22 +7,21 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-func input(t *testing.T, name, content string) history.Input {
+func input(t *testing.T, name, content string) recorded.Input {
 	path := filepath.Join(t.TempDir(), filepath.Base(name))
 	require.NoError(t, os.WriteFile(path, []byte(content), 0o666))
-	return history.Input{Name: name, Path: path}
+	return recorded.Input{Name: name, Path: path}
 }
 
 func TestBothFormsNameWhatChanged(t *testing.T) {
-	saved := Sum([]history.Input{
+	saved := Sum([]recorded.Input{
 		input(t, "/etc/passwd", "1"), input(t, "/lib/a.so", "1"), input(t, "/lib/libjvm.so", "1"), input(t, "app.jar", "1"),
 		input(t, "old.pth", "1"), input(t, "same", "1"),
 	})
-	now := []history.Input{
+	now := []recorded.Input{
 		input(t, "/etc/passwd", "the largest"), input(t, "/lib/a.so", "2"), input(t, "/lib/libjvm.so", "large"), input(t, "app.jar", "2"),
 		input(t, "new.pth", "1"), input(t, "same", "1"),
 	}
@@ -32,7 +31,7 @@ func TestBothFormsNameWhatChanged(t *testing.T) {
 }
 
 func TestEqualFilesAreNotBlamed(t *testing.T) {
-	read := []history.Input{input(t, "main.py", "of one role"), input(t, "main.py", "of another")}
+	read := []recorded.Input{input(t, "main.py", "of one role"), input(t, "main.py", "of another")}
 	saved := Sum(read).Pack()
 	assert.Equal(t, Difference{SavedProcessor: processor(), Processor: processor()}, saved.Compare(read))
 	saved.Processor = "another"
@@ -40,7 +39,7 @@ func TestEqualFilesAreNotBlamed(t *testing.T) {
 }
 
 func TestTheStoredFormsStay(t *testing.T) {
-	s := Sum([]history.Input{input(t, "a", "123456789")})
+	s := Sum([]recorded.Input{input(t, "a", "123456789")})
 	assert.Equal(t, []File{{"a", "e3069283"}}, s.Files)
 	assert.Equal(t, "t75D38o=", s.Pack().Packed)
 }

@@ -8,7 +8,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Sums identifies the inputs of a run. A finding has Files, and a kept plan has Packed.
@@ -22,7 +22,7 @@ type Sums struct {
 
 // File is a real file that a run has read.
 type File struct {
-	Name string `json:"name"` // as in history.Input
+	Name string `json:"name"` // as in recorded.Input
 	Sum  string `json:"crc32c"`
 }
 
@@ -30,7 +30,7 @@ type File struct {
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // Sum reads the files of a run. It returns nil if there are none.
-func Sum(read []history.Input) *Sums {
+func Sum(read []recorded.Input) *Sums {
 	if len(read) == 0 {
 		return nil
 	}
@@ -42,7 +42,7 @@ func Sum(read []history.Input) *Sums {
 	return s
 }
 
-func sumInput(in history.Input) (sum string, size int64) {
+func sumInput(in recorded.Input) (sum string, size int64) {
 	if in.Listing != "" {
 		return fmt.Sprintf("%08x", crc32.Checksum([]byte(in.Listing), castagnoli)), 0
 	}

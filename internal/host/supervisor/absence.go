@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-// The values of history.Absence.How.
+// The values of recorded.Absence.How.
 const (
 	howRefused     = "refused"
 	howUnresolved  = "unresolved"
@@ -18,7 +18,7 @@ const (
 )
 
 // Describe returns an absence as a clause about the server that missed the one with this name.
-func Describe(a *history.Absence, name string) string {
+func Describe(a *recorded.Absence, name string) string {
 	switch a.How {
 	case howRefused:
 		return "its connection to " + name + " was refused"
@@ -97,7 +97,7 @@ func (s *Supervisor) needs(v *server) []*server {
 }
 
 // absence returns the best evidence that a server which exits now has missed another, or nil.
-func (s *Supervisor) absence(v *server, faults []Fault) (best *history.Absence) {
+func (s *Supervisor) absence(v *server, faults []Fault) (best *recorded.Absence) {
 	if s.Policy.Estimates || len(faults) == 0 {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (s *Supervisor) absence(v *server, faults []Fault) (best *history.Absence) 
 	return best
 }
 
-func (s *Supervisor) absenceOf(peer, v *server, faults []Fault) history.Absence {
+func (s *Supervisor) absenceOf(peer, v *server, faults []Fault) recorded.Absence {
 	c := v.contact(peer.number)
 	if c == nil {
 		c = &contact{connectedAt: clock.Never}
@@ -129,7 +129,7 @@ func (s *Supervisor) absenceOf(peer, v *server, faults []Fault) history.Absence 
 	connected := c.connectedAt != clock.Never
 	hasWorked := connected && s.now.Sub(c.connectedAt) > s.Policy.StayUp
 
-	a := history.Absence{Server: peer.number}
+	a := recorded.Absence{Server: peer.number}
 	switch {
 	case c.failure != "":
 		a.How = c.failure

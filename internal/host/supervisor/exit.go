@@ -3,7 +3,7 @@ package supervisor
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Exit describes the end of a real process.
@@ -44,9 +44,9 @@ const (
 // Ruling is the class of an exit, with its evidence.
 type Ruling struct {
 	Class    Class
-	Away     *history.Absence // the dependency that it missed, if any
-	ByPolicy bool             // of a Crash: a fault explains it, and the user has asked for a restart
-	Lock     string           // of BlankLock: the file to remove
+	Away     *recorded.Absence // the dependency that it missed, if any
+	ByPolicy bool              // of a Crash: a fault explains it, and the user has asked for a restart
+	Lock     string            // of BlankLock: the file to remove
 }
 
 // ClassifyClient classifies the exit of a process that no supervisor restarts.
@@ -84,7 +84,7 @@ func (s *Supervisor) classify(v *server, x Exit) Ruling {
 }
 
 // cycles reports whether an exit with 0 is part of how the server is meant to run.
-func (s *Supervisor) cycles(v *server, away *history.Absence) bool {
+func (s *Supervisor) cycles(v *server, away *recorded.Absence) bool {
 	if away != nil {
 		return v.Always || away.AtStart
 	}

@@ -4,8 +4,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 func TestTheClassOfAnExit(t *testing.T) {
@@ -14,7 +13,7 @@ func TestTheClassOfAnExit(t *testing.T) {
 		always = Spec{DependsOn: []int{db}, OnFailure: true, Always: true}
 		job    = Spec{DependsOn: []int{db}, MayFinish: true}
 		failed = Exit{Code: 1}
-		down   = &history.Absence{Server: db, How: howDown}
+		down   = &recorded.Absence{Server: db, How: howDown}
 
 		nothing   = func(*world) {}
 		outage    = func(w *world) { w.kill(db) }
@@ -75,7 +74,7 @@ func TestWhatARestartedServerHasMissed(t *testing.T) {
 		w.reboot(db)
 		w.reboot(app)
 		c.then(w)
-		assert.Equal(t, &history.Absence{Server: db, How: c.how, AtStart: c.atStart}, w.exit(app, Exit{Code: 1}).Away, name)
+		assert.Equal(t, &recorded.Absence{Server: db, How: c.how, AtStart: c.atStart}, w.exit(app, Exit{Code: 1}).Away, name)
 	}
 }
 
@@ -83,7 +82,7 @@ func TestADependencyNeedNotBeDeclaredOrDirect(t *testing.T) {
 	w := runningWorld(Spec{DependsOn: []int{other}}, Spec{OnFailure: true}, Spec{})
 	w.dial(Connected)
 	w.kill(other)
-	assert.Equal(t, Ruling{Away: &history.Absence{Server: other, How: howDown}, ByPolicy: true}, w.exit(app, Exit{Code: 1}))
+	assert.Equal(t, Ruling{Away: &recorded.Absence{Server: other, How: howDown}, ByPolicy: true}, w.exit(app, Exit{Code: 1}))
 }
 
 func TestWhichBlankFilesAreLocks(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // comeback is how one server fares after the faults.
@@ -136,7 +137,7 @@ func (s *Supervisor) conclude(due clock.Instant) {
 		case missing(v):
 			s.record(v, v.notReady(due))
 		case late(v) && !s.heldUp(v, late):
-			s.record(v, history.Fact{Kind: history.ReadyLate, Guest: &history.Guest{Since: due, Patience: v.backAt.Sub(due)}})
+			s.record(v, history.Fact{Kind: factkind.ReadyLate, Guest: &history.Guest{Since: due, Patience: v.backAt.Sub(due)}})
 		}
 	}
 	s.recovering = false
@@ -144,7 +145,7 @@ func (s *Supervisor) conclude(due clock.Instant) {
 }
 
 func (v *server) notReady(due clock.Instant) history.Fact {
-	f := history.Fact{Kind: history.NotReadyAgain, Guest: &history.Guest{Since: due}}
+	f := history.Fact{Kind: factkind.NotReadyAgain, Guest: &history.Guest{Since: due}}
 	switch {
 	case v.State == Quit:
 		f.Cause, f.Guest.Error = history.Exited, v.failure

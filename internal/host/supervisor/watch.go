@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // watch repeats the check of one server until it passes, and again after each restart. The watches run side by side,
@@ -124,7 +125,7 @@ func (s *Supervisor) checked(v *server, r Result) {
 			v.backAt = s.now
 			s.observe(v)
 		}
-		s.record(v, history.Fact{Kind: history.ReadyAgain, Guest: &history.Guest{}})
+		s.record(v, history.Fact{Kind: factkind.ReadyAgain, Guest: &history.Guest{}})
 	default:
 		v.missedAt(v.checkAt)
 		v.checkAt = s.now.Add(s.Policy.RecoverPause.After(waited))

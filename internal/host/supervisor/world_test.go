@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 const (
@@ -158,7 +159,7 @@ func (w *world) complaints() (all []string) {
 	}
 	w.Send(Event{Kind: Conclude, Due: due})
 	for _, f := range w.facts {
-		if f.Kind != history.ReadyAgain {
+		if f.Kind != factkind.ReadyAgain {
 			all = append(all, w.server(f.Server).Name+": "+cmp.Or(f.Guest.Error, "late"))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
@@ -56,7 +57,7 @@ type Config struct {
 	// Transcript, if set, gets each line of output uncut, declarations too, and the simulator's notes about the program.
 	Transcript func(line string)
 	// Opened, if set, is called whenever the program opens or executes a real file, or lists a real directory.
-	Opened func(history.Input)
+	Opened func(recorded.Input)
 	// Limit is called when the program depends on something that is not simulated. It reports whether that is news.
 	Limit func(history.Limit) bool
 	// Abort is called when the run cannot go on.

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
@@ -37,7 +38,7 @@ type Guest struct {
 	script   scriptWatch
 	commands commandTally
 
-	background  []history.BackgroundCrash
+	background  []recorded.BackgroundCrash
 	dialedHosts []netip.Addr
 	buildTool   string
 

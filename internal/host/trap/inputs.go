@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // buildTools decide by the times of files what is out of date.
@@ -23,7 +23,7 @@ func (h *host) opened(name, real string) {
 	if report == nil || path.Ext(real) == ".jsa" { // each machine makes its own class-data archives, from the JVM and the jars
 		return
 	}
-	report(history.Input{Name: sourceOf(h.inputName(name, real)), Path: sourceOf(real)})
+	report(recorded.Input{Name: sourceOf(h.inputName(name, real)), Path: sourceOf(real)})
 }
 
 // listed reports a real directory. One more name in it can change a run, although no program opens that file.
@@ -36,10 +36,10 @@ func (h *host) listed(name, real string, entries []os.DirEntry) {
 	for _, e := range entries {
 		names = append(names, e.Name())
 	}
-	report(history.Input{Name: h.inputName(name, real), Path: real, Listing: strings.Join(names, "/")})
+	report(recorded.Input{Name: h.inputName(name, real), Path: real, Listing: strings.Join(names, "/")})
 }
 
-// inputName returns the value of history.Input.Name.
+// inputName returns the value of recorded.Input.Name.
 func (h *host) inputName(name, real string) string {
 	if c := h.container(); c != nil {
 		if _, isBound := c.Real(name); !isBound {

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // BackgroundCrash is the id of the rule about threads and child processes.
@@ -40,7 +41,7 @@ func Background(roles Roles) checkers.Checker {
 }
 
 // backgroundShape has one shape for all the ways in which a function can fail to reach a server.
-func (roles Roles) backgroundShape(c history.BackgroundCrash) string {
+func (roles Roles) backgroundShape(c recorded.BackgroundCrash) string {
 	x := c.Failure
 	if x.Exception != "" && missesServer.MatchString(x.Message) && !statesViolation.MatchString(x.Message) {
 		x.Exception = "a network error"
@@ -50,7 +51,7 @@ func (roles Roles) backgroundShape(c history.BackgroundCrash) string {
 }
 
 // backgroundEvidence returns the line with the error. If the history lacks it, the last event before the crash ends the timeline.
-func backgroundEvidence(log *history.Log, c history.BackgroundCrash) []uint64 {
+func backgroundEvidence(log *history.Log, c recorded.BackgroundCrash) []uint64 {
 	message := c.Failure.Message
 	for _, op := range slices.Backward(log.Ops) {
 		if op.Kind == history.Note && op.Client == c.Client && op.CallAt <= c.At && message != "" && strings.Contains(op.Name, message) {

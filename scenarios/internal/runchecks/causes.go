@@ -9,6 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Accepting a cause accepts what follows from it, so a wrong link could hide a bug. A finding is linked only if the loss of a
@@ -39,7 +41,9 @@ type incident struct {
 func (roles Roles) incidentOf(log *history.Log, f *outcome.Finding) incident {
 	for _, c := range log.End.BackgroundCrashes {
 		if f.Signature == BackgroundCrash+": "+roles.backgroundShape(c) {
-			return incident{finding: f, process: c.Client, at: c.At, crash: &c.Failure}
+			x := c.Failure
+			crash := &history.ProcessFailure{Kind: history.Crashed, Exit: x.Exit, Exception: x.Exception, Place: x.Place, Message: x.Message}
+			return incident{finding: f, process: c.Client, at: c.At, crash: crash}
 		}
 	}
 	for i := range log.Facts {
@@ -47,7 +51,7 @@ func (roles Roles) incidentOf(log *history.Log, f *outcome.Finding) incident {
 		case !slices.Contains(f.Evidence, x.Seq):
 		case f.Rule == string(history.Crashed) && isCrash(x):
 			return incident{finding: f, process: x.Client, at: x.At, fact: x, crash: x.Guest.Failure}
-		case f.Rule == recoversRule.ID && (x.Kind == history.NotReadyAgain || x.Kind == history.ReadyLate):
+		case f.Rule == recoversRule.ID && (x.Kind == factkind.NotReadyAgain || x.Kind == factkind.ReadyLate):
 			return incident{finding: f, process: x.Client, at: x.At, fact: x}
 		}
 	}
@@ -82,7 +86,7 @@ func (roles Roles) LinkCauses(log *history.Log, checks []outcome.Check) {
 		}
 		origin := cause.Follows
 		if origin.Rule == "" {
-			origin = outcome.Origin{Rule: cause.Rule, Signature: cause.Signature, Class: cause.Class}
+			origin = recorded.Origin{Rule: cause.Rule, Signature: cause.Signature, Class: string(cause.Class)}
 		}
 		for _, x := range l.incidents {
 			if x.finding.Follows.Rule == "" && x.finding.Signature != origin.Signature && l.explains(o, x) {
@@ -93,7 +97,7 @@ func (roles Roles) LinkCauses(log *history.Log, checks []outcome.Check) {
 }
 
 // link puts a finding under an origin, with all that has followed from it.
-func (l *linker) link(f *outcome.Finding, origin outcome.Origin) {
+func (l *linker) link(f *outcome.Finding, origin recorded.Origin) {
 	for _, x := range l.incidents {
 		if x.finding == f || x.finding.Follows.Signature == f.Signature {
 			x.finding.Follows = origin
@@ -118,7 +122,7 @@ func (l *linker) explains(o outage, x incident) bool {
 	switch {
 	case x.crash != nil:
 		return l.deprives(o, x.process) && l.crashFollows(o, x)
-	case x.fact != nil && x.fact.Kind == history.ReadyLate:
+	case x.fact != nil && x.fact.Kind == factkind.ReadyLate:
 		return false
 	case x.process != 0:
 		return x.process == o.process || l.deprives(o, x.process)

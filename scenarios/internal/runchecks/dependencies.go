@@ -8,6 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 )
 
@@ -40,7 +42,7 @@ func isEarlyExit(log *history.Log, f *history.Fact) bool {
 	return f.Kind == history.ProcessFailed && f.Guest.Failure.Away != nil && f.Guest.Failure.Away.AtStart && cameBack(log, f)
 }
 
-func absenceText(log *history.Log, a *history.Absence) string {
+func absenceText(log *history.Log, a *recorded.Absence) string {
 	if a == nil {
 		return "a fault had hit it"
 	}
@@ -50,7 +52,7 @@ func absenceText(log *history.Log, a *history.Absence) string {
 // cameBack reports whether a server that has failed was ready in the end, or was excused from that.
 func cameBack(log *history.Log, failed *history.Fact) bool {
 	return !slices.ContainsFunc(log.Facts, func(f history.Fact) bool {
-		return f.Kind == history.NotReadyAgain && f.Client == failed.Client
+		return f.Kind == factkind.NotReadyAgain && f.Client == failed.Client
 	})
 }
 

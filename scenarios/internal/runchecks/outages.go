@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // outage is a server that does not work again before the run ends.
@@ -49,7 +50,7 @@ func (roles Roles) outageOf(log *history.Log, process int) outage {
 			started = f.At
 		case f.Kind == history.Stopped:
 			survives(f.At)
-		case f.Kind == history.NotReadyAgain:
+		case f.Kind == factkind.NotReadyAgain:
 			notReady = f
 		case isCrash(f):
 			if o.fact == nil || !roles.sameCrash(o.fact, f) {

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // reportReadiness reports the first server that is not ready again, or else the first that was late.
@@ -17,10 +18,10 @@ func reportReadiness(e *checkers.Evidence, r *checkers.Result, probeWasLate bool
 	var missing, late *history.Fact
 	for i := range e.Facts {
 		switch f := &e.Facts[i]; f.Kind {
-		case history.ReadyAgain:
-		case history.NotReadyAgain:
+		case factkind.ReadyAgain:
+		case factkind.NotReadyAgain:
 			missing = cmp.Or(missing, f)
-		case history.ReadyLate:
+		case factkind.ReadyLate:
 			late = cmp.Or(late, f)
 		default:
 			continue
@@ -53,7 +54,7 @@ func rounded(d time.Duration) time.Duration { return d.Round(100 * time.Millisec
 func (roles Roles) outageCause(log *history.Log, finding *outcome.Finding) string {
 	for i := range log.Facts {
 		f := &log.Facts[i]
-		if (f.Kind == history.NotReadyAgain || f.Kind == history.ReadyLate) && slices.Contains(finding.Evidence, f.Seq) {
+		if (f.Kind == factkind.NotReadyAgain || f.Kind == factkind.ReadyLate) && slices.Contains(finding.Evidence, f.Seq) {
 			return roles.part(f.Client)
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -16,7 +18,7 @@ func TestFindingsFromTheSupervisorsFacts(t *testing.T) {
 		return history.Fact{Kind: kind, Server: app, Client: history.ServerAsClient(app), Guest: &g}
 	}
 	exit := func(byPolicy, atStart bool) history.Fact {
-		away := &history.Absence{Server: database, How: "refused", AtStart: atStart}
+		away := &recorded.Absence{Server: database, How: "refused", AtStart: atStart}
 		failure := &history.ProcessFailure{Kind: history.Crashed, Exit: "exit code 1", Away: away, ByPolicy: byPolicy}
 		return ofApp(history.ProcessFailed, history.Guest{Failure: failure})
 	}
@@ -33,11 +35,11 @@ func TestFindingsFromTheSupervisorsFacts(t *testing.T) {
 		want  []string
 		notes int
 	}{
-		"its restart helps":           {exit(true, false), history.ReadyAgain, nil, 1},
-		"it helps late":               {exit(true, false), history.ReadyLate, []string{late}, 1},
-		"it does not help":            {exit(true, true), history.NotReadyAgain, []string{crashes, missing}, 0},
-		"it has no policy":            {exit(false, false), history.ReadyAgain, []string{crashes}, 0},
-		"it has none, and is booting": {exit(false, true), history.ReadyAgain, []string{early}, 0},
+		"its restart helps":           {exit(true, false), factkind.ReadyAgain, nil, 1},
+		"it helps late":               {exit(true, false), factkind.ReadyLate, []string{late}, 1},
+		"it does not help":            {exit(true, true), factkind.NotReadyAgain, []string{crashes, missing}, 0},
+		"it has no policy":            {exit(false, false), factkind.ReadyAgain, []string{crashes}, 0},
+		"it has none, and is booting": {exit(false, true), factkind.ReadyAgain, []string{early}, 0},
 	} {
 		log := logOf(c.exit, ofApp(c.end, history.Guest{}))
 		out := outcome.Outcome{Checks: []outcome.Check{

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
 )
 
@@ -76,7 +77,7 @@ func (roles Roles) crashedForGood(log *history.Log) string {
 		switch f := &log.Facts[i]; {
 		case f.Kind == history.Started:
 			down = slices.DeleteFunc(down, func(server int) bool { return server == f.Server })
-		case f.Kind == history.NotReadyAgain && f.Cause == history.Exited && slices.Contains(crashed, f.Server):
+		case f.Kind == factkind.NotReadyAgain && f.Cause == history.Exited && slices.Contains(crashed, f.Server):
 			looping = append(looping, f.Server)
 		case Tolerated(log, f) || isEarlyExit(log, f):
 		case f.Kind == history.ProcessFailed && f.Guest.Failure.Kind == history.Crashed && f.Client < 0 && roles[f.Client] != "":

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
@@ -48,7 +49,7 @@ type world struct {
 	finished     bool          // it has been judged
 	backingOff   bool          // a connection waits for a delayed retransmission
 	keepsHistory bool
-	opened       map[history.Input]bool // only if it keeps its history
+	opened       map[recorded.Input]bool // only if it keeps its history
 	secrets      *secret.Mask
 	debugging    trap.Debugging
 	exchanges    exchanges           // of the clients of a cluster, if it does

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
@@ -105,7 +106,7 @@ func (w *world) awaitLateGoProbe() error {
 	due := w.Kernel.Now()
 	err := w.passWhile(min(w.policy().GoOvertime, w.supervisor.Patience()), w.guestProbe.Alive)
 	if now := w.Kernel.Now(); !w.guestProbe.Alive() {
-		w.Log.Fact(history.Fact{Kind: history.ReadyLate, At: now, Guest: &history.Guest{Since: due, Patience: now.Sub(due)}})
+		w.Log.Fact(history.Fact{Kind: factkind.ReadyLate, At: now, Guest: &history.Guest{Since: due, Patience: now.Sub(due)}})
 	}
 	return err
 }

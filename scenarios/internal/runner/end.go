@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
@@ -51,11 +52,11 @@ func (w *world) end(err error) *history.End {
 	return end
 }
 
-func (r *commandRuntime) backgroundCrashes() (all []history.BackgroundCrash) {
+func (r *commandRuntime) backgroundCrashes() (all []recorded.BackgroundCrash) {
 	for _, g := range r.guests {
 		all = append(all, g.BackgroundCrashes()...)
 	}
-	slices.SortStableFunc(all, func(a, b history.BackgroundCrash) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(all, func(a, b recorded.BackgroundCrash) int { return cmp.Compare(a.At, b.At) })
 	return all
 }
 

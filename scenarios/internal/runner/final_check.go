@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
@@ -83,7 +84,9 @@ func cannotRun(f *history.ProcessFailure) bool {
 // recovered reports whether the probe has succeeded in time, if there is one, and no server is missing.
 func (w *world) recovered() bool {
 	succeeded := func(op history.Op) bool { return op.Kind == history.Probe && op.Status == history.OK }
-	overdue := func(f history.Fact) bool { return f.Kind == history.RecoveryOverdue || f.Kind == history.NotReadyAgain }
+	overdue := func(f history.Fact) bool {
+		return f.Kind == history.RecoveryOverdue || f.Kind == factkind.NotReadyAgain
+	}
 	return (w.guestProbe == nil || slices.ContainsFunc(w.Log.Ops, succeeded)) && !slices.ContainsFunc(w.Log.Facts, overdue)
 }
 

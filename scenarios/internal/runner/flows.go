@@ -4,6 +4,7 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // flowStep is the least time between two looks at the history. Most runs need one such step.
@@ -26,7 +27,7 @@ func (w *world) awaitFlows() error {
 		}
 	}
 	w.recordWaiters(start, patience)
-	w.Log.Fact(history.Fact{Kind: history.FlowsAwaited, At: w.Kernel.Now(), Guest: &history.Guest{Patience: patience}})
+	w.Log.Fact(history.Fact{Kind: factkind.FlowsAwaited, At: w.Kernel.Now(), Guest: &history.Guest{Patience: patience}})
 	w.stopUnneeded(guestchecks.Contenders)
 	return nil
 }

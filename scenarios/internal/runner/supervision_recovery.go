@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
@@ -154,11 +155,11 @@ func (s *starter) repeatSystemCheck() error {
 		case err != nil:
 			return err
 		case failure == "" && late:
-			return record(history.ReadyLate, history.Guest{Since: due, Patience: s.Kernel.Now().Sub(due)})
+			return record(factkind.ReadyLate, history.Guest{Since: due, Patience: s.Kernel.Now().Sub(due)})
 		case failure == "":
-			return record(history.ReadyAgain, history.Guest{})
+			return record(factkind.ReadyAgain, history.Guest{})
 		case began >= due.Add(s.supervisor.Patience()):
-			return record(history.NotReadyAgain, history.Guest{Since: due, Error: failure})
+			return record(factkind.NotReadyAgain, history.Guest{Since: due, Error: failure})
 		}
 		late = began > due
 		if err := s.wait(s.policy().RecoverPause.After(began.Sub(since))); err != nil {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -22,7 +23,7 @@ func (p Permits) apply(r *Recorder) {
 	}
 	if c := r.lock.held.named(name); c.permits != p.N {
 		c.permits = p.N
-		Fact{Kind: history.DeclaredPermits, Path: wire.Path(name), Guest: &history.Guest{Permits: p.N}}.apply(r)
+		Fact{Kind: factkind.DeclaredPermits, Path: wire.Path(name), Guest: &history.Guest{Permits: p.N}}.apply(r)
 	}
 }
 

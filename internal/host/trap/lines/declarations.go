@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 
@@ -46,13 +47,13 @@ var declarations = map[string]declaration{
 	"children":    {usage: "PATH NAMES", parse: parseChildren},
 
 	"arrived":      {usage: "BARRIER PARTIES", parse: parseArrived},
-	"passed":       {usage: "BARRIER", parse: parseFlow(history.DeclaredPassed)},
-	"leaving":      {usage: "BARRIER", parse: parseFlow(history.DeclaredLeaving)},
-	"left":         {usage: "BARRIER", parse: parseFlow(history.DeclaredLeft)},
-	"enqueuing":    {usage: "QUEUE ITEM", parse: parseItem(history.DeclaredEnqueuing)},
-	"enqueued":     {usage: "QUEUE ITEM", parse: parseItem(history.DeclaredEnqueued)},
-	"processed":    {usage: "QUEUE ITEM", parse: parseItem(history.DeclaredProcessed)},
-	"at-most-once": {usage: "QUEUE", parse: parseFlow(history.DeclaredAtMostOnce)},
+	"passed":       {usage: "BARRIER", parse: parseFlow(factkind.DeclaredPassed)},
+	"leaving":      {usage: "BARRIER", parse: parseFlow(factkind.DeclaredLeaving)},
+	"left":         {usage: "BARRIER", parse: parseFlow(factkind.DeclaredLeft)},
+	"enqueuing":    {usage: "QUEUE ITEM", parse: parseItem(factkind.DeclaredEnqueuing)},
+	"enqueued":     {usage: "QUEUE ITEM", parse: parseItem(factkind.DeclaredEnqueued)},
+	"processed":    {usage: "QUEUE ITEM", parse: parseItem(factkind.DeclaredProcessed)},
+	"at-most-once": {usage: "QUEUE", parse: parseFlow(factkind.DeclaredAtMostOnce)},
 
 	"read":   {usage: "COUNTER [TOKEN]", parse: func(a *arguments) record.Request { return a.fenced(record.Access{Name: a.required()}) }},
 	"write":  {usage: "COUNTER VALUE [TOKEN]", parse: parseWrite},

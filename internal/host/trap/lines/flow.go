@@ -4,13 +4,14 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 
 func parseArrived(a *arguments) record.Request {
 	barrier, parties := a.required(), a.number()
 	a.check(parties >= 1, "there must be at least 1 party")
-	return record.Flow{Kind: history.DeclaredArrived, Name: barrier, Parties: int(parties)}
+	return record.Flow{Kind: factkind.DeclaredArrived, Name: barrier, Parties: int(parties)}
 }
 
 // parseFlow reads a declaration that has only the name of a barrier or a queue.
@@ -22,7 +23,7 @@ func parseFlow(kind history.FactKind) func(*arguments) record.Request {
 func parseItem(kind history.FactKind) func(*arguments) record.Request {
 	return func(a *arguments) record.Request {
 		queue, item := a.required(), strings.TrimSpace(a.all())
-		a.check(item != "" || kind == history.DeclaredProcessed, "the item is missing")
+		a.check(item != "" || kind == factkind.DeclaredProcessed, "the item is missing")
 		return record.Flow{Kind: kind, Name: queue, Item: item}
 	}
 }

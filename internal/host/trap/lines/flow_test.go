@@ -5,16 +5,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 
 func TestBarriersAndQueues(t *testing.T) {
 	for text, want := range map[string]record.Request{
-		"arrived /b 3":     record.Flow{Kind: history.DeclaredArrived, Name: "/b", Parties: 3},
-		"left /b":          record.Flow{Kind: history.DeclaredLeft, Name: "/b"},
-		"enqueued q job 1": record.Flow{Kind: history.DeclaredEnqueued, Name: "q", Item: "job 1"},
-		"processed q":      record.Flow{Kind: history.DeclaredProcessed, Name: "q"},
+		"arrived /b 3":     record.Flow{Kind: factkind.DeclaredArrived, Name: "/b", Parties: 3},
+		"left /b":          record.Flow{Kind: factkind.DeclaredLeft, Name: "/b"},
+		"enqueued q job 1": record.Flow{Kind: factkind.DeclaredEnqueued, Name: "q", Item: "job 1"},
+		"processed q":      record.Flow{Kind: factkind.DeclaredProcessed, Name: "q"},
 		"arrived /b":       nil,
 		"arrived /b 0":     nil,
 		"passed":           nil,

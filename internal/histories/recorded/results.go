@@ -1,4 +1,18 @@
-package outcome
+package recorded
+
+// Origin identifies the finding from which another of the same run has followed.
+type Origin struct {
+	Rule      string `json:"rule"`
+	Signature string `json:"signature"`
+	Class     string `json:"class"` // an outcome.Class; that package imports this one
+}
+
+// UsedRole is a role of servers that other roles of the test use.
+type UsedRole struct {
+	Role string `json:"role"`
+	// Spare is the value of faults.spare that also keeps faults from this role. It is nil if there is none.
+	Spare []string `json:"spare,omitempty"`
+}
 
 // Recipes counts what a user's programs declared, in one run or in many.
 type Recipes struct {
@@ -18,4 +32,12 @@ type Recipes struct {
 	Registrations int `json:"registrations,omitempty"`
 	Updates       int `json:"updates,omitempty"`    // of counters and shared state
 	OwnChecks     int `json:"own_checks,omitempty"` // declared assertions, promises and operations
+}
+
+// PatternCount is what came of one pattern of faults in a hunt.
+type PatternCount struct {
+	Runs     int      `json:"runs"`               // whose plans have it
+	Fired    int      `json:"fired"`              // those in which one of its faults fired
+	Failing  int      `json:"failing"`            // those of the latter that failed
+	Findings []string `json:"findings,omitempty"` // their signatures
 }

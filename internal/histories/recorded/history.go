@@ -1,0 +1,47 @@
+package recorded
+
+import "github.com/zoobreak/zoobreak/clock"
+
+// Absence describes a server that another one needed, and had to do without.
+type Absence struct {
+	Server int `json:"server"`
+	// How is "refused", "unresolved", "down", "unreachable", "starting", or "disturbed" if a fault has only hit it earlier.
+	How string `json:"how"`
+	// AtStart says that the other server has had no use of it since its own restart.
+	AtStart bool `json:"at_start,omitempty"`
+}
+
+// BackgroundCrash is the crash of a thread or a child process of a program that went on running.
+type BackgroundCrash struct {
+	Client int           `json:"client"` // as in history.Op
+	At     clock.Instant `json:"at"`
+	// Command is the name of the child process. It is empty for a thread, whose Failure has no Exit either.
+	Command string `json:"command,omitempty"`
+	Failure Crash  `json:"failure"`
+}
+
+// Crash says how a thread or a child process ended. The fields mean the same as in history.ProcessFailure.
+type Crash struct {
+	Exit      string `json:"exit,omitempty"`
+	Exception string `json:"exception,omitempty"`
+	Place     string `json:"place,omitempty"`
+	Message   string `json:"message,omitempty"`
+}
+
+// Input is a file of the real machine that a real process has opened, or a directory that it has listed.
+type Input struct {
+	// Name does not depend on where the project lies. It is relative to the program's directory, or IMAGE:PATH, or else the
+	// path that the program sees.
+	Name string `json:"name"`
+	Path string `json:"path"` // on this machine
+	// Listing is set for a directory. It has the names that the program saw, "." first, with a slash between them.
+	Listing string `json:"listing,omitempty"`
+}
+
+// PartialMessage is a write to a connection of which only the first bytes arrived before the connection broke.
+type PartialMessage struct {
+	From    int `json:"from"` // processes, numbered as in history.Link
+	To      int `json:"to"`
+	Arrived int `json:"arrived"` // 0 < Arrived < Size
+	Size    int `json:"size"`
+}
