@@ -7,7 +7,7 @@
 // so that zootest needs no plotting library, and the HTML report is in reports/page.
 //
 // May import: history/outcome, history/edn, history, clock and wire, for values; reports/correct, reports/internal and
-// internal/traffic. Only the files named for ZooKeeper import wire.
+// internal/traffic; internal/histories/recorded and factkind. Only the files named for ZooKeeper import wire.
 //
 // Start reading at: Finding, then Story.
 package reports

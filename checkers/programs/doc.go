@@ -11,7 +11,7 @@
 // and only to a condition that has lasted. Telling the programs to stop would end most such conditions, so a run asks
 // Undecided first.
 //
-// May import: checkers, history, history/outcome, internal/histories/held, clock, wire.
+// May import: checkers, history, history/outcome, internal/histories/held, clock, wire; internal/histories/factkind.
 //
 // Start reading at: Rules.
 package programs

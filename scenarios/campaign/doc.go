@@ -6,9 +6,9 @@
 // Does not own: running a plan (scenarios, by way of scenarios/worker), or how a finding
 // looks (reports; it is rendered by who calls Hunt).
 //
-// May import: scenarios and its parts. It lies outside the pure zone: it has goroutines,
-// real time and files. Its results do not depend on them: outcomes are taken in the order
-// of seeds, whatever the number of workers, and so is what a strategy learns (explore.go).
+// May import: scenarios and its parts; internal/histories/recorded. It lies outside the pure zone: it has goroutines, real time
+// and files. Its results do not depend on them: outcomes are taken in the order of seeds, whatever the number of workers, and so
+// is what a strategy learns (explore.go).
 //
 // Start reading at: Hunt; then Found, and Merge.
 package campaign

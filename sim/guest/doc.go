@@ -18,7 +18,8 @@
 // faults, or any check.
 //
 // May import: internal/host/machine and its parts, internal/host/guestfs, clock, clock/simclock, net, net/simnet, history,
-// history/tap, sim/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go. It is outside the pure zone.
+// history/tap, sim/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go; internal/histories/factkind. It is
+// outside the pure zone.
 //
 // Start reading at: Process, then request.go, then Bubble.Settle.
 package guest

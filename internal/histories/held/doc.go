@@ -5,7 +5,7 @@
 //
 // Does not own: any rule. checkers applies this to locks and to lost updates, and checkers/programs to leaders.
 //
-// May import: history, history/outcome and clock.
+// May import: history, history/outcome and clock; internal/histories/factkind.
 //
 // Start reading at: Index.Overlaps.
 package held

@@ -9,7 +9,7 @@
 // two into a Scenario and a Plan, and supplies the others as a Service.
 //
 // May import: sim and its parts, history, workloads, checkers/programs, the simulated host, and deploy, driver, frames and
-// runchecks. Only the files named for ZooKeeper import wire or client.
+// runchecks; internal/histories/recorded and factkind. Only the files named for ZooKeeper import wire or client.
 //
 // Start reading at: Run, then world.proceed and build.go.
 package runner
