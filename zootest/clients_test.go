@@ -119,8 +119,38 @@ func TestAResetArrivesTogetherWithItsReply(t *testing.T) {
 	require.ErrorIs(t, write, syscall.ECONNRESET)
 }
 
+// lateReadErrors lets every goroutine that can write do so before the reader learns that the connection is broken.
+type lateReadErrors struct{ net.Conn }
+
+func (c lateReadErrors) Read(b []byte) (int, error) {
+	n, err := c.Conn.Read(b)
+	if err != nil {
+		time.Sleep(time.Millisecond)
+	}
+	return n, err
+}
+
+// reauthenticates keeps a session with credentials. The library deadlocks only if its writer notices a reset before its reader
+// does. Tier A does not decide that order, so the connection does.
+func reauthenticates(p *Process) {
+	dial := func(network, address string, timeout time.Duration) (net.Conn, error) {
+		conn, err := p.Dial(network, address, timeout)
+		if err != nil {
+			return nil, err
+		}
+		return lateReadErrors{conn}, nil
+	}
+	conn, _, err := zk.Connect(p.Servers(), 4*time.Second, zk.WithDialer(dial), zk.WithLogger(p))
+	if err != nil {
+		return
+	}
+	defer conn.Close()
+	conn.AddAuth("digest", []byte("user:password"))
+	<-p.Context().Done()
+}
+
 func TestTheDeadlockOfCurrentZKInReauthenticationIsKnown(t *testing.T) {
-	s := scenario("reauth", World{Clients: 1}.orDefault(), holds)
+	s := scenario("reauth", World{Clients: 1}.orDefault(), reauthenticates)
 	p := s.Draw(1)
 	first := fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: clock.Span(time.Second)}
 	again := first
