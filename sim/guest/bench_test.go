@@ -1,6 +1,7 @@
 package guest_test
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -27,4 +28,21 @@ func BenchmarkThirtySeconds(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "runs/s")
 	b.ReportMetric(float64(events)/b.Elapsed().Seconds(), "events/s")
+}
+
+// BenchmarkTeardownWithALeak ends a run whose program has left a goroutine behind. Each run adds one to the process, so give it
+// a fixed count, such as -benchtime 20x.
+func BenchmarkTeardownWithALeak(b *testing.B) {
+	for b.Loop() {
+		err := guest.Run(guest.Options{}, func(bubble *guest.Bubble) {
+			w := newWorld(bubble, 1)
+			w.process().Start(func(*guest.Process) { go func() { select {} }() })
+			if err := w.k.Run(second); err != nil {
+				b.Fatal(err)
+			}
+		})
+		if !errors.Is(err, guest.ErrLeftovers) {
+			b.Fatal("the leak was not noticed:", err)
+		}
+	}
 }

@@ -37,6 +37,9 @@ func (b *Bubble) beforeWait() {
 // hasStrangers reports whether the bubble has a goroutine that a program started.
 func (b *Bubble) hasStrangers() bool { return exact.Goroutines() > b.scheduler.residents }
 
+// strangersMayHaveEnded is always true, because hasStrangers costs nothing here.
+func (*Bubble) strangersMayHaveEnded() bool { return true }
+
 // censusCandidates returns the goroutines that programs started, without those of servers and killed processes.
 func (b *Bubble) censusCandidates() []goroutine {
 	if !b.hasStrangers() {

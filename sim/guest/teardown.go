@@ -37,7 +37,8 @@ func (b *Bubble) teardown() bool {
 		if b.Err() != nil {
 			return false
 		}
-		if !b.deliver() && b.ended() {
+		last := waited+teardownStep >= teardownLimit
+		if !b.deliver() && b.returned() && (last || b.strangersMayHaveEnded()) && !b.hasStrangers() {
 			return true
 		}
 		b.turn.begin()
@@ -64,12 +65,12 @@ func (p *Process) letGo() {
 	p.halt()
 }
 
-// ended reports whether nothing of the programs is left.
-func (b *Bubble) ended() bool {
+// returned reports whether the function of each program has returned. Goroutines that it started may be left.
+func (b *Bubble) returned() bool {
 	for _, p := range b.processes {
 		if p.began && !p.ended.Load() {
 			return false
 		}
 	}
-	return !b.hasStrangers()
+	return true
 }
