@@ -12,34 +12,29 @@ import (
 	"github.com/zoobreak/zoobreak/sim/proc"
 )
 
-// race is a program: whoever is ready first wins, and the other learns of it. It needs no
-// lock, and does not know which world it is in.
+// race has two tasks, of which one waits for the other. It needs no lock, and runs unchanged in virtual and in real time.
 func race(rt client.Runtime) {
 	ctx := context.Background()
 	winner, over := "", rt.NewSignal("over")
-	for i, name := range []string{"hare", "tortoise"} {
-		rt.Spawn(name, func() {
-			if late, _ := over.WaitUntil(ctx, rt.Now().Add(time.Duration(2-i)*time.Millisecond)); late {
-				fmt.Println(name, "is beaten by", winner)
-				return
-			}
-			winner = name
-			fmt.Println(name, "wins")
-			over.Fire()
-		})
-	}
+	hare := rt.Spawn("hare", func() {
+		over.Wait(ctx)
+		fmt.Println("hare is beaten by", winner)
+	})
+	rt.Sleep(ctx, time.Millisecond)
+	winner = "tortoise"
+	fmt.Println(winner, "wins")
+	over.Fire()
+	hare.Wait(ctx)
 }
 
 func ExampleRuntime() {
 	k := kernel.New()
-	race(proc.New(k, proc.Config{Name: "race"})) // virtual time: jumps
+	simulated := proc.New(k, proc.Config{Name: "race"})
+	simulated.Spawn("tortoise", func() { race(simulated) })
 	k.Run(clock.Instant(time.Second))
 
-	rt := realtime.New(realtime.Config{Name: "race"}) // the machine's
-	rt.Do("main", func() {
-		race(rt)
-		rt.Sleep(context.Background(), 10*time.Millisecond)
-	})
+	rt := realtime.New(realtime.Config{Name: "race"})
+	rt.Do("tortoise", func() { race(rt) })
 	rt.Close()
 
 	// Output:

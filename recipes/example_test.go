@@ -23,12 +23,15 @@ func (m inProcess) Listen(string) (tcp.Listener, error) {
 }
 
 func (m inProcess) Dial(_ context.Context, addr string) (tcp.Socket, error) {
-	c, err := m.Ensemble.Dial("tcp", addr, time.Second)
+	c, err := m.Ensemble.Dial("tcp", addr, hang)
 	if err != nil {
 		return nil, err
 	}
 	return c.(tcp.Socket), nil
 }
+
+// hang is a time limit that only a hang exceeds, however busy the machine is.
+const hang = 5 * time.Minute
 
 // two runs a program with two clients of a server of its own, in real time.
 func two(program func(ctx context.Context, a, b client.Client) error) {
@@ -37,11 +40,11 @@ func two(program func(ctx context.Context, a, b client.Client) error) {
 	defer z.Close()
 	rt := realtime.New(realtime.Config{Name: "example"})
 	check(rt.Do("main", func() {
-		a, err := dial.Open(rt, dial.Config{Servers: z.Addrs(), Sockets: inProcess{z}})
+		a, err := dial.Open(rt, dial.Config{Servers: z.Addrs(), Sockets: inProcess{z}, Timeout: hang})
 		check(err)
-		b, err := dial.Open(rt, dial.Config{Servers: z.Addrs(), Sockets: inProcess{z}})
+		b, err := dial.Open(rt, dial.Config{Servers: z.Addrs(), Sockets: inProcess{z}, Timeout: hang})
 		check(err)
-		ctx, cancel := rt.WithTimeout(context.Background(), 20*time.Second)
+		ctx, cancel := rt.WithTimeout(context.Background(), hang)
 		defer cancel()
 		check(program(ctx, a, b))
 		check(a.Close(ctx))
@@ -317,7 +320,6 @@ func ExampleBarrier() {
 		waiting := b.Runtime().Spawn("wait", func() {
 			fmt.Println("through:", recipes.NewBarrier(b, "/gate").Wait(ctx))
 		})
-		a.Runtime().Sleep(ctx, 50*time.Millisecond)
 		fmt.Println("open")
 		return errors.Join(gate.Open(ctx), waiting.Wait(ctx))
 	})
@@ -374,9 +376,10 @@ func ExampleDelayQueue() {
 		if err != nil {
 			return err
 		}
+		now := time.Now()
 		err = errors.Join(
-			q.Put(ctx, []byte("call back"), time.Now().Add(30*time.Millisecond)),
-			q.Put(ctx, []byte("write it down"), time.Now()))
+			q.Put(ctx, []byte("call back"), now.Add(30*time.Millisecond)),
+			q.Put(ctx, []byte("write it down"), now))
 		if err != nil {
 			return err
 		}
@@ -398,7 +401,7 @@ func ExampleDelayQueue() {
 func ExampleTwoPhaseCommit() {
 	two(func(ctx context.Context, a, b client.Client) error {
 		transfer := func(c client.Client, name string) *recipes.TwoPhaseCommit {
-			return recipes.NewTwoPhaseCommit(c, client.Path("/transfers/"+name), 2, 10*time.Second)
+			return recipes.NewTwoPhaseCommit(c, client.Path("/transfers/"+name), 2, time.Hour)
 		}
 		credit := b.Runtime().Spawn("credit", func() {
 			fmt.Println(transfer(b, "17").Commit(ctx, 1))

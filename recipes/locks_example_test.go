@@ -23,7 +23,7 @@ func (m memory) Listen(string) (tcp.Listener, error) {
 }
 
 func (m memory) Dial(_ context.Context, addr string) (tcp.Socket, error) {
-	c, err := m.Ensemble.Dial("tcp", addr, time.Second)
+	c, err := m.Ensemble.Dial("tcp", addr, hang)
 	if err != nil {
 		return nil, err
 	}
@@ -42,11 +42,11 @@ func inMemory(program func(ctx context.Context, a, b client.Client) error) {
 	var clients [2]client.Client
 	rt.Do("main", func() {
 		for i := range clients {
-			if clients[i], err = dial.Open(rt, dial.Config{Servers: z.Addrs(), Sockets: memory{z}}); err != nil {
+			if clients[i], err = dial.Open(rt, dial.Config{Servers: z.Addrs(), Sockets: memory{z}, Timeout: hang}); err != nil {
 				log.Fatal(err)
 			}
 		}
-		ctx, cancel := rt.WithTimeout(context.Background(), 20*time.Second)
+		ctx, cancel := rt.WithTimeout(context.Background(), hang)
 		defer cancel()
 		if err := program(ctx, clients[0], clients[1]); err != nil {
 			fmt.Println(err)

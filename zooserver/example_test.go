@@ -3,6 +3,7 @@ package zooserver_test
 import (
 	"fmt"
 	"log"
+	"slices"
 	"testing"
 	"time"
 
@@ -30,8 +31,10 @@ func await[T any](c <-chan T) T {
 	}
 }
 
+// dial lists each server twice. At the end of its list, go-zookeeper/zk fails the requests that are already queued,
+// so with one address the result of a call after a disconnect would depend on timing.
 func dial(z *zooserver.Ensemble) *zk.Conn {
-	conn, _, err := zk.Connect(z.Addrs(), 10*time.Second, zk.WithDialer(z.Dial), zk.WithLogger(quiet{}))
+	conn, _, err := zk.Connect(slices.Repeat(z.Addrs(), 2), time.Minute, zk.WithDialer(z.Dial), zk.WithLogger(quiet{}))
 	if err != nil {
 		log.Fatal(err)
 	}
