@@ -40,6 +40,9 @@ var releases = []*release{
 	{commit: "f92b9bcd", samples: "f92b9bcd", processes: true, hunts: map[string][]string{
 		"internal": {"lists.yaml"}, "final-check": {"operator.yaml"},
 	}},
+	{commit: "c028389b", samples: "c028389b", processes: true, hunts: map[string][]string{
+		"barrier-holds": {"barrier.yaml"}, "log-lost": {"stream.yaml"}, "set-unexpected": {"slow.yaml"},
+	}},
 }
 
 // forEachRelease runs a parallel subtest for each.
