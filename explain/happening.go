@@ -67,7 +67,7 @@ func targets(k fault.Info) (all []string) {
 		}
 	}
 	if k.Can&fault.Own != 0 {
-		all = append(all, "but a guest only in tier B")
+		all = append(all, "but a guest only under zoobreak test")
 	}
 	return all
 }
@@ -125,7 +125,7 @@ func (b *Book) addTriggers() {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case c.AtCrashPoint():
-			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it in tier B"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it under zoobreak test"}}
 		case ofMessage, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
 		case x.Name == fault.OnHolding, x.Name == fault.OnWaiting:

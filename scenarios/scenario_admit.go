@@ -188,7 +188,7 @@ func (s *Scenario) admitRoles(p *Plan) error {
 		return fmt.Errorf("servers is %d and clients is %d; the roles of scenario %s have %d and %d", p.Servers, p.Clients, s.Name, servers, clients)
 	}
 	if slices.ContainsFunc(p.Faults, s.needsControl) {
-		return errors.New("faults: guests can be killed, paused or given wrong clocks in tier B only; run the test with zoobreak test")
+		return errors.New("faults: guests can be killed, paused or given wrong clocks only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
 }
@@ -203,7 +203,7 @@ func (r Role) admitDisk() error {
 	case !guestfs.Supported:
 		return fmt.Errorf("role %q has a Disk, which is simulated on linux/amd64 and linux/arm64 only; run the test in a Linux container", r.Name)
 	case !cmp.Or(r.kind(), runner.InProcess).Controlled: // a role without a program may run Scenario.Guest
-		return fmt.Errorf("role %q has a Disk, which is simulated in tier B only; run the test with zoobreak test", r.Name)
+		return fmt.Errorf("role %q has a Disk, which is simulated only on the deterministic runtime; run the test with zoobreak test", r.Name)
 	}
 	return nil
 }
@@ -232,7 +232,7 @@ func (s *Scenario) admitCrashPoints(p *Plan) error {
 	case !s.HasGuests():
 		return fmt.Errorf("faults: crash points are in guests, and scenario %s has none", s.Name)
 	case !slices.ContainsFunc(s.guestKinds(), func(k *runner.Kind) bool { return k.Controlled }):
-		return errors.New("faults: crash points exist in tier B only; run the test with zoobreak test")
+		return errors.New("faults: crash points exist only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
 }
@@ -248,7 +248,7 @@ func (s *Scenario) admitToClients(c fault.Clause) error {
 	case c.Kind != fault.Pause && c.Kind != fault.SlowCPU && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, slowed, killed, or given network and clock faults", c.Kind, s.Name)
 	case !kinds.Controlled():
-		return fmt.Errorf("%s can happen to the clients of scenario %s in tier B only: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)
+		return fmt.Errorf("%s can happen to the clients of scenario %s only under zoobreak test: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)
 	}
 	return nil
 }

@@ -57,7 +57,7 @@ func TestOverlappingCallsOfCloseAreNoFinding(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Overlapping$", "-test.v=false", "-zoobreak.seeds=1..6")
 	require.True(t, passed, output)
 	if !guest.Exact {
-		require.Regexp(t, `warning: Overlapping: \d of 6 runs could not be finished: .*Close\) waits for a mutex, held by a goroutine that waits \(select\) at .*Close.*Tier B can run this`, output)
+		require.Regexp(t, `warning: Overlapping: \d of 6 runs could not be finished: .*Close\) waits for a mutex, held by a goroutine that waits \(select\) at .*Close.*Use zoobreak test, which can run this`, output)
 	}
 }
 

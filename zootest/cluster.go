@@ -103,13 +103,13 @@ func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	}
 	s := c.Scenario()
 	if slices.ContainsFunc(roles, func(r Role) bool { return r.Disk && !controlled(r) }) {
-		skipInTierA(t, s, "a role has a Disk, which only tier B simulates")
+		skipInTierA(t, s, "a role has a Disk, which plain go test does not simulate")
 	}
 	if err := s.Admit(s.Draw(1)); err != nil {
 		t.Fatal("zootest: ", err)
 	}
 	if !controlled(s.Service.Roles...) {
-		t.Log("zootest: only the network fails in tier A: run this test with zoobreak test to also kill and pause servers")
+		t.Log("zootest: only the network fails under plain go test: run this test with zoobreak test to also kill and pause servers")
 	}
 	HuntScenario(t, s, options...)
 }

@@ -24,9 +24,9 @@ var (
 	planFlag  = text("plan", "run this plan, a file or a line zb1:..., instead of hunting")
 	outFlag   = text("out", "directory for reports of failures (default: zoobreak-out, or that of go test -artifacts)")
 	breakFlag = text("break", "with a plan or a seed: stop before the event with this number, in the debugger if one is attached")
-	exactFlag = boolean("exact", "fail unless runs are deterministic (tier B), as under zoobreak test")
+	exactFlag = boolean("exact", "fail unless runs are deterministic, as under zoobreak test")
 	wayFlag   = text("strategy", "search strategy: portfolio, or another of zoobreak hunt")
-	orderFlag = text("schedule", "goroutine order in tier B: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
+	orderFlag = text("schedule", "goroutine order under zoobreak test: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 
 	shrinkFlag = text("shrink", "the most runs to spend on shrinking a failure; 0 reports it as found (default 150)")
 

@@ -10,7 +10,7 @@ import (
 const (
 	unfiredRemedy   = "Run other seeds, or keep the program working while p.Running() is true."
 	uncheckedRemedy = `Do one of these:
-  - Connect to p.Servers() through p.Dial. In tier B (zoobreak test) a plain net.Dial reaches them too.
+  - Connect to p.Servers() through p.Dial. Under zoobreak test a plain net.Dial reaches them too.
   - Wait for the session, or for the reply to a request, before the program returns.
   - Report a lock with p.Acquired and p.Released, or use a p.Counter.
   - Check a property of your own with a Promise, or pass a checker to Judge.`

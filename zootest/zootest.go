@@ -100,7 +100,7 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 		t.Fatalf("zootest: invalid world: %v", err)
 	}
 	if (w.Pauses || w.Kills || w.Clocks || w.Slowness) && !guest.Exact && os.Getenv(worker.Env) == "" {
-		warn(t, "Pauses, Kills, Clocks and Slowness are left out in tier A: run this test with zoobreak test to get them for your clients")
+		warn(t, "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients")
 	}
 	s := scenario(t.Name(), w.orDefault(), program)
 	if err := w.setUpZooKeeper(t, s); err != nil {

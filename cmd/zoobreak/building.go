@@ -117,7 +117,7 @@ func (b *buildProgress) done() {
 func prebuild(t *overlay.Toolchain, dir string, build cmdline.Build) {
 	c := t.Command(dir, append(append([]string{"build"}, build.Args()...), "-v", self.Module+"/zootest")...)
 	c.Env = append(c.Env, "GOPROXY=off") // the module may not use zootest at all
-	progress := watchBuild("the tier B runtime")
+	progress := watchBuild("the deterministic runtime")
 	defer progress.done()
 	c.Stderr = progress
 	lifeline.Run(c)

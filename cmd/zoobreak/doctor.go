@@ -24,7 +24,7 @@ func doctorCommand() *cobra.Command {
 If they differ, it shows the first event that does, and the likely source. Without arguments it checks every
 deterministic scenario. A PLAN is a file, a finding's directory or a zb1: line, also of a go test in this module.
 It is run 10 times in new processes; with --seeds, the seeds of its scenario or test are run in its place.
-Real processes run both afresh and from snapshots. In tier A, differences are counted and are not an error.`,
+Real processes run both afresh and from snapshots. On the stock Go runtime, differences are counted and are not an error.`,
 		RunE: func(c *cobra.Command, args []string) error { return doctor(c, args, f) },
 	}
 	c.Flags().BoolVar(&f.race, "race", false, "also compare with a race-detector build; needs the source and a C compiler")
@@ -208,7 +208,7 @@ func (d *examiner) tell(l doctorLine) error {
 	promise := "deterministic"
 	switch {
 	case !l.Exact:
-		promise = "tier A, where runs may differ"
+		promise = "stock Go runtime, where runs may differ"
 	case l.Mismatches > 0:
 		promise = "not deterministic"
 	case l.NotRun != "":

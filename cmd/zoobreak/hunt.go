@@ -87,7 +87,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "number of worker processes")
 	c.Flags().IntVar(&f.shrink, "shrink", shrinkRuns, "the most `runs` to spend on shrinking each finding; 0 reports it as found;\nby default, real processes get fewer if their runs are costly")
 	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "enable the server bug with this `name`; repeatable; list bugs names them")
-	c.Flags().StringVar(&f.schedule, "schedule", "", "goroutine `order` in tier B: fifo, random:N, pct:N, random-fine:N or pct-fine:N (default: varies by seed)")
+	c.Flags().StringVar(&f.schedule, "schedule", "", "goroutine `order` on the deterministic runtime: fifo, random:N, pct:N, random-fine:N or pct-fine:N (default: varies by seed)")
 	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for findings and reports")
 	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "continue after the first finding; the default for real processes with --for")
 	c.Flags().BoolVar(&f.resume, "resume", false, "continue the same hunt from where it was interrupted, if --out has its journal")

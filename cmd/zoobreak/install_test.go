@@ -74,7 +74,7 @@ func TestInstalling(t *testing.T) {
 
 	u.must(t, u.home, `GOPRIVATE=github.com/zoobreak GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0="url.file://$HOME_DIR/repository.insteadOf" `+
 		"GIT_CONFIG_VALUE_0=https://github.com/zoobreak/zoobreak "+goInstall)
-	require.Regexp(t, `^zoobreak v0\.1\.0 .*\n.*\ntier B: available`, u.must(t, u.home, "zoobreak version"))
+	require.Regexp(t, `^zoobreak v0\.1\.0 .*\n.*\nzoobreak test: available`, u.must(t, u.home, "zoobreak version"))
 
 	// What the go command downloaded is laid out as a module proxy. From here on nothing else has zoobreak.
 	u.must(t, u.home, "mkdir -p proxy/github.com && mv modules/cache/download/github.com/zoobreak proxy/github.com && rm -rf repository modules/cache/vcs modules/github.com/zoobreak")
@@ -87,11 +87,11 @@ func TestInstalling(t *testing.T) {
 
 func (u *newUser) huntsAnywhere(t *testing.T) {
 	dir := u.folder(t, "anywhere")
-	r := requireReproduces(t, dir, "zoobreak hunt lock --seeds 1..1", "determinism: tier B", u.env...)
+	r := requireReproduces(t, dir, "zoobreak hunt lock --seeds 1..1", "determinism: as under zoobreak test", u.env...)
 	requireReproduces(t, dir, printed(t, toReproduce, r.out), "reproduced:", u.env...)
 
 	finding := filepath.Dir(printed(t, `(?m)^first finding:  (.*)`, r.out))
-	require.Contains(t, u.paste(t, dir, "PATH=$GOBIN zoobreak replay "+finding).err, "tier B needs Go to build its runtime, and the go command is not on PATH")
+	require.Contains(t, u.paste(t, dir, "PATH=$GOBIN zoobreak replay "+finding).err, "building the deterministic runtime needs Go, and the go command is not on PATH")
 
 	exported := u.must(t, dir, printed(t, "```sh\n(zoobreak export .*)", contents(t, dir, finding, "report.md")))
 	requireReproduces(t, dir, printed(t, `to see it fail: (.*)`, exported), "-exported.json", u.env...)

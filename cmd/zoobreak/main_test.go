@@ -209,7 +209,7 @@ func TestVersion(t *testing.T) {
 	require.Contains(t, v["go"], "go1.")
 	text := zoobreak(t, "version").out
 	require.True(t, strings.HasPrefix(text, fmt.Sprintf("zoobreak %s %s %s\n", v["version"], v["revision"], v["go"])), text)
-	require.Contains(t, text, "\ntier B: available, with go1.")
+	require.Contains(t, text, "\nzoobreak test: available, with go1.")
 }
 
 // Bad input gets one sentence, code 64, and nothing half-written.

@@ -72,9 +72,9 @@ func determinism(all []*scenarios.Scenario) string {
 	case i < 0:
 		return "full (every replay is identical)"
 	case all[i].Exact():
-		return "tier B (the seed also schedules goroutines, so every replay is identical)"
+		return "as under zoobreak test (the seed also schedules goroutines, so every replay is identical)"
 	}
-	return "tier A (stock Go runtime, so a replay may differ)"
+	return "as under plain go test (stock Go runtime, so a replay may differ)"
 }
 
 // accepts says what is no failure here, by the file that tests have too.

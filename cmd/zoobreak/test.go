@@ -23,7 +23,7 @@ import (
 func testCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "test [--seeds FIRST..LAST] [--schedule ORDER] [--tier A|B] [go test arguments]",
-		Short: "Run go test deterministically (tier B)",
+		Short: "Run go test deterministically",
 		Long: `Test runs go test on a patched Go runtime in which the seed decides the order of goroutines, map iteration
 and select, so that failures of zootest.Hunt replay exactly. The patch is applied to a cached overlay, not to
 your Go installation. The first build takes about a minute.
@@ -114,7 +114,7 @@ func exactGoTest(args []string) (*exec.Cmd, error) {
 		return nil, errors.New("-overlay would replace the overlay of the Go runtime")
 	}
 	if coversStandardLibrary(build.Dir, rest) {
-		return nil, errors.New("-coverpkg includes the standard library, which tier B patches; name only the packages under test")
+		return nil, errors.New("-coverpkg includes the standard library, which zoobreak test patches; name only the packages under test")
 	}
 	toolchain, err := exactToolchain(build.Dir)
 	if err != nil {
@@ -144,8 +144,8 @@ func testEnv(own map[string]string) (env []string, err error) {
 
 func envCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "env", Short: "Print the shell environment that makes go build for tier B", Args: cobra.NoArgs,
-		Long: `Env prints the variables that make go test, dlv test and editors build for tier B:
+		Use: "env", Short: "Print the shell environment that makes go build as zoobreak test does", Args: cobra.NoArgs,
+		Long: `Env prints the variables that make go test, dlv test and editors build as zoobreak test does:
 
   eval "$(zoobreak env)"
 

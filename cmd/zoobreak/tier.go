@@ -60,7 +60,7 @@ func exactlyAfter(first func(), c *cobra.Command, chosen ...*scenarios.Scenario)
 	case err != nil || !slices.ContainsFunc(chosen, (*scenarios.Scenario).HasInProcessGuests):
 		return err
 	case guest.Exact && t == tierA:
-		return usage("--tier A: this program is built for tier B")
+		return usage("--tier A: this program is built with the deterministic runtime")
 	case guest.Exact || t == tierA:
 		return nil
 	}
@@ -72,14 +72,14 @@ func fallBack(t tier, err error) error {
 	if t == tierB {
 		return usage("--tier B: %v", err)
 	}
-	printable.Fprintf(os.Stderr, "zoobreak: warning: running in tier A, where a replay may differ: %v\n", err)
+	printable.Fprintf(os.Stderr, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: %v\n", err)
 	return nil
 }
 
 // exactToolchain returns the go command of a directory, set up to build for tier B.
 func exactToolchain(dir string) (*overlay.Toolchain, error) {
 	if err := self.NeedGo(); err != nil {
-		return nil, fmt.Errorf("tier B needs Go to build its runtime, and %w", err)
+		return nil, fmt.Errorf("building the deterministic runtime needs Go, and %w", err)
 	}
 	return overlay.Prepare(dir)
 }
@@ -90,11 +90,11 @@ func becomeExact(first func()) error {
 	if err != nil {
 		return err
 	}
-	progress := watchBuild("for tier B")
+	progress := watchBuild("the deterministic copy")
 	t.Progress = progress
 	file, err := t.Copy(mainPackage, func() {
 		first()
-		fmt.Fprintf(os.Stderr, "zoobreak: building a copy of zoobreak for tier B (a patched, deterministic runtime of %s); this is done once, and takes about a minute\n", t.Release)
+		fmt.Fprintf(os.Stderr, "zoobreak: building a deterministic copy of zoobreak (with a patched runtime of %s); this is done once, and takes about a minute\n", t.Release)
 		progress.restart()
 	})
 	progress.done()

@@ -11,12 +11,12 @@ import (
 
 // Where guests cannot run exactly, they run all the same, and it is said; unless nothing else will do.
 func TestTierBIsNotGivenUpSilently(t *testing.T) {
-	why := "tier B needs Go to build its runtime, and the go command is not on PATH"
+	why := "building the deterministic runtime needs Go, and the go command is not on PATH"
 	t.Setenv("PATH", filepath.Dir(binary))
 	t.Setenv("ZOOBREAK_TIER", "")
 	r := zoobreak(t, "run", "lock-calm", "--seed", "1")
 	require.Equal(t, 0, r.code, r.err)
-	require.Equal(t, "zoobreak: warning: running in tier A, where a replay may differ: "+why+"\n", r.err)
+	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: "+why+"\n", r.err)
 	require.Contains(t, r.out, "tier A")
 	r = zoobreak(t, "run", "lock-calm", "--seed", "1", "--tier", "B")
 	require.Equal(t, 64, r.code)
@@ -36,8 +36,8 @@ func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", cache)
 	write(t, filepath.Join(cache, "zoobreak", "bin"), "")
 	r := zoobreak(t, "hunt", "--tier", "B") // outside the checkout
-	require.Contains(t, r.err, "building a copy of zoobreak for tier B")
-	require.Regexp(t, `(?s)^previewing lock in tier A \(the stock Go runtime\): .*\nLost update under a lock, rule ME-effect \[limitation\].*tier A`, r.out)
+	require.Contains(t, r.err, "building a deterministic copy of zoobreak")
+	require.Regexp(t, `(?s)^previewing lock on the stock Go runtime: .*\nLost update under a lock, rule ME-effect \[limitation\].*tier A`, r.out)
 }
 
 func TestMistakesAboutTiers(t *testing.T) {

@@ -50,7 +50,7 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	}
 	defer pool.Close()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: filepath.Join(dir, "preview"), started: time.Now()}
-	printable.Fprintf(p.out, "previewing %s in tier A (the stock Go runtime): %s\n", lock[0].Name, lock[0].Summary)
+	printable.Fprintf(p.out, "previewing %s on the stock Go runtime: %s\n", lock[0].Name, lock[0].Summary)
 	campaign.Hunt(context.Background(), campaign.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
 		Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},

@@ -43,7 +43,7 @@ func TestCheckOfAFindingOfAUsersTest(t *testing.T) {
 	for _, command := range []string{"replay", "check"} {
 		r := zoobreakIn(t, dir, command, found[0])
 		require.Equal(t, 1, r.code, r.err)
-		require.NotContains(t, r.err, "tier B", "%s must obey ZOOBREAK_TIER=A", command)
+		require.NotContains(t, r.err, "deterministic copy", "%s must obey ZOOBREAK_TIER=A", command)
 		require.Regexp(t, `stocked \[bug\]: client A at [\d.]+s: it is empty`, r.out, command)
 	}
 

@@ -12,7 +12,7 @@ import (
 
 func versionCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "version", Short: "Print the version, and whether tier B is available", Args: cobra.NoArgs,
+		Use: "version", Short: "Print the version, and whether zoobreak test is available", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			v := self.Version()
 			if asJSON(c) {
@@ -21,9 +21,9 @@ func versionCommand() *cobra.Command {
 			w := c.OutOrStdout()
 			fmt.Fprintf(w, "zoobreak %s %s %s\nplatform: %s/%s\n", v.Version, v.Revision, v.Go, runtime.GOOS, runtime.GOARCH)
 			if t, err := exactToolchain(""); err != nil {
-				printable.Fprintf(w, "tier B: unavailable: %v\n", err)
+				printable.Fprintf(w, "zoobreak test: unavailable: %v\n", err)
 			} else {
-				printable.Fprintf(w, "tier B: available, with %s\n", t.Release)
+				printable.Fprintf(w, "zoobreak test: available, with %s\n", t.Release)
 			}
 			return nil
 		},

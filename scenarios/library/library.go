@@ -27,7 +27,7 @@ func Main() []*scenarios.Scenario {
 // lockWithPauses is the lock, under what breaks locks in practice.
 func lockWithPauses() *scenarios.Scenario {
 	s := scenarios.Lock(guest.Lock)
-	s.Name, s.Summary = "lock-pauses", s.Summary+"; the clients are also paused (tier B only)"
+	s.Name, s.Summary = "lock-pauses", s.Summary+"; the clients are also paused (needs the deterministic runtime)"
 	campaign.Pauses(s)
 	return s
 }
@@ -35,7 +35,7 @@ func lockWithPauses() *scenarios.Scenario {
 // lockWithCrashes is the lock, on machines that are no better than those of the servers.
 func lockWithCrashes() *scenarios.Scenario {
 	s := scenarios.Lock(guest.Lock)
-	s.Name, s.Summary = "lock-crashes", s.Summary+"; the clients also crash and have wrong clocks (tier B only)"
+	s.Name, s.Summary = "lock-crashes", s.Summary+"; the clients also crash and have wrong clocks (needs the deterministic runtime)"
 	s.KillGuests()
 	s.SkewGuests()
 	return s

@@ -60,7 +60,7 @@ func (g *Game) add(c fault.Clause) error {
 		return err
 	}
 	if !samePast(now.run, next, now.at) {
-		return errors.New("the replay differed: these clients are not deterministic in this tier; try --tier B")
+		return errors.New("the replay differed: these clients are not deterministic on the stock Go runtime; try --tier B")
 	}
 	if done := next.out.Faults[len(plan.Faults)-1]; done.Refused > 0 {
 		return errors.New("refused: that is outside the fault model")

@@ -42,7 +42,7 @@ func (f *File) whyIdle(x extra, s *scenarios.Scenario) string {
 	case !ofServers && s.Clients == 0:
 		return "it hits only clients, and the file has none; servers are killed and paused by default, and have server-clocks"
 	case !ofServers && !f.controlsClients():
-		return "Go clients get this fault only in tier B; run the test with zoobreak test"
+		return "Go clients do not get this fault under plain go test; run the test with zoobreak test"
 	case !ofServers && !exposes(false):
 		return "it hits only clients, and they are all spared"
 	case ofServers && !exposes(true):

@@ -44,7 +44,7 @@ func Failure(a *history.Abort) outcome.Check {
 	switch a.Kind {
 	case history.TimeStuck:
 		f.Class = outcome.Misuse
-		f.Quote = "A guest blocks only on channels, timers and the simulated network (in tier B also on mutexes), and backs off between retries."
+		f.Quote = "A guest blocks only on channels, timers and the simulated network (under zoobreak test also on mutexes), and backs off between retries."
 	case history.GuestPanicked:
 		f.Quote = "A program under test does not panic."
 		f.Message, f.Stack = traceback.Parse(a.Message)
