@@ -19,7 +19,7 @@ type Op struct {
 	At     clock.Span `json:"at"` // not before, since the start of the run
 	Do     string     `json:"do"` // create, ephemeral, sequential, set, delete, get, sync, reconfig; or lock; or one of Raw, or Programmed
 	Path   wire.Path  `json:"path,omitempty"`
-	Value  string     `json:"value,omitempty"`  // create, ephemeral, sequential, set; reconfig: see Reconfig
+	Value  string     `json:"value,omitempty"`  // create, ephemeral, sequential, set; reconfig: see Reconfig; lock.turn: its counter
 	For    clock.Span `json:"for,omitempty"`    // lock, and programs: how long what was gained is kept; move: the session timeout to ask for from then on
 	Within clock.Span `json:"within,omitempty"` // programs: when to give up what has not come about; 0 is never
 	Cancel bool       `json:"cancel,omitempty"` // programs: the context is canceled at that time, and has no deadline

@@ -44,6 +44,19 @@ func lockPair[L naiveLock](in *scenarios.Scenario, lock func(c client.Client, di
 	return twins{in, drill.Turns(naively(lock), false), drill.Turns(fairLock, true)}
 }
 
+// withCounter names the counter of a scenario's turns, so that a timeline does not confuse it with the lock's znode.
+func withCounter(name string, s *scenarios.Scenario) *scenarios.Scenario {
+	draw := s.Ops
+	s.Ops = func(key rng.Key, client int) []workloads.Op {
+		ops := draw(key, client)
+		for i := range ops {
+			ops[i].Value = name
+		}
+		return ops
+	}
+	return s
+}
+
 // lockTwins run in the world of the recipes, or in one in which only what triggers the mistake goes
 // wrong: what it breaks by is its own idea then.
 func lockTwins() map[string]twins {
@@ -60,7 +73,7 @@ func lockTwins() map[string]twins {
 		"B10": lockPair(turns(), naive.NewAbandoned),
 		"B11": lockPair(turns(), naive.NewCareless),
 		"B12": lockPair(turns(), naive.NewHasty),
-		"B13": lockPair(befalls(effects(), fault.OnRead, fault.Pause), naive.NewUnfenced),
+		"B13": lockPair(befalls(withCounter("db", effects()), fault.OnRead, fault.Pause), naive.NewUnfenced),
 		"B14": lockPair(befalls(longTurns(), fault.OnAcquire, cutOff...), naive.NewUnworried),
 		"B15": {befalls(longTurns(), fault.OnAcquire, cutOff...), drill.Turns(deaf, false), drill.Turns(fairLock, true)},
 		"B17": lockPair(befalls(longTurns(), fault.OnAcquire, cutOff...), naive.NewTimed),

@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -168,10 +169,10 @@ func (u *user) tellLost(ctx context.Context, dir client.Path, h *Held) {
 	})
 }
 
-// work is what the lock protects: read, think, write. Who is told meanwhile that the lock may
-// be lost does not write.
+// work reads the counter that the lock protects, waits, and writes it, unless the lock may have been lost meanwhile.
+// The operation's value names the counter. Without one, it has the name of its lock.
 func (t *turns) work(h *Held, op workloads.Op) {
-	name := string(op.Path)
+	name := cmp.Or(op.Value, string(op.Path))
 	n, err := t.read(name, h.Token)
 	if err != nil || !t.hold(h, time.Duration(op.For)) || h.Sure != nil && !h.Sure(context.Background()) {
 		return
