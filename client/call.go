@@ -5,8 +5,9 @@ import (
 	"fmt"
 )
 
-// Call is one request of a client library on its way: a task waits for it, and an event
-// completes it.
+// Call is a request in flight: a task waits for it, and an event completes it.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 type Call[T any] struct {
 	name  string
 	ended Trigger
@@ -14,8 +15,9 @@ type Call[T any] struct {
 	err   error
 }
 
-// NewCall returns a call that is not complete. Its name is for reports: the operation,
-// and on what.
+// NewCall returns a pending call. Reports show its name, which should give the operation and its path.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 func NewCall[T any](rt Runtime, name string) *Call[T] {
 	return &Call[T]{name: name, ended: rt.NewSignal(name)}
 }

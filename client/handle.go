@@ -2,7 +2,9 @@ package client
 
 import "time"
 
-// Handle is a Session in the hands of a client library: what it knows of one session.
+// Handle implements Session for a client library.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 type Handle struct {
 	rt      Runtime
 	id      SessionID
@@ -14,7 +16,9 @@ type Handle struct {
 
 var _ Session = (*Handle)(nil)
 
-// NewHandle returns one of a session that there is not yet.
+// NewHandle returns the handle of a session that is not yet established.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 func NewHandle(rt Runtime) *Handle {
 	return &Handle{rt: rt, lost: rt.NewSignal("session lost"), changed: rt.NewSignal("session changed")}
 }

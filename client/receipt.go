@@ -20,8 +20,9 @@ func WithReceipt(ctx context.Context) (context.Context, *Receipt) {
 	return context.WithValue(ctx, receiptKey{}, r), r
 }
 
-// ReceiptOf returns the receipt that a call with the context is to write, or nil. It is for
-// clients.
+// ReceiptOf returns the receipt that a call with this context must fill in, or nil.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 func ReceiptOf(ctx context.Context) *Receipt {
 	r, _ := ctx.Value(receiptKey{}).(*Receipt)
 	return r

@@ -53,6 +53,8 @@ type Event struct {
 }
 
 // EventOf turns a server's notification into an event.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 func EventOf(n wire.Notification) Event {
 	e := Event{Path: n.Path, State: Connected, Zxid: max(0, n.Zxid)}
 	switch n.Type {

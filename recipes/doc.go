@@ -1,14 +1,13 @@
 // Package recipes implements the usual ZooKeeper recipes on package client: locks, elections, membership, barriers,
 // queues and counters.
 //
-// Owns: the recipes, one file and one type each, and the steps that several of them share (place.go, contender.go,
-// grant.go, retry.go, watch.go). Each type documents the nodes that it creates, its guarantee, how it handles each
-// error of the client, and what its caller must do.
+// Start at [Lock]. Each type documents the nodes that it creates, its guarantee, and what its caller must do.
 //
-// Does not own: a client (client/native), the checks of the guarantees (checkers/recipes), or the buggy versions
-// (recipes/naive).
+// Unless its type says otherwise, a call fails with the error of its context, with client.ErrSessionExpired, or
+// with an error from the server.
 //
-// May import: client.
+// Over client/zk, whose library has neither MultiRead nor AddWatch, these fail: the caches, CachedValue,
+// Discovery.Find, the views of a Group, Partitioner, Config.Next, LockingQueue.Take and MasterWorker.
 //
 // The rules about errors that every recipe follows:
 //
@@ -25,12 +24,14 @@
 //	E7  "Session moved" is a connection loss, never an expiry.
 //	E8  If the parent is missing: create it and repeat the step.
 //	E9  A call that gives up, because of its context or an error, always removes its node.
+package recipes
+
+// Owns: the recipes, one file and one type each, and the steps that several of them share (place.go, contender.go,
+// grant.go, retry.go, watch.go).
 //
-// Unless its type says otherwise, a call fails with the error of its context, with client.ErrSessionExpired, or
-// with an error from the server.
+// Does not own: a client (client/native), the checks of the guarantees (checkers/recipes), or the buggy versions
+// (recipes/naive).
 //
-// Over client/zk, whose library has neither MultiRead nor AddWatch, these fail: the caches, CachedValue,
-// Discovery.Find, the views of a Group, Partitioner, Config.Next, LockingQueue.Take and MasterWorker.
+// May import: client.
 //
 // Start reading at: Lock.
-package recipes

@@ -13,7 +13,8 @@
 //
 // The server is that of "zoobreak serve", with its election and log, on files in memory. A fault never shows a client
 // anything that a real ensemble could not. To search many schedules of faults, use package zootest.
-//
+package zooserver
+
 // Owns: starting and stopping the servers of an ensemble in one process, with or without ports, and reporting faults
 // that never fired.
 //
@@ -22,4 +23,3 @@
 // May import: server and its parts, net/memnet, disk/memdisk.
 //
 // Start reading at: Start.
-package zooserver

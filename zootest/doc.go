@@ -24,7 +24,7 @@
 // Each of 200 seeds draws a plan of faults, and checkers examine the history of its run. If a rule is violated, the test
 // fails with a timeline, and saves a shrunk plan under testdata/zoobreak. Commit that plan: it runs first from then on.
 //
-// Under plain go test (tier A) a replay can occasionally differ. Under "zoobreak test" (tier B) the seed also schedules
+// Under plain go test a replay can occasionally differ. Under "zoobreak test" the seed also schedules
 // goroutines, so runs are deterministic, and processes can be paused and killed.
 //
 // # What a program calls
@@ -88,11 +88,10 @@
 //	                      processes); a plan with many operations can take a few more
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
-//	-zoobreak.exact       fail unless the test runs in tier B
-//	-zoobreak.schedule    the goroutine order in tier B
-//
-// # For contributors
-//
+//	-zoobreak.exact       fail unless the test runs under zoobreak test
+//	-zoobreak.schedule    the goroutine order under zoobreak test
+package zootest
+
 // Owns: the entry points for go test, their flags, the saved plans of tests, and annotations for CI.
 //
 // Does not own: the simulation (sim/guest), or hunting (scenarios/campaign).
@@ -101,4 +100,3 @@
 // bytes on the connection, so every version and fork can be tested.
 //
 // Start reading at: Hunt.
-package zootest

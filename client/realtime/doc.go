@@ -1,6 +1,7 @@
-// Package realtime runs programs in the real world. A task is a goroutine, but there is
-// one baton for all of them, as in the simulator.
-//
+// Package realtime runs the programs of package client in real time. Each task is a goroutine, but only one runs at a
+// time, as in the simulator. Start at [New] and [Runtime.Do].
+package realtime
+
 // Owns: the real twin of client.Runtime: the baton, timers, signals, contexts, stopping,
 // and the inbox through which other goroutines reach the program.
 //
@@ -10,4 +11,3 @@
 // May import: client, clock, clock/wall, internal/lib/inbox, internal/lib/rng.
 //
 // Start reading at: Runtime, then Runtime.loop.
-package realtime

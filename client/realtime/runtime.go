@@ -102,8 +102,9 @@ func (rt *Runtime) Random(purpose string, index uint64) rng.Key {
 	return rt.cfg.Random.Of(purpose).Int(index)
 }
 
-// Inbox returns the inbox whose events run on the program's thread. It is for the twins
-// of net, disk and clock that a client library stands on.
+// Inbox returns the queue through which the network and the clock deliver their events.
+//
+// Deprecated: only zoobreak's own client needs it. It keeps working.
 func (rt *Runtime) Inbox() *inbox.Inbox { return rt.box }
 
 // Post lets an event run on the program's thread, between the steps of its tasks: the way

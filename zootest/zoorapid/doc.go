@@ -9,7 +9,8 @@
 //	}, zoorapid.Operations(rapid.SliceOfN(requests, 10, 30)))
 //
 // [Plan] draws whole plans, for a property test that runs them itself.
-//
+package zoorapid
+
 // Owns: operations and plans that come from generators.
 //
 // Does not own: plans, and running them (scenarios).
@@ -17,4 +18,3 @@
 // May import: zootest, scenarios, sim/fault, clock, and rapid. It is a separate package, so that other tests do not build rapid.
 //
 // Start reading at: Operations.
-package zoorapid

@@ -14,6 +14,7 @@ func to(paths string) []string { return strings.Fields(paths) }
 var Arrows = []Arrow{
 	{everyPure, to("internal/lib/rng internal/lib/invariant"), "randomness is keyed and assertions are on wherever results must repeat"},
 	{everyPure, to("internal/engine"), "a stored plan keeps the behavior of its engine"},
+	{"github.com/zoobreak/zoobreak", nil, "the root package is the front page of go doc"},
 	{"internal/engine", nil, "leaf: a table of rules"},
 	{"internal/lib/rng", nil, "leaf: a value is a hash of its key"},
 	{"internal/lib/invariant", nil, "leaf: it panics, and knows nothing of what it asserts"},

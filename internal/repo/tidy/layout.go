@@ -31,7 +31,7 @@ var testingAllowed = []struct{ Path, Reason string }{
 	{"sim/guest", "testing/synctest is the only door into a bubble"},
 }
 
-// docParts are what every package comment says, each at the start of a line, in order.
+// docParts are what every doc.go says, each at the start of a line, in order.
 var docParts = []string{"Owns:", "Does not own:", "May import:", "Start reading at:"}
 
 // checkLayout complains about a package without its doc.go, files that are too long, and
@@ -52,12 +52,21 @@ func checkDoc(p *Package) []Complaint {
 		if path.Base(f.Name) != "doc.go" {
 			continue
 		}
-		if missing := missingPart(f.Syntax.Doc.Text()); missing != "" {
+		if missing := missingPart(comments(f)); missing != "" {
 			return []Complaint{{f.Name, "doc", fmt.Sprintf("the package comment has no %q paragraph where it belongs: the four parts are %s", missing, strings.Join(docParts, " "))}}
 		}
 		return nil
 	}
 	return []Complaint{{p.Path, "doc", fmt.Sprintf("package %s has no doc.go", p.Path)}}
+}
+
+// comments joins all comments of a file. The packages for users keep their notes below the package clause, where go doc
+// does not show them.
+func comments(f File) (text string) {
+	for _, group := range f.Syntax.Comments {
+		text += group.Text()
+	}
+	return text
 }
 
 // missingPart returns the first part that is absent, empty, or out of order.
