@@ -131,7 +131,7 @@ help:
 	@echo '  make soak-builds         test with $(OLDER); compare digests with it, a race build and arm64 (needs qemu-user)'
 	@echo '  make soak-guests         check that tier B is deterministic over $(GUESTS) runs in each of several settings (GUESTS=20000)'
 	@echo '  make overlay             test tier B on $(RELEASE), or on another release (RELEASE=go1.28rc1)'
-	@echo '  make readme-exact        run the examples of docs/go-test.md and docs/go-servers.md in tier B'
+	@echo '  make readme-exact        run the examples of README.md and docs/go-servers.md in tier B'
 	@echo '  make installing          test go install and go get -tool, from a local git URL and a file-based module proxy'
 	@echo '  make tier-c              check that WebAssembly guests under wazero are deterministic'
 	@echo 'Other software:'

@@ -99,7 +99,7 @@ func (u *newUser) huntsAnywhere(t *testing.T) {
 
 func (u *newUser) followsTheREADME(t *testing.T) {
 	dir := u.folder(t, "my lock")
-	write(t, filepath.Join(dir, "lock_test.go"), printed(t, "(?s)compiles and runs this block -->\n```go\n(.*?)```", contents(t, "../..", "docs/go-test.md")))
+	write(t, filepath.Join(dir, "lock_test.go"), printed(t, "(?s)compiles and runs this block -->\n```go\n(.*?)```", contents(t, "../..", "README.md")))
 	u.must(t, dir, "go mod init example.org/mylock && "+goGetTool+" && go mod tidy -e") // -e: the tests of dependencies may need modules that are not here
 	require.Contains(t, u.must(t, dir, "go tool zoobreak version"), "zoobreak v0.1.0 ")
 	for _, test := range []string{"go test", "zoobreak test", "go tool zoobreak test"} {

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
+      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       # A shard succeeds if it wrote a result; the merge job gives the verdict.
       - run: |
           mkdir -p shards

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
+      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       - run: go tool zoobreak test -count=1 -timeout 50m ./...
         env:
           ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak

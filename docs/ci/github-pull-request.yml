@@ -13,7 +13,7 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
+      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       - run: go tool zoobreak test -timeout 3m ./...
         env:
           ZOOBREAK_TIER: B

@@ -5,7 +5,7 @@ coordination:
     ZOOBREAK_TIER: B
     ZOOBREAK_OUT: $CI_PROJECT_DIR/zoobreak-out
   script:
-    # Add the tool to go.mod once: go get -tool github.com/zoobreak/zoobreak/cmd/zoobreak@latest
+    # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
     - go run gotest.tools/gotestsum@v1.13.0 --junitfile report.xml --raw-command -- go tool zoobreak test -json -timeout 3m ./...
   artifacts:
     when: always

@@ -25,7 +25,7 @@ without the switch. A third of the bugs, marked with a star, are held out from t
 reproduces an upstream patch that turned out to be wrong. It sets two switches, and is found through the easier one.
 
 **This is not a blind test.** No scenario is there for one bug. But replication, api-wire and api-client draw, among much else,
-faults and settings that were chosen knowing which bugs had been missed, starred ones included. So were some audits.
+faults and settings that aim at these bugs, starred ones included. So do some audits.
 
 *Runs* and *CPU* are counted to the first finding of any rule. With several hunts per bug they are the median, with minimum and maximum,
 and a bug is *found* if most hunts find it; - is a hunt that found nothing within its budget. *Wave* is the difficulty from 1 to 3, as

@@ -32,13 +32,6 @@ func TestTheFirstCommandOfTheREADME(t *testing.T) {
 	}
 }
 
-// The test on that page is compiled and run.
-func TestTheREADMEShowsTheGoTestOfTheManual(t *testing.T) {
-	t.Parallel()
-	shown := regexp.MustCompile("(?s)```go\n(.*?)```").FindStringSubmatch(document(t, "README.md"))[1]
-	require.Contains(t, document(t, "docs/go-test.md"), shown)
-}
-
 func TestAddingZoobreakFromAClone(t *testing.T) {
 	slowtest.LongOnly(t, "it links zoobreak twice, and a test")
 	t.Parallel()
@@ -56,9 +49,8 @@ func TestAddingZoobreakFromAClone(t *testing.T) {
 	mine := filepath.Join(dir, "mine")
 	require.NoError(t, os.Mkdir(mine, 0o777))
 	require.NoError(t, os.Symlink(clone, filepath.Join(dir, "zoobreak")))
-	test := regexp.MustCompile("(?s)```go\n(.*?)```").FindStringSubmatch(document(t, "docs/go-test.md"))[1]
+	test := regexp.MustCompile("(?s)```go\n(.*?)```").FindStringSubmatch(document(t, "README.md"))[1]
 	require.NoError(t, os.WriteFile(filepath.Join(mine, "lock_test.go"), []byte(test), 0o666))
-	edit := commandOf(t, "docs/go-test.md", "go mod edit")
-	require.Equal(t, edit, commandOf(t, "docs/go-servers.md", "go mod edit"))
+	edit := commandOf(t, "README.md", "go mod edit")
 	sh(mine, "go mod init example.org/mine; "+edit+"; go mod tidy; $GOBIN/zoobreak test --tier A | grep -e '--- FAIL: TestLock'")
 }

@@ -78,7 +78,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 // Released binaries print the names of these pages.
 func TestPrintedPagesStay(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"exact", "faults", "go-determinism", "other-languages", "programs", "reference/simulated-linux", "seams", "systems"} {
+	for _, name := range []string{"faults", "go-determinism", "programs", "reference/simulated-linux", "systems"} {
 		require.FileExists(t, filepath.Join(root, "docs", name+".md"))
 	}
 }

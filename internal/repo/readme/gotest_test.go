@@ -14,11 +14,11 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-// The first test of docs/go-test.md breaks a real lock in a module outside this one, and its plan
+// The Go test of the README breaks a real lock in a module outside this one, and its plan
 // breaks it again in a new process. Under -short it is only compiled and vetted.
 func TestGoTestOfALock(t *testing.T) {
 	t.Parallel()
-	dir := moduleOf(t, goBlock(t, document(t, "docs/go-test.md"), hunted))
+	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	if testing.Short() {
 		out, err := inModule(dir, "vet", "./...")
 		require.NoError(t, err, out)
@@ -42,13 +42,13 @@ func TestGoTestOfALock(t *testing.T) {
 	t.Run("two holders", func(t *testing.T) {
 		slowtest.LongOnly(t, "it shrinks a second finding")
 		const end = "\t})\n}"
-		accepting := strings.Replace(goBlock(t, document(t, "docs/go-test.md"), hunted), end, `}, zootest.Accept("program-stuck", "to reach the next failure"))}`, 1)
+		accepting := strings.Replace(goBlock(t, document(t, "README.md"), hunted), end, `}, zootest.Accept("program-stuck", "to reach the next failure"))}`, 1)
 		out, _ := inModule(moduleOf(t, accepting), "test", "-count=1")
 		require.Contains(t, failure(t, out), "ME-")
 	})
 }
 
-var tierB = flags.Bool("soak.exact", false, "run the test of docs/go-test.md in tier B as well")
+var tierB = flags.Bool("soak.exact", false, "run the test of README.md in tier B as well")
 
 // In tier B it breaks the lock, too, and a replay is the very same run.
 func TestGoTestOfALockInTierB(t *testing.T) {
@@ -56,7 +56,7 @@ func TestGoTestOfALockInTierB(t *testing.T) {
 	if !*tierB {
 		t.Skip("it takes most of a minute: make readme-exact")
 	}
-	dir := moduleOf(t, goBlock(t, document(t, "docs/go-test.md"), hunted))
+	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	exactly := func(args ...string) string {
 		c := exec.Command(zoobreak, append([]string{"test", "--tier", "B", "-v", "-vet=off"}, args...)...)
 		c.Dir, c.Env = dir, moduleEnv()

@@ -37,13 +37,10 @@ func TestTheClusterOfTheREADME(t *testing.T) {
 	if _, code := x.sh("which tshark"); code == 0 {
 		x.expect(strings.Replace(commandOf(t, "docs/reports.md", "tshark"), "FINDING", "zoobreak-out/redis-set-lost-*", 1), 0, "redis1")
 	}
-
-	const same = "docs/data-workloads.md"
-	require.Contains(t, document(t, same), x.blocks[0])
-	for _, prefix := range []string{"zoobreak run", "zoobreak hunt"} {
-		require.Equal(t, commandOf(t, page, prefix), commandOf(t, same, prefix))
-	}
 }
+
+// redisFile returns the scenario file of the README, on which other pages build.
+func redisFile(t *testing.T) string { return runBlock.FindStringSubmatch(document(t, "README.md"))[1] }
 
 func TestTheCommandsOfTheFaultsPage(t *testing.T) {
 	slowtest.LongOnly(t, "it makes several whole runs of Redis")
@@ -55,7 +52,7 @@ func TestTheCommandsOfTheFaultsPage(t *testing.T) {
 	x := openTutorial(t, page, "redis-server --version")
 	x.expect(commandOf(t, page, "zoobreak list faults"), 0, "powerloss")
 	x.expect(commandOf(t, page, "zoobreak list triggers"), 0, "acquire")
-	x.write("redis.yaml", runBlock.FindStringSubmatch(document(t, "docs/data-workloads.md"))[1]+x.blocks[0])
+	x.write("redis.yaml", redisFile(t)+x.blocks[0])
 	x.expect(x.commands[0], 0, "0 violations")
 }
 
@@ -106,8 +103,8 @@ func TestTheDriverOfTheWorkloadsPage(t *testing.T) {
 		return
 	}
 	x := openTutorial(t, "docs/data-workloads.md", "redis-server --version && python3 -c 'import redis'")
-	x.write("driver.py", x.blocks[1])
-	roles, _, found := strings.Cut(x.blocks[0], "  redis:")
+	x.write("driver.py", x.blocks[0])
+	roles, _, found := strings.Cut(redisFile(t), "  redis:")
 	require.True(t, found)
 	x.write("redis.yaml", roles+"  driver: python3 driver.py\n  clients: 1\nduration: 2s\n")
 	x.expect("zoobreak run --no-faults redis.yaml", 0, "PASS")

@@ -99,13 +99,12 @@ func TestASystemOfPrograms(t *testing.T) {
 		return
 	}
 	x := openTutorial(t, "docs/systems.md", "redis-server --version")
-	require.Contains(t, document(t, "README.md"), x.blocks[0], "there is one redis.yaml")
-	x.write("redis.yaml", x.blocks[0])
+	x.write("redis.yaml", redisFile(t))
 	x.expect(commandOf(t, "docs/systems.md", "zoobreak run"), 0, "Ready to accept connections")
 	x.expect(x.commands[0], 1, "SET-lost")
 	x.expect(x.commands[1], 1, "\nreproduced:")
 
-	x.write("redis.yaml", strings.Replace(x.blocks[0], "--appendonly yes", "--appendonly yes --appendfsync always", 1))
+	x.write("redis.yaml", strings.Replace(redisFile(t), "--appendonly yes", "--appendonly yes --appendfsync always", 1))
 	x.expect(x.commands[1], 0, "not reproduced")
 	x.expect(x.commands[0]+" --seeds 1..3", 0, "0 violations")
 }
@@ -117,6 +116,6 @@ func TestASystemWithItsOwnClients(t *testing.T) {
 		return
 	}
 	x := openTutorial(t, "docs/systems.md", "redis-server --version")
-	x.write("counter.yaml", x.blocks[1])
+	x.write("counter.yaml", x.blocks[0])
 	x.expect(x.commands[2]+" --shrink 0", 1, "the counter went from")
 }
