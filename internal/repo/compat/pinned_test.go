@@ -14,12 +14,13 @@ import (
 // pin is a line of a file in testdata/pinned: a plan, and what a released build made of it. Lines are never rewritten.
 type pin struct {
 	File       string // the scenario
+	Verdict    string // the oldest pins have none
 	Digest     string
 	Signatures []string
 	Plan       json.RawMessage
 }
 
-// A failure means that a change to what runs do lacks its rule in internal/engine.
+// The pins without a verdict were recorded with the command, so they are replayed with it too. Package pins replays all.
 func TestPinnedPlansKeepTheirDigestsAndSignatures(t *testing.T) {
 	t.Parallel()
 	need(t, "cc and the kernel's headers", `echo '#include <asm/unistd.h>' | cc -E -`)
@@ -30,6 +31,9 @@ func TestPinnedPlansKeepTheirDigestsAndSignatures(t *testing.T) {
 		content, err := os.ReadFile(file)
 		require.NoError(t, err)
 		for i, p := range decodeLines[pin](t, output{stdout: content}) {
+			if p.Verdict != "" {
+				continue
+			}
 			t.Run(fmt.Sprintf("%s:%d:%s", filepath.Base(file), i+1, p.File), func(t *testing.T) {
 				require.NoError(t, os.WriteFile(filepath.Join(dir, "plan.json"), p.Plan, 0o666))
 				z := cli{t: t, path: binary, dir: dir, offline: true, env: []string{"XDG_CACHE_HOME=" + filepath.Join(dir, "cache")}}

@@ -223,6 +223,7 @@ var Arrows = []Arrow{
 	{"internal/testkit/testlog", nil, "leaf: it reads the output of tests"},
 	{"internal/repo/exampleplans", to("history/outcome"), "reads the runs that zoobreak prints"},
 	{"internal/repo/skips", to("internal/testkit/testlog"), "counts skipped tests by reason"},
+	{"internal/repo/pins", nil, "has only tests, which replay the pinned plans"},
 	{"scenarios", to("internal/host/trap internal/host/trap/program"), "says why a command cannot run, and where its disk is"},
 	{"scenarios/spec", to("internal/host/trap/program scenarios/campaign wire internal/lib/textfile go.yaml.in/yaml/v3"), "reads roles, their faults and their paths, also from YAML"},
 	{"cmd/zoobreak", to("internal/lib/jsonplace"), "words the errors of a program's flags without a line"},

@@ -56,6 +56,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/testkit/realproc", "asks the real kernel"},
 	{"internal/repo/exampleplans", "runs git and zoobreak"},
 	{"internal/repo/skips", "runs the go command"},
+	{"internal/repo/pins", "its tests compile programs, and have guests in Go"},
 	{"internal/testkit/netns", "starts a test again as a process"},
 	{"sim/exact", "is calls into the Go runtime, about goroutines"},
 	{"sim/exact/overlay", "reads the files of a Go release, and runs the go command"},

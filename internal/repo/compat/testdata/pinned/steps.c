@@ -66,6 +66,14 @@ static void serve(int upstream) {
 	}
 }
 
+// stall listens for some time, and answers nobody.
+static void stall(long ms) {
+	struct address any = {2, {PORT >> 8, PORT & 255}};
+	int listener = SYS(socket, 2, 1), on = 1;
+	SYS(setsockopt, listener, 1, 2, &on, sizeof on);
+	SYS(bind, listener, &any, sizeof any), SYS(listen, listener, 16), sleep_ms(ms), SYS(close, listener);
+}
+
 static int exists(const char *path) { return SYS(access, path, 0) == 0; }
 
 // create opens a file whose name is durable.
@@ -143,6 +151,7 @@ int main(int argc, char **argv) {
 		else if (equal(step, "try")) answers(n);
 		else if (equal(step, "need")) need(n);
 		else if (equal(step, "serve")) serve(n);
+		else if (equal(step, "stall")) stall(n);
 		else if (equal(step, "create")) create(text, 0);
 		else if (equal(step, "journal")) open_journal(text);
 		else if (equal(step, "pid-file")) write_pid_file(text);

@@ -1,0 +1,4 @@
+# The server answers a write with 202.
+roles:
+  - {name: web, server: true, disk: true, command: ./web 202 /simdisk/values}
+workload: {kind: set, clients: 2, interval: 900ms, http: {add: "POST http://$HOST:7000/$VALUE", read: "GET http://$HOST:7000/"}}

@@ -1,0 +1,3 @@
+roles:
+  - {name: db, server: true, command: ./steps sleep 9000000, ready: 7000}
+ready_timeout: 6s

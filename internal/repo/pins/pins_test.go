@@ -1,0 +1,175 @@
+//go:build linux && amd64
+
+package pins
+
+import (
+	"bytes"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/spec"
+)
+
+const pinned = "../compat/testdata/pinned"
+
+// pin is a line of a file in that directory: a plan, and what a released build made of it.
+type pin struct {
+	File    string `json:"file,omitempty"`    // the scenario
+	Go      string `json:"go,omitempty"`      // a key of goClients if there is a file, and otherwise of goScenarios
+	Control bool   `json:"control,omitempty"` // the run ends by erasing the servers
+	result
+	Plan json.RawMessage `json:"plan"`
+
+	place string // such as engine8.jsonl:3
+}
+
+// result is what a run must keep. The oldest pins have no verdict, and their warnings are unknown.
+type result struct {
+	Digest     string                `json:"digest"`
+	Verdict    string                `json:"verdict,omitempty"`
+	Signatures []string              `json:"signatures"`
+	Warnings   []history.WarningKind `json:"warnings,omitempty"`
+}
+
+func resultOf(out *outcome.Outcome) result {
+	r := result{Digest: out.Digest, Verdict: fmt.Sprint(out.Verdict), Signatures: []string{}}
+	for _, f := range out.Findings() {
+		r.Signatures = append(r.Signatures, f.Signature)
+	}
+	for _, w := range out.Warnings {
+		r.Warnings = append(r.Warnings, w.Kind)
+	}
+	slices.Sort(r.Signatures)
+	slices.Sort(r.Warnings)
+	return r
+}
+
+// A failure means that a change to what runs do lacks its rule in internal/engine.
+func TestPinsKeepTheirResults(t *testing.T) {
+	dir := buildPrograms(t)
+	for _, p := range readPins(t) {
+		t.Run(p.place+":"+p.File+p.Go, func(t *testing.T) {
+			assert.Equal(t, p.result, p.replay(t, dir, p.plan(t)))
+		})
+	}
+}
+
+var (
+	record       = flag.String("record", "", "append pins for these `runs`, such as 'set.yaml:1..3 set.yaml+control:1 +lock:2 served.yaml+caller:4'")
+	recordEngine = flag.Int("engine", engine.Latest, "the `engine` of the recorded plans")
+)
+
+// TestRecord checks that a new pin is deterministic before it appends it. Without -record it has no runs.
+func TestRecord(t *testing.T) {
+	if *record == "" {
+		return
+	}
+	dir := buildPrograms(t)
+	name := filepath.Join(pinned, fmt.Sprintf("engine%d.jsonl", *recordEngine))
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o666)
+	require.NoError(t, err)
+	defer file.Close()
+	for run := range strings.FieldsSeq(*record) {
+		t.Run(run, func(t *testing.T) {
+			p, first, last := parseRun(t, run)
+			s := p.scenario(t, dir)
+			for seed := first; seed <= last; seed++ {
+				plan := s.Draw(seed)
+				plan.Engine = *recordEngine
+				p.Plan = plan.Compact()
+				p.result = resultOf(p.run(t, dir, p.plan(t)))
+				require.Equal(t, p.result, p.replay(t, dir, p.plan(t)), "seed %d is not deterministic", seed)
+				require.NoError(t, json.NewEncoder(file).Encode(p))
+			}
+		})
+	}
+}
+
+// parseRun reads [FILE][+GO][+control]:FIRST[..LAST].
+func parseRun(t *testing.T, run string) (p pin, first, last uint64) {
+	name, seeds, _ := strings.Cut(run, ":")
+	name, p.Control = strings.CutSuffix(name, "+control")
+	p.File, p.Go, _ = strings.Cut(name, "+")
+	n, _ := fmt.Sscanf(seeds, "%d..%d", &first, &last)
+	require.Positive(t, n, "%q names no seed", run)
+	return p, first, max(first, last)
+}
+
+func readPins(t *testing.T) (all []pin) {
+	files, err := filepath.Glob(filepath.Join(pinned, "*.jsonl"))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		content, err := os.ReadFile(file)
+		require.NoError(t, err)
+		for i, line := range bytes.Split(bytes.TrimSpace(content), []byte("\n")) {
+			p := pin{place: fmt.Sprintf("%s:%d", filepath.Base(file), i+1)}
+			require.NoError(t, json.Unmarshal(line, &p), p.place)
+			slices.Sort(p.Signatures)
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// buildPrograms returns a copy of the pins' directory, with its programs and its container image.
+func buildPrograms(t *testing.T) string {
+	if exec.Command("sh", "-c", `echo '#include <asm/unistd.h>' | cc -E -`).Run() != nil {
+		t.Skip("this needs cc and the kernel's headers")
+	}
+	dir := t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", filepath.Join(dir, "cache"))
+	t.Setenv("PINNED_PASSWORD", "correct-horse-battery")
+	require.NoError(t, os.CopyFS(dir, os.DirFS(pinned)))
+	build := exec.Command("sh", "build.sh")
+	build.Dir = dir
+	output, err := build.CombinedOutput()
+	require.NoError(t, err, "%s", output)
+	return dir
+}
+
+func (p pin) plan(t *testing.T) *scenarios.Plan {
+	plan, err := scenarios.ParsePlan(p.Plan)
+	require.NoError(t, err)
+	return plan
+}
+
+func (p pin) scenario(t *testing.T, dir string) *scenarios.Scenario {
+	if p.File == "" {
+		require.Contains(t, goScenarios, p.Go)
+		return goScenarios[p.Go]()
+	}
+	s, err := spec.ReadWithClients(filepath.Join(dir, p.File), goClients[p.Go]...)
+	require.NoError(t, err)
+	return s
+}
+
+func (p pin) run(t *testing.T, dir string, plan *scenarios.Plan) *outcome.Outcome {
+	s := p.scenario(t, dir)
+	require.NoError(t, s.Admit(plan))
+	out, _ := scenarios.Run(s, plan, scenarios.Options{EraseData: p.Control, CrossCheck: 1})
+	return out
+}
+
+// replay returns as much of a run's result as the pin records.
+func (p pin) replay(t *testing.T, dir string, plan *scenarios.Plan) result {
+	r := resultOf(p.run(t, dir, plan))
+	if p.Verdict == "" {
+		r.Verdict, r.Warnings = "", nil
+	}
+	return r
+}
