@@ -57,8 +57,10 @@ type archivedFile struct {
 }
 
 // archived decodes the archive once, because that takes longer than most checkers do.
-var archived = sync.OnceValues(func() (all []archivedFile, err error) {
-	z, err := zip.OpenReader(archive)
+var archived = sync.OnceValues(func() ([]archivedFile, error) { return readArchive(archive) })
+
+func readArchive(name string) (all []archivedFile, err error) {
+	z, err := zip.OpenReader(name)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +80,7 @@ var archived = sync.OnceValues(func() (all []archivedFile, err error) {
 		all = append(all, archivedFile{f.Name, l})
 	}
 	return all, nil
-})
+}
 
 // What is judged is evidence that a run could have left.
 func TestRuns(t *testing.T) {
