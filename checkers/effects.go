@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // Effects checks the resources that ignore tokens. An update that was lost because a stale writer's session or lease had
@@ -171,7 +171,7 @@ func (f *effects) updateLost(w, lost accepted) {
 
 // letIn returns the expiry that let both clients in. Usually the one that overwrites
 // is stale, but a stale write may also slip in between its successor's read and write.
-func (f *effects) letIn(w, lost accepted) *held.Expiry {
+func (f *effects) letIn(w, lost accepted) *excuses.Expiry {
 	switch {
 	case w.acquire == nil:
 		return nil

@@ -1,14 +1,15 @@
 package checkers
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -19,13 +20,22 @@ const Endless uint64 = math.MaxUint64
 type Evidence struct {
 	*history.Log
 	// Died is where the lives of clients ended.
-	Died     history.Deaths
-	sessions map[int][]wire.SessionID          // of each client, in order of first use
-	owner    map[wire.SessionID]int            // the client of each session
-	closings map[wire.SessionID][]history.Fact // SessionClosing, in order
-	cuts     map[int][]uint64                  // where clients were disconnected, in order
+	Died history.Deaths
+	cuts map[int][]uint64 // where clients were disconnected, in order
+	evidencePrivate
+	lockIndex *excuses.Index
+}
 
-	lockIndex *held.Index // set by the first call of locks
+// evidencePrivate has the index that all checkers of one history share. It is set in the Evidence that a checker is given.
+type evidencePrivate = private.Field[struct{ Index *held.Index }]
+
+// index also works on an Evidence that was written as a literal.
+func (e *Evidence) index() *held.Index {
+	p := private.Of(e)
+	if p.Index == nil {
+		p.Index = held.Of(e.Log)
+	}
+	return p.Index
 }
 
 func gather(l *history.Log) (*Evidence, error) {
@@ -33,19 +43,11 @@ func gather(l *history.Log) (*Evidence, error) {
 	if err := wellFormed(l); err != nil {
 		return nil, err
 	}
-	e := &Evidence{
-		Log: l, Died: l.Deaths(), sessions: map[int][]wire.SessionID{}, owner: map[wire.SessionID]int{},
-		closings: map[wire.SessionID][]history.Fact{}, cuts: map[int][]uint64{},
-	}
+	e := &Evidence{Log: l, cuts: map[int][]uint64{}}
+	e.Died = e.index().Died
 	for i := range l.Ops {
-		e.claim(&l.Ops[i])
 		if op := &l.Ops[i]; op.Kind == history.Event && op.Name == "session disconnected" {
 			e.cuts[op.Client] = append(e.cuts[op.Client], op.Call)
-		}
-	}
-	for i := range l.Facts {
-		if f := &l.Facts[i]; f.Kind == history.SessionClosing {
-			e.closings[f.Session] = append(e.closings[f.Session], *f)
 		}
 	}
 	return e, nil
@@ -70,21 +72,10 @@ func wellFormed(l *history.Log) error {
 	return nil
 }
 
-// claim notes that the session of an operation is its client's.
-func (e *Evidence) claim(op *history.Op) {
-	if op.Session == 0 {
-		return
-	}
-	if _, known := e.owner[op.Session]; !known {
-		e.owner[op.Session] = op.Client
-		e.sessions[op.Client] = append(e.sessions[op.Client], op.Session)
-	}
-}
-
 // Owner returns whose a session is; known is false if no operation was made in it.
 func (e *Evidence) Owner(s wire.SessionID) (client int, known bool) {
-	client, known = e.owner[s]
-	return client, known
+	session := e.index().Session(s)
+	return session.Client, session.Used
 }
 
 // CutOff reports whether a client of our own was disconnected from the service between two
@@ -96,14 +87,9 @@ func (e *Evidence) CutOff(client int, from, to uint64) bool {
 // Lost returns every SessionClosing of the client's sessions between two positions, in order.
 func (e *Evidence) Lost(client int, from, to uint64) []history.Fact {
 	var all []history.Fact
-	for _, s := range e.sessions[client] {
-		for _, f := range e.closings[s] {
-			if from < f.Seq && f.Seq < to {
-				all = append(all, f)
-			}
-		}
+	for _, f := range e.index().Closings(client, from, to) {
+		all = append(all, *f)
 	}
-	slices.SortFunc(all, func(a, b history.Fact) int { return cmp.Compare(a.Seq, b.Seq) })
 	return all
 }
 
@@ -115,41 +101,13 @@ type Hold struct {
 	Until   uint64
 }
 
-func (h *Hold) from() uint64 { return h.Acquire.Return }
-
 // Holds returns all beliefs in the order in which they began.
 func (e *Evidence) Holds() []*Hold {
-	type place struct {
-		client int
-		lock   string
-	}
 	var all []*Hold
-	open := map[place]*Hold{}
-	for i := range e.Ops {
-		op := &e.Ops[i]
-		if op.Kind != history.Acquire && op.Kind != history.Release && op.Kind != history.Lost {
-			continue
-		}
-		at := place{op.Client, op.Name}
-		if h := open[at]; h != nil {
-			h.Until = min(h.Until, op.Call)
-			delete(open, at)
-		}
-		if op.Kind == history.Acquire && op.Status == history.OK {
-			open[at] = &Hold{op, e.endOfLife(op)}
-			all = append(all, open[at])
-		}
+	for _, h := range e.index().Locks() {
+		all = append(all, &Hold{h.Acquire, h.Until})
 	}
-	slices.SortFunc(all, func(a, b *Hold) int { return cmp.Compare(a.from(), b.from()) })
 	return all
-}
-
-// endOfLife is where the client that did it dies, if it does.
-func (e *Evidence) endOfLife(op *history.Op) uint64 {
-	if at, died := e.Died.After(op.Client, op.Return); died {
-		return at
-	}
-	return Endless
 }
 
 // End is the position by which an operation had taken effect, if it ever did.

@@ -1,18 +1,18 @@
 package checkers
 
-import "github.com/zoobreak/zoobreak/internal/histories/held"
+import "github.com/zoobreak/zoobreak/checkers/internal/excuses"
 
 // LeaseExpired takes the place of a lock rule's Threat in a history that has leases and no sessions.
 const LeaseExpired = "lease expired while held"
 
 // locks returns the index of all Holds.
-func (e *Evidence) locks() *held.Index {
+func (e *Evidence) locks() *excuses.Index {
 	if e.lockIndex == nil {
-		var holds []*held.Hold
+		var holds []*excuses.Hold
 		for _, h := range e.Holds() {
-			holds = append(holds, (*held.Hold)(h))
+			holds = append(holds, (*excuses.Hold)(h))
 		}
-		e.lockIndex = held.NewIndex(e.Log, e.Lost, holds)
+		e.lockIndex = excuses.NewIndex(e.Log, e.Lost, holds)
 	}
 	return e.lockIndex
 }

@@ -68,7 +68,7 @@ func (o *orphan) judgeFailed(op, granted *history.Op, i int) {
 // made only later.
 func (o *orphan) leftByLock(op *history.Op, next uint64) *Ephemeral {
 	for _, n := range o.nodes {
-		mine := o.owner[n.Session] == op.Client && n.isChildOf(op.Name)
+		mine := o.index().Session(n.Session).Client == op.Client && n.isChildOf(op.Name)
 		if mine && n.Leftover && op.Call < n.Created && n.Created < next && n.Deleted > op.Return {
 			return n
 		}
@@ -84,7 +84,7 @@ func (o *orphan) leftByUnlock(op, granted *history.Op) *Ephemeral {
 		if granted.Token == 0 {
 			own = granted.Call < n.Created && n.Created < granted.Return
 		}
-		mine := own && o.owner[n.Session] == op.Client && n.isChildOf(op.Name)
+		mine := own && o.index().Session(n.Session).Client == op.Client && n.isChildOf(op.Name)
 		if mine && n.Leftover && n.Deleted > op.Return {
 			return n
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -74,17 +75,10 @@ func (c *court) add(f *history.Fact) *txn {
 //  3. One of them leads in its place, and sends it the whole as a state.
 func (c *court) addMerged(known map[wire.Zxid]*txn) {
 	for i := range c.evidence.Facts {
-		if f := &c.evidence.Facts[i]; f.Kind == history.Merged && known[f.Zxid] == nil && takenOver(c.evidence.Facts, f.Zxid) {
+		if f := &c.evidence.Facts[i]; f.Kind == history.Merged && known[f.Zxid] == nil && held.TakenOver(c.evidence.Facts, f.Zxid) {
 			known[f.Zxid] = c.add(f)
 		}
 	}
-}
-
-// takenOver reports whether a leader was established with a history whose last epoch has a transaction.
-func takenOver(facts []history.Fact, z wire.Zxid) bool {
-	return slices.ContainsFunc(facts, func(l history.Fact) bool {
-		return l.Kind == history.Established && l.Zxid.Epoch() == z.Epoch() && l.Zxid >= z
-	})
 }
 
 // knowsAll reports whether somebody has told of each transaction. If not, as in a history from before servers said what they
@@ -95,7 +89,7 @@ func (c *court) knowsAll() bool {
 		if f.Kind != history.Restored || f.Zxid == 0 || slices.ContainsFunc(c.txns, func(t *txn) bool { return t.zxid == f.Zxid }) {
 			continue
 		}
-		if takenOver(c.evidence.Facts, f.Zxid) {
+		if held.TakenOver(c.evidence.Facts, f.Zxid) {
 			c.Undecided(fmt.Sprintf("transaction %s reached every server in a snapshot, so none recorded what it was", f.Zxid))
 			return false
 		}

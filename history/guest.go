@@ -89,6 +89,8 @@ type Guest struct {
 	HoldRules bool `json:"hold_rules,omitempty"`
 	// Permits is set in a "declared.permits" fact.
 	Permits int `json:"permits,omitempty"`
+	// Token is set in a DeclaredLeader fact, if the leader has a fencing token.
+	Token int64 `json:"token,omitempty"`
 	// Failure is set in a ProcessFailed fact.
 	Failure *ProcessFailure `json:"failure,omitempty"`
 	// Connections is set in a ConnectionsListed fact.

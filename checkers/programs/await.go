@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
@@ -23,35 +24,35 @@ type stall struct {
 
 // moment is a run up to an instant after the faults at which its programs have not been told to stop.
 type moment struct {
-	*queues
+	*run
 	now clock.Instant
 	// calm is since when the service has worked, or clock.Never.
 	calm       clock.Instant
-	waiting    []*history.Fact // the AcquireBegan of each running program that has declared no outcome
-	undeclared []*history.Fact // the same for programs that wait without declaring it
+	waiting    []*held.Wait // the AcquireBegan of each running program that has declared no outcome
+	undeclared []*held.Wait // the same for programs that wait without declaring it
 }
 
 // atMoment calls use with the end of a history, unless that is invalid or its faults have not ended.
 func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 	checkers.New("", nil, func(e *checkers.Evidence, _ *checkers.Result) {
 		x := newRun(e)
-		if x.healed == nil {
+		if x.Healed == nil {
 			return
 		}
-		m := &moment{queues: newQueues(x), now: now, calm: x.healed.At, waiting: x.openAcquires()}
+		m := &moment{run: x, now: now, calm: x.Healed.At, waiting: x.Waits()}
 		if up := x.serviceBack(); up != nil {
 			m.calm = up.ReturnAt
 		} else if slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isProbe(&op) }) {
 			m.calm = clock.Never
 		}
-		m.undeclared = m.undeclaredLockWaiters()
+		m.undeclared = m.InferredLockWaits(now)
 		use(m)
 	}).Check(l)
 }
 
 func (m *moment) stalls() []stall {
 	// A program in the simulator's process that returns without closing its client keeps its session, as no real one would.
-	if slices.ContainsFunc(m.nodes, func(n *ephemeral) bool { return n.exists() && m.isCurrent(n) && m.guest(n.client).returned != nil }) {
+	if slices.ContainsFunc(m.Nodes(), func(n *held.Node) bool { return n.Exists() && m.IsCurrent(n) && m.Process(n.Client).Returned != nil }) {
 		return nil
 	}
 	idle := m.idleLock()
@@ -59,22 +60,6 @@ func (m *moment) stalls() []stall {
 		idle = m.idleAmongSeveral()
 	}
 	return slices.Concat(idle, m.forgottenWaiters(), m.vacancies())
-}
-
-// isCurrent reports whether the last incarnation of its owner created a node.
-func (m *moment) isCurrent(n *ephemeral) bool {
-	return n.client > 0 && n.opened > m.guest(n.client).born
-}
-
-// isRunning reports whether the incarnation that did something at a position has neither returned nor been killed.
-// A server counts only if it has declared a wait for a lock.
-func (x *run) isRunning(client int, position uint64) bool {
-	if client < 0 {
-		_, died := x.Died.After(client, position)
-		return !died && x.contenders[client]
-	}
-	g := x.guest(client)
-	return client > 0 && g.born < position && g.returned == nil
 }
 
 func (m *moment) lasted(s stall, patience time.Duration) bool {
@@ -94,7 +79,7 @@ func Undecided(l *history.Log, now clock.Instant, patience time.Duration) (undec
 		}
 		stalls := m.stalls()
 		decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
-		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.guests, m.isRestless) || m.awaitsOverstay(patience))
+		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.Processes, m.isRestless) || m.awaitsOverstay(patience))
 	})
 	return undecided
 }
@@ -103,18 +88,18 @@ func Undecided(l *history.Log, now clock.Instant, patience time.Duration) (undec
 // waiting for a lock or standing for election, and those that may never come to rest.
 func Contenders(l *history.Log, now clock.Instant) (clients []int) {
 	atMoment(l, now, func(m *moment) {
-		for _, g := range m.grants {
-			clients = append(clients, g.client)
+		for _, g := range m.Holds() {
+			clients = append(clients, g.Client)
 		}
-		for _, w := range slices.Concat(m.waiting, m.undeclared, m.undeclaredWaiters(true)) {
+		for _, w := range slices.Concat(m.waiting, m.undeclared, m.InferredWaits(true, m.now)) {
 			clients = append(clients, w.Client)
 		}
 		for _, t := range m.triesSince(0) {
 			clients = append(clients, t.client)
 		}
-		for _, g := range m.guests {
+		for _, g := range m.Processes {
 			if m.isRestless(g) {
-				clients = append(clients, g.client)
+				clients = append(clients, g.Client)
 			}
 		}
 		clients = append(clients, m.followers()...)
@@ -133,7 +118,7 @@ func Candidates(l *history.Log, now clock.Instant) (clients []int) {
 // LongestLease returns the longest session timeout or lease that a history records, or 0.
 func LongestLease(l *history.Log) (longest time.Duration) {
 	for i := range l.Ops {
-		if op := &l.Ops[i]; op.Client != probe && isHandshake(op) && op.Detail != nil {
+		if op := &l.Ops[i]; op.Client != probe && held.IsHandshake(op) && op.Detail != nil {
 			longest = max(longest, time.Duration(op.Detail.TimeoutMillis)*time.Millisecond)
 		}
 	}
@@ -148,11 +133,10 @@ func LongestLease(l *history.Log) (longest time.Duration) {
 // checkWaiters reports the stalls that had lasted long enough when the run gave up waiting for progress.
 func checkWaiters(x *run, r *checkers.Result) {
 	_, waits := x.turns()
-	q := newQueues(x)
-	r.Examined(len(q.grants))
+	r.Examined(len(x.Holds()))
 	r.Threat(waited, waits)
-	for _, g := range q.grants {
-		if g.election && g.node != nil && g.node.removal == withSession && g.node.deleted < g.until {
+	for _, g := range x.Holds() {
+		if g.Election && g.Node() != nil && g.Node().Removal == held.WithSession && g.Node().Deleted < g.Until {
 			r.Threat(leaderLost, 1)
 		}
 	}
@@ -173,7 +157,7 @@ func (x *run) checkStalls(i int, r *checkers.Result) {
 			case s.defect != nil && !end.Guest.Strict:
 				r.Threat(s.defect.ID, 1)
 			default:
-				r.FindWithCause(s.cause, s.rule, s.shape, outcome.Bug, append(s.evidence, end.Seq), "at %s, after %s without faults, %s", end.At, end.At.Sub(x.healed.At), s.text)
+				r.FindWithCause(s.cause, s.rule, s.shape, outcome.Bug, append(s.evidence, end.Seq), "at %s, after %s without faults, %s", end.At, end.At.Sub(x.Healed.At), s.text)
 			}
 		}
 	})
@@ -181,18 +165,18 @@ func (x *run) checkStalls(i int, r *checkers.Result) {
 
 // hasStuckProgram reports whether the rule Stuck covers the run. It then names the cause better, from the program's stacks.
 func (x *run) hasStuckProgram() bool {
-	if len(x.censuses) == 0 {
+	if len(x.Censuses) == 0 {
 		return false
 	}
-	c := x.censuses[0]
+	c := x.Censuses[0]
 	return c.Guest.Patience != 0 && x.Quiet(x.lastElection(c), c.At) > c.Guest.Patience &&
-		slices.ContainsFunc(c.goroutines, func(f *history.Fact) bool { return f.Guest.Group.Main })
+		slices.ContainsFunc(c.Goroutines, func(f *history.Fact) bool { return f.Guest.Group.Main })
 }
 
 // before returns the history as it was before its i-th fact. An acquire is recorded only when it ends.
 func (x *run) before(i int) *history.Log {
 	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End}, x.Facts[i].Seq
-	private.Of(l).HoldRules = x.holdRules
+	private.Of(l).HoldRules = x.HoldRules
 	for _, op := range x.Ops {
 		open := checkers.End(&op) > end
 		if op.Call > end || open && (op.Kind == history.Acquire || op.Kind == history.Phantom) {

@@ -24,7 +24,7 @@ func (m *moment) closedBarriers() (all []stall) {
 }
 
 func (m *moment) takesPart(v *visit) bool {
-	return v.withdrew == nil && v.left == nil && !m.killedAfter(v.client, v.arrived.Seq)
+	return v.withdrew == nil && v.left == nil && !m.KilledAfter(v.client, v.arrived.Seq)
 }
 
 func (m *moment) waitsToPass(v *visit) bool {
@@ -56,9 +56,9 @@ func (m *moment) closedEntry(b *barrier, v *visit) []stall {
 	if len(present) >= v.parties() {
 		return []stall{s}
 	}
-	for _, g := range m.guests {
-		if g.returned == nil {
-			present[g.client] = true
+	for _, g := range m.Processes {
+		if g.Returned == nil {
+			present[g.Client] = true
 		}
 	}
 	if len(present) >= v.parties() { // the others may still come

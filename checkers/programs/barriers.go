@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -35,7 +36,7 @@ func (v *visit) parties() int { return v.arrived.Guest.Parties }
 func precedes(step, other *history.Fact) bool { return step != nil && step.Seq < other.Seq }
 
 func (b *barrier) latest(client int) *visit {
-	return last(b.visits, func(v *visit) bool { return v.client == client })
+	return held.Last(b.visits, func(v *visit) bool { return v.client == client })
 }
 
 func (x *run) replayBarriers() (all []*barrier) {
@@ -159,7 +160,7 @@ func (x *run) mayHaveDroppedOut(v *visit, by *history.Fact) bool {
 	if x.Died.Between(v.client, v.arrived.Seq, by.Seq) {
 		return true
 	}
-	if !slices.ContainsFunc(x.Ops, func(op history.Op) bool { return op.Client == v.client && isHandshake(&op) }) {
+	if !slices.ContainsFunc(x.Ops, func(op history.Op) bool { return op.Client == v.client && held.IsHandshake(&op) }) {
 		faults := x.FaultSpans()
 		return len(faults) > 0 && precedes(faults[0].On, by)
 	}
@@ -167,7 +168,7 @@ func (x *run) mayHaveDroppedOut(v *visit, by *history.Fact) bool {
 		if f.Kind != history.SessionExpired && f.Kind != history.SessionClosed {
 			return false
 		}
-		owner, _ := x.Owner(f.Session)
+		owner := x.Session(f.Session).Client
 		return owner == v.client && v.arrived.Seq < f.Seq && f.Seq < by.Seq
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -27,28 +28,25 @@ const (
 	createdTwice        = lostReply + outcome.Finer + "a protected create made two nodes"
 )
 
-// recently is how long ago a client that is still trying to connect can have failed for the last time.
-const recently = 5 * time.Second
-
-func (x *run) causeOfHang(g *guest, c *census) cause {
-	dial := last(g.dials, func(f *history.Fact) bool { return f.Guest.ZooKeeper && f.Seq < c.Seq })
+func (x *run) causeOfHang(g *held.Process, c *held.Census) cause {
+	dial := held.Last(g.Dials, func(f *history.Fact) bool { return f.Guest.ZooKeeper && f.Seq < c.Seq })
 	if dial == nil {
 		return cause{}
 	}
-	requests := x.requests(g, c.Seq)
-	hello, slow := last(requests, isHandshake), x.slowHandshakeJustEnded(g, c)
+	requests := x.SentBy(g, c.Seq)
+	hello, slow := held.Last(requests, held.IsHandshake), x.slowHandshakeJustEnded(g, c)
 	switch {
 	case slow != nil:
 		return cause{unansweredHandshake, fmt.Sprintf("its handshake of %s was not answered, and it waited until %s", slow.CallAt, slow.ReturnAt), []uint64{slow.Call}}
 	case hello != nil && checkers.End(hello) > c.Seq && c.At.Sub(hello.CallAt) > time.Second:
 		return cause{unansweredHandshake, fmt.Sprintf("%s has not answered its handshake of %s", dial.Guest.Address, hello.CallAt), []uint64{hello.Call}}
-	case c.At.Sub(dial.At) < recently && (dial.Guest.Error != "" || hello == nil || hello.Status != history.OK):
+	case c.At.Sub(dial.At) < held.Recently && (dial.Guest.Error != "" || hello == nil || hello.Status != history.OK):
 		return cause{"the client cannot reconnect", "its client keeps failing to connect", []uint64{dial.Seq}}
-	case slices.ContainsFunc(c.connections, func(f *history.Fact) bool { return f.Client == g.client && f.Guest.ZooKeeper }):
+	case slices.ContainsFunc(c.Connections, func(f *history.Fact) bool { return f.Client == g.Client && f.Guest.ZooKeeper }):
 		return x.causeInWatch(g, c)
 	case hello == nil:
 	default:
-		if bye := last(requests, isClose); bye != nil && bye.Call > hello.Call && bye.Status == history.OK {
+		if bye := held.Last(requests, held.IsClose); bye != nil && bye.Call > hello.Call && bye.Status == history.OK {
 			return cause{"after the session was closed", fmt.Sprintf("it closed its session at %s", bye.CallAt), []uint64{bye.Call}}
 		}
 	}
@@ -57,17 +55,15 @@ func (x *run) causeOfHang(g *guest, c *census) cause {
 
 // slowHandshakeJustEnded returns a long handshake that failed so shortly before the census that the program could not have finished
 // since, or nil. TCP keep-alive ends the wait for a server that has restarted.
-func (x *run) slowHandshakeJustEnded(g *guest, c *census) *history.Op {
-	return last(x.requests(g, c.Seq), func(op *history.Op) bool {
-		return isHandshake(op) && op.Status == history.Unknown && checkers.End(op) < c.Seq &&
-			op.ReturnAt.Sub(op.CallAt) > recently && c.At.Sub(op.ReturnAt) < recently
+func (x *run) slowHandshakeJustEnded(g *held.Process, c *held.Census) *history.Op {
+	return held.Last(x.SentBy(g, c.Seq), func(op *history.Op) bool {
+		return held.IsHandshake(op) && op.Status == history.Unknown && checkers.End(op) < c.Seq &&
+			op.ReturnAt.Sub(op.CallAt) > held.Recently && c.At.Sub(op.ReturnAt) < held.Recently
 	})
 }
 
-func isClose(op *history.Op) bool { return op.Name == wire.OpCloseSession.String() }
-
 // causeInWatch explains the hang of a connected client that has a watch which never fired.
-func (x *run) causeInWatch(g *guest, c *census) cause {
+func (x *run) causeInWatch(g *held.Process, c *held.Census) cause {
 	nodes := x.ephemeralsAt(c.Seq)
 	watch := x.awaitedWatch(g, nodes, c)
 	if watch == nil {
@@ -85,14 +81,14 @@ func (x *run) causeInWatch(g *guest, c *census) cause {
 }
 
 // causeInQueue follows the clients that watch each other's ephemeral nodes, and blames the oldest node on the way.
-func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact, c *census) cause {
+func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact, c *held.Census) cause {
 	head, seen := nodes[watch.Path], map[*history.Fact]bool{}
 	for next := head; next != nil && !seen[next]; {
 		if seen[next] = true; next.Zxid < head.Zxid {
 			head = next
 		}
-		owner, _ := x.Owner(next.Session)
-		w := x.awaitedWatch(x.guest(owner), nodes, c)
+		owner := x.Session(next.Session).Client
+		w := x.awaitedWatch(x.Process(owner), nodes, c)
 		if next = nil; w != nil {
 			next = nodes[w.Path]
 		}
@@ -101,16 +97,16 @@ func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact,
 }
 
 // causeInNode says why the owner of the ephemeral node at the head of a queue has left it there.
-func (x *run) causeInNode(head *history.Fact, watch *history.Op, c *census) cause {
-	owner, _ := x.Owner(head.Session)
-	requests := x.requests(x.guest(owner), c.Seq)
-	created := last(requests, func(op *history.Op) bool {
-		return isCreate(op) && op.Status == history.OK && op.Zxid == head.Zxid && op.Path == head.Path
+func (x *run) causeInNode(head *history.Fact, watch *history.Op, c *held.Census) cause {
+	owner := x.Session(head.Session).Client
+	requests := x.SentBy(x.Process(owner), c.Seq)
+	created := held.Last(requests, func(op *history.Op) bool {
+		return held.IsCreate(op) && op.Status == history.OK && op.Zxid == head.Zxid && op.Path == head.Path
 	})
-	lost := last(requests, func(op *history.Op) bool {
-		return isCreate(op) && op.Status == history.Unknown && op.Call < head.Seq && strings.HasPrefix(string(head.Path), string(op.Path))
+	lost := held.Last(requests, func(op *history.Op) bool {
+		return held.IsCreate(op) && op.Status == history.Unknown && op.Call < head.Seq && strings.HasPrefix(string(head.Path), string(op.Path))
 	})
-	deleted := last(requests, func(op *history.Op) bool {
+	deleted := held.Last(requests, func(op *history.Op) bool {
 		return op.Name == wire.OpDelete.String() && op.Path == head.Path && op.Call > head.Seq
 	})
 	why := func(shape, how string, op *history.Op) cause {
@@ -131,24 +127,20 @@ func (x *run) causeInNode(head *history.Fact, watch *history.Op, c *census) caus
 	return why(lostReply, "never got the reply to its create", lost)
 }
 
-func isCreate(op *history.Op) bool {
-	return op.Name == wire.OpCreate.String() || op.Name == wire.OpCreate2.String()
-}
-
 // awaitedWatch returns the request whose watch a client most likely waits for, if that has not fired. It is the last one
 // about a node, or else the last watch if that is on an ephemeral node: other goroutines may go on polling meanwhile.
-func (x *run) awaitedWatch(g *guest, ephemerals map[wire.Path]*history.Fact, c *census) *history.Op {
+func (x *run) awaitedWatch(g *held.Process, ephemerals map[wire.Path]*history.Fact, c *held.Census) *history.Op {
 	// Curator watches the ensemble's configuration on each connection, and no program waits for that.
-	requests := slices.DeleteFunc(x.requests(g, c.Seq), func(op *history.Op) bool { return within(op.Path, builtIn) })
-	op := last(requests, func(op *history.Op) bool { return op.Path != "" })
-	if w := last(requests, func(op *history.Op) bool { return op.Watches }); op != nil && w != nil && ephemerals[w.Path] != nil && w.Session == op.Session {
+	requests := slices.DeleteFunc(x.SentBy(g, c.Seq), func(op *history.Op) bool { return held.Within(op.Path, builtIn) })
+	op := held.Last(requests, func(op *history.Op) bool { return op.Path != "" })
+	if w := held.Last(requests, func(op *history.Op) bool { return op.Watches }); op != nil && w != nil && ephemerals[w.Path] != nil && w.Session == op.Session {
 		op = w
 	}
 	if op == nil || !op.Watches || op.Return == 0 || op.Status == history.Unknown {
 		return nil
 	}
 	for i := range x.Facts {
-		if f := &x.Facts[i]; f.Kind == history.WatchFired && f.Client == g.client && f.Path == op.Path && f.Seq > op.Return {
+		if f := &x.Facts[i]; f.Kind == history.WatchFired && f.Client == g.Client && f.Path == op.Path && f.Seq > op.Return {
 			return nil
 		}
 	}

@@ -2,16 +2,13 @@ package programs
 
 import (
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
-
-// reauthTime is how long a program may take to send its credentials again, if it does that itself.
-const reauthTime = 2 * time.Second
 
 // connection is a successful handshake and the requests that followed it. A server keeps credentials per connection.
 type connection struct {
@@ -23,8 +20,8 @@ type connection struct {
 
 // checkCredentials checks the last connection of each session.
 func checkCredentials(x *run, r *checkers.Result) {
-	for _, g := range x.guests {
-		for _, c := range connectionsOf(x.requests(g, checkers.Endless)) {
+	for _, g := range x.Processes {
+		for _, c := range connectionsOf(x.SentBy(g, checkers.Endless)) {
 			if auth, _ := c.before.lastAuth(); auth != nil {
 				r.Threat(reauthenticating, 1)
 				x.checkConnection(r, c)
@@ -38,11 +35,11 @@ func connectionsOf(requests []*history.Op) (all []*connection) {
 	var expired *connection
 	for _, op := range requests {
 		switch c := current[op.Session]; {
-		case !isHandshake(op) && c != nil:
+		case !held.IsHandshake(op) && c != nil:
 			c.requests = append(c.requests, op)
-		case isHandshake(op) && op.Status == history.Fail:
+		case held.IsHandshake(op) && op.Status == history.Fail:
 			expired = c
-		case isHandshake(op) && op.Status == history.OK:
+		case held.IsHandshake(op) && op.Status == history.OK:
 			if c == nil {
 				c, expired = expired, nil
 			} else {
@@ -55,10 +52,6 @@ func connectionsOf(requests []*history.Op) (all []*connection) {
 	return all
 }
 
-func isAuth(op *history.Op) bool {
-	return op.Name == wire.OpAuth.String() || op.Name == wire.OpSASL.String()
-}
-
 // lastAuth returns the latest credentials that were accepted on this connection or one before it. They count only if a later request
 // was answered too: otherwise the client may never have read that they were accepted.
 func (c *connection) lastAuth() (auth *history.Op, on *connection) {
@@ -67,7 +60,7 @@ func (c *connection) lastAuth() (auth *history.Op, on *connection) {
 			later := func(o *history.Op) bool {
 				return o.Call > op.Return && (o.Status == history.OK || o.Status == history.Fail)
 			}
-			if isAuth(op) && op.Status == history.OK && slices.ContainsFunc(c.requests[i+1:], later) {
+			if held.IsAuth(op) && op.Status == history.OK && slices.ContainsFunc(c.requests[i+1:], later) {
 				return op, c
 			}
 		}
@@ -76,10 +69,10 @@ func (c *connection) lastAuth() (auth *history.Op, on *connection) {
 }
 
 func (x *run) checkConnection(r *checkers.Result, c *connection) {
-	if x.healed == nil || c.replaced || c.hello.Detail == nil || slices.ContainsFunc(c.requests, isAuth) {
+	if x.Healed == nil || c.replaced || c.hello.Detail == nil || slices.ContainsFunc(c.requests, held.IsAuth) {
 		return
 	}
-	if heard := c.hello.Detail.HeardAt; heard < x.healed.At || heard.Sub(c.hello.ReturnAt) < reauthTime {
+	if heard := c.hello.Detail.HeardAt; heard < x.Healed.At || heard.Sub(c.hello.ReturnAt) < held.Reaction {
 		return
 	}
 	auth, old := c.before.lastAuth()

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -44,7 +45,7 @@ type mismatch struct {
 func newLedger(l *history.Log) *ledger {
 	d := &ledger{hostNamer: l, truth: newTruth(), states: []state{{}}, owners: map[wire.SessionID]int{}, existed: map[content]bool{}, ops: l.Ops}
 	for i := range l.Ops {
-		if op := &l.Ops[i]; op.Session != 0 && op.Status == history.OK && isHandshake(op) {
+		if op := &l.Ops[i]; op.Session != 0 && op.Status == history.OK && held.IsHandshake(op) {
 			d.owners[op.Session] = op.Client
 		}
 	}
@@ -65,7 +66,7 @@ func (d *ledger) addInitial(znodes []history.Znode) {
 	}
 	t := &tree{}
 	for _, z := range znodes {
-		if z.Path != "/" && !within(z.Path, builtIn) {
+		if z.Path != "/" && !held.Within(z.Path, builtIn) {
 			f := &history.Fact{Kind: history.NodeChanged, Path: z.Path, Guest: &history.Guest{Data: history.Abridge(z.Data), Event: wire.NodeCreated}}
 			t.changes = append(t.changes, f)
 			d.noteChange(f)
@@ -221,7 +222,7 @@ func (x *run) checkSettled(d *ledger, settled *history.Fact, r *checkers.Result)
 		r.Examined(1)
 		switch m := d.checkSince(f, midpoint(settled)); {
 		case m == nil:
-		case !settled.Guest.Strict && x.delayedByHandshake(x.guest(f.Client), settled):
+		case !settled.Guest.Strict && x.delayedByHandshake(x.Process(f.Client), settled):
 			r.Threat(slowHandshake.ID, 1)
 		case !settled.Guest.Strict && m.shape == registeredTwice && x.onlyCreatedTwice(d.ownNodes(f, d.truth.now())):
 			r.Threat(doubleCreate.ID, 1)

@@ -7,15 +7,16 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 const dropsOut = "a candidate does not join again after a session expiry"
 
 // lastCandidacies returns the last node that each client's last incarnation has had in an election, newest first.
-func (m *moment) lastCandidacies(path wire.Path) (all []*ephemeral) {
-	for _, n := range slices.Backward(m.nodes) {
-		if m.isCurrent(n) && !slices.ContainsFunc(all, func(o *ephemeral) bool { return o.client == n.client }) && m.standsIn(path, n) {
+func (m *moment) lastCandidacies(path wire.Path) (all []*held.Node) {
+	for _, n := range slices.Backward(m.Nodes()) {
+		if m.IsCurrent(n) && !slices.ContainsFunc(all, func(o *held.Node) bool { return o.Client == n.Client }) && m.standsIn(path, n) {
 			all = append(all, n)
 		}
 	}
@@ -26,19 +27,19 @@ func (m *moment) lastCandidacies(path wire.Path) (all []*ephemeral) {
 // may lead now, but the election runs out of candidates once each has had an expiry.
 func (m *moment) dropouts(path wire.Path) (all []stall) {
 	for _, n := range m.lastCandidacies(path) {
-		if n.removal != withSession || !m.isRunning(n.client, n.opened) || m.leads(n.client) || !m.endedUnasked(n) {
+		if n.Removal != held.WithSession || !m.IsRunning(n.Client, n.Opened) || m.leads(n.Client) || !m.EndedUnasked(n) {
 			continue
 		}
 		if !m.idlesAfter(n, path) {
 			continue
 		}
-		s := stall{rule: LeaderElected, shape: dropsOut, since: m.timeOf(n.deleted), evidence: []uint64{n.created, n.deleted}}
-		lost := fmt.Sprintf("its node %s was deleted with its session at %s", n.path, s.since)
-		s.text = fmt.Sprintf("%s has sent no request about %s since %s", who(m, n.client), path, lost)
-		if op := m.lastRequestIn(n.client, path); op != nil && op.Call > n.deleted {
+		s := stall{rule: LeaderElected, shape: dropsOut, since: m.TimeOf(n.Deleted), evidence: []uint64{n.Created, n.Deleted}}
+		lost := fmt.Sprintf("its node %s was deleted with its session at %s", n.Path, s.since)
+		s.text = fmt.Sprintf("%s has sent no request about %s since %s", who(m, n.Client), path, lost)
+		if op := m.lastRequestIn(n.Client, path); op != nil && op.Call > n.Deleted {
 			s.since, s.evidence = op.CallAt, append(s.evidence, op.Call)
 			s.text = fmt.Sprintf("%s has no node and no watch in %s since %s; its last request there was %s at %s",
-				who(m, n.client), path, lost, op.Name, op.CallAt)
+				who(m, n.Client), path, lost, op.Name, op.CallAt)
 		}
 		all = append(all, s)
 	}
@@ -50,32 +51,32 @@ func (m *moment) dropouts(path wire.Path) (all []stall) {
 
 // idlesAfter reports whether the owner of an expired node has reached a server again, but neither watches nor polls. The owner of
 // a shard may rightly wait for an assignment elsewhere, so any watch counts, except at placesBeside. So does a write in the election.
-func (m *moment) idlesAfter(n *ephemeral, election wire.Path) bool {
-	requests := m.requestsBetween(n.client, m.guest(n.client).born, checkers.Endless)
-	reconnects := func(op *history.Op) bool { return isHandshake(op) && isAnswered(op) && op.Return > n.deleted }
+func (m *moment) idlesAfter(n *held.Node, election wire.Path) bool {
+	requests := m.Requests(n.Client, m.Process(n.Client).Born, checkers.Endless)
+	reconnects := func(op *history.Op) bool { return held.IsHandshake(op) && held.IsAnswered(op) && op.Return > n.Deleted }
 	others := m.placesBeside(n, election)
 	stands := func(op *history.Op) bool {
-		if op.Session == n.session || slices.ContainsFunc(others, func(p place) bool { return within(op.Path, p.path) }) {
+		if op.Session == n.Session || slices.ContainsFunc(others, func(p held.Place) bool { return held.Within(op.Path, p.Path) }) {
 			return false
 		}
-		if op.Call < n.created { // perhaps on a second connection
-			return m.stillWatches(op)
+		if op.Call < n.Created { // perhaps on a second connection
+			return m.StillWatches(op)
 		}
-		inElection := op.Path != "" && within(op.Path, election)
-		polls := (isRead(op) || inElection) && m.now.Sub(op.CallAt) <= retryGap
-		return op.Watches || polls || inElection && !isRead(op) && op.Status == history.OK
+		inElection := op.Path != "" && held.Within(op.Path, election)
+		polls := (held.IsRead(op) || inElection) && m.now.Sub(op.CallAt) <= held.RetryGap
+		return op.Watches || polls || inElection && !held.IsRead(op) && op.Status == history.OK
 	}
 	return slices.ContainsFunc(requests, reconnects) && !slices.ContainsFunc(requests, stands)
 }
 
 // placesBeside returns the other locks and elections in which a candidate had a node at the same time. It has not moved on to those.
-func (m *moment) placesBeside(n *ephemeral, election wire.Path) (all []place) {
-	for _, r := range m.several {
-		beside := func(o *ephemeral) bool {
-			return o.client == n.client && o.created < n.deleted && n.created < o.deleted && r.has(o.path)
+func (m *moment) placesBeside(n *held.Node, election wire.Path) (all []held.Place) {
+	for _, r := range m.Several() {
+		beside := func(o *held.Node) bool {
+			return o.Client == n.Client && o.Created < n.Deleted && n.Created < o.Deleted && r.Has(o.Path)
 		}
-		if r.path != "" && !within(r.path, election) && !within(election, r.path) && slices.ContainsFunc(m.nodes, beside) {
-			all = append(all, r.place)
+		if r.Path != "" && !held.Within(r.Path, election) && !held.Within(election, r.Path) && slices.ContainsFunc(m.Nodes(), beside) {
+			all = append(all, r.Place)
 		}
 	}
 	return all
@@ -83,9 +84,9 @@ func (m *moment) placesBeside(n *ephemeral, election wire.Path) (all []place) {
 
 // sleepingFollowers is dropouts for an election with a single node, whose followers only watch it.
 func (m *moment) sleepingFollowers(path wire.Path) (all []stall) {
-	for _, w := range m.undeclaredWaiters(true) {
+	for _, w := range m.InferredWaits(true, m.now) {
 		watch := m.lastRequestIn(w.Client, path)
-		if w.Path != path || watch == nil || m.leads(w.Client) || m.hasRetracted(w.Client, path) || !m.sleepsThroughExpiry(watch) {
+		if w.Path != path || watch == nil || m.leads(w.Client) || m.hasRetracted(w.Client, path) || !m.SleepsThroughExpiry(watch) {
 			continue
 		}
 		all = append(all, stall{
@@ -98,8 +99,8 @@ func (m *moment) sleepingFollowers(path wire.Path) (all []stall) {
 
 // lastRequestIn returns a client's last request at or below a path, or nil.
 func (m *moment) lastRequestIn(client int, path wire.Path) *history.Op {
-	return last(m.requestsBetween(client, m.guest(client).born, checkers.Endless), func(op *history.Op) bool {
-		return op.Path != "" && within(op.Path, path)
+	return held.Last(m.Requests(client, m.Process(client).Born, checkers.Endless), func(op *history.Op) bool {
+		return op.Path != "" && held.Within(op.Path, path)
 	})
 }
 
@@ -111,37 +112,37 @@ func (m *moment) hasRetracted(client int, path wire.Path) bool {
 // followerQuitAtExpiry reports whether a follower has returned after the session expired in which it
 // last watched an election.
 func (m *moment) followerQuitAtExpiry(path wire.Path) bool {
-	return slices.ContainsFunc(m.guests, func(g *guest) bool {
-		watch := m.lastRequestIn(g.client, path)
-		if g.returned == nil || watch == nil || !watch.Watches || m.hasRetracted(g.client, path) {
+	return slices.ContainsFunc(m.Processes, func(g *held.Process) bool {
+		watch := m.lastRequestIn(g.Client, path)
+		if g.Returned == nil || watch == nil || !watch.Watches || m.hasRetracted(g.Client, path) {
 			return false
 		}
-		stood := slices.ContainsFunc(m.requestsBetween(g.client, g.born, watch.Call), func(op *history.Op) bool {
-			return isCreate(op) && op.Path == watch.Path
+		stood := slices.ContainsFunc(m.Requests(g.Client, g.Born, watch.Call), func(op *history.Op) bool {
+			return held.IsCreate(op) && op.Path == watch.Path
 		})
-		return stood && !m.ledAfter(g.client, watch.Call) && slices.ContainsFunc(m.Facts, func(f history.Fact) bool {
-			return f.Kind == history.SessionExpired && f.Session == watch.Session && f.Seq < g.returned.Seq
+		return stood && !m.ledAfter(g.Client, watch.Call) && slices.ContainsFunc(m.Facts, func(f history.Fact) bool {
+			return f.Kind == history.SessionExpired && f.Session == watch.Session && f.Seq < g.Returned.Seq
 		})
 	})
 }
 
 func (m *moment) leads(client int) bool {
-	return slices.ContainsFunc(m.grants, func(g *grant) bool { return g.election && g.client == client && g.until == checkers.Endless })
+	return slices.ContainsFunc(m.Holds(), func(g *held.Hold) bool { return g.Election && g.Client == client && g.Until == checkers.Endless })
 }
 
 // quitBeforeItsTerm reports whether there were several candidates, and one of them did not lead in its last candidacy.
-func (m *moment) quitBeforeItsTerm(path wire.Path, nodes []*ephemeral) bool {
-	neverLed := func(n *ephemeral) bool { return !m.ledAfter(n.client, n.created) }
+func (m *moment) quitBeforeItsTerm(path wire.Path, nodes []*held.Node) bool {
+	neverLed := func(n *held.Node) bool { return !m.ledAfter(n.Client, n.Created) }
 	return len(nodes) > 1 && slices.ContainsFunc(nodes, neverLed) || len(nodes) > 0 && m.followerQuitAtExpiry(path)
 }
 
 func (m *moment) ledAfter(client int, position uint64) bool {
-	return slices.ContainsFunc(m.grants, func(g *grant) bool { return g.election && g.client == client && g.until > position })
+	return slices.ContainsFunc(m.Holds(), func(g *held.Hold) bool { return g.Election && g.Client == client && g.Until > position })
 }
 
 // deserted completes the stall of an election that has no leader, and in which no running program has a node or has lost one.
 func (m *moment) deserted(path wire.Path, s stall) []stall {
-	for _, w := range m.undeclaredWaiters(true) {
+	for _, w := range m.InferredWaits(true, m.now) {
 		if w.Path == path && !m.hasRetracted(w.Client, path) {
 			s.shape += outcome.Finer + "a candidate waits"
 			s.since, s.evidence = max(s.since, w.At), append(s.evidence, w.Seq)
@@ -151,15 +152,15 @@ func (m *moment) deserted(path wire.Path, s stall) []stall {
 	}
 	// Programs may lead for one term and return. So a return counts only if expiries ended every candidacy, one before its term.
 	nodes := m.lastCandidacies(path)
-	resigned := func(n *ephemeral) bool { return m.guest(n.client).returned == nil || !m.endedUnasked(n) }
-	if !m.holdRules || !m.quitBeforeItsTerm(path, nodes) || slices.ContainsFunc(nodes, resigned) {
+	resigned := func(n *held.Node) bool { return m.Process(n.Client).Returned == nil || !m.EndedUnasked(n) }
+	if !m.HoldRules || !m.quitBeforeItsTerm(path, nodes) || slices.ContainsFunc(nodes, resigned) {
 		return nil
 	}
 	s.shape += outcome.Finer + "the candidates returned after a session expiry"
 	for _, n := range nodes {
-		returned := m.guest(n.client).returned
-		s.since, s.evidence = max(s.since, returned.At), append(s.evidence, n.deleted, returned.Seq)
-		s.text += fmt.Sprintf("; %s lost its session at %s and returned at %s", who(m, n.client), m.timeOf(n.deleted), returned.At)
+		returned := m.Process(n.Client).Returned
+		s.since, s.evidence = max(s.since, returned.At), append(s.evidence, n.Deleted, returned.Seq)
+		s.text += fmt.Sprintf("; %s lost its session at %s and returned at %s", who(m, n.Client), m.TimeOf(n.Deleted), returned.At)
 	}
 	return []stall{s}
 }

@@ -10,21 +10,18 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // A flow is a declared barrier or queue. A program is blamed only for what it could have done: no barrier has to open without
 // its parties, and no queue has to drain without a consumer.
 
-// flowHorizon is how long after the service is back a wait or a put may begin, and still be awaited. A program that loops always
-// has one under way, so there must be a limit. It is not zero, because a lost watch shows only at the next change.
-const flowHorizon = time.Second
-
 func (m *moment) horizon() clock.Instant {
 	if m.calm == clock.Never {
 		return clock.Never
 	}
-	return m.calm.Add(flowHorizon)
+	return m.calm.Add(held.FlowHorizon)
 }
 
 // flowsUndecided reports whether a barrier or a queue may have stalled, and it is too early to say.
@@ -37,7 +34,7 @@ func (m *moment) flowsUndecided(patience time.Duration) bool {
 // checkFlowStalls reports the stalls that had lasted long enough when the run stopped waiting for them.
 func (x *run) checkFlowStalls(r *checkers.Result, stalls func(*moment) []stall) {
 	i := slices.IndexFunc(x.Facts, func(f history.Fact) bool { return f.Kind == factkind.FlowsAwaited && f.Guest != nil })
-	if i < 0 || x.healed == nil || x.Facts[i].At.Sub(x.healed.At) < x.Facts[i].Guest.Patience {
+	if i < 0 || x.Healed == nil || x.Facts[i].At.Sub(x.Healed.At) < x.Facts[i].Guest.Patience {
 		return
 	}
 	end := &x.Facts[i]
@@ -45,7 +42,7 @@ func (x *run) checkFlowStalls(r *checkers.Result, stalls func(*moment) []stall) 
 		for _, s := range stalls(m) {
 			if m.lasted(s, end.Guest.Patience) {
 				r.FindWithCause(s.cause, s.rule, s.shape, outcome.Bug, append(s.evidence, end.Seq),
-					"at %s, after %s without faults, %s", end.At, end.At.Sub(x.healed.At), s.text)
+					"at %s, after %s without faults, %s", end.At, end.At.Sub(x.Healed.At), s.text)
 			}
 		}
 	})
@@ -54,18 +51,12 @@ func (x *run) checkFlowStalls(r *checkers.Result, stalls func(*moment) []stall) 
 // hasLingeringNode reports whether a program has returned and still owns a node. One in the simulator's process keeps its
 // session unless it closes its client, as no real one would, and others may rightly wait for that node.
 func (m *moment) hasLingeringNode() bool {
-	return slices.ContainsFunc(m.ephemerals(), func(n *ephemeral) bool {
-		return n.exists() && m.isCurrent(n) && m.guest(n.client).returned != nil
+	return slices.ContainsFunc(m.Nodes(), func(n *held.Node) bool {
+		return n.Exists() && m.IsCurrent(n) && m.Process(n.Client).Returned != nil
 	})
 }
 
 // withdraws reports whether a fact ends the part of its client in the named flow.
 func withdraws(f *history.Fact, name wire.Path) bool {
 	return f.Kind == history.Returned || f.Kind == history.Retracted && string(f.Path) == path.Clean("/"+string(name))
-}
-
-// killedAfter reports whether a process was killed after a position.
-func (x *run) killedAfter(client int, position uint64) bool {
-	_, died := x.Died.After(client, position)
-	return died
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // hang is the programs that have not returned for one reason.
@@ -21,13 +22,13 @@ type hang struct {
 
 // checkHangs finds programs that have not returned although no program has made progress for a long time.
 func checkHangs(x *run, r *checkers.Result) {
-	if len(x.censuses) == 0 && x.healed != nil && x.End == nil {
+	if len(x.Censuses) == 0 && x.Healed != nil && x.End == nil {
 		r.Undecided(checkers.NoEnd)
 	}
-	if len(x.censuses) == 0 || x.censuses[0].Guest.Patience == 0 {
+	if len(x.Censuses) == 0 || x.Censuses[0].Guest.Patience == 0 {
 		return
 	}
-	c := x.censuses[0]
+	c := x.Censuses[0]
 	turns, waits := x.turns()
 	r.Examined(turns)
 	r.Threat(waited, waits)
@@ -40,14 +41,14 @@ func checkHangs(x *run, r *checkers.Result) {
 	}
 }
 
-func (x *run) hangs(c *census, r *checkers.Result) (all []hang) {
-	for _, main := range c.goroutines {
+func (x *run) hangs(c *held.Census, r *checkers.Result) (all []hang) {
+	for _, main := range c.Goroutines {
 		if !main.Guest.Group.Main {
 			continue
 		}
 		r.Examined(1)
-		stuck, why := c.blocker(main), x.causeOfHang(x.guest(main.Client), c)
-		if why.shape == unansweredHandshake && x.waitsInCurrentZK(x.guest(main.Client), c, stuck) && !c.Guest.Strict {
+		stuck, why := blocker(c, main), x.causeOfHang(x.Process(main.Client), c)
+		if why.shape == unansweredHandshake && x.waitsInCurrentZK(x.Process(main.Client), c, stuck) && !c.Guest.Strict {
 			r.Threat(slowHandshake.ID, 1)
 			continue
 		}
@@ -103,13 +104,13 @@ func familyOf(g *history.Group) string {
 // blocker returns the goroutine that a program's main goroutine most likely waits for, or main itself. That is the
 // newest one which began in the package where main waits and is blocked in a call to another package. A library's own
 // loops stay within their package, so they do not qualify. If main waits in a test, any goroutine of that test will do.
-func (c *census) blocker(main *history.Fact) *history.Fact {
+func blocker(c *held.Census, main *history.Fact) *history.Fact {
 	at := main.Guest.Group.Top()
 	if main.Guest.Group.State == "sleep" {
 		return main
 	}
 	var inTest *history.Fact
-	for _, f := range slices.Backward(c.goroutines) {
+	for _, f := range slices.Backward(c.Goroutines) {
 		own := f.Guest.Group.Own()
 		if f.Guest.Group.Main || f.Client != main.Client || len(own) == 0 || own[len(own)-1].Package != at.Package || f.Guest.Group.State == "sleep" {
 			continue
@@ -125,7 +126,7 @@ func (c *census) blocker(main *history.Fact) *history.Fact {
 }
 
 // lastElection returns since when no program has declared itself leader, but no earlier than they were told to stop.
-func (x *run) lastElection(c *census) clock.Instant {
+func (x *run) lastElection(c *held.Census) clock.Instant {
 	since := c.Guest.Since
 	for i := range x.Facts {
 		if f := &x.Facts[i]; f.Kind == history.DeclaredLeader && f.Seq < c.Seq {

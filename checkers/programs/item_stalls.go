@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -52,7 +53,7 @@ func (m *moment) firstStalled(q *workQueue, owed []*item) (stall, bool) {
 		put := it.acknowledged
 		s := stall{rule: itemProcessed, shape: "never processed", evidence: []uint64{put.Seq}}
 		s.text = fmt.Sprintf("no program has processed %q, which %s put into %s at %s", it.id, who(m, put.Client), q.name, put.At)
-		node, gone := last(nodes, it.isIn), m.deletionOf(it)
+		node, gone := held.Last(nodes, it.isIn), m.deletionOf(it)
 		if node != nil && !consumed {
 			continue
 		}
@@ -140,7 +141,7 @@ func (x *run) hasConsumer(q *workQueue, nodes []*history.Fact) bool {
 			withdrawn[f.Client] = f.Seq
 		}
 	}
-	stays := func(client int, since uint64) bool { return withdrawn[client] < since && !x.killedAfter(client, since) }
+	stays := func(client int, since uint64) bool { return withdrawn[client] < since && !x.KilledAfter(client, since) }
 	processes := func(f history.Fact) bool {
 		return f.Kind == factkind.DeclaredProcessed && f.Path == q.name && stays(f.Client, f.Seq)
 	}
@@ -156,6 +157,6 @@ func (x *run) hasConsumer(q *workQueue, nodes []*history.Fact) bool {
 // declared something about the queue.
 func (x *run) anyKilledAfter(q *workQueue, position uint64) bool {
 	return slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
-		return f.Kind == history.ClientStopped && f.Seq > position || f.Client < 0 && f.Path == q.name && x.killedAfter(f.Client, position)
+		return f.Kind == history.ClientStopped && f.Seq > position || f.Client < 0 && f.Path == q.name && x.KilledAfter(f.Client, position)
 	})
 }

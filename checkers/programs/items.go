@@ -5,6 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -58,7 +59,7 @@ func (it *item) step(f *history.Fact, deaths history.Deaths) {
 		it.processed = append(it.processed, f)
 		return
 	}
-	put := last(it.puts, func(p *history.Fact) bool { return p.Client == f.Client })
+	put := held.Last(it.puts, func(p *history.Fact) bool { return p.Client == f.Client })
 	if put == nil || deaths.Between(f.Client, put.Seq, f.Seq) || it.acknowledged != nil && put.Seq <= it.acknowledged.Seq {
 		it.puts = append(it.puts, f)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -45,8 +46,8 @@ var partitionedLeader = Defect{
 
 // partitionDefect is the defect by which a leader that hears nothing from the servers keeps leading. The dials of a real process
 // name no library.
-func (g *guest) partitionDefect() Defect {
-	if slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.Guest.Library != "" }) {
+func partitionDefect(g *held.Process) Defect {
+	if slices.ContainsFunc(g.Dials, func(f *history.Fact) bool { return f.Guest.Library != "" }) {
 		return noLocalExpiry
 	}
 	return partitionedLeader
@@ -60,13 +61,13 @@ var reauthDeadlock = Defect{
 // deadlockedInReauth reports whether a client of go-zookeeper/zk has reauthDeadlock, and that is to be excused. It then
 // breaks nearly every rule about progress, and so may the clients that wait for it.
 func (x *run) deadlockedInReauth() bool {
-	if len(x.censuses) == 0 || x.censuses[0].Guest.Strict {
+	if len(x.Censuses) == 0 || x.Censuses[0].Guest.Strict {
 		return false
 	}
-	return slices.ContainsFunc(x.censuses[0].goroutines, func(f *history.Fact) bool {
+	return slices.ContainsFunc(x.Censuses[0].Goroutines, func(f *history.Fact) bool {
 		g := f.Guest.Group
 		return g.State == "chan send" && g.Top().Function == currentZK+".(*Conn).flushRequests" &&
-			slices.ContainsFunc(x.Ops, func(op history.Op) bool { return isAuth(&op) })
+			slices.ContainsFunc(x.Ops, func(op history.Op) bool { return held.IsAuth(&op) })
 	})
 }
 
@@ -81,11 +82,11 @@ var protectedName = regexp.MustCompile(`^.*/_c_[0-9a-f]{32}-`)
 // createdTwice reports whether a node is one of several that a single protected create of go-zookeeper/zk has made.
 func (x *run) createdTwice(node *history.Fact) bool {
 	id := protectedName.FindString(string(node.Path))
-	owner, _ := x.Owner(node.Session)
-	if id == "" || !x.guest(owner).usesCurrentZK() {
+	owner := x.Session(node.Session).Client
+	if id == "" || !usesCurrentZK(x.Process(owner)) {
 		return false
 	}
-	return x.holdRules && x.missedParent(owner, id, node.Path.Parent()) || slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
+	return x.HoldRules && x.missedParent(owner, id, node.Path.Parent()) || slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
 		return f.Kind == history.NodeCreated && f.Session == node.Session && f.Path != node.Path && strings.HasPrefix(string(f.Path), id)
 	})
 }
@@ -94,11 +95,11 @@ func (x *run) createdTwice(node *history.Fact) bool {
 // the parent yet. Lock then creates its second node under another id.
 func (x *run) missedParent(client int, id string, parent wire.Path) bool {
 	lost := false
-	for _, op := range x.requestsBetween(client, 0, checkers.Endless) {
-		if isCreate(op) && strings.HasPrefix(string(op.Path), id) {
+	for _, op := range x.Requests(client, 0, checkers.Endless) {
+		if held.IsCreate(op) && strings.HasPrefix(string(op.Path), id) {
 			lost = op.Status == history.Unknown
 		} else if lost && op.Path == parent {
-			return isRead(op) && op.Code == wire.NoNode
+			return held.IsRead(op) && op.Code == wire.NoNode
 		}
 	}
 	return false
@@ -110,31 +111,31 @@ func (x *run) onlyCreatedTwice(nodes []*history.Fact) bool {
 	return x.createdTwice(nodes[0]) && !slices.ContainsFunc(nodes, func(n *history.Fact) bool { return !strings.HasPrefix(string(n.Path), id) })
 }
 
-func (g *guest) usesCurrentZK() bool {
-	return slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.Guest.Library == currentZK })
+func usesCurrentZK(g *held.Process) bool {
+	return slices.ContainsFunc(g.Dials, func(f *history.Fact) bool { return f.Guest.Library == currentZK })
 }
 
 // waitsInCurrentZK reports whether go-zookeeper/zk is in a handshake for the client of a stuck goroutine, or has just left a slow one.
 // Up to v1.0.2 a call waited in a plain receive, which Close does not end. That is another defect, and an upgrade fixes it.
-func (x *run) waitsInCurrentZK(client *guest, c *census, stuck *history.Fact) bool {
+func (x *run) waitsInCurrentZK(client *held.Process, c *held.Census, stuck *history.Fact) bool {
 	if g := stuck.Guest.Group; g.Top().Function == currentZK+".(*Conn).request" && g.State != "select" {
 		return false
 	}
-	if client.usesCurrentZK() && x.slowHandshakeJustEnded(client, c) != nil {
+	if usesCurrentZK(client) && x.slowHandshakeJustEnded(client, c) != nil {
 		return true
 	}
-	return slices.ContainsFunc(c.goroutines, func(f *history.Fact) bool {
+	return slices.ContainsFunc(c.Goroutines, func(f *history.Fact) bool {
 		return (f.Client == stuck.Client || f.Client == 0) && f.Guest.Group.Top().Function == currentZK+".(*Conn).authenticate"
 	})
 }
 
 // delayedByHandshake reports whether a long handshake of go-zookeeper/zk lasted into the second half of a settle time.
-func (x *run) delayedByHandshake(g *guest, settled *history.Fact) bool {
-	return g.usesCurrentZK() && slices.ContainsFunc(x.requests(g, settled.Seq), func(op *history.Op) bool {
+func (x *run) delayedByHandshake(g *held.Process, settled *history.Fact) bool {
+	return usesCurrentZK(g) && slices.ContainsFunc(x.SentBy(g, settled.Seq), func(op *history.Op) bool {
 		until := settled.At
 		if checkers.End(op) < settled.Seq {
 			until = op.ReturnAt
 		}
-		return isHandshake(op) && until >= midpoint(settled) && until.Sub(op.CallAt) > recently
+		return held.IsHandshake(op) && until >= midpoint(settled) && until.Sub(op.CallAt) > held.Recently
 	})
 }

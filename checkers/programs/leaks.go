@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -26,13 +27,13 @@ type leak struct {
 // LeakSuspected reports whether the last census of a history shows a leak. The run should then go on for a while and
 // take another, because a goroutine that waits for a timer looks like one that waits for ever.
 func LeakSuspected(l *history.Log) bool {
-	x := newRun(&checkers.Evidence{Log: l})
+	x := &run{held.Of(l.Sorted())}
 	return !x.deadlockedInReauth() && len(x.leaks()) > 0
 }
 
 func checkLeaks(x *run, r *checkers.Result) {
-	for _, g := range x.guests {
-		if slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return !f.Guest.ZooKeeper && f.Guest.Error == "" }) {
+	for _, g := range x.Processes {
+		if slices.ContainsFunc(g.Dials, func(f *history.Fact) bool { return !f.Guest.ZooKeeper && f.Guest.Error == "" }) {
 			r.Examined(1) // checkSessions counts the clients of ZooKeeper
 		}
 	}
@@ -43,11 +44,11 @@ func checkLeaks(x *run, r *checkers.Result) {
 }
 
 func (x *run) leaks() (all []leak) {
-	if len(x.censuses) == 0 {
+	if len(x.Censuses) == 0 {
 		return nil
 	}
-	c := x.censuses[len(x.censuses)-1]
-	for _, f := range c.connections {
+	c := x.Censuses[len(x.Censuses)-1]
+	for _, f := range c.Connections {
 		g := f.Guest.Group
 		if piles := g.Count >= pileSize && g.Periods >= pilePeriods; piles && g.Port != 0 {
 			all = append(all, leak{ConnectionLeak, fmt.Sprint("to port ", g.Port),
@@ -61,7 +62,7 @@ func (x *run) leaks() (all []leak) {
 					who(x, f.Client), old.Session, successor.Session, successor.CallAt, c.At, where(g)), f})
 		}
 	}
-	for _, f := range c.goroutines {
+	for _, f := range c.Goroutines {
 		switch g := f.Guest.Group; {
 		case g.Main:
 		case x.pilesUp(g):
@@ -100,20 +101,20 @@ func (x *run) nodesAtEnd() (n int) {
 // leftAfterClose reports whether goroutines are blocked in a library although their program has closed all connections and
 // returned. The library that dialed has been closed, so any wait in it is a leak. Another library may just not have been
 // stopped, or keep a goroutine for the whole process, so there only a blocked send is one.
-func (x *run) leftAfterClose(f *history.Fact, c *census) bool {
+func (x *run) leftAfterClose(f *history.Fact, c *held.Census) bool {
 	g := f.Guest.Group
 	if g.Top().Origin != history.InLibrary {
 		return false
 	}
 	blamed := false
-	for _, owner := range x.guests {
-		if f.Client != 0 && f.Client != owner.client {
+	for _, owner := range x.Processes {
+		if f.Client != 0 && f.Client != owner.Client {
 			continue
 		}
-		if !c.hasClosed(owner) {
+		if !hasClosed(c, owner) {
 			return false
 		}
-		blamed = blamed || slices.ContainsFunc(owner.dials, func(d *history.Fact) bool {
+		blamed = blamed || slices.ContainsFunc(owner.Dials, func(d *history.Fact) bool {
 			return d.Guest.Error == "" && (g.State == "chan send" || d.Guest.Library == g.Top().Package)
 		})
 	}
@@ -121,8 +122,8 @@ func (x *run) leftAfterClose(f *history.Fact, c *census) bool {
 }
 
 // hasClosed reports whether a program has returned, has no connection, and is not trying to get one.
-func (c *census) hasClosed(g *guest) bool {
-	return g.returned != nil && g.returned.Seq < c.Seq &&
-		!slices.ContainsFunc(c.connections, func(f *history.Fact) bool { return f.Client == g.client }) &&
-		!slices.ContainsFunc(g.dials, func(f *history.Fact) bool { return f.At > g.returned.At.Add(recently) })
+func hasClosed(c *held.Census, g *held.Process) bool {
+	return g.Returned != nil && g.Returned.Seq < c.Seq &&
+		!slices.ContainsFunc(c.Connections, func(f *history.Fact) bool { return f.Client == g.Client }) &&
+		!slices.ContainsFunc(g.Dials, func(f *history.Fact) bool { return f.At > g.Returned.At.Add(held.Recently) })
 }

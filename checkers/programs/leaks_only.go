@@ -12,8 +12,8 @@ func Leaks() checkers.Checker {
 	own := slices.DeleteFunc(Rules(), func(r checkers.Rule) bool { return r.ID != GoroutineLeak && r.ID != ConnectionLeak })
 	return checkers.New("leaks", own, func(e *checkers.Evidence, r *checkers.Result) {
 		x := newRun(e)
-		for _, g := range x.guests {
-			r.Threat(reconnected, min(max(len(g.dials)-1, 0), 1))
+		for _, g := range x.Processes {
+			r.Threat(reconnected, min(max(len(g.Dials)-1, 0), 1))
 		}
 		checkLeaks(x, r)
 	})

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // noticeStep is the least time between two checks of the leaders. It bounds their cost in a busy run.
@@ -26,10 +27,10 @@ type noticeCheck struct {
 }
 
 func newNoticeCheck(x *run) *noticeCheck {
-	if len(x.censuses) == 0 {
+	if len(x.Censuses) == 0 {
 		return &noticeCheck{}
 	}
-	limits := x.censuses[0].Guest
+	limits := x.Censuses[0].Guest
 	n := &noticeCheck{run: x, bound: limits.Notice, strict: limits.Strict, faults: x.FaultSpans()}
 	for _, s := range n.faults {
 		n.felt = append(n.felt, x.AfterBackoff(s.End()))
@@ -58,10 +59,10 @@ func (n *noticeCheck) before(next *history.Fact, d *ledger, r *checkers.Result) 
 		case n.strict:
 			r.Find(deposed.rule, partitioned, outcome.Bug, append(deposed.evidence, f.Seq),
 				"at %s, after %s without a message from the servers, %s", next.At, n.bound, deposed.text)
-		case n.holdRules: // checkOverstays decides
+		case n.HoldRules: // checkOverstays decides
 		case !slices.Contains(n.counted, f):
 			n.counted = append(n.counted, f)
-			r.Threat(n.guest(f.Client).partitionDefect().ID, 1)
+			r.Threat(partitionDefect(n.Process(f.Client)).ID, 1)
 		}
 	}
 }
@@ -75,7 +76,7 @@ func (n *noticeCheck) unheard(client int, from, to clock.Instant) (wasConnected 
 	}
 	for i := range n.Ops {
 		switch op := &n.Ops[i]; {
-		case op.Client != client || !isHandshake(op) || op.ReturnAt >= to:
+		case op.Client != client || !held.IsHandshake(op) || op.ReturnAt >= to:
 		case op.Status == history.Fail && op.ReturnAt > from, op.Detail != nil && op.Detail.HeardAt > from:
 			return false
 		case op.Status == history.OK:
@@ -94,7 +95,7 @@ func (n *noticeCheck) undisturbed(client int, from, to clock.Instant) (connected
 	}
 	for i := range n.Ops {
 		switch op := &n.Ops[i]; {
-		case op.Client != client || !isHandshake(op) || op.CallAt >= to:
+		case op.Client != client || !held.IsHandshake(op) || op.CallAt >= to:
 		case op.Return == 0 || op.ReturnAt > from:
 			return false
 		case op.Detail != nil && op.Detail.HeardAt >= to:

@@ -6,12 +6,13 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // checkQueuedKey checks a grant against what the traffic of etcd's clients shows. The program never had the lock if the
 // first reply that put its key at the head of the queue was of a revision without that key.
-func (q *queues) checkQueuedKey(g *grant, r *checkers.Result) {
-	queued, turn := q.lastTurnOf(g)
+func (x *run) checkQueuedKey(g *held.Hold, r *checkers.Result) {
+	queued, turn := x.lastTurnOf(g)
 	if queued == nil {
 		return
 	}
@@ -19,12 +20,12 @@ func (q *queues) checkQueuedKey(g *grant, r *checkers.Result) {
 	if turn == nil { // it did not have to wait
 		return
 	}
-	for i := range q.Facts {
-		if gone := &q.Facts[i]; isKeyEvent(gone, history.KeyGone) && sameKey(gone, turn) && gone.Service.Revision <= turn.Service.Revision {
+	for i := range x.Facts {
+		if gone := &x.Facts[i]; isKeyEvent(gone, history.KeyGone) && sameKey(gone, turn) && gone.Service.Revision <= turn.Service.Revision {
 			r.Threat(lostWhileWaiting, 1)
-			r.Find(GrantIsLive, "its node was gone when it saw its turn", outcome.Bug, []uint64{queued.Seq, min(gone.Seq, turn.Seq), max(gone.Seq, turn.Seq), g.evidence},
+			r.Find(GrantIsLive, "its node was gone when it saw its turn", outcome.Bug, []uint64{queued.Seq, min(gone.Seq, turn.Seq), max(gone.Seq, turn.Seq), g.Evidence},
 				"%s %s at %s, after a read of revision %d, but its key %s was gone by revision %d",
-				who(r, g.client), g.verb(), g.at, turn.Service.Revision, turn.Path, gone.Service.Revision)
+				who(r, g.Client), verb(g), g.At, turn.Service.Revision, turn.Path, gone.Service.Revision)
 			return
 		}
 	}
@@ -32,11 +33,11 @@ func (q *queues) checkQueuedKey(g *grant, r *checkers.Result) {
 
 // lastTurnOf returns the last key that the client of a grant queued during the attempt, and the first reply that put it at the
 // head. It returns no reply if the client joined several queues, because the grant may be that of another.
-func (q *queues) lastTurnOf(g *grant) (queued, turn *history.Fact) {
+func (x *run) lastTurnOf(g *held.Hold) (queued, turn *history.Fact) {
 	joined := map[string]bool{}
-	for i := range q.Facts {
-		switch f := &q.Facts[i]; {
-		case f.Client != g.client || f.Seq < g.start || f.Seq > g.from:
+	for i := range x.Facts {
+		switch f := &x.Facts[i]; {
+		case f.Client != g.Client || f.Seq < g.Start || f.Seq > g.From:
 		case isKeyEvent(f, history.KeyQueued) && (queued == nil || !sameKey(f, queued)):
 			queued, turn = f, nil
 			joined[path.Dir(string(f.Path))] = true

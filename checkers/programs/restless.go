@@ -8,15 +8,14 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // The limits for a ZooKeeper client that has not been told to stop. It may be as busy as it likes, if that is work.
 const (
-	// maxDialRate is how many times a second it may dial, on average over stormTime.
+	// maxDialRate is how many times a second it may dial, on average over held.StormTime.
 	maxDialRate = 30
-	// restTime is for how long after the service is back a suspicious client is watched.
-	restTime = 20 * time.Second
 )
 
 // activity is what one ZooKeeper client did up to an instant.
@@ -28,27 +27,27 @@ type activity struct {
 }
 
 // activityOf returns what a client did between two instants.
-func (x *run) activityOf(g *guest, from, to clock.Instant) activity {
+func (x *run) activityOf(g *held.Process, from, to clock.Instant) activity {
 	outside := func(at clock.Instant) bool { return at < from || at > to }
 	return activity{
-		client: g.client, now: to,
-		dials:    slices.DeleteFunc(slices.Clone(g.dials), func(f *history.Fact) bool { return !f.Guest.ZooKeeper || outside(f.At) }),
-		requests: slices.DeleteFunc(x.requests(g, checkers.Endless), func(op *history.Op) bool { return outside(op.CallAt) }),
+		client: g.Client, now: to,
+		dials:    slices.DeleteFunc(slices.Clone(g.Dials), func(f *history.Fact) bool { return !f.Guest.ZooKeeper || outside(f.At) }),
+		requests: slices.DeleteFunc(x.SentBy(g, checkers.Endless), func(op *history.Op) bool { return outside(op.CallAt) }),
 	}
 }
 
 // isRestless reports whether a running client does something that is a finding if it goes on.
-func (m *moment) isRestless(g *guest) bool {
-	if m.calm != clock.Never && m.now.Sub(m.calm) >= restTime || !m.isRunning(g.client, checkers.Endless) {
+func (m *moment) isRestless(g *held.Process) bool {
+	if m.calm != clock.Never && m.now.Sub(m.calm) >= held.RestTime || !m.IsRunning(g.Client, checkers.Endless) {
 		return false
 	}
 	if m.calm != clock.Never {
-		if a := m.activityOf(g, m.calm.Add(rejoinTime), m.now); a.dialsWildly(stormTime) || a.storms() {
+		if a := m.activityOf(g, m.calm.Add(held.RejoinTime), m.now); a.dialsWildly(held.StormTime) || a.storms() {
 			return false // it is a finding already
 		}
 	}
-	a := m.activityOf(g, m.now.Add(-recently), m.now)
-	failing := len(failedAttempts(&guest{dials: a.dials}, a.requests, 0, checkers.Endless)) > 0
+	a := m.activityOf(g, m.now.Add(-held.Recently), m.now)
+	failing := len(failedAttempts(&held.Process{Dials: a.dials}, a.requests, 0, checkers.Endless)) > 0
 	return failing || len(a.unclosed()) >= minTries || a.dialsWildly(time.Second) || len(a.failureStorm()) >= stormLength/4
 }
 
@@ -59,12 +58,12 @@ func (x *run) stops() (all []clock.Instant) {
 			all = append(all, x.Facts[i].At)
 		}
 	}
-	return append(all, x.censuses[0].Guest.Since)
+	return append(all, x.Censuses[0].Guest.Since)
 }
 
 // check applies the rule Rests. The activity must begin after the faults.
 func (a activity) check(r *checkers.Result) {
-	if a.dialsWildly(stormTime) {
+	if a.dialsWildly(held.StormTime) {
 		first, latest := a.dials[0], a.dials[len(a.dials)-1]
 		r.Find(Rests, "it dials without a pause", outcome.Bug, []uint64{first.Seq, latest.Seq},
 			"%s dialed %d times from %s to %s, without any fault", who(r, a.client), len(a.dials), first.At, latest.At)
@@ -78,7 +77,7 @@ func (a activity) check(r *checkers.Result) {
 
 func (a activity) storms() bool {
 	storm := a.failureStorm()
-	return len(storm) >= stormLength && a.now.Sub(storm[0].CallAt) >= stormTime
+	return len(storm) >= stormLength && a.now.Sub(storm[0].CallAt) >= held.StormTime
 }
 
 // dialsWildly reports whether the client exceeded maxDialRate in each of the last seconds. A load generator may: it opens
@@ -97,7 +96,7 @@ func (a activity) dialsWildly(during time.Duration) bool {
 	}
 	tasks := map[wire.SessionID]bool{}
 	for _, op := range a.requests {
-		if changesState(op) && !isClose(op) {
+		if changesState(op) && !held.IsClose(op) {
 			tasks[op.Session] = true
 		}
 	}
@@ -108,13 +107,13 @@ func (a activity) dialsWildly(during time.Duration) bool {
 func (a activity) unclosed() (all []*history.Op) {
 	closed := map[wire.SessionID]bool{}
 	for _, op := range slices.Backward(a.requests) {
-		if isHandshake(op) && op.Status == history.OK {
+		if held.IsHandshake(op) && op.Status == history.OK {
 			if !closed[op.Session] {
 				all = append(all, op)
 			}
 			closed[op.Session] = false
 		}
-		closed[op.Session] = closed[op.Session] || isClose(op)
+		closed[op.Session] = closed[op.Session] || held.IsClose(op)
 	}
 	slices.Reverse(all)
 	return all
@@ -124,11 +123,11 @@ func (a activity) unclosed() (all []*history.Op) {
 // The connections of a pool go on with their pings.
 func (a activity) dropped() []*history.Op {
 	all := a.unclosed()
-	if len(all) == 0 || a.now.Sub(all[len(all)-1].CallAt) >= recently {
+	if len(all) == 0 || a.now.Sub(all[len(all)-1].CallAt) >= held.Recently {
 		return nil
 	}
 	return slices.DeleteFunc(all, func(op *history.Op) bool {
-		return op.Detail == nil || a.now.Sub(op.Detail.HeardAt) < max(recently, time.Duration(op.Detail.TimeoutMillis)*time.Millisecond/2)
+		return op.Detail == nil || a.now.Sub(op.Detail.HeardAt) < max(held.Recently, time.Duration(op.Detail.TimeoutMillis)*time.Millisecond/2)
 	})
 }
 
@@ -138,7 +137,7 @@ func (a activity) failureStorm() []*history.Op {
 	for ; i > 0; i-- {
 		op := a.requests[i-1]
 		awaited := checkers.End(op) == checkers.Endless || op.ReturnAt > a.now
-		if !awaited && (op.Status != history.Fail || isHandshake(op) || next.Sub(op.ReturnAt) > stormGap) {
+		if !awaited && (op.Status != history.Fail || held.IsHandshake(op) || next.Sub(op.ReturnAt) > held.StormGap) {
 			break
 		}
 		next = op.CallAt

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // ownNodes returns the ephemeral nodes that a client owns at or below the path of its declaration.
@@ -15,7 +16,7 @@ func (d *ledger) ownNodes(f *history.Fact, t *tree) []*history.Fact {
 // lostNode returns the deletion of the last such node, or nil if the client never had one.
 func (d *ledger) lostNode(f *history.Fact, t *tree) *history.Fact {
 	return t.lastChange(func(n *history.Fact) bool {
-		return n.Guest.Missing && n.Session != 0 && d.owner(n) == f.Client && within(n.Path, f.Path)
+		return n.Guest.Missing && n.Session != 0 && d.owner(n) == f.Client && held.Within(n.Path, f.Path)
 	})
 }
 
@@ -54,7 +55,7 @@ func (d *ledger) persistentInstead(f *history.Fact, t *tree) (found *history.Fac
 // wrote reports whether a client asked for the creation of a node, or on another service for its last change.
 func (d *ledger) wrote(client int, n *history.Fact) bool {
 	return n.Service != nil && n.Service.By == client || slices.ContainsFunc(d.ops, func(op history.Op) bool {
-		return op.Client == client && op.Kind == history.Wire && isCreate(&op) && op.Path == n.Path && op.Status != history.Fail
+		return op.Client == client && op.Kind == history.Wire && held.IsCreate(&op) && op.Path == n.Path && op.Status != history.Fail
 	})
 }
 

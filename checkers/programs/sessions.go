@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -16,35 +17,31 @@ import (
 const (
 	// maxAttempts is how many connection attempts may fail in a row, and how many sessions may be dropped.
 	maxAttempts = 4
-	// rejoinTime is how long a server that was down may still refuse clients when the service already answers.
-	rejoinTime = 5 * time.Second
-	// A retry storm has stormLength requests or more, lasts stormTime, and sends each within stormGap of the last reply.
+	// A retry storm has stormLength requests or more, lasts held.StormTime, and sends each within held.StormGap of the last reply.
 	stormLength = 200
-	stormTime   = 3 * time.Second
-	stormGap    = 500 * time.Microsecond
 )
 
 // checkSessions checks that each ZooKeeper client gets a session and comes to rest, from when the service answers again
 // to the end of the settle time.
 func checkSessions(x *run, r *checkers.Result) {
 	up := x.serviceBack()
-	for _, g := range x.guests {
-		for _, op := range x.requests(g, checkers.Endless) {
-			if isHandshake(op) && op.Status == history.OK {
+	for _, g := range x.Processes {
+		for _, op := range x.SentBy(g, checkers.Endless) {
+			if held.IsHandshake(op) && op.Status == history.OK {
 				r.Examined(1)
 			}
 		}
-		r.Threat(reconnected, min(max(len(g.dials)-1, 0), 1))
-		if up == nil || len(x.censuses) == 0 {
+		r.Threat(reconnected, min(max(len(g.Dials)-1, 0), 1))
+		if up == nil || len(x.Censuses) == 0 {
 			continue
 		}
-		end := x.censuses[0]
-		requests := slices.DeleteFunc(x.requests(g, end.Seq), func(op *history.Op) bool { return op.Call < up.Return })
+		end := x.Censuses[0]
+		requests := slices.DeleteFunc(x.SentBy(g, end.Seq), func(op *history.Op) bool { return op.Call < up.Return })
 		checkRecovery(r, g, up, failedAttempts(g, requests, up.Return, end.Seq))
 		checkReconnects(r, g, requests, end)
 		checkRetries(r, g, requests, end)
 		for _, stop := range x.stops() {
-			x.activityOf(g, up.ReturnAt.Add(rejoinTime), stop).check(r)
+			x.activityOf(g, up.ReturnAt.Add(held.RejoinTime), stop).check(r)
 		}
 	}
 }
@@ -52,7 +49,7 @@ func checkSessions(x *run, r *checkers.Result) {
 // serviceBack returns the first request of the probe client that succeeded after the faults, or nil.
 func (x *run) serviceBack() *history.Op {
 	for i := range x.Ops {
-		if op := &x.Ops[i]; x.healed != nil && isProbe(op) && op.Status == history.OK && op.Call > x.healed.Seq {
+		if op := &x.Ops[i]; x.Healed != nil && isProbe(op) && op.Status == history.OK && op.Call > x.Healed.Seq {
 			return op
 		}
 	}
@@ -72,18 +69,18 @@ type attempt struct {
 }
 
 // failedAttempts returns those between two positions that no successful handshake follows.
-func failedAttempts(g *guest, requests []*history.Op, from, to uint64) (all []attempt) {
-	if ok := last(requests, func(op *history.Op) bool { return isHandshake(op) && op.Status == history.OK }); ok != nil {
+func failedAttempts(g *held.Process, requests []*history.Op, from, to uint64) (all []attempt) {
+	if ok := held.Last(requests, func(op *history.Op) bool { return held.IsHandshake(op) && op.Status == history.OK }); ok != nil {
 		from = ok.Return
 	}
-	for _, f := range g.dials {
+	for _, f := range g.Dials {
 		if f.Guest.ZooKeeper && f.Guest.Error != "" && from < f.Seq && f.Seq < to {
 			all = append(all, attempt{f.Seq, f.At, "its dials fail", "dial " + f.Guest.Address + ": " + f.Guest.Error})
 		}
 	}
 	for _, op := range requests {
 		switch {
-		case !isHandshake(op) || op.Call < from:
+		case !held.IsHandshake(op) || op.Call < from:
 		case op.Status == history.Fail:
 			all = append(all, attempt{op.Call, op.CallAt, "it keeps offering an expired session", "session " + op.Session.String() + " has expired"})
 		case op.Status == history.Unknown:
@@ -94,31 +91,31 @@ func failedAttempts(g *guest, requests []*history.Op, from, to uint64) (all []at
 	return all
 }
 
-func checkRecovery(r *checkers.Result, g *guest, up *history.Op, failed []attempt) {
+func checkRecovery(r *checkers.Result, g *held.Process, up *history.Op, failed []attempt) {
 	if len(failed) <= maxAttempts {
 		return
 	}
 	first, latest := failed[0], failed[len(failed)-1]
-	if latest.at.Sub(first.at) < rejoinTime {
+	if latest.at.Sub(first.at) < held.RejoinTime {
 		return
 	}
 	r.Examined(1)
 	r.Find(Recovers, latest.shape, outcome.Bug, []uint64{up.Call, first.position, latest.position},
-		"the service answers again since %s, but all %d attempts of %s to connect from %s to %s failed (%s)", up.ReturnAt, len(failed), who(r, g.client), first.at, latest.at, latest.text)
+		"the service answers again since %s, but all %d attempts of %s to connect from %s to %s failed (%s)", up.ReturnAt, len(failed), who(r, g.Client), first.at, latest.at, latest.text)
 }
 
 // checkReconnects finds a client that keeps dropping connections. One that closes each session properly only polls.
-func checkReconnects(r *checkers.Result, g *guest, requests []*history.Op, end *census) {
+func checkReconnects(r *checkers.Result, g *held.Process, requests []*history.Op, end *held.Census) {
 	closed := map[wire.SessionID]bool{}
 	var dropped []*history.Op
 	for _, op := range slices.Backward(requests) {
-		closed[op.Session] = closed[op.Session] || isClose(op)
-		if isHandshake(op) && op.Status == history.OK && !closed[op.Session] && op.CallAt.Sub(end.Guest.Since) > recently {
+		closed[op.Session] = closed[op.Session] || held.IsClose(op)
+		if held.IsHandshake(op) && op.Status == history.OK && !closed[op.Session] && op.CallAt.Sub(end.Guest.Since) > held.Recently {
 			dropped = append(dropped, op)
 		}
 	}
-	if len(dropped) > maxAttempts && end.At.Sub(dropped[0].CallAt) < recently {
-		reportReconnects(r, g.client, dropped[len(dropped)-1], dropped[0], len(dropped))
+	if len(dropped) > maxAttempts && end.At.Sub(dropped[0].CallAt) < held.Recently {
+		reportReconnects(r, g.Client, dropped[len(dropped)-1], dropped[0], len(dropped))
 	}
 }
 
@@ -128,18 +125,18 @@ func reportReconnects(r *checkers.Result, client int, first, latest *history.Op,
 }
 
 // checkRetries finds a client that sends requests back to back until the end, long after it was told to stop, and changes nothing.
-func checkRetries(r *checkers.Result, g *guest, requests []*history.Op, end *census) {
+func checkRetries(r *checkers.Result, g *held.Process, requests []*history.Op, end *held.Census) {
 	if len(requests) < stormLength || end.At.Sub(requests[len(requests)-1].CallAt) > time.Second {
 		return
 	}
 	i := len(requests) - 1
-	for i > 0 && requests[i].CallAt.Sub(checkers.When(requests[i-1])) <= stormGap && !changesState(requests[i-1]) {
+	for i > 0 && requests[i].CallAt.Sub(checkers.When(requests[i-1])) <= held.StormGap && !changesState(requests[i-1]) {
 		i--
 	}
 	storm := requests[i:]
 	first, latest := storm[0], storm[len(storm)-1]
-	if len(storm) >= stormLength && latest.CallAt.Sub(max(first.CallAt, end.Guest.Since)) >= stormTime {
-		reportStorm(r, g.client, storm)
+	if len(storm) >= stormLength && latest.CallAt.Sub(max(first.CallAt, end.Guest.Since)) >= held.StormTime {
+		reportStorm(r, g.Client, storm)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -20,7 +21,7 @@ func (t *tree) nodes(under wire.Path) (all []*history.Fact) {
 	seen := map[wire.Path]bool{}
 	for ; t != nil; t = t.before {
 		for _, f := range slices.Backward(t.changes) {
-			if within(f.Path, under) && !seen[f.Path] {
+			if held.Within(f.Path, under) && !seen[f.Path] {
 				if seen[f.Path] = true; !f.Guest.Missing {
 					all = append(all, f)
 				}
@@ -34,16 +35,11 @@ func (t *tree) nodes(under wire.Path) (all []*history.Fact) {
 // lastChange returns the last change that satisfies is, or nil.
 func (t *tree) lastChange(is func(*history.Fact) bool) *history.Fact {
 	for ; t != nil; t = t.before {
-		if f := last(t.changes, is); f != nil {
+		if f := held.Last(t.changes, is); f != nil {
 			return f
 		}
 	}
 	return nil
-}
-
-func within(p, dir wire.Path) bool {
-	rest, ok := strings.CutPrefix(string(p), string(dir))
-	return ok && (rest == "" || rest[0] == '/' || dir == "/")
 }
 
 // truth follows the true state through a history: the tree of the latest leader. A tree that a server loads is recognized by its

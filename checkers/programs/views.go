@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -13,7 +14,7 @@ import (
 const builtIn wire.Path = "/zookeeper"
 
 func isBuiltIn(view *history.Fact) bool {
-	return within(view.Path, builtIn) || view.Path == "/" && view.Kind == history.DeclaredData
+	return held.Within(view.Path, builtIn) || view.Path == "/" && view.Kind == history.DeclaredData
 }
 
 func isView(f *history.Fact) bool {

@@ -5,20 +5,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 const (
-	// handover is how long a lock or an election may be vacant between two holders before that is worth watching.
-	handover = 2 * time.Second
-	// A program that retries counts as a waiter if its last try is at most retryGap old, and there were minTries.
-	retryGap = 10 * time.Second
+	// A program that retries counts as a waiter if its last try is at most held.RetryGap old, and there were minTries.
 	minTries = 3
 )
 
@@ -28,30 +25,14 @@ const (
 	behindNode = "behind a node whose owner does not hold it"
 )
 
-// openAcquires returns the AcquireBegan facts that no outcome follows, oldest first.
-func (x *run) openAcquires() (all []*history.Fact) {
-	ended := map[int]uint64{}
-	for i := range x.Ops {
-		if op := &x.Ops[i]; op.Kind == history.Acquire || op.Kind == history.Phantom || op.Kind == history.Release {
-			ended[op.Client] = max(ended[op.Client], op.Call, op.Return)
-		}
-	}
-	for i := range x.Facts {
-		if f := &x.Facts[i]; f.Kind == history.AcquireBegan && f.Seq > ended[f.Client] && x.isRunning(f.Client, f.Seq) {
-			all = append(all, f)
-		}
-	}
-	return all
-}
-
 // holders returns the grants that have not ended, of every lock and election: a waiter may be waiting for a lock that another
 // program calls by another name. A holder that waits for a lock itself is left out, because that may be a deadlock,
 // unless it only stands by.
-func (m *moment) holders() []*grant {
+func (m *moment) holders() []*held.Hold {
 	waiting := slices.Concat(m.waiting, m.undeclared)
-	return slices.DeleteFunc(slices.Clone(m.grants), func(g *grant) bool {
-		waits := func(w *history.Fact) bool { return w.Client == g.client }
-		return g.until != checkers.Endless || slices.ContainsFunc(waiting, waits) && !m.standsBy(g)
+	return slices.DeleteFunc(slices.Clone(m.Holds()), func(g *held.Hold) bool {
+		waits := func(w *held.Wait) bool { return w.Client == g.Client }
+		return g.Until != checkers.Endless || slices.ContainsFunc(waiting, waits) && !m.standsBy(g)
 	})
 }
 
@@ -62,9 +43,9 @@ func (m *moment) lastTurnAt() (at clock.Instant) {
 			at = max(at, checkers.When(op))
 		}
 	}
-	for _, g := range m.grants {
-		if g.election && g.until != checkers.Endless {
-			at = max(at, m.timeOf(g.until))
+	for _, g := range m.Holds() {
+		if g.Election && g.Until != checkers.Endless {
+			at = max(at, m.TimeOf(g.Until))
 		}
 	}
 	return at
@@ -72,7 +53,7 @@ func (m *moment) lastTurnAt() (at clock.Instant) {
 
 // isHandover reports whether a vacancy began so recently, and after the faults, that it is the normal gap between two holders.
 func (m *moment) isHandover(since clock.Instant) bool {
-	return since > m.healed.At && m.now.Sub(since) <= handover
+	return since > m.Healed.At && m.now.Sub(since) <= held.Handover
 }
 
 // idleLock returns the stall of a lock that has waiters, while no lock is in use.
@@ -83,7 +64,7 @@ func (m *moment) idleLock() []stall {
 	}
 	s, name := stall{rule: LockGranted, shape: noGrant, evidence: m.lastTurn()}, ""
 	waiting := m.waiting
-	if len(waiting) == 0 && m.now.Sub(free) > busyGap {
+	if len(waiting) == 0 && m.now.Sub(free) > held.BusyGap {
 		waiting = m.undeclared
 	}
 	switch tries := m.triesSince(free); {
@@ -91,7 +72,7 @@ func (m *moment) idleLock() []stall {
 		w := waiting[0]
 		name, s.since, s.evidence = string(w.Path), max(free, w.At), append(s.evidence, w.Seq)
 		s.text = fmt.Sprintf("%s has waited for %s since %s", who(m, w.Client), name, w.At)
-	case len(tries) == 0 || m.now.Sub(tries[len(tries)-1].at) > retryGap:
+	case len(tries) == 0 || m.now.Sub(tries[len(tries)-1].at) > held.RetryGap:
 		return nil
 	case len(tries) < minTries:
 		return []stall{{since: clock.Never}}
@@ -100,13 +81,13 @@ func (m *moment) idleLock() []stall {
 		name, s.since, s.evidence = latest.lock, first.at, append(s.evidence, first.position, latest.position)
 		s.text = fmt.Sprintf("all %d attempts to get the lock from %s to %s have failed", len(tries), first.at, latest.at)
 	}
-	blocks := func(g *grant) bool { return g.name == name && g.until == checkers.Endless && m.waitsForAnother(g) }
-	if m.holdRules && slices.ContainsFunc(m.grants, blocks) {
+	blocks := func(g *held.Hold) bool { return g.Name == name && g.Until == checkers.Endless && m.waitsForAnother(g) }
+	if m.HoldRules && slices.ContainsFunc(m.Holds(), blocks) {
 		s.shape += outcome.Finer + "the holders wait for each other"
 		s.text += ", and every program that holds a lock waits for another"
 		return []stall{s}
 	}
-	if slices.ContainsFunc(m.grants, func(g *grant) bool { return g.until == checkers.Endless }) {
+	if slices.ContainsFunc(m.Holds(), func(g *held.Hold) bool { return g.Until == checkers.Endless }) {
 		s.text += ", although no other program holds it"
 	} else {
 		s.text += ", although no program holds a lock"
@@ -118,46 +99,46 @@ func (m *moment) idleLock() []stall {
 	return []stall{s}
 }
 
-func (m *moment) waitsForAnother(g *grant) bool {
-	return slices.ContainsFunc(slices.Concat(m.waiting, m.undeclared), func(w *history.Fact) bool {
-		return w.Client == g.client && string(w.Path) != g.name
+func (m *moment) waitsForAnother(g *held.Hold) bool {
+	return slices.ContainsFunc(slices.Concat(m.waiting, m.undeclared), func(w *held.Wait) bool {
+		return w.Client == g.Client && string(w.Path) != g.Name
 	})
 }
 
 // head returns the oldest existing node of a lock, or nil.
-func (m *moment) head(lock string) *ephemeral {
-	if i := slices.IndexFunc(m.nodes, func(n *ephemeral) bool { return n.exists() && m.ofLock(lock, n) }); i >= 0 {
-		return m.nodes[i]
+func (m *moment) head(lock string) *held.Node {
+	if i := slices.IndexFunc(m.Nodes(), func(n *held.Node) bool { return n.Exists() && m.OfLock(lock, n) }); i >= 0 {
+		return m.Nodes()[i]
 	}
 	return nil
 }
 
 // blame adds the node that blocks a queue to its stall.
-func (m *moment) blame(s *stall, head *ephemeral) {
-	s.text += fmt.Sprintf("; the first node is %s, which %s created at %s and has not deleted", head.path, who(m, head.client), m.timeOf(head.created))
-	s.evidence, s.cause = append(s.evidence, head.created), m.leftBy(head)
-	if m.createdTwice(&history.Fact{Path: head.path, Session: head.session}) {
+func (m *moment) blame(s *stall, head *held.Node) {
+	s.text += fmt.Sprintf("; the first node is %s, which %s created at %s and has not deleted", head.Path, who(m, head.Client), m.TimeOf(head.Created))
+	s.evidence, s.cause = append(s.evidence, head.Created), m.leftBy(head)
+	if m.createdTwice(&history.Fact{Path: head.Path, Session: head.Session}) {
 		s.defect = &doubleCreate
 	}
 }
 
 // leftBy returns the failed request because of which the owner of a node neither uses nor deletes it, or 0.
-func (m *moment) leftBy(head *ephemeral) uint64 {
-	requests := m.requests(m.guest(head.client), checkers.Endless)
-	op := last(requests, func(op *history.Op) bool {
-		lostCreate := isCreate(op) && op.Status == history.Unknown && op.Call < head.created && head.created < nextCreate(requests, op) &&
-			strings.HasPrefix(string(head.path), string(op.Path))
-		return lostCreate || op.Name == wire.OpDelete.String() && op.Path == head.path && op.Call > head.created
+func (m *moment) leftBy(head *held.Node) uint64 {
+	requests := m.SentBy(m.Process(head.Client), checkers.Endless)
+	op := held.Last(requests, func(op *history.Op) bool {
+		lostCreate := held.IsCreate(op) && op.Status == history.Unknown && op.Call < head.Created && head.Created < nextCreate(requests, op) &&
+			strings.HasPrefix(string(head.Path), string(op.Path))
+		return lostCreate || op.Name == wire.OpDelete.String() && op.Path == head.Path && op.Call > head.Created
 	})
 	if op != nil {
 		return op.Call
 	}
-	return missedDeletion(last(requests, func(op *history.Op) bool { return op.Path != "" && !within(op.Path, builtIn) }))
+	return missedDeletion(held.Last(requests, func(op *history.Op) bool { return op.Path != "" && !held.Within(op.Path, builtIn) }))
 }
 
 // nextCreate returns the position of the create that follows a request, or checkers.Endless.
 func nextCreate(requests []*history.Op, after *history.Op) uint64 {
-	if i := slices.IndexFunc(requests, func(op *history.Op) bool { return isCreate(op) && op.Call > after.Call }); i >= 0 {
+	if i := slices.IndexFunc(requests, func(op *history.Op) bool { return held.IsCreate(op) && op.Call > after.Call }); i >= 0 {
 		return requests[i].Call
 	}
 	return checkers.Endless
@@ -183,14 +164,14 @@ type try struct {
 // each node that it adds behind the first one of a lock is an attempt too.
 func (m *moment) triesSince(since clock.Instant) (all []try) {
 	for i := range m.Ops {
-		if op := &m.Ops[i]; op.Kind == history.Acquire && op.Return != 0 && op.ReturnAt > since && m.isRunning(op.Client, op.Call) {
+		if op := &m.Ops[i]; op.Kind == history.Acquire && op.Return != 0 && op.ReturnAt > since && m.IsRunning(op.Client, op.Call) {
 			all = append(all, try{op.Client, op.Call, op.ReturnAt, op.Name})
 		}
 	}
 	if head := m.head(""); len(all) == 0 && head != nil {
-		for _, n := range m.nodes {
-			if at := m.timeOf(n.created); n.born > head.born && n.dir() == head.dir() && at > since && m.isRunning(n.client, n.opened) {
-				all = append(all, try{client: n.client, position: n.created, at: at})
+		for _, n := range m.Nodes() {
+			if at := m.TimeOf(n.Created); n.Born > head.Born && n.Dir() == head.Dir() && at > since && m.IsRunning(n.Client, n.Opened) {
+				all = append(all, try{client: n.Client, position: n.Created, at: at})
 			}
 		}
 	}
@@ -199,11 +180,11 @@ func (m *moment) triesSince(since clock.Instant) (all []try) {
 }
 
 // isOvertaken reports whether several attempts have got a lock that began after a waiter's last request about a node.
-func (m *moment) isOvertaken(w *history.Fact) bool {
-	latest := last(m.requestsBetween(w.Client, 0, checkers.Endless), func(op *history.Op) bool { return op.Path != "" })
+func (m *moment) isOvertaken(w *held.Wait) bool {
+	latest := held.Last(m.Requests(w.Client, 0, checkers.Endless), func(op *history.Op) bool { return op.Path != "" })
 	turns := 0
-	for _, g := range m.grants {
-		if g.name == string(w.Path) && g.start > latest.Call {
+	for _, g := range m.Holds() {
+		if g.Name == string(w.Path) && g.Start > latest.Call {
 			turns++
 		}
 	}
@@ -213,31 +194,31 @@ func (m *moment) isOvertaken(w *history.Fact) bool {
 // forgottenWaiters returns the ZooKeeper clients that began to wait during the faults, and do nothing while later requests get the
 // lock. No lock allows that: a fair one is not overtaken, and the waiters of an unfair one try again.
 func (m *moment) forgottenWaiters() (all []stall) {
-	longHolds := slices.DeleteFunc(m.holders(), func(g *grant) bool { return m.now.Sub(g.at) <= recently })
+	longHolds := slices.DeleteFunc(m.holders(), func(g *held.Hold) bool { return m.now.Sub(g.At) <= held.Recently })
 	// Undeclared waiters are watched only once they have been overtaken, so that a fair lock prolongs no run.
-	overtaken := slices.DeleteFunc(slices.Clone(m.undeclared), func(w *history.Fact) bool { return !m.isOvertaken(w) })
+	overtaken := slices.DeleteFunc(slices.Clone(m.undeclared), func(w *held.Wait) bool { return !m.isOvertaken(w) })
 	for _, w := range slices.Concat(m.waiting, overtaken) {
-		if slices.ContainsFunc(longHolds, func(g *grant) bool { return m.mayBlock(g, w.Path, false) }) {
+		if slices.ContainsFunc(longHolds, func(g *held.Hold) bool { return m.MayBlock(g, w.Path, false) }) {
 			continue
 		}
-		latest := last(m.requests(m.guest(w.Client), checkers.Endless), func(*history.Op) bool { return true })
-		if w.At > m.healed.At || latest == nil {
+		latest := held.Last(m.SentBy(m.Process(w.Client), checkers.Endless), func(*history.Op) bool { return true })
+		if w.At > m.Healed.At || latest == nil {
 			continue
 		}
-		later := slices.DeleteFunc(slices.Clone(m.grants), func(g *grant) bool {
-			return g.election || g.name != string(w.Path) || g.start < max(w.Seq, m.healed.Seq)
+		later := slices.DeleteFunc(slices.Clone(m.Holds()), func(g *held.Hold) bool {
+			return g.Election || g.Name != string(w.Path) || g.Start < max(w.Seq, m.Healed.Seq)
 		})
 		switch {
-		case len(later) > 0 && !isHandshake(latest) && latest.CallAt.Sub(later[0].at) > recently: // it keeps trying
-		case len(later) < minTries || later[len(later)-minTries].start < latest.Call:
+		case len(later) > 0 && !held.IsHandshake(latest) && latest.CallAt.Sub(later[0].At) > held.Recently: // it keeps trying
+		case len(later) < minTries || later[len(later)-minTries].Start < latest.Call:
 			all = append(all, stall{since: clock.Never})
 		default:
 			g := later[len(later)-1]
 			all = append(all, stall{
-				rule: LockGranted, shape: "a waiter is never woken", evidence: []uint64{w.Seq, latest.Call, g.evidence}, since: max(w.At, latest.CallAt),
+				rule: LockGranted, shape: "a waiter is never woken", evidence: []uint64{w.Seq, latest.Call, g.Evidence}, since: max(w.At, latest.CallAt),
 				cause: missedDeletion(latest),
 				text: fmt.Sprintf("%s has waited for %s since %s, and has sent nothing since its %s at %s, although others keep getting the lock, last %s at %s",
-					who(m, w.Client), w.Path, w.At, latest.Name, latest.CallAt, who(m, g.client), g.at),
+					who(m, w.Client), w.Path, w.At, latest.Name, latest.CallAt, who(m, g.Client), g.At),
 			})
 		}
 	}

@@ -1,6 +1,8 @@
 package tap
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
@@ -16,6 +18,9 @@ func describe(op *history.Op, r *wire.Request) {
 	switch r.Op {
 	case wire.OpSetWatches, wire.OpSetWatches2:
 		op.Value = int64(len(r.DataWatches) + len(r.ExistWatches) + len(r.ChildWatches) + len(r.PersistentWatches) + len(r.RecursiveWatches))
+		paths := slices.Concat(r.DataWatches, r.ExistWatches, r.ChildWatches)
+		slices.Sort(paths) // libraries list them in the order of a map
+		op.Detail = &history.Detail{Since: r.RelativeZxid, Names: slices.Compact(paths)}
 	case wire.OpAuth:
 		op.Text = r.Scheme
 	}

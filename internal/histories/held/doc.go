@@ -1,11 +1,12 @@
-// Package held decides what it means when two clients hold one thing: a lock, a permit, leadership or a shard.
+// Package held is the index of a history: typed tables of its processes, sessions and leases, the committed tree, ephemeral
+// nodes, holds, waits, watches and faults. Checkers and reports read these, so they agree on who held what, and when.
 //
-// Owns: which holds exclude each other; whether the end of a session or lease excuses an overlap; and how a history
-// records shared holders and permits.
+// Owns: the tables; what a process's own requests and sessions imply, such as which node belongs to which lock; and the
+// thresholds of time for users' programs.
 //
-// Does not own: any rule. checkers applies this to locks and to lost updates, and checkers/programs to leaders.
+// Does not own: any rule, or any excuse for breaking one.
 //
-// May import: history, history/outcome and clock; internal/histories/factkind.
+// May import: history, clock and wire; internal/histories/factkind.
 //
-// Start reading at: Index.Overlaps.
+// Start reading at: Of, then Index.Holds.
 package held

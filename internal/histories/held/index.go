@@ -2,60 +2,132 @@ package held
 
 import (
 	"math"
+	"slices"
+	"sort"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
-// endless is the position of what did not happen within the history.
-const endless uint64 = math.MaxUint64
+// Endless is the position of what did not happen within the history.
+const Endless uint64 = math.MaxUint64
 
-// Hold lasts from the return of an acquire until a position. A checkers.Hold converts to it.
-type Hold struct {
-	Acquire *history.Op
-	Until   uint64
-}
-
-func (h *Hold) from() uint64 { return h.Acquire.Return }
-
-// Losses returns the SessionClosing facts of a client between two positions, in order.
-type Losses func(client int, from, to uint64) []history.Fact
-
-// Index is some holds of a history, with the sessions and leases on which they rest.
+// Index is the tables of one history. The costly ones are built on first use, so it is not safe for concurrent use.
+// All readers share the tables, and must not change them.
 type Index struct {
 	*history.Log
-	holds        []*Hold
-	lost         Losses
-	died         history.Deaths
-	permits      Permits
-	leases       map[int][]*history.Fact // LeaseGranted, in order
-	guestServers bool                    // the service has no sessions that the history knows of
+	Died      history.Deaths
+	Processes []*Process    // the guests that have dialed, returned or been killed, in that order
+	Censuses  []*Census     // the first is at the end of the settle time; more follow while a leak is suspected
+	Healed    *history.Fact // nil if the faults never ended
+	Awaited   *history.Fact // the last ProgressAwaited, or nil
+
+	ZooKeeper    bool // the history has ZooKeeper's traffic
+	GuestServers bool // some servers are the user's, and may have leases that the history does not show
+	HoldRules    bool // see history.Guest.HoldRules
+
+	sessions     map[wire.SessionID]*Session
+	sessionsOf   map[int][]*Session
+	leases       map[int][]*history.Fact
+	declaresWait map[int]bool
+
+	requests     table[map[int][]*history.Op]
+	faults       table[[]Fault]
+	transactions table[[]*Transaction]
+	nodes        table[[]*Node]
+	locks, holds table[[]*Hold]
+	permits      table[Permits]
+	layout       table[*layout]
+	watches      table[[]*Watch]
 }
 
-// NewIndex takes the holds in the order in which they began.
-func NewIndex(l *history.Log, lost Losses, holds []*Hold) *Index {
-	e := &Index{Log: l, holds: holds, lost: lost, died: l.Deaths(), permits: PermitsOf(l), leases: map[int][]*history.Fact{}}
+// table is a value that is built on first use.
+type table[T any] struct {
+	value T
+	built bool
+}
+
+func (t *table[T]) get(build func() T) T {
+	if !t.built {
+		t.value, t.built = build(), true
+	}
+	return t.value
+}
+
+// Of indexes a history whose operations are in the order of their calls. The history must not change afterwards.
+func Of(l *history.Log) *Index {
+	x := &Index{
+		Log: l, Died: l.Deaths(), HoldRules: private.Of(l).HoldRules,
+		sessions: map[wire.SessionID]*Session{}, sessionsOf: map[int][]*Session{},
+		leases: map[int][]*history.Fact{}, declaresWait: map[int]bool{},
+	}
+	for i := range l.Ops {
+		x.addRequest(&l.Ops[i])
+	}
 	for i := range l.Facts {
-		switch f := &l.Facts[i]; {
-		case f.Kind == history.LeaseGranted && f.Guest != nil:
-			e.leases[f.Client] = append(e.leases[f.Client], f)
-		case f.Kind == history.Started && f.Client < 0:
-			e.guestServers = true
+		x.addFact(&l.Facts[i])
+	}
+	return x
+}
+
+func (x *Index) addFact(f *history.Fact) {
+	switch f.Kind {
+	case history.Healed:
+		x.Healed = f
+	case history.Started:
+		x.GuestServers = x.GuestServers || f.Client < 0
+	case history.ClientStopped:
+		*x.addProcess(f.Client) = Process{Client: f.Client, Born: f.Seq}
+	case history.Returned:
+		x.addProcess(f.Client).Returned = f
+	case history.AcquireBegan:
+		x.declaresWait[f.Client] = true
+	case history.SessionExpired, history.SessionClosing, history.SessionClosed:
+		x.addSessionEnd(f)
+	default:
+		if f.Guest != nil {
+			x.addGuestFact(f)
 		}
 	}
-	return e
 }
 
-// OnLeases reports whether the holds rest on leases, and not on ZooKeeper's sessions.
-func (e *Index) OnLeases() bool { return e.guestServers || len(e.leases) > 0 }
+// TimeOf returns the instant of the fact at a position, or of the last one before it.
+func (x *Index) TimeOf(position uint64) clock.Instant {
+	i := sort.Search(len(x.Facts), func(i int) bool { return x.Facts[i].Seq > position })
+	return x.Facts[max(i-1, 0)].At
+}
 
-// endOf is the position by which an operation had taken effect, if it ever did.
-func endOf(op *history.Op) uint64 {
+// End is the position by which an operation had taken effect, if it ever did.
+func End(op *history.Op) uint64 {
 	if op.Return == 0 {
-		return endless
+		return Endless
 	}
 	return op.Return
 }
 
-// timeOf is when an operation ended, or when it began if it never did.
-func timeOf(op *history.Op) clock.Instant { return max(op.CallAt, op.ReturnAt) }
+// Within reports whether a path is at or below another.
+func Within(p, dir wire.Path) bool {
+	rest, ok := strings.CutPrefix(string(p), string(dir))
+	return ok && (rest == "" || rest[0] == '/' || dir == "/")
+}
+
+// First returns the first row of a table that satisfies is, or nil.
+func First[T any](all []*T, is func(*T) bool) *T {
+	if i := slices.IndexFunc(all, is); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// Last returns the last row of a table that satisfies is, or nil.
+func Last[T any](all []*T, is func(*T) bool) *T {
+	for i := len(all) - 1; i >= 0; i-- {
+		if is(all[i]) {
+			return all[i]
+		}
+	}
+	return nil
+}

@@ -1,4 +1,4 @@
-package held
+package excuses
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // Overlap is a hold that began although an earlier one left no room for it.
@@ -36,9 +37,9 @@ func (e *Index) admit(h *Hold, open []*Hold) (all []Overlap) {
 	var peers []*Hold // they compete with h for permits
 	for _, earlier := range open {
 		switch {
-		case IsShared(earlier.Acquire) != IsShared(h.Acquire):
+		case held.IsShared(earlier.Acquire) != held.IsShared(h.Acquire):
 			all = append(all, e.overlaps(h, earlier)...)
-		case !IsShared(h.Acquire):
+		case !held.IsShared(h.Acquire):
 			peers = append(peers, earlier)
 		}
 	}

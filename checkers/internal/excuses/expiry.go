@@ -1,4 +1,4 @@
-package held
+package excuses
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // Expiry is evidence that the service may have taken a lock from its holder. Two holders after an expiry are a limitation
@@ -34,7 +35,7 @@ func (e *Index) Excuse(a, b *history.Op) *Expiry {
 
 // ExpiredBefore returns how the lock of an acquire expired before another operation ended, or nil.
 func (e *Index) ExpiredBefore(acquire, other *history.Op) *Expiry {
-	if lost := e.lost(acquire.Client, Requested(acquire), endOf(other)); len(lost) > 0 {
+	if lost := e.lost(acquire.Client, held.Requested(acquire), endOf(other)); len(lost) > 0 {
 		f := lost[0]
 		how := fmt.Sprintf("; session %s of %s had begun to close at %s", f.Session, history.ClientName(acquire.Client), f.At)
 		return &Expiry{afterSessionLoss, how, []uint64{f.Seq}}

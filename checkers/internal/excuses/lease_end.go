@@ -1,9 +1,10 @@
-package held
+package excuses
 
 import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // reportedLeaseEnd returns the first report of the service that a lease of an acquire's client ended in a given way,
@@ -12,7 +13,7 @@ import (
 func (e *Index) reportedLeaseEnd(acquire *history.Op, before uint64, how func(*history.ServiceEvent) bool) *history.Fact {
 	for i := range e.Facts {
 		f := &e.Facts[i]
-		if f.Kind != history.ServiceActed || f.Service == nil || f.Client != acquire.Client || f.Seq < Requested(acquire) || !how(f.Service) {
+		if f.Kind != history.ServiceActed || f.Service == nil || f.Client != acquire.Client || f.Seq < held.Requested(acquire) || !how(f.Service) {
 			continue
 		}
 		if released := e.endOfHold(acquire); f.Seq < before || f.Seq < released && released != endless {

@@ -1,9 +1,10 @@
-package held
+package excuses
 
 import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // DeposedByForce reports whether an expire fault ended the session behind one of the acquires before a position, and the
@@ -11,7 +12,7 @@ import (
 // and without warning, so every lock has two holders under it, and a finding would say nothing about this one.
 func (e *Index) DeposedByForce(before uint64, acquires ...*history.Op) bool {
 	for _, a := range acquires {
-		if a != nil && slices.ContainsFunc(e.lost(a.Client, Requested(a), before), func(end history.Fact) bool { return e.unannounced(&end, a) }) {
+		if a != nil && slices.ContainsFunc(e.lost(a.Client, held.Requested(a), before), func(end history.Fact) bool { return e.unannounced(&end, a) }) {
 			return true
 		}
 		if a != nil && e.reportedLeaseEnd(a, before, revokedByOperator) != nil {
