@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -64,7 +64,7 @@ type Plan struct {
 	// Driven has the options of a scenario file's ready workload.
 	Driven driver.Options `json:"driven,omitzero"`
 	// Root, if set, is the start-up that the plan shares with others. Noise and Mixed then hold from its end.
-	Root *runner.Root `json:"root,omitempty"`
+	Root *resolved.Root `json:"root,omitempty"`
 	// LeanJVM says that Java programs get options and a class path which make them cheaper to run, and change their system calls.
 	LeanJVM bool `json:"lean_jvm,omitempty"`
 	// Finish names the roles whose processes must exit by themselves: see Command.Finish.

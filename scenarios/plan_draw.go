@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -150,7 +150,7 @@ func (s *Scenario) hasRoots(p *Plan) bool {
 	if p.rules().NoRoots || !s.HasInProcessGuests() {
 		return !p.rules().NoRoots
 	}
-	realServers := p.GuestServers && slices.Equal(kindsOf(s.service().Roles), runner.Kinds{runner.RealProcess})
+	realServers := p.GuestServers && slices.Equal(kindsOf(s.service().Roles), resolved.Kinds{resolved.RealProcess})
 	return realServers && !p.rules().NoRootsForGoClients
 }
 
@@ -173,12 +173,12 @@ func (s *Scenario) settingsKey(seed uint64, p *Plan) rng.Key {
 // drawRoot is called when the plan has its faults. One with a fault during the start-up has nothing to share.
 func (s *Scenario) drawRoot(p *Plan, key rng.Key) {
 	early := func(c fault.Clause) bool { // other triggers need a client that has connected
-		return s.hasSteps() || c.At <= clock.Span(runner.WarmUp) && (!c.Waits() || p.GuestServers && c.AtCrashPoint())
+		return s.hasSteps() || c.At <= clock.Span(resolved.WarmUp) && (!c.Waits() || p.GuestServers && c.AtCrashPoint())
 	}
 	if !s.hasRoots(p) || !p.FromReady && slices.ContainsFunc(p.Faults, early) {
 		return
 	}
-	p.Root = &runner.Root{Noise: key.Of("noise").Uint64()}
+	p.Root = &resolved.Root{Noise: key.Of("noise").Uint64()}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Root.Mixed = mixedSegments
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -65,11 +66,11 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	return run(s.forPlan(p), p, o, s.prepareArchives(p))
 }
 
-func run(s *Scenario, p *Plan, o Options, archives runner.Archives) (out *outcome.Outcome, clean bool) {
+func run(s *Scenario, p *Plan, o Options, archives deployment.Archives) (out *outcome.Outcome, clean bool) {
 	options := runner.Options{
 		History: o.History, Trace: o.Trace, CrashPoints: o.CrashPoints, ReviveKilled: o.ReviveKilled, Until: o.Until, Look: o.Look,
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Judged: o.Judged, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
-		EraseData: o.EraseData,
+		EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
 	}
 	if o.CrossCheck > 0 && s.repeats(p) {
 		options.Repeat = func() string {
@@ -77,7 +78,7 @@ func run(s *Scenario, p *Plan, o Options, archives runner.Archives) (out *outcom
 			return again.Digest
 		}
 	}
-	return runner.Run(s.forRunner(p, o), p.forRunner(s), options)
+	return runner.Run(s.forRunner(p), p.forRunner(s), options)
 }
 
 // repeatOneIn is how many runs of the general scenarios there are for each that is run twice. The plan's timing seed picks them.

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -10,10 +11,10 @@ import (
 
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
 // Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
-func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
-	roles := runner.JavaRoles(s.commandsForRunner())
+func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
+	roles := deployment.JavaRoles(s.commandsForRunner())
 	if len(roles) == 0 {
-		return runner.Archives{}
+		return deployment.Archives{}
 	}
 	rules := p.rules()
 	training := s.trainingPlan(rules.TrainingEngine)
@@ -25,7 +26,7 @@ func (s *Scenario) prepareArchives(p *Plan) runner.Archives {
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
 	v := runner.NewView(s.commandsForRunner(), s.System, rules, s.apacheDirs())
-	return runner.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a runner.Archives) {
+	return deployment.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a deployment.Archives) {
 		run(s.forPlan(training), training, Options{}, a)
 	})
 }

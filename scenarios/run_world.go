@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -18,15 +19,14 @@ import (
 )
 
 // forRunner resolves the scenario for one plan.
-func (s *Scenario) forRunner(p *Plan, o Options) *runner.Scenario {
+func (s *Scenario) forRunner(p *Plan) *resolved.Scenario {
 	service, checks := s.service(), s.GuestChecks
-	r := &runner.Scenario{
+	r := &resolved.Scenario{
 		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: s.guestKinds(), Cluster: service.isCluster(),
 		RoleHosts: s.roleHosts, Addresses: s.serverAddresses(p), Port: service.Port, Decode: service.Decode, Outside: s.Outside, System: s.System,
-		Startup: runner.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: s.probeServes(p)},
+		Startup: resolved.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: s.probeServes(p)},
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
-		GuestChecks: runner.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
-		NewService:  func(a runner.Access) runner.Service { return s.newService(p, o, a) },
+		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
 	r.View = runner.NewView(s.commandsForRunner(), s.System, p.rules(), s.apacheDirs())
 	r.Probe.Kind, r.Probe.Probe = s.probeKind(), service.GuestProbe
@@ -37,43 +37,43 @@ func (s *Scenario) forRunner(p *Plan, o Options) *runner.Scenario {
 		r.Clients = append(r.Clients, p.process(s.clientRole(i)))
 	}
 	for _, w := range checks.Writes {
-		r.GuestChecks.Writes = append(r.GuestChecks.Writes, runner.Write(w))
+		r.GuestChecks.Writes = append(r.GuestChecks.Writes, resolved.Write(w))
 	}
 	return r
 }
 
-func (p *Plan) process(r Role, instance int) runner.Process {
+func (p *Plan) process(r Role, instance int) resolved.Process {
 	role := r.forRunner()
 	if role.Command != nil {
 		role.Command.Finish = p.mustFinish(r)
 	}
-	return runner.Process{Role: role, Instance: instance}
+	return resolved.Process{Role: role, Instance: instance}
 }
 
-func (s *Scenario) commandsForRunner() (all []runner.Role) {
+func (s *Scenario) commandsForRunner() (all []resolved.Role) {
 	for _, r := range s.commandRoles() {
 		all = append(all, r.forRunner())
 	}
 	return all
 }
 
-func (r Role) forRunner() runner.Role {
-	role := runner.Role{
+func (r Role) forRunner() resolved.Role {
+	role := resolved.Role{
 		Name: r.Name, Count: r.Count, Kind: r.kind(), Run: r.Run, RunOps: r.RunOps,
 		Disk: r.Disk && r.admitDisk() == nil, SyncCommitsName: r.SyncCommitsName,
 	}
 	if c := r.Command; c != nil {
-		role.Command = &runner.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Files: c.Files, Containers: c.Containers}
+		role.Command = &resolved.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Files: c.Files, Containers: c.Containers}
 		for _, p := range c.Patterns {
-			role.Command.Patterns = append(role.Command.Patterns, runner.Pattern(p))
+			role.Command.Patterns = append(role.Command.Patterns, resolved.Pattern(p))
 		}
 	}
 	return role
 }
 
 // forRunner resolves the plan for its scenario.
-func (p *Plan) forRunner(s *Scenario) *runner.Plan {
-	return &runner.Plan{
+func (p *Plan) forRunner(s *Scenario) *resolved.Plan {
+	return &resolved.Plan{
 		Sim: sim.Config{
 			Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
 			Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Survives: s.service().Survives, Beyond: p.Beyond,
@@ -88,11 +88,11 @@ func (p *Plan) forRunner(s *Scenario) *runner.Plan {
 // newService tells the service about a new world, and starts the checkers that judge facts as they are recorded.
 func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Service {
 	service, set, about := s.service(), s.CheckersFor(p), p.world()
-	about.Asked, about.Log, about.Marks = o.Asked, a.Log, invariant.Collect(s.marks()...)
-	about.Guests, about.hasCommands = s.hasGuestClients(), slices.Contains(s.guestKinds(), runner.RealProcess)
-	about.initial, a.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
-	a.Log.ServerWaits = s.awaitsServers(p)
-	private.Of(a.Log).HoldRules = !p.rules().FewerHoldRules
+	about.Asked, about.Log, about.Marks = o.Asked, a.World.Log, invariant.Collect(s.marks()...)
+	about.Guests, about.hasCommands = s.hasGuestClients(), slices.Contains(s.guestKinds(), resolved.RealProcess)
+	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
+	a.World.Log.ServerWaits = s.awaitsServers(p)
+	private.Of(a.World.Log).HoldRules = !p.rules().FewerHoldRules
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)
@@ -105,7 +105,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 		Judge: func(log *history.Log, out *outcome.Outcome) {
 			out.Marks = about.Marks.Counts()
 			if !p.rules().UnconnectedServerBugs {
-				s.System.ExcuseUnconnected(log, out, func(server int) bool { return a.Net.HasConnected(sim.ServerHost(server)) })
+				s.System.ExcuseUnconnected(log, out, func(server int) bool { return a.World.Net.HasConnected(sim.ServerHost(server)) })
 			}
 			set.judge(log, out, o)
 		},

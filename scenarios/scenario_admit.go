@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -79,7 +80,7 @@ func (s *Scenario) admitKind(c fault.Clause) error {
 
 // admitOp says why the scenario's clients cannot carry out an operation, if they cannot.
 func (s *Scenario) admitOp(op workloads.Op) error {
-	if planned.IsOwn(op.Do) && s.clientKind(op.Client) == runner.InProcess {
+	if planned.IsOwn(op.Do) && s.clientKind(op.Client) == resolved.InProcess {
 		return nil
 	}
 	service := s.service()
@@ -202,7 +203,7 @@ func (r Role) admitDisk() error {
 		return nil
 	case !guestfs.Supported:
 		return fmt.Errorf("role %q has a Disk, which is simulated on linux/amd64 and linux/arm64 only; run the test in a Linux container", r.Name)
-	case !cmp.Or(r.kind(), runner.InProcess).Controlled: // a role without a program may run Scenario.Guest
+	case !cmp.Or(r.kind(), resolved.InProcess).Controlled: // a role without a program may run Scenario.Guest
 		return fmt.Errorf("role %q has a Disk, which is simulated only on the deterministic runtime; run the test with zoobreak test", r.Name)
 	}
 	return nil
@@ -231,7 +232,7 @@ func (s *Scenario) admitCrashPoints(p *Plan) error {
 		return nil
 	case !s.HasGuests():
 		return fmt.Errorf("faults: crash points are in guests, and scenario %s has none", s.Name)
-	case !slices.ContainsFunc(s.guestKinds(), func(k *runner.Kind) bool { return k.Controlled }):
+	case !slices.ContainsFunc(s.guestKinds(), func(k *resolved.Kind) bool { return k.Controlled }):
 		return errors.New("faults: crash points exist only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
@@ -241,7 +242,7 @@ func (s *Scenario) admitCrashPoints(p *Plan) error {
 func (s *Scenario) admitToClients(c fault.Clause) error {
 	kinds := s.clientKinds()
 	if i := namedClient(c); i > 0 {
-		kinds = slices.DeleteFunc(kinds, func(k *runner.Kind) bool { return k != s.clientKind(i) })
+		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.clientKind(i) })
 	}
 	switch {
 	case len(kinds) == 0 || !c.NeedsOwnClient():
@@ -271,11 +272,11 @@ func (s *Scenario) needsControl(c fault.Clause) bool {
 	case i.Can&fault.Own == 0:
 		return false
 	case namedClient(c) > 0:
-		return !runner.Kinds{s.clientKind(namedClient(c))}.Controlled()
+		return !resolved.Kinds{s.clientKind(namedClient(c))}.Controlled()
 	case c.NeedsOwnClient():
 		return !s.clientKinds().Controlled()
 	case c.Who.Kind == "server":
-		return !runner.Kinds{service.serverKind(c.Who.Index)}.Controlled()
+		return !resolved.Kinds{service.serverKind(c.Who.Index)}.Controlled()
 	}
 	return !kindsOf(service.Roles).Controlled()
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 )
 
 // Command is a program that runs as a real process, on linux/amd64. It needs no tier B. It declares what it does by printing
@@ -80,7 +81,7 @@ func (r Role) Validate() error {
 	case trap.Available() != nil:
 		return trap.Available()
 	}
-	if _, err := r.forRunner().Program(); err != nil {
+	if _, err := deployment.Program(r.forRunner()); err != nil {
 		return fmt.Errorf("role %q: %w", r.Name, err)
 	}
 	return nil
@@ -90,7 +91,7 @@ func (r Role) Validate() error {
 func (s *Scenario) Commands() (all []outcome.Command) {
 	for _, r := range s.commandRoles() {
 		c := outcome.Command{Role: r.Name, Args: r.Command.Containers.Of(1).Shown(r.Command.Args)}
-		if p, err := r.forRunner().Program(); err == nil {
+		if p, err := deployment.Program(r.forRunner()); err == nil {
 			for _, f := range p.Identify() {
 				c.Files = append(c.Files, outcome.FileSum{Name: f.Name, SHA256: f.Sum})
 			}
@@ -114,7 +115,7 @@ func (r Role) finishesByDefault() bool {
 	if r.Command.Finish != nil {
 		return *r.Command.Finish
 	}
-	p, err := r.forRunner().Program()
+	p, err := deployment.Program(r.forRunner())
 	return err == nil && p.IsTestRunner()
 }
 

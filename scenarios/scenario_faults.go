@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -86,7 +86,7 @@ func (s *Scenario) admitIncarnations(p *Plan) error {
 }
 
 // incarnations returns how many the guests of a kind can have at most.
-func (s *Scenario) incarnations(p *Plan, k *runner.Kind) (n int) {
+func (s *Scenario) incarnations(p *Plan, k *resolved.Kind) (n int) {
 	clients, servers := 0, 0
 	if slices.Contains(s.clientKinds(), k) {
 		clients = p.Clients

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
 // GuestChecks adjusts how guests are checked; see package checkers/programs. The zero value is usable.
@@ -24,26 +24,26 @@ type GuestChecks struct {
 }
 
 // kind returns how the role's processes run.
-func (r Role) kind() *runner.Kind {
+func (r Role) kind() *resolved.Kind {
 	switch {
 	case r.Run != nil || r.RunOps != nil:
-		return runner.InProcess
+		return resolved.InProcess
 	case r.Command != nil:
-		return runner.RealProcess
+		return resolved.RealProcess
 	}
 	return nil
 }
 
 // probeKind returns how the probe runs. It is nil for the built-in probe, and if there is none.
-func (s *Scenario) probeKind() *runner.Kind {
+func (s *Scenario) probeKind() *resolved.Kind {
 	if s.Service == nil {
 		return nil
 	}
 	if s.Service.GuestProbe != nil {
-		return runner.InProcess
+		return resolved.InProcess
 	}
 	if s.System.ReadyWorkload() != nil {
-		return runner.RealProcess
+		return resolved.RealProcess
 	}
 	return s.Service.probeRole().kind()
 }
@@ -56,21 +56,21 @@ func (s *Scenario) clientRole(client int) (r Role, instance int) {
 	return r, instance
 }
 
-func (s *Scenario) clientKind(client int) *runner.Kind {
+func (s *Scenario) clientKind(client int) *resolved.Kind {
 	r, _ := s.clientRole(client)
 	return r.kind()
 }
 
 // clientKinds returns the kinds of the clients that are guests. A kind may appear more than once.
-func (s *Scenario) clientKinds() runner.Kinds {
+func (s *Scenario) clientKinds() resolved.Kinds {
 	if s.Guest != nil {
-		return append(kindsOf(s.Roles), runner.InProcess)
+		return append(kindsOf(s.Roles), resolved.InProcess)
 	}
 	return kindsOf(s.Roles)
 }
 
 // kindsOf returns the kinds of the roles that are guests.
-func kindsOf(roles []Role) (kinds runner.Kinds) {
+func kindsOf(roles []Role) (kinds resolved.Kinds) {
 	for _, r := range roles {
 		if k := r.kind(); k != nil && !slices.Contains(kinds, k) {
 			kinds = append(kinds, k)
@@ -80,7 +80,7 @@ func kindsOf(roles []Role) (kinds runner.Kinds) {
 }
 
 // guestKinds returns the kinds of all guests: clients, servers and the probe. A kind may appear more than once.
-func (s *Scenario) guestKinds() runner.Kinds {
+func (s *Scenario) guestKinds() resolved.Kinds {
 	kinds := s.clientKinds()
 	if s.Service == nil {
 		return kinds

@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -64,7 +64,7 @@ func (s *Service) isCluster() bool { return s.guestServers() && s.Client == nil 
 // definesOperations reports whether the operations of plans are those in Operations, even if there are none.
 func (s *Service) definesOperations() bool { return len(s.Operations) > 0 || s.isCluster() }
 
-func (s *Service) serverKind(server int) *runner.Kind {
+func (s *Service) serverKind(server int) *resolved.Kind {
 	r, _ := roleOf(s.Roles, server)
 	return r.kind()
 }
@@ -81,7 +81,7 @@ func Cluster(service *Service, timeout, duration time.Duration, clients ...Role)
 		Duration: duration, Settle: defaults.Settle(timeout), Session: timeout, MinOps: 1, Production: true, unknownGuests: true,
 	}
 	// Guest is implied by the roles. It is set for programs that read or wrap it.
-	if s.HasInProcessGuests() && !slices.ContainsFunc(clients, func(r Role) bool { return r.kind() != runner.InProcess }) {
+	if s.HasInProcessGuests() && !slices.ContainsFunc(clients, func(r Role) bool { return r.kind() != resolved.InProcess }) {
 		s.Guest = func(p *guest.Process, ops []workloads.Op) {
 			if r, _ := roleOf(clients, p.Index()); r.RunOps != nil {
 				r.RunOps(p, ops)

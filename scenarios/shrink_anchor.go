@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -37,7 +37,7 @@ const (
 func anchors(c fault.Clause, all []sim.Occasion) (near []sim.Occasion) {
 	for _, o := range slices.Backward(all) {
 		ago := clock.Instant(c.At).Sub(o.At)
-		if !c.Waits() && 0 < ago && ago <= longAgo && o.At > clock.Instant(runner.WarmUp) && len(near) < mostAnchors {
+		if !c.Waits() && 0 < ago && ago <= longAgo && o.At > clock.Instant(resolved.WarmUp) && len(near) < mostAnchors {
 			near = append(near, o)
 		}
 	}

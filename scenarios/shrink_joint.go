@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -173,7 +173,7 @@ func (s *shrinker) earlier() {
 		return
 	}
 	first := slices.MinFunc(s.best.Ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) }).At
-	for by := first - clock.Span(runner.WarmUp); by >= shortPull; by /= 2 {
+	for by := first - clock.Span(resolved.WarmUp); by >= shortPull; by /= 2 {
 		by = clock.Span(time.Duration(by) / time.Millisecond * time.Millisecond)
 		if s.try(func(p *Plan) { p.pull(by) }) {
 			return

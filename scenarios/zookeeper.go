@@ -207,7 +207,7 @@ func (zooKeeperHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *Worl
 		return run
 	}
 	a := &audits{
-		Log: w.Log, Key: p.Noise.first().Of("audit"), Servers: p.Servers, Spares: p.Spares > 0, Turns: p.Knobs.Turns,
+		Log: w.World.Log, Key: p.Noise.first().Of("audit"), Servers: p.Servers, Spares: p.Spares > 0, Turns: p.Knobs.Turns,
 		Disks: s.Program == nil && !p.Beyond && !slices.ContainsFunc(p.Faults, losesData),
 	}
 	if p.Knobs.IllegalOneIn != 0 {

@@ -13,8 +13,8 @@ import (
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/sasl"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/simserver"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -107,7 +107,7 @@ const rawSweep = 2 * time.Second
 // clientAddress is from where a client speaks.
 func clientAddress(client int) string {
 	if client == runchecks.ProbeClient {
-		return runner.ProbeHost
+		return resolved.ProbeHost
 	}
 	return sim.ClientHost(client)
 }

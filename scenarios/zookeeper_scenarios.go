@@ -10,8 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -123,7 +123,7 @@ func (s *Scenario) ensemble() patterns.Ensemble {
 
 func (p *Plan) forPatterns() patterns.Plan {
 	return patterns.Plan{
-		Servers: p.Servers, Observers: p.Observers, Spares: p.Spares, ClientsStart: clock.Span(runner.WarmUp), Duration: p.Duration, Session: p.Session,
+		Servers: p.Servers, Observers: p.Observers, Spares: p.Spares, ClientsStart: clock.Span(resolved.WarmUp), Duration: p.Duration, Session: p.Session,
 		ReadOnly: p.Modes.ReadOnly, Upgrade: p.Modes.ZooKeeper != "", Ops: p.Ops,
 	}
 }

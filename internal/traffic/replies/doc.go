@@ -3,7 +3,7 @@
 // Owns: which calls belong to a write, and when their replies confirm or deny it; and when a load has got only errors. Traffic
 // that no decoder understands proves nothing.
 //
-// Does not own: the protocols (protocol), or what follows for a run (scenarios/internal/runner).
+// Does not own: the protocols (protocol), or what follows for a run (scenarios/internal/deployment).
 //
 // May import: clock, capture and protocol.
 //

@@ -23,24 +23,24 @@ const (
 // has one looks only if some program has waited for a lock.
 func (w *world) awaitsProgress() bool {
 	waits := func(f history.Fact) bool { return f.Kind == history.AcquireBegan }
-	return w.plan.AwaitProgress && (w.scenario.System.ReadyWorkload() == nil || slices.ContainsFunc(w.Log.Facts, waits))
+	return w.plan.AwaitProgress && (w.scenario.System.ReadyWorkload() == nil || slices.ContainsFunc(w.log.Facts, waits))
 }
 
 // stopUnneeded tells the guests to stop that have made no declaration, so that the nodes stop changing and views can converge.
 // It spares the clients that needed selects from the history, and real processes whose connections seem to leak.
 func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
-	if len(w.unfinished()) > 0 || declared.OpenFlows(w.Log) { // see awaitFinish and awaitFlows
+	if w.deployment.HasUnfinished() || declared.OpenFlows(w.log) { // see AwaitFinish and awaitFlows
 		return
 	}
 	var spared []int
 	if w.awaitsProgress() {
-		spared = needed(w.Log.Sorted(), w.Kernel.Now())
+		spared = needed(w.log.Sorted(), w.now())
 	}
-	for _, f := range w.leakedConnections(w.Kernel.Now()) {
+	for _, f := range w.deployment.LeakedConnections(w.now()) {
 		spared = append(spared, f.Client)
 	}
 	for _, g := range w.guests {
-		if !g.Declares() && !slices.Contains(spared, g.client) && !w.scenario.isWorker(g.client) {
+		if !g.Declares() && !slices.Contains(spared, g.client) && !w.scenario.IsWorker(g.client) {
 			g.Stop()
 		}
 	}
@@ -52,20 +52,20 @@ func (w *world) awaitProgress() error {
 	if !w.awaitsProgress() {
 		return nil
 	}
-	start, patience := w.Kernel.Now(), w.stallTime()
+	start, patience := w.now(), w.stallTime()
 	for {
-		waited := w.Kernel.Now().Sub(start)
-		if waited >= 2*patience || !guestchecks.Undecided(w.Log.Sorted(), w.Kernel.Now(), patience) {
+		waited := w.now().Sub(start)
+		if waited >= 2*patience || !guestchecks.Undecided(w.log.Sorted(), w.now(), patience) {
 			break
 		}
-		if err := w.pass(max(awaitStep, waited/4)); err != nil || w.Kernel.Stopped() {
+		if err := w.pass(max(awaitStep, waited/4)); err != nil {
 			return err
 		}
 	}
-	if w.Kernel.Now() > start {
+	if w.now() > start {
 		w.recordWaiters(start, patience)
-		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: private.Of(w.Log).HoldRules}
-		w.Log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.Kernel.Now(), Guest: limits})
+		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: private.Of(w.log).HoldRules}
+		w.log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.now(), Guest: limits})
 	}
 	return nil
 }
@@ -73,12 +73,12 @@ func (w *world) awaitProgress() error {
 // stallTime is how long a lock or an election may rightly be without progress after the faults. Besides the usual time to
 // converge, the lease of a lost holder must run out, and a client that backs off may sleep for as long as the faults lasted.
 func (w *world) stallTime() time.Duration {
-	return w.convergeTime() + cmp.Or(guestchecks.LongestLease(w.Log), unknownLease) + w.plan.Duration
+	return w.convergeTime() + cmp.Or(guestchecks.LongestLease(w.log), unknownLease) + w.plan.Duration
 }
 
 // session is the scenario's session timeout, or the longest that a program was granted if that is longer.
 func (w *world) session() time.Duration {
-	return max(w.scenario.Session, guestchecks.LongestLease(w.Log))
+	return max(w.scenario.Session, guestchecks.LongestLease(w.log))
 }
 
 // convergeTime is how long declarations have to come true. The nodes of a killed program stay until its lease runs out.
@@ -88,8 +88,9 @@ func (w *world) convergeTime() time.Duration {
 
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.
 func (w *world) awaitScaledFaults() error {
-	if end := w.ScaledFaultsEnd(); end > w.Kernel.Now() {
-		return w.pass(end.Sub(w.Kernel.Now()))
+	defer func() { w.faultsOver = true }()
+	if end := w.sim.ScaledFaultsEnd(); end > w.now() {
+		return w.pass(end.Sub(w.now()))
 	}
 	return nil
 }
@@ -101,14 +102,13 @@ func (w *world) followSessions() {
 	if !w.plan.FollowSessions {
 		return
 	}
-	excess, backoff := max(0, slices.Max(append(w.SessionTimeouts(), 0))-w.scenario.Session), w.scenario.Backoff
+	excess, backoff := max(0, slices.Max(append(w.sim.SessionTimeouts(), 0))-w.scenario.Session), w.scenario.Backoff
 	if excess+backoff == 0 {
 		return
 	}
-	s := *w.scenario
+	s := w.scenario
 	s.Session, s.Settle = s.Session+excess, s.Settle+2*(excess+backoff)
 	if s.GuestChecks.Patience > 0 {
 		s.GuestChecks.Patience += excess + backoff
 	}
-	w.scenario = &s
 }

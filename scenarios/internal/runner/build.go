@@ -6,14 +6,12 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -22,70 +20,67 @@ import (
 
 // world is a sim.World that is filled from a plan.
 type world struct {
-	*sim.World
-	scenario     *Scenario
-	plan         *Plan
-	service      Service
-	archives     Archives
-	bubble       *guest.Bubble // nil without in-process guests; only their runtime uses it
+	sim        *sim.World
+	log        *history.Log
+	scenario   *resolved.Scenario // a copy, whose times grow in followSessions
+	plan       *resolved.Plan
+	options    Options
+	service    Service
+	deployment *deployment.Deployment
+
+	bubble       *guest.Bubble // nil without in-process guests
+	cleanups     *gotest.Run   // nil outside the worker of a Go test
 	runtimes     []openRuntime // one for each kind of guest in the world
 	guests       []*guestClient
 	guestServers []guestServer
-	guestProbe   guestProcess // nil: the probe is built in, or there is none
+	guestProbe   deployment.Guest // nil: the probe is built in, or there is none
 	clients      []builtInClient
 	programs     *programs // what the built-in clients run, if they run any
-	accesses     accesses  // of programs to the resource outside the service
 	probe        *sim.Process
-	trace        []outcome.TraceEvent
 	writers      writers
-	volumes      map[string]*fs.Disk // by name
-	readiness    readiness
-	starter      *starter // see ownStarter
-	supervisor   supervision
-	claims       claims
-	warnings     []history.Warning
-	tape         *tape.Session // nil without snapshots
-	faultsOver   bool          // the time for faults has passed
-	finished     bool          // it has been judged
-	backingOff   bool          // a connection waits for a delayed retransmission
-	keepsHistory bool
-	opened       map[recorded.Input]bool // only if it keeps its history
-	secrets      *secret.Mask
-	debugging    trap.Debugging
-	exchanges    exchanges           // of the clients of a cluster, if it does
-	packets      *capture.Recorder   // nil: traffic is not captured
-	requests     *caveats.Observer   // nil unless guests use ZooKeeper
-	tallies      bool                // crash points are counted
-	sampler      *divergence.Sampler // nil: nobody looks
 
-	cleanups *gotest.Run // nil outside the worker of a Go test
+	tape        *tape.Session // nil without snapshots
+	firstLeader int           // when the system was ready
+	faultsOver  bool          // the time for faults has passed
+	backingOff  bool          // a connection waits for a delayed retransmission
+	stoppedAt   clock.Instant // when all guest clients were told to stop
+	finished    bool          // it has been judged
+
+	accesses  accesses // of programs to the resource outside the service
+	trace     []outcome.TraceEvent
+	warnings  []history.Warning
+	secrets   *secret.Mask
+	exchanges exchanges           // of the clients of a cluster, if the history is kept
+	requests  *caveats.Observer   // nil unless guests use ZooKeeper
+	sampler   *divergence.Sampler // nil: nobody looks
 }
 
 // builtInClient is a client that is a state machine.
 type builtInClient struct {
-	*sim.Process
-	client int
+	process *sim.Process
+	client  int
 }
 
 // build makes the world of a plan. Each server, each client and the probe is either built in or a guest.
-func build(s *Scenario, p *Plan, o Options, b *guest.Bubble) *world {
-	w := &world{World: sim.New(p.Sim), scenario: s, plan: p, bubble: b, keepsHistory: o.History, debugging: o.Debugging, archives: o.Archives}
-	w.secrets = s.secretMask()
+func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *world {
+	w := emptyWorld(*s, p)
+	w.options, w.bubble, w.secrets = o, b, secretMask(s)
 	w.beginRoot(o.tape)
-	w.beginCapture()
-	w.readiness = newReadiness(s, p, o.failedAlone)
-	p.reserveHistory(w.Log)
+	reserveHistory(p, w.log)
 	w.writers = writers{w: w, key: p.Key.Of("writer")}
-	w.service = s.NewService(Access{
-		World: w.World, Pass: w.pass, Check: func(f func()) error { return w.phase(f, 0) },
+	w.service = o.NewService(Access{
+		World: w.sim, Pass: w.pass, Check: func(f func()) error { return w.advance(f, 0) },
 		Report: func(server int, f history.Fact) { w.guestServers[server-1].machine.Report(f) },
 	})
-	w.tallies = o.CrashPoints
-	w.watchClaims()
+	w.deploy()
 	w.enableBackoff()
-	w.addSupervisor()
 	w.populate()
 	return w
+}
+
+func emptyWorld(s resolved.Scenario, p *resolved.Plan) *world {
+	simulated := sim.New(p.Sim)
+	return &world{sim: simulated, log: simulated.Log, scenario: &s, plan: p}
 }
 
 // populate adds the machines. Their order decides ties between events, so saved plans depend on it: guest
@@ -109,12 +104,12 @@ func (w *world) populate() {
 		w.addServer(server)
 	}
 	w.addProbe()
-	w.addActions()
+	w.deployment.AddActions()
 }
 
 func (w *world) addServer(i int) {
 	if w.scenario.Servers[i-1].Kind == nil {
-		w.AddServer(w.service.Server(i))
+		w.sim.AddServer(w.service.Server(i))
 	} else {
 		w.addGuestServer(i)
 	}
@@ -129,9 +124,9 @@ func (w *world) addClient(i int) {
 	case w.programs != nil:
 		boot = w.programs.boot(i)
 	default:
-		boot = w.service.Client(i, w.plan.opsOf(i))
+		boot = w.service.Client(i, w.plan.OpsOf(i))
 	}
-	w.clients = append(w.clients, builtInClient{w.AddClientProcess(boot), i})
+	w.clients = append(w.clients, builtInClient{w.sim.AddClientProcess(boot), i})
 }
 
 func (w *world) addProbe() {
@@ -139,22 +134,19 @@ func (w *world) addProbe() {
 	case w.scenario.Probe.Kind != nil:
 		w.addGuestProbe(w.scenario.Probe)
 	case w.scenario.System != nil && w.scenario.System.ProbesContainers:
-		w.addContainerProbe()
+		w.guestProbe = w.deployment.AddContainerProbe()
 	case w.service.Probe != nil:
-		w.probe = w.AddProcess(ProbeHost, w.bootProbe)
+		w.probe = w.sim.AddProcess(resolved.ProbeHost, w.bootProbe)
 	}
 }
 
 // reserveHistory allocates about as much as the plan's operations will record, so that the history is seldom copied.
 // Each server logs and applies a write, and one commits it.
-func (p *Plan) reserveHistory(log *history.Log) {
+func reserveHistory(p *resolved.Plan, log *history.Log) {
 	ops := min(len(p.Ops), 1024)
 	log.Ops = slices.Grow(log.Ops, ops+16)
 	log.Facts = slices.Grow(log.Facts, ops*(2*p.Servers+1)+128)
 }
-
-// ProbeHost is the machine of that client. No fault selects it.
-const ProbeHost = "10.0.2.1"
 
 func (w *world) bootProbe(env sim.Env, now clock.Now) (sim.Server, error) {
 	return w.service.Client(runchecks.ProbeClient, w.service.Probe(now.Mono, w.scenario.Settle))(env, now)
@@ -164,7 +156,7 @@ func (w *world) startServers() {
 	for _, g := range w.guestServers {
 		g.begin()
 	}
-	for _, p := range w.Servers() {
+	for _, p := range w.sim.Servers() {
 		if err := p.Start(); err != nil {
 			panic("runner: a server does not start on an empty disk: " + err.Error())
 		}
@@ -176,8 +168,8 @@ func (w *world) startClients() {
 		w.cleanups.ClientsStart()
 	}
 	for _, c := range w.clients {
-		if !w.plan.idle(c.client) {
-			mustStart(c.Process)
+		if !w.plan.IsIdle(c.client) {
+			mustStart(c.process)
 		}
 	}
 	for _, g := range w.guests {
@@ -187,8 +179,9 @@ func (w *world) startClients() {
 
 // startGuestClient starts a client, unless it is idle or has started before the system was ready.
 func (w *world) startGuestClient(g *guestClient) {
-	if !w.plan.idle(g.client) && !slices.Contains(w.readiness.early, g.client) {
-		g.start(w.plan.opsOf(g.client))
+	if !w.plan.IsIdle(g.client) && !g.started {
+		g.started = true
+		g.Start(w.plan.OpsOf(g.client))
 	}
 }
 

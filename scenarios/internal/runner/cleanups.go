@@ -26,7 +26,7 @@ func (w *world) cleanUpServers() error {
 		return nil
 	}
 	servers := slices.DeleteFunc(slices.Clone(w.guestServers), func(g guestServer) bool {
-		_, inProcess := g.guestProcess.(*inProcessGuest)
+		_, inProcess := g.Guest.(*inProcessGuest)
 		return !inProcess
 	})
 	for _, g := range servers {
@@ -42,25 +42,14 @@ func (w *world) cleanUpServers() error {
 // runCleanups runs a cleanup and those that follow it, one at a time.
 func (w *world) runCleanups(first *gotest.Cleanup, ofServers bool) error {
 	patience := max(cleanupPatience, w.scenario.Settle)
-	for c := first; c != nil && !w.Kernel.Stopped(); c = w.cleanups.Next(ofServers) {
+	for c := first; c != nil; c = w.cleanups.Next(ofServers) {
 		w.cleanups.Start(c)
-		if err := w.passUntil(c.Done, patience); err != nil || w.Kernel.Stopped() {
+		if err := w.passUntil(c.Done, patience); err != nil {
 			return err
 		}
 		if !c.Done() {
 			c.Overdue(patience)
 		}
-	}
-	return nil
-}
-
-// passUntil lets time pass in growing steps. It takes at least one, so that done is asked only while all programs are blocked.
-func (w *world) passUntil(done func() bool, limit time.Duration) error {
-	for step := time.Millisecond; limit > 0; step *= 2 {
-		if err := w.pass(min(step, limit)); err != nil || done() {
-			return err
-		}
-		limit -= step
 	}
 	return nil
 }

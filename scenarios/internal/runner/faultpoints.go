@@ -9,26 +9,27 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // equip gives a guest the crash points and the processor of its machine, and the disk that its role asks for.
-func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
-	if w.tallies || w.readiness.awaited || slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
-		spec.Points, spec.SyncPointsFrom = w.CrashPointsOf(m), w.firstSyncPoint()
+func (w *world) equip(spec *guest.Spec, role resolved.Role, m *sim.Machine) {
+	if w.options.CrashPoints || w.deployment.AwaitsReadiness() || slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
+		spec.Points, spec.SyncPointsFrom = w.sim.CrashPointsOf(m), w.firstSyncPoint()
 	}
 	if role.Kind.Controlled && !w.plan.Rules.GuestsAreNeverSlow {
-		private.Of(spec).CPU = cpu.New(w.Kernel, m.Host.Name())
+		private.Of(spec).CPU = cpu.New(w.sim.Kernel, m.Host.Name())
 	}
 	if role.Disk {
-		spec.Disk = w.AddGuestDisk(m, role.SyncCommitsName)
+		spec.Disk = w.sim.AddGuestDisk(m, role.SyncCommitsName)
 		spec.Disk.SetRules(w.plan.Rules)
 		if role.Command != nil && !w.plan.Rules.ZerosAnywhere && !w.plan.Rules.UnorderedAppends {
 			spec.Disk.LimitZerosToTails()
 		}
-		if w.keepsHistory {
+		if w.options.History {
 			spec.Disk.KeepEvents()
 		}
 	}
@@ -36,7 +37,7 @@ func (w *world) equip(spec *guest.Spec, role Role, m *sim.Machine) {
 
 // firstSyncPoint returns the instant from which synchronization points are counted.
 func (w *world) firstSyncPoint() clock.Instant {
-	if w.tallies {
+	if w.options.CrashPoints {
 		return 0
 	}
 	first := clock.Never
@@ -50,9 +51,9 @@ func (w *world) firstSyncPoint() clock.Instant {
 
 // crashPointsReached returns how often each guest server has come to each kind of crash point.
 func (w *world) crashPointsReached() (all []outcome.CrashPoints) {
-	for server := 1; server <= w.plan.Servers && w.tallies; server++ {
+	for server := 1; server <= w.plan.Servers && w.options.CrashPoints; server++ {
 		for _, event := range []string{fault.OnDiskCall, fault.OnNetWrite, fault.OnSyncPoint} {
-			if n := w.Tally(server, event); n > 0 {
+			if n := w.sim.Tally(server, event); n > 0 {
 				all = append(all, outcome.CrashPoints{Server: server, Event: event, Count: n})
 			}
 		}
@@ -63,13 +64,13 @@ func (w *world) crashPointsReached() (all []outcome.CrashPoints) {
 // connect gives a guest what the plan's faults and triggers need. It changes nothing for a plan that has none of them.
 func (w *world) connect(spec *guest.Spec) {
 	client := spec.Index
-	spec.Elected = func() { w.ClientDid(client, fault.OnAcquire) }
-	spec.Reset = func() bool { return w.ResetsWithReply(client) }
-	if w.readiness.awaited || slices.ContainsFunc(w.plan.Faults, isOptional) {
-		if w.DNS == nil {
-			w.DNS = &guest.DNS{}
+	spec.Elected = func() { w.sim.ClientDid(client, fault.OnAcquire) }
+	spec.Reset = func() bool { return w.sim.ResetsWithReply(client) }
+	if w.deployment.AwaitsReadiness() || slices.ContainsFunc(w.plan.Faults, isOptional) {
+		if w.sim.DNS == nil {
+			w.sim.DNS = &guest.DNS{}
 		}
-		spec.DNS, _ = w.DNS.(*guest.DNS)
+		spec.DNS, _ = w.sim.DNS.(*guest.DNS)
 	}
 	if decode := spec.Decode; slices.ContainsFunc(w.plan.Faults, AwaitsRequest) {
 		spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {

@@ -13,21 +13,21 @@ const flowStep = 3 * awaitStep
 // awaitFlows lets the programs run on until their barriers have opened and their items are processed, or one has stalled.
 // All clients run until then, because a late party or an idle consumer has declared nothing.
 func (w *world) awaitFlows() error {
-	if !declared.OpenFlows(w.Log) {
+	if !declared.OpenFlows(w.log) {
 		return nil
 	}
-	start, patience := w.Kernel.Now(), w.stallTime()
+	start, patience := w.now(), w.stallTime()
 	for {
-		waited := w.Kernel.Now().Sub(start)
-		if waited >= 2*patience || !guestchecks.Undecided(w.Log.Sorted(), w.Kernel.Now(), patience) {
+		waited := w.now().Sub(start)
+		if waited >= 2*patience || !guestchecks.Undecided(w.log.Sorted(), w.now(), patience) {
 			break
 		}
-		if err := w.pass(max(flowStep, waited/3)); err != nil || w.Kernel.Stopped() {
+		if err := w.pass(max(flowStep, waited/3)); err != nil {
 			return err
 		}
 	}
 	w.recordWaiters(start, patience)
-	w.Log.Fact(history.Fact{Kind: factkind.FlowsAwaited, At: w.Kernel.Now(), Guest: &history.Guest{Patience: patience}})
+	w.log.Fact(history.Fact{Kind: factkind.FlowsAwaited, At: w.now(), Guest: &history.Guest{Patience: patience}})
 	w.stopUnneeded(guestchecks.Contenders)
 	return nil
 }

@@ -11,6 +11,8 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -18,14 +20,8 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// InProcess is the kind of guests that are Go functions, run in a bubble. Only the runtime of tier B controls them.
-var InProcess = &Kind{
-	Controlled: guest.Exact, deterministic: guest.Exact, tier: map[bool]string{false: "A", true: "B"}[guest.Exact],
-	MaxIncarnations: guest.MaxLives, open: openBubble,
-}
-
 // runInBubble is Run for a scenario with in-process guests.
-func runInBubble(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
+func runInBubble(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcome, clean bool) {
 	o.Guest.Key, o.Guest.Schedule = p.Key.Of("guests"), p.Schedule
 	o.Guest.KnownLoop, o.Guest.Date = knownLoop(o.KnownLoops), p.Date
 	o.Guest.RealInputs = o.Look != nil
@@ -40,14 +36,14 @@ func runInBubble(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean b
 }
 
 // runSession has no outcome if the run must be repeated without its snapshot. No Go function has started then.
-func runSession(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
+func runSession(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcome, clean bool) {
 	var w *world
 	err := guest.Run(o.Guest, func(b *guest.Bubble) {
 		w = build(s, p, o, b)
-		out, clean = w.proceed(w.startWithoutGoClients(o), o)
+		out, clean = w.conclude(withoutSecondStart(w.run(w.phases())))
 	})
 	if w != nil && !w.finished { // the watchdog has ended the run, and left its history to this goroutine
-		out = w.finish(err, o)
+		out = w.finish(err)
 	}
 	if out == nil && err != nil {
 		out = failed(s, p, runchecks.Failure(abortOf(err)))
@@ -71,9 +67,9 @@ type bubbleRuntime struct {
 }
 
 func openBubble(w *world) guestRuntime {
-	w.bubble.Use(w.Kernel)
-	guest.Share(w.bubble, &w.claims.Run)
-	services := w.serviceNames()
+	w.bubble.Use(w.sim.Kernel)
+	guest.Share(w.bubble, w.deployment.Workload())
+	services := w.deployment.ServiceNames()
 	guest.Share(w.bubble, &services)
 	w.bubble.Divide(w.plan.Duration / history.Periods)
 	w.bubble.WatchTest(w.scenario.GuestChecks.Failed)
@@ -83,51 +79,59 @@ func openBubble(w *world) guestRuntime {
 	return bubbleRuntime{w.bubble, w, ops}
 }
 
-func (r bubbleRuntime) add(spec guest.Spec, role Role) guestProcess {
-	g := &inProcessGuest{Process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil, ops: r.ops}
-	g.setSkew(r.w.traitsOf(spec).Skew)
+func (r bubbleRuntime) Add(spec guest.Spec, role resolved.Role) deployment.Guest {
+	g := &inProcessGuest{process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil, ops: r.ops}
+	g.setSkew(r.w.plan.TraitsOf(spec).Skew)
 	return g
 }
 
-func (r bubbleRuntime) effect(q resource.Request, reply resource.Reply) { r.bubble.Effect(q, reply) }
+func (r bubbleRuntime) Effect(q resource.Request, reply resource.Reply) { r.bubble.Effect(q, reply) }
 
-func (r bubbleRuntime) echo(f func(process, line string)) { r.bubble.Echo(f) }
+func (r bubbleRuntime) Echo(f func(process, line string)) { r.bubble.Echo(f) }
 
-func (r bubbleRuntime) census() []history.Fact { return r.bubble.Census() }
+func (r bubbleRuntime) Census() []history.Fact { return r.bubble.Census() }
 
-func (r bubbleRuntime) limits() []history.Limit { return r.bubble.Limits() }
+func (r bubbleRuntime) Limits() []history.Limit { return r.bubble.Limits() }
 
-func (r bubbleRuntime) err() error { return r.bubble.Err() }
+func (r bubbleRuntime) Err() error { return r.bubble.Err() }
 
-func (r bubbleRuntime) teardown() bool { return r.bubble.Teardown() }
+func (r bubbleRuntime) Teardown() bool { return r.bubble.Teardown() }
 
-// inProcessGuest implements guestProcess. Package guest leaves its methods out of the stacks that it reports.
+// inProcessGuest implements deployment.Guest. Package guest leaves its methods out of the stacks that it reports.
 type inProcessGuest struct {
-	*guest.Process
-	role    Role
+	process *guest.Process
+	role    resolved.Role
 	ops     planned.Table[workloads.Op]
 	server  bool
 	started bool
 	stagger time.Duration // the skew that tier A cannot give its clock
 }
 
-func (g *inProcessGuest) start(ops []workloads.Op) {
+func (g *inProcessGuest) Start(ops []workloads.Op) {
 	if g.started {
-		g.Process = g.Next()
+		g.process = g.process.Next()
 	}
-	if client := g.Index(); 1 <= client && client <= len(g.ops) {
+	if client := g.process.Index(); 1 <= client && client <= len(g.ops) {
 		g.ops[client-1] = ops
 	}
 	switch g.started = true; {
 	case g.role.Probe != nil:
-		g.Probe(g.role.Probe)
+		g.process.Probe(g.role.Probe)
 	case g.server:
-		g.Serve(g.staggered(g.role.Run))
+		g.process.Serve(g.staggered(g.role.Run))
 	case g.role.RunOps != nil:
-		g.Start(g.staggered(func(p *guest.Process) { g.role.RunOps(p, ops) }))
+		g.process.Start(g.staggered(func(p *guest.Process) { g.role.RunOps(p, ops) }))
 	default:
-		g.Start(g.staggered(g.role.Run))
+		g.process.Start(g.staggered(g.role.Run))
 	}
 }
 
-func (g *inProcessGuest) clocks() sim.Clocks { return g.Clock() }
+func (g *inProcessGuest) Clocks() sim.Clocks { return g.process.Clock() }
+func (g *inProcessGuest) Alive() bool        { return g.process.Alive() }
+func (g *inProcessGuest) Declares() bool     { return g.process.Declares() }
+func (g *inProcessGuest) Stop()              { g.process.Stop() }
+func (g *inProcessGuest) Hold()              { g.process.Hold() }
+func (g *inProcessGuest) Unhold()            { g.process.Unhold() }
+func (g *inProcessGuest) Kill()              { g.process.Kill() }
+func (g *inProcessGuest) Pause()             { g.process.Pause() }
+func (g *inProcessGuest) Resume() int        { return g.process.Resume() }

@@ -13,10 +13,10 @@ import (
 const resourceHost = "10.0.3.1"
 
 // outside is the resource as a process of the world. It keeps nothing on its disk.
-type outside struct{ *resource.Resource }
+type outside struct{ resource *resource.Resource }
 
 // NetEvent implements sim.Server.
-func (o outside) NetEvent(_ clock.Now, ev net.Event) { o.Resource.NetEvent(ev) }
+func (o outside) NetEvent(_ clock.Now, ev net.Event) { o.resource.NetEvent(ev) }
 
 // DiskDone implements sim.Server.
 func (outside) DiskDone(clock.Now, disk.Done) {
@@ -28,8 +28,8 @@ func (outside) Wake(clock.Now) {}
 
 // addOutside adds the resource, which runs from the start.
 func (w *world) addOutside() {
-	w.accesses = accesses{w.Log, map[access]history.Handle{}}
-	mustStart(w.AddProcess(resourceHost, func(env sim.Env, _ clock.Now) (sim.Server, error) {
+	w.accesses = accesses{w.log, map[access]history.Handle{}}
+	mustStart(w.sim.AddProcess(resourceHost, func(env sim.Env, _ clock.Now) (sim.Server, error) {
 		return outside{resource.New(env.Net, w.effect)}, nil
 	}))
 }
@@ -38,7 +38,7 @@ func (w *world) addOutside() {
 func (w *world) effect(q resource.Request, reply resource.Reply) {
 	w.accesses.effect(q, reply)
 	for _, r := range w.runtimes {
-		r.effect(q, reply)
+		r.Effect(q, reply)
 	}
 }
 

@@ -2,14 +2,17 @@ package runner
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/lib/invariant"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
@@ -28,17 +31,19 @@ type Options struct {
 	Snapshots                                 *tape.Cache
 	Shared                                    time.Duration
 
+	// NewService is called once for each world, before it has machines.
+	NewService func(Access) Service
 	// Archives are those of the scenario's Java programs.
-	Archives Archives
+	Archives deployment.Archives
 	// Repeat, if set, runs the plan again and returns its digest, which must be that of this run.
 	Repeat func() string
 
 	tape        *tape.Session
-	failedAlone *history.SetupError // see readiness
+	failedAlone *history.SetupError // see deployment.Options
 }
 
 // Run runs a plan, and has its service judge it. Clean reports whether this process may run another.
-func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
+func Run(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcome, clean bool) {
 	if o.History {
 		o.Guest.Lines = max(o.Guest.Lines, reportedLines)
 	}
@@ -46,8 +51,8 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 		return runInBubble(s, p, o)
 	}
 	for o.tape = range o.sessions(s, p) {
-		w, err := startWorld(s, p, o)
-		if out, clean = w.proceed(err, o); out != nil {
+		w, err := runWorld(s, p, o)
+		if out, clean = w.conclude(err); out != nil {
 			break
 		}
 	}
@@ -57,77 +62,67 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 // reportedLines is how many lines of each guest are kept of a run whose history is asked for.
 const reportedLines = 20_000
 
-// proceed is the run of a world that has started, on one screen. Err is why the start has failed, if it has.
-// There is no outcome if the run must be repeated without its snapshot.
-func (w *world) proceed(err error, o Options) (out *outcome.Outcome, clean bool) {
-	if err == nil {
-		err = w.begin()
-	}
-	if w.tape.Failed() {
-		return nil, w.discard()
-	}
-	if err == nil {
-		err = w.awaitScaledFaults()
-	}
-	w.faultsOver = true
-	if err == nil {
-		err = w.awaitRetransmissions()
-	}
-	if err == nil && !w.Kernel.Stopped() && o.EraseData {
-		err = w.eraseData()
-		w.Kernel.Stop() // no rule holds for such a run
-	}
-	if err == nil && !w.Kernel.Stopped() {
-		w.followSessions()
-		if o.ReviveKilled && w.bubble != nil { // late enough that the run has failed to recover by itself
-			w.bubble.ReviveKilled(w.Kernel.Now().Add(min(w.scenario.Settle/4, 10*time.Second)))
+// runWorld builds a world without in-process guests, and runs its phases. If the probe turns out to need clients, it starts
+// again without waiting for the probe.
+func runWorld(s *resolved.Scenario, p *resolved.Plan, o Options) (w *world, err error) {
+	var alone deployment.ProbeFailsAlone
+	stopsEarly := o.Until > 0 || o.Look != nil || o.Debugging.StopAt > 0
+	if stopsEarly && p.Rules.FromReady && s.Startup.ProbeServes { // events are numbered in the world that counts, so find that first
+		w = build(s, p, Options{NewService: o.NewService, Archives: o.Archives, CrashPoints: o.CrashPoints}, nil)
+		errors.As(w.try(w.start), &alone)
+	} else {
+		w = build(s, p, o, nil)
+		if err := w.run(w.phases()); !errors.As(err, &alone) {
+			return w, err
 		}
-		err = w.settle()
 	}
-	if observer, ok := w.service.Hooks.(serverObserver); ok && err == nil && !w.Kernel.Stopped() {
-		err = observer.Audit()
+	w.tearDownGuests()
+	o.failedAlone = alone.Setup
+	if o.failedAlone != nil && o.Debugging.Print != nil {
+		const text = "[simulator] it does not succeed without clients, so the run starts again with them"
+		o.Debugging.Print(history.OutputLine{At: w.now(), Process: "probe", Text: text})
 	}
-	if err == nil && !w.Kernel.Stopped() {
-		err = w.checkClaims()
-	}
-	if err == nil && !w.Kernel.Stopped() {
-		err = w.cleanUpServers()
-	}
+	w = build(s, p, o, nil)
+	return w, w.run(w.phases())
+}
+
+// conclude judges a world whose phases have ended with err, and tears it down. There is no outcome if the run must be
+// repeated without its snapshot.
+func (w *world) conclude(err error) (out *outcome.Outcome, clean bool) {
 	if w.tape.Failed() {
 		return nil, w.discard()
 	}
-	if err == nil && o.Repeat != nil && !w.Kernel.Stopped() && o.Repeat() != w.digest() {
-		err = invariant.Violation{Sentence: "two runs of one plan have the same events"}
-	}
-	out = w.finish(w.checkEverReady(cmp.Or(w.guestError(), err)), o)
+	o := w.options
+	out = w.finish(w.deployment.CheckEverReady(cmp.Or(w.guestError(), err)))
 	if o.Judged != nil {
 		o.Judged(out)
 	}
-	if o.Debugging.Stopped != nil && w.Kernel.Cause() == kernel.Limit {
-		o.Debugging.Stopped(w.hosts())
+	if o.Debugging.Stopped != nil && w.sim.Kernel.Cause() == kernel.Limit {
+		o.Debugging.Stopped(w.deployment.Hosts())
 	}
 	return out, w.tearDownGuests()
 }
 
 // finish judges the run. Err is why it could not go on, if so.
-func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
+func (w *world) finish(err error) (out *outcome.Outcome) {
 	w.finished = true
+	w.deployment.Mute()
 	w.recordLoop(err)
-	w.recordMishaps()
-	log := w.Log.Sorted()
+	w.deployment.RecordMishaps()
+	log := w.log.Sorted()
 	log.End = w.end(err)
 	w.maskMessages(log)
 	out = w.judge(log)
-	w.warnOfLikelyMistakes(log, out)
+	w.deployment.WarnOfLikelyMistakes(log, out)
 	if w.programs != nil {
 		w.programs.stop()
 	}
-	if o.History {
-		log.Disk, log.Exchanges, log.HalfOpen = w.DiskEvents(), w.exchanges.notable(log), w.HalfOpen()
-		log.Inputs = w.inputs()
+	if w.options.History {
+		log.Disk, log.Exchanges, log.HalfOpen = w.sim.DiskEvents(), w.exchanges.notable(log), w.sim.HalfOpen()
+		log.Inputs = w.deployment.Inputs()
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
-			log.Files, log.Traffic = w.outputFiles(), w.traffic(log, out.Findings())
+			log.Files, log.Traffic = w.deployment.OutputFiles(), w.deployment.Traffic(log, out.Findings())
 		}
 	}
 	w.showRealPaths(out)
@@ -139,39 +134,18 @@ func (w *world) finish(err error, o Options) (out *outcome.Outcome) {
 	return w.maskOutcome(out)
 }
 
-// WarmUp is how long the servers run before the first client: programs are started when
-// the service is up, and many take "no server" at their first call for an answer.
-const WarmUp = 500 * time.Millisecond
-
-// phase begins a part of the run and lets virtual time pass. An assertion of the servers
-// that does not hold ends the run as an error; any other panic is a bug of ours and is not
-// caught.
-func (w *world) phase(begin func(), d time.Duration) (err error) {
-	defer func() {
-		switch v := recover().(type) {
-		case nil:
-		case invariant.Violation:
-			err = v
-		default:
-			panic(v)
-		}
-	}()
-	begin()
-	return w.Kernel.Run(w.Kernel.Now().Add(d))
-}
-
 // watch keeps what is asked for of the events.
 func (w *world) watch(o Options) {
-	w.Kernel.StopAfter(o.Until)
-	w.Kernel.StopBefore(o.Debugging.StopAt)
+	w.sim.Kernel.StopAfter(o.Until)
+	w.sim.Kernel.StopBefore(o.Debugging.StopAt)
 	switch {
 	case o.Look != nil:
-		w.Kernel.StopAfter(o.Look.To)
-		w.sampler = divergence.Watch(w.Kernel, *o.Look)
+		w.sim.Kernel.StopAfter(o.Look.To)
+		w.sampler = divergence.Watch(w.sim.Kernel, *o.Look)
 	case o.Trace:
-		w.Kernel.Trace(w.record)
+		w.sim.Kernel.Trace(w.record)
 		for _, r := range w.runtimes {
-			r.echo(w.recordLogLine)
+			r.Echo(w.recordLogLine)
 		}
 	}
 }
@@ -179,24 +153,35 @@ func (w *world) watch(o Options) {
 // judge describes the run, and has the service check its history.
 func (w *world) judge(log *history.Log) *outcome.Outcome {
 	out := newOutcome(w.scenario, w.plan)
-	out.Digest, out.Events, out.VirtualNS = w.digest(), w.Kernel.Events(), int64(w.Kernel.Now())
-	out.Faults, out.Calls, out.Endings, out.Declared = w.Ledger().Counts(), w.trappedCalls(), w.endings(), w.declared()
+	out.Digest, out.Events, out.VirtualNS = w.digest(), w.sim.Kernel.Events(), int64(w.now())
+	out.Faults, out.Start.Leader = w.sim.Ledger().Counts(), w.firstLeader
 	out.Aimed = w.aimedPairs(log)
-	w.describeStart(log, out)
+	w.deployment.Describe(log, out)
 	w.service.Judge(log, out)
 	return out
 }
 
-func (w *world) digest() string { return fmt.Sprintf("%016x", w.Kernel.Digest()) }
+func (w *world) digest() string { return fmt.Sprintf("%016x", w.sim.Kernel.Digest()) }
 
-func newOutcome(s *Scenario, p *Plan) *outcome.Outcome {
+func newOutcome(s *resolved.Scenario, p *resolved.Plan) *outcome.Outcome {
 	return &outcome.Outcome{Scenario: s.Name, Seed: p.Seed, Exact: s.Kinds.Exact(), Tier: s.Kinds.Tier(), Checks: []outcome.Check{}, Faults: []outcome.FaultCount{}}
 }
 
 // failed is the outcome of a run that ended with nothing but this.
-func failed(s *Scenario, p *Plan, c outcome.Check) *outcome.Outcome {
+func failed(s *resolved.Scenario, p *resolved.Plan, c outcome.Check) *outcome.Outcome {
 	out := newOutcome(s, p)
 	out.Checks = append(out.Checks, c)
 	out.Settle(0)
 	return out
+}
+
+// maxWarningsOfKind bounds the warnings of a run whose program words each error differently.
+const maxWarningsOfKind = 20
+
+// warn adds a warning, unless the run has one about the same problem.
+func (w *world) warn(x history.Warning) {
+	ofKind := slices.DeleteFunc(slices.Clone(w.warnings), func(old history.Warning) bool { return old.Kind != x.Kind })
+	if len(ofKind) < maxWarningsOfKind && !slices.ContainsFunc(ofKind, x.Same) {
+		w.warnings = append(w.warnings, x)
+	}
 }

@@ -7,14 +7,15 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
 // Any role may learn a secret from another, so one mask covers the whole run. It is applied to what leaves the run.
 // Programs, the digest and the data that checkers compare have the true values.
 
 // secretMask returns nil if no program of the scenario gets a secret.
-func (s *Scenario) secretMask() *secret.Mask {
-	if !slices.Contains(s.Kinds, RealProcess) {
+func secretMask(s *resolved.Scenario) *secret.Mask {
+	if !s.Kinds.HasRealProcesses() {
 		return nil
 	}
 	var values []secret.Value
@@ -27,9 +28,9 @@ func (s *Scenario) secretMask() *secret.Mask {
 			values = append(values, c.Secrets...)
 		}
 	}
-	for _, p := range slices.Concat(s.Servers, s.Clients, []Process{{Role: s.Probe}}) {
+	for _, p := range slices.Concat(s.Servers, s.Clients, []resolved.Process{{Role: s.Probe}}) {
 		if p.Command != nil {
-			add(hostName(p.Name, p.Instance), p.Command.Env, p.Command.Containers)
+			add(resolved.HostName(p.Name, p.Instance), p.Command.Env, p.Command.Containers)
 		}
 	}
 	if s.System != nil {

@@ -13,8 +13,8 @@ import (
 
 // Access is what a service may do in a world.
 type Access struct {
-	*sim.World
-	// Pass lets virtual time pass.
+	World *sim.World
+	// Pass lets virtual time pass. It returns an error if the run cannot go on, also if it was only stopped.
 	Pass func(time.Duration) error
 	// Check calls f at the present instant, and returns the assertion that fails in it.
 	Check func(f func()) error
@@ -58,4 +58,11 @@ type serverObserver interface {
 	Attach(server int, c *trap.Config)
 	// Audit is the last phase of the run.
 	Audit() error
+}
+
+func (w *world) auditServers() error {
+	if observer, ok := w.service.Hooks.(serverObserver); ok {
+		return observer.Audit()
+	}
+	return nil
 }

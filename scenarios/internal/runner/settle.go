@@ -9,77 +9,39 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// settleGuests ends the faults, gives declarations and locks time to settle, stops the guests, and records what is left of them.
-func (w *world) settleGuests() error {
-	w.demandProgress()
-	if err := w.awaitJobs(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	if err := w.awaitFinish(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	if err := w.awaitFlows(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	if err := w.awaitProgress(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	if err := w.confirmLeaks(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	w.stopUnneeded(guestchecks.Candidates)
-	if err := w.awaitDeclarations(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	if err := w.awaitProgress(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
-	if err := w.confirmLeaks(); err != nil || w.Kernel.Stopped() {
-		return err
-	}
+// stopContenders stops the clients that ran on only to show whether a lock makes progress.
+func (w *world) stopContenders() { w.stopUnneeded(guestchecks.Candidates) }
+
+func (w *world) stopClients() {
 	for _, g := range w.guests {
 		g.Stop()
 	}
-	stoppedAt := w.Kernel.Now()
-	err := w.awaitReturn()
-	if err == nil {
-		err = w.awaitFinalRead()
-	}
-	if err == nil {
-		err = w.awaitExits(stoppedAt)
-	}
-	if err == nil {
-		err = w.awaitLateGoProbe()
-	}
-	if err == nil {
-		err = w.settleServers(stoppedAt)
-	}
-	if err == nil {
-		err = w.cleanUpClients()
-	}
-	// A goroutine that waits for a timer is no leak, so a run that seems to have one goes on before the next census.
-	for _, more := range w.leakWaits() {
-		if err == nil {
-			err = w.letCommitsArrive()
-		}
-		if err != nil || w.Kernel.Stopped() {
-			return err
-		}
-		if w.takeCensus(stoppedAt); more == 0 || !guestchecks.LeakSuspected(w.Log) {
-			break
-		}
-		err = w.pass(more)
-	}
-	return nil
+	w.stoppedAt = w.now()
 }
 
-// leakWaits returns how long a run goes on after each census that shows a leak.
-func (w *world) leakWaits() []time.Duration {
-	return []time.Duration{30 * time.Second, max(90*time.Second, 8*w.scenario.Session), 0}
+// lookForLeaks records what is left of the clients. A goroutine that waits for a timer is no leak, so a run that seems to
+// have one goes on before the next census.
+func (w *world) lookForLeaks() error {
+	for _, more := range w.scenario.LeakWaits() {
+		if err := w.letCommitsArrive(); err != nil {
+			return err
+		}
+		w.takeCensus()
+		if more == 0 || !guestchecks.LeakSuspected(w.log) {
+			break
+		}
+		if err := w.pass(more); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // awaitReturn gives the programs the scenario's Settle to return.
@@ -88,14 +50,6 @@ func (w *world) awaitReturn() error {
 		return w.awaitRecovery()
 	}
 	return w.pass(w.scenario.Settle)
-}
-
-// pass lets virtual time pass, unless the run has been stopped.
-func (w *world) pass(d time.Duration) error {
-	if w.Kernel.Stopped() {
-		return nil
-	}
-	return w.phase(func() {}, d)
 }
 
 // awaitDeclarations waits twice if there is a writer. The first time shows a change that a program missed during the faults, which the
@@ -117,26 +71,26 @@ func (w *world) awaitDeclarations() error {
 
 // converge runs for at least some time, and then until all declarations are true or the time for that is over.
 func (w *world) converge(atLeast time.Duration) (held bool, err error) {
-	c, since := w.scenario.GuestChecks, w.Kernel.Now()
+	c, since := w.scenario.GuestChecks, w.now()
 	end := since.Add(w.convergeTime())
-	for step := atLeast; !held && w.Kernel.Now() < end; step = max(time.Second, w.Kernel.Now().Sub(since)/2) {
-		if err := w.pass(min(step, end.Sub(w.Kernel.Now()))); err != nil || w.Kernel.Stopped() {
+	for step := atLeast; !held && w.now() < end; step = max(time.Second, w.now().Sub(since)/2) {
+		if err := w.pass(min(step, end.Sub(w.now()))); err != nil {
 			return false, err
 		}
-		held = guestchecks.DeclarationsHold(w.Log)
+		held = guestchecks.DeclarationsHold(w.log)
 	}
-	w.Log.Fact(history.Fact{Kind: history.Settled, At: w.Kernel.Now(), Guest: &history.Guest{Since: since, Strict: c.Strict}})
+	w.log.Fact(history.Fact{Kind: history.Settled, At: w.now(), Guest: &history.Guest{Since: since, Strict: c.Strict}})
 	return held, nil
 }
 
-func (w *world) takeCensus(stoppedAt clock.Instant) {
+func (w *world) takeCensus() {
 	c := w.scenario.GuestChecks
-	limits := &history.Guest{Since: stoppedAt, Patience: c.Patience, Notice: cmp.Or(c.Converge, w.session()+2*time.Second), Strict: c.Strict}
-	limits.HoldRules = private.Of(w.Log).HoldRules
-	w.Log.Fact(history.Fact{Kind: history.Census, At: w.Kernel.Now(), Guest: limits})
+	limits := &history.Guest{Since: w.stoppedAt, Patience: c.Patience, Notice: cmp.Or(c.Converge, w.session()+2*time.Second), Strict: c.Strict}
+	limits.HoldRules = private.Of(w.log).HoldRules
+	w.log.Fact(history.Fact{Kind: history.Census, At: w.now(), Guest: limits})
 	for _, r := range w.runtimes {
-		for _, f := range r.census() {
-			w.Log.Fact(f)
+		for _, f := range r.Census() {
+			w.log.Fact(f)
 		}
 	}
 }
@@ -146,19 +100,41 @@ func (w *world) recordLoop(err error) {
 	var stuck *guest.StuckError
 	if errors.As(err, &stuck) && stuck.Loop != nil {
 		group := &history.Group{Count: 1, Stack: stuck.Loop.Stack}
-		w.Log.Fact(history.Fact{Kind: history.Spinning, At: w.Kernel.Now(), Client: stuck.Loop.Client, Guest: &history.Guest{Group: group}})
+		w.log.Fact(history.Fact{Kind: history.Spinning, At: w.now(), Client: stuck.Loop.Client, Guest: &history.Guest{Group: group}})
 	}
 }
-
-// recoveryStep is how often awaitRecovery looks.
-const recoveryStep = 100 * time.Millisecond
 
 // awaitRecovery runs until the probe has succeeded and all clients have returned, or the time to
 // settle is over. Real servers are costly to simulate, also when they are idle.
 func (w *world) awaitRecovery() (err error) {
 	busy := func() bool { return w.guestProbe.Alive() || slices.ContainsFunc(w.guests, (*guestClient).Alive) }
-	for left := w.scenario.Settle; left > 0 && err == nil && !w.Kernel.Stopped() && busy(); left -= recoveryStep {
-		err = w.phase(func() {}, min(left, recoveryStep))
+	for left := w.scenario.Settle; left > 0 && err == nil && busy(); left -= recoveryStep {
+		err = w.pass(min(left, recoveryStep))
+	}
+	return err
+}
+
+// awaitFinalRead gives the final read of a workload in Go the time that it is due beyond the settle time.
+func (w *world) awaitFinalRead() error {
+	read := w.deployment.Workload()
+	if w.bubble == nil || read.ProgressAt() == 0 {
+		return nil
+	}
+	return w.passWhile(deployment.Forever, func() bool {
+		return w.guestProbe.Alive() && w.now() < clock.Instant(read.ProgressAt()+w.scenario.Settle)
+	})
+}
+
+// awaitLateGoProbe lets a probe in Go go on after the settle time, to tell a service that is slow from one that is stuck.
+func (w *world) awaitLateGoProbe() error {
+	supervisor := w.deployment.Supervisor()
+	if w.scenario.Probe.Kind != resolved.InProcess || supervisor.Policy.Estimates || !w.guestProbe.Alive() {
+		return nil
+	}
+	due := w.now()
+	err := w.passWhile(min(supervisor.Policy.GoOvertime, supervisor.Patience()), w.guestProbe.Alive)
+	if now := w.now(); !w.guestProbe.Alive() {
+		w.log.Fact(history.Fact{Kind: factkind.ReadyLate, At: now, Guest: &history.Guest{Since: due, Patience: now.Sub(due)}})
 	}
 	return err
 }

@@ -11,7 +11,7 @@ import (
 
 // record adds the event that is about to fire to the trace.
 func (w *world) record(r kernel.Record, what string) {
-	site := w.Kernel.Site()
+	site := w.sim.Kernel.Site()
 	w.trace = append(w.trace, outcome.TraceEvent{
 		Event: r.Number, At: microseconds(r.At), Actor: r.Actor, What: what, Disk: site.Disk,
 		Packet: outcome.Packet{From: site.From, To: site.To, Sent: microseconds(site.Sent), Bytes: site.Bytes},
@@ -21,7 +21,7 @@ func (w *world) record(r kernel.Record, what string) {
 // recordLogLine attaches what a guest logs to the latest event, so that a trace keeps one entry per event.
 func (w *world) recordLogLine(process, line string) {
 	if n := len(w.trace); n > 0 {
-		w.trace[n-1].Logged = append(w.trace[n-1].Logged, fmt.Sprintf("%v  %-18s logs %q", w.Kernel.Now(), process, line))
+		w.trace[n-1].Logged = append(w.trace[n-1].Logged, fmt.Sprintf("%v  %-18s logs %q", w.now(), process, line))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -22,8 +23,8 @@ const (
 func awaitsTraffic(c fault.Clause) bool { return c.On == fault.OnRequest || c.On == fault.OnReply }
 
 // tapTraffic observes the connections of a cluster's client that no decoder understands, for triggers and for reports.
-func (w *world) tapTraffic(spec *guest.Spec, role Role) {
-	keeps := w.keepsHistory && !role.passesVariables()
+func (w *world) tapTraffic(spec *guest.Spec, role resolved.Role) {
+	keeps := w.options.History && !passesVariables(role)
 	if !w.scenario.Cluster || !keeps && !slices.ContainsFunc(w.plan.Faults, awaitsTraffic) {
 		return
 	}
@@ -37,7 +38,7 @@ func (w *world) tapTraffic(spec *guest.Spec, role Role) {
 }
 
 // passesVariables reports whether the role gets variables whose values no finding may store. It might send them.
-func (r Role) passesVariables() bool {
+func passesVariables(r resolved.Role) bool {
 	return r.Command != nil && slices.ContainsFunc(r.Command.Env, func(v string) bool { return !strings.Contains(v, "=") })
 }
 
@@ -50,7 +51,7 @@ type trafficTap struct {
 }
 
 func (t *trafficTap) Sent(at clock.Instant, b []byte) {
-	if t.w.ClientDid(t.client, fault.OnRequest); !t.keeps {
+	if t.w.sim.ClientDid(t.client, fault.OnRequest); !t.keeps {
 		return
 	}
 	if t.last == nil || t.last.Received != "" {
@@ -61,7 +62,7 @@ func (t *trafficTap) Sent(at clock.Instant, b []byte) {
 }
 
 func (t *trafficTap) Got(_ clock.Instant, b []byte) {
-	if t.w.ClientDid(t.client, fault.OnReply); t.last != nil {
+	if t.w.sim.ClientDid(t.client, fault.OnReply); t.last != nil {
 		t.last.Received = extended(t.last.Received, b)
 	}
 }

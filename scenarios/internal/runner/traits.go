@@ -3,18 +3,9 @@ package runner
 import (
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/stagger"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
-
-// traitsOf returns how a guest's host differs from the others. Plans that share a start-up have the same traits.
-func (w *world) traitsOf(spec guest.Spec) machine.Traits {
-	if w.plan.Rules.IdenticalHosts {
-		return machine.Traits{}
-	}
-	return machine.DrawTraits(w.plan.startupKey(spec), spec.Index)
-}
 
 // setSkew puts the guest's wall clock ahead for the whole run. In tier A the guest starts late instead.
 func (g *inProcessGuest) setSkew(skew time.Duration) {
@@ -22,8 +13,8 @@ func (g *inProcessGuest) setSkew(skew time.Duration) {
 		g.stagger = skew
 	} else if skew != 0 {
 		var readings int
-		g.clocks().Jump(skew, &readings)
-		g.clocks().Lift(&readings) // the jump stays, and is no fault
+		g.Clocks().Jump(skew, &readings)
+		g.Clocks().Lift(&readings) // the jump stays, and is no fault
 	}
 }
 

@@ -9,11 +9,12 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
 // NewView returns how the real processes of a run see this machine, or nil if they see it as it is. All roles share it, so
 // they can pass paths to each other. The system is nil unless the scenario is a file. Others is as in view.Config.
-func NewView(roles []Role, system *deploy.System, rules engine.Rules, others []string) *view.View {
+func NewView(roles []resolved.Role, system *deploy.System, rules engine.Rules, others []string) *view.View {
 	if len(roles) == 0 || rules.RealUserAndPaths {
 		return nil
 	}

@@ -19,7 +19,7 @@ func (w *world) observeRequests(spec *guest.Spec) {
 		return
 	}
 	if w.requests == nil {
-		w.requests = &caveats.Observer{Log: w.Log, Faults: w.World, Armed: w.faultsCanBegin}
+		w.requests = &caveats.Observer{Log: w.log, Faults: w.sim, Armed: w.faultsCanBegin}
 	}
 	decode := spec.Decode
 	spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {
@@ -31,7 +31,7 @@ func (w *world) observeRequests(spec *guest.Spec) {
 	}
 }
 
-func (w *world) faultsCanBegin() bool { return w.Ledger() != nil && !w.faultsOver }
+func (w *world) faultsCanBegin() bool { return w.sim.Ledger() != nil && !w.faultsOver }
 
 // aimedPairs returns the value of Outcome.Aimed.
 func (w *world) aimedPairs(log *history.Log) caveats.Pairs {
@@ -39,7 +39,7 @@ func (w *world) aimedPairs(log *history.Log) caveats.Pairs {
 		return nil
 	}
 	return w.requests.Pairs(log, func(client int) time.Duration {
-		if granted := w.SessionTimeouts(client); len(granted) > 0 {
+		if granted := w.sim.SessionTimeouts(client); len(granted) > 0 {
 			return slices.Min(granted)
 		}
 		return w.scenario.Session

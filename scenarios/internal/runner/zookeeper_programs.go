@@ -69,29 +69,29 @@ func (l *life) Stop() { l.rt.Kill() }
 // boot starts each life of a client with what no life before it has begun, and with randomness
 // of its own: what a program names by chance it must not name again.
 func (ps *programs) boot(id int) sim.Boot {
-	agenda, lives, processes := workloads.NewAgenda(ps.w.plan.opsOf(id)), uint64(0), 0
-	agenda.Began = func() { ps.began[id-1] = ps.w.Kernel.Now() }
+	agenda, lives, processes := workloads.NewAgenda(ps.w.plan.OpsOf(id)), uint64(0), 0
+	agenda.Began = func() { ps.began[id-1] = ps.w.now() }
 	return func(env sim.Env, _ clock.Now) (sim.Server, error) {
 		lives++
 		if before := ps.lives[id-1]; before != nil {
 			processes = before.book.Last()
 		}
 		key := ps.w.plan.Key.Of("program").Int(uint64(id)).Int(lives)
-		l := &life{Hub: native.NewHub(env.Net, env.Alarm), book: record.NewBook(ps.w.Log, id, processes)}
+		l := &life{Hub: native.NewHub(env.Net, env.Alarm), book: record.NewBook(ps.w.log, id, processes)}
 		l.book.Detailed = ps.Detailed
-		l.rt = proc.New(ps.w.Kernel, proc.Config{
+		l.rt = proc.New(ps.w.sim.Kernel, proc.Config{
 			Name: history.ClientName(id), Random: key.Of("program"), Machine: env.Time,
 			Failed: func(err error) { ps.failed(err, env.Halted) },
 		})
 		ps.lives[id-1] = l
 		l.main = l.rt.Spawn("main", func() {
-			p := workloads.NewProcess(l.rt, id, ps.w.Log, l.Hub, agenda, ps.opener(l, id, key), l.book.Line)
+			p := workloads.NewProcess(l.rt, id, ps.w.log, l.Hub, agenda, ps.opener(l, id, key), l.book.Line)
 			l.process = p
 			p.Counters, p.Detailed = ps.counters(l, id, lives), ps.Detailed
 			p.Calendar = func() time.Time { return time.Unix(0, int64(env.Time.Now().Wall)) }
 			ps.Program.Run(p)
 			if !l.rt.Stopped() {
-				ps.w.Log.Fact(history.Fact{At: ps.w.Kernel.Now(), Client: id, Kind: history.ClientDone})
+				ps.w.log.Fact(history.Fact{At: ps.w.now(), Client: id, Kind: history.ClientDone})
 			}
 		})
 		return l, nil
@@ -103,7 +103,7 @@ func (ps *programs) counters(l *life, id int, lives uint64) (c *workloads.Counte
 	if !ps.w.scenario.Outside {
 		return nil
 	}
-	cfg := workloads.CountersConfig{At: net.MakeAddr(resourceHost, resource.Port), Client: id, Life: lives, Log: ps.w.Log, Began: ps.w.accesses.began}
+	cfg := workloads.CountersConfig{At: net.MakeAddr(resourceHost, resource.Port), Client: id, Life: lives, Log: ps.w.log, Began: ps.w.accesses.began}
 	l.Add(func(n net.Network, alarm clock.Alarm) native.Member {
 		c = workloads.NewCounters(l.rt, cfg, n, alarm)
 		return c
@@ -121,11 +121,11 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 			cfg := native.Config{
 				Servers: slices.Clone(ps.Servers), Random: key.Of("client").Int(opened), Timeout: ps.Session,
 				Policy: policy, WatchBytes: ps.WatchBytes(), Marks: ps.Marks,
-				Tap:      func() native.Tap { return tap.New(ps.w.Log, id) },
+				Tap:      func() native.Tap { return tap.New(ps.w.log, id) },
 				Violated: func(what string) { invariant.That(false, "servers speak the protocol: %s", what) },
 			}
 			if ps.Frames {
-				recorder := frames.NewRecorder(n, ps.w.Log, id, cfg.Servers, &ps.conns[id-1], l.rt.Now)
+				recorder := frames.NewRecorder(n, ps.w.log, id, cfg.Servers, &ps.conns[id-1], l.rt.Now)
 				n, cfg.Tap, cfg.ReadOnly = recorder, recorder.Tap, ps.ReadOnly
 			}
 			native := native.NewClient(l.rt, cfg, n, alarm)

@@ -10,16 +10,11 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
-
-// Write is a scenarios.Write.
-type Write struct {
-	Path     wire.Path
-	Children bool
-}
 
 // writers is the background writer: built-in clients that no fault selects, so the history has them as the probe client. It uses two
 // sessions at a time. Their changes can follow each other more closely than a watcher's requests do, and those of one cannot.
@@ -38,7 +33,7 @@ func (ws *writers) start() error {
 	if len(w.scenario.GuestChecks.Writes) == 0 {
 		return nil
 	}
-	now, until := w.Kernel.Now(), w.ArmedAt().Add(w.plan.Duration)
+	now, until := w.now(), w.sim.ArmedAt().Add(w.plan.Duration)
 	if k := ws.key.Of("end"); k.Below(2) == 0 {
 		until = clock.Instant(k.Of("at").Below(uint64(until)))
 	}
@@ -59,13 +54,13 @@ func (ws *writers) start() error {
 // created reports whether the last of the nodes exists on a server.
 func (ws *writers) created() bool {
 	all := ws.w.scenario.GuestChecks.Writes
-	return slices.ContainsFunc(ws.w.Log.Ops, func(op history.Op) bool { return op.Path == all[len(all)-1].Path && op.Status != history.Pending })
+	return slices.ContainsFunc(ws.w.log.Ops, func(op history.Op) bool { return op.Path == all[len(all)-1].Path && op.Status != history.Pending })
 }
 
 // createMissing creates the nodes again if a fault of the servers defeated the first attempt. Programs may rely on them.
 func (ws *writers) createMissing() {
-	missing := func(target Write) bool {
-		return !slices.ContainsFunc(ws.w.Log.Ops, func(op history.Op) bool {
+	missing := func(target resolved.Write) bool {
+		return !slices.ContainsFunc(ws.w.log.Ops, func(op history.Op) bool {
 			return op.Client == runchecks.ProbeClient && op.Path == target.Path && (op.Status == history.OK || op.Code == wire.NodeExists)
 		})
 	}
@@ -76,7 +71,7 @@ func (ws *writers) createMissing() {
 
 // lastBurst changes each node once more.
 func (ws *writers) lastBurst() {
-	ws.run([]clock.Instant{ws.w.Kernel.Now().Add(200 * time.Millisecond)})
+	ws.run([]clock.Instant{ws.w.now().Add(200 * time.Millisecond)})
 }
 
 // run starts new sessions that make a burst of changes at each of the instants.
@@ -86,19 +81,19 @@ func (ws *writers) run(bursts []clock.Instant) {
 		ws.hosts++
 		var ops []workloads.Op
 		for _, target := range w.scenario.GuestChecks.Writes {
-			ops = append(ops, target.creates(w.Kernel.Now())...)
+			ops = append(ops, creates(target, w.now())...)
 			for i, at := range bursts {
-				ops = append(ops, target.burst(ws.key.Of(string(target.Path)).Int(uint64(ws.hosts)).Int(uint64(i)), at, fmt.Sprintf("%d.%d", ws.hosts, i))...)
+				ops = append(ops, burst(target, ws.key.Of(string(target.Path)).Int(uint64(ws.hosts)).Int(uint64(i)), at, fmt.Sprintf("%d.%d", ws.hosts, i))...)
 			}
 		}
 		slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
 		boot := w.service.Client(runchecks.ProbeClient, ops)
-		mustStart(w.AddProcess(fmt.Sprintf("10.0.7.%d", ws.hosts), boot))
+		mustStart(w.sim.AddProcess(fmt.Sprintf("10.0.7.%d", ws.hosts), boot))
 	}
 }
 
 // creates returns the operations that create the node and those above it.
-func (t Write) creates(at clock.Instant) (ops []workloads.Op) {
+func creates(t resolved.Write, at clock.Instant) (ops []workloads.Op) {
 	for p := t.Path; p != "/" && p != ""; p = p.Parent() {
 		ops = slices.Insert(ops, 0, workloads.Op{At: clock.Span(at), Do: "create", Path: p, Value: "0"})
 	}
@@ -109,7 +104,7 @@ func (t Write) creates(at clock.Instant) (ops []workloads.Op) {
 const writtenChildren = 4
 
 // burst returns one or two changes within a few milliseconds. Each writes data that no other does.
-func (t Write) burst(key rng.Key, at clock.Instant, label string) (ops []workloads.Op) {
+func burst(t resolved.Write, key rng.Key, at clock.Instant, label string) (ops []workloads.Op) {
 	for i := range 1 + key.Of("length").Below(2) {
 		k := key.Int(i)
 		op := workloads.Op{At: clock.Span(at.Add(time.Duration(k.Of("delay").Below(uint64(4 * time.Millisecond))))), Do: "set", Path: t.Path, Value: fmt.Sprintf("%s.%d", label, i)}

@@ -1,0 +1,134 @@
+package deployment
+
+import (
+	"cmp"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim"
+)
+
+// maxCapture bounds the traffic that a finding keeps, in bytes.
+const maxCapture = 16 << 20
+
+// beginCapture has the packets recorded if the run may become a finding of real processes, or its verdict depends on them.
+func (d *Deployment) beginCapture() {
+	if (d.options.History || d.readsReplies()) && d.scenario.Kinds.HasRealProcesses() {
+		d.packets = &capture.Recorder{}
+		d.sim.Net.Capture(d.packets)
+	}
+}
+
+// readsReplies reports whether the replies to commands and loads have a part in the verdict.
+func (d *Deployment) readsReplies() bool {
+	if !d.scenario.Cluster || d.plan.Rules.RepliesAreUnread {
+		return false
+	}
+	if config := d.scenario.System.ReadyWorkload(); config != nil {
+		return config.Commands != nil
+	}
+	return slices.ContainsFunc(d.scenario.Clients, func(p resolved.Process) bool { return p.Kind == resolved.RealProcess })
+}
+
+// Traffic returns the value of history.Log.Traffic.
+func (d *Deployment) Traffic(log *history.Log, findings []outcome.Finding) []byte {
+	if d.packets == nil {
+		return nil
+	}
+	c := d.packets.Capture(d.capturedHosts())
+	c.HideSecrets()
+	if d.options.Secrets != nil {
+		c.Mask(d.options.Secrets.Bytes)
+	}
+	c.Cut(maxCapture, lastEvidence(log, findings))
+	return pcapng.Encode(c)
+}
+
+func (d *Deployment) capturedHosts() []capture.Host {
+	all := slices.Concat(d.hosts, d.goClientHosts())
+	if d.scenario.Probe.Kind == resolved.InProcess {
+		all = append(all, capture.Host{Addr: netip.MustParseAddr(resolved.ProbeHost), Name: "probe"})
+	}
+	secrets := slices.ContainsFunc(all, func(h capture.Host) bool { return h.Secret })
+	for i := range all {
+		if all[i].Process == 0 { // steps run there with the environments of roles
+			all[i].Secret = secrets
+		}
+	}
+	for i, s := range d.scenario.Servers[:d.plan.Servers] {
+		if s.Kind != resolved.RealProcess {
+			all = append(all, capture.Host{Addr: netip.MustParseAddr(sim.ServerHost(i + 1)), Name: fmt.Sprint("server-", i+1), Process: history.ServerAsClient(i + 1)})
+		}
+	}
+	return all
+}
+
+// mayKnowSecrets reports whether the role's program gets the value of one of the user's environment variables.
+func mayKnowSecrets(r resolved.Role, p *program.Program) bool {
+	if p.Container != nil && p.Container.Secret {
+		return true
+	}
+	return r.Command != nil && slices.ContainsFunc(p.Env, func(variable string) bool {
+		name, value, _ := strings.Cut(variable, "=")
+		return value != "" && slices.Contains(r.Command.Env, name)
+	})
+}
+
+// hostNames returns the value of history.End.HostNames. The clients of ZooKeeper alone keep their letters.
+func (d *Deployment) hostNames() map[int]string {
+	if !d.scenario.Kinds.HasRealProcesses() || d.scenario.System == nil || !d.scenario.Cluster {
+		return nil
+	}
+	names := map[int]string{}
+	for _, h := range slices.Concat(d.hosts, d.goClientHosts()) {
+		if h.Process != 0 {
+			names[h.Process] = h.Name
+		}
+	}
+	return names
+}
+
+// lastEvidence returns the time of the last event that a finding cites, or clock.Never if none cites any.
+func lastEvidence(log *history.Log, findings []outcome.Finding) (last clock.Instant) {
+	cited := map[uint64]bool{}
+	for _, f := range findings {
+		for _, position := range f.Evidence {
+			cited[position] = true
+		}
+	}
+	for i := range log.Ops {
+		if op := &log.Ops[i]; cited[op.Call] {
+			last = max(last, op.CallAt, op.ReturnAt)
+		}
+	}
+	for i := range log.Facts {
+		if f := &log.Facts[i]; cited[f.Seq] {
+			last = max(last, f.At)
+		}
+	}
+	return cmp.Or(last, clock.Never)
+}
+
+// goClientHosts describes the clients that are Go functions, for captures and reports.
+func (d *Deployment) goClientHosts() (all []capture.Host) {
+	for i, c := range d.scenario.Clients {
+		if c.Kind != resolved.InProcess {
+			continue
+		}
+		host := capture.Host{Addr: netip.MustParseAddr(sim.ClientHost(i + 1)), Name: history.ClientName(i + 1), Process: i + 1}
+		if c.Name != "" {
+			host.Name = d.processName(c.Name, c.Instance)
+		}
+		all = append(all, host)
+	}
+	return all
+}

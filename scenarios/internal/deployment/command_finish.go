@@ -1,0 +1,55 @@
+package deployment
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+)
+
+// unfinished returns the clients that must finish, and are still running.
+func (d *Deployment) unfinished() []*trap.Guest {
+	return slices.DeleteFunc(slices.Clone(d.clients), func(g *trap.Guest) bool { return !g.Unfinished() })
+}
+
+// AwaitFinish waits for the clients that must finish, and reports those that do not. It begins when the faults are
+// over. The other clients run on meanwhile, because a test may need them.
+func (d *Deployment) AwaitFinish() (err error) {
+	since := d.now()
+	for len(d.unfinished()) > 0 && d.now().Sub(since) < exitPatience {
+		if err = d.world.Pass(time.Second); err != nil {
+			return err
+		}
+	}
+	for _, g := range d.unfinished() {
+		if g.Overruns(since) && err == nil {
+			err = d.world.Pass(trap.StackTime)
+		}
+		g.RecordStacks()
+	}
+	return err
+}
+
+// HasUnfinished reports whether a client that must finish is still running.
+func (d *Deployment) HasUnfinished() bool { return len(d.unfinished()) > 0 }
+
+// exitPatience is how long a program may take to end after SIGTERM. One that finishes its turn first may have to
+// wait until the sessions of several others have expired.
+const exitPatience = 2 * time.Minute
+
+// AwaitExits waits for the real processes that have been told to stop, and reports those that hang.
+func (d *Deployment) AwaitExits(stoppedAt clock.Instant) (err error) {
+	for slices.ContainsFunc(d.clients, (*trap.Guest).Alive) && d.now().Sub(stoppedAt) < exitPatience {
+		if err = d.world.Pass(time.Second); err != nil {
+			return err
+		}
+	}
+	for _, g := range d.clients {
+		if g.Alive() && g.Hangs(stoppedAt) && err == nil {
+			err = d.world.Pass(trap.StackTime)
+		}
+		g.RecordStacks()
+	}
+	return err
+}

@@ -1,0 +1,94 @@
+package deployment
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+)
+
+// What goes wrong in the programs of the test itself, and would otherwise leave no trace in the outcome.
+
+// Died implements driver.Process. A death before the system is ready is never a finding: no real client would have run yet.
+func (p *drivenProcess) Died(f history.ProcessFailure) {
+	d, workload := p.d, &p.d.workload
+	workload.deaths++
+	if !workload.run.FailOnCrash || d.AwaitsReadiness() && d.log.ReadyAt() == 0 {
+		d.world.Warn(runchecks.DriverDeath(f))
+		return
+	}
+	p.guest.Blame(&f)
+	d.log.Fact(history.Fact{Kind: history.ProcessFailed, At: d.now(), Client: p.guest.Number(), Guest: &history.Guest{Failure: &f}})
+}
+
+// warnOfIgnoredFailures is called when a script has succeeded on a guest. It names each failed command whose exit code the script drops.
+func (d *Deployment) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest) {
+	for _, c := range g.SurvivedFailures() {
+		command, how := script.Ignores(c.Args), "ends with "+c.Exit.String()
+		if c.Complaint != "" {
+			command, how = script.IgnoresAny(c.Args[0]), fmt.Sprintf("fails (%.200s)", strings.ToValidUTF8(c.Complaint, "?"))
+		}
+		if command == nil {
+			continue
+		}
+		d.world.Warn(history.Warning{
+			Kind: history.FailureIgnored, Subject: script.Name + ": " + command.Source,
+			Message: fmt.Sprintf("in %s, `%s` %s, but the script goes on and succeeds", script.Name, command.Source, how),
+			Remedy:  `begin the script with "set -e"; if that command may fail, write "|| true" after it`,
+		})
+	}
+}
+
+const buildInRun history.WarningKind = "build-in-run"
+
+// warnOfBuild is for a command such as "make && ./server", which would test the last build in silence.
+func (d *Deployment) warnOfBuild(g *trap.Guest) {
+	if tool := g.BuildTool(); tool != "" {
+		d.world.Warn(history.Warning{
+			Kind: buildInRun, Subject: tool,
+			Message: tool + " sees no edits in a run, because all your files have the same time there, so the run may test an old build",
+			Remedy:  "build before you start zoobreak, and run the program without " + tool,
+		})
+	}
+}
+
+// RecordMishaps is called when the run is over.
+func (d *Deployment) RecordMishaps() {
+	if !d.scenario.Kinds.HasRealProcesses() {
+		return
+	}
+	d.warnOfUnconnectedRoles()
+	d.warnOfFailingCommands()
+	for _, g := range d.guests {
+		d.warnOfBuild(g)
+		if system := d.scenario.System; system != nil && (g == d.probe || g == d.workload.readerGuest) {
+			d.warnOfIgnoredFailures(system.ProbeScript, g)
+		}
+		if x := g.UnreadableAssertion(); x != nil && !d.plan.Rules.DroppedAssertions {
+			d.log.Fact(history.Fact{Kind: history.AssertionUnreadable, At: d.now(), Client: g.Number(), Guest: &history.Guest{Data: x.Text, Error: x.Problem}})
+		}
+	}
+}
+
+// warnOfUnconnectedRoles is for clients that test nothing, while the probe makes the run look sound.
+func (d *Deployment) warnOfUnconnectedRoles() {
+	if !d.scenario.Cluster || d.sim.Kernel.Stopped() {
+		return
+	}
+	roles := map[int]string{}
+	for i, g := range d.guests {
+		if slices.Contains(d.clients, g) {
+			roles[g.Number()] = d.roles[i]
+		}
+	}
+	for _, h := range d.goClientHosts() {
+		roles[h.Process] = d.scenario.Clients[h.Process-1].Name
+	}
+	for _, warning := range runchecks.UnconnectedRoles(d.log.Facts, roles) {
+		d.world.Warn(warning)
+	}
+}

@@ -1,0 +1,219 @@
+package deployment
+
+import (
+	"net/netip"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/machine"
+	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/resource"
+)
+
+// commandLines is how many lines of each incarnation the history keeps. Checkers read none of them.
+const commandLines = 20_000
+
+// Add makes a real process that has not started. Spec.Index says whether it is a client, a server or the probe.
+func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
+	if s := d.scenario; spec.Index == runchecks.ProbeClient && s.IsDriven(runchecks.ProbeClient) {
+		role, spec.Instance = s.DrivenRole(), s.DrivenRole().Count+1
+	} else if spec.Index == runchecks.ProbeClient {
+		spec.Instance = 1
+	}
+	p, err := programOf(role, place{spec.Instance, spec.Host.Name(), spec.Servers}, d.plan.Rules.TimeZone, d.scenario.View)
+	if err != nil {
+		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
+	}
+	d.options.Archives.apply(role.Name, p, d.plan.Rules.RelocatedArchives)
+	if d.plan.Rules.LeanJVM && p.IsJava() {
+		if p.MakeJVMLean(); spec.Index > 0 {
+			p.CompileLater()
+		}
+	}
+	c := d.config(spec, role, p)
+	if spec.Supervisor != nil {
+		d.supervise(&c, spec)
+	}
+	if spec.Index == runchecks.ProbeClient {
+		c.HostName = resolved.HostName(d.ownHost(role.Name), spec.Instance)
+	}
+	if spec.Index > 0 && len(d.ensembleNames().Hosts) > 0 {
+		c.Ensemble = connectStringVariable
+	}
+	if decode := c.Machine.Sockets.Tap; spec.Index > 0 && c.Ensemble == "" {
+		d.etcd.Log = spec.Log
+		c.Machine.Sockets.Tap = func(port net.Port) socket.Tap { return d.etcd.Tap(spec.Index, decode(port)) }
+	}
+	if d.options.Attach != nil && spec.Supervisor != nil {
+		d.options.Attach(spec.Instance, &c)
+	}
+	if d.scenario.IsDriven(spec.Index) {
+		return d.addDriven(spec, c)
+	}
+	g := trap.New(c)
+	switch d.guests, d.roles = append(d.guests, g), append(d.roles, role.Name); {
+	case spec.Index > 0:
+		d.clients = append(d.clients, g)
+	case spec.Index == runchecks.ProbeClient:
+		d.probe = g
+	default:
+		d.servers = append(d.servers, g)
+	}
+	return &commandGuest{g}
+}
+
+func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Program) trap.Config {
+	name, secret := d.processName(role.Name, spec.Instance), mayKnowSecrets(role, p)
+	if spec.Index == runchecks.ProbeClient && role.Name == driver.Role { // the history calls the workload's final reader so
+		name = "probe"
+	}
+	d.hosts = append(d.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: secret})
+	return trap.Config{
+		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: private.Of(&spec).CPU,
+		Date: d.plan.Date, Limit: d.reach, Abort: d.abort,
+		Tape: d.options.Tape, Budget: d.budget, Rules: d.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
+		Setup:      func(e *history.SetupError) bool { return d.setupFailed(e, role.Name) },
+		Volumes:    d.volumesOf(role.Name),
+		Jobs:       d.scenario.System.HasJobs(),
+		Secret:     secret,
+		Opened:     d.inputRecorder(),
+		Root:       d.startsAsRoot(role.Name),
+		Transcript: d.transcribe(spec.Name, d.hostNames()[spec.Index], role),
+		Machine: machine.Config{
+			Kernel: d.sim.Kernel, Host: spec.Host, Key: d.plan.StartupKey(spec), Disk: spec.Disk, Traits: d.plan.TraitsOf(spec),
+			Record: record.Config{
+				Log: spec.Log, Client: spec.Index, Name: spec.Name, Resource: spec.Resource, Elected: spec.Elected, Supervisor: spec.Supervisor,
+				Lines: commandLines, Echo: func(line string) { d.print(spec.Name, line) },
+			},
+			Sockets: socket.Config{
+				Names: d.names(spec, role.Name), Reset: spec.Reset, Tap: func(port net.Port) socket.Tap { return spec.Decode(spec.Log, spec.Index, port) },
+			},
+		},
+	}
+}
+
+// addOperator adds a guest that runs steps: those of a start, or an action.
+func (d *Deployment) addOperator(spec guest.Spec, role string) *trap.Guest {
+	g := trap.New(d.config(spec, resolved.Role{Name: d.ownHost(role)}, &program.Program{View: d.scenario.View}))
+	d.guests, d.roles = append(d.guests, g), append(d.roles, d.ownHost(role))
+	return g
+}
+
+// ownHost returns what one of the simulator's hosts is called. With the name of a role of servers it would reach itself, and not them.
+func (d *Deployment) ownHost(name string) string {
+	if !d.plan.Rules.SharedHostNames && slices.ContainsFunc(d.scenario.Servers, func(p resolved.Process) bool { return p.Name == name }) {
+		return "zoobreak-" + name
+	}
+	return name
+}
+
+func (d *Deployment) names(spec guest.Spec, role string) socket.Names {
+	clients := socket.Group{Each: "client"}
+	for i := 1; i <= d.plan.Clients; i++ {
+		clients.Hosts = append(clients.Hosts, sim.ClientHost(i))
+	}
+	names := socket.Names{Groups: append(socket.RoleGroups(spec.Roles), d.ensembleNames(), clients,
+		socket.Group{Each: d.ownHost("probe"), Hosts: []string{resolved.ProbeHost}}, socket.Group{Each: d.ownHost("setup"), Hosts: []string{setupHost}})}
+	names.Groups = append(names.Groups, d.taskNames()...)
+	names.Named = d.ServiceNames()
+	if isService(d.scenario.System.ContainersOf(role)) && !d.plan.Rules.StoppedResolve {
+		names.Hides = d.hidesStopped(spec)
+	}
+	if spec.DNS != nil {
+		names.Faults = &spec.DNS.Faults
+	}
+	return names
+}
+
+func (d *Deployment) print(process, line string) {
+	if complainsOfDate(line) {
+		d.warnedOfDate = true
+		d.world.Warn(d.dateTooEarly())
+	}
+	if d.echoTo != nil {
+		d.echoTo(process, d.scenario.View.RealText(line))
+	}
+}
+
+// maxLimits bounds the refused calls that a run reports. A program may try a new file name each time.
+const maxLimits = 20
+
+func (d *Deployment) reach(l history.Limit) (isNew bool) {
+	if l.Kind == history.RealInput && !d.options.RealInputs {
+		return false
+	}
+	if isNew = len(d.reached) < maxLimits && !slices.ContainsFunc(d.reached, l.Same); isNew {
+		d.reached = append(d.reached, l)
+	}
+	return isNew
+}
+
+func (d *Deployment) abort(l history.Limit) {
+	if d.failure == nil {
+		d.failure = l
+		d.sim.Kernel.Stop()
+	}
+}
+
+// Effect is called when a request takes effect at the outside resource.
+func (d *Deployment) Effect(q resource.Request, reply resource.Reply) {
+	for _, g := range d.guests {
+		g.Effect(q, reply)
+	}
+}
+
+// Echo passes every line of output to f from now on.
+func (d *Deployment) Echo(f func(process, line string)) { d.echoTo = f }
+
+// Err returns why a process has stopped the kernel, or nil.
+func (d *Deployment) Err() error { return d.failure }
+
+// Teardown ends all processes. Nothing of them is ever left.
+func (d *Deployment) Teardown() bool {
+	for i, g := range d.guests {
+		if g.Close(); d.options.Archives.lists != nil {
+			d.options.Archives.lists[d.roles[i]] = append(d.options.Archives.lists[d.roles[i]], g.TempFile(program.ClassList))
+		}
+	}
+	d.dumpArchives()
+	return true
+}
+
+// volumesOf returns the volumes that the processes of a role mount. The commands that check a system mount none.
+func (d *Deployment) volumesOf(role string) (all []trap.Volume) {
+	if d.scenario.System == nil {
+		return nil
+	}
+	if d.volumes == nil {
+		d.volumes = map[string]*fs.Disk{}
+	}
+	for _, r := range d.scenario.System.Roles {
+		for i := 0; r.Name == role && i < len(r.Volumes); i++ {
+			v := r.Volumes[i]
+			if d.volumes[v.Name] == nil {
+				d.volumes[v.Name] = fs.New(fs.Config{Mode: fs.Volatile, Key: d.plan.Key.Of("volume").Of(v.Name)})
+			}
+			all = append(all, trap.Volume{Path: v.Path, Disk: d.volumes[v.Name]})
+		}
+	}
+	return all
+}
+
+// startsAsRoot reports whether the programs of a role do. The commands that check a system never do.
+func (d *Deployment) startsAsRoot(role string) bool {
+	s := d.scenario.System
+	return s != nil && slices.ContainsFunc(s.Roles, func(r deploy.Role) bool { return r.Name == role && r.Root })
+}

@@ -1,0 +1,27 @@
+package deployment
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// inputRecorder returns the value of trap.Config.Opened.
+func (d *Deployment) inputRecorder() func(recorded.Input) {
+	if !d.options.History {
+		return nil
+	}
+	if d.opened == nil {
+		d.opened = map[recorded.Input]bool{}
+	}
+	return func(in recorded.Input) { d.opened[in] = true }
+}
+
+// Inputs returns the value of history.Log.Inputs.
+func (d *Deployment) Inputs() []recorded.Input {
+	return slices.SortedFunc(maps.Keys(d.opened), func(a, b recorded.Input) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Path, b.Path), cmp.Compare(a.Listing, b.Listing))
+	})
+}

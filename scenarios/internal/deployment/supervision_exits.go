@@ -1,0 +1,112 @@
+package deployment
+
+import (
+	"bytes"
+	"fmt"
+	"net/netip"
+	"path"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+)
+
+// supervise lets the supervisor rule on the exits of a server, and see which servers it tries to reach.
+func (d *Deployment) supervise(c *trap.Config, spec guest.Spec) {
+	server := -spec.Index
+	c.Exited = func(x supervisor.Exit) supervisor.Ruling {
+		x.Faults = d.faultsSoFar()
+		if spec.Disk != nil && x.Code != 0 && len(x.Faults) > 0 {
+			x.Blank = blankFiles(spec.Disk, x.Output)
+		}
+		r := d.supervisor.Send(supervisor.Event{Kind: supervisor.Exited, Server: server, Exit: x})
+		if r.Class == supervisor.BlankLock && !d.removeLock(spec, r.Lock) {
+			r.Class = supervisor.Crash
+		}
+		return r
+	}
+	if !d.scenario.Cluster {
+		return
+	}
+	moves := c.Machine.Sockets.Names.Faults
+	c.Dialed = func(to netip.Addr, errno syscall.Errno) {
+		e, address := supervisor.Event{Kind: supervisor.Connected, Server: server}, to.String()
+		if errno != 0 {
+			e.Kind = supervisor.Refused
+		}
+		for e.Peer = 1; e.Peer <= d.plan.Servers && errno != syscall.ETIMEDOUT; e.Peer++ {
+			if moves.AddressOf(sim.ServerHost(e.Peer)) == address {
+				d.supervisor.Send(e)
+			}
+		}
+	}
+}
+
+func (d *Deployment) faultsSoFar() (all []supervisor.Fault) {
+	for _, span := range d.log.FaultSpans() {
+		f := supervisor.Fault{From: span.On.At, Until: d.log.AfterBackoff(span.End()), Servers: d.serversHit(span.On)}
+		switch fault.Kind(span.On.Fault.Kind) {
+		case fault.Kill, fault.Restart, fault.PowerLoss, fault.Wipe, fault.Redeploy, fault.Restore:
+			f.Stops = true
+		case fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.Halves, fault.Bridge, fault.Ring, fault.Scatter,
+			fault.Refuse, fault.HalfOpen, fault.Reset, fault.Move, fault.DNSFail, fault.DNSSlow:
+			f.Separates = true
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// serversHit returns all servers if the history does not say which ones a fault has hit.
+func (d *Deployment) serversHit(on *history.Fact) (servers []int) {
+	from, to := on.Fault.From, on.Fault.To
+	switch {
+	case on.Hosts != nil:
+		return on.Hosts.Servers
+	case from.Kind == "client" || to.Kind == "client":
+		return nil
+	case from.Index > 0 && to.Index > 0:
+		return []int{from.Index, to.Index}
+	}
+	for n := 1; n <= d.plan.Servers; n++ {
+		servers = append(servers, n)
+	}
+	return servers
+}
+
+// blankFiles returns the files without content whose names occur in the output.
+func blankFiles(disk *fs.Disk, output []string) (all []supervisor.BlankFile) {
+	for _, change := range disk.Changes() {
+		names := func(line string) bool { return strings.Contains(line, path.Base(change.Path)) }
+		if !slices.ContainsFunc(output, names) {
+			continue
+		}
+		if data, errno := disk.ReadFile(change.Path); errno == 0 && len(bytes.Trim(data, "\x00")) == 0 {
+			all = append(all, supervisor.BlankFile{Path: change.Path, Size: len(data)})
+		}
+	}
+	return all
+}
+
+func (d *Deployment) removeLock(server guest.Spec, file string) (removed bool) {
+	if server.Disk.RemoveFile(file) != 0 {
+		return false
+	}
+	subject := "a blank lock file"
+	if d.policy().Estimates {
+		subject = path.Base(file)
+	}
+	const format = "a server of the role %s cannot start after a crash has left %s blank; zoobreak removed that file, as an operator would"
+	d.world.Warn(history.Warning{
+		Kind: history.PIDFileRemoved, Subject: server.Role + ": " + subject, Message: fmt.Sprintf(format, server.Role, file),
+		Remedy: `remove the file before each start; with "checks: all" this is a finding`,
+	})
+	return true
+}

@@ -1,0 +1,120 @@
+package resolved
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/view"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+// Scenario is what a run needs of a scenario, resolved for one plan.
+type Scenario struct {
+	Name string
+	// Servers and Clients have the role of each process, at its number less one. A guest probe has the Probe role.
+	Servers, Clients []Process
+	Probe            Role
+	Kinds            Kinds
+	// Cluster says that the servers are guests whose protocol no built-in client speaks.
+	Cluster bool
+	// RoleHosts returns the hosts of each role, and Addresses is where guests find the servers.
+	RoleHosts func() map[string][]string
+	Addresses []string
+	Port      net.Port
+	Decode    guest.Decoder // nil: traffic is not recorded
+	// Outside adds the resource outside the service. A world with guests always has it.
+	Outside bool
+	System  *deploy.System // nil unless the scenario is a file
+	Startup Startup
+	View    *view.View // see NewView
+
+	Session, Settle time.Duration
+	// Backoff is how much longer than usual a program may need after a long outage.
+	Backoff time.Duration
+	// DefaultSettle says that the scenario has not set its settle time.
+	DefaultSettle bool
+	// AllChecks says that the test wants a finding where others get a warning.
+	AllChecks   bool
+	GuestChecks GuestChecks
+	AtEnd       []func(*history.End)
+}
+
+// Startup says what can show that a system is ready.
+type Startup struct {
+	KnowsReadiness bool // something can
+	HasSteps       bool // the start is more than starting all servers at once
+	ProbeServes    bool // the probe, or else a write of the workload, stands in for a command that shows readiness
+}
+
+// GuestChecks has the fields of scenarios.GuestChecks.
+type GuestChecks struct {
+	Patience, Converge time.Duration
+	Strict             bool
+	Failed             func() bool
+	Writes             []Write
+}
+
+// Plan is what a run needs of a plan. Fields without a comment are those of scenarios.Plan.
+type Plan struct {
+	Seed             string
+	Sim              sim.Config // the network, the disks and the plan's own noise
+	Key              rng.Key    // of the first interval of that noise
+	Root             *Root
+	Servers, Clients int
+	Idle             []int
+	Duration         time.Duration
+	Date             time.Time // never zero
+	Schedule         guest.Schedule
+	Faults           []fault.Clause
+	Lasting          []fault.Clause // with times that count as those of Faults do
+	Ops              []workloads.Op
+	Driven           driver.Options
+
+	Rules                         engine.Rules
+	AwaitProgress, FollowSessions bool
+	TCPBackoff                    bool // see scenarios.Knobs
+}
+
+// OpsOf returns the operations of one client, in order.
+func (p *Plan) OpsOf(client int) (ops []workloads.Op) {
+	count := 0
+	for i := range p.Ops {
+		if p.Ops[i].Client == client {
+			count++
+		}
+	}
+	ops = slices.Grow(ops, count)
+	for i := range p.Ops {
+		if p.Ops[i].Client == client {
+			ops = append(ops, p.Ops[i])
+		}
+	}
+	return ops
+}
+
+// IsIdle reports whether a client does nothing.
+func (p *Plan) IsIdle(client int) bool { return slices.Contains(p.Idle, client) }
+
+// GuestNumber is the inverse of history.ClientName. It returns 0 for any other name.
+func (p *Plan) GuestNumber(name string) int {
+	for client := history.ServerAsClient(p.Servers); client <= p.Clients; client++ {
+		if history.ClientName(client) == name {
+			return client
+		}
+	}
+	return 0
+}
+
+// LeakWaits returns how long a run goes on after each census that shows a leak.
+func (s *Scenario) LeakWaits() []time.Duration {
+	return []time.Duration{30 * time.Second, max(90*time.Second, 8*s.Session), 0}
+}

@@ -1,0 +1,75 @@
+package resolved
+
+import (
+	"cmp"
+	"strconv"
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+// Role is a scenarios.Role with its kind.
+type Role struct {
+	Name  string
+	Count int
+	Kind  *Kind // nil: its processes are built in
+
+	Run     func(*guest.Process)
+	RunOps  func(*guest.Process, []workloads.Op)
+	Probe   func(*guest.Process) error
+	Command *Command
+
+	Disk, SyncCommitsName bool
+}
+
+// Process is one process of a role.
+type Process struct {
+	Role
+	Instance int // from 1
+}
+
+// Command is a scenarios.Command, with the ending that a plan gives it.
+type Command struct {
+	Args, Env []string
+	Dir       string
+	Files     map[string]string
+	Patterns  []Pattern
+	Finish    bool
+
+	Containers container.Group
+}
+
+// Pattern is a scenarios.Pattern.
+type Pattern struct{ Match, Declare string }
+
+// HostName returns the name of a process's host, which its resolver knows.
+func HostName(role string, instance int) string {
+	return cmp.Or(role, "client") + strconv.Itoa(instance)
+}
+
+// DrivenRole returns the role of the workload's clients.
+func (s *Scenario) DrivenRole() Role { return s.Clients[len(s.Clients)-1].Role }
+
+// IsDriven reports whether the guest with a number in the history is a client of a workload, or its final reader.
+func (s *Scenario) IsDriven(index int) bool {
+	return s.System.ReadyWorkload() != nil && (index == runchecks.ProbeClient || index > len(s.Clients)-s.DrivenRole().Count)
+}
+
+func (s *Scenario) HasJobs() bool {
+	c := s.System.ReadyWorkload()
+	return c != nil && c.Kind == workload.Jobs
+}
+
+// IsWorker reports whether a client may be taking jobs, and so must outlive the faults.
+func (s *Scenario) IsWorker(client int) bool { return s.HasJobs() && !s.IsDriven(client) }
+
+// ProbeHost is the machine of the probe. No fault selects it.
+const ProbeHost = "10.0.2.1"
+
+// WarmUp is how long the servers run before the first client: programs are started when
+// the service is up, and many take "no server" at their first call for an answer.
+const WarmUp = 500 * time.Millisecond
