@@ -27,7 +27,7 @@ type Plan struct {
 	Service        string         `json:"service,omitempty"` // a custom one, which defines the operations
 	GuestServers   bool           `json:"guest_servers,omitempty"`
 	Seed           string         `json:"seed"` // the plan was drawn from it; only a label from then on
-	Noise          Noise          `json:"noise"`
+	Noise          Noise          `json:"noise,omitzero"`
 	Servers        int            `json:"servers"`
 	Observers      int            `json:"observers,omitempty"` // the last ones of the servers: they have no vote
 	Spares         int            `json:"spares,omitempty"`    // the last ones before them: no members, until a reconfig makes them so
@@ -95,6 +95,9 @@ func ParsePlan(b []byte) (*Plan, error) {
 	p, d := &Plan{}, jsonplace.Decoder{IgnoreCase: true}
 	if err := d.Decode(b, p); err != nil {
 		return nil, fmt.Errorf("plan: %w", err)
+	}
+	if p.Noise == nil { // it was written by hand
+		p.Noise = noise(1)
 	}
 	if err := p.Validate(); err != nil {
 		return nil, fmt.Errorf("plan: %w", err)
