@@ -96,7 +96,7 @@ type shrinker struct {
 	passing   map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
 }
 
-// try runs a changed copy of the best plan and keeps it if it fails as well. A plan that has passed is not run again.
+// try runs a changed copy of the best plan and keeps it if it fails as well. Neither the best plan nor one that has passed is run again.
 func (s *shrinker) try(change func(*Plan)) bool {
 	if s.left == 0 {
 		return false
@@ -109,7 +109,7 @@ func (s *shrinker) try(change func(*Plan)) bool {
 		return false
 	}
 	hash := sha256.Sum256(c.Compact())
-	if s.passing[hash] {
+	if s.passing[hash] || hash == sha256.Sum256(s.best.Compact()) {
 		return false
 	}
 	s.left--

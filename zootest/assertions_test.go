@@ -62,7 +62,7 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 		passed, output := victim(t, dir, "^"+name+"$", "-zoobreak.seeds=1..1")
 		require.False(t, passed, output)
 		require.Regexp(t, `test-failed \[bug\]: assertions_test\.go:\d+: `+says, output)
-		require.Regexp(t, `(?s)to 0 faults.*replayed 20 of 20`, output)
+		require.Regexp(t, `(?s)to 0 faults.*replayed 2 of 2`, output)
 		require.Len(t, files(t, filepath.Join(dir, kept, name+"-*.json")), 1)
 	}
 }

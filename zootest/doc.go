@@ -84,8 +84,8 @@
 //	-zoobreak.verbose     with -v: the counts and the results matrix of a pass
 //	-zoobreak.report      with a seed or a plan: write its report and plots, even if it passes
 //	-zoobreak.out         the directory for reports
-//	-zoobreak.shrink      the runs to spend on searching for a smaller plan (default 150; fewer for costly real
-//	                      processes); a plan with many operations can take a few more
+//	-zoobreak.shrink      the runs to spend on searching for a smaller plan (default: the work of about 20 seeds);
+//	                      0 ends the test at the first failure
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
 //	-zoobreak.exact       fail unless the test runs under zoobreak test

@@ -28,7 +28,7 @@ var (
 	wayFlag   = text("strategy", "search strategy: portfolio, or another of zoobreak hunt")
 	orderFlag = text("schedule", "goroutine order under zoobreak test: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 
-	shrinkFlag = text("shrink", "the most runs to spend on shrinking a failure; 0 reports it as found (default 150)")
+	shrinkFlag = text("shrink", "the most runs to spend on shrinking a failure; 0 ends the test at the first failure (default: the work of about 20 seeds)")
 
 	noFaultsFlag  = boolean("no-faults", "inject no faults and run no saved plan, to try the test itself")
 	keepGoingFlag = boolean("keep-going", "continue after the first finding, and report each distinct one")

@@ -25,6 +25,9 @@ func (h *hunt) neighborOptions(why string, when neighbors.When) neighbors.Option
 	if isOn(h.t, "no-neighbors", *noNeighborsFlag, false) {
 		o.When = neighbors.Never
 	}
+	if *planFlag != "" { // otherwise the hunt follows
+		o.Hunt, o.Notice = h.replayCommand(inlineName).String(), h.announce
+	}
 	shown := time.Now()
 	o.Progress = func(p neighbors.Progress) {
 		if time.Since(shown) >= progressEvery {
@@ -54,14 +57,15 @@ func (h *hunt) keep(ctx context.Context, f campaign.Found) (string, error) {
 	if err != nil || !isNew || h.expects(f.Finding) { // a test that expects a finding hunts for it
 		return file, err
 	}
-	h.measure(ctx, r)
+	h.measure(ctx, r, f)
 	return file, campaign.WriteFile(file, r.JSON())
 }
 
 // measure adds the rate of its neighbors to a plan, unless the user wants the finding at once. A plan is useful without it.
-func (h *hunt) measure(ctx context.Context, r *campaign.Repro) {
+func (h *hunt) measure(ctx context.Context, r *campaign.Repro, f campaign.Found) {
 	h.t.Helper()
 	o := h.neighborOptions("keeping the plan", neighbors.Always)
+	o.Budget = private.Of(&f).Budget
 	if o.When == neighbors.Never || shrinkBudget(h.t) == 0 || interrupted.Load() || ctx.Err() != nil {
 		return
 	}

@@ -56,11 +56,6 @@ func (h *hunt) examineRepro(ctx context.Context, file string, r *campaign.Repro,
 	}
 	out := c.Outcome
 	x.state, x.says, x.note, x.plan, x.out, x.evidence = c.State, c.Says, c.Note, c.Plan, out, c.Evidence
-	// Shrinking may leave a client that never reaches a server. That counts as fixed, unless its neighbors know better.
-	doubted := c.Evidence != nil && (r.Neighbors.Unshrunk() != nil || c.Evidence.Obscured())
-	if c.State == campaign.Drifted && out.Verdict == outcome.Vacuous && !doubted {
-		x.state = r.State(out, h.rules())
-	}
 	h.noteAccepted(out)
 	x.summary = campaign.SummaryOf(h.scenario, out, h.rules())
 	findings := slices.DeleteFunc(out.Findings(), func(f outcome.Finding) bool { return !verdict.Reported(h.rules(), f, h.expects(f)) })

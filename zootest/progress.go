@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -28,7 +29,7 @@ var interrupted atomic.Bool
 // interruptGrace is how long runs may go on after Ctrl-C. It is enough to replay a finding of a fast test for its timeline.
 var interruptGrace = time.Second
 
-// follow makes a hunt print how many runs it has made, each finding when it is first seen, and the progress of shrinking.
+// follow makes a hunt print how many runs it has made, each seed with a new finding, and the progress of shrinking.
 // Ctrl-C cancels the returned context in place of ending the test binary, so that the result so far is reported. A second
 // Ctrl-C ends the binary.
 func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Context, stop func()) {
@@ -54,12 +55,14 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 			h.announce(searched(*c, s, shown.Sub(start)))
 		}
 	}
+	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	c.Listen.Seen = func(f campaign.Found) {
 		if _, misused := f.Outcome.Find(uncheckedRecord); misused { // a model of the wrong types finds false violations
 			return
 		}
-		if shown = time.Now(); !h.expects(f.Finding) {
-			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Finding: f.Finding}.Heading()))
+		if shown = time.Now(); !h.expects(f.Finding) && f.Outcome != announced {
+			announced = f.Outcome
+			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Finding: f.Finding}.Label()))
 		}
 	}
 	c.Listen.Shrinking = func(s reports.ShrinkStep) {

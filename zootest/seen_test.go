@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/anishathalye/porcupine"
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 )
@@ -25,6 +26,13 @@ func init() {
 		p.Acquiring("/lock")
 		forbidden(p)
 	})
+	add("EveryCallFails", func(p *Process) {
+		Record(p, 1, func() (int, error) { return 0, zk.ErrInvalidACL })
+	}, Linearizable[int, int](porcupine.Model{Init: func() any { return 0 }, Step: func(s, _, _ any) (bool, any) { return true, s }}))
+	add("EveryCreateFails", func(p *Process) {
+		p.Acquiring("/lock")
+		withSession(p, func(c *zk.Conn) { c.Create("/missing/lock", nil, 0, zk.WorldACL(zk.PermAll)) })
+	})
 	add("OnlyTheLimitation", believers, Accept("ME-belief [limitation]", "fenced"), Accept("lock-linearizable [bug]", "the same"))
 }
 
@@ -37,6 +45,8 @@ func TestWhatAHuntSaysOfRecipes(t *testing.T) {
 		{"Fine", true, `Saw \d+ acquisitions, 0 holders lost their session or lease, \d+ updates`},
 		{"Undeclared", true, `warning: Undeclared: No recipe was checked.*assertions.*did apply`},
 		{"NeverAcquired", false, `a lock was requested 6 times, and acquired in no run`},
+		{"EveryCallFails", false, `every recorded call failed, even without faults: zk: invalid ACL specified`},
+		{"EveryCreateFails", false, `acquired in no run: every create failed, even without faults: (?i:no ?node)`},
 		{"Forgiven", true, `the acceptance of all of ME-belief hides a bug.*\n.*3 runs.*\n.*"ME-belief \[limitation\]"`},
 		{"OnlyTheLimitation", false, `ME-belief \[bug\]`},
 	} {

@@ -100,7 +100,7 @@ func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan,
 		return err
 	}
 	refreshed := reproToKeep(*f)
-	h.measure(ctx, refreshed)
+	h.measure(ctx, refreshed, *f)
 	return campaign.WriteFile(k.File, refreshed.JSON())
 }
 

@@ -54,7 +54,7 @@ func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 	t.Setenv("ZOOTEST_MOVED", "1")
 	k := stateIn(t, dir, "^Racy$", "")
 	require.Equal(t, campaign.Fails, k.State, k.Says)
-	require.Regexp(t, `the plan itself passes, but its neighbors failed \d+ of 20 before, and 1 of \d+ now`, k.Says)
+	require.Regexp(t, `the plan itself passes, but its neighbors failed \d+ of \d+ before, and 1 of \d+ now`, k.Says)
 	plan := "-zoobreak.plan=" + k.File
 	passed, output = victim(t, dir, "^Racy$", plan, withNeighbors)
 	require.False(t, passed, output)

@@ -24,6 +24,8 @@ type ending struct {
 	vacuous vacuousRuns
 	misuse  string // see uncheckedRecord
 	stop    func() // ends the hunt
+
+	untested untestedRuns
 }
 
 func (e *ending) count(o *outcome.Outcome) {
@@ -80,10 +82,13 @@ func describeGaps(gaps []verdict.Gap, e *ending) string {
 	}
 	switch gaps[0].Kind {
 	case verdict.IncompleteRecipe:
-		return fmt.Sprintf("%s: %s.\n%s", proveNothing(e.Runs), strings.Join(subjects, "; "), incompleteRemedy)
+		return fmt.Sprintf("%s: %s.\n%s", proveNothing(e.Runs), strings.Join(subjects, "; "), cmp.Or(e.untested.blameFaults(), incompleteRemedy))
 	case verdict.IdleChecker:
 		return printable.Sprintf("%s about %s, which never had anything to examine. Does it call Result.Examined?",
 			proveNothing(e.Runs), strings.Join(subjects, ", "))
+	}
+	if faults := e.untested.blameFaults(); faults != "" {
+		return fmt.Sprintf("%s.\n%s", proveNothing(e.Runs), faults)
 	}
 	return fmt.Sprintf("%s: %d vacuous, %d undecided.%s", proveNothing(e.Runs), e.Runs-e.Unknown, e.Unknown, e.vacuous.describe())
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -239,7 +240,7 @@ func (h *hunt) run() {
 	}
 }
 
-// What is done about a finding.
+// The most runs that follow a finding. By default its budget ends them sooner.
 const (
 	shrinkRuns = 150 // fewer than a command takes, because a test has a timeout
 	extraRuns  = 30  // after a finding that is not about effects, to find one that is
@@ -251,15 +252,25 @@ func (h *hunt) search(ctx context.Context) {
 	defer stop()
 	effort, end := h.efforts(), &ending{stop: stop}
 	c := h.config(effort)
-	c.Listen.Run, c.KeepGoing = end.count, h.keepGoing
+	c.KeepGoing, end.untested.left = h.keepGoing, min(controlAfter, c.Runs())
+	c.Listen.Run = func(o *outcome.Outcome) {
+		end.count(o)
+		h.noteUntested(&end.untested, o)
+		if end.untested.problem != "" {
+			stop()
+		}
+	}
 	if h.expected != "" {
-		c.Wanted, c.Extra = h.expected, 0
+		c.Wanted, c.Extra, end.untested.left = h.expected, 0, 0
 	}
 	summary, found, err := h.huntWith(ctx, c)
 	if end.misuse != "" {
 		h.t.Fatalf("zootest: %s", end.misuse)
 	}
 	warnOfTest(h.t, summary)
+	if end.untested.problem != "" {
+		h.t.Fatalf("zootest: the hunt tests nothing: %s", end.untested.problem)
+	}
 	end.Summary, end.early = summary, cutShort(ctx, summary)
 	if err != nil {
 		h.t.Fatalf("%szootest: %s", end.early, printable.Lines(err.Error()))
@@ -282,12 +293,17 @@ func (h *hunt) config(e effort) campaign.Config {
 	if e.seeds.Only != nil && *wayFlag != "" {
 		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *e.seeds.Only)
 	}
-	return campaign.Config{
+	c := campaign.Config{
 		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
-		Schedule: schedule(h.t), Extra: extraRuns, Accept: h.rules(), Shrink: shrinkBudget(h.t), ShrinkByCost: *shrinkFlag == "",
+		Schedule: schedule(h.t), Accept: h.rules(), Shrink: shrinkBudget(h.t), ShrinkByCost: *shrinkFlag == "",
 		Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
 		Strategy: *wayFlag, FinishSweep: chosen(h.t) == "" && h.seeds == 0 && !testing.Short(), Pool: h.pool,
 	}
+	if c.Shrink == 0 { // the timeline needs one replay
+		c.Confirm = 1
+	}
+	c.Extra = min(extraRuns, c.Shrink)
+	return c
 }
 
 // cutShort says so, in a line, if a hunt has ended for want of time.

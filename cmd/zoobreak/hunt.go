@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -85,7 +86,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	c.Flags().StringVar(&f.seeds, "seeds", defaultSeeds, "the `seeds` to run: FIRST..LAST, or one branching seed such as 42@1500:7")
 	c.Flags().DurationVar(&f.duration, "for", 0, "run new seeds for this long, instead of --seeds; with --shard they start at 1")
 	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "number of worker processes")
-	c.Flags().IntVar(&f.shrink, "shrink", shrinkRuns, "the most `runs` to spend on shrinking each finding; 0 reports it as found;\nby default, real processes get fewer if their runs are costly")
+	c.Flags().IntVar(&f.shrink, "shrink", shrinkRuns, "the most `runs` to spend on shrinking each finding; 0 reports it as found;\nby default, your own programs get the work of about 20 seeds")
 	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "enable the server bug with this `name`; repeatable; list bugs names them")
 	c.Flags().StringVar(&f.schedule, "schedule", "", "goroutine `order` on the deterministic runtime: fifo, random:N, pct:N, random-fine:N or pct-fine:N (default: varies by seed)")
 	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for findings and reports")
@@ -185,7 +186,9 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 		cfg.KeepGoing = true // the first failure of a real system is often not the one that matters
 	}
 	cfg.FinishSweep = !c.Flags().Changed("seeds") && f.duration == 0
-	cfg.ShrinkByCost, cfg.PastLimitations, cfg.Expected = !c.Flags().Changed("shrink"), true, expectedBy(hunted)
+	ofUser := func(s *scenarios.Scenario) bool { return s.Test != nil || !inProcess(s) }
+	cfg.ShrinkByCost = !c.Flags().Changed("shrink") && slices.ContainsFunc(hunted, ofUser)
+	cfg.PastLimitations, cfg.Expected = true, expectedBy(hunted)
 	if err := exactlyAfter(first, c, hunted...); err != nil {
 		return cfg, test, err
 	}
@@ -269,6 +272,9 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		return err
 	}
 	defer cfg.Pool.Close()
+	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: %v; no finding can be saved\n", err)
+	}
 	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, f); err != nil {
 		return internal(err)
 	}

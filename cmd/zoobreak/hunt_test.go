@@ -305,6 +305,15 @@ func TestAFullDiskIsCodeSeventy(t *testing.T) {
 	require.Contains(t, r.err, "zoobreak: mkdir out: not a directory")
 }
 
+func TestAHuntWarnsOfAnOutputFolderThatCannotBeWritten(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "file"), nil, 0o666))
+	r := zoobreakIn(t, dir, "hunt", "naive-b13", "--out", "file/out")
+	require.Equal(t, 70, r.code)
+	require.Contains(t, r.err, "--out: file/out cannot be written: not a directory")
+}
+
 // The lock is hunted by real client code in child processes: a calm world is clean.
 func TestTheLockIsHuntedInChildProcesses(t *testing.T) {
 	t.Parallel()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
@@ -22,7 +23,7 @@ func addNoNeighbors(c *cobra.Command, off *bool) {
 }
 
 // neighborOptions returns the options for one saved plan. They show progress until done is called.
-func neighborOptions(s *scenarios.Scenario, path string, when neighbors.When, off bool) (o neighbors.Options, done func()) {
+func neighborOptions(c *cobra.Command, s *scenarios.Scenario, path string, when neighbors.When, off bool) (o neighbors.Options, done func()) {
 	if off {
 		when = neighbors.Never
 	}
@@ -34,7 +35,23 @@ func neighborOptions(s *scenarios.Scenario, path string, when neighbors.When, of
 	show := func(p neighbors.Progress) {
 		status.show(time.Now(), func(time.Duration) string { return printable.Sprintf("%s: %s", name, p.String()) })
 	}
-	return neighbors.Options{Scenario: s, When: when, Effort: neighbors.OfCommand, Progress: show}, status.clear
+	o = neighbors.Options{Scenario: s, When: when, Effort: neighbors.OfCommand, Progress: show, Hunt: huntOf(s, path).String()}
+	o.Notice = func(line string) { printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s: %s\n", name, line) }
+	return o, status.clear
+}
+
+// huntOf returns the command that hunts the scenario of a saved plan.
+func huntOf(s *scenarios.Scenario, plan string) cmdline.Command {
+	d, fromFile := source(s)
+	switch {
+	case s.Test != nil:
+		return zoobreak("hunt", cmdline.Path(plan))
+	case fromFile && d.Scenario == read[programEnv].Scenario:
+		return withPrograms(zoobreak("hunt"), s)
+	case fromFile:
+		return zoobreak("hunt", d.named[len(d.named)-1]).With(apacheFlags(s)...)
+	}
+	return zoobreak("hunt", s.Name).With(apacheFlags(s)...)
 }
 
 // acceptedIn returns the patterns of the findings that fail no saved plan of the scenario.
@@ -56,7 +73,8 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	if err != nil {
 		return campaign.Classified{}, nil, usage("%v", err)
 	}
-	o, done := neighborOptions(s.scenario, path, neighbors.IfSaved, flags.noNeighbors)
+	o, done := neighborOptions(c, s.scenario, path, neighbors.IfSaved, flags.noNeighbors)
+	o.Effort = neighbors.OfReplay
 	o.Accepted, _ = acceptedIn(s.scenario) // a broken file of acceptances is no reason to refuse a replay
 	q := worker.Request{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
 	x, err := private.Of(r).Check(c.Context(), r, s.pool, q, o)

@@ -148,7 +148,7 @@ func (f *plansFlags) runPlan(c *cobra.Command, file string) (keptLine, error) {
 	if err != nil {
 		return l, err
 	}
-	o, done := neighborOptions(s, file, neighbors.Always, f.noNeighbors)
+	o, done := neighborOptions(c, s, file, neighbors.Always, f.noNeighbors)
 	defer done()
 	o.Accepted = rules
 	x, err := private.Of(r).Check(c.Context(), r, pool, worker.Request{HistoryOfFailure: true, History: r.Inputs != nil}, o)

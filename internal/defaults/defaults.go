@@ -25,7 +25,7 @@ var (
 
 // The effort of a hunt.
 const (
-	Confirmations = 20 // replays of a finding
+	Confirmations = 2  // replays that must show a finding
 	CanaryRuns    = 5  // in which a planted bug must be noticed; the first is nearly always enough
 	SeedsPerRoot  = 32 // consecutive seeds that share a start-up, from seed 1
 )

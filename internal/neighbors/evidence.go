@@ -19,10 +19,8 @@ func (e *Evidence) add(f Family, result Result) {
 	if f == e.Family {
 		rate = &e.Now
 	}
-	rate.Runs++
+	rate.add(result)
 	switch result {
-	case Failed:
-		rate.Failed++
 	case Passed:
 		e.Passed++
 	case OtherFinding:

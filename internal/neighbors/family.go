@@ -112,8 +112,8 @@ func (n *Set) families() (all []Family) {
 	return append(all, Timings)
 }
 
-// draw returns neighbor i of a family, or nil if the scenario does not admit it. Different series share no neighbor.
-func (n *Set) draw(f Family, series rng.Key, i int) *scenarios.Plan {
+// draw returns neighbor i of a family, or nil if the scenario does not admit it.
+func (n *Set) draw(f Family, i int) *scenarios.Plan {
 	key := series.Of(string(f)).Int(uint64(i))
 	q := *n.loaded
 	switch f {

@@ -1,54 +1,44 @@
 package neighbors
 
-import "github.com/zoobreak/zoobreak/internal/lib/rng"
+import "github.com/zoobreak/zoobreak/internal/effort"
 
-var (
-	toScreen = budget{fewest: 2, most: 8, cost: 400_000} // for each family
-	toCount  = budget{fewest: 6, most: 20, cost: 1_500_000}
-)
+var toMeasure = limit{fewest: 6, most: 40, cost: 1_500_000}
 
-// Measure finds the family that fails most often, and its rate. The program must still have the bug.
-func (n *Set) Measure(runner Runner) (*Stored, error) {
+// enoughNeeded ends a measurement: once so few passes would show a fix, a better rate saves fewer runs than it costs.
+const enoughNeeded = 11
+
+// Measure finds a family that fails often, and its rate. The program must still have the bug.
+//
+// Each run goes to the family that is likeliest to fail. The best of several samples overstates its rate, which is one reason
+// why Search assumes the low end of the rate's interval. Even without a budget left, families are tried until one has failed.
+func (n *Set) Measure(runner Runner, budget *effort.Budget) (*Stored, error) {
 	families := n.families()
-	t := &trials{set: n, runner: runner, progress: Progress{Most: len(families)*toScreen.most + toCount.most}}
-	family, err := t.best(families)
-	if err != nil {
-		return nil, err
-	}
-	rate, err := t.rate(family, counting, toCount)
-	if err != nil {
-		return nil, err
-	}
-	return &Stored{Family: family, Rate: rate, Limits: n.limits, Original: n.stored.Unshrunk()}, nil
-}
-
-// best returns the family with the highest rate in a small sample. Of equal ones, the first is the likeliest to survive an edit.
-func (t *trials) best(families []Family) (Family, error) {
-	best, highest := families[0], Rate{Runs: 1}
-	for _, f := range families {
-		if len(families) == 1 || highest.Failed == highest.Runs {
+	rates := make([]Rate, len(families))
+	t := &trials{set: n, runner: runner, progress: Progress{Most: toMeasure.most}}
+	best := 0
+	for runs := 0; toMeasure.allows(runs, t.cost) && rates[best].needed() > enoughNeeded; runs++ {
+		surveyed := rates[best].Failed > 0 || runs >= len(families)
+		if surveyed && !budget.Allows(effort.Sampling) {
 			break
 		}
-		rate, err := t.rate(f, screening, toScreen)
+		next := highest(rates, Rate.expected)
+		trial, err := t.run(families[next], rates[next].Runs)
 		if err != nil {
-			return "", err
+			return nil, err
 		}
-		if rate.Failed*highest.Runs > highest.Failed*rate.Runs {
-			best, highest = f, rate
-		}
+		budget.Spend(trial.Cost)
+		rates[next].add(trial.Result)
+		best = highest(rates, Rate.atLeast)
 	}
-	return best, nil
+	return &Stored{Family: families[best], Rate: rates[best], Limits: n.limits, Original: n.stored.Unshrunk()}, nil
 }
 
-func (t *trials) rate(f Family, series rng.Key, b budget) (r Rate, _ error) {
-	for before := t.cost; b.allows(r.Runs, t.cost-before); r.Runs++ {
-		result, err := t.run(f, series, r.Runs)
-		if err != nil {
-			return r, err
-		}
-		if result == Failed {
-			r.Failed++
+// highest returns the index of the rate with the highest score. Of equal families, the first is the likeliest to survive an edit.
+func highest(rates []Rate, score func(Rate) float64) (best int) {
+	for i, r := range rates {
+		if score(r) > score(rates[best]) {
+			best = i
 		}
 	}
-	return r, nil
+	return best
 }

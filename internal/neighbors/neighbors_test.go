@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -33,7 +34,7 @@ func shrunk(c fault.Clause) (*scenarios.Scenario, *scenarios.Plan, *Stored) {
 func sample(t *testing.T, n *Set) (all []*scenarios.Plan) {
 	for _, f := range n.families() {
 		for i := range 30 {
-			p := n.draw(f, counting, i)
+			p := n.draw(f, i)
 			require.NotNil(t, p, f)
 			all = append(all, p)
 		}
@@ -113,22 +114,28 @@ func TestMeasureChoosesTheFamilyThatFailsMostOften(t *testing.T) {
 		Unshrunk: func(q *scenarios.Plan) bool { return slices.Contains(q.Faults, pause) },
 		Timings:  func(q *scenarios.Plan) bool { return len(q.Ops) == 0 },
 	} {
-		measured, err := Of(s, p, stored, nil).Measure(failingIf(fails, 1))
+		measured, err := Of(s, p, stored, nil).Measure(failingIf(fails, 1), nil)
 		require.NoError(t, err)
-		require.Equal(t, &Stored{family, Rate{20, 20}, Limits{2 * second, 18 * second, 8}, stored.Original}, measured)
+		require.Equal(t, &Stored{family, Rate{2, 2}, Limits{2 * second, 18 * second, 8}, stored.Original}, measured)
 	}
-	costly, err := Of(s, p, stored, nil).Measure(failingIf(never, 1e7))
+	costly, err := Of(s, p, stored, nil).Measure(failingIf(never, 1e7), nil)
 	require.NoError(t, err)
-	require.Equal(t, Rate{0, 6}, costly.Rate)
+	require.Equal(t, Rate{0, 2}, costly.Rate)
+
+	spent := effort.After(1, 1)
+	spent.Spend(1e9)
+	brief, err := Of(s, p, stored, nil).Measure(failingIf(func(q *scenarios.Plan) bool { return len(q.Ops) == 0 }, 1), spent)
+	require.NoError(t, err)
+	require.Equal(t, Rate{1, 1}, brief.Rate, "without a budget, the first failure ends it")
 }
 
 func TestAnEditThatDefeatsTheMeasuredFamilyIsNoFix(t *testing.T) {
 	s, p, stored := shrunk(kill)
-	stored, err := Of(s, p, stored, nil).Measure(periodic(0))
+	stored, err := Of(s, p, stored, nil).Measure(periodic(0), nil)
 	require.NoError(t, err)
 	e, err := Of(s, p, stored, nil).Search(periodic(400*millisecond), OfTest)
 	require.NoError(t, err)
-	require.Equal(t, []Rate{{20, 20}, {0, 20}}, []Rate{e.Before, e.Now})
+	require.Equal(t, []Rate{{2, 2}, {0, 9}}, []Rate{e.Before, e.Now})
 	require.True(t, e.Recurs())
 }
 
@@ -139,11 +146,12 @@ func TestTheRateDecidesHowManyNeighborsRun(t *testing.T) {
 		cost   uint64
 		want   string
 	}{
-		{Rate{18, 20}, 1, "18 of 20 before, and 0 of 20 now (other families: 0 of 10)"},
-		{Rate{3, 20}, 1, "3 of 20 before, and 0 of 69 now (other families: 0 of 10)"},
-		{Rate{1, 20}, 1, "1 of 20 before, and 0 of 300 now (other families: 0 of 10)" + low},
+		{Rate{18, 20}, 1, "18 of 20 before, and 0 of 8 now (other families: 0 of 4)"},
+		{Rate{3, 20}, 1, "3 of 20 before, and 0 of 69 now (other families: 0 of 4)"},
+		{Rate{1, 20}, 1, "1 of 20 before, and 0 of 53 now (other families: 0 of 67)" + low},
 		{Rate{0, 20}, 1, "0 of 20 before, and 0 of 33 now (other families: 0 of 67)" + low},
 		{Rate{3, 20}, 1e7, "3 of 20 before, and 0 of 8 now (other families: 0 of 4)" + low},
+		{Rate{}, 1e4, "0 of 20 now; this shows little, because their rate before is unknown"},
 		{Rate{}, 1, "0 of 100 now; this shows little, because their rate before is unknown"},
 	} {
 		s, p, stored := shrunk(kill)
@@ -158,11 +166,24 @@ func TestTheRateDecidesHowManyNeighborsRun(t *testing.T) {
 	}
 }
 
+func TestAWeakSearchSaysSoBeforeItsFirstRun(t *testing.T) {
+	for before, want := range map[Rate]string{{}: "their rate before is unknown", {1, 40}: "their rate before is too low", {2, 2}: ""} {
+		s, p, stored := shrunk(kill)
+		stored.Family, stored.Rate = Repeated, before
+		said := ""
+		runner := failingIf(func(*scenarios.Plan) bool { return said == want }, 1)
+		runner.Weak = func(reason string) { said = reason }
+		e, err := Of(s, p, stored, nil).Search(runner, OfTest)
+		require.NoError(t, err)
+		require.Equal(t, 1, e.Now.Runs+e.Others.Runs, before)
+	}
+}
+
 func TestAnErrorLeavesNoEvidence(t *testing.T) {
 	s, p, stored := shrunk(kill)
 	broken := Runner{Run: func(*scenarios.Plan) (Trial, error) { return Trial{}, errors.ErrUnsupported }}
 	_, err := Of(s, p, stored, nil).Search(broken, OfTest)
 	require.ErrorIs(t, err, errors.ErrUnsupported)
-	_, err = Of(s, p, stored, nil).Measure(broken)
+	_, err = Of(s, p, stored, nil).Measure(broken, nil)
 	require.ErrorIs(t, err, errors.ErrUnsupported)
 }

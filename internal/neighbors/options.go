@@ -1,6 +1,9 @@
 package neighbors
 
-import "github.com/zoobreak/zoobreak/scenarios"
+import (
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/scenarios"
+)
 
 // When says which passing plans get neighbors. Each value includes those before it.
 type When int
@@ -19,5 +22,8 @@ type Options struct {
 	Accepted []string            // patterns of the findings that fail nothing
 	When     When
 	Effort   Effort
+	Budget   *effort.Budget // for measuring; may be nil
+	Hunt     string         // the command that shows more than weak evidence does; may be empty
 	Progress func(Progress) // may be nil
+	Notice   func(string)   // gets a line that should not wait for the result; may be nil
 }

@@ -10,7 +10,7 @@ import (
 
 // Stored is what a saved plan keeps about its neighbors.
 type Stored struct {
-	Family Family `json:"family,omitempty"` // that failed most often; empty if nothing was measured
+	Family Family `json:"family,omitempty"` // that failed most surely; empty if nothing was measured
 	Rate   Rate   `json:"rate,omitzero"`
 	// Limits are for the command line, which cannot read the scenario of a Go test.
 	Limits   Limits          `json:"limits,omitzero"`
@@ -53,6 +53,25 @@ type Rate struct {
 
 func (r Rate) String() string { return fmt.Sprintf("%d of %d", r.Failed, r.Runs) }
 
+func (r *Rate) add(result Result) {
+	r.Runs++
+	if result == Failed {
+		r.Failed++
+	}
+}
+
+// expected is the chance that the next neighbor fails, by Laplace's rule of succession.
+func (r Rate) expected() float64 { return float64(r.Failed+1) / float64(r.Runs+2) }
+
+// atLeast is the low end of the rate's 95 % interval.
+func (r Rate) atLeast() float64 {
+	if r.Failed == 0 {
+		return 0
+	}
+	low, _ := reports.Share{Shown: r.Failed, Of: r.Runs}.Interval()
+	return low
+}
+
 // missChance is how often a failure may escape if its rate has not changed. An edit can lower the rate, so this is no
 // confidence level, and is never printed.
 const missChance = 0.025
@@ -62,6 +81,5 @@ func (r Rate) needed() int {
 	if r.Failed == 0 {
 		return math.MaxInt32
 	}
-	low, _ := reports.Share{Shown: r.Failed, Of: r.Runs}.Interval()
-	return int(min(math.Ceil(math.Log(missChance)/math.Log1p(-low)), math.MaxInt32))
+	return int(min(math.Ceil(math.Log(missChance)/math.Log1p(-r.atLeast())), math.MaxInt32))
 }

@@ -3,7 +3,6 @@ package neighbors
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -22,11 +21,8 @@ const (
 // Trial is one run of a neighbor.
 type Trial struct {
 	Result Result
-	Cost   uint64
+	Cost   uint64 // see effort.Of
 }
-
-// CostOf stands for the processor time of a run, and unlike that is the same on every machine.
-func CostOf(o *outcome.Outcome) uint64 { return o.Calls + o.Events }
 
 // HangCost is the cost of a run that a watchdog has ended, after seconds without an event.
 const HangCost = 1_000_000
@@ -35,6 +31,8 @@ const HangCost = 1_000_000
 type Runner struct {
 	Run      func(*scenarios.Plan) (Trial, error)
 	Progress func(Progress) // if set, it is called after each run
+	// Weak, if set, is called before the first run of a search that can show little even if no neighbor fails.
+	Weak func(reason string)
 }
 
 // Progress is how far Measure or Search has come.
@@ -42,9 +40,8 @@ type Progress struct{ Runs, Most int }
 
 func (p Progress) String() string { return fmt.Sprintf("neighbor %d of at most %d", p.Runs, p.Most) }
 
-// The family is chosen on one series of neighbors, and its rate is counted on another, because the best of several samples
-// overstates it. Search uses the second, so a program that has not changed fails as it did.
-var screening, counting = rng.New(1).Of("neighbors"), rng.New(2).Of("neighbors")
+// series keys the neighbors. Measure and Search run the same ones, so a program that has not changed fails as it did.
+var series = rng.New(2).Of("neighbors")
 
 // trials runs neighbors, and adds up their cost.
 type trials struct {
@@ -54,10 +51,10 @@ type trials struct {
 	cost     uint64
 }
 
-func (t *trials) run(f Family, series rng.Key, i int) (Result, error) {
-	p := t.set.draw(f, series, i)
+func (t *trials) run(f Family, i int) (Trial, error) {
+	p := t.set.draw(f, i)
 	if p == nil {
-		return Untested, nil
+		return Trial{Result: Untested}, nil
 	}
 	trial, err := t.runner.Run(p)
 	t.cost += trial.Cost
@@ -65,15 +62,15 @@ func (t *trials) run(f Family, series rng.Key, i int) (Result, error) {
 	if t.runner.Progress != nil {
 		t.runner.Progress(t.progress)
 	}
-	return trial.Result, err
+	return trial, err
 }
 
-// budget allows a number of runs, and fewer if they are costly.
-type budget struct {
+// limit allows a number of runs, and fewer if they are costly.
+type limit struct {
 	fewest, most int
 	cost         uint64
 }
 
-func (b budget) allows(runs int, cost uint64) bool {
-	return runs < b.most && (runs < b.fewest || cost < b.cost)
+func (l limit) allows(runs int, cost uint64) bool {
+	return runs < l.most && (runs < l.fewest || cost < l.cost)
 }

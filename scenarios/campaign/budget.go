@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -17,23 +18,44 @@ func realProcesses(s *scenarios.Scenario) bool { return s.HasGuests() && !s.HasI
 const processReplays = 2
 
 const (
-	// shrinkCalls is how many system calls the runs that shrink one finding may make together. Calls stand for processor
-	// time, and unlike it are the same on every machine, so the shrunk plan is too.
-	shrinkCalls = 250_000
-	// extraShrinkCalls replaces shrinkCalls while a plan has more than fewOperations. Its runs get cheaper as it shrinks, so
-	// each counts with the calls that it has made.
-	extraShrinkCalls = 1_000_000
-	fewOperations    = 8
-	// fewestShrinkRuns is enough to remove most faults of a plan.
-	fewestShrinkRuns = 12
+	// fewestShrinkRuns are made however costly they are. They are enough to remove most faults of a plan.
+	fewestShrinkRuns = 10
+	// mostReplays limits those of a finding that does not show every time.
+	mostReplays = 20
 )
 
-// affordableRuns returns how many runs like this one shrinking may take, up to most.
-func affordableRuns(o *outcome.Outcome, most int) int {
-	if o == nil || o.Calls == 0 {
-		return most
+// countWork counts a run of the search. After a finding, the budget pays for it, unless the hunt would go on anyway.
+func (h *hunt) countWork(o *outcome.Outcome) {
+	h.work += effort.Of(o)
+	if h.Extra > 0 {
+		h.budget.Spend(effort.Of(o))
 	}
-	return min(most, max(fewestShrinkRuns, int(shrinkCalls/o.Calls)))
+}
+
+// budgetFor returns the budget of a new finding, or nil if only numbers of runs limit its triage.
+func (h *hunt) budgetFor(f Found) *effort.Budget {
+	switch {
+	case !h.ShrinkByCost || !f.Scenario.HasGuests(): // without guests, a run takes milliseconds
+		return nil
+	case h.KeepGoing || !h.unexpected(f): // each is wanted, and shrinks alike in any shard
+		return effort.After(1, effort.Of(f.Outcome))
+	case h.budget == nil:
+		h.budget = effort.After(h.summary.Runs, h.work)
+	}
+	return h.budget
+}
+
+// looksForWorse reports whether the hunt goes on after a finding, to find a more informative one. A budget is not spent on
+// that after a bug, which must be fixed in any case.
+func (h *hunt) looksForWorse(f Found) bool {
+	extra := h.Extra
+	if expensive(f.Scenario, f.Plan) {
+		extra /= 3
+	}
+	if weight(f.Finding) == 0 || h.summary.Runs-h.firstRun[f.Finding.Signature] >= extra {
+		return false
+	}
+	return h.budget == nil || f.Finding.Class != outcome.Bug && h.budget.Allows(effort.Searching)
 }
 
 // interrupted reports whether the runs of the scenario that end now cannot be trusted: the signal that has canceled ctx

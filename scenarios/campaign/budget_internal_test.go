@@ -6,14 +6,55 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 func TestCostlyRunsGetFewerRunsOfShrinking(t *testing.T) {
-	for calls, runs := range map[uint64]int{0: 400, 100: 400, shrinkCalls / 50: 50, shrinkCalls / 25: 25, shrinkCalls: fewestShrinkRuns} {
-		require.Equal(t, runs, affordableRuns(&outcome.Outcome{Calls: calls}, 400), "%d calls", calls)
+	const seed = 10_000
+	for work, runs := range map[uint64]int{seed / 100: 400, seed / 10: 170, seed: 17, 10 * seed: fewestShrinkRuns} {
+		s := &shrinking{Triager: Triager{Runs: 400, budget: effort.After(5, 5*seed)}, found: &Found{}}
+		for ; s.affordable(); s.found.Runs++ {
+			s.budget.Spend(work)
+		}
+		require.Equal(t, runs, s.found.Runs, "each with the work %d", work)
 	}
-	require.Zero(t, affordableRuns(&outcome.Outcome{Calls: shrinkCalls}, 0))
+}
+
+func TestTheSearchForAWorseFindingTakesAPartOfTheBudget(t *testing.T) {
+	for class, want := range map[outcome.Class]int{outcome.Bug: 0, outcome.Limitation: 8} {
+		h := &hunt{Config: Config{ShrinkByCost: true, Extra: 30}, summary: Summary{Runs: 1}}
+		run := &outcome.Outcome{Events: 10_000}
+		f := Seen(scenarios.Guests("g", 3, 1, 4e9, 10e9, func(*guest.Process, []workloads.Op) {}), nil, run, outcome.Finding{Class: class})
+		h.countWork(run)
+		require.Same(t, h.budgetFor(f), h.budgetFor(f), "findings share it")
+		for ; !h.ends(f); h.summary.Runs++ {
+			h.countWork(run)
+		}
+		require.Equal(t, want, h.summary.Runs-1, class)
+	}
+}
+
+func TestShrinkingLeavesAFixedSystemSomethingToPass(t *testing.T) {
+	acknowledging := func(writes int) *outcome.Outcome {
+		return &outcome.Outcome{Checks: []outcome.Check{{Name: opname.Acknowledged, Examined: writes}}}
+	}
+	plan := func(ops ...workloads.Op) *scenarios.Plan {
+		return &scenarios.Plan{GuestServers: true, Duration: 5, Ops: ops}
+	}
+	early, late := workloads.Op{At: 1}, workloads.Op{At: 9}
+	s := &shrinking{Triager: Triager{seen: acknowledging(9)}, found: &Found{Original: plan(early, late)}}
+	s.originalRun = s.runOriginal
+	require.True(t, s.lacksWorkload(plan()))
+	require.True(t, s.lacksWorkload(plan(late)))
+	require.False(t, s.lacksWorkload(plan(early)))
+	require.True(t, s.losesWrites(acknowledging(0)))
+	require.False(t, s.losesWrites(acknowledging(1)))
+	s.seen = acknowledging(0)
+	require.False(t, s.losesWrites(acknowledging(0)), "the bug itself may prevent them")
 }
 
 func TestOnlyAHuntOfProcessesGoesOnAfterALimitation(t *testing.T) {

@@ -3,11 +3,14 @@ package campaign
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 )
 
 // Found is a finding on its way from a run to a report. Every command and zootest take it through the same stages:
@@ -42,6 +45,8 @@ type Found struct {
 
 	OnlyWithFaults []uint64 // see reports.Finding
 
+	clues *clues.Run // of the run that showed it; may be nil
+
 	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	saving
 }
@@ -51,6 +56,8 @@ type saving = private.Field[saveOptions]
 type saveOptions struct {
 	// LinksRun makes SaveAs leave out the history, the trace and the traffic, which the caller takes from another finding.
 	LinksRun bool
+	// Budget is what triage has left for measuring the neighbors of the saved plan. It may be nil.
+	Budget *effort.Budget
 }
 
 // Seen returns a finding as one run of a plan showed it: neither shrunk nor replayed.
@@ -69,8 +76,8 @@ func Telling(all []outcome.Finding) outcome.Finding {
 }
 
 // rank orders the findings of a hunt. One of real processes goes on past limitations, so what ended it comes before them.
-// An outage comes after the other findings of its weight, because one of those is often its cause. Anomalies of
-// transactions come before them, the most basic first.
+// An outage or a stuck program comes after the other findings of its weight, because one of those is often its cause.
+// Anomalies of transactions come before them, the most basic first.
 func rank(f outcome.Finding, processes bool) int {
 	place := weight(f)
 	if f.Follows.Rule != "" {
@@ -81,7 +88,7 @@ func rank(f outcome.Finding, processes bool) int {
 	}
 	within := len(anomalies)
 	switch {
-	case f.Rule == "service-recovers":
+	case f.Rule == "service-recovers" || f.Rule == programs.Stuck:
 		within++
 	case slices.Contains(anomalies, f.Signature):
 		within = slices.Index(anomalies, f.Signature)

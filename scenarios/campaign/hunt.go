@@ -12,6 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -34,7 +36,7 @@ type Config struct {
 	Canary    int             // in how many runs of its own a planted bug must be noticed; 0: none is planted
 	KeepGoing bool            // go on after the first finding
 	Extra     int             // without KeepGoing: runs after a finding to look for a more informative one; a third of them if runs are expensive
-	Confirm   int             // repeats of a finding
+	Confirm   int             // replays that must show a finding
 	Shrink    int             // runs that shrinking a finding may take
 	Pool      *worker.Pool
 	Journal   *Journal // from which the hunt can be resumed; nil: it cannot
@@ -45,7 +47,8 @@ type Config struct {
 	Expected map[string][]string
 	// PastLimitations makes a hunt of real processes go on after a finding of the class limitation, until it finds another.
 	PastLimitations bool
-	// ShrinkByCost lowers Shrink for real processes, in proportion to what a run costs.
+	// ShrinkByCost gives all that follows a finding of guests one budget: the simulated work of about 20 seeds. Extra and
+	// Shrink remain upper limits.
 	ShrinkByCost bool
 
 	// FinishSweep makes the strategy crashes go on after To, until it has finished a sweep of each scenario.
@@ -202,8 +205,10 @@ type hunt struct {
 	aimer    *aimer
 	replays  replayMemo
 	triaged  []triaged
-	limited  bool  // the deadline of the pool is the hunt's own: see limitTime
-	setup    error // ends the hunt: see worker.Pool.CheckSetup
+	work     uint64         // of all runs of the search
+	budget   *effort.Budget // that the findings share; nil before the first
+	limited  bool           // the deadline of the pool is the hunt's own: see limitTime
+	setup    error          // ends the hunt: see worker.Pool.CheckSetup
 	// loadsChecked names the scenarios whose load has had its control run.
 	loadsChecked []string
 	// firstUndecided is the first run without a verdict. LikeFirst counts those with its reason, itself included.
@@ -320,11 +325,7 @@ func (h *hunt) ends(f Found) bool {
 	case h.PastLimitations && realProcesses(f.Scenario) && f.Finding.Class == outcome.Limitation:
 		return false
 	}
-	extra := h.Extra
-	if expensive(f.Scenario, f.Plan) {
-		extra /= 3
-	}
-	return weight(f.Finding) == 0 || h.summary.Runs-h.firstRun[f.Finding.Signature] >= extra
+	return !h.looksForWorse(f)
 }
 
 // stopReason says why the hunt left seeds or time unused, unless it was interrupted.
@@ -369,21 +370,23 @@ func (h *hunt) take(j job, a worker.Answer) {
 	out.Exact, out.Tier = j.scenario.Exact(), j.scenario.Tier() // a lost worker could not say
 	x := recordOf(j, a)
 	h.summary.add(x, h.Accept)
+	h.countWork(out)
 	h.noteUndecided(j.scenario, out)
 	if h.Code != nil {
 		h.Code.Add(a.Code)
 		h.Code.AddUncounted(a.Between)
 	}
 	findings := out.Findings()
-	if realProcesses(j.scenario) { // a crash is announced before the outage that follows from it
-		slices.SortStableFunc(findings, func(a, b outcome.Finding) int { return rank(a, true) - rank(b, true) })
-	}
+	processes := realProcesses(j.scenario)
+	slices.SortStableFunc(findings, func(a, b outcome.Finding) int { return rank(a, processes) - rank(b, processes) }) // a cause is announced first
 	for _, f := range findings {
 		expected := h.Wanted != "" || slices.Contains(h.Expected[j.scenario.Name], f.Rule)
 		if !verdict.Reported(h.Accept, f, expected) || h.Wanted != "" && !verdict.Pattern(h.Wanted).Selects(f) {
 			continue
 		}
-		h.see(j, Seen(j.scenario, j.plan, out, f))
+		seen := Seen(j.scenario, j.plan, out, f)
+		seen.clues = a.Clues
+		h.see(j, seen)
 	}
 	if h.Listen.Record != nil {
 		h.Listen.Record(x)
@@ -407,7 +410,7 @@ func (h *hunt) see(j job, seen Found) {
 		}
 		h.seen = slices.Delete(h.seen, i, i+1)
 	}
-	seen.Seed = j.seed
+	seen.Seed, private.Of(&seen).Budget = j.seed, h.budgetFor(seen)
 	if seen.Plan == nil && j.scenario.Test == nil {
 		seen.Plan, _ = h.draw(j.scenario, j.seed) // triage draws it again, and reports an error
 		seen.Original = seen.Plan

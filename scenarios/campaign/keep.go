@@ -22,7 +22,7 @@ func (reproMethods) Measure(ctx context.Context, r *Repro, pool *worker.Pool, o 
 		trial, _, err := g.try(ctx, p, false)
 		return trial, err
 	}
-	measured, err := g.neighbors(nil).Measure(neighbors.Runner{Run: run, Progress: o.Progress})
+	measured, err := g.neighbors(nil).Measure(neighbors.Runner{Run: run, Progress: o.Progress}, o.Budget)
 	if err == nil {
 		r.Neighbors = measured
 	}

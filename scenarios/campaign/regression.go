@@ -137,6 +137,8 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 		c.State, c.Says = Fixed, "it passes"
 	case standIn:
 		c.State, c.Says = Fixed, gap+", so its neighbors decide"
+	case g.fixedWithoutLoad(c, lost):
+		c.State, c.Says = Fixed, gap+", but its faults still fire"
 	default:
 		c.State, c.Says = Drifted, gap
 	}
@@ -145,9 +147,21 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	} else if c.State == Fixed {
 		c.Says += "; no neighbor was run, so this shows little"
 	}
+	if c.Evidence != nil && c.Evidence.Weak {
+		c.Says += g.suggestHunt()
+	}
 	if c.State == Drifted && g.hasDrifted(o, lost) && o.Verdict != outcome.Unknown { // callers of Replay see only the run
 		o.Verdict, o.Reason = outcome.Unknown, "the plan has drifted, and tests nothing: "+c.Says
 	}
+}
+
+// fixedWithoutLoad reports whether a vacuous run without real processes counts as fixed. Shrinking may leave only a client
+// that never reaches a server. Neighbors know better only if they had the load from before shrinking.
+func (g *regression) fixedWithoutLoad(c *checked, lost []string) bool {
+	if c.Evidence != nil && g.stored.Unshrunk() != nil {
+		return false
+	}
+	return c.Exact.Verdict == outcome.Vacuous && c.Exact.Calls == 0 && len(lost) == 0
 }
 
 // isVacuous also holds for a run that is undecided only because no write was acknowledged. A fix that syncs before it replies

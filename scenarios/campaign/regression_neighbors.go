@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -47,11 +48,25 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 		return trial, nil
 	}
 	set = g.neighbors(unfiredIn(c.Exact))
-	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress}, g.Effort)
+	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress, Weak: g.announceWeakness}, g.Effort)
 	if err == nil && c.Evidence.Recurs() {
 		c.Note = "the plan itself passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
 	}
 	return set, err
+}
+
+func (g *regression) announceWeakness(reason string) {
+	if g.Notice != nil {
+		g.Notice("the plan no longer fails; its neighbors can show little, because " + reason + g.suggestHunt())
+	}
+}
+
+// suggestHunt returns the end of a sentence about weak evidence.
+func (g *regression) suggestHunt() string {
+	if g.Hunt == "" {
+		return ""
+	}
+	return "; a hunt shows more: " + g.Hunt
 }
 
 func (g *regression) neighbors(unfired []string) *neighbors.Set {
@@ -71,7 +86,7 @@ func (g *regression) try(ctx context.Context, p *scenarios.Plan, withHistory boo
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return neighbors.Trial{}, nil, err
 	}
-	trial := neighbors.Trial{Result: g.resultOf(out), Cost: neighbors.CostOf(out)}
+	trial := neighbors.Trial{Result: g.resultOf(out), Cost: effort.Of(out)}
 	if slices.ContainsFunc(out.Findings(), needsWatchdog) {
 		trial.Cost += neighbors.HangCost
 	}

@@ -40,6 +40,8 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 	always := func(o outcome.Outcome) runFunc {
 		return func(worker.Request) (*outcome.Outcome, error) { return &o, nil }
 	}
+	unconnected := vacuous
+	unconnected.Calls = 0
 	tierA := pass
 	tierA.Exact = false
 	unacked := run(outcome.Unknown, 1)
@@ -62,6 +64,9 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		"nothing is tested": {unfired, unfired, nil, Drifted, "20 of these 20 runs tested nothing"},
 		"undecided":         {run(outcome.Unknown, 1), pass, nil, Drifted, "undecided"},
 		"no original":       {unfired, pass, func(g *regression) { g.stored = nil }, Drifted, "no longer fires"},
+		"no load is known":  {unconnected, unconnected, func(g *regression) { g.stored = nil }, Fixed, "its faults still fire"},
+		"the load is idle":  {unconnected, unconnected, nil, Drifted, "tested nothing"},
+		"weak evidence":     {pass, pass, func(g *regression) { g.Hunt = "go test" }, Fixed, "is unknown; a hunt shows more: go test"},
 		"exact plan only":   {pass, fail, func(g *regression) { g.When = neighbors.Never }, Fixed, "no neighbor was run"},
 		"accepted":          {pass, fail, func(g *regression) { g.Accepted = []string{"lost"} }, Expected, "lost"},
 		"only if reused":    {pass, fail, func(g *regression) { g.runFresh = always(pass) }, Fixed, "0 of 20 now"},

@@ -23,7 +23,7 @@ type scheduler struct {
 
 	mu      sync.Mutex // runs that end use these too
 	queue   *dispatch.Queue
-	firstOf map[sighting]int // the lowest number of a run of real processes that has shown it
+	firstOf map[sighting]int // the lowest number of a run of guests that has shown it
 
 	firstTook, latestTook time.Duration // the real time of the first run that ended, and of the latest after it
 }
@@ -163,7 +163,7 @@ func (s *scheduler) start(worker int, late bool) bool {
 		r := j.run()
 		s.noteTime(time.Since(began))
 		r.release = sync.OnceFunc(func() { s.free <- worker })
-		if failed := realProcesses(j.scenario) && r.err == nil && len(r.Outcome.Findings()) > 0; !failed || !s.noteFailure(number, r) {
+		if failed := j.scenario.HasGuests() && r.err == nil && len(r.Outcome.Findings()) > 0; !failed || !s.noteFailure(number, r) {
 			r.release()
 		}
 		j.result <- r

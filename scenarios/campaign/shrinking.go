@@ -8,41 +8,41 @@ import (
 	"sync/atomic"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
-	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // shrinking is one search for a smaller plan that shows a finding.
 type shrinking struct {
 	Triager
-	found     *Found
-	signature string
-	finest    func() string                  // see finestSignature
-	ahead     *lookahead                     // nil if candidates run one at a time
-	best      *outcome.Outcome               // of the last candidate that showed the finding
-	smallest  atomic.Pointer[scenarios.Plan] // that candidate, or the original
-	err       error                          // the first of the pool
-	calls     uint64                         // the system calls of all candidates
+	found       *Found
+	signature   string
+	originalRun func() *outcome.Outcome        // see runOriginal
+	ahead       *lookahead                     // nil if candidates run one at a time
+	best        *outcome.Outcome               // of the last candidate that showed the finding
+	smallest    atomic.Pointer[scenarios.Plan] // that candidate, or the original
+	err         error                          // the first of the pool
 }
 
 // shrink sets f.Plan to the smallest plan that it finds from f.Original. It returns the run of that plan, or nil if that is the original.
 func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outcome.Outcome, error) {
 	s := &shrinking{Triager: t, found: f, signature: signature}
 	s.smallest.Store(f.Original)
-	s.finest = sync.OnceValue(s.finestSignature)
+	s.originalRun = sync.OnceValue(s.runOriginal)
 	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
 	f.shrunkTo(f.Original)
-	start := s.nameRequests(fails)
-	search, budget := scenarios.Shrink, max(t.Runs, t.mostRuns)
-	if t.Quick {
-		search = scenarios.ShrinkQuickly
-		s.ahead = newLookahead(t.Pool.Size(), budget, s.run, func(fails func(*scenarios.Plan) bool, runs int) { search(start, fails, runs) })
+	start := f.Original
+	if t.clues == nil { // otherwise the guesses name them
+		start = s.nameRequests(fails)
 	}
-	f.Plan, _ = search(start, fails, budget)
+	if t.Quick {
+		s.ahead = newLookahead(t.Pool.Size(), t.Runs, s.run, func(fails func(*scenarios.Plan) bool, runs int) { s.search(start, fails, runs) })
+	}
+	f.Plan = s.search(start, fails, t.Runs)
 	if s.ahead != nil {
 		s.ahead.wait()
 		s.ahead = nil
@@ -57,13 +57,27 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	return s.best, s.err
 }
 
-// affordable reports whether the budget allows another candidate. Once it is false, it stays so.
+// search tries the guesses, and then shrinks the best of them as thoroughly as the triager can afford.
+func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, runs int) *scenarios.Plan {
+	searches := private.Of(s.found.Scenario)
+	shrink := scenarios.Shrink
+	if s.budget != nil {
+		shrink = searches.ShrinkBriefly
+	} else if s.Quick {
+		shrink = scenarios.ShrinkQuickly
+	}
+	p, guesses := searches.Guess(p, s.clues, s.signature, fails, runs)
+	p, _ = shrink(p, fails, runs-guesses)
+	return p
+}
+
+// affordable reports whether the limits allow another candidate. Once it is false, it stays so.
 func (s *shrinking) affordable() bool {
-	return s.found.Runs < s.Runs || s.calls < extraShrinkCalls && len(s.smallest.Load().Ops) > fewOperations
+	return s.found.Runs < s.Runs && (s.found.Runs < fewestShrinkRuns || s.budget.Allows(effort.Shrinking))
 }
 
 func (s *shrinking) run(c *scenarios.Plan) (*outcome.Outcome, error) {
-	if finding, known := s.seenFinding(); known && s.lacksPeer(c, finding) { // it would need a start-up of its own, to no purpose
+	if finding, known := s.seenFinding(); known && s.lacksPeer(c, finding) || s.lacksWorkload(c) { // its result would not matter
 		return &outcome.Outcome{}, nil
 	}
 	q := worker.Request{Scenario: s.found.Scenario.Name, Plan: c.JSON()}
@@ -86,10 +100,10 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 		s.err = cmp.Or(s.err, err)
 		return false
 	}
-	s.calls += out.Calls
+	s.budget.Spend(effort.Of(out))
 	finding, shown := out.Find(s.signature)
-	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finest()) && !s.lacksPeer(c, finding)
-	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps)
+	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finestSignature()) && !s.lacksPeer(c, finding)
+	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps) && !s.losesWrites(out)
 	if shown {
 		s.best = out
 		s.smallest.Store(c)
@@ -109,20 +123,6 @@ func (s *shrinking) gainsCause(finding outcome.Finding) bool {
 	return known && first.Follows.Rule == "" && finding.Follows.Rule != ""
 }
 
-// dependOnPeers are the checkers that a correct program can fail when another one never runs: it waits for that peer,
-// or misses the work that the peer was to do.
-var dependOnPeers = []string{"processes", "service-recovers", opname.Checker, opname.ReadsLast, opname.LogPrefix, opname.ReplicasAgree}
-
-// lacksPeer reports whether a candidate leaves out a real process whose absence alone could cause the finding. Such a plan
-// would go on failing after the fix. A client that only executes the plan's operations is nobody's peer.
-func (s *shrinking) lacksPeer(c *scenarios.Plan, finding outcome.Finding) bool {
-	original := s.found.Original
-	isPeer := func(client int) bool {
-		return !slices.Contains(original.Idle, client) && !slices.ContainsFunc(original.Ops, func(op workloads.Op) bool { return op.Client == client })
-	}
-	return realProcesses(s.found.Scenario) && slices.Contains(dependOnPeers, finding.Checker) && slices.ContainsFunc(c.Idle, isPeer)
-}
-
 // seenFinding returns the finding as the hunt's run of the original plan showed it, if there was such a run.
 func (s *shrinking) seenFinding() (outcome.Finding, bool) {
 	if s.seen == nil {
@@ -134,21 +134,26 @@ func (s *shrinking) seenFinding() (outcome.Finding, bool) {
 // finestSignature returns the signature under which the original plan shows a family of findings, or "". Shrinking keeps to
 // that one, because another of the family has another cause, which the user may have accepted.
 func (s *shrinking) finestSignature() string {
-	if finding, known := s.seenFinding(); known {
-		return finding.Signature
+	finding, _ := s.originalRun().Find(s.signature)
+	return finding.Signature
+}
+
+// runOriginal returns the run of the original plan, which is empty if it cannot be made.
+func (s *shrinking) runOriginal() *outcome.Outcome {
+	if s.seen != nil {
+		return s.seen
 	}
 	out, err := s.run(s.found.Original)
 	if err != nil {
-		return ""
+		return &outcome.Outcome{}
 	}
-	finding, _ := out.Find(s.signature)
-	return finding.Signature
+	return out
 }
 
 // anchor replaces the instants of the plan's faults by triggers, with the runs that are left.
 func (s *shrinking) anchor(fails func(*scenarios.Plan) bool) {
 	f := s.found
-	if s.Runs-f.Runs < 2 || !slices.ContainsFunc(f.Plan.Faults, func(c fault.Clause) bool { return !c.Waits() }) {
+	if s.Runs-f.Runs < 2 || !s.affordable() || !slices.ContainsFunc(f.Plan.Faults, func(c fault.Clause) bool { return !c.Waits() }) {
 		return
 	}
 	out := s.best

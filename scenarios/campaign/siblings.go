@@ -7,7 +7,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
-// One run often shows several findings, which are called siblings here. Where runs are expensive, they share their replays.
+// One run often shows several findings, which are called siblings here. With guests, only the first is shrunk, and they share
+// their replays.
 
 const sharedPlanNote = "Its plan was shrunk for other findings of the run too; zoobreak shrink may make it smaller for this one."
 
@@ -17,7 +18,7 @@ type triaged struct{ seen, result Found }
 // siblings returns the results for the earlier findings of the same run, if this one may use them. A hunt that keeps going
 // shrinks each finding by itself, except the anomalies of transactions, of which one cause gives many.
 func (h *hunt) siblings(seen Found) (all []Found) {
-	if !expensive(seen.Scenario, seen.Plan) || h.KeepGoing && !isAnomaly(seen) {
+	if !seen.Scenario.HasGuests() || h.KeepGoing && !isAnomaly(seen) {
 		return nil
 	}
 	for _, t := range h.triaged {
@@ -33,13 +34,16 @@ func isAnomaly(f Found) bool { return f.Finding.Checker == opname.Isolation }
 // fromSibling returns a finding with the plan and the replays of a sibling, if those are known to show it too.
 func (h *hunt) fromSibling(seen Found) (_ Found, ok bool) {
 	for _, f := range h.siblings(seen) {
-		if !f.Scenario.Exact() || f.Of == 0 || f.Reproduced < f.Of || f.Mismatches > 0 {
+		if f.Of == 0 || f.Reproduced < f.Of || f.Mismatches > 0 {
 			continue
 		}
 		finding, _ := f.Outcome.Find(seen.Finding.Signature)
 		same := finding.Signature == seen.Finding.Signature && finding.Follows == seen.Finding.Follows
 		if same && !(&shrinking{found: &seen}).lacksPeer(f.Plan, finding) {
 			f.Finding, f.Variants = finding, seen.Variants
+			if !f.Scenario.Exact() { // only one of the replays is known to show it
+				f.Reproduced, f.Of = 1, 1
+			}
 			f.noteSharedPlan()
 			return f, true
 		}

@@ -10,8 +10,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -20,17 +23,18 @@ import (
 type Triager struct {
 	Pool    *worker.Pool
 	Runs    int // the most that shrinking may take
-	Replays int // of the shrunk plan
+	Replays int // of the shrunk plan; if runs are not deterministic, so many must show the finding
 	Enough  int // if not 0, replays end after so many, provided that all of them have shown the finding
 	// Quick is for plans whose runs are expensive. It uses scenarios.ShrinkQuickly, and runs candidates ahead on idle workers.
 	Quick bool
 	// Progress, if set, is called after each run of shrinking, with the size of the best plan so far.
 	Progress func(reports.ShrinkStep)
 
-	seen     *outcome.Outcome // of the plan that is triaged, if a hunt has run it
-	replays  *replayMemo
-	keeps    []string // the signatures that a shrunk plan must show too
-	mostRuns int      // if above Runs, the limit for a plan with many operations: see extraShrinkCalls
+	seen    *outcome.Outcome // of the plan that is triaged, if a hunt has run it
+	replays *replayMemo
+	keeps   []string       // the signatures that a shrunk plan must show too
+	clues   *clues.Run     // of the plan that is triaged; may be nil
+	budget  *effort.Budget // if set, it limits shrinking too, which then leaves out the costly passes
 }
 
 // expensive reports whether a run takes a large part of a second, as with real servers or real processes. The plan may be nil.
@@ -63,7 +67,7 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 		f.Outcome, f.Mismatches, f.OnlyWithFaults = seen.Outcome, f.Of, nil
 	}
 	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
-	f.Seed, f.Variants = seen.Seed, seen.Variants
+	f.Seed, f.Variants, private.Of(&f).Budget = seen.Seed, seen.Variants, private.Of(&seen).Budget
 	if len(h.otherAnomalies(seen)) > 0 {
 		f.noteSharedPlan()
 	}
@@ -81,15 +85,16 @@ func (h *hunt) triager(seen Found) Triager {
 		t.Enough = 3
 	}
 	t.allowForApache(seen)
-	if t.Quick && !h.KeepGoing && h.secondary(seen) {
+	t.clues, t.budget, t.keeps = seen.clues, private.Of(&seen).Budget, h.otherAnomalies(seen)
+	switch {
+	case h.KeepGoing || !h.secondary(seen):
+	case t.budget != nil && (len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
+		t.Runs, t.Replays = 0, min(t.Replays, 1)
+	case t.Quick:
 		t.Runs /= 10 // enough to remove most faults
 	}
-	t.keeps = h.otherAnomalies(seen)
-	if h.ShrinkByCost {
-		t.Runs, t.mostRuns = affordableRuns(seen.Outcome, t.Runs), t.Runs
-	}
 	if seen.Finding.Rule == programs.BusyLoop { // each run that loops takes a third of a second of real time
-		t.Runs, t.mostRuns, t.Replays = min(t.Runs, 40), 0, min(t.Replays, 5)
+		t.Runs, t.Replays = min(t.Runs, 40), min(t.Replays, 5)
 	}
 	return t
 }
@@ -161,7 +166,7 @@ func (f *Found) Unconfirmed() bool { return f.Of > 0 && f.Reproduced == 0 }
 func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlier *outcome.Outcome) error {
 	q := worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON()}
 	var first *outcome.Outcome
-	for i := range f.Of {
+	for i := 0; i < f.Of; i++ {
 		late := errors.Is(ctx.Err(), context.DeadlineExceeded) || ctx.Err() != nil && i > 0 || interrupted(ctx, f.Scenario)
 		compared := i == 1 && realProcesses(f.Scenario) && earlier != nil && earlier.Digest == first.Digest && worker.Agree(earlier, first)
 		if late || i > 0 && (i == t.Enough || compared) && f.Reproduced == i {
@@ -194,7 +199,11 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 				}
 			}
 		}
+		t.budget.Spend(effort.Of(out))
 		f.keep(out, signature)
+		if !f.Scenario.Exact() && f.Reproduced < t.Replays {
+			f.Of = max(f.Of, min(i+2, mostReplays))
+		}
 	}
 	return nil
 }

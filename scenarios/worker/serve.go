@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -72,6 +74,9 @@ type Answer struct {
 	// Code is what the run executed. Between is what the worker executed before it, since its start or its last verdict.
 	Code    codecov.Hits `json:"code,omitempty"`
 	Between codecov.Hits `json:"between,omitempty"`
+
+	// Clues guide the shrinking of a hunt's failing run of guests.
+	Clues *clues.Run `json:"clues,omitempty"`
 
 	killedGuests bool
 	snapshot     tape.Use   // no part of the result: it depends on what the worker has run before
@@ -216,6 +221,9 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 			a.Outages = recovery.Of(evidence, time.Duration(plan.Session))
 			a.Strikes, a.Cost = coverage.Strikes(evidence), cost
 			a.killedGuests = o.Verdict == outcome.Fail && killsGuests(s, evidence)
+		}
+		if q.Sample && s.HasGuests() {
+			a.Clues = clues.Read(plan.Faults, cmp.Or(evidence, o.History), o)
 		}
 		if q.States && evidence != nil {
 			a.States = coverage.Of(evidence)

@@ -104,7 +104,7 @@ func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
 	require.Len(t, reports, 1)
 	report, err := os.ReadFile(reports[0])
 	require.NoError(t, err)
-	require.Contains(t, string(report), "deterministic, replayed 20 of 20")
+	require.Contains(t, string(report), "deterministic, replayed 2 of 2")
 	require.Contains(t, string(report), "Each run had its own process: captured or package-level state")
 }
 

@@ -66,7 +66,7 @@ func TestGoTestOfALockInTierB(t *testing.T) {
 		return string(out)
 	}
 	found := exactly()
-	require.Contains(t, found, "deterministic, replayed 20 of 20")
+	require.Contains(t, found, "deterministic, replayed 2 of 2")
 	plan, digest := regexp.MustCompile(`-zoobreak\.plan=testdata\S+`).FindString(found), regexp.MustCompile(`zoobreak\.digest \w+`).FindString(found)
 	require.NotEmpty(t, plan, found)
 	require.NotEmpty(t, digest, found)

@@ -11,7 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-var row = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* of 20 +(\S+)$`)
+var row = regexp.MustCompile(`(?m)^([^\n]+?) {2,}(bug|limitation) .* of \d+ +(\S+)$`)
 
 // The first hunt finds what docs/hunting.md shows, and says so in at most 70 lines.
 func TestTheFirstHunt(t *testing.T) {

@@ -26,7 +26,7 @@ func TestYourServerInTierB(t *testing.T) {
 	}
 	out, err := hunt(goBlock(t, text, server))
 	require.Error(t, err, out)
-	require.Regexp(t, `(?s)durable \[bug\].*server 1 loses power.*dropped(, leaving zeros)?: write .*recovered \d+ lines.*replayed 3 of 3`, out)
+	require.Regexp(t, `(?s)durable \[bug\].*server 1 loses power.*dropped(, leaving zeros)?: write .*recovered \d+ lines.*replayed 2 of 2`, out)
 	out, err = hunt(fixedBlock(t, text, server))
 	require.NoError(t, err, out)
 }

@@ -21,6 +21,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/lib/inbox", "joins those goroutines to their owner's thread"},
 	{"internal/zookeeper/conformance/overtcp", "is sockets and real time"},
 	{"bench/calls", "is a program that measures processor time"},
+	{"bench/loop", "is a program that measures processor time"},
 	{"bench/raft", "is a program that runs a compiler and hunts"},
 	{"bench/recipes", "is a program that runs tests"},
 	{"bench/recipes/coord", "is a user's code, which runs as a guest"},

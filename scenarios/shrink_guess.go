@@ -1,0 +1,186 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+const (
+	// aftermath is how long a shortened plan goes on after the event that it is meant to keep.
+	aftermath = clock.Span(500 * time.Millisecond)
+	// shortestDuration leaves the clients time to start.
+	shortestDuration = clock.Span(time.Second)
+	// suspects is how many faults are tried alone. Bisection is cheaper than more guesses.
+	suspects = 2
+	// earlySuspects is how many are tried in the shortest plan, which costs a fraction of a seed.
+	earlySuspects = 8
+)
+
+// guesser tries the small plans that the failing run itself suggests. Each is as short as it can be, so a wrong guess is cheap.
+type guesser struct {
+	*shrinker
+	planned  []fault.Clause // of the original plan
+	fired    []clues.Fault  // those that may still matter, in the order of time
+	evidence []clues.Event
+}
+
+// guess shortens the plan, and then tries it with no fault, with one, and with its first few.
+func (s *shrinker) guess(run *clues.Run, signature string) {
+	if run == nil {
+		return
+	}
+	g := &guesser{shrinker: s, planned: s.best.Faults, fired: run.Faults, evidence: run.Evidence[signature]}
+	g.endAtViolation()
+	if !g.noFault() && !g.oneFault() && !g.firstFaults() {
+		g.keep(g.fired, g.best.Duration)
+	}
+	g.citedOps()
+}
+
+// keep tries the plan with only these faults, and with an end no later than the given one.
+func (g *guesser) keep(faults []clues.Fault, end clock.Span) bool {
+	faults = slices.Clone(faults)
+	slices.SortFunc(faults, func(a, b clues.Fault) int { return cmp.Compare(a.Index, b.Index) })
+	return g.try(func(p *Plan) {
+		p.Faults = []fault.Clause{}
+		for _, f := range faults {
+			c := g.planned[f.Index]
+			c.Request = f.Request
+			p.Faults = append(p.Faults, c)
+		}
+		p.endBy(end)
+	})
+}
+
+// endBy shortens the plan, and removes the faults and operations that would begin after its end.
+func (p *Plan) endBy(end clock.Span) {
+	end = max(shortestDuration, clock.Span(time.Duration(end).Round(time.Millisecond)))
+	if end >= p.Duration {
+		return
+	}
+	p.Duration = end
+	p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return c.At >= end })
+	p.Ops = slices.DeleteFunc(p.Ops, func(op workloads.Op) bool { return op.At >= end })
+}
+
+// endAtViolation removes all that follows the last evidence, unless that would save less than a quarter of the plan.
+func (g *guesser) endAtViolation() {
+	if len(g.evidence) == 0 {
+		return
+	}
+	last := g.evidence[len(g.evidence)-1].End
+	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f clues.Fault) bool { return f.Begin > last })
+	if last+aftermath < g.best.Duration*3/4 && g.keep(earlier, last+aftermath) {
+		g.fired = earlier
+	}
+}
+
+// endAfter returns an end that leaves time for the faults, and for the first evidence unless that follows the plan's end anyway.
+func (g *guesser) endAfter(faults []clues.Fault) (end clock.Span) {
+	if len(g.evidence) > 0 && g.evidence[0].End < g.best.Duration {
+		end = g.evidence[0].End
+	}
+	for _, f := range faults {
+		end = max(end, f.End)
+	}
+	return end + aftermath
+}
+
+func (g *guesser) only(faults ...clues.Fault) bool { return g.keep(faults, g.endAfter(faults)) }
+
+func (g *guesser) noFault() bool { return len(g.best.Faults) == 0 || g.only() }
+
+// oneFault ends the plan a session timeout into the fault, by when most faults have had their effect.
+func (g *guesser) oneFault() bool {
+	likely := clues.Suspects(g.fired, g.evidence)
+	alone := func(f clues.Fault) bool {
+		f.End = min(f.End, f.Begin+g.best.Session)
+		return g.only(f)
+	}
+	longFirst := len(likely) > 0 && !g.fitsShortest(likely[0])
+	if longFirst && alone(likely[0]) {
+		return true
+	}
+	return g.oneEarlyFault(likely) || slices.ContainsFunc(likely[:min(suspects, len(likely))], alone)
+}
+
+// oneEarlyFault tries faults alone in the shortest plan. Programs that loop reach each trigger in their first turns.
+func (g *guesser) oneEarlyFault(likely []clues.Fault) bool {
+	if len(g.best.Ops) > 0 || g.best.GuestServers || g.best.Root != nil { // they do not loop, or their start is most of a run's cost
+		return false
+	}
+	brief := slices.DeleteFunc(slices.Clone(likely), func(f clues.Fault) bool { return !g.fitsShortest(f) })
+	return slices.ContainsFunc(brief[:min(earlySuspects, len(brief))], func(f clues.Fault) bool {
+		c := g.planned[f.Index]
+		c.At, c.Nth, c.Request = 0, 1, f.Request
+		return g.try(func(p *Plan) {
+			p.Faults = []fault.Clause{c}
+			p.endBy(shortestDuration)
+		})
+	})
+}
+
+func (g *guesser) fitsShortest(f clues.Fault) bool {
+	return g.planned[f.Index].Waits() && f.End-f.Begin <= shortestDuration
+}
+
+// firstFaults bisects for the fewest faults, from the first on, with which the plan fails. Unlike any other subset, these
+// leave the run as it was until they are over. The last of them is needed, and often enough.
+func (g *guesser) firstFaults() bool {
+	before := g.successes
+	tooFew, enough := 0, len(g.fired)
+	for enough-tooFew > 1 {
+		if n := (tooFew + enough) / 2; g.only(g.fired[:n]...) {
+			enough = n
+		} else {
+			tooFew = n
+		}
+	}
+	if enough > 1 && !g.only(g.fired[enough-1]) {
+		g.only(g.fired[enough-2 : enough]...)
+	}
+	return g.successes > before
+}
+
+// citedOps tries the plan with only the last few operations that each cited client began before its evidence.
+func (g *guesser) citedOps() {
+	for _, depth := range []int{2, 8} {
+		cited := make([]bool, len(g.best.Ops))
+		for _, e := range g.evidence {
+			left := depth
+			for i, op := range slices.Backward(g.best.Ops) {
+				if left > 0 && op.Client == e.Client && op.At <= e.Begin {
+					cited[i] = true
+					left--
+				}
+			}
+		}
+		if !slices.Contains(cited, true) || g.try(func(p *Plan) { p.keepOps(cited) }) {
+			return
+		}
+	}
+}
+
+// keepOps removes the other operations, and makes idle each client that loses all of its own.
+func (p *Plan) keepOps(keep []bool) {
+	all := p.Ops
+	p.Ops = []workloads.Op{}
+	busy := make([]bool, p.Clients+1)
+	for i, op := range all {
+		if keep[i] {
+			p.Ops, busy[op.Client] = append(p.Ops, op), true
+		}
+	}
+	for _, op := range all {
+		if !busy[op.Client] && !slices.Contains(p.Idle, op.Client) {
+			p.Idle = append(p.Idle, op.Client)
+		}
+	}
+	slices.Sort(p.Idle)
+}

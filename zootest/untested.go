@@ -1,0 +1,121 @@
+package zootest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// A run that tests nothing has one of two causes: the test is wrong, or its faults left nothing to check. A control run
+// without faults tells them apart.
+
+// controlAfter is how many runs, from the first, must test nothing before the control run is made.
+const controlAfter = 3
+
+// untestedRuns follows the first runs of a hunt, as long as none tests anything.
+type untestedRuns struct {
+	left    uint64           // until the control run; 0 after it, or once a run has tested something
+	first   *outcome.Outcome // of those runs
+	byFault bool             // the control run tested something
+	problem string           // why no run can, if the control run shows that
+}
+
+// testsNothing reports whether a run without a finding has left a recipe, a workload or one of the test's checkers idle.
+func (h *hunt) testsNothing(o *outcome.Outcome) bool {
+	if _, limited := o.Undecided(); limited || o.Verdict == outcome.Fail {
+		return false
+	}
+	idle := func(c outcome.Check) bool {
+		return c.Examined == 0 && (c.Name == opname.Acknowledged || slices.Contains(h.judges, c.Name))
+	}
+	return o.Verdict == outcome.Vacuous || len(declared.Incomplete(o.Recipes)) > 0 || slices.ContainsFunc(o.Checks, idle)
+}
+
+// noteUntested takes the next run of a hunt, and makes the control run if that is due.
+func (h *hunt) noteUntested(u *untestedRuns, o *outcome.Outcome) {
+	if u.left == 0 || !h.testsNothing(o) {
+		u.left = 0
+		return
+	}
+	u.first = cmp.Or(u.first, o)
+	u.left--
+	if u.left > 0 {
+		return
+	}
+	plan := h.scenario.Draw(1)
+	plan.Faults, plan.Lasting = []fault.Clause{}, nil
+	control, err := h.pool.Run(worker.Request{Scenario: h.scenario.Name, Plan: plan.Compact(), History: true})
+	switch {
+	case err != nil || control.History == nil: // the hunt's own runs report that
+	case h.testsNothing(control):
+		u.problem = whyCallsFail(control)
+	default:
+		u.byFault = control.Verdict == outcome.Pass
+	}
+}
+
+// whyCallsFail returns the error of a run in which every recorded call fails, or every create of a recipe. Otherwise it is empty.
+func whyCallsFail(o *outcome.Outcome) string {
+	if err := commonError(o.History, opname.IsCall); err != "" {
+		return printable.Sprintf("every recorded call failed, even without faults: %s", err)
+	}
+	creates := func(op *history.Op) bool {
+		return op.Kind == history.Wire && strings.HasPrefix(op.Name, "create")
+	}
+	incomplete := declared.Incomplete(o.Recipes)
+	if err := commonError(o.History, creates); err != "" && len(incomplete) > 0 {
+		return printable.Sprintf("%s: every create failed, even without faults: %s", incomplete[0], err)
+	}
+	return ""
+}
+
+// commonError returns the most frequent error of the selected operations, or "" if one of them has succeeded.
+func commonError(log *history.Log, selects func(*history.Op) bool) (common string) {
+	counts := map[string]int{}
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		if op.Client == 0 || !selects(op) { // the probe is not the test's program
+			continue
+		}
+		err := op.Error
+		if op.Code != 0 {
+			err = fmt.Sprint(op.Code)
+		} else if op.Status == history.OK {
+			return ""
+		}
+		if err != "" {
+			counts[err]++
+		}
+		if counts[err] > counts[common] {
+			common = err
+		}
+	}
+	return common
+}
+
+// blameFaults names the faults that kept the first run from testing anything. It is empty unless they are the cause.
+func (u *untestedRuns) blameFaults() string {
+	if !u.byFault {
+		return ""
+	}
+	const most = 3
+	fired := campaign.Fired(u.first)
+	if len(fired) == 0 {
+		return ""
+	}
+	if len(fired) > most {
+		fired = append(fired[:most], fmt.Sprintf("and %d more", len(fired)-most))
+	}
+	return printable.Sprintf("The test works without faults. In seed %s, these left nothing to check: %s.\n"+
+		"Run more seeds, or let the program go on after an error.", u.first.Seed, strings.Join(fired, "; "))
+}
