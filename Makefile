@@ -100,7 +100,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: dist example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: dist example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -149,6 +149,7 @@ help:
 	@echo 'Measurements and pictures:'
 	@echo '  make bench               run the Go benchmarks of the main module'
 	@echo '  make bench-snapshots     compare hunts of real processes with the binary BEFORE; SNAPSHOTS has more flags'
+	@echo '  make bench-loop          compare the time from an edit to a verdict with the checkout BEFORE; LOOP has more flags'
 	@echo '  make bench-calls         compare built-in calls with command lines; CALLS has more flags'
 	@echo '  make bench-raft          hunt the bugs that are planted in a small Raft store; RAFT has more flags'
 	@echo '  make bench-recipes       hunt the mistakes that are planted in recipes on go-zookeeper/zk; RECIPES has more flags'
@@ -257,6 +258,9 @@ bench-snapshots:
 	go build -o bin/zoobreak ./cmd/zoobreak
 	go build -C bench -o $(CURDIR)/bin/bench-snapshots ./snapshots
 	bin/bench-snapshots -before '$(BEFORE)' $(SNAPSHOTS)
+
+bench-loop:
+	go run -C bench ./loop -before '$(abspath $(BEFORE))' $(LOOP)
 
 bench-calls:
 	go build -o bin/zoobreak ./cmd/zoobreak

@@ -1,0 +1,153 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io/fs"
+	"log"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+var (
+	beforeFlag = flag.String("before", "", "the `directory` of the older checkout; both sides run its recipes")
+	afterFlag  = flag.String("after", "..", "the `directory` of the newer checkout")
+	rowsFlag   = flag.String("rows", "lock,mistakes,redis,passing,build", "what to measure")
+	onlyFlag   = flag.String("only", "", "measure only the cases whose names match this regular `expression`")
+	nameFlag   = flag.String("name", "orders", "the name of the recipes' subtests, which decides what their seeds draw")
+	seedsFlag  = flag.Int("seeds", 200, "how many seeds each correct recipe passes")
+	keepFlag   = flag.String("keep", "", "keep the older checkout's results in this `file`, and use those that it has")
+)
+
+func main() {
+	flag.Parse()
+	log.SetFlags(0)
+	if *beforeFlag == "" || flag.NArg() > 0 {
+		log.Fatal("usage: loop -before CHECKOUT [flags]")
+	}
+	if err := run(); err != nil {
+		log.Fatal("loop: ", err)
+	}
+}
+
+// comparison measures cases with both checkouts.
+type comparison struct {
+	before, after *checkout
+	only          *regexp.Regexp
+	kept          map[string]sample // of the older checkout, by the name of the case
+}
+
+func run() error {
+	scratch, err := os.MkdirTemp("", "loop")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	c, err := newComparison(scratch)
+	if err != nil {
+		return err
+	}
+	var selected []row
+	for name := range strings.SplitSeq(*rowsFlag, ",") {
+		r, known := rows(c.before)[name]
+		if !known {
+			return fmt.Errorf("-rows: there is no %q; the rows are %s", name, flag.Lookup("rows").DefValue)
+		}
+		selected = append(selected, r)
+	}
+	fmt.Println("| case | CPU s before | after | ratio | faults/operations/clients of the plan |\n|---|---|---|---|---|")
+	for _, r := range selected {
+		if err := c.compare(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func newComparison(scratch string) (c *comparison, err error) {
+	c = &comparison{kept: map[string]sample{}}
+	if c.only, err = regexp.Compile(*onlyFlag); err != nil {
+		return nil, fmt.Errorf("-only: %w", err)
+	}
+	recipes := os.DirFS(filepath.Join(*beforeFlag, "bench", "recipes", "coord"))
+	if c.before, err = newCheckout(*beforeFlag, filepath.Join(scratch, "before"), recipes); err != nil {
+		return nil, fmt.Errorf("-before: %w", err)
+	}
+	if c.after, err = newCheckout(*afterFlag, filepath.Join(scratch, "after"), recipes); err != nil {
+		return nil, fmt.Errorf("-after: %w", err)
+	}
+	if c.kept, err = readJSON(*keepFlag, c.kept); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("-keep: %w", err)
+	}
+	return c, nil
+}
+
+// compare prints a line for each case, and one for their sum if the row has one.
+func (c *comparison) compare(r row) error {
+	var sumBefore, sumAfter float64
+	var plans, larger int
+	for _, m := range r.cases {
+		if !c.only.MatchString(m.name) {
+			continue
+		}
+		before, err := c.measureBefore(m)
+		if err != nil {
+			return fmt.Errorf("%s, before: %w", m.name, err)
+		}
+		after, err := m.measure(c.after)
+		if err != nil {
+			return fmt.Errorf("%s, after: %w", m.name, err)
+		}
+		sizes := ""
+		if before.Plan != nil {
+			sizes = fmt.Sprintf("%v, then %v", before.Plan, after.Plan)
+			plans++
+			if after.Plan.exceeds(before.Plan) {
+				larger++
+			}
+		}
+		printLine(m.name, before.CPU, after.CPU, sizes)
+		sumBefore, sumAfter = sumBefore+before.CPU, sumAfter+after.CPU
+	}
+	switch {
+	case r.sum == "" || sumBefore == 0:
+	case plans > 0:
+		printLine(r.sum, sumBefore, sumAfter, fmt.Sprintf("%d of %d are no larger", plans-larger, plans))
+	default:
+		printLine(r.sum, sumBefore, sumAfter, "")
+	}
+	return nil
+}
+
+func printLine(name string, before, after float64, plans string) {
+	fmt.Printf("| %s | %.1f | %.1f | %.3f | %s |\n", name, before, after, after/before, plans)
+}
+
+func (c *comparison) measureBefore(m benchCase) (sample, error) {
+	if s, known := c.kept[m.name]; known {
+		return s, nil
+	}
+	s, err := m.measure(c.before)
+	if err != nil || *keepFlag == "" {
+		return s, err
+	}
+	c.kept[m.name] = s
+	data, err := json.MarshalIndent(c.kept, "", "  ")
+	if err != nil {
+		return s, err
+	}
+	return s, os.WriteFile(*keepFlag, data, 0o666)
+}
+
+// readJSON returns value with what the file has.
+func readJSON[T any](file string, value T) (T, error) {
+	data, err := os.ReadFile(file)
+	if err == nil {
+		err = json.Unmarshal(data, &value)
+	}
+	return value, err
+}
