@@ -222,7 +222,9 @@ type Log struct {
 	Traffic []byte `json:",omitempty"`
 	// Inputs are the real files that those processes opened, if the run keeps its history. WriteLines leaves them out.
 	Inputs []recorded.Input `json:",omitempty"`
-	End    *End             `json:",omitempty"` // nil until a run is over
+	// Checkout is what they saw of this copy of the project, likewise. The saved plan keeps it.
+	Checkout *recorded.Checkout `json:",omitempty"`
+	End      *End               `json:",omitempty"` // nil until a run is over
 	// Watch, if set, is told of each operation when it has returned.
 	Watch func(*Op) `json:"-"`
 	// WatchFact, if set, is told of each fact as it is recorded. It must not change it, and who

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -69,6 +70,8 @@ type Plan struct {
 	LeanJVM bool `json:"lean_jvm,omitempty"`
 	// Finish names the roles whose processes must exit by themselves: see Command.Finish.
 	Finish []string `json:"finish,omitempty"`
+	// Checkout has the folder's name, the PATH and the file times that real processes saw when the plan was saved. Without it they see this machine's.
+	Checkout *recorded.Checkout `json:"checkout,omitempty"`
 }
 
 // JSON returns the canonical form.

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -63,10 +64,13 @@ type Options struct {
 // Run runs a plan and judges what it saw. Clean reports whether this process may run
 // another: guests that cannot be wound down stay in it.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
-	return run(s.forPlan(p), p, o, s.prepareArchives(p))
+	if v := s.forPlan(p).newView(p); v != nil {
+		return runWithEitherTimes(s, p, o, v)
+	}
+	return run(s.forPlan(p), p, o, s.prepareArchives(p), nil)
 }
 
-func run(s *Scenario, p *Plan, o Options, archives deployment.Archives) (out *outcome.Outcome, clean bool) {
+func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.View) (out *outcome.Outcome, clean bool) {
 	options := runner.Options{
 		History: o.History, Trace: o.Trace, CrashPoints: o.CrashPoints, ReviveKilled: o.ReviveKilled, Until: o.Until, Look: o.Look,
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Judged: o.Judged, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
@@ -78,7 +82,7 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives) (out *ou
 			return again.Digest
 		}
 	}
-	return runner.Run(s.forRunner(p), p.forRunner(s), options)
+	return runner.Run(s.forRunner(p, v), p.forRunner(s), options)
 }
 
 // repeatOneIn is how many runs of the general scenarios there are for each that is run twice. The plan's timing seed picks them.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -25,9 +24,9 @@ func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
 	if rules.NoReadiness {
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
-	v := runner.NewView(s.commandsForRunner(), s.System, rules, s.apacheDirs())
+	v := s.newView(p) // an archive has the paths and the times that this plan gives its jars
 	return deployment.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a deployment.Archives) {
-		run(s.forPlan(training), training, Options{}, a)
+		run(s.forPlan(training), training, Options{}, a, v)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
@@ -19,7 +20,7 @@ import (
 )
 
 // forRunner resolves the scenario for one plan.
-func (s *Scenario) forRunner(p *Plan) *resolved.Scenario {
+func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	service, checks := s.service(), s.GuestChecks
 	r := &resolved.Scenario{
 		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: s.guestKinds(), Cluster: service.isCluster(),
@@ -28,7 +29,7 @@ func (s *Scenario) forRunner(p *Plan) *resolved.Scenario {
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
-	r.View = runner.NewView(s.commandsForRunner(), s.System, p.rules(), s.apacheDirs())
+	r.View = v
 	r.Probe.Kind, r.Probe.Probe = s.probeKind(), service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		r.Servers = append(r.Servers, p.process(roleOf(service.Roles, i)))

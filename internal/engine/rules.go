@@ -19,6 +19,7 @@ type Rules struct {
 	AllSyncsCommitNames bool // on ext4 each kind of sync commits the journal, exactly up to the last change of its own file
 	OrderedAppends      bool // on ext4 appended data is durable before the size that covers it
 	ZerosAnywhere       bool // any sector that a real process has appended may be left as zeros, without a commit of the journal
+	UniformCheckout     bool // every project has the same name and PATH, and all its files have the same time and mode
 
 	// Processes and time.
 	FewerCalls             bool // some system calls and options are refused, or have no effect: see the overlay in package trap
@@ -37,6 +38,7 @@ type Rules struct {
 	UnfilteredMemoryCalls  bool // mincore and all flags of an anonymous mmap reach the real kernel
 	RealGroups             bool // getgroups returns the groups of the real user, and setgroups has no effect
 	RealUserAndPaths       bool // programs see the real user, capabilities and core, and the real paths, times, modes and order of files
+	NullPointersIgnored    bool // a system call that must store its result at a null pointer succeeds
 	IdenticalHosts         bool // all hosts have the same clocks, process ids and ports, and a Go guest keeps its boot id
 
 	// BasicContainers: an image's SHELL, its VOLUMEs below a bind mount and the modes of configs have no effect. Nothing answers

@@ -28,6 +28,7 @@ func For(engine int) Rules {
 		AllSyncsCommitNames: until(6),
 		OrderedAppends:      until(6),
 		ZerosAnywhere:       until(7),
+		UniformCheckout:     until(8),
 
 		FewerCalls:             until(5),
 		NoTerminals:            until(5),
@@ -45,6 +46,7 @@ func For(engine int) Rules {
 		UnfilteredMemoryCalls:  until(6),
 		RealGroups:             until(6),
 		RealUserAndPaths:       until(7),
+		NullPointersIgnored:    until(8),
 		IdenticalHosts:         until(7),
 
 		BasicContainers: until(7),

@@ -55,6 +55,11 @@ func (r *Repro) Line() (line string, long bool) {
 		panic("campaign: a plan cannot be packed: " + err.Error())
 	}
 	line = LinePrefix + base64.RawURLEncoding.EncodeToString(packed.Bytes())
+	if c := r.Plan.Checkout; len(line) > LineLimit && c != nil && len(c.Files) > 0 {
+		shorter := *r
+		shorter.Plan = withoutFileTimes(*r.Plan)
+		return shorter.Line()
+	}
 	return line, len(line) > LineLimit
 }
 

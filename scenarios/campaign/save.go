@@ -85,7 +85,12 @@ func (f *Found) Record() Record {
 // Edited reports whether a plan is known to be another than the one that the record is of. Older records do not know.
 func (r *Record) Edited(p *scenarios.Plan) bool { return r.PlanSum != "" && r.PlanSum != sumOf(p) }
 
-func sumOf(p *scenarios.Plan) string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE(p.JSON())) }
+// sumOf leaves out the checkout, which saving adds.
+func sumOf(p *scenarios.Plan) string {
+	drawn := *p
+	drawn.Checkout = nil
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(drawn.JSON()))
+}
 
 // ID is a short hash of the finding's signature.
 func (f *Found) ID() string { return idOf(f.Finding.Signature) }
@@ -133,7 +138,7 @@ func (f *Found) SaveAs(out, name string) error {
 		name string
 		data []byte
 	}{
-		{PlanFile, f.Plan.JSON()}, {OriginalFile, f.Original.JSON()}, {FindingFile, Encode(record)},
+		{PlanFile, f.withCheckout(f.Plan).JSON()}, {OriginalFile, withoutFileTimes(*f.withCheckout(f.Original)).JSON()}, {FindingFile, Encode(record)},
 	} {
 		if err := WriteFile(filepath.Join(dir, file.name), file.data); err != nil {
 			return err

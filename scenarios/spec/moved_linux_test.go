@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -46,7 +47,7 @@ func checkOut(t *testing.T, folder string, perm os.FileMode, extra string) (dir 
 		name = filepath.Clean(name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(name), perm))
 		require.NoError(t, os.WriteFile(name, []byte(content), perm))
-		require.NoError(t, os.Chtimes(name, time.Time{}, time.Unix(int64(perm), 0)))
+		require.NoError(t, os.Chtimes(name, time.Time{}, time.Unix(1_700_000_000+int64(perm), 0)))
 	}
 	t.Setenv("HOME", home)
 	t.Setenv("PATH", home+"/bin:/usr/bin:/bin:"+dir)
@@ -54,10 +55,14 @@ func checkOut(t *testing.T, folder string, perm os.FileMode, extra string) (dir 
 }
 
 func runIn(t *testing.T, dir string, engine int) *outcome.Outcome {
+	return replayIn(t, dir, engine, nil)
+}
+
+func replayIn(t *testing.T, dir string, engine int, saved *recorded.Checkout) *outcome.Outcome {
 	s, _, err := spec.ReadFile(dir + "/test.yaml")
 	require.NoError(t, err)
 	p := s.Draw(1)
-	p.Engine, p.Faults = engine, nil
+	p.Engine, p.Faults, p.Checkout = engine, nil, saved
 	out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
 	require.Len(t, out.Findings(), 1)
 	return out
@@ -83,6 +88,21 @@ func TestARunIsTheSameInAnotherCheckout(t *testing.T) {
 	assert.Contains(t, second.Findings()[0].Message, dir+"/data")
 }
 
+func TestASavedPlanRunsTheSameInAnotherCheckout(t *testing.T) {
+	realproc.Need(t)
+	origin := checkOut(t, "ci/p", 0o755, ".git/HEAD")
+	require.NoError(t, os.WriteFile(origin+"/../lib/where", []byte("."), 0o644))
+	first := runIn(t, origin, 9)
+	dir := checkOut(t, "home/src/a much longer name", 0o700, "__pycache__/m.pyc")
+	require.NoError(t, os.WriteFile(dir+"/../lib/where", []byte("."), 0o644))
+	t.Setenv("PATH", "/missing:"+os.Getenv("PATH"))
+	second := runIn(t, dir, 9)
+	assert.NotEqual(t, first.Digest, second.Digest)
+	assert.Equal(t, runIn(t, dir, 8).Findings()[0].Signature, second.Findings()[0].Signature)
+	assert.Contains(t, second.Findings()[0].Message, dir+"/data")
+	assert.Equal(t, first.Digest, replayIn(t, dir, 9, first.History.Checkout).Digest)
+}
+
 func TestRealPathsKeepWorking(t *testing.T) {
 	realproc.Need(t)
 	dir := checkOut(t, "p", 0o755, "data")
@@ -94,7 +114,7 @@ func TestRealPathsKeepWorking(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(dir+"/"+name, []byte(content), 0o755))
 	}
-	for _, engine := range []int{7, 8} {
+	for _, engine := range []int{7, 8, 9} {
 		assert.Contains(t, runIn(t, dir, engine).Findings()[0].Message, "the pattern matches")
 	}
 }
@@ -102,12 +122,16 @@ func TestRealPathsKeepWorking(t *testing.T) {
 func TestCommandsOfAGoTestRunTheSameInAnotherCheckout(t *testing.T) {
 	realproc.Need(t)
 	var digests []string
+	var saved *recorded.Checkout
 	for _, folder := range []string{"p", "src/a-longer-name"} {
 		dir := checkOut(t, folder, 0o755, "data")
 		t.Chdir(dir)
 		command := &zootest.Command{Args: []string{"sh", "-c", `echo "zoobreak: fail in $PWD $0"; sleep 999`, dir + "/data"}}
 		s := zootest.Cluster{Servers: []zootest.Role{{Name: "app", Count: 1, Command: command}}}.Scenario().WithoutFaults()
-		out, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{})
+		p := s.Draw(1)
+		p.Checkout = saved
+		out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
+		saved = out.History.Checkout
 		require.NotEmpty(t, out.Findings())
 		assert.Contains(t, out.Findings()[0].Message, dir+"/data")
 		digests = append(digests, out.Digest)
@@ -115,12 +139,13 @@ func TestCommandsOfAGoTestRunTheSameInAnotherCheckout(t *testing.T) {
 	assert.Equal(t, digests[0], digests[1])
 }
 
-func TestMakeInARunGivesAWarning(t *testing.T) {
+func TestMakeInAPlanOfEngine8GivesAWarning(t *testing.T) {
 	realproc.Need(t)
 	dir := checkOut(t, "p", 0o755, "data")
 	require.NoError(t, os.WriteFile(dir+"/Makefile", []byte("all:\n\t@echo zoobreak: fail it ran\n"), 0o644))
 	require.NoError(t, os.WriteFile(dir+"/test.yaml", []byte("{duration: 1s, roles: [{name: app, command: [make]}]}"), 0o644))
 	assert.Empty(t, runIn(t, dir, 7).Warnings, "it shows the real times")
+	assert.Empty(t, runIn(t, dir, 9).Warnings, "it shows their order")
 	warnings := runIn(t, dir, 8).Warnings
 	require.Len(t, warnings, 1)
 	assert.EqualValues(t, "build-in-run", warnings[0].Kind)

@@ -58,7 +58,7 @@ func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) 
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
-	if err := campaign.WriteFile(filepath.Join(dir, campaign.PlanFile), append(o.Plan, '\n')); err != nil {
+	if err := campaign.WriteFile(filepath.Join(dir, campaign.PlanFile), planToSave(o)); err != nil {
 		return err
 	}
 	if err := campaign.SaveOutcome(dir, o); err != nil {
@@ -66,6 +66,16 @@ func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) 
 	}
 	f := reportOf(s, o, command)
 	return cmp.Or(campaign.Render(dir, f), Plots(dir, f))
+}
+
+// planToSave adds to the plan of a run what its real processes saw of this copy of the project.
+func planToSave(o *outcome.Outcome) []byte {
+	p, err := scenarios.ParsePlan(o.Plan)
+	if err != nil || o.History == nil || o.History.Checkout == nil {
+		return append(o.Plan, '\n')
+	}
+	p.Checkout = o.History.Checkout
+	return p.JSON()
 }
 
 // reportOf is about the chief finding of a run, if it has one.

@@ -1,6 +1,7 @@
 package container
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"debug/elf"
 	"encoding/binary"
@@ -75,15 +76,21 @@ func (m *Image) Copy(file, name string, l Loader, loader string) (string, error)
 	if err != nil {
 		return "", err
 	}
-	// A binary in a bind mount may have been rebuilt.
-	if old, err := os.Stat(copied); err == nil && old.ModTime().Equal(original.ModTime()) && old.Size() == original.Size()+int64(len(loader))+1 {
+	// A binary in a bind mount may have been rebuilt, and reproducible builds give each the same round time.
+	old, err := os.Stat(copied)
+	seemsCurrent := err == nil && old.ModTime().Equal(original.ModTime()) && old.Size() == original.Size()+int64(len(loader))+1
+	if seemsCurrent && (within(file, m.Dir) || original.ModTime().Nanosecond() != 0) {
 		return m.ForKernel(copied), nil
 	}
 	content, err := os.ReadFile(file)
 	if err != nil {
 		return "", err
 	}
-	return m.ForKernel(copied), writeExecutable(copied, l.Replace(content, loader), original)
+	content = l.Replace(content, loader)
+	if kept, _ := os.ReadFile(copied); seemsCurrent && bytes.Equal(kept, content) {
+		return m.ForKernel(copied), nil
+	}
+	return m.ForKernel(copied), writeExecutable(copied, content, original)
 }
 
 // writeExecutable is atomic, because several workers may make the same copy.

@@ -75,6 +75,6 @@ func (t *thread) getrusage() result {
 func (t *thread) times() result {
 	const tick = 1e7
 	t.chargeReading()
-	store(t, t.Args[0], syscall.Tms{Utime: t.process.used / tick, Cutime: t.process.reaped / tick})
+	storeOptional(t, t.Args[0], syscall.Tms{Utime: t.process.used / tick, Cutime: t.process.reaped / tick})
 	return result(t.host.now() / tick)
 }

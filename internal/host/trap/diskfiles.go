@@ -310,6 +310,9 @@ func (t *thread) memoryOf(fd, prot, flags int) (real int, errno syscall.Errno) {
 	}
 	if source, ok := f.Source().(*image.File); ok {
 		t.host.noteMapped(source.Path, f.name())
+		if !strings.HasSuffix(source.Path, ".jsa") { // a class archive never changes, but is touched when it is used
+			t.DependOn("/", source.Path)
+		}
 		return source.Fd()
 	}
 	if t.host.isVolume(f.Mount()) {

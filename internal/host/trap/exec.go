@@ -67,6 +67,9 @@ func (t *thread) executeAt(at location, name string, argv, envp uint64) result {
 	if t.faulted {
 		return fail(syscall.EFAULT)
 	}
+	if e.Before != nil && t.host.isFirstInPath(name, args) { // the script may be a wrapper
+		return t.executeCommand(args[0], argv, envp)
+	}
 	t.noteCommand(args)
 	t.addJVMOptions(&e, args, func() []string {
 		_, env := t.arguments(envp)
@@ -87,6 +90,7 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 	if e.Before != nil && len(args) > 0 {
 		pointers, args = pointers[1:], args[1:]
 	}
+	t.DependOn(t.host.program.Dir, e.Path)
 	t.host.padPath(&e)
 	if t.Number != syscall.SYS_EXECVE || !e.isReally(name) {
 		if errno, err := t.Redirect(e.Executable, pointers, envp); !t.host.survived(t, err) {

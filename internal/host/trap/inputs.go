@@ -11,12 +11,12 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-// buildTools decide by the times of files what is out of date.
+// buildTools decide by the times of files what is out of date, which the rule UniformCheckout hides from them.
 var buildTools = []string{"make", "gmake", "ninja"}
 
 // opened reports a real file, given by the path that the program sees and by the real one.
 func (h *host) opened(name, real string) {
-	if tool := path.Base(name); h.program.View != nil && slices.Contains(buildTools, tool) {
+	if tool := path.Base(name); h.program.View != nil && h.rules.UniformCheckout && slices.Contains(buildTools, tool) {
 		h.guest.buildTool = tool
 	}
 	report := h.guest.config.Opened

@@ -205,7 +205,9 @@ type incoming struct {
 // deliverTo stores a received message, and returns the result of the call.
 func (t *thread) deliverTo(m message, in incoming, flags int) result {
 	t.scatter(m.data, in.data)
-	t.putSized(in.from, m.name, m.nameSize)
+	if m.name != 0 {
+		t.putSized(in.from, m.name, m.nameSize)
+	}
 	used, truncated := t.putControl(m.control, in.control, flags)
 	if m.header != 0 {
 		store(t, m.header+controlSizeField, uint64(used))

@@ -98,7 +98,10 @@ func (t *thread) fstatat() result {
 
 // namesDescriptor reports whether a call with these flags is about its directory descriptor itself.
 func (t *thread) namesDescriptor(flags int) bool {
-	return t.Args[1] == 0 || flags&fs.AtEmptyPath != 0 && t.text(t.Args[1]) == ""
+	if t.Args[1] == 0 { // since Linux 6.11 that counts as an empty path
+		return flags&fs.AtEmptyPath != 0 || t.host.rules.NullPointersIgnored
+	}
+	return flags&fs.AtEmptyPath != 0 && t.text(t.Args[1]) == ""
 }
 
 func (t *thread) statPath(a pathArg, to uint64, follow bool) result {
@@ -303,7 +306,7 @@ var utime = modify(path0, always(0), false, func(t *thread, at location) syscall
 })
 
 func (t *thread) utimensat() result {
-	if t.Args[1] != 0 {
+	if t.Args[1] != 0 || t.int(0) == atCwd && t.refusesNull(t.Args[1]) {
 		return setTimes(at0, nanos, argument(3))(t)
 	}
 	return on(syscall.EROFS, func(t *thread, _ *description, f *diskFile) result {

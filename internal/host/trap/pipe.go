@@ -136,7 +136,7 @@ func (t *thread) timerfdSettime(_ *description, c *counter) result {
 	if t.has(1, absoluteTime) {
 		from = -h.offset(c.clock)
 	}
-	store(t, t.Args[3], h.setting(c.timer, nanos))
+	storeOptional(t, t.Args[3], h.setting(c.timer, nanos))
 	c.value = 0
 	h.arm(c.timer, load[setting](t, t.Args[2]), nanos, from)
 	return 0

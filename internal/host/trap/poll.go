@@ -117,7 +117,7 @@ var selected = [3]uint32{pollIn | pollHup | pollErr, pollOut | pollErr, pollUrge
 
 func (t *thread) selectWith(unit int64, mask uint64) result {
 	n, deadline := t.selectRange(), t.after(t.Args[4], unit)
-	storeTimeLeft := func() { store(t, t.Args[4], spanOf(deadline-t.host.now(), unit)) }
+	storeTimeLeft := func() { storeOptional(t, t.Args[4], spanOf(deadline-t.host.now(), unit)) }
 	t.epilogue = func(r result) result {
 		if r == interrupts() { // a loop that repeats the call relies on it
 			storeTimeLeft()

@@ -110,7 +110,7 @@ func (t *thread) timerSettime(x *posixTimer) result {
 	if t.faulted || !to.value.valid() || !to.interval.valid() {
 		return fail(syscall.EINVAL)
 	}
-	store(t, t.Args[3], h.setting(&x.timer, nanos))
+	storeOptional(t, t.Args[3], h.setting(&x.timer, nanos))
 	from := h.now()
 	if t.has(1, absoluteTime) {
 		from = -h.offset(x.clock)

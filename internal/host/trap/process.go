@@ -131,7 +131,7 @@ func (t *thread) create(flags uint64) result {
 		return gone
 	}
 	if flags&syscall.CLONE_PARENT_SETTID != 0 {
-		store(t, parentWord, int32(born.id))
+		storeOptional(t, parentWord, int32(born.id))
 	}
 	if flags&syscall.CLONE_CHILD_SETTID != 0 {
 		store(born, childWord, int32(born.id))

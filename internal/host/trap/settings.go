@@ -62,8 +62,14 @@ func (p *process) limit(resource int) syscall.Rlimit {
 // descriptorLimit is the lowest descriptor that the process cannot have.
 func (p *process) descriptorLimit() int { return int(p.limit(syscall.RLIMIT_NOFILE).Cur) }
 
-func (t *thread) getrlimit() result { return t.exchangeLimit(t.process, t.int(0), 0, t.Args[1]) }
-func (t *thread) setrlimit() result { return t.exchangeLimit(t.process, t.int(0), t.Args[1], 0) }
+func (t *thread) getrlimit() result { return store(t, t.Args[1], t.process.limit(t.int(0))) }
+
+func (t *thread) setrlimit() result {
+	if t.refusesNull(t.Args[1]) {
+		return fail(syscall.EFAULT)
+	}
+	return t.exchangeLimit(t.process, t.int(0), t.Args[1], 0)
+}
 
 func (t *thread) prlimit() result {
 	return t.withProcess(func(p *process) result { return t.exchangeLimit(p, t.int(1), t.Args[2], t.Args[3]) })
@@ -86,7 +92,7 @@ func (t *thread) exchangeLimit(p *process, resource int, newAt, oldAt uint64) re
 			limits[resource], p.limits = l, limits
 		}
 	}
-	return store(t, oldAt, old)
+	return storeOptional(t, oldAt, old)
 }
 
 // Options of prctl that package syscall lacks.

@@ -243,3 +243,18 @@ func TestASnapshotKeepsWhatForkDoesNot(t *testing.T) {
 	assert.Contains(t, output, want)
 	assert.Contains(t, use.Why, "a thread is in vfork")
 }
+
+func TestASnapshotDoesNotOutliveItsBinary(t *testing.T) {
+	cache, binary := newCache(t), filepath.Join(t.TempDir(), "app")
+	b := branch{args: []string{"/bin/sh", "-c", binary + "; echo $?; sleep 2"}}
+	for code, source := range []string{"/bin/true", "/bin/false"} {
+		content, err := os.ReadFile(source)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(binary, content, 0o755))
+		for _, isRestored := range []bool{false, true} {
+			output, use := b.run(t, cache)
+			assert.Equal(t, strconv.Itoa(code), output)
+			assert.Equal(t, isRestored, use.Restored, use.Why)
+		}
+	}
+}

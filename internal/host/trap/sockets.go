@@ -94,7 +94,7 @@ func (t *thread) address(at uint64, size int) (socket.Addr, syscall.Errno) {
 
 // putSized stores a value in a buffer whose size is at an address, and the value's size there.
 func (t *thread) putSized(value []byte, at, sizeAt uint64) result {
-	if at == 0 || sizeAt == 0 {
+	if (at == 0 || sizeAt == 0) && t.host.rules.NullPointersIgnored {
 		return 0
 	}
 	t.put(at, value[:max(0, min(len(value), int(load[int32](t, sizeAt))))])
@@ -171,7 +171,9 @@ func (t *thread) acceptWith(d *description, s *socketFile, flags int) result {
 		if errno != 0 {
 			return fail(errno)
 		}
-		t.putSized(peer.Sockaddr(), t.Args[1], t.Args[2])
+		if t.Args[1] != 0 {
+			t.putSized(peer.Sockaddr(), t.Args[1], t.Args[2])
+		}
 		return t.process.open(t.host.newSocketFile(accepted), syscall.O_RDWR|flags&socketFlags)
 	})
 }

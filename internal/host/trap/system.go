@@ -101,8 +101,8 @@ func (t *thread) sysinfo() result {
 }
 
 func (t *thread) getcpu() result {
-	store(t, t.Args[0], int32(0))
-	return store(t, t.Args[1], int32(0))
+	storeOptional(t, t.Args[0], int32(0))
+	return storeOptional(t, t.Args[1], int32(0))
 }
 
 func (t *thread) getAffinity() result {

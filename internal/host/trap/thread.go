@@ -129,10 +129,26 @@ func load[T comparable](t *thread, address uint64) T {
 	return v
 }
 
-// store returns the result of a call that ends with it. It stores nothing at a null pointer, which most calls allow.
+// store returns the result of a call that ends with it.
 func store[T comparable](t *thread, address uint64, v T) result {
-	t.faulted = t.faulted || address != 0 && !tape.Store(t.Thread, address, v)
+	if address == 0 && t.host.rules.NullPointersIgnored {
+		return 0
+	}
+	t.faulted = t.faulted || !tape.Store(t.Thread, address, v)
 	return 0
+}
+
+// storeOptional is store for a result that the caller may decline with a null pointer.
+func storeOptional[T comparable](t *thread, address uint64, v T) result {
+	if address == 0 {
+		return 0
+	}
+	return store(t, address, v)
+}
+
+// refusesNull is for a required pointer whose handler is shared with calls in which it is optional.
+func (t *thread) refusesNull(address uint64) bool {
+	return address == 0 && !t.host.rules.NullPointersIgnored
 }
 
 // maxTransfer bounds what one call reads or writes, as Linux does at a greater size.

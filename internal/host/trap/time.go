@@ -107,16 +107,16 @@ func (t *thread) clockGettime() result {
 	return store(t, t.Args[1], syscall.NsecToTimespec(now))
 }
 
-func (t *thread) clockGetres() result { return store(t, t.Args[1], syscall.Timespec{Nsec: 1}) }
+func (t *thread) clockGetres() result { return storeOptional(t, t.Args[1], syscall.Timespec{Nsec: 1}) }
 
 func (t *thread) gettimeofday() result {
-	store(t, t.Args[1], int64(0))
-	return store(t, t.Args[0], syscall.NsecToTimeval(t.reading(clockRealtime)))
+	storeOptional(t, t.Args[1], int64(0))
+	return storeOptional(t, t.Args[0], syscall.NsecToTimeval(t.reading(clockRealtime)))
 }
 
 func (t *thread) time() result {
 	seconds := t.reading(clockRealtime) / 1e9
-	store(t, t.Args[0], seconds)
+	storeOptional(t, t.Args[0], seconds)
 	return result(seconds)
 }
 
@@ -162,6 +162,9 @@ func (t *thread) afterMillis(ms int) int64 {
 const pollingSleep, pollingPause = int64(20 * time.Microsecond), int64(time.Millisecond)
 
 func (t *thread) nanosleep() result {
+	if t.refusesNull(t.Args[0]) {
+		return fail(syscall.EFAULT)
+	}
 	deadline, now := t.after(t.Args[0], nanos), t.host.now()
 	if t.host.guest.branch != nil && now < deadline && deadline <= now+pollingSleep { // a plan that does not branch may be a stored one
 		deadline = now + pollingPause
@@ -170,6 +173,9 @@ func (t *thread) nanosleep() result {
 }
 
 func (t *thread) clockNanosleep() result {
+	if t.refusesNull(t.Args[2]) {
+		return fail(syscall.EFAULT)
+	}
 	if t.has(1, absoluteTime) {
 		return t.sleep(t.until(t.Args[2], t.int(0)), 0)
 	}
@@ -182,7 +188,7 @@ func (t *thread) sleep(deadline int64, left uint64) result {
 		return t.yield()
 	}
 	return t.block(wait{deadline: deadline, interrupted: func() result {
-		store(t, left, spanOf(deadline-t.host.now(), nanos))
+		storeOptional(t, left, spanOf(deadline-t.host.now(), nanos))
 		return interrupts()
 	}})
 }
@@ -249,13 +255,13 @@ const realTimer = 0
 func (t *thread) setitimer() result {
 	h, x := t.host, &t.process.alarm
 	if t.int(0) != realTimer {
-		return store(t, t.Args[2], setting{})
+		return storeOptional(t, t.Args[2], setting{})
 	}
 	var to setting
 	if t.Args[1] != 0 {
 		to = load[setting](t, t.Args[1])
 	}
-	store(t, t.Args[2], h.setting(x, micros))
+	storeOptional(t, t.Args[2], h.setting(x, micros))
 	h.arm(x, to, micros, h.now())
 	return 0
 }

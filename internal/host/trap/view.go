@@ -102,11 +102,11 @@ type wrapper struct {
 	args []string // without its name
 }
 
-// executeCommand executes a link in view.Commands as the file that it leads to, because programs look for their files beside
-// the path by which they were called.
+// executeCommand executes a command of the user's PATH by its own path, not by a link, because programs look for their files
+// beside the path by which they were called.
 //
-// A wrapper, such as a shim of pyenv, removes its own directory from PATH and executes the same command again. It cannot find
-// that directory in view.SearchPath, so it is skipped here.
+// A wrapper, such as a shim of pyenv, removes its own directory from PATH and executes the same command again. That directory
+// is not where it expects it in PATH, so the wrapper is skipped here.
 func (t *thread) executeCommand(command string, argv, envp uint64) result {
 	pointers, args := t.arguments(argv)
 	if t.faulted {
@@ -132,6 +132,15 @@ func (t *thread) executeCommand(command string, argv, envp uint64) result {
 	}
 	t.noteCommand(args)
 	return t.executeFound(e, name, pointers, args, envp)
+}
+
+// isFirstInPath reports whether a file is called by its bare name, and is what the user's PATH finds for that.
+func (h *host) isFirstInPath(name string, args []string) bool {
+	v := h.paths()
+	if v == nil || v.IsUniform() || len(args) == 0 || args[0] != path.Base(name) {
+		return false
+	}
+	return slices.Index(v.Find(args[0]), name) == 0
 }
 
 // isCommandLink reports whether a path is a link in view.Commands to an executable file.

@@ -129,8 +129,8 @@ const (
 
 func (t *thread) wait4() result {
 	return t.awaitChild(t.int(0), t.int(2)|waitEnded, func(p *process, c childChange) result {
-		store(t, t.Args[1], c.waitStatus())
-		store(t, t.Args[3], usageOf(p.used+p.reaped))
+		storeOptional(t, t.Args[1], c.waitStatus())
+		storeOptional(t, t.Args[3], usageOf(p.used+p.reaped))
 		return result(p.id)
 	})
 }
@@ -142,9 +142,9 @@ func (t *thread) waitid() result {
 	if !known || !t.has(3, waitEnded|waitStopped|waitContinued) {
 		return fail(syscall.EINVAL)
 	}
-	store(t, t.Args[2], head{})
+	storeOptional(t, t.Args[2], head{})
 	return t.awaitChild(id, t.int(3), func(p *process, c childChange) result {
-		return store(t, t.Args[2], head{int32(syscall.SIGCHLD), 0, c.code, 0, int32(p.id), int32(t.host.user().uid), int32(c.status)})
+		return storeOptional(t, t.Args[2], head{int32(syscall.SIGCHLD), 0, c.code, 0, int32(p.id), int32(t.host.user().uid), int32(c.status)})
 	})
 }
 

@@ -3,16 +3,64 @@ package view
 import (
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
-)
 
-// SearchPath is the PATH of programs. It finds the same commands as the user's, and a run depends only on those that it looks up.
-const SearchPath = Commands + ":" + standardPath
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
 
 const standardPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 var standardDirs = strings.Split(standardPath, ":")
+
+// SearchPath returns the PATH of programs. In a new run it is the user's, and Commands is empty. A replay keeps the PATH of the
+// saved run, and Commands corrects it, so that it finds the same commands as the user's.
+func (v *View) SearchPath() string { return Commands + ":" + v.shownPath }
+
+func (v *View) setPath(c Config, project string) {
+	realDirs := func(list string) (dirs []string) {
+		for _, dir := range filepath.SplitList(list) {
+			if !path.IsAbs(dir) {
+				dir = path.Join(project, dir)
+			}
+			if dir = v.Real(path.Clean(dir)); dir != "" {
+				dirs = append(dirs, dir)
+			}
+		}
+		return dirs
+	}
+	switch {
+	case c.Uniform:
+		v.shownPath = standardPath
+	case c.Saved != nil && v.hasCommandsOf(c.Saved):
+		v.shownPath = c.Saved.Path
+	default:
+		v.shownPath = v.simulatedPath(c.Path)
+	}
+	v.path, v.shownDirs = realDirs(c.Path), realDirs(v.shownPath)
+}
+
+// hasCommandsOf reports whether the commands that a saved run took from its PATH are in the same places here. If not, that run
+// cannot be repeated anyway, and scripts find a command's home more surely without a link in Commands.
+func (v *View) hasCommandsOf(saved *recorded.Checkout) bool {
+	dirs := filepath.SplitList(saved.Path)
+	return !slices.ContainsFunc(saved.Files, func(f recorded.CheckoutFile) bool {
+		name := v.absolute(f.Name)
+		return slices.Contains(dirs, path.Dir(name)) && !exists(v.Real(name))
+	})
+}
+
+// simulatedPath translates the user's PATH, and adds the standard directories that it lacks.
+func (v *View) simulatedPath(list string) string {
+	var dirs []string
+	for _, dir := range append(filepath.SplitList(list), standardDirs...) {
+		if dir = v.Simulated(path.Clean(dir)); !slices.Contains(dirs, dir) {
+			dirs = append(dirs, dir)
+		}
+	}
+	return strings.Join(dirs, ":")
+}
 
 // Find returns the simulated paths of all commands with a name, in the order of the user's PATH.
 func (v *View) Find(command string) []string {
@@ -27,11 +75,11 @@ func (v *View) Find(command string) []string {
 }
 
 func (v *View) commandLink(command string) string {
-	found, standard := v.Find(command), search(standardDirs, command)
-	if len(found) == 0 && len(standard) == 0 {
+	found, shown := v.Find(command), search(v.shownDirs, command)
+	if len(found) == 0 && len(shown) == 0 {
 		return v.findSourced(command)
 	}
-	if len(found) == 0 || len(standard) > 0 && found[0] == standard[0] {
+	if len(found) == 0 || len(shown) > 0 && found[0] == v.Simulated(shown[0]) {
 		return ""
 	}
 	prefix := path.Join(v.Real(found[0]), "../..")
@@ -45,11 +93,15 @@ func (v *View) commandLink(command string) string {
 func (v *View) findSourced(name string) string {
 	for _, dir := range v.path {
 		info, err := os.Stat(path.Join(dir, name))
-		if err == nil && info.Mode().IsRegular() && !slices.Contains(standardDirs, dir) {
+		if err == nil && info.Mode().IsRegular() && !v.isShown(dir) {
 			return v.Simulated(path.Join(resolve(dir), name))
 		}
 	}
 	return ""
+}
+
+func (v *View) isShown(dir string) bool {
+	return slices.Contains(v.shownDirs, dir) || slices.Contains(v.shownDirs, v.Real(v.Simulated(dir)))
 }
 
 // siblingsOfBin are the directories in which commands keep their files. Other names stay missing in Root, because programs

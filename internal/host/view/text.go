@@ -60,11 +60,38 @@ func (v *View) RealText(text string) string {
 	}
 	for _, m := range v.mounts {
 		if m.real != "" {
-			text = strings.ReplaceAll(text, m.simulated+"/", strings.TrimSuffix(m.real, "/")+"/")
-			text = replace(text, m.simulated, m.real, func(_, after string) bool { return !continuesName.MatchString(after) })
+			text = replaceDir(text, m.simulated, m.real)
+		}
+	}
+	for uniform, own := range v.levels {
+		if real := v.Real(own); real != "" {
+			text = replaceDir(text, uniform, real)
 		}
 	}
 	return text
+}
+
+// UniformText gives the project and the directories above it the paths that they have in every uniform view.
+func (v *View) UniformText(text string) string {
+	if strings.Contains(text, Root) {
+		for uniform, own := range v.levels {
+			text = replaceDir(text, own, uniform)
+		}
+	}
+	return text
+}
+
+// levels yields the project and then the directories above it, by their paths in a uniform view and in this one.
+func (v *View) levels(yield func(uniform, own string) bool) {
+	uniform, own := uniformProject, v.project
+	for uniform != Root && own != Root && yield(uniform, own) {
+		uniform, own = path.Dir(uniform), path.Dir(own)
+	}
+}
+
+func replaceDir(text, from, to string) string {
+	text = strings.ReplaceAll(text, from+"/", strings.TrimSuffix(to, "/")+"/")
+	return replace(text, from, to, func(_, after string) bool { return !continuesName.MatchString(after) })
 }
 
 // replace is strings.ReplaceAll for the occurrences whose surroundings are accepted.

@@ -7,17 +7,22 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // The fixed paths.
 const (
 	Root = "/simhost"
-	// Project has a fixed depth, and _N is the Nth real directory above it, so that ../lib works even if a program computes
-	// that path itself. The names are identifiers, because Python may take a directory for a package.
-	Project = Root + "/_8/_7/_6/_5/_4/_3/_2/_1/_project"
-	Home    = Root + "/home"
-	// Commands has a link for each command that the user's PATH finds and the standard directories do not.
+	Home = Root + "/home"
+	// Commands has a link for each command that the user's PATH finds, and the rest of the programs' PATH does not.
 	Commands = Root + "/bin"
+
+	otherDir = Root + "/dir"
+	// uniformProject is the project's path in a uniform view. _N is the Nth real directory above it.
+	uniformProject = Root + "/_8/_7/_6/_5/_4/_3/_2/_1/_project"
 )
 
 // Config describes the real machine.
@@ -28,6 +33,11 @@ type Config struct {
 	Relative []string
 	// Others are more directories whose paths differ between users, such as the temporary ones of a Go test.
 	Others []string
+
+	Date  time.Time          // at which the run begins
+	Saved *recorded.Checkout // that of a saved plan, or nil
+	// Uniform gives every project the same name and PATH, and all its files the same time and mode, as engine 8 did.
+	Uniform bool
 }
 
 // View maps the paths of simulated hosts to real ones, and back. A nil View maps each path to itself.
@@ -39,9 +49,18 @@ type View struct {
 	// project is among them only if it belongs to the project, because /opt/jdk does not move with /opt/project.
 	moved []mapping
 
-	path     []string
-	commands map[string][]string
-	prefixes []string // the real directories above those of the linked commands, in the order of their first use
+	uniform bool
+	// project is its simulated path, and outermost the first directory of that below Root.
+	project, outermost string
+	checkout
+	isReadOnlyCopy func() bool
+	libraries      map[string]Attributes // the real ones of the directories that libraryOf has returned
+
+	shownPath string   // the PATH of programs, after Commands
+	shownDirs []string // its real directories
+	path      []string // those of the user's PATH
+	commands  map[string][]string
+	prefixes  []string // the real directories above those of the linked commands, in the order of their first use
 }
 
 type mapping struct {
@@ -51,31 +70,62 @@ type mapping struct {
 
 // New returns the view of a project.
 func New(c Config) *View {
-	v := &View{commands: map[string][]string{}}
+	v := &View{uniform: c.Uniform, commands: map[string][]string{}, libraries: map[string]Attributes{}}
 	project, _ := filepath.Abs(c.Project) // without a current directory no program starts
 	if !path.IsAbs(c.Home) {
 		c.Home = ""
 	}
+	v.project = c.simulatedProject(resolve(project))
+	v.outermost = path.Join(Root, strings.Split(v.project, "/")[2])
 	if !isShared(resolve(project)) {
 		v.addProject(project, resolve(c.Home))
 		for _, name := range c.Relative {
-			if at := path.Join(Project, name); Within(at, Root+"/_8") && !Within(at, Project) {
+			if at := path.Join(v.project, name); Within(at, v.outermost) && !Within(at, v.project) {
 				v.move(at, v.Real(at))
 			}
 		}
 	}
 	v.mount(Home, c.Home)
 	for i, dir := range c.Others {
-		v.mount(fmt.Sprint(Root, "/dir", i+1), dir)
+		v.mount(fmt.Sprint(otherDir, i+1), dir)
 	}
 	slices.SortStableFunc(v.moved, func(a, b mapping) int { return len(b.real) - len(a.real) })
-	for _, dir := range filepath.SplitList(c.Path) {
-		if !path.IsAbs(dir) {
-			dir = path.Join(project, dir)
+	v.setPath(c, project)
+	if !c.Uniform {
+		v.isReadOnlyCopy = sync.OnceValue(func() bool { return isMostlyReadOnly(project) })
+		v.shiftDays, v.seen = shiftFor(c.Date), map[string]*seenFile{}
+		if c.Saved != nil {
+			v.restore(c.Saved)
 		}
-		v.path = append(v.path, path.Clean(dir))
 	}
 	return v
+}
+
+// IsUniform reports whether the view was made with Config.Uniform.
+func (v *View) IsUniform() bool { return v.uniform }
+
+// simulatedProject returns a path with a name for each real directory down to the project, so that ../lib works even if a
+// program computes that path itself. The project's own directories keep their names, which may be those of packages. The others
+// get a short one, because the path of a Unix socket has room for 107 bytes.
+func (c Config) simulatedProject(dir string) string {
+	const maxAbove = 8
+	switch {
+	case c.Uniform:
+		return uniformProject
+	case c.Saved != nil:
+		return path.Join(Root, c.Saved.Dir)
+	case isShared(dir):
+		return path.Join(Root, recorded.Unnamed, recorded.Unnamed)
+	}
+	top, below := topOf(dir, resolve(c.Home)), ""
+	for level := 0; dir != "/"; level, dir = level+1, path.Dir(dir) {
+		if Within(dir, top) || exists(path.Join(dir, "__init__.py")) {
+			below = path.Join(strings.ToValidUTF8(path.Base(dir), "_"), below)
+		} else if level < maxAbove {
+			below = path.Join(recorded.Unnamed, below)
+		}
+	}
+	return path.Join(Root, recorded.Unnamed, below)
 }
 
 func (v *View) mount(at, dir string) {
@@ -94,10 +144,10 @@ func (v *View) move(at, dir string) {
 }
 
 func (v *View) addProject(project, home string) {
-	v.mount(Project, project)
+	v.mount(v.project, project)
 	dir := resolve(project)
 	top := topOf(dir, home)
-	for at := path.Dir(Project); at != Root; at = path.Dir(at) {
+	for at := path.Dir(v.project); at != Root; at = path.Dir(at) {
 		dir = path.Dir(dir)
 		v.mounts = append(v.mounts, mapping{at, dir})
 		if Within(dir, top) {

@@ -23,9 +23,9 @@ func TestOnlyTheProjectsOwnDirectoriesMoveWithIt(t *testing.T) {
 	home := tree(t, "src/repo/.git", "src/repo/tests/a", "src/other/a", "src/service/a")
 	v := New(Config{Project: home + "/src/repo/tests", Home: home, Relative: []string{"../../service"}})
 	for file, name := range map[string]string{
-		home + "/src/repo/tests/a":  Project + "/a",
-		home + "/src/repo/tests2":   path.Join(Project, "../tests2"),
-		home + "/src/service/a":     path.Join(Project, "../../service/a"),
+		home + "/src/repo/tests/a":  v.project + "/a",
+		home + "/src/repo/tests2":   path.Join(v.project, "../tests2"),
+		home + "/src/service/a":     path.Join(v.project, "../../service/a"),
 		home + "/src/other/a":       Home + "/src/other/a",
 		path.Dir(home) + "/outside": path.Dir(home) + "/outside",
 	} {
@@ -34,11 +34,12 @@ func TestOnlyTheProjectsOwnDirectoriesMoveWithIt(t *testing.T) {
 		assert.Equal(t, `File "`+file+`".`, v.RealText(`File "`+name+`".`))
 	}
 	assert.Equal(t, Home, v.Link(home))
-	assert.Equal(t, Project, v.Link(path.Join(Project, "../tests")))
-	assert.Empty(t, v.Link(Project))
-	assert.Equal(t, Project, v.Redirect(home+"/src/repo/tests"), "find would not enter a link")
+	assert.Regexp(t, "^/simhost(/_)+/repo/tests$", v.project)
+	assert.Equal(t, path.Dir(v.project), v.Link(Home+"/src/repo"))
+	assert.Empty(t, v.Link(v.project))
+	assert.Equal(t, v.project, v.Redirect(home+"/src/repo/tests"), "find would not enter a link")
 	assert.Equal(t, path.Dir(home)+"/tools", v.Target(Home+"/link", "../tools"))
-	assert.Equal(t, "../lib", v.Target(Project+"/link", "../lib"))
+	assert.Equal(t, "../lib", v.Target(v.project+"/link", "../lib"))
 }
 
 func TestSharedDirectoriesKeepTheirPaths(t *testing.T) {
@@ -59,7 +60,7 @@ func TestOnlyPathsAreTranslated(t *testing.T) {
 
 func TestCommandsFollowTheUsersPath(t *testing.T) {
 	home := tree(t, "first/sh", "last/cat", "last/own-tool")
-	v := New(Config{Home: home, Path: home + "/first:" + standardPath + ":" + home + "/last"})
+	v := New(Config{Uniform: true, Home: home, Path: home + "/first:" + standardPath + ":" + home + "/last"})
 	for command, target := range map[string]string{"sh": Home + "/first/sh", "cat": "", "own-tool": Home + "/last/own-tool", "none": ""} {
 		assert.Equal(t, target, v.Link(Commands+"/"+command))
 	}
@@ -68,7 +69,7 @@ func TestCommandsFollowTheUsersPath(t *testing.T) {
 func TestFilesBesideACommandAreFound(t *testing.T) {
 	home := tree(t, "a/bin/tool-a", "a/lib/x", "b/bin/tool-b", "b/lib/x", "b/node_modules/x")
 	require.NoError(t, os.WriteFile(home+"/b/bin/settings.sh", nil, 0o644))
-	v := New(Config{Home: home, Path: home + "/a/bin:" + home + "/b/bin"})
+	v := New(Config{Uniform: true, Home: home, Path: home + "/a/bin:" + home + "/b/bin"})
 	assert.Equal(t, Root+"/lib/x", v.Redirect(Root+"/lib/x"), "a run must not depend on commands that it does not use")
 	v.Link(Commands + "/tool-b")
 	assert.Equal(t, Home+"/b/lib/x", v.Redirect(Commands+"/../lib/x"))

@@ -50,8 +50,8 @@ func (d *Deployment) warnOfBuild(g *trap.Guest) {
 	if tool := g.BuildTool(); tool != "" {
 		d.world.Warn(history.Warning{
 			Kind: buildInRun, Subject: tool,
-			Message: tool + " sees no edits in a run, because all your files have the same time there, so the run may test an old build",
-			Remedy:  "build before you start zoobreak, and run the program without " + tool,
+			Message: tool + " sees no edits in a plan of engine 8, in which all your files have the same time, so the run may test an old build",
+			Remedy:  "build before you replay this plan, or hunt again",
 		})
 	}
 }

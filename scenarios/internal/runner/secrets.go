@@ -46,6 +46,7 @@ func secretMask(s *resolved.Scenario) *secret.Mask {
 
 // unmaskedFields have only zoobreak's own identifiers, which code reads, or have been masked before they were encoded.
 var unmaskedFields = []string{
+	"Checkout", // a replay needs its paths as they are
 	"Kind", "Status", "Source", "Class", "Rule", "Checker", "Clause", "Fault", "Plan", "Seed", "Digest", "Inputs", "Traffic",
 }
 

@@ -13,13 +13,12 @@ import (
 )
 
 // NewView returns how the real processes of a run see this machine, or nil if they see it as it is. All roles share it, so
-// they can pass paths to each other. The system is nil unless the scenario is a file. Others is as in view.Config.
-func NewView(roles []resolved.Role, system *deploy.System, rules engine.Rules, others []string) *view.View {
+// they can pass paths to each other. The system is nil unless the scenario is a file. It completes c.
+func NewView(roles []resolved.Role, system *deploy.System, rules engine.Rules, c view.Config) *view.View {
 	if len(roles) == 0 || rules.RealUserAndPaths {
 		return nil
 	}
-	c := view.FromEnvironment()
-	c.Others = others
+	c.Uniform = rules.UniformCheckout
 	if system != nil {
 		c.Project, c.Relative = system.Dir, system.RelativePaths
 		return view.New(c)
@@ -31,6 +30,23 @@ func NewView(roles []resolved.Role, system *deploy.System, rules engine.Rules, o
 		c.AddTemporary(slices.Concat(r.Command.Args, r.Command.Env, []string{r.Command.Dir}))
 	}
 	return view.New(c)
+}
+
+// hideFolderNames precedes the checks, because a signature must be the same in each copy of a project.
+func (w *world) hideFolderNames(log *history.Log) {
+	v := w.scenario.View
+	if v == nil || v.IsUniform() {
+		return
+	}
+	texts := printedTexts(log)
+	for _, f := range log.Facts {
+		if f.Guest != nil && f.Guest.Failure != nil {
+			texts = append(texts, &f.Guest.Failure.Error, &f.Guest.Failure.Message)
+		}
+	}
+	for _, text := range texts {
+		*text = v.UniformText(*text)
+	}
 }
 
 // showRealPaths translates the texts that reports show. It follows the checks, because a signature must not depend on a real path.

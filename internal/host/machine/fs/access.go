@@ -17,12 +17,12 @@ func (m *Mount) allows(n *node, rights uint32) syscall.Errno {
 	return 0
 }
 
-// rightsFor returns what opening with these flags needs.
-func rightsFor(flags int) (rights uint32) {
+// rightsFor returns what opening the file with these flags needs.
+func (n *node) rightsFor(flags int) (rights uint32) {
 	if flags&accessMode != WriteOnly {
 		rights |= MayRead
 	}
-	if flags&(accessMode|Truncate) != 0 {
+	if flags&(accessMode|Truncate) != 0 && (!n.writable || n.altered) {
 		rights |= MayWrite
 	}
 	return rights

@@ -29,6 +29,7 @@ type Info struct {
 	Target   string
 	Modified time.Time
 	OfRoot   bool // see Stat
+	Writable bool // it may be opened for writing whatever its mode, until a program sets that
 	Foreign  bool // another file system is mounted here, so a path that reaches it leaves the disk
 }
 
@@ -46,12 +47,13 @@ type Source interface {
 
 // inherited is what a node has from the Lower.
 type inherited struct {
-	origin  string          // its path there; empty for a node that a program has made
-	real    bool            // it is a directory of the Lower, or another file whose content is still there
-	altered bool            // its mode or times have been set
-	ofRoot  bool            // see Stat
-	foreign bool            // see Info
-	looked  map[string]bool // of a directory: the names that have been looked up there, and whether they existed
+	origin   string          // its path there; empty for a node that a program has made
+	real     bool            // it is a directory of the Lower, or another file whose content is still there
+	altered  bool            // its mode or times have been set
+	ofRoot   bool            // see Stat
+	writable bool            // see Info
+	foreign  bool            // see Info
+	looked   map[string]bool // of a directory: the names that have been looked up there, and whether they existed
 }
 
 // Overlay makes the disk a layer over the directory origin of a Lower. With a home, the files that the disk has so far are in
@@ -110,7 +112,7 @@ func (d *Disk) child(dir *node, name string) *node {
 func (d *Disk) inherit(origin string, info Info) *node {
 	n := &node{
 		number: numberOf(origin), perm: info.Mode & 0o7777, target: info.Target, accessed: info.Modified, modified: info.Modified, changed: info.Modified,
-		inherited: inherited{origin: origin, real: true, ofRoot: info.OfRoot, foreign: info.Foreign},
+		inherited: inherited{origin: origin, real: true, ofRoot: info.OfRoot, writable: info.Writable, foreign: info.Foreign},
 	}
 	switch info.Mode & TypeMask {
 	case TypeDirectory:

@@ -92,7 +92,7 @@ func (m *Mount) openExisting(n *node, flags int) syscall.Errno {
 		return syscall.EISDIR
 	case n.kind == directory && flags&Direct != 0:
 		return syscall.EINVAL
-	case m.allows(n, rightsFor(flags)) != 0:
+	case m.allows(n, n.rightsFor(flags)) != 0:
 		return syscall.EACCES
 	case n.special == TypeSocket:
 		return syscall.ENXIO

@@ -20,17 +20,41 @@ var accounts = map[string]string{
 
 // adapt returns what a host reads in a regular file that describes the real machine, or "" if that is the real content.
 func (m *Image) adapt(name, file string, size int) (content string, exists bool) {
-	const maxScript = 64 << 10
+	const maxScript, maxSettings = 64 << 10, 1 << 20
 	switch {
 	case isBytecode(name):
-		return adaptBytecode(name, file)
+		return m.adaptBytecode(name, file)
 	case m.view == nil:
 	case accounts[name] != "":
 		return accounts[name] + withoutLines(readFile(file), "root:", "nobody:", "nogroup:"), true
 	case size <= maxScript && isInstallersFile(name):
 		return m.adaptPaths(name, readFile(file)), true
+	case size <= maxSettings && m.isUsersSettings(name, file):
+		return m.adaptSettings(readFile(file)), true
 	}
 	return "", true
+}
+
+// settingsFiles are the names and extensions of the files in which users and build tools write the project's absolute path.
+// Programs compare it with their working directory: make misses an edited header if a rule has another path for its target.
+// Other files stay as they are, because they may have lengths or checksums.
+var settingsFiles = []string{
+	"Makefile", "CMakeCache.txt", ".mk", ".make", ".d", ".cmake", ".ninja", ".sh", ".env",
+	".cfg", ".cnf", ".conf", ".config", ".ini", ".json", ".properties", ".toml", ".xml", ".yaml", ".yml",
+}
+
+func (m *Image) isUsersSettings(name, file string) bool {
+	if m.attributes == nil || !view.Within(name, view.Root) || m.isInstalled(file) {
+		return false
+	}
+	return slices.Contains(settingsFiles, path.Ext(name)) || slices.Contains(settingsFiles, path.Base(name))
+}
+
+func (m *Image) adaptSettings(real string) string {
+	if adapted := m.view.SimulatedText(real); adapted != real && !strings.Contains(real, "\x00") {
+		return adapted
+	}
+	return ""
 }
 
 // isInstallersFile reports whether a file is one into which pip, venv, pyenv and their like write absolute paths.

@@ -5,9 +5,11 @@ import (
 	"os"
 	"path"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 )
 
-// Python uses cached bytecode if its header has the time and the size of the source. Hosts see a fixed time, so that check
+// Python uses cached bytecode if its header has the time and the size of the source. Hosts see another time, so that check
 // is made here, with the real one. The bytecode of the project itself is hidden, because a fresh clone has none.
 
 const bytecodeDir, pytestCache = "__pycache__", ".pytest_cache"
@@ -28,7 +30,7 @@ func sourceOf(bytecode string) string {
 }
 
 // adaptBytecode returns the file that Python would have written on the simulated host. PEP 552 describes the header.
-func adaptBytecode(name, file string) (content string, exists bool) {
+func (m *Image) adaptBytecode(name, file string) (content string, exists bool) {
 	const flagsAt, timeAt, sizeAt, headerSize = 4, 8, 12, 16
 	content = readFile(file)
 	if len(content) < headerSize || isInstallersFile(sourceOf(name)) { // that source is adapted too
@@ -40,7 +42,9 @@ func adaptBytecode(name, file string) (content string, exists bool) {
 		if err != nil || header[timeAt:sizeAt] != word(source.ModTime().Unix()) {
 			return "", false
 		}
-		header = header[:timeAt] + word(directoryTime.Unix()) + header[sizeAt:]
+		info := fs.Info{Mode: fs.TypeRegular | uint32(source.Mode().Perm()), Modified: source.ModTime()}
+		_, shown := m.attributesOf(sourceOf(name), sourceOf(file), info)
+		header = header[:timeAt] + word(shown.Unix()) + header[sizeAt:]
 	}
 	return header + withFileName(content[headerSize:], sourceOf(name)), true
 }

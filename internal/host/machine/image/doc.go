@@ -4,7 +4,7 @@
 // It only reads. Every real descriptor that it opens is read-only and has no position, and it opens nothing but regular
 // files and directories.
 //
-// Owns: which real files a host sees, and with which owner, mode and time; the cache of installed files.
+// Owns: which real files a host sees, and with which owner and content; the cache of installed files.
 //
 // Does not own: what programs change (internal/host/machine/fs), or /proc, /sys and /dev.
 //

@@ -35,10 +35,11 @@ type Image struct {
 
 	container *container.Spec // nil: the files are the real machine's
 
-	uniform bool              // see SetView
-	view    *view.View        // nil: paths are not translated
-	lent    map[string]string // see Lend
-	adapted map[string]string // the content of the real files that have been looked up; empty if it is the real one
+	uniform    bool              // see SetView
+	view       *view.View        // nil: paths are not translated
+	attributes *view.View        // nil: times and modes are uniform, or real
+	lent       map[string]string // see Lend
+	adapted    map[string]string // the content of the real files that have been looked up; empty if it is the real one
 
 	files map[string]string   // the content of added files
 	modes map[string]uint32   // the permissions of some of them
@@ -128,7 +129,7 @@ func (m *Image) Lookup(name string) (fs.Info, bool) {
 		return link, true
 	}
 	if m.view != nil && view.Within(name, view.Root) && slices.Contains(m.view.Dirs(), name) {
-		return fs.Info{Mode: fs.TypeDirectory | 0o700, Modified: directoryTime}, true
+		return m.fixedDirectory(name), true
 	}
 	info, exists := m.lookupReal(name)
 	if exists && m.uniform {
@@ -143,8 +144,8 @@ func (m *Image) Lookup(name string) (fs.Info, bool) {
 	return info, exists
 }
 
-// directoryTime is when every real directory was last modified. Its real time changes with each file that appears in it.
-var directoryTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+// directoryTime is the time of a real directory, unless the view shows another. Its real time changes with each file that appears in it.
+var directoryTime = view.FixedTime
 
 func (m *Image) lookupReal(name string) (fs.Info, bool) {
 	var st syscall.Stat_t
@@ -240,8 +241,11 @@ func (m *Image) Open(name string) (fs.Source, syscall.Errno) {
 		return text(content), 0
 	}
 	file, _ := m.real(name)
+	if m.attributes != nil {
+		m.attributes.NoteOpened(m.viewName(name, file))
+	}
 	if content, ok := m.adaptedContent(name); ok {
-		if m.Opened != nil && isBytecode(name) { // it stands for its source; the sums of the others differ between equal runs
+		if m.Opened != nil && (isBytecode(name) || m.attributes != nil && accounts[name] == "") {
 			m.Opened(name, file)
 		}
 		return text(content), 0

@@ -13,10 +13,13 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/view"
 )
 
-// SetView hides all that differs between two copies of a project: paths, times, owners, modes, the order of directories and the
-// caches of tools. A container keeps its own paths. It must be called before files are added. Nil changes nothing.
+// SetView takes paths, times and modes from a view, and hides owners, the order of directories and the caches of tools.
+// A container keeps its own paths. It must be called before files are added. Nil changes nothing.
 func (m *Image) SetView(v *view.View) {
 	m.uniform, m.adapted = v != nil, map[string]string{}
+	if v != nil && !v.IsUniform() {
+		m.attributes = v
+	}
 	if v == nil || m.container != nil {
 		return
 	}
@@ -59,14 +62,20 @@ var rootID = sync.OnceValue(func() uint32 {
 func (m *Image) makeUniform(name string, info fs.Info) (fs.Info, bool) {
 	file, _ := m.real(name)
 	if m.isPackaged(name, file) {
+		info.Modified = m.packagedTime(name, info)
 		return info, true
 	}
-	info.Modified = directoryTime
-	if m.isPersonal(name) {
-		info.Mode, info.OfRoot = uniformMode(info.Mode), false
+	isRegular := info.Mode&fs.TypeMask == fs.TypeRegular
+	if !isRegular && isProjectCache(name, file) {
+		return info, false
 	}
-	if info.Mode&fs.TypeMask != fs.TypeRegular {
-		return info, !isProjectCache(name, file)
+	mode, modified := m.attributesOf(name, file, info)
+	if info.Modified = modified; m.isPersonal(name) {
+		info.Mode, info.OfRoot = mode, false
+		info.Writable = true // the user may be root, whose builds overwrite read-only files
+	}
+	if !isRegular {
+		return info, true
 	}
 	content, exists := m.adapt(name, file, info.Size)
 	m.adapted[name], info.Size = content, cmp.Or(len(content), info.Size)
@@ -82,15 +91,6 @@ func (m *Image) adaptedContent(name string) (content string, ok bool) {
 		m.Lookup(name)
 	}
 	return m.adapted[name], m.adapted[name] != ""
-}
-
-// uniformMode keeps only what Git keeps. It is private, because servers refuse keys that others can read, and it denies
-// nothing, because the file belongs to whoever asks.
-func uniformMode(mode uint32) uint32 {
-	if mode&fs.TypeMask == fs.TypeSymlink {
-		return mode
-	}
-	return mode&(fs.TypeMask|0o100) | 0o600
 }
 
 // unlisted are the entries that tools leave in some copies of a project. A program that names one still finds it.

@@ -31,11 +31,14 @@ func TestAVirtualEnvironmentIsAdapted(t *testing.T) {
 		require.NoError(t, os.Chtimes(dir+name, written, written))
 	}
 	m := &Image{}
-	m.SetView(view.New(view.Config{Project: dir}))
-	for name, want := range files(view.Project, directoryTime) {
-		f, errno := m.Open(view.Project + name)
+	require.NoError(t, os.Chtimes(dir+path.Dir(source), written, written))
+	v := view.New(view.Config{Project: dir, Date: view.FixedTime})
+	m.SetView(v)
+	project := v.Simulated(dir)
+	for name, want := range files(project, v.Shifted(written)) {
+		f, errno := m.Open(project + name)
 		require.Zero(t, errno, name)
-		info, _ := m.Lookup(view.Project + name)
+		info, _ := m.Lookup(project + name)
 		got := make([]byte, info.Size)
 		f.ReadAt(got, 0)
 		f.Close()
@@ -43,6 +46,6 @@ func TestAVirtualEnvironmentIsAdapted(t *testing.T) {
 	}
 
 	require.NoError(t, os.WriteFile(dir+source, []byte("fail"), 0o644))
-	_, exists := m.Lookup(view.Project + cached)
+	_, exists := m.Lookup(project + cached)
 	assert.False(t, exists, "an edit that keeps the size must not run the old bytecode")
 }

@@ -48,7 +48,9 @@ func (p *Program) locateInContainer() error {
 			return fmt.Errorf("the file %q is a directory", f.Name)
 		}
 	}
-	p.Path = p.lookInContainer(name)
+	if p.Path = p.lookInContainer(name); p.Path == "" {
+		p.lookBelowVolumes(name)
+	}
 	switch {
 	case p.Path != "":
 		return nil
@@ -91,6 +93,17 @@ func (p *Program) lookInContainer(name string) string {
 		}
 	}
 	return ""
+}
+
+// lookBelowVolumes finds a command in a bind mount where a VOLUME of the image covers it, and then leaves the volumes out.
+// Docker would not start such a container, but scenarios that were written for engine 7 rely on it.
+func (p *Program) lookBelowVolumes(name string) {
+	uncovered, spec := *p, *p.Container
+	spec.Binds = spec.Basic().Binds
+	uncovered.Container = &spec
+	if uncovered.Path = uncovered.lookInContainer(name); uncovered.Path != "" {
+		*p = uncovered
+	}
 }
 
 // borrowShell runs a command line of the scenario file with this machine's bash, in an image that lacks the shell.

@@ -34,6 +34,9 @@ func (p *Program) MayStartJava() bool {
 
 // ImageArchiveFor is ArchiveFor for such a program.
 func ImageArchiveFor(p *Program, training string) *ImageArchive {
+	if p.View != nil && !p.View.IsUniform() { // the archive has the shifted times of the jars
+		training += fmt.Sprint(p.View.ShiftDays())
+	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %q", training, p.Args, p.Env, p.WorkDir, p.Files))
 	return &ImageArchive{Archive: Archive{file: filepath.Join(p.Container.Image.Dir, "java", fmt.Sprintf("%x.jsa", sum[:12]))}}
 }

@@ -36,8 +36,8 @@ func (a *Archive) Dump(lists [][]byte, run func(p *Program, result string) []byt
 	return writeOnce(a.file, content)
 }
 
-// describeJars writes the simulated paths and the real times of jars, and of all that their manifests name. The JVM sees fixed
-// times, so only the archive's name keeps it from running the classes of an earlier build.
+// describeJars identifies jars, and all that their manifests name. The JVM checks only their sizes and simulated times, which
+// two builds can share, so the archive's name must keep it from running the classes of the earlier one.
 func describeJars(w io.Writer, v *view.View, jars []string) {
 	for i := 0; i < len(jars); i++ {
 		info, err := os.Stat(jars[i])
@@ -45,6 +45,7 @@ func describeJars(w io.Writer, v *view.View, jars []string) {
 			continue
 		}
 		fmt.Fprintln(w, v.Simulated(jars[i]), info.Size(), info.ModTime().UnixNano())
+		fmt.Fprint(w, v.Identify(realPath(jars[i]), info))
 		for _, name := range cachedClassPath(jars[i]) {
 			u, err := url.Parse(name)
 			if err != nil {

@@ -26,7 +26,7 @@ func (p *Program) Simulated() *Program {
 	case path.IsAbs(name) || p.ownFile(p.Path) != "":
 	case strings.Contains(name, "/"):
 		s.Path = path.Join(v.Simulated(p.Dir), name)
-	case slices.Contains(s.Env, "PATH="+view.SearchPath):
+	case slices.Contains(s.Env, "PATH="+v.SearchPath()):
 		s.Path = v.Simulated(path.Join(realPath(path.Dir(p.Path)), name))
 		if v.Link(path.Join(view.Commands, name)) != "" { // Python looks for its virtual environment beside that path
 			s.Args[0] = s.Path
@@ -36,6 +36,9 @@ func (p *Program) Simulated() *Program {
 }
 
 func (p *Program) simulatedVariable(entry string) string {
+	if entry == "PATH="+p.View.SearchPath() {
+		return entry
+	}
 	name, _, _ := strings.Cut(entry, "=")
 	if slices.Contains(inherited, name) {
 		return p.View.SimulatedPaths(entry)
@@ -55,6 +58,6 @@ func (t Template) fixVariables(env map[string]string) {
 		env["HOME"] = view.Home
 	}
 	if !declares("PATH") {
-		env["PATH"] = view.SearchPath
+		env["PATH"] = t.View.SearchPath()
 	}
 }

@@ -32,6 +32,7 @@ type Process struct {
 func (s *Session) Start(c child.Command, policy child.Policy) (*Thread, error) {
 	g := &Group{session: s}
 	t := g.newThread(nil)
+	t.DependOn(c.Dir, c.Path)
 	if s.ask("start", sumOf(s, c.Path), s.sumOfBytes(c.Content), s.sumOfStrings(c.Args), s.sumOfStrings(c.Env), sumOf(s, c.Dir)) {
 		real, err := child.Start(c, policy)
 		if err != nil {

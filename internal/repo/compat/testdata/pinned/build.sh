@@ -1,7 +1,7 @@
 #!/bin/sh
 # Builds the pinned programs in the current directory, and steps.tar, an image in the format of docker save.
 set -eu
-for program in calls store steps web; do
+for program in calls checkout store steps web; do
 	cc -O1 -static -nostdlib -ffreestanding -fno-stack-protector -o $program $program.c
 done
 tar -cf layer.tar --owner=0 --group=0 --mode=755 --mtime=@0 steps

@@ -1,0 +1,146 @@
+package view
+
+import (
+	"cmp"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// A new run shows the times and modes that files have here. A saved plan has those that its run showed, and a replay shows
+// them again, but only if none of those files has other content now: a build must always see an edit.
+
+// checkout is the state of that.
+type checkout struct {
+	shiftDays int
+	saved     map[string]savedFile // by simulated path; empty after an edit
+	seen      map[string]*seenFile // likewise
+}
+
+type savedFile struct {
+	recorded.CheckoutFile
+	here int64 // its real time on this machine
+}
+
+type seenFile struct {
+	file     string
+	mode     fs.FileMode
+	modified int64 // before the shift
+	isOpened bool
+}
+
+// started is read before any synctest bubble exists.
+var started = time.Now()
+
+// shiftFor returns by how many days all files must be aged to be older than a run's date. Otherwise a rebuilt object file
+// would be older than the last binary, and make would not link it. Whole decades keep a seed's run the same from day to day.
+func shiftFor(date time.Time) (days int) {
+	const decade = 3653
+	for !date.IsZero() && !started.UTC().AddDate(0, 0, -days).Before(date) {
+		days += decade
+	}
+	return days
+}
+
+// ShiftDays returns by how much programs see files as older than they are.
+func (v *View) ShiftDays() int { return v.shiftDays }
+
+// earliest is the oldest time that is shown. A zip file can hold none before 1980.
+var earliest = time.Date(1980, 1, 2, 0, 0, 0, 0, time.UTC)
+
+// Shifted returns the time that programs see for a real one.
+func (v *View) Shifted(real time.Time) time.Time {
+	shifted := time.Unix(real.Unix()-int64(v.shiftDays)*24*60*60, int64(real.Nanosecond()))
+	if shifted.Before(earliest) {
+		return earliest
+	}
+	return shifted
+}
+
+// restore takes over the times and modes of a saved run, unless one of its files has been edited.
+func (v *View) restore(c *recorded.Checkout) {
+	saved := map[string]savedFile{}
+	for _, f := range c.Files {
+		name := v.absolute(f.Name)
+		info, err := os.Stat(v.Real(name))
+		if err != nil { // a build sees that by itself
+			continue
+		}
+		if v.summarize(v.Real(name)).sum != f.Sum {
+			return
+		}
+		saved[name] = savedFile{f, info.ModTime().UnixNano()}
+	}
+	v.saved, v.shiftDays = saved, c.ShiftDays
+}
+
+// absolute returns the simulated path of a file in a checkout.
+func (v *View) absolute(name string) string {
+	if path.IsAbs(name) {
+		return path.Clean(name)
+	}
+	return path.Join(v.project, name)
+}
+
+// see returns the attributes of a file for this run, which do not change once they have been shown.
+func (v *View) see(name, file string, real Attributes) *seenFile {
+	if f := v.seen[name]; f != nil {
+		return f
+	}
+	f := &seenFile{file: file, mode: real.Mode, modified: real.Modified.UnixNano()}
+	if saved, ok := v.saved[name]; !ok {
+		f.modified = v.amongSaved(f.modified)
+	} else if saved.Modified != f.modified { // otherwise it is the very file, and another mode is the user's doing
+		f.modified = saved.Modified
+		if saved.Mode&executable == f.mode&executable {
+			f.mode = saved.Mode.Perm() | f.mode.Type()
+		}
+	}
+	v.seen[name] = f
+	return f
+}
+
+// amongSaved takes the real time of a file that the saved run did not see, such as the output of a later build. The result
+// is before the saved time of each file that is really newer.
+func (v *View) amongSaved(real int64) int64 {
+	var lead int64
+	for _, f := range v.saved {
+		if f.here > real {
+			lead = max(lead, f.here-f.Modified)
+		}
+	}
+	return real - lead
+}
+
+// maxSavedFiles bounds a plan whose run walks a large tree. The files in the project have precedence.
+const maxSavedFiles = 2000
+
+// Checkout returns what the run has seen so far, for its saved plan. It is nil for a view that is nil or uniform.
+func (v *View) Checkout() *recorded.Checkout {
+	if v == nil || v.uniform {
+		return nil
+	}
+	var inside, outside []recorded.CheckoutFile
+	for _, name := range slices.Sorted(maps.Keys(v.seen)) {
+		seen := v.seen[name]
+		f := recorded.CheckoutFile{Name: name, Mode: seen.mode.Perm(), Modified: seen.modified, Sum: v.summarize(seen.file).sum}
+		if Within(name, v.outermost) {
+			relative, _ := filepath.Rel(v.project, name)
+			f.Name = cmp.Or(relative, name)
+			inside = append(inside, f)
+		} else {
+			outside = append(outside, f)
+		}
+	}
+	files := append(inside, outside...)
+	return &recorded.Checkout{
+		Dir: strings.TrimPrefix(v.project, Root+"/"), Path: v.shownPath, ShiftDays: v.shiftDays, Files: files[:min(len(files), maxSavedFiles)],
+	}
+}

@@ -1,0 +1,80 @@
+package view
+
+import (
+	"bytes"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"os"
+	"sync"
+	"time"
+)
+
+// summary is what a view needs to know of a file's content.
+type summary struct {
+	sum    uint32
+	stamps []time.Time // see stampsIn
+}
+
+type fileVersion struct {
+	file, project  string // the project's simulated path is part of the sum
+	size, modified int64
+}
+
+// summaries spares a worker reading the same files for each run.
+var summaries = struct {
+	sync.Mutex
+	of map[fileVersion]summary
+}{of: map[fileVersion]summary{}}
+
+// summarize returns the zero value for anything but a regular file with content.
+func (v *View) summarize(file string) summary {
+	info, err := os.Stat(file)
+	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return summary{}
+	}
+	summaries.Lock()
+	defer summaries.Unlock()
+	version := fileVersion{file, v.project, info.Size(), info.ModTime().UnixNano()}
+	s, known := summaries.of[version]
+	if !known {
+		s = v.readSummary(version)
+		summaries.of[version] = s
+	}
+	return s
+}
+
+// readSummary identifies a file by its size and time if it is huge or cannot be read.
+func (v *View) readSummary(version fileVersion) summary {
+	const maxText, maxSummed = 256 << 10, 256 << 20
+	unread := summary{sum: crc32.ChecksumIEEE(fmt.Append(nil, version.size, version.modified))}
+	if version.size <= maxText {
+		content, err := os.ReadFile(version.file)
+		if err != nil {
+			return unread
+		}
+		return v.summaryOf(content)
+	}
+	f, err := os.Open(version.file)
+	if err != nil {
+		return unread
+	}
+	defer f.Close()
+	if version.size > maxSummed {
+		return unread
+	}
+	h := crc32.NewIEEE()
+	if _, err := io.Copy(h, f); err != nil {
+		return unread
+	}
+	return summary{sum: h.Sum32()}
+}
+
+// summaryOf gives one sum to the texts that differ only in where the project is, as those of a virtual environment do.
+func (v *View) summaryOf(content []byte) summary {
+	if bytes.IndexByte(content, 0) >= 0 {
+		return summary{sum: crc32.ChecksumIEEE(content)}
+	}
+	text := string(content)
+	return summary{crc32.ChecksumIEEE([]byte(v.SimulatedPaths(text))), stampsIn(text)}
+}

@@ -1,0 +1,2 @@
+roles:
+  - {name: app, count: 1, finish: true, command: [./checkout]}
