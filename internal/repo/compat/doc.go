@@ -3,7 +3,7 @@
 //
 // Owns: the API diff against each release, the golden list of its flags, names, JSON
 // fields, routes and signatures, the replay of files that it wrote, the digests of pinned
-// plans, its scenario files, declarations and variables, and the type check for platforms
+// plans, the verdicts of ordinary projects, its scenario files, declarations and variables, and the type check for platforms
 // on which no test runs.
 //
 // Does not own: tests of what any of these do.
