@@ -108,3 +108,31 @@ func TestAPanicInADescriptionKeepsTheFinding(t *testing.T) {
 	x, _ := c.Counterexample(log)
 	require.NoError(t, x.Draw(&strings.Builder{}, nil))
 }
+
+func TestAModelThatReadsNilAsZeroGivesNoFalseFinding(t *testing.T) {
+	c := counter(t, false)
+	c.model.Step = func(state, version, output any) (bool, any) { // a versioned write, which gives 1 if it has matched
+		if matched, _ := output.(int); matched == 0 {
+			return state != version, state
+		}
+		return state == version, state.(int) + 1
+	}
+	require.Equal(t, outcome.Pass, c.Check(sequence([2]int{0, 1}, [2]int{1, unknown}, [2]int{2, 1})).Verdict)
+	require.Equal(t, outcome.Fail, c.Check(sequence([2]int{0, 1}, [2]int{1, unknown}, [2]int{0, 1})).Verdict)
+
+	c.model.Step = func(state, input, output any) (bool, any) { // it returns twice the former sum
+		doubled, _ := output.(int)
+		return doubled == 2*state.(int), state.(int) + input.(int)
+	}
+	require.Equal(t, outcome.Unknown, c.Check(sequence([2]int{1, 0}, [2]int{2, unknown}, [2]int{1, 6})).Verdict)
+}
+
+func TestTheSearchUsesTheModelsHash(t *testing.T) {
+	c, hashed := counter(t, true), 0
+	c.model.Hash = func(state any) uint64 {
+		hashed++
+		return uint64(state.(int))
+	}
+	require.Equal(t, outcome.Pass, c.Check(sequence([2]int{1, unknown}, [2]int{2, 3})).Verdict)
+	require.Positive(t, hashed)
+}

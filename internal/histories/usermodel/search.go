@@ -70,7 +70,7 @@ type search struct {
 	left    int   // of the budget
 	err     error // why the search has stopped
 
-	takesNil map[*call]bool // the model has accepted nil as this unknown call's output, so it knows what nil means
+	takesNil map[*call]bool // the model has shown that it reads nil as an unknown output of this call
 	stumped  map[*call]bool // in some state the model accepted no output of this unknown call
 }
 
@@ -81,14 +81,15 @@ type end struct{}
 func (c *Checker) newSearch(part []*call, until uint64) *search {
 	s := &search{Checker: c, until: until, left: stepBudget, takesNil: map[*call]bool{}, stumped: map[*call]bool{}}
 	s.outputs = []any{c.zero}
+	if _, isBool := c.zero.(bool); isBool {
+		s.outputs = append(s.outputs, true)
+	}
 	seen := map[history.JSON]bool{}
 	for _, x := range part {
 		if x.Call <= until {
 			s.calls = append(s.calls, x)
 		}
-		if x.Status != history.OK {
-			s.takesNil[x], _ = s.try(c.model.Init(), x.input, nil)
-		} else if !seen[x.Result] {
+		if x.Status == history.OK && !seen[x.Result] {
 			s.outputs, seen[x.Result] = append(s.outputs, x.output), true
 		}
 	}
@@ -100,7 +101,7 @@ func (s *search) run() bool { return porcupine.CheckOperations(s.porcupine(), s.
 // doubt returns why a search that found no linearization proves nothing, or nil.
 func (s *search) doubt() error {
 	for _, x := range s.calls {
-		if s.err == nil && s.stumped[x] && !s.takesNil[x] {
+		if s.err == nil && s.stumped[x] && !s.takesNil[x] && !s.understandsNil(s.model.Init(), x) {
 			return fmt.Errorf("the model cannot say what %+v did, whose outcome is unknown: "+
 				"for a nil output, Step must return true and the state after the call", x.input)
 		}
@@ -132,7 +133,20 @@ func (s *search) porcupine() porcupine.Model {
 		}
 		return s.model.Equal(a, b)
 	}
-	return porcupine.Model{Init: s.model.Init, Step: s.step, Equal: equal}
+	m := porcupine.Model{Init: s.model.Init, Step: s.step, Equal: equal}
+	if s.model.Hash != nil {
+		m.Hash = s.hash
+	}
+	return m
+}
+
+// hash gives 0 where the model's Hash panics. Equal states still have equal hashes then.
+func (s *search) hash(state any) uint64 {
+	if state == (end{}) {
+		return 0
+	}
+	defer func() { _ = recover() }()
+	return s.model.Hash(state)
 }
 
 // step is the Step of the model that Porcupine searches. After an error it refuses everything, so that the search unwinds.
@@ -165,9 +179,9 @@ func (s *search) step(state, input, _ any) (ok bool, next any) {
 
 // stepUnknown applies a call that has no output. A model that was not written for nil is asked about plausible outputs instead.
 func (s *search) stepUnknown(state any, x *call) (bool, any) {
-	if ok, next := s.try(state, x.input, nil); ok || s.takesNil[x] {
+	if s.takesNil[x] || s.understandsNil(state, x) {
 		s.takesNil[x] = true
-		return ok, next
+		return s.try(state, x.input, nil)
 	}
 	outputs, accepted := s.outputs, false
 	if reflect.TypeOf(state) == reflect.TypeOf(s.zero) { // a read returns the state
@@ -182,6 +196,21 @@ func (s *search) stepUnknown(state any, x *call) (bool, any) {
 	}
 	s.stumped[x] = s.stumped[x] || !accepted
 	return accepted, state
+}
+
+// understandsNil reports whether a state shows that the model reads nil as "unknown". Accepting nil is not enough, because
+// `ok, _ := output.(bool)` reads it as false. The model must tell it from the zero output, or ignore the output of a write.
+func (s *search) understandsNil(state any, x *call) bool {
+	defer func() { _ = recover() }() // step reports a panic of Equal
+	ok, afterNil := s.try(state, x.input, nil)
+	if !ok {
+		return false
+	}
+	differs := func(output any) bool {
+		ok, next := s.try(state, x.input, output)
+		return !ok || !s.model.Equal(next, afterNil)
+	}
+	return differs(s.zero) || !s.model.Equal(state, afterNil) && !slices.ContainsFunc(s.outputs, differs)
 }
 
 // try is Step for an output that the call did not have, on which a model may well panic.
