@@ -84,6 +84,8 @@ type Finding struct {
 	Signature string `json:"signature"`
 	Message   string `json:"message"` // one sentence: what contradicts what, with instants
 	Quote     string `json:"quote"`   // the guarantee that is broken, in a sentence
+	// Formerly is the signature that an earlier release gave this finding, if that differs. Stored plans and patterns match either.
+	Formerly string `json:"formerly,omitempty"`
 	// Headline, if set, names the anomaly better than the title of the rule does: "3 acknowledged writes are lost".
 	Headline string `json:"headline,omitempty"`
 	// Detail has the lines that another tool wrote about it, such as an assertion's diff or the race detector's stacks.
@@ -287,7 +289,7 @@ func (o *Outcome) Find(signature string) (finer Finding, found bool) {
 		if f.Signature == signature {
 			return f, true
 		}
-		if !found && inFamily(f.Signature, signature) {
+		if !found && (inFamily(f.Signature, signature) || f.Formerly != "" && inFamily(f.Formerly, signature)) {
 			finer, found = f, true
 		}
 	}

@@ -37,7 +37,10 @@ func (p Pattern) Rule() string {
 // Selects reports whether the pattern matches a finding. A signature that itself ends like a class still matches as a whole.
 func (p Pattern) Selects(f outcome.Finding) bool {
 	rest, class := p.split()
-	return outcome.Matches(string(p), f.Rule, f.Signature) || class == f.Class && outcome.Matches(rest, f.Rule, f.Signature)
+	matches := func(signature string) bool {
+		return outcome.Matches(string(p), f.Rule, signature) || class == f.Class && outcome.Matches(rest, f.Rule, signature)
+	}
+	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly)
 }
 
 // Accepts reports whether any of the patterns selects a finding, or the one from which it follows.

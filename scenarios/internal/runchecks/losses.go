@@ -23,6 +23,29 @@ type loss struct {
 	writes   []*history.Op // the first and the last of them
 	last     *history.Op   // the one that was acknowledged last
 	consumed bool          // clients take values away, so they can lose them too
+	alone    bool          // there is one server, so a partition deposes no leader
+	from     uint64        // the position from which a crash can have lost the last write
+}
+
+// nameLoss adds the cause of a loss to its signature. Releases up to engine 8 overlooked a crash while the acknowledgment was on
+// its way, and blamed partitions of a single server. What users have stored of those signatures must still match.
+func (roles Roles) nameLoss(log *history.Log, f *outcome.Finding) {
+	l, storage := lossOf(log, f), roles.storageError(log)
+	former := l
+	if l.last != nil {
+		l.from, former.from = l.last.Call, l.last.Return
+	}
+	l.alone = roles[history.ServerAsClient(1)] != "" && !roles.has(history.ServerAsClient(2))
+	cause := l.cause()
+	if was := former.cause(); was != cause {
+		f.Formerly = finer(f.Signature, was, storage)
+	}
+	f.Signature = finer(f.Signature, cause, storage)
+}
+
+func (roles Roles) has(process int) bool {
+	_, ok := roles[process]
+	return ok
 }
 
 func lossOf(log *history.Log, f *outcome.Finding) loss {
@@ -63,24 +86,30 @@ func (l loss) cause() string {
 	if l.last == nil {
 		return ""
 	}
-	if c := l.worstCrashAfter(l.last.Return); c >= serverStopped {
+	if c := l.worstCrash(l.from, l.nextWrite(l.last.Return)); c >= serverStopped {
 		return crashParts[c]
 	}
 	if c := l.crashJustBefore(); c != noCrash {
 		return crashParts[c]
 	}
-	if slices.ContainsFunc(l.log.FaultSpans(), l.separates) {
+	other := l.otherCrash()
+	if slices.ContainsFunc(l.log.FaultSpans(), l.separates) && (!l.alone || other == noCrash) {
 		return "a server was unreachable"
 	}
+	return crashParts[other]
+}
+
+// otherCrash returns the next crash after the last write, or else the worst before it.
+func (l loss) otherCrash() crash {
 	earlier := noCrash
 	for i := range l.log.Facts {
 		f := &l.log.Facts[i]
 		if f.Seq > l.last.Call && l.crashOf(f) != noCrash {
-			return crashParts[l.worstCrashAfter(f.Seq)]
+			return l.worstCrash(f.Seq, l.nextWrite(f.Seq))
 		}
 		earlier = max(earlier, l.crashOf(f))
 	}
-	return crashParts[earlier]
+	return earlier
 }
 
 // recoveryTime is how long after a restart a loss counts as one of the recovery.
@@ -101,9 +130,8 @@ func (l loss) crashJustBefore() (worst crash) {
 	return worst
 }
 
-// worstCrashAfter looks from a position until the service has acknowledged a new write.
-func (l loss) worstCrashAfter(from uint64) (worst crash) {
-	until := l.nextWrite(from)
+// worstCrash looks between two positions.
+func (l loss) worstCrash(from, until uint64) (worst crash) {
 	for i := range l.log.Facts {
 		if f := &l.log.Facts[i]; from <= f.Seq && f.Seq < until {
 			worst = max(worst, l.crashOf(f))

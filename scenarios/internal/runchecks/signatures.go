@@ -52,7 +52,7 @@ func (roles Roles) NameCauses(log *history.Log, checks []outcome.Check) {
 		for i := range c.Findings {
 			switch f := &c.Findings[i]; {
 			case isLoss(f):
-				f.Signature = finer(f.Signature, lossOf(log, f).cause(), roles.storageError(log))
+				roles.nameLoss(log, f)
 			case f.Rule == recoversRule.ID:
 				f.Signature = finer(f.Signature, roles.outageCause(log, f))
 			}

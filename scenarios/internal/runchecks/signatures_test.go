@@ -14,7 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
-var twoRoles = runchecks.Roles{-1: "db", 1: "worker", 2: "worker"}
+var twoRoles = runchecks.Roles{-1: "db", -2: "db", 1: "worker", 2: "worker"}
 
 func crashWith(process int, message string) history.Fact {
 	failure := &history.ProcessFailure{Kind: history.Crashed, Exit: "exit code 1", Error: message}
@@ -92,4 +92,29 @@ func TestAnOutageIsNamedByACrashOrTheProbesError(t *testing.T) {
 	assert.Equal(t, "rejected", causeIn("service-recovers", "crash start probe:starting overdue probe:rejected"))
 	assert.Equal(t, "role db crashes", causeIn("service-recovers", "crash start crash"))
 	assert.Empty(t, causeIn("service-recovers", "crash start"))
+}
+
+func TestALossIsBlamedOnItsCrashAndKeepsItsFormerSignature(t *testing.T) {
+	for _, ackInFlight := range []bool{true, false} {
+		log, roles := &history.Log{}, runchecks.Roles{-1: "db"}
+		power := history.Fact{Kind: history.Stopped, Server: 1, Cause: history.PowerLost}
+		write := history.Op{Kind: history.Operation, Name: opname.Add, Status: history.OK, Call: log.Next()}
+		found := []outcome.Finding{{Checker: opname.Checker, Rule: "SET-lost", Signature: "SET-lost: x", Evidence: []uint64{write.Call}}}
+		if ackInFlight {
+			log.Fact(power)
+			roles = twoRoles
+		}
+		write.Return = log.Next()
+		log.Add(write)
+		log.Fact(history.Fact{Kind: history.FaultOn, Fault: &history.Fault{Kind: "isolate"}})
+		write.Call, write.Return = log.Next(), log.Next()
+		log.Add(write)
+		log.Fact(power)
+
+		out := outcome.Outcome{Checks: []outcome.Check{{Findings: found}}}
+		roles.NameCauses(log, out.Checks)
+		f, matches := out.Find("SET-lost: x; a server was unreachable")
+		assert.True(t, matches)
+		assert.Equal(t, "SET-lost: x; a server lost power", f.Signature)
+	}
 }
