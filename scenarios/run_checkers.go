@@ -326,15 +326,22 @@ func (s *Scenario) exercisedProgram(checks []outcome.Check, log *history.Log) bo
 	})
 }
 
-// requiredOps is MinOps, except that real processes may check themselves and record no operation. In a cluster without a
-// probe it is then enough that a client has reached a server, or that there is no client.
+// requiredOps is MinOps, except that programs may check themselves and record no operation: a real process by its exit code,
+// and a Go program by t.Error. In a cluster without a probe it is then enough that a client has reached a server.
+// Without clients, servers in Go must have reached each other.
 func (s *Scenario) requiredOps(log *history.Log) int {
-	service := s.service()
-	if s.MinOps != 1 || !service.isCluster() || s.probeKind() != nil || s.HasInProcessGuests() {
+	if s.MinOps != 1 || !s.service().isCluster() || s.probeKind() != nil {
 		return s.MinOps
 	}
-	connected := func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client > 0 && f.Guest.Error == "" }
-	if s.Clients == 0 || slices.ContainsFunc(log.Facts, connected) {
+	inGo := s.HasInProcessGuests()
+	isCall := func(op history.Op) bool { return op.Kind == history.Operation }
+	if inGo && (s.GuestChecks.Failed == nil || slices.ContainsFunc(log.Ops, isCall)) {
+		return 1
+	}
+	connected := func(f history.Fact) bool {
+		return f.Kind == history.Dialed && f.Guest.Error == "" && (f.Client > 0 || s.Clients == 0)
+	}
+	if s.Clients == 0 && !inGo || slices.ContainsFunc(log.Facts, connected) {
 		return 0
 	}
 	return 1
