@@ -10,7 +10,7 @@ import (
 // acceptStanding adds what a file accepts for all tests of the package, for who cannot, or does not want to, write it into each.
 func (h *hunt) acceptStanding() {
 	h.t.Helper()
-	accepted, expired, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
+	accepted, expired, err := campaign.ReadAcceptances(inPackage(campaign.Acceptances), time.Now())
 	if err != nil {
 		h.t.Fatalf("zootest: %v", err)
 	}

@@ -51,6 +51,9 @@ func (a *assertions) monitor() *outcome.Finding {
 		}
 	}
 	failed, log := a.failed(), a.unread()
+	if !failed && slices.ContainsFunc(a.lineage, (*gotest.Test).Skipped) {
+		return skipFinding(log)
+	}
 	if !failed {
 		return a.race
 	}
@@ -64,6 +67,16 @@ func (a *assertions) monitor() *outcome.Finding {
 		Message:   cmp.Or(message, "the test was marked as failed, without a message"),
 		Quote:     "A test's assertions hold in every run.",
 		Detail:    detail,
+	}
+}
+
+// skipFinding refuses t.Skip in a program. It ends only that goroutine, so the run would pass without the program's checks.
+func skipFinding(log string) *outcome.Finding {
+	message, _ := describeLog(log)
+	return &outcome.Finding{
+		Checker: "test", Rule: failedRule, Class: outcome.Bug, Signature: misuse,
+		Message: "a program cannot skip the test; call t.Skip before the hunt: " + cmp.Or(message, "it has called t.SkipNow"),
+		Quote:   "Only the test's own goroutine skips it.",
 	}
 }
 

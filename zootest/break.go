@@ -43,7 +43,7 @@ func (h *hunt) planToLookAt() *scenarios.Plan {
 		return x.repro.Plan
 	}
 	if *planFlag != "" {
-		r, err := campaign.LoadRepro(*planFlag)
+		r, err := campaign.LoadRepro(givenPlan())
 		if err == nil {
 			err = h.scenario.Admit(r.Plan)
 		}

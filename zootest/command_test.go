@@ -65,7 +65,7 @@ func TestACommandBesideGoClients(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	t.Chdir(t.TempDir())
+	inScratchDir(t)
 	t.Run("always", func(t *testing.T) { zootest.HuntCluster(t, redis(t, "always"), zootest.Seeds(10)) })
 	t.Run("never", func(t *testing.T) { zootest.HuntCluster(t, redis(t, "no"), zootest.Expect("LIN-register")) })
 }

@@ -4,18 +4,33 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // kept is where plans of failures are kept, for the next run and for version control.
 const kept = campaign.KeptDir
+
+// inPackage returns the way to a path that is relative to the package, also after t.Chdir. A path that exists in the current
+// directory stays as it is, because earlier releases saved plans there.
+func inPackage(path string) string {
+	if _, err := os.Stat(path); err == nil || filepath.IsAbs(path) || changedDir() == "" {
+		return path
+	}
+	return filepath.Join(packageDir, path)
+}
+
+// givenPlan returns the file or the line of -zoobreak.plan.
+func givenPlan() string {
+	if campaign.IsLine(*planFlag) {
+		return *planFlag
+	}
+	return inPackage(*planFlag)
+}
 
 // findingName is what the plan and the report of a finding are called. A hash keeps those of a<b and a>b apart.
 func findingName(test string, f campaign.Found) string {
@@ -32,7 +47,7 @@ func findingName(test string, f campaign.Found) string {
 
 // planFile is where the plan of a finding is kept.
 func planFile(test string, f campaign.Found) string {
-	return filepath.Join(kept, findingName(test, f)+".json")
+	return filepath.Join(inPackage(kept), findingName(test, f)+".json")
 }
 
 // namedFor reports whether a file has a name that a plan of the test may have.
@@ -42,7 +57,7 @@ func namedFor(file, test string) bool {
 
 // keptPlans returns the files of the plans of all tests, in order.
 func keptPlans() []string {
-	all, _ := filepath.Glob(filepath.Join(kept, "*.json")) // the pattern is well formed
+	all, _ := filepath.Glob(filepath.Join(inPackage(kept), "*.json")) // the pattern is well formed
 	return slices.DeleteFunc(all, func(file string) bool { return filepath.Base(file) == campaign.AcceptedFile })
 }
 
@@ -63,15 +78,9 @@ func savedPlans(test string) []string {
 func gone(test string) bool {
 	function, _, _ := strings.Cut(test, "/")
 	declared := regexp.MustCompile(`(?m)^[ \t]*func\s+` + regexp.QuoteMeta(function) + `\s*\(`)
-	sources, _ := filepath.Glob("*_test.go")
+	sources, _ := filepath.Glob(inPackage("*_test.go"))
 	return len(sources) > 0 && !slices.ContainsFunc(sources, func(file string) bool {
 		source, err := os.ReadFile(file)
 		return err != nil || declared.Match(source)
 	})
-}
-
-// command makes the command line of a worker: this test binary, with this test alone.
-func command(test string) func() *exec.Cmd {
-	args := append([]string{"-test.run=" + cmdline.RunPattern(test), "-test.count=1", "-test.timeout=0"}, forwarded()...)
-	return func() *exec.Cmd { return exec.Command(os.Args[0], args...) }
 }

@@ -5,7 +5,6 @@ import (
 	"flag"
 	"math/rand/v2"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -45,11 +44,18 @@ func text(name, usage string) *string {
 func boolean(name, usage string) *string {
 	env := variable(name)
 	value := os.Getenv(env)
-	flag.BoolFunc("zoobreak."+name, usage+" ("+env+")", func(s string) error {
-		value = s
-		return nil
-	})
+	flag.Var((*booleanText)(&value), "zoobreak."+name, usage+" ("+env+")")
 	return &value
+}
+
+type booleanText string
+
+func (b *booleanText) IsBoolFlag() bool { return true }
+func (b *booleanText) String() string   { return string(*b) }
+
+func (b *booleanText) Set(s string) error {
+	*b = booleanText(s)
+	return nil
 }
 
 // variable names what means the same as a flag.
@@ -198,22 +204,5 @@ func out(t *testing.T) string {
 	if f := flag.Lookup("test.artifacts"); *outFlag == "" && can && f != nil && f.Value.String() == "true" {
 		return kept.ArtifactDir()
 	}
-	return cmp.Or(*outFlag, "zoobreak-out")
-}
-
-// forwarded are the arguments that a program under test may depend on: flags of its own, -short, and the one that
-// changes which plans a worker draws.
-func forwarded() (args []string) {
-	if given("no-faults") {
-		args = append(args, "-zoobreak.no-faults="+*noFaultsFlag)
-	}
-	flag.Visit(func(f *flag.Flag) {
-		if f.Name == "test.short" || !strings.HasPrefix(f.Name, "test.") && !strings.HasPrefix(f.Name, "zoobreak.") {
-			args = append(args, "-"+f.Name+"="+f.Value.String())
-		}
-	})
-	if rest := flag.Args(); len(rest) > 0 {
-		args = slices.Concat(args, []string{"--"}, rest)
-	}
-	return args
+	return inPackage(cmp.Or(*outFlag, "zoobreak-out"))
 }

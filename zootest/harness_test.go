@@ -52,6 +52,8 @@ func elsewhere() (back func()) {
 	if err != nil || err2 != nil || os.Chdir(dir) != nil {
 		panic(fmt.Sprint("no directory for an example: ", err, err2))
 	}
+	os.MkdirAll("testdata/zoobreak", 0o777) // without these two, findings go to the package
+	os.Mkdir("zoobreak-out", 0o777)
 	return func() {
 		os.Chdir(here)
 		os.RemoveAll(dir)
@@ -94,5 +96,12 @@ func adder(p *zootest.Process) {
 		time.Sleep(50 * time.Millisecond)
 		p.Counter("db").Write(n + 1)
 		p.Released()
+	}
+}
+
+// inScratchDir keeps the findings of a test out of the package.
+func inScratchDir(t *testing.T) {
+	if os.Getenv(worker.Env) == "" {
+		t.Cleanup(elsewhere())
 	}
 }

@@ -38,7 +38,7 @@ func TestAcceptingALostServerAcceptsItsOutage(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	t.Chdir(t.TempDir())
+	inScratchDir(t)
 	accept := zootest.Accept("process-crash: exit code 3; role store", "it cannot restart")
 	t.Run("passes", func(t *testing.T) { zootest.HuntCluster(t, lostStore(), zootest.Seeds(6), accept) })
 	t.Run("had an outage", func(t *testing.T) {

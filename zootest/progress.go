@@ -57,7 +57,7 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 	}
 	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	c.Listen.Seen = func(f campaign.Found) {
-		if _, misused := f.Outcome.Find(uncheckedRecord); misused { // a model of the wrong types finds false violations
+		if _, misused := f.Outcome.Find(misuse); misused { // a model of the wrong types finds false violations
 			return
 		}
 		if shown = time.Now(); !h.expects(f.Finding) && f.Outcome != announced {

@@ -10,9 +10,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/card"
 )
 
-// uncheckedRecord is the signature by which a worker reports a Record that no checker can read. That is a mistake in the
-// test, so the hunt ends with the message alone.
-const uncheckedRecord = failedRule + ": nothing checks a recorded call"
+// misuse is the signature by which a worker reports a mistake in the test, such as a Record that no checker can read.
+// The hunt then ends with the message alone.
+const misuse = failedRule + ": the test misuses zootest"
 
 // callTypes are the type arguments of Record or Linearizable. Only a worker can compare the two: a history has no output types.
 type callTypes struct{ input, output reflect.Type }
@@ -53,7 +53,7 @@ func admitRecord(c callTypes) {
 		problem = "nothing checks those calls: add the option zootest.Linearizable with these types, or a checker with zootest.Judge"
 	}
 	recording.misuse.CompareAndSwap(nil, &outcome.Finding{
-		Checker: "test", Rule: failedRule, Class: outcome.Bug, Signature: uncheckedRecord,
+		Checker: "test", Rule: failedRule, Class: outcome.Bug, Signature: misuse,
 		Message: fmt.Sprintf("the program calls Record%v, but %s", c, problem),
 		Quote:   "Every recorded call is checked.",
 	})

@@ -22,7 +22,7 @@ type ending struct {
 	unknown string // why the first undecided run is
 	stalled mutexStalls
 	vacuous vacuousRuns
-	misuse  string // see uncheckedRecord
+	misuse  string // the message of that signature
 	stop    func() // ends the hunt
 
 	untested untestedRuns
@@ -31,7 +31,7 @@ type ending struct {
 func (e *ending) count(o *outcome.Outcome) {
 	e.stalled.count(o)
 	e.vacuous.count(o)
-	if f, found := o.Find(uncheckedRecord); found && e.misuse == "" {
+	if f, found := o.Find(misuse); found && e.misuse == "" {
 		e.misuse = f.Message
 		e.stop()
 	}

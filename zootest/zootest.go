@@ -21,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
+	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
 
 // Process is one client process, as the program under test sees it. The package's overview has the methods that most programs need,
@@ -133,7 +134,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	h.warnOfFile()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = worker.NewPool(h.workers, h.logRaces(command(t.Name())))
+	h.pool = worker.NewPool(h.workers, h.logInputs(h.logRaces(command(t.Name()))))
 	defer h.pool.Close()
 	report := h.wantsReport()
 	h.run()
@@ -176,6 +177,9 @@ func scenario(name string, w World, program func(p *Process)) *scenarios.Scenari
 // serve is this test as a worker; it does not return.
 func serve(t *testing.T, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
+	if err := enterHuntDir(); err != nil {
+		t.Fatal("zootest: ", err)
+	}
 	a := watch(t)
 	s.GuestChecks.Failed = a.poll
 	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
@@ -183,6 +187,7 @@ func serve(t *testing.T, s *scenarios.Scenario) {
 		t.Log(err)
 		os.Exit(1)
 	}
+	testcache.Flush()
 	os.Exit(0)
 }
 
@@ -230,7 +235,7 @@ func (h *hunt) run() {
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	case *planFlag != "":
-		h.runGiven(ctx, *planFlag)
+		h.runGiven(ctx, givenPlan())
 	case told != "":
 		h.tellKept(ctx, told)
 	case h.expected != "":

@@ -275,7 +275,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: %v; no finding can be saved\n", err)
 	}
-	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, f); err != nil {
+	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, test, f); err != nil {
 		return internal(err)
 	}
 	cfg.From = cfg.Journal.From
@@ -324,6 +324,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	result.End(summary)
 	if f.result != "" {
+		result.Inputs = inputsOfShard(cfg, p.started)
 		if err := result.Save(f.result); err != nil {
 			return internal(err)
 		}

@@ -5,45 +5,82 @@ import (
 	"hash/crc32"
 	"io"
 	"os"
+	"slices"
+	"strings"
 
+	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // openJournal opens that of a hunt, and says whether there is anything to resume, if that was asked for.
-func openJournal(say io.Writer, cfg campaign.Config, f huntFlags) (*campaign.Journal, error) {
+func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f huntFlags) (*campaign.Journal, error) {
 	build, err := buildOf(cfg)
 	if err != nil {
 		return nil, err
+	}
+	if test != nil { // its testdata is not in its binary
+		source, err := test.Source()
+		if err != nil {
+			return nil, err
+		}
+		build += source
 	}
 	j, err := campaign.OpenJournal(f.out, build, cfg, f.resume)
 	j.Failed = func(err error) { printable.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
 	switch {
 	case err != nil || !f.resume:
+	case j.Stale != nil:
+		printable.Fprintf(say, "starting over: %v\n", j.Stale)
 	case j.Resumes():
 		printable.Fprintf(say, "resuming: earlier results are read from %s\n", f.out)
 	default:
-		printable.Fprintf(say, "starting over: %s has no unfinished hunt of this build with these arguments\n", f.out)
+		printable.Fprintf(say, "starting over: %s has no unfinished hunt of this build with these arguments, scenarios and variables\n", f.out)
 	}
 	return j, err
 }
 
-// buildOf sums up what the workers of a hunt run: their program, and the scenarios that came from files.
+// buildOf sums up what the workers of a hunt run: their binary, and the scenarios that came from files.
+// The journal itself checks the files that real processes read.
 func buildOf(cfg campaign.Config) (string, error) {
-	program, err := os.Open(cfg.Pool.Program())
+	binary, err := os.Open(cfg.Pool.Program())
 	if err != nil {
 		return "", err
 	}
-	defer program.Close()
+	defer binary.Close()
 	sum := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // against accidents, in a few milliseconds
 	for _, s := range cfg.Scenarios {
 		d, _ := source(s)
 		sum.Write(d.text)
 		writeContainers(sum, s)
-		for _, c := range s.Commands() {
-			fmt.Fprint(sum, c)
+		writeVariables(sum, s)
+	}
+	size, err := io.Copy(sum, binary)
+	return fmt.Sprint(size, sum.Sum32()), err
+}
+
+// writeVariables writes the values that real processes get from this environment.
+func writeVariables(w io.Writer, s *scenarios.Scenario) {
+	for _, c := range roleCommands(s) {
+		for _, entry := range slices.Concat(program.Inherited(), c.Env) {
+			if !strings.Contains(entry, "=") {
+				fmt.Fprintln(w, entry, os.Getenv(entry))
+			}
 		}
 	}
-	size, err := io.Copy(sum, program)
-	return fmt.Sprint(size, sum.Sum32()), err
+}
+
+func roleCommands(s *scenarios.Scenario) (all []*scenarios.Command) {
+	roles := s.Roles
+	if s.Service != nil {
+		roles = slices.Concat(s.Service.Roles, roles)
+	}
+	for _, r := range roles {
+		if r.Command != nil {
+			all = append(all, r.Command)
+		}
+	}
+	return all
 }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -33,6 +34,8 @@ type Journal struct {
 
 	// From is the first seed of the hunt. A hunt for a time that is resumed must use it, whichever seed it was opened with.
 	From uint64
+	// Stale, if set, says why the journal of the interrupted hunt was dropped.
+	Stale error
 
 	out, dir string
 	timed    bool
@@ -47,6 +50,11 @@ type Journal struct {
 	fresh   [][]byte // entries, as JSON
 	written time.Time
 	failed  bool
+
+	// The stored inputs include those of every run on a stored page.
+	inputs readset.Local
+	pool   *worker.Pool
+	opened time.Time
 }
 
 // entry is an answer, and a digest of what was asked: two hunts that write to one journal put its pages out of step.
@@ -72,7 +80,11 @@ func OpenJournal(out, build string, c Config, resume bool) (*Journal, error) {
 		fmt.Fprintln(id, s.Name)
 	}
 	j := &Journal{Every: 5 * time.Second, From: c.From, timed: timed, out: out, dir: filepath.Join(out, fmt.Sprintf("journal-%.6x", id.Sum(nil))), written: time.Now()}
-	if !resume {
+	j.inputs, j.pool, j.opened = readset.Local{}, c.Pool, time.Now()
+	if resume && j.unpack(0) != nil {
+		j.Stale = j.loadInputs()
+	}
+	if !resume || j.Stale != nil {
 		return j, j.Remove()
 	}
 	if text, _ := os.ReadFile(j.firstSeedFile()); timed {
@@ -184,6 +196,9 @@ func (j *Journal) write() error {
 	if err := errors.Join(w.Close(), MakeOut(j.out), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {
 		return err
 	}
+	if err := j.saveInputs(); err != nil {
+		return err
+	}
 	if j.timed && j.pages == 0 {
 		if err := WriteFile(j.firstSeedFile(), strconv.AppendUint(nil, j.From, 10)); err != nil {
 			return err
@@ -191,4 +206,27 @@ func (j *Journal) write() error {
 	}
 	j.pages, j.fresh, j.written = j.pages+1, nil, time.Now()
 	return WriteFile(j.page(j.pages-1), packed.Bytes())
+}
+
+func (j *Journal) inputsFile() string { return filepath.Join(j.dir, "inputs.json") }
+
+// loadInputs returns an error unless all that the journal's runs have read is unchanged.
+func (j *Journal) loadInputs() error {
+	var stored readset.Local
+	text, _ := os.ReadFile(j.inputsFile())
+	if json.Unmarshal(text, &stored) != nil || stored == nil {
+		return fmt.Errorf("%s is missing or damaged", j.inputsFile())
+	}
+	if err := stored.Check(); err != nil {
+		return err
+	}
+	j.inputs = stored
+	return nil
+}
+
+func (j *Journal) saveInputs() error {
+	if j.pool != nil {
+		j.inputs.Add(j.pool.Inputs(), j.opened)
+	}
+	return WriteFile(j.inputsFile(), encode(j.inputs))
 }

@@ -41,6 +41,10 @@ func Merge(a, b *Result) (*Result, error) {
 	}
 	out := &Result{Program: a.Program, Ranges: joinRanges(a.Ranges, b.Ranges), Shards: joinShards(a.Shards, b.Shards), Canary: worse(a.Canary, b.Canary)}
 	out.Unseen, out.Warnings = max(a.Unseen, b.Unseen), joinWarnings(a.Warnings, b.Warnings)
+	out.Inputs = a.Inputs.With(b.Inputs...)
+	if one, other, found := out.Inputs.Conflict(); found {
+		return nil, &UnfitError{"the checksum of " + one.Name, one.Sum, other.Sum}
+	}
 	if err := out.joinRuns(a.Runs, b.Runs); err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
@@ -33,6 +34,8 @@ type Result struct {
 	Unseen int
 	// Warnings are those about the hunt as a whole. Each run has its own.
 	Warnings []reports.Warning
+	// Inputs are the scenarios and the project's files that its runs have read. Results merge only if they agree on those.
+	Inputs readset.Portable
 }
 
 // Program is what must be equal for results to belong to one campaign.
@@ -139,6 +142,7 @@ type Sight struct {
 	Rule      string          `json:"rule"`
 	Class     outcome.Class   `json:"class"`
 	Follows   recorded.Origin `json:"follows,omitzero"`
+	Formerly  string          `json:"formerly,omitempty"`
 }
 
 // Told is a finding that a hunt has told: the run in which it was first seen, and what
@@ -249,7 +253,7 @@ func recordOf(j job, a worker.Answer) Run {
 	x.recordAsked(j.scenario, out.Faults)
 	x.Patterns, x.Aimed = firedByPattern(out.Faults), out.Aimed
 	for _, f := range out.Findings() {
-		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows})
+		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly})
 	}
 	return x
 }

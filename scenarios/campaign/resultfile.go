@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/reports"
@@ -28,6 +29,7 @@ type resultHead struct {
 	Unseen   int               `json:"unseen,omitempty"`
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 	Program
+	Inputs readset.Portable `json:"inputs,omitempty"`
 }
 
 // resultLine is any other line.
@@ -42,7 +44,7 @@ func (r *Result) Save(file string) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
-	err := e.Encode(resultHead{"campaign", resultFormat, r.Ranges, r.Shards, r.Canary, r.Unseen, r.Warnings, r.Program})
+	err := e.Encode(resultHead{"campaign", resultFormat, r.Ranges, r.Shards, r.Canary, r.Unseen, r.Warnings, r.Program, r.Inputs})
 	for i := range r.Runs {
 		err = errors.Join(err, e.Encode(resultLine{Run: &r.Runs[i]}))
 	}
@@ -121,7 +123,10 @@ func readHead(d *jsonplace.Decoder, n int, line []byte) (*Result, error) {
 	if head.Format != resultFormat {
 		return nil, fmt.Errorf("line %d: format is %d; this zoobreak reads %d", n, head.Format, resultFormat)
 	}
-	return &Result{Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary, Unseen: head.Unseen, Warnings: head.Warnings}, nil
+	return &Result{
+		Program: head.Program, Ranges: head.Ranges, Shards: head.Shards, Canary: head.Canary,
+		Unseen: head.Unseen, Warnings: head.Warnings, Inputs: head.Inputs,
+	}, nil
 }
 
 func (r *Result) readEntry(d *jsonplace.Decoder, n int, line []byte) error {

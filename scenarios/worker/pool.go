@@ -61,6 +61,7 @@ type Pool struct {
 
 	interrupted context.Context
 	interrupt   context.CancelFunc
+	hasAnswered atomic.Bool // some worker has read a request
 
 	mu      sync.Mutex
 	busy    map[*child]bool
@@ -68,13 +69,14 @@ type Pool struct {
 	audits  map[string]*audit // by scenario
 	loops   []string          // the signatures of the busy loops seen so far
 	starts  Starts
+	inputs  pathSet
 
 	secondStarts map[string][]outcome.Finding // by scenario; see panicsOfSecondStart
 }
 
 // NewPool makes a pool. Command makes the command line of a worker.
 func NewPool(n int, command func() *exec.Cmd) *Pool {
-	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: newIdleWorkers(n), busy: map[*child]bool{}}
+	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: newIdleWorkers(n), busy: map[*child]bool{}, inputs: pathSet{}}
 	p.Notices, p.audits, p.secondStarts = os.Stderr, map[string]*audit{}, map[string][]outcome.Finding{}
 	p.interrupted, p.interrupt = context.WithCancel(context.Background())
 	return p
@@ -179,18 +181,14 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	p.countSnapshot(a.Snapshot)
 	p.set(c, false)
 	p.noteLoops(a.Outcome)
+	p.noteInputs(a.Inputs)
 	if err != nil {
 		c.end()
 		giveBack(nil)
-		if p.interrupted.Err() != nil {
-			return Answer{}, reused, ErrInterrupted
-		}
-		if c.left() <= 0 {
-			return Answer{}, reused, ErrDeadline
-		}
-		o := lost(q, c)
-		return Answer{Outcome: o, Hardest: card.Hardest(nil, o)}, reused, nil
+		a.Answer, err = p.unanswered(q, c)
+		return a.Answer, reused, err
 	}
+	p.hasAnswered.Store(true)
 	if a.Disposable && p.Isolation(q.Scenario) != nil { // it runs nothing else, and real servers are slow to shut down
 		c.cmd.Process.Kill()
 		c.end()
@@ -202,6 +200,22 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	}
 	a.Answer.killedGuests, a.Answer.startups = a.KilledGuests, a.Startups
 	return a.Answer, reused, nil
+}
+
+// unanswered returns the result of a request whose worker has ended.
+func (p *Pool) unanswered(q Request, c *child) (Answer, error) {
+	switch {
+	case p.interrupted.Err() != nil:
+		return Answer{}, ErrInterrupted
+	case c.left() <= 0:
+		return Answer{}, ErrDeadline
+	case c.cmd.ProcessState.Exited() && !c.gaveUp.Load():
+		if err := p.checkServes(); err != nil {
+			return Answer{}, err
+		}
+	}
+	o := lost(q, c)
+	return Answer{Outcome: o, Hardest: card.Hardest(nil, o)}, nil
 }
 
 // Abort ends the runs that are under way, and all later ones, at once: each gives the
@@ -262,7 +276,7 @@ func start(cmd *exec.Cmd, way string, patience time.Duration) (*child, error) {
 	// The last word on a variable wins: the user's on the collector, the command's on everything.
 	collector := []string{fmt.Sprintf("GOGC=%d", GCPercent), "GOMEMLIMIT=" + heapLimit}
 	cmd.Env = slices.Concat(collector, os.Environ(), []string{Env + "=" + way, "GODEBUG=" + guest.Godebug, "GOMAXPROCS=1"}, cmd.Env)
-	cmd.Stdout, cmd.Stderr = nil, &c.stderr
+	cmd.Stderr = &c.stderr
 	give(cmd, way, inR, outW)
 	c.release, err = lifeline.Start(cmd)
 	inR.Close()

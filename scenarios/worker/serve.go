@@ -79,6 +79,7 @@ type Answer struct {
 	Clues *clues.Run `json:"clues,omitempty"`
 
 	killedGuests bool
+	inputs       []string   // that no earlier run of the worker has read
 	snapshot     tape.Use   // no part of the result: it depends on what the worker has run before
 	startups     []tape.Key // of which the worker has snapshots now
 }
@@ -99,6 +100,7 @@ type answer struct {
 	KilledGuests bool       `json:"killed_guests,omitempty"` // carries Answer.killedGuests
 	Snapshot     tape.Use   `json:"snapshot,omitzero"`       // carries Answer.snapshot
 	Startups     []tape.Key `json:"startups,omitempty"`      // carries Answer.startups
+	Inputs       []string   `json:"inputs,omitempty"`        // carries Answer.inputs
 }
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
@@ -129,10 +131,9 @@ func (m Monitor) judge(out *outcome.Outcome, log *history.Log) {
 func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, error), monitor Monitor) error {
 	requests, answers := json.NewDecoder(in), json.NewEncoder(out)
 	find = once(find)
-	var counters codecov.Counters
-	defer counters.Restore()
-	var snapshots tape.Cache
-	defer snapshots.Close()
+	kept := &workerState{inputs: pathSet{}}
+	defer kept.counters.Restore()
+	defer kept.snapshots.Close()
 	var pin affinity.Pin
 	defer pin.Release()
 	var garbage collector
@@ -149,7 +150,7 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 			ended = pin.Measure()
 			garbage.collectIfLarge()
 		}
-		if clean := serveOne(q, answers, find, monitor, &counters, &snapshots); !clean || monitor() != nil {
+		if clean := serveOne(q, answers, find, monitor, kept); !clean || monitor() != nil {
 			return nil
 		}
 		ended()
@@ -157,6 +158,13 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 			return err
 		}
 	}
+}
+
+// workerState is what a worker keeps between runs.
+type workerState struct {
+	counters  codecov.Counters
+	snapshots tape.Cache
+	inputs    pathSet // that it has reported
 }
 
 // once asks for each scenario once: who has hundreds makes all of them to find one, and that took
@@ -174,7 +182,8 @@ func once(find func(string) (*scenarios.Scenario, error)) func(string) (*scenari
 }
 
 // serveOne runs one plan and reports whether this process may run another.
-func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, counters *codecov.Counters, snapshots *tape.Cache) (clean bool) {
+func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, kept *workerState) (clean bool) {
+	counters, snapshots := &kept.counters, &kept.snapshots
 	s, err := find(q.Scenario)
 	var plan *scenarios.Plan
 	if err == nil && q.CPULimit > 0 && !s.HasGuests() { // guests have a watchdog of their own
@@ -217,6 +226,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 			monitor.judge(o, o.History)
 		}
 		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked)), snapshot: snapshots.TakeUse(), startups: snapshots.Startups()}
+		a.inputs = kept.inputs.addInputs(evidence)
 		if evidence != nil {
 			a.Outages = recovery.Of(evidence, time.Duration(plan.Session))
 			a.Strikes, a.Cost = coverage.Strikes(evidence), cost
@@ -270,7 +280,7 @@ func writer(answers *json.Encoder, disposable bool) (write func(Answer), end fun
 	go func() {
 		for a := range outcomes {
 			a.Outcome.WallNS, a.CPU = int64(time.Since(start)), cpuTime()-cpu
-			answers.Encode(answer{Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot, Startups: a.startups})
+			answers.Encode(answer{Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot, Startups: a.startups, Inputs: a.inputs})
 			written <- struct{}{}
 		}
 	}()

@@ -19,6 +19,7 @@ type Test struct {
 
 	mu       *sync.RWMutex // guards the rest
 	failed   *bool
+	skipped  *bool
 	output   *[]byte
 	cleanups *[]func()
 	read     int // how much of output Unread has returned
@@ -35,6 +36,7 @@ func Lineage(t *testing.T) (tests []*Test, err error) {
 			raceLogged: field[atomic.Bool](p, "raceErrorLogged", &err),
 			mu:         field[sync.RWMutex](p, "mu", &err),
 			failed:     field[bool](p, "failed", &err),
+			skipped:    field[bool](p, "skipped", &err),
 			output:     field[[]byte](p, "output", &err),
 			cleanups:   field[[]func()](p, "cleanups", &err),
 		})
@@ -60,6 +62,11 @@ func (t *Test) Creator() []uintptr { return *t.creator }
 //
 //go:norace
 func (t *Test) Failed() bool { return *t.failed }
+
+// Skipped reports whether the test was skipped. Like Failed, it takes no lock.
+//
+//go:norace
+func (t *Test) Skipped() bool { return *t.skipped }
 
 // Unread returns what the test has logged since the last call. All programs must be blocked, which the detector cannot know.
 //

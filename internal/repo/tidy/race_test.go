@@ -28,6 +28,8 @@ var unraced = map[string]string{
 	"internal/lib/gojson":                    "it starts no goroutine",
 	"internal/lib/ownfiles":                  "it starts no goroutine",
 	"internal/lib/secret":                    "it starts no goroutine",
+	"internal/host/readset":                  "it starts no goroutine",
+	"zootest/internal/testcache":             "it starts no goroutine",
 	"internal/host/inputs":                   "it starts no goroutine",
 	"internal/host/container":                "it starts no goroutine",
 	"internal/host/container/compose":        "it starts no goroutine",

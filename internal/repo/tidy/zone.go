@@ -37,6 +37,8 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/container/compose", "reads Compose files and the environment"},
 	{"internal/host/container/store", "pulls and unpacks images"},
 	{"internal/host/guestfs", "is called by the goroutines of guests, and maps memory by system calls"},
+	{"internal/host/readset", "sums real files"},
+	{"zootest/internal/testcache", "reads the logs of workers"},
 	{"internal/host/gotest", "shares a testing.T with guests, and starts their cleanups"},
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
 	{"internal/host/stagger", "sleeps on the goroutine of a guest"},

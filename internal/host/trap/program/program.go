@@ -71,6 +71,9 @@ var inherited = []string{
 	"NODE_PATH", "GEM_HOME", "GEM_PATH", "PERL5LIB",
 }
 
+// Inherited returns the names of the variables that every program gets from the host.
+func Inherited() []string { return slices.Clone(inherited) }
+
 // fixed make runtimes behave alike on every host, and cheaply.
 var fixed = map[string]string{
 	"LANG": "C.UTF-8", "TMPDIR": TempDir,

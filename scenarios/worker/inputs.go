@@ -1,0 +1,39 @@
+package worker
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// pathSet has paths of real files and directories.
+type pathSet map[string]bool
+
+// addInputs adds what a run has read, and returns the paths that are new. The log may be nil.
+func (s pathSet) addInputs(log *history.Log) (added []string) {
+	if log == nil {
+		return nil
+	}
+	for _, in := range log.Inputs {
+		if !s[in.Path] {
+			s[in.Path], added = true, append(added, in.Path)
+		}
+	}
+	return added
+}
+
+func (p *Pool) noteInputs(paths []string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, path := range paths {
+		p.inputs[path] = true
+	}
+}
+
+// Inputs returns the real files and directories that real processes have read in the runs so far, sorted.
+func (p *Pool) Inputs() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Sorted(maps.Keys(p.inputs))
+}

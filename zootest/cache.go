@@ -1,0 +1,46 @@
+package zootest
+
+import (
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"sync/atomic"
+
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
+)
+
+// logInputs makes the workers' files and variables count for go test's cache.
+func (h *hunt) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
+	check := func(err error) {
+		if err != nil {
+			h.t.Errorf("zootest: cannot keep this result out of go test's cache, so pass -count=1: %v", err)
+		}
+	}
+	if !testcache.Enabled() || !h.cacheable() {
+		check(testcache.Disable())
+		return command
+	}
+	dir := h.t.TempDir()
+	var workers atomic.Int64
+	logOf := func(worker int64) string { return filepath.Join(dir, fmt.Sprint(worker)) }
+	h.t.Cleanup(func() {
+		var logs []string
+		for n := range workers.Load() {
+			logs = append(logs, logOf(n+1))
+		}
+		check(testcache.Relay(logs, packageDir))
+	})
+	return func() *exec.Cmd {
+		c := command()
+		c.Args = slices.Insert(c.Args, 1, "-"+testcache.LogFlag+"="+logOf(workers.Add(1)))
+		return c
+	}
+}
+
+// cacheable reports whether the logs of workers can have all inputs of the hunt. They lack those of real processes, and the
+// fresh seeds of -zoobreak.for. In tier B the lock and the writes of a log would be part of the run, and change its replay.
+func (h *hunt) cacheable() bool {
+	return !guest.Exact && *forFlag == "" && len(h.scenario.Commands()) == 0
+}

@@ -1,0 +1,92 @@
+package zootest
+
+import (
+	"flag"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+)
+
+// A worker executes the test up to its hunt, so it must start as this process did. Tests may change both of these later.
+var (
+	packageDir, _ = os.Getwd()
+	commandLine   = slices.Clone(os.Args)
+)
+
+// huntDirEnv has the directory in which the test process has called Hunt, if that is not the package's.
+const huntDirEnv = "ZOOBREAK_HUNT_DIR"
+
+// command makes the command line of a worker: this test binary, with this test alone.
+func command(test string) func() *exec.Cmd {
+	args := append([]string{"-test.run=" + cmdline.RunPattern(test), "-test.count=1", "-test.timeout=0"}, forwarded()...)
+	dir := changedDir()
+	return func() *exec.Cmd {
+		c := exec.Command(commandLine[0], args...)
+		c.Dir, c.Env = packageDir, []string{"PWD=" + packageDir, huntDirEnv + "=" + dir}
+		return c
+	}
+}
+
+// changedDir returns the current directory, or "" if that is the package's.
+func changedDir() string {
+	if dir, _ := os.Getwd(); dir != packageDir {
+		return dir
+	}
+	return ""
+}
+
+// enterHuntDir repeats a change of directory that this worker has not executed, such as that of an earlier test.
+func enterHuntDir() error {
+	if dir := os.Getenv(huntDirEnv); dir != "" && changedDir() == "" {
+		return os.Chdir(dir)
+	}
+	return nil
+}
+
+// forwarded returns the arguments that a program under test may depend on.
+func forwarded() []string { return forwardedOf(flag.CommandLine, commandLine[1:]) }
+
+// forwardedOf repeats flags as they were typed: String gives nothing for a flag.Func, and other text for most lists.
+func forwardedOf(flags *flag.FlagSet, typed []string) (args []string) {
+	wasTyped := map[string]bool{}
+	for len(typed) > 0 && strings.HasPrefix(typed[0], "-") && strings.Trim(typed[0], "-") != "" {
+		name, value, hasValue := strings.Cut(strings.TrimLeft(typed[0], "-"), "=")
+		typed = typed[1:]
+		switch {
+		case hasValue:
+		case takesValue(flags.Lookup(name)) && len(typed) > 0:
+			value, typed = typed[0], typed[1:]
+		default:
+			value = "true"
+		}
+		if affectsPrograms(name) && flags.Lookup(name) != nil {
+			args, wasTyped[name] = append(args, "-"+name+"="+value), true
+		}
+	}
+	flags.Visit(func(f *flag.Flag) { // these come from flag.Set, perhaps in code that a worker does not execute
+		if affectsPrograms(f.Name) && !wasTyped[f.Name] && f.Value.String() != "" {
+			args = append(args, "-"+f.Name+"="+f.Value.String())
+		}
+	})
+	if rest := flags.Args(); len(rest) > 0 {
+		args = slices.Concat(args, []string{"--"}, rest)
+	}
+	return args
+}
+
+func takesValue(f *flag.Flag) bool {
+	if f == nil {
+		return false
+	}
+	b, ok := f.Value.(interface{ IsBoolFlag() bool })
+	return !ok || !b.IsBoolFlag()
+}
+
+// affectsPrograms holds for the test's own flags, for -short, and for the flag that changes which plans a worker draws.
+func affectsPrograms(name string) bool {
+	isOwn := !strings.HasPrefix(name, "test.") && !strings.HasPrefix(name, "zoobreak.")
+	return isOwn || name == "test.short" || name == "zoobreak.no-faults"
+}
