@@ -91,6 +91,8 @@ type Guest struct {
 	Permits int `json:"permits,omitempty"`
 	// Token is set in a DeclaredLeader fact, if the leader has a fencing token.
 	Token int64 `json:"token,omitempty"`
+	// OutOfRetries says, in a "server.not-ready" fact, that the limit of its restart policy has left the server down.
+	OutOfRetries bool `json:"out_of_retries,omitempty"`
 	// Failure is set in a ProcessFailed fact.
 	Failure *ProcessFailure `json:"failure,omitempty"`
 	// Connections is set in a ConnectionsListed fact.

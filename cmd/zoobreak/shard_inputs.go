@@ -44,7 +44,7 @@ func portableDefinition(d described) []byte {
 	text := bytes.Clone(d.text)
 	for _, command := range roleCommands(d.Scenario) {
 		for _, c := range command.Containers {
-			text = fmt.Appendln(text, c.Ports, c.Health, c.Retries, c.Repeats)
+			text = fmt.Appendln(text, c.Ports, c.Health, c.Retries, c.Repeats, c.MaxRetries)
 			if !c.Secret {
 				text = fmt.Appendln(text, c.Args, c.Env, c.Files)
 			}

@@ -77,3 +77,33 @@ func TestARestartPolicyDecidesWhatAnExitMeans(t *testing.T) {
 	assert.Contains(t, hunt(0, "expects.yaml"), "process-crash")
 	assert.Contains(t, hunt(1, "quits.yaml"), "its restart policy leaves it down")
 }
+
+const slowStore = `services:
+  store:
+    image: tools
+    command: sh -c 'sleep 8; echo >/tmp/up; %s'
+    restart: on-failure:1
+    healthcheck: {test: test -e /tmp/up, interval: 1s, retries: 3, start_period: %s}
+  worker: {image: tools, command: sleep 9999, restart: always, depends_on: {store: {condition: service_healthy}}}
+`
+
+func TestTheStartFailsWhereComposeGivesUp(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	p := newImageProject(t, map[string]string{
+		"patient.yaml": fmt.Sprintf(slowStore, "sleep 9999", "6s"),
+		"hasty.yaml":   fmt.Sprintf(slowStore, "sleep 9999", "1s"),
+		"quits.yaml":   fmt.Sprintf(slowStore, "exit 0", "1m"),
+		"job.yaml": `services:
+  migrate: {image: tools, command: sh -c 'exit 3', restart: "on-failure:2"}
+  worker: {image: tools, command: sleep 9999, restart: always}
+`,
+	})
+	p.Tag(t, "tools", ti.New(t, ti.Config{}, ti.Programs(t, "sh", "bash", "sleep")))
+	p.expect(0, "run", "--no-faults", "patient.yaml")
+	assert.Contains(t, p.expect(64, "run", "--no-faults", "hasty.yaml"), "store becomes healthy too late")
+	assert.Contains(t, p.expect(64, "run", "--no-faults", "quits.yaml"), "exited with 0, and its restart policy leaves it down")
+	assert.Contains(t, p.expect(64, "run", "--no-faults", "job.yaml"), "exited with 3 after retry 2 of 2")
+}

@@ -78,6 +78,11 @@ type Rules struct {
 	FinalReadAtOneServer bool // the contents of the servers are not compared
 	UniformOperations    bool // every run overwrites all keys at one rate, and reads a set only after the faults
 
+	// LaxCallsAndCompose has the former readings of HTTP, Redis and Compose. 202 acknowledges, a 302 may repeat a write at the same
+	// server, no Accept-Encoding is sent, SET's option GET is ignored, and calls that cannot fit their workload are made.
+	// A service with a port is restarted after an exit with 0, and neither restarts nor health checks have a limit of retries.
+	LaxCallsAndCompose bool
+
 	// What is read from programs, and how findings are named.
 	CoarseGoFindings     bool // the error of a probe in Go is in no signature, and the stack of a Go client that waits is not recorded
 	NoAntithesisSDK      bool // the output of the Antithesis SDKs is not read

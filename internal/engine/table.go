@@ -74,6 +74,8 @@ func For(engine int) Rules {
 		UnconnectedServerBugs: until(5),
 		RecoveryIsEstimated:   until(7),
 
+		LaxCallsAndCompose: until(8),
+
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),
 		CallsAreTrusted:      until(6),

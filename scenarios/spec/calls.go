@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 )
 
@@ -121,6 +123,16 @@ func (w *readyWorkload) addRedisCall(name string) (field string, err error) {
 		return "", err
 	}
 	return "", w.builtIn.AddRedis(name, commands)
+}
+
+// redisAlone matches a command line that starts a Redis server and nothing else.
+var redisAlone = regexp.MustCompile(`^[^&;\n]*\b(redis|valkey)-(server|sentinel)\b[^&;\n]*\s*$`)
+
+// runsOnlyRedis reports whether a scenario has no client but its workload, and no server but Redis.
+func runsOnlyRedis(s *scenarios.Scenario) bool {
+	return len(s.Roles) == 1 && !slices.ContainsFunc(s.Service.Roles, func(r scenarios.Role) bool {
+		return r.Command == nil || !redisAlone.MatchString(strings.Join(r.Command.Args, " "))
+	})
 }
 
 func redisSchema() object {

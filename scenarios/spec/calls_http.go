@@ -25,6 +25,8 @@ type httpCall struct {
 	Offsets  literal  `json:"offsets,omitempty"`
 	Absent   statuses `json:"absent,omitzero"`
 	Failed   statuses `json:"failed,omitzero"`
+	Success  statuses `json:"success,omitzero"`
+	Unknown  statuses `json:"unknown,omitzero"`
 	Matched  string   `json:"matched,omitempty"`
 	Error    string   `json:"error,omitempty"`
 }
@@ -115,11 +117,16 @@ func (w *readyWorkload) addHTTPCall(name string) (field string, err error) {
 		return "encoding", fmt.Errorf("only base64 is built in; %q needs a driver", c.Encoding)
 	case c.Failed.missing:
 		return "failed", errors.New("it takes only statuses; name the field that shows a match under matched")
+	case c.Success.missing:
+		return "success", errors.New("it takes only statuses")
+	case c.Unknown.missing:
+		return "unknown", errors.New("it takes only statuses")
 	}
 	h := calls.HTTP{
 		Method: strings.TrimSpace(c.Method), URL: c.URL, Headers: map[string]string{}, Body: string(c.Body),
 		Result: c.Result, Base64: c.Encoding != "", Offsets: string(c.Offsets), Matched: c.Matched, Error: c.Error,
 		Absent: c.Absent.codes, AbsentIfMissing: c.Absent.missing, Failed: c.Failed.codes,
+		Success: c.Success.codes, Unknown: c.Unknown.codes,
 	}
 	for key, value := range c.Headers {
 		h.Headers[key] = string(value)
@@ -145,6 +152,8 @@ func httpSchema() object {
 		"offsets":  described("of a log's values: their path, or the offset of the first", literalSchema()),
 		"absent":   described("the statuses that mean no value, or missing for a reply that lacks the result", status),
 		"failed":   described("the statuses that prove that the call had no effect", status),
+		"success":  described("further statuses that acknowledge the call, such as 202 or 303", status),
+		"unknown":  described("the statuses after which the call may or may not take effect", status),
 		"matched":  described("the path of the field that says whether a cas has matched", text()),
 		"error":    described("the path of a field that reports an error although the status is 2xx", text()),
 	}

@@ -61,6 +61,7 @@ func TestAMistakeInABuiltInCallHasItsLine(t *testing.T) {
 		{long + "headers: {X: $LINES}", "line 11, workload.http.add.headers.X: its value has a line break"},
 		{long + "body: '{v: 1}'", "line 11, workload.http.add.body: it is not valid JSON"},
 		{long + "failed: 5xx", `line 11, workload.http.add.failed: "5xx" is not a status`},
+		{long + "success: 202\n      unknown: [202]", "line 12, workload.http.add.unknown: the status 202 cannot mean both"},
 		{long + "absent: 404", "add returns no value"},
 		{long + "error: .a | b", "is not a path"},
 	} {

@@ -193,6 +193,9 @@ func (f *File) drive(s *scenarios.Scenario) {
 		c.Times.Pause *= 4
 	}
 	c.Times.Pause = cmp.Or(span(w.Interval), c.Times.Pause)
+	if len(w.Redis) > 0 {
+		c.Misfit = w.builtIn.Misfit(c.Times.Timeout, runsOnlyRedis(s))
+	}
 	addCalls(s, c)
 	addChecks(s, c)
 }

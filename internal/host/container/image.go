@@ -1,6 +1,7 @@
 package container
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"time"
@@ -46,6 +47,18 @@ type Health struct {
 	Args    []string
 	Timeout time.Duration
 	InShell bool // Args begin with DefaultShell, which the image's Shell replaces
+
+	// Docker calls a container unhealthy when Retries checks in a row have failed after StartPeriod, one Interval apart.
+	// Retries is 0 for an image that an earlier release has cached: its settings are unknown.
+	Retries               int
+	Interval, StartPeriod time.Duration
+}
+
+// SetLimits replaces those of the settings that are not zero. H may be nil.
+func (h *Health) SetLimits(retries int, interval, startPeriod time.Duration) {
+	if h != nil {
+		h.Retries, h.Interval, h.StartPeriod = cmp.Or(retries, h.Retries), cmp.Or(interval, h.Interval), cmp.Or(startPeriod, h.StartPeriod)
+	}
 }
 
 // DefaultShell is the Shell of an image that names none.
@@ -64,11 +77,14 @@ func NewHealth(test []string, timeout time.Duration) *Health {
 	if timeout <= 0 {
 		timeout = 30 * time.Second
 	}
+	h := &Health{Timeout: timeout, Retries: 3, Interval: 30 * time.Second}
 	switch {
 	case len(test) > 1 && test[0] == "CMD":
-		return &Health{Args: test[1:], Timeout: timeout}
+		h.Args = test[1:]
 	case len(test) > 1 && test[0] == "CMD-SHELL":
-		return &Health{Args: slices.Concat(DefaultShell, test[1:]), Timeout: timeout, InShell: true}
+		h.Args, h.InShell = slices.Concat(DefaultShell, test[1:]), true
+	default:
+		return nil
 	}
-	return nil
+	return h
 }

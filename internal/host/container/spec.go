@@ -43,6 +43,8 @@ type Spec struct {
 	MayFinish  bool           // nothing restarts it after an exit with 0, so it may be a job of the start
 	Retries    bool           // its restart policy starts it again after an error
 	Repeats    bool           // and also after an exit with 0
+	HasPolicy  bool           // it is a service of Compose, where no restart is a policy too
+	MaxRetries int            // how often that policy starts it again after an error; 0: without limit
 }
 
 // New returns the container that an image describes.

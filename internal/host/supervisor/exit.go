@@ -1,6 +1,7 @@
 package supervisor
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
@@ -38,7 +39,7 @@ const (
 	BlankLock              // a crash has left its lock file blank, which an operator would remove
 	Cycle                  // with 0, and its restart policy or a missing dependency explains that
 	JobDone                // it was a job
-	GaveUp                 // with 0 because of a fault, and its restart policy leaves it down
+	GaveUp                 // its restart policy leaves it down: it has exited with 0, or after its last retry
 )
 
 // Ruling is the class of an exit, with its evidence.
@@ -65,6 +66,8 @@ func (s *Supervisor) classify(v *server, x Exit) Ruling {
 		return Ruling{Class: GaveUp, Away: away}
 	case x.DiskFailed:
 		return Ruling{Class: Expected}
+	case x.clean() && v.StaysDown && !s.acted: // an operator who shuts a server down also starts it
+		return Ruling{Class: GaveUp, Away: away}
 	case x.clean() && s.cycles(v, away):
 		return Ruling{Class: Cycle, Away: away}
 	case x.clean():
@@ -94,14 +97,20 @@ func (s *Supervisor) cycles(v *server, away *recorded.Absence) bool {
 func (s *Supervisor) exited(v *server, x Exit) {
 	r, ran := s.classify(v, x), s.now.Sub(v.StartedAt)
 	excused := r.ByPolicy || r.Away != nil && r.Away.AtStart
+	if r.Class == Crash || r.Class == TooEarly {
+		v.retried++
+		// A crash that nothing excuses stays one, since that finding says more.
+		if v.outOfRetries() && (excused || r.Class == TooEarly) {
+			r = Ruling{Class: GaveUp, Away: r.Away}
+		}
+	}
 	v.exitedAt = s.now
 	v.free = excused || r.Class == Cycle || (r.Class == BlankLock || r.Class == TooEarly) && !s.Policy.Estimates
 	switch {
 	case r.Class == JobDone:
 		s.stopped(v, Finished)
 	case r.Class == GaveUp:
-		s.stopped(v, Quit)
-		v.failure = v.Name + " is not running: it has exited with 0 after a fault, and its restart policy leaves it down"
+		s.leaveDown(v, x)
 	case r.Class == Cycle && v.Always && ran > s.Policy.StayUp: // it has done a turn of its work
 		v.loopSince, v.probation = 0, 0
 	case excused || r.Class == TooEarly:
@@ -114,6 +123,18 @@ func (s *Supervisor) exited(v *server, x Exit) {
 	}
 	r.ByPolicy = r.ByPolicy && !s.Policy.Strict
 	s.emit(Effect{Kind: Rule, Server: v.number, Ruling: r})
+}
+
+func (s *Supervisor) leaveDown(v *server, x Exit) {
+	how := "with 0"
+	if !x.clean() {
+		how = fmt.Sprintf("with %d after retry %d of %[2]d", x.Code, v.MaxRetries)
+	} else if len(x.Faults) > 0 {
+		how += " after a fault"
+	}
+	s.stopped(v, Quit)
+	v.failure = v.Name + " is not running: it has exited " + how + ", and its restart policy leaves it down"
+	v.GivenUp = v.GivenUp || s.starting // the start need not wait any longer
 }
 
 func (s *Supervisor) excuseRetry(v *server) {

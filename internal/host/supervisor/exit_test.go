@@ -46,6 +46,7 @@ func TestTheClassOfAnExit(t *testing.T) {
 		"a periodic task":            {always, nothing, Exit{}, Ruling{Class: Cycle}},
 		"a job":                      {job, elsewhere, Exit{}, Ruling{Class: JobDone}},
 		"a job that has listened":    {job, nothing, Exit{Listened: true}, Ruling{Class: Return}},
+		"a service shuts down":       {Spec{DependsOn: []int{db}, StaysDown: true}, outage, Exit{}, Ruling{Class: GaveUp, Away: down}},
 		"a worker loses its queue":   {job, outage, Exit{}, Ruling{Class: GaveUp, Away: down}},
 	} {
 		w := runningWorld(Spec{}, c.spec, Spec{})
@@ -118,4 +119,14 @@ func TestOnlyOneExitIsExcusedAfterTheRecovery(t *testing.T) {
 	assert.True(t, w.exit(app, Exit{Code: 1}).ByPolicy)
 	w.runUntil(20)
 	assert.Equal(t, Ruling{Class: Crash}, w.exit(app, Exit{Code: 1}))
+}
+
+func TestAServiceStaysDownAfterItsLastRetry(t *testing.T) {
+	w := runningWorld(Spec{}, Spec{DependsOn: []int{db}, OnFailure: true, MaxRetries: 1})
+	w.kill(db)
+	w.reboot(app)
+	assert.True(t, w.exit(app, Exit{Code: 1}).ByPolicy, "a fault uses up no retry")
+	w.runUntil(300)
+	assert.Equal(t, GaveUp, w.exit(app, Exit{Code: 1}).Class)
+	assert.Contains(t, w.LeftDown()[0], "after retry 1 of 1")
 }

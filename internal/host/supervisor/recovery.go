@@ -149,6 +149,7 @@ func (v *server) notReady(due clock.Instant) history.Fact {
 	switch {
 	case v.State == Quit:
 		f.Cause, f.Guest.Error = history.Exited, v.failure
+		f.Guest.OutOfRetries = v.outOfRetries()
 	case v.State == Down || v.exitedAt > due:
 		f.Cause, f.Guest.Error = history.Exited, v.Name+" keeps exiting"
 	default:

@@ -9,6 +9,7 @@ import (
 // restarts is what decides when a server that has exited starts again.
 type restarts struct {
 	used           int
+	retried        int // by its restart policy
 	restartPending bool
 	lastDelay      time.Duration // before the last restart
 	lastAt         clock.Instant // the end of that delay, once it has begun
@@ -17,6 +18,8 @@ type restarts struct {
 	loopSince clock.Instant // the first of a series of such exits, or 0
 	freeAt    clock.Instant // when the restart for that exit is due
 }
+
+func (v *server) outOfRetries() bool { return v.MaxRetries > 0 && v.retried > v.MaxRetries }
 
 func (s *Supervisor) scheduleRestart(v *server) {
 	if v.free {

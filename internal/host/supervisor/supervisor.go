@@ -22,6 +22,13 @@ type Spec struct {
 	MayFinish bool // it may be a job
 	OnFailure bool // the user has asked for a restart after an error
 	Always    bool // and after an exit with 0
+	StaysDown bool // its restart policy leaves it down after an exit with 0, even if it is no job
+	// MaxRetries is how many exits with an error that policy handles, or 0 for all. As in Docker, no long run resets the count.
+	MaxRetries int
+
+	// Docker calls it unhealthy after HealthGrace plus the time that HealthRetries checks take. With no retries, it never does.
+	HealthGrace   time.Duration
+	HealthRetries int
 }
 
 func (s Spec) hasCheck() bool { return s.Remote || s.Container }
@@ -35,7 +42,7 @@ const (
 	Running
 	Down
 	Finished // it was a job
-	Quit     // a fault made it exit with 0, and nothing restarts it
+	Quit     // it has exited, and its restart policy leaves it down
 )
 
 // Status is what others may know of a server.
@@ -44,6 +51,7 @@ type Status struct {
 	StartedAt clock.Instant // of its latest incarnation
 	Ready     bool          // that incarnation has passed the check that was last asked for
 	Watched   bool          // it is checked until it is ready
+	Unhealthy bool          // during the first start, its health check has failed for longer than Docker allows
 	GivenUp   bool          // its last exit found no restart left; the end of a fault may still start it
 	Retries   int           // its excused exits during the first start
 }
@@ -56,6 +64,7 @@ type server struct {
 	contacts     []contact
 	provenAt     clock.Instant // when this incarnation first passed a thorough check, or 0
 	actedOn      bool
+	wasHealthy   bool // it has passed a health check of the first start
 	restarts
 	watch
 	comeback
@@ -68,8 +77,9 @@ type Supervisor struct {
 
 	starting   bool // between StartBegan and StartEnded
 	faultsOver bool
-	recovering bool // between Recover and Conclude
-	acted      bool // an operator's command has run
+	joinedAt   clock.Instant // when a server last started for the first time
+	recovering bool          // between Recover and Conclude
+	acted      bool          // an operator's command has run
 	order      order
 	watchAt    clock.Instant // the next tick of the watches, or Never
 	probe      probe
@@ -179,6 +189,9 @@ func (s *Supervisor) started(v *server) {
 	}
 	v.State = Running
 	v.incarnations++
+	if v.incarnations == 1 {
+		s.restartHealthLimits()
+	}
 	for i, c := range v.contacts {
 		v.contacts[i] = contact{peer: c.peer, connectedAt: clock.Never}
 	}
@@ -207,6 +220,16 @@ func (s *Supervisor) Status(server int) Status { return s.server(server).Status 
 
 // HasGivenUp reports whether any server has used up its restarts.
 func (s *Supervisor) HasGivenUp() bool { return s.some(func(v *server) bool { return v.GivenUp }) }
+
+// LeftDown returns a sentence about each server that its restart policy does not start again.
+func (s *Supervisor) LeftDown() (reasons []string) {
+	for _, v := range s.servers {
+		if v.State == Quit {
+			reasons = append(reasons, v.failure)
+		}
+	}
+	return reasons
+}
 
 // Acted reports whether an operator's command has run.
 func (s *Supervisor) Acted() bool { return s.acted }

@@ -118,6 +118,7 @@ func (s *Supervisor) checked(v *server, r Result) {
 	}
 	switch waited := s.now.Sub(v.watchedSince); {
 	case !s.recovering:
+		s.noteHealth(v)
 		v.checkAt = s.now.Add(s.Policy.StartPause.After(waited))
 	case v.Ready:
 		s.prove(v)
@@ -129,6 +130,23 @@ func (s *Supervisor) checked(v *server, r Result) {
 	default:
 		v.missedAt(v.checkAt)
 		v.checkAt = s.now.Add(s.Policy.RecoverPause.After(waited))
+	}
+}
+
+// noteHealth follows a check of the first start. These are more frequent than Docker's, so it counts time, and not failures.
+func (s *Supervisor) noteHealth(v *server) {
+	v.wasHealthy = v.wasHealthy || v.Ready
+	limit := v.HealthGrace + time.Duration(v.HealthRetries)*s.now.Sub(v.checkAt)
+	if v.HealthRetries > 0 && !v.wasHealthy && v.checkAt.Sub(max(v.StartedAt, s.joinedAt)) > limit {
+		v.Unhealthy = true
+	}
+}
+
+// restartHealthLimits allows for checks that need a server which has only now started. Compose might have started it earlier.
+func (s *Supervisor) restartHealthLimits() {
+	s.joinedAt = s.now
+	for _, v := range s.servers {
+		v.Unhealthy = false
 	}
 }
 

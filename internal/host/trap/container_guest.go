@@ -79,7 +79,7 @@ func (g *Guest) stayDown(why supervisor.Class) {
 	if why == supervisor.JobDone {
 		g.explain("the service has finished, and is not started again")
 	} else {
-		g.explain("the service has exited with 0 after a fault, and its restart policy does not start it again")
+		g.explain("the service has exited, and its restart policy does not start it again")
 	}
 	g.End()
 	g.stopped = true

@@ -19,6 +19,8 @@ type Run struct {
 	Kernel *kernel.Kernel
 	// StoppedSince reports whether the process of any server has ended at or after an instant.
 	StoppedSince func(clock.Instant) bool
+	// Lax is the engine rule LaxCallsAndCompose.
+	Lax bool
 
 	hasMatched bool // a compare-and-set has succeeded
 }

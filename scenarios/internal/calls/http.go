@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/netip"
 	"net/url"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
 
@@ -27,7 +29,7 @@ func (c *httpCall) send(a *attempt, u *url.URL) {
 		return
 	}
 	var reply protocol.HTTPReply
-	x := &exchange{unsent: c.encode(u, a.variables)}
+	x := &exchange{unsent: c.encode(u, a.variables, a.run.Lax)}
 	x.read = func(data []byte, ended bool) (n int, err error) {
 		reply, n, err = protocol.ReadHTTPReply(data, c.method, ended)
 		return n, err
@@ -50,8 +52,14 @@ func (c *httpCall) answered(a *attempt, u *url.URL, reply protocol.HTTPReply) {
 	switch status := reply.Status; {
 	case slices.Contains(c.failed, status):
 		a.refused()
+	case slices.Contains(c.unknown, status):
+		a.fail(a.replyError())
 	case slices.Contains(c.absent, status), status == 204 && returnsValues(a.name()):
 		a.accept(readResult(a.run.kind, a.name(), node{}))
+	case slices.Contains(c.success, status):
+		c.succeeded(a, reply)
+	case status == 202 && a.run.kind != workload.Jobs && !a.run.Lax: // the claim of jobs is that what was accepted gets done
+		a.fail(errors.New("the reply is 202, which does not promise that the call is executed; if your server does, write success: 202"))
 	case slices.Contains([]int{301, 302, 303, 307, 308}, status) && reply.Location != "":
 		c.redirected(a, u, reply)
 	case status == 404 && returnsValues(a.name()) && len(c.absent) == 0 && !c.absentIfMissing:
@@ -59,6 +67,15 @@ func (c *httpCall) answered(a *attempt, u *url.URL, reply protocol.HTTPReply) {
 		a.accept(workload.Reply{}, errors.New("check the URL; if 404 means that there is no value, write absent: 404, or else failed: 404"))
 	case status/100 != 2:
 		a.fail(a.replyError())
+	default:
+		c.succeeded(a, reply)
+	}
+}
+
+func (c *httpCall) succeeded(a *attempt, reply protocol.HTTPReply) {
+	switch {
+	case reply.Status >= 300 && !c.needsBody(a.name()): // its body may well report an error, such as "exists"
+		a.finish()
 	case reply.Unframed && c.needsBody(a.name()) && a.run.StoppedSince(a.began):
 		a.fail(errors.New("the reply may be incomplete: it has no length, and a server has stopped"))
 	default:
@@ -74,10 +91,14 @@ func (c *httpCall) redirected(a *attempt, from *url.URL, reply protocol.HTTPRepl
 		a.fail(fmt.Errorf("the reply is %d, and its Location is not a URL", reply.Status))
 		return
 	}
-	toPeer := to.Host != from.Host && to.Path == from.Path
+	toPeer := to.Host != from.Host && to.Path == from.Path && (a.run.Lax || !a.mayBeReplier(to.Hostname()))
 	isPlainRead := a.name() == workload.Read && c.method == "GET"
 	if !isPlainRead && (reply.Status == 303 || reply.Status == 302 && !toPeer) {
-		a.fail(fmt.Errorf("the reply is %d to %s, which does not say whether the call was executed", reply.Status, excerpt(to.Path)))
+		err := fmt.Errorf("the reply is %d to %s, which does not say whether the call was executed", reply.Status, excerpt(to.Path))
+		if !a.run.Lax { // stored signatures may quote the error
+			err = fmt.Errorf("%w; if it was, write success: %d", err, reply.Status)
+		}
+		a.fail(err)
 		return
 	}
 	if err := a.follow(to.Hostname() != from.Hostname()); err != nil {
@@ -86,4 +107,14 @@ func (c *httpCall) redirected(a *attempt, from *url.URL, reply protocol.HTTPRepl
 	}
 	to.User = cmp.Or(to.User, from.User) // every host is one of the system under test
 	c.send(a, to)
+}
+
+// mayBeReplier reports whether a host may be the server that has just replied. An application's base URL often has the name of
+// its role, or one that does not resolve here.
+func (a *attempt) mayBeReplier(host string) bool {
+	if ip, err := netip.ParseAddr(host); err == nil {
+		return host == a.result.Server || ip.IsLoopback()
+	}
+	addresses := a.host.Names.Lookup(host)
+	return socket.IsLocalhost(host) || len(addresses) == 0 || slices.Contains(addresses, a.result.Server)
 }

@@ -13,13 +13,14 @@ import (
 
 // reading is what a file says about the replies to an HTTP call.
 type reading struct {
-	absent, failed                    []int
+	absent, failed, success, unknown  []int
 	absentIfMissing, base64           bool
 	result, offsets, matched, problem path
 }
 
 func (r *reading) set(s *Set, call string, h HTTP) (field string, err error) {
 	*r = reading{absent: h.Absent, failed: h.Failed, absentIfMissing: h.AbsentIfMissing, base64: h.Base64}
+	r.success, r.unknown = h.Success, h.Unknown
 	for _, p := range []struct {
 		field, text string
 		path        *path
@@ -47,14 +48,28 @@ func (r *reading) flaw(kind workload.Kind, call string) (field string, err error
 		return "absent", fmt.Errorf("%s returns no value; list a status that proves it had no effect under failed", call)
 	case r.absentIfMissing && !r.result.given():
 		return "absent", errors.New("missing needs a result, which names the field")
-	case slices.ContainsFunc(r.absent, func(status int) bool { return slices.Contains(r.failed, status) }):
-		return "failed", errors.New("a status cannot mean both absent and failed")
 	case r.offsets.given() && (kind != workload.Log || call != workload.Read):
 		return "offsets", errors.New("only the read of a log has them; name the offset of an append under result")
 	case r.matched.given() && !swaps:
 		return "matched", errors.New("only cas has it")
 	case swaps && !r.matched.given() && len(r.failed) == 0:
 		return "", errors.New("say how a failed comparison shows: by a status, as in failed: 412, or by a field, as in matched: succeeded")
+	}
+	return r.ambiguousStatus()
+}
+
+func (r *reading) ambiguousStatus() (field string, err error) {
+	meanings := map[int]string{}
+	for _, list := range []struct {
+		field    string
+		statuses []int
+	}{{"absent", r.absent}, {"failed", r.failed}, {"success", r.success}, {"unknown", r.unknown}} {
+		for _, status := range list.statuses {
+			if other, listed := meanings[status]; listed && other != list.field {
+				return list.field, fmt.Errorf("the status %d cannot mean both %s and %s", status, other, list.field)
+			}
+			meanings[status] = list.field
+		}
 	}
 	return "", nil
 }

@@ -24,6 +24,7 @@ type HTTP struct {
 	Result, Offsets, Matched, Error string
 	Base64                          bool  // the result is encoded
 	Absent, Failed                  []int // statuses
+	Success, Unknown                []int // more statuses
 	AbsentIfMissing                 bool  // a body that lacks the result has no value
 }
 
@@ -210,7 +211,7 @@ func (c *httpCall) describe(v variables) string {
 
 // encode returns the request for a URL, which may be that of a redirect. It does not use net/http, because the bytes are a part
 // of the run and must not depend on the release of Go.
-func (c *httpCall) encode(u *url.URL, v variables) []byte {
+func (c *httpCall) encode(u *url.URL, v variables, lax bool) []byte {
 	b := fmt.Appendf(nil, "%s %s HTTP/1.1\r\n", c.method, u.RequestURI())
 	byDefault := func(name, value string) {
 		if c.header(name) == nil {
@@ -220,6 +221,9 @@ func (c *httpCall) encode(u *url.URL, v variables) []byte {
 	byDefault("Host", u.Host)
 	byDefault("User-Agent", "zoobreak")
 	byDefault("Accept", "*/*")
+	if !lax { // without it, a server may choose any compression
+		byDefault("Accept-Encoding", "identity")
+	}
 	if u.User != nil {
 		password, _ := u.User.Password()
 		byDefault("Authorization", "Basic "+toBase64(u.User.Username()+":"+password))

@@ -45,6 +45,13 @@ func TestWhatAnHTTPReplyMeans(t *testing.T) {
 	}{
 		{"set add", file{}, status(201, "{whatever"), "ok -"},
 		{"set add", file{}, status(503, "no\nleader"), "unknown: the reply is 503 no leader"},
+		{"set add", file{}, status(202, ""), "unknown: the reply is 202"},
+		{"set add", file{Success: []int{202}}, status(202, ""), "ok -"},
+		{"set add", file{Success: []int{202}}, ok(""), "ok -"},
+		{"set add", file{Success: []int{409}}, status(409, `{"error": "exists"}`), "ok -"},
+		{"set add", file{Success: []int{302}}, "HTTP/1.1 302 X\r\nLocation: //db2/items\r\nContent-Length: 0\r\n\r\n", "ok -"},
+		{"set add", file{Unknown: []int{200}}, ok(""), "unknown"},
+		{"set read", file{Unknown: []int{404}}, status(404, ""), "unknown"},
 		{"set add", file{}, status(409, ""), "unknown"},
 		{"set add", file{Failed: []int{409}}, status(409, ""), "failed"},
 		{"set add", file{}, "HTTP/1.1 100 Continue\r\n\r\n", "unknown: no answer"},
@@ -118,6 +125,8 @@ func TestAWriteFollowsOnlyARedirectThatAsksForIt(t *testing.T) {
 		{"set add", 301, "/items/", true},
 		{"set add", 302, "//db2/items", true},
 		{"set add", 302, "/items", false},
+		{"set add", 302, "//db/items", false},
+		{"set add", 302, "//10.0.0.1/items", false},
 		{"set add", 303, "http://db2/items", false},
 		{"set add", 307, "https://db2/items", false},
 		{"set read", 303, "all", true},
@@ -164,6 +173,7 @@ func TestValuesStayData(t *testing.T) {
 		sent, err := io.ReadAll(r.Body)
 		require.NoError(t, err)
 		assert.Equal(t, want, string(sent))
+		assert.Equal(t, "identity", r.Header.Get("Accept-Encoding"))
 		assert.Equal(t, []string{"/" + odd, "é " + odd, odd, odd}, []string{r.URL.Path, r.URL.Query().Get("q"), r.Header.Get("X"), password})
 	}
 }

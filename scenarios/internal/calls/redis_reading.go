@@ -15,7 +15,7 @@ func (d *dialogue) conclude() {
 	switch call := d.name(); {
 	case call == workload.CompareAndSet:
 		d.compared(n)
-	case d.main.mayHaveSkipped(n) && !returnsValues(call):
+	case d.mayHaveSkipped(n) && !returnsValues(call):
 		d.fail(d.replyError())
 	case hasResult(call):
 		d.accept(readResult(d.run.kind, call, d.main.resultIn(n, d.run.kind == workload.Log)))
@@ -25,7 +25,16 @@ func (d *dialogue) conclude() {
 }
 
 // mayHaveSkipped reports whether a reply is that of a conditional write whose condition did not hold.
-func (c command) mayHaveSkipped(reply node) bool {
+func (d *dialogue) mayHaveSkipped(reply node) bool {
+	c := d.main
+	has := func(options ...string) bool {
+		words := c.arguments(d.variables)
+		return slices.ContainsFunc(words[min(2, len(words)):], func(w string) bool { return slices.Contains(options, strings.ToUpper(w)) })
+	}
+	if c.is("SET") && has("GET") && !d.run.Lax { // the reply is the former value
+		existed := reply.kind != null
+		return has("NX") && existed || has("XX") && !existed || has("IFEQ", "IFNE", "IFDEQ", "IFDNE")
+	}
 	return c.is("SET", "XADD", "JSON.SET") && reply.kind == null ||
 		c.is("SETNX", "MSETNX", "HSETNX", "LPUSHX", "RPUSHX") && reply.isFalse()
 }

@@ -28,6 +28,14 @@ type command struct {
 
 func (c command) is(names ...string) bool { return slices.Contains(names, c.name) }
 
+// arguments returns the words after the name.
+func (c command) arguments(v variables) (words []string) {
+	for _, t := range c.words[1:] {
+		words = append(words, t.expand(v, verbatim))
+	}
+	return words
+}
+
 func literalCommand(words ...string) command {
 	c := command{name: words[0]}
 	for _, word := range words {

@@ -46,6 +46,9 @@ func TestWhatARedisReplyMeans(t *testing.T) {
 		{"set add", add, "-READONLY replica|", "failed: the reply is READONLY replica"},
 		{"set add", add, "-ERR upstream timed out|", "unknown"},
 		{"set add", add, "-BUSYKEY exists|", "unknown"},
+		{"register write", "SET $KEY $VALUE get", "$-1|", "ok -"},
+		{"register write", "SET $KEY $VALUE XX GET", "$-1|", "unknown"},
+		{"register write", "SET $KEY $VALUE NX GET", "+1001|", "unknown"},
 		{"set add", script, "-OOM in line 2|", "unknown"},
 		{"set add", script, "-LOADING|", "failed"},
 		{"set add", script, "$-1|", "ok -"},
@@ -114,4 +117,30 @@ func TestQuotesInRedisCommands(t *testing.T) {
 	commands, err := calls.SplitRedis(" EVAL \"a 'b';\n\\x41\\\"\\n\" '' 'it\\'s'\t{s}é \r\n\r\nwait 1 0\n")
 	require.NoError(t, err)
 	assert.Equal(t, [][]string{{"EVAL", "a 'b';\nA\"\n", "", "it's", "{s}é"}, {"wait", "1", "0"}}, commands)
+}
+
+func TestCallsThatCannotFitTheirWorkload(t *testing.T) {
+	type file = map[string]string
+	const move, remove = "LMOVE q w LEFT RIGHT", "LREM w 1 $VALUE"
+	for _, c := range []struct {
+		kind            workload.Kind
+		calls           file
+		onlyRedis, fits bool
+	}{
+		{workload.Queue, file{"dequeue": "BLPOP q 0"}, false, false},
+		{workload.Queue, file{"dequeue": "BZMPOP 1 1 q MIN"}, false, false},
+		{workload.Queue, file{"dequeue": "BLPOP q 0.5"}, true, true},
+		{workload.Queue, file{"dequeue": "MULTI\nBLPOP q 0\nEXEC"}, true, true},
+		{workload.Queue, file{"dequeue": "LINDEX q 0"}, true, false},
+		{workload.Queue, file{"dequeue": "LINDEX w 0", "ack": remove}, true, true},
+		{workload.Queue, file{"dequeue": move}, true, true},
+		{workload.Queue, file{"dequeue": move, "ack": remove}, true, false},
+		{workload.Queue, file{"dequeue": move, "ack": remove}, false, true},
+		{workload.Queue, file{"dequeue": "LMOVE w w LEFT RIGHT", "ack": remove}, true, true},
+		{workload.Log, file{"append": "LPUSH l $VALUE\nWAIT 1 0", "read": "LRANGE l 0 -1"}, false, false},
+		{workload.Log, file{"append": "RPUSH l $VALUE", "read": "LRANGE l 0 -1"}, true, true},
+	} {
+		misfit := redisSet(t, c.kind, calls.RedisServer{}, c.calls).Misfit(timeout, c.onlyRedis)
+		assert.Equal(t, c.fits, misfit == nil, "%v: %v", c, misfit)
+	}
 }

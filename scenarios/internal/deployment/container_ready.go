@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -56,7 +57,22 @@ func (s *starter) awaitContainer(r deploy.Role, n int) error {
 	if !r.HealthAwaited {
 		return nil
 	}
-	return s.awaitHealthy(c)
+	if err := s.awaitHealthy(c); err != nil || !r.Server {
+		return err
+	}
+	return s.checkHealthyInTime(c)
+}
+
+// checkHealthyInTime fails the start where Compose gives up on a dependency.
+func (s *starter) checkHealthyInTime(c containerProcess) error {
+	if !s.d.supervisor.Status(c.number).Unhealthy || s.d.hadFault() {
+		return nil
+	}
+	h := c.spec.Health
+	e := s.neverReady(c.name+" becomes healthy too late, so Compose would not start the services that wait for it", nil)
+	e.Notes = append(e.Notes, fmt.Sprintf("its health check allows %d retries, %v apart, after a start_period of %v; raise one of them",
+		h.Retries, h.Interval, h.StartPeriod))
+	return e
 }
 
 // awaitServiceJobs lets the services that may be jobs run to their end. Only time tells one from a worker, so that time

@@ -80,6 +80,9 @@ func (s *starter) awaitAttempts(r deploy.Role) error {
 		step := s.tasks[r.Name]
 		err := s.until(func() bool { return step.Exit != nil })
 		isLast := step.Succeeded() || c == nil || !c.Retries
+		if !isLast && c.MaxRetries > 0 && !s.d.plan.Rules.LaxCallsAndCompose {
+			isLast = attempts > c.MaxRetries
+		}
 		return succeededIf(isLast), err
 	})
 	return err

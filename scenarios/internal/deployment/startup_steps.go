@@ -272,7 +272,9 @@ func (s *starter) neverReady(what string, step *trap.Step) *history.SetupError {
 			e.Servers = append(e.Servers, history.LastOutput{Process: s.d.processName(role.Name, role.Instance), Lines: s.d.lastLines(history.ServerAsClient(n))})
 		}
 	}
-	if s.d.supervisor.HasGivenUp() {
+	if down := s.d.supervisor.LeftDown(); down != nil {
+		e.Notes = append(e.Notes, down...)
+	} else if s.d.supervisor.HasGivenUp() {
 		e.Notes = append(e.Notes, "a server has exited again and again")
 	} else if s.d.now() >= s.deadline {
 		e.Notes = append(e.Notes, "setup, ready and probe run on a host of their own, where localhost is no server and no role's files exist; ready_timeout allows more time")

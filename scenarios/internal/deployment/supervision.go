@@ -2,6 +2,7 @@ package deployment
 
 import (
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
@@ -58,11 +59,23 @@ func (d *Deployment) serverSpec(n int) supervisor.Spec {
 	if c := role.Containers.Of(process.Instance); c != nil {
 		spec.Container, spec.Health, spec.MayFinish = true, c.Health != nil, d.mayFinish(c)
 		spec.OnFailure, spec.Always = c.Retries, c.Repeats
+		d.limitRetries(&spec, c)
 	}
 	e := ownEndpoint(role, process.Instance)
 	spec.Remote = role.Ready != nil || e != nil
 	spec.Thorough = role.Ready != nil || e != nil && e.URL != nil || spec.Health
 	return spec
+}
+
+// limitRetries says when Docker gives up on a container.
+func (d *Deployment) limitRetries(spec *supervisor.Spec, c *container.Spec) {
+	if d.plan.Rules.LaxCallsAndCompose {
+		return
+	}
+	spec.StaysDown, spec.MaxRetries = c.HasPolicy && !c.Repeats, c.MaxRetries
+	if h := c.Health; h != nil {
+		spec.HealthGrace, spec.HealthRetries = h.StartPeriod+time.Duration(h.Retries)*h.Interval, h.Retries
+	}
 }
 
 // mayFinish reports whether a container may be a job.

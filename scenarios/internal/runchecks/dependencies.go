@@ -50,9 +50,10 @@ func absenceText(log *history.Log, a *recorded.Absence) string {
 }
 
 // cameBack reports whether a server that has failed was ready in the end, or was excused from that.
+// If it has run out of retries, that limit is the finding, and not the exits that its policy has handled.
 func cameBack(log *history.Log, failed *history.Fact) bool {
 	return !slices.ContainsFunc(log.Facts, func(f history.Fact) bool {
-		return f.Kind == factkind.NotReadyAgain && f.Client == failed.Client
+		return f.Kind == factkind.NotReadyAgain && f.Client == failed.Client && !f.Guest.OutOfRetries
 	})
 }
 

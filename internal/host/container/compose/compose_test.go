@@ -244,8 +244,9 @@ func TestHarmlessKeysAreAccepted(t *testing.T) {
 }
 
 func TestAHealthCheckInheritsFromItsImage(t *testing.T) {
-	ofImage, minute := &container.Health{Args: []string{"ping"}, Timeout: time.Second}, types.Duration(time.Minute)
-	assert.Equal(t, &container.Health{Args: []string{"ping"}, Timeout: time.Minute}, healthOf(&types.HealthCheckConfig{Timeout: &minute}, ofImage))
+	ofImage, minute := &container.Health{Args: []string{"ping"}, Timeout: time.Second, Retries: 5}, types.Duration(time.Minute)
+	want := &container.Health{Args: []string{"ping"}, Timeout: time.Minute, Retries: 5, Interval: 30 * time.Second, StartPeriod: time.Minute}
+	assert.Equal(t, want, healthOf(&types.HealthCheckConfig{Timeout: &minute, StartPeriod: &minute}, ofImage))
 	assert.Equal(t, time.Second, healthOf(&types.HealthCheckConfig{Test: []string{"CMD", "true"}}, ofImage).Timeout)
 	assert.Nil(t, healthOf(&types.HealthCheckConfig{Test: []string{"NONE"}}, ofImage))
 	assert.Nil(t, healthOf(&types.HealthCheckConfig{Timeout: &minute}, nil))

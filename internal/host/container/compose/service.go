@@ -8,6 +8,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -201,6 +202,7 @@ func setChecks(spec *container.Spec, s types.ServiceConfig, healthAwaited bool) 
 		spec.Ports = ports
 	}
 	spec.Retries, spec.Repeats = restartCondition(s) != "none", restartCondition(s) == "any"
+	spec.HasPolicy, spec.MaxRetries = true, maxRetries(s)
 	// A job often has the image of a server, and with it a health check that says nothing about the job.
 	hasOwnCheck := spec.Health != nil && (s.HealthCheck != nil || healthAwaited)
 	spec.MayFinish = ports == nil && !hasOwnCheck && !spec.Repeats
@@ -229,8 +231,17 @@ func healthOf(own *types.HealthCheckConfig, ofImage *container.Health) *containe
 	if len(own.Test) == 0 && ofImage != nil {
 		health.InShell = ofImage.InShell
 	}
+	if ofImage != nil {
+		health.SetLimits(ofImage.Retries, ofImage.Interval, ofImage.StartPeriod)
+	}
+	health.SetLimits(int(orZero(own.Retries)), time.Duration(orZero(own.Interval)), time.Duration(orZero(own.StartPeriod)))
+	if health != nil && ofImage != nil && ofImage.Retries == 0 { // its unknown settings may allow more time
+		health.Retries = 0
+	}
 	return health
 }
+
+func orZero[T uint64 | types.Duration](p *T) T { return *cmp.Or(p, new(T)) }
 
 // portsOf returns the ports of TCP that a service publishes or exposes.
 func portsOf(s types.ServiceConfig) (ports []uint16) {
@@ -258,6 +269,16 @@ func restartCondition(s types.ServiceConfig) string {
 		return "on-failure"
 	}
 	return "none"
+}
+
+// maxRetries returns 0 for no limit. Compose also reads a count that is no number so.
+func maxRetries(s types.ServiceConfig) int {
+	if s.Deploy != nil && s.Deploy.RestartPolicy != nil {
+		return int(orZero(s.Deploy.RestartPolicy.MaxAttempts))
+	}
+	_, count, _ := strings.Cut(s.Restart, ":")
+	n, _ := strconv.Atoi(strings.TrimSpace(count))
+	return n
 }
 
 func (c *converter) replicas(spec *container.Spec, s types.ServiceConfig) (all container.Group) {

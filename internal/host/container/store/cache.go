@@ -71,8 +71,10 @@ func (s Store) add(image v1.Image, activity string) (*container.Image, error) {
 	return cached, nil
 }
 
-// isOutdated reports whether a cached image was described by a release that did not read its SHELL.
-func isOutdated(m *container.Image) bool { return m.Shell == nil }
+// isOutdated reports whether a cached image was described by a release that did not read its SHELL, or all of its HEALTHCHECK.
+func isOutdated(m *container.Image) bool {
+	return m.Shell == nil || m.Health != nil && m.Health.Retries == 0
+}
 
 func wrongPlatform(has ...string) error {
 	return fmt.Errorf("it is for %s, and zoobreak runs only %s; pull or build it with --platform %[2]s", strings.Join(has, " and "), platform)
@@ -115,6 +117,7 @@ func describe(c v1.Config) *container.Image {
 	}
 	if h := c.Healthcheck; h != nil {
 		m.Health = container.NewHealth(h.Test, h.Timeout)
+		m.Health.SetLimits(h.Retries, h.Interval, h.StartPeriod)
 	}
 	return m
 }
