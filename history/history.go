@@ -220,9 +220,11 @@ type Log struct {
 	Files []File `json:",omitempty"`
 	// Traffic has the packets of real processes as a pcapng file, likewise.
 	Traffic []byte `json:",omitempty"`
-	// Inputs are the real files that those processes opened, if the run keeps its history. WriteLines leaves them out.
+	// Inputs are the real files that those processes opened. WriteLines leaves them out.
 	Inputs []recorded.Input `json:",omitempty"`
-	// Checkout is what they saw of this copy of the project, likewise. The saved plan keeps it.
+	// LookedAt has the real paths of the files whose times they saw. Make opens no source that is up to date.
+	LookedAt []string `json:"-"`
+	// Checkout is what they saw of this copy of the project, if the run keeps its history. The saved plan keeps it.
 	Checkout *recorded.Checkout `json:",omitempty"`
 	End      *End               `json:",omitempty"` // nil until a run is over
 	// Watch, if set, is told of each operation when it has returned.

@@ -81,9 +81,9 @@ func TestARestartPolicyDecidesWhatAnExitMeans(t *testing.T) {
 const slowStore = `services:
   store:
     image: tools
-    command: sh -c 'sleep 8; echo >/tmp/up; %s'
+    command: sh -c 'sleep 8; echo >/up; %s'
     restart: on-failure:1
-    healthcheck: {test: test -e /tmp/up, interval: 1s, retries: 3, start_period: %s}
+    healthcheck: {test: test -e /up, interval: 1s, retries: 3, start_period: %s}
   worker: {image: tools, command: sleep 9999, restart: always, depends_on: {store: {condition: service_healthy}}}
 `
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/readset"
 )
 
 // pathSet has paths of real files and directories.
@@ -15,9 +16,13 @@ func (s pathSet) addInputs(log *history.Log) (added []string) {
 	if log == nil {
 		return nil
 	}
+	paths := slices.DeleteFunc(slices.Clone(log.LookedAt), readset.IsByproduct) // a walk of the project sees those too
 	for _, in := range log.Inputs {
-		if !s[in.Path] {
-			s[in.Path], added = true, append(added, in.Path)
+		paths = append(paths, in.Path)
+	}
+	for _, path := range paths {
+		if !s[path] {
+			s[path], added = true, append(added, path)
 		}
 	}
 	return added

@@ -247,7 +247,7 @@ func TestACrashIsAFinding(t *testing.T) {
 	require.Regexp(t, `^the process that ran this plan crashed: panic: 41 is not 42, in worker\.\S+ \(worker_test.go:\d+\)$`, f.Message)
 	require.Equal(t, "worker-crashed: panic: # is not #", f.Signature)
 	require.Equal(t, outcome.Pass, mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}}).Verdict)
-	require.EqualValues(t, 2, starts.Load())
+	require.EqualValues(t, 3, starts.Load(), "the second shows that workers can start")
 }
 
 // The finding is of the plan that was asked for, whether it was drawn here or given.

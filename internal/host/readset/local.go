@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -83,12 +84,17 @@ func writeContent(w io.Writer, path string) error {
 	return err
 }
 
-// writeNames leaves out what appears in a project merely because it is tested.
+// IsByproduct reports whether a file changes merely because its project is checked out or tested.
+func IsByproduct(path string) bool {
+	parts := strings.Split(filepath.ToSlash(path), "/")
+	isLog := slices.Contains([]string{".log", ".out", ".err"}, filepath.Ext(path))
+	return isLog || slices.Contains(parts, "__pycache__") || slices.Contains(parts, ".git")
+}
+
 func writeNames(w io.Writer, dir string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		isOutput := e.Name() == "__pycache__" || slices.Contains([]string{".log", ".out", ".err"}, filepath.Ext(e.Name()))
-		if !isOutput && !ownfiles.Is(dir, e) {
+		if !IsByproduct(e.Name()) && !ownfiles.Is(dir, e) {
 			fmt.Fprint(w, e.Name(), "/")
 		}
 	}

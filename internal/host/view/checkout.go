@@ -119,6 +119,20 @@ func (v *View) amongSaved(real int64) int64 {
 	return real - lead
 }
 
+// SeenFiles returns the real paths of the regular files whose times the run has seen, sorted. The view may be nil.
+func (v *View) SeenFiles() (files []string) {
+	if v == nil {
+		return nil
+	}
+	for _, f := range v.seen {
+		if f.mode.IsRegular() {
+			files = append(files, f.file)
+		}
+	}
+	slices.Sort(files)
+	return files
+}
+
 // maxSavedFiles bounds a plan whose run walks a large tree. The files in the project have precedence.
 const maxSavedFiles = 2000
 

@@ -51,7 +51,7 @@ const Forever time.Duration = math.MaxInt64
 
 // Options are what a run decides for its processes. The zero value is usable.
 type Options struct {
-	History    bool                     // keep output, traffic and the names of opened files
+	History    bool                     // keep output and traffic
 	RealInputs bool                     // report inputs from the real machine, which matter only where two runs are compared
 	Print      func(history.OutputLine) // gets the output as it comes
 	Secrets    *secret.Mask

@@ -10,9 +10,6 @@ import (
 
 // inputRecorder returns the value of trap.Config.Opened.
 func (d *Deployment) inputRecorder() func(recorded.Input) {
-	if !d.options.History {
-		return nil
-	}
 	if d.opened == nil {
 		d.opened = map[recorded.Input]bool{}
 	}

@@ -111,6 +111,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	w.deployment.RecordMishaps()
 	log := w.log.Sorted()
 	log.End = w.end(err)
+	log.Inputs, log.LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
 	w.hideFolderNames(log)
 	w.maskMessages(log)
 	out = w.judge(log)
@@ -120,7 +121,6 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	}
 	if w.options.History {
 		log.Disk, log.Exchanges, log.HalfOpen = w.sim.DiskEvents(), w.exchanges.notable(log), w.sim.HalfOpen()
-		log.Inputs = w.deployment.Inputs()
 		log.Checkout = w.scenario.View.Checkout()
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {

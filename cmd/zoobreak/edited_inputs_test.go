@@ -1,0 +1,76 @@
+package main_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+)
+
+func projectWithRules() map[string]string {
+	return map[string]string{
+		"app.yaml": "roles: [{name: app, count: 1, command: sh main.sh}]",
+		"main.sh":  "[ app.c -nt app ]; . ./rules.sh; echo zoobreak: always rules-hold $HOLDS; exec sleep 1000",
+		"rules.sh": "HOLDS=true",
+		"app.c":    "only its time is read",
+	}
+}
+
+func TestShardsMergeOnlyWithoutAnEdit(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	shard := func(which, edited, content string) string {
+		files := projectWithRules()
+		files[edited] = content
+		dir, zoobreak := programsIn(t, files)
+		zoobreak("hunt", "app.yaml", "--seeds=1..4", "--workers=1", "--shard", which, "--result=shard.json")
+		return filepath.Join(dir, "shard.json")
+	}
+	first := shard("1/2", "README", "one")
+	merge := func(second string) string {
+		r := zoobreakIn(t, t.TempDir(), "merge", first, second)
+		return r.out + r.err
+	}
+	require.Contains(t, merge(shard("2/2", "README", "another")), "4 runs from 2 files")
+	require.Contains(t, merge(shard("2/2", "rules.sh", "HOLDS=true; NEW=1")), "the checksum of rules.sh differs")
+	require.Contains(t, merge(shard("2/2", "app.c", "edited")), "the checksum of app.c differs")
+	require.Contains(t, merge(shard("2/2", "app.yaml", "roles: [{name: app, count: 1, command: sh main.sh -x}]")), "the scenario app differs")
+}
+
+func TestAHuntStartsOverAfterAnEdit(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, _ := programsIn(t, projectWithRules())
+	interruptedHunt := func() string {
+		var stderr strings.Builder
+		c := exec.Command(binary, "hunt", "app.yaml", "--seeds=1..1000000", "--workers=1", "--shrink=0", "--resume")
+		c.Dir, c.Stderr = dir, &stderr
+		stdout, err := c.StdoutPipe()
+		require.NoError(t, err)
+		require.NoError(t, c.Start())
+		defer c.Process.Kill()
+		stdout.Read(make([]byte, 1)) // it has opened its journal by then
+		require.Eventually(t, func() bool {
+			pages, _ := filepath.Glob(filepath.Join(dir, "zoobreak-out", "journal-*", "*.gz"))
+			return len(pages) > 0
+		}, 5*time.Minute, 20*time.Millisecond)
+		c.Process.Kill()
+		c.Wait()
+		return stderr.String()
+	}
+	interruptedHunt()
+	require.Contains(t, interruptedHunt(), "resuming")
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "rules.sh"), []byte("HOLDS=true; NEW=1"), 0o666))
+	require.Regexp(t, "starting over: .*rules.sh has changed", interruptedHunt())
+}
