@@ -216,6 +216,8 @@ type Log struct {
 	Exchanges []Exchange `json:",omitempty"`
 	// HalfOpen has the connections of guests that outlived the server's end, likewise.
 	HalfOpen []HalfOpen `json:",omitempty"`
+	// Annotations has the arguments and the call sites of what guests did, likewise.
+	Annotations *recorded.Annotations `json:",omitempty"`
 	// Files has the whole output of real processes and their log files, if the run has failed. WriteLines leaves them out.
 	Files []File `json:",omitempty"`
 	// Traffic has the packets of real processes as a pcapng file, likewise.
@@ -360,5 +362,5 @@ func (l *Log) Sorted() *Log {
 	ops := slices.Clone(l.Ops)
 	slices.SortFunc(ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
 	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), Disk: l.Disk, Exchanges: l.Exchanges, HalfOpen: l.HalfOpen, End: l.End,
-		logPrivate: l.logPrivate, seq: l.seq}
+		Annotations: l.Annotations, logPrivate: l.logPrivate, seq: l.seq}
 }

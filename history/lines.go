@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // line is one record of a log: exactly one field is set.
@@ -22,6 +23,8 @@ type line struct {
 	Disk     *DiskEvent `json:"disk,omitempty"`
 	Exchange *Exchange  `json:"exchange,omitempty"`
 	HalfOpen *HalfOpen  `json:"half_open,omitempty"`
+
+	Annotations *recorded.Annotations `json:"annotations,omitempty"`
 }
 
 func (l *line) seq() uint64 {
@@ -81,6 +84,9 @@ func (l *Log) WriteLines(w io.Writer) error {
 	all = withRecords(all, l.HalfOpen, func(c *HalfOpen) line { return line{HalfOpen: c} })
 	if l.Initial != nil {
 		all = slices.Insert(all, 0, line{Initial: l.Initial})
+	}
+	if l.Annotations != nil {
+		all = append(all, line{Annotations: l.Annotations})
 	}
 	if l.End != nil {
 		all = append(all, line{End: l.End})

@@ -75,6 +75,11 @@ func (l *Log) addLine(x line) error {
 		l.Exchanges = append(l.Exchanges, *x.Exchange)
 	case x.HalfOpen != nil && x == (line{HalfOpen: x.HalfOpen}):
 		l.HalfOpen = append(l.HalfOpen, *x.HalfOpen)
+	case x.Annotations != nil && x == (line{Annotations: x.Annotations}):
+		if l.Annotations != nil {
+			return errors.New("there is a second line of annotations")
+		}
+		l.Annotations = x.Annotations
 	case x.End != nil && x == (line{End: x.End}):
 		if l.End != nil {
 			return errors.New("there is a second end")

@@ -95,6 +95,7 @@ func (t *Tap) sent(at clock.Instant, frame []byte) error {
 		describe(&op, &r)
 	}
 	t.pending = append(t.pending, request{t.log.Call(at, op), r.Xid, r.Op})
+	t.annotateRequest(&r)
 	return nil
 }
 
@@ -156,6 +157,7 @@ func (t *Tap) welcome(at clock.Instant, frame []byte) error {
 func (t *Tap) answered(at clock.Instant, q request, frame []byte) error {
 	var r wire.Reply
 	err := r.Decode(frame, q.op)
+	t.annotateReply(q, &r)
 	status := history.OK
 	if r.Err != wire.OK {
 		status = history.Fail

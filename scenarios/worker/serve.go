@@ -36,6 +36,8 @@ type Request struct {
 	Until    uint64          `json:"until,omitempty"`
 	// HistoryOfFailure is History for a run that fails, so that a slow run need not be repeated for its timeline.
 	HistoryOfFailure bool `json:"history_of_failure,omitempty"`
+	// CallSites adds to History where Go programs made their requests. It is for the run that a report shows.
+	CallSites bool `json:"call_sites,omitempty"`
 	// Fresh asks for a new process and no snapshot, as Pool.RunFresh does. Such a run needs no audit.
 	Fresh bool `json:"-"`
 	// Shared is that of scenarios.Options.
@@ -253,6 +255,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 	}
 	o := scenarios.Options{History: q.History || q.HistoryOfFailure, Trace: q.Trace, CrashPoints: q.CrashPoints, Until: q.Until, Look: q.Look, Asked: asked, CrossCheck: q.crossCheck(), Second: second, Judged: tell}
 	o.KnownLoops, o.ReviveKilled, o.EraseData = q.Loops, q.Control == reviveKilled, q.Control == eraseData
+	o.Guest.CallSites = q.CallSites
 	if q.Output {
 		o.Debugging.Print = func(l history.OutputLine) { answers.Encode(answer{Printed: &l}) }
 	}

@@ -38,6 +38,7 @@ type Bubble struct {
 	limits    limits
 	printed   printedLines
 	dialers   map[callers]*dialer
+	sites     *callSites // nil without Options.CallSites
 	scheduler scheduler
 	ran       bool // programs may have run since the end of the last Settle
 	woken     bool // a program may have become runnable since the last wait; tier B asks the runtime instead
@@ -144,11 +145,19 @@ func (b *Bubble) wait() {
 // scheduler's. It reports whether there was anything.
 func (b *Bubble) deliver() bool {
 	calls := b.inbox.take()
-	for i := range calls {
-		b.woken = true
-		calls[i].request.apply(calls[i].process)
+	if b.tracksSites() {
+		b.deliverWithSites(calls)
+	} else {
+		for i := range calls {
+			b.apply(calls[i])
+		}
 	}
 	return len(calls) > 0
+}
+
+func (b *Bubble) apply(c call) {
+	b.woken = true
+	c.request.apply(c.process)
 }
 
 // AdvanceTo implements kernel.Driver. Programs that wake at the instant reached act

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/net"
 )
 
 // Conn is a program's end of a simulated connection. It behaves as a connection of package net does on Linux, with the
@@ -19,6 +20,7 @@ type Conn struct {
 	socket        *socket.Socket
 	network       string
 	local, remote stdnet.Addr // remote is nil unless it is connected
+	dialed        net.Addr    // of a TCP connection that the program has dialed, if call sites are collected
 
 	mu          connLock
 	changed     sync.Cond // a bubble counts a wait on it as idle
@@ -66,6 +68,7 @@ func (c *Conn) receive(name string, b []byte) (m socket.Message, err error) {
 	err = c.block(name, &c.read, func() (errno syscall.Errno) {
 		if len(b) > 0 || c.socket.Type() == socket.Datagram {
 			m, errno = c.socket.Receive(b, false)
+			c.noteTransfer(b[:min(m.N, len(b))], false)
 		}
 		return errno
 	})
@@ -93,6 +96,7 @@ func (c *Conn) send(name string, b []byte, to socket.Addr) (n int, err error) {
 		var queued bool
 		err := c.block(name, &c.write, func() syscall.Errno {
 			accepted, errno := c.socket.Send(b[n:], to)
+			c.noteTransfer(b[n:n+accepted], true)
 			n, queued = n+accepted, c.socket.Queued()
 			return errno
 		})

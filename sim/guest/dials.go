@@ -26,6 +26,9 @@ type outgoing struct {
 
 // recordDial records how a TCP dial ended, and who made it. The connection is nil if it failed.
 func (p *Process) recordDial(network string, to stdnet.Addr, c *Conn, err error) {
+	if c != nil && isTCP(network) && p.b.sites != nil {
+		c.dialed = net.Addr(to.String())
+	}
 	if !isTCP(network) || !p.isClient() || p.over() {
 		return
 	}

@@ -30,10 +30,15 @@ type call struct {
 	process *Process
 	conn    uint64 // of the process; 0 is the process itself
 	request request
+	from    *deepCallers // of a request of the process itself, if call sites are collected
 }
 
 // offer adds a call, unless there were too many at this instant. It never blocks.
 func (in *inbox) offer(p *Process, conn uint64, r request) bool {
+	c := call{process: p, conn: conn, request: r}
+	if conn == 0 {
+		c.from = p.b.sites.here()
+	}
 	in.mu.Lock()
 	left := kernel.MaxPerInstant - in.count.Add(1)
 	flood := left < 0
@@ -41,7 +46,7 @@ func (in *inbox) offer(p *Process, conn uint64, r request) bool {
 		in.sampleFlood(p, flood)
 	}
 	if !flood {
-		in.calls = append(in.calls, call{p, conn, r})
+		in.calls = append(in.calls, c)
 	}
 	in.rouse()
 	in.mu.Unlock()

@@ -25,6 +25,8 @@ type Options struct {
 	Patience time.Duration               // real time without progress; 0 means 8s
 	// RealInputs adds to Bubble.Limits what programs take from the real machine, to explain why two runs differ.
 	RealInputs bool
+	// CallSites collects where programs make their requests and where they sleep, for Bubble.Annotate. It is slow.
+	CallSites bool
 	// KnownLoop, if set, reports whether an earlier run had this busy loop. It is then reported after a fraction of the patience.
 	KnownLoop func(*Loop) bool
 }
@@ -82,6 +84,9 @@ func Run(o Options, body func(*Bubble)) error {
 	defer own(o.Key)()
 	b := newBubble()
 	b.limits.realInputs = o.RealInputs
+	if o.CallSites {
+		b.sites = newCallSites()
+	}
 	ended := make(chan ending, 1)
 	stuck := make(chan *StuckError, 1)
 	quit := make(chan struct{})

@@ -40,6 +40,9 @@ func (b *Bubble) censusCandidates() []goroutine {
 	return slices.DeleteFunc(bubbleGoroutines(b.turn.bubble), b.turn.isResident)
 }
 
+// dumpClients writes the stacks of at least the clients' goroutines.
+func (*Bubble) dumpClients(buf []byte) int { return runtime.Stack(buf, true) }
+
 // lastID returns a number that is less than the ids of all future goroutines, and not less than those of the run so far.
 func (p *periods) lastID() int {
 	p.ask <- struct{}{}

@@ -45,12 +45,17 @@ func (b *Bubble) censusCandidates() []goroutine {
 	if !b.hasStrangers() {
 		return nil
 	}
+	return slices.DeleteFunc(snapshot(b.dumpClients), b.turn.isResident)
+}
+
+// dumpClients writes the stacks of at least the clients' goroutines.
+func (b *Bubble) dumpClients(buf []byte) int {
 	var chosen [exact.Most + 1]bool
 	chosen[0] = true // the driver's timers can start goroutines for a program
 	for _, p := range b.processes {
 		chosen[p.number] = p.isClient() && !p.dead.Load()
 	}
-	return slices.DeleteFunc(snapshot(func(buf []byte) int { return exact.Stacks(buf, &chosen) }), b.turn.isResident)
+	return exact.Stacks(buf, &chosen)
 }
 
 // lastID returns a number that is less than the ids of all future goroutines, and not less than those of the run so far.

@@ -80,8 +80,11 @@ func takeCallers() (c callers) {
 	return c
 }
 
-func (c *callers) frames() (all []frame) {
-	n := slices.Index(c[:], 0)
+func (c *callers) frames() []frame { return framesAt(c[:]) }
+
+// framesAt looks up the names of program counters, up to the first that is 0.
+func framesAt(c []uintptr) (all []frame) {
+	n := slices.Index(c, 0)
 	if n < 0 {
 		n = len(c)
 	}

@@ -169,6 +169,8 @@ var Arrows = []Arrow{
 	{"sim/guest", to("sim/kernel net/simnet"), "drives a bubble one event at a time, and its connections live on the simulated network"},
 	{"sim/guest", to("net clock wire history history/tap"), "connections, instants, session ids, and the evidence of the calls and bytes of a guest"},
 	{"sim/guest", to("clock/simclock"), "what goes wrong with the clocks of guests is told in its rates"},
+	{"sim/guest", to("internal/host/callsites internal/traffic/capture"), "passes on the stacks and the traffic of programs, for reports"},
+	{"internal/host/callsites", to("history clock internal/histories/recorded internal/traffic/capture internal/traffic/protocol"), "matches requests with the goroutines that made them"},
 	{"sim/guest", to("sim/resource"), "a guest's counters are kept there"},
 	{"internal/host/machine", to("internal/host/machine/fs internal/host/machine/record internal/host/machine/socket"), "ties the parts of a host together"},
 	{"internal/host/machine", to("net net/simnet sim/kernel sim/resource"), "receives the events of that host"},

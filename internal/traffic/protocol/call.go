@@ -92,16 +92,22 @@ var decoders = []decoder{decodeHTTP, decodePostgres, decodeMySQL, decodeRedis}
 
 // Calls returns the calls on all TCP connections between known hosts, in the order in which they were sent.
 func Calls(c *capture.Capture) (all []*Call) {
+	for _, s := range knownStreams(c) {
+		all = append(all, s.decoded()...)
+		all = append(all, s.undecoded()...)
+	}
+	return bySending(all)
+}
+
+func knownStreams(c *capture.Capture) []*stream {
 	hosts := map[netip.Addr]capture.Host{}
 	for _, h := range c.Hosts {
 		hosts[h.Addr] = h
 	}
-	for _, s := range streams(c, hosts) {
-		if s.dialer.host.Addr.IsValid() && s.listener.host.Addr.IsValid() {
-			all = append(all, s.decoded()...)
-			all = append(all, s.undecoded()...)
-		}
-	}
+	return slices.DeleteFunc(streams(c, hosts), func(s *stream) bool { return !s.dialer.host.Addr.IsValid() || !s.listener.host.Addr.IsValid() })
+}
+
+func bySending(all []*Call) []*Call {
 	slices.SortStableFunc(all, func(a, b *Call) int { return cmp.Compare(a.Request.Sent, b.Request.Sent) })
 	return all
 }

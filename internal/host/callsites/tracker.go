@@ -1,0 +1,179 @@
+package callsites
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// minSleep is the shortest sleep that is kept. Shorter ones are waits for replies, or the pauses of a loop.
+const minSleep = 250 * time.Millisecond
+
+// Tracker follows the goroutines of one run. Its methods are called while all of them are blocked: Observe, then Sent
+// for what they have written since, and Requested when that is in the history.
+type Tracker struct {
+	log    *history.Log
+	module Module
+	stacks map[string]*Stack
+	files  map[string]string // where to read each file of the module
+
+	goroutines []*goroutine // by their ids
+	sites      map[uint64][]recorded.Line
+	sleeps     []sleep
+
+	zooKeeper zooKeeperRequests
+	traffic   traffic
+}
+
+// Goroutine is a blocked goroutine of a client.
+type Goroutine struct {
+	ID     int
+	Client int    // 0 if it is not known whose it is
+	State  string // as the runtime names it
+	Stack  *Stack
+}
+
+// goroutine is one stay of a Goroutine at one place.
+type goroutine struct {
+	Goroutine
+	since clock.Instant
+	after uint64 // the last position before since
+	fresh bool   // it has blocked since the observation before the last
+	left  bool   // it has moved on, or ended
+	busy  bool   // it waits for the reply to a ZooKeeper request, and so makes no other
+	// awaits is the connection of another protocol on which it has made a request, if any.
+	awaits *Connection
+}
+
+type sleep struct {
+	goroutine
+	until clock.Instant
+}
+
+// New returns a tracker for the run that writes a log.
+func New(log *history.Log, m Module) *Tracker {
+	return &Tracker{log: log, module: m, stacks: map[string]*Stack{}, files: map[string]string{}, sites: map[uint64][]recorded.Line{}}
+}
+
+// Observe takes all goroutines of the clients, sorted by id.
+func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
+	before := t.goroutines
+	for _, g := range before {
+		g.left = true
+	}
+	t.goroutines = make([]*goroutine, len(all))
+	for i, seen := range all {
+		g := &goroutine{Goroutine: seen, fresh: true}
+		if j, found := slices.BinarySearchFunc(before, seen.ID, func(g *goroutine, id int) int { return g.ID - id }); found {
+			g.Client = cmp.Or(g.Client, before[j].Client)
+			if before[j].Stack == seen.Stack {
+				g = before[j]
+				g.left, g.fresh = false, g.awaits != nil && g.awaits.heard == now // in a loop, it is back at the same place
+			}
+		}
+		t.goroutines[i] = g
+	}
+	t.matchReplies()
+	for _, g := range before {
+		if (g.left || g.fresh) && now.Sub(g.since) >= minSleep {
+			t.sleeps = append(t.sleeps, sleep{*g, now})
+		}
+	}
+	for _, g := range t.goroutines {
+		if g.fresh {
+			g.since, g.after = now, t.lastPosition()
+		}
+	}
+}
+
+// lastPosition looks only at the latest operations, which is exact unless a reply has taken long.
+func (t *Tracker) lastPosition() (last uint64) {
+	const latest = 32
+	for i := max(0, len(t.log.Ops)-latest); i < len(t.log.Ops); i++ {
+		last = max(last, t.log.Ops[i].Call, t.log.Ops[i].Return)
+	}
+	if n := len(t.log.Facts); n > 0 {
+		last = max(last, t.log.Facts[n-1].Seq)
+	}
+	return last
+}
+
+// callers returns the goroutines that may be a client's, are free to make a request, and pass a test.
+func (t *Tracker) callers(client int, test func(*goroutine) bool) (all []*goroutine) {
+	for _, g := range t.goroutines {
+		if (g.Client == client || g.Client == 0) && !g.busy && test(g) {
+			all = append(all, g)
+		}
+	}
+	return all
+}
+
+// Mark is the length of a history at some moment.
+type Mark struct{ ops, facts int }
+
+// Mark returns the present one.
+func (t *Tracker) Mark() Mark { return Mark{len(t.log.Ops), len(t.log.Facts)} }
+
+// Declared gives a call site to what a process has declared since a mark, unless that has one.
+func (t *Tracker) Declared(process int, since Mark, from *Stack) {
+	set := func(position uint64) {
+		if _, has := t.sites[position]; !has {
+			t.sites[position] = from.own
+		}
+	}
+	for i := since.ops; i < len(t.log.Ops); i++ {
+		if op := &t.log.Ops[i]; op.Client == process && op.Kind != history.Wire && op.Kind != history.Note {
+			set(op.Call)
+		}
+	}
+	for i := since.facts; i < len(t.log.Facts); i++ {
+		if f := &t.log.Facts[i]; f.Client == process && strings.HasPrefix(string(f.Kind), "declared.") {
+			set(f.Seq)
+		}
+	}
+}
+
+// Annotate writes down what the tracker has found.
+func (t *Tracker) Annotate(a *recorded.Annotations) {
+	for _, position := range slices.Sorted(maps.Keys(t.sites)) {
+		if id := t.keep(a, t.sites[position]); id != 0 {
+			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id})
+		}
+	}
+	sleeps := slices.Clip(t.sleeps)
+	for _, g := range t.goroutines {
+		sleeps = append(sleeps, sleep{*g, clock.Never})
+	}
+	for _, s := range sleeps {
+		if s.Client == 0 || len(s.Stack.own) == 0 {
+			continue
+		}
+		in := s.State
+		if s.Stack.entry.Function != "" && s.Stack.entry.Package != "runtime" {
+			in = plainName(s.Stack.entry)
+		}
+		a.Sleeps = append(a.Sleeps, recorded.Sleep{Client: s.Client, Stack: t.keep(a, s.Stack.own), In: in, From: s.since, Until: s.until, After: s.after})
+	}
+	t.annotateCalls(a)
+}
+
+// keep adds a stack and its source to the annotations, unless they have it.
+func (t *Tracker) keep(a *recorded.Annotations, lines []recorded.Line) recorded.StackID {
+	i := slices.IndexFunc(a.Stacks, func(s []recorded.Line) bool { return slices.Equal(s, lines) })
+	if i >= 0 || len(lines) == 0 {
+		return recorded.StackID(i + 1)
+	}
+	for _, l := range lines {
+		if !slices.ContainsFunc(a.Sources, func(x recorded.Excerpt) bool { return x.Around == l }) {
+			a.Sources = append(a.Sources, excerpt(l, t.files[l.File]))
+		}
+	}
+	a.Stacks = append(a.Stacks, lines)
+	return recorded.StackID(len(a.Stacks))
+}
