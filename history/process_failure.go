@@ -43,6 +43,8 @@ type ProcessFailure struct {
 	Assertion string `json:"assertion,omitempty"` // the name of the one that failed
 	// Error is the line with which a program that crashed said why, without its logger's prefix. It is empty if there is none.
 	Error string `json:"error,omitempty"`
+	// Reason, if set, is a later line that explains the crash better, as when Error is a warning. Signatures keep to Error.
+	Reason string `json:"reason,omitempty"`
 	// Code is the code that a server or the system gave Error, if Node.js has printed it: "57P03".
 	Code string `json:"code,omitempty"`
 	// Test is the first test that failed in a test runner, or the one in which it hangs.

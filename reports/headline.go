@@ -29,7 +29,7 @@ func (f Finding) anomaly() string {
 	}
 	for _, x := range crashes {
 		if down[x.Client] {
-			return log.HostName(x.Client) + " crashed (" + name(cmp.Or(x.Guest.Failure.Error, x.Guest.Failure.Exit)) + "), and the service does not recover"
+			return log.HostName(x.Client) + " crashed (" + name(cmp.Or(x.Guest.Failure.Reason, x.Guest.Failure.Error, x.Guest.Failure.Exit)) + "), and the service does not recover"
 		}
 	}
 	return f.Finding.Headline

@@ -112,7 +112,7 @@ func (g *Guest) crashOf(how Exit) history.ProcessFailure {
 	f := g.reader.Cause()
 	f.Kind, f.Exit = history.Crashed, how.String()
 	f.Error = g.errors.OfCrash(f, how.Signal != 0, g.machine.Incarnation, g.kernel.Now())
-	f.Code = g.errors.CodeOf(f.Error)
+	f.Code, f.Reason = g.errors.CodeOf(f.Error), g.errors.After(f.Error)
 	return f
 }
 

@@ -33,7 +33,7 @@ func (d Dependencies) reportEarlyExit(e *checkers.Evidence, r *checkers.Result, 
 	r.Find(string(history.Crashed), shape, outcome.Limitation, append(lastLine(e, f), f.Seq),
 		"at %s %s ends with %s during its start, while %s, on which it depends, is unavailable%s: %s",
 		f.At, r.HostName(f.Client), x.Exit, r.HostName(history.ServerAsClient(dependency)), how,
-		cmp.Or(x.Error, x.Message, "it prints no error"))
+		cmp.Or(x.Reason, x.Error, x.Message, "it prints no error"))
 	r.Headline("Server cannot start without its dependency")
 	return true
 }
@@ -73,7 +73,7 @@ func (roles Roles) RestartNotes(log *history.Log) (all []history.Warning) {
 		all = append(all, history.Warning{
 			Kind: history.OptionalRuleBroken, Rule: rule, Subject: finer(rule+": "+x.Exit, roles.part(f.Client)),
 			Message: fmt.Sprintf("at %s %s ends with %s (%s), and its restart policy starts it again: %s",
-				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away), cmp.Or(x.Error, x.Message, "it prints no error")),
+				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away), cmp.Or(x.Reason, x.Error, x.Message, "it prints no error")),
 			Remedy: `if it must not rely on a restart, write "checks: all" in the file`,
 		})
 	}

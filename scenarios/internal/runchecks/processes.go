@@ -69,7 +69,7 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 		shape = strings.TrimSuffix(shape+"; "+x.Test.Cause, "; ")
 	case x.Kind == history.Crashed:
 		shape = roles.crashShape(strings.TrimSuffix(cmp.Or(x.Exception, x.Exit)+" in "+x.Place, " in "), f)
-		text = strings.TrimSuffix(who+" ends with "+x.Exit+": "+cmp.Or(x.Error, x.Message), ": ")
+		text = strings.TrimSuffix(who+" ends with "+x.Exit+": "+cmp.Or(x.Reason, x.Error, x.Message), ": ")
 	case x.Kind == history.Hung:
 		shape, text = strings.TrimSuffix("it does not end after SIGTERM, in "+x.Place, ", in "), who+" is still running: "+x.Message
 	case x.Assertion != "":
@@ -90,7 +90,7 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 	case x.Test != nil && !x.Unfinished:
 		r.Headline("Test failed")
 	case x.Error != "" && roles[f.Client] != "":
-		r.Headline(fmt.Sprintf("%s crashed: %.120s", roles[f.Client], x.Error))
+		r.Headline(fmt.Sprintf("%s crashed: %.120s", roles[f.Client], cmp.Or(x.Reason, x.Error)))
 	case x.Kind == history.DeclaredFailure && x.Assertion == "":
 		r.Headline(fmt.Sprintf("%.120s", x.Message))
 	}
@@ -102,7 +102,7 @@ func lastLine(e *checkers.Evidence, f *history.Fact) (last []uint64) {
 		op := &e.Ops[i]
 		switch {
 		case op.Kind != history.Note || op.Source == history.FromSimulator || op.Client != f.Client || op.Call > f.Seq:
-		case strings.Contains(op.Name, f.Guest.Failure.Error):
+		case strings.Contains(op.Name, cmp.Or(f.Guest.Failure.Reason, f.Guest.Failure.Error)):
 			return []uint64{op.Call}
 		case last == nil:
 			last = []uint64{op.Call}

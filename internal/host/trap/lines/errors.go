@@ -31,6 +31,7 @@ var (
 	damageWords  = regexp.MustCompile(`(?i)corrupt|\btorn\b|(checksum|crc\w*) (mismatch|error|fail)|(bad|invalid|wrong) (checksum|crc)`)
 	networkWords = regexp.MustCompile(`(?i)connect|socket|stream|\bpeer|\bsend|receiv|timed? ?out`)
 	javaThread   = regexp.MustCompile(`^Exception in thread ".*?" `)
+	warningWord  = regexp.MustCompile(`\bWARN(ING)?\b|[wW]arning:`)
 	// codeField matches the code of an error as Node.js prints it. Its own codes, such as ERR_ASSERTION, are too broad, and do not match.
 	codeField = regexp.MustCompile(`^  code: '([0-9A-Z]+|ER_\w+)',?$`)
 )
@@ -127,6 +128,31 @@ func (e *Errors) OfCrash(cause history.ProcessFailure, bySignal bool, incarnatio
 		return ""
 	}
 	return e.latest(now.Add(-shutdownTime), states)
+}
+
+// After returns a line that follows a result of OfCrash and explains the crash better, or "". A warning gives way to any
+// later complaint. An error gives way to the last one, if the program ran on between them.
+func (e *Errors) After(message string) string {
+	i := len(e.recent) - 1
+	for i >= 0 && messageOf(e.recent[i].text) != message {
+		i--
+	}
+	if i < 0 {
+		return ""
+	}
+	first, rest := e.recent[i], Errors{recent: e.recent[i+1:]}
+	level, _ := e.Levels.Of(first.text)
+	harmless := e.severity(first.text) < logline.Failure && (level == logline.Warning || warningWord.MatchString(first.text))
+	return rest.latest(first.at, func(p printed) bool {
+		level, named := e.Levels.Of(p.text)
+		switch {
+		case warningWord.MatchString(p.text) || named && level == logline.Routine:
+			return false
+		case harmless:
+			return !named && p.isError || named && warningWord.MatchString(first.text)
+		}
+		return !named && p.isError && p.at > first.at && e.severity(first.text) < logline.Fatal && logline.MentionsFailure(p.text)
+	})
 }
 
 // CodeOf returns the code that was printed with a result of OfCrash, or "".

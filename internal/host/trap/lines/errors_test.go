@@ -1,6 +1,7 @@
 package lines_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 )
 
@@ -76,4 +78,21 @@ func TestACodeBelongsToTheErrorAboveIt(t *testing.T) {
 	}
 	assert.Equal(t, "57P03", e.CodeOf("starting up"))
 	assert.Empty(t, e.CodeOf("Error: 1 == 2"))
+}
+
+func TestACrashIsNotExplainedByAWarningBeforeIt(t *testing.T) {
+	for stderr, want := range map[string]string{
+		"WARN failed to read the cache\nno such table: jobs":            "no such table: jobs",
+		"a.py:3: UserWarning: cannot find the locale\nport 80 is taken": "port 80 is taken",
+		"ERROR metrics are off\ncannot open the log":                    "cannot open the log",
+		"FATAL bad page\nfailed to start":                               "bad page",
+		"WARN cannot renew the lease\nINFO closing the pool":            "cannot renew the lease",
+	} {
+		var e lines.Errors
+		for i, line := range strings.Split(stderr, "\n") {
+			e.Read(line, true, 1, clock.Instant(i))
+		}
+		first := e.OfCrash(history.ProcessFailure{}, false, 1, 2)
+		assert.Equal(t, want, cmp.Or(e.After(first), first), stderr)
+	}
 }
