@@ -33,7 +33,7 @@ func (n *narrator) eventAt(position uint64) (event, bool) {
 	}
 	for i := range n.log.Facts {
 		if f := &n.log.Facts[i]; f.Seq == position {
-			return event{pos: f.Seq, Step: n.factStep(f)}, true
+			return event{pos: f.Seq, Step: n.words.factStep(f)}, true
 		}
 	}
 	return event{}, false

@@ -16,39 +16,39 @@ func (f Finding) Custom() bool {
 }
 
 // factText describes a fact in the words of the service.
-func (n *narrator) factText(f *history.Fact) string {
+func (w wording) factText(f *history.Fact) string {
 	switch {
-	case n.custom && f.Kind == history.Established && f.Epoch == 0:
+	case w.custom && f.Kind == history.Established && f.Epoch == 0:
 		return "becomes the leader"
-	case n.custom && f.Kind == history.Established:
+	case w.custom && f.Kind == history.Established:
 		return fmt.Sprintf("becomes the leader in term %d", f.Epoch)
 	case f.Kind == history.DeclaredApplied && f.Guest != nil:
 		return fmt.Sprintf("has applied index %d, and its state is %s", f.Guest.Index, name(f.Guest.Data))
 	case f.Kind == history.FaultOn && f.Fault.Who.Kind == "leader+clients" && f.Hosts != nil && len(processesOf(f.Hosts)) > 1:
-		return "begins: " + n.hostList(processesOf(f.Hosts)) + " are cut off from the rest (isolate)"
+		return "begins: " + w.hostList(processesOf(f.Hosts)) + " are cut off from the rest (isolate)"
 	case f.Kind == history.FaultOn && cutsMessage(f):
-		return "begins: " + n.partialText(f)
+		return "begins: " + w.partialText(f)
 	case f.Kind == history.FaultOn:
-		return "begins: " + clip(n.faultText(n.resolved(f), f.Hosts), 2*maxName) + aimText(f.Fault)
+		return "begins: " + clip(w.faultText(w.resolved(f), f.Hosts), 2*maxName) + aimText(f.Fault)
 	case f.Kind == history.FaultOff:
-		return "ends: " + name(actor.NamedFault(n.log, n.resolved(n.beginOf(f))).Short())
-	case f.Kind == history.Census && n.processes:
+		return "ends: " + name(actor.NamedFault(w.log, w.resolved(w.beginOf(f))).Short())
+	case f.Kind == history.Census && w.processes:
 		return "lists the connections that are left"
 	}
-	return factText(f, n.owner) + n.requester(f)
+	return factText(f, w.owner) + w.requester(f)
 }
 
 // resolved is Resolved, except that a role such as ZooKeeper's leader says more than a number.
-func (n *narrator) resolved(f *history.Fact) *history.Fault {
-	if n.custom || f.Fault.Who.Kind == "it" {
+func (w wording) resolved(f *history.Fact) *history.Fault {
+	if w.custom || f.Fault.Who.Kind == "it" {
 		return Resolved(f)
 	}
 	return f.Fault
 }
 
 // beginOf returns the FaultOn that a FaultOff ends, or else the FaultOff itself.
-func (n *narrator) beginOf(off *history.Fact) *history.Fact {
-	for _, s := range n.log.FaultSpans() {
+func (w wording) beginOf(off *history.Fact) *history.Fact {
+	for _, s := range w.log.FaultSpans() {
 		if s.Off == off {
 			return s.On
 		}
@@ -105,9 +105,9 @@ func (n *narrator) serverContext() (events []event) {
 		if f.Seq > n.to || f.Server == 0 || f.At == 0 || f.Service != nil || f.Kind == history.Started && f.At < ready {
 			continue
 		}
-		e := event{pos: f.Seq, weight: context, Step: n.factStep(f)}
+		e := event{pos: f.Seq, weight: context, Step: n.words.factStep(f)}
 		switch {
-		case f.Kind == history.Established && n.serverCount == 1: // such as a storage engine, which has nobody to lead
+		case f.Kind == history.Established && len(n.serverRoles) == 1: // such as a storage engine, which has nobody to lead
 		case f.Kind == history.Established && f.Seq < n.from:
 			leader = []event{e}
 		case f.Kind == history.Halted:
@@ -126,8 +126,8 @@ func (n *narrator) serverContext() (events []event) {
 			events = append(events, n.logLine(op))
 		}
 	}
-	if n.clients[0] && !n.workload || n.guest { // a client has seen something wrong, and only the servers know why
-		for server := 1; server <= n.serverCount; server++ {
+	if n.clients[0] && n.topic != aboutWorkload || n.topic == aboutProgram { // a client has seen something wrong, and only the servers know why
+		for server := 1; server <= len(n.serverRoles); server++ {
 			events = append(events, n.lastLines(server, n.to, 1)...)
 		}
 	}
@@ -165,7 +165,7 @@ func (n *narrator) lastLines(server int, before uint64, most int) (events []even
 
 func (n *narrator) logLine(op *history.Op) event {
 	pos, at := place(op)
-	return event{pos: pos, weight: context, op: op, Step: opStep(op, at, n.opText(op))}
+	return event{pos: pos, weight: context, op: op, Step: opStep(op, at, n.words.opText(op))}
 }
 
 // withoutRepeats drops an event that was selected twice, and keeps only the last two of those that read alike: a server
@@ -173,10 +173,10 @@ func (n *narrator) logLine(op *history.Op) event {
 func withoutRepeats(events []event) (kept []event) {
 	alike, seen := map[string]int{}, map[uint64]bool{}
 	for _, e := range slices.Backward(events) {
-		if seen[e.pos] {
+		if seen[e.pos] && !e.between {
 			continue
 		}
-		seen[e.pos] = true
+		seen[e.pos] = seen[e.pos] || !e.between
 		if alike[e.Sentence()]++; alike[e.Sentence()] <= 2 {
 			kept = append(kept, e)
 		}

@@ -111,7 +111,7 @@ const zerosNote = "(on ext4 an append leaves zeros only if a commit of the journ
 func (n *narrator) diskContext() (events []event) {
 	for i := range n.log.Facts {
 		if f := &n.log.Facts[i]; f.Disk != nil && f.Seq <= n.to {
-			e := event{pos: f.Seq, weight: faultStart, lifecycle: true, Step: n.factStep(f)}
+			e := event{pos: f.Seq, weight: faultStart, lifecycle: true, Step: n.words.factStep(f)}
 			e.Block = strings.Join(lossLines(f.Disk, n.complaints(), timelineLosses), "\n")
 			if slices.ContainsFunc(f.Disk.Lost, func(l history.DiskLoss) bool { return l.Zeros }) {
 				e.Block += "\n" + zerosNote

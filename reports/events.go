@@ -25,7 +25,7 @@ func Events(f Finding) []Step {
 	}
 	slices.SortStableFunc(t.steps, func(a, b Step) int { return cmp.Compare(a.Pos, b.Pos) })
 	for i, s := range t.steps {
-		t.steps[i] = t.named(s)
+		t.steps[i] = t.words.named(s)
 	}
 	number(t.steps)
 	return t.steps
@@ -56,7 +56,7 @@ func (t *teller) op(op *history.Op) {
 		t.steps = append(t.steps, t.begins(op))
 		told, at = op.Return, op.ReturnAt
 	}
-	s := opStep(op, at, t.opText(op))
+	s := opStep(op, at, t.words.opText(op))
 	s.Pos, s.Contradiction = told, evidence
 	t.steps = append(t.steps, s)
 }
@@ -94,7 +94,7 @@ func (t *teller) fact(f *history.Fact) {
 	if (repeats(f) || f.Kind == history.AcquireBegan) && !t.evidence[f.Seq] {
 		return
 	}
-	s := t.factStep(f)
+	s := t.words.factStep(f)
 	s.Pos, s.Contradiction = f.Seq, t.evidence[f.Seq]
 	t.steps = append(t.steps, s)
 }

@@ -1,9 +1,11 @@
 package reports
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -13,7 +15,8 @@ func (n *narrator) exchangeContext() (events []event) {
 	for i := range n.log.Exchanges {
 		x := &n.log.Exchanges[i]
 		pos := n.positionBeforeInstant(x.At)
-		if n.guest && n.traffic == nil && pos < n.to && (len(n.clients) == 0 || n.clients[x.Client]) {
+		decoded := n.traffic != nil || slices.ContainsFunc(n.peerCalls, func(c recorded.Call) bool { return c.From == x.Client })
+		if n.topic == aboutProgram && !decoded && pos < n.to && (len(n.clients) == 0 || n.clients[x.Client]) {
 			events = append(events, event{pos: pos, between: true, weight: refusal, Step: processStep(x.Client, x.At, exchangeText(x))})
 		}
 	}

@@ -48,23 +48,23 @@ var effects = map[string]string{
 }
 
 // faultText says what a fault does to whom, followed by its kind, which zoobreak explain takes. Hit may be nil.
-func (n *narrator) faultText(f *history.Fault, hit *history.Hosts) string {
+func (w wording) faultText(f *history.Fault, hit *history.Hosts) string {
 	if action, ok := strings.CutPrefix(f.Kind, history.ActionPrefix); ok {
-		return strings.TrimSuffix("an operator performs the action "+action+" on "+n.victim(f.Who), " on every server")
+		return strings.TrimSuffix("an operator performs the action "+action+" on "+w.victim(f.Who), " on every server")
 	}
 	if effects[f.Kind] == "" {
-		return actor.NamedFault(n.log, f).Short()
+		return actor.NamedFault(w.log, f).Short()
 	}
-	who := n.victim(f.Who)
-	if hosts := processesOf(hit); n.custom && len(hosts) > 0 && (f.Who.Kind != "servers" || len(hosts) < n.serverCount || n.processes && len(hosts) == 1) {
-		if who = n.hostList(hosts); len(hosts) > 1 && f.Is("isolate") {
+	who := w.victim(f.Who)
+	if hosts := processesOf(hit); w.custom && len(hosts) > 0 && (f.Who.Kind != "servers" || len(hosts) < len(w.serverRoles) || w.processes && len(hosts) == 1) {
+		if who = w.hostList(hosts); len(hosts) > 1 && f.Is("isolate") {
 			return who + " are cut off from the rest (isolate)"
 		} else if len(hosts) > 1 {
 			who = "each of " + who
 		}
 	}
 	if f.Is("stall") && f.Stage == "goroutine" {
-		if n.processes {
+		if w.processes {
 			return "one thread of " + who + " is held back (stall)"
 		}
 		return "one goroutine of " + who + " is held back (stall)"
@@ -72,10 +72,10 @@ func (n *narrator) faultText(f *history.Fault, hit *history.Hosts) string {
 	paths := "to and from " + who
 	switch {
 	case f.OneWay:
-		paths = "from " + n.victim(f.From) + " to " + n.victim(f.To)
+		paths = "from " + w.victim(f.From) + " to " + w.victim(f.To)
 		who = "the link " + paths
 	case f.Who.Kind == "link":
-		paths = "between " + n.victim(f.From) + " and " + n.victim(f.To)
+		paths = "between " + w.victim(f.From) + " and " + w.victim(f.To)
 		who = "the link " + paths
 	case f.Kind == "cut":
 		paths = "between " + who + " and the servers"
@@ -87,7 +87,7 @@ func (n *narrator) faultText(f *history.Fault, hit *history.Hosts) string {
 	return strings.NewReplacer("WHO", who, "PATHS", paths, "HOW", how).Replace(effects[f.Kind]) + " (" + f.Kind + ")"
 }
 
-func (n *narrator) victim(t history.Target) string {
+func (w wording) victim(t history.Target) string {
 	switch t.Kind {
 	case "leader":
 		return "the leader"
@@ -102,12 +102,12 @@ func (n *narrator) victim(t history.Target) string {
 	case "it":
 		return "the host that triggered the fault"
 	}
-	return actor.TargetName(n.log, t)
+	return actor.TargetName(w.log, t)
 }
 
 // blockedLinks lists the links that a partition has chosen, with a line for each sender.
-func (n *narrator) blockedLinks(f *history.Fact) string {
-	if f.Hosts == nil || !n.custom || !n.processes {
+func (w wording) blockedLinks(f *history.Fact) string {
+	if f.Hosts == nil || !w.custom || !w.processes {
 		return ""
 	}
 	var senders []int
@@ -120,7 +120,7 @@ func (n *narrator) blockedLinks(f *history.Fact) string {
 	}
 	var lines []string
 	for _, from := range senders {
-		lines = append(lines, "from "+n.log.HostName(from)+" to "+n.hostList(receivers[from]))
+		lines = append(lines, "from "+w.log.HostName(from)+" to "+w.hostList(receivers[from]))
 	}
 	return strings.Join(lines, "\n")
 }

@@ -21,6 +21,6 @@ func TestWhatFaultsDoInWords(t *testing.T) {
 	} {
 		f := history.Fact{Kind: history.FaultOn, Note: clause}
 		f.Upgrade()
-		require.Equal(t, want, new(narrator).faultText(f.Fault, nil))
+		require.Equal(t, want, wording{setting: new(setting)}.faultText(f.Fault, nil))
 	}
 }

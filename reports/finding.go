@@ -49,6 +49,7 @@ type Finding struct {
 	Versions  string        // of what ran it
 	Explained []Explanation // what the names in it mean
 	Analysis  *Analysis     // what it hangs on; nil if nobody has looked
+	Plot      []byte        // of the timeline, as SVG, for the page
 	Messages  []Message     // that the network delivered, if they were recorded
 
 	// OnlyWithFaults has the positions of the lines of output that the plan does not print without its faults. It is nil if
@@ -187,7 +188,7 @@ func tier(o *outcome.Outcome) string {
 	if o.Exact && o.Tier != "B" {
 		return ""
 	}
-	return "tier " + oneLine(o.Tier)
+	return cmp.Or(tiers[o.Tier].Label, "tier "+oneLine(o.Tier))
 }
 
 // commaSeparated joins two phrases, of which either may be empty.

@@ -14,7 +14,7 @@ const timelineHalfOpen = 3
 // halfOpenContext returns the connections that the processes concerned still took for open at the failure. A program that
 // waits on one does nothing and logs nothing, so no other event shows why it is stuck.
 func (n *narrator) halfOpenContext() (events []event) {
-	if !n.guest || len(n.places) == 0 {
+	if n.topic != aboutProgram || len(n.places) == 0 {
 		return nil
 	}
 	at := n.instantOf(n.places[len(n.places)-1])

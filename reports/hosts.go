@@ -9,19 +9,19 @@ import (
 )
 
 // named gives the processes of a step the names of their hosts.
-func (n *narrator) named(s Step) Step {
+func (w wording) named(s Step) Step {
 	if s.Who == s.Actor.String() {
-		s.Who = s.Actor.NameIn(n.log)
+		s.Who = s.Actor.NameIn(w.log)
 	}
-	s.To = s.Target.NameIn(n.log)
+	s.To = s.Target.NameIn(w.log)
 	return s
 }
 
 // hostList names processes: "db1, web1 and web2".
-func (n *narrator) hostList(processes []int) string {
+func (w wording) hostList(processes []int) string {
 	var names []string
 	for _, p := range processes {
-		names = append(names, n.log.HostName(p))
+		names = append(names, w.log.HostName(p))
 	}
 	if last := len(names) - 1; last > 0 {
 		return strings.Join(names[:last], ", ") + " and " + names[last]

@@ -24,7 +24,7 @@ func (n *narrator) readOutput(unusual []uint64) {
 	n.entries = slices.DeleteFunc(n.entries, func(e *output.Entry) bool { return e.Notes[0].Call > n.to || n.isNoise(e.Notes[0]) })
 	ready := n.log.ReadyAt() // servers complain of much while a cluster forms, and it has formed all the same
 	picks := output.Notable(slices.DeleteFunc(slices.Clone(n.entries), func(e *output.Entry) bool { return e.Notes[0].CallAt < ready }), unusual)
-	if !n.custom && !n.guest { // ZooKeeper's own events explain the finding, so only a complaint adds to them
+	if !n.custom && n.topic != aboutProgram { // ZooKeeper's own events explain the finding, so only a complaint adds to them
 		picks = slices.DeleteFunc(picks, func(p *output.Pick) bool { return !p.Serious })
 	}
 	if hasServerSteps(n.log) { // such servers warn of every broken connection
@@ -76,6 +76,9 @@ func (n *narrator) isOfLoop(e *output.Entry) bool {
 func (n *narrator) entryEvent(e *output.Entry) event {
 	line := n.logLine(e.Notes[0])
 	line.entry = e
+	if n.index.ZooKeeper && !isSimulatorNote(e.Notes[0]) && n.log.Annotations.SiteOf(e.Notes[0].Call) == 0 { // its client libraries log what the requests show better
+		line.rank, line.aside = briefRank, !n.processes && len(n.stack) == 0
+	}
 	line.Text, line.Block = "logs: "+output.Abridge(e.Line), strings.Join(e.Below(), "\n")
 	return line
 }
@@ -101,7 +104,7 @@ func isSimulatorNote(op *history.Op) bool {
 }
 
 // simulatorNoteText leaves out the prefix that sets such a note apart in the output of a real process or a Go guest.
-func (n *narrator) simulatorNoteText(op *history.Op) string {
+func (w wording) simulatorNoteText(op *history.Op) string {
 	text := strings.TrimPrefix(strings.TrimPrefix(op.Name, "[simulator] "), "zoobreak: ")
-	return "notes about " + n.log.HostName(op.Client) + ": " + output.Abridge(text)
+	return "notes about " + w.log.HostName(op.Client) + ": " + output.Abridge(text)
 }

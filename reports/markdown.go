@@ -117,13 +117,17 @@ func verdictCard(t Table) string {
 func rowsOf(t Table) string { return table(t.Head, t.Rows) }
 
 func narrative(f Finding) string {
-	steps, leftOut := story(f)
+	t := tell(f)
+	steps, leftOut := t.steps(), t.leftOut
 	if len(steps) == 0 {
 		return codeBlock(f.Stack(), 0) + "No history was recorded, so there is no timeline.\n"
 	}
 	var b strings.Builder
 	for i, s := range steps {
 		fmt.Fprintf(&b, "%d. %s %s", i+1, s.At, markdown(s.Sentence()))
+		if s.Site != "" {
+			fmt.Fprintf(&b, " (at %s)", markdown(s.Site))
+		}
 		if m := Mark(s, steps); m != "" {
 			fmt.Fprintf(&b, " **(%s)**", markdown(m))
 		}
@@ -147,7 +151,7 @@ func codeBlock(block string, spaces int) string {
 }
 
 func chart(f Finding) string {
-	steps, _ := story(f)
+	steps := Story(f)
 	if len(steps) == 0 {
 		return ""
 	}
@@ -252,6 +256,9 @@ func (f Finding) Caveats() []string {
 	all := append([]string{}, f.Notes...)
 	if !f.Outcome.Exact {
 		all = append(all, "The run is not deterministic: it includes code outside the simulator's control, so a replay may differ.")
+	}
+	if f.Outcome.Tier == "A" {
+		all = append(all, "The stock Go runtime cannot pause a client: a partition delays its traffic and counter accesses, but its timers keep running.")
 	}
 	if f.Reproduced < f.Of {
 		all = append(all, fmt.Sprintf("%d of %d replays did not show it.", f.Of-f.Reproduced, f.Of))

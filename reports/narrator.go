@@ -8,71 +8,96 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
-// narrator knows what a story is about: which events, which clients, from where to where.
-type narrator struct {
-	log      *history.Log
-	class    outcome.Class
-	evidence map[uint64]bool // as given: Op.Call or Fact.Seq
-	places   []uint64        // where the evidence stands in the story, sorted
-	clients  map[int]bool    // whose doings matter
-	owner    sessionOwners
-	relied   map[uint64]bool // places of the grants under which the evidence happened
-	servers  bool            // it is about servers, so what happened to them matters
-	guest    bool            // it is about something that a guest did on its own
-	planned  bool            // it is about the service, so the requests of the plan matter
-	packets  []event         // the frames that are evidence and belong to no operation
-	proof    []*history.Fact // the facts that are evidence
-	from, to uint64
-	doubtful []*history.Op // operations of recipes that are evidence
-	after    uint64        // refusals count until here: they show what fencing kept out
+// setting is the run that a story is set in, and its topic.
+type setting struct {
+	log   *history.Log
+	index *held.Index
+	owner sessionOwners
+	topic topic
 
-	stack   []history.Site  // of the panic that the finding is
-	dumps   []*history.Fact // the stacks that real processes have printed, and their connections
-	entries []*output.Entry // see readOutput
-	notable []*output.Pick
-	banners map[*history.Op]bool // see findBanners
-	// restartLines are the routine lines of restarts that are no banners.
-	restartLines []*output.Entry
-
-	processes   bool             // the guests are real processes
-	compared    bool             // their output was compared with that of a run without faults
-	traffic     *capture.Capture // nil until readTraffic, and without a capture
-	calls       []*protocol.Call
+	custom      bool     // the service is not ZooKeeper
+	processes   bool     // the guests are real processes
 	serverRoles []string // of a custom service
+}
 
-	custom      bool // the service is not ZooKeeper
-	serverCount int  // of a custom service
-	workload    bool // it is about the values of a ready workload
-	modeled     bool // it is about the user's model, so it matters which calls overlap
-	stepwise    bool // see aboutObservedServers
+// wording turns one event into a step. It knows neither the evidence nor which other events are told.
+type wording struct {
+	*setting
+	described map[uint64]string // see outcome.Finding.Calls
+}
 
+// narrator chooses the events of a story, and leaves their sentences to a wording.
+type narrator struct {
+	*setting
+	words wording
+
+	class        outcome.Class
+	evidence     map[uint64]bool       // as given: Op.Call or Fact.Seq
+	proof        []*history.Fact       // the facts that are evidence
+	packets      []event               // the frames that are evidence and belong to no operation
+	doubtful     []*history.Op         // operations of recipes that are evidence
 	transactions []outcome.Transaction // that the finding cites
-	described    map[uint64]string     // see outcome.Finding.Calls
-	explaining   []*history.Op         // see explainingCalls
+	stack        []history.Site        // of the panic that the finding is
 	race         []event               // the report of the data race that the finding is
+
+	places     []uint64 // where the evidence stands in the story, sorted
+	from, to   uint64
+	after      uint64          // refusals count until here: they show what fencing kept out
+	relied     map[uint64]bool // places of the grants under which the evidence happened
+	clients    map[int]bool    // whose doings matter
+	servers    bool            // what happened to the servers matters
+	explaining []*history.Op   // see explainingCalls
+
+	dumps        []*history.Fact // the stacks that real processes have printed, and their connections
+	entries      []*output.Entry // see readOutput
+	notable      []*output.Pick
+	compared     bool                 // the output was compared with that of a run without faults
+	banners      map[*history.Op]bool // see findBanners
+	restartLines []*output.Entry      // the routine lines of restarts that are no banners
+
+	traffic   *capture.Capture // nil until readTraffic, and without a capture
+	calls     []*protocol.Call
+	peerCalls []recorded.Call // between the user's processes, unless calls has them
+}
+
+func settingOf(f Finding) *setting {
+	log := f.Outcome.History
+	log.Upgrade()
+	s := &setting{log: log, index: held.Of(log), owner: Owners(log.Ops), custom: f.Custom()}
+	if s.custom {
+		s.serverRoles = f.Outcome.Processes.Servers
+	}
+	s.processes = f.Outcome.Tier == "process" || s.custom && f.Outcome.Calls > 0
+	return s
 }
 
 func newNarrator(f Finding) *narrator {
-	log := f.Outcome.History
-	log.Upgrade()
-	n := &narrator{log: log, class: f.Finding.Class, evidence: map[uint64]bool{}, relied: map[uint64]bool{}, clients: map[int]bool{}, owner: Owners(log.Ops)}
-	for _, p := range f.Finding.Evidence {
+	s := settingOf(f)
+	n := &narrator{
+		setting: s, words: wording{s, f.Finding.Calls},
+		class: f.Finding.Class, stack: f.Finding.Stack, transactions: f.Finding.Transactions,
+		evidence: map[uint64]bool{}, relied: map[uint64]bool{}, clients: map[int]bool{},
+	}
+	if a := s.log.Annotations; a != nil {
+		n.peerCalls = a.Calls
+	}
+	n.placeEvidence(f.Finding)
+	n.topic, n.explaining, n.after = n.topicOf(f.Finding), n.explainingCalls(), n.nextGrant(n.to)
+	return n
+}
+
+// placeEvidence finds where the story begins and ends, and whom it is about.
+func (n *narrator) placeEvidence(f outcome.Finding) {
+	for _, p := range f.Evidence {
 		n.evidence[p] = true
 	}
-	if n.custom = f.Custom(); n.custom {
-		n.serverRoles = f.Outcome.Processes.Servers
-		n.serverCount = len(n.serverRoles)
-	}
-	n.stack, n.processes = f.Finding.Stack, f.Outcome.Tier == "process" || n.custom && f.Outcome.Calls > 0
-	n.workload = opname.IsChecker(f.Finding.Checker)
-	n.modeled = f.Finding.Rule == "model-linearizable"
-	n.transactions, n.described = f.Finding.Transactions, f.Finding.Calls
 	n.translate()
 	n.placeOps()
 	if client := n.panicked(); client > 0 {
@@ -88,13 +113,9 @@ func newNarrator(f Finding) *narrator {
 	if n.endless() {
 		n.to = math.MaxUint64
 	}
-	if at := f.Finding.NoticedAt; at != nil {
-		n.placeRace(*at)
+	if f.NoticedAt != nil {
+		n.placeRace(*f.NoticedAt)
 	}
-	n.guest, n.explaining = n.aboutGuest(), n.explainingCalls()
-	n.planned = !n.guest && (n.modeled || n.onlyRequests() || n.failedAssertion() != nil || n.hasEvidence(history.Operation))
-	n.after, n.stepwise = n.nextGrant(n.to), n.aboutObservedServers()
-	return n
 }
 
 // endless reports whether something that is evidence never came to an end: then all that followed
@@ -242,14 +263,14 @@ func (n *narrator) ops() []event {
 	for i := range n.log.Ops {
 		op := &n.log.Ops[i]
 		pos, at := place(op)
-		if !n.evidence[op.Call] && (n.workload || !n.tells(op, pos)) {
+		if !n.evidence[op.Call] && (n.topic == aboutWorkload || !n.tells(op, pos)) {
 			continue
 		}
-		e := event{pos: pos, weight: n.weight(op), client: op.Client, op: op}
+		e := event{pos: pos, weight: n.weight(op), op: op}
 		if e.weight == grant && op.Kind == history.Acquire && len(n.relied) > 0 && !n.relied[pos] {
 			e.weight = read // one of many turns in which nothing went wrong
 		}
-		e.Step = opStep(op, at, cmp.Or(transactionText(n.transactions, op), n.opText(op)))
+		e.Step = opStep(op, at, cmp.Or(transactionText(n.transactions, op), n.words.opText(op)))
 		events = append(events, n.marked(e, op.Call))
 	}
 	return events
@@ -261,10 +282,10 @@ func (n *narrator) faults() []event {
 	for i := range n.log.Facts {
 		f := &n.log.Facts[i]
 		if f.Kind == history.Ready && f.Seq <= n.to {
-			events = append(events, event{pos: f.Seq, weight: max(faultStart, context), Step: n.factStep(f)})
+			events = append(events, event{pos: f.Seq, weight: max(faultStart, context), Step: n.words.factStep(f)})
 		}
 		if (f.Kind == history.BackoffBegan || f.Kind == history.BackoffEnded) && f.Seq <= n.to {
-			e := event{pos: f.Seq, weight: faultEnd, Step: n.factStep(f)}
+			e := event{pos: f.Seq, weight: faultEnd, Step: n.words.factStep(f)}
 			if f.Seq < n.from { // it must not displace the fault from which it follows
 				e.weight = background
 			}
@@ -273,9 +294,14 @@ func (n *narrator) faults() []event {
 		if f.Kind != history.FaultOn && f.Kind != history.FaultOff || f.Seq > n.to {
 			continue
 		}
-		e := event{pos: f.Seq, weight: faultStart, Step: n.factStep(f)}
+		e := event{pos: f.Seq, weight: faultStart, Step: n.words.factStep(f)}
 		if f.Kind == history.FaultOff {
 			e.weight = faultEnd
+		}
+		for _, s := range n.index.Faults() {
+			if s.On == f && f.At < s.End() && s.End() != clock.Never {
+				e.endsAt = s.End()
+			}
 		}
 		if f.Seq < n.from {
 			e.weight = distantFault
@@ -304,11 +330,8 @@ func (n *narrator) facts() []event {
 		if f.Kind == history.FaultOn || f.Kind == history.FaultOff || !n.evidence[f.Seq] && !ends && !n.aboutServers(f) {
 			continue
 		}
-		e := event{pos: f.Seq, weight: background, client: n.owner[f.Session], closes: ends}
-		e.Step = n.factStep(f)
-		if f.Kind == history.LeaseGranted && f.Guest != nil {
-			e.client, e.leaseEnd = f.Client, f.Guest.Since.Add(f.Guest.TTL)
-		}
+		e := event{pos: f.Seq, weight: background}
+		e.Step = n.words.factStep(f)
 		if ends {
 			e.weight, e.Text = sessionEnd, ended[f.Seq]
 		}

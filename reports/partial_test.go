@@ -20,6 +20,6 @@ func TestAMessageThatIsCutShortIsNamed(t *testing.T) {
 			Fault: &history.Fault{Kind: "reset", Who: history.Target{Kind: "client", Index: 1}, On: on},
 			Hosts: &history.Hosts{Clients: []int{1}, Partial: []recorded.PartialMessage{{From: -2, To: 1, Arrived: 8, Size: 98}}},
 		}
-		require.Equal(t, want, new(narrator).partialText(f))
+		require.Equal(t, want, wording{setting: new(setting)}.partialText(f))
 	}
 }

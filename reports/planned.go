@@ -21,7 +21,7 @@ func (n *narrator) plannedOps() (events []event) {
 		op := &n.log.Ops[i]
 		request := op.Kind == history.Call || op.Kind == history.Operation || op.Kind == history.Wire && !calls[op.Client]
 		if request && op.Client != 0 && op.Call < n.to && !n.evidence[op.Call] && !n.routineHandshake(i) {
-			events = append(events, event{pos: op.Call, weight: context, op: op, Step: opStep(op, op.CallAt, n.action(op))})
+			events = append(events, event{pos: op.Call, weight: context, op: op, Step: opStep(op, op.CallAt, n.words.action(op))})
 		}
 	}
 	// If there are too many, the last writes stay.

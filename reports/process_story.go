@@ -36,10 +36,10 @@ func LongStory(f Finding) []Step {
 			long[i].Block = strings.TrimSpace(strings.Join(append(hexLines(e.call), e.Block), "\n"))
 		}
 	}
-	return n.steps(n.mostTelling(long, maxUnfolded))
+	return timeline{events: n.finished(n.mostTelling(long, maxUnfolded))}.steps()
 }
 
-func (n *narrator) choosesByCause() bool { return n.processes && !n.stepwise }
+func (n *narrator) choosesByCause() bool { return n.processes && n.topic != aboutObserved }
 
 func (n *narrator) shortStory(events []event) []event {
 	return n.mostTelling(slices.DeleteFunc(slices.Clone(events), func(e event) bool { return e.folded }), maxProcessSteps)
@@ -84,7 +84,7 @@ func (n *narrator) rate(e *event, began clock.Instant) {
 		return
 	}
 	rank := slices.IndexFunc(n.notable, func(p *output.Pick) bool { return p.Template() == e.entry.Template() })
-	concerned := n.guest && (n.clients[e.op.Client] || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Client == e.op.Client }))
+	concerned := n.topic == aboutProgram && (n.clients[e.op.Client] || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Client == e.op.Client }))
 	lastWords := slices.ContainsFunc(n.log.Facts, func(f history.Fact) bool { return isCrash(&f) && f.Client == e.op.Client && f.At == e.At })
 	concerned = concerned || lastWords
 	switch {
@@ -109,7 +109,7 @@ func (n *narrator) isUnrelated(op *history.Op) bool {
 	if op.Kind == history.Note {
 		return strings.TrimSpace(op.Name) == "" || op.CallAt < n.log.ReadyAt()
 	}
-	return op.Kind == history.Operation && (n.workload && op.Status != history.OK && !slices.Contains(n.explaining, op) || n.isOutage())
+	return op.Kind == history.Operation && (n.topic == aboutWorkload && op.Status != history.OK && !slices.Contains(n.explaining, op) || n.isOutage())
 }
 
 // earlierFailures returns the first crash of each process before the violation, which may be its consequence.
@@ -122,7 +122,7 @@ func (n *narrator) earlierFailures() (events []event) {
 		}
 		seen[f.Client] = true
 		if !n.evidence[f.Seq] {
-			events = append(events, event{pos: f.Seq, weight: sessionEnd, Step: n.factStep(f)})
+			events = append(events, event{pos: f.Seq, weight: sessionEnd, Step: n.words.factStep(f)})
 		}
 	}
 	return events
@@ -142,7 +142,7 @@ func (n *narrator) condensed(events []event) (kept []event) {
 		case f.Kind == history.FaultOff || isKill(f):
 			continue
 		case f.Kind == history.FaultOn && f.At < ends[f.Seq] && ends[f.Seq] != clock.Never:
-			e.Text += ", until " + ends[f.Seq].String()
+			e.Text, e.endsAt = e.Text+", until "+ends[f.Seq].String(), 0
 		case isStart(f):
 			starts[f.At] = append(starts[f.At], processOf(f))
 			if len(starts[f.At]) > 1 {
@@ -153,7 +153,7 @@ func (n *narrator) condensed(events []event) (kept []event) {
 	}
 	for i, e := range kept {
 		if f := n.factOf(e); f != nil && isStart(f) && len(starts[f.At]) > 1 {
-			kept[i].Who, kept[i].Text = n.hostList(starts[f.At]), "start"
+			kept[i].Who, kept[i].Text = n.words.hostList(starts[f.At]), "start"
 		}
 	}
 	return kept

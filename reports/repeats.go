@@ -115,20 +115,14 @@ func (n *narrator) foldLoop(parts []repeat) *event {
 		line.Text += fmt.Sprintf(", from %d to %d", line.op.Value, last.op.Value)
 	}
 	var others []string
-	var lastOfLock *history.Op
 	for _, r := range parts {
 		if r[0] != line {
 			others = append(others, phrase(r))
-		}
-		op := r[len(r)-1].op
-		if (op.Kind == history.Acquire || op.Kind == history.Release) && (lastOfLock == nil || op.Call > lastOfLock.Call) {
-			lastOfLock = op
 		}
 	}
 	if len(others) > 0 {
 		line.Text += " (and also " + strings.Join(others, ", ") + ")"
 	}
-	line.op = cmp.Or(lastOfLock, line.op) // markStaleBelief must know what the client holds after the loop
 	return line
 }
 

@@ -59,15 +59,15 @@ func target(op *history.Op) actor.Actor {
 	return actor.Actor{Kind: actor.Service}
 }
 
-func (n *narrator) opText(op *history.Op) string {
-	text := n.action(op)
+func (w wording) opText(op *history.Op) string {
+	text := w.action(op)
 	switch {
-	case n.isWorkloadCall(op):
-		text = n.returnText(op)
+	case w.isWorkloadCall(op):
+		text = w.returnText(op)
 	case isSimulatorNote(op):
-		text = n.simulatorNoteText(op)
+		text = w.simulatorNoteText(op)
 	}
-	startMatters := op.ReturnAt.Sub(op.CallAt) >= long || n.modeled && op.Kind == history.Operation
+	startMatters := op.ReturnAt.Sub(op.CallAt) >= long || w.topic == aboutModel && op.Kind == history.Operation
 	if op.Kind != history.Release && op.Return != 0 && startMatters {
 		text += " (called at " + op.CallAt.String() + ")"
 	}
@@ -75,9 +75,12 @@ func (n *narrator) opText(op *history.Op) string {
 }
 
 // action is opAction, in the words of the user's model if that has any.
-func (n *narrator) action(op *history.Op) string {
-	if text, ok := n.described[op.Call]; ok {
+func (w wording) action(op *history.Op) string {
+	if text, ok := w.described[op.Call]; ok {
 		return "calls " + clip(text, 2*maxName)
+	}
+	if r := w.log.Annotations.Request(op.Call); r != nil {
+		return requestText(op, r.Parts)
 	}
 	return opAction(op)
 }
@@ -255,4 +258,19 @@ func coordinates(f *history.Fact) string {
 		s += " session " + f.Session.String()
 	}
 	return s
+}
+
+// staleBeliefText continues the sentence of a write that was made under a lock whose session or lease had ended.
+func (w wording) staleBeliefText(op *history.Op) string {
+	if op.Kind != history.EffectWrite {
+		return ""
+	}
+	pos, at := place(op)
+	stale := held.Last(w.index.Locks(), func(h *held.Hold) bool {
+		return h.Client == op.Client && h.From < pos && pos < h.Until && w.index.LostBy(h, at)
+	})
+	if stale == nil {
+		return ""
+	}
+	return ", still believing that it holds " + name(stale.Name)
 }

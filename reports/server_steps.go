@@ -37,7 +37,7 @@ func (n *narrator) serverSteps() (events []event) {
 		f := &n.log.Facts[i]
 		tells := isServerStep(f) || f.Kind == history.Established || f.Kind == history.Stopped && f.Cause == history.Exited
 		if n.evidence[f.Seq] || tells && from <= f.Seq && f.Seq <= n.to {
-			events = append(events, n.marked(event{pos: f.Seq, weight: faultStart, Step: n.factStep(f)}, f.Seq))
+			events = append(events, n.marked(event{pos: f.Seq, weight: faultStart, Step: n.words.factStep(f)}, f.Seq))
 		}
 	}
 	for i := range n.log.Ops {

@@ -126,7 +126,7 @@ func (n *narrator) serviceContext() (events []event) {
 	}
 	show := func(all []repeated, weight int) {
 		for _, r := range all {
-			e := event{pos: r.Seq, weight: weight, Step: n.factStep(r.Fact)}
+			e := event{pos: r.Seq, weight: weight, Step: n.words.factStep(r.Fact)}
 			e.Remark = moreLikeIt(r.more)
 			events = append(events, e)
 		}

@@ -23,7 +23,7 @@ func (n *narrator) printedStacks() (events []event) {
 		if !(waits && n.clients[f.Client] || outage && f.Client <= 0) || len(events) == maxStuckSteps {
 			continue
 		}
-		s := n.factStep(f)
+		s := n.words.factStep(f)
 		if s.Block = connectionsText(f.Guest.Connections); f.Kind == history.StackPrinted {
 			s.Block = stackText(f.Guest.Group.Stack, "blocked in")
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
@@ -30,6 +31,12 @@ type Step struct {
 	Remark string // that the step is the cause; or why a line of output is shown, and how often it repeats
 	Block  string // lines that are shown below the step as they are, such as a stack
 
+	// Site is where a Go program did it, or sleeps: "inbox.go:24 consume". Stack identifies all its calls in the
+	// annotations of the history. Both are zero unless the site is certain.
+	Site  string
+	Stack recorded.StackID
+
+	Chief   bool // it is one of the steps that Brief shows
 	Between bool // it is none of Events, and follows the one at Pos
 
 	Actor, Target actor.Actor // Who and To as typed values
@@ -52,12 +59,12 @@ func processStep(client int, at clock.Instant, text string) Step {
 }
 
 // factStep returns the step of a fact.
-func (n *narrator) factStep(f *history.Fact) Step {
-	s := Step{At: f.At, Text: n.factText(f)}
+func (w wording) factStep(f *history.Fact) Step {
+	s := Step{At: f.At, Text: w.factText(f), Stack: w.log.Annotations.SiteOf(f.Seq)}
 	s.Actor, s.Who = subject(f)
 	s.Fault = f.Kind == history.FaultOn || f.Kind == history.FaultOff
 	if f.Kind == history.FaultOn {
-		s.Nth, s.Block = 1, n.blockedLinks(f)
+		s.Nth, s.Block = 1, w.blockedLinks(f)
 	}
 	if f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Test != nil {
 		s.Block = strings.ReplaceAll(strings.Join(f.Guest.Failure.Test.Report, "\n"), "\t", "    ")
@@ -71,25 +78,53 @@ func (s Step) Sentence() string { return s.Who + " " + s.Text }
 // Story selects what a reader needs in order to see the contradiction: the evidence, and
 // around it the faults, the sessions, and what the clients concerned did from the grant
 // they rely on. It is in the order of events.
-func Story(f Finding) []Step {
-	steps, _ := story(f)
-	return steps
+func Story(f Finding) []Step { return tell(f).steps() }
+
+// timeline is the events that were chosen for a story, in order.
+type timeline struct {
+	events  []event
+	leftOut int // how many found no room
 }
 
-// story is Story, with the number of events that found no room.
-func story(f Finding) (steps []Step, leftOut int) {
+func tell(f Finding) timeline {
 	if f.Outcome.History == nil {
-		return nil, 0
+		return timeline{}
 	}
 	n := newNarrator(f)
 	if n.choosesByCause() {
 		events := n.processEvents(f)
 		kept := n.shortStory(events)
-		return n.steps(kept), len(events) - len(kept)
+		return timeline{n.finished(kept), len(events) - len(kept)}
 	}
 	events := n.candidates(f)
 	kept := n.mostTelling(events, n.room(events))
-	return n.steps(n.withOutput(kept)), len(events) - len(kept)
+	return timeline{n.finished(n.withOutput(kept)), len(events) - len(kept)}
+}
+
+func (t timeline) steps() (steps []Step) {
+	for _, e := range t.events {
+		steps = append(steps, e.Step)
+	}
+	for _, i := range t.chief(briefSteps) {
+		steps[i].Chief = true
+	}
+	number(steps)
+	return steps
+}
+
+// finished completes the steps of the events that were chosen.
+func (n *narrator) finished(events []event) []event {
+	causesFirst(events)
+	for i := range events {
+		e := &events[i]
+		if e.op != nil {
+			e.Stack = n.log.Annotations.SiteOf(e.op.Call)
+			e.Text += n.words.staleBeliefText(e.op)
+		}
+		e.Pos, e.Between, e.Site = e.pos, e.between, siteText(n.log.Annotations.Stack(e.Stack))
+		e.Step = n.words.named(e.Step)
+	}
+	return events
 }
 
 // candidates returns the events of the history that a timeline can have.
@@ -99,35 +134,26 @@ func (n *narrator) candidates(f Finding) []event {
 	if f.violatesNothing() && len(n.evidence) == 0 {
 		events = append(events, n.elections()...)
 	}
-	if events = append(events, n.context(events)...); n.stepwise {
+	if events = append(events, n.context(events)...); n.topic == aboutObserved {
 		events = n.serverSteps()
+	}
+	if n.topic == aboutProgram || n.topic == aboutOwnLock {
+		events = n.withCauses(events)
 	}
 	if f.Finding.Cause != 0 {
 		events = n.withCause(events, f.Finding.Cause)
 	}
-	return n.foldRepeats(events)
+	return n.foldRepeats(n.withoutBookkeeping(events))
 }
 
 // elections returns the events in which a client begins or ceases to lead.
 func (n *narrator) elections() (events []event) {
 	for i := range n.log.Facts {
 		if f := &n.log.Facts[i]; f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader {
-			events = append(events, event{pos: f.Seq, weight: grant, Step: n.factStep(f)})
+			events = append(events, event{pos: f.Seq, weight: grant, Step: n.words.factStep(f)})
 		}
 	}
 	return events
-}
-
-// steps returns the timeline of the events that were chosen.
-func (n *narrator) steps(events []event) (steps []Step) {
-	markStaleBelief(events)
-	causesFirst(events)
-	for _, e := range events {
-		e.Pos, e.Between = e.pos, e.between
-		steps = append(steps, n.named(e.Step))
-	}
-	number(steps)
-	return steps
 }
 
 // event is a step that may be told.
@@ -137,16 +163,17 @@ type event struct {
 	lastPos uint64 // of the last repeat that it stands for, if any
 	between bool   // it has no position of its own, and follows the event at pos
 	weight  int    // how much the story loses without it
+	rank    int    // among those of its weight, from 0: see cause.Step
+	aside   bool   // Brief leaves it out
 	folded  bool   // only LongStory has it
 
 	call  *protocol.Call // that it tells, if any
 	entry *output.Entry  // likewise
 
-	client int // whom it concerns, and how, for markStaleBelief
-	op     *history.Op
-	closes bool // the client's session ends here
+	op *history.Op // likewise
 
-	leaseEnd  clock.Instant // of a lease that is granted here
+	endsAt    clock.Instant // of a fault that begins here, unless the text says so
+	sleeps    bool          // a goroutine falls asleep here
 	lifecycle bool          // a server of a custom service stops or starts here
 }
 
@@ -174,12 +201,14 @@ func (n *narrator) mostTelling(events []event, room int) []event {
 	distance := func(e event) uint64 { return min(n.distance(e.pos), n.distance(max(e.pos, e.lastPos))) }
 	events = slices.Clone(events)
 	slices.SortStableFunc(events, func(a, b event) int {
-		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(distance(a), distance(b)), cmp.Compare(a.pos, b.pos))
+		return cmp.Or(compareWeights(a, b), cmp.Compare(distance(a), distance(b)), cmp.Compare(a.pos, b.pos))
 	})
 	events = events[:min(len(events), room)]
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Or(comparePositions(a, b), cmp.Compare(a.At, b.At)) })
 	return events
 }
+
+func compareWeights(a, b event) int { return cmp.Or(b.weight-a.weight, a.rank-b.rank) }
 
 func comparePositions(a, b event) int {
 	switch {
@@ -196,40 +225,15 @@ func comparePositions(a, b event) int {
 func (n *narrator) room(events []event) int {
 	const clientSteps = 6
 	switch {
-	case n.stepwise:
+	case n.topic == aboutObserved:
 		return maxServerSteps
-	case n.guest || n.planned:
+	case n.topic != aboutRecipe:
 		return maxGuestSteps
 	case n.custom:
 		major := slices.DeleteFunc(slices.Clone(events), func(e event) bool { return e.weight < context && !e.lifecycle })
 		return min(max(maxSteps, len(major)+clientSteps), maxGuestSteps)
 	}
 	return maxSteps
-}
-
-// markStaleBelief notes of a write that its client wrongly believed that it held a lock: the lock was granted and not
-// released, and the client's session or lease has ended since.
-func markStaleBelief(events []event) {
-	held, lost, leased := map[int]string{}, map[int]bool{}, map[int]clock.Instant{}
-	for i := range events {
-		e := &events[i]
-		if end, ok := leased[e.client]; ok && end <= e.At {
-			lost[e.client] = true
-		}
-		switch {
-		case e.leaseEnd > 0:
-			leased[e.client], lost[e.client] = e.leaseEnd, false
-		case e.closes:
-			lost[e.client] = true
-		case e.op == nil:
-		case e.op.Kind == history.Acquire && e.op.Status == history.OK:
-			held[e.client], lost[e.client] = e.op.Name, false
-		case e.op.Kind == history.Release || e.op.Kind == history.Lost:
-			delete(held, e.client)
-		case e.op.Kind == history.EffectWrite && held[e.client] != "" && lost[e.client]:
-			e.Text += ", still believing that it holds " + name(held[e.client])
-		}
-	}
 }
 
 // number counts the faults that begin and the contradicting events.

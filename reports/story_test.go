@@ -116,7 +116,7 @@ func TestStoryKeepsTheMostTelling(t *testing.T) {
 	}
 	s.fact(history.Fact{Kind: history.FaultOn, Note: "isolate client 1"})
 	last := s.op(effectOp(clientA, history.EffectWrite, 2, 2))
-	steps, leftOut := story(about(&s.log, first, last))
+	steps, leftOut := Story(about(&s.log, first, last)), tell(about(&s.log, first, last)).leftOut
 	require.Len(t, steps, maxSteps)
 	require.Equal(t, 104-maxSteps, leftOut)
 	require.Equal(t, "client A acquires /lock (token 0x1)", steps[0].Sentence())

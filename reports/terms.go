@@ -11,14 +11,14 @@ import (
 const maxResources = 4
 
 var classes = map[outcome.Class]string{
-	outcome.Bug:        "The code under test violates a documented guarantee.",
-	outcome.Limitation: "The failure is documented or inherent in the design, and the program did not allow for it.",
+	outcome.Bug:        "The system breaks a rule that the test checks. Its code or its configuration can prevent that.",
+	outcome.Limitation: "The failure is inherent in the design, as when a paused holder loses its lock. The program must allow for it.",
 	outcome.Misuse:     "The program relies on something that is not guaranteed.",
 }
 
-var tiers = map[string]string{
-	"A": "Unmodified Go programs ran on the stock Go runtime, so a replay may differ.",
-	"B": "Unmodified Go programs ran on a patched Go runtime, in which the seed also schedules goroutines.",
+var tiers = map[string]Detail{
+	"A": {"stock Go runtime", "Go programs ran as under plain go test, so a replay may differ."},
+	"B": {"patched Go runtime", "Go programs ran as under zoobreak test, where the seed also schedules goroutines."},
 }
 
 // Terms defines the words of zoobreak that the report uses, for a reader who has only the report.
@@ -27,15 +27,14 @@ func (f Finding) Terms() []Detail {
 	if meaning := classes[f.Finding.Class]; meaning != "" {
 		all = append(all, Detail{string(f.Finding.Class), meaning})
 	}
-	if meaning := tiers[f.Outcome.Tier]; meaning != "" {
-		all = append(all, Detail{"tier " + f.Outcome.Tier, meaning})
+	if runtime, known := tiers[f.Outcome.Tier]; known {
+		all = append(all, runtime)
 	}
 	all = append(all, resources(f.Outcome.History)...)
 	return append(all,
 		Detail{"plan", "The whole input of a run: operations, faults, and a timing seed (noise). Its client 1 is client A, and so on. Shrinking removes what the failure does not need."},
 		Detail{"hunt", "A search through many plans, each drawn from a seed. A finding is one distinct failure that it found."},
 		Detail{"digest", "A hash of all events of a run. Equal digests mean identical runs."},
-		Detail{"contradiction", "One of the events that together violate the rule."},
 		Detail{"checker", "Checks one or more rules against the history. \"zoobreak explain NAME\" describes a checker, rule or fault."},
 		Detail{"precondition", "The situation in which a rule can be violated."},
 		Detail{"probe", "A client that no fault targets. It tests whether the service recovers."},

@@ -13,7 +13,7 @@ import (
 // maxNotes bounds the caveats that are printed under a test.
 const maxNotes = 3
 
-// Text writes the finding as a person wants to see it under a failed test.
+// Text writes the finding with its whole timeline and its caveats. Brief is the short form.
 func Text(w io.Writer, f Finding) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n", oneLine(f.heading()))
@@ -25,22 +25,20 @@ func Text(w io.Writer, f Finding) error {
 	}
 	b.WriteString(indented(f.Finding.Detail, 2))
 	b.WriteString(f.Transactions(2))
-	writeStory(&b, f)
+	t := tell(f)
+	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
+		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
+	}
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}
 	fmt.Fprintf(&b, "  %s\n", f.Shrunk())
 	fmt.Fprintf(&b, "  %s: %s.\n", oneLine(f.Origin()), f.Confirmed())
-	writeCaveats(&b, f)
-	fmt.Fprintf(&b, "  To reproduce:  %s\n", Printable(f.Command))
-	for _, c := range f.Commands {
-		fmt.Fprintf(&b, "  %-14s %s\n", c.Label+":", Printable(c.Text))
-	}
-	if len(f.Files) > 0 {
-		fmt.Fprintf(&b, "  Whole output:  %s\n", Printable(filepath.Join(f.Dir, OutputDir)))
-		if f.hasTraffic() {
-			fmt.Fprintf(&b, "  For Wireshark: %s\n", Printable(filepath.Join(f.Dir, pcapng.File)))
-		}
+	writeConditions(&b, f)
+	writeNotes(&b, f)
+	writeCommands(&b, f)
+	if len(f.Files) > 0 && f.hasTraffic() {
+		fmt.Fprintf(&b, "  For Wireshark: %s\n", Printable(filepath.Join(f.Dir, pcapng.File)))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -49,7 +47,7 @@ func Text(w io.Writer, f Finding) error {
 // Heading is the first line of Text: the rule, and what violated it.
 func (f Finding) Heading() string { return oneLine(f.heading()) }
 
-func writeCaveats(b *strings.Builder, f Finding) {
+func writeConditions(b *strings.Builder, f Finding) {
 	var conditions []string
 	for _, c := range f.Conditions() {
 		conditions = append(conditions, oneLine(c))
@@ -61,33 +59,14 @@ func writeCaveats(b *strings.Builder, f Finding) {
 		}
 		fmt.Fprintf(b, "  %s\n", strings.Join(conditions, separator))
 	}
+}
+
+func writeNotes(b *strings.Builder, f Finding) {
 	for _, n := range f.Notes[:min(len(f.Notes), maxNotes)] {
 		fmt.Fprintf(b, "  Note: %s\n", oneLine(n))
 	}
 	if more := len(f.Notes) - maxNotes; more > 0 {
 		fmt.Fprintf(b, "  (%s more in the full report.)\n", count(more, "note"))
-	}
-}
-
-func writeStory(b *strings.Builder, f Finding) {
-	steps, leftOut := story(f)
-	if len(steps) == 0 {
-		b.WriteString(indented(f.Stack(), 6) + "  (No history was recorded, so there is no timeline.)\n")
-		return
-	}
-	width := 0
-	for _, s := range steps {
-		width = max(width, len(s.At.String()))
-	}
-	for i, s := range steps {
-		line := fmt.Sprintf("%4d. %*s  %s", i+1, width, s.At, oneLine(s.Sentence()))
-		if m := Mark(s, steps); m != "" {
-			line = fmt.Sprintf("%-78s <- %s", line, oneLine(m))
-		}
-		b.WriteString(line + "\n" + indented(s.Block, width+10))
-	}
-	if leftOut > 0 {
-		fmt.Fprintf(b, "  (%s of less relevance omitted.)\n", count(leftOut, "event"))
 	}
 }
 
@@ -100,22 +79,66 @@ func indented(block string, spaces int) string {
 	return b.String()
 }
 
-// Mark says which fault or which contradicting event a step is. For any other step it is its Remark.
-func Mark(s Step, all []Step) string {
-	if s.Nth == 0 {
-		return s.Remark
+func writeCommands(b *strings.Builder, f Finding) {
+	fmt.Fprintf(b, "  To reproduce:  %s\n", Printable(f.Command))
+	for _, c := range f.Commands {
+		fmt.Fprintf(b, "  %-14s %s\n", c.Label+":", Printable(c.Text))
 	}
+	if len(f.Files) > 0 {
+		fmt.Fprintf(b, "  Whole output:  %s\n", Printable(filepath.Join(f.Dir, OutputDir)))
+	}
+}
+
+// row is a step with its number and its mark in the whole timeline.
+type row struct {
+	Step
+	number int
+	mark   string
+}
+
+func (t timeline) rows() (rows []row) {
+	steps := t.steps()
+	for i, s := range steps {
+		rows = append(rows, row{s, i + 1, Mark(s, steps)})
+	}
+	return rows
+}
+
+func writeSteps(b *strings.Builder, f Finding, rows []row) {
+	if len(rows) == 0 {
+		b.WriteString(indented(f.Stack(), 6) + "  (No history was recorded, so there is no timeline.)\n")
+		return
+	}
+	width := 0
+	for _, r := range rows {
+		width = max(width, len(r.At.String()))
+	}
+	for _, r := range rows {
+		line := fmt.Sprintf("%4d. %*s  %s", r.number, width, r.At, oneLine(r.Sentence()))
+		if r.Site != "" {
+			line = fmt.Sprintf("%-77s  %s ", line, oneLine(r.Site))
+		}
+		if r.mark != "" {
+			line = fmt.Sprintf("%-78s <- %s", line, oneLine(r.mark))
+		}
+		b.WriteString(strings.TrimSuffix(line, " ") + "\n" + indented(r.Block, width+10))
+	}
+}
+
+// Mark says which fault a step is, or that it breaks the rule: that is the last of the contradicting steps. For any other
+// step it is its Remark.
+func Mark(s Step, all []Step) string {
 	of := 0
 	for _, t := range all {
 		if t.Nth > 0 && t.Contradiction == s.Contradiction {
 			of++
 		}
 	}
-	if s.Contradiction {
-		if s.Remark == causeMark {
-			return fmt.Sprintf("contradiction, %d of %d, and %s", s.Nth, of, causeMark)
-		}
-		return fmt.Sprintf("contradiction, %d of %d", s.Nth, of)
+	switch {
+	case s.Nth == 0 || s.Contradiction && s.Nth < of:
+		return s.Remark
+	case s.Contradiction:
+		return "breaks the rule here"
 	}
 	return fmt.Sprintf("fault %d of %d", s.Nth, of)
 }

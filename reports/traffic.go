@@ -48,11 +48,16 @@ func (f Finding) trafficGaps() (gaps []string) {
 	return gaps
 }
 
-// readTraffic decodes the capture. A history with ZooKeeper's requests has them in a better form.
+// readTraffic decodes the capture. A history with ZooKeeper's requests has them in a better form, and lacks only the calls
+// between its clients.
 func (n *narrator) readTraffic(f Finding) {
-	if n.custom {
-		decoded := f.traffic() // trafficGaps reports an error
-		n.traffic, n.calls = decoded.capture, decoded.calls
+	decoded := f.traffic() // trafficGaps reports an error
+	switch {
+	case decoded.capture == nil:
+	case n.custom:
+		n.traffic, n.calls, n.peerCalls = decoded.capture, decoded.calls, nil
+	case len(n.peerCalls) == 0:
+		n.peerCalls = decoded.peerCalls
 	}
 }
 
@@ -158,6 +163,7 @@ func (n *narrator) callEvent(c *protocol.Call, atReply bool) event {
 	if c.From.Process == 0 && !healed { // the probe has not begun, so it is a step of the start or an action
 		e.Who = name(c.From.Name)
 	}
+	e.Stack = stackOfCall(n.log, c)
 	e.call, e.Target, e.Refused = c, actor.Process(c.To.Process), c.Failed
 	return e
 }

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
@@ -13,9 +14,10 @@ type keptTraffic = private.Field[decodedTraffic]
 // decodedTraffic is the capture of a run with its calls. Each format needs them, and decoding costs more than all the rest of a
 // report. So whoever renders several calls Decode once. Reports change nothing in it.
 type decodedTraffic struct {
-	capture *capture.Capture
-	calls   []*protocol.Call
-	err     error
+	capture   *capture.Capture
+	calls     []*protocol.Call
+	peerCalls []recorded.Call // in place of calls, on ZooKeeper
+	err       error
 }
 
 // Decode reads the capture of a finding, unless that has been done.
@@ -25,8 +27,15 @@ func (d *decodedTraffic) Decode(f Finding) {
 	}
 	c, err := pcapng.Decode(f.Outcome.History.Traffic)
 	d.err = err
-	if err == nil {
+	switch {
+	case err != nil:
+	case f.Custom():
 		d.capture, d.calls = c, protocol.Calls(c)
+	default:
+		d.capture = c
+		for _, call := range protocol.Readable(c) {
+			d.peerCalls = append(d.peerCalls, call.Record())
+		}
 	}
 }
 

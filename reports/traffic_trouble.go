@@ -24,7 +24,7 @@ func (n *narrator) failedRequests() (events []event) {
 		}
 		seen[link] = true
 		e := n.callEvent(c, false)
-		concerned := outage && link.From < 0 || n.guest && n.clients[link.From] && unanswered
+		concerned := outage && link.From < 0 || n.topic == aboutProgram && n.clients[link.From] && unanswered
 		e.folded = !concerned || room == 0 || e.pos > n.to
 		if !e.folded {
 			room--

@@ -26,7 +26,7 @@ func (n *narrator) clientTraffic(shown []event) (events []event) {
 	const lastCalls = 2
 	var calls []*protocol.Call
 	for _, lost := range n.lostConnections() {
-		events = append(events, n.eventBetween(lost.client, lost.stop.At, n.lostText(lost)))
+		events = append(events, n.eventBetween(lost.client, lost.stop.At, n.words.lostText(lost)))
 		calls = append(calls, tail(n.callsBefore(lost.client, lost.stop.At), 1)...)
 	}
 	for _, client := range slices.Sorted(maps.Keys(n.clients)) {
@@ -66,7 +66,7 @@ const slowRedial = 3 * time.Second
 // lostConnections returns, for each client of the finding, the last one that it was slow to replace. See missingReconnects
 // for an outage.
 func (n *narrator) lostConnections() (all []lostConnection) {
-	if n.traffic == nil || n.traffic.Omitted > 0 || !n.guest || n.isOutage() {
+	if n.traffic == nil || n.traffic.Omitted > 0 || n.topic != aboutProgram || n.isOutage() {
 		return nil
 	}
 	for _, client := range n.traffic.Hosts {
@@ -103,8 +103,8 @@ func (n *narrator) lostAt(client capture.Host, stop *history.Fact) (lostConnecti
 	return lost, min(lost.redialed, end).Sub(stop.At) >= slowRedial && n.stopAfter(client.Process, dialed) == nil
 }
 
-func (n *narrator) lostText(lost lostConnection) string {
-	text := "loses its connection to " + n.log.HostName(processOf(lost.stop))
+func (w wording) lostText(lost lostConnection) string {
+	text := "loses its connection to " + w.log.HostName(processOf(lost.stop))
 	if lost.redialed == clock.Never {
 		return text + ", and never dials again"
 	}

@@ -9,15 +9,15 @@ import (
 )
 
 // isWorkloadCall reports whether an operation is told by returnText.
-func (n *narrator) isWorkloadCall(op *history.Op) bool {
-	return opname.IsCall(op) && (n.workload || n.processes || op.Server != 0 || opname.Is(op, opname.FinalRead, opname.ReplicaRead))
+func (w wording) isWorkloadCall(op *history.Op) bool {
+	return opname.IsCall(op) && (w.topic == aboutWorkload || w.processes || op.Server != 0 || opname.Is(op, opname.FinalRead, opname.ReplicaRead))
 }
 
 // returnText describes a call of a workload as of its return. A timeline has it there, after the requests that it made.
-func (n *narrator) returnText(op *history.Op) string {
+func (w wording) returnText(op *history.Op) string {
 	call, result := callText(op), resultText(op)
 	if op.Server != 0 && !opname.Is(op, opname.ReplicaRead) {
-		call += " at " + n.log.HostName(history.ServerAsClient(op.Server))
+		call += " at " + w.log.HostName(history.ServerAsClient(op.Server))
 	}
 	switch {
 	case opname.Is(op, opname.Done):

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -20,14 +21,28 @@ func (h *hunt) fail(ctx context.Context, s campaign.Summary, found []campaign.Fo
 			reported = append(reported, f)
 			continue
 		}
-		line, _ := repro(f).Line()
-		h.complain(f.Finding)("%s", printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s",
-			reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, h.replayCommand(line)))
+		h.tellBeside(f)
 	}
-	if first := found[0].Finding; !h.keepGoing && !h.expects(first) {
+	switch first := found[0].Finding; {
+	case h.keepGoing || h.expects(first):
+	case h.inFull():
 		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")
+	case first.Class == outcome.Limitation || first.Dependency != nil:
+		h.t.Log(howToGoOn(first))
 	}
-	h.t.Log(verdictCard(s, reported...))
+	h.logMatrix(s, reported...)
+}
+
+// tellBeside names a finding that gets no report.
+func (h *hunt) tellBeside(f campaign.Found) {
+	h.t.Helper()
+	label := reports.Finding{Finding: f.Finding}.Label()
+	text := printable.Sprintf("Also found: %s, in seed %v", label, f.Seed)
+	if h.printsPlans() {
+		line, _ := repro(f).Line()
+		text = printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", label, f.Finding.Message, h.replayCommand(line))
+	}
+	h.complain(f.Finding)("%s", text)
 }
 
 func (h *hunt) saveAndReport(ctx context.Context, f campaign.Found) {

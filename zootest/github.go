@@ -34,9 +34,12 @@ func userLine() (at place) {
 	}
 }
 
-// annotate shows a message beside the line that hunts, in the changes that a run of GitHub Actions is for. It is printed as
+// annotate is annotateAt for the line that hunts.
+func (h *hunt) annotate(level, title, message string) { annotateAt(h.caller, level, title, message) }
+
+// annotateAt shows a message beside a line, in the changes that a run of GitHub Actions is for. It is printed as
 // a workflow command; elsewhere nothing is.
-func (h *hunt) annotate(level, title, message string) {
+func annotateAt(at place, level, title, message string) {
 	if os.Getenv("GITHUB_ACTIONS") != "true" {
 		return
 	}
@@ -47,8 +50,8 @@ func (h *hunt) annotate(level, title, message string) {
 	if err != nil {
 		here = "."
 	}
-	file := filepath.ToSlash(filepath.Join(here, h.caller.file))
-	fmt.Printf("\n::%s file=%s,line=%d,title=%s::%s\n", level, property.Replace(file), h.caller.line, property.Replace(printable.Line(title)), data.Replace(printable.Lines(message)))
+	file := filepath.ToSlash(filepath.Join(here, at.file))
+	fmt.Printf("\n::%s file=%s,line=%d,title=%s::%s\n", level, property.Replace(file), at.line, property.Replace(printable.Line(title)), data.Replace(printable.Lines(message)))
 }
 
 // How workflow commands are escaped.

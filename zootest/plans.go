@@ -184,7 +184,7 @@ func (h *hunt) tell(x examined) {
 		h.failing = append(h.failing, x.found.Finding.Signature)
 		x.found.FindCause(h.pool)
 		h.tellFailure(x.found, x.file)
-		h.t.Log(verdictCard(x.summary, x.found))
+		h.logMatrix(x.summary, x.found)
 	case campaign.Drifted:
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.file, x.says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.file+": "+x.says)

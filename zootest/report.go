@@ -33,16 +33,18 @@ func (h *hunt) writeReport(w io.Writer, f campaign.Found) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(campaign.Render(dir, saved), reportdir.Plots(dir, saved)); err != nil {
+	if err := cmp.Or(reportdir.Plots(dir, saved), campaign.Render(dir, saved)); err != nil {
 		return err
 	}
-	listReport(w, dir)
+	listReport(w, dir, h.inFull())
 	return writeOrder(w, dir, &campaign.Subject{Scenario: h.scenario, Plan: f.Plan, Finding: saved})
 }
 
-func listReport(w io.Writer, dir string) {
+func listReport(w io.Writer, dir string, withPlots bool) {
 	printable.Fprintf(w, "  Report:        %s\n", filepath.Join(dir, campaign.PageFile))
-	printable.Fprintf(w, "  Plots:         %s.svg and %s.svg\n", filepath.Join(dir, reportdir.Timeline), reportdir.Measures)
+	if withPlots {
+		printable.Fprintf(w, "  Plots:         %s.svg and %s.svg\n", filepath.Join(dir, reportdir.Timeline), reportdir.Measures)
+	}
 }
 
 // writeOrder writes Porcupine's drawing, if the operations on some object have no linearization.
@@ -81,7 +83,7 @@ func (h *hunt) reportRun() {
 	again := h.replayCommand(filepath.Join(dir, campaign.PlanFile))
 	refuse(h.t, "report", reportdir.Run(dir, h.scenario, o, again.String()))
 	printable.Fprintf(os.Stdout, "zootest: %s, seed %s, the whole run:\n", h.t.Name(), o.Seed)
-	listReport(os.Stdout, dir)
+	listReport(os.Stdout, dir, true)
 	if all := o.Findings(); len(all) > 0 && o.History != nil {
 		plan, err := scenarios.ParsePlan(o.Plan)
 		refuse(h.t, "report", err)
@@ -92,7 +94,7 @@ func (h *hunt) reportRun() {
 
 func (h *hunt) requestToReport() worker.Request {
 	h.t.Helper()
-	q := worker.Request{Scenario: h.scenario.Name, History: true}
+	q := worker.Request{Scenario: h.scenario.Name, History: true, CallSites: true}
 	if h.hasPlan() {
 		q.Plan = h.planToLookAt().JSON()
 		return q

@@ -1,12 +1,19 @@
 package zootest
 
 import (
+	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
+	"testing"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
+	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -38,31 +45,73 @@ func repro(f campaign.Found) *campaign.Repro {
 	return f.Repro(thisPackage())
 }
 
+// inFull reports whether a failure is told with all its details, and not on one screen.
+func (h *hunt) inFull() bool { return h.verbose || testing.Verbose() }
+
+// printsPlans reports whether the log has the encoded plan of a failure.
+func (h *hunt) printsPlans() bool { return h.inFull() || reportdir.MayBeLost() }
+
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
 func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	h.t.Helper()
 	f.Command = h.replayCommand(plan).String()
-	report := f.Report(f.Command)
-	var b strings.Builder
-	if err := reports.Text(&b, report); err != nil {
-		b.WriteString(printable.Line(f.Finding.Message) + "\n")
+	report, write := f.Report(f.Command), reports.Brief
+	if h.inFull() {
+		write = reports.Text
 	}
-	if line, long := repro(f).Line(); !long {
-		printable.Fprintf(&b, "  In one line:   %s\n", line)
-		report.Command += "\n# or, without any file:\n" + h.replayCommand(line).String() // a build server does not keep what a test has saved
+	var b strings.Builder
+	_ = write(&b, report) // a builder takes everything
+	line, long := repro(f).Line()
+	if long {
+		line = fmt.Sprintf("too long (%d bytes); keep the file", len(line))
 	} else {
-		printable.Fprintf(&b, "  In one line:   too long (%d bytes); keep the file\n", len(line))
+		report.Command += "\n# or, without any file:\n" + h.replayCommand(line).String() // a build server does not keep what a test has saved
+	}
+	if h.printsPlans() && line != plan {
+		printable.Fprintf(&b, "  In one line:   %s\n", line)
 	}
 	if err := h.writeReport(&b, f); err != nil {
 		h.t.Errorf("zootest: the report could not be written: %v", err)
 	}
-	h.complain(f.Finding)("%s", b.String())
-	h.attributes(map[string]string{"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature})
-	if h.expects(f.Finding) {
-		return
+	at := h.placeOf(report)
+	h.logAt(at, b.String())
+	h.attributes(map[string]string{
+		"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature,
+		"file": at.file, "line": strconv.Itoa(at.line),
+	})
+	if !h.expects(f.Finding) {
+		h.t.Fail()
+		annotateAt(at, "error", reports.Finding{Finding: f.Finding}.Label(), b.String())
+		h.summarise(report)
 	}
-	h.annotate("error", reports.Finding{Finding: f.Finding}.Label(), b.String())
-	h.summarise(report)
+}
+
+// placeOf returns the line of a failure, from the directory of the package. Without a call site it is the line that hunts.
+func (h *hunt) placeOf(f reports.Finding) place {
+	file, line := f.Line()
+	if file == "" {
+		return h.caller
+	}
+	here, _ := os.Getwd()
+	relative, err := filepath.Rel(here, filepath.Join(callsites.MainModule().Dir, file))
+	if err != nil { // the test runs outside its module
+		relative = filepath.Base(file)
+	}
+	return place{relative, line}
+}
+
+// logAt is t.Log as if it were called at a place, where editors then show the text.
+func (h *hunt) logAt(at place, text string) {
+	text = strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n    ")
+	fmt.Fprintf(h.t.Output(), "%s:%d: %s\n", printable.Line(at.file), at.line, text)
+}
+
+// logMatrix logs the results matrix after a failure that is told in full.
+func (h *hunt) logMatrix(s campaign.Summary, reported ...campaign.Found) {
+	h.t.Helper()
+	if h.inFull() {
+		h.t.Log(verdictCard(s, reported...))
+	}
 }
 
 // attributes are for who reads the output of go test -json.

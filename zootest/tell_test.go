@@ -39,7 +39,7 @@ func TestTheLineOfAFailureReproducesIt(t *testing.T) {
 	require.Contains(t, output, "ZOOBREAK_PLAN is a plan of Broken")
 }
 
-// What machines read: attributes, an annotation at the line that hunts, the summary of the step.
+// What machines read: attributes, an annotation at the line of the failure, the summary of the step.
 func TestABuildServerIsTold(t *testing.T) {
 	slowtest.Mark(t)
 	dir := t.TempDir()
@@ -137,4 +137,22 @@ func TestStoppingBeforeAnEvent(t *testing.T) {
 	passed, output = victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.seed=3", "-zoobreak.break=300000000")
 	require.False(t, passed)
 	require.Contains(t, output, "the run has only")
+}
+
+func TestAFailureFitsOnOneScreen(t *testing.T) {
+	for _, variable := range []string{"CI", "GITHUB_ACTIONS", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION"} {
+		t.Setenv(variable, "")
+	}
+	dir := t.TempDir()
+	_, output := victim(t, dir, "^Broken$", "-test.v=false")
+	require.LessOrEqual(t, strings.Count(output, "\n"), 24, output)
+	require.NotRegexp(t, "zb1:|Results", output)
+	write := regexp.MustCompile(`writes db.* (zootest_test.go:\d+) alone.*<- breaks the rule here`).FindStringSubmatch(output)
+	require.NotNil(t, write, output)
+	require.Contains(t, output, write[1]+": Lost update", "the failure is at that line")
+
+	t.Setenv("CI", "true")
+	_, output = victim(t, dir, "^Broken$", "-test.v=false")
+	require.Contains(t, output, write[1]+": Lost update", "so is that of the saved plan")
+	require.Regexp(t, oneLine, output)
 }

@@ -212,8 +212,8 @@ func tell(b *strings.Builder, story []reports.Step) {
 	}
 	for i, s := range story {
 		line := fmt.Sprintf("%4d. %*s  %s", i+1, width, s.At, s.Sentence())
-		if s.Contradiction {
-			line = fmt.Sprintf("%-78s <- contradiction", line)
+		if mark := reports.Mark(s, story); s.Contradiction && mark != "" {
+			line = fmt.Sprintf("%-78s <- %s", line, mark)
 		}
 		b.WriteString(line + "\n")
 	}

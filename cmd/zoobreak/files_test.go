@@ -34,7 +34,7 @@ func TestAScenarioFromAFile(t *testing.T) {
 	require.Equal(t, 1, r.code, r.err)
 	require.Contains(t, r.out, "FAIL  calm-pair, seed 1\n")
 
-	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4")
+	r = zoobreakIn(t, dir, "hunt", "pair.json", "--seeds", "1..4", "-v")
 	require.Zero(t, r.code, r.err)
 	require.Contains(t, r.out, "hunting calm-pair: two servers, of which nobody expects much")
 	require.Contains(t, r.out, "In one line:   none, because the scenario is a file; keep the directory")

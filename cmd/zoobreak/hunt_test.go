@@ -381,7 +381,7 @@ func TestAResultMayLieInAnOutThatIsNotThereYet(t *testing.T) {
 func TestAFindingHasItsPlanInOneLine(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
-	r := zoobreak(t, "hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..1")
+	r := zoobreak(t, "hunt", "servers-calm", "--bug", "ack-before-sync", "--seeds", "1..1", "-v")
 	line := regexp.MustCompile(`In one line:   (zb1:\S+)`).FindStringSubmatch(r.out)
 	require.NotNil(t, line, r.out)
 	require.Contains(t, zoobreak(t, "replay", line[1]).out, "\nreproduced:\nCommit without a durable quorum, rule committed-log-durability")

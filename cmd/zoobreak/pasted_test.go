@@ -83,7 +83,7 @@ func TestTheCommandOfARunReproduces(t *testing.T) {
 	plan := filepath.Join(dir, "out", "lock-calm-seed-1", "plan.json")
 	edit(t, plan, func(o object) { o["bugs"] = []string{"ack-before-sync"} })
 	r = zoobreakIn(t, dir, "run", "lock-calm", "--tier", "A", "--plan", plan)
-	require.Contains(t, requireReproduces(t, dir, printed(t, toReproduce, r.out), "durability", "ZOOBREAK_TIER=").out, "tier A")
+	require.Contains(t, requireReproduces(t, dir, printed(t, toReproduce, r.out), "durability", "ZOOBREAK_TIER=").out, "stock Go runtime")
 }
 
 func TestAProgramOffThePathIsNamedByItsPath(t *testing.T) {
@@ -168,7 +168,7 @@ func TestCommandsInAUsersModule(t *testing.T) {
 	long(t)
 	t.Parallel()
 	dir := usersModule(t)
-	r := requireReproduces(t, dir, "go test -tags integration ./sub -zoobreak.seeds=1..1 -careful=false", "ME-effect")
+	r := requireReproduces(t, dir, "go test -tags integration ./sub -zoobreak.seeds=1..1 -careful=false", "ME-effect", "CI=true")
 	require.NotRegexp(t, `\x1b|(?m)^\s*::error`, r.out)
 	require.FileExists(t, printed(t, `Report: +(.*)`, r.out))
 	command := printed(t, toReproduce, r.out)
@@ -218,7 +218,7 @@ func TestTagsAreKeptInTierB(t *testing.T) {
 	t.Parallel()
 	dir := usersModule(t)
 	r := requireReproduces(t, dir, "zoobreak test --tier B --seeds 1..1 -tags integration ./sub", "ME-effect")
-	require.NotContains(t, r.out, "tier A")
+	require.NotContains(t, r.out, "stock Go runtime")
 	again := requireReproduces(t, dir, printed(t, toReproduce, r.out), "ME-effect")
-	require.NotContains(t, again.out, "tier A")
+	require.NotContains(t, again.out, "stock Go runtime")
 }

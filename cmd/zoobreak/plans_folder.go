@@ -256,9 +256,10 @@ func (f *plansFlags) saveFailure(l *keptLine, found campaign.Found, pool *worker
 
 func printFailedPlans(c *cobra.Command, all []keptLine) {
 	for _, l := range all {
-		if l.Report != "" {
+		if l.shown != nil {
 			printable.Fprintf(c.OutOrStdout(), "%s fails:\n", l.File)
-			fmt.Fprintln(c.OutOrStdout(), l.Report)
+			reports.Brief(c.OutOrStdout(), *l.shown)
+			fmt.Fprintln(c.OutOrStdout())
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -34,7 +35,7 @@ type printer struct {
 	verbose   bool
 	keepGoing bool
 	all       bool        // the scenarios are too many to list
-	inFull    bool        // a finding was printed with its timeline; unless verbose, the others get only their row in the table
+	inFull    bool        // a finding was printed with its timeline; unless verbose, the others get one line
 	hurried   bool        // the hunt was interrupted, so plots are left to the command report
 	status    *statusLine // nil shows no progress
 	saved     publisher
@@ -113,11 +114,11 @@ func (p *printer) progress(s campaign.Summary) {
 	}
 }
 
-// seen prints a finding at once. Its report follows when it has been shrunk.
+// seen prints a finding at once. Its message follows when it has been shrunk, which changes the times.
 func (p *printer) seen(f campaign.Found) {
 	if !p.json {
 		p.clearProgress()
-		printable.Fprintf(p.out, "found in %s, seed %v: %s\n", f.Scenario.Name, f.Seed, reports.Finding{Finding: f.Finding}.Heading())
+		printable.Fprintf(p.out, "found in %s, seed %v: %s\n", f.Scenario.Name, f.Seed, reports.Finding{Finding: f.Finding}.Label())
 	}
 }
 
@@ -182,11 +183,22 @@ type findingLine struct {
 	Reproduced int           `json:"reproduced"`
 	Of         int           `json:"of"`
 	Dir        string        `json:"dir"`
+	File       string        `json:"file,omitempty"` // see reports.Finding.Line
+	Line       int           `json:"line,omitempty"`
 }
 
 func lineOf(f campaign.Told, dir string) findingLine {
-	return findingLine{"finding", f.Scenario, f.Seed.String(), f.Finding.Checker, f.Finding.Rule,
-		f.Finding.Class, f.Finding.Signature, f.Reproduced, f.Of, dir}
+	return findingLine{
+		Type: "finding", Scenario: f.Scenario, Seed: f.Seed.String(), Checker: f.Finding.Checker, Rule: f.Finding.Rule,
+		Class: f.Finding.Class, Signature: f.Finding.Signature, Reproduced: f.Reproduced, Of: f.Of, Dir: dir,
+	}
+}
+
+// locatedLineOf is lineOf with the line of the user's code, if the finding has one.
+func locatedLineOf(f campaign.Found, dir string) findingLine {
+	l := lineOf(f.Told(), dir)
+	l.File, l.Line = reports.Finding{Outcome: f.Outcome, Finding: f.Finding}.Line()
+	return l
 }
 
 // finding saves a finding first and then shows it.
@@ -201,18 +213,29 @@ func (p *printer) finding(f campaign.Found) error {
 		}
 	}
 	if p.json {
-		return printJSON(p.c, lineOf(f.Told(), dir))
+		return printJSON(p.c, locatedLineOf(f, dir))
 	}
-	if p.inFull && !p.verbose {
-		return nil
-	}
-	p.inFull = true
 	p.clearProgress()
-	printable.Fprintf(p.out, "\nseed %s failed (%s with this failure):\n", f.Original.Seed, count(f.Variants, "run"))
-	if err := reports.Text(p.out, reportOf(f, dir)); err != nil {
+	return p.show(f, dir)
+}
+
+// show prints the first finding on one screen, and names the others. A verbose hunt prints all in full.
+func (p *printer) show(f campaign.Found, dir string) (err error) {
+	write := reports.Brief
+	if p.verbose {
+		write = reports.Text
+	} else if p.inFull {
+		_, err = printable.Fprintf(p.out, "also: %s\n", reports.Finding{Finding: f.Finding}.Heading())
 		return err
 	}
-	_, err = printable.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
+	p.inFull = true
+	printable.Fprintf(p.out, "\nseed %s failed (%s with this failure):\n", f.Original.Seed, count(f.Variants, "run"))
+	if err := write(p.out, reportOf(f, dir)); err != nil {
+		return err
+	}
+	if p.verbose || reportdir.MayBeLost() {
+		_, err = printable.Fprintf(p.out, "  In one line:   %s\n", inOneLine(f))
+	}
 	return err
 }
 

@@ -56,10 +56,7 @@ func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir s
 			return err
 		}
 		r.history, _ = os.Stat(filepath.Join(staged, campaign.HistoryFile)) // a worker that crashes leaves none
-		r.opened, unrendered = renderReports(staged, r.dir)
-		if unrendered == nil && withPlots {
-			unrendered = reportdir.Plots(staged, r.opened)
-		}
+		r.opened, unrendered = renderReports(staged, r.dir, plotsIf(withPlots, reportdir.Plots))
 		return nil
 	})
 	if err == nil && unrendered == nil && r.history != nil {
@@ -78,11 +75,8 @@ func (r savedRun) share(f campaign.Found, out string, withPlots bool) error {
 		}
 		opened.Outcome.History, opened.Messages = r.opened.Outcome.History, r.opened.Messages
 		*private.Of(&opened) = *private.Of(&r.opened) // the decoded traffic
-		opened, err = renderOpened(opened, staged, filepath.Join(out, f.Name()))
-		if err != nil || !withPlots {
-			return err
-		}
-		return reportdir.MissingPlots(staged, opened)
+		_, err = renderOpened(opened, staged, filepath.Join(out, f.Name()), plotsIf(withPlots, reportdir.MissingPlots))
+		return err
 	})
 	return err
 }

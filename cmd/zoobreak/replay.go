@@ -254,7 +254,7 @@ func (s saved) keep(c *cobra.Command, f campaign.Found, out string) error {
 		return err
 	}
 	if asJSON(c) {
-		return printJSON(c, lineOf(f.Told(), dir))
+		return printJSON(c, locatedLineOf(f, dir))
 	}
 	_, err = printable.Fprintf(c.OutOrStdout(), "  Report:        %s\n", filepath.Join(dir, campaign.PageFile))
 	return err

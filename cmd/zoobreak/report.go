@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"os"
 	"path/filepath"
@@ -104,25 +105,30 @@ type reportLine struct {
 }
 
 // render writes everything that people read of a finding into its directory.
-func render(dir string) (reports.Finding, error) {
-	f, err := renderReports(dir, dir)
-	if err != nil {
-		return f, err
+func render(dir string) (reports.Finding, error) { return renderReports(dir, dir, reportdir.Plots) }
+
+// plotter writes the plots of a finding into its directory.
+type plotter func(dir string, f reports.Finding) error
+
+// plotsIf returns a plotter that does nothing unless plots are wanted.
+func plotsIf(wanted bool, plot plotter) plotter {
+	if !wanted {
+		return func(string, reports.Finding) error { return nil }
 	}
-	return f, reportdir.Plots(dir, f)
+	return plot
 }
 
-// renderReports is render without the files of the plots. The commands in the reports call the directory named.
-func renderReports(dir, named string) (reports.Finding, error) {
+// renderReports is render with a choice of plots. The commands in the reports call the directory named.
+func renderReports(dir, named string, plot plotter) (reports.Finding, error) {
 	f, err := campaign.Open(dir)
 	if err != nil {
 		return f, err
 	}
-	return renderOpened(f, dir, named)
+	return renderOpened(f, dir, named, plot)
 }
 
 // renderOpened is renderReports for a finding that has been read.
-func renderOpened(f reports.Finding, dir, named string) (reports.Finding, error) {
+func renderOpened(f reports.Finding, dir, named string, plot plotter) (reports.Finding, error) {
 	private.Of(&f).Decode(f)
 	addCommands(&f, named)
 	f.Dir, f.Files = named, outputFiles(dir)
@@ -132,7 +138,7 @@ func renderOpened(f reports.Finding, dir, named string) (reports.Finding, error)
 		}
 	}
 	explainFinding(&f)
-	return f, campaign.Render(dir, f)
+	return f, cmp.Or(plot(dir, f), campaign.Render(dir, f)) // the page includes the plot
 }
 
 // explanations are put together once: a hunt renders each finding twice, and that takes longer than many a run.

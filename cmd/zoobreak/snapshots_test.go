@@ -229,7 +229,7 @@ func TestAFindingThatOnlyASnapshotShowsIsUnconfirmed(t *testing.T) {
 	assert.Contains(t, r.err, "snapshots are off")
 	assert.Contains(t, r.out, "replayed 0 of")
 	assert.Contains(t, r.out, "It is unconfirmed")
-	assert.Regexp(t, `this is a copy.*<- contradiction`, r.out)
+	assert.Regexp(t, `this is a copy.*<- breaks the rule here`, r.out)
 }
 
 func TestAHuntDoesNotPassIfItsAuditShowsAFinding(t *testing.T) {

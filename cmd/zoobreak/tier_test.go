@@ -17,7 +17,7 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	r := zoobreak(t, "run", "lock-calm", "--seed", "1")
 	require.Equal(t, 0, r.code, r.err)
 	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: "+why+"\n", r.err)
-	require.Contains(t, r.out, "tier A")
+	require.Contains(t, r.out, "stock Go runtime")
 	r = zoobreak(t, "run", "lock-calm", "--seed", "1", "--tier", "B")
 	require.Equal(t, 64, r.code)
 	require.Contains(t, r.err, "zoobreak: --tier B: "+why)
@@ -37,7 +37,7 @@ func TestAFindingComesBeforeTheSecondBuild(t *testing.T) {
 	write(t, filepath.Join(cache, "zoobreak", "bin"), "")
 	r := zoobreak(t, "hunt", "--tier", "B") // outside the checkout
 	require.Contains(t, r.err, "building a deterministic copy of zoobreak")
-	require.Regexp(t, `(?s)^previewing lock on the stock Go runtime: .*\nLost update under a lock, rule ME-effect \[limitation\].*tier A`, r.out)
+	require.Regexp(t, `(?s)^previewing lock on the stock Go runtime: .*\nLost update under a lock, rule ME-effect \[limitation\].*stock Go runtime`, r.out)
 }
 
 func TestMistakesAboutTiers(t *testing.T) {

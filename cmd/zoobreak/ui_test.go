@@ -43,7 +43,7 @@ func TestUIShowsAHunt(t *testing.T) {
 	defer answer.Body.Close()
 	text, err := io.ReadAll(answer.Body)
 	require.NoError(t, err)
-	require.Contains(t, string(text), "contradiction, 5 of 5")
+	require.Contains(t, string(text), "breaks the rule here")
 	require.Zero(t, s.end(syscall.SIGTERM))
 }
 

@@ -109,7 +109,7 @@ func goTestIn(dir string, args ...string) (string, error) {
 func TestPlansOfSomebodysTest(t *testing.T) {
 	slowtest.LongOnly(t, "it compiles zoobreak twice more")
 	dir := shopping(t)
-	out, err := goTestIn(dir, "-run", "TestShop")
+	out, err := goTestIn(dir, "-v", "-run", "TestShop")
 	require.Error(t, err, out)
 	line := regexp.MustCompile(`zb1:\S+`).FindString(out)
 	require.NotEmpty(t, line, out)

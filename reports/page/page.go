@@ -34,7 +34,7 @@ func parse(name, text string) *template.Template {
 func Write(w io.Writer, f reports.Finding) error {
 	v := look(f)
 	v.Style, v.Script = template.CSS(style), template.JS(script)
-	v.Policy = "default-src 'none'; style-src '" + fingerprint(style) + "'; script-src '" + fingerprint(script) + "'"
+	v.Policy = "default-src 'none'; img-src data:; style-src '" + fingerprint(style) + "'; script-src '" + fingerprint(script) + "'"
 	return page.Execute(w, v)
 }
 

@@ -33,7 +33,7 @@ func momentOf(moments []travel.Moment, s reports.Step) int {
 
 // same reports whether two steps tell one event. They may differ in what depends on the list that they are in.
 func same(a, b reports.Step) bool {
-	a.Pos, a.Nth, a.Block = b.Pos, b.Nth, b.Block
+	a.Pos, a.Nth, a.Block, a.Chief = b.Pos, b.Nth, b.Block, b.Chief
 	return a == b
 }
 

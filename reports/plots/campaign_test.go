@@ -31,7 +31,7 @@ func TestPlotsOfACampaign(t *testing.T) {
 		for name, picture := range one {
 			require.True(t, bytes.Equal(picture, other[name]), name)
 			require.False(t, bytes.Contains(picture, []byte("<script")), name)
-			require.Equal(t, f == SVG, bytes.Contains(picture, []byte("@font-face")), name)
+			require.Equal(t, f == SVG, bytes.Contains(picture, []byte("<use href")), name)
 		}
 		require.Equal(t, f != PNG, bytes.Contains(one["faults-by-state"], []byte(">417<")))
 	}

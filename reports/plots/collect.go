@@ -33,6 +33,7 @@ type chart struct {
 	axis       timeAxis
 	faults     []faultBar
 	marks      []mark
+	calls      []peerCall
 	found      [kinds]int // marks of each kind before thinning
 	kept       [kinds]int
 }
@@ -70,7 +71,10 @@ func collect(o *outcome.Outcome, v violation) *chart {
 	b.beliefs(log)
 	b.requests(log.Ops)
 	b.instants(log.Ops)
+	b.calls(log)
 	c.thin()
+	c.calls = slices.DeleteFunc(v.calls, func(x peerCall) bool { return !c.axis.shows(seconds(x.at), seconds(x.at)) })
+	c.found[call], c.kept[call] = len(c.calls), len(c.calls)
 	return c
 }
 

@@ -33,7 +33,7 @@ func Font() ([]byte, error) {
 
 func (f Format) canvas(w, h vg.Length) vg.CanvasWriterTo {
 	if f == SVG || f == Inline {
-		return vgsvg.NewWith(vgsvg.UseWH(w, h), vgsvg.EmbedFonts(f == SVG))
+		return vgsvg.NewWith(vgsvg.UseWH(w, h))
 	}
 	return vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(w, h), vgimg.UseDPI(pngDPI))}
 }
@@ -59,7 +59,10 @@ func (f Format) paint(w, h vg.Length, on func(draw.Canvas)) ([]byte, error) {
 	if err := encode(&b, canvas); err != nil {
 		return nil, fmt.Errorf("plots: %s: %w", f, err)
 	}
-	if f == Inline {
+	switch f {
+	case SVG:
+		return outlineTexts(b.Bytes()), nil
+	case Inline:
 		b.Next(bytes.Index(b.Bytes(), []byte("<svg")))
 	}
 	return b.Bytes(), nil

@@ -20,7 +20,7 @@ const (
 	headerHeight = 54 * vg.Length(1)
 )
 
-// textStyle is one typeface for everything, so that a drawing embeds one font.
+// textStyle is one typeface for everything, so that a drawing has one outline for each letter.
 func textStyle(size vg.Length) text.Style {
 	return text.Style{
 		Color:   color.Black,

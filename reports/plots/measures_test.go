@@ -31,7 +31,7 @@ func TestMeasures(t *testing.T) {
 			}
 			wellFormed(t, string(one))
 			require.Contains(t, string(one), ">latency (ms)<")
-			require.Contains(t, string(one), "@font-face", "the font is embedded")
+			require.NotContains(t, string(one), "<text x=", "no text needs a font")
 		}
 	}
 }
@@ -47,10 +47,9 @@ func TestStaleness(t *testing.T) {
 	}
 	done(l, 90, 100, history.Op{Client: 2, Kind: history.Wire, Status: history.OK, Zxid: 4})
 	done(l, 90, 95, history.Op{Client: 2, Kind: history.Wire, Status: history.OK}) // says nothing
-	require.Equal(t, []Series{
-		{Name: "client A", Points: []Point{{X: 0.025}, {X: 0.035, Y: 1}, {X: 0.1, Y: 2}}},
-		{Name: "client B", Points: []Point{{X: 0.1}}},
-	}, staleness(l, oneSecond))
+	series := staleness(l, oneSecond)
+	require.Len(t, series, neverEnded+2, "its symbol follows those of the other panels")
+	require.Equal(t, []Point{{X: 0.025}, {X: 0.035, Y: 1}, {X: 0.1, Y: 2}, {X: 0.1}}, series[neverEnded+1].Points)
 }
 
 func TestLatenciesByOutcome(t *testing.T) {

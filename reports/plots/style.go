@@ -14,6 +14,7 @@ type kind uint8
 const (
 	request kind = iota
 	failed
+	call
 	running
 	session
 	read
@@ -63,6 +64,7 @@ type look struct {
 var looks = [kinds]look{
 	request:    {label: "request, until its reply", color: slate, offset: -10.5},
 	failed:     {label: "request that fails or has no reply", color: vermillion, offset: -10.5},
+	call:       {label: "call between processes, in the timeline", color: purple, height: 1},
 	running:    {label: "server runs", color: grey, height: 5},
 	session:    {label: "session", color: black, offset: 8.5, height: 1},
 	leading:    {label: "server leads", color: green, height: 10},

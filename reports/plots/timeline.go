@@ -52,6 +52,7 @@ func timelineOf(finding reports.Finding, f Format) ([]byte, error) {
 		l.drawRows()
 		l.drawAxis()
 		l.drawMarks()
+		l.drawCalls(c.calls)
 		l.drawWaits()
 		v.drawLine(g, c.axis, l.bottom(), top)
 		strip.draw(g, c.axis, top)

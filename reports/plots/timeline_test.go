@@ -101,12 +101,13 @@ func TestTimelineIsTheSameTwice(t *testing.T) {
 func TestTimelineNamesWhatItShows(t *testing.T) {
 	svg := svgOf(t, busyRun())
 	wellFormed(t, svg)
-	require.Contains(t, svg, "@font-face", "the font is embedded")
+	require.NotContains(t, svg, "<text x=", "no text needs a font")
+	require.Less(t, len(svg), 100_000)
 	for _, label := range []string{"virtual time (s)", "client A", "server 3", "faults", "zk-lock, seed 42: fail"} {
 		require.Contains(t, svg, ">"+label+"<")
 	}
 	for k := range kinds {
-		require.Contains(t, svg, ">"+looks[k].label+"<")
+		require.Equal(t, kind(k) != call, strings.Contains(svg, ">"+looks[k].label+"<"), looks[k].label)
 	}
 }
 
@@ -141,10 +142,8 @@ func TestAnyInstantsCanBeDrawn(t *testing.T) {
 			l.Facts = append(l.Facts, history.Fact{Kind: k, Server: 1, At: instant.Draw(t, "at")})
 		}
 		svg := svgOf(t, &outcome.Outcome{VirtualNS: int64(instant.Draw(t, "end")), History: l})
-		_, body, found := strings.Cut(svg, "</style>")
-		require.True(t, found)
-		require.NotContains(t, body, "NaN")
-		require.NotContains(t, body, "Inf")
+		require.NotContains(t, svg, "NaN")
+		require.NotContains(t, svg, "Inf")
 	})
 }
 
@@ -246,5 +245,5 @@ func TestEachLockHasItsOwnBelief(t *testing.T) {
 	done(l, 3, 4, history.Op{Client: 1, Kind: history.Acquire, Name: "b", Status: history.OK})
 	done(l, 5, 6, history.Op{Client: 1, Kind: history.Release, Name: "b", Status: history.OK})
 	done(l, 7, 8, history.Op{Client: 1, Kind: history.Lost, Name: "a", Status: history.OK})
-	require.Equal(t, [][2]clock.Instant{{ms(4), ms(5)}, {ms(2), ms(7)}}, of(chartOf(&outcome.Outcome{History: l}), belief))
+	require.Equal(t, [][2]clock.Instant{{ms(2), ms(7)}, {ms(4), ms(5)}}, of(chartOf(&outcome.Outcome{History: l}), belief))
 }

@@ -15,17 +15,19 @@ import (
 
 const badgeRadius, pinHeight vg.Length = 6.5, 17
 
-// keyStep is a step of the report that violates the rule, or is the cause of that.
+// keyStep is a step of the report that violates the rule, is the cause of that, or is a chief step of the user's code.
 type keyStep struct {
 	reports.Step
-	number int    // in the report
-	who    source // zero if it is no host's
+	number  int    // in the report
+	who     source // zero if it is no host's
+	isCause bool
 }
 
 // violation is what the plots show of a finding. It is empty for a run without one.
 type violation struct {
 	message  []string // in lines
 	steps    []keyStep
+	calls    []peerCall
 	instants []float64 // that the time axis must cover
 }
 
@@ -35,6 +37,7 @@ func violationOf(f reports.Finding) (v violation) {
 	}
 	log, story := f.Outcome.History, reports.Story(f)
 	v.message = wrapped(f.Finding.Message, textStyle(plainText), width-2*edge)
+	v.calls = callsIn(story, log)
 	cause := []uint64{f.Finding.Cause}
 	for i := range log.Ops {
 		op := &log.Ops[i]
@@ -49,8 +52,9 @@ func violationOf(f reports.Finding) (v violation) {
 		}
 	}
 	for i, s := range story {
-		if s.Contradiction || s.Pos != 0 && !s.Between && slices.Contains(cause, s.Pos) {
-			v.steps = append(v.steps, keyStep{s, i + 1, hostOf(s, log)})
+		isCause := s.Pos != 0 && !s.Between && slices.Contains(cause, s.Pos)
+		if s.Contradiction || isCause || s.Site != "" && s.Chief {
+			v.steps = append(v.steps, keyStep{s, i + 1, hostOf(s, log), isCause})
 			v.instants = append(v.instants, seconds(s.At))
 		}
 	}
@@ -99,10 +103,12 @@ func hostOf(s reports.Step, log *history.Log) source {
 
 // last returns the step that completes the violation.
 func (v violation) last() (keyStep, bool) {
-	if len(v.steps) == 0 {
-		return keyStep{}, false
+	for _, s := range slices.Backward(v.steps) {
+		if s.Contradiction || s.isCause {
+			return s, true
+		}
 	}
-	return v.steps[len(v.steps)-1], true
+	return keyStep{}, false
 }
 
 // drawLine marks the last step of the violation, with a label above top.
@@ -161,27 +167,45 @@ func (g geometry) badge(x, y vg.Length, number int) {
 	g.text(style, x, y, fmt.Sprint(number))
 }
 
+// The columns of the caption.
+const timeEnd, sentenceStart = edge + 72, edge + 80
+
+// caption returns the lines of a step's sentence, and the call site to their right.
+func (s keyStep) caption() (lines []string, site string) {
+	sentence := s.Sentence()
+	if s.isCause && !s.Contradiction {
+		sentence = "the cause: " + sentence
+	}
+	site = fitted(s.Site, faintText(), width/2)
+	return wrapped(sentence, textStyle(plainText), width-edge-sentenceStart-faintText().Width(site+"  ")), site
+}
+
 func (v violation) captionHeight() vg.Length {
-	return lineHeight * vg.Length(len(v.steps)+len(v.message))
+	n := len(v.message)
+	for _, s := range v.steps {
+		lines, _ := s.caption()
+		n += len(lines)
+	}
+	return lineHeight * vg.Length(n)
 }
 
 // drawCaption writes the message and the steps, in the words of the report.
 func (v violation) drawCaption(g geometry, top vg.Length) {
-	const timeEnd, sentenceStart = edge + 72, edge + 80
-	style, time := textStyle(plainText), faintText()
-	time.XAlign = draw.XRight
+	style, margin := textStyle(plainText), faintText()
+	margin.XAlign = draw.XRight
+	y := top - lineHeight/2
 	for _, line := range v.message {
-		g.text(style, edge, top-lineHeight/2+2, line)
-		top -= lineHeight
+		g.text(style, edge, y+2, line)
+		y -= lineHeight
 	}
-	for i, s := range v.steps {
-		y := top - lineHeight*(vg.Length(i)+0.5)
-		sentence := s.Sentence()
-		if !s.Contradiction {
-			sentence = "the cause: " + sentence
-		}
+	for _, s := range v.steps {
+		lines, site := s.caption()
 		g.badge(edge+badgeRadius, y, s.number)
-		g.text(time, timeEnd, y, s.At.String())
-		g.text(style, sentenceStart, y, fitted(sentence, style, width-edge-sentenceStart))
+		g.text(margin, timeEnd, y, s.At.String())
+		g.text(margin, width-edge, y, site)
+		for _, line := range lines {
+			g.text(style, sentenceStart, y, line)
+			y -= lineHeight
+		}
 	}
 }

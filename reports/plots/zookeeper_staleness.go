@@ -6,33 +6,23 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// staleness has a series for each client: at each reply, how many committed transactions the client has not seen.
+// staleness shows, at each reply, how many committed transactions its client has not seen. The series follows an empty
+// one for each ending of a request, whose symbols the other panels use.
 func staleness(log *history.Log, a timeAxis) []Series {
 	committed := commits(log.Facts)
-	var all []Series
-	rows := map[int]int{}
+	var points []Point
 	for i := range log.Ops {
-		op := &log.Ops[i]
-		if op.Kind != history.Wire || op.Return == 0 || op.Zxid <= 0 {
-			continue
+		if op := &log.Ops[i]; op.Kind == history.Wire && op.Return != 0 && op.Zxid > 0 {
+			points = append(points, Point{X: seconds(op.ReturnAt), Y: float64(committed.behind(op.Zxid, op.ReturnAt))})
 		}
-		row, known := rows[op.Client]
-		if !known {
-			row = len(all)
-			rows[op.Client] = row
-			all = append(all, Series{Name: reports.ClientName(op.Client)})
-		}
-		all[row].Points = append(all[row].Points, Point{X: seconds(op.ReturnAt), Y: float64(committed.behind(op.Zxid, op.ReturnAt))})
 	}
-	slices.SortFunc(all, func(a, b Series) int { return cmp.Compare(a.Name, b.Name) })
-	for i := range all {
-		all[i].Points = distinct(all[i].Points, a)
+	if len(points) == 0 {
+		return nil
 	}
-	return all[:min(len(all), len(inks))]
+	return append(make([]Series, neverEnded+1), Series{Name: "committed, but not yet seen in a reply", Points: distinct(points, a)})
 }
 
 // mostBehind returns the top of the axis, which is high enough for its ticks to be whole numbers.

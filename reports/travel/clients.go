@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
 
@@ -33,9 +34,7 @@ func (t *traveller) called(op *history.Op) {
 		t.set(who, Session, "closed")
 	}
 	switch {
-	case op.Kind == history.Call:
-	case op.Kind == history.Release:
-		t.released(who, op.Name)
+	case op.Kind == history.Call, op.Kind == history.Release:
 	case op.Return != op.Call+1 && op.Kind != history.Event:
 		t.setState(who, waiting(op), "since "+op.CallAt.String(), actor.Waiting)
 	}
@@ -72,14 +71,10 @@ func (t *traveller) returned(op *history.Op) {
 		return
 	}
 	switch {
-	case op.Kind == history.Lost:
-		t.released(who, op.Name)
 	case op.Kind == history.EffectWrite && op.Status != history.Fail && op.Version > 0: // also without an answer
 		t.set(who, "wrote "+op.Name, value(op))
 		t.written(who, op)
 	case op.Status != history.OK:
-	case op.Kind == history.Acquire, op.Kind == history.Phantom:
-		t.granted(who, op)
 	case op.Kind == history.EffectRead:
 		t.set(who, "read "+op.Name, value(op))
 	}
@@ -97,26 +92,41 @@ func (t *traveller) written(who actor.Actor, op *history.Op) {
 
 func value(op *history.Op) string { return fmt.Sprintf("%d (version %d)", op.Value, op.Version) }
 
-// grants is what a client Holds, as far as it knows.
-type grants []history.Op
-
-func (t *traveller) granted(who actor.Actor, op *history.Op) {
-	t.released(who, op.Name)
-	t.held[who] = append(t.held[who], *op)
-	t.setState(who, Holds, t.held[who].String(), actor.Holding)
+// holdsByPosition returns the holds that begin or end at each position.
+func holdsByPosition(log *history.Log) map[uint64][]*held.Hold {
+	at := map[uint64][]*held.Hold{}
+	for _, h := range held.Of(log).Holds() {
+		at[h.From] = append(at[h.From], h)
+		end := h.Until
+		if op := h.Release; op != nil && op.Kind == history.Lost { // its event stands at its return
+			end = max(end, op.Return)
+		}
+		at[end] = append(at[end], h)
+	}
+	return at
 }
 
-func (t *traveller) released(who actor.Actor, name string) {
-	t.held[who] = slices.DeleteFunc(t.held[who], func(op history.Op) bool { return op.Name == name })
-	t.setState(who, Holds, t.held[who].String(), actor.Holding)
+// showHolds records what the processes hold whose holds begin or end at a position.
+func (t *traveller) showHolds(pos uint64) {
+	for _, h := range t.holds[pos] {
+		switch who := actor.Process(h.Client); {
+		case !h.Election:
+			t.locks[who] = slices.DeleteFunc(append(t.locks[who], h), func(o *held.Hold) bool { return o.Until <= pos })
+			t.setState(who, Holds, locksText(t.locks[who]), actor.Holding)
+		case h.From == pos:
+			t.setState(who, election+h.Name, "leads "+h.Name, actor.Holding)
+		default:
+			t.setState(who, election+h.Name, "", actor.Holding)
+		}
+	}
 }
 
-func (g grants) String() string {
+func locksText(locks []*held.Hold) string {
 	var all []string
-	for _, op := range g {
-		s := op.Name
-		if op.Token != 0 {
-			s += fmt.Sprintf(" (token %#x)", op.Token)
+	for _, h := range locks {
+		s := h.Name
+		if h.Token != 0 {
+			s += fmt.Sprintf(" (token %#x)", h.Token)
 		}
 		all = append(all, s)
 	}

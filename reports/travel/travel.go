@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
@@ -180,12 +181,16 @@ type traveller struct {
 	changes  []Change                  // by the record that it is at
 	trees    *trees
 	sessions *sessions
-	held     map[actor.Actor]grants // by client
-	custom   bool                   // the service is not ZooKeeper
+	holds    map[uint64][]*held.Hold      // see holdsByPosition
+	locks    map[actor.Actor][]*held.Hold // that are shown now
+	custom   bool                         // the service is not ZooKeeper
 }
 
 func newTraveller(log *history.Log) *traveller {
-	return &traveller{log: log, state: State{}, meaning: map[[2]string]actor.State{}, trees: newTrees(log), sessions: newSessions(log), held: map[actor.Actor]grants{}}
+	return &traveller{
+		log: log, state: State{}, meaning: map[[2]string]actor.State{}, trees: newTrees(log), sessions: newSessions(log),
+		holds: holdsByPosition(log), locks: map[actor.Actor][]*held.Hold{},
+	}
 }
 
 // set records a value that no report treats specially.
@@ -220,6 +225,7 @@ func (t *traveller) record(r record) {
 	default:
 		t.called(r.op)
 	}
+	t.showHolds(r.pos)
 }
 
 func (t *traveller) world(f *history.Fact) {
@@ -232,15 +238,10 @@ func (t *traveller) world(f *history.Fact) {
 		if f.Guest != nil {
 			t.setState(actor.Process(f.Client), Lease, "until "+f.Guest.Since.Add(f.Guest.TTL).String(), actor.Leased)
 		}
-	case history.DeclaredLeader:
-		t.setState(actor.Process(f.Client), election+string(f.Path), "leads "+string(f.Path), actor.Holding)
-	case history.DeclaredNotLeader, history.Retracted:
-		t.setState(actor.Process(f.Client), election+string(f.Path), "", actor.Holding)
 	case history.ClientStarted:
 		t.set(actor.Process(f.Client), Program, "runs")
 	case history.ClientStopped:
 		who := actor.Process(f.Client)
-		delete(t.held, who)
 		delete(t.sessions.latest, who)
 		t.forget(who)
 		t.set(who, Program, "down")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -60,7 +61,7 @@ func (f *Found) notes() (notes []string) {
 			"which keeps its value between the runs of a worker: declare it in the program, or use zootest.Shared. "+
 			"docs/go-determinism.md lists the other causes.")
 	case !f.Scenario.Exact():
-		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: in tier A, goroutines may be scheduled differently.", differ, f.Of))
+		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: on the stock Go runtime, goroutines may be scheduled differently.", differ, f.Of))
 	case realProcesses(f.Scenario) && f.Unconfirmed():
 		notes = append(notes, "It is unconfirmed: no replay in a new process showed it, so it need not be a bug of the program.")
 	case f.Scenario.HasGuests():
@@ -68,14 +69,13 @@ func (f *Found) notes() (notes []string) {
 	default:
 		notes = append(notes, fmt.Sprintf("%d of %d replays of a deterministic scenario ran differently: that is a bug in zoobreak.", differ, f.Of))
 	}
-	if !f.Scenario.Exact() {
-		notes = append(notes, "Tier A cannot pause a client: a partition delays its traffic and counter accesses, but its timers keep running.")
-	}
 	return notes
 }
 
-// Render writes the reports of a finding into its directory. What Open returns is all they need.
+// Render writes the reports of a finding into its directory. What Open returns is all they need. The page includes
+// the plot of the timeline, if the directory has it.
 func Render(dir string, f reports.Finding) error {
+	f.Plot, _ = os.ReadFile(filepath.Join(dir, "timeline.svg"))
 	for _, report := range []struct {
 		name  string
 		write func(io.Writer, reports.Finding) error

@@ -180,6 +180,7 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 		if i == 0 {
 			run = t.replays.once(run)
 		}
+		q.CallSites = q.History
 		out, err := run(q)
 		if err == nil && i == 0 && realProcesses(f.Scenario) && earlier != nil && !interrupted(ctx, f.Scenario) {
 			_, err = t.auditIfDifferent(q, earlier, out)

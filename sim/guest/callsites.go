@@ -16,10 +16,12 @@ import (
 )
 
 const (
-	// lookEvery bounds the virtual time between two looks at the stacks. A goroutine that a timer wakes tells nobody.
-	lookEvery = 200 * time.Millisecond
+	// A goroutine that a timer wakes tells nobody, so idle clients are looked at too, after pauses that grow.
+	shortestPause, longestPause = 100 * time.Millisecond, 2 * time.Second
+	// maxLateTransfers ends the tracking of a client that stays busy for long after the faults, while the run waits for another.
+	maxLateTransfers = 3000
 	// maxDumped bounds the cost of a run, to some seconds. After so many bytes of stacks, requests get no call sites.
-	maxDumped = 256 << 20
+	maxDumped = 128 << 20
 )
 
 // callSites feeds a callsites.Tracker. It adds no preemption point and no event, so the run stays the same. Only
@@ -30,6 +32,8 @@ type callSites struct {
 
 	stale  bool // a client may have run since the last look
 	looked clock.Instant
+	pause  time.Duration    // until the next look, unless a client acts
+	late   map[*Process]int // transfers after the faults
 	dumped int
 	buffer []byte
 
@@ -57,9 +61,14 @@ type transfer struct {
 
 func newCallSites() *callSites {
 	return &callSites{
-		buffer: make([]byte, 1<<16), owners: map[int]*Process{},
+		buffer: make([]byte, 1<<16), owners: map[int]*Process{}, late: map[*Process]int{},
 		taken: map[deepCallers]*callsites.Stack{}, connections: map[*Conn]*callsites.Connection{},
 	}
+}
+
+// follows reports whether the goroutines of a process are looked at.
+func (s *callSites) follows(p *Process) bool {
+	return p.isClient() && !p.dead.Load() && s.late[p] <= maxLateTransfers
 }
 
 // here returns the stack of its caller, or nil if the run collects no call sites.
@@ -76,6 +85,9 @@ func (s *callSites) here() *deepCallers {
 func (c *Conn) noteTransfer(data []byte, written bool) {
 	s := c.p.b.sites
 	if s == nil || c.dialed == "" || len(data) == 0 || c.p.b.over.Load() {
+		return
+	}
+	if record.IsZooKeeper(c.dialed) && isPing(data) {
 		return
 	}
 	t := transfer{conn: c, at: c.p.b.now(), data: slices.Clone(data)}
@@ -114,10 +126,10 @@ func (b *Bubble) deliverWithSites(calls []call) {
 		}
 		b.apply(c)
 		declared()
-		s.stale = s.stale || c.process.isClient()
+		s.stale = s.stale || s.follows(c.process)
 	}
 	s.tracker.Requested()
-	if len(calls) == 0 && (s.stale || b.now().Sub(s.looked) >= lookEvery) {
+	if len(calls) == 0 && (s.stale || b.now().Sub(s.looked) >= s.pause) {
 		b.look()
 	}
 }
@@ -134,7 +146,10 @@ func (b *Bubble) passTransfers() {
 		if c := b.connectionOf(t.conn); c != nil {
 			s.tracker.Transferred(c, t.at, t.data, t.writer != nil)
 		}
-		if t.conn.p.isClient() {
+		if b.periods.length > 0 && time.Duration(t.at) > history.Periods*b.periods.length {
+			s.late[t.conn.p]++
+		}
+		if s.follows(t.conn.p) {
 			s.stale, wrote = true, wrote || t.writer != nil
 		}
 	}
@@ -146,7 +161,7 @@ func (b *Bubble) passTransfers() {
 		case t.writer == nil:
 		case c != nil:
 			s.tracker.Sent(c, t.at, s.stackOf(t.writer))
-		case record.IsZooKeeper(t.conn.dialed) && t.conn.p.isClient():
+		case record.IsZooKeeper(t.conn.dialed) && s.follows(t.conn.p):
 			s.tracker.SentToZooKeeper(t.conn.p.spec.Index, s.stackOf(t.writer))
 		}
 	}
@@ -183,6 +198,10 @@ func (p *Process) processAt(host string) int {
 // look shows the tracker where the goroutines of the clients are.
 func (b *Bubble) look() {
 	s := b.sites
+	s.pause = min(2*s.pause+shortestPause, longestPause)
+	if s.stale {
+		s.pause = shortestPause
+	}
 	s.stale, s.looked = false, b.now()
 	dumped := b.dump()
 	all := make([]goroutine, len(dumped))
@@ -197,7 +216,7 @@ func (b *Bubble) look() {
 		switch {
 		case p == nil:
 			seen = append(seen, callsites.Goroutine{ID: g.id, State: g.state, Stack: g.stack})
-		case p.isClient() && !p.dead.Load():
+		case s.follows(p):
 			seen = append(seen, callsites.Goroutine{ID: g.id, Client: p.spec.Index, State: g.state, Stack: g.stack})
 		}
 	}

@@ -1,6 +1,8 @@
 package guest
 
 import (
+	"encoding/binary"
+
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/tap"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
@@ -39,4 +41,17 @@ func epilogue(port net.Port) []byte {
 	(&wire.ConnectResponse{Password: make([]byte, 16)}).Encode(&e)
 	e.End(mark)
 	return e.Buf
+}
+
+// isPing reports whether one read or write is a ping, its reply, or only the length of a packet. None wakes the user's code.
+func isPing(data []byte) bool {
+	const length, request, reply = 4, 8, 16
+	switch len(data) {
+	case length + request, length + reply:
+		data = data[length:]
+	case reply:
+	default:
+		return len(data) == length
+	}
+	return int32(binary.BigEndian.Uint32(data)) == wire.XidPing
 }

@@ -65,7 +65,7 @@ func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) 
 		return err
 	}
 	f := reportOf(s, o, command)
-	return cmp.Or(campaign.Render(dir, f), Plots(dir, f))
+	return cmp.Or(Plots(dir, f), campaign.Render(dir, f))
 }
 
 // planToSave adds to the plan of a run what its real processes saw of this copy of the project.

@@ -12,11 +12,12 @@ type Annotations struct {
 	Requests []RequestDetail `json:"requests,omitempty"` // in the order of their calls
 
 	// The rest is about Go programs, and is collected only for a report.
-	Stacks  [][]Line  `json:"stacks,omitempty"` // the calls in the user's module, innermost first
-	Sites   []Site    `json:"sites,omitempty"`
-	Sleeps  []Sleep   `json:"sleeps,omitempty"`
-	Calls   []Call    `json:"calls,omitempty"` // in the order of time
-	Sources []Excerpt `json:"sources,omitempty"`
+	HasSites bool      `json:"has_sites,omitempty"` // it was collected
+	Stacks   [][]Line  `json:"stacks,omitempty"`    // the calls in the user's module, innermost first
+	Sites    []Site    `json:"sites,omitempty"`
+	Sleeps   []Sleep   `json:"sleeps,omitempty"`
+	Calls    []Call    `json:"calls,omitempty"` // in the order of time
+	Sources  []Excerpt `json:"sources,omitempty"`
 }
 
 // StackID is an index into Annotations.Stacks, plus 1. The zero value says that no call site is certain.
@@ -58,6 +59,8 @@ type Sleep struct {
 	From   clock.Instant `json:"from"`
 	Until  clock.Instant `json:"until"` // clock.Never if the run ended first
 	After  uint64        `json:"after"` // the last position before From
+	// Ended says that the goroutine does not sleep, but has ended. Stack is where it was last seen.
+	Ended bool `json:"ended,omitempty"`
 }
 
 // Call is a request from one process to another, in a protocol that the history has no operations of, such as HTTP or gRPC.
@@ -101,4 +104,16 @@ func (a *Annotations) Request(call uint64) *RequestDetail {
 		return nil
 	}
 	return &a.Requests[i]
+}
+
+// SiteOf returns the call site of the operation or fact at a position, or 0.
+func (a *Annotations) SiteOf(position uint64) StackID {
+	if a == nil {
+		return 0
+	}
+	i := sort.Search(len(a.Sites), func(i int) bool { return a.Sites[i].Position >= position })
+	if i == len(a.Sites) || a.Sites[i].Position != position {
+		return 0
+	}
+	return a.Sites[i].Stack
 }

@@ -1,6 +1,7 @@
 package callsites
 
 import (
+	"path"
 	"regexp"
 	"strconv"
 	"strings"
@@ -65,6 +66,12 @@ func (s *Stack) writtenBy() []recorded.Line {
 		lines = lines[1:]
 	}
 	return lines
+}
+
+// logs reports whether the user's code has called a logger, and not another library that logs.
+func (s *Stack) logs() bool {
+	pkg := path.Base(s.entry.Package)
+	return s.entry.Origin == history.InSimulator || strings.Contains(pkg, "log") || pkg == "zap" || pkg == "fmt"
 }
 
 // awaitsReply reports whether the goroutine has called a library from outside, and is blocked in it for another reason than

@@ -54,6 +54,7 @@ type goroutine struct {
 type sleep struct {
 	goroutine
 	until clock.Instant
+	ended bool
 }
 
 // New returns a tracker for the run that writes a log.
@@ -82,7 +83,11 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 	t.matchReplies()
 	for _, g := range before {
 		if (g.left || g.fresh) && now.Sub(g.since) >= minSleep {
-			t.sleeps = append(t.sleeps, sleep{*g, now})
+			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: now})
+		}
+		if g.left && len(g.Stack.own) > 0 && hasEnded(g.Goroutine, all) {
+			g.since, g.after = now, t.lastPosition()
+			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: clock.Never, ended: true})
 		}
 	}
 	for _, g := range t.goroutines {
@@ -90,6 +95,12 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 			g.since, g.after = now, t.lastPosition()
 		}
 	}
+}
+
+// hasEnded reports whether a goroutine is gone while its process runs on.
+func hasEnded(g Goroutine, all []Goroutine) bool {
+	gone := !slices.ContainsFunc(all, func(o Goroutine) bool { return o.ID == g.ID })
+	return gone && slices.ContainsFunc(all, func(o Goroutine) bool { return o.Client == g.Client && o.ID < g.ID })
 }
 
 // lastPosition looks only at the latest operations, which is exact unless a reply has taken long.
@@ -128,7 +139,7 @@ func (t *Tracker) Declared(process int, since Mark, from *Stack) {
 		}
 	}
 	for i := since.ops; i < len(t.log.Ops); i++ {
-		if op := &t.log.Ops[i]; op.Client == process && op.Kind != history.Wire && op.Kind != history.Note {
+		if op := &t.log.Ops[i]; op.Client == process && op.Kind != history.Wire && (op.Kind != history.Note || from.logs()) {
 			set(op.Call)
 		}
 	}
@@ -141,6 +152,7 @@ func (t *Tracker) Declared(process int, since Mark, from *Stack) {
 
 // Annotate writes down what the tracker has found.
 func (t *Tracker) Annotate(a *recorded.Annotations) {
+	a.HasSites = true
 	for _, position := range slices.Sorted(maps.Keys(t.sites)) {
 		if id := t.keep(a, t.sites[position]); id != 0 {
 			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id})
@@ -148,7 +160,7 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 	}
 	sleeps := slices.Clip(t.sleeps)
 	for _, g := range t.goroutines {
-		sleeps = append(sleeps, sleep{*g, clock.Never})
+		sleeps = append(sleeps, sleep{goroutine: *g, until: clock.Never})
 	}
 	for _, s := range sleeps {
 		if s.Client == 0 || len(s.Stack.own) == 0 {
@@ -158,7 +170,9 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 		if s.Stack.entry.Function != "" && s.Stack.entry.Package != "runtime" {
 			in = plainName(s.Stack.entry)
 		}
-		a.Sleeps = append(a.Sleeps, recorded.Sleep{Client: s.Client, Stack: t.keep(a, s.Stack.own), In: in, From: s.since, Until: s.until, After: s.after})
+		a.Sleeps = append(a.Sleeps, recorded.Sleep{
+			Client: s.Client, Stack: t.keep(a, s.Stack.own), In: in, From: s.since, Until: s.until, After: s.after, Ended: s.ended,
+		})
 	}
 	t.annotateCalls(a)
 }

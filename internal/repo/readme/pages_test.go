@@ -186,7 +186,7 @@ func TestReplayingALineOfALog(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	x := &tutorial{t: t, dir: t.TempDir()}
-	out, _ := x.sh("zoobreak hunt naive-b13 --seeds 1..20")
+	out, _ := x.sh("zoobreak hunt naive-b13 --seeds 1..20 -v")
 	line := regexp.MustCompile(`zb1:\S+`).FindString(out)
 	require.NotEmpty(t, line, out)
 	x.expect(strings.Replace(commandOf(t, "docs/ci/README.md", "zoobreak replay"), "zb1:...", line, 1), 1, "ME-effect")

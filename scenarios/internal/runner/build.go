@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
@@ -75,6 +76,9 @@ func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *
 	w.deploy()
 	w.enableBackoff()
 	w.populate()
+	if o.History && len(w.runtimes) > 0 {
+		w.log.Annotations = &recorded.Annotations{}
+	}
 	return w
 }
 

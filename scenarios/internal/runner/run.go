@@ -122,6 +122,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	if w.options.History {
 		log.Disk, log.Exchanges, log.HalfOpen = w.sim.DiskEvents(), w.exchanges.notable(log), w.sim.HalfOpen()
 		log.Checkout = w.scenario.View.Checkout()
+		w.bubble.Annotate(log)
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
 			log.Files, log.Traffic = w.deployment.OutputFiles(), w.deployment.Traffic(log, out.Findings())

@@ -85,7 +85,7 @@ func printedTexts(log *history.Log) (all []*string) {
 			continue
 		}
 		x := f.Guest.Failure
-		all = append(all, &x.Error, &x.Message)
+		all = append(all, &x.Error, &x.Reason, &x.Message)
 		if x.Test != nil {
 			all = append(all, &x.Test.Message)
 			for i := range x.Test.Report {

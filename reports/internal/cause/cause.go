@@ -1,0 +1,189 @@
+package cause
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// Violation is what is to be explained.
+type Violation struct {
+	Ops   []*history.Op // the evidence
+	Facts []*history.Fact
+	// Until and At are the position and the instant of its end.
+	Until uint64
+	At    clock.Instant
+	// Stalled says that something has not happened by then.
+	Stalled bool
+	// Clients are further processes that it is about.
+	Clients []int
+	Calls   []recorded.Call // of the whole run
+}
+
+// Event is one thing that happened. Exactly one field is set.
+type Event struct {
+	Op    *history.Op
+	Fact  *history.Fact
+	Sleep *recorded.Sleep
+	Call  *recorded.Call
+}
+
+// Step is an event that was chosen.
+type Step struct {
+	Event
+	// Rank is its distance from the violation, from 0. Steps of a high rank are the first to be left out.
+	Rank int
+	// Commit is the transaction of a write that changed the tree, even if its reply was lost.
+	Commit *held.Transaction
+	// Overtaken says of a read that a chosen change came after it, and before its reply.
+	Overtaken bool
+	// LostWatches are the watched paths of a session that ends here.
+	LostWatches []string
+}
+
+// Cause is the result of Choose.
+type Cause struct {
+	Steps     []Step // by rank
+	Processes []int  // that are involved
+}
+
+// How far a choice goes back.
+const (
+	maxAnchors  = 4 // events of the evidence, the latest first
+	trailLength = 4 // events before each
+	maxSleeps   = 3 // goroutines of each process
+	maxTroubles = 2 // lost replies, and lost sessions, of each process
+)
+
+type chooser struct {
+	Violation
+	index *held.Index
+	tree  tree
+	steps []Step
+	// involved has the rank of each process. Ranks of what it did count from there.
+	involved map[int]int
+	trails   map[int][]moment
+}
+
+// Choose returns the steps that lead to a violation. They may include its evidence.
+func Choose(x *held.Index, v Violation) Cause {
+	c := &chooser{Violation: v, index: x, involved: map[int]int{}, trails: trails(x.Log, v)}
+	anchors := c.anchors()
+	c.findNodes(anchors)
+	c.addDecisions(anchors)
+	c.addWriters()
+	c.addReaders()
+	c.addMentions()
+	processes := slices.Sorted(maps.Keys(c.involved))
+	if c.Stalled {
+		c.demoteFollowers(processes)
+	}
+	for _, p := range processes {
+		c.addLastActions(p, anchors)
+		c.addLostReplies(p)
+		c.addLostSessions(p)
+	}
+	c.addWatches()
+	c.linkCommits()
+	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
+	return Cause{c.steps, processes}
+}
+
+// add chooses an event, or improves its rank.
+func (c *chooser) add(e Event, rank int) *Step {
+	i := slices.IndexFunc(c.steps, func(s Step) bool { return s.Event == e })
+	if i < 0 {
+		i, c.steps = len(c.steps), append(c.steps, Step{Event: e, Rank: rank})
+	}
+	c.steps[i].Rank = min(c.steps[i].Rank, rank)
+	return &c.steps[i]
+}
+
+func (c *chooser) involve(process, rank int) {
+	if old, known := c.involved[process]; process != 0 && (!known || rank < old) {
+		c.involved[process] = rank
+	}
+}
+
+// anchors returns the evidence that is a process's own doing, the latest first.
+func (c *chooser) anchors() (all []moment) {
+	for _, op := range c.Ops {
+		all = append(all, opMoment(op, c.Until))
+	}
+	for _, f := range c.Facts {
+		if f.Server == 0 && f.Kind != history.NodeChanged {
+			all = append(all, factMoment(f))
+		}
+	}
+	all = slices.DeleteFunc(all, func(m moment) bool { return m.process == 0 })
+	slices.SortFunc(all, func(a, b moment) int { return cmp.Compare(b.position, a.position) })
+	for _, m := range all {
+		if isPut(m.Fact) { // an item that is lost or repeated is more often the consumer's doing
+			c.involve(m.process, 2)
+		} else {
+			c.involve(m.process, 0)
+		}
+	}
+	for _, client := range c.Clients {
+		if _, known := c.involved[client]; !known && !slices.ContainsFunc(c.Facts, isView) { // a wrong view is no writer's doing
+			c.involve(client, 0)
+		}
+	}
+	return all[:min(len(all), maxAnchors)]
+}
+
+func isView(f *history.Fact) bool {
+	return f.Kind == history.DeclaredData || f.Kind == history.DeclaredChildren
+}
+
+func isPut(f *history.Fact) bool {
+	return f != nil && (f.Kind == factkind.DeclaredEnqueued || f.Kind == factkind.DeclaredEnqueuing)
+}
+
+// addDecisions adds what a process had just learned when it did something that is evidence.
+func (c *chooser) addDecisions(anchors []moment) {
+	for i, m := range anchors {
+		rank := 1
+		if i > 0 || c.Stalled {
+			rank = 3
+		}
+		c.addTrail(m, rank+c.involved[m.process])
+	}
+}
+
+// addMentions adds the last calls between processes that name an item or a node of the violation, and involves both ends.
+func (c *chooser) addMentions() {
+	rank := 1
+	for i := len(c.Calls) - 1; i >= 0 && rank <= trailLength; i-- {
+		call := &c.Calls[i]
+		named := slices.ContainsFunc(c.tree.names, func(name string) bool { return hasWord(call.Request+" "+call.Reply, name) })
+		if named && call.Sent <= c.At {
+			c.add(Event{Call: call}, rank)
+			c.involve(call.From, rank)
+			c.involve(call.To, rank)
+			rank++
+		}
+	}
+}
+
+// hasWord reports whether a text has a name that is not a part of a longer number or word.
+func hasWord(text, name string) bool {
+	inWord := func(r rune, _ int) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	for name != "" {
+		before, after, found := strings.Cut(text, name)
+		if !found || !inWord(utf8.DecodeLastRuneInString(before)) && !inWord(utf8.DecodeRuneInString(after)) {
+			return found
+		}
+		text = after
+	}
+	return false
+}

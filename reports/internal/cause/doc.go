@@ -1,0 +1,13 @@
+// Package cause chooses the steps that explain a finding about a user's program.
+//
+// It starts at the nodes and items that the evidence names. It takes their last writers, every process that read or
+// watched them, what those did last, where they sleep, and the lost replies and sessions that touched them.
+//
+// Owns: that choice, and the rank of each step. A guess, such as which node holds an item, can only add a step.
+//
+// Does not own: any wording, or how many steps are shown (reports).
+//
+// May import: internal/histories/held, for the index; history, clock and wire.
+//
+// Start reading at: Choose.
+package cause

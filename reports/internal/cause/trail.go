@@ -1,0 +1,115 @@
+package cause
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// moment is an event at the place where its process learned of it.
+type moment struct {
+	Event
+	process  int
+	position uint64 // 0 for a Call, which has none
+	at       clock.Instant
+}
+
+func opMoment(op *history.Op, until uint64) moment {
+	if op.Return == 0 || op.Return > until {
+		return moment{Event{Op: op}, op.Client, op.Call, op.CallAt}
+	}
+	return moment{Event{Op: op}, op.Client, op.Return, op.ReturnAt}
+}
+
+func factMoment(f *history.Fact) moment { return moment{Event{Fact: f}, f.Client, f.Seq, f.At} }
+
+func (m moment) compare(o moment) int {
+	return cmp.Or(cmp.Compare(m.at, o.at), cmp.Compare(m.position, o.position))
+}
+
+// trails returns the requests, calls and watch events of each process up to a violation, in order.
+func trails(log *history.Log, v Violation) map[int][]moment {
+	var all []moment
+	for i := range log.Ops {
+		if op := &log.Ops[i]; op.Call <= v.Until && (op.Kind == history.Operation || op.Kind == history.Wire && op.Name != history.Handshake) {
+			all = append(all, opMoment(op, v.Until))
+		}
+	}
+	for i := range log.Facts {
+		if f := &log.Facts[i]; f.Seq <= v.Until && f.Kind == history.WatchFired {
+			all = append(all, factMoment(f))
+		}
+	}
+	for i := range v.Calls {
+		if c := &v.Calls[i]; c.Sent < v.At || c.OneWay && c.Sent == v.At {
+			all = append(all, moment{Event{Call: c}, c.From, 0, c.Sent}, moment{Event{Call: c}, c.To, 0, c.Sent})
+		}
+	}
+	slices.SortStableFunc(all, moment.compare)
+	byProcess := map[int][]moment{}
+	for _, m := range all {
+		byProcess[m.process] = append(byProcess[m.process], m)
+	}
+	return byProcess
+}
+
+// addTrail adds the last events of a process before a moment, each with a worse rank. A loop counts once. An event that
+// has nothing to do with the nodes of the violation ranks after those that have.
+func (c *chooser) addTrail(end moment, rank int) {
+	const searched = 60
+	trail := c.trails[end.process]
+	n, _ := slices.BinarySearchFunc(trail, end, moment.compare)
+	var taken []Event
+	related, others := 0, 0
+	for _, m := range slices.Backward(trail[max(0, n-searched):n]) {
+		switch concerns := c.concerns(m.Event); {
+		case related == trailLength:
+			return
+		case slices.ContainsFunc(taken, m.repeats):
+			continue
+		case concerns:
+			c.add(m.Event, rank+related)
+			related++
+		case others < trailLength/2:
+			others++
+			c.add(m.Event, rank+related+others+1)
+		}
+		taken = append(taken, m.Event)
+	}
+}
+
+func (e Event) repeats(o Event) bool {
+	switch {
+	case e.Op != nil && o.Op != nil:
+		a, b := e.Op, o.Op
+		return a.Name == b.Name && a.Path == b.Path && a.Args == b.Args && a.Status == b.Status && a.Watches == b.Watches
+	case e.Fact != nil && o.Fact != nil:
+		return e.Fact.Path == o.Fact.Path
+	}
+	return e.Call != nil && o.Call != nil && e.Call.Request == o.Call.Request && e.Call.Reply == o.Call.Reply
+}
+
+func (e Event) lostReply() bool {
+	return e.Op != nil && e.Op.Status == history.Unknown || e.Call != nil && !e.Call.OneWay && e.Call.Answered == clock.Never
+}
+
+// addLostReplies adds the last requests of a process that got no reply, each with the next request, which shows how the
+// program handled that.
+func (c *chooser) addLostReplies(process int) {
+	trail, found := c.trails[process], 0
+	for i, m := range slices.Backward(trail) {
+		if !m.lostReply() || found == maxTroubles {
+			continue
+		}
+		rank := c.involved[process] + 2*found
+		if found++; !c.concerns(m.Event) {
+			rank += 2
+		}
+		c.add(m.Event, rank)
+		if next := slices.IndexFunc(trail[i+1:], func(o moment) bool { return o.Fact == nil && !isSetWatches(o.Op) }); next >= 0 {
+			c.add(trail[i+1+next].Event, rank+1)
+		}
+	}
+}

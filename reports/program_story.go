@@ -1,0 +1,151 @@
+package reports
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
+)
+
+// The worst ranks of a cause.Step.
+const (
+	chiefRank = 2 // that weighs more than a fault
+	briefRank = 4 // on one screen
+	maxRank   = 6 // in a timeline
+)
+
+// withCauses adds what package cause chooses to the events of a finding about a user's program. A step that they have
+// already is told as cause has it, and stays evidence.
+func (n *narrator) withCauses(events []event) []event {
+	found := cause.Choose(n.index, n.violation())
+	for _, s := range found.Steps {
+		if s.Rank > maxRank {
+			break
+		}
+		e := n.causeEvent(s)
+		events = slices.DeleteFunc(events, func(old event) bool {
+			same := n.tellsSame(old, s)
+			if same && old.weight > e.weight {
+				e.weight, e.Contradiction = old.weight, old.Contradiction
+			}
+			return same
+		})
+		events = append(events, e)
+	}
+	for i, e := range events {
+		switch f := n.factOf(e); {
+		case f == nil || e.Contradiction:
+		case f.Kind == history.FaultOn:
+			events[i].weight, events[i].rank = faultStart, faultRank(f, found.Processes)
+		case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
+			events[i].aside = true
+		case f.Kind == history.StackPrinted && slices.ContainsFunc(events, func(o event) bool { return o.sleeps && o.Actor == e.Actor }):
+			events[i].weight, events[i].aside = context, true
+		}
+	}
+	return events
+}
+
+// faultRank puts a fault of an involved process before one of the servers, and that before one of another client.
+func faultRank(fault *history.Fact, involved []int) int {
+	switch hit := processesOf(fault.Hosts); {
+	case slices.ContainsFunc(hit, func(p int) bool { return slices.Contains(involved, p) }):
+		return 1
+	case len(hit) == 0 || hit[0] < 0:
+		return 2
+	}
+	return 3
+}
+
+func (n *narrator) violation() cause.Violation {
+	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
+	v.Stalled = n.isWait() || slices.ContainsFunc(n.proof, isDeadline)
+	for i := range n.log.Ops {
+		if op := &n.log.Ops[i]; n.evidence[op.Call] {
+			v.Ops = append(v.Ops, op)
+		}
+	}
+	if len(v.Clients) == 0 && !slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Path != "" }) {
+		for _, p := range n.index.Processes { // it may be any of them
+			v.Clients = append(v.Clients, p.Client)
+		}
+	}
+	return v
+}
+
+// tellsSame reports whether an event is a step of a cause, or a server's report of it.
+func (n *narrator) tellsSame(e event, s cause.Step) bool {
+	f := n.factOf(e)
+	switch {
+	case e.op != nil || f == nil:
+		return e.op != nil && e.op == s.Op
+	case s.Commit != nil:
+		return f.Zxid == s.Commit.Zxid && f.Path != ""
+	case s.Fact != nil && s.Fact.Kind == history.SessionExpired:
+		return f.Session == s.Fact.Session && (f.Kind == history.SessionExpired || f.Kind == history.SessionClosing)
+	}
+	return f == s.Fact
+}
+
+// causeEvent places a write where it was committed, and a read before any change that it missed.
+func (n *narrator) causeEvent(s cause.Step) (e event) {
+	switch {
+	case s.Sleep != nil:
+		after := max(s.Sleep.After, n.positionBeforeInstant(s.Sleep.From))
+		e = event{pos: after, between: true, sleeps: true, Step: n.words.sleepStep(s.Sleep)}
+	case s.Call != nil:
+		e = n.peerCallEvent(s.Call)
+	case s.Fact != nil:
+		e = event{pos: s.Fact.Seq, Step: n.words.factStep(s.Fact)}
+		e.Text += lostWatchesText(s.LostWatches)
+	default:
+		e = n.logLine(s.Op)
+		if s.Commit != nil {
+			e.pos, e.At, e.Text = s.Commit.Seq, s.Commit.At, n.words.committedText(s.Op, s.Commit)
+		} else if s.Overtaken || e.pos > n.to {
+			e.pos, e.At = s.Op.Call, s.Op.CallAt
+		}
+	}
+	if e.weight, e.rank = context, s.Rank; s.Rank <= chiefRank {
+		e.weight = sessionEnd
+	}
+	return e
+}
+
+// peerCallEvent places a request after the records of its instant, and a message that a stream delivers before them.
+func (n *narrator) peerCallEvent(c *recorded.Call) event {
+	e := event{pos: n.positionBeforeInstant(c.Sent + 1), between: true, weight: context, Step: n.words.callStep(c)}
+	if c.OneWay {
+		e.pos = n.positionBeforeInstant(c.Sent)
+	}
+	return e
+}
+
+// callsOfEvidence returns the last call that a process made for each operation that is evidence, and the first that its
+// receiver made meanwhile.
+func (n *narrator) callsOfEvidence() (events []event) {
+	for i := range n.log.Ops {
+		op := &n.log.Ops[i]
+		if !n.evidence[op.Call] {
+			continue
+		}
+		var made, passedOn *recorded.Call
+		for j := range n.peerCalls {
+			switch c := &n.peerCalls[j]; {
+			case c.Sent < op.CallAt || op.Return != 0 && c.Sent >= op.ReturnAt:
+			case c.From == op.Client:
+				made, passedOn = c, nil
+			case made != nil && passedOn == nil && c.From == made.To && !c.OneWay:
+				passedOn = c
+			}
+		}
+		for _, c := range []*recorded.Call{made, passedOn} {
+			if c != nil {
+				events = append(events, n.peerCallEvent(c))
+			}
+		}
+	}
+	return tail(events, 2*maxAnchors)
+}
