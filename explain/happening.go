@@ -76,6 +76,8 @@ func targets(k fault.Info) (all []string) {
 func example(k fault.Info) fault.Clause {
 	c := fault.Clause{At: clock.Span(2 * time.Second), Kind: k.Kind, Who: fault.Servers()}
 	switch {
+	case k.Kind == fault.Hold, k.Kind == fault.QuietEnd:
+		c.Who, c.On, c.Nth = fault.It(), fault.OnRacing, 1
 	case k.Can&fault.AServer != 0:
 		c.Who = fault.Server(1)
 	case k.Can&fault.AClient != 0:
@@ -128,7 +130,7 @@ func (b *Book) addTriggers() {
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it under zoobreak test"}}
 		case ofMessage, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
-		case x.Name == fault.OnHolding, x.Name == fault.OnWaiting:
+		case x.Name == fault.OnHolding, x.Name == fault.OnWaiting, x.Name == fault.OnRacing, x.Name == fault.OnOutdated:
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; hunts of ZooKeeper clients draw it"}}
 		case x.By == fault.AClient:
 			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}

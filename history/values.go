@@ -59,6 +59,8 @@ type Hosts struct {
 	Blocked []Link `json:"blocked,omitempty"`
 	// Partial has the messages that a fault has cut short.
 	Partial []recorded.PartialMessage `json:"partial,omitempty"`
+	// Race describes the request that a fault has held.
+	Race *recorded.Race `json:"race,omitempty"`
 }
 
 // Weight is what a voter counts in its group.

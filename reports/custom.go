@@ -26,6 +26,8 @@ func (w wording) factText(f *history.Fact) string {
 		return fmt.Sprintf("has applied index %d, and its state is %s", f.Guest.Index, name(f.Guest.Data))
 	case f.Kind == history.FaultOn && f.Fault.Who.Kind == "leader+clients" && f.Hosts != nil && len(processesOf(f.Hosts)) > 1:
 		return "begins: " + w.hostList(processesOf(f.Hosts)) + " are cut off from the rest (isolate)"
+	case describesRace(f):
+		return raceText(w.log, f)
 	case f.Kind == history.FaultOn && cutsMessage(f):
 		return "begins: " + w.partialText(f)
 	case f.Kind == history.FaultOn:

@@ -45,6 +45,8 @@ var effects = map[string]string{
 	"expire":      "the sessions of WHO are expired on purpose",
 	"dnsfail":     "the DNS lookups of WHO fail",
 	"dnsslow":     "the DNS lookups of WHO take HOW longer",
+	"hold":        "a request of WHO is delayed",
+	"quietend":    "a request of WHO is delayed, and the other clients are stopped",
 }
 
 // faultText says what a fault does to whom, followed by its kind, which zoobreak explain takes. Hit may be nil.

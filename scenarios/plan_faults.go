@@ -20,7 +20,11 @@ func (s *Scenario) forPatterns(p *Plan, seed uint64) *patterns.System {
 	system.GuestServers, system.GuestClients = p.GuestServers, s.hasGuestClients()
 	system.Cluster, system.UnknownTimeouts = s.service().isCluster(), s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
+	system.Writer = len(s.GuestChecks.Writes) > 0
 	system.ControlledServers = kindsOf(s.service().Roles).Controlled()
+	if s.detailed && !s.frames && !s.HasGuests() {
+		system.RecipeCalls = p.Ops
+	}
 	if s.troubles != nil {
 		system.Tailor = func(key rng.Key, basic []fault.Clause) []fault.Clause { return s.troubles(key, p, basic) }
 	}
@@ -66,6 +70,9 @@ func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 	// Fix may adapt the operations to the faults, so it must not see those that the gate removes.
 	p.Faults, p.Lasting = s.gate().Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	if drawn.Ops != nil {
+		p.Ops = drawn.Ops
+	}
 	p.FromReady = p.FromReady && !drawn.AtStartup
 	p.lengthenTo(drawn.Duration)
 	if s.Fix != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios/internal/crosscheck"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -227,6 +228,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	}
 	set.allowForReusedVersion(log, out)
 	set.allowForNarrowWindow(out)
+	races.SetAside(log, out)
 	runchecks.SetAside(log, out, set.All(), set.plan.rules())
 	if log.End != nil {
 		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack

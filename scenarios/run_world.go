@@ -188,7 +188,9 @@ func (s *Scenario) backoff(p *Plan) time.Duration {
 	}
 	var longest clock.Span
 	for _, c := range p.Faults {
-		longest = max(longest, min(c.For, p.Duration))
+		if !c.UntilTakeover { // it extends the run by itself
+			longest = max(longest, min(c.For, p.Duration))
+		}
 	}
 	return time.Duration(longest)
 }

@@ -213,7 +213,10 @@ func (r Role) admitDisk() error {
 func (s *Scenario) admitOptional(p *Plan) error {
 	for i, c := range p.Faults {
 		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
-		switch {
+		switch err := s.admitRaces(c); {
+		case err != nil:
+			return fmt.Errorf("faults[%d]: %w", i, err)
+		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd:
 		case !s.hasGuestClients() && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
 		case (c.Request != "" || c.On == fault.OnWaiting) && (!s.hasGuestClients() || s.service().Decode == nil):

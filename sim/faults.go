@@ -79,6 +79,9 @@ func (w *World) begin(i int) {
 	w.active[i] = lift
 	w.noteScaled(e.Clause, w.imposed[i])
 	w.Kernel.At(w.Kernel.Now().Add(time.Duration(w.imposed[i].For)), w.actor, faultEnds, uint64(i))
+	if e.Clause.UntilTakeover {
+		w.awaitTakeover(i)
+	}
 }
 
 func (w *World) lift(i int) {

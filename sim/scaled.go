@@ -69,5 +69,5 @@ func (w *World) noteScaled(planned, actual fault.Clause) {
 	}
 }
 
-// ScaledFaultsEnd returns the instant before which Heal would cut a scaled fault short.
+// ScaledFaultsEnd returns the instant before which Heal would cut a scaled fault short. It moves on while a fault waits for a takeover.
 func (w *World) ScaledFaultsEnd() clock.Instant { return w.scaledEnd }

@@ -27,7 +27,7 @@ type waiting struct {
 func newWaiting(clauses []fault.Clause) waiting {
 	v := waiting{who: map[int]fault.End{}, stopped: map[int]clock.Instant{}}
 	for i, c := range clauses {
-		if !c.Waits() {
+		if !c.Waits() || c.Kind == fault.Hold || c.Kind == fault.QuietEnd { // whoever decodes requests carries out holds
 			continue
 		}
 		if v.on == nil {

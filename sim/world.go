@@ -133,6 +133,8 @@ type World struct {
 	healed      bool // no fault begins any more
 
 	supervisor *supervisor.Driver // nil without guest servers
+
+	worldPrivate
 }
 
 // Machine is a host of the world, with or without a Process of ours on it.

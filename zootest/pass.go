@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -78,12 +79,17 @@ func clean(s campaign.Summary) string {
 	return b.String()
 }
 
-// aimed says how many pairs of a step and a caveat have fired, and lists the others of the first few steps.
+// aimed says which aimed faults have fired, and which races were run.
 func (h *hunt) aimed(s campaign.Summary) string {
+	verbose := testing.Verbose() || h.verbose
+	return h.firstFew(caveats.Lines(s.Aimed, verbose), "  and those of %d more steps") + h.firstFew(races.Lines(s.Orders, verbose), "  and %d more")
+}
+
+// firstFew abridges a list, unless everything was asked for. More is the format of the line that counts the rest.
+func (h *hunt) firstFew(lines []string, more string) string {
 	const most = 4
-	lines := caveats.Lines(s.Aimed, testing.Verbose() || h.verbose)
 	if len(lines) > most && !h.verbose {
-		lines = append(lines[:most-1], fmt.Sprintf("  and those of %d more steps", len(lines)-most+1))
+		lines = append(lines[:most-1], fmt.Sprintf(more, len(lines)-most+1))
 	}
 	var b strings.Builder
 	for _, line := range lines {

@@ -210,6 +210,9 @@ func TestOptInFaultsOnlyAddToAPlan(t *testing.T) {
 		}
 	}
 	for _, k := range fault.Optional() {
+		if k.Kind == fault.QuietEnd { // only the second run of a seed has it
+			continue
+		}
 		require.True(t, optedIn[k.Kind], k.Kind)
 		require.Equal(t, k.Kind != fault.Move && !k.Kind.LosesData(), byDefault[k.Kind], k.Kind)
 	}

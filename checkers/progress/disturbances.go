@@ -113,7 +113,7 @@ func (d *Disturbances) felt(client int, silent time.Duration) Times {
 			continue
 		}
 		end := after(s.End(), 2*time.Duration(s.On.Fault.Extra))
-		if silent > 0 && !s.On.Fault.Is("kill", "restart", "pause", "reset", "refuse", "slowdisk", "slowcpu", "stall") && !s.On.Fault.AffectsClock() {
+		if silent > 0 && !s.On.Fault.Is("kill", "restart", "pause", "reset", "refuse", "slowdisk", "slowcpu", "stall", "hold") && !s.On.Fault.AffectsClock() {
 			end = noticed(end, silent, mistimed)
 		}
 		all = append(all, Interval{s.On.At, end})

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -123,6 +125,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 	}
 	defer pool.Close()
 	pool.Output = func(l history.OutputLine) { printOutput(c, l) }
+	ofSeed := q.Plan == nil && !f.noFaults
 	if f.noFaults {
 		if q.Plan, err = withoutFaults(s, q); err != nil {
 			return usage("%v", err)
@@ -139,6 +142,9 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 		run = pool.RunFresh
 	}
 	o, err := run(q)
+	if err == nil && ofSeed {
+		o, err = withSecondRun(s, q, o, run)
+	}
 	if err != nil {
 		return internal(err)
 	}
@@ -166,6 +172,23 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 		return internal(err)
 	}
 	return exitWithRun(o)
+}
+
+// withSecondRun makes the short run that a seed may add, as a hunt does, and returns its outcome if only that shows a bug.
+func withSecondRun(s *scenarios.Scenario, q worker.Request, first *outcome.Outcome, run func(worker.Request) (*outcome.Outcome, error)) (*outcome.Outcome, error) {
+	showsBug := func(o *outcome.Outcome) bool {
+		return slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Class != outcome.Limitation })
+	}
+	p := private.Of(s).SecondPlan(s, q.Seed)
+	if p == nil || showsBug(first) || first.Setup != nil || first.Verdict == outcome.Unknown {
+		return first, nil
+	}
+	q.Plan, q.Output = p.JSON(), false
+	second, err := run(q)
+	if err != nil || showsBug(second) && second.Setup == nil {
+		return second, err
+	}
+	return first, nil
 }
 
 // withoutFaults returns the plan of a request, without its faults.

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -128,9 +129,9 @@ func printScope(w io.Writer, s campaign.Summary) {
 	}
 }
 
-// printAimed says which steps of a recipe have met which caveats.
+// printAimed says which steps of a recipe have met which caveats, and which races were run.
 func printAimed(w io.Writer, s campaign.Summary, verbose bool) {
-	for _, line := range caveats.Lines(s.Aimed, verbose) {
+	for _, line := range append(caveats.Lines(s.Aimed, verbose), races.Lines(s.Orders, verbose)...) {
 		printable.Fprintf(w, "%s\n", line)
 	}
 }

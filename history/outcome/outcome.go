@@ -219,6 +219,8 @@ type Outcome struct {
 	Marks map[string]int `json:"marks,omitempty"`
 	// Aimed counts, for each step of a ZooKeeper recipe and each caveat that it has, the faults that fired there.
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
+	// Orders counts the races between ZooKeeper requests, in a run with holds.
+	Orders recorded.Orders `json:"orders,omitempty"`
 	// Processes names the roles of the servers and clients, if they have any.
 	Processes *Processes `json:"processes,omitempty"`
 	// Declared is what the real processes of each role declared, with the tallies of their assertions.

@@ -45,6 +45,9 @@ type Rules struct {
 	// at 127.0.0.11, init makes no process 1, and a shell is stopped with SIGTERM whatever the stop signal is.
 	BasicContainers bool
 
+	// ClassesBySpelling groups ZooKeeper requests by the spelling of their paths alone, and makes all multis one class.
+	ClassesBySpelling bool
+
 	// The network.
 	BasicSockets    bool // sockets have few options, requests and statistics, and there is no syslog
 	StoppedResolve  bool // the names of a Compose service resolve after it has stopped

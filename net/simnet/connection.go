@@ -18,6 +18,9 @@ type connection struct {
 	events int  // in the kernel's queue that name it
 
 	captured capturedStream
+
+	offered     bool // to the hook Intercept
+	interceptor interceptor
 }
 
 // path is what became of the way between the ends.
@@ -90,6 +93,7 @@ func (n *Net) connect(from, to *Host, addr net.Addr, port net.Port) *connection 
 	there, back := n.link(from, to), n.link(to, from)
 	there.dials++
 	c.port, c.dial = port, there.dials
+	c.offered, c.interceptor = false, nil
 	d, a := &c.ends[0], &c.ends[1]
 	d.c, d.peer, d.host, d.addr, d.out, d.era, d.boot = c, a, from, addr, there, -1, from.boots
 	a.c, a.peer, a.host, a.out, a.era, a.boot = c, d, to, back, -1, to.boots

@@ -3,18 +3,21 @@ package simnet
 import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/net"
 )
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
 type netPrivate = private.Field[writeHooks]
 
-// writeHooks lets connections break inside a write. Either function may be nil.
+// writeHooks lets connections break inside a write, or delays writes. Each function may be nil.
 type writeHooks struct {
 	// BreakAt is called for each write of at least two bytes that can reach its peer. If it returns a number from 1 to size-1,
 	// only so many bytes arrive, and then the connection is reset. If it returns 0, the write goes on as usual.
 	BreakAt func(from, to *Host, size int) int
 	// Partial is called when Reset or Kill happens to let only the first bytes of a write arrive.
 	Partial func(from, to *Host, arrived, size int)
+	// Intercept returns what takes the writes of a new connection between two hosts, or nil.
+	Intercept func(from, to string, port net.Port, send func(fromDialer bool, b []byte) bool) interceptor
 }
 
 // breaksInside reports whether the connection has broken inside a write of e.

@@ -34,6 +34,15 @@ func (n *Net) dial(d *end) net.Conn {
 // Send implements net.Network.
 func (h *Host) Send(c net.Conn, b []byte) bool {
 	e := h.end(c)
+	if e != nil && e.state == open {
+		if through := h.net.interceptorOf(e.c); through != nil {
+			return through.Write(e == &e.c.ends[0], b)
+		}
+	}
+	return h.send(e, b)
+}
+
+func (h *Host) send(e *end, b []byte) bool {
 	if e == nil || e.state != open || len(b) == 0 {
 		return true
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -357,6 +356,7 @@ func (h *hunt) stuck() bool {
 
 // take counts an outcome.
 func (h *hunt) take(j job, a worker.Answer) {
+	j = j.answeredBy(a)
 	err := h.checkSetup(j, a.Outcome)
 	if h.outOfTime(err) {
 		return
@@ -380,8 +380,7 @@ func (h *hunt) take(j job, a worker.Answer) {
 	processes := realProcesses(j.scenario)
 	slices.SortStableFunc(findings, func(a, b outcome.Finding) int { return rank(a, processes) - rank(b, processes) }) // a cause is announced first
 	for _, f := range findings {
-		expected := h.Wanted != "" || slices.Contains(h.Expected[j.scenario.Name], f.Rule)
-		if !verdict.Reported(h.Accept, f, expected) || h.Wanted != "" && !verdict.Pattern(h.Wanted).Selects(f) {
+		if !h.reports(j.scenario.Name, f) {
 			continue
 		}
 		seen := Seen(j.scenario, j.plan, out, f)

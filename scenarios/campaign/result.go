@@ -106,6 +106,8 @@ type Run struct {
 	Patterns map[string]int `json:"patterns,omitempty"`
 	// Aimed is that of the outcome.
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
+	// Orders is that of the outcome.
+	Orders recorded.Orders `json:"orders,omitempty"`
 
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
@@ -251,7 +253,7 @@ func recordOf(j job, a worker.Answer) Run {
 		x.Faults[f.Kind] = t
 	}
 	x.recordAsked(j.scenario, out.Faults)
-	x.Patterns, x.Aimed = firedByPattern(out.Faults), out.Aimed
+	x.Patterns, x.Aimed, x.Orders = firedByPattern(out.Faults), out.Aimed, out.Orders
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly})
 	}

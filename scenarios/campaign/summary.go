@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -63,6 +64,8 @@ type Summary struct {
 	Patterns map[string]recorded.PatternCount `json:"patterns,omitempty"`
 	// Aimed is the sum of Outcome.Aimed.
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
+	// Orders is the sum of Outcome.Orders.
+	Orders recorded.Orders `json:"orders,omitempty"`
 	// Warnings are about the test: first those of the hunt as a whole, then those of its runs.
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 
@@ -154,6 +157,7 @@ func (s *Summary) add(x Run, accept []string) {
 		}
 	}
 	s.Aimed = caveats.Sum(s.Aimed, x.Aimed)
+	s.Orders = races.Sum(s.Orders, x.Orders)
 	s.judged(x)
 	s.countPatterns(x, reported)
 	s.Survey.add(x, accept, reported)

@@ -49,7 +49,9 @@ type imposed struct {
 func (all *faults) see(f *history.Fact) {
 	switch f.Upgrade(); f.Kind {
 	case history.FaultOn:
-		*all = append(*all, imposed{fault.Recorded(f.Fault), f.At, clock.Never})
+		if f.Fault.On != fault.OnRacing || f.Fault.Who.Kind != "it" { // that is a client, whose faults depose no leader
+			*all = append(*all, imposed{fault.Recorded(f.Fault), f.At, clock.Never})
+		}
 	case history.FaultOff:
 		for i := range *all {
 			if x := &(*all)[i]; x.to == clock.Never && x.clause == fault.Recorded(f.Fault) {

@@ -53,6 +53,7 @@ type Request struct {
 	Code   bool `json:"code,omitempty"`   // report code coverage, if the worker is instrumented
 
 	CrashPoints bool `json:"crash_points,omitempty"` // see scenarios.Options
+	SecondPlan  bool `json:"second_plan,omitempty"`  // asks for that of the Answer
 
 	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
 	Loops []string `json:"loops,omitempty"`
@@ -79,6 +80,8 @@ type Answer struct {
 
 	// Clues guide the shrinking of a hunt's failing run of guests.
 	Clues *clues.Run `json:"clues,omitempty"`
+	// SecondPlan is the plan of the short run that some seeds add, for a quiet end.
+	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
 
 	killedGuests bool
 	inputs       []string   // that no earlier run of the worker has read
@@ -208,7 +211,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 	if q.Control == secondRun {
 		scenarios.Run(s, plan, scenarios.Options{})
 	}
-	told := false
+	told, secondPlan := false, q.secondPlan(s, plan)
 	write, end := writer(answers, serversHaveDisks(s))
 	defer end()
 	var evidence *history.Log
@@ -246,6 +249,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 		if q.HistoryOfFailure && !q.History && len(o.Findings())+len(o.Doubts) == 0 {
 			o.Plan, o.History = nil, nil
 		}
+		a.SecondPlan = secondPlan
 		write(a)
 	}
 	second := func(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {

@@ -20,7 +20,7 @@ type Clause struct {
 	On  string `json:"on,omitempty"`
 	Nth int    `json:"nth,omitempty"`
 	Of  Who    `json:"of,omitzero"`
-	// Request narrows OnRequest, OnReplying and OnReply to one class of ZooKeeper requests: an operation with the shape of its
+	// Request narrows OnRequest, OnReplying, OnReply or a hold to one class of ZooKeeper requests: an operation with the shape of its
 	// path, as in "delete:/lock/*", or "#3" for the third class that appears in the run. A Reset of that client then always
 	// loses the request at OnRequest, and the reply at OnReplying.
 	Request string `json:"request,omitempty"`
@@ -32,6 +32,10 @@ type Clause struct {
 	// Scaled says that For was drawn around the plan's session timeout. If clients have been granted other session
 	// timeouts or leases when the fault begins, it lasts longer or shorter by the same factor.
 	Scaled bool `json:"scaled,omitempty"`
+
+	// UntilTakeover ends a fault on OnAcquire as soon as another guest declares that lock or leadership. For is its limit,
+	// and the time for faults is extended for it.
+	UntilTakeover bool `json:"until_takeover,omitempty"`
 
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It has no effect on a run, and
 	// is no part of the text form.

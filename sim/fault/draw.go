@@ -58,6 +58,8 @@ func (s swarm) clause(key rng.Key, k Kind) Clause {
 // mostly, those against servers in half of the plans.
 func (s swarm) trigger(key rng.Key, i Info, c *Clause) {
 	switch {
+	case c.Kind.holdsRequest():
+		c.Who, c.On, c.Nth = It(), OnRacing, 1
 	case s.Acquires && c.Who.Kind == "client":
 		if key.Chance(3, 4) {
 			c.On, c.Nth = OnAcquire, int(key.Of("nth").Between(1, 5))

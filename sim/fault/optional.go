@@ -20,9 +20,11 @@ var optional = []Info{
 	{Expire, "for guests: the leader expires the client's sessions at once, as when an operator closes them", AClient, 0},
 	{DNSFail, "for guests: the client's DNS lookups fail with a temporary error", AClient, Time},
 	{DNSSlow, "for guests: the client's DNS lookups take longer", AClient, Time | Delay},
+	{Hold, "a ZooKeeper request waits until a conflicting request of another client has passed", AClient, Time},
+	{QuietEnd, "for guests: a hold during which the other clients are stopped, so that none wakes the held one", AClient, Time},
 }
 
-// Optional lists the kinds that need guests. Kinds leaves them out, so that a menu made from it keeps its seeds.
+// Optional lists the kinds that need guests, or clients of ZooKeeper. Kinds leaves them out, so that a menu made from it keeps its seeds.
 func Optional() []Info { return optional }
 
 // IsOptional reports whether the kind is one of Optional.

@@ -11,15 +11,18 @@ const (
 	OnWaiting = "waiting"
 )
 
+// operationClass matches an operation with the shape of its path.
+const operationClass = `[a-z][A-Za-z0-9]*(\+watch)?(:/[-A-Za-z*/]*)?`
+
 // requestClass matches the values of Clause.Request.
-var requestClass = regexp.MustCompile(`^(#[1-9][0-9]*|\+watch|[a-z][A-Za-z0-9]*(\+watch)?(:/[-A-Za-z*/]*)?)$`)
+var requestClass = regexp.MustCompile(`^((\+watch)?#[1-9][0-9]*|\+watch|` + operationClass + `(\((` + operationClass + `,?)+\))?)$`)
 
 func (c Clause) validateRequest() error {
 	switch {
 	case c.Request == "":
 		return nil
-	case c.On != OnRequest && c.On != OnReplying && c.On != OnReply:
-		return fmt.Errorf("%s: only the triggers request, replying and reply take a class of requests, such as %q", c.Kind, c.Request)
+	case c.On != OnRequest && c.On != OnReplying && c.On != OnReply && !c.Kind.holdsRequest():
+		return fmt.Errorf("%s: only holds and the triggers request, replying and reply take a class of requests, such as %q", c.Kind, c.Request)
 	case !requestClass.MatchString(c.Request):
 		return fmt.Errorf("%s: %q is no class of requests, such as #3, multi or exists+watch:/lock/*", c.Kind, c.Request)
 	}

@@ -25,7 +25,9 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 		add(func(d *Clause) { d.On, d.Of, d.Nth, d.Request = "", Who{}, 0, "" })
 		add(func(d *Clause) { d.Of = Who{} })
 	}
-	add(func(d *Clause) { d.For = half(c.For) })
+	if !c.Kind.holdsRequest() && !c.UntilTakeover { // their time is only a limit
+		add(func(d *Clause) { d.For = half(c.For) })
+	}
 	add(func(d *Clause) { d.Extra = half(c.Extra) })
 	add(func(d *Clause) { d.Shift = Signed(half(clock.Span(c.Shift))) })
 	if c.Percent != 0 {

@@ -47,6 +47,9 @@ func (c Clause) String() string {
 	if c.Scaled {
 		s += " scaled"
 	}
+	if c.UntilTakeover {
+		s += " until takeover"
+	}
 	return s + " " + string(c.Kind) + " " + c.Who.String() + c.params()
 }
 
@@ -106,6 +109,12 @@ func (p *parser) clause() {
 	p.span("for", &p.c.For)
 	if len(p.words) > 0 && p.words[0] == "scaled" {
 		p.c.Scaled, p.words = true, p.words[1:]
+	}
+	if end, ok := p.after("until"); ok {
+		p.c.UntilTakeover = true
+		if end != "takeover" {
+			p.fail(fmt.Errorf("until %s: a fault can only last until takeover", end))
+		}
 	}
 	if k, ok := p.word(); ok {
 		p.c.Kind = Kind(k)

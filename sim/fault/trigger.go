@@ -1,6 +1,9 @@
 package fault
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // Event is what a clause can wait for.
 type Event struct {
@@ -68,6 +71,8 @@ var events = []Event{
 	{OnSyncPoint, "crash point: a guest server is about to lock a mutex or use a channel; only for stall with stage goroutine (zoobreak test)", AServer | AClient},
 	{OnSending, "a host is sending a message; a reset of that host breaks the connection inside it", AServer | AClient},
 	{OnReceiving, "a message is on its way to a host; a reset of that host breaks the connection inside it", AServer | AClient},
+	{OnRacing, "a client is about to read or write a node, and no held request waits for that", AClient},
+	{OnOutdated, "a write is on its way that a client of this follower is likely to read", AServer},
 }
 
 // Events lists what a clause can wait for.
@@ -87,7 +92,7 @@ func (c Clause) Waits() bool { return c.On != "" }
 
 // validateTrigger says what is wrong with On, Of and Nth, if anything is.
 func (c Clause) validateTrigger() error {
-	if err := c.validateRequest(); err != nil {
+	if err := cmp.Or(c.validateHold(), c.validateTakeover(), c.validateRequest()); err != nil {
 		return err
 	}
 	e, ok := event(c.On)

@@ -9,12 +9,13 @@ import (
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // Intrude is the verb of a third party that deletes the ephemeral nodes of a recipe, as an operator might. Its value says
 // which: see intrusions. Every program of this package carries it out.
-const Intrude = "node.intrude"
+const Intrude = opname.Intrude
 
 // The values of Intrude: the oldest node, the one after it, the newest, all with their directory, and that with a new
 // directory in its place.

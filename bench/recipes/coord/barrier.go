@@ -48,3 +48,28 @@ func (c *Client) pass(dir string) error {
 	}
 	return nil
 }
+
+// ReadyBarrier is Barrier with one event for each party: the last to arrive creates a node for which the others wait.
+func (c *Client) ReadyBarrier(ctx context.Context, dir string, round, parties int) error {
+	arrivals, ready := fmt.Sprintf("%s/round-%d", dir, round), fmt.Sprintf("%s/ready-%d", dir, round)
+	if err := retry(ctx, func() error { return c.arrive(arrivals) }); err != nil {
+		return err
+	}
+	return retry(ctx, func() error {
+		arrived, _, err := c.conn.Children(arrivals)
+		if err != nil {
+			return err
+		}
+		if len(arrived) >= parties {
+			return c.ensure(ready, 0)
+		}
+		open, _, watch, err := c.conn.ExistsW(ready)
+		if err != nil {
+			return err
+		}
+		if !open || c.mistake == barrierMissesReady {
+			await(ctx, watch)
+		}
+		return errAgain
+	})
+}

@@ -1,4 +1,4 @@
-// Package coord has seven recipes on go-zookeeper/zk, as an application would write them. Each is correct unless a
+// Package coord has eleven recipes on go-zookeeper/zk, as an application would write them. Each is correct unless a
 // [Mistake] is switched on. Only its tests import zoobreak.
 //
 // Owns: the recipes, their mistakes and their tests.

@@ -103,16 +103,20 @@ func (t *ticket) blocker(line []string, place int) string {
 	switch {
 	case reader && t.mistake == readerAwaitsLaterWriters:
 		ahead = line
+	case reader && t.mistake == readerWatchesLastWriter && slices.ContainsFunc(ahead, isWriter):
+		ahead = line
 	case reader && t.mistake == readerSeesOnlyPredecessor:
 		ahead = line[max(place-1, 0):place]
 	}
 	for _, name := range slices.Backward(ahead) {
-		if strings.HasPrefix(name, writeMode) || !reader && t.mistake != writerIgnoresReaders {
+		if isWriter(name) || !reader && t.mistake != writerIgnoresReaders {
 			return name
 		}
 	}
 	return ""
 }
+
+func isWriter(name string) bool { return strings.HasPrefix(name, writeMode) }
 
 func (t *ticket) awaitDeletion(ctx context.Context, node string) error {
 	exists, _, watch, err := t.conn.ExistsW(node)

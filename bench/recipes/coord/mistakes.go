@@ -60,3 +60,15 @@ var (
 	queueItemsExpire       = define("TestQueue", "queue-items-expire", "B57")
 	queueClaimsMissingItem = define("TestQueue", "queue-claims-missing-item", "B62")
 )
+
+// These need no fault, only a rival that acts between two requests.
+var (
+	herdListsThenWatches    = define("TestHerdLock", "herd-lists-then-watches", "B25b")
+	inboxListsThenWatches   = define("TestInbox", "inbox-lists-then-watches", "B25b")
+	subscriberReadsFirst    = define("TestPublisher", "subscriber-reads-first", "B25b")
+	barrierMissesReady      = define("TestReadyBarrier", "barrier-misses-ready", "B30")
+	readerWatchesLastWriter = define("TestBusyLock", "reader-watches-last-writer", "B69a")
+	counterIgnoresVersion   = define("TestCounter", "counter-ignores-version", "B08")
+	counterForcesRetry      = define("TestCounter", "counter-forces-retry", "B08")
+	counterReadsWithoutSync = define("TestCounter", "counter-reads-without-sync", "B36")
+)

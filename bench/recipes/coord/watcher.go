@@ -27,7 +27,7 @@ func (c *Client) Watch(ctx context.Context, node string, report func(data []byte
 }
 
 func (c *Client) readAndWatch(node string) ([]byte, <-chan zk.Event, error) {
-	if c.mistake != watcherReadsFirst {
+	if c.mistake != watcherReadsFirst && c.mistake != subscriberReadsFirst {
 		data, _, watch, err := c.conn.GetW(node)
 		return data, watch, err
 	}

@@ -69,3 +69,6 @@ func Written(op *history.Op) (value string) {
 	}
 	return op.Text[strings.LastIndexByte(op.Text, ' ')+1:] // that of a register, which a compare-and-set has last
 }
+
+// Intrude is the verb of a third party that deletes the nodes of a built-in recipe.
+const Intrude = "node.intrude"

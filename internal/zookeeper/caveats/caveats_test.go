@@ -1,6 +1,9 @@
 package caveats
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -22,24 +25,66 @@ func TestShapesKeepWordsAndDropIdentifiers(t *testing.T) {
 		{"/rounds/7/10.0.1.2:80", "/rounds/*/*"},
 		{"/members/client-A", "/members/client-*"},
 	} {
-		assert.Equal(t, "delete:"+c[1], new(classes).of(&history.Op{Name: "delete", Path: wire.Path(c[0])}).name)
+		assert.Equal(t, "delete:"+c[1], nameOf(new(Classes), wire.Request{Op: wire.OpDelete, Path: wire.Path(c[0])}))
 	}
 }
 
+func nameOf(cs *Classes, r wire.Request) string {
+	c, _ := cs.Of(1, &r)
+	return c.Name
+}
+
+func namesOf(cs *Classes) []string { return slices.Sorted(maps.Keys(cs.byName)) }
+
 func TestManyNamesInOneDirectoryAreData(t *testing.T) {
-	var cs classes
-	for letter := 'a'; letter <= 'z'; letter++ {
-		cs.of(&history.Op{Name: "delete", Path: wire.Path("/users/x" + string(letter))})
+	learned, spelled := new(Classes), &Classes{BySpelling: true}
+	for i := range 26 {
+		r := wire.Request{Op: wire.OpGetData, Path: wire.Path("/users/x" + strings.Repeat("y", i))}
+		learned.Of(1, &r)
+		spelled.Of(1, &r)
 	}
-	require.Len(t, cs.all, mostSiblings+1)
-	assert.Equal(t, "delete:/users/*", cs.all[mostSiblings].name)
+	assert.Equal(t, []string{"getData:/users/*"}, namesOf(learned))
+	assert.Len(t, namesOf(spelled), mostSiblings+1)
+}
+
+func TestARunShowsWhichWordsAreIDs(t *testing.T) {
+	for _, shape := range []string{"/job-*", "/jobs/*", "/jobs/*/status", "/*-done"} {
+		var cs Classes
+		var selectors []string
+		for _, id := range []string{"KQZWTB", "MMXRPL", "A7QZ2B", "ZZTOPS", "WHISKY", "PLUGHX", "XYZZYQ"} {
+			_, selectors = cs.Of(1, &wire.Request{Op: wire.OpCreate, Path: wire.Path(strings.Replace(shape, "*", id, 1))})
+		}
+		assert.Equal(t, []string{"create:" + shape}, namesOf(&cs))
+		assert.Subset(t, selectors, []string{"#1", "#2"}, "the faults of merged classes still fire")
+	}
+}
+
+func TestTheConstantsOfAProgramStayApart(t *testing.T) {
+	var cs Classes
+	paths := []wire.Path{"/tasks", "/locks", "/queue", "/workers", "/b/c1", "/b/c2", "/b/c3", "/b/ready", "/l/read-1", "/l/write-2"}
+	for _, path := range paths {
+		cs.Of(1, &wire.Request{Op: wire.OpCreate, Path: path})
+	}
+	assert.Len(t, namesOf(&cs), len(paths)-2)
+}
+
+func TestMultisDifferByTheirOperations(t *testing.T) {
+	var cs Classes
+	take, drop := wire.Op{Type: wire.OpCreate, Path: "/taken/1"}, wire.Op{Type: wire.OpDelete, Path: "/open/1"}
+	for _, ops := range [][]wire.Op{{take, drop}, {drop}, {drop, take, drop}} {
+		c, selectors := cs.Of(1, &wire.Request{Op: wire.OpMulti, Ops: ops})
+		assert.Contains(t, selectors, "multi")
+		_, err := fault.Parse("on reply [" + c.Name + "] 1 reset it")
+		assert.NoError(t, err)
+	}
+	assert.Equal(t, []string{"multi(create:/taken/*,delete:/open/*)", "multi(delete:/open/*)"}, namesOf(&cs))
 }
 
 func TestAClauseCanNameAnyClass(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		op := history.Op{Name: "getChildren2", Path: wire.Path(rapid.String().Draw(t, "path")), Watches: rapid.Bool().Draw(t, "watch")}
+		r := wire.Request{Op: wire.OpGetChildren2, Path: wire.Path(rapid.String().Draw(t, "path")), Watch: rapid.Bool().Draw(t, "watch")}
 		c := fault.Clause{Kind: fault.Reset, Who: fault.It(), On: fault.OnReply, Of: fault.Client(2), Nth: 1}
-		c.Request = new(classes).of(&op).name
+		c.Request = nameOf(new(Classes), r)
 		parsed, err := fault.Parse(c.String())
 		require.NoError(t, err)
 		require.Equal(t, c, parsed)

@@ -5,15 +5,17 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// class is the requests with one operation and one shape of path.
-type class struct {
-	name      string   // such as getData+watch:/lock/*-lock-*
-	selectors []string // the values of fault.Clause.Request that match it
-	writes    bool
+// Class is the requests with one operation and one shape of path.
+type Class struct {
+	// Name is such as getData+watch:/lock/*-lock-*. It changes if the run shows that more of the path varies.
+	Name string
+
+	numbers []string // the selectors that it has by the order of appearance
+	example form
+	writes  bool
 	// answered is set once a reply has arrived, and losable once it was not the refusal of a write.
 	answered, losable bool
 }
@@ -24,85 +26,148 @@ const AnyWatch = "+watch"
 // Numbered returns the value of fault.Clause.Request that selects the n-th class of a run, from 1.
 func Numbered(n int) string { return "#" + strconv.Itoa(n) }
 
-// classes has the classes of a run.
-type classes struct {
-	all    []*class
-	byName map[string]*class
-	below  map[string][]string // the shapes of the names in a directory, by the shape of its path
+// NumberedWatch is Numbered among the classes that set a watch.
+func NumberedWatch(n int) string { return AnyWatch + Numbered(n) }
+
+// IsNumbered reports whether a selector is a result of Numbered or NumberedWatch.
+func IsNumbered(selector string) bool { return strings.Contains(selector, "#") }
+
+// Classes has the classes of a run. The zero value is usable.
+type Classes struct {
+	// BySpelling is engine.Rules.ClassesBySpelling.
+	BySpelling bool
+
+	all       []*Class          // two that have turned out to be one have the same name
+	byName    map[string]*Class // the first of those
+	watches   int               // how many of all set a watch
+	spellings spellings
+	shapes    shapes
 }
 
-// mostSiblings is how many shapes a directory has before further names count as data, such as the names of users.
-const mostSiblings = 6
-
-// ofLibrary are the operations with which a library restores its connection. They have triggers of their own.
-var ofLibrary = append(names(wire.OpAuth, wire.OpSASL, wire.OpSetWatches, wire.OpSetWatches2), history.Handshake)
+// ofLibrary are the operations with which a library keeps or restores its connection. They have triggers of their own.
+var ofLibrary = []wire.OpCode{wire.OpPing, wire.OpAuth, wire.OpSASL, wire.OpSetWatches, wire.OpSetWatches2}
 
 var (
-	creates = names(wire.OpCreate, wire.OpCreate2, wire.OpCreateContainer, wire.OpCreateTTL)
-	writes  = append(names(wire.OpDelete, wire.OpSetData, wire.OpSetACL, wire.OpMulti), creates...)
+	creates = []wire.OpCode{wire.OpCreate, wire.OpCreate2, wire.OpCreateContainer, wire.OpCreateTTL}
+	writes  = append([]wire.OpCode{wire.OpDelete, wire.OpSetData, wire.OpSetACL, wire.OpMulti}, creates...)
 )
 
-func names(ops ...wire.OpCode) (all []string) {
-	for _, op := range ops {
-		all = append(all, op.String())
-	}
-	return all
-}
+func isCreate(op wire.OpCode) bool { return slices.Contains(creates, op) }
 
-// of returns the class of a request that has just been sent, or nil if it is no step of a recipe.
-func (cs *classes) of(op *history.Op) *class {
-	if slices.Contains(ofLibrary, op.Name) {
-		return nil
+// Of returns the class of a request that has just been sent, or nil if it is no step of a recipe. Selectors are the values of
+// fault.Clause.Request that match the request. The name by spelling is one, so a fault need not wait for what the run learns.
+func (cs *Classes) Of(client int, r *wire.Request) (c *Class, selectors []string) {
+	if slices.Contains(ofLibrary, r.Op) {
+		return nil, nil
 	}
 	if cs.byName == nil {
-		cs.byName, cs.below = map[string]*class{}, map[string][]string{}
+		cs.byName, cs.spellings = map[string]*Class{}, spellings{}
 	}
-	name := op.Name
-	if op.Watches {
+	f := formOf(r)
+	names := []string{f.step.name(cs.spellings.shapeOf)}
+	if !cs.BySpelling {
+		cs.learn(client, f)
+		names = slices.Compact([]string{f.name(cs.shapes.shapeOf), names[0]})
+	}
+	if c = cs.byName[names[0]]; c == nil {
+		c = cs.add(names[0], f)
+	}
+	selectors = slices.Concat(c.numbers, names)
+	if cs.setsWatch(f) {
+		selectors = append(selectors, AnyWatch)
+	}
+	return c, selectors
+}
+
+func (cs *Classes) setsWatch(f form) bool {
+	return f.watch || f.code == wire.OpAddWatch && !cs.BySpelling
+}
+
+func (cs *Classes) add(name string, f form) *Class {
+	c := &Class{Name: name, numbers: []string{Numbered(len(cs.all) + 1)}, example: f, writes: slices.Contains(writes, f.code)}
+	if cs.setsWatch(f) {
+		cs.watches++
+		c.numbers = append(c.numbers, NumberedWatch(cs.watches))
+	}
+	cs.all, cs.byName[name] = append(cs.all, c), c
+	return c
+}
+
+// learn renames the classes if a request changes what is known to vary. Where several get one name, the first takes over the
+// numbers of the others, so the faults that wait for those still fire.
+func (cs *Classes) learn(client int, f form) {
+	known := cs.shapes.revision
+	cs.shapes.see(client, f.step)
+	for _, op := range f.ops {
+		cs.shapes.see(client, op)
+	}
+	if cs.shapes.revision == known {
+		return
+	}
+	clear(cs.byName)
+	for _, c := range cs.all {
+		c.Name = c.example.name(cs.shapes.shapeOf)
+		if first := cs.byName[c.Name]; first != nil {
+			first.numbers, c.numbers = append(first.numbers, c.numbers...), nil
+		} else {
+			cs.byName[c.Name] = c
+		}
+	}
+}
+
+// form is what decides the class of a request.
+type form struct {
+	step
+	ops []step // of a multi
+}
+
+// step is one operation on a node.
+type step struct {
+	code             wire.OpCode
+	path             wire.Path // "" if it has none
+	watch, ephemeral bool
+}
+
+func formOf(r *wire.Request) form {
+	f := form{step: stepOf(r.Op, r.Path, r.Flags)}
+	f.watch = r.Watch
+	for _, op := range r.Ops {
+		f.ops = append(f.ops, stepOf(op.Type, op.Path, op.Flags))
+	}
+	return f
+}
+
+func stepOf(code wire.OpCode, path wire.Path, flags int32) step {
+	if path == wire.NullString {
+		path = ""
+	}
+	return step{code: code, path: path, ephemeral: flags&^wire.FlagSequential == wire.FlagEphemeral}
+}
+
+func (s step) name(shapeOf func(wire.Path) string) string {
+	name := s.code.String()
+	if s.watch {
 		name += AnyWatch
 	}
-	if op.Path != "" {
-		name += ":" + cs.shapeOfPath(string(op.Path))
+	if s.path != "" {
+		name += ":" + shapeOf(s.path)
 	}
-	if cs.byName[name] == nil {
-		selectors := []string{Numbered(len(cs.all) + 1), name}
-		if op.Watches {
-			selectors = append(selectors, AnyWatch)
-		}
-		cs.byName[name] = &class{name: name, selectors: selectors, writes: slices.Contains(writes, op.Name)}
-		cs.all = append(cs.all, cs.byName[name])
-	}
-	return cs.byName[name]
+	return name
 }
 
-func (cs *classes) shapeOfPath(path string) (shape string) {
-	for name := range strings.SplitSeq(strings.TrimPrefix(path, "/"), "/") {
-		name = shapeOfName(name)
-		switch known := cs.below[shape]; {
-		case slices.Contains(known, name):
-		case len(known) < mostSiblings:
-			cs.below[shape] = append(known, name)
-		default:
-			name = "*"
-		}
-		shape += "/" + name
-	}
-	return shape
-}
+// mostNamedOps bounds the length of a multi's name.
+const mostNamedOps = 4
 
-// shapeOfName keeps the words of a node's name, and replaces each series of numbers and identifiers by *. The result has only
-// ASCII letters, dashes and stars, so it is one word of a clause.
-func shapeOfName(name string) string {
-	numbered := strings.ContainsAny(name, "0123456789")
-	parts := strings.FieldsFunc(name, func(r rune) bool { return r == '-' || r == '_' || r == '.' || r == ':' })
-	for i, part := range parts {
-		hexadecimal := numbered && strings.Trim(part, "abcdefABCDEF") == "" // a part of a UUID may lack digits
-		initial := len(part) == 1 && len(parts) > 1                         // as in client-A
-		if hexadecimal || initial || strings.ContainsFunc(part, notLetter) {
-			parts[i] = "*"
-		}
+// name lists the distinct operations of a multi in sorted order, so that batches of any size and order are one class.
+func (f form) name(shapeOf func(wire.Path) string) string {
+	if len(f.ops) == 0 {
+		return f.step.name(shapeOf)
 	}
-	return strings.Join(slices.Compact(parts), "-")
+	var ops []string
+	for _, op := range f.ops {
+		ops = append(ops, op.name(shapeOf))
+	}
+	slices.Sort(ops)
+	ops = slices.Compact(ops)
+	return f.code.String() + "(" + strings.Join(ops[:min(len(ops), mostNamedOps)], ",") + ")"
 }
-
-func notLetter(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }

@@ -23,7 +23,7 @@ type watcher struct {
 
 // answered sees a request with its reply. It returns the waiter that has just got another behind it, or 0.
 func (l *line) answered(op *history.Op) (middle int) {
-	if op.Status == history.OK && slices.Contains(creates, op.Name) {
+	if op.Status == history.OK && slices.ContainsFunc(creates, func(c wire.OpCode) bool { return c.String() == op.Name }) {
 		if l.created == nil {
 			l.created, l.heads = map[int]wire.Path{}, map[int]bool{}
 		}

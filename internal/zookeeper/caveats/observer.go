@@ -18,26 +18,30 @@ type Faults interface {
 
 // Observer follows the requests of all clients in one run.
 type Observer struct {
-	Log    *history.Log
-	Faults Faults
-	Armed  func() bool // reports whether faults can begin now
+	Log     *history.Log
+	Faults  Faults
+	Armed   func() bool // reports whether faults can begin now
+	Classes Classes
 
-	classes classes
-	line    line
-	held    bool // a holder was inferred
+	named map[string]*Class // by the name that each had when it triggered a fault
+	line  line
+	held  bool // a holder was inferred
 }
 
 // Tap wraps the tap that records a connection of a client.
 func (o *Observer) Tap(client int, recorder socket.Tap) socket.LossyTap {
+	if o.named == nil {
+		o.named = map[string]*Class{}
+	}
 	return &connection{o: o, client: client, recorder: recorder}
 }
 
 // report counts an event of a request, and reports whether it has triggered a reset of that client. In the ledger, and so in
 // the history, a fault that is triggered gets the name of the class in place of its number.
-func (o *Observer) report(client int, event string, c *class) (reset bool) {
+func (o *Observer) report(client int, event string, r request) (reset bool) {
 	var waiting []*fault.Entry
 	for _, e := range o.Faults.Ledger() {
-		selects := slices.Contains(c.selectors, e.Clause.Request)
+		selects := slices.Contains(r.selectors, e.Clause.Request)
 		if selects && e.Clause.On == event && e.Seen < e.Clause.Nth {
 			waiting = append(waiting, e)
 		}
@@ -45,12 +49,12 @@ func (o *Observer) report(client int, event string, c *class) (reset bool) {
 	if len(waiting) == 0 {
 		return false
 	}
-	for _, selector := range c.selectors {
+	for _, selector := range r.selectors {
 		o.Faults.ClientDid(client, event+" "+selector)
 	}
 	for _, e := range waiting {
 		if e.Seen == e.Clause.Nth {
-			e.Clause.Request = c.name
+			e.Clause.Request, o.named[r.class.Name] = r.class.Name, r.class
 			hitsClient := e.Clause.Who == fault.It() || e.Clause.Who == fault.Client(client)
 			reset = reset || hitsClient && e.Clause.Kind == fault.Reset
 		}
@@ -68,20 +72,22 @@ func (o *Observer) pinged(client int) {
 
 // connection implements socket.LossyTap.
 type connection struct {
-	o        *Observer
-	client   int
-	recorder socket.Tap
-	replies  wire.Framer
-	greeted  bool // the reply to the handshake has passed
-	pending  []request
-	lost     bool
+	o                 *Observer
+	client            int
+	recorder          socket.Tap
+	requests, replies wire.Framer
+	opened            bool // the handshake has passed
+	greeted           bool // the reply to the handshake has passed
+	pending           []request
+	lost              bool
 }
 
 // request is one that has no reply yet.
 type request struct {
-	op    history.Handle
-	xid   int32
-	class *class
+	op        history.Handle
+	xid       int32
+	class     *Class
+	selectors []string
 }
 
 func (c *connection) Lost() bool { return c.lost }
@@ -90,11 +96,33 @@ func (c *connection) Sent(at clock.Instant, b []byte) {
 	log := c.o.Log
 	first := len(log.Ops)
 	c.recorder.Sent(at, b)
-	for i := first; i < len(log.Ops) && !c.lost && c.o.Armed(); i++ {
-		if class := c.o.classes.of(&log.Ops[i]); class != nil {
-			c.pending = append(c.pending, request{history.Handle(i), log.Ops[i].Xid, class})
-			c.lost = c.o.report(c.client, fault.OnRequest, class)
+	sent := c.decode(b)
+	for i := first; i < len(log.Ops) && len(sent) > 0 && !c.lost && c.o.Armed(); i++ {
+		if log.Ops[i].Name == history.Handshake {
+			continue
 		}
+		if class, selectors := c.o.Classes.Of(c.client, &sent[0]); class != nil {
+			r := request{history.Handle(i), log.Ops[i].Xid, class, selectors}
+			c.pending = append(c.pending, r)
+			c.lost = c.o.report(c.client, fault.OnRequest, r)
+		}
+		sent = sent[1:]
+	}
+}
+
+// decode returns the requests that the bytes complete, and that the history records. That lacks the operations of a multi.
+func (c *connection) decode(b []byte) (sent []wire.Request) {
+	c.requests.Feed(b)
+	for {
+		frame, ok, err := c.requests.Next()
+		if !ok || err != nil {
+			return sent
+		}
+		var r wire.Request
+		if c.opened && c.o.Armed() && r.Decode(frame) == nil && r.Op != wire.OpPing {
+			sent = append(sent, r)
+		}
+		c.opened = true
 	}
 }
 
@@ -105,7 +133,7 @@ func (c *connection) Got(at clock.Instant, b []byte) {
 	}
 	c.recorder.Got(at, b)
 	for _, r := range answered {
-		c.o.report(c.client, fault.OnReply, r.class)
+		c.o.report(c.client, fault.OnReply, r)
 		if waiter := c.o.line.answered(&c.o.Log.Ops[r.op]); waiter > 0 {
 			c.o.Faults.ClientDid(waiter, fault.OnWaiting)
 		}
@@ -135,12 +163,12 @@ func (c *connection) arriving(b []byte) (answered []request) {
 		if i < 0 {
 			continue
 		}
-		class := c.pending[i].class
-		answered, class.answered = append(answered, c.pending[i]), true
+		r, class := c.pending[i], c.pending[i].class
+		answered, class.answered = append(answered, r), true
 		c.pending = slices.Delete(c.pending, i, i+1)
 		if header.Err == wire.OK || !class.writes { // losing the refusal of a write is the same as losing the request
 			class.losable = true
-			c.lost = c.o.report(c.client, fault.OnReplying, class)
+			c.lost = c.o.report(c.client, fault.OnReplying, r)
 		}
 	}
 	return answered

@@ -43,7 +43,7 @@ func (p Pairs) add(target string, n int, caveats ...string) {
 
 // Pairs returns the pairs of the run, or nil if it had no request. Session returns a client's session timeout.
 func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duration) Pairs {
-	if len(o.classes.all) == 0 {
+	if len(o.Classes.all) == 0 {
 		return nil
 	}
 	p := Pairs{}
@@ -53,19 +53,22 @@ func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duratio
 	if o.line.formed {
 		p.add(waiter, 0, lostConnection, expiry, cutOff)
 	}
-	for _, c := range o.classes.all {
-		p.add(c.name, 0, lostRequest, cutOff)
+	for _, c := range o.Classes.all {
+		p.add(c.Name, 0, lostRequest, cutOff)
 		if c.answered {
-			p.add(c.name, 0, expiry)
+			p.add(c.Name, 0, expiry)
 		}
 		if c.losable {
-			p.add(c.name, 0, lostReply)
+			p.add(c.Name, 0, lostReply)
 		}
 	}
 	for _, s := range log.FaultSpans() {
 		target := targetOf(s.On.Fault)
 		if target == "" || s.On.Hosts == nil || len(s.On.Hosts.Clients) != 1 {
 			continue
+		}
+		if c := o.named[target]; c != nil {
+			target = c.Name
 		}
 		if caveat := caveatOf(s, session); caveat != "" {
 			p.add(target, 1, caveat)

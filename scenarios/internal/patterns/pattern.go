@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // Pattern is a row of the table: one named way to draw faults.
@@ -25,6 +26,8 @@ type Pattern struct {
 	Draw func(d *Draft)
 
 	inStory bool // see storyRow
+	// turnsOf names a former pattern whose seeds this one has taken, so that all other seeds keep their plans.
+	turnsOf string
 }
 
 // requests reports whether a fault of the pattern is one that the user has asked for.
@@ -43,8 +46,9 @@ func (p *Pattern) drew(c fault.Clause) bool {
 // Drawn is what the patterns contribute to a plan.
 type Drawn struct {
 	Faults, Lasting []fault.Clause
-	Duration        clock.Span // a pattern raises it for a fault that must not end early
-	AtStartup       bool       // the times of the faults count from the first start, and not from readiness
+	Duration        clock.Span     // a pattern raises it for a fault that must not end early
+	AtStartup       bool           // the times of the faults count from the first start, and not from readiness
+	Ops             []workloads.Op // if set, they replace the plan's
 }
 
 // Draft is a plan's faults while one pattern after the other draws.

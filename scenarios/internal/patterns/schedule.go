@@ -1,6 +1,10 @@
 package patterns
 
-import "github.com/zoobreak/zoobreak/internal/lib/rng"
+import (
+	"cmp"
+
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+)
 
 // A hunt of a costly system may have only a dozen runs, and independent draws would often leave a pattern out. Fixed
 // remainders of the seed would tie patterns to each other. So each pattern has an exact number of turns in each block of
@@ -53,7 +57,9 @@ func (s *System) leftBy(p *Pattern, seed uint64) (position uint64, free bool) {
 	return position - earlier, !due
 }
 
-func (s *System) scheduleKey(p *Pattern) rng.Key { return rng.New(0).Of(s.Name).Of(p.Name) }
+func (s *System) scheduleKey(p *Pattern) rng.Key {
+	return rng.New(0).Of(s.Name).Of(cmp.Or(p.turnsOf, p.Name))
+}
 
 // due schedules a case within the pattern that is drawing: it is true in a share of that pattern's turns.
 func (d *Draft) due(purpose string, share Share) bool {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // System is all that patterns know of what is tested, whether a file or a Go test describes it.
@@ -23,6 +24,7 @@ type System struct {
 	Cluster                    bool // the servers are guests whose protocol is unknown
 	ControlledServers          bool // faults reach their processes, and not only their network
 	UnknownTimeouts            bool // the programs choose their own sessions and leases
+	Writer                     bool // a background writer changes nodes
 
 	Roles   []Role // of the servers that patterns aim at
 	Actions []Action
@@ -30,6 +32,8 @@ type System struct {
 	Defaults       bool  // the user has not chosen the kinds of faults
 	CrashAtStartup []int // the servers that may crash during their first start
 	HealsQuorum    bool  // only a quorum of the servers is healed
+
+	RecipeCalls []workloads.Op // the plan's operations, if they use the whole API of a built-in recipe
 
 	Story []fault.Clause // what Scenario.Story has drawn for the seed
 	// Tailor is set by a built-in scenario that aims at its own operations or servers. It replaces the basic faults.

@@ -1,6 +1,7 @@
 package patterns
 
 import (
+	"iter"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -20,7 +21,9 @@ var table = []section{
 	{"general", []*Pattern{
 		basic,
 		tailored,
+		heldCalls,
 		brokenMinority,
+		takeover,
 	}},
 	{"zookeeper", []*Pattern{
 		lateHolder,
@@ -30,8 +33,8 @@ var table = []section{
 		expiryAfterRequests,
 		cutAtRequests,
 		middleWaiter,
-		lateRequests,
-		lateWatches,
+		holds,
+		staleReads,
 		writesInDoubt,
 		deposedHolder,
 		lostSession,
@@ -83,6 +86,9 @@ var table = []section{
 	}},
 }
 
+// secondRun has the patterns that hide other bugs, and that other faults would hide. They get a run of their own.
+var secondRun = section{"second run", []*Pattern{quietEnd}}
+
 // rows yields the patterns in the order of the table.
 func rows(yield func(*Pattern) bool) {
 	for _, s := range table {
@@ -104,13 +110,26 @@ func rowOf(c fault.Clause) *Pattern {
 			return p
 		}
 	}
+	if i := slices.IndexFunc(secondRun.rows, func(p *Pattern) bool { return p.drew(c) }); i >= 0 {
+		return secondRun.rows[i]
+	}
 	return nil
 }
 
 // Draw lets each pattern draw whose turn it is. The faults have yet to pass the gate.
-func (s *System) Draw(seed uint64) Drawn {
+func (s *System) Draw(seed uint64) Drawn { return s.draw(seed, rows) }
+
+// DrawSecond is Draw for the seed's second run. It keeps the custom faults, because a test may rely on having them in each run.
+func (s *System) DrawSecond(seed uint64) Drawn {
+	return s.draw(seed, slices.Values(append([]*Pattern{custom}, secondRun.rows...)))
+}
+
+// NeedsSecondRun reports whether a fault makes that run worth its time.
+func NeedsSecondRun(c fault.Clause) bool { return c.Kind == fault.QuietEnd && quietEnd.drew(c) }
+
+func (s *System) draw(seed uint64, patterns iter.Seq[*Pattern]) Drawn {
 	d := s.newDraft(seed)
-	for p := range rows {
+	for p := range patterns {
 		if turn, due := s.turn(p, seed); due {
 			d.pattern, d.Key, d.Turn = p, d.planKey.Of("pattern").Of(p.Name), turn
 			p.Draw(d)

@@ -143,37 +143,6 @@ func aimAtWaiter(d *Draft) {
 	d.Add(d.drawer().caveat(fault.Expire, fault.OnWaiting, 1+d.drawer().nth(4)))
 }
 
-var lateRequests = &Pattern{
-	Name:    "late-requests",
-	Summary: "A request of each class is delayed, so that other clients act between it and the one before.",
-	Needs:   needsRecipe,
-	Share:   oneIn(4),
-	Unless:  lateHolder,
-	Draw:    func(d *Draft) { d.delayRequests(d.Menu.Session / 5) },
-}
-
-var lateWatches = &Pattern{
-	Name:    "late-watches",
-	Summary: "Several requests in a row that set a watch are delayed, so that the awaited change comes first.",
-	Needs:   needsRecipe,
-	Share:   oneIn(4),
-	Unless:  lateRequests,
-	Draw:    delayWatches,
-}
-
-// delayWatches delays one request for each client, because a waiter that is on time takes its turn, and so wakes those that
-// have missed an event. The delay stays below the time after which a client gives up its connection.
-func delayWatches(d *Draft) {
-	first := 1
-	if d.Turn >= firstTurns {
-		first = d.drawer().nth(6)
-	}
-	delay := d.drawer().span("delay", d.Menu.Session/4, d.Menu.Session/3)
-	for i := range min(d.Clients, classesPerPlan) {
-		d.Add(fault.Clause{Kind: fault.Cut, Who: fault.It(), On: fault.OnRequest, Request: caveats.AnyWatch, Nth: first + i, For: delay})
-	}
-}
-
 func (d *Draft) delayRequests(longest time.Duration) {
 	for _, c := range d.atClasses(fault.Cut, fault.OnRequest, 1) {
 		c.For = drawer{d.Menu, d.Key.Of(c.Request)}.span("delay", d.Menu.Session/100, longest)

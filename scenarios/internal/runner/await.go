@@ -89,8 +89,10 @@ func (w *world) convergeTime() time.Duration {
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.
 func (w *world) awaitScaledFaults() error {
 	defer func() { w.faultsOver = true }()
-	if end := w.sim.ScaledFaultsEnd(); end > w.now() {
-		return w.pass(end.Sub(w.now()))
+	for w.sim.ScaledFaultsEnd() > w.now() {
+		if err := w.pass(w.sim.ScaledFaultsEnd().Sub(w.now())); err != nil {
+			return err
+		}
 	}
 	return nil
 }

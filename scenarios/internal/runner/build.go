@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -53,6 +54,7 @@ type world struct {
 	secrets   *secret.Mask
 	exchanges exchanges           // of the clients of a cluster, if the history is kept
 	requests  *caveats.Observer   // nil unless guests use ZooKeeper
+	gate      *races.Gate         // nil unless faults reorder requests
 	sampler   *divergence.Sampler // nil: nobody looks
 }
 
@@ -79,6 +81,7 @@ func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *
 	if o.History && len(w.runtimes) > 0 {
 		w.log.Annotations = &recorded.Annotations{}
 	}
+	w.addGate()
 	return w
 }
 

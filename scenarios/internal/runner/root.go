@@ -42,7 +42,7 @@ func (w *world) branchBeforeClients() error {
 func (w *world) runClients(end clock.Instant) error {
 	r := w.plan.Root
 	if r == nil || r.Clients == 0 {
-		return w.runUntil(end, w.startClients)
+		return w.runRaces(end, w.startClients)
 	}
 	startupEnded := w.deployment.WatchStartup()
 	latest, err := min(end, w.now().Add(time.Duration(r.Clients))), w.advance(w.startClients, 0)
@@ -55,7 +55,7 @@ func (w *world) runClients(end clock.Instant) error {
 	if err := w.branch(); err != nil {
 		return err
 	}
-	return w.runUntil(end, func() {})
+	return w.runRaces(end, func() {})
 }
 
 // checkpointGap is the least time that is worth a checkpoint.

@@ -8,18 +8,17 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // observeRequests lets faults aim at a guest's ZooKeeper requests. Its tap can lose data, so no other may wrap it.
 func (w *world) observeRequests(spec *guest.Spec) {
-	spared := func(r sim.Role) bool { return r.Spared && slices.Contains(r.Clients, spec.Index) }
-	if w.scenario.Decode == nil || slices.ContainsFunc(w.plan.Sim.Roles, spared) {
+	if w.scenario.Decode == nil || w.spares(spec.Index) {
 		return
 	}
 	if w.requests == nil {
 		w.requests = &caveats.Observer{Log: w.log, Faults: w.sim, Armed: w.faultsCanBegin}
+		w.requests.Classes.BySpelling = w.plan.Rules.ClassesBySpelling
 	}
 	decode := spec.Decode
 	spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -19,12 +20,23 @@ import (
 // writers is the background writer: built-in clients that no fault selects, so the history has them as the probe client. It uses two
 // sessions at a time. Their changes can follow each other more closely than a watcher's requests do, and those of one cannot.
 type writers struct {
-	w     *world
-	key   rng.Key
-	hosts int // used so far
+	w       *world
+	key     rng.Key
+	hosts   int // used so far
+	started []*sim.Process
 }
 
-const writerSessions = 2
+const (
+	writerSessions = 2
+	writerNetwork  = "10.0.7." // the beginning of its hosts' names
+)
+
+// stop ends the changes that are scheduled.
+func (ws *writers) stop() {
+	for _, p := range ws.started {
+		p.Kill()
+	}
+}
 
 // start creates the nodes, waits until they exist, and schedules changes for the time with faults. In half of the runs these end
 // early, so that the last one may fall into an outage.
@@ -88,7 +100,9 @@ func (ws *writers) run(bursts []clock.Instant) {
 		}
 		slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
 		boot := w.service.Client(runchecks.ProbeClient, ops)
-		mustStart(w.sim.AddProcess(fmt.Sprintf("10.0.7.%d", ws.hosts), boot))
+		p := w.sim.AddProcess(fmt.Sprint(writerNetwork, ws.hosts), boot)
+		ws.started = append(ws.started, p)
+		mustStart(p)
 	}
 }
 

@@ -81,6 +81,9 @@ func namesLeader(c fault.Clause) bool {
 // Aim returns the faults with targets and triggers that exist, in order of time. A fault that has them is unchanged. Another
 // gets a server in place of the leader, or a time in place of its trigger, or is left out if it means nothing without it.
 func (w World) Aim(faults []fault.Clause, seed uint64) []fault.Clause {
+	if w.never(Trigger{Event: fault.OnAcquire}) {
+		faults = slices.DeleteFunc(slices.Clone(faults), func(c fault.Clause) bool { return c.UntilTakeover })
+	}
 	aimed, cast := []fault.Clause{}, standIns{}
 	for i, c := range faults {
 		key := rng.New(seed).Of("aim").Int(uint64(i))

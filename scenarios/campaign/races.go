@@ -1,0 +1,63 @@
+package campaign
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// seedRunner makes the runs of one seed. Some seeds have a second, short run with a quiet end. A hunt counts one run for each
+// seed: the second if only that has a finding, or else the first. So a second run that tests little makes no hunt vacuous.
+type seedRunner struct {
+	Runner
+	config *Config
+}
+
+// Ask returns an answer with a SecondPlan only if it is that plan's.
+func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
+	q.SecondPlan = true
+	first, err := r.Runner.Ask(q)
+	q.Plan, q.Bugs, q.SecondPlan, first.SecondPlan = first.SecondPlan, nil, false, nil
+	if err != nil || q.Plan == nil || r.reports(first.Outcome) || first.Outcome.Setup != nil || first.Outcome.Verdict == outcome.Unknown {
+		return first, err
+	}
+	second, err := r.Runner.Ask(q)
+	if err != nil || r.reports(second.Outcome) && second.Outcome.Setup == nil {
+		second.SecondPlan = q.Plan
+		return second, err
+	}
+	return withTotalsOf(second, first), nil
+}
+
+func (r seedRunner) reports(o *outcome.Outcome) bool {
+	return slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return r.config.reports(o.Scenario, f) })
+}
+
+// reports says whether the hunt reports a finding of a scenario, and does not only count it.
+func (c *Config) reports(scenario string, f outcome.Finding) bool {
+	expected := c.Wanted != "" || slices.Contains(c.Expected[scenario], f.Rule)
+	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Selects(f))
+}
+
+// withTotalsOf adds the cost, the orders and the default faults that fired in a second run to the answer of the first.
+func withTotalsOf(second, first worker.Answer) worker.Answer {
+	out := *first.Outcome // the pool may keep the original for an audit
+	fired := slices.DeleteFunc(slices.Clone(second.Outcome.Faults), func(f outcome.FaultCount) bool { return f.Fired == 0 || f.Pattern == "" })
+	out.Faults = slices.Concat(out.Faults, fired)
+	out.Orders = races.Sum(races.Sum(nil, out.Orders), second.Outcome.Orders)
+	out.WallNS += second.Outcome.WallNS
+	first.Outcome, first.CPU = &out, first.CPU+second.CPU
+	return first
+}
+
+// answeredBy returns the job with the plan of the run that has answered it.
+func (j job) answeredBy(a worker.Answer) job {
+	if a.SecondPlan != nil {
+		j.plan, _ = scenarios.ParsePlan(a.SecondPlan) // a worker has parsed it before
+	}
+	return j
+}

@@ -1,0 +1,31 @@
+package patterns
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// takeoverLimit outlasts the default leases of common locks, of which etcd's minute is the longest.
+const takeoverLimit = 70 * time.Second
+
+var takeover = &Pattern{
+	Name: "takeover",
+	Summary: "A client that has declared a lock or leadership is cut off until another declares it, for at most 70 s. " +
+		"On ZooKeeper, whose sessions other patterns outlast, it begins after seed 20.",
+	Needs: []Need{needsDefaults, needsKind(fault.Cut), {"2 clients", func(s *System) bool { return s.GuestClients && s.Clients >= 2 }}},
+	Share: oneIn(5),
+	Draw:  cutUntilTakeover,
+}
+
+func cutUntilTakeover(d *Draft) {
+	if !d.Cluster && d.Turn < firstTurns {
+		return
+	}
+	c := fault.Clause{Kind: fault.Cut, Who: fault.It(), On: fault.OnAcquire, Nth: 1, For: clock.Span(takeoverLimit), UntilTakeover: true}
+	if d.Turn%2 == 1 { // an election may have only one term
+		c.Nth = d.drawer().nth(4)
+	}
+	d.Add(c)
+}

@@ -1,0 +1,33 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// SecondPlan returns the plan of the short run that a seed adds for a quiet end, or nil.
+func (moduleMethods) SecondPlan(s *Scenario, seed Seed) *Plan {
+	if len(seed.Branches) > 0 || !s.Production || s.service().isCluster() {
+		return nil
+	}
+	p := s.draw(seed.Root, Engine, (*patterns.System).DrawSecond)
+	if !slices.ContainsFunc(p.Faults, patterns.NeedsSecondRun) {
+		return nil
+	}
+	return p
+}
+
+// admitRaces refuses a fault that needs decoded requests in a world that has none.
+func (s *Scenario) admitRaces(c fault.Clause) error {
+	switch {
+	case (c.Kind == fault.QuietEnd || c.UntilTakeover) && !s.hasGuestClients():
+		return fmt.Errorf("%s: that needs guests as clients, and scenario %s has none", c, s.Name)
+	case races.Needed(c) && s.service().Decode == nil:
+		return fmt.Errorf("%s: that needs clients of ZooKeeper, and scenario %s has none", c, s.Name)
+	}
+	return nil
+}
