@@ -453,6 +453,7 @@ var Arrows = []Arrow{
 	{"bench/raft", nil, "leaf: it runs a build of zoobreak as a command"},
 	{"bench/recipes", to("bench/recipes/coord"), "lists the mistakes, and runs the tests of that package as commands"},
 	{"bench/recipes/coord", to("github.com/go-zookeeper/zk"), "recipes as a user would write them"},
+	{"bench/recipes/services", to("github.com/go-zookeeper/zk bench/recipes/coord"), "services as a user would write them"},
 	{"bench/snapshots", nil, "leaf: it runs builds of zoobreak as commands"},
 	{"bench/zookeeper", to("internal/zookeeper/conformance internal/zookeeper/conformance/overtcp internal/testkit/testport"), "plays the recordings against servers that it starts on free ports"},
 	{"bench/zookeeper", to("github.com/go-zookeeper/zk"), "a load is made by the client library that both servers are for"},

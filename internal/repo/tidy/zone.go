@@ -25,6 +25,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"bench/raft", "is a program that runs a compiler and hunts"},
 	{"bench/recipes", "is a program that runs tests"},
 	{"bench/recipes/coord", "is a user's code, which runs as a guest"},
+	{"bench/recipes/services", "is a user's code, which runs as a guest"},
 	{"bench/snapshots", "is a program that measures processor time"},
 	{"bench/zookeeper", "is a program that measures, in real time"},
 	{"internal/zookeeper/zkdata", "reads files"},
