@@ -4,11 +4,12 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/collections"
 	"github.com/zoobreak/zoobreak/internal/histories/jepsen/models"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
-// addOfModels adds the rules of the models for Jepsen's histories, of the workloads log and transactions, and the optional ones.
+// addOfModels adds the rules of the models for Jepsen's histories, of the workloads log and transactions, of users' properties, and the optional ones.
 func (b *Book) addOfModels() {
 	for _, r := range models.Rules() {
 		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote}
@@ -19,6 +20,12 @@ func (b *Book) addOfModels() {
 	}
 	for _, r := range collections.LogRules() {
 		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, Text: []string{"The log workload checks it."}}
+		e.detail(right, correct.Answer(r.ID))
+		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
+		b.add(e)
+	}
+	for _, r := range properties.Rules() {
+		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, Text: []string{"The test itself states the property, whose name is in the signature."}}
 		e.detail(right, correct.Answer(r.ID))
 		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
 		b.add(e)

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -93,6 +94,11 @@ type Guest struct {
 	Token int64 `json:"token,omitempty"`
 	// OutOfRetries says, in a "server.not-ready" fact, that the limit of its restart policy has left the server down.
 	OutOfRetries bool `json:"out_of_retries,omitempty"`
+	// Whole is the data of a NodeChanged fact, if Data is abridged and the test has a property of the tree.
+	Whole []byte `json:"whole,omitempty"`
+	// Statement is set in the facts of a program's properties, and Wait in "properties.awaited".
+	Statement *recorded.Statement `json:"statement,omitempty"`
+	Wait      *recorded.Wait      `json:"wait,omitempty"`
 	// Failure is set in a ProcessFailed fact.
 	Failure *ProcessFailure `json:"failure,omitempty"`
 	// Connections is set in a ConnectionsListed fact.

@@ -248,6 +248,8 @@ type logPrivate = private.Field[struct {
 	// HoldRules lets a process hold several locks, and applies the same rules to locks and leadership. These can make a run
 	// longer too, so it is off for plans that were drawn without it.
 	HoldRules bool
+	// WholeData keeps Guest.Whole, which only properties of the tree read.
+	WholeData bool
 }]
 
 // Handle finds an operation that has been called and may yet return.
@@ -306,6 +308,9 @@ func (l *Log) told(op *Op) {
 func (l *Log) Fact(f Fact) {
 	f.Seq = l.Next()
 	f.Upgrade()
+	if g := f.Guest; g != nil && g.Whole != nil && (!private.Of(l).WholeData || string(g.Whole) == g.Data) {
+		g.Whole = nil
+	}
 	l.Facts = append(roomy(l.Facts), f)
 	if l.WatchFact != nil {
 		l.WatchFact(&l.Facts[len(l.Facts)-1])

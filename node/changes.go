@@ -14,7 +14,7 @@ func (n *Node) reportChanges(t *tree.Tree, z wire.Zxid, changes []tree.Change) {
 	for _, c := range changes {
 		state := &history.Guest{Missing: true, Event: wire.NodeDeleted}
 		if node := t.Node(c.Path); node != nil && c.Type != wire.NodeDeleted {
-			state = &history.Guest{Data: history.Abridge(node.Data), Event: c.Type}
+			state = &history.Guest{Data: history.Abridge(node.Data), Whole: node.Data, Event: c.Type}
 		}
 		n.fact(history.Fact{Kind: history.NodeChanged, Zxid: z, Path: c.Path, Session: c.Ephemeral, Guest: state})
 	}

@@ -11,7 +11,7 @@ import (
 // isDeadline reports whether a fact is the end of the time that a run gives its programs.
 func isDeadline(f *history.Fact) bool {
 	switch f.Kind {
-	case history.Settled, history.Census, history.ProgressAwaited, history.RecoveryOverdue, factkind.FlowsAwaited:
+	case history.Settled, history.Census, history.ProgressAwaited, history.RecoveryOverdue, factkind.FlowsAwaited, factkind.PropertiesAwaited:
 		return true
 	}
 	return false

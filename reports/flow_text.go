@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
-// flowText describes a fact of a barrier or a queue. It returns "" for any other.
+// flowText describes a fact of a barrier, a queue or a property. It returns "" for any other.
 func flowText(f *history.Fact, path string) string {
 	switch f.Kind {
 	case factkind.DeclaredArrived:
@@ -29,5 +29,5 @@ func flowText(f *history.Fact, path string) string {
 	case factkind.FlowsAwaited:
 		return "stops waiting for barriers and queues"
 	}
-	return ""
+	return propertyText(f)
 }

@@ -15,7 +15,7 @@ import (
 // isWait reports whether the finding is that a program waits for ever.
 func (n *narrator) isWait() bool {
 	return slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
-		awaited := f.Kind == history.ProgressAwaited || f.Kind == factkind.FlowsAwaited
+		awaited := f.Kind == history.ProgressAwaited || f.Kind == factkind.FlowsAwaited || f.Kind == factkind.PropertiesAwaited
 		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
 	})
 }

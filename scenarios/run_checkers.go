@@ -50,7 +50,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 			set.own = append(set.own, c)
 		}
 	}
-	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.guestCheckers(p), s.replicaCheckers()) {
+	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.propertyCheckers(), s.guestCheckers(p), s.replicaCheckers()) {
 		if applies(c) && runchecks.Named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -62,7 +62,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		set.service = append(set.service, runchecks.FinalCheck(p.rules()))
 	}
 	if s.unknownGuests {
-		set.service = append(set.service, optional.Tokens())
+		set.service = append(set.service, optional.Tokens(), optional.Herd())
 	}
 	if s.Program != nil {
 		set.always = append(set.always, runchecks.Programs{})
@@ -156,6 +156,7 @@ func (set *CheckerSet) Named(name string) checkers.Checker { return runchecks.Na
 
 // check adds the results of everything but the cross-checks to an outcome.
 func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
+	out.Recipes = nil // a saved outcome is counted anew
 	out.Ops = runchecks.Succeeded(log) + runchecks.ClientAssertions(log)
 	if log.End != nil && log.End.Abort != nil {
 		out.Checks = append(out.Checks, runchecks.Aborted(log))
@@ -168,7 +169,9 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 			if isOptional {
 				c = marked.Checker
 			}
-			switch x := judge(c); {
+			x := judge(c)
+			countProperties(out, x)
+			switch {
 			case isOptional && !set.scenario.AllChecks:
 				out.Warn(optional.Warnings(x)...)
 			case x.Verdict != outcome.Vacuous || i < len(set.own) && !isOptional:
@@ -239,7 +242,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 		runchecks.WarnOfLostFiles(log, out)
 	}
 	set.relateFindings(log, out)
-	out.Recipes = set.scenario.countRecipes(log, out.Checks)
+	out.Recipes = set.scenario.countRecipes(log, out)
 	out.Settle(set.scenario.requiredOps(log))
 	set.requireCompletion(out)
 	set.requireLoad(log.End, out)
@@ -294,7 +297,7 @@ func (c *watchChecker) Check(log *history.Log) outcome.Check {
 // excuseDataLoss leaves out the checkers that assume that committed transactions last: those of the servers, and those
 // of locks, barriers and queues, whose nodes are lost too. The other checks of guests and the user's own checkers remain.
 func (set *CheckerSet) excuseDataLoss() {
-	void := append(slices.Concat(lockCheckers(), flowCheckers), guestchecks.Grants(), optional.Tokens())
+	void := append(slices.Concat(lockCheckers(), flowCheckers), guestchecks.Grants(), optional.Tokens(), optional.Herd())
 	isVoid := func(c checkers.Checker) bool { return runchecks.Named(void, c.Name()) != nil }
 	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
 	set.always, set.cross = nil, CrossChecks{}

@@ -16,20 +16,20 @@ var flowCheckers = []checkers.Checker{
 	runchecks.Named(programs.All(), declared.ItemChecker),
 }
 
-// countRecipes returns what a user's programs declared in a run. It is nil for built-in programs, and for a cluster that
-// declares no recipe, since its test is about something else.
-func (s *Scenario) countRecipes(log *history.Log, checks []outcome.Check) *recorded.Recipes {
+// countRecipes returns what a user's programs declared in a run, with the properties that its outcome has counted.
+// It is nil for built-in programs, and for a cluster that declares no recipe, since its test is about something else.
+func (s *Scenario) countRecipes(log *history.Log, out *outcome.Outcome) *recorded.Recipes {
 	if !s.unknownGuests {
-		return nil
+		return out.Recipes
 	}
 	n := declared.Count(log)
+	n = *declared.Sum(&n, out.Recipes)
 	n.OwnChecks += runchecks.ClientAssertions(log)
-	hasRecipe := n != recorded.Recipes{OwnChecks: n.OwnChecks}
-	if !hasRecipe && (s.service().isCluster() || s.System.ReadyWorkload() != nil) {
+	if !declared.HasRecipe(&n) && (s.service().isCluster() || s.System.ReadyWorkload() != nil) {
 		return nil
 	}
 	// Several checkers count the same losses, and a leader may also be declared as a holder.
-	for _, c := range checks {
+	for _, c := range out.Checks {
 		n.Deposed = max(n.Deposed, c.Threats[declared.HolderDeposed]+c.Threats[checkers.LeaseExpired], c.Threats[declared.LeaderDeposed])
 	}
 	return &n

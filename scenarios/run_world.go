@@ -30,6 +30,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
 	r.View = v
+	r.Properties = s.awaitedProperties(p)
 	r.Probe.Kind, r.Probe.Probe = s.probeKind(), service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		r.Servers = append(r.Servers, p.process(roleOf(service.Roles, i)))
@@ -94,6 +95,9 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
 	a.World.Log.ServerWaits = s.awaitsServers(p)
 	private.Of(a.World.Log).HoldRules = !p.rules().FewerHoldRules
+	if len(s.properties().OfTree) > 0 {
+		about.Guests, private.Of(a.World.Log).WholeData = true, true
+	}
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)

@@ -133,7 +133,10 @@ func (h *hunt) admitAcceptances() {
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.accepted {
 		rule := verdict.Pattern(a.rule).Rule()
-		if !foreign && !a.standing && !card.Claims(rule) && correct.Title(rule) == "" {
+		if a.standing || h.mayNameProperty(rule) {
+			continue
+		}
+		if !foreign && !card.Claims(rule) && correct.Title(rule) == "" {
 			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/bench/recipes/coord"
+	"github.com/zoobreak/zoobreak/bench/recipes/services"
 )
 
 // shortSeeds is how many seeds go test -short runs.
@@ -19,6 +20,7 @@ func main() {
 	names := flag.String("names", "orders,billing,search", "the names of subtests; each draws other plans from the same seeds")
 	only := flag.String("mistakes", "", "hunt only the mistakes that match this regular expression")
 	seeds := flag.Int("seeds", 200, "how many seeds a mistake gets at most")
+	ofServices := flag.Bool("services", false, "the binaries are tests of package services, and not of coord")
 	flag.Parse()
 	log.SetFlags(0)
 	pattern, err := regexp.Compile(*only)
@@ -26,7 +28,7 @@ func main() {
 		log.Fatal("recipes: -mistakes: ", err)
 	}
 	if flag.NArg() == 0 {
-		log.Fatal("usage: recipes [flags] TEST-BINARY-OF-COORD...")
+		log.Fatal("usage: recipes [flags] TEST-BINARY...")
 	}
 	var columns []hunter
 	for _, binary := range flag.Args() {
@@ -34,7 +36,11 @@ func main() {
 			columns = append(columns, hunter{binary: binary, name: name, seeds: *seeds})
 		}
 	}
-	mistakes := slices.DeleteFunc(slices.Clone(coord.Mistakes), func(m coord.Mistake) bool { return !pattern.MatchString(m.Name) })
+	mistakes := coord.Mistakes
+	if *ofServices {
+		mistakes = services.Mistakes
+	}
+	mistakes = slices.DeleteFunc(slices.Clone(mistakes), func(m coord.Mistake) bool { return !pattern.MatchString(m.Name) })
 	if err := measure(columns, mistakes); err != nil {
 		log.Fatal("recipes: ", err)
 	}
@@ -49,7 +55,11 @@ func measure(columns []hunter, mistakes []coord.Mistake) error {
 	fmt.Printf(" rules |\n%s|\n", strings.Repeat("|---", len(columns)+2))
 	early, found := make([]int, len(columns)), make([]int, len(columns))
 	for _, m := range mistakes {
-		fmt.Printf("| %s (%s) |", m.Name, m.Catalogue)
+		label := m.Name
+		if m.Catalogue != "" {
+			label += " (" + m.Catalogue + ")"
+		}
+		fmt.Printf("| %s |", label)
 		var rules []string
 		for i, h := range columns {
 			f, err := h.find(m)

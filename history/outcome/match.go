@@ -3,6 +3,8 @@ package outcome
 import (
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Finer separates the parts of a signature. Each part narrows what the parts before it say, so
@@ -11,8 +13,12 @@ const Finer = "; "
 
 // Matches reports whether a pattern selects the finding with this rule and signature. A pattern is a rule, a signature, the
 // family of a signature, or a rule with one part of a signature: "program-stuck: the handshake is not answered".
+// The name of a user's property stands for its signature.
 func Matches(pattern, rule, signature string) bool {
 	if pattern == rule || inFamily(signature, pattern) {
+		return true
+	}
+	if recorded.IsPropertyRule(rule) && signature == rule+": "+pattern {
 		return true
 	}
 	part, sameRule := strings.CutPrefix(pattern, rule+": ")

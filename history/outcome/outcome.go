@@ -103,6 +103,8 @@ type Finding struct {
 	Follows recorded.Origin `json:"follows,omitzero"`
 	// Dependency is set if the finding is the failure of a server that other roles use.
 	Dependency *recorded.UsedRole `json:"dependency,omitempty"`
+	// Property is set if a user's property of the tree has failed. Detail has the same, for people.
+	Property *recorded.Violation `json:"property,omitempty"`
 	// Stack is that of a panic, innermost call first.
 	Stack []history.Site `json:"stack,omitempty"`
 	// Visible is what a second opinion says of the run.
@@ -140,6 +142,8 @@ type Check struct {
 	// Measured is what has no right or wrong by itself, by what it counts: how old reads were, in milliseconds.
 	Measured map[string]Spread `json:"measured,omitempty"`
 	Reason   string            `json:"reason,omitempty"` // why Unknown or Vacuous
+	// Properties are the user's that the checker has judged. They are stored in Outcome.Recipes.
+	Properties []recorded.Property `json:"-"`
 }
 
 const nothingToExamine = "nothing to examine"

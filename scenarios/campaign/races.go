@@ -1,17 +1,21 @@
 package campaign
 
 import (
+	"encoding/json"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// seedRunner makes the runs of one seed. Some seeds have a second, short run with a quiet end. A hunt counts one run for each
-// seed: the second if only that has a finding, or else the first. So a second run that tests little makes no hunt vacuous.
+// seedRunner makes the runs of one seed. Some seeds have a second, short run with a quiet end, or one without faults.
+// A hunt counts one run for each seed: a second one if only that has a finding, or else the first.
+// So a second run that tests little makes no hunt vacuous.
 type seedRunner struct {
 	Runner
 	config *Config
@@ -21,16 +25,23 @@ type seedRunner struct {
 func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 	q.SecondPlan = true
 	first, err := r.Runner.Ask(q)
-	q.Plan, q.Bugs, q.SecondPlan, first.SecondPlan = first.SecondPlan, nil, false, nil
-	if err != nil || q.Plan == nil || r.reports(first.Outcome) || first.Outcome.Setup != nil || first.Outcome.Verdict == outcome.Unknown {
+	added := []json.RawMessage{first.SecondPlan, first.FaultFreePlan}
+	q.Bugs, q.SecondPlan, first.SecondPlan, first.FaultFreePlan = nil, false, nil, nil
+	if err != nil || r.reports(first.Outcome) || first.Outcome.Setup != nil || first.Outcome.Verdict == outcome.Unknown {
 		return first, err
 	}
-	second, err := r.Runner.Ask(q)
-	if err != nil || r.reports(second.Outcome) && second.Outcome.Setup == nil {
-		second.SecondPlan = q.Plan
-		return second, err
+	for _, q.Plan = range added {
+		if q.Plan == nil {
+			continue
+		}
+		second, err := r.Runner.Ask(q)
+		if err != nil || r.reports(second.Outcome) && second.Outcome.Setup == nil {
+			second.SecondPlan = q.Plan
+			return second, err
+		}
+		first = withTotalsOf(second, first)
 	}
-	return withTotalsOf(second, first), nil
+	return first, nil
 }
 
 func (r seedRunner) reports(o *outcome.Outcome) bool {
@@ -43,12 +54,15 @@ func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Selects(f))
 }
 
-// withTotalsOf adds the cost, the orders and the default faults that fired in a second run to the answer of the first.
+// withTotalsOf adds the cost, the orders, the properties and the default faults that fired in a second run to the answer of the first.
 func withTotalsOf(second, first worker.Answer) worker.Answer {
 	out := *first.Outcome // the pool may keep the original for an audit
 	fired := slices.DeleteFunc(slices.Clone(second.Outcome.Faults), func(f outcome.FaultCount) bool { return f.Fired == 0 || f.Pattern == "" })
 	out.Faults = slices.Concat(out.Faults, fired)
 	out.Orders = races.Sum(races.Sum(nil, out.Orders), second.Outcome.Orders)
+	if n := second.Outcome.Recipes; n != nil {
+		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties})
+	}
 	out.WallNS += second.Outcome.WallNS
 	first.Outcome, first.CPU = &out, first.CPU+second.CPU
 	return first

@@ -53,7 +53,7 @@ type Request struct {
 	Code   bool `json:"code,omitempty"`   // report code coverage, if the worker is instrumented
 
 	CrashPoints bool `json:"crash_points,omitempty"` // see scenarios.Options
-	SecondPlan  bool `json:"second_plan,omitempty"`  // asks for that of the Answer
+	SecondPlan  bool `json:"second_plan,omitempty"`  // asks for the plans in the Answer
 
 	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
 	Loops []string `json:"loops,omitempty"`
@@ -82,6 +82,8 @@ type Answer struct {
 	Clues *clues.Run `json:"clues,omitempty"`
 	// SecondPlan is the plan of the short run that some seeds add, for a quiet end.
 	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
+	// FaultFreePlan is that of the run that some seeds add, if the programs have deadlines.
+	FaultFreePlan json.RawMessage `json:"fault_free_plan,omitempty"`
 
 	killedGuests bool
 	inputs       []string   // that no earlier run of the worker has read
@@ -249,7 +251,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 		if q.HistoryOfFailure && !q.History && len(o.Findings())+len(o.Doubts) == 0 {
 			o.Plan, o.History = nil, nil
 		}
-		a.SecondPlan = secondPlan
+		a.SecondPlan, a.FaultFreePlan = secondPlan, q.faultFreePlan(plan, o)
 		write(a)
 	}
 	second := func(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {

@@ -44,6 +44,7 @@ func Count(log *history.Log) recorded.Recipes {
 		}
 	}
 	n.Attempts = max(n.Attempts, waits)
+	countLoad(log, &n)
 	return n
 }
 
@@ -86,11 +87,19 @@ func Sum(a, b *recorded.Recipes) *recorded.Recipes {
 		Puts: a.Puts + b.Puts, Enqueued: a.Enqueued + b.Enqueued, Processed: a.Processed + b.Processed,
 		Views: a.Views + b.Views, Registrations: a.Registrations + b.Registrations,
 		Updates: a.Updates + b.Updates, OwnChecks: a.OwnChecks + b.OwnChecks,
+		Requests: a.Requests + b.Requests, Burst: max(a.Burst, b.Burst), Properties: SumProperties(a.Properties, b.Properties),
 	}
 }
 
 // Nothing reports whether the programs could have declared a recipe, and declared nothing.
-func Nothing(n *recorded.Recipes) bool { return n != nil && *n == recorded.Recipes{} }
+func Nothing(n *recorded.Recipes) bool { return n != nil && n.OwnChecks == 0 && !HasRecipe(n) }
+
+// HasRecipe reports whether there is a recipe or a property.
+func HasRecipe(n *recorded.Recipes) bool {
+	holds := n.Attempts + n.Acquisitions + n.Candidacies + n.Terms
+	flows := n.Arrivals + n.Passes + n.Leaving + n.Left + n.Puts + n.Enqueued + n.Processed
+	return holds+flows+n.Views+n.Registrations+n.Updates+len(n.Properties) > 0
+}
 
 // OpenFlows reports whether a run has a barrier or a queue, and has not finished waiting for them.
 func OpenFlows(log *history.Log) (open bool) {

@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-// Seen returns the sentence with which a pass begins, or "" for nil.
+// Seen returns the sentence with which a pass begins, with indented lines for the properties and the load, or "" for nil.
 func Seen(n *recorded.Recipes) string {
 	if n == nil {
 		return ""
@@ -33,7 +33,12 @@ func Seen(n *recorded.Recipes) string {
 	add(false, n.Registrations, "registration", "registrations")
 	add(false, n.Updates, "update of shared state", "updates of shared state")
 	add(false, n.OwnChecks, "assertion or operation of the program", "assertions or operations of the program")
-	return "Saw " + strings.Join(parts, ", ") + "."
+	add(false, len(n.Properties), "property", "properties")
+	lines := append([]string{"Saw " + strings.Join(parts, ", ") + "."}, describeProperties(n.Properties)...)
+	if load := describeLoad(n); load != "" {
+		lines = append(lines, load)
+	}
+	return strings.Join(lines, "\n  ")
 }
 
 // Incomplete describes each kind of recipe that was begun and never completed. Its rules had nothing to check, so the runs are no pass.

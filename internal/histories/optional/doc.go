@@ -1,11 +1,11 @@
 // Package optional marks the rules that a correct system need not keep. Breaking one is a warning, and a finding only in a
 // test that asks for all checks.
 //
-// Owns: that mark, the warning, and the rule that fencing tokens rise.
+// Owns: that mark, the warning, and the rules that fencing tokens rise and that a release wakes no herd.
 //
 // Does not own: which checkers judge a run (scenarios), or the optional rules of the ready workloads (internal/histories/collections).
 //
-// May import: checkers, history, history/outcome.
+// May import: checkers, history, history/outcome, wire, and the index in internal/histories/held.
 //
 // Start reading at: Checker.
 package optional

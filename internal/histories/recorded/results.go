@@ -32,6 +32,10 @@ type Recipes struct {
 	Registrations int `json:"registrations,omitempty"`
 	Updates       int `json:"updates,omitempty"`    // of counters and shared state
 	OwnChecks     int `json:"own_checks,omitempty"` // declared assertions, promises and operations
+
+	Requests   int        `json:"requests,omitempty"` // to ZooKeeper, by the clients that tried to acquire a lock
+	Burst      int        `json:"burst,omitempty"`    // the most requests of one client just after a reconnect
+	Properties []Property `json:"properties,omitempty"`
 }
 
 // PatternCount is what came of one pattern of faults in a hunt.

@@ -69,7 +69,7 @@ func (t nodes) factsOf(z wire.Zxid, changes []tree.Change) (all []history.Fact) 
 		}
 		f.Kind, f.Guest = history.NodeChanged, &history.Guest{Missing: true, Event: wire.NodeDeleted}
 		if n, exists := t[c.Path]; exists && c.Type != wire.NodeDeleted {
-			f.Guest = &history.Guest{Data: history.Abridge([]byte(n.data)), Event: c.Type}
+			f.Guest = &history.Guest{Data: history.Abridge([]byte(n.data)), Whole: []byte(n.data), Event: c.Type}
 		}
 		all = append(all, f)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
@@ -42,6 +43,8 @@ type Scenario struct {
 	Backoff time.Duration
 	// DefaultSettle says that the scenario has not set its settle time.
 	DefaultSettle bool
+	// Properties are the user's, for which the run waits. It is nil if the plan promises them no progress.
+	Properties *properties.Set
 	// AllChecks says that the test wants a finding where others get a warning.
 	AllChecks   bool
 	GuestChecks GuestChecks

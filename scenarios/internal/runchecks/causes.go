@@ -18,7 +18,7 @@ import (
 
 // waitRules are broken by a correct program that waits for a lost server.
 var waitRules = []string{
-	guestchecks.LockGranted, guestchecks.LeaderElected, guestchecks.Stuck, "barrier-opens", "item-processed", string(history.Hung),
+	guestchecks.LockGranted, guestchecks.LeaderElected, guestchecks.Stuck, "barrier-opens", "item-processed", "eventually", "within", string(history.Hung),
 }
 
 var (

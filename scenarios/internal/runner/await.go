@@ -29,7 +29,7 @@ func (w *world) awaitsProgress() bool {
 // stopUnneeded tells the guests to stop that have made no declaration, so that the nodes stop changing and views can converge.
 // It spares the clients that needed selects from the history, and real processes whose connections seem to leak.
 func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
-	if w.deployment.HasUnfinished() || declared.OpenFlows(w.log) { // see AwaitFinish and awaitFlows
+	if w.deployment.HasUnfinished() || declared.OpenFlows(w.log) || w.awaitsProperties() { // those waits may need any program
 		return
 	}
 	var spared []int

@@ -32,6 +32,7 @@ func (w *world) phases() []phase {
 			d.AwaitJobs,
 			d.AwaitFinish,
 			w.awaitFlows,
+			w.awaitProperties,
 			w.awaitProgress,
 			d.ConfirmLeaks,
 		}},

@@ -304,6 +304,15 @@ public final class Zoobreak {
     /** This must never be called. */
     public static void unreachable(String name, Object... details) { declare("unreachable", quote(name), prose(details)); }
 
+    /** Says whether a condition of this process is true now. After the faults it must become true, and stay so. */
+    public static void eventually(String name, boolean condition) { declare("eventually", quote(name), condition); }
+
+    /** Some process must call happened with this name and id in time. The id is unique among those of the name. */
+    public static void within(String name, String id, Duration limit) { declare("within", quote(name), quote(text(id)), limit.toNanos() + "ns"); }
+
+    /** Meets that deadline. */
+    public static void happened(String name, String id) { declare("happened", quote(name), quote(text(id))); }
+
     /** Opens a client of one server. */
     public interface Connect<C> { C to(String host) throws Exception; }
 

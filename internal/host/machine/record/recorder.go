@@ -32,6 +32,7 @@ type Config struct {
 //
 //   - output: Output
 //   - declarations: View, ViewMissing, ViewChildren, Registered, Leading, NotLeading, Retract, Flow, *Lease, LeaseGranted
+//   - statements about properties: Eventually, Within, Happened
 //   - its own operations: *Call, Return
 //   - from a server: Leads, Follows, Applied, Exited, NodeChanged, NodeDeleted, ServiceFact
 //   - from the front end: Dialed, Returned, Fact
@@ -45,12 +46,13 @@ type Recorder struct {
 	killed      bool
 	closed      bool // the run is over
 
-	output   output
-	declared map[string]history.Fact // the latest declaration about each path
-	lock     lock
-	tasks    tasks
-	assigned assigned
-	client   client
+	output     output
+	declared   map[string]history.Fact // the latest declaration about each path
+	conditions map[string]bool         // the latest Eventually of each name
+	lock       lock
+	tasks      tasks
+	assigned   assigned
+	client     client
 }
 
 // New returns the recorder of a process's first incarnation.
@@ -58,7 +60,7 @@ func New(c Config) *Recorder { return newIncarnation(c, 1) }
 
 func newIncarnation(c Config, n int) *Recorder {
 	c.Lines = cmp.Or(c.Lines, defaultLines)
-	r := &Recorder{cfg: c, incarnation: n, declared: map[string]history.Fact{}}
+	r := &Recorder{cfg: c, incarnation: n, declared: map[string]history.Fact{}, conditions: map[string]bool{}}
 	r.lock = lock{r: r, name: defaultLock, held: heldLocks{claims: map[string]*claim{}}}
 	name := "process " + c.Name // an actor's name is part of the digest
 	if n > 1 {

@@ -69,7 +69,7 @@ type NodeDeleted struct {
 }
 
 func (n NodeChanged) apply(r *Recorder) {
-	r.reportNode(n.Path, n.Owner, &history.Guest{Data: history.Abridge([]byte(n.Data))})
+	r.reportNode(n.Path, n.Owner, &history.Guest{Data: history.Abridge([]byte(n.Data)), Whole: []byte(n.Data)})
 }
 
 func (n NodeDeleted) apply(r *Recorder) {

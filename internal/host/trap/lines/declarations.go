@@ -67,6 +67,10 @@ var declarations = map[string]declaration{
 	"reachable":   {usage: "NAME [DETAILS]", parse: parseAssertion(outcome.Reachable)},
 	"unreachable": {usage: "NAME [DETAILS]", parse: parseAssertion(outcome.Unreachable)},
 
+	"eventually": {usage: "NAME true|false", parse: parseEventually},
+	"within":     {usage: "NAME ID LIMIT", parse: parseWithin},
+	"happened":   {usage: "NAME ID", parse: parseHappened},
+
 	"leads":   {usage: "[TERM]", ofServer: true, parse: func(a *arguments) record.Request { return record.Leads{Term: uint64(a.optionalNumber())} }},
 	"follows": {ofServer: true, parse: func(*arguments) record.Request { return record.Follows{} }},
 	"applied": {usage: "INDEX HASH", ofServer: true, parse: parseApplied},

@@ -4,16 +4,16 @@ Each function prints one line, as docs/programs.md and docs/data-workloads.md sp
 """
 from ._declarations import (
     acquire_failed, acquired, acquired_shared, acquiring, always, applied, arrived, at_most_once, call, children, deleted, done,
-    enqueued, enqueuing, fail, follows, leading, leads, lease, lease_granted, leaving, left, missing, node, not_leading, passed,
-    permits, phantom, processed, reachable, read, registered, release_failed, released, releasing, retract, returned, sometimes,
-    unreachable, view, write,
+    enqueued, enqueuing, eventually, fail, follows, happened, leading, leads, lease, lease_granted, leaving, left, missing,
+    node, not_leading, passed, permits, phantom, processed, reachable, read, registered, release_failed, released, releasing,
+    retract, returned, sometimes, unreachable, view, within, write,
 )
 from ._driver import Failed, drive
 
 __all__ = [
     "Failed", "acquire_failed", "acquired", "acquired_shared", "acquiring", "always", "applied", "arrived", "at_most_once",
-    "call", "children", "deleted", "done", "drive", "enqueued", "enqueuing", "fail", "follows", "leading", "leads", "lease",
-    "lease_granted", "leaving", "left", "missing", "node", "not_leading", "passed", "permits", "phantom", "processed",
-    "reachable", "read", "registered", "release_failed", "released", "releasing", "retract", "returned", "sometimes",
-    "unreachable", "view", "write",
+    "call", "children", "deleted", "done", "drive", "enqueued", "enqueuing", "eventually", "fail", "follows", "happened",
+    "leading", "leads", "lease", "lease_granted", "leaving", "left", "missing", "node", "not_leading", "passed", "permits",
+    "phantom", "processed", "reachable", "read", "registered", "release_failed", "released", "releasing", "retract", "returned",
+    "sometimes", "unreachable", "view", "within", "write",
 ]

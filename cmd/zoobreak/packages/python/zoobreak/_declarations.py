@@ -223,3 +223,22 @@ def reachable(name: str, details: object = "") -> None:
 def unreachable(name: str, details: object = "") -> None:
     """This must never be called."""
     _assert("unreachable", name, None, details)
+
+
+def _quote(value: str | bytes | int) -> str:
+    return json.dumps(text(value), ensure_ascii=False)
+
+
+def eventually(name: str, condition: object) -> None:
+    """Says whether a condition of this process is true now. After the faults it must become true, and stay so."""
+    _declare("eventually", _quote(name), str(bool(condition)).lower())
+
+
+def within(name: str, key: str | bytes | int, seconds: float) -> None:
+    """Some process must call happened with this name and key in time. The key is unique among those of the name."""
+    _declare("within", _quote(name), _quote(key), f"{round(seconds * 1e9)}ns")
+
+
+def happened(name: str, key: str | bytes | int) -> None:
+    """Meets that deadline."""
+    _declare("happened", _quote(name), _quote(key))

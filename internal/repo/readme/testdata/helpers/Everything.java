@@ -37,6 +37,9 @@ class Everything {
         enqueued("/q", "job 1");
         processed("/q", "job 1");
         atMostOnce("/q");
+        eventually("I am listed", false);
+        within("a job is done", "job 1", Duration.ofSeconds(2));
+        happened("a job is done", "job 1");
         leads(2);
         follows();
         node("/v", "x");

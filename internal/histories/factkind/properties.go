@@ -1,0 +1,14 @@
+package factkind
+
+import "github.com/zoobreak/zoobreak/history"
+
+// The statements of programs. Each has Guest.Statement.
+const (
+	DeclaredEventually history.FactKind = "declared.eventually" // a condition that must come to hold is now true or false
+	DeclaredWithin     history.FactKind = "declared.within"     // something is due
+	DeclaredHappened   history.FactKind = "declared.happened"   // it has happened
+)
+
+// PropertiesAwaited says that all programs have run on after the faults until now, for the times in Guest.Wait.
+// A history without it cannot show that something never happens.
+const PropertiesAwaited history.FactKind = "properties.awaited"

@@ -1,0 +1,40 @@
+package properties
+
+import (
+	"fmt"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// checkAlways reports the first violation of each invariant, in the order of time.
+func (set Set) checkAlways(log *history.Log, c *outcome.Check) {
+	invariants, s := set.evaluations(recorded.Always)
+	if len(invariants) == 0 {
+		return
+	}
+	order, states := set.newReplay(log, s), 0
+	for order.next(held.Endless) {
+		states++
+		for _, e := range invariants {
+			if e.failed || !e.update() || !e.failed {
+				continue
+			}
+			f, when := e.finding(always), fmt.Sprintf("the loss of data at %s", order.at)
+			if s.last != nil {
+				when = commitText(log, &s.last.Commit)
+			}
+			f.Message = fmt.Sprintf("%q does not hold after %s: %s", e.property.Name, when, e.message)
+			report(c, f)
+		}
+	}
+	c.Reason = order.gap
+	for _, e := range invariants {
+		if e.panicked != nil {
+			report(c, *e.panicked)
+		}
+		c.Properties = append(c.Properties, e.tally(states))
+	}
+}

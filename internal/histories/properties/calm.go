@@ -1,0 +1,82 @@
+package properties
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+)
+
+type period struct{ from, to clock.Instant }
+
+func (p period) length() time.Duration { return p.to.Sub(p.from) }
+
+type periods []period
+
+// longest returns the longest part of p that lies within one of the periods.
+func (all periods) longest(p period) (best period) {
+	for _, q := range all {
+		if part := (period{max(p.from, q.from), min(p.to, q.to)}); part.length() > best.length() {
+			best = part
+		}
+	}
+	return best
+}
+
+// calmPeriods returns the times in which the clocks of deadlines run, in order. The last one has no end.
+func calmPeriods(log *history.Log, end *history.Fact) (calm periods) {
+	w := end.Guest.Wait
+	all := disturbances(log, end)
+	slices.SortFunc(all, func(a, b period) int { return cmp.Compare(a.from, b.from) })
+	var from clock.Instant
+	for _, d := range all {
+		if d.from > from {
+			calm = append(calm, period{from, d.from})
+		}
+		// A system that never recovers must not stop the clocks for ever.
+		from = max(from, min(d.to, w.Since.Add(w.Converge)).Add(w.Recovery))
+	}
+	return append(calm, period{from, clock.Never})
+}
+
+// disturbances returns the faults, and those of their effects that last longer and that no program can shorten: TCP's back-off,
+// a server's restart, and a handshake that is lost. go-zookeeper/zk waits almost seven sessions for the answer to one.
+func disturbances(log *history.Log, end *history.Fact) (all periods) {
+	x := held.Of(log)
+	for _, f := range x.Faults() {
+		all = append(all, period{f.On.At, min(f.Felt, end.Guest.Wait.Since)})
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	faults := slices.Clip(all)
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		if op.Kind != history.Wire || op.Name != history.Handshake {
+			continue
+		}
+		handshake := period{op.CallAt, cmp.Or(op.ReturnAt, end.At)}
+		if op.Return == 0 && x.Died.Between(op.Client, op.Call, end.Seq) {
+			continue
+		}
+		if slices.ContainsFunc(faults, func(f period) bool { return f.from <= handshake.to && handshake.from <= f.to }) {
+			all = append(all, handshake)
+		}
+	}
+	stopped := map[int]clock.Instant{}
+	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end.Seq; i++ {
+		switch f := &log.Facts[i]; f.Kind {
+		case history.Stopped:
+			stopped[f.Server] = f.At
+		case history.Started, factkind.ReadyAgain:
+			if since, was := stopped[f.Server]; was && since >= faults[0].from {
+				all = append(all, period{since, f.At})
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,114 @@
+package properties
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// deadline has the first statement of each kind with one name and id. One of them may be nil.
+type deadline struct {
+	name          string
+	due, happened *history.Fact
+	// reused counts the times that it came due again after it was met. That may be a retry, so it opens no new deadline.
+	reused int
+}
+
+// deadlines returns those that were stated before a position.
+func deadlines(log *history.Log, end uint64) (all []*deadline) {
+	type key struct{ name, id string }
+	known := map[key]*deadline{}
+	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end; i++ {
+		f := &log.Facts[i]
+		s := statementOf(f)
+		if s == nil || f.Kind == factkind.DeclaredEventually {
+			continue
+		}
+		d := known[key{s.Name, s.ID}]
+		if d == nil {
+			d = &deadline{name: s.Name}
+			known[key{s.Name, s.ID}], all = d, append(all, d)
+		}
+		switch isDue := f.Kind == factkind.DeclaredWithin; {
+		case !isDue && d.happened == nil:
+			d.happened = f
+		case isDue && d.due == nil:
+			d.due = f
+		case isDue && d.happened != nil:
+			d.reused++
+		}
+	}
+	return all
+}
+
+func (d *deadline) limit() time.Duration { return statementOf(d.due).Limit }
+
+// open returns the time for which it was due, as far as is known at an instant.
+func (d *deadline) open(now clock.Instant) period {
+	if d.happened != nil {
+		now = max(d.happened.At, d.due.At)
+	}
+	return period{d.due.At, now}
+}
+
+// nextLook returns when to look at the deadlines again. It is not after the end if the run need wait for none. Programs may go
+// on stating new ones, so it waits only for those that came due until shortly after the recovery.
+func nextLook(all []*deadline, calm periods, end *history.Fact) clock.Instant {
+	w := end.Guest.Wait
+	recovered := calm[len(calm)-1].from
+	cutoff := max(recovered, w.Since).Add(sampleTime)
+	next := cutoff
+	for _, d := range all {
+		if d.happened != nil || d.due.At > cutoff || calm.longest(d.open(end.At)).length() > d.limit() {
+			continue
+		}
+		// Most are met long before their limit, which may be hours.
+		next = max(next, end.At.Add(max(time.Second, end.At.Sub(cutoff)/2)))
+	}
+	return next
+}
+
+func checkDeadlines(log *history.Log, c *outcome.Check) {
+	end := endOfWait(log)
+	if end == nil {
+		for _, d := range deadlines(log, held.Endless) {
+			c.Properties = append(c.Properties, recorded.Property{Kind: recorded.Within, Name: d.name})
+		}
+		return
+	}
+	calm := calmPeriods(log, end)
+	for _, d := range deadlines(log, end.Seq) {
+		tally := recorded.Property{Kind: recorded.Within, Name: d.name, Reused: d.reused}
+		if d.due == nil {
+			tally.Empty = 1
+		} else if counted := calm.longest(d.open(end.At)); d.happened != nil || counted.length() > d.limit() {
+			tally.Judged, tally.Longest, tally.Elapsed = 1, counted.length(), d.open(end.At).length()
+			if tally.Longest > d.limit() {
+				report(c, d.missed(log, counted, end))
+			}
+		}
+		c.Properties = append(c.Properties, tally)
+	}
+}
+
+// missed describes a deadline whose clock has run for too long a period.
+func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) outcome.Finding {
+	f, last, result := newFinding(within, d.name), end, "has not happened by"
+	if d.happened != nil {
+		last, result = d.happened, "happened only at"
+	}
+	f.Evidence = []uint64{d.due.Seq, last.Seq}
+	f.Message = fmt.Sprintf("%q was due for %q within %s, as %s stated at %s, and %s %s",
+		d.name, statementOf(d.due).ID, d.limit(), log.HostName(d.due.Client), d.due.At, result, last.At)
+	if counted != d.open(end.At) {
+		f.Detail = fmt.Sprintf("Its clock ran from %s to %s. It stops for each fault, and for %s of recovery.\n",
+			counted.from, counted.to, end.Guest.Wait.Recovery)
+	}
+	return f
+}

@@ -1,0 +1,71 @@
+package properties
+
+import (
+	"fmt"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/properties/stack"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// evaluation follows one function of the tree through a history.
+type evaluation struct {
+	property Property
+	tree     Tree
+	failed   bool   // the latest call returned an error
+	message  string // of that error
+	panicked *outcome.Finding
+}
+
+// evaluations returns those of one kind, and the state that they read.
+func (set Set) evaluations(kind recorded.PropertyKind) (all []*evaluation, s *state) {
+	var readers []*Tree
+	for _, p := range set.OfTree {
+		if p.Kind == kind {
+			e := &evaluation{property: p}
+			all, readers = append(all, e), append(readers, &e.tree)
+		}
+	}
+	if len(all) == 0 {
+		return nil, nil
+	}
+	return all, newState(readers, set.Initial)
+}
+
+// update calls the function if its result can have changed, and reports whether there is a new result.
+func (e *evaluation) update() (returned bool) {
+	t := &e.tree
+	if e.panicked != nil || t.state.last != nil && !t.stale() {
+		return false
+	}
+	t.begin()
+	defer e.catch()
+	err := e.property.Check(t)
+	if e.failed = err != nil; e.failed {
+		e.message = err.Error()
+	}
+	return true
+}
+
+func (e *evaluation) catch() {
+	v := recover()
+	if v == nil {
+		return
+	}
+	e.message = fmt.Sprint(v)
+	sites, where := stack.OfUser("(*evaluation).update"), ""
+	if len(sites) > 0 {
+		where = fmt.Sprintf(" at %s:%d", sites[0].File, sites[0].Line)
+	}
+	f := e.finding(PanicRule)
+	f.Stack, f.Message = sites, fmt.Sprintf("the property %q panics%s, which is a mistake in the test: %s", e.property.Name, where, e.message)
+	e.panicked = &f
+}
+
+func (e *evaluation) tally(judged int) recorded.Property {
+	p := recorded.Property{Kind: e.property.Kind, Name: e.property.Name, Judged: judged}
+	if !e.failed && !e.tree.tested() {
+		p.Judged, p.Empty = 0, 1
+	}
+	return p
+}

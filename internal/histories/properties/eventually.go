@@ -1,0 +1,169 @@
+package properties
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// condition is the course of something that must come to hold: a function of the tree, or a statement of one incarnation.
+type condition struct {
+	tally    recorded.Property
+	broken   bool
+	since    clock.Instant // when it last came to hold; 0 if it always has
+	relapses int           // how often it stopped holding during the wait
+	ended    bool          // its program has, or its function has panicked
+
+	finding outcome.Finding // about the last time that it did not hold
+	reason  string
+}
+
+func (c *condition) observe(holds bool, at clock.Instant, w *recorded.Wait) {
+	if holds && c.broken {
+		c.since = at
+	}
+	if !holds && !c.broken && at > w.Since {
+		c.relapses++
+	}
+	c.broken = !holds
+}
+
+// stableAt returns the earliest instant by which it can have held for long enough.
+func (c *condition) stableAt(end *history.Fact) clock.Instant {
+	if c.broken {
+		return end.At.Add(end.Guest.Wait.Stay)
+	}
+	return c.since.Add(end.Guest.Wait.Stay)
+}
+
+// decidedAt returns the earliest instant at which it can pass or fail.
+func (c *condition) decidedAt(end *history.Fact) clock.Instant {
+	limit := end.Guest.Wait.Since.Add(end.Guest.Wait.Converge)
+	switch {
+	case c.ended, c.since > limit && c.relapses > 0:
+		return end.At
+	case c.broken:
+		return min(c.stableAt(end), limit)
+	}
+	return c.stableAt(end)
+}
+
+func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
+	end := endOfWait(log)
+	if end == nil {
+		check.Properties = set.skippedConditions(log)
+		return
+	}
+	conditions, gap := set.conditions(log, end)
+	check.Reason = gap
+	for _, c := range conditions {
+		check.Properties = append(check.Properties, c.tally)
+		switch f := c.finding; {
+		case f.Rule == PanicRule:
+			report(check, f)
+		case !c.ended && c.stableAt(end) > end.At:
+			f.Message, f.Evidence = c.describe(end), append(f.Evidence, end.Seq)
+			report(check, f)
+		}
+	}
+}
+
+func (c *condition) describe(end *history.Fact) string {
+	w := end.Guest.Wait
+	waited := end.At.Sub(w.Since).Round(time.Second)
+	if c.broken && c.relapses <= 1 {
+		return fmt.Sprintf("%q does not hold at %s, after %s without faults: %s", c.tally.Name, end.At, waited, c.reason)
+	}
+	return fmt.Sprintf("%q does not stay true for %s, even after %s without faults: %s", c.tally.Name, w.Stay, waited, c.reason)
+}
+
+func (set Set) skippedConditions(log *history.Log) (all []recorded.Property) {
+	for _, p := range set.OfTree {
+		if p.Kind == recorded.Eventually {
+			all = append(all, recorded.Property{Kind: p.Kind, Name: p.Name})
+		}
+	}
+	for i := range log.Facts {
+		if f := &log.Facts[i]; f.Kind == factkind.DeclaredEventually && statementOf(f) != nil {
+			all = append(all, recorded.Property{Kind: recorded.Eventually, Name: statementOf(f).Name})
+		}
+	}
+	return all
+}
+
+// conditions follows all of them up to the end of a wait. Gap says why those of the tree are left out, if they are.
+func (set Set) conditions(log *history.Log, end *history.Fact) (all []*condition, gap string) {
+	all, gap = set.treeConditions(log, end)
+	return append(all, statedConditions(log, end)...), gap
+}
+
+func (set Set) treeConditions(log *history.Log, end *history.Fact) (all []*condition, gap string) {
+	functions, s := set.evaluations(recorded.Eventually)
+	if len(functions) == 0 {
+		return nil, ""
+	}
+	for range functions {
+		all = append(all, &condition{})
+	}
+	order, w := set.newReplay(log, s), end.Guest.Wait
+	order.skipTo(w.Since)
+	for more := true; more; more = order.next(end.Seq) {
+		for i, e := range functions {
+			if !e.update() {
+				continue
+			}
+			if all[i].observe(!e.failed, order.at, w); e.failed {
+				all[i].finding, all[i].reason = e.finding(eventually), e.message
+			}
+		}
+	}
+	if order.gap != "" {
+		return nil, order.gap
+	}
+	for i, e := range functions {
+		if all[i].tally = e.tally(1); e.panicked != nil {
+			all[i].finding, all[i].ended = *e.panicked, true
+		}
+	}
+	return all, ""
+}
+
+func statedConditions(log *history.Log, end *history.Fact) (all []*condition) {
+	open := map[int]map[string]*condition{} // by process and name
+	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end.Seq; i++ {
+		f := &log.Facts[i]
+		if endsProgram(f) {
+			for _, c := range open[f.Client] { //tidy:order-free marks each
+				if c.ended = true; c.broken || f.At < end.Guest.Wait.Since {
+					c.tally.Judged = 0
+				}
+			}
+			delete(open, f.Client)
+		}
+		s := statementOf(f)
+		if s == nil || f.Kind != factkind.DeclaredEventually {
+			continue
+		}
+		if open[f.Client] == nil {
+			open[f.Client] = map[string]*condition{}
+		}
+		c := open[f.Client][s.Name]
+		if c == nil {
+			c = &condition{tally: recorded.Property{Kind: recorded.Eventually, Name: s.Name, Judged: 1}, finding: newFinding(eventually, s.Name)}
+			open[f.Client][s.Name], all = c, append(all, c)
+		}
+		if c.observe(s.Holds, f.At, end.Guest.Wait); !s.Holds {
+			c.finding.Evidence, c.reason = []uint64{f.Seq}, fmt.Sprintf("it became false for %s at %s", log.HostName(f.Client), f.At)
+		}
+	}
+	return all
+}
+
+func endsProgram(f *history.Fact) bool {
+	return f.Kind == history.Returned || f.Kind == history.ClientStopped || f.Kind == history.Stopped && f.Client != 0
+}

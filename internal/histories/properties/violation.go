@@ -1,0 +1,165 @@
+package properties
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// What a finding keeps of a function that reads much.
+const (
+	maxReads    = 40
+	citedReads  = 3 // unchanged nodes whose last writes are evidence
+	maxData     = 200
+	maxChildren = 8 // in the text
+)
+
+// finding describes the latest call, but for the message.
+func (e *evaluation) finding(rule string) outcome.Finding {
+	t, reads := &e.tree, e.tree.reads()
+	f, v := newFinding(rule, e.property.Name), &recorded.Violation{Name: e.property.Name, Message: e.message}
+	var cause edit
+	for _, r := range reads {
+		if last := r.lastEdit(); last.fact != nil && last.step > cause.step {
+			cause = last
+		}
+	}
+	if t.volatile && t.state.last != nil {
+		cause = edit{step: t.state.step, by: t.state.last, fact: t.state.last.changes[0].fact}
+	}
+	if cause.by != nil {
+		v.Transaction = &cause.by.Commit
+		f.Evidence = append(f.Evidence, cause.fact.Seq)
+	}
+	// A function returns at the first wrong node, so what it read last matters most.
+	var changed, others []read
+	for _, r := range reads {
+		if cause.by != nil && r.lastEdit().by == cause.by {
+			changed = append(changed, r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	for i, r := range append(changed, others...)[:min(len(reads), maxReads)] {
+		v.Reads = append(v.Reads, r.describe(i < len(changed)))
+		if fact := r.lastEdit().fact; fact != nil && i < len(changed)+citedReads {
+			f.Evidence = append(f.Evidence, fact.Seq)
+		}
+	}
+	f.Property, v.Omitted = v, len(reads)-len(v.Reads)
+	return f
+}
+
+func (r read) lastEdit() edit { return r.entry.lastEdits[r.aspect] }
+
+// describe returns the node as it is, and if it has changed, as it was before its last edit.
+func (r read) describe(changed bool) recorded.NodeRead {
+	e := r.entry
+	n := recorded.NodeRead{Path: e.path, Listed: r.aspect == listing, Changed: changed, After: e.now.describe()}
+	if n.Listed {
+		for _, child := range e.children {
+			n.After.Children = append(n.After.Children, child.Name())
+		}
+	}
+	if n.Before = n.After; changed {
+		n.Before = r.lastEdit().was.describe()
+		if n.Listed {
+			n.Before.Children = r.lastEdit().by.undo(e.path, n.After.Children)
+		}
+	}
+	return n
+}
+
+func (v version) describe() recorded.NodeState {
+	data := v.data
+	if len(data) > maxData {
+		data = data[:maxData] + "..."
+	}
+	return recorded.NodeState{Exists: v.exists, Data: strings.ToValidUTF8(data, "?"), Owner: v.owner}
+}
+
+// undo returns the children that a node had before the transaction.
+func (x *transaction) undo(parent string, children []string) []string {
+	children = slices.Clone(children)
+	for _, l := range slices.Backward(x.links) {
+		if string(wire.Path(l.child.path).Parent()) != parent {
+			continue
+		}
+		if i, _ := slices.BinarySearch(children, l.child.name); l.added {
+			children = slices.Delete(children, i, i+1)
+		} else {
+			children = slices.Insert(children, i, l.child.name)
+		}
+	}
+	return children
+}
+
+// detail words a violation, with a line for each node.
+func detail(log *history.Log, v *recorded.Violation) string {
+	var b strings.Builder
+	if x := v.Transaction; x != nil {
+		fmt.Fprintf(&b, "What it read, before -> after %s", commitText(log, x))
+		if x.Zxid != 0 {
+			fmt.Fprintf(&b, " (zxid %s)", wire.Zxid(x.Zxid))
+		}
+		b.WriteString(":\n")
+	} else if len(v.Reads) > 0 {
+		b.WriteString("What it read, which no transaction has written:\n")
+	}
+	for _, r := range v.Reads {
+		fmt.Fprintf(&b, "  %s\n", readText(log, r))
+	}
+	if v.Omitted > 0 {
+		fmt.Fprintf(&b, "  and %d more\n", v.Omitted)
+	}
+	return b.String()
+}
+
+func commitText(log *history.Log, x *recorded.Commit) string {
+	if x.Author == 0 {
+		return fmt.Sprintf("the %s at %s", x.Operation, x.At)
+	}
+	return fmt.Sprintf("%s's %s at %s", log.HostName(x.Author), x.Operation, x.At)
+}
+
+func readText(log *history.Log, r recorded.NodeRead) string {
+	subject, before, after := r.Path, nodeText(log, r.Before), nodeText(log, r.After)
+	if r.Listed && r.After.Exists {
+		subject = "children of " + r.Path
+		before, after = childrenText(r.Before.Children, r.After.Children), childrenText(r.After.Children, r.Before.Children)
+	}
+	if r.Changed {
+		return fmt.Sprintf("%s: %s -> %s", subject, before, after)
+	}
+	return subject + ": " + after
+}
+
+func nodeText(log *history.Log, n recorded.NodeState) string {
+	switch {
+	case !n.Exists:
+		return "missing"
+	case n.Owner != 0:
+		return fmt.Sprintf("%q, owned by %s", n.Data, log.HostName(n.Owner))
+	}
+	return fmt.Sprintf("%q", n.Data)
+}
+
+// childrenText shortens a long list to the names that the other one lacks.
+func childrenText(names, other []string) string {
+	if len(names) <= maxChildren {
+		return fmt.Sprint(names)
+	}
+	own := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		_, shared := slices.BinarySearch(other, name)
+		return shared
+	})
+	if len(own) == 0 {
+		return fmt.Sprintf("%d nodes", len(names))
+	}
+	return fmt.Sprintf("%d nodes, with %s", len(names), strings.Join(own[:min(len(own), maxChildren)], ", "))
+}

@@ -1,0 +1,72 @@
+package properties
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+const (
+	// reconnectTime covers an election of the servers, and a library's pause between its rounds of connects.
+	reconnectTime = 2 * time.Second
+	// leastRecovery is for services whose timeouts are short or unknown.
+	leastRecovery = 10 * time.Second
+	// sampleTime is how long after the last recovery new deadlines are still awaited. They show a service that stays slow.
+	sampleTime = 2 * time.Second
+)
+
+// NewWait returns the times of a wait that begins now. Settle is what the test has set, or 0.
+//
+// Recovery can take two sessions: a client needs up to one to give up a dead connection, and a new leader gives an abandoned
+// session its whole timeout again. A condition must hold for that long too, or a node that is about to expire could satisfy it.
+func NewWait(now clock.Instant, session, converge, settle time.Duration) recorded.Wait {
+	usual := max(2*session+reconnectTime, leastRecovery)
+	return recorded.Wait{Since: now, Converge: converge, Stay: usual, Recovery: cmp.Or(settle, usual)}
+}
+
+// NeedsWait reports whether the programs must run on after the faults, and have not done so yet. A first statement after
+// the faults is too late: programs that it needs may have been stopped.
+func (set Set) NeedsWait(log *history.Log) bool {
+	needed := slices.ContainsFunc(set.OfTree, func(p Property) bool { return p.Kind == recorded.Eventually })
+	for i := 0; !needed && i < len(log.Facts) && log.Facts[i].Kind != history.Healed; i++ {
+		needed = statementOf(&log.Facts[i]) != nil
+	}
+	return needed && endOfWait(log) == nil
+}
+
+// Remaining returns how long the run should go on before it asks again. It is 0 once everything is decided.
+func (set Set) Remaining(log *history.Log, w recorded.Wait, now clock.Instant) time.Duration {
+	end := &history.Fact{Seq: held.Endless, At: now, Guest: &history.Guest{Wait: &w}}
+	next := w.Since.Add(w.Stay)
+	conditions, _ := set.conditions(log, end)
+	for _, c := range conditions {
+		next = max(next, c.decidedAt(end))
+	}
+	if all := deadlines(log, end.Seq); len(all) > 0 {
+		next = max(next, nextLook(all, calmPeriods(log, end), end))
+	}
+	return max(0, next.Sub(now))
+}
+
+// endOfWait returns the PropertiesAwaited fact, or nil.
+func endOfWait(log *history.Log) *history.Fact {
+	for i := len(log.Facts) - 1; i >= 0; i-- {
+		if f := &log.Facts[i]; f.Kind == factkind.PropertiesAwaited && f.Guest != nil && f.Guest.Wait != nil {
+			return f
+		}
+	}
+	return nil
+}
+
+func statementOf(f *history.Fact) *recorded.Statement {
+	if f.Guest == nil {
+		return nil
+	}
+	return f.Guest.Statement
+}

@@ -1,0 +1,90 @@
+package recorded
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+)
+
+// PropertyKind is the kind of a user's property, and the id of its rule.
+type PropertyKind string
+
+// The kinds of property.
+const (
+	Always     PropertyKind = "always"
+	Eventually PropertyKind = "eventually"
+	Within     PropertyKind = "within"
+)
+
+// IsPropertyRule reports whether a rule is that of a kind of property.
+func IsPropertyRule(id string) bool {
+	kind := PropertyKind(id)
+	return kind == Always || kind == Eventually || kind == Within
+}
+
+// Statement is what a program says about a property.
+type Statement struct {
+	Name  string        `json:"name"`
+	Holds bool          `json:"holds,omitempty"` // of a condition
+	ID    string        `json:"id,omitempty"`    // of one deadline among those with the name
+	Limit time.Duration `json:"limit,omitempty"` // of that deadline
+}
+
+// Wait has the times by which a run judges progress after its faults.
+type Wait struct {
+	Since    clock.Instant `json:"since"`    // when it began to wait
+	Converge time.Duration `json:"converge"` // in which a condition must then come to hold
+	Stay     time.Duration `json:"stay"`     // for which it must go on holding
+	Recovery time.Duration `json:"recovery"` // after each fault, in which no deadline's clock runs
+}
+
+// Property says how much one run or many have tested a property.
+type Property struct {
+	Kind PropertyKind `json:"kind"`
+	Name string       `json:"name"`
+	// Judged counts the states of the tree, the ends of runs or the deadlines on which it was judged. With 0 it has tested nothing.
+	Judged int `json:"judged"`
+	// Empty counts the runs in which it read only missing nodes, or the things that happened without being due.
+	Empty int `json:"empty,omitempty"`
+	// Reused counts the deadlines that were ignored, because one with their id had been met.
+	Reused int `json:"reused,omitempty"`
+	// Longest is the most that a deadline's clock has shown. Elapsed is the most time that one took, with faults and recovery.
+	Longest time.Duration `json:"longest,omitempty"`
+	Elapsed time.Duration `json:"elapsed,omitempty"`
+}
+
+// Violation is an error that a property of the tree has returned.
+type Violation struct {
+	Name    string `json:"name"`
+	Message string `json:"message"`
+	// Transaction is the last that changed something which the function read. It is nil if none did.
+	Transaction *Commit `json:"transaction,omitempty"`
+	// Reads has those that the transaction changed, and then the others, latest first. Omitted counts the rest of a long list.
+	Reads   []NodeRead `json:"reads,omitempty"`
+	Omitted int        `json:"omitted,omitempty"`
+}
+
+// Commit identifies a committed transaction.
+type Commit struct {
+	Zxid      int64         `json:"zxid,omitempty"`
+	At        clock.Instant `json:"at"`
+	Operation string        `json:"operation"`
+	Author    int           `json:"author,omitempty"` // as in history.Op.Client; 0 if no process made it
+}
+
+// NodeRead is a node that a property has read, before and after a transaction.
+type NodeRead struct {
+	Path    string    `json:"path"`
+	Listed  bool      `json:"listed,omitempty"` // the read was of its children
+	Changed bool      `json:"changed,omitempty"`
+	Before  NodeState `json:"before"`
+	After   NodeState `json:"after"`
+}
+
+// NodeState is what a report shows of a node.
+type NodeState struct {
+	Exists   bool     `json:"exists"`
+	Data     string   `json:"data,omitempty"` // only the beginning of long data
+	Owner    int      `json:"owner,omitempty"`
+	Children []string `json:"children,omitempty"` // if they were listed
+}

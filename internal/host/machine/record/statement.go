@@ -1,0 +1,33 @@
+package record
+
+import (
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// The statements about a user's properties. The methods of guest.Process with the same names say what each one promises.
+type (
+	// Eventually has a Name and Holds.
+	Eventually recorded.Statement
+	// Within has a Name, an ID and a Limit.
+	Within recorded.Statement
+	// Happened has a Name and an ID.
+	Happened recorded.Statement
+)
+
+// Only changes are recorded, because programs state a condition in a polling loop.
+func (s Eventually) apply(r *Recorder) {
+	if held, stated := r.conditions[s.Name]; !stated || held != s.Holds {
+		r.conditions[s.Name] = s.Holds
+		r.state(factkind.DeclaredEventually, recorded.Statement(s))
+	}
+}
+
+func (s Within) apply(r *Recorder)   { r.state(factkind.DeclaredWithin, recorded.Statement(s)) }
+func (s Happened) apply(r *Recorder) { r.state(factkind.DeclaredHappened, recorded.Statement(s)) }
+
+func (r *Recorder) state(kind history.FactKind, s recorded.Statement) {
+	s.ID = history.Abridge([]byte(s.ID))
+	Fact{Kind: kind, Guest: &history.Guest{Statement: &s}}.apply(r)
+}

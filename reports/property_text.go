@@ -1,0 +1,29 @@
+package reports
+
+import (
+	"fmt"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+)
+
+// propertyText describes a fact about a user's property. It returns "" for any other.
+func propertyText(f *history.Fact) string {
+	if f.Guest == nil {
+		return ""
+	}
+	switch s := f.Guest.Statement; {
+	case f.Kind == factkind.PropertiesAwaited:
+		return "stops waiting for the properties"
+	case s == nil:
+		return ""
+	case f.Kind == factkind.DeclaredEventually:
+		return fmt.Sprintf("states that %s is %t", quotedName(s.Name), s.Holds)
+	case f.Kind == factkind.DeclaredWithin:
+		return fmt.Sprintf("states that %s is due for %s within %s", quotedName(s.Name), quotedName(s.ID), s.Limit)
+	default:
+		return fmt.Sprintf("states that %s has happened for %s", quotedName(s.Name), quotedName(s.ID))
+	}
+}
+
+func quotedName(text string) string { return name(fmt.Sprintf("%q", text)) }

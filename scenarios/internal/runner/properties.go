@@ -1,0 +1,35 @@
+package runner
+
+import (
+	"slices"
+
+	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+)
+
+// awaitsProperties reports whether the run has yet to wait for a user's conditions and deadlines.
+func (w *world) awaitsProperties() bool {
+	if set := w.scenario.Properties; set == nil || !set.NeedsWait(w.log) {
+		return false
+	}
+	return !slices.ContainsFunc(w.log.Facts, func(f history.Fact) bool { return f.Kind == factkind.RivalsStopped })
+}
+
+// awaitProperties lets the programs run on until those are decided. All of them do, because any may be needed.
+func (w *world) awaitProperties() error {
+	if !w.awaitsProperties() {
+		return nil
+	}
+	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
+	for left := wait.Stay; left > 0; left = w.scenario.Properties.Remaining(w.log.Sorted(), wait, w.now()) {
+		if err := w.pass(left); err != nil {
+			return err
+		}
+	}
+	w.recordWaiters(wait.Since, wait.Converge)
+	w.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: w.now(), Guest: &history.Guest{Wait: &wait}})
+	w.stopUnneeded(guestchecks.Contenders)
+	return nil
+}

@@ -1,0 +1,45 @@
+package scenarios
+
+import (
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+)
+
+// properties returns those that a Go test has added.
+func (s *Scenario) properties() properties.Set {
+	set := properties.Set{OfTree: private.Of(s).Properties}
+	if s.initial != nil {
+		set.Initial = s.initial.Znodes
+	}
+	return set
+}
+
+// awaitedProperties returns nil if a plan promises no progress. Nobody knows which processes a user's property needs, so
+// it needs all: otherwise shrinking would remove the workers, and keep a plan that fails with any program.
+func (s *Scenario) awaitedProperties(p *Plan) *properties.Set {
+	if p.Beyond || len(p.Lasting) > 0 || len(p.Idle) > 0 {
+		return nil
+	}
+	set := s.properties()
+	return &set
+}
+
+func (s *Scenario) propertyCheckers() []checkers.Checker {
+	if set := s.properties(); s.HasGuests() || len(set.OfTree) > 0 {
+		return set.Checkers()
+	}
+	return nil
+}
+
+// countProperties keeps the figures of a check, which is itself left out if its properties have tested nothing.
+// What a property has judged counts as checked operations, since a test may have no others.
+func countProperties(out *outcome.Outcome, c outcome.Check) {
+	if len(c.Properties) > 0 {
+		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: c.Properties})
+		out.Ops += c.Examined
+	}
+}

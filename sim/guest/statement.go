@@ -1,0 +1,42 @@
+package guest
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+)
+
+// Eventually states whether a condition of this process, such as "I am listed", holds now. After the faults it must come to
+// hold, and stay so. State it at the start, and whenever it may have changed. It ends when the program returns or is killed.
+//
+// Once any process has called Eventually or Within, all keep Running after the faults until those statements are decided.
+// Statements never block. A failure has the signature "eventually: NAME". See docs/properties.md.
+func (p *Process) Eventually(name string, holds bool) {
+	p.requireName("Eventually", name)
+	p.record(record.Eventually{Name: name, Holds: holds})
+}
+
+// Within states that something is due: some process must call Happened with the same name and id within the limit, even if
+// this one is gone by then. The name is the kind of deadline, such as "a task is done". The id is unique among those in a run.
+//
+// The clock starts again after each fault, once the system has had time to recover. A failure has the signature "within: NAME".
+func (p *Process) Within(name, id string, limit time.Duration) {
+	p.requireName("Within", name)
+	if limit <= 0 {
+		panic(fmt.Sprintf("guest: %s calls Within with the limit %s for %q; it must be positive", p.spec.Name, limit, name))
+	}
+	p.record(record.Within{Name: name, ID: id, Limit: limit})
+}
+
+// Happened meets the deadline with this name and id. It may be repeated, and may come before the call of Within.
+func (p *Process) Happened(name, id string) {
+	p.requireName("Happened", name)
+	p.record(record.Happened{Name: name, ID: id})
+}
+
+func (p *Process) requireName(method, name string) {
+	if name == "" {
+		panic("guest: " + p.spec.Name + " calls " + method + " with an empty name")
+	}
+}

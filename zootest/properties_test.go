@@ -1,0 +1,153 @@
+package zootest
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
+	"github.com/zoobreak/zoobreak/scenarios/spec"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+var (
+	anybody  = zk.WorldACL(zk.PermAll)
+	longData = strings.Repeat("\xff0123456789", 20)
+)
+
+// mirrorStats writes some nodes, and then stores the stats that the servers give for them.
+func mirrorStats(p *Process) {
+	withSession(p, func(c *zk.Conn) {
+		for _, err := c.Create("/a", nil, 0, anybody); err != nil && p.Running(); _, err = c.Create("/a", nil, 0, anybody) {
+			time.Sleep(100 * time.Millisecond)
+		}
+		c.Create("/a/gone", nil, 0, anybody)
+		c.Multi(&zk.CreateRequest{Path: "/a/mine", Acl: anybody, Flags: zk.FlagEphemeral}, &zk.SetDataRequest{Path: "/a", Version: -1})
+		c.Set("/a/mine", []byte(longData), -1)
+		c.Delete("/a/gone", -1)
+		_, parent, _ := c.Get("/a")
+		_, child, _ := c.Get("/a/mine")
+		c.Create("/stats", fmt.Appendf(nil, "%d %d", *parent, *child), 0, anybody)
+		<-p.Context().Done()
+	})
+}
+
+func statsMatch(t *Tree) error {
+	mine := t.Get("/a/mine")
+	if got, want := fmt.Sprintf("%d %d", t.Get("/a").Stat(), mine.Stat()), t.Get("/stats").Data(); got != want {
+		return fmt.Errorf("the tree has %s, and the client saw %s", got, want)
+	}
+	if mine.Data() != longData || mine.Owner() != 1 {
+		return errors.New("the data or the owner is wrong")
+	}
+	return nil
+}
+
+func nothingIsDeleted(t *Tree) error {
+	for _, after := range t.Changes("/a/*") {
+		if !after.Exists() {
+			return fmt.Errorf("process %d deleted %s", t.Author(), after.Name())
+		}
+	}
+	return nil
+}
+
+// lateWorker meets client A's deadline long after the faults would have ended, if it is still running.
+func lateWorker(limit time.Duration) func(*Process) {
+	return func(p *Process) {
+		if p.Index() == 1 {
+			p.Within("done", "7", limit)
+		} else if time.Sleep(30 * time.Second); p.Running() {
+			p.Happened("done", "7")
+		}
+	}
+}
+
+func init() {
+	add := func(name string, w World, program func(*Process), options ...Option) {
+		w.Duration = 3 * time.Second
+		hunt := func(t *testing.T) { Hunt(t, w, program, append(options, NoFaults())...) }
+		victims = append(victims, testing.InternalTest{Name: "Property" + name, F: hunt})
+	}
+	one, kept, accepted := World{Clients: 1}, Always("kept", nothingIsDeleted), Accept("always: kept", "it is meant to fail")
+	add("Stats", one, mirrorStats, Eventually("stats", statsMatch), kept, accepted)
+	add("OnApache", World{Clients: 1, Apache: true}, mirrorStats, Eventually("stats", statsMatch), kept, accepted)
+	add("Broken", one, mirrorStats, kept)
+	add("Expected", one, mirrorStats, kept, Expect("kept"))
+	add("Twice", one, mirrorStats, kept, kept)
+	add("Typo", one, mirrorStats, Always("typo", func(t *Tree) error { t.Get("/b"); return nil }))
+	add("Panics", one, mirrorStats, Always("first", func(t *Tree) error { return errors.New(t.Children("/a")[0].Name()) }))
+	add("Met", World{Clients: 2}, lateWorker(time.Minute))
+	add("Missed", World{Clients: 2}, lateWorker(20*time.Second))
+	victims = append(victims, testing.InternalTest{Name: "PropertySlow", F: func(t *testing.T) {
+		early := fault.Clause{Kind: fault.Isolate, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(time.Second)}
+		Hunt(t, World{Clients: 2}, lateWorker(25*time.Second), Faults(func(*rand.Rand) []fault.Clause { return []fault.Clause{early} }))
+	}})
+	victims = append(victims, testing.InternalTest{Name: "PropertyOfProcesses", F: func(t *testing.T) {
+		s, _, err := spec.ReadFile(os.Getenv("ZOOTEST_SCENARIO"))
+		require.NoError(t, err)
+		HuntScenario(t, s, kept, accepted, NoFaults())
+	}})
+}
+
+func requireHunt(t *testing.T, name string, passes bool, says string) {
+	t.Helper()
+	passed, output := victim(t, t.TempDir(), "^"+name+"$", "-zoobreak.seeds=1..1")
+	require.Equal(t, passes, passed, output)
+	require.Regexp(t, "(?s)"+says, output)
+}
+
+const statsJudged = `eventually "stats": judged 1 time.*Accepted: always: kept, violated in 1 run`
+
+func TestPropertiesInAHunt(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		passes bool
+		says   string
+	}{
+		{"Stats", true, statsJudged},
+		{"Broken", false, `"kept" does not hold after client A's delete at .*: process 1 deleted gone.*/a/gone: "" -> missing`},
+		{"Expected", true, `process 1 deleted gone`},
+		{"Twice", false, `two properties have the name "kept"`},
+		{"Typo", true, `warning: PropertyTypo: always "typo": tested nothing, because it read only missing nodes`},
+		{"Panics", false, `panics at properties_test.go:\d+, which is a mistake in the test`},
+		{"Met", true, `within "done": 1 deadline judged; the longest took (29\.9|30)`},
+		{"Missed", false, `"done" was due for "7" within 20s`},
+		{"Slow", false, `within 25s`}, // only the added run without faults shows it
+	} {
+		t.Run(c.name, func(t *testing.T) { requireHunt(t, "Property"+c.name, c.passes, c.says) })
+	}
+}
+
+func TestPropertiesOnApache(t *testing.T) {
+	slowtest.EndToEnd(t)
+	realproc.Need(t)
+	if _, err := apachezk.ClassPath(); err != nil {
+		t.Skip(err)
+	}
+	requireHunt(t, "PropertyOnApache", true, statsJudged)
+}
+
+func TestPropertiesOfRealProcesses(t *testing.T) {
+	slowtest.EndToEnd(t)
+	realproc.Need(t)
+	if exec.Command("/usr/bin/python3", "-c", "import kazoo").Run() != nil {
+		t.Skip("kazoo is not installed")
+	}
+	file, err := filepath.Abs("testdata/statements.yaml")
+	require.NoError(t, err)
+	t.Setenv("ZOOTEST_SCENARIO", file)
+	requireHunt(t, "PropertyOfProcesses", true, `"I am listed": judged 1 time.*1 deadline judged; the longest took 8.*always: kept, violated in 1 run`)
+}
