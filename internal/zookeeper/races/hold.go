@@ -19,19 +19,17 @@ const commitSpread = 3 * time.Millisecond
 type hold struct {
 	*request
 	entry     *fault.Entry
-	clause    fault.Clause   // with the name of the request's class
 	race      *recorded.Race // in the history, where it is completed
 	due       clock.Instant  // when Fire looks at it again
 	overtaken bool           // by a request that conflicts with it
 	outdated  *request       // an earlier read of its client that a rival has made stale meanwhile
 }
 
-func (h *hold) endsQuietly() bool { return h.clause.Kind == fault.QuietEnd }
+func (h *hold) endsQuietly() bool { return h.entry.Clause.Kind == fault.QuietEnd }
 
 func (g *Gate) begin(e *fault.Entry, r *request) {
 	c := r.conn.client
-	h := &hold{request: r, entry: e, clause: e.Clause, race: &recorded.Race{Held: r.record(g.log)}}
-	h.clause.Request = r.class.Name
+	h := &hold{request: r, entry: e, race: &recorded.Race{Held: r.record(g.log)}}
 	if c.last != nil {
 		h.race.Previous = c.last.record(g.log)
 	}
@@ -53,7 +51,7 @@ func (g *Gate) finish(h *hold) {
 }
 
 func (g *Gate) record(kind history.FactKind, h *hold, hosts *history.Hosts) {
-	g.log.Fact(history.Fact{Kind: kind, At: g.kernel.Now(), Fault: h.clause.Record(), Hosts: hosts, Note: h.clause.String()})
+	g.log.Fact(history.Fact{Kind: kind, At: g.kernel.Now(), Fault: h.entry.Clause.Record(), Hosts: hosts, Note: h.entry.Clause.String()})
 }
 
 // overtake sees what a rival has done during a hold. A conflict with the held request ends the wait. A conflict with an earlier

@@ -74,7 +74,7 @@ func (g *Gate) stopRivals(h *hold) {
 
 // poll releases the request once the rivals have exited, or are silent: they may be waiting for the held client.
 func (q *quietEnd) poll() {
-	now, limit := q.gate.kernel.Now(), max(pollStep, time.Duration(q.hold.clause.For))
+	now, limit := q.gate.kernel.Now(), max(pollStep, time.Duration(q.hold.entry.Clause.For))
 	silence := pollStep
 	for _, c := range q.rivals {
 		if q.gate.world.Alive(c.number) {

@@ -86,7 +86,7 @@ func TestAnotherProtocolPassesUnchanged(t *testing.T) {
 func TestAStallCountsOnlyAfterAMissedChange(t *testing.T) {
 	kept := func(facts ...history.Fact) (rules []string) {
 		out := &outcome.Outcome{}
-		for _, rule := range []string{"view-converges", "item-processed", stuck} {
+		for _, rule := range []string{"one-holder", "item-processed", stuck} {
 			out.Checks = append(out.Checks, outcome.Check{Verdict: outcome.Fail, Findings: []outcome.Finding{{Rule: rule}}})
 		}
 		SetAside(&history.Log{Facts: facts}, out)
@@ -100,9 +100,20 @@ func TestAStallCountsOnlyAfterAMissedChange(t *testing.T) {
 		return history.Fact{Kind: factkind.RivalsStopped, Hosts: &history.Hosts{Race: &recorded.Race{Missed: missed}}}
 	}
 	assert.Len(t, kept(), 3)
-	assert.Equal(t, []string{"view-converges"}, kept(stopped(false)))
-	assert.Equal(t, []string{"view-converges", "item-processed"}, kept(stopped(true)))
+	assert.Equal(t, []string{"one-holder"}, kept(stopped(false)))
+	assert.Equal(t, []string{"one-holder", "item-processed"}, kept(stopped(true)))
 	assert.Len(t, kept(stopped(true), history.Fact{Kind: history.ProgressAwaited, At: 9, Guest: &history.Guest{Patience: 9}}), 3)
+}
+
+func TestAStaleViewCountsOnlyIfTheHoldConcernsIt(t *testing.T) {
+	counts := func(client int, path wire.Path) bool {
+		log := &history.Log{Facts: []history.Fact{{Seq: 1, Client: client, Path: path}}}
+		race := &recorded.Race{Held: recorded.Request{Client: 1, Path: "/members/a"}}
+		return countsWithoutRivals(log, race, outcome.Finding{Rule: staleView, Evidence: []uint64{1}})
+	}
+	assert.True(t, counts(1, "/members"))
+	assert.False(t, counts(1, "/member"))
+	assert.False(t, counts(2, "/members"))
 }
 
 func TestLinesListThePairsThatCameInOneOrder(t *testing.T) {

@@ -61,7 +61,7 @@ func (w *world) awaitDeclarations() error {
 	w.writers.createMissing()
 	// A session that a client has abandoned must expire first.
 	held, err := w.converge(w.scenario.Session + 2*time.Second)
-	if err != nil || !held || len(w.scenario.GuestChecks.Writes) == 0 {
+	if err != nil || !held || w.writers.stopped || len(w.scenario.GuestChecks.Writes) == 0 {
 		return err
 	}
 	w.writers.lastBurst()

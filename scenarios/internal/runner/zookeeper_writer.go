@@ -24,6 +24,7 @@ type writers struct {
 	key     rng.Key
 	hosts   int // used so far
 	started []*sim.Process
+	stopped bool // by a quiet end, for good
 }
 
 const (
@@ -33,6 +34,7 @@ const (
 
 // stop ends the changes that are scheduled.
 func (ws *writers) stop() {
+	ws.stopped = true
 	for _, p := range ws.started {
 		p.Kill()
 	}
