@@ -80,6 +80,7 @@ func For(engine int) Rules {
 
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),
+		ShortRedelivery:      until(8),
 		CallsAreTrusted:      until(6),
 		RepliesAreUnread:     until(7),
 		FinalReadAtOneServer: until(6),

@@ -101,11 +101,14 @@ func TestValuesThatComeInTimeGetNoWarning(t *testing.T) {
 	require.Empty(t, s.run.Warnings())
 }
 
-func TestACostlyWaitEndsEarly(t *testing.T) {
-	s, _ := afterWrites(Workload{Kind: Queue, Acks: true}, 3)
-	s.answer, s.run.Cost = queueOf(nil, func() bool { return false }), func() uint64 { return uint64(s.now) }
-	s.finish(t)
-	require.InDelta(t, leastWait, s.now, float64(leastWait/8))
+func TestACostlyWaitEndsEarlyOnlyInOlderPlans(t *testing.T) {
+	for older, want := range map[bool]time.Duration{true: leastWait, false: longestWait} {
+		s, _ := afterWrites(Workload{Kind: Queue, Acks: true}, 3)
+		s.answer, s.run.Cost = queueOf(nil, func() bool { return false }), func() uint64 { return uint64(s.now) }
+		s.run.Rules.ShortRedelivery = older
+		s.finish(t)
+		require.InDelta(t, want, s.now, float64(want/7))
+	}
 }
 
 func TestAValueThatADequeueMayHaveTakenIsNotAwaitedLonger(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 const (
 	// leastWait outlasts the usual timeouts of 30 and 60 seconds. A longer settle time makes it longer.
 	leastWait = 75 * time.Second
-	// longestWait outlasts a redelivery after 15 minutes. Only a queue gets it, and only while waiting is cheap.
+	// longestWait outlasts a redelivery after 15 minutes. Only a queue gets it, and only in a run that would otherwise fail.
 	longestWait = 16 * time.Minute
 )
 
@@ -99,8 +99,8 @@ func (r Run) overtime(idle time.Duration, missing []string) (pause time.Duration
 		return r.Times.Patience, idle < r.Times.leastWait()
 	}
 	redelivers := r.Kind == Queue || r.Kind == Jobs
-	cheap := redelivers && idle < longestWait && r.cost() <= 2*r.costBefore
-	return max(r.Times.Patience, idle/8), cheap || idle < r.Times.leastWait()
+	costly := r.Rules.ShortRedelivery && r.cost() > 2*r.costBefore
+	return max(r.Times.Patience, idle/8), redelivers && !costly && idle < longestWait || idle < r.Times.leastWait()
 }
 
 func (t Times) leastWait() time.Duration { return max(leastWait, 8*t.Patience) }
