@@ -7,6 +7,8 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Checker judges one log. It keeps nothing between logs.
@@ -95,6 +97,7 @@ func (j judge) judge(e *Evidence, err error) outcome.Check {
 		r.log = e.Log
 		j.examine(e, r)
 	}
+	r.check.Excused = private.Of(r).Excused
 	r.check.Settle()
 	return r.check
 }
@@ -105,7 +108,10 @@ type Result struct {
 	check  outcome.Check
 	rules  []Rule
 	log    *history.Log
+	resultPrivate
 }
+
+type resultPrivate = private.Field[struct{ Excused []recorded.Excused }]
 
 // HostName returns what a message calls the process with a number as in history.Op.Client.
 func (r *Result) HostName(client int) string { return r.log.HostName(client) }
@@ -152,20 +158,21 @@ func (r *Result) FindWithCause(cause uint64, ruleID, shape string, class outcome
 	}
 }
 
-// Find adds a finding unless this run has one of the same rule and shape already. Shape is what
-// happened, without names of clients, times or counts; evidence are positions in the log.
+// Find adds a finding unless this run has one of the same rule and shape already; a bug replaces a limitation, which may be
+// accepted. Shape is what happened, without names of clients, times or counts; evidence are positions in the log.
 func (r *Result) Find(ruleID, shape string, class outcome.Class, evidence []uint64, format string, args ...any) {
 	rule := ruleOf(r.rules, ruleID)
 	signature := rule.ID + ": " + shape
 	r.latest = slices.IndexFunc(r.check.Findings, func(f outcome.Finding) bool { return f.Signature == signature })
-	if r.latest >= 0 {
+	if r.latest < 0 {
+		r.latest, r.check.Findings = len(r.check.Findings), append(r.check.Findings, outcome.Finding{})
+	} else if class != outcome.Bug || r.check.Findings[r.latest].Class != outcome.Limitation {
 		return
 	}
-	r.latest = len(r.check.Findings)
-	r.check.Findings = append(r.check.Findings, outcome.Finding{
+	r.check.Findings[r.latest] = outcome.Finding{
 		Checker: r.check.Name, Rule: rule.ID, Class: class, Signature: signature,
 		Message: fmt.Sprintf(format, args...), Quote: rule.Quote, Evidence: inOrder(evidence),
-	})
+	}
 }
 
 // Headline names the anomaly that Find has just reported, in a few words. A signature keeps its first headline.

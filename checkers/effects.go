@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
@@ -149,38 +150,41 @@ func between(writes []accepted, w accepted) (accepted, bool) {
 
 // updateLost tells the story in the order in which it happened.
 func (f *effects) updateLost(w, lost accepted) {
-	class, proof := outcome.Bug, []uint64{w.read.Call, lost.Call, w.Call}
-	shape, how := f.locks().Unexcused(w.Client, lost.Client)
+	e := f.letIn(w, lost)
+	if e.Result == excuses.Bug {
+		e.Shape, e.How = excuses.Unexcused(f.index(), w.Client, lost.Client)
+	} else {
+		e.How += ", which freed the lock"
+	}
+	e.Shape, e.Proof = "update lost "+e.Shape, append(e.Proof, w.read.Call, lost.Call, w.Call)
 	if w.acquire != nil {
-		proof = append(proof, w.acquire.Call)
+		e.Proof = append(e.Proof, w.acquire.Call)
 	}
-	if x := f.letIn(w, lost); x != nil {
-		if !f.fenced && f.locks().DeposedByForce(End(w.Op), w.acquire, lost.acquire) {
-			return
-		}
-		class, shape, how, proof = outcome.Limitation, x.Shape, x.How+", which freed the lock", append(proof, x.Proof...)
+	if f.fenced {
+		e.Result, e.Shape = excuses.Bug, "update lost"
 	}
-	if shape = "update lost " + shape; f.fenced {
-		class, shape = outcome.Bug, "update lost"
-	}
-	f.Find(f.rule, shape, class, proof, "%s read %s = %d (version %d) at %s, %s wrote %d (version %d) at %s, then %s overwrote that with %d (version %d) at %s based on the stale read%s",
+	f.show(f.rule, e, fmt.Sprintf("%s read %s = %d (version %d) at %s, %s wrote %d (version %d) at %s, then %s overwrote that with %d (version %d) at %s based on the stale read",
 		f.HostName(w.Client), w.Name, w.read.Value, w.read.Version, w.read.ReturnAt,
 		f.HostName(lost.Client), lost.Value, lost.Version, When(lost.Op),
-		f.HostName(w.Client), w.Value, w.Version, When(w.Op), how)
+		f.HostName(w.Client), w.Value, w.Version, When(w.Op)))
 }
 
-// letIn returns the expiry that let both clients in. Usually the one that overwrites
+// letIn returns what let both clients in. Usually the one that overwrites
 // is stale, but a stale write may also slip in between its successor's read and write.
-func (f *effects) letIn(w, lost accepted) *excuses.Expiry {
-	switch {
-	case w.acquire == nil:
-		return nil
-	case lost.acquire == nil && End(w.Op) < End(lost.Op):
-		return f.locks().ExpiredBefore(w.acquire, w.Op)
-	case lost.acquire == nil:
-		return f.locks().ExpiredBefore(w.acquire, lost.Op)
+func (f *effects) letIn(w, lost accepted) excuses.Excuse {
+	if w.acquire == nil {
+		return excuses.Excuse{Result: excuses.Bug}
 	}
-	return f.locks().Excuse(w.acquire, lost.acquire)
+	x := f.index()
+	h := x.HoldOf(w.acquire)
+	if lost.acquire != nil {
+		return excuses.Between(x, excuses.LostUpdate, h, x.HoldOf(lost.acquire))
+	}
+	first := lost.Op
+	if End(w.Op) < End(first) {
+		first = w.Op
+	}
+	return excuses.For(x, excuses.Case{Kind: excuses.LostUpdate, Client: h.Client, Hold: h, From: h.Start, By: End(first), At: When(first)})
 }
 
 func (f *effects) judgeTokens(writes []accepted) {

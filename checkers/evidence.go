@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
@@ -23,7 +22,6 @@ type Evidence struct {
 	Died history.Deaths
 	cuts map[int][]uint64 // where clients were disconnected, in order
 	evidencePrivate
-	lockIndex *excuses.Index
 }
 
 // evidencePrivate has the index that all checkers of one history share. It is set in the Evidence that a checker is given.

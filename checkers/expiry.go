@@ -1,28 +1,28 @@
 package checkers
 
-import "github.com/zoobreak/zoobreak/checkers/internal/excuses"
+import (
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+)
 
 // LeaseExpired takes the place of a lock rule's Threat in a history that has leases and no sessions.
 const LeaseExpired = "lease expired while held"
 
-// locks returns the index of all Holds.
-func (e *Evidence) locks() *excuses.Index {
-	if e.lockIndex == nil {
-		var holds []*excuses.Hold
-		for _, h := range e.Holds() {
-			holds = append(holds, (*excuses.Hold)(h))
-		}
-		e.lockIndex = excuses.NewIndex(e.Log, e.Lost, holds)
-	}
-	return e.lockIndex
-}
-
 // countExpiries counts the precondition of the lock rules, under the name that fits the service.
 func (e *Evidence) countExpiries(r *Result) {
 	threat := lostWhileHeld
-	if e.locks().OnLeases() {
+	if e.index().OnLeases() {
 		delete(r.check.Threats, lostWhileHeld)
 		threat = LeaseExpired
 	}
-	r.Threat(threat, e.locks().LostHolds())
+	r.Threat(threat, e.index().LostLocks())
+}
+
+// show records two holders as a finding, or counts them under their excuse.
+func (r *Result) show(rule string, e excuses.Excuse, text string) {
+	if class, found := e.Class(); found {
+		r.Find(rule, e.Shape, class, e.Proof, "%s%s", text, e.How)
+	} else {
+		e.Count(&private.Of(r).Excused, rule, text+e.How, e.Proof)
+	}
 }

@@ -29,7 +29,7 @@ func lockWithin(budget int) Checker {
 		for _, o := range grants.Lock().Objects(e.exclusiveGrants(), e.Died) {
 			(&lock{r, o, budget}).judge()
 		}
-		r.Threat(lostWhileHeld, e.locks().LostHolds())
+		r.Threat(lostWhileHeld, e.index().LostLocks())
 	})
 }
 

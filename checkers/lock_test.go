@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
@@ -273,5 +274,5 @@ func TestOneTokenTellsNoOrder(t *testing.T) {
 	}).Log
 	e, err := gather(l)
 	require.NoError(t, err)
-	require.Contains(t, e.locks().Excuse(&l.Ops[0], &l.Ops[1]).How, sessionOf(1).String())
+	require.Contains(t, excuses.Between(e.index(), excuses.LockOverlap, e.index().Locks()[0], e.index().Locks()[1]).How, sessionOf(1).String())
 }

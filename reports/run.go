@@ -63,6 +63,9 @@ func runChecks(b *strings.Builder, checks []outcome.Check, explain bool) {
 			b.WriteString(": " + purpose)
 		}
 		b.WriteString("\n")
+		for _, e := range c.Excused {
+			fmt.Fprintf(b, "         excused as %s: %s\n", oneLine(e.Name), oneLine(e.Message))
+		}
 		for _, f := range c.Findings {
 			fmt.Fprintf(b, "         %s\n", oneLine(Finding{Finding: f}.heading()))
 			if f.Follows.Rule != "" {

@@ -243,6 +243,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	}
 	set.relateFindings(log, out)
 	out.Recipes = set.scenario.countRecipes(log, out)
+	runchecks.ShowExcused(out, set.plan.Seed)
 	out.Settle(set.scenario.requiredOps(log))
 	set.requireCompletion(out)
 	set.requireLoad(log.End, out)

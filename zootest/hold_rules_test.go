@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 )
 
 func signaturesOf(o *outcome.Outcome) (all []string) {
@@ -137,6 +138,24 @@ func TestAHolderThatIsCutOffMustLetGo(t *testing.T) {
 	const expire = "at 2s expire client 1"
 	require.Empty(t, twoClients(t, holding(false, whileConnected), expire))
 	require.Equal(t, []string{"holder-notified: two holders"}, twoClients(t, holding(false, sleeps), expire))
+}
+
+func TestAFencedLeaderMayLeadUntilItHearsOfItsExpiry(t *testing.T) {
+	out := underIn(t, World{Servers: 1, Clients: 2}, func(p *Process) {
+		time.Sleep(time.Duration(p.Index()) * time.Second)
+		withSession(p, func(conn *zk.Conn) {
+			inTurn(p, conn, "/election", func(_ string, token int64, gone <-chan zk.Event) {
+				p.LeadingWith("/election", token)
+				select {
+				case <-gone:
+				case <-p.Context().Done():
+				}
+				p.Retract("/election")
+			})
+		})
+	}, "at 2s for 8s cut client 1")
+	require.Empty(t, signaturesOf(out))
+	require.Contains(t, declared.Seen(out.Recipes), "Excused: 1 overlap of leaders, with a fencing token (fenced; see seed 1).")
 }
 
 func TestWaitersNeedNoDeclaration(t *testing.T) {

@@ -1,26 +1,22 @@
 package programs
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
-// stall is a lock or an election that makes no progress. It is a finding once it has lasted long enough.
-type stall struct {
-	rule, shape, text string
-	evidence          []uint64
-	cause             uint64        // the request from which it follows, or 0
-	since             clock.Instant // clock.Never while the evidence is incomplete
-	defect            *Defect       // the known defect that causes it, or nil
-}
+// stall is a lock, an election, a barrier or a queue that makes no progress. It contradicts a rule once it has lasted.
+type stall contradiction
 
 // moment is a run up to an instant after the faults at which its programs have not been told to stop.
 type moment struct {
@@ -28,7 +24,7 @@ type moment struct {
 	now clock.Instant
 	// calm is since when the service has worked, or clock.Never.
 	calm       clock.Instant
-	waiting    []*held.Wait // the AcquireBegan of each running program that has declared no outcome
+	waiting    []*held.Wait // the wait of each running program that has declared no outcome
 	undeclared []*held.Wait // the same for programs that wait without declaring it
 }
 
@@ -51,10 +47,6 @@ func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 }
 
 func (m *moment) stalls() []stall {
-	// A program in the simulator's process that returns without closing its client keeps its session, as no real one would.
-	if slices.ContainsFunc(m.Nodes(), func(n *held.Node) bool { return n.Exists() && m.IsCurrent(n) && m.Process(n.Client).Returned != nil }) {
-		return nil
-	}
 	idle := m.idleLock()
 	if len(idle) == 0 {
 		idle = m.idleAmongSeveral()
@@ -78,10 +70,18 @@ func Undecided(l *history.Log, now clock.Instant, patience time.Duration) (undec
 			return
 		}
 		stalls := m.stalls()
+		if len(stalls) > 0 && m.Lingering() != nil && m.isContended() { // they would be excused
+			stalls = nil
+		}
 		decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
 		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.Processes, m.isRestless) || m.awaitsOverstay(patience))
 	})
 	return undecided
+}
+
+// isContended reports whether a program has declared a hold, a wait or a candidacy.
+func (m *moment) isContended() bool {
+	return len(m.Holds())+len(m.elections()) > 0 || slices.ContainsFunc(m.Facts, func(f history.Fact) bool { return f.Kind == history.AcquireBegan })
 }
 
 // Contenders returns the clients that must keep running when the faults end, or Undecided could not tell: those that may be
@@ -136,29 +136,33 @@ func checkWaiters(x *run, r *checkers.Result) {
 	r.Examined(len(x.Holds()))
 	r.Threat(waited, waits)
 	for _, g := range x.Holds() {
-		if g.Election && g.Node() != nil && g.Node().Removal == held.WithSession && g.Node().Deleted < g.Until {
+		if g.Election && g.LostNode() {
 			r.Threat(leaderLost, 1)
 		}
 	}
 	for i := range x.Facts {
 		if f := &x.Facts[i]; f.Kind == history.ProgressAwaited && f.Guest != nil && !x.hasStuckProgram() {
-			x.checkStalls(i, r)
+			x.checkStalls(i, r, (*moment).stalls)
 		}
 	}
 }
 
-// checkStalls checks the run as it was at its i-th fact.
-func (x *run) checkStalls(i int, r *checkers.Result) {
+// checkStalls judges the stalls at the i-th fact, at which the run stopped waiting. It does that as soon as one has lasted,
+// and otherwise after twice the patience.
+func (x *run) checkStalls(i int, r *checkers.Result, observe func(*moment) []stall) {
 	end := &x.Facts[i]
 	atMoment(x.before(i), end.At, func(m *moment) {
-		for _, s := range m.stalls() {
-			switch r.Examined(1); {
-			case !m.lasted(s, end.Guest.Patience):
-			case s.defect != nil && !end.Guest.Strict:
-				r.Threat(s.defect.ID, 1)
-			default:
-				r.FindWithCause(s.cause, s.rule, s.shape, outcome.Bug, append(s.evidence, end.Seq), "at %s, after %s without faults, %s", end.At, end.At.Sub(x.Healed.At), s.text)
+		stalls, calm, patience := observe(m), end.At.Sub(x.Healed.At), end.Guest.Patience
+		gaveUp := calm >= 2*patience && !slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
+		for _, s := range stalls {
+			s.Short = !m.lasted(s, patience)
+			if s.since == clock.Never || s.Short && !gaveUp && s.Kind != excuses.OwedItem {
+				continue
 			}
+			s.Kind, s.By, s.At, s.Strict = cmp.Or(s.Kind, excuses.Stall), end.Seq, end.At, end.Guest.Strict || x.strict()
+			s.text, s.evidence = fmt.Sprintf("at %s, after %s without faults, %s", end.At, calm, s.text), append(s.evidence, end.Seq)
+			r.Examined(1)
+			m.decide(r, contradiction(s))
 		}
 	})
 }

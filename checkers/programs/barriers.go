@@ -1,9 +1,10 @@
 package programs
 
 import (
-	"slices"
+	"fmt"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
@@ -112,7 +113,9 @@ func checkBarriers(x *run, r *checkers.Result) {
 			}
 		}
 	}
-	x.checkFlowStalls(r, (*moment).closedBarriers)
+	if i := x.flowsAwaited(); i >= 0 && x.Facts[i].At.Sub(x.Healed.At) >= x.Facts[i].Guest.Patience {
+		x.checkStalls(i, r, (*moment).closedBarriers)
+	}
 }
 
 // checkPass counts arrivals. For a process to pass k times, k rounds must have been full, and a process fills at most one place
@@ -145,30 +148,18 @@ func (b *barrier) checkPass(v *visit, r *checkers.Result) {
 func (x *run) checkLeave(b *barrier, v *visit, r *checkers.Result) {
 	for _, o := range b.visits {
 		atWork := precedes(o.passed, v.leaving) && !precedes(o.leaving, v.left) && !precedes(o.withdrew, v.left)
-		if !atWork || o.round != v.round || x.mayHaveDroppedOut(o, v.left) || x.mayHaveDroppedOut(v, v.left) {
+		if !atWork || o.round != v.round {
 			continue
 		}
-		r.Find(barrierHolds, "left early", outcome.Bug, []uint64{o.passed.Seq, v.leaving.Seq, v.left.Seq},
-			"%s left the barrier %s at %s, although %s, which passed it at %s, had not begun to leave",
+		c := contradiction{rule: barrierHolds, shape: "left early", evidence: []uint64{o.passed.Seq, v.leaving.Seq, v.left.Seq}}
+		c.text = fmt.Sprintf("%s left the barrier %s at %s, although %s, which passed it at %s, had not begun to leave",
 			who(r, v.client), b.name, v.left.At, who(r, o.client), o.passed.At)
-	}
-}
-
-// mayHaveDroppedOut reports whether a party was killed or lost a session between its arrival and a fact. If its sessions are not
-// known, any fault may have ended one.
-func (x *run) mayHaveDroppedOut(v *visit, by *history.Fact) bool {
-	if x.Died.Between(v.client, v.arrived.Seq, by.Seq) {
-		return true
-	}
-	if !slices.ContainsFunc(x.Ops, func(op history.Op) bool { return op.Client == v.client && held.IsHandshake(&op) }) {
-		faults := x.FaultSpans()
-		return len(faults) > 0 && precedes(faults[0].On, by)
-	}
-	return slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
-		if f.Kind != history.SessionExpired && f.Kind != history.SessionClosed {
-			return false
+		for _, party := range []*visit{o, v} {
+			c.Case = excuses.Case{Kind: excuses.EarlyLeave, Client: party.client, From: party.arrived.Seq, By: v.left.Seq}
+			if excuses.For(x.Index, c.Case).Result != excuses.Bug {
+				break
+			}
 		}
-		owner := x.Session(f.Session).Client
-		return owner == v.client && v.arrived.Seq < f.Seq && f.Seq < by.Seq
-	})
+		x.decide(r, c)
+	}
 }

@@ -2,12 +2,11 @@ package programs
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
@@ -19,6 +18,11 @@ type cause struct {
 	shape    string // the last part of the signature
 	text     string
 	evidence []uint64
+	node     wire.Path // behind which it waits
+}
+
+func because(shape, text string, evidence ...uint64) cause {
+	return cause{shape: shape, text: text, evidence: evidence}
 }
 
 // The causes that known defects have.
@@ -37,20 +41,20 @@ func (x *run) causeOfHang(g *held.Process, c *held.Census) cause {
 	hello, slow := held.Last(requests, held.IsHandshake), x.slowHandshakeJustEnded(g, c)
 	switch {
 	case slow != nil:
-		return cause{unansweredHandshake, fmt.Sprintf("its handshake of %s was not answered, and it waited until %s", slow.CallAt, slow.ReturnAt), []uint64{slow.Call}}
-	case hello != nil && checkers.End(hello) > c.Seq && c.At.Sub(hello.CallAt) > time.Second:
-		return cause{unansweredHandshake, fmt.Sprintf("%s has not answered its handshake of %s", dial.Guest.Address, hello.CallAt), []uint64{hello.Call}}
+		return because(unansweredHandshake, fmt.Sprintf("its handshake of %s was not answered, and it waited until %s", slow.CallAt, slow.ReturnAt), slow.Call)
+	case hello != nil && checkers.End(hello) > c.Seq && c.At.Sub(hello.CallAt) > held.ReplyTime:
+		return because(unansweredHandshake, fmt.Sprintf("%s has not answered its handshake of %s", dial.Guest.Address, hello.CallAt), hello.Call)
 	case c.At.Sub(dial.At) < held.Recently && (dial.Guest.Error != "" || hello == nil || hello.Status != history.OK):
-		return cause{"the client cannot reconnect", "its client keeps failing to connect", []uint64{dial.Seq}}
+		return because("the client cannot reconnect", "its client keeps failing to connect", dial.Seq)
 	case slices.ContainsFunc(c.Connections, func(f *history.Fact) bool { return f.Client == g.Client && f.Guest.ZooKeeper }):
 		return x.causeInWatch(g, c)
 	case hello == nil:
 	default:
 		if bye := held.Last(requests, held.IsClose); bye != nil && bye.Call > hello.Call && bye.Status == history.OK {
-			return cause{"after the session was closed", fmt.Sprintf("it closed its session at %s", bye.CallAt), []uint64{bye.Call}}
+			return because("after the session was closed", fmt.Sprintf("it closed its session at %s", bye.CallAt), bye.Call)
 		}
 	}
-	return cause{"after the client stopped reconnecting", fmt.Sprintf("its client has no connection, and last dialed at %s", dial.At), []uint64{dial.Seq}}
+	return because("after the client stopped reconnecting", fmt.Sprintf("its client has no connection, and last dialed at %s", dial.At), dial.Seq)
 }
 
 // slowHandshakeJustEnded returns a long handshake that failed so shortly before the census that the program could not have finished
@@ -72,23 +76,23 @@ func (x *run) causeInWatch(g *held.Process, c *held.Census) cause {
 	if nodes[watch.Path] != nil {
 		return x.causeInQueue(watch, nodes, c)
 	}
-	why := cause{"on a watch that never fires", fmt.Sprintf("its watch of %s, set at %s, has not fired", watch.Path, watch.ReturnAt), []uint64{watch.Call}}
-	if gone := x.deletionBefore(watch); gone != nil && watch.Code == wire.NoNode {
-		why.shape, why.evidence = "on a watch of a node that was already deleted", append(why.evidence, gone.Seq)
-		why.text = fmt.Sprintf("it watches %s since %s, but that was deleted at %s", watch.Path, watch.ReturnAt, gone.At)
+	why := because("on a watch that never fires", fmt.Sprintf("its watch of %s, set at %s, has not fired", watch.Path, watch.ReturnAt), watch.Call)
+	gone := held.Last(x.Nodes(), func(n *held.Node) bool { return n.Path == watch.Path && n.Deleted < watch.Return })
+	if gone != nil && watch.Code == wire.NoNode {
+		why.shape, why.evidence = "on a watch of a node that was already deleted", append(why.evidence, gone.Deleted)
+		why.text = fmt.Sprintf("it watches %s since %s, but that was deleted at %s", watch.Path, watch.ReturnAt, x.TimeOf(gone.Deleted))
 	}
 	return why
 }
 
 // causeInQueue follows the clients that watch each other's ephemeral nodes, and blames the oldest node on the way.
-func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact, c *held.Census) cause {
-	head, seen := nodes[watch.Path], map[*history.Fact]bool{}
+func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*held.Node, c *held.Census) cause {
+	head, seen := nodes[watch.Path], map[*held.Node]bool{}
 	for next := head; next != nil && !seen[next]; {
-		if seen[next] = true; next.Zxid < head.Zxid {
+		if seen[next] = true; next.Born < head.Born {
 			head = next
 		}
-		owner := x.Session(next.Session).Client
-		w := x.awaitedWatch(x.Process(owner), nodes, c)
+		w := x.awaitedWatch(x.Process(next.Client), nodes, c)
 		if next = nil; w != nil {
 			next = nodes[w.Path]
 		}
@@ -97,31 +101,30 @@ func (x *run) causeInQueue(watch *history.Op, nodes map[wire.Path]*history.Fact,
 }
 
 // causeInNode says why the owner of the ephemeral node at the head of a queue has left it there.
-func (x *run) causeInNode(head *history.Fact, watch *history.Op, c *held.Census) cause {
-	owner := x.Session(head.Session).Client
-	requests := x.SentBy(x.Process(owner), c.Seq)
+func (x *run) causeInNode(head *held.Node, watch *history.Op, c *held.Census) cause {
+	requests := x.SentBy(x.Process(head.Client), c.Seq)
 	created := held.Last(requests, func(op *history.Op) bool {
-		return held.IsCreate(op) && op.Status == history.OK && op.Zxid == head.Zxid && op.Path == head.Path
+		return held.IsCreate(op) && op.Status == history.OK && op.Zxid == wire.Zxid(head.Born) && op.Path == head.Path
 	})
 	lost := held.Last(requests, func(op *history.Op) bool {
-		return held.IsCreate(op) && op.Status == history.Unknown && op.Call < head.Seq && strings.HasPrefix(string(head.Path), string(op.Path))
+		return held.IsCreate(op) && op.Status == history.Unknown && op.Call < head.Created && strings.HasPrefix(string(head.Path), string(op.Path))
 	})
 	deleted := held.Last(requests, func(op *history.Op) bool {
-		return op.Name == wire.OpDelete.String() && op.Path == head.Path && op.Call > head.Seq
+		return op.Name == wire.OpDelete.String() && op.Path == head.Path && op.Call > head.Created
 	})
 	why := func(shape, how string, op *history.Op) cause {
-		evidence := []uint64{head.Seq, watch.Call}
+		evidence := []uint64{head.Created, watch.Call}
 		if op != nil {
 			evidence = append(evidence, op.Call)
 		}
-		return cause{shape, fmt.Sprintf("it waits behind %s, which %s owns and %s", head.Path, who(x, owner), how), evidence}
+		return cause{shape, fmt.Sprintf("it waits behind %s, which %s owns and %s", head.Path, who(x, head.Client), how), evidence, head.Path}
 	}
 	switch {
 	case deleted != nil:
 		return why("behind a node whose delete failed", "failed to delete at "+deleted.CallAt.String(), deleted)
 	case created != nil:
 		return why("behind a node that its owner did not delete", "has not deleted it", nil)
-	case x.createdTwice(head):
+	case excuses.CreatedTwice(x.Index, head.Path):
 		return why(createdTwice, "created again after it lost the reply", lost)
 	}
 	return why(lostReply, "never got the reply to its create", lost)
@@ -129,43 +132,26 @@ func (x *run) causeInNode(head *history.Fact, watch *history.Op, c *held.Census)
 
 // awaitedWatch returns the request whose watch a client most likely waits for, if that has not fired. It is the last one
 // about a node, or else the last watch if that is on an ephemeral node: other goroutines may go on polling meanwhile.
-func (x *run) awaitedWatch(g *held.Process, ephemerals map[wire.Path]*history.Fact, c *held.Census) *history.Op {
+func (x *run) awaitedWatch(g *held.Process, ephemerals map[wire.Path]*held.Node, c *held.Census) *history.Op {
 	// Curator watches the ensemble's configuration on each connection, and no program waits for that.
 	requests := slices.DeleteFunc(x.SentBy(g, c.Seq), func(op *history.Op) bool { return held.Within(op.Path, builtIn) })
 	op := held.Last(requests, func(op *history.Op) bool { return op.Path != "" })
 	if w := held.Last(requests, func(op *history.Op) bool { return op.Watches }); op != nil && w != nil && ephemerals[w.Path] != nil && w.Session == op.Session {
 		op = w
 	}
-	if op == nil || !op.Watches || op.Return == 0 || op.Status == history.Unknown {
+	if op == nil || !op.Watches || !held.IsAnswered(op) || x.NotifiedAfter(op) {
 		return nil
-	}
-	for i := range x.Facts {
-		if f := &x.Facts[i]; f.Kind == history.WatchFired && f.Client == g.Client && f.Path == op.Path && f.Seq > op.Return {
-			return nil
-		}
 	}
 	return op
 }
 
-// ephemeralsAt returns the creation of each ephemeral node that exists at a position, as the first server applied it.
-func (x *run) ephemeralsAt(position uint64) map[wire.Path]*history.Fact {
-	latest := map[wire.Path]*history.Fact{}
-	for i := range x.Facts {
-		f := &x.Facts[i]
-		if (f.Kind == history.NodeCreated || f.Kind == history.NodeDeleted) && f.Seq < position && (latest[f.Path] == nil || f.Zxid > latest[f.Path].Zxid) {
-			latest[f.Path] = f
+// ephemeralsAt returns the ephemeral nodes that exist at a position.
+func (x *run) ephemeralsAt(position uint64) map[wire.Path]*held.Node {
+	nodes := map[wire.Path]*held.Node{}
+	for _, n := range x.Nodes() {
+		if n.Created < position && position < n.Deleted {
+			nodes[n.Path] = n
 		}
 	}
-	maps.DeleteFunc(latest, func(_ wire.Path, f *history.Fact) bool { return f.Kind == history.NodeDeleted })
-	return latest
-}
-
-// deletionBefore returns the last deletion of an ephemeral node before a request about it was answered.
-func (x *run) deletionBefore(op *history.Op) (gone *history.Fact) {
-	for i := range x.Facts {
-		if f := &x.Facts[i]; f.Kind == history.NodeDeleted && f.Path == op.Path && f.Seq < op.Return && (gone == nil || f.Zxid > gone.Zxid) {
-			gone = f
-		}
-	}
-	return gone
+	return nodes
 }

@@ -2,9 +2,11 @@ package programs
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -14,13 +16,11 @@ import (
 
 // ledger replays a history, and knows at each fact what the programs declare and what is true.
 type ledger struct {
-	hostNamer
+	*held.Index
 	truth    *truth
 	standing []*history.Fact // the declarations in force, oldest first
 	states   []state         // each true state so far
-	owners   map[wire.SessionID]int
 	existed  map[content]bool
-	ops      []history.Op
 }
 
 // state is the true tree from an instant on.
@@ -42,13 +42,8 @@ type mismatch struct {
 	evidence          []uint64
 }
 
-func newLedger(l *history.Log) *ledger {
-	d := &ledger{hostNamer: l, truth: newTruth(), states: []state{{}}, owners: map[wire.SessionID]int{}, existed: map[content]bool{}, ops: l.Ops}
-	for i := range l.Ops {
-		if op := &l.Ops[i]; op.Session != 0 && op.Status == history.OK && held.IsHandshake(op) {
-			d.owners[op.Session] = op.Client
-		}
-	}
+func newLedger(l *held.Index) *ledger {
+	d := &ledger{Index: l, truth: newTruth(), states: []state{{}}, existed: map[content]bool{}}
 	for i := range l.Facts {
 		// A guest server may report a change after a client has seen it, so its reports count from the start.
 		if f := &l.Facts[i]; f.Kind == history.NodeChanged && f.Server == 0 {
@@ -108,14 +103,6 @@ func (d *ledger) noteChange(f *history.Fact) {
 	}
 }
 
-// owner returns the client that owns the node of a change, or 0. A service without ZooKeeper's handshake names it in the fact.
-func (d *ledger) owner(change *history.Fact) int {
-	if change.Client != 0 {
-		return change.Client
-	}
-	return d.owners[change.Session]
-}
-
 func (d *ledger) drop(is func(*history.Fact) bool) { d.standing = slices.DeleteFunc(d.standing, is) }
 
 func (d *ledger) declare(f *history.Fact) bool {
@@ -169,7 +156,7 @@ func (d *ledger) checkSince(f *history.Fact, since clock.Instant) (m *mismatch) 
 
 // DeclarationsHold reports whether all declarations are true at the end of a history.
 func DeclarationsHold(l *history.Log) bool {
-	d := newLedger(l)
+	d := newLedger(held.Of(l))
 	for i := range l.Facts {
 		d.see(&l.Facts[i])
 	}
@@ -186,11 +173,10 @@ func checkDeclarations(x *run, r *checkers.Result) {
 	if !slices.ContainsFunc(x.Facts, func(f history.Fact) bool { return f.Kind.Declares() }) {
 		return
 	}
-	d, notice := newLedger(x.Log), newNoticeCheck(x)
+	d := newLedger(x.Index)
 	var invented []*mismatch
 	for i := range x.Facts {
 		f := &x.Facts[i]
-		notice.before(f, d, r)
 		if d.see(f) {
 			r.Examined(1)
 			if isView(f) {
@@ -220,15 +206,22 @@ func (x *run) answeredBy(settled *history.Fact) bool {
 func (x *run) checkSettled(d *ledger, settled *history.Fact, r *checkers.Result) {
 	for _, f := range d.standing {
 		r.Examined(1)
-		switch m := d.checkSince(f, midpoint(settled)); {
-		case m == nil:
-		case !settled.Guest.Strict && x.delayedByHandshake(x.Process(f.Client), settled):
-			r.Threat(slowHandshake.ID, 1)
-		case !settled.Guest.Strict && m.shape == registeredTwice && x.onlyCreatedTwice(d.ownNodes(f, d.truth.now())):
-			r.Threat(doubleCreate.ID, 1)
-		default:
-			r.Find(m.rule, m.shape, outcome.Bug, append(m.evidence, f.Seq, settled.Seq), "at %s, after %s without faults, %s", settled.At, settled.At.Sub(settled.Guest.Since), m.text)
+		m := d.checkSince(f, midpoint(settled))
+		if m == nil {
+			continue
 		}
+		c := contradiction{rule: m.rule, shape: m.shape, evidence: append(m.evidence, f.Seq, settled.Seq), advice: x.droppedEvent(f, settled.Seq)}
+		c.text = fmt.Sprintf("at %s, after %s without faults, %s", settled.At, settled.At.Sub(settled.Guest.Since), m.text)
+		c.Case = excuses.Case{
+			Kind: excuses.FalseBelief, Client: f.Client, Path: f.Path,
+			Since: midpoint(settled), By: settled.Seq, At: settled.At, Strict: settled.Guest.Strict,
+		}
+		if m.shape == registeredTwice {
+			for _, n := range d.ownNodes(f, d.truth.now()) {
+				c.Nodes = append(c.Nodes, n.Path)
+			}
+		}
+		x.decide(r, c)
 	}
 }
 
@@ -237,7 +230,7 @@ func (d *ledger) countThreats(f *history.Fact, r *checkers.Result) {
 		return
 	}
 	for _, o := range d.standing {
-		switch expired := f.Kind == history.SessionExpired && d.owners[f.Session] == o.Client; {
+		switch expired := f.Kind == history.SessionExpired && d.Session(f.Session).Client == o.Client; {
 		case f.Kind == history.NodeChanged && concerns(f, o):
 			r.Threat(viewedChanged, 1)
 		case expired && o.Kind == history.DeclaredRegistered:

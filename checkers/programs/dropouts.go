@@ -120,9 +120,7 @@ func (m *moment) followerQuitAtExpiry(path wire.Path) bool {
 		stood := slices.ContainsFunc(m.Requests(g.Client, g.Born, watch.Call), func(op *history.Op) bool {
 			return held.IsCreate(op) && op.Path == watch.Path
 		})
-		return stood && !m.ledAfter(g.Client, watch.Call) && slices.ContainsFunc(m.Facts, func(f history.Fact) bool {
-			return f.Kind == history.SessionExpired && f.Session == watch.Session && f.Seq < g.Returned.Seq
-		})
+		return stood && !m.ledAfter(g.Client, watch.Call) && precedes(m.Session(watch.Session).Expired, g.Returned)
 	})
 }
 

@@ -2,9 +2,11 @@ package programs
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
@@ -29,9 +31,9 @@ func checkGrants(x *run, r *checkers.Result) {
 			x.checkReplaced(g, r)
 		}
 	}
-	if x.HoldRules && len(x.Holds()) > 0 {
-		checkExclusion(x, r)
-		x.checkOverstays(holderNotified, r)
+	checkExclusion(x, r)
+	if x.HoldRules {
+		x.checkOverstays(false, r)
 	}
 }
 
@@ -109,12 +111,15 @@ func verb(g *held.Hold) string {
 func (x *run) checkReplaced(g *held.Hold, r *checkers.Result) {
 	n := g.Node()
 	hello, read := x.successor(g)
-	if read == nil || g.Election && g.Until != checkers.Endless && x.TimeOf(g.Until).Sub(g.At) < held.LateCallback || x.mayHaveBeenTold(g, hello) {
+	if read == nil || x.mayHaveBeenTold(g, hello) {
 		return
 	}
-	r.FindWithCause(hello.Call, GrantIsLive, "its node is of a replaced session", outcome.Bug, []uint64{n.Created, hello.Call, read.Call, g.Evidence},
-		"%s %s at %s, but its node %s belongs to session %s, which it had lost and replaced with %s at %s",
-		who(r, g.Client), verb(g), g.At, n.Path, n.Session, hello.Session, hello.ReturnAt)
+	x.decide(r, contradiction{
+		Case: excuses.Case{Kind: excuses.DeadGrant, Client: g.Client, Hold: g},
+		rule: GrantIsLive, shape: "its node is of a replaced session", cause: hello.Call, evidence: []uint64{n.Created, hello.Call, read.Call, g.Evidence},
+		text: fmt.Sprintf("%s %s at %s, but its node %s belongs to session %s, which it had lost and replaced with %s at %s",
+			who(r, g.Client), verb(g), g.At, n.Path, n.Session, hello.Session, hello.ReturnAt),
+	})
 }
 
 // successor returns the handshake of a session that began after that of a grant's node was last heard from, and a request

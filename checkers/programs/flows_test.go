@@ -31,6 +31,7 @@ func (s *script) flow(steps string) *script {
 		case "puts":
 			s.flow(words[0] + " enqueuing " + item)
 			s.change(wire.Path("/f/n"+item), 0, `{"id":"`+item+`"}`)
+			s.log.Facts[len(s.log.Facts)-2].Session = s.session[client] // the author
 			s.flow(words[0] + " enqueued " + item)
 		case "notes":
 			s.change(wire.Path("/receipts/"+item), 0, "")

@@ -7,10 +7,12 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // hang is the programs that have not returned for one reason.
@@ -48,15 +50,18 @@ func (x *run) hangs(c *held.Census, r *checkers.Result) (all []hang) {
 		}
 		r.Examined(1)
 		stuck, why := blocker(c, main), x.causeOfHang(x.Process(main.Client), c)
-		if why.shape == unansweredHandshake && x.waitsInCurrentZK(x.Process(main.Client), c, stuck) && !c.Guest.Strict {
-			r.Threat(slowHandshake.ID, 1)
-			continue
-		}
-		if why.shape == createdTwice && !c.Guest.Strict {
-			r.Threat(doubleCreate.ID, 1)
-			continue
-		}
 		h := describeHang(r, main, stuck, why)
+		about := excuses.Case{Kind: excuses.Hang, Client: main.Client, By: c.Seq, At: c.At, Strict: c.Guest.Strict}
+		switch why.shape {
+		case unansweredHandshake:
+			about.Goroutine, about.Since = stuck.Guest.Group, c.At.Add(-held.Recently)
+		case createdTwice:
+			about.Nodes = []wire.Path{why.node}
+		}
+		if e := excuses.For(x.Index, about); e.Result != excuses.Bug {
+			show(r, contradiction{rule: Stuck, text: h.texts[0], evidence: h.evidence}, e)
+			continue
+		}
 		if i := slices.IndexFunc(all, func(o hang) bool { return o.shape == h.shape }); i >= 0 {
 			all[i].texts, all[i].evidence = append(all[i].texts, h.texts...), append(all[i].evidence, h.evidence...)
 		} else {

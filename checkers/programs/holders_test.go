@@ -45,7 +45,7 @@ func TestOneHolder(t *testing.T) {
 	twoLeaders(func(*script) {}).finds(t, live)
 	twoLeaders(deletedBy(1)).finds(t, live+"; after deleting its own node")
 	twoLeaders(deletedBy(2)).finds(t, live)
-	twoLeaders(deletedBy(3)).finds(t)
+	twoLeaders(deletedBy(3)).excuses(t, "node-deleted")
 	twoLeaders(func(s *script) { s.tell(1, history.DeclaredNotLeader, "/lock", nil) }).finds(t)
 	twoLeaders(func(s *script) {
 		s.fact(history.Fact{Kind: history.SessionClosing, Server: 1, Session: 1})

@@ -87,7 +87,9 @@ func checkItems(x *run, r *checkers.Result) {
 		}
 	}
 	// These are the queues of the whole run, so an item that a consumer finishes when it is told to stop is not lost.
-	x.checkFlowStalls(r, func(m *moment) []stall { return m.unprocessedItems(all) })
+	if i := x.flowsAwaited(); i >= 0 {
+		x.checkStalls(i, r, func(m *moment) []stall { return m.unprocessedItems(all, x.Facts[i].Guest.Patience) })
+	}
 }
 
 func (x *run) checkProcessed(q *workQueue, it *item, r *checkers.Result) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
@@ -28,7 +29,7 @@ type leak struct {
 // take another, because a goroutine that waits for a timer looks like one that waits for ever.
 func LeakSuspected(l *history.Log) bool {
 	x := &run{held.Of(l.Sorted())}
-	return !x.deadlockedInReauth() && len(x.leaks()) > 0
+	return x.excuseOfRun().Result == excuses.Bug && len(x.leaks()) > 0
 }
 
 func checkLeaks(x *run, r *checkers.Result) {

@@ -10,13 +10,13 @@ import (
 
 // ownNodes returns the ephemeral nodes that a client owns at or below the path of its declaration.
 func (d *ledger) ownNodes(f *history.Fact, t *tree) []*history.Fact {
-	return slices.DeleteFunc(t.nodes(f.Path), func(n *history.Fact) bool { return n.Session == 0 || d.owner(n) != f.Client })
+	return slices.DeleteFunc(t.nodes(f.Path), func(n *history.Fact) bool { return n.Session == 0 || d.OwnerOf(n) != f.Client })
 }
 
 // lostNode returns the deletion of the last such node, or nil if the client never had one.
 func (d *ledger) lostNode(f *history.Fact, t *tree) *history.Fact {
 	return t.lastChange(func(n *history.Fact) bool {
-		return n.Guest.Missing && n.Session != 0 && d.owner(n) == f.Client && held.Within(n.Path, f.Path)
+		return n.Guest.Missing && n.Session != 0 && d.OwnerOf(n) == f.Client && held.Within(n.Path, f.Path)
 	})
 }
 
@@ -54,7 +54,7 @@ func (d *ledger) persistentInstead(f *history.Fact, t *tree) (found *history.Fac
 
 // wrote reports whether a client asked for the creation of a node, or on another service for its last change.
 func (d *ledger) wrote(client int, n *history.Fact) bool {
-	return n.Service != nil && n.Service.By == client || slices.ContainsFunc(d.ops, func(op history.Op) bool {
+	return n.Service != nil && n.Service.By == client || slices.ContainsFunc(d.Ops, func(op history.Op) bool {
 		return op.Client == client && op.Kind == history.Wire && held.IsCreate(&op) && op.Path == n.Path && op.Status != history.Fail
 	})
 }
@@ -63,12 +63,13 @@ func (d *ledger) wrote(client int, n *history.Fact) bool {
 const (
 	registeredTwice = "registered more than once"
 	twoLeaders      = "two leaders"
+	nodeIsGone      = "its node is gone"
 	partitioned     = "it is partitioned"
 )
 
 func (d *ledger) checkLeader(f *history.Fact, t *tree) *mismatch {
 	if lost := d.deposal(f, t); lost != nil {
-		return &mismatch{LeaderNotified, "its node is gone",
+		return &mismatch{LeaderNotified, nodeIsGone,
 			fmt.Sprintf("%s still leads %s, although its node %s was deleted at %s", who(d, f.Client), f.Path, lost.Path, lost.At), []uint64{lost.Seq}}
 	}
 	if rival := d.rival(f, t); rival != nil {

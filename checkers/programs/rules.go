@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
@@ -114,7 +115,7 @@ func Clients() checkers.Checker {
 
 // Declarations checks what programs declare against the true state of the nodes.
 func Declarations() checkers.Checker {
-	return checker(declarationsName, checkDeclarations, checkLeaderOverstays)
+	return checker(declarationsName, checkConnectedLeaders, checkDeclarations, func(x *run, r *checkers.Result) { x.checkOverstays(true, r) })
 }
 
 // Hangs checks that programs return.
@@ -124,9 +125,9 @@ func checker(name string, parts ...func(*run, *checkers.Result)) checkers.Checke
 	own := slices.DeleteFunc(Rules(), func(r checkers.Rule) bool { return r.Checker != name })
 	return checkers.New(name, own, func(e *checkers.Evidence, r *checkers.Result) {
 		x := newRun(e)
-		if x.deadlockedInReauth() {
+		if excuse := x.excuseOfRun(); excuse.Result != excuses.Bug {
 			if r.Examined(1); name == clientsName {
-				r.Threat(reauthDeadlock.ID, 1)
+				show(r, contradiction{rule: Stuck, text: "the rules about programs were not checked"}, excuse)
 			}
 			return
 		}

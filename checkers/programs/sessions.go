@@ -3,7 +3,6 @@ package programs
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
@@ -126,7 +125,7 @@ func reportReconnects(r *checkers.Result, client int, first, latest *history.Op,
 
 // checkRetries finds a client that sends requests back to back until the end, long after it was told to stop, and changes nothing.
 func checkRetries(r *checkers.Result, g *held.Process, requests []*history.Op, end *held.Census) {
-	if len(requests) < stormLength || end.At.Sub(requests[len(requests)-1].CallAt) > time.Second {
+	if len(requests) < stormLength || end.At.Sub(requests[len(requests)-1].CallAt) > held.ReplyTime {
 		return
 	}
 	i := len(requests) - 1

@@ -61,6 +61,15 @@ func newTruth() *truth {
 	return &truth{trees: map[int]*tree{}, merging: map[int]*tree{}, filling: map[int]*tree{}, byDigest: map[uint64]*tree{}}
 }
 
+// truthOf returns the truth at the end of a history.
+func truthOf(l *history.Log) *truth {
+	t := newTruth()
+	for i := range l.Facts {
+		t.see(&l.Facts[i])
+	}
+	return t
+}
+
 // now returns the true tree. Nil is empty.
 func (t *truth) now() *tree { return t.trees[t.leader] }
 

@@ -107,3 +107,15 @@ func (d *ledger) checkExisted(view *history.Fact) *mismatch {
 	}
 	return nil
 }
+
+// droppedEvent says that the traffic clears the library of a stale view, or returns "": the last watch did fire.
+func (x *run) droppedEvent(view *history.Fact, before uint64) string {
+	w := held.Last(x.Watches(), func(w *held.Watch) bool {
+		same := w.Set.Path == view.Path && w.Children == (view.Kind == history.DeclaredChildren)
+		return same && w.Set.Client == view.Client && w.Set.Call < before
+	})
+	if !isView(view) || w == nil || w.Fired == nil || w.Fired.Seq > before {
+		return ""
+	}
+	return fmt.Sprintf("; the event of its last watch reached it at %s", w.Fired.At)
+}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -70,6 +71,7 @@ func (m *moment) idleLock() []stall {
 	switch tries := m.triesSince(free); {
 	case len(waiting) > 0:
 		w := waiting[0]
+		s.Client = w.Client
 		name, s.since, s.evidence = string(w.Path), max(free, w.At), append(s.evidence, w.Seq)
 		s.text = fmt.Sprintf("%s has waited for %s since %s", who(m, w.Client), name, w.At)
 	case len(tries) == 0 || m.now.Sub(tries[len(tries)-1].at) > held.RetryGap:
@@ -117,9 +119,7 @@ func (m *moment) head(lock string) *held.Node {
 func (m *moment) blame(s *stall, head *held.Node) {
 	s.text += fmt.Sprintf("; the first node is %s, which %s created at %s and has not deleted", head.Path, who(m, head.Client), m.TimeOf(head.Created))
 	s.evidence, s.cause = append(s.evidence, head.Created), m.leftBy(head)
-	if m.createdTwice(&history.Fact{Path: head.Path, Session: head.Session}) {
-		s.defect = &doubleCreate
-	}
+	s.Client, s.Nodes = head.Client, []wire.Path{head.Path}
 }
 
 // leftBy returns the failed request because of which the owner of a node neither uses nor deletes it, or 0.
@@ -216,7 +216,7 @@ func (m *moment) forgottenWaiters() (all []stall) {
 			g := later[len(later)-1]
 			all = append(all, stall{
 				rule: LockGranted, shape: "a waiter is never woken", evidence: []uint64{w.Seq, latest.Call, g.Evidence}, since: max(w.At, latest.CallAt),
-				cause: missedDeletion(latest),
+				Case: excuses.Case{Client: w.Client}, cause: missedDeletion(latest),
 				text: fmt.Sprintf("%s has waited for %s since %s, and has sent nothing since its %s at %s, although others keep getting the lock, last %s at %s",
 					who(m, w.Client), w.Path, w.At, latest.Name, latest.CallAt, who(m, g.Client), g.At),
 			})

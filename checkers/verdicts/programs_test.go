@@ -30,6 +30,9 @@ func TestVerdictsOnPrograms(t *testing.T) {
 			for _, finding := range findings(result) {
 				fmt.Fprintf(&got, "\t%s\n", finding)
 			}
+			for _, e := range result.Excused {
+				fmt.Fprintf(&got, "\t%s: %d excused as %s %v\n", e.Rule, e.Count, e.Name, e.Evidence)
+			}
 		}
 	}
 	const file = "testdata/programs.txt"

@@ -54,7 +54,7 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 // the table above it has other findings too. Code coverage means little for a hunt that stopped at its first finding.
 func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool) {
 	if s.Findings > 0 {
-		fmt.Fprintln(w, "class: a bug violates a documented guarantee; a limitation is documented or inherent; misuse relies on what is not guaranteed")
+		fmt.Fprintln(w, "class: a bug can be prevented by code or configuration; a limitation is inherent in the design; misuse relies on what is not guaranteed")
 	}
 	if subject != "" {
 		fmt.Fprint(w, tourLegend)

@@ -144,6 +144,8 @@ type Check struct {
 	Reason   string            `json:"reason,omitempty"` // why Unknown or Vacuous
 	// Properties are the user's that the checker has judged. They are stored in Outcome.Recipes.
 	Properties []recorded.Property `json:"-"`
+	// Excused counts the contradictions that are no findings, with an example of each kind.
+	Excused []recorded.Excused `json:"excused,omitempty"`
 }
 
 const nothingToExamine = "nothing to examine"

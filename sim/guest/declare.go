@@ -36,6 +36,12 @@ func (p *Process) Registered(path string) { p.record(record.Registered{Path: pat
 // Like Acquired, it fires the trigger acquire. See View for what all declarations share.
 func (p *Process) Leading(path string) { p.record(record.Leading{Path: path}) }
 
+// LeadingWith is Leading for a leader whose writes are fenced, so that it may lead on while it is disconnected. The token must
+// grow with each term, as the czxid of its node does.
+func (p *Process) LeadingWith(path string, token int64) {
+	p.record(record.Leading{Path: path, Token: token})
+}
+
 // NotLeading declares that the program was told that it no longer leads, or that it steps down.
 func (p *Process) NotLeading(path string) { p.record(record.NotLeading{Path: path}) }
 

@@ -1,11 +1,14 @@
-// Package excuses decides what it means when two clients hold one thing: a lock, a permit, leadership or a shard.
+// Package excuses decides whether a user's program is to blame for a contradiction.
 //
-// Owns: which holds exclude each other; whether the end of a session or lease excuses an overlap; and how a history
-// records shared holders and permits.
+// A rule takes three steps. It observes a contradiction, from declarations and the index alone. It asks For, which excuses
+// the contradiction only by a row of Table, on recorded evidence about that process at that time. And it shows the result:
+// as a finding, or with Excuse.Count.
 //
-// Does not own: any rule. checkers applies this to locks and to lost updates, and checkers/programs to leaders.
+// Owns: that table, and the evidence that each row needs.
 //
-// May import: history, history/outcome and clock; internal/histories/factkind.
+// Does not own: the rules (checkers, checkers/programs), or the thresholds of time (internal/histories/held).
 //
-// Start reading at: Index.Overlaps.
+// May import: history, history/outcome, clock and wire; internal/histories/held and recorded.
+//
+// Start reading at: Table.
 package excuses

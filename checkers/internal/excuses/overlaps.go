@@ -9,98 +9,114 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
-// Overlap is a hold that began although an earlier one left no room for it.
-type Overlap struct {
-	First, Second *Hold
-	// Class is Limitation if a session or lease that ended explains the overlap, and otherwise Bug.
-	Class  outcome.Class
-	Shape  string   // for a signature
-	Detail string   // ends a message
-	Proof  []uint64 // positions, besides those of the two holds
-}
-
-// Overlaps applies mutual exclusion to the holds. Shared holders may overlap
-// each other, and a semaphore admits as many as it has permits. Overlaps that an operator's expiry forced are left out.
-func (e *Index) Overlaps() (all []Overlap) {
-	open := map[string][]*Hold{}
-	for _, h := range e.holds {
-		name := h.Acquire.Name
-		open[name] = slices.DeleteFunc(open[name], func(o *Hold) bool { return o.Until < h.from() })
-		all = append(all, e.admit(h, open[name])...)
-		open[name] = append(open[name], h)
+// OfOverlap returns the verdict on an overlap, with its whole shape, and the earlier hold that it is about. A semaphore has
+// the verdict of the holder that fills it, if those with the worst verdicts take their permits first.
+func OfOverlap(x *held.Index, kind Kind, o held.Overlap) (*held.Hold, Excuse) {
+	all, results := make([]Excuse, len(o.Earlier)), make([]Result, len(o.Earlier))
+	for i, first := range o.Earlier {
+		all[i] = ofPair(x, kind, first, o.Second)
+		results[i] = all[i].Result
 	}
-	return all
+	i := slices.Index(results, slices.Sorted(slices.Values(results))[len(results)-o.Room])
+	e := all[i]
+	e.Shape = "overlap " + e.Shape
+	e.Proof = append(e.Proof, o.Second.Evidence)
+	for _, h := range o.Earlier {
+		e.Proof = append(e.Proof, h.Evidence)
+	}
+	if o.Room > 1 {
+		e.How = fmt.Sprintf(", which makes %d holders of %d permits%s", len(o.Earlier)+1, o.Room, e.How)
+	}
+	return o.Earlier[i], e
 }
 
-// admit returns the overlaps of a new hold with those that have not ended.
-func (e *Index) admit(h *Hold, open []*Hold) (all []Overlap) {
-	var peers []*Hold // they compete with h for permits
-	for _, earlier := range open {
-		switch {
-		case held.IsShared(earlier.Acquire) != held.IsShared(h.Acquire):
-			all = append(all, e.overlaps(h, earlier)...)
-		case !held.IsShared(h.Acquire):
-			peers = append(peers, earlier)
+func ofPair(x *held.Index, kind Kind, first, second *held.Hold) Excuse {
+	e := Between(x, kind, first, second)
+	switch {
+	case e.Result == Bug:
+		e.Shape, e.How = Unexcused(x, first.Client, second.Client)
+	case kind != LockOverlap && outstaysClose(x, first, second):
+		e.Result, e.Shape, e.Proof = Bug, "after closing its own session", []uint64{first.Node().Deleted}
+	case e.Result == Limitation && defeatsFencing(x, first, second):
+		e.Result, e.Shape = Bug, e.Shape+outcome.Finer+"with the same token"
+		e.How = fmt.Sprintf(", with the same token %d, so fencing cannot tell them apart", first.Token)
+	}
+	return e
+}
+
+// Between returns what excuses two holders: the one that was granted first must have been deposed before the other's
+// declaration. The tokens of exclusive holders show which that is. Otherwise it may be either, because a partitioned client
+// can learn of its grant long after it has lost it.
+func Between(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
+	ordered := a.Token > 0 && b.Token > 0 && a.Token != b.Token && a.Exclusive() && b.Exclusive()
+	if ordered && b.Token < a.Token {
+		a, b = b, a
+	}
+	deposed := func(h, rival *held.Hold) Excuse {
+		return For(x, Case{Kind: kind, Client: h.Client, Hold: h, Rival: rival, From: atRiskFrom(x, kind, h), By: rival.From, At: rival.At})
+	}
+	e := deposed(a, b)
+	if other := deposed(b, a); !ordered && other.Result < e.Result {
+		return other
+	}
+	return e
+}
+
+// atRiskFrom returns the position from which the end of a session or lease of its client may have ended a hold.
+// A session that was lost before the one of its node began excuses nothing, unless the declaration may have been late.
+func atRiskFrom(x *held.Index, kind Kind, h *held.Hold) uint64 {
+	if kind&ofLocks != 0 {
+		return h.Start
+	}
+	n := h.Node()
+	if n == nil {
+		if s := held.Last(x.Sessions(h.Client), func(s *held.Session) bool { return s.Opened() < h.Start }); s != nil {
+			return s.Opened()
 		}
+		return h.Start
 	}
-	switch permits := e.permits[h.Acquire.Name]; {
-	case permits <= 1:
-		return append(all, e.overlaps(h, peers...)...)
-	case len(peers) >= permits:
-		return append(all, excess(e.overlaps(h, peers...), permits)...)
+	late := isBrief(h) || h.IsOneOfSeveral() || stoppedBetween(x, h, x.TimeOf(h.Start), h.At)
+	if late || !x.ZooKeeper || x.HasOtherNode(h) {
+		return min(h.Start, n.Opened)
 	}
-	return all
+	return n.Opened
 }
 
-// excess sums up the overlaps of one holder of a semaphore. It is a bug only if the holders that nothing excuses had all permits.
-func excess(overlaps []Overlap, permits int) []Overlap {
-	if len(overlaps) < permits {
-		return nil
+// Unexcused returns the ends of the signature and of the message for two clients that nothing excuses.
+func Unexcused(x *held.Index, a, b int) (shape, how string) {
+	switch {
+	case len(x.Leases(a))+len(x.Leases(b)) > 0:
+		return "with a live lease", "; no lease had run out"
+	case x.GuestServers:
+		return withoutLease, "; no fault on the holder or the service explains that. " +
+			"If it expires by itself, record its lease with p.Lease, or the declaration lease"
 	}
-	excused := func(o Overlap) bool { return o.Class != outcome.Bug }
-	var sum Overlap
-	if live := slices.DeleteFunc(slices.Clone(overlaps), excused); len(live) >= permits {
-		sum = live[0]
-	} else {
-		sum = overlaps[slices.IndexFunc(overlaps, excused)]
-	}
-	for _, o := range overlaps {
-		sum.Proof = append(sum.Proof, o.First.Acquire.Call)
-	}
-	sum.Detail = fmt.Sprintf(", which makes %d holders of %d permits%s", len(overlaps)+1, permits, sum.Detail)
-	return []Overlap{sum}
+	return "with a live session", ""
 }
 
-// overlaps classifies the overlap of a hold with each of some earlier ones.
-func (e *Index) overlaps(h *Hold, earlier ...*Hold) (all []Overlap) {
-	for _, other := range earlier {
-		first, second := other.Acquire, h.Acquire
-		o := Overlap{First: other, Second: h, Class: outcome.Bug}
-		switch x := e.Excuse(first, second); {
-		case x == nil:
-			o.Shape, o.Detail = e.Unexcused(first.Client, second.Client)
-		case e.DeposedByForce(endOf(second), first, second):
-			continue
-		case e.defeatsFencing(first, second):
-			o.Shape, o.Proof = x.Shape+outcome.Finer+"with the same token", x.Proof
-			o.Detail = fmt.Sprintf(", with the same token %d, so fencing cannot tell them apart", first.Token)
-		default:
-			o.Class, o.Shape, o.Detail, o.Proof = outcome.Limitation, x.Shape, x.How, x.Proof
-		}
-		o.Shape = "overlap " + o.Shape
-		all = append(all, o)
+// outstaysClose reports whether a holder closed the session of its node, and then went on beside the next. A program may
+// end its hold right after the close, as by returning.
+func outstaysClose(x *held.Index, h, next *held.Hold) bool {
+	n := h.Node()
+	if n == nil || n.Removal != held.WithSession || n.Deleted > next.From {
+		return false
 	}
-	return all
+	if min(h.EndAt, x.StoppedAt()) <= next.At || stoppedBetween(x, h, h.At, h.EndAt) {
+		return false
+	}
+	return slices.ContainsFunc(x.Requests(h.Client, h.From, n.Deleted), func(op *history.Op) bool {
+		return held.IsClose(op) && op.Session == n.Session && op.Status == history.OK && h.EndAt > op.ReturnAt.Add(held.Prompt)
+	})
 }
 
 // defeatsFencing reports whether two exclusive holders have the same token, although the service cannot have forgotten it.
 // A user's server need not promise to keep it across a restart.
-func (e *Index) defeatsFencing(first, second *history.Op) bool {
-	if first.Token == 0 || first.Token != second.Token || !e.permits.Exclusive(first) || !e.permits.Exclusive(second) {
+func defeatsFencing(x *held.Index, first, second *held.Hold) bool {
+	if first.Token == 0 || first.Token != second.Token || !first.Exclusive() || !second.Exclusive() {
 		return false
 	}
-	return !slices.ContainsFunc(e.Facts, func(f history.Fact) bool {
+	return !slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
 		destroys := f.Kind == history.FaultOn && f.Fault.Is("redeploy", "restore", "wipe", "rot")
-		return f.Seq < second.Return && (destroys || e.guestServers && f.Kind == history.Stopped && f.Seq > first.Return)
+		return f.Seq < second.From && (destroys || x.GuestServers && f.Kind == history.Stopped && f.Seq > first.From)
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
@@ -78,11 +79,14 @@ func planToSave(o *outcome.Outcome) []byte {
 	return p.JSON()
 }
 
-// reportOf is about the chief finding of a run, if it has one.
+// reportOf is about the chief finding of a run, or else about a contradiction that was excused.
 func reportOf(s *scenarios.Scenario, o *outcome.Outcome, command string) reports.Finding {
 	finding := outcome.Finding{Message: cmp.Or(o.Reason, declared.Seen(o.Recipes), "Every rule that was checked held.")}
 	if all := o.Findings(); len(all) > 0 {
 		finding = campaign.Telling(all)
+	} else if i := slices.IndexFunc(o.Checks, func(c outcome.Check) bool { return len(c.Excused) > 0 }); i >= 0 {
+		example := o.Checks[i].Excused[0]
+		finding.Message, finding.Evidence = finding.Message+" For example, "+example.Message+".", example.Evidence
 	}
 	plan, err := scenarios.ParsePlan(o.Plan)
 	if err != nil { // a worker that was lost returns none

@@ -88,6 +88,7 @@ func Sum(a, b *recorded.Recipes) *recorded.Recipes {
 		Views: a.Views + b.Views, Registrations: a.Registrations + b.Registrations,
 		Updates: a.Updates + b.Updates, OwnChecks: a.OwnChecks + b.OwnChecks,
 		Requests: a.Requests + b.Requests, Burst: max(a.Burst, b.Burst), Properties: SumProperties(a.Properties, b.Properties),
+		Excused: recorded.AddExcused(a.Excused, b.Excused...),
 	}
 }
 

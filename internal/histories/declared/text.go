@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-// Seen returns the sentence with which a pass begins, with indented lines for the properties and the load, or "" for nil.
+// Seen returns the sentence with which a pass begins, with indented lines for the properties, the excuses and the load, or "" for nil.
 func Seen(n *recorded.Recipes) string {
 	if n == nil {
 		return ""
@@ -35,6 +35,9 @@ func Seen(n *recorded.Recipes) string {
 	add(false, n.OwnChecks, "assertion or operation of the program", "assertions or operations of the program")
 	add(false, len(n.Properties), "property", "properties")
 	lines := append([]string{"Saw " + strings.Join(parts, ", ") + "."}, describeProperties(n.Properties)...)
+	for _, e := range n.Excused {
+		lines = append(lines, fmt.Sprintf("Excused: %s (%s; see seed %s).", e, e.Name, e.Seed))
+	}
 	if load := describeLoad(n); load != "" {
 		lines = append(lines, load)
 	}

@@ -144,3 +144,18 @@ func (x *Index) Accesses(h *Hold) (all []*history.Op) {
 	}
 	return all
 }
+
+// HoldOf returns the hold that an Acquire began. One that did not succeed gets an empty hold, at its end.
+func (x *Index) HoldOf(acquire *history.Op) *Hold {
+	if i, found := slices.BinarySearchFunc(x.Locks(), acquire.Return, func(h *Hold, from uint64) int { return cmp.Compare(h.From, from) }); found {
+		return x.Locks()[i]
+	}
+	h := x.newLock(acquire)
+	h.From, h.Until, h.At = End(acquire), End(acquire), max(acquire.CallAt, acquire.ReturnAt)
+	return h
+}
+
+// HasHeld reports whether a process has a hold under a name, at any time.
+func (x *Index) HasHeld(client int, name string) bool {
+	return slices.ContainsFunc(x.Holds(), func(h *Hold) bool { return h.Client == client && h.Name == name })
+}

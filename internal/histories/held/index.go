@@ -32,6 +32,7 @@ type Index struct {
 	sessions     map[wire.SessionID]*Session
 	sessionsOf   map[int][]*Session
 	leases       map[int][]*history.Fact
+	leaseEnds    []*history.Fact
 	declaresWait map[int]bool
 
 	requests     table[map[int][]*history.Op]
@@ -41,6 +42,7 @@ type Index struct {
 	locks, holds table[[]*Hold]
 	permits      table[Permits]
 	layout       table[*layout]
+	overlaps     table[[]Overlap]
 	watches      table[[]*Watch]
 }
 
@@ -87,6 +89,10 @@ func (x *Index) addFact(f *history.Fact) {
 		x.declaresWait[f.Client] = true
 	case history.SessionExpired, history.SessionClosing, history.SessionClosed:
 		x.addSessionEnd(f)
+	case history.ServiceActed:
+		if f.Service != nil && (f.Service.Kind == history.LeaseExpired || f.Service.Kind == history.LeaseRevoked) {
+			x.leaseEnds = append(x.leaseEnds, f)
+		}
 	default:
 		if f.Guest != nil {
 			x.addGuestFact(f)

@@ -162,10 +162,15 @@ func (x *Index) Deleters(n *Node) (clients []int) {
 
 // EndedUnasked reports whether a ZooKeeper node went with an expiry or a data loss, and its owner had not tried to give it up.
 func (x *Index) EndedUnasked(n *Node) bool {
-	expired := func(f history.Fact) bool { return f.Kind == history.SessionExpired && f.Session == n.Session }
-	resigns := func(op history.Op) bool {
-		inTime := op.Call < n.Deleted || !x.HoldRules
-		return inTime && op.Kind == history.Wire && op.Session == n.Session && (IsClose(&op) || op.Name == wire.OpDelete.String() && op.Path == n.Path)
-	}
-	return (n.Removal == WithData || n.Removal == WithSession && slices.ContainsFunc(x.Facts, expired)) && !slices.ContainsFunc(x.Ops, resigns)
+	lost := n.Removal == WithData || n.Removal == WithSession && x.Session(n.Session).Expired != nil
+	return lost && !slices.ContainsFunc(x.Requests(n.Client, 0, Endless), func(op *history.Op) bool {
+		resigns := IsClose(op) || IsDelete(op) && op.Path == n.Path
+		return resigns && op.Session == n.Session && (op.Call < n.Deleted || !x.HoldRules)
+	})
+}
+
+// Lingering returns a node whose program has returned, or nil. A program in the simulator's process keeps its session unless
+// it closes its client, as no real one would, and others may rightly wait for that node.
+func (x *Index) Lingering() *Node {
+	return First(x.Nodes(), func(n *Node) bool { return n.Exists() && x.IsCurrent(n) && x.Process(n.Client).Returned != nil })
 }

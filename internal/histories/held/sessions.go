@@ -95,6 +95,9 @@ func (x *Index) Closings(client int, from, to uint64) (all []*history.Fact) {
 // Leases returns the LeaseGranted facts of a client, in order.
 func (x *Index) Leases(client int) []*history.Fact { return x.leases[client] }
 
+// LeaseEnds returns the expiries and revocations that the service has reported, in order.
+func (x *Index) LeaseEnds() []*history.Fact { return x.leaseEnds }
+
 // OnLeases reports whether holds rest on leases, and not on ZooKeeper's sessions.
 func (x *Index) OnLeases() bool { return x.GuestServers || len(x.leases) > 0 }
 

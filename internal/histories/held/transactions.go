@@ -112,3 +112,38 @@ func TakenOver(facts []history.Fact, z wire.Zxid) bool {
 func (x *Index) OwnerOf(change *history.Fact) int {
 	return cmp.Or(change.Client, x.Session(change.Session).Client)
 }
+
+// WrittenBy returns the last change of each node that a process wrote between two positions, and did not delete then.
+func (x *Index) WrittenBy(client int, from, to uint64) (all []*history.Fact) {
+	for _, t := range x.Transactions() {
+		if t.Author != client || t.Seq < from || t.Seq > to {
+			continue
+		}
+		for _, c := range t.Changes {
+			all = slices.DeleteFunc(all, func(o *history.Fact) bool { return o.Path == c.Path })
+			if !c.Guest.Missing {
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}
+
+// Fate follows a node from one of its changes through moves, which are transactions that delete it and create exactly one other.
+// It returns the change that put it where it was last, and its deletion there or nil.
+func (x *Index) Fate(change *history.Fact) (last, deletion *history.Fact) {
+	last = change
+	for _, t := range x.Transactions() {
+		deletion = First(t.Changes, func(c *history.Fact) bool { return c.Seq > last.Seq && c.Path == last.Path && c.Guest.Missing })
+		if deletion == nil {
+			continue
+		}
+		creates := func(c *history.Fact) bool { return c.Guest.Event == wire.NodeCreated }
+		to := First(t.Changes, creates)
+		if to == nil || to != Last(t.Changes, creates) {
+			return last, deletion
+		}
+		last = to
+	}
+	return last, nil
+}

@@ -1,6 +1,7 @@
 package held
 
 import (
+	"slices"
 	"sort"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -97,4 +98,11 @@ func (x *Index) NotifiedAfter(op *history.Op) bool {
 		}
 	}
 	return false
+}
+
+// ReadAgain reports whether the client of a watch repeated its read before a position, and got a state from a zxid on.
+func (x *Index) ReadAgain(w *Watch, zxid wire.Zxid, before uint64) bool {
+	return slices.ContainsFunc(x.Requests(w.Set.Client, w.Set.Call, before), func(op *history.Op) bool {
+		return op.Name == w.Set.Name && op.Path == w.Set.Path && IsAnswered(op) && op.Zxid >= zxid
+	})
 }

@@ -36,6 +36,7 @@ type Recipes struct {
 	Requests   int        `json:"requests,omitempty"` // to ZooKeeper, by the clients that tried to acquire a lock
 	Burst      int        `json:"burst,omitempty"`    // the most requests of one client just after a reconnect
 	Properties []Property `json:"properties,omitempty"`
+	Excused    []Excused  `json:"excused,omitempty"`
 }
 
 // PatternCount is what came of one pattern of faults in a hunt.

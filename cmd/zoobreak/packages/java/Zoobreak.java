@@ -199,6 +199,9 @@ public final class Zoobreak {
     /** It leads the election whose nodes are at or below the path. */
     public static void leading(String path) { declare("leading", word(path)); }
 
+    /** It leads that election, and its writes are fenced with the token. */
+    public static void leading(String path, long token) { declare("leading", word(path), token); }
+
     /** It does not lead that election. */
     public static void notLeading(String path) { declare("not-leading", word(path)); }
 

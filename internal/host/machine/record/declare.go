@@ -23,8 +23,11 @@ type (
 	}
 	// Registered says that the program keeps one ephemeral node at or below Path.
 	Registered struct{ Path string }
-	// Leading says that the program leads the election at Path.
-	Leading struct{ Path string }
+	// Leading says that the program leads the election at Path. Token is its fencing token, or 0.
+	Leading struct {
+		Path  string
+		Token int64
+	}
 	// NotLeading says that it no longer does.
 	NotLeading struct{ Path string }
 	// Retract ends the declarations about Path.
@@ -49,9 +52,16 @@ func (v ViewChildren) apply(r *Recorder) {
 }
 
 func (d Registered) apply(r *Recorder) { r.declare(history.DeclaredRegistered, d.Path, nil) }
-func (d Leading) apply(r *Recorder)    { r.declare(history.DeclaredLeader, d.Path, nil) }
 func (d NotLeading) apply(r *Recorder) { r.declare(history.DeclaredNotLeader, d.Path, nil) }
 func (d Retract) apply(r *Recorder)    { r.declare(history.Retracted, d.Path, nil) }
+
+func (d Leading) apply(r *Recorder) {
+	var detail *history.Guest
+	if d.Token != 0 {
+		detail = &history.Guest{Token: d.Token}
+	}
+	r.declare(history.DeclaredLeader, d.Path, detail)
+}
 
 // HasDeclared reports whether this incarnation has made a declaration.
 func (r *Recorder) HasDeclared() bool { return len(r.declared) > 0 }
@@ -72,7 +82,10 @@ func (r *Recorder) declare(kind history.FactKind, at string, detail *history.Gue
 func nodePath(p string) wire.Path { return wire.Path(path.Clean("/" + p)) }
 
 func sameView(a, b *history.Guest) bool {
-	return a == b || a.Data == b.Data && a.Missing == b.Missing && slices.Equal(a.Children, b.Children)
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Data == b.Data && a.Missing == b.Missing && slices.Equal(a.Children, b.Children)
 }
 
 // Lease says that the program is about to request or renew a lease. TTL must be positive.

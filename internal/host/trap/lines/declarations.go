@@ -38,7 +38,7 @@ var declarations = map[string]declaration{
 	"acquired-shared": {usage: "[LOCK] [TOKEN [SESSION]]", parse: func(a *arguments) record.Request { return step(a.acquired(true)) }},
 	"permits":         {usage: "LOCK N", parse: parsePermits},
 
-	"leading":     {usage: "PATH", parse: func(a *arguments) record.Request { return record.Leading{Path: a.required()} }},
+	"leading":     {usage: "PATH [TOKEN]", parse: parseLeading},
 	"not-leading": {usage: "PATH", parse: func(a *arguments) record.Request { return record.NotLeading{Path: a.required()} }},
 	"registered":  {usage: "PATH", parse: func(a *arguments) record.Request { return record.Registered{Path: a.required()} }},
 	"retract":     {usage: "PATH", parse: func(a *arguments) record.Request { return record.Retract{Path: a.required()} }},
@@ -153,6 +153,10 @@ func (a *arguments) json() history.JSON {
 	text := strings.TrimSpace(a.all())
 	a.check(text == "" || json.Valid([]byte(text)), "the rest is not JSON")
 	return history.JSON(text)
+}
+
+func parseLeading(a *arguments) record.Request {
+	return record.Leading{Path: a.required(), Token: a.optionalNumber()}
 }
 
 func (a *arguments) acquired(shared bool) record.Acquired {

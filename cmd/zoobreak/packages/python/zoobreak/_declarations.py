@@ -68,9 +68,9 @@ def lease_granted() -> None:
     _declare("lease-granted")
 
 
-def leading(path: str) -> None:
-    """It leads the election whose nodes are at or below the path."""
-    _declare("leading", word(path))
+def leading(path: str, *, token: int = 0) -> None:
+    """It leads the election whose nodes are at or below the path. A fencing token of 0 means none."""
+    _declare("leading", word(path), token or None)
 
 
 def not_leading(path: str) -> None:
