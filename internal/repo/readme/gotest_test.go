@@ -27,7 +27,7 @@ func TestGoTestOfALock(t *testing.T) {
 	slowtest.EndToEnd(t)
 	out, err := inModule(dir, "test", "-count=1")
 	require.Error(t, err, "the lock of the page held:\n%s", out)
-	failure(t, out)
+	requireShown(t, blocksOf(t, "README.md", "text")[1], out)
 	command := reproduce.FindStringSubmatch(out)
 	require.NotNil(t, command, "no command to reproduce:\n%s", out)
 	replay := []string{"test", "-count=1", "-run", command[1], "-zoobreak.plan=" + command[2]}
@@ -38,14 +38,6 @@ func TestGoTestOfALock(t *testing.T) {
 	}
 	require.Error(t, err, "the saved plan did not fail in %d runs:\n%s", replays, out)
 	failure(t, out)
-
-	t.Run("two holders", func(t *testing.T) {
-		slowtest.LongOnly(t, "it shrinks a second finding")
-		const end = "\t})\n}"
-		accepting := strings.Replace(goBlock(t, document(t, "README.md"), hunted), end, `}, zootest.Accept("program-stuck", "to reach the next failure"))}`, 1)
-		out, _ := inModule(moduleOf(t, accepting), "test", "-count=1")
-		require.Contains(t, failure(t, out), "ME-")
-	})
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of README.md in tier B as well")

@@ -28,6 +28,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	},
 	"docs/go-recipes.md": {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
 	"docs/go-servers.md": {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/tutorial.md":   {{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestTheTutorial"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
 	"docs/histories.md":  {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
 	"docs/hunting.md":    {{"zoobreak hunt", "TestTheFirstHunt"}},
 	"docs/install.md": {
