@@ -214,6 +214,7 @@ func (f huntFlags) canWrite(flag, file string) error {
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		return fmt.Errorf("%s: %s is a directory", flag, file)
 	}
+	defer ownfiles.KeepTime(dir)()
 	probe, err := os.CreateTemp(dir, ownfiles.Prefix+"-")
 	if err != nil {
 		return fmt.Errorf("%s: %s cannot be written: %w", flag, file, errors.Unwrap(err))

@@ -23,6 +23,7 @@ func checkOut(out string) error {
 		}
 		dir = filepath.Dir(dir)
 	}
+	defer ownfiles.KeepTime(dir)()
 	probe, err := os.CreateTemp(dir, ownfiles.Prefix+"-")
 	if err == nil {
 		_, err = probe.Write(make([]byte, roomForFinding))

@@ -204,6 +204,7 @@ func MakeOut(out string) error {
 
 // WriteFile writes a file whole: a reader sees the old one or the new one.
 func WriteFile(name string, data []byte) error {
+	defer ownfiles.KeepTime(filepath.Dir(name))()
 	tmp := ownfiles.TempName(name) // shards may share a directory
 	if err := os.WriteFile(tmp, data, 0o666); err != nil {
 		return err

@@ -42,7 +42,7 @@ func checkOut(t *testing.T, folder string, perm os.FileMode, extra string) (dir 
 		dir + "/../lib/where":  dir + strings.Repeat("/", 300-len(dir)),
 		dir + "/" + extra:      "",
 		home + "/bin/tool":     "#!/bin/sh\necho called as $0",
-		home + "/bin/basename": "#!/bin/sh\nPATH=${PATH#" + home + "/bin:}; exec basename \"$@\"",
+		home + "/bin/basename": "#!/bin/sh\nPATH=${PATH#$HOME/bin:}; exec basename \"$@\"",
 	} {
 		name = filepath.Clean(name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(name), perm))

@@ -46,7 +46,7 @@ type CheckoutFile struct {
 	Name     string // relative to the project, or else as programs see it
 	Mode     fs.FileMode
 	Modified int64  // the real time, in nanoseconds since 1970
-	Sum      uint32 // of the content; 0 for a directory
+	Sum      uint32 // of the content, or of the names in a directory
 }
 
 // MarshalText implements encoding.TextMarshaler.

@@ -64,6 +64,18 @@ func TestSavedTimesHoldUntilAFileIsEdited(t *testing.T) {
 	assert.True(t, rebuilds(save(t, origin, "/the source")), "even if the saved run saw no build")
 }
 
+func TestANewFileIsAnEditOfItsDirectory(t *testing.T) {
+	dir := tree(t, "rules/first")
+	require.NoError(t, os.Chtimes(dir+"/rules", hour(1), hour(1)))
+	saved := save(t, dir, "/rules")
+	for i, name := range []string{".swap", "second"} {
+		write(t, dir+"/rules/"+name, "", hour(2+i))
+		require.NoError(t, os.Chtimes(dir+"/rules", hour(2+i), hour(2+i)))
+		v := New(Config{Project: dir, Date: runDate, Saved: saved})
+		assert.Equal(t, name == "second", timeOf(t, v, dir+"/rules").After(v.Shifted(hour(1))), name)
+	}
+}
+
 func TestAPlanListsOnlyTheEditedFilesOfALibrary(t *testing.T) {
 	dir := tree(t, "node_modules/a/old.js")
 	write(t, dir+"/node_modules/a/old.js", "", hour(1))

@@ -8,6 +8,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // summary is what a view needs to know of a file's content.
@@ -27,21 +29,40 @@ var summaries = struct {
 	of map[fileVersion]summary
 }{of: map[fileVersion]summary{}}
 
-// summarize returns the zero value for anything but a regular file with content.
+// summarize returns the zero value for anything but a directory, or a regular file with content.
 func (v *View) summarize(file string) summary {
 	info, err := os.Stat(file)
-	if err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+	if err != nil {
+		return summary{}
+	}
+	if hasContent := info.Mode().IsRegular() && info.Size() > 0; !hasContent && !info.IsDir() {
 		return summary{}
 	}
 	summaries.Lock()
 	defer summaries.Unlock()
 	version := fileVersion{file, v.project, info.Size(), info.ModTime().UnixNano()}
 	s, known := summaries.of[version]
-	if !known {
+	switch {
+	case known:
+		return s
+	case info.IsDir():
+		s.sum = sumOfNames(file)
+	default:
 		s = v.readSummary(version)
-		summaries.of[version] = s
 	}
+	summaries.of[version] = s
 	return s
+}
+
+// sumOfNames makes it an edit to add or remove a file, unless it is one that tools leave behind.
+func sumOfNames(dir string) (sum uint32) {
+	entries, _ := os.ReadDir(dir) // programs see none either
+	for _, e := range entries {
+		if name := e.Name(); name[0] != '.' && name != "__pycache__" && !ownfiles.Is(dir, e) {
+			sum = crc32.Update(sum, crc32.IEEETable, []byte(name+"/"))
+		}
+	}
+	return sum
 }
 
 // readSummary identifies a file by its size and time if it is huge or cannot be read.

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Prefix begins the names of temporary files, and is the name of the mark in a directory.
@@ -39,6 +40,7 @@ func MakeDir(dir string, kind Kind) error {
 	if err := MakeDir(filepath.Dir(dir), Shared); err != nil {
 		return err
 	}
+	defer KeepTime(filepath.Dir(dir))()
 	staged := TempName(dir)
 	if os.Mkdir(staged, 0o777) == nil {
 		if os.WriteFile(filepath.Join(staged, Prefix), []byte(kind), 0o666) != nil || os.Rename(staged, dir) != nil {
@@ -46,6 +48,17 @@ func MakeDir(dir string, kind Kind) error {
 		}
 	}
 	return os.MkdirAll(dir, 0o777) // another process was first, or this says why it cannot be made
+}
+
+// KeepTime returns a function that gives a directory its present time again. Programs see that time, so it must not change
+// with an entry that they do not see.
+func KeepTime(dir string) (restore func()) {
+	info, err := os.Stat(dir)
+	return func() {
+		if err == nil {
+			os.Chtimes(dir, time.Time{}, info.ModTime()) // only its owner may
+		}
+	}
 }
 
 // TempName returns the name under which this process prepares a file.

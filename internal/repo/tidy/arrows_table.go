@@ -237,7 +237,7 @@ var Arrows = []Arrow{
 	{"internal/host/trap", to("internal/host/trap/netlink"), "passes on the requests of netlink sockets"},
 	{"internal/host/trap", to("internal/host/trap/semaphore internal/host/trap/terminal"), "decodes the calls on semaphores and terminals"},
 	{"internal/host/trap/semaphore", nil, "leaf: a set of System V semaphores"},
-	{"internal/host/view", to("internal/histories/recorded"), "fills and reads the checkout of a saved plan"},
+	{"internal/host/view", to("internal/histories/recorded internal/lib/ownfiles"), "fills and reads the checkout of a saved plan"},
 	{"scenarios", to("internal/host/view"), "a saved plan says how its run saw the project"},
 	{"internal/host/trap/terminal", nil, "leaf: the line discipline of a terminal"},
 	{"internal/host/trap/netlink", to("internal/host/machine/procfs internal/host/machine/socket"), "describes the interfaces and sockets of a host"},
