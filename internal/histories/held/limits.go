@@ -33,6 +33,16 @@ const (
 	FlowHorizon = time.Second
 )
 
+// Users' conditions and deadlines.
+const (
+	// ElectionTime covers an election of the servers, and a library's pause between its rounds of connects.
+	ElectionTime = 2 * time.Second
+	// LeastRecovery is for services whose timeouts are short or unknown.
+	LeastRecovery = 10 * time.Second
+	// DeadlineHorizon is how long after the last recovery new deadlines are still awaited. They show a service that stays slow.
+	DeadlineHorizon = 2 * time.Second
+)
+
 // Clients of a healthy service.
 const (
 	// ReplyTime is longer than a healthy server takes to answer.

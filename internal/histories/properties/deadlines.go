@@ -2,6 +2,7 @@ package properties
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -10,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // deadline has the first statement of each kind with one name and id. One of them may be nil.
@@ -62,7 +64,7 @@ func (d *deadline) open(now clock.Instant) period {
 func nextLook(all []*deadline, calm periods, end *history.Fact) clock.Instant {
 	w := end.Guest.Wait
 	recovered := calm[len(calm)-1].from
-	cutoff := max(recovered, w.Since).Add(sampleTime)
+	cutoff := max(recovered, w.Since).Add(held.DeadlineHorizon)
 	next := cutoff
 	for _, d := range all {
 		if d.happened != nil || d.due.At > cutoff || calm.longest(d.open(end.At)).length() > d.limit() {
@@ -82,14 +84,15 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 		}
 		return
 	}
-	calm := calmPeriods(log, end)
+	calm, reported := calmPeriods(log, end), map[string]bool{}
 	for _, d := range deadlines(log, end.Seq) {
 		tally := recorded.Property{Kind: recorded.Within, Name: d.name, Reused: d.reused}
 		if d.due == nil {
 			tally.Empty = 1
 		} else if counted := calm.longest(d.open(end.At)); d.happened != nil || counted.length() > d.limit() {
 			tally.Judged, tally.Longest, tally.Elapsed = 1, counted.length(), d.open(end.At).length()
-			if tally.Longest > d.limit() {
+			if tally.Longest > d.limit() && !reported[d.name] {
+				reported[d.name] = true
 				report(c, d.missed(log, counted, end))
 			}
 		}
@@ -103,7 +106,7 @@ func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) o
 	if d.happened != nil {
 		last, result = d.happened, "happened only at"
 	}
-	f.Evidence = []uint64{d.due.Seq, last.Seq}
+	f.Evidence = append(nodesNamed(log, statementOf(d.due).ID, last.Seq), d.due.Seq, last.Seq)
 	f.Message = fmt.Sprintf("%q was due for %q within %s, as %s stated at %s, and %s %s",
 		d.name, statementOf(d.due).ID, d.limit(), log.HostName(d.due.Client), d.due.At, result, last.At)
 	if counted != d.open(end.At) {
@@ -111,4 +114,19 @@ func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) o
 			counted.from, counted.to, end.Guest.Wait.Recovery)
 	}
 	return f
+}
+
+// nodesNamed returns the last changes, before a position, of a few nodes whose name is an id. They are only a hint, which
+// leads a report from the process that waits to those that should have done the work.
+func nodesNamed(log *history.Log, id string, end uint64) (positions []uint64) {
+	seen := map[wire.Path]bool{}
+	for _, t := range slices.Backward(held.Of(log).Transactions()) {
+		for _, f := range t.Changes {
+			if f.Seq > end || f.Path.Base() != id || seen[f.Path] {
+				continue
+			}
+			seen[f.Path], positions = true, append(positions, f.Seq)
+		}
+	}
+	return positions[:min(len(positions), citedReads)]
 }

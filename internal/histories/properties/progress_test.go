@@ -123,3 +123,14 @@ func TestTheFiguresOfADeadline(t *testing.T) {
 	want := recorded.Property{Kind: recorded.Within, Name: "p", Judged: 1, Reused: 1, Longest: time.Second, Elapsed: 5 * time.Second}
 	require.Equal(t, []recorded.Property{want}, c.Properties)
 }
+
+func TestAMissedDeadlineCitesTheNodeOfItsID(t *testing.T) {
+	log := newRun().commit(1, "/tasks/7=open", "/tasks/17=open").due(1).commit(2, "/tasks/7=taken").await(t, Set{})
+	var cited []string
+	for _, position := range (Set{}).Checkers()[2].Check(log).Findings[0].Evidence {
+		if f := log.Facts[position-1]; f.Kind == history.NodeChanged {
+			cited = append(cited, string(f.Path)+"="+f.Guest.Data)
+		}
+	}
+	require.Equal(t, []string{"/tasks/7=taken"}, cited)
+}

@@ -16,6 +16,7 @@ const (
 	maxReads    = 40
 	citedReads  = 3 // unchanged nodes whose last writes are evidence
 	maxData     = 200
+	shownReads  = 6 // in the text, which must fit on the screen
 	maxChildren = 8 // in the text
 )
 
@@ -111,11 +112,12 @@ func detail(log *history.Log, v *recorded.Violation) string {
 	} else if len(v.Reads) > 0 {
 		b.WriteString("What it read, which no transaction has written:\n")
 	}
-	for _, r := range v.Reads {
+	shown := v.Reads[:min(len(v.Reads), shownReads)]
+	for _, r := range shown {
 		fmt.Fprintf(&b, "  %s\n", readText(log, r))
 	}
-	if v.Omitted > 0 {
-		fmt.Fprintf(&b, "  and %d more\n", v.Omitted)
+	if more := len(v.Reads) - len(shown) + v.Omitted; more > 0 {
+		fmt.Fprintf(&b, "  and %d more\n", more)
 	}
 	return b.String()
 }

@@ -12,21 +12,12 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-const (
-	// reconnectTime covers an election of the servers, and a library's pause between its rounds of connects.
-	reconnectTime = 2 * time.Second
-	// leastRecovery is for services whose timeouts are short or unknown.
-	leastRecovery = 10 * time.Second
-	// sampleTime is how long after the last recovery new deadlines are still awaited. They show a service that stays slow.
-	sampleTime = 2 * time.Second
-)
-
 // NewWait returns the times of a wait that begins now. Settle is what the test has set, or 0.
 //
 // Recovery can take two sessions: a client needs up to one to give up a dead connection, and a new leader gives an abandoned
 // session its whole timeout again. A condition must hold for that long too, or a node that is about to expire could satisfy it.
 func NewWait(now clock.Instant, session, converge, settle time.Duration) recorded.Wait {
-	usual := max(2*session+reconnectTime, leastRecovery)
+	usual := max(2*session+held.ElectionTime, held.LeastRecovery)
 	return recorded.Wait{Since: now, Converge: converge, Stay: usual, Recovery: cmp.Or(settle, usual)}
 }
 
