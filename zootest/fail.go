@@ -51,9 +51,11 @@ func (h *hunt) saveAndReport(ctx context.Context, f campaign.Found) {
 	var err error
 	if f.Unconfirmed() { // as a regression test it would pass, and so claim that the bug is fixed
 		f.Notes = append(f.Notes, "The plan was not saved in "+kept+": no new process showed the failure again.")
-		plan, _ = repro(f).Line()
 	} else {
 		plan, err = h.keep(ctx, f)
+	}
+	if plan == "" || err != nil {
+		plan, _ = repro(f).Line()
 	}
 	h.tellFailure(f, plan)
 	if err != nil {

@@ -60,3 +60,13 @@ func TestAHuntPrintsItsProgressAndTheSeedsThatRanBeforeCtrlC(t *testing.T) {
 	require.Regexp(t, `zoobreak: Impatient: run 1 of 99900 after \d+s\n`, output)
 	require.Regexp(t, `zootest: interrupted after run \d+, with no failure in seeds 101\.\.\d+ `, output)
 }
+
+func TestAFindingThatCannotBeSavedIsPrintedInFull(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for _, folder := range []string{"testdata", "zoobreak-out"} {
+		require.NoError(t, os.Symlink("missing/folder", filepath.Join(dir, folder))) // not even root can write there
+	}
+	_, output := victim(t, dir, "^Broken$", "-zoobreak.shrink=0", "-test.v=false")
+	require.Regexp(t, `(?s)Guarantee:.*-zoobreak.plan=zb1:.*could not be saved`, output)
+}

@@ -55,8 +55,10 @@ func (h *hunt) printsPlans() bool { return h.inFull() || reportdir.MayBeLost() }
 func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	h.t.Helper()
 	f.Command = h.replayCommand(plan).String()
+	var files strings.Builder
+	unwritten := h.writeReport(&files, f)
 	report, write := f.Report(f.Command), reports.Brief
-	if h.inFull() {
+	if h.inFull() || unwritten != nil {
 		write = reports.Text
 	}
 	var b strings.Builder
@@ -70,8 +72,9 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	if h.printsPlans() && line != plan {
 		printable.Fprintf(&b, "  In one line:   %s\n", line)
 	}
-	if err := h.writeReport(&b, f); err != nil {
-		h.t.Errorf("zootest: the report could not be written: %v", err)
+	b.WriteString(files.String())
+	if unwritten != nil {
+		h.t.Errorf("zootest: the report could not be written: %v", unwritten)
 	}
 	at := h.placeOf(report)
 	h.logAt(at, b.String())

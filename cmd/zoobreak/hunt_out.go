@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // roomForFinding is about the size of a small finding's directory.
@@ -33,4 +35,16 @@ func checkOut(out string) error {
 		return fmt.Errorf("--out: %s cannot be written: %w", out, errors.Unwrap(err))
 	}
 	return nil
+}
+
+// showUnsaved prints all of a finding that could not be saved, with a command that needs no file.
+func (p *printer) showUnsaved(f campaign.Found) {
+	w := p.out
+	if p.json {
+		w = p.c.ErrOrStderr()
+	}
+	p.clearProgress()
+	line, _ := f.Repro(packageOf(f.Scenario)).Line()
+	replay := withPrograms(replayOf(line, f.Scenario.Tier()), f.Scenario)
+	_ = reports.Text(w, f.Report(replay.String())) // the error of saving is the one to report
 }

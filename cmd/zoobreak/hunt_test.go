@@ -308,10 +308,11 @@ func TestAFullDiskIsCodeSeventy(t *testing.T) {
 func TestAHuntWarnsOfAnOutputFolderThatCannotBeWritten(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "file"), nil, 0o666))
-	r := zoobreakIn(t, dir, "hunt", "naive-b13", "--out", "file/out")
+	require.NoError(t, os.Symlink("missing/folder", filepath.Join(dir, "out"))) // not even root can write there
+	r := zoobreakIn(t, dir, "hunt", "naive-b13", "--out", "out")
 	require.Equal(t, 70, r.code)
-	require.Contains(t, r.err, "--out: file/out cannot be written: not a directory")
+	require.Contains(t, r.err, "warning: --out: out cannot be written")
+	require.Regexp(t, `(?s)Guarantee:.* replay zb1:`, r.out, "so the terminal has the whole finding")
 }
 
 // The lock is hunted by real client code in child processes: a calm world is clean.

@@ -209,6 +209,7 @@ func (p *printer) finding(f campaign.Found) error {
 	dir, err := filepath.Join(p.dir, f.Name()), error(nil)
 	if unchanged := f.Of == 0 && f.Plan == f.Original; !p.hurried || !unchanged || !f.SavedIn(p.dir) {
 		if dir, err = p.saved.publish(f, p.dir, !p.hurried); err != nil {
+			p.showUnsaved(f)
 			return err
 		}
 	}
