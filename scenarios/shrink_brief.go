@@ -3,6 +3,7 @@ package scenarios
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -18,42 +19,98 @@ func (moduleMethods) Guess(p *Plan, run *clues.Run, signature string, fails func
 // those that stay: each such change costs a run, and makes the plan more fragile.
 func (moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, quick: true}
-	s.halveDuration()
+	s.shorten()
+	s.resetSettings()
 	s.faults()
 	s.clients()
 	s.blocks()
 	s.ops()
 	s.servers()
-	for len(s.best.Faults) > 1 && (s.advances(s.faults) || s.advances(s.retime)) {
+	for s.mayDependOnTiming() && (s.advances(s.faults) || s.advances(s.retime)) {
 		s.clients()
 	}
+	if s.best.isCheapIfShort() {
+		s.soleClient()
+		for s.advances(s.retimeClients) {
+		}
+	}
 	s.narrowTargets()
+	return s.best, budget - s.left
+}
+
+// isCheapIfShort reports whether the cost of a run is that of clients that loop, and not that of starting real programs.
+func (p *Plan) isCheapIfShort() bool { return len(p.Ops) == 0 && !p.GuestServers && p.Root == nil }
+
+// shorten tries the shortest plan in which every fault begins, and otherwise halves the duration.
+func (s *shrinker) shorten() {
+	least := shortestDuration
+	for _, c := range s.best.Faults {
+		least = max(least, c.At+aftermath)
+	}
+	endsBy := func(end clock.Span) bool {
+		return end <= s.best.Duration*2/3 && s.try(func(p *Plan) { p.endBy(end) })
+	}
+	endsBy(least)
+	for endsBy(max(least, s.best.Duration/2)) {
+	}
+}
+
+func (s *shrinker) resetSettings() {
 	s.try(func(p *Plan) {
 		p.Mixed, p.Beyond = 0, false
 		for _, back := range usualSettings {
 			back(&p.Knobs)
 		}
 	})
-	return s.best, budget - s.left
 }
 
-// halveDuration keeps the start of every fault.
-func (s *shrinker) halveDuration() {
-	for {
-		end := s.best.Duration / 2
-		for _, c := range s.best.Faults {
-			end = max(end, c.At+aftermath)
+// mayDependOnTiming reports whether retime is worth its runs. One fault is usually the true cause.
+func (s *shrinker) mayDependOnTiming() bool {
+	p := s.best
+	cheap := p.isCheapIfShort() && p.Duration <= 2*shortestDuration
+	return len(p.Faults) > 1 || len(p.Faults) == 1 && cheap
+}
+
+// activeClients returns those that are not idle.
+func (p *Plan) activeClients() (all []int) {
+	for c := 1; c <= p.Clients; c++ {
+		if !slices.Contains(p.Idle, c) {
+			all = append(all, c)
 		}
-		if max(end, shortestDuration) > s.best.Duration*2/3 || !s.try(func(p *Plan) { p.endBy(end) }) {
-			return
-		}
+	}
+	return all
+}
+
+func (p *Plan) makeIdle(clients ...int) {
+	p.Idle = append(p.Idle, clients...)
+	slices.Sort(p.Idle)
+}
+
+// soleClient tries the only fault at an instant, on a single client. The others may be there only for its trigger.
+func (s *shrinker) soleClient() {
+	active := s.best.activeClients()
+	if len(active) < 2 || len(s.best.Faults) != 1 || s.best.Faults[0].On != fault.OnWaiting {
+		return
+	}
+	s.try(func(p *Plan) {
+		c := &p.Faults[0]
+		c.On, c.Of, c.Nth = "", fault.Who{}, 0
+		c.Who, c.At = fault.Client(active[0]), max(c.At, shortestDuration*3/4)
+		p.makeIdle(active[1:]...)
+	})
+}
+
+// retimeClients tries the plan without its last client, under other timings.
+func (s *shrinker) retimeClients() {
+	if active := s.best.activeClients(); len(active) > 1 {
+		s.lucky(fewNoises, func(p *Plan) { p.makeIdle(active[len(active)-1]) })
 	}
 }
 
 // retime tries no fault, and then each one alone, under other timings. Several faults that all seem to be needed often only
 // decide a race.
 func (s *shrinker) retime() {
-	if s.lucky(fewNoises, func(p *Plan) { p.Faults = p.Faults[:0] }) {
+	if s.lucky(fewNoises, func(p *Plan) { p.Faults = p.Faults[:0] }) || len(s.best.Faults) == 1 {
 		return
 	}
 	for _, c := range slices.Backward(s.best.Faults) {

@@ -103,6 +103,10 @@ func (g *guesser) oneFault() bool {
 		f.End = min(f.End, f.Begin+g.best.Session)
 		return g.only(f)
 	}
+	// A quiet end is what keeps a lost wake-up from being repaired, however far from the evidence it is.
+	if slices.ContainsFunc(likely, func(f clues.Fault) bool { return g.planned[f.Index].Kind == fault.QuietEnd && alone(f) }) {
+		return true
+	}
 	longFirst := len(likely) > 0 && !g.fitsShortest(likely[0])
 	if longFirst && alone(likely[0]) {
 		return true
@@ -112,7 +116,7 @@ func (g *guesser) oneFault() bool {
 
 // oneEarlyFault tries faults alone in the shortest plan. Programs that loop reach each trigger in their first turns.
 func (g *guesser) oneEarlyFault(likely []clues.Fault) bool {
-	if len(g.best.Ops) > 0 || g.best.GuestServers || g.best.Root != nil { // they do not loop, or their start is most of a run's cost
+	if !g.best.isCheapIfShort() {
 		return false
 	}
 	brief := slices.DeleteFunc(slices.Clone(likely), func(f clues.Fault) bool { return !g.fitsShortest(f) })
@@ -179,8 +183,7 @@ func (p *Plan) keepOps(keep []bool) {
 	}
 	for _, op := range all {
 		if !busy[op.Client] && !slices.Contains(p.Idle, op.Client) {
-			p.Idle = append(p.Idle, op.Client)
+			p.makeIdle(op.Client)
 		}
 	}
-	slices.Sort(p.Idle)
 }

@@ -1,12 +1,15 @@
 package zootest
 
 import (
+	"math/rand/v2"
 	"testing"
 	"time"
 
 	"github.com/anishathalye/porcupine"
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 func init() {
@@ -33,6 +36,17 @@ func init() {
 		p.Acquiring("/lock")
 		withSession(p, func(c *zk.Conn) { c.Create("/missing/lock", nil, 0, zk.WorldACL(zk.PermAll)) })
 	})
+	add("GivesUp", func(p *Process) {
+		p.Acquiring("/lock")
+		if conn, err := p.Dial("tcp", p.Servers()[0], time.Second); err == nil {
+			conn.Close()
+			time.Sleep(time.Duration(p.Index()) * time.Second / 2)
+			p.Acquired(0)
+			p.Released()
+		}
+	}, Faults(func(*rand.Rand) []fault.Clause {
+		return []fault.Clause{{Kind: fault.Isolate, Who: fault.Server(1), For: 3e9}}
+	}))
 	add("OnlyTheLimitation", believers, Accept("ME-belief [limitation]", "fenced"), Accept("lock-linearizable [bug]", "the same"))
 }
 
@@ -47,6 +61,7 @@ func TestWhatAHuntSaysOfRecipes(t *testing.T) {
 		{"NeverAcquired", false, `a lock was requested 6 times, and acquired in no run`},
 		{"EveryCallFails", false, `every recorded call failed, even without faults: zk: invalid ACL specified`},
 		{"EveryCreateFails", false, `acquired in no run: every create failed, even without faults: (?i:no ?node)`},
+		{"GivesUp", false, `The test works without faults. In seed 1, these left nothing to check: .*isolate server 1`},
 		{"Forgiven", true, `the acceptance of all of ME-belief hides a bug.*\n.*3 runs.*\n.*"ME-belief \[limitation\]"`},
 		{"OnlyTheLimitation", false, `ME-belief \[bug\]`},
 	} {

@@ -13,6 +13,9 @@ const enoughNeeded = 11
 // why Search assumes the low end of the rate's interval. Even without a budget left, families are tried until one has failed.
 func (n *Set) Measure(runner Runner, budget *effort.Budget) (*Stored, error) {
 	families := n.families()
+	if families[0] == Longer && len(families) > 2 { // it costs several seeds, so another under load comes first
+		families[0], families[1] = families[1], families[0]
+	}
 	rates := make([]Rate, len(families))
 	t := &trials{set: n, runner: runner, progress: Progress{Most: toMeasure.most}}
 	best := 0

@@ -73,7 +73,10 @@ func (r reader) fault(index int, c fault.Clause) Fault {
 		if f.Kind != history.FaultOn || f.Fault == nil {
 			continue
 		}
-		planned.For = f.Fault.For // a run may scale it
+		planned.For = f.Fault.For   // a run may scale it
+		if c.On == fault.OnRacing { // the fact names the request that was held, whichever the fault waited for
+			planned.Request = f.Fault.Request
+		}
 		if *f.Fault == planned {
 			begin, lasts = r.since(f.At), f.Fault.For
 			break
