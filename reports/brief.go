@@ -71,9 +71,10 @@ func (t timeline) chief(room int) []int {
 		switch {
 		case e.Contradiction || e.Remark == causeMark:
 			proof = append(proof, i)
+		case e.aside:
 		case e.Fault && e.Nth > 0:
 			faults = append(faults, i)
-		case !e.Fault && !e.aside && e.rank <= briefRank:
+		case !e.Fault && e.rank <= briefRank:
 			rest = append(rest, i)
 		}
 	}

@@ -57,6 +57,9 @@ func (w wording) overdueStep(deadline *history.Fact, evidence []*history.Fact) S
 		case factkind.DeclaredArrived, factkind.DeclaredLeaving:
 			s.Who, s.Text = "a party", "still waits at the barrier "+path
 			return s
+		case factkind.DeclaredWithin:
+			s.Who, s.Text = "what was due", "has still not happened"
+			return s
 		case factkind.DeclaredEnqueued:
 			s.Who, s.Text = "the item", "is still not processed"
 			return s

@@ -37,6 +37,10 @@ func (n *narrator) withCauses(events []event) []event {
 	for i, e := range events {
 		switch f := n.factOf(e); {
 		case f == nil || e.Contradiction:
+		case f.Kind == history.FaultOn && describesRace(f):
+			race := f.Hosts.Race
+			events[i].weight, events[i].aside, events[i].endsAt = faultStart, race.Rival.Op == "", 0
+			events[i].Stack = n.log.Annotations.SiteOf(race.Held.Position)
 		case f.Kind == history.FaultOn:
 			events[i].weight, events[i].rank = faultStart, faultRank(f, found.Processes)
 		case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
@@ -61,7 +65,7 @@ func faultRank(fault *history.Fact, involved []int) int {
 
 func (n *narrator) violation() cause.Violation {
 	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
-	v.Stalled = n.isWait() || slices.ContainsFunc(n.proof, isDeadline)
+	v.Stalled = n.isWait() || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return isDeadline(f) || f.Kind == history.Blocked })
 	for i := range n.log.Ops {
 		if op := &n.log.Ops[i]; n.evidence[op.Call] {
 			v.Ops = append(v.Ops, op)
@@ -82,7 +86,7 @@ func (n *narrator) tellsSame(e event, s cause.Step) bool {
 	case e.op != nil || f == nil:
 		return e.op != nil && e.op == s.Op
 	case s.Commit != nil:
-		return f.Zxid == s.Commit.Zxid && f.Path != ""
+		return f.Zxid == s.Commit.Zxid && (f.Path != "" || f.Kind == history.Applied)
 	case s.Fact != nil && s.Fact.Kind == history.SessionExpired:
 		return f.Session == s.Fact.Session && (f.Kind == history.SessionExpired || f.Kind == history.SessionClosing)
 	}

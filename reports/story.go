@@ -87,7 +87,8 @@ type timeline struct {
 }
 
 func tell(f Finding) timeline {
-	if f.Outcome.History == nil {
+	_, shown := f.Outcome.Find(f.Finding.Signature)
+	if otherRun := f.Of > 0 && f.Reproduced == 0 && !shown; otherRun || f.Outcome.History == nil { // its evidence would be other events
 		return timeline{}
 	}
 	n := newNarrator(f)

@@ -32,7 +32,7 @@ func (n *narrator) topicOf(f outcome.Finding) topic {
 		return aboutObserved
 	case opname.IsChecker(f.Checker):
 		return aboutWorkload
-	case n.citesGuest() || hasGuests && !n.servers && n.onlyRequests():
+	case f.Property != nil || n.citesGuest() || hasGuests && !n.servers && n.onlyRequests():
 		return aboutProgram
 	case f.Rule == modelRule:
 		return aboutModel

@@ -197,7 +197,7 @@ func lineOf(f campaign.Told, dir string) findingLine {
 // locatedLineOf is lineOf with the line of the user's code, if the finding has one.
 func locatedLineOf(f campaign.Found, dir string) findingLine {
 	l := lineOf(f.Told(), dir)
-	l.File, l.Line = reports.Finding{Outcome: f.Outcome, Finding: f.Finding}.Line()
+	l.File, l.Line = f.Report("").Line()
 	return l
 }
 

@@ -112,7 +112,7 @@ func TestThePullRequestWorkflow(t *testing.T) {
 	dir, tmp := checkout(t), t.TempDir()
 	out, err := jobsOf(t, "github-pull-request.yml")["test"].step(t, dir, tmp)
 	require.Error(t, err, out)
-	require.Regexp(t, `(?m)^ *::error file=careless/careless_test\.go,line=11,title=Lost update under a lock%2C rule ME-effect`, out)
+	require.Regexp(t, `(?m)^ *::error file=careless/careless_test\.go,line=16,title=Lost update under a lock%2C rule ME-effect`, out)
 	for _, pattern := range []string{tmp + "/summary.md", tmp + "/zoobreak/*/report.html", dir + "/careless/testdata/zoobreak/*.json"} {
 		files, err := filepath.Glob(pattern)
 		require.NoError(t, err)

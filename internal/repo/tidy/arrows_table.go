@@ -517,7 +517,7 @@ var Arrows = []Arrow{
 	{"internal/traffic/pcapng", to("clock internal/traffic/capture"), "is the file format of a capture"},
 	{"net/simnet", to("internal/traffic/capture"), "records its packets"},
 	{"scenarios/internal/deployment", to("internal/traffic/capture internal/traffic/pcapng"), "keeps the traffic of a failing run"},
-	{"internal/traffic/protocol", to("clock internal/traffic/capture"), "finds the calls in a capture"},
+	{"internal/traffic/protocol", to("clock internal/traffic/capture internal/histories/recorded"), "finds the calls in a capture"},
 	{"internal/traffic/replies", to("clock internal/traffic/capture internal/traffic/protocol"), "reads whether calls succeeded"},
 	{"scenarios/internal/deployment", to("internal/traffic/replies"), "compares what clients report with the replies that they got"},
 	{"scenarios/campaign", to("internal/histories/transactions"), "reports the most basic anomaly first"},

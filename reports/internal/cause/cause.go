@@ -83,6 +83,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.addWriters()
 	c.addReaders()
 	c.addMentions()
+	c.addRace()
 	processes := slices.Sorted(maps.Keys(c.involved))
 	if c.Stalled {
 		c.demoteFollowers(processes)
@@ -145,8 +146,9 @@ func isView(f *history.Fact) bool {
 	return f.Kind == history.DeclaredData || f.Kind == history.DeclaredChildren
 }
 
+// isPut reports whether a fact hands work to other processes.
 func isPut(f *history.Fact) bool {
-	return f != nil && (f.Kind == factkind.DeclaredEnqueued || f.Kind == factkind.DeclaredEnqueuing)
+	return f != nil && (f.Kind == factkind.DeclaredEnqueued || f.Kind == factkind.DeclaredEnqueuing || f.Kind == factkind.DeclaredWithin)
 }
 
 // addDecisions adds what a process had just learned when it did something that is evidence.
@@ -157,6 +159,25 @@ func (c *chooser) addDecisions(anchors []moment) {
 			rank = 3
 		}
 		c.addTrail(m, rank+c.involved[m.process])
+	}
+}
+
+// addRace adds the three requests of the last hold during which a rival acted, and the stop of the rivals.
+func (c *chooser) addRace() {
+	var race []uint64
+	for i := range c.index.Facts {
+		switch f := &c.index.Facts[i]; {
+		case f.Seq > c.Until:
+		case f.Kind == factkind.RivalsStopped:
+			c.add(Event{Fact: f}, 3)
+		case f.Kind == history.FaultOn && f.Hosts != nil && f.Hosts.Race != nil && f.Hosts.Race.Rival.Op != "":
+			race = []uint64{f.Hosts.Race.Previous.Position, f.Hosts.Race.Held.Position, f.Hosts.Race.Rival.Position}
+		}
+	}
+	for i := range c.index.Ops {
+		if op := &c.index.Ops[i]; op.Client > 0 && op.Call <= c.Until && slices.Contains(race, op.Call) {
+			c.add(Event{Op: op}, 1)
+		}
 	}
 }
 

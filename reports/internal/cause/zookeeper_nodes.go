@@ -39,6 +39,8 @@ func (c *chooser) findNodes(anchors []moment) {
 	for _, f := range c.Facts {
 		switch t.addNode(f.Path); {
 		case f.Guest == nil:
+		case f.Guest.Statement != nil:
+			t.addItem(f.Guest.Statement.ID)
 		case isPut(f) || f.Kind == factkind.DeclaredProcessed:
 			t.addItem(f.Guest.Data)
 		case f.Kind == history.NodeChanged:
