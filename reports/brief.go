@@ -16,6 +16,7 @@ const (
 	briefEvidence = 5  // of those steps, unless there is room left
 	briefFaults   = 3  // likewise
 	briefLines    = 12 // of another tool's text, such as a traceback or a diff
+	briefNodes    = 6  // lines about the nodes that a property read
 	briefBlock    = 5  // lines below a step that is not evidence
 )
 
@@ -25,6 +26,9 @@ func Brief(w io.Writer, f Finding) error {
 	var b strings.Builder
 	b.WriteString(f.Heading() + "\n")
 	detail, room := abridged(f.Finding.Detail, briefLines), briefSteps
+	if lines := strings.SplitAfter(detail, "\n"); f.Finding.Property != nil && len(lines) > briefNodes+1 { // what changed comes first
+		detail = strings.Join(lines[:briefNodes], "") + "(more in the report)"
+	}
 	if f.Finding.NoticedAt != nil { // the two stacks of a data race say more than any step
 		detail, room = f.Finding.Detail, briefFaults
 	}

@@ -17,9 +17,14 @@ const (
 )
 
 // withCauses adds what package cause chooses to the events of a finding about a user's program. A step that they have
-// already is told as cause has it, and stays evidence.
-func (n *narrator) withCauses(events []event) []event {
-	found := cause.Choose(n.index, n.violation())
+// already is told as cause has it, and stays evidence. A property cites the writers of all that it read, which need have no
+// part in its failure, so those keep only their rank.
+func (n *narrator) withCauses(events []event, ofProperty bool) []event {
+	v := n.violation()
+	if ofProperty {
+		v.Clients = nil
+	}
+	found := cause.Choose(n.index, v)
 	for _, s := range found.Steps {
 		if s.Rank > maxRank {
 			break
@@ -27,7 +32,8 @@ func (n *narrator) withCauses(events []event) []event {
 		e := n.causeEvent(s)
 		events = slices.DeleteFunc(events, func(old event) bool {
 			same := n.tellsSame(old, s)
-			if same && old.weight > e.weight {
+			onlyRead := ofProperty && s.Commit != nil && old.pos < n.to
+			if same && old.weight > e.weight && !onlyRead {
 				e.weight, e.Contradiction = old.weight, old.Contradiction
 			}
 			return same
@@ -45,7 +51,7 @@ func (n *narrator) withCauses(events []event) []event {
 			events[i].weight, events[i].rank = faultStart, faultRank(f, found.Processes)
 		case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
 			events[i].aside = true
-		case f.Kind == history.StackPrinted && slices.ContainsFunc(events, func(o event) bool { return o.sleeps && o.Actor == e.Actor }):
+		case f.Kind == history.StackPrinted && slices.ContainsFunc(events, func(o event) bool { return o.sleeps }):
 			events[i].weight, events[i].aside = context, true
 		}
 	}

@@ -14,38 +14,41 @@ import (
 )
 
 // siteText returns "client.go:60 create < lock.go:24 Lock". The innermost call is often in a helper that many places share.
-func siteText(stack []recorded.Line) string {
-	if len(stack) == 0 {
+// If its caller is such a helper too, the next one is named.
+func siteText(a *recorded.Annotations, id recorded.StackID) string {
+	calls := tellingCalls(a.Stack(id))
+	sharesHelpers := func(stack []recorded.Line) bool {
+		other := tellingCalls(stack)
+		return len(other) > 2 && other[1] == calls[1] && other[2].Function != calls[2].Function
+	}
+	switch {
+	case len(calls) == 0:
 		return ""
+	case len(calls) == 1:
+		return lineText(calls[0])
+	case len(calls) > 2 && calls[0].File == calls[1].File && calls[1].File != calls[2].File && slices.ContainsFunc(a.Stacks, sharesHelpers):
+		return lineText(calls[0]) + " < " + lineText(calls[2])
 	}
-	if caller, found := tellingCaller(stack); found {
-		return lineText(stack[0]) + " < " + lineText(caller)
+	return lineText(calls[0]) + " < " + lineText(calls[1])
+}
+
+// tellingCalls leaves out the test that runs the program, and a helper, such as a retry loop, that calls a function's own closure.
+func tellingCalls(stack []recorded.Line) (calls []recorded.Line) {
+	isTest := func(l recorded.Line) bool { return strings.HasSuffix(l.File, "_test.go") }
+	isNamed := func(l recorded.Line) bool {
+		return slices.ContainsFunc(calls, func(c recorded.Line) bool { return c.Function == l.Function })
 	}
-	return lineText(stack[0])
+	for i, l := range stack {
+		isHarness := i > 0 && isTest(l) && (!isTest(stack[0]) || i == len(stack)-1)
+		if !isHarness && !slices.ContainsFunc(stack[i:], isNamed) {
+			calls = append(calls, l)
+		}
+	}
+	return calls
 }
 
 func lineText(l recorded.Line) string {
 	return fmt.Sprintf("%s:%d %s", name(path.Base(l.File)), l.Number, name(l.Function))
-}
-
-// tellingCaller returns the first caller in another file of the program, or else the next one in the same file. The test
-// that runs the program says nothing, and neither does a helper, such as a retry loop, that calls a function's own closure.
-func tellingCaller(stack []recorded.Line) (caller recorded.Line, found bool) {
-	first := stack[0]
-	for i, l := range stack {
-		inner := func(o recorded.Line) bool {
-			return slices.ContainsFunc(stack[:i], func(in recorded.Line) bool { return in.Function == o.Function })
-		}
-		isHarness := strings.HasSuffix(l.File, "_test.go") && (!strings.HasSuffix(first.File, "_test.go") || i == len(stack)-1)
-		switch {
-		case i == 0 || isHarness || slices.ContainsFunc(stack[i:], inner):
-		case l.File != first.File:
-			return l, true
-		case !found:
-			caller, found = l, true
-		}
-	}
-	return caller, found
 }
 
 // stackOfCall returns the call site of a Go client's call in a capture, or 0.

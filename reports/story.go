@@ -122,7 +122,7 @@ func (n *narrator) finished(events []event) []event {
 			e.Stack = n.log.Annotations.SiteOf(e.op.Call)
 			e.Text += n.words.staleBeliefText(e.op)
 		}
-		e.Pos, e.Between, e.Site = e.pos, e.between, siteText(n.log.Annotations.Stack(e.Stack))
+		e.Pos, e.Between, e.Site = e.pos, e.between, siteText(n.log.Annotations, e.Stack)
 		e.Step = n.words.named(e.Step)
 	}
 	return events
@@ -139,7 +139,7 @@ func (n *narrator) candidates(f Finding) []event {
 		events = n.serverSteps()
 	}
 	if n.topic == aboutProgram || n.topic == aboutOwnLock {
-		events = n.withCauses(events)
+		events = n.withCauses(events, f.Finding.Property != nil)
 	}
 	if f.Finding.Cause != 0 {
 		events = n.withCause(events, f.Finding.Cause)

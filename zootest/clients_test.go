@@ -67,7 +67,7 @@ func TestTheTimelineOfAnAssertionShowsWhatLedToIt(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Surprised$", "-zoobreak.seeds=1..5")
 	require.False(t, passed, output)
 	require.Regexp(t, `(?s)client A is connected in session.*client A logs: authenticated.*client A sends getData /config with a watch.*sets /config to.*`+
-		`client A gets the watch event .* /config.*client A sends getData /config: ok.* \d\.\d+s  client A fails an assertion`, output)
+		`client A gets the watch event .* /config.*client A sends getData /config: ".* \d\.\d+s  client A fails an assertion`, output)
 }
 
 // createTwiceWithOneXid numbers its requests as a client does that starts again at 1.

@@ -20,8 +20,9 @@ const (
 	shortestPause, longestPause = 100 * time.Millisecond, 2 * time.Second
 	// maxLateTransfers ends the tracking of a client that stays busy for long after the faults, while the run waits for another.
 	maxLateTransfers = 3000
-	// maxDumped bounds the cost of a run, to some seconds. After so many bytes of stacks, requests get no call sites.
-	maxDumped = 128 << 20
+	// These bound the cost of a run, in bytes of stacks. After the first, a reply alone causes no look, so a sleep may be
+	// dated up to shortestPause late. After the second, requests get no call sites.
+	preciseDumps, maxDumped = 16 << 20, 256 << 20
 )
 
 // callSites feeds a callsites.Tracker. It adds no preemption point and no event, so the run stays the same. Only
@@ -66,9 +67,9 @@ func newCallSites() *callSites {
 	}
 }
 
-// follows reports whether the goroutines of a process are looked at.
+// follows reports whether each request of a process causes a look. Otherwise only its earlier sleeps are followed.
 func (s *callSites) follows(p *Process) bool {
-	return p.isClient() && !p.dead.Load() && s.late[p] <= maxLateTransfers
+	return p.isClient() && !p.dead.Load() && s.late[p] <= maxLateTransfers && s.dumped <= maxDumped
 }
 
 // here returns the stack of its caller, or nil if the run collects no call sites.
@@ -129,7 +130,10 @@ func (b *Bubble) deliverWithSites(calls []call) {
 		s.stale = s.stale || s.follows(c.process)
 	}
 	s.tracker.Requested()
-	if len(calls) == 0 && (s.stale || b.now().Sub(s.looked) >= s.pause) {
+	if s.stale {
+		s.pause = shortestPause
+	}
+	if len(calls) == 0 && (s.stale && s.dumped < preciseDumps || b.now().Sub(s.looked) >= s.pause) {
 		b.look()
 	}
 }
@@ -216,8 +220,8 @@ func (b *Bubble) look() {
 		switch {
 		case p == nil:
 			seen = append(seen, callsites.Goroutine{ID: g.id, State: g.state, Stack: g.stack})
-		case s.follows(p):
-			seen = append(seen, callsites.Goroutine{ID: g.id, Client: p.spec.Index, State: g.state, Stack: g.stack})
+		case p.isClient() && !p.dead.Load():
+			seen = append(seen, callsites.Goroutine{ID: g.id, Client: p.spec.Index, State: g.state, Stack: g.stack, Sampled: !s.follows(p)})
 		}
 	}
 	s.tracker.Observe(s.looked, seen)
@@ -226,9 +230,6 @@ func (b *Bubble) look() {
 // dump returns the goroutines of programs, sorted by id. Most have not moved since the last time, and are not parsed again.
 func (b *Bubble) dump() (all []dumpedGoroutine) {
 	s := b.sites
-	if s.dumped > maxDumped {
-		return nil
-	}
 	n := b.dumpClients(s.buffer)
 	for ; n == len(s.buffer); n = b.dumpClients(s.buffer) {
 		s.buffer = make([]byte, 4*n)

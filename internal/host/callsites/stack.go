@@ -3,6 +3,7 @@ package callsites
 import (
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -66,6 +67,16 @@ func (s *Stack) writtenBy() []recorded.Line {
 		lines = lines[1:]
 	}
 	return lines
+}
+
+// accepts reports whether the goroutine waits for connections, as that of any server does.
+func (s *Stack) accepts() bool {
+	return slices.ContainsFunc(s.frames, func(f history.Site) bool { return f.Origin == history.InSimulator && method(f.Function) == "Accept" })
+}
+
+// handlesCall reports whether a server's library has started the goroutine for a call, after which it is meant to end.
+func (s *Stack) handlesCall() bool {
+	return s.library() == "net/http" || s.library() == "google.golang.org/grpc"
 }
 
 // logs reports whether the user's code has called a logger, and not another library that logs.

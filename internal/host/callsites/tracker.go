@@ -37,6 +37,8 @@ type Goroutine struct {
 	Client int    // 0 if it is not known whose it is
 	State  string // as the runtime names it
 	Stack  *Stack
+	// Sampled says that its process has made requests unobserved, so a new place of it is neither a call site nor a sleep.
+	Sampled bool
 }
 
 // goroutine is one stay of a Goroutine at one place.
@@ -75,7 +77,7 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 			g.Client = cmp.Or(g.Client, before[j].Client)
 			if before[j].Stack == seen.Stack {
 				g = before[j]
-				g.left, g.fresh = false, g.awaits != nil && g.awaits.heard == now // in a loop, it is back at the same place
+				g.left, g.fresh = false, g.awaits != nil && g.awaits.heard > g.since // in a loop, it is back at the same place
 			}
 		}
 		t.goroutines[i] = g
@@ -90,9 +92,9 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: clock.Never, ended: true})
 		}
 	}
-	for _, g := range t.goroutines {
+	for i, g := range t.goroutines {
 		if g.fresh {
-			g.since, g.after = now, t.lastPosition()
+			g.since, g.after, g.Sampled = now, t.lastPosition(), all[i].Sampled
 		}
 	}
 }
@@ -118,7 +120,7 @@ func (t *Tracker) lastPosition() (last uint64) {
 // callers returns the goroutines that may be a client's, are free to make a request, and pass a test.
 func (t *Tracker) callers(client int, test func(*goroutine) bool) (all []*goroutine) {
 	for _, g := range t.goroutines {
-		if (g.Client == client || g.Client == 0) && !g.busy && test(g) {
+		if (g.Client == client || g.Client == 0) && !g.busy && !g.Sampled && test(g) {
 			all = append(all, g)
 		}
 	}
@@ -163,7 +165,7 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 		sleeps = append(sleeps, sleep{goroutine: *g, until: clock.Never})
 	}
 	for _, s := range sleeps {
-		if s.Client == 0 || len(s.Stack.own) == 0 {
+		if s.Client == 0 || len(s.Stack.own) == 0 || s.Sampled || s.Stack.accepts() || s.ended && s.Stack.handlesCall() {
 			continue
 		}
 		in := s.State

@@ -26,7 +26,7 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	out, err := inModule(dir, "test", "-count=1", "-v")
 	require.Error(t, err, out)
 	require.Regexp(t, `(?s)program-stuck \[bug\].*lock_test\.go:17 .* to [0-4] faults?, 0 operations .* replayed [1-9]\d* of \d+`, out)
-	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes /lock.*sends exists /lock`, out)
+	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes? /lock.*sends exists /lock`, out)
 	t.Log(out)
 
 	saved, err := os.ReadFile(filepath.Join(dir, reproduce.FindStringSubmatch(out)[2]))

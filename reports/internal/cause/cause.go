@@ -82,7 +82,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.addDecisions(anchors)
 	c.addWriters()
 	c.addReaders()
-	c.addMentions()
+	c.addMentions(anchors)
 	c.addRace()
 	processes := slices.Sorted(maps.Keys(c.involved))
 	if c.Stalled {
@@ -181,19 +181,25 @@ func (c *chooser) addRace() {
 	}
 }
 
-// addMentions adds the last calls between processes that name an item or a node of the violation, and involves both ends.
-func (c *chooser) addMentions() {
-	rank := 1
-	for i := len(c.Calls) - 1; i >= 0 && rank <= trailLength; i-- {
-		call := &c.Calls[i]
-		named := slices.ContainsFunc(c.tree.names, func(name string) bool { return hasWord(call.Request+" "+call.Reply, name) })
-		if named && call.Sent <= c.At {
-			c.add(Event{Call: call}, rank)
-			c.involve(call.From, rank)
-			c.involve(call.To, rank)
-			rank++
+// addMentions adds the last call between processes that names an item or a node of the violation, and the one on which
+// the earliest evidence is based. It involves their receivers.
+func (c *chooser) addMentions(anchors []moment) {
+	addLast := func(before clock.Instant, rank int) {
+		for i := len(c.Calls) - 1; i >= 0; i-- {
+			if call := &c.Calls[i]; call.Sent < before && c.tree.isNamedIn(call.Request+" "+call.Reply) {
+				c.add(Event{Call: call}, rank)
+				c.involve(call.To, rank)
+				return
+			}
 		}
 	}
+	if addLast(c.At, 2); len(anchors) > 0 {
+		addLast(anchors[len(anchors)-1].at, 1)
+	}
+}
+
+func (t *tree) isNamedIn(text string) bool {
+	return slices.ContainsFunc(t.names, func(name string) bool { return hasWord(text, name) })
 }
 
 // hasWord reports whether a text has a name that is not a part of a longer number or word.

@@ -3,17 +3,28 @@ package cause
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
+// minSleep tells a goroutine that is stuck from one that has just paused, or waits for a reply.
+const minSleep = 250 * time.Millisecond
+
 // addLastActions adds where a process sleeps at the violation, and what it did before. Unless the run has stalled, that
 // only shows why it did not give way.
 func (c *chooser) addLastActions(process int, anchors []moment) {
 	rank := c.involved[process]
-	if !c.Stalled && len(anchors) > 0 {
+	end := moment{process: process, position: held.Endless, at: c.At}
+	if !c.Stalled && len(anchors) == 0 {
+		if len(c.tree.pivots) == 0 { // see addBasis
+			c.addTrail(end, rank+1)
+		}
+		return
+	}
+	if !c.Stalled {
 		if rank += 2; process == anchors[0].process || rank > 2 {
 			return
 		}
@@ -24,7 +35,7 @@ func (c *chooser) addLastActions(process int, anchors []moment) {
 	if ended := c.lastEnd(process); ended != nil && c.Stalled {
 		c.add(Event{Sleep: ended}, rank+2)
 	}
-	c.addTrail(moment{process: process, position: held.Endless, at: c.At}, rank+1)
+	c.addTrail(end, rank+1)
 }
 
 // sleepsAtViolation returns those of a process, and the ends of its goroutines, the latest first.
@@ -34,7 +45,7 @@ func (c *chooser) sleepsAtViolation(process int) (all []*recorded.Sleep) {
 		return nil
 	}
 	for i := range a.Sleeps {
-		if s := &a.Sleeps[i]; s.Client == process && s.From < at && at <= s.Until {
+		if s := &a.Sleeps[i]; s.Client == process && at.Sub(s.From) >= minSleep && at <= s.Until {
 			all = append(all, s)
 		}
 	}
@@ -79,7 +90,7 @@ func (c *chooser) demoteFollowers(processes []int) {
 	}
 	for _, s := range chief {
 		if slices.ContainsFunc(chief, func(o *recorded.Sleep) bool { return o.Stack == s.Stack && o.From < s.From }) {
-			c.involved[s.Client] = 3
+			c.involved[s.Client] = 2
 		}
 	}
 }

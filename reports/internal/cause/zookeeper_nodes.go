@@ -43,7 +43,7 @@ func (c *chooser) findNodes(anchors []moment) {
 			t.addItem(f.Guest.Statement.ID)
 		case isPut(f) || f.Kind == factkind.DeclaredProcessed:
 			t.addItem(f.Guest.Data)
-		case f.Kind == history.NodeChanged:
+		case f.Kind == history.NodeChanged && c.breaksRule(f):
 			t.names = append(t.names, path.Base(string(f.Path)))
 		}
 	}
@@ -111,6 +111,8 @@ func (c *chooser) concerns(e Event) bool {
 	switch {
 	case isSetWatches(e.Op), e.Op != nil && (held.IsClose(e.Op) || c.tree.createsDirectory(e.Op)):
 		return false
+	case e.Call != nil:
+		return len(c.tree.changes) == 0 || len(c.tree.nodes) == 0 || c.tree.isNamedIn(e.Call.Request)
 	case e.Op != nil:
 		p = e.Op.Path
 	case e.Fact != nil:
@@ -141,12 +143,15 @@ func (c *chooser) cites(x change) bool {
 // addWriters adds the changes that are evidence, the last ones of each node, and the last ones below the nodes.
 func (c *chooser) addWriters() {
 	const ofEach, below = 2, 3
-	t, taken, others := &c.tree, map[wire.Path]int{}, 0
+	t, taken, cited, others := &c.tree, map[wire.Path]int{}, 0, 0
 	for _, x := range slices.Backward(t.changes) {
 		switch {
 		case c.cites(x):
 			t.pivots = append(t.pivots, x.Fact)
-			c.addChange(x, 0)
+			if !c.breaksRule(x.Fact) {
+				cited++
+			}
+			c.addChange(x, min(cited, 4))
 			c.addBasis(x)
 		case t.directories[x.Path] && x.Guest.Event == wire.NodeCreated:
 		case slices.Contains(t.nodes, x.Path):
@@ -154,7 +159,7 @@ func (c *chooser) addWriters() {
 				t.pivots = append(t.pivots, x.Fact)
 			}
 			if taken[x.Path] < ofEach {
-				c.addChange(x, 1+taken[x.Path])
+				c.addChange(x, 1+taken[x.Path]+cited/2)
 			}
 		case t.near(x.Path) && others < below:
 			c.addChange(x, 3+others)
@@ -167,9 +172,15 @@ func (c *chooser) addWriters() {
 	}
 }
 
+// breaksRule reports whether a change that is evidence belongs to the transaction with which the evidence ends.
+func (c *chooser) breaksRule(f *history.Fact) bool {
+	last := c.Facts[len(c.Facts)-1]
+	return last.Seq == c.Until && (f == last || f.Zxid != 0 && f.Zxid == last.Zxid)
+}
+
 // addBasis adds what the author of a change had read, if that change itself breaks the rule.
 func (c *chooser) addBasis(x change) {
-	if op := c.tree.requests[requestID{x.in.Session, x.in.Xid}]; op != nil && !c.Stalled && x.Zxid == c.Facts[len(c.Facts)-1].Zxid {
+	if op := c.tree.requests[requestID{x.in.Session, x.in.Xid}]; op != nil && c.breaksRule(x.Fact) {
 		c.involve(op.Client, 0)
 		c.addTrail(moment{process: op.Client, position: op.Call, at: op.CallAt}, 1)
 	}
