@@ -16,8 +16,8 @@ func (moduleMethods) Guess(p *Plan, run *clues.Run, signature string, fails func
 }
 
 // ShrinkBriefly is Shrink for a budget of a few dozen runs. It removes parts, the most telling first, and hardly simplifies
-// those that stay: each such change costs a run, and makes the plan more fragile.
-func (moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
+// those that stay: each such change costs a run, and makes the plan more fragile. Longest is the duration before any guess.
+func (moduleMethods) ShrinkBriefly(p *Plan, longest clock.Span, fails func(*Plan) bool, budget int) (*Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, quick: true}
 	s.shorten()
 	s.resetSettings()
@@ -30,7 +30,7 @@ func (moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) 
 		s.clients()
 	}
 	if s.best.isCheapIfShort() {
-		s.soleClient()
+		s.soleClient(longest)
 		for s.advances(s.retimeClients) {
 		}
 	}
@@ -86,16 +86,24 @@ func (p *Plan) makeIdle(clients ...int) {
 	slices.Sort(p.Idle)
 }
 
-// soleClient tries the only fault at an instant, on a single client. The others may be there only for its trigger.
-func (s *shrinker) soleClient() {
+// soleClient tries a fault that can end a session at an instant, in full length, on a single client. The other clients may
+// be there only for its trigger, or to show the failure sooner.
+func (s *shrinker) soleClient(longest clock.Span) {
+	const settledIn = 2 * shortestDuration
 	active := s.best.activeClients()
-	if len(active) < 2 || len(s.best.Faults) != 1 || s.best.Faults[0].On != fault.OnWaiting {
+	i := slices.IndexFunc(s.best.Faults, func(c fault.Clause) bool {
+		onClient := c.Who == fault.It() || c.Who.Kind == fault.Client(1).Kind
+		outlasts := c.Kind == fault.Cut && c.For >= s.best.Session
+		return onClient && (c.Kind == fault.Expire || outlasts)
+	})
+	if len(active) < 2 || i < 0 {
 		return
 	}
+	c := s.best.Faults[i]
+	c.On, c.Of, c.Nth, c.Request = "", fault.Who{}, 0, ""
+	c.Who, c.At = fault.Client(active[0]), settledIn
 	s.try(func(p *Plan) {
-		c := &p.Faults[0]
-		c.On, c.Of, c.Nth = "", fault.Who{}, 0
-		c.Who, c.At = fault.Client(active[0]), max(c.At, shortestDuration*3/4)
+		p.Faults, p.Duration = []fault.Clause{c}, min(longest, c.At+c.For+aftermath)
 		p.makeIdle(active[1:]...)
 	})
 }

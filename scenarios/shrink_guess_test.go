@@ -50,7 +50,7 @@ func TestBriefShrinkingRemovesFaultsThatOnlyDecideARace(t *testing.T) {
 	p := s.Draw(1)
 	p.Ops, p.Faults = nil, []fault.Clause{{Kind: fault.Reset, Who: fault.Client(1)}, {Kind: fault.Reset, Who: fault.Client(2)}}
 	fails := func(q *scenarios.Plan) bool { return len(q.Faults) == 2 || q.Noise[0].Key == 2 }
-	small, _ := private.Of(s).ShrinkBriefly(p, fails, 30)
+	small, _ := private.Of(s).ShrinkBriefly(p, p.Duration, fails, 30)
 	require.Empty(t, small.Faults)
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -109,7 +108,13 @@ func (u *untestedRuns) blameFaults() string {
 		return ""
 	}
 	const most = 3
-	fired := campaign.Fired(u.first)
+	var fired []string
+	for _, f := range u.first.Faults {
+		onlyDelays := f.Kind == string(fault.Hold) || f.Kind == string(fault.QuietEnd)
+		if f.Fired > 0 && !onlyDelays {
+			fired = append(fired, f.Clause)
+		}
+	}
 	if len(fired) == 0 {
 		return ""
 	}

@@ -165,6 +165,7 @@ func TestNoTemplateOutlivesAKilledHunt(t *testing.T) {
 
 // copyDetector begins a C program. The halves of a split mapping merge again only if no fork came between, and mremap refuses to grow two mappings.
 const copyDetector = `#define _GNU_SOURCE
+#include <signal.h>
 #include <errno.h>
 #include <stdio.h>
 #include <sys/mman.h>
@@ -290,12 +291,12 @@ func TestACheckpointThatChangesARunTurnsSnapshotsOff(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	const afterStartup = `usleep(200000); watch();`
-	run := buildCopyDetector(t, afterStartup+`for (int i = 0; i < 80; i++) usleep(copied() ? 99000 : 100000); say("zoobreak: fail always");`)
-	// A checkpoint comes before the first fault that shrinking removes, and many plans have one that waits from the start.
+	const afterStartup = `signal(SIGTERM, SIG_IGN); usleep(200000); watch();`
+	run := buildCopyDetector(t, afterStartup+`for (int i = 0; i < 80; i++) usleep(copied() ? 99000 : 100000); say("zoobreak: fail always"); _exit(0);`)
+	// A shorter plan has a checkpoint at its end. Shrinking must stop at such a plan, because only its result is replayed.
 	var r result
-	for seed := 1; seed <= 20 && !strings.Contains(r.err, "snapshots are off"); seed++ {
-		r = run("hunt", "--clients", "1", "--workers", "1", "--seeds", fmt.Sprintf("%d..%d", seed, seed+3), "--shrink", "2", "--", "./copy")
+	for runs := 3; runs <= 8 && !strings.Contains(r.err, "snapshots are off"); runs++ {
+		r = run("hunt", "--clients", "1", "--workers", "1", "--seeds", "1..4", "--shrink", fmt.Sprint(runs), "--", "./copy")
 	}
 	assert.Contains(t, r.err, "snapshots are off")
 	assert.Equal(t, 1, r.code, "a new process shows the finding too")

@@ -60,14 +60,15 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 // search tries the guesses, and then shrinks the best of them as thoroughly as the triager can afford.
 func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, runs int) *scenarios.Plan {
 	searches := private.Of(s.found.Scenario)
-	shrink := scenarios.Shrink
-	if s.budget != nil {
-		shrink = searches.ShrinkBriefly
-	} else if s.Quick {
-		shrink = scenarios.ShrinkQuickly
-	}
 	p, guesses := searches.Guess(p, s.clues, s.signature, fails, runs)
-	p, _ = shrink(p, fails, runs-guesses)
+	switch left := runs - guesses; {
+	case s.budget != nil:
+		p, _ = searches.ShrinkBriefly(p, s.found.Original.Duration, fails, left)
+	case s.Quick:
+		p, _ = scenarios.ShrinkQuickly(p, fails, left)
+	default:
+		p, _ = scenarios.Shrink(p, fails, left)
+	}
 	return p
 }
 
