@@ -22,7 +22,9 @@ type Run struct {
 	// Lax is the engine rule LaxCallsAndCompose.
 	Lax bool
 
-	hasMatched bool // a compare-and-set has succeeded
+	hasMatched  bool                   // a compare-and-set has succeeded
+	acceptances map[string]*acceptance // by the name of the call
+	trusted202  string
 }
 
 // Host is the machine of a client.

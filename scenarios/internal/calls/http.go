@@ -59,7 +59,7 @@ func (c *httpCall) answered(a *attempt, u *url.URL, reply protocol.HTTPReply) {
 	case slices.Contains(c.success, status):
 		c.succeeded(a, reply)
 	case status == 202 && a.run.kind != workload.Jobs && !a.run.Lax: // the claim of jobs is that what was accepted gets done
-		a.fail(errors.New("the reply is 202, which does not promise that the call is executed; if your server does, write success: 202"))
+		c.accepted(a, reply)
 	case slices.Contains([]int{301, 302, 303, 307, 308}, status) && reply.Location != "":
 		c.redirected(a, u, reply)
 	case status == 404 && returnsValues(a.name()) && len(c.absent) == 0 && !c.absentIfMissing:
@@ -72,7 +72,18 @@ func (c *httpCall) answered(a *attempt, u *url.URL, reply protocol.HTTPReply) {
 	}
 }
 
+func (c *httpCall) accepted(a *attempt, reply protocol.HTTPReply) {
+	if a.run.trusts202(a.name()) {
+		c.succeeded(a, reply)
+		return
+	}
+	a.fail(errors.New("the reply is 202, which does not promise that the call is executed; if your server does, write success: 202"))
+}
+
 func (c *httpCall) succeeded(a *attempt, reply protocol.HTTPReply) {
+	if reply.Status != 202 {
+		a.run.acceptanceOf(a.name()).confirmed = true
+	}
 	switch {
 	case reply.Status >= 300 && !c.needsBody(a.name()): // its body may well report an error, such as "exists"
 		a.finish()
