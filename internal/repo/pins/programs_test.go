@@ -34,6 +34,7 @@ var goScenarios = map[string]func() *scenarios.Scenario{
 	"queue":           onZooKeeper(produceOrConsume),
 	"view":            onZooKeeper(follow, scenarios.Write{Path: "/nodes", Children: true}),
 	"asserts":         onZooKeeper(func(s *session) { s.children(false) }),
+	"lettered-ids":    onZooKeeper(useLetteredID),
 	"cluster":         cluster(0),
 	"slow-cluster":    cluster(23 * time.Second),
 	"stuck-cluster":   cluster(time.Hour),
@@ -170,4 +171,9 @@ func follow(s *session) {
 		s.p.ViewChildren(parent, all)
 		s.awaitEvent()
 	}
+}
+
+// useLetteredID names a node by an id that is spelled like a word.
+func useLetteredID(s *session) {
+	s.delete(s.createChild(fmt.Sprintf("job-%c%c", 'k'+s.p.Index(), 'a'+s.xid%26), ephemeral))
 }
