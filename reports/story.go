@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
@@ -95,11 +96,11 @@ func tell(f Finding) timeline {
 	if n.choosesByCause() {
 		events := n.processEvents(f)
 		kept := n.shortStory(events)
-		return timeline{n.finished(kept), len(events) - len(kept)}
+		return timeline{f.markExcused(n.finished(kept)), len(events) - len(kept)}
 	}
 	events := n.candidates(f)
 	kept := n.mostTelling(events, n.room(events))
-	return timeline{n.finished(n.withOutput(kept)), len(events) - len(kept)}
+	return timeline{f.markExcused(n.finished(n.withOutput(kept))), len(events) - len(kept)}
 }
 
 func (t timeline) steps() (steps []Step) {
@@ -111,6 +112,16 @@ func (t timeline) steps() (steps []Step) {
 	}
 	number(steps)
 	return steps
+}
+
+// markExcused keeps the evidence of a run without a finding from being shown as a violation.
+func (f Finding) markExcused(events []event) []event {
+	for i := range events {
+		if e := &events[i]; e.Contradiction && f.Outcome.Verdict == outcome.Pass && f.violatesNothing() {
+			e.Contradiction, e.Remark = false, "excused"
+		}
+	}
+	return events
 }
 
 // finished completes the steps of the events that were chosen.
