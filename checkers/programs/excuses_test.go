@@ -142,3 +142,15 @@ func TestAMovedItemIsNotCalledDeleted(t *testing.T) {
 	s.fact(history.Fact{Kind: history.NodeChanged, Server: 1, Zxid: s.zxid, Path: "/running/x", Guest: &history.Guest{Event: wire.NodeCreated}})
 	require.Regexp(t, "moved to /running/x .* still there", s.heal().awaitFlows().onlyFinding(t).Message)
 }
+
+func TestABlockedFlushIsTheLibrarysLeak(t *testing.T) {
+	left := func(strict bool) *script {
+		s := begin().heal()
+		s.tell(1, history.Returned, "", nil)
+		s.census(strict)
+		s.blocked(1, history.Group{State: "chan send", Stack: stack(in(zk, "(*Conn).flushRequests"))})
+		return s
+	}
+	left(false).excuses(t, "blocked-flush")
+	left(true).finds(t, "goroutine-leak: left in zk.(*Conn).flushRequests after close")
+}

@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -40,7 +39,8 @@ func checkLeaks(x *run, r *checkers.Result) {
 	}
 	for _, l := range x.leaks() {
 		r.Examined(1)
-		r.Find(l.rule, l.shape, outcome.Bug, []uint64{l.group.Seq}, "%s", l.text)
+		about := excuses.Case{Kind: excuses.Leak, Client: l.group.Client, Goroutine: l.group.Guest.Group, Strict: x.strict()}
+		x.decide(r, contradiction{Case: about, rule: l.rule, shape: l.shape, text: l.text, evidence: []uint64{l.group.Seq}})
 	}
 }
 

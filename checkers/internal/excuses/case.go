@@ -28,6 +28,7 @@ const (
 	OwedItem                       // an acknowledged item is not processed
 	FalseBelief                    // a declaration is still false after the faults
 	Hang                           // a program has not returned
+	Leak                           // goroutines or connections are left
 	WholeRun                       // any of them
 )
 
@@ -44,6 +45,7 @@ var nouns = map[Kind][2]string{
 	OwedItem:      {"unprocessed item", "unprocessed items"},
 	FalseBelief:   {"false declaration", "false declarations"},
 	Hang:          {"hang", "hangs"},
+	Leak:          {"leak", "leaks"},
 	WholeRun:      {"unchecked run", "unchecked runs"},
 }
 
@@ -59,7 +61,7 @@ type Case struct {
 	Deadline    Deadline       // that it has missed
 	Path        wire.Path      // the node whose change it has missed, if that is known
 	Nodes       []wire.Path    // the nodes that it should not have
-	Goroutine   *history.Group // that waits for a handshake
+	Goroutine   *history.Group // that is left, or waits for a handshake
 	Since       clock.Instant  // from when it should have acted
 
 	Short      bool          // it had not lasted long enough when the run stopped waiting

@@ -97,14 +97,24 @@ func skippedChange(x *held.Index, w *held.Watch, by uint64) *Evidence {
 	return e
 }
 
+func isInFlush(g *history.Group) bool {
+	return g.State == "chan send" && g.Top().Function == currentZK+".(*Conn).flushRequests"
+}
+
+// blockedFlush: only the library has the channel on which this goroutine sends.
+func blockedFlush(_ *held.Index, c *Case) *Evidence {
+	if !isInFlush(c.Goroutine) {
+		return nil
+	}
+	return &Evidence{How: "; only its library has that channel"}
+}
+
 // reauthDeadlock breaks nearly every rule about progress, also in the clients that wait for the deadlocked one.
 func reauthDeadlock(x *held.Index, _ *Case) *Evidence {
 	if len(x.Censuses) == 0 {
 		return nil
 	}
-	loop := held.First(x.Censuses[0].Goroutines, func(f *history.Fact) bool {
-		return f.Guest.Group.State == "chan send" && f.Guest.Group.Top().Function == currentZK+".(*Conn).flushRequests"
-	})
+	loop := held.First(x.Censuses[0].Goroutines, func(f *history.Fact) bool { return isInFlush(f.Guest.Group) })
 	if loop == nil || !slices.ContainsFunc(x.Ops, func(op history.Op) bool { return held.IsAuth(&op) }) {
 		return nil
 	}

@@ -110,6 +110,11 @@ var Table = []Row{
 			"has been applied, and create a second one; the first stays until the session ends",
 	},
 	{
+		Name: "blocked-flush", About: Leak, find: blockedFlush, When: "because go-zookeeper/zk blocked on its own channel",
+		Defect: "known defect of go-zookeeper/zk: goroutine left after Close",
+		Text:   "when the connection breaks during Close, its loop may block for ever in flushRequests, on a reply that nobody reads",
+	},
+	{
 		Name: "reauth-deadlock", About: WholeRun, find: reauthDeadlock, When: "because go-zookeeper/zk deadlocked",
 		Defect: "known defect of go-zookeeper/zk: deadlock when credentials cannot be sent again",
 		Text:   "when the write of the credentials fails after a reconnect, the connection's loop blocks for ever in flushRequests",
