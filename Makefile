@@ -238,6 +238,7 @@ check: bin/lint
 	cd internal/repo/lint && ../../../bin/lint . && go test -vet=off .
 
 compat:
+	$(QUICK) go test ./internal/repo/pins
 	$(QUICK) $(COUNT_SKIPS) go test -C internal/repo/compat -json -count=1 -timeout=30m .
 
 go-suite:

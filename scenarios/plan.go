@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -23,6 +24,8 @@ const PlanVersion = 1
 // Plan is one drawn instance of a scenario: everything that a run depends on, as data.
 // Equal plans of an exact scenario run alike, event for event. Plans can be edited.
 type Plan struct {
+	planPrivate
+
 	Version        int            `json:"version"`
 	Scenario       string         `json:"scenario"`
 	Service        string         `json:"service,omitempty"` // a custom one, which defines the operations
@@ -111,6 +114,9 @@ func ParsePlan(b []byte) (*Plan, error) {
 // rules resolves what the plan means.
 func (p *Plan) rules() engine.Rules {
 	r := engine.For(p.Engine)
+	if other := private.Of(p).Rules; other != nil {
+		r = *other
+	}
 	r.Choices = engine.Choices{
 		TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, LeanJVM: p.LeanJVM,
 		NoZeroTails: p.Knobs.NoZeroTails, UnorderedAppends: p.Knobs.UnorderedAppends,

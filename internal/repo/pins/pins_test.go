@@ -5,13 +5,11 @@ package pins
 import (
 	"bytes"
 	"encoding/json"
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,7 +17,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
@@ -66,47 +63,6 @@ func TestPinsKeepTheirResults(t *testing.T) {
 			assert.Equal(t, p.result, p.replay(t, dir, p.plan(t)))
 		})
 	}
-}
-
-var (
-	record       = flag.String("record", "", "append pins for these `runs`, such as 'set.yaml:1..3 set.yaml+control:1 +lock:2 served.yaml+caller:4'")
-	recordEngine = flag.Int("engine", engine.Latest, "the `engine` of the recorded plans")
-)
-
-// TestRecord checks that a new pin is deterministic before it appends it. Without -record it has no runs.
-func TestRecord(t *testing.T) {
-	if *record == "" {
-		return
-	}
-	dir := buildPrograms(t)
-	name := filepath.Join(pinned, fmt.Sprintf("engine%d.jsonl", *recordEngine))
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o666)
-	require.NoError(t, err)
-	defer file.Close()
-	for run := range strings.FieldsSeq(*record) {
-		t.Run(run, func(t *testing.T) {
-			p, first, last := parseRun(t, run)
-			s := p.scenario(t, dir)
-			for seed := first; seed <= last; seed++ {
-				plan := s.Draw(seed)
-				plan.Engine = *recordEngine
-				p.Plan = plan.Compact()
-				p.result = resultOf(p.run(t, dir, p.plan(t)))
-				require.Equal(t, p.result, p.replay(t, dir, p.plan(t)), "seed %d is not deterministic", seed)
-				require.NoError(t, json.NewEncoder(file).Encode(p))
-			}
-		})
-	}
-}
-
-// parseRun reads [FILE][+GO][+control]:FIRST[..LAST].
-func parseRun(t *testing.T, run string) (p pin, first, last uint64) {
-	name, seeds, _ := strings.Cut(run, ":")
-	name, p.Control = strings.CutSuffix(name, "+control")
-	p.File, p.Go, _ = strings.Cut(name, "+")
-	n, _ := fmt.Sscanf(seeds, "%d..%d", &first, &last)
-	require.Positive(t, n, "%q names no seed", run)
-	return p, first, max(first, last)
 }
 
 func readPins(t *testing.T) (all []pin) {

@@ -1,0 +1,1 @@
+compose: {file: rule-containers.compose.yaml, clients: [user], once: [job]}

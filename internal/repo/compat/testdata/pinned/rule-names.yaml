@@ -1,0 +1,3 @@
+roles:
+  - {name: db, server: true, disk: true, command: ./rules names idle}
+faults: {kinds: [powerloss]}
