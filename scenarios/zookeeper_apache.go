@@ -172,7 +172,7 @@ func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World
 		Observers: p.Observers, Spares: p.Spares, ObserverMasters: h.sweep, FirstRelease: string(m.ZooKeeper),
 		Reconfig: m.Reconfig, SkipACL: m.SkipACL, ReadOnly: m.ReadOnly, LocalSessions: m.LocalSessions, UpgradeSessions: m.UpgradeSessions,
 	}
-	return apacheRun{Run: onapache.NewRun(settings, onapache.World{World: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report})}
+	return apacheRun{Run: onapache.NewRun(settings, onapache.World{Sim: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report})}
 }
 
 // apacheRun is the hooks of one run.

@@ -15,7 +15,7 @@ import (
 // So before anything is found, the writes of unknown outcome are tried at every place in the trail of that one node.
 // They are counted, and not told apart before an answer shows the data of one: or there would be a try for each subset.
 type appeal struct {
-	*replay
+	replay *replay
 	on     *node
 	trail  []trace
 	gaps   []gap // in front of each trace
@@ -99,9 +99,9 @@ func (a *appeal) lookBack(traces int) {
 func (a *appeal) reserve(t *trace, upTo int) {
 	var writers []*doubt
 	for _, does := range []effect{making, writing} {
-		writers = slices.AppendSeq(writers, a.explaining(&claim{does: does, on: a.on, by: t.place(), data: t.data, read: true}))
+		writers = slices.AppendSeq(writers, a.replay.explaining(&claim{does: does, on: a.on, by: t.place(), data: t.data, read: true}))
 	}
-	for i := upTo; len(writers) == 1 && i > 0 && a.possible(writers[0], a.trail[i].place()); i-- {
+	for i := upTo; len(writers) == 1 && i > 0 && a.replay.possible(writers[0], a.trail[i].place()); i-- {
 		a.gaps[i].sent[writers[0].does]--
 	}
 }
@@ -121,10 +121,10 @@ func (a *appeal) gapAt(t *trace) gap {
 func (a *appeal) gapBefore(s *step) gap {
 	g := gap{room: a.on.changesWithin(), life: lifetime{until: math.MaxInt64}}
 	for does := range effectsCount {
-		g.sent[does] = a.most(&claim{does: does, on: a.on, by: s})
+		g.sent[does] = a.replay.most(&claim{does: does, on: a.on, by: s})
 	}
-	for d := range a.explaining(&claim{does: making, on: a.on, by: s}) {
-		g.life = g.life.shorter(a.lifetimeOf(d.by, d.detail))
+	for d := range a.replay.explaining(&claim{does: making, on: a.on, by: s}) {
+		g.life = g.life.shorter(a.replay.lifetimeOf(d.by, d.detail))
 	}
 	return g
 }
@@ -163,7 +163,7 @@ func (a *appeal) pass(x attempt) bool {
 	case t.kind == born:
 		x.position = position{next: x.next, state: t.state, life: t.life}
 	case t.kind == written:
-		x.position = position{next: x.next, state: pick(t.counted, t.state, a.rewritten(x.state, t.data, t.read)), life: x.life}
+		x.position = position{next: x.next, state: pick(t.counted, t.state, a.replay.rewritten(x.state, t.data, t.read)), life: x.life}
 	case !t.admits(&x.state), t.read && x.unnamed && !a.name(&x, t):
 		return false
 	case t.kind == seen:
@@ -176,7 +176,7 @@ func (a *appeal) pass(x attempt) bool {
 
 // name finds the write whose data a trace shows, if one is left.
 func (a *appeal) name(x *attempt, t *trace) bool {
-	left := a.most(&claim{does: x.by, on: a.on, by: t.place(), data: t.data, read: true})
+	left := a.replay.most(&claim{does: x.by, on: a.on, by: t.place(), data: t.data, read: true})
 	for _, n := range x.named {
 		if n.does == x.by && a.trail[n.trace].data == t.data {
 			left--
@@ -189,7 +189,7 @@ func (a *appeal) name(x *attempt, t *trace) bool {
 // goes is from, for an attempt in which the node goes without anybody's call, if it can.
 func (a *appeal) goes(x attempt) bool {
 	over := x.life.until < a.trail[x.next].zxid || x.life.vague && a.on.ancestor
-	return x.there == yes && over && !a.allTold() && a.from(attempt{position{next: x.next}, x.spent})
+	return x.there == yes && over && !a.replay.allTold() && a.from(attempt{position{next: x.next}, x.spent})
 }
 
 // comesTrue is from, for an attempt in which one more write has an effect, if one can.
@@ -202,7 +202,7 @@ func (a *appeal) comesTrue(x attempt, does effect) bool {
 	case making:
 		x.position = position{x.next, fresh, g.life, true, making}
 	case writing:
-		x.position = position{x.next, a.rewritten(x.state, "", false), x.life, true, writing}
+		x.position = position{x.next, a.replay.rewritten(x.state, "", false), x.life, true, writing}
 	case removing:
 		x.position = position{next: x.next}
 	}

@@ -108,18 +108,18 @@ func (w *replay) lastInstant() (last clock.Instant) {
 // again. What its client had been told before may yet come, at the same moment.
 func (v *watchers) judgeAway(r *registration) {
 	for _, wait := range r.waits {
-		_, cut := v.states.around(wait.Client, wait.Call)
+		_, cut := v.replay.states.around(wait.Client, wait.Call)
 		if cut == nil || cut.Name != disconnected || cut.Call > checkers.End(wait) {
 			continue
 		}
-		v.Threat(cutOffWaiting, 1)
-		_, next := v.states.around(wait.Client, cut.Call+1)
+		v.replay.Threat(cutOffWaiting, 1)
+		_, next := v.replay.states.around(wait.Client, cut.Call+1)
 		i := slices.IndexFunc(r.events, func(e *history.Op) bool { return e.Call > cut.Call && e.CallAt > cut.CallAt })
 		if i < 0 || next != nil && next.Call < r.events[i].Call {
 			continue
 		}
 		e := r.events[i]
-		v.Find(SilentAway, "told", outcome.Bug, []uint64{r.left.seq(), cut.Call, e.Call}, "%s was notified at %s that %s had the event %s, although it had been disconnected since %s",
+		v.replay.Find(SilentAway, "told", outcome.Bug, []uint64{r.left.seq(), cut.Call, e.Call}, "%s was notified at %s that %s had the event %s, although it had been disconnected since %s",
 			checkers.ClientName(e.Client), e.CallAt, e.Path, told[e.Name], cut.CallAt)
 	}
 }

@@ -49,24 +49,26 @@ func (v *watchers) judgeDue(r *registration, answers []answer) {
 		return
 	}
 	at, s := answers[i].at, answers[i].newest
-	away := v.evidence.CutOff(r.left.op.Client, r.left.op.Call, at)
+	away := v.replay.evidence.CutOff(r.left.op.Client, r.left.op.Call, at)
 	if away && v.mayMiss(r, c, s.zxid) {
 		return
 	}
-	v.Threat(pick(away, changedAway, changeAwaited), 1)
+	v.replay.Threat(pick(away, changedAway, changeAwaited), 1)
 	waiting := slices.IndexFunc(r.waits, func(w *history.Op) bool { return w.Call < at && at < checkers.End(w) })
 	if waiting < 0 || len(r.events) > 0 && r.events[0].Call < at {
 		return
 	}
 	id, shape := NothingMissed, "never told"
-	if slices.ContainsFunc(r.events, func(e *history.Op) bool { return !r.stays() || told[e.Name] == r.tells(c, v.at(c.path).parent.path) }) {
+	if slices.ContainsFunc(r.events, func(e *history.Op) bool {
+		return !r.stays() || told[e.Name] == r.tells(c, v.replay.at(c.path).parent.path)
+	}) {
 		id, shape = EventFirst, "told late"
 	}
 	if away {
 		id = ToldWhenBack
 	}
-	v.Find(id, shape, outcome.Bug, []uint64{r.left.seq(), c.by.seq(), s.seq()}, "%s with zxid %s while the watch set by its %s was pending; %s had the event %s at zxid %s, and that notification should have come first",
-		v.tell(s), s.zxid, r.left.op.Name+quoted(r.left.path), c.path, c.typ, c.by.zxid)
+	v.replay.Find(id, shape, outcome.Bug, []uint64{r.left.seq(), c.by.seq(), s.seq()}, "%s with zxid %s while the watch set by its %s was pending; %s had the event %s at zxid %s, and that notification should have come first",
+		v.replay.tell(s), s.zxid, r.left.op.Name+quoted(r.left.path), c.path, c.typ, c.by.zxid)
 }
 
 // mayMiss reports whether a client that was away need not be told: by a watch that stays, or of a node that was made, and
@@ -77,7 +79,7 @@ func (v *watchers) mayMiss(r *registration, c *change, by wire.Zxid) bool {
 	}
 	made := v.byPath[r.left.path]
 	return c.typ == wire.NodeCreated && slices.ContainsFunc(made, func(i int32) bool {
-		x := &v.changes[i]
+		x := &v.replay.changes[i]
 		return x.typ == wire.NodeDeleted && c.by.zxid < x.by.zxid && x.by.zxid <= by
 	})
 }
@@ -90,7 +92,7 @@ func (v *watchers) firstDue(r *registration) *change {
 		c = b
 	}
 	if r.recursive() {
-		c = v.first(r, len(v.changes), func(i int) int32 { return int32(i) })
+		c = v.first(r, len(v.replay.changes), func(i int) int32 { return int32(i) })
 	}
 	if c == nil || c.maybe || v.excused(c.path, c.typ) {
 		return nil
@@ -100,9 +102,9 @@ func (v *watchers) firstDue(r *registration) *change {
 
 // first returns the first of some changes, in their order, that a watch tells of.
 func (v *watchers) first(r *registration, count int, at func(i int) int32) *change {
-	from := sort.Search(count, func(i int) bool { return v.changes[at(i)].by.zxid > r.left.zxid })
+	from := sort.Search(count, func(i int) bool { return v.replay.changes[at(i)].by.zxid > r.left.zxid })
 	for i := from; i < count; i++ {
-		if c := &v.changes[at(i)]; r.tells(c, v.at(c.path).parent.path) != 0 {
+		if c := &v.replay.changes[at(i)]; r.tells(c, v.replay.at(c.path).parent.path) != 0 {
 			return c
 		}
 	}

@@ -46,15 +46,15 @@ var leaves = map[string]bool{"getw": true, "existsw": true, "childrenw": true, "
 // registrations returns all watches, in the order in which they were left.
 func (v *watchers) registrations() []*registration {
 	by, all := map[uint64]*registration{}, []*registration(nil)
-	for i := range v.steps {
-		if s := &v.steps[i]; s.told && s.code == wire.OK && leaves[s.op.Name] && s.op.Detail != nil {
+	for i := range v.replay.steps {
+		if s := &v.replay.steps[i]; s.told && s.code == wire.OK && leaves[s.op.Name] && s.op.Detail != nil {
 			r := &registration{left: s}
 			by[s.op.Call], all = r, append(all, r)
 		}
 	}
 	slices.SortFunc(all, func(a, b *registration) int { return cmp.Compare(a.left.op.Call, b.left.op.Call) })
-	for i := range v.evidence.Ops {
-		op := &v.evidence.Ops[i]
+	for i := range v.replay.evidence.Ops {
+		op := &v.replay.evidence.Ops[i]
 		if op.Kind != history.Event || op.Detail == nil || by[op.Detail.Watch] == nil {
 			continue
 		}
@@ -71,15 +71,15 @@ func (v *watchers) registrations() []*registration {
 func (v *watchers) judgeTold(r *registration) {
 	for i, e := range r.events {
 		typ := told[e.Name]
-		v.Examined(1)
-		v.Threat(eventTold, 1)
+		v.replay.Examined(1)
+		v.replay.Threat(eventTold, 1)
 		switch {
 		case i > 0 && !r.stays():
-			v.Find(WatchOnce, "told again", outcome.Bug, []uint64{r.left.seq(), r.events[0].Call, e.Call}, "%s was notified at %s that %s had the event %s, but the one-time watch set by its %s had already fired at %s",
+			v.replay.Find(WatchOnce, "told again", outcome.Bug, []uint64{r.left.seq(), r.events[0].Call, e.Call}, "%s was notified at %s that %s had the event %s, but the one-time watch set by its %s had already fired at %s",
 				checkers.ClientName(e.Client), e.CallAt, e.Path, typ, r.left.op.Name, r.events[0].CallAt)
 		case v.muted.hides(r): // what an older watch was not told comes when its client is back, and goes to all at that path
 		case !v.excused(e.Path, typ) && !v.caused(e, typ, r.left.zxid):
-			v.Find(WatchCause, typ.String(), outcome.Bug, []uint64{r.left.seq(), e.Call}, "%s was notified at %s that %s had the event %s, but no such change had happened since its %s set the watch",
+			v.replay.Find(WatchCause, typ.String(), outcome.Bug, []uint64{r.left.seq(), e.Call}, "%s was notified at %s that %s had the event %s, but no such change had happened since its %s set the watch",
 				checkers.ClientName(e.Client), e.CallAt, e.Path, typ, r.left.op.Name)
 		}
 	}

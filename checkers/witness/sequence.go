@@ -14,7 +14,7 @@ import (
 // or not, so the walk can be at several places.
 func (v *watchers) judgeSequence(r *registration) {
 	events := r.events
-	if i := slices.IndexFunc(events, func(e *history.Op) bool { return v.evidence.CutOff(e.Client, r.left.op.Call, e.Call) }); i >= 0 {
+	if i := slices.IndexFunc(events, func(e *history.Op) bool { return v.replay.evidence.CutOff(e.Client, r.left.op.Call, e.Call) }); i >= 0 {
 		events = events[:i]
 	}
 	due := v.due(r)
@@ -57,7 +57,7 @@ func follow(due []change, places []int, e *history.Op) (next []int) {
 }
 
 func (v *watchers) misheard(id, shape string, watch *step, c change, e *history.Op, due string) {
-	v.Find(id, shape, outcome.Bug, []uint64{watch.seq(), c.by.seq(), e.Call}, "%s watched %s and was notified at %s that %s had the event %s; but earlier, at zxid %s, %s had the event %s, %s",
+	v.replay.Find(id, shape, outcome.Bug, []uint64{watch.seq(), c.by.seq(), e.Call}, "%s watched %s and was notified at %s that %s had the event %s; but earlier, at zxid %s, %s had the event %s, %s",
 		checkers.ClientName(e.Client), watch.path, e.CallAt, e.Path, told[e.Name], c.by.zxid, c.path, c.typ, due)
 }
 
@@ -67,12 +67,12 @@ func (c change) toldBy(e *history.Op) bool {
 
 // due returns the events that a watch had to tell, in order.
 func (v *watchers) due(r *registration) (all []change) {
-	for i := range v.changes {
-		c := &v.changes[i]
+	for i := range v.replay.changes {
+		c := &v.replay.changes[i]
 		if c.by.zxid <= r.left.zxid {
 			continue
 		}
-		switch typ := r.tells(c, v.at(c.path).parent.path); typ {
+		switch typ := r.tells(c, v.replay.at(c.path).parent.path); typ {
 		case 0:
 		case wire.NodeChildrenChanged:
 			all = append(all, change{c.by, r.left.path, typ, c.maybe})

@@ -16,7 +16,7 @@ import (
 func Stream(cfg Config, behind int, calls iter.Seq[*history.Op]) outcome.Check {
 	examine := func(e *checkers.Evidence, r *checkers.Result) {
 		w := &stream{replay: newReplay(cfg, e, r)}
-		w.acked = acked{}
+		w.replay.acked = acked{}
 		for op := range calls {
 			w.take(*op)
 			if len(w.waiting) >= 2*behind {
@@ -24,14 +24,14 @@ func Stream(cfg Config, behind int, calls iter.Seq[*history.Op]) outcome.Check {
 			}
 		}
 		w.settle(len(w.waiting))
-		w.reportThreats()
+		w.replay.reportThreats()
 	}
 	return checkers.New(Name, Rules(), examine).Check(&history.Log{})
 }
 
 // stream is a replay of which only the end is kept.
 type stream struct {
-	*replay
+	replay  *replay
 	waiting []*step
 	passed  wire.Zxid // of the last answer that was judged
 }
@@ -42,33 +42,33 @@ func (w *stream) take(op history.Op) {
 	if op.Kind != history.Call || v == nothing {
 		return
 	}
-	w.steps, w.loose = w.steps[:0], w.loose[:0]
-	w.call(&op, v, &frames{})
-	for _, s := range w.steps {
+	w.replay.steps, w.replay.loose = w.replay.steps[:0], w.replay.loose[:0]
+	w.replay.call(&op, v, &frames{})
+	for _, s := range w.replay.steps {
 		w.waiting = append(w.waiting, &s)
-		w.acked = w.acked.add(&s)
-		w.lives(&s)
+		w.replay.acked = w.replay.acked.add(&s)
+		w.replay.lives(&s)
 	}
-	for _, l := range w.loose {
-		w.expect(&l)
+	for _, l := range w.replay.loose {
+		w.replay.expect(&l)
 	}
 }
 
 // settle judges so many of the answers that wait, the first in the order of zxids.
 func (w *stream) settle(count int) {
 	arrange(w.waiting, func(a, b **step) int { return (*a).compare(*b) })
-	w.acked.sort()
+	w.replay.acked.sort()
 	behind := nothingBehind
 	for _, s := range slices.Backward(w.waiting) {
 		behind = s.look(behind)
 	}
 	for _, s := range w.waiting[:count] {
 		if s.zxid < w.passed {
-			w.Undecided("the reply with zxid " + s.zxid.String() + " comes too late in the stream to be checked")
+			w.replay.Undecided("the reply with zxid " + s.zxid.String() + " comes too late in the stream to be checked")
 			continue
 		}
 		w.passed = s.zxid
-		w.judge(s)
+		w.replay.judge(s)
 	}
 	w.waiting = slices.Delete(w.waiting, 0, count)
 	w.forget()
@@ -82,20 +82,20 @@ func (w *stream) forget() {
 		first = min(first, s.asked())
 	}
 	old := 0
-	for old+1 < len(w.acked) && w.acked[old+1].at < first {
+	for old+1 < len(w.replay.acked) && w.replay.acked[old+1].at < first {
 		old++
 	}
-	w.acked = slices.Delete(w.acked, 0, old)
+	w.replay.acked = slices.Delete(w.replay.acked, 0, old)
 
 	needed := map[*node]bool{}
-	for _, n := range w.nodes { //tidy:order-free it fills a set
+	for _, n := range w.replay.nodes { //tidy:order-free it fills a set
 		for ; (n.there != no || n.murky) && !needed[n]; n = n.parent {
 			needed[n] = true
 		}
 	}
-	for path, n := range w.nodes { //tidy:order-free each is dropped by itself
+	for path, n := range w.replay.nodes { //tidy:order-free each is dropped by itself
 		if !needed[n] {
-			delete(w.nodes, path)
+			delete(w.replay.nodes, path)
 		}
 	}
 }

@@ -32,7 +32,7 @@ var told = map[string]wire.EventType{
 // watchers judges who watches what. Evidence without details does not say which watch has told an event: then
 // nothing is judged of any.
 type watchers struct {
-	*replay
+	replay *replay
 	byPath map[wire.Path][]int32 // changes
 	names  map[wire.Path][]int32 // changes of the names below a path
 	muted  *muted
@@ -75,8 +75,8 @@ func covers(watch, path wire.Path) bool {
 // made anew, that it has changed, or its children have.
 func (v *watchers) caused(e *history.Op, typ wire.EventType, after wire.Zxid) bool {
 	behind := func(at []int32, fits func(wire.EventType) bool) bool {
-		first := sort.Search(len(at), func(i int) bool { return v.changes[at[i]].by.zxid > after })
-		return slices.ContainsFunc(at[first:], func(i int32) bool { return fits(v.changes[i].typ) && v.changes[i].by.asked() < e.Call })
+		first := sort.Search(len(at), func(i int) bool { return v.replay.changes[at[i]].by.zxid > after })
+		return slices.ContainsFunc(at[first:], func(i int32) bool { return fits(v.replay.changes[i].typ) && v.replay.changes[i].by.asked() < e.Call })
 	}
 	if typ == wire.NodeChildrenChanged && behind(v.names[e.Path], func(wire.EventType) bool { return true }) {
 		return true
@@ -89,8 +89,8 @@ func (v *watchers) caused(e *history.Op, typ wire.EventType, after wire.Zxid) bo
 // excused reports whether the path may have changed without anybody's knowledge: by a write of unknown
 // outcome, under a name with an unknown number, or with a session of whose end no server tells.
 func (v *watchers) excused(path wire.Path, typ wire.EventType) bool {
-	n := v.at(path)
-	if n.murky || n.exempt && typ == wire.NodeDataChanged || v.txns == nil && (typ == wire.NodeDeleted || typ == wire.NodeChildrenChanged) || v.unseen {
+	n := v.replay.at(path)
+	if n.murky || n.exempt && typ == wire.NodeDataChanged || v.replay.txns == nil && (typ == wire.NodeDeleted || typ == wire.NodeChildrenChanged) || v.replay.unseen {
 		return true
 	}
 	_, isNumbered := numberOf(n.name())

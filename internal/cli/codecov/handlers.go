@@ -3,8 +3,8 @@ package codecov
 import (
 	"cmp"
 	"go/ast"
+	"go/printer"
 	"go/token"
-	"go/types"
 	"regexp"
 	"slices"
 	"strings"
@@ -146,7 +146,7 @@ func functionName(f *ast.FuncDecl) string {
 	if f.Recv == nil || len(f.Recv.List) == 0 {
 		return f.Name.Name
 	}
-	return strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*") + "." + f.Name.Name
+	return strings.TrimPrefix(oneLine(f.Recv.List[0].Type), "*") + "." + f.Name.Name
 }
 
 func caseText(list ...ast.Expr) string {
@@ -160,11 +160,18 @@ func text(list ...ast.Expr) string {
 	const longest = 80
 	var parts []string
 	for _, x := range list {
-		parts = append(parts, types.ExprString(x))
+		parts = append(parts, oneLine(x))
 	}
 	all := []rune(strings.Join(parts, ", "))
 	if len(all) > longest {
 		return string(all[:longest]) + "..."
 	}
 	return string(all)
+}
+
+// oneLine prints an expression. Package go/types can do that too, but every user's test would have to compile it.
+func oneLine(x ast.Expr) string {
+	var b strings.Builder
+	printer.Fprint(&b, token.NewFileSet(), x) // a Builder never fails
+	return strings.Join(strings.Fields(b.String()), " ")
 }

@@ -18,7 +18,7 @@ import (
 
 // World is the simulated world of a run, with what only its runner can do.
 type World struct {
-	*sim.World
+	Sim    *sim.World
 	Settle time.Duration                    // how long clients get once the servers serve
 	Pass   func(time.Duration) error        // lets virtual time pass
 	Report func(server int, f history.Fact) // records an event of a server, for which faults may wait
@@ -36,8 +36,8 @@ type Run struct {
 // NewRun begins to observe the servers of a world that has not started.
 func NewRun(settings apache.Settings, w World) *Run {
 	r := &Run{w: w, settings: settings, Observer: apache.NewObserver(settings, w.Report)}
-	w.Expirer, r.OnReadOnly = r, r.read
-	w.Log.WatchFact = func(f *history.Fact) {
+	w.Sim.Expirer, r.OnReadOnly = r, r.read
+	w.Sim.Log.WatchFact = func(f *history.Fact) {
 		switch {
 		case f.Server == 0:
 		case f.Kind == history.Started:
@@ -90,7 +90,7 @@ const maxReaders = 12
 
 func (r *Run) read(server int) {
 	if r.readers++; r.readers <= maxReaders {
-		mustStart(r.w.AddProcess(fmt.Sprintf(readerHost, r.readers), func(env sim.Env, now clock.Now) (sim.Server, error) {
+		mustStart(r.w.Sim.AddProcess(fmt.Sprintf(readerHost, r.readers), func(env sim.Env, now clock.Now) (sim.Server, error) {
 			return r.NewReader(server, env.Net, env.Alarm, now), nil
 		}))
 	}
@@ -99,12 +99,12 @@ func (r *Run) read(server int) {
 // ExpireSession has the leader close a session.
 func (r *Run) ExpireSession(_ clock.Now, session int64) {
 	if r.operator == nil {
-		mustStart(r.w.AddProcess(operatorHost, func(env sim.Env, _ clock.Now) (sim.Server, error) {
+		mustStart(r.w.Sim.AddProcess(operatorHost, func(env sim.Env, _ clock.Now) (sim.Server, error) {
 			r.operator = r.NewOperator(env.Net)
 			return r.operator, nil
 		}))
 	}
-	r.operator.Expire(r.w.Leader(), wire.SessionID(session))
+	r.operator.Expire(r.w.Sim.Leader(), wire.SessionID(session))
 }
 
 const (
@@ -128,14 +128,14 @@ func (r *Run) Audit() error {
 	}
 	auditors := make([]*apache.Auditor, len(r.settings.Hosts))
 	for i := range auditors {
-		mustStart(w.AddProcess(fmt.Sprintf(auditorHost, i+1), func(env sim.Env, now clock.Now) (sim.Server, error) {
+		mustStart(w.Sim.AddProcess(fmt.Sprintf(auditorHost, i+1), func(env sim.Env, now clock.Now) (sim.Server, error) {
 			auditors[i] = r.NewAuditor(i+1, env.Net, env.Alarm, now)
 			return auditors[i], nil
 		}))
 	}
 	err := r.await(auditPatience, func() bool { return !slices.ContainsFunc(auditors, func(a *apache.Auditor) bool { return !a.Done() }) })
 	for _, a := range auditors {
-		if err == nil && !w.Kernel.Stopped() {
+		if err == nil {
 			a.GiveUp()
 		}
 	}
@@ -143,7 +143,7 @@ func (r *Run) Audit() error {
 }
 
 func (r *Run) await(patience time.Duration, done func() bool) (err error) {
-	for left := patience; left > 0 && err == nil && !r.w.Kernel.Stopped() && !done(); left -= awaitStep {
+	for left := patience; left > 0 && err == nil && !done(); left -= awaitStep {
 		err = r.w.Pass(awaitStep)
 	}
 	return err
