@@ -364,8 +364,23 @@ func (l *Log) resume() {
 // whose start is known only when it ends is recorded late. They are copies, because some may yet
 // return; facts and frames stay as they are, and are shared.
 func (l *Log) Sorted() *Log {
-	ops := slices.Clone(l.Ops)
-	slices.SortFunc(ops, func(a, b Op) int { return cmp.Compare(a.Call, b.Call) })
+	ops := sortedByCall(l.Ops)
 	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), Disk: l.Disk, Exchanges: l.Exchanges, HalfOpen: l.HalfOpen, End: l.End,
 		Annotations: l.Annotations, logPrivate: l.logPrivate, seq: l.seq}
+}
+
+// sortedByCall sorts indexes, because an Op is large, and a run asks for this each time that it looks for a stall.
+func sortedByCall(ops []Op) []Op {
+	order := make([]int, len(ops))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(ops[a].Call, ops[b].Call) })
+	sorted := slices.Clone(ops)
+	for to, from := range order {
+		if to != from {
+			sorted[to] = ops[from]
+		}
+	}
+	return sorted
 }
