@@ -125,8 +125,8 @@ func (p *Plan) rules() engine.Rules {
 }
 
 // awaitsServers reports whether the run goes on after the faults while a server waits for a lock that has no holder.
-func (s *Scenario) awaitsServers(p *Plan) bool {
-	return p.AwaitProgress && p.GuestServers && !p.rules().ServersAwaitNoLocks && len(s.commandRoles()) > 0
+func (kind systemKind) awaitsServers(p *Plan) bool {
+	return p.AwaitProgress && p.GuestServers && !p.rules().ServersAwaitNoLocks && kind.commands
 }
 
 // startDate returns what the wall clocks of guests show when the run begins.

@@ -23,6 +23,7 @@ func (s *Scenario) Draw(seed uint64) *Plan { return s.draw(seed, Engine, (*patte
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class
 // archives of stored plans are trained on such a plan.
 func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
+	kind := s.systemKind()
 	key := rng.New(seed).Of(s.Name)
 	p := &Plan{
 		Version: PlanVersion, Scenario: s.Name, Seed: strconv.FormatUint(seed, 10), Noise: noise(key.Of("noise").Uint64()),
@@ -32,21 +33,23 @@ func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, u
 	if service := s.service(); service.definesOperations() {
 		p.Service = cmp.Or(service.Name, "custom")
 	}
-	p.GuestServers = s.service().guestServers()
-	if s.HasGuests() {
+	p.GuestServers = kind.guestServers
+	if len(kind.guests) > 0 {
 		p.Engine = engine
 	}
-	if len(s.commandRoles()) > 0 {
+	if kind.commands {
 		p.Finish, p.LeanJVM = s.finishingRoles(), s.runsJava()
-		if s.service().observed() == nil || s.hasGuestClients() { // Apache's servers alone do not need it
+		if kind.apache == nil || kind.guestClients { // Apache's servers alone do not need it
 			p.TimeZone = timeZone
 		}
 	}
 	// A program that runs out of operations stops by itself.
-	p.AwaitProgress = (s.hasGuestClients() || p.GuestServers && len(s.commandRoles()) > 0) && s.Ops == nil
+	p.AwaitProgress = (kind.guestClients || p.GuestServers && kind.commands) && s.Ops == nil
 	p.AwaitProgress = p.AwaitProgress || s.System.ReadyWorkload() != nil // its other roles may use a lock
-	settings := s.settingsKey(seed, p)
-	s = s.drawWorkload(key.Of("workload"), settings.Of("workload"), p)
+	settings := s.settingsKey(kind, seed, p)
+	if adapted := s.drawWorkload(key.Of("workload"), settings.Of("workload"), p); adapted != s {
+		s, kind = adapted, adapted.systemKind()
+	}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Mixed = mixedSegments
 	}
@@ -71,12 +74,12 @@ func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, u
 	if s.unknownGuests {
 		p.drawForUnknownGuests(key.Of("guests"))
 	}
-	if len(s.commandRoles()) > 0 && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
+	if kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
 		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
 	}
 	s.setStartup(p)
-	s.setFaults(p, faults(s.forPatterns(p, seed), seed))
-	s.drawRoot(p, settings)
+	s.setFaults(p, faults(s.forPatterns(kind, p, seed), seed))
+	s.drawRoot(kind, p, settings)
 	return p
 }
 
@@ -146,11 +149,11 @@ const (
 )
 
 // hasRoots reports whether plans share their start-up. No snapshot has goroutines, so Go functions must start after it.
-func (s *Scenario) hasRoots(p *Plan) bool {
-	if p.rules().NoRoots || !s.HasInProcessGuests() {
+func (kind systemKind) hasRoots(p *Plan) bool {
+	if p.rules().NoRoots || !kind.guests.HasInProcess() {
 		return !p.rules().NoRoots
 	}
-	realServers := p.GuestServers && slices.Equal(kindsOf(s.service().Roles), resolved.Kinds{resolved.RealProcess})
+	realServers := p.GuestServers && slices.Equal(kind.servers, resolved.Kinds{resolved.RealProcess})
 	return realServers && !p.rules().NoRootsForGoClients
 }
 
@@ -159,8 +162,8 @@ func (s *Scenario) hasVolumes() bool {
 }
 
 // settingsKey returns the key from which a plan draws what its processes start with.
-func (s *Scenario) settingsKey(seed uint64, p *Plan) rng.Key {
-	if !s.hasRoots(p) {
+func (s *Scenario) settingsKey(kind systemKind, seed uint64, p *Plan) rng.Key {
+	if !kind.hasRoots(p) {
 		return rng.New(seed).Of(s.Name)
 	}
 	seeds := uint64(defaults.SeedsPerRoot)
@@ -171,20 +174,20 @@ func (s *Scenario) settingsKey(seed uint64, p *Plan) rng.Key {
 }
 
 // drawRoot is called when the plan has its faults. One with a fault during the start-up has nothing to share.
-func (s *Scenario) drawRoot(p *Plan, key rng.Key) {
+func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 	early := func(c fault.Clause) bool { // other triggers need a client that has connected
 		return s.hasSteps() || c.At <= clock.Span(resolved.WarmUp) && (!c.Waits() || p.GuestServers && c.AtCrashPoint())
 	}
-	if !s.hasRoots(p) || !p.FromReady && slices.ContainsFunc(p.Faults, early) {
+	if !kind.hasRoots(p) || !p.FromReady && slices.ContainsFunc(p.Faults, early) {
 		return
 	}
 	p.Root = &resolved.Root{Noise: key.Of("noise").Uint64()}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Root.Mixed = mixedSegments
 	}
-	p.Root.FixedBoots = s.service().observed() != nil
+	p.Root.FixedBoots = kind.apache != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
-	if s.hasGuestClients() && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() && !s.HasInProcessGuests() {
+	if kind.guestClients && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
 		p.Root.Clients = clock.Span(clientStartup)
 	}
 }

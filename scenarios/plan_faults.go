@@ -12,17 +12,17 @@ import (
 )
 
 // forPatterns describes the scenario to the table of fault patterns, for one of its plans.
-func (s *Scenario) forPatterns(p *Plan, seed uint64) *patterns.System {
+func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.System {
 	system := s.storySystem(seed)
 	system.Menu, system.PlanMenu, system.Gate = s.Faults, s.MenuFor(p), s.gate()
 	system.Servers, system.Clients, system.Roles = s.Servers, s.Clients, s.targetRoles()
 	system.Usual, system.Settle = s.Duration, s.Settle
-	system.GuestServers, system.GuestClients = p.GuestServers, s.hasGuestClients()
-	system.Cluster, system.UnknownTimeouts = s.service().isCluster(), s.unknownGuests
+	system.GuestServers, system.GuestClients = p.GuestServers, kind.guestClients
+	system.Cluster, system.UnknownTimeouts = kind.cluster, s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
 	system.Writer = len(s.GuestChecks.Writes) > 0
-	system.ControlledServers = kindsOf(s.service().Roles).Controlled()
-	if s.detailed && !s.frames && !s.HasGuests() {
+	system.ControlledServers = kind.servers.Controlled()
+	if s.detailed && !s.frames && len(kind.guests) == 0 {
 		system.RecipeCalls = p.Ops
 	}
 	if s.troubles != nil {
@@ -94,7 +94,7 @@ func (s *Scenario) restrict(p *Plan) {
 	if p.Lasting != nil {
 		p.Lasting = gate.Pass(p.Noise[0].Key, p.Lasting)
 	}
-	if s.service().observed() != nil {
+	if s.systemKind().apache != nil {
 		p.Faults = slices.DeleteFunc(p.Faults, needsBuiltInServers)
 	}
 	s.LimitRestarts(p)

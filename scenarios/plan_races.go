@@ -11,7 +11,7 @@ import (
 
 // SecondPlan returns the plan of the short run that a seed adds for a quiet end, or nil.
 func (moduleMethods) SecondPlan(s *Scenario, seed Seed) *Plan {
-	if len(seed.Branches) > 0 || !s.Production || s.service().isCluster() {
+	if len(seed.Branches) > 0 || !s.Production || s.systemKind().cluster {
 		return nil
 	}
 	p := s.draw(seed.Root, Engine, (*patterns.System).DrawSecond)
@@ -24,7 +24,7 @@ func (moduleMethods) SecondPlan(s *Scenario, seed Seed) *Plan {
 // admitRaces refuses a fault that needs decoded requests in a world that has none.
 func (s *Scenario) admitRaces(c fault.Clause) error {
 	switch {
-	case (c.Kind == fault.QuietEnd || c.UntilTakeover) && !s.hasGuestClients():
+	case (c.Kind == fault.QuietEnd || c.UntilTakeover) && !s.systemKind().guestClients:
 		return fmt.Errorf("%s: that needs guests as clients, and scenario %s has none", c, s.Name)
 	case races.Needed(c) && s.service().Decode == nil:
 		return fmt.Errorf("%s: that needs clients of ZooKeeper, and scenario %s has none", c, s.Name)

@@ -19,6 +19,7 @@ import (
 // history gets the verdict of the run that recorded it.
 type CheckerSet struct {
 	scenario *Scenario
+	kind     systemKind
 	plan     *Plan
 
 	own     []checkers.Checker // the scenario's; one that examines nothing makes the run vacuous
@@ -42,7 +43,7 @@ type CrossChecks struct {
 // on the scenario's fields and the plan, never on a name, so a copy of a scenario is judged like the original.
 func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	s = s.forPlan(p)
-	service, set := s.service(), &CheckerSet{scenario: s, plan: p}
+	service, set := s.service(), &CheckerSet{scenario: s, kind: s.systemKind(), plan: p}
 	// Faults outside the fault model void every promise of progress.
 	applies := func(c checkers.Checker) bool { return !p.Beyond || !checkers.OfLiveness(c) }
 	for _, c := range s.Checkers {
@@ -50,7 +51,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 			set.own = append(set.own, c)
 		}
 	}
-	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.propertyCheckers(), s.guestCheckers(p), s.replicaCheckers()) {
+	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.propertyCheckers(), s.guestCheckers(set.kind, p), s.replicaCheckers(set.kind)) {
 		if applies(c) && runchecks.Named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -67,7 +68,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	if s.Program != nil {
 		set.always = append(set.always, runchecks.Programs{})
 	}
-	if len(s.commandRoles()) > 0 {
+	if set.kind.commands {
 		set.service = append(set.service, optional.Checker{Checker: runchecks.Background(s.signatureRoles(p))})
 		set.always = append(set.always, runchecks.Processes(p.rules(), s.System.Dependencies(), s.signatureRoles(p)))
 	}
@@ -83,7 +84,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	if slices.ContainsFunc(p.Faults, losesData) {
 		set.excuseDataLoss()
 	}
-	if h := service.observed(); h != nil {
+	if h := set.kind.apache; h != nil {
 		h.adapt(set)
 	}
 	set.allowForKnobs()
@@ -91,16 +92,16 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 }
 
 // guestCheckers are those that need no code in the guests.
-func (s *Scenario) guestCheckers(p *Plan) []checkers.Checker {
+func (s *Scenario) guestCheckers(kind systemKind, p *Plan) []checkers.Checker {
 	var waiters []checkers.Checker
 	// An older plan with a ready workload does not wait for locks, so Waiters would pass without having looked.
-	if s.awaitsServers(p) || s.hasGuestClients() && s.System.ReadyWorkload() == nil {
+	if kind.awaitsServers(p) || kind.guestClients && s.System.ReadyWorkload() == nil {
 		waiters = append(waiters, guestchecks.Waiters())
 	}
-	if s.hasGuestClients() || p.GuestServers {
+	if kind.guestClients || p.GuestServers {
 		waiters = append(waiters, flowCheckers...)
 	}
-	if !s.hasGuestClients() {
+	if !kind.guestClients {
 		return waiters
 	}
 	all := slices.Concat([]checkers.Checker{guestchecks.Clients(), guestchecks.Declarations()}, waiters, []checkers.Checker{guestchecks.Grants()})
@@ -114,8 +115,8 @@ func (s *Scenario) guestCheckers(p *Plan) []checkers.Checker {
 }
 
 // replicaCheckers compare what the user's own servers declare about their terms and states.
-func (s *Scenario) replicaCheckers() []checkers.Checker {
-	if !s.service().guestServers() {
+func (s *Scenario) replicaCheckers(kind systemKind) []checkers.Checker {
+	if !kind.guestServers {
 		return nil
 	}
 	roles := map[int]string{}
@@ -226,7 +227,7 @@ func (set *CheckerSet) CrossCheck(log *history.Log, out *outcome.Outcome, oneIn 
 
 // settle sets the verdict of the run.
 func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
-	if h := set.scenario.service().observed(); h != nil {
+	if h := set.kind.apache; h != nil {
 		h.conclude(set, log, out)
 	}
 	set.allowForReusedVersion(log, out)
@@ -244,7 +245,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	set.relateFindings(log, out)
 	out.Recipes = set.scenario.countRecipes(log, out)
 	runchecks.ShowExcused(out, set.plan.Seed)
-	out.Settle(set.scenario.requiredOps(log))
+	out.Settle(set.scenario.requiredOps(set.kind, log))
 	set.requireCompletion(out)
 	set.requireLoad(log.End, out)
 	if log.End != nil && log.End.Stopped {
@@ -320,7 +321,7 @@ func (s *Scenario) withoutUnused(checks []outcome.Check, log *history.Log) []out
 // The servers' own checkers do not count: the probe client always gives them work. Nor does a failed check of a guest,
 // which can fail by doing nothing at all; a test that accepts that finding has still tested nothing.
 func (s *Scenario) exercisedProgram(checks []outcome.Check, log *history.Log) bool {
-	guests, ofServers := s.hasGuestClients(), append(serverCheckers(), progress.Checker(progress.Bounds{}))
+	guests, ofServers := s.systemKind().guestClients, append(serverCheckers(), progress.Checker(progress.Bounds{}))
 	if guests && (slices.ContainsFunc(log.Ops, runchecks.Answered) || runchecks.ClientAssertions(log) > 0) {
 		return true
 	}
@@ -335,11 +336,11 @@ func (s *Scenario) exercisedProgram(checks []outcome.Check, log *history.Log) bo
 // requiredOps is MinOps, except that programs may check themselves and record no operation: a real process by its exit code,
 // and a Go program by t.Error. In a cluster without a probe it is then enough that a client has reached a server.
 // Without clients, servers in Go must have reached each other.
-func (s *Scenario) requiredOps(log *history.Log) int {
-	if s.MinOps != 1 || !s.service().isCluster() || s.probeKind() != nil {
+func (s *Scenario) requiredOps(kind systemKind, log *history.Log) int {
+	if s.MinOps != 1 || !kind.cluster || kind.probe != nil {
 		return s.MinOps
 	}
-	inGo := s.HasInProcessGuests()
+	inGo := kind.guests.HasInProcess()
 	isCall := func(op history.Op) bool { return op.Kind == history.Operation }
 	if inGo && (s.GuestChecks.Failed == nil || slices.ContainsFunc(log.Ops, isCall)) {
 		return 1

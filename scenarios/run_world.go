@@ -21,9 +21,10 @@ import (
 
 // forRunner resolves the scenario for one plan.
 func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
+	kind := s.systemKind()
 	service, checks := s.service(), s.GuestChecks
 	r := &resolved.Scenario{
-		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: s.guestKinds(), Cluster: service.isCluster(),
+		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: kind.guests, Cluster: kind.cluster,
 		RoleHosts: s.roleHosts, Addresses: s.serverAddresses(p), Port: service.Port, Decode: service.Decode, Outside: s.Outside, System: s.System,
 		Startup: resolved.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: s.probeServes(p)},
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
@@ -31,7 +32,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	}
 	r.View = v
 	r.Properties = s.awaitedProperties(p)
-	r.Probe.Kind, r.Probe.Probe = s.probeKind(), service.GuestProbe
+	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		r.Servers = append(r.Servers, p.process(roleOf(service.Roles, i)))
 	}
@@ -91,9 +92,9 @@ func (p *Plan) forRunner(s *Scenario) *resolved.Plan {
 func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Service {
 	service, set, about := s.service(), s.CheckersFor(p), p.world()
 	about.Asked, about.Log, about.Marks = o.Asked, a.World.Log, invariant.Collect(s.marks()...)
-	about.Guests, about.hasCommands = s.hasGuestClients(), slices.Contains(s.guestKinds(), resolved.RealProcess)
+	about.Guests, about.hasCommands = set.kind.guestClients, set.kind.commands
 	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
-	a.World.Log.ServerWaits = s.awaitsServers(p)
+	a.World.Log.ServerWaits = set.kind.awaitsServers(p)
 	private.Of(a.World.Log).HoldRules = !p.rules().FewerHoldRules
 	if len(s.properties().OfTree) > 0 {
 		about.Guests, private.Of(a.World.Log).WholeData = true, true

@@ -40,7 +40,8 @@ func (s *Scenario) Admit(p *Plan) error {
 		return err
 	}
 	s = s.forPlan(p)
-	if err := cmp.Or(s.admitCommands(), s.admitRoles(p)); err != nil {
+	kind := s.systemKind()
+	if err := cmp.Or(s.admitCommands(), s.admitRoles(kind, p)); err != nil {
 		return err
 	}
 	if err := s.admitModes(p.Modes); err != nil {
@@ -50,7 +51,7 @@ func (s *Scenario) Admit(p *Plan) error {
 		return err
 	}
 	for i, c := range p.Faults {
-		if err := cmp.Or(s.admitKind(c), s.admitToClients(c)); err != nil {
+		if err := cmp.Or(s.admitKind(c), s.admitToClients(kind, c)); err != nil {
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		}
 	}
@@ -151,23 +152,23 @@ func (s *Scenario) AdmitBugs(bugs []string) error {
 }
 
 // admitRoles says what is wrong with the roles of the scenario, or with a plan that does not fit them.
-func (s *Scenario) admitRoles(p *Plan) error {
+func (s *Scenario) admitRoles(kind systemKind, p *Plan) error {
 	service := s.service()
-	if p.GuestServers != service.guestServers() {
-		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, service.guestServers(), s.Name)
+	if p.GuestServers != kind.guestServers {
+		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, kind.guestServers, s.Name)
 	}
 	for _, r := range slices.Concat(service.Roles, s.Roles) {
 		if err := r.admitDisk(); err != nil {
 			return err
 		}
 	}
-	if h := service.observed(); h != nil && h.admit(p) != nil {
+	if h := kind.apache; h != nil && h.admit(p) != nil {
 		return h.admit(p)
 	}
-	if err := s.admitOptional(p); err != nil {
+	if err := s.admitOptional(kind, p); err != nil {
 		return err
 	}
-	if err := s.admitCrashPoints(p); err != nil || !p.GuestServers {
+	if err := s.admitCrashPoints(kind, p); err != nil || !p.GuestServers {
 		return err
 	}
 	var names []string
@@ -185,10 +186,10 @@ func (s *Scenario) admitRoles(p *Plan) error {
 		}
 		names = append(names, r.Name)
 	}
-	if servers, clients := count(service.Roles), count(s.Roles); p.Servers != servers || p.Clients != clients && (clients > 0 || service.isCluster()) {
+	if servers, clients := count(service.Roles), count(s.Roles); p.Servers != servers || p.Clients != clients && (clients > 0 || kind.cluster) {
 		return fmt.Errorf("servers is %d and clients is %d; the roles of scenario %s have %d and %d", p.Servers, p.Clients, s.Name, servers, clients)
 	}
-	if slices.ContainsFunc(p.Faults, s.needsControl) {
+	if slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return s.needsControl(kind, c) }) {
 		return errors.New("faults: guests can be killed, paused or given wrong clocks only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
@@ -210,16 +211,16 @@ func (r Role) admitDisk() error {
 }
 
 // admitOptional refuses the faults and triggers that the scenario's world cannot have.
-func (s *Scenario) admitOptional(p *Plan) error {
+func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
 	for i, c := range p.Faults {
 		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
 		switch err := s.admitRaces(c); {
 		case err != nil:
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd:
-		case !s.hasGuestClients() && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching):
+		case !kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
-		case (c.Request != "" || c.On == fault.OnWaiting) && (!s.hasGuestClients() || s.service().Decode == nil):
+		case (c.Request != "" || c.On == fault.OnWaiting) && (!kind.guestClients || s.service().Decode == nil):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients of ZooKeeper, and scenario %s has none", i, c, s.Name)
 		case p.GuestServers && c.Kind.IsOptional() && !ofDNS:
 			return fmt.Errorf("faults[%d]: %s needs the built-in servers, and those of scenario %s are guests", i, c.Kind, s.Name)
@@ -229,21 +230,21 @@ func (s *Scenario) admitOptional(p *Plan) error {
 }
 
 // admitCrashPoints refuses a plan whose crash points could never be reached.
-func (s *Scenario) admitCrashPoints(p *Plan) error {
+func (s *Scenario) admitCrashPoints(kind systemKind, p *Plan) error {
 	switch {
 	case !slices.ContainsFunc(p.Faults, fault.Clause.AtCrashPoint):
 		return nil
-	case !s.HasGuests():
+	case len(kind.guests) == 0:
 		return fmt.Errorf("faults: crash points are in guests, and scenario %s has none", s.Name)
-	case !slices.ContainsFunc(s.guestKinds(), func(k *resolved.Kind) bool { return k.Controlled }):
+	case !slices.ContainsFunc(kind.guests, func(k *resolved.Kind) bool { return k.Controlled }):
 		return errors.New("faults: crash points exist only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
 }
 
 // admitToClients says why a fault that is not of the network cannot happen to the clients that it may select, if so.
-func (s *Scenario) admitToClients(c fault.Clause) error {
-	kinds := s.clientKinds()
+func (s *Scenario) admitToClients(kind systemKind, c fault.Clause) error {
+	kinds := slices.Clone(kind.clients)
 	if i := namedClient(c); i > 0 {
 		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.clientKind(i) })
 	}
@@ -269,7 +270,7 @@ func namedClient(c fault.Clause) int {
 }
 
 // needsControl reports whether a fault of a cluster's plan may pause or kill a guest that is not controlled, or change its clocks.
-func (s *Scenario) needsControl(c fault.Clause) bool {
+func (s *Scenario) needsControl(kind systemKind, c fault.Clause) bool {
 	service := s.service()
 	switch i, _ := fault.Describe(c.Kind); {
 	case i.Can&fault.Own == 0:
@@ -277,11 +278,11 @@ func (s *Scenario) needsControl(c fault.Clause) bool {
 	case namedClient(c) > 0:
 		return !resolved.Kinds{s.clientKind(namedClient(c))}.Controlled()
 	case c.NeedsOwnClient():
-		return !s.clientKinds().Controlled()
+		return !kind.clients.Controlled()
 	case c.Who.Kind == "server":
 		return !resolved.Kinds{service.serverKind(c.Who.Index)}.Controlled()
 	}
-	return !kindsOf(service.Roles).Controlled()
+	return !kind.servers.Controlled()
 }
 
 // FaultsGuestProcesses reports whether the plan, if its clients are guests, has a fault that only tier B can do to a guest.

@@ -77,7 +77,7 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 
 // admitIncarnations refuses a plan that may restart guests more often than their kind has room for.
 func (s *Scenario) admitIncarnations(p *Plan) error {
-	for _, k := range s.guestKinds() {
+	for _, k := range s.systemKind().guests {
 		if n := s.incarnations(p, k); k.MaxIncarnations > 0 && n > k.MaxIncarnations {
 			return fmt.Errorf("faults: the guests would have %d incarnations in all, and can have %d; kill them less often", n, k.MaxIncarnations)
 		}
@@ -88,10 +88,10 @@ func (s *Scenario) admitIncarnations(p *Plan) error {
 // incarnations returns how many the guests of a kind can have at most.
 func (s *Scenario) incarnations(p *Plan, k *resolved.Kind) (n int) {
 	clients, servers := 0, 0
-	if slices.Contains(s.clientKinds(), k) {
+	if slices.Contains(s.systemKind().clients, k) {
 		clients = p.Clients
 	}
-	if slices.Contains(kindsOf(s.service().Roles), k) {
+	if slices.Contains(s.systemKind().servers, k) {
 		servers = p.Servers
 		n = servers*(1+sim.MaxRestarts) + 1 // and the probe
 	}

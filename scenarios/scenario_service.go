@@ -165,7 +165,7 @@ func (s *Scenario) Canary() string { return s.service().Canary }
 // alone, which no fault selects, cannot be asked to reach those of a client.
 func (s *Scenario) marks() []*invariant.Mark {
 	all := slices.Clone(s.service().Marks)
-	if !s.hasGuestClients() {
+	if !s.systemKind().guestClients {
 		all = append(all, s.service().ClientMarks...)
 	}
 	if s.Program != nil {

@@ -88,7 +88,7 @@ func drawApacheSettings(_ *Scenario, key rng.Key, p *Plan) {
 //
 // The error says why the scenario cannot run on them, or what to install.
 func (s *Scenario) OnApache() error {
-	if s.service().observed() != nil {
+	if s.systemKind().apache != nil {
 		return nil
 	}
 	if s.System.Ensemble() > 0 {
@@ -206,7 +206,7 @@ func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outc
 	onapache.Revise(log, out)
 	// A test of a user's program is not failed by what the ensemble gets over.
 	excused := func(f outcome.Finding) bool {
-		return f.Rule == witness.NoEarlyEnd || set.scenario.hasGuestClients() && !broken && apache.IsTransient(f.Signature)
+		return f.Rule == witness.NoEarlyEnd || set.kind.guestClients && !broken && apache.IsTransient(f.Signature)
 	}
 	for i := range out.Checks {
 		if c := &out.Checks[i]; slices.ContainsFunc(c.Findings, excused) {
