@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -35,6 +36,7 @@ var goScenarios = map[string]func() *scenarios.Scenario{
 	"view":            onZooKeeper(follow, scenarios.Write{Path: "/nodes", Children: true}),
 	"asserts":         onZooKeeper(func(s *session) { s.children(false) }),
 	"lettered-ids":    onZooKeeper(useLetteredID),
+	"multis":          onZooKeeper(twoMultis),
 	"cluster":         cluster(0),
 	"slow-cluster":    cluster(23 * time.Second),
 	"stuck-cluster":   cluster(time.Hour),
@@ -176,4 +178,14 @@ func follow(s *session) {
 // useLetteredID names a node by an id that is spelled like a word.
 func useLetteredID(s *session) {
 	s.delete(s.createChild(fmt.Sprintf("job-%c%c", 'k'+s.p.Index(), 'a'+s.xid%26), ephemeral))
+}
+
+// twoMultis makes requests that are one class or two, depending on the engine.
+func twoMultis(s *session) {
+	none := integer(-1)
+	for _, op := range []wire.OpCode{wire.OpCheck, wire.OpDelete} {
+		header, end := slices.Concat(integer(int32(op)), []byte{0}, none), slices.Concat(none, []byte{1}, none)
+		s.call(int32(wire.OpMulti), header, text(parent+"/missing"), none, end)
+	}
+	s.children(false)
 }
