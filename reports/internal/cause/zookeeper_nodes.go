@@ -18,7 +18,7 @@ type tree struct {
 	names       []string        // of those items and nodes, as a call would have them
 	pivots      []*history.Fact // the changes that a reader may have missed
 	changes     []change        // all up to the violation, in order
-	requests    map[requestID]*history.Op
+	requests    map[requestID][]*history.Op
 	directories map[wire.Path]bool // the nodes that have had a child
 }
 
@@ -73,12 +73,23 @@ func (t *tree) read(x *held.Index, until uint64) {
 			}
 		}
 	}
-	t.requests = map[requestID]*history.Op{}
+	t.requests = map[requestID][]*history.Op{}
 	for i := range x.Ops {
 		if op := &x.Ops[i]; op.Kind == history.Wire && op.Client > 0 && op.Xid > 0 && x.Annotations.Request(op.Call) != nil {
-			t.requests[requestID{op.Session, op.Xid}] = op
+			id := requestID{op.Session, op.Xid}
+			t.requests[id] = append(t.requests[id], op)
 		}
 	}
+}
+
+// requestOf returns the request that made a transaction, or nil. Some libraries, such as kazoo, count xids anew on each connection.
+func (t *tree) requestOf(txn *held.Transaction) *history.Op {
+	for _, op := range slices.Backward(t.requests[requestID{txn.Session, txn.Xid}]) {
+		if op.Call < txn.Seq {
+			return op
+		}
+	}
+	return nil
 }
 
 func (t *tree) addNode(p wire.Path) {
@@ -127,7 +138,7 @@ func (t *tree) createsDirectory(op *history.Op) bool {
 
 // addChange adds the request that made a change, or else the change itself.
 func (c *chooser) addChange(x change, rank int) {
-	if op := c.tree.requests[requestID{x.in.Session, x.in.Xid}]; op != nil {
+	if op := c.tree.requestOf(x.in); op != nil {
 		c.add(Event{Op: op}, rank)
 		c.involve(op.Client, rank+2)
 	} else if !c.cites(x) {
@@ -180,7 +191,7 @@ func (c *chooser) breaksRule(f *history.Fact) bool {
 
 // addBasis adds what the author of a change had read, if that change itself breaks the rule.
 func (c *chooser) addBasis(x change) {
-	if op := c.tree.requests[requestID{x.in.Session, x.in.Xid}]; op != nil && c.breaksRule(x.Fact) {
+	if op := c.tree.requestOf(x.in); op != nil && c.breaksRule(x.Fact) {
 		c.involve(op.Client, 0)
 		c.addTrail(moment{process: op.Client, position: op.Call, at: op.CallAt}, 1)
 	}
@@ -258,7 +269,7 @@ func wouldSee(op *history.Op, change *history.Fact) bool {
 // linkCommits sets Step.Commit and Step.Overtaken.
 func (c *chooser) linkCommits() {
 	for _, x := range c.tree.changes {
-		write := c.tree.requests[requestID{x.in.Session, x.in.Xid}]
+		write := c.tree.requestOf(x.in)
 		i := slices.IndexFunc(c.steps, func(s Step) bool { return s.Fact == x.Fact || write != nil && s.Op == write })
 		if i >= 0 && write != nil {
 			c.steps[i].Commit = x.in
