@@ -115,7 +115,7 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 		if s.Commit != nil {
 			e.pos, e.At, e.Text = s.Commit.Seq, s.Commit.At, n.words.committedText(s.Op, s.Commit)
 		} else if s.Overtaken || e.pos > n.to {
-			e.pos, e.At = s.Op.Call, s.Op.CallAt
+			e.pos, e.At, e.Text = s.Op.Call, s.Op.CallAt, n.words.action(s.Op)
 		}
 	}
 	if e.weight, e.rank = context, s.Rank; s.Rank <= chiefRank {

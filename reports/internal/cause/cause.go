@@ -83,6 +83,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.addWriters()
 	c.addReaders()
 	c.addMentions(anchors)
+	c.addLostRequest()
 	c.addRace()
 	processes := slices.Sorted(maps.Keys(c.involved))
 	if c.Stalled {
@@ -195,6 +196,21 @@ func (c *chooser) addMentions(anchors []moment) {
 	}
 	if addLast(c.At, 2); len(anchors) > 0 {
 		addLast(anchors[len(anchors)-1].at, 1)
+	}
+}
+
+// addLostRequest adds the last request without a reply that names an item. If it had no effect, no node leads to it.
+func (c *chooser) addLostRequest() {
+	names := func(p recorded.Part) bool { return c.tree.isNamedIn(p.Path + " " + p.Data) }
+	for i := len(c.index.Ops) - 1; i >= 0; i-- {
+		op := &c.index.Ops[i]
+		if op.Status != history.Unknown || op.Call > c.Until {
+			continue
+		}
+		if r := c.index.Annotations.Request(op.Call); r != nil && slices.ContainsFunc(r.Parts, names) {
+			c.add(Event{Op: op}, 0)
+			return
+		}
 	}
 }
 
