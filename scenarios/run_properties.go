@@ -39,7 +39,7 @@ func (s *Scenario) propertyCheckers() []checkers.Checker {
 // What a property has judged counts as checked operations, since a test may have no others.
 func countProperties(out *outcome.Outcome, c outcome.Check) {
 	if len(c.Properties) > 0 {
-		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: c.Properties})
+		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: &c.Properties})
 		out.Ops += c.Examined
 	}
 }

@@ -87,8 +87,9 @@ func Sum(a, b *recorded.Recipes) *recorded.Recipes {
 		Puts: a.Puts + b.Puts, Enqueued: a.Enqueued + b.Enqueued, Processed: a.Processed + b.Processed,
 		Views: a.Views + b.Views, Registrations: a.Registrations + b.Registrations,
 		Updates: a.Updates + b.Updates, OwnChecks: a.OwnChecks + b.OwnChecks,
-		Requests: a.Requests + b.Requests, Burst: max(a.Burst, b.Burst), Properties: SumProperties(a.Properties, b.Properties),
-		Excused: recorded.AddExcused(a.Excused, b.Excused...),
+		Requests: a.Requests + b.Requests, Burst: max(a.Burst, b.Burst),
+		Properties: recorded.ListOf(SumProperties(recorded.Items(a.Properties), recorded.Items(b.Properties))),
+		Excused:    recorded.ListOf(recorded.AddExcused(recorded.Items(a.Excused), recorded.Items(b.Excused)...)),
 	}
 }
 
@@ -99,7 +100,7 @@ func Nothing(n *recorded.Recipes) bool { return n != nil && n.OwnChecks == 0 && 
 func HasRecipe(n *recorded.Recipes) bool {
 	holds := n.Attempts + n.Acquisitions + n.Candidacies + n.Terms
 	flows := n.Arrivals + n.Passes + n.Leaving + n.Left + n.Puts + n.Enqueued + n.Processed
-	return holds+flows+n.Views+n.Registrations+n.Updates+len(n.Properties) > 0
+	return holds+flows+n.Views+n.Registrations+n.Updates+len(recorded.Items(n.Properties)) > 0
 }
 
 // OpenFlows reports whether a run has a barrier or a queue, and has not finished waiting for them.

@@ -38,7 +38,7 @@ func Untested(n *recorded.Recipes) []string {
 	if n == nil {
 		return nil
 	}
-	return describeProperties(slices.DeleteFunc(slices.Clone(n.Properties), func(p recorded.Property) bool { return p.Judged > 0 && p.Reused == 0 }))
+	return describeProperties(slices.DeleteFunc(slices.Clone(recorded.Items(n.Properties)), func(p recorded.Property) bool { return p.Judged > 0 && p.Reused == 0 }))
 }
 
 func describeProperties(all []recorded.Property) (lines []string) {
@@ -76,5 +76,5 @@ func howTested(p recorded.Property) string {
 
 // HasDeadlines reports whether a program has stated one.
 func HasDeadlines(n *recorded.Recipes) bool {
-	return n != nil && slices.ContainsFunc(n.Properties, func(p recorded.Property) bool { return p.Kind == recorded.Within })
+	return n != nil && slices.ContainsFunc(recorded.Items(n.Properties), func(p recorded.Property) bool { return p.Kind == recorded.Within })
 }

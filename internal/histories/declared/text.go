@@ -33,9 +33,9 @@ func Seen(n *recorded.Recipes) string {
 	add(false, n.Registrations, "registration", "registrations")
 	add(false, n.Updates, "update of shared state", "updates of shared state")
 	add(false, n.OwnChecks, "assertion or operation of the program", "assertions or operations of the program")
-	add(false, len(n.Properties), "property", "properties")
-	lines := append([]string{"Saw " + strings.Join(parts, ", ") + "."}, describeProperties(n.Properties)...)
-	for _, e := range n.Excused {
+	add(false, len(recorded.Items(n.Properties)), "property", "properties")
+	lines := append([]string{"Saw " + strings.Join(parts, ", ") + "."}, describeProperties(recorded.Items(n.Properties))...)
+	for _, e := range recorded.Items(n.Excused) {
 		lines = append(lines, fmt.Sprintf("Excused: %s (%s; see seed %s).", e, e.Name, e.Seed))
 	}
 	if load := describeLoad(n); load != "" {

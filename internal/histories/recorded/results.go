@@ -33,10 +33,12 @@ type Recipes struct {
 	Updates       int `json:"updates,omitempty"`    // of counters and shared state
 	OwnChecks     int `json:"own_checks,omitempty"` // declared assertions, promises and operations
 
-	Requests   int        `json:"requests,omitempty"` // to ZooKeeper, by the clients that tried to acquire a lock
-	Burst      int        `json:"burst,omitempty"`    // the most requests of one client just after a reconnect
-	Properties []Property `json:"properties,omitempty"`
-	Excused    []Excused  `json:"excused,omitempty"`
+	Requests int `json:"requests,omitempty"` // to ZooKeeper, by the clients that tried to acquire a lock
+	Burst    int `json:"burst,omitempty"`    // the most requests of one client just after a reconnect
+
+	// The lists are behind pointers, because programs may compare this struct with ==. See ListOf and Items.
+	Properties *[]Property `json:"properties,omitempty"`
+	Excused    *[]Excused  `json:"excused,omitempty"`
 }
 
 // PatternCount is what came of one pattern of faults in a hunt.
@@ -45,4 +47,20 @@ type PatternCount struct {
 	Fired    int      `json:"fired"`              // those in which one of its faults fired
 	Failing  int      `json:"failing"`            // those of the latter that failed
 	Findings []string `json:"findings,omitempty"` // their signatures
+}
+
+// ListOf returns a list of Recipes, which is nil without items.
+func ListOf[T Property | Excused](items []T) *[]T {
+	if len(items) == 0 {
+		return nil
+	}
+	return &items
+}
+
+// Items returns those of a list of Recipes.
+func Items[T Property | Excused](list *[]T) []T {
+	if list == nil {
+		return nil
+	}
+	return *list
 }

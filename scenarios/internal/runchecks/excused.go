@@ -18,7 +18,7 @@ func ShowExcused(out *outcome.Outcome, seed string) {
 			}
 			if out.Recipes != nil {
 				count := recorded.Excused{Name: e.Name, Count: e.Count, One: e.One, Many: e.Many, When: e.When, Seed: seed}
-				out.Recipes.Excused = recorded.AddExcused(out.Recipes.Excused, count)
+				out.Recipes.Excused = recorded.ListOf(recorded.AddExcused(recorded.Items(out.Recipes.Excused), count))
 			}
 		}
 	}
