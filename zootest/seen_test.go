@@ -30,8 +30,10 @@ func init() {
 		forbidden(p)
 	})
 	add("EveryCallFails", func(p *Process) {
-		Record(p, 1, func() (int, error) { return 0, zk.ErrInvalidACL })
-	}, Linearizable[int, int](porcupine.Model{Init: func() any { return 0 }, Step: func(s, _, _ any) (bool, any) { return true, s }}))
+		withSession(p, func(c *zk.Conn) {
+			Record(p, 1, func() (string, error) { return c.Create("/ticket", nil, 0, nil) })
+		})
+	}, Linearizable[int, string](porcupine.Model{Init: func() any { return 0 }, Step: func(s, _, _ any) (bool, any) { return true, s }}))
 	add("EveryCreateFails", func(p *Process) {
 		p.Acquiring("/lock")
 		withSession(p, func(c *zk.Conn) { c.Create("/missing/lock", nil, 0, zk.WorldACL(zk.PermAll)) })

@@ -29,15 +29,17 @@ type untestedRuns struct {
 	problem string           // why no run can, if the control run shows that
 }
 
-// testsNothing reports whether a run without a finding has left a recipe, a workload or one of the test's checkers idle.
+// testsNothing reports whether a run without a finding has left a recipe, a workload or all of the test's checkers idle.
 func (h *hunt) testsNothing(o *outcome.Outcome) bool {
 	if _, limited := o.Undecided(); limited || o.Verdict == outcome.Fail {
 		return false
 	}
-	idle := func(c outcome.Check) bool {
-		return c.Examined == 0 && (c.Name == opname.Acknowledged || slices.Contains(h.judges, c.Name))
+	if o.Verdict == outcome.Vacuous || len(declared.Incomplete(o.Recipes)) > 0 {
+		return true
 	}
-	return o.Verdict == outcome.Vacuous || len(declared.Incomplete(o.Recipes)) > 0 || slices.ContainsFunc(o.Checks, idle)
+	unacknowledged := func(c outcome.Check) bool { return c.Name == opname.Acknowledged && c.Examined == 0 }
+	judged := func(c outcome.Check) bool { return c.Examined > 0 && slices.Contains(h.judges, c.Name) } // an idle one may be left out
+	return slices.ContainsFunc(o.Checks, unacknowledged) || len(h.judges) > 0 && !slices.ContainsFunc(o.Checks, judged)
 }
 
 // noteUntested takes the next run of a hunt, and makes the control run if that is due.
