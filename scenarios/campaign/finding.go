@@ -76,7 +76,7 @@ func Telling(all []outcome.Finding) outcome.Finding {
 }
 
 // rank orders the findings of a hunt. One of real processes goes on past limitations, so what ended it comes before them.
-// An outage or a stuck program comes after the other findings of its weight, because one of those is often its cause.
+// A general lack of progress comes after the other findings of its weight, because one of those is often its cause.
 // Anomalies of transactions come before them, the most basic first.
 func rank(f outcome.Finding, processes bool) int {
 	place := weight(f)
@@ -88,7 +88,7 @@ func rank(f outcome.Finding, processes bool) int {
 	}
 	within := len(anomalies)
 	switch {
-	case f.Rule == "service-recovers" || f.Rule == programs.Stuck:
+	case slices.Contains([]string{"service-recovers", programs.Stuck, "eventually", "within"}, f.Rule):
 		within++
 	case slices.Contains(anomalies, f.Signature):
 		within = slices.Index(anomalies, f.Signature)
