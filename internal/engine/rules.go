@@ -47,6 +47,8 @@ type Rules struct {
 
 	// ClassesBySpelling groups ZooKeeper requests by the spelling of their paths alone, and makes all multis one class.
 	ClassesBySpelling bool
+	// LostMessagesArrive lets through the ZooKeeper request or reply of a real process that a reset is meant to lose.
+	LostMessagesArrive bool
 
 	// The network.
 	BasicSockets    bool // sockets have few options, requests and statistics, and there is no syslog

@@ -51,7 +51,8 @@ func For(engine int) Rules {
 
 		BasicContainers: until(7),
 
-		ClassesBySpelling: until(8),
+		ClassesBySpelling:  until(8),
+		LostMessagesArrive: until(8),
 
 		BasicSockets:    until(5),
 		StoppedResolve:  until(7),

@@ -164,14 +164,21 @@ func (g *Guest) newTap(port net.Port) socket.Tap {
 	if inner == nil {
 		return nil
 	}
-	g.taps = append(slices.DeleteFunc(g.taps, func(t *tap) bool { return t.broken }), &tap{Tap: inner})
+	g.taps = append(slices.DeleteFunc(g.taps, func(t *tap) bool { return t.broken }), &tap{Tap: inner, losesNothing: g.config.Rules.LostMessagesArrive})
 	return g.taps[len(g.taps)-1]
 }
 
 // tap remembers whether a connection has ended, so that the death of the program can end the others.
 type tap struct {
 	socket.Tap
-	broken bool
+	broken       bool
+	losesNothing bool
+}
+
+// Lost implements socket.LossyTap.
+func (t *tap) Lost() bool {
+	lossy, ok := t.Tap.(socket.LossyTap)
+	return ok && !t.losesNothing && lossy.Lost()
 }
 
 func (t *tap) Broken(at clock.Instant) {
