@@ -19,11 +19,11 @@ func flowText(f *history.Fact, path string) string {
 	case factkind.DeclaredLeft:
 		return "has left the barrier " + path
 	case factkind.DeclaredEnqueuing:
-		return fmt.Sprintf("begins to put %s into %s", name(f.Guest.Content()), path)
+		return fmt.Sprintf("begins to put %s into %s", contentText(f.Guest), path)
 	case factkind.DeclaredEnqueued:
-		return fmt.Sprintf("has put %s into %s", name(f.Guest.Content()), path)
+		return fmt.Sprintf("has put %s into %s", contentText(f.Guest), path)
 	case factkind.DeclaredProcessed:
-		return fmt.Sprintf("has processed %s from %s", name(f.Guest.Content()), path)
+		return fmt.Sprintf("has processed %s from %s", contentText(f.Guest), path)
 	case factkind.DeclaredAtMostOnce:
 		return fmt.Sprintf("declares that no item of %s is processed twice", path)
 	case factkind.FlowsAwaited:

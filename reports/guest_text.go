@@ -57,7 +57,7 @@ func detailText(f *history.Fact, path string) string {
 		}
 		return "dials " + name(g.Address)
 	case history.DeclaredData:
-		return fmt.Sprintf("sees %s as %s", path, name(g.Content()))
+		return fmt.Sprintf("sees %s as %s", path, contentText(g))
 	case history.DeclaredChildren:
 		return fmt.Sprintf("sees the children of %s as [%s]", path, name(strings.Join(g.Children, " ")))
 	case history.TestFailed:

@@ -19,10 +19,10 @@ const (
 // withCauses adds what package cause chooses to the events of a finding about a user's program. A step that they have
 // already is told as cause has it, and stays evidence. A property cites the writers of all that it read, which need have no
 // part in its failure, so those keep only their rank.
-func (n *narrator) withCauses(events []event, ofProperty bool) []event {
+func (n *narrator) withCauses(events []event, property *recorded.Violation) []event {
 	v := n.violation()
-	if ofProperty {
-		v.Clients = nil
+	if property != nil {
+		v.Clients, v.Reads = nil, property.Reads
 	}
 	found := cause.Choose(n.index, v)
 	for _, s := range found.Steps {
@@ -32,7 +32,7 @@ func (n *narrator) withCauses(events []event, ofProperty bool) []event {
 		e := n.causeEvent(s)
 		events = slices.DeleteFunc(events, func(old event) bool {
 			same := n.tellsSame(old, s)
-			onlyRead := ofProperty && s.Commit != nil && old.pos < n.to
+			onlyRead := property != nil && s.Commit != nil && old.pos < n.to
 			if same && old.weight > e.weight && !onlyRead {
 				e.weight, e.Contradiction = old.weight, old.Contradiction
 			}
@@ -99,7 +99,6 @@ func (n *narrator) tellsSame(e event, s cause.Step) bool {
 	return f == s.Fact
 }
 
-// causeEvent places a write where it was committed, and a read before any change that it missed.
 func (n *narrator) causeEvent(s cause.Step) (e event) {
 	switch {
 	case s.Sleep != nil:
@@ -109,18 +108,38 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 		e = n.peerCallEvent(s.Call)
 	case s.Fact != nil:
 		e = event{pos: s.Fact.Seq, Step: n.words.factStep(s.Fact)}
-		e.Text += lostWatchesText(s.LostWatches)
+		e.Text += lostNodesText(s.LostNodes) + lostWatchesText(s.LostWatches)
 	default:
-		e = n.logLine(s.Op)
-		if s.Commit != nil {
-			e.pos, e.At, e.Text = s.Commit.Seq, s.Commit.At, n.words.committedText(s.Op, s.Commit)
-		} else if s.Overtaken || e.pos > n.to {
-			e.pos, e.At, e.Text = s.Op.Call, s.Op.CallAt, n.words.action(s.Op)
-		}
+		e = n.requestEvent(s)
 	}
+	e.suspect = s.Suspect
 	if e.weight, e.rank = context, s.Rank; s.Rank <= chiefRank {
 		e.weight = sessionEnd
 	}
+	return e
+}
+
+// requestEvent places a write where it was committed, and a read before any change that it missed. A request that is
+// still under way at the violation stands where it was sent, without its result, which may be of a later state.
+func (n *narrator) requestEvent(s cause.Step) event {
+	op := s.Op
+	e, request := n.logLine(op), n.log.Annotations.Request(op.Call)
+	switch {
+	case s.Commit != nil:
+		e.pos, e.At, e.Text = s.Commit.Seq, s.Commit.At, n.words.committedText(op, s.Commit)
+		return e
+	case s.LateCommit != nil:
+		e.Text = "sends " + askedText(op, request.Parts) + ": it takes effect only after the violation"
+	case s.Overtaken:
+		e.Text = n.words.action(op)
+	case e.pos <= n.to:
+		return e
+	case request != nil && op.Status != history.Unknown:
+		e.Text, e.Refused = "sends "+askedText(op, request.Parts)+": the reply comes only after the violation", false
+	default:
+		e.Text = n.words.action(op)
+	}
+	e.pos, e.At = op.Call, op.CallAt
 	return e
 }
 

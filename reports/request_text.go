@@ -3,7 +3,6 @@ package reports
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -30,7 +29,7 @@ func requestText(op *history.Op, parts []recorded.Part) string {
 	case strings.HasPrefix(op.Name, "getChildren"):
 		return asks + ": [" + listed(parts[0].Children, " ", parts[0].More) + "]"
 	case op.Name == "getData" && parts[0].Version != nil:
-		return fmt.Sprintf("%s: %s (version %d)", asks, name(strconv.Quote(parts[0].Data)), *parts[0].Version)
+		return fmt.Sprintf("%s: %s (version %d)", asks, dataText(parts[0].Data), *parts[0].Version)
 	}
 	return asks + ": ok"
 }
@@ -57,7 +56,7 @@ func partText(p recorded.Part) string {
 		return text
 	}
 	if p.Data != "" {
-		text += " " + name(strconv.Quote(p.Data))
+		text += " " + dataText(p.Data)
 	}
 	if p.Ephemeral {
 		text += " (ephemeral)"
@@ -93,6 +92,13 @@ func (w wording) committedText(op *history.Op, t *held.Transaction) string {
 		parts[0].Path = string(t.Changes[0].Path) // with the number of a sequential node
 	}
 	return "sends " + askedText(op, parts) + ": it takes effect, but the reply is lost"
+}
+
+func lostNodesText(paths []string) string {
+	if len(paths) == 0 {
+		return ""
+	}
+	return ", which deletes " + listed(paths, ", ", 0)
 }
 
 func lostWatchesText(paths []string) string {

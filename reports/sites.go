@@ -3,7 +3,6 @@ package reports
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"path"
 	"slices"
 	"strings"
@@ -62,7 +61,7 @@ func stackOfCall(log *history.Log, c *protocol.Call) recorded.StackID {
 }
 
 // Line returns the line of the user's module to look at first, with the file's path from the root of the module.
-// That is where the rule is broken, or else where the chief process sleeps. The file is empty if no step has a call site.
+// That is where the rule is broken, or else the likeliest cause of a stall. The file is empty if no step has a call site.
 func (f Finding) Line() (file string, line int) {
 	if f.Outcome == nil || f.Outcome.History == nil || f.Outcome.History.Annotations == nil {
 		return "", 0
@@ -72,23 +71,58 @@ func (f Finding) Line() (file string, line int) {
 		return "", 0
 	}
 	events := tell(f).events
-	best, last := event{rank: math.MaxInt}, lastContradiction(events)
-	for i, e := range events {
-		if a.Stack(e.Stack) == nil {
+	var best *event
+	last := lastContradiction(events)
+	for i := range events {
+		e := &events[i]
+		if len(a.Stack(e.Stack)) == 0 {
 			continue
 		}
 		if i == last {
 			best = e
 			break
 		}
-		if e.sleeps && (!best.sleeps || e.rank < best.rank) || !best.sleeps && e.weight >= best.weight {
+		if best == nil || e.pointsBetter(best) {
 			best = e
 		}
 	}
-	if stack := a.Stack(best.Stack); len(stack) > 0 {
-		return stack[0].File, stack[0].Number
+	if best == nil {
+		return "", 0
 	}
-	return "", 0
+	l := a.Stack(best.Stack)[0]
+	if best.sleeps {
+		l = waitingLine(a, best.Stack)
+	}
+	return l.File, l.Number
+}
+
+// pointsBetter reports whether the line of an event is more likely to be wrong than that of an earlier one.
+func (e *event) pointsBetter(earlier *event) bool {
+	isStuck, wasStuck := e.sleeps || e.suspect, earlier.sleeps || earlier.suspect
+	switch {
+	case isStuck != wasStuck:
+		return isStuck
+	case !isStuck:
+		return e.weight >= earlier.weight
+	case e.rank != earlier.rank:
+		return e.rank < earlier.rank
+	case e.suspect != earlier.suspect:
+		return e.suspect
+	}
+	return e.sleeps && !earlier.sleeps
+}
+
+// waitingLine skips the helpers that only wait. It returns the innermost call in a function that has also made a request
+// or a declaration, since that function decided to wait.
+func waitingLine(a *recorded.Annotations, sleep recorded.StackID) recorded.Line {
+	calls := tellingCalls(a.Stack(sleep))
+	for _, l := range calls {
+		inFunction := func(o recorded.Line) bool { return o.File == l.File && o.Function == l.Function }
+		if slices.ContainsFunc(a.Sites, func(s recorded.Site) bool { return slices.ContainsFunc(a.Stack(s.Stack), inFunction) }) {
+			return l
+		}
+	}
+	return calls[0]
 }
 
 // lastContradiction returns the index of the step that breaks the rule, or -1.

@@ -150,7 +150,7 @@ func (n *narrator) candidates(f Finding) []event {
 		events = n.serverSteps()
 	}
 	if n.topic == aboutProgram || n.topic == aboutOwnLock {
-		events = n.withCauses(events, f.Finding.Property != nil)
+		events = n.withCauses(events, f.Finding.Property)
 	}
 	if f.Finding.Cause != 0 {
 		events = n.withCause(events, f.Finding.Cause)
@@ -186,6 +186,7 @@ type event struct {
 
 	endsAt    clock.Instant // of a fault that begins here, unless the text says so
 	sleeps    bool          // a goroutine falls asleep here
+	suspect   bool          // see cause.Step
 	lifecycle bool          // a server of a custom service stops or starts here
 }
 

@@ -30,9 +30,9 @@ func (w wording) requester(f *history.Fact) string {
 func changeText(g *history.Guest, path string) string {
 	switch g.Event {
 	case wire.NodeCreated:
-		return fmt.Sprintf("creates %s with %s", path, name(g.Content()))
+		return fmt.Sprintf("creates %s with %s", path, contentText(g))
 	case wire.NodeDeleted:
 		return "deletes " + path
 	}
-	return fmt.Sprintf("sets %s to %s", path, name(g.Content()))
+	return fmt.Sprintf("sets %s to %s", path, contentText(g))
 }

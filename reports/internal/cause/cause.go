@@ -27,6 +27,8 @@ type Violation struct {
 	// Clients are further processes that it is about.
 	Clients []int
 	Calls   []recorded.Call // of the whole run
+	// Reads are what a property that does not hold has read.
+	Reads []recorded.NodeRead
 }
 
 // Event is one thing that happened. Exactly one field is set.
@@ -44,10 +46,15 @@ type Step struct {
 	Rank int
 	// Commit is the transaction of a write that changed the tree, even if its reply was lost.
 	Commit *held.Transaction
+	// LateCommit is that of a write which was sent before the violation, and changed the tree only after it.
+	LateCommit *held.Transaction
+	// Suspect marks, in a stall, a write after which a fault left something to repair, and the sleep of a goroutine that
+	// made such a write or the evidence.
+	Suspect bool
 	// Overtaken says of a read that a chosen change came after it, and before its reply.
 	Overtaken bool
-	// LostWatches are the watched paths of a session that ends here.
-	LostWatches []string
+	// LostWatches and LostNodes are the watched paths and the ephemeral nodes of a session that ends here.
+	LostWatches, LostNodes []string
 }
 
 // Cause is the result of Choose.
@@ -72,22 +79,32 @@ type chooser struct {
 	// involved has the rank of each process. Ranks of what it did count from there.
 	involved map[int]int
 	trails   map[int][]moment
+
+	goroutines goroutines
+	unrepaired []*history.Op // suspect writes that the same goroutine should have followed up
 }
 
 // Choose returns the steps that lead to a violation. They may include its evidence.
 func Choose(x *held.Index, v Violation) Cause {
-	c := &chooser{Violation: v, index: x, involved: map[int]int{}, trails: trails(x.Log, v)}
+	c := &chooser{Violation: v, index: x, involved: map[int]int{}, trails: trails(x.Log, v), goroutines: goroutinesOf(x.Log)}
 	anchors := c.anchors()
 	c.findNodes(anchors)
 	c.addDecisions(anchors)
 	c.addWriters()
 	c.addReaders()
+	c.addListedChildren()
 	c.addMentions(anchors)
 	c.addLostRequest()
 	c.addRace()
 	processes := slices.Sorted(maps.Keys(c.involved))
 	if c.Stalled {
+		for _, p := range processes {
+			c.addSuspects(p)
+		}
 		c.demoteFollowers(processes)
+		if len(anchors) == 0 {
+			c.demoteBystanders(processes)
+		}
 	}
 	for _, p := range processes {
 		c.addLastActions(p, anchors)
@@ -96,6 +113,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	}
 	c.addWatches()
 	c.linkCommits()
+	c.linkLateCommits()
 	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
 	return Cause{c.steps, processes}
 }

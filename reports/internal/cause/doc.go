@@ -3,7 +3,8 @@
 // It starts at the nodes and items that the evidence names. It takes their last writers, every process that read or
 // watched them, what those did last, where they sleep, and the lost replies and sessions that touched them.
 //
-// Owns: that choice, and the rank of each step. A guess, such as which node holds an item, can only add a step.
+// Owns: that choice, and the rank of each step. A guess, such as which node holds an item, or which goroutine made
+// a request, affects the choice, and never what a step says.
 //
 // Does not own: any wording, or how many steps are shown (reports).
 //

@@ -13,8 +13,11 @@ import (
 // minSleep tells a goroutine that is stuck from one that has just paused, or waits for a reply.
 const minSleep = 250 * time.Millisecond
 
+// maxPause is the longest time.Sleep that counts as the pause of a polling loop.
+const maxPause = 5 * time.Second
+
 // addLastActions adds where a process sleeps at the violation, and what it did before. Unless the run has stalled, that
-// only shows why it did not give way.
+// only shows why a holder did not give way.
 func (c *chooser) addLastActions(process int, anchors []moment) {
 	rank := c.involved[process]
 	end := moment{process: process, position: held.Endless, at: c.At}
@@ -29,13 +32,32 @@ func (c *chooser) addLastActions(process int, anchors []moment) {
 			return
 		}
 	}
-	for i, s := range c.sleeps(process) {
-		c.add(Event{Sleep: s}, rank+i)
+	sleepRank := rank
+	for _, s := range c.sleeps(process) {
+		suspect := c.isSuspect(s)
+		if suspect || c.Stalled {
+			c.add(Event{Sleep: s}, sleepRank).Suspect = suspect && c.Stalled
+			sleepRank++
+		}
+		if suspect && c.Stalled && end.Sleep == nil {
+			end.Sleep = s
+			c.addLastRequest(end, rank+1)
+		}
 	}
 	if ended := c.lastEnd(process); ended != nil && c.Stalled {
 		c.add(Event{Sleep: ended}, rank+2)
 	}
 	c.addTrail(end, rank+1)
+}
+
+// addLastRequest adds the last request of a sleeping goroutine, whichever node it is on: that is often what it waits for.
+func (c *chooser) addLastRequest(end moment, rank int) {
+	for _, m := range slices.Backward(c.trails[end.process]) {
+		if m.at <= end.Sleep.From && c.goroutines.same(end.Sleep.Stack, c.goroutines.stackOf(m.Event)) {
+			c.add(m.Event, rank)
+			return
+		}
+	}
 }
 
 // sleepsAtViolation returns those of a process, and the ends of its goroutines, the latest first.
@@ -57,27 +79,51 @@ func (c *chooser) lastEnd(process int) *recorded.Sleep {
 	return held.First(c.sleepsAtViolation(process), func(s *recorded.Sleep) bool { return s.Ended })
 }
 
-// sleeps returns the places at which a process sleeps. That of the goroutine which made the evidence comes first.
+// sleeps returns the places at which a process is stuck. That of a suspect goroutine comes first, even if it has ended.
 func (c *chooser) sleeps(process int) (all []*recorded.Sleep) {
-	for _, s := range c.sleepsAtViolation(process) {
-		if !s.Ended && !slices.ContainsFunc(all, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) {
+	candidates := c.sleepsAtViolation(process)
+	for _, s := range candidates {
+		if !s.Ended && !c.isPause(s) && !slices.ContainsFunc(all, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) {
 			all = append(all, s)
 		}
 	}
-	if i := slices.IndexFunc(all, c.madeEvidence); i > 0 {
+	if slices.ContainsFunc(candidates, func(s *recorded.Sleep) bool { return !s.Ended && !waitsForGoroutines(s) }) {
+		all = slices.DeleteFunc(all, waitsForGoroutines)
+	}
+	if i := slices.Index(all, cmp.Or(held.First(all, c.leftUnrepaired), held.First(all, c.madeEvidence))); i >= 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	} else if s := held.First(candidates, c.isSuspect); s != nil && s.Ended && c.Stalled {
+		all = slices.Insert(all, 0, s)
 	}
 	return all[:min(len(all), maxSleeps)]
 }
 
-// madeEvidence reports whether a sleeping goroutine began in the same function as one that made a cited declaration.
-func (c *chooser) madeEvidence(s *recorded.Sleep) bool {
-	a := c.index.Annotations
-	sleeping := a.Stack(s.Stack)
-	return len(sleeping) > 0 && slices.ContainsFunc(c.Facts, func(f *history.Fact) bool {
-		declaring := a.Stack(a.SiteOf(f.Seq))
-		return len(declaring) > 0 && !isPut(f) && declaring[len(declaring)-1].Function == sleeping[len(sleeping)-1].Function
+func waitsForGoroutines(s *recorded.Sleep) bool { return s.In == "sync.WaitGroup.Wait" }
+
+// isPause reports whether a stall merely ends between two rounds of a polling loop.
+func (c *chooser) isPause(s *recorded.Sleep) bool {
+	if !c.Stalled || s.In != "time.Sleep" || min(c.At, c.index.StoppedAt()).Sub(s.From) > maxPause {
+		return false
+	}
+	return slices.ContainsFunc(c.index.Annotations.Sleeps, func(o recorded.Sleep) bool {
+		return o.Client == s.Client && o.Stack == s.Stack && o.Until <= s.From
 	})
+}
+
+func (c *chooser) isSuspect(s *recorded.Sleep) bool { return c.leftUnrepaired(s) || c.madeEvidence(s) }
+
+func (c *chooser) leftUnrepaired(s *recorded.Sleep) bool {
+	return slices.ContainsFunc(c.unrepaired, func(op *history.Op) bool { return c.made(s, op.Client, op.Call) })
+}
+
+func (c *chooser) madeEvidence(s *recorded.Sleep) bool {
+	return slices.ContainsFunc(c.Facts, func(f *history.Fact) bool { return !isPut(f) && c.made(s, f.Client, f.Seq) }) ||
+		slices.ContainsFunc(c.Ops, func(op *history.Op) bool { return c.made(s, op.Client, op.Call) })
+}
+
+// made reports whether a sleeping goroutine made the request or declaration of a process at a position.
+func (c *chooser) made(s *recorded.Sleep, process int, position uint64) bool {
+	return process == s.Client && c.goroutines.same(s.Stack, c.goroutines.SiteOf(position))
 }
 
 // demoteFollowers lowers the rank of a process that fell asleep where another already slept: it is probably queued behind that one.
@@ -89,7 +135,8 @@ func (c *chooser) demoteFollowers(processes []int) {
 		}
 	}
 	for _, s := range chief {
-		if slices.ContainsFunc(chief, func(o *recorded.Sleep) bool { return o.Stack == s.Stack && o.From < s.From }) {
+		follows := slices.ContainsFunc(chief, func(o *recorded.Sleep) bool { return o.Stack == s.Stack && o.From < s.From })
+		if follows && !c.isChiefSuspect(s.Client) {
 			c.involved[s.Client] = 2
 		}
 	}

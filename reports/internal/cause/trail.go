@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // moment is an event at the place where its process learned of it.
@@ -55,15 +56,46 @@ func trails(log *history.Log, v Violation) map[int][]moment {
 	return byProcess
 }
 
-// addTrail adds the last events of a process before a moment, each with a worse rank. A loop counts once. An event that
-// has nothing to do with the nodes of the violation ranks after those that have.
-func (c *chooser) addTrail(end moment, rank int) {
-	const searched = 60
+// trailBefore returns the events of a process before a moment.
+func (c *chooser) trailBefore(end moment) []moment {
 	trail := c.trails[end.process]
 	n, _ := slices.BinarySearchFunc(trail, end, moment.compare)
+	return trail[:n]
+}
+
+// ownTrail is trailBefore without the requests of other goroutines, and the events of their watches.
+func (c *chooser) ownTrail(end moment) (own []moment) {
+	g, watched := c.goroutines, map[wire.Path]bool{}
+	stack := g.stackOf(end.Event)
+	for _, m := range c.trailBefore(end) {
+		if g.differ(stack, g.stackOf(m.Event)) || g.known(stack) && m.Fact != nil && !watched[m.Fact.Path] {
+			continue
+		}
+		if own = append(own, m); m.Op != nil && m.Op.Watches {
+			watched[m.Op.Path] = true
+		}
+	}
+	return own
+}
+
+// addTrail adds the last events of a process before a moment. Those of the moment's own goroutine rank first, unless
+// that goroutine leaves all requests to others.
+func (c *chooser) addTrail(end moment, rank int) {
+	g, own := c.goroutines, c.ownTrail(end)
+	if slices.ContainsFunc(own, func(m moment) bool { return g.same(g.stackOf(end.Event), g.stackOf(m.Event)) }) {
+		c.addLatest(own, rank)
+		rank += 2
+	}
+	c.addLatest(c.trailBefore(end), rank)
+}
+
+// addLatest adds the last events of a trail, each with a worse rank. A loop counts once. An event that has nothing to do
+// with the nodes of the violation ranks after those that have.
+func (c *chooser) addLatest(trail []moment, rank int) {
+	const searched = 60
 	var taken []Event
 	related, others := 0, 0
-	for _, m := range slices.Backward(trail[max(0, n-searched):n]) {
+	for _, m := range slices.Backward(trail[max(0, len(trail)-searched):]) {
 		switch concerns := c.concerns(m.Event); {
 		case related == trailLength:
 			return
@@ -95,21 +127,35 @@ func (e Event) lostReply() bool {
 	return e.Op != nil && e.Op.Status == history.Unknown || e.Call != nil && !e.Call.OneWay && e.Call.Answered == clock.Never
 }
 
-// addLostReplies adds the last requests of a process that got no reply, each with the next request, which shows how the
-// program handled that.
+// addLostReplies adds the last requests of a process that got no reply, each with its goroutine's next request, which shows
+// how the program handled that. A suspect write counts as the last: a connection often takes many reads with it.
 func (c *chooser) addLostReplies(process int) {
 	trail, found := c.trails[process], 0
+	suspect := slices.IndexFunc(trail, func(m moment) bool { return m.lostReply() && slices.Contains(c.unrepaired, m.Op) })
+	if suspect >= 0 {
+		c.addWithNext(trail[suspect:], c.involved[process])
+		found++
+	}
 	for i, m := range slices.Backward(trail) {
-		if !m.lostReply() || found == maxTroubles {
+		if !m.lostReply() || i == suspect || found == maxTroubles {
 			continue
 		}
 		rank := c.involved[process] + 2*found
 		if found++; !c.concerns(m.Event) {
 			rank += 2
 		}
-		c.add(m.Event, rank)
-		if next := slices.IndexFunc(trail[i+1:], func(o moment) bool { return o.Fact == nil && !isSetWatches(o.Op) }); next >= 0 {
-			c.add(trail[i+1+next].Event, rank+1)
+		c.addWithNext(trail[i:], rank)
+	}
+}
+
+// addWithNext adds the first event of a trail, and the next request of the same goroutine.
+func (c *chooser) addWithNext(trail []moment, rank int) {
+	g, first := c.goroutines, trail[0].Event
+	c.add(first, rank)
+	for _, m := range trail[1:] {
+		if m.Fact == nil && !isSetWatches(m.Op) && !g.differ(g.stackOf(first), g.stackOf(m.Event)) {
+			c.add(m.Event, rank+1)
+			return
 		}
 	}
 }

@@ -193,7 +193,32 @@ func (c *chooser) breaksRule(f *history.Fact) bool {
 func (c *chooser) addBasis(x change) {
 	if op := c.tree.requestOf(x.in); op != nil && c.breaksRule(x.Fact) {
 		c.involve(op.Client, 0)
-		c.addTrail(moment{process: op.Client, position: op.Call, at: op.CallAt}, 1)
+		write := moment{Event{Op: op}, op.Client, op.Call, op.CallAt}
+		c.addTrail(write, 1)
+		for _, m := range slices.Backward(c.ownTrail(write)) {
+			if m.Op != nil && wouldSee(m.Op, x.Fact) {
+				c.add(m.Event, 1)
+				return
+			}
+		}
+	}
+}
+
+// addListedChildren adds the creation of the newest nodes in a list of children whose change broke a property.
+func (c *chooser) addListedChildren() {
+	const newest = 3
+	listed, found := map[wire.Path]bool{}, 0
+	for _, r := range c.Reads {
+		for _, child := range r.After.Children {
+			listed[wire.Path(path.Join(r.Path, child))] = r.Changed
+		}
+	}
+	for _, x := range slices.Backward(c.tree.changes) {
+		if listed[x.Path] && x.Guest.Event == wire.NodeCreated && found < newest {
+			c.addChange(x, 2)
+			delete(listed, x.Path)
+			found++
+		}
 	}
 }
 
@@ -264,6 +289,19 @@ func wouldSee(op *history.Op, change *history.Fact) bool {
 		return op.Path == parent(change.Path)
 	}
 	return false
+}
+
+// linkLateCommits sets Step.LateCommit.
+func (c *chooser) linkLateCommits() {
+	for _, txn := range c.index.Transactions() {
+		write := c.tree.requestOf(txn)
+		if write == nil || txn.Seq <= c.Until || len(txn.Changes) == 0 {
+			continue
+		}
+		if i := slices.IndexFunc(c.steps, func(s Step) bool { return s.Op == write }); i >= 0 {
+			c.steps[i].LateCommit = txn
+		}
+	}
 }
 
 // linkCommits sets Step.Commit and Step.Overtaken.

@@ -44,7 +44,8 @@ func (c *chooser) addAwaited(w *held.Watch, rank int) {
 	}
 }
 
-// addLostSessions adds the last expiries of a process's sessions, with the watches that they ended, and when it learned of them.
+// addLostSessions adds the last expiries of a process's sessions, with the watches and nodes that they ended, and when
+// it learned of them.
 func (c *chooser) addLostSessions(process int) {
 	rank, found := c.involved[process]+1, 0
 	for _, s := range slices.Backward(c.index.Sessions(process)) {
@@ -57,7 +58,11 @@ func (c *chooser) addLostSessions(process int) {
 				lost = append(lost, string(w.Set.Path))
 			}
 		}
-		c.add(Event{Fact: s.Expired}, rank).LostWatches = lost
+		expiry := c.add(Event{Fact: s.Expired}, rank)
+		expiry.LostWatches = lost
+		for _, n := range c.expiredNodes(s) {
+			expiry.LostNodes = append(expiry.LostNodes, string(n.Path))
+		}
 		i := slices.IndexFunc(c.index.Ops, func(op history.Op) bool {
 			return op.Session == s.ID && op.Name == history.Handshake && op.Status == history.Fail && op.Return <= c.Until
 		})
