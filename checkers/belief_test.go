@@ -17,6 +17,27 @@ func TestBelief(t *testing.T) {
 			s.release(2)
 		}, verdict: outcome.Pass, examined: 2},
 
+		{name: "a hold ends with its program", log: func(s *story) {
+			s.acquire(1, 1)
+			s.fact(history.Returned, 0, history.Fact{Client: 1})
+			s.acquire(2, 2)
+			s.dies(1)
+		}, verdict: outcome.Pass, examined: 2},
+
+		{name: "but not sooner, or with another program", log: func(s *story) {
+			s.acquire(1, 1)
+			s.fact(history.Returned, 0, history.Fact{Client: 3})
+			s.acquire(2, 2)
+			s.fact(history.Returned, 0, history.Fact{Client: 1})
+		}, verdict: outcome.Fail, examined: 2, found: []string{live}},
+
+		{name: "a goroutine holds on after its program", log: func(s *story) {
+			s.acquire(1, 1)
+			s.fact(history.Returned, 0, history.Fact{Client: 1})
+			s.acquire(2, 2)
+			s.release(1)
+		}, verdict: outcome.Fail, examined: 2, found: []string{live}},
+
 		{name: "belief ends where release is called", log: func(s *story) {
 			s.acquire(1, 1)
 			letting := s.call(lockOp(history.Release, 1, 0))

@@ -89,6 +89,30 @@ func TestBeliefUnderLeases(t *testing.T) {
 			s.holdsLease(2, 2)
 		}, verdict: outcome.Fail, examined: 2, found: live},
 
+		{name: "nor is one that the newcomer has replaced", log: func(s *story) {
+			s.leases(2)
+			s.waits(time.Second)
+			s.holdsLease(1, 0)
+			s.tick()
+			s.holdsLease(2, 0)
+		}, verdict: outcome.Fail, examined: 2, found: live},
+
+		{name: "nor that of the newcomer's earlier hold", log: func(s *story) {
+			s.holdsLease(2, 0)
+			s.release(2)
+			s.waits(time.Second)
+			s.holdsLease(1, 0)
+			s.acquire(2, 0)
+		}, verdict: outcome.Fail, examined: 3, found: live},
+
+		{name: "the newcomer learns of its grant after the expiry", log: func(s *story) {
+			waiting := s.call(lockOp(history.Acquire, 2, 0))
+			s.leases(2)
+			s.waits(time.Second)
+			s.holdsLease(1, 0)
+			s.end(waiting, history.OK, nil)
+		}, verdict: outcome.Fail, examined: 2, found: expired, classes: limitation},
+
 		{name: "a wrong clock can end a lease early", log: func(s *story) {
 			s.fact(history.FaultOn, 0, clockFault)
 			s.holdsLease(1, 1)

@@ -32,6 +32,9 @@ type moment struct {
 func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 	checkers.New("", nil, func(e *checkers.Evidence, _ *checkers.Result) {
 		x := newRun(e)
+		// The service may keep the lock of a program that has returned, so a wait behind it is no stall. How long the
+		// runs of stored plans last depends on this too.
+		x.KeepAbandoned = true
 		if x.Healed == nil {
 			return
 		}

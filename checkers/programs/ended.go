@@ -108,10 +108,11 @@ func verb(g *held.Hold) string {
 }
 
 // checkReplaced reports a grant that a ZooKeeper client derived, in a new session, from the node of a session that it had lost.
+// If the path was created again before the attempt, the attempt was about that other node.
 func (x *run) checkReplaced(g *held.Hold, r *checkers.Result) {
 	n := g.Node()
 	hello, read := x.successor(g)
-	if read == nil || x.mayHaveBeenTold(g, hello) {
+	if read == nil || x.RecreatedBefore(n, g.Start) || x.mayHaveBeenTold(g, hello) {
 		return
 	}
 	x.decide(r, contradiction{

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/wire"
@@ -153,4 +154,16 @@ func TestABlockedFlushIsTheLibrarysLeak(t *testing.T) {
 	}
 	left(false).excuses(t, "blocked-flush")
 	left(true).finds(t, "goroutine-leak: left in zk.(*Conn).flushRequests after close")
+}
+
+func TestAnExcuseUsesHostNames(t *testing.T) {
+	s := &script{}
+	s.tell(1, history.LeaseGranted, "", &history.Guest{TTL: time.Second})
+	s.tell(1, history.DeclaredLeader, "/e", nil)
+	s.at(time.Second).tell(2, history.DeclaredLeader, "/e", nil)
+	log := s.stop().log.Sorted()
+	log.End = &history.End{At: s.now, HostNames: map[int]string{1: "app1"}}
+	excused := programs.Grants().Check(log).Excused
+	require.Len(t, excused, 1)
+	require.Contains(t, excused[0].Message, "the lease of app1")
 }

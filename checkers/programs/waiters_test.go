@@ -83,6 +83,13 @@ func TestLockGranted(t *testing.T) {
 			s.lockOp(1, history.Acquire, history.OK, func() {})
 			s.at(healed + 6*time.Second)
 		},
+		"the holder returned": func(s *script) {
+			waits(s)
+			s.tell(3, history.AcquireBegan, "/lock", nil)
+			s.lockOp(3, history.Acquire, history.OK, func() {})
+			s.tell(3, history.Returned, "", nil)
+			s.at(healed + 6*time.Second)
+		},
 		"the owner returned": func(s *script) { waits(s); s.tell(1, history.Returned, "", nil) },
 	} {
 		s := leftover(then)
@@ -161,6 +168,11 @@ func TestGrantIsLive(t *testing.T) {
 	inOrder(resigns, expires).finds(t)                         // it may have been paused before it declared
 	inOrder(resigns, reads, expires, replaces, reads).finds(t) // likewise
 	inOrder(expires, resigns, replaces, func(s *script) { s.change("/e/3", 3, "") }, reads).finds(t)
+
+	recreated := func(s *script) { s.change("/e/2", 1, "") }
+	retries := func(s *script) { s.tell(2, history.DeclaredNotLeader, "/e", nil) }
+	inOrder(resigns, expires, replaces, retries, reads).finds(t, "grant-is-live: its node is of a replaced session")
+	inOrder(resigns, expires, replaces, recreated, retries, reads).finds(t)
 }
 
 func TestAGrantOnALeaseThatAServiceReports(t *testing.T) {

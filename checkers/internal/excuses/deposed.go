@@ -76,7 +76,7 @@ func sessionLost(x *held.Index, c *Case) *Evidence {
 	if len(lost) == 0 {
 		return nil
 	}
-	return evidence(lost[0].Seq, "session %s of %s had begun to close at %s", lost[0].Session, history.ClientName(c.Client), lost[0].At)
+	return evidence(lost[0].Seq, "session %s of %s had begun to close at %s", lost[0].Session, x.HostName(c.Client), lost[0].At)
 }
 
 // leaseExpired believes a reported expiry only for a client that does not declare its leases. For one that does, the times
@@ -88,11 +88,11 @@ func leaseExpired(x *held.Index, c *Case) *Evidence {
 	if n := goneNode(c); n != nil && !x.ZooKeeper && n.Removal != held.ByRequest {
 		return evidence(n.Deleted, "its node %s went with its lease at %s", n.Path, x.TimeOf(n.Deleted))
 	}
-	lease := x.LeaseOf(c.Hold, c.At)
+	lease := leaseAtRisk(x, c)
 	if reported != nil || lease == nil {
 		return reported
 	}
-	e := evidence(lease.Seq, "the lease of %s (%s from %s)", history.ClientName(c.Client), lease.Guest.TTL, lease.Guest.Since)
+	e := evidence(lease.Seq, "the lease of %s (%s from %s)", x.HostName(c.Client), lease.Guest.TTL, lease.Guest.Since)
 	if held.LeaseEnd(lease) <= c.At {
 		e.How += " had run out"
 		return e
@@ -105,6 +105,23 @@ func leaseExpired(x *held.Index, c *Case) *Evidence {
 		}
 	}
 	return nil
+}
+
+// leaseAtRisk returns the lease on which a hold rested when the overlap began, if its end can have let the rival in.
+// One that was requested after the rival's declaration cannot.
+// Nor can that of an earlier hold, if this attempt began after the rival's hold.
+func leaseAtRisk(x *held.Index, c *Case) *history.Fact {
+	h := c.Hold
+	_, at := c.began()
+	lease := x.LeaseOf(h, at)
+	if lease == nil || lease.Guest.Since > c.At {
+		return nil
+	}
+	previous := held.Last(x.Holds(), func(o *held.Hold) bool { return o.Client == h.Client && o.Name == h.Name && o.From < h.From })
+	if previous != nil && lease.Seq < previous.Until && h.Start > c.By {
+		return nil
+	}
+	return lease
 }
 
 // mayBeDeposed is the evidence of any row about a session or a lease.

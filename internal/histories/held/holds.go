@@ -30,7 +30,7 @@ type Hold struct {
 }
 
 // Locks returns the holds of locks, in the order in which they began. One lasts from the return of its acquire until its
-// client releases it, acquires it again, is notified that it is lost, or dies.
+// client releases it, acquires it again, is notified that it is lost, returns, exits or is killed.
 func (x *Index) Locks() []*Hold { return x.locks.get(x.findLocks) }
 
 // Holds returns Locks, followed by the terms of leaders in the order in which they began.
@@ -60,6 +60,9 @@ func (x *Index) findLocks() (all []*Hold) {
 			all = append(all, open[c])
 		}
 	}
+	for _, h := range all {
+		x.endWithProgram(h)
+	}
 	slices.SortFunc(all, func(a, b *Hold) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
@@ -73,6 +76,17 @@ func (x *Index) newLock(op *history.Op) *Hold {
 		h.Until, h.EndAt = death, x.TimeOf(death)
 	}
 	return h
+}
+
+// endWithProgram ends a hold when its program returns or exits, unless a goroutine that outlives the program ends it later.
+func (x *Index) endWithProgram(h *Hold) {
+	if x.KeepAbandoned || h.Release != nil && h.Release.Kind != history.Acquire {
+		return
+	}
+	end := First(x.returns, func(f *history.Fact) bool { return f.Client == h.Client && f.Seq > h.From })
+	if h.Client > 0 && end != nil && end.Seq < h.Until {
+		h.Until, h.EndAt, h.Release = end.Seq, end.At, nil
+	}
 }
 
 func (x *Index) returnedAt(client int) clock.Instant {

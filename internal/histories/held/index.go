@@ -29,6 +29,10 @@ type Index struct {
 	GuestServers bool // some servers are the user's, and may have leases that the history does not show
 	HoldRules    bool // see history.Guest.HoldRules
 
+	// KeepAbandoned makes a lock stay held if its program returns without releasing it. Set it before reading any table.
+	KeepAbandoned bool
+
+	returns      []*history.Fact
 	sessions     map[wire.SessionID]*Session
 	sessionsOf   map[int][]*Session
 	leases       map[int][]*history.Fact
@@ -85,6 +89,7 @@ func (x *Index) addFact(f *history.Fact) {
 		*x.addProcess(f.Client) = Process{Client: f.Client, Born: f.Seq}
 	case history.Returned:
 		x.addProcess(f.Client).Returned = f
+		x.returns = append(x.returns, f)
 	case history.AcquireBegan:
 		x.declaresWait[f.Client] = true
 	case history.SessionExpired, history.SessionClosing, history.SessionClosed:

@@ -100,6 +100,11 @@ func ReplayNodes(all []*Node, facts []history.Fact) []*Node {
 // IsCurrent reports whether the last incarnation of its owner created a node.
 func (x *Index) IsCurrent(n *Node) bool { return n.Client > 0 && n.Opened > x.Process(n.Client).Born }
 
+// RecreatedBefore reports whether a later node had taken the path of a node before a position.
+func (x *Index) RecreatedBefore(n *Node, position uint64) bool {
+	return slices.ContainsFunc(x.Nodes(), func(o *Node) bool { return o.Path == n.Path && n.Created < o.Created && o.Created < position })
+}
+
 // restoredZxid returns the end of the first leader's history.
 func restoredZxid(facts []history.Fact) wire.Zxid {
 	if i := slices.IndexFunc(facts, func(f history.Fact) bool { return f.Kind == history.Established }); i >= 0 {
