@@ -178,6 +178,8 @@ func (d *Draft) atClasses(kind fault.Kind, event string, stride uint64) (all []f
 	if d.Turn >= firstTurns {
 		oneIn = rng.Pick[uint64](d.Key.Of("density"), 1, 1, 2, 3)
 		classes *= oneIn // a sparse plan has room for the classes of a large program
+	} else if kind == fault.Reset {
+		classes *= 2 // a service spends its first classes on its set-up, and a reset costs it little time
 	}
 	for class := d.Turn % stride; class < classes; class += stride {
 		own := drawer{d.Menu, d.Key.Int(class)}
