@@ -27,7 +27,7 @@ func runWithEitherTimes(s *Scenario, p *Plan, o Options, v *view.View) (out *out
 		if cache != "" && len(out.Findings()) > 0 {
 			out.Warnings = append(out.Warnings, history.Warning{
 				Kind: outdatedCache, Subject: cache,
-				Message: cache + " contains a time of this machine, and files look older in a run, so a program may take it for up to date",
+				Message: cache + " may contain a time of this machine, and files look older in a run, so a program may take it for up to date",
 				Remedy:  "if it is a cache, delete or rebuild it",
 			})
 		}

@@ -105,6 +105,9 @@ func TestOnlyAnOlderFileWithItsOwnTimeIsAnOutdatedCache(t *testing.T) {
 		{"built " + hour(2).Format(time.RFC3339), hour(3), true},
 		{fmt.Sprint(hour(2).Unix()), hour(1), false},
 		{"limit = 1073741824", hour(3), false},
+		{"SQLite format 3\x00", hour(3), true},
+		{"SQLite format 3\x00", hour(1), false},
+		{"\x7fELF\x00", hour(3), false},
 	} {
 		dir := tree(t)
 		write(t, dir+"/cache", c.content, hour(2))

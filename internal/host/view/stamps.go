@@ -1,7 +1,9 @@
 package view
 
 import (
+	"bytes"
 	"maps"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -41,7 +43,7 @@ func (v *View) NoteOpened(name string) {
 	}
 }
 
-// OutdatedCache returns the real path of a file that the run has read, that names about the time at which it was written, and
+// OutdatedCache returns the real path of a file that the run has read, that may name the time at which it was written, and
 // that is older than another file of the run. It returns "" if there is none, or if the run has shown real times.
 func (v *View) OutdatedCache() string {
 	if v == nil || v.shiftDays == 0 {
@@ -55,11 +57,32 @@ func (v *View) OutdatedCache() string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(v.seen)) {
 		f := v.seen[name]
-		if f.isOpened && f.modified < newest && Within(name, Root) && slices.ContainsFunc(v.summarize(f.file).stamps, f.wasWrittenNear) {
+		if f.isOpened && f.modified < newest && v.mayHaveStamp(name, f) {
 			return f.file
 		}
 	}
 	return ""
+}
+
+// mayHaveStamp holds for all binary data of the project, such as an archive or a database, because a time has too many encodings.
+func (v *View) mayHaveStamp(name string, f *seenFile) bool {
+	if !Within(name, Root) {
+		return false
+	}
+	s := v.summarize(f.file)
+	if !s.isBinaryData {
+		return slices.ContainsFunc(s.stamps, f.wasWrittenNear)
+	}
+	isOwn := Within(name, v.project) && libraryOf(name) == ""
+	return isOwn && !slices.Contains(timelessFormats, path.Ext(name))
+}
+
+// timelessFormats are code, keys and pictures. No program compares a time in them with that of a source, except Python, whose
+// bytecode is adapted.
+var timelessFormats = []string{".class", ".jar", ".pyc", ".a", ".dll", ".beam", ".wasm", ".jks", ".p12", ".der", ".png", ".jpg", ".ico"}
+
+func isBinaryData(content []byte) bool {
+	return bytes.IndexByte(content, 0) >= 0 && !bytes.HasPrefix(content, []byte("\x7fELF"))
 }
 
 // wasWrittenNear allows for time zones, and for a cache that notes the time of its source.

@@ -14,8 +14,9 @@ import (
 
 // summary is what a view needs to know of a file's content.
 type summary struct {
-	sum    uint32
-	stamps []time.Time // see stampsIn
+	sum          uint32
+	stamps       []time.Time // see stampsIn
+	isBinaryData bool
 }
 
 type fileVersion struct {
@@ -88,14 +89,16 @@ func (v *View) readSummary(version fileVersion) summary {
 	if _, err := io.Copy(h, f); err != nil {
 		return unread
 	}
-	return summary{sum: h.Sum32()}
+	head := make([]byte, 4<<10)
+	n, _ := f.ReadAt(head, 0) // it has just been read whole
+	return summary{sum: h.Sum32(), isBinaryData: isBinaryData(head[:n])}
 }
 
 // summaryOf gives one sum to the texts that differ only in where the project is, as those of a virtual environment do.
 func (v *View) summaryOf(content []byte) summary {
 	if bytes.IndexByte(content, 0) >= 0 {
-		return summary{sum: crc32.ChecksumIEEE(content)}
+		return summary{sum: crc32.ChecksumIEEE(content), isBinaryData: isBinaryData(content)}
 	}
 	text := string(content)
-	return summary{crc32.ChecksumIEEE([]byte(v.SimulatedPaths(text))), stampsIn(text)}
+	return summary{sum: crc32.ChecksumIEEE([]byte(v.SimulatedPaths(text))), stamps: stampsIn(text)}
 }
