@@ -104,7 +104,11 @@ func TestASeedKeepsItsPlanOnApache(t *testing.T) {
 	for seed := range uint64(50) {
 		p := onApache.Draw(seed)
 		p.TimeZone, p.LeanJVM = "", false // only plans with real processes have these
-		require.JSONEq(t, string(world().Draw(seed).JSON()), string(p.JSON()))
+		builtIn := world().Draw(seed)
+		builtIn.Faults = slices.DeleteFunc(builtIn.Faults, func(c fault.Clause) bool {
+			return c.Kind == fault.Stall && c.On == fault.OnOutdated // only the built-in servers have stages
+		})
+		require.JSONEq(t, string(builtIn.JSON()), string(p.JSON()))
 	}
 }
 

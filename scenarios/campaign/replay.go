@@ -93,7 +93,7 @@ func (r *Record) otherOrigin(replay *outcome.Outcome) string {
 	case r.Go != "" && r.Go != runtime.Version() && replay.Calls == 0: // real processes do not run on our runtime
 		return fmt.Sprintf("the finding was saved with %s and this is %s", r.Go, runtime.Version())
 	case r.Tier != "" && replay.Tier != "" && r.Tier != replay.Tier:
-		return fmt.Sprintf("the finding was saved in tier %s and this is tier %s", r.Tier, replay.Tier)
+		return fmt.Sprintf("the finding was saved on another Go runtime (--tier %s, and this is %s)", r.Tier, replay.Tier)
 	}
 	return ""
 }
