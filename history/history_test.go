@@ -289,7 +289,7 @@ func TestLinesAreReadBack(t *testing.T) {
 func TestLinesThatAreNoHistory(t *testing.T) {
 	for text, want := range map[string]string{
 		"{}":                        "history: line 1: it must be one of op, fact, frame, disk, exchange, initial and end",
-		`{"op":{"client":1},"x":1}`: `history: line 1, x: there is no such field; there are op, fact, frame, end, initial, disk, exchange, half_open`,
+		`{"op":{"client":1},"x":1}`: `history: line 1, x: there is no such field; there are op, fact, frame, end, initial, disk, exchange, half_open, annotations`,
 		"{\"fact\":{\"seq\":1}}\n{": "history: line 2: unexpected end of JSON input",
 		`{"op":{"client":1,"kind":"call","call":5,"return":3,"status":"ok"}}`: "history: line 1: call of client 1 returns at 3 before its call at 5",
 	} {

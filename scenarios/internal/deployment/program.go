@@ -31,7 +31,7 @@ func programOf(r resolved.Role, at place, timeZone string, v *view.View) (*progr
 	for i, p := range c.Patterns {
 		compiled, err := lines.NewPattern(p.Match, p.Declare)
 		if err != nil {
-			return nil, fmt.Errorf("pattern %d: %d", i+1, err)
+			return nil, fmt.Errorf("pattern %d: %w", i+1, err)
 		}
 		t.Patterns = append(t.Patterns, compiled)
 	}
