@@ -18,10 +18,20 @@ const kept = campaign.KeptDir
 // inPackage returns the way to a path that is relative to the package, also after t.Chdir. A path that exists in the current
 // directory stays as it is, because earlier releases saved plans there.
 func inPackage(path string) string {
-	if _, err := os.Stat(path); err == nil || filepath.IsAbs(path) || changedDir() == "" {
+	if _, err := os.Stat(path); err == nil || filepath.IsAbs(path) || !isNearPackage(changedDir()) {
 		return path
 	}
 	return filepath.Join(packageDir, path)
+}
+
+// isNearPackage reports whether a directory is below or above the package's. A test that moves elsewhere, as to t.TempDir,
+// may do so to keep its plans and reports out of the package.
+func isNearPackage(dir string) bool {
+	contains := func(outer, inner string) bool {
+		below, err := filepath.Rel(outer, inner)
+		return err == nil && filepath.IsLocal(below)
+	}
+	return dir != "" && (contains(packageDir, dir) || contains(dir, packageDir))
 }
 
 // givenPlan returns the file or the line of -zoobreak.plan.
