@@ -85,7 +85,7 @@ func (t *tree) read(x *held.Index, until uint64) {
 // requestOf returns the request that made a transaction, or nil. Some libraries, such as kazoo, count xids anew on each connection.
 func (t *tree) requestOf(txn *held.Transaction) *history.Op {
 	for _, op := range slices.Backward(t.requests[requestID{txn.Session, txn.Xid}]) {
-		if op.Call < txn.Seq {
+		if op.Call < txn.Seq && (op.Status != history.Fail || len(txn.Changes) == 0) {
 			return op
 		}
 	}
