@@ -38,7 +38,7 @@ type Menu struct {
 // EveryServerEvent is for services that report all facts.
 func EveryServerEvent() (names []string) {
 	for _, e := range events {
-		if e.By == AServer {
+		if e.By == AServer && e.Name != OnOutdated { // that comes from the traffic of clients
 			names = append(names, e.Name)
 		}
 	}
