@@ -34,6 +34,7 @@ var movedInternals = strings.NewReplacer(
 	"internal/inbox.", "internal/lib/inbox.",
 	"internal/invariant.", "internal/lib/invariant.",
 	"internal/codecov.", "internal/cli/codecov.",
+	"internal/runner.Root", "internal/resolved.Root",
 )
 
 // namedMap is a map that has got a name. Its elements are unexported, so no program can spell the type, and all that one can
