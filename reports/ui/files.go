@@ -21,7 +21,7 @@ const plain = "text/plain; charset=utf-8"
 // reportPolicy is for pages that come from the directory, whoever has written them: they are as if from
 // another site, cannot talk to anybody, and cannot read what else there is here. A report forbids itself
 // more than that.
-const reportPolicy = "sandbox allow-scripts allow-modals; default-src 'none'; font-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+const reportPolicy = "sandbox allow-scripts allow-modals; default-src 'none'; font-src data:; img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // recordFile is what makes a directory that of a finding.
 const recordFile = "finding.json"
