@@ -50,7 +50,7 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no linearization")
 	requireATurn(t, dir)
 	requireSchemas(t, out)
-	requireReported(t, dir, "Severity: safety", "reproduced 2 of 2 in fresh processes", " export "+dir, "The fix")
+	requireReported(t, dir, "Severity: safety", "reproduced 20 of 20 in fresh processes", " export "+dir, "The fix")
 
 	first := contents(t, out, "index.html")
 	require.NoError(t, os.Remove(filepath.Join(out, "index.html")))

@@ -22,11 +22,12 @@ func (p *Pool) checkServes() error {
 	c.deadline = p.Deadline
 	_, err = c.ask(controlRequest{Request: Request{Plan: json.RawMessage("0")}})
 	c.end()
-	if err == nil || !cmd.ProcessState.Exited() {
+	output := stdout.String() + c.stderr.String()
+	if err == nil || !cmd.ProcessState.Exited() || output == "" { // a test says how it has ended, so a silent exit is a crash
 		p.hasAnswered.Store(true)
 		return nil
 	}
 	const format = "a worker ends with %v before it can run a plan; in a Go test, the code before the hunt runs again in each worker, " +
 		"and must neither fail nor skip there\n%s"
-	return &RefusedError{strings.TrimSpace(fmt.Sprintf(format, cmd.ProcessState, stdout.String()+c.stderr.String()))}
+	return &RefusedError{strings.TrimSpace(fmt.Sprintf(format, cmd.ProcessState, output))}
 }
