@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // moment is an event at the place where its process learned of it.
@@ -65,14 +64,14 @@ func (c *chooser) trailBefore(end moment) []moment {
 
 // ownTrail is trailBefore without the requests of other goroutines, and the events of their watches.
 func (c *chooser) ownTrail(end moment) (own []moment) {
-	g, watched := c.goroutines, map[wire.Path]bool{}
+	g, watched := c.goroutines, map[string]bool{}
 	stack := g.stackOf(end.Event)
 	for _, m := range c.trailBefore(end) {
-		if g.differ(stack, g.stackOf(m.Event)) || g.known(stack) && m.Fact != nil && !watched[m.Fact.Path] {
+		if g.differ(stack, g.stackOf(m.Event)) || g.known(stack) && m.Fact != nil && !watched[string(m.Fact.Path)] {
 			continue
 		}
 		if own = append(own, m); m.Op != nil && m.Op.Watches {
-			watched[m.Op.Path] = true
+			watched[string(m.Op.Path)] = true
 		}
 	}
 	return own
