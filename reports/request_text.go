@@ -110,7 +110,8 @@ func lostWatchesText(paths []string) string {
 
 func (w wording) sleepStep(s *recorded.Sleep) Step {
 	step := processStep(s.Client, s.From, "sleeps from here on, in "+name(s.In))
-	if step.Stack = s.Stack; s.Ended {
+	step.Stack = s.Stack
+	if s.Ended {
 		step.Text = "returns from a goroutine that last waited in " + name(s.In)
 	}
 	return step

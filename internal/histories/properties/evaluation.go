@@ -41,7 +41,8 @@ func (e *evaluation) update() (returned bool) {
 	t.begin()
 	defer e.catch()
 	err := e.property.Check(t)
-	if e.failed = err != nil; e.failed {
+	e.failed = err != nil
+	if e.failed {
 		e.message = err.Error()
 	}
 	return true

@@ -139,7 +139,8 @@ func statedConditions(log *history.Log, end *history.Fact) (all []*condition) {
 		f := &log.Facts[i]
 		if endsProgram(f) {
 			for _, c := range open[f.Client] { //tidy:order-free marks each
-				if c.ended = true; c.broken || f.At < end.Guest.Wait.Since {
+				c.ended = true
+				if c.broken || f.At < end.Guest.Wait.Since {
 					c.tally.Judged = 0
 				}
 			}

@@ -74,7 +74,8 @@ func (r *replay) restore(to *held.Transaction) {
 }
 
 func (r *replay) apply(t *held.Transaction) {
-	if r.applied = t; len(t.Changes) == 0 {
+	r.applied = t
+	if len(t.Changes) == 0 {
 		return
 	}
 	x := &transaction{Commit: recorded.Commit{Zxid: int64(t.Zxid), At: t.At, Operation: t.Op.String(), Author: t.Author}, millis: t.Millis}

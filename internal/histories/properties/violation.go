@@ -67,7 +67,8 @@ func (r read) describe(changed bool) recorded.NodeRead {
 			n.After.Children = append(n.After.Children, child.Name())
 		}
 	}
-	if n.Before = n.After; changed {
+	n.Before = n.After
+	if changed {
 		n.Before = r.lastEdit().was.describe()
 		if n.Listed {
 			n.Before.Children = r.lastEdit().by.undo(e.path, n.After.Children)

@@ -29,7 +29,8 @@ const executable, writable = 0o100, 0o200
 
 // Show returns what programs see of a real directory or regular file, which they know by a name. The view must not be uniform.
 func (v *View) Show(name, file string, real Attributes) Attributes {
-	if real.Mode = shownMode(name, real.Mode); real.Mode&writable == 0 && v.isReadOnlyCopy() {
+	real.Mode = shownMode(name, real.Mode)
+	if real.Mode&writable == 0 && v.isReadOnlyCopy() {
 		real.Mode |= writable
 	}
 	if library := libraryOf(name); library != "" {

@@ -69,7 +69,8 @@ func (r *hpackReader) integer(prefixBits int) int {
 	}
 	limit := 1<<prefixBits - 1
 	n := int(r.rest[0]) & limit
-	if r.rest = r.rest[1:]; n < limit {
+	r.rest = r.rest[1:]
+	if n < limit {
 		return n
 	}
 	more, size := binary.Uvarint(r.rest)
@@ -89,7 +90,8 @@ func (r *hpackReader) text() string {
 		return ""
 	}
 	b := r.rest[:n]
-	if r.rest = r.rest[n:]; coded {
+	r.rest = r.rest[n:]
+	if coded {
 		return decodeHuffman(b)
 	}
 	return string(b)

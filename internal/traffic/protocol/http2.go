@@ -107,7 +107,8 @@ func (s *stream) http2Calls() (all []*Call) {
 			continue
 		}
 		c := s.call(&s.dialer, s.dialer.messageAt(name+" "+q.firstBody(), q.began))
-		if c.Decoded = true; r.ended > 0 || len(r.bodies) > 0 {
+		c.Decoded = true
+		if r.ended > 0 || len(r.bodies) > 0 {
 			status, failed := r.status()
 			reply := s.listener.messageAt(status+" "+r.firstBody(), cmp.Or(r.ended, r.began))
 			c.Reply, c.Failed = &reply, failed

@@ -70,7 +70,8 @@ func (m *Image) makeUniform(name string, info fs.Info) (fs.Info, bool) {
 		return info, false
 	}
 	mode, modified := m.attributesOf(name, file, info)
-	if info.Modified = modified; m.isPersonal(name) {
+	info.Modified = modified
+	if m.isPersonal(name) {
 		info.Mode, info.OfRoot = mode, false
 		info.Writable = true // the user may be root, whose builds overwrite read-only files
 	}

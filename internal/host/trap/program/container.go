@@ -48,7 +48,8 @@ func (p *Program) locateInContainer() error {
 			return fmt.Errorf("the file %q is a directory", f.Name)
 		}
 	}
-	if p.Path = p.lookInContainer(name); p.Path == "" {
+	p.Path = p.lookInContainer(name)
+	if p.Path == "" {
 		p.lookBelowVolumes(name)
 	}
 	switch {
@@ -101,7 +102,8 @@ func (p *Program) lookBelowVolumes(name string) {
 	uncovered, spec := *p, *p.Container
 	spec.Binds = spec.Basic().Binds
 	uncovered.Container = &spec
-	if uncovered.Path = uncovered.lookInContainer(name); uncovered.Path != "" {
+	uncovered.Path = uncovered.lookInContainer(name)
+	if uncovered.Path != "" {
 		*p = uncovered
 	}
 }
