@@ -10,9 +10,7 @@ import (
 )
 
 // scheduler stands for the stock scheduler, which is fair by itself and reports nothing.
-type scheduler struct {
-	goroutines int // of the whole process, at the last call of strangersMayHaveEnded
-}
+type scheduler struct{}
 
 func (scheduler) Starving() (turn uint64, starving bool) { return 0, false }
 
@@ -27,12 +25,15 @@ func (*Bubble) beforeWait() {}
 // hasStrangers reports whether the bubble has a goroutine that a program started.
 func (b *Bubble) hasStrangers() bool { return len(b.censusCandidates()) > 0 }
 
-// strangersMayHaveEnded reports whether hasStrangers, which dumps all stacks, is worth calling again. It misses an end if a
-// goroutine outside the bubble has started meanwhile, so it may delay that call but never replace the last one.
-func (b *Bubble) strangersMayHaveEnded() bool {
-	before := b.scheduler.goroutines
-	b.scheduler.goroutines = runtime.NumGoroutine()
-	return b.scheduler.goroutines != before
+// goroutineCount is that of the whole process, when it was last looked at.
+type goroutineCount int
+
+// changed reports whether hasStrangers, which dumps all stacks, is worth calling again. It misses an end if a goroutine
+// outside the bubble has started meanwhile, so it may delay that call but never replace the last one.
+func (n *goroutineCount) changed() bool {
+	before := *n
+	*n = goroutineCount(runtime.NumGoroutine())
+	return *n != before
 }
 
 // censusCandidates returns the goroutines that programs started.

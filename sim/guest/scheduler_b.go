@@ -37,8 +37,10 @@ func (b *Bubble) beforeWait() {
 // hasStrangers reports whether the bubble has a goroutine that a program started.
 func (b *Bubble) hasStrangers() bool { return exact.Goroutines() > b.scheduler.residents }
 
-// strangersMayHaveEnded is always true, because hasStrangers costs nothing here.
-func (*Bubble) strangersMayHaveEnded() bool { return true }
+// goroutineCount always reports a change, because hasStrangers costs nothing here.
+type goroutineCount struct{}
+
+func (goroutineCount) changed() bool { return true }
 
 // censusCandidates returns the goroutines that programs started, without those of servers and killed processes.
 func (b *Bubble) censusCandidates() []goroutine {

@@ -30,6 +30,7 @@ func (b *Bubble) teardown() bool {
 	for _, p := range b.processes {
 		p.tearDown()
 	}
+	var goroutines goroutineCount
 	for waited := time.Duration(0); waited < teardownLimit; waited += teardownStep {
 		b.turn.begin()
 		synctest.Wait()
@@ -38,7 +39,7 @@ func (b *Bubble) teardown() bool {
 			return false
 		}
 		last := waited+teardownStep >= teardownLimit
-		if !b.deliver() && b.returned() && (last || b.strangersMayHaveEnded()) && !b.hasStrangers() {
+		if !b.deliver() && b.returned() && (last || goroutines.changed()) && !b.hasStrangers() {
 			return true
 		}
 		b.turn.begin()
