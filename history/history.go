@@ -224,8 +224,6 @@ type Log struct {
 	Traffic []byte `json:",omitempty"`
 	// Inputs are the real files that those processes opened. WriteLines leaves them out.
 	Inputs []recorded.Input `json:",omitempty"`
-	// LookedAt has the real paths of the files whose times they saw. Make opens no source that is up to date.
-	LookedAt []string `json:"-"`
 	// Checkout is what they saw of this copy of the project, if the run keeps its history. The saved plan keeps it.
 	Checkout *recorded.Checkout `json:",omitempty"`
 	End      *End               `json:",omitempty"` // nil until a run is over
@@ -250,6 +248,8 @@ type logPrivate = private.Field[struct {
 	HoldRules bool
 	// WholeData keeps Guest.Whole, which only properties of the tree read.
 	WholeData bool
+	// LookedAt has the real paths of the files whose times real processes saw. Make opens no source that is up to date.
+	LookedAt []string
 }]
 
 // Handle finds an operation that has been called and may yet return.

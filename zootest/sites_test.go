@@ -16,6 +16,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -33,7 +34,9 @@ func runWithSites(sites bool, program func(*zootest.Process, *zk.Conn)) *outcome
 		conn.Create("/box", nil, 0, zk.WorldACL(zk.PermAll))
 		program(p, conn)
 	}).WithoutFaults()
-	out, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{History: true, Guest: guest.Options{CallSites: sites}})
+	o := scenarios.Options{History: true}
+	private.Of(&o.Guest).CallSites = sites
+	out, _ := scenarios.Run(s, s.Draw(1), o)
 	return out
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -32,8 +33,8 @@ func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f hunt
 	j.Failed = func(err error) { printable.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
 	switch {
 	case err != nil || !f.resume:
-	case j.Stale != nil:
-		printable.Fprintf(say, "starting over: %v\n", j.Stale)
+	case private.Of(j).Stale != nil:
+		printable.Fprintf(say, "starting over: %v\n", private.Of(j).Stale)
 	case j.Resumes():
 		printable.Fprintf(say, "resuming: earlier results are read from %s\n", f.out)
 	default:

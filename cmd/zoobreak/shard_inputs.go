@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/readset"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -15,7 +16,7 @@ import (
 // inputsOfShard returns the value of campaign.Result.Inputs.
 func inputsOfShard(cfg campaign.Config, began time.Time) readset.Portable {
 	dir := projectDir(cfg.Scenarios[0])
-	inputs := readset.OfProject(dir, cfg.Pool.Inputs(), began)
+	inputs := readset.OfProject(dir, private.Of(cfg.Pool).Inputs(), began)
 	for _, s := range cfg.Scenarios {
 		if d, ok := source(s); ok && d.runsPrograms() {
 			inputs = inputs.With(readset.OfText("the scenario "+s.Name, portableDefinition(d), dir))

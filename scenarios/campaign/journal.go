@@ -17,6 +17,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -34,8 +35,6 @@ type Journal struct {
 
 	// From is the first seed of the hunt. A hunt for a time that is resumed must use it, whichever seed it was opened with.
 	From uint64
-	// Stale, if set, says why the journal of the interrupted hunt was dropped.
-	Stale error
 
 	out, dir string
 	timed    bool
@@ -55,7 +54,14 @@ type Journal struct {
 	inputs readset.Local
 	pool   *worker.Pool
 	opened time.Time
+
+	journalPrivate
 }
+
+type journalPrivate = private.Field[struct {
+	// Stale, if set, says why the journal of the interrupted hunt was dropped.
+	Stale error
+}]
 
 // entry is an answer, and a digest of what was asked: two hunts that write to one journal put its pages out of step.
 type entry struct {
@@ -82,9 +88,9 @@ func OpenJournal(out, build string, c Config, resume bool) (*Journal, error) {
 	j := &Journal{Every: 5 * time.Second, From: c.From, timed: timed, out: out, dir: filepath.Join(out, fmt.Sprintf("journal-%.6x", id.Sum(nil))), written: time.Now()}
 	j.inputs, j.pool, j.opened = readset.Local{}, c.Pool, time.Now()
 	if resume && j.unpack(0) != nil {
-		j.Stale = j.loadInputs()
+		private.Of(j).Stale = j.loadInputs()
 	}
-	if !resume || j.Stale != nil {
+	if !resume || private.Of(j).Stale != nil {
 		return j, j.Remove()
 	}
 	if text, _ := os.ReadFile(j.firstSeedFile()); timed {
@@ -226,7 +232,7 @@ func (j *Journal) loadInputs() error {
 
 func (j *Journal) saveInputs() error {
 	if j.pool != nil {
-		j.inputs.Add(j.pool.Inputs(), j.opened)
+		j.inputs.Add(private.Of(j.pool).Inputs(), j.opened)
 	}
 	return WriteFile(j.inputsFile(), encode(j.inputs))
 }

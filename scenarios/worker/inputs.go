@@ -3,9 +3,11 @@ package worker
 import (
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // pathSet has paths of real files and directories.
@@ -16,7 +18,7 @@ func (s pathSet) addInputs(log *history.Log) (added []string) {
 	if log == nil {
 		return nil
 	}
-	paths := slices.DeleteFunc(slices.Clone(log.LookedAt), readset.IsByproduct) // a walk of the project sees those too
+	paths := slices.DeleteFunc(slices.Clone(private.Of(log).LookedAt), readset.IsByproduct) // a walk of the project sees those too
 	for _, in := range log.Inputs {
 		paths = append(paths, in.Path)
 	}
@@ -28,17 +30,29 @@ func (s pathSet) addInputs(log *history.Log) (added []string) {
 	return added
 }
 
-func (p *Pool) noteInputs(paths []string) {
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type poolPrivate = private.Field[poolInputs]
+
+// poolInputs collects the inputs of all workers.
+type poolInputs struct {
+	mu    sync.Mutex
+	paths pathSet
+}
+
+func (p *poolInputs) add(paths []string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if p.paths == nil {
+		p.paths = pathSet{}
+	}
 	for _, path := range paths {
-		p.inputs[path] = true
+		p.paths[path] = true
 	}
 }
 
 // Inputs returns the real files and directories that real processes have read in the runs so far, sorted.
-func (p *Pool) Inputs() []string {
+func (p *poolInputs) Inputs() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return slices.Sorted(maps.Keys(p.inputs))
+	return slices.Sorted(maps.Keys(p.paths))
 }

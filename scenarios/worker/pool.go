@@ -21,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
@@ -69,14 +70,15 @@ type Pool struct {
 	audits  map[string]*audit // by scenario
 	loops   []string          // the signatures of the busy loops seen so far
 	starts  Starts
-	inputs  pathSet
 
 	secondStarts map[string][]outcome.Finding // by scenario; see panicsOfSecondStart
+
+	poolPrivate
 }
 
 // NewPool makes a pool. Command makes the command line of a worker.
 func NewPool(n int, command func() *exec.Cmd) *Pool {
-	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: newIdleWorkers(n), busy: map[*child]bool{}, inputs: pathSet{}}
+	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: newIdleWorkers(n), busy: map[*child]bool{}}
 	p.Notices, p.audits, p.secondStarts = os.Stderr, map[string]*audit{}, map[string][]outcome.Finding{}
 	p.interrupted, p.interrupt = context.WithCancel(context.Background())
 	return p
@@ -181,7 +183,7 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	p.countSnapshot(a.Snapshot)
 	p.set(c, false)
 	p.noteLoops(a.Outcome)
-	p.noteInputs(a.Inputs)
+	private.Of(p).add(a.Inputs)
 	if err != nil {
 		c.end()
 		giveBack(nil)

@@ -1,11 +1,9 @@
 package worker
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"runtime"
 	"slices"
 	"time"
@@ -190,7 +188,6 @@ func once(find func(string) (*scenarios.Scenario, error)) func(string) (*scenari
 
 // serveOne runs one plan and reports whether this process may run another.
 func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, kept *workerState) (clean bool) {
-	counters, snapshots := &kept.counters, &kept.snapshots
 	s, err := find(q.Scenario)
 	var plan *scenarios.Plan
 	if err == nil && q.CPULimit > 0 && !s.HasGuests() { // guests have a watchdog of their own
@@ -213,67 +210,8 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 	if q.Control == secondRun {
 		scenarios.Run(s, plan, scenarios.Options{})
 	}
-	told, secondPlan := false, q.secondPlan(s, plan)
-	write, end := writer(answers, serversHaveDisks(s))
-	defer end()
-	var evidence *history.Log
-	var cost Cost
-	var judging stopwatch
-	var asked map[string]bool
-	if q.Asked {
-		asked = map[string]bool{}
-	}
-	var between codecov.Hits
-	if q.Code {
-		between = counters.Take()
-	}
-	tell := func(o *outcome.Outcome) {
-		told = true
-		if evidence == nil && (o.Verdict == outcome.Fail || scenarios.NeedsTierB(o) != "") { // it could not go on, so second was not called
-			monitor.judge(o, o.History)
-		}
-		a := Answer{Outcome: o, Hardest: card.Hardest(evidence, o), Asked: slices.Sorted(maps.Keys(asked)), snapshot: snapshots.TakeUse(), startups: snapshots.Startups()}
-		a.inputs = kept.inputs.addInputs(evidence)
-		if evidence != nil {
-			a.Outages = recovery.Of(evidence, time.Duration(plan.Session))
-			a.Strikes, a.Cost = coverage.Strikes(evidence), cost
-			a.killedGuests = o.Verdict == outcome.Fail && killsGuests(s, evidence)
-		}
-		if q.Sample && s.HasGuests() {
-			a.Clues = clues.Read(plan.Faults, cmp.Or(evidence, o.History), o)
-		}
-		if q.States && evidence != nil {
-			a.States = coverage.Of(evidence)
-		}
-		if q.Code {
-			a.Code, a.Between = counters.Take(), between
-		}
-		if q.HistoryOfFailure && !q.History && len(o.Findings())+len(o.Doubts) == 0 {
-			o.Plan, o.History = nil, nil
-		}
-		a.SecondPlan, a.FaultFreePlan = secondPlan, q.faultFreePlan(plan, o)
-		write(a)
-	}
-	second := func(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
-		evidence = log
-		cost.Records, cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), judging.lap()
-		monitor.judge(out, log)
-	}
-	o := scenarios.Options{History: q.History || q.HistoryOfFailure, Trace: q.Trace, CrashPoints: q.CrashPoints, Until: q.Until, Look: q.Look, Asked: asked, CrossCheck: q.crossCheck(), Second: second, Judged: tell}
-	o.KnownLoops, o.ReviveKilled, o.EraseData = q.Loops, q.Control == reviveKilled, q.Control == eraseData
-	o.Guest.CallSites = q.CallSites
-	if q.Output {
-		o.Debugging.Print = func(l history.OutputLine) { answers.Encode(answer{Printed: &l}) }
-	}
-	if q.Snapshots {
-		o.Snapshots, o.Shared = snapshots, q.Shared
-	}
-	o.Ended, o.Checked = func() { judging.lap() }, func() { cost.Checks = judging.lap() }
-	out, clean := scenarios.Run(s, plan, o)
-	if !told {
-		tell(out)
-	}
-	return clean
+	r := &servedRun{request: q, scenario: s, plan: plan, answers: answers, monitor: monitor, kept: kept}
+	return r.run()
 }
 
 // serversHaveDisks reports whether all servers are guests that cannot have made real files.

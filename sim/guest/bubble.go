@@ -38,10 +38,12 @@ type Bubble struct {
 	limits    limits
 	printed   printedLines
 	dialers   map[callers]*dialer
-	sites     *callSites // nil without Options.CallSites
+	sites     *callSites // nil unless the options ask for them
 	scheduler scheduler
 	ran       bool // programs may have run since the end of the last Settle
 	woken     bool // a program may have become runnable since the last wait; tier B asks the runtime instead
+
+	bubblePrivate
 }
 
 // newBubble is called outside the bubble.

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 )
 
@@ -270,9 +271,15 @@ func (s *callSites) stackWith(frames []frame) *callsites.Stack {
 	return s.tracker.Stack(all)
 }
 
-// Annotate adds what Options.CallSites has collected to a history that has annotations.
-func (b *Bubble) Annotate(log *history.Log) {
-	if b != nil && b.sites != nil && b.sites.tracker != nil && log.Annotations != nil {
-		b.sites.tracker.Annotate(log.Annotations)
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type bubblePrivate = private.Field[collectedSites]
+
+// collectedSites gives the runner the call sites of a bubble.
+type collectedSites struct{ sites *callSites }
+
+// Annotate adds them to a history that has annotations.
+func (c collectedSites) Annotate(log *history.Log) {
+	if c.sites != nil && c.sites.tracker != nil && log.Annotations != nil {
+		c.sites.tracker.Annotate(log.Annotations)
 	}
 }

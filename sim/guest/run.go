@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 
@@ -25,11 +26,16 @@ type Options struct {
 	Patience time.Duration               // real time without progress; 0 means 8s
 	// RealInputs adds to Bubble.Limits what programs take from the real machine, to explain why two runs differ.
 	RealInputs bool
-	// CallSites collects where programs make their requests and where they sleep, for Bubble.Annotate. It is slow.
-	CallSites bool
 	// KnownLoop, if set, reports whether an earlier run had this busy loop. It is then reported after a fraction of the patience.
 	KnownLoop func(*Loop) bool
+
+	optionsPrivate
 }
+
+type optionsPrivate = private.Field[struct {
+	// CallSites collects where programs make their requests and where they sleep. It is slow.
+	CallSites bool
+}]
 
 // StuckError says that programs kept virtual time from passing.
 type StuckError struct {
@@ -84,8 +90,9 @@ func Run(o Options, body func(*Bubble)) error {
 	defer own(o.Key)()
 	b := newBubble()
 	b.limits.realInputs = o.RealInputs
-	if o.CallSites {
+	if private.Of(&o).CallSites {
 		b.sites = newCallSites()
+		private.Of(b).sites = b.sites
 	}
 	ended := make(chan ending, 1)
 	stuck := make(chan *StuckError, 1)

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -111,7 +112,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	w.deployment.RecordMishaps()
 	log := w.log.Sorted()
 	log.End = w.end(err)
-	log.Inputs, log.LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
+	log.Inputs, private.Of(log).LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
 	w.hideFolderNames(log)
 	w.maskMessages(log)
 	out = w.judge(log)
@@ -122,7 +123,9 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	if w.options.History {
 		log.Disk, log.Exchanges, log.HalfOpen = w.sim.DiskEvents(), w.exchanges.notable(log), w.sim.HalfOpen()
 		log.Checkout = w.scenario.View.Checkout()
-		w.bubble.Annotate(log)
+		if w.bubble != nil {
+			private.Of(w.bubble).Annotate(log)
+		}
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
 			log.Files, log.Traffic = w.deployment.OutputFiles(), w.deployment.Traffic(log, out.Findings())

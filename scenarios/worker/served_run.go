@@ -1,0 +1,130 @@
+package worker
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cli/codecov"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/card"
+	"github.com/zoobreak/zoobreak/scenarios/coverage"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/recovery"
+)
+
+// servedRun is one run in a worker, with what it collects for its answer.
+type servedRun struct {
+	request  controlRequest
+	scenario *scenarios.Scenario
+	plan     *scenarios.Plan
+	answers  *json.Encoder
+	monitor  Monitor
+	kept     *workerState
+
+	secondPlan json.RawMessage
+	evidence   *history.Log // nil unless the run is complete
+	cost       Cost
+	judging    stopwatch
+	asked      map[string]bool
+	between    codecov.Hits
+}
+
+// run answers as soon as the run is judged, which is before its guests are wound down. It reports whether they all ended.
+func (r *servedRun) run() (clean bool) {
+	r.secondPlan = r.request.secondPlan(r.scenario, r.plan)
+	write, end := writer(r.answers, serversHaveDisks(r.scenario))
+	defer end()
+	if r.request.Asked {
+		r.asked = map[string]bool{}
+	}
+	if r.request.Code {
+		r.between = r.kept.counters.Take()
+	}
+	options, answered := r.options(), false
+	options.Judged = func(out *outcome.Outcome) {
+		answered = true
+		write(r.answer(out))
+	}
+	out, clean := scenarios.Run(r.scenario, r.plan, options)
+	if !answered {
+		write(r.answer(out))
+	}
+	return clean
+}
+
+func (r *servedRun) options() scenarios.Options {
+	q := r.request
+	o := scenarios.Options{
+		History:      q.History || q.HistoryOfFailure,
+		Trace:        q.Trace,
+		CrashPoints:  q.CrashPoints,
+		Until:        q.Until,
+		Look:         q.Look,
+		Asked:        r.asked,
+		CrossCheck:   q.crossCheck(),
+		KnownLoops:   q.Loops,
+		ReviveKilled: q.Control == reviveKilled,
+		EraseData:    q.Control == eraseData,
+		Ended:        func() { r.judging.lap() },
+		Checked:      func() { r.cost.Checks = r.judging.lap() },
+		Second:       r.keepEvidence,
+	}
+	private.Of(&o.Guest).CallSites = q.CallSites
+	if q.Output {
+		o.Debugging.Print = func(l history.OutputLine) { r.answers.Encode(answer{Printed: &l}) }
+	}
+	if q.Snapshots {
+		o.Snapshots, o.Shared = &r.kept.snapshots, q.Shared
+	}
+	return o
+}
+
+func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
+	r.evidence = log
+	r.cost.Records, r.cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), r.judging.lap()
+	r.monitor.judge(out, log)
+}
+
+func (r *servedRun) answer(out *outcome.Outcome) Answer {
+	q := r.request
+	if r.evidence == nil && (out.Verdict == outcome.Fail || scenarios.NeedsTierB(out) != "") { // keepEvidence was not called
+		r.monitor.judge(out, out.History)
+	}
+	a := Answer{
+		Outcome:  out,
+		Hardest:  card.Hardest(r.evidence, out),
+		Asked:    slices.Sorted(maps.Keys(r.asked)),
+		snapshot: r.kept.snapshots.TakeUse(),
+		startups: r.kept.snapshots.Startups(),
+		inputs:   r.kept.inputs.addInputs(r.evidence),
+	}
+	if r.evidence != nil {
+		r.addEvidence(&a)
+	}
+	if q.Sample && r.scenario.HasGuests() {
+		a.Clues = clues.Read(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
+	}
+	if q.Code {
+		a.Code, a.Between = r.kept.counters.Take(), r.between
+	}
+	if q.HistoryOfFailure && !q.History && len(out.Findings())+len(out.Doubts) == 0 {
+		out.Plan, out.History = nil, nil
+	}
+	a.SecondPlan, a.FaultFreePlan = r.secondPlan, q.faultFreePlan(r.plan, out)
+	return a
+}
+
+func (r *servedRun) addEvidence(a *Answer) {
+	a.Outages = recovery.Of(r.evidence, time.Duration(r.plan.Session))
+	a.Strikes, a.Cost = coverage.Strikes(r.evidence), r.cost
+	a.killedGuests = a.Outcome.Verdict == outcome.Fail && killsGuests(r.scenario, r.evidence)
+	if r.request.States {
+		a.States = coverage.Of(r.evidence)
+	}
+}
