@@ -13,6 +13,10 @@ func aimText(f *history.Fault) string {
 		return ", while it waits in the middle of the line"
 	case f.Request == "":
 		return ""
+	case f.On == "request" && loses && f.Request == "reaction":
+		return ", and its first write after a notification is lost"
+	case f.On == "request" && loses && f.Request == "withdrawal":
+		return ", and the delete with which it gives up waiting is lost"
 	case f.On == "request" && loses:
 		return ", and its request " + request + " is lost"
 	case f.On == "request":

@@ -46,6 +46,34 @@ func TestEachCaveatMeetsItsRequest(t *testing.T) {
 	}
 }
 
+func TestFollowUpsAreSelectedByWhatLedToThem(t *testing.T) {
+	for selector, wanted := range map[string]string{"withdrawal": "give up", "reaction": "react"} {
+		var lost []string
+		out := under(t, func(p *Process) {
+			withSession(p, func(conn *zk.Conn) {
+				remove := func(step, path string) {
+					if conn.Delete(path, -1) != nil {
+						lost = append(lost, step)
+						time.Sleep(2 * time.Second)
+					}
+				}
+				for _, path := range []string{"/job", "/ahead", "/held"} {
+					conn.Create(path, nil, 0, anybody)
+				}
+				remove("release", "/held")
+				conn.Create("/waiting", nil, 0, anybody)
+				_, _, gone, _ := conn.ExistsW("/ahead")
+				remove("give up", "/waiting")
+				remove("notify", "/ahead")
+				<-gone
+				remove("react", "/job")
+			})
+		}, "on request ["+selector+"] 1 reset it")
+		assert.Equal(t, []string{wanted}, lost)
+		assert.Equal(t, selector, out.Faults[0].Request, "shrinking must keep the selector")
+	}
+}
+
 func TestAHolderIsHitLateInItsTerm(t *testing.T) {
 	out := underIn(t, World{Servers: 1, Clients: 2, Duration: 2 * time.Second}, locking(briefly), "on holding 1 expire it")
 	grants := slices.DeleteFunc(slices.Clone(out.History.Ops), func(op history.Op) bool { return op.Kind != history.Acquire })

@@ -50,11 +50,16 @@ func (l *line) answered(op *history.Op) (middle int) {
 // newHead reports, once for each node, that others wait for a client's node or its directory, and the client waits for nothing.
 func (l *line) newHead(client int) bool {
 	node := l.created[client]
-	if node == "" || l.heads[client] || slices.ContainsFunc(l.waiters, func(w watcher) bool { return w.client == client }) {
+	if node == "" || l.heads[client] || l.waitsWith(client, node) {
 		return false
 	}
 	l.heads[client] = slices.ContainsFunc(l.waiters, func(w watcher) bool { return w.watches == node || w.watches == node.Parent() })
 	return l.heads[client]
+}
+
+// waitsWith reports whether a client waits, and the node is its place in the line.
+func (l *line) waitsWith(client int, node wire.Path) bool {
+	return l.created[client] == node && slices.ContainsFunc(l.waiters, func(w watcher) bool { return w.client == client })
 }
 
 func (l *line) woken(client int) {

@@ -54,7 +54,9 @@ func (o *Observer) report(client int, event string, r request) (reset bool) {
 	}
 	for _, e := range waiting {
 		if e.Seen == e.Clause.Nth {
-			e.Clause.Request, o.named[r.class.Name] = r.class.Name, r.class
+			if !isFollowUp(e.Clause.Request) {
+				e.Clause.Request, o.named[r.class.Name] = r.class.Name, r.class
+			}
 			hitsClient := e.Clause.Who == fault.It() || e.Clause.Who == fault.Client(client)
 			reset = reset || hitsClient && e.Clause.Kind == fault.Reset
 		}
@@ -80,6 +82,7 @@ type connection struct {
 	greeted           bool // the reply to the handshake has passed
 	pending           []request
 	lost              bool
+	reactsUntil clock.Instant // a write before this is a Reaction
 }
 
 // request is one that has no reply yet.
@@ -102,6 +105,7 @@ func (c *connection) Sent(at clock.Instant, b []byte) {
 			continue
 		}
 		if class, selectors := c.o.Classes.Of(c.client, &sent[0]); class != nil {
+			selectors = append(selectors, c.followUps(at, &sent[0])...)
 			r := request{history.Handle(i), log.Ops[i].Xid, class, selectors}
 			c.pending = append(c.pending, r)
 			c.lost = c.o.report(c.client, fault.OnRequest, r)
@@ -127,7 +131,7 @@ func (c *connection) decode(b []byte) (sent []wire.Request) {
 }
 
 func (c *connection) Got(at clock.Instant, b []byte) {
-	answered := c.arriving(b)
+	answered := c.arriving(at, b)
 	if c.lost {
 		return
 	}
@@ -141,7 +145,7 @@ func (c *connection) Got(at clock.Instant, b []byte) {
 }
 
 // arriving returns the requests whose replies the bytes complete. It sees them before the recorder, so a fault can still lose them.
-func (c *connection) arriving(b []byte) (answered []request) {
+func (c *connection) arriving(at clock.Instant, b []byte) (answered []request) {
 	c.replies.Feed(b)
 	for !c.lost {
 		frame, ok, err := c.replies.Next()
@@ -155,6 +159,7 @@ func (c *connection) arriving(b []byte) (answered []request) {
 		header := wire.DecodeReplyHeader(wire.NewDecoder(frame))
 		switch header.Xid {
 		case wire.XidNotification:
+			c.reactsUntil = at.Add(reactionTime)
 			c.o.line.woken(c.client)
 		case wire.XidPing:
 			c.o.pinged(c.client)

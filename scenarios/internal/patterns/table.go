@@ -35,6 +35,7 @@ var table = []section{
 		middleWaiter,
 		holds,
 		staleReads,
+		lostFollowUps,
 		writesInDoubt,
 		deposedHolder,
 		lostSession,
