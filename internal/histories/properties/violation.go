@@ -1,6 +1,7 @@
 package properties
 
 import (
+	"strconv"
 	"fmt"
 	"slices"
 	"strings"
@@ -147,9 +148,17 @@ func nodeText(log *history.Log, n recorded.NodeState) string {
 	case !n.Exists:
 		return "missing"
 	case n.Owner != 0:
-		return fmt.Sprintf("%q, owned by %s", n.Data, log.HostName(n.Owner))
+		return fmt.Sprintf("%s, owned by %s", quoted(n.Data), log.HostName(n.Owner))
 	}
-	return fmt.Sprintf("%q", n.Data)
+	return quoted(n.Data)
+}
+
+// quoted spares JSON a backslash before each of its quotes.
+func quoted(data string) string {
+	if strings.Contains(data, `"`) && !strings.ContainsFunc(data, func(r rune) bool { return !strconv.IsPrint(r) }) {
+		return fmt.Sprintf("%#q", data)
+	}
+	return strconv.Quote(data)
 }
 
 // childrenText shortens a long list to the names that the other one lacks.
