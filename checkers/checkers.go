@@ -64,7 +64,13 @@ type judge struct {
 
 // builtIn is a judge by the rules of this package.
 func builtIn(name string, examine func(e *Evidence, r *Result)) Checker {
-	return judge{name, slices.DeleteFunc(Rules(), func(r Rule) bool { return r.Checker != name }), examine}
+	var own []Rule
+	for i := range rules {
+		if rules[i].Checker == name {
+			own = append(own, rules[i])
+		}
+	}
+	return judge{name, own, examine}
 }
 
 func (j judge) Name() string { return j.name }

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/course"
 )
 
 // Entry is what there is to tell of one name.
@@ -65,13 +66,14 @@ func (e *Entry) detail(label string, text ...string) {
 type Book struct {
 	withRecipes []*scenarios.Scenario // the library and the catalogue, once they are needed
 	library     []*scenarios.Scenario
+	lessons []course.Lesson
 	entries     []*Entry
 }
 
 // Open returns the book. The library is the scenarios that commands may name, besides those of
 // recipes and mistakes.
 func Open(library []*scenarios.Scenario) *Book {
-	b := &Book{library: library}
+	b := &Book{library: library, lessons: course.Lessons()}
 	b.addMistakes() // which others borrow their steps from
 	b.addBugs()
 	b.addRules()

@@ -1,10 +1,10 @@
 package explain
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/reports/correct"
-	"github.com/zoobreak/zoobreak/scenarios/course"
 )
 
 // teaches says, for each lesson of the course, which rules are broken by who does not know it.
@@ -20,12 +20,10 @@ var teaches = map[string]string{
 }
 
 // lessonOf names the lesson that is about why a rule breaks, if there is one.
-func lessonOf(rule string) string {
-	for _, l := range course.Lessons() {
-		for _, taught := range strings.Fields(teaches[l.Name]) {
-			if taught == rule {
-				return l.Naive.Name + ": " + l.Choice
-			}
+func (b *Book) lessonOf(rule string) string {
+	for _, l := range b.lessons {
+		if slices.Contains(strings.Fields(teaches[l.Name]), rule) {
+			return l.Naive.Name + ": " + l.Choice
 		}
 	}
 	return ""
@@ -33,7 +31,7 @@ func lessonOf(rule string) string {
 
 // addLessons adds the rules that lessons break: what one would like to count on.
 func (b *Book) addLessons() {
-	for _, l := range course.Lessons() {
+	for _, l := range b.lessons {
 		e := &Entry{Kind: rule, Name: l.Rule.ID, Summary: l.Rule.Quote, aliases: []string{l.Rule.Checker, l.Naive.Name, l.Fixed.Name}}
 		e.Text = []string{"The service does not guarantee that. " + sentence(l.Choice)}
 		e.detail("Precondition", correct.Precondition(l.Rule.Threat))

@@ -94,7 +94,7 @@ var alike = map[string]string{
 // addOfRecorded adds the rules that are there for recorded histories: those of one model each, and the witness's.
 func (b *Book) addOfRecorded() {
 	for _, r := range slices.Concat(linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules()) {
-		e := entryOf(r)
+		e := b.entryOf(r)
 		e.Text = []string{"The checker " + r.Checker + " sees only the clients' results, and searches for an order of all operations that explains them. If there is none, the rule is violated."}
 		if r.Checker == witness.Name {
 			e.Text = []string{"The checker witness sorts the clients' results by the zxids of the replies, and compares each with the reply of a sequential service."}
@@ -134,7 +134,7 @@ var severities = map[checkers.Severity]string{
 }
 
 // entryOf tells what stands in the tables of a rule, whoever judges it.
-func entryOf(r checkers.Rule) *Entry {
+func (b *Book) entryOf(r checkers.Rule) *Entry {
 	e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, aliases: []string{r.Checker}}
 	for _, p := range rulebook.BehindRule(r.ID) {
 		e.detail("Source", fmt.Sprintf("%q (%s)", p.Said, p.Where))
@@ -142,14 +142,14 @@ func entryOf(r checkers.Rule) *Entry {
 	e.detail("Severity", severities[r.Severity])
 	e.detail("Precondition", correct.Precondition(r.Threat))
 	e.detail(right, correct.Answer(r.ID))
-	e.detail(lesson, lessonOf(r.ID))
+	e.detail(lesson, b.lessonOf(r.ID))
 	e.detail("Tested by", rulebook.Test(r.ID))
 	return e
 }
 
 func (b *Book) addRules() {
 	for _, r := range rules() {
-		e := entryOf(r)
+		e := b.entryOf(r)
 		e.Text = about[key("checker", r.Checker)]
 		by := b.breakers(r.ID)
 		e.detail(brokenBy, names(by)...)

@@ -11,6 +11,7 @@ import (
 type shapes struct {
 	nodes    map[wire.Path]*usage
 	evidence map[slot]int
+	known map[wire.Path]string // the results of shapeOf that still hold
 	revision int // counts the changes that can alter the shape of a known path
 }
 
@@ -68,6 +69,7 @@ func (s *shapes) see(client int, op step) {
 	case u.fixed:
 	case isCreate(op.code) && client != u.client:
 		u.fixed = true
+		clear(s.known)
 		s.weigh(u, -1)
 		if u.transient {
 			s.weigh(u, -1)
@@ -83,7 +85,7 @@ func (s *shapes) usageOf(client int, path wire.Path) *usage {
 		return u
 	}
 	if s.nodes == nil {
-		s.nodes, s.evidence = map[wire.Path]*usage{}, map[slot]int{}
+		s.nodes, s.evidence, s.known = map[wire.Path]*usage{}, map[slot]int{}, map[wire.Path]string{}
 	}
 	if path.Parent() != "/" {
 		s.usageOf(client, path.Parent())
@@ -110,6 +112,7 @@ func (s *shapes) weigh(u *usage, by int) {
 		s.evidence[at] += by
 		if s.varies(at) != varied {
 			s.revision++
+			clear(s.known)
 		}
 	}
 }
@@ -125,6 +128,17 @@ func (s *shapes) dirOf(path wire.Path) string {
 
 // shapeOf replaces the parts of a path that vary by *.
 func (s *shapes) shapeOf(path wire.Path) string {
+	shape, found := s.known[path]
+	if !found {
+		shape = s.findShape(path)
+	}
+	if !found && s.nodes[path] != nil { // otherwise its first use can still change it
+		s.known[path] = shape
+	}
+	return shape
+}
+
+func (s *shapes) findShape(path wire.Path) string {
 	dir, words := s.dirOf(path), wordsOf(path.Base())
 	if u := s.nodes[path]; u != nil && u.fixed {
 		return dir + "/" + joinParts(words)
