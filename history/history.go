@@ -250,6 +250,8 @@ type logPrivate = private.Field[struct {
 	WholeData bool
 	// LookedAt has the real paths of the files whose times real processes saw. Make opens no source that is up to date.
 	LookedAt []string
+	// DeclaringServer names a server whose views, registrations or leadership were not recorded, if there is one.
+	DeclaringServer string
 }]
 
 // Handle finds an operation that has been called and may yet return.

@@ -334,6 +334,19 @@ func TestAValueThatComesAfterTheSettleTimeIsLate(t *testing.T) {
 	require.Equal(t, history.ValuesLate, out.Warnings[0].Kind)
 }
 
+func TestAServerThatDeclaresAsAClientGetsAWarning(t *testing.T) {
+	c := storeCluster(laggingAt(nil, 0), false)
+	require.Empty(t, quietRun(c.Scenario(), scenarios.Options{}).Warnings)
+	serve := c.Servers[0].Run
+	c.Servers[0].Run = func(p *zootest.Process) {
+		p.Leading("/master")
+		serve(p)
+	}
+	out := quietRun(c.Scenario(), scenarios.Options{})
+	require.Len(t, out.Warnings, 1)
+	require.Contains(t, out.Warnings[0].Message, "is a server, so its declarations of leadership")
+}
+
 func TestAReplicaThatDiffersIsAFindingOnlyWithAllChecks(t *testing.T) {
 	c := storeCluster(laggingAt([]int{3}, time.Hour), false)
 	c.Servers[0].Count = 3

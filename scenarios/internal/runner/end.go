@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // end records what only this process can see of the run's end. Err is why the run could not go on, if so.
@@ -14,6 +15,9 @@ func (w *world) end(err error) *history.End {
 	if err != nil {
 		end.Abort = abortOf(err)
 		end.Abort.Client = w.panicked(err)
+	}
+	if server := private.Of(w.log).DeclaringServer; server != "" {
+		end.Warnings = append(end.Warnings, uncheckedDeclarations(server))
 	}
 	errors.As(err, &end.Setup)
 	w.deployment.DescribeEnd(end)
@@ -30,6 +34,15 @@ func (w *world) end(err error) *history.End {
 		observe(end)
 	}
 	return end
+}
+
+// uncheckedDeclarations warns that a pass says nothing about what a server has declared as a client would.
+func uncheckedDeclarations(server string) history.Warning {
+	return history.Warning{
+		Kind:    "declarations-unchecked",
+		Message: server + " is a server, so its declarations of leadership, views and registrations are not checked",
+		Remedy:  "make its role a client, or declare its leadership as a lock (acquired and releasing), which is checked for servers too",
+	}
 }
 
 func abortOf(err error) *history.Abort {

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Declarations. The methods of guest.Process with the same names say what each one promises.
@@ -74,6 +75,9 @@ func (r *Recorder) declare(kind history.FactKind, at string, detail *history.Gue
 	}
 	r.declared[string(f.Path)] = f
 	r.clientFact(f)
+	if r.cfg.Client < 0 && r.live() {
+		private.Of(r.cfg.Log).DeclaringServer = r.cfg.Name
+	}
 	if kind == history.DeclaredLeader && r.cfg.Elected != nil {
 		r.cfg.Elected()
 	}
