@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -43,6 +44,11 @@ type usage struct {
 	name    string
 	parties int // see scenarios.Workload
 	mix     drill.Mix
+	// intruded, if set, is the only subdirectory in which the third party deletes nodes. The recipe takes the loss of its
+	// other nodes for the end of its session.
+	intruded client.Path
+	// longWait, if set, is the time limit of early calls in some plans. The recipe has code that only such a wait reaches.
+	longWait time.Duration
 	// in returns the program and the recipe's own checkers for a plan.
 	in           func(p *scenarios.Plan) (*workloads.Program, []checkers.Checker)
 	availability func(p *scenarios.Plan) judge.Availability // nil: no call waits for another client
@@ -85,9 +91,26 @@ func (u usage) workload() scenarios.Workload {
 		if u.atRoot {
 			mix.Dirs = append(mix.Dirs, "/")
 		}
-		return mix.Draw(key, drill.Cast{Users: min(users, p.Clients), Intruder: mostUsers + 1, Over: time.Duration(p.Duration) * 4 / 5, Session: time.Duration(p.Session)})
+		ops := mix.Draw(key, drill.Cast{Users: min(users, p.Clients), Intruder: mostUsers + 1, Over: time.Duration(p.Duration) * 4 / 5, Session: time.Duration(p.Session)})
+		u.adapt(key, ops, p.Duration)
+		return ops
 	}}
 }
+
+// adapt applies intruded and longWait to the operations of a plan.
+func (u usage) adapt(key rng.Key, ops []workloads.Op, duration clock.Span) {
+	patient := u.longWait > 0 && key.Of("patient").Chance(1, 4)
+	for i := range ops {
+		switch op := &ops[i]; {
+		case isIntrusion(*op):
+			op.Path += u.intruded
+		case patient && op.Client == 1 && op.At+clock.Span(u.longWait) < duration:
+			op.Within = clock.Span(u.longWait)
+		}
+	}
+}
+
+func isIntrusion(op workloads.Op) bool { return op.Do == drill.Intrude }
 
 func (u usage) use(s *scenarios.Scenario, p *scenarios.Plan) {
 	program, own := u.in(p)
@@ -113,7 +136,8 @@ func (u usage) use(s *scenarios.Scenario, p *scenarios.Plan) {
 	if u.exclusive {
 		s.Policies = told()
 	}
-	if model := models[u.name]; model != nil && u.parties == 0 && !u.mix.Intruder {
+	undisturbed := !u.mix.Intruder || u.intruded != "" && !slices.ContainsFunc(p.Ops, isIntrusion)
+	if model := models[u.name]; model != nil && u.parties == 0 && undisturbed {
 		s.Model = model
 	}
 }

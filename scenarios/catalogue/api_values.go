@@ -3,6 +3,7 @@ package catalogue
 import (
 	"context"
 	"strconv"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
@@ -17,8 +18,8 @@ func allQueues() []usage {
 	queue := func(name string, p *workloads.Program, more ...checkers.Checker) usage {
 		return usage{name: name, mix: drill.Mix{Base: drill.DrawItems}, availability: waits(judge.ByEmptyQueue, 0), in: always(p, append(more, judge.Order())...)}
 	}
-	kept := queue("locking-queue", drill.Items(locking), judge.Kept(), judge.Exclusion(), checkers.Lock())
-	kept.exclusive = true
+	kept := queue("locking-queue", drill.Items(locking), judge.Kept(), judge.WithoutIntrusion(judge.Exclusion()), judge.WithoutIntrusion(checkers.Lock()))
+	kept.exclusive, kept.mix.Intruder, kept.intruded = true, true, "/taken"
 	return []usage{
 		queue("queue", drill.Items(fifo), judge.Once()),
 		queue("priority-queue", drill.Items(urgentFirst), judge.Once(), judge.Priority(0)),
@@ -66,9 +67,14 @@ func decimal(data []byte) int64 {
 
 func allConfigs() []usage {
 	publish := drill.Mix{Base: drill.DrawPublish, Variants: []drill.Variant{{Of: "config.read", Verb: "config.next", Waits: true}}}
+	locked := publish
+	locked.Intruder = true
 	return []usage{
 		{name: "config", mix: publish, availability: waits(judge.ByUnchanged, 0), in: always(drill.Publish(config), judge.Config())},
-		{name: "ready-config", mix: publish, availability: waits(judge.ByUnchanged, 0), in: always(drill.Publish(readyConfig), judge.Config())},
+		{
+			name: "ready-config", mix: locked, intruded: "/publisher",
+			availability: waits(judge.ByUnchanged, 0), in: always(drill.Publish(readyConfig), judge.Config()),
+		},
 		{
 			name: "rendezvous", setsOnce: true, availability: waits(judge.ByRendezvous, 0), in: always(drill.Meeting(), judge.Meetings()),
 			mix: drill.Mix{Base: drill.DrawMeeting, Intruder: true, Variants: []drill.Variant{{Of: "meet.meet", Verb: "meet.over", Waits: true}}},
@@ -80,7 +86,8 @@ func allBarriers() []usage {
 	return []usage{
 		{name: "barrier", mix: drill.Mix{Base: drill.DrawGates}, availability: waits(judge.ByShutGate, 0), in: always(drill.Gates(gate), judge.Gate())},
 		{
-			name: "double-barrier", atRoot: true, parties: mostUsers, mix: drill.Mix{Base: drill.DrawPhases}, availability: waits(judge.ByParty, 0),
+			name: "double-barrier", atRoot: true, parties: mostUsers, availability: waits(judge.ByParty, 0),
+			mix: drill.Mix{Base: drill.DrawPhases}, longWait: 11 * time.Second,
 			in: func(p *scenarios.Plan) (*workloads.Program, []checkers.Checker) {
 				return drill.PhasesOf(p.Party, doubleBarrierOf(p.Party)), []checkers.Checker{judge.Phase()}
 			},
