@@ -22,7 +22,7 @@ const (
 func (n *narrator) withCauses(events []event, property *recorded.Violation) []event {
 	v := n.violation()
 	if property != nil {
-		v.Clients, v.Reads = nil, property.Reads
+		v.Clients, v.Reads, v.Onset = nil, property.Reads, property.Onset
 	}
 	found := cause.Choose(n.index, v)
 	for _, s := range found.Steps {
@@ -51,7 +51,7 @@ func (n *narrator) withCauses(events []event, property *recorded.Violation) []ev
 			events[i].weight, events[i].rank = faultStart, faultRank(f, found.Processes)
 		case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
 			events[i].aside = true
-		case f.Kind == history.StackPrinted && slices.ContainsFunc(events, func(o event) bool { return o.sleeps }):
+		case f.Kind == history.StackPrinted && slices.ContainsFunc(events, func(o event) bool { return o.sleeps || o.suspect && v.Onset != nil }):
 			events[i].weight, events[i].aside = context, true
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -38,6 +39,9 @@ func (h *hunt) tellBeside(f campaign.Found) {
 	h.t.Helper()
 	label := reports.Finding{Finding: f.Finding}.Label()
 	text := printable.Sprintf("Also found: %s, in seed %v", label, f.Seed)
+	if recorded.IsPropertyRule(f.Finding.Rule) { // all properties of a kind have one label
+		text += printable.Sprintf(" (%s)", f.Finding.Signature)
+	}
 	if h.printsPlans() {
 		line, _ := repro(f).Line()
 		text = printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", label, f.Finding.Message, h.replayCommand(line))

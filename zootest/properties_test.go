@@ -64,6 +64,23 @@ func nothingIsDeleted(t *Tree) error {
 	return nil
 }
 
+// miscount adds two at a time, except once.
+func miscount(p *Process) {
+	withSession(p, func(c *zk.Conn) {
+		c.Create("/count", []byte("0"), 0, anybody)
+		for _, n := range []string{"2", "3", "5", "7", "9"} {
+			c.Set("/count", []byte(n), -1)
+		}
+	})
+}
+
+func isEven(t *Tree) error {
+	if n := t.Get("/count").Data(); n[0]%2 == 1 {
+		return fmt.Errorf("%s is odd", n)
+	}
+	return nil
+}
+
 // lateWorker meets client A's deadline long after the faults would have ended, if it is still running.
 func lateWorker(limit time.Duration) func(*Process) {
 	return func(p *Process) {
@@ -89,6 +106,10 @@ func init() {
 	add("Twice", one, mirrorStats, kept, kept)
 	add("Typo", one, mirrorStats, Always("typo", func(t *Tree) error { t.Get("/b"); return nil }))
 	add("Panics", one, mirrorStats, Always("first", func(t *Tree) error { return errors.New(t.Children("/a")[0].Name()) }))
+	victims = append(victims, testing.InternalTest{Name: "PropertyFatal", F: func(t *testing.T) {
+		Hunt(t, one, mirrorStats, NoFaults(), Always("first", func(*Tree) error { t.FailNow(); return nil }))
+	}})
+	add("Onset", one, miscount, Eventually("even", isEven))
 	add("Met", World{Clients: 2}, lateWorker(time.Minute))
 	add("Missed", World{Clients: 2}, lateWorker(20*time.Second))
 	victims = append(victims, testing.InternalTest{Name: "PropertySlow", F: func(t *testing.T) {
@@ -123,6 +144,8 @@ func TestPropertiesInAHunt(t *testing.T) {
 		{"Twice", false, `two properties have the name "kept"`},
 		{"Typo", true, `warning: PropertyTypo: always "typo": tested nothing, because it read only missing nodes`},
 		{"Panics", false, `panics at properties_test.go:\d+, which is a mistake in the test`},
+		{"Fatal", false, `"first" calls t.Fatal, t.Skip or require at properties_test.go:\d+; it must return an error`},
+		{"Onset", false, `9 is odd.*It stopped holding with client A's setData at [^\n]*: 3 is odd.*sends setData /count "3"`},
 		{"Met", true, `within "done": 1 deadline judged; the longest took (29\.9|30)`},
 		{"Missed", false, `"done" was due for "7" within 20s`},
 		{"Slow", false, `within 25s`}, // only the added run without faults shows it

@@ -57,7 +57,7 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 
 func (g *regression) announceWeakness(reason string) {
 	if g.Notice != nil {
-		g.Notice("the plan no longer fails; its neighbors can show little, because " + reason + g.suggestHunt())
+		g.Notice("the plan has passed this time; its neighbors can show little, because " + reason + g.suggestHunt())
 	}
 }
 

@@ -39,7 +39,7 @@ func (e *evaluation) update() (returned bool) {
 		return false
 	}
 	t.begin()
-	defer e.catch()
+	defer e.catch(&returned)
 	err := e.property.Check(t)
 	e.failed = err != nil
 	if e.failed {
@@ -48,16 +48,20 @@ func (e *evaluation) update() (returned bool) {
 	return true
 }
 
-func (e *evaluation) catch() {
-	v := recover()
-	if v == nil {
+// catch turns a panic of the function into a finding. Nothing can stop runtime.Goexit, so that becomes a panic which says why.
+func (e *evaluation) catch(returned *bool) {
+	if *returned {
 		return
 	}
-	e.message = fmt.Sprint(v)
 	sites, where := stack.OfUser("(*evaluation).update"), ""
 	if len(sites) > 0 {
 		where = fmt.Sprintf(" at %s:%d", sites[0].File, sites[0].Line)
 	}
+	v := recover()
+	if v == nil {
+		panic(fmt.Sprintf("the property %q calls t.Fatal, t.Skip or require%s; it must return an error instead", e.property.Name, where))
+	}
+	e.message = fmt.Sprint(v)
 	f := e.finding(PanicRule)
 	f.Stack, f.Message = sites, fmt.Sprintf("the property %q panics%s, which is a mistake in the test: %s", e.property.Name, where, e.message)
 	e.panicked = &f

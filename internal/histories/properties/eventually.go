@@ -68,6 +68,9 @@ func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
 			report(check, f)
 		case !c.ended && c.stableAt(end) > end.At:
 			f.Message, f.Evidence = c.describe(end), append(f.Evidence, end.Seq)
+			if f.Property != nil {
+				set.addOnset(log, &f, end.Seq)
+			}
 			report(check, f)
 		}
 	}

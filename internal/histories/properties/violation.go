@@ -1,9 +1,9 @@
 package properties
 
 import (
-	"strconv"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -105,6 +105,9 @@ func (x *transaction) undo(parent string, children []string) []string {
 // detail words a violation, with a line for each node.
 func detail(log *history.Log, v *recorded.Violation) string {
 	var b strings.Builder
+	if o := v.Onset; o != nil && o.Message != v.Message {
+		fmt.Fprintf(&b, "It stopped holding with %s: %s\n", commitText(log, &o.Commit), o.Message)
+	}
 	if x := v.Transaction; x != nil {
 		fmt.Fprintf(&b, "What it read, before -> after %s", commitText(log, x))
 		if x.Zxid != 0 {

@@ -57,11 +57,24 @@ type Property struct {
 type Violation struct {
 	Name    string `json:"name"`
 	Message string `json:"message"`
-	// Transaction is the last that changed something which the function read. It is nil if none did.
+	// Transaction is the last that changed something which the function read, or Onset if that has the same message.
+	// It is nil if none did.
 	Transaction *Commit `json:"transaction,omitempty"`
 	// Reads has those that the transaction changed, and then the others, latest first. Omitted counts the rest of a long list.
 	Reads   []NodeRead `json:"reads,omitempty"`
 	Omitted int        `json:"omitted,omitempty"`
+	// Onset is set for a condition that an earlier transaction broke, and that has not held since.
+	Onset *Onset `json:"onset,omitempty"`
+}
+
+// Onset is the transaction with which a condition stopped holding.
+type Onset struct {
+	Commit
+	Message  string `json:"message"`
+	Position uint64 `json:"position"` // of a change that it made
+	// Rewritten says that it changed the data of a node which the last transaction changed too. The programs then have not
+	// stalled: they went on from a wrong value.
+	Rewritten bool `json:"rewritten,omitempty"`
 }
 
 // Commit identifies a committed transaction.

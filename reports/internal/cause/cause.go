@@ -29,6 +29,7 @@ type Violation struct {
 	Calls   []recorded.Call // of the whole run
 	// Reads are what a property that does not hold has read.
 	Reads []recorded.NodeRead
+	Onset *recorded.Onset // of that property; may be nil
 }
 
 // Event is one thing that happened. Exactly one field is set.
@@ -87,10 +88,14 @@ type chooser struct {
 // Choose returns the steps that lead to a violation. They may include its evidence.
 func Choose(x *held.Index, v Violation) Cause {
 	c := &chooser{Violation: v, index: x, involved: map[int]int{}, trails: trails(x.Log, v), goroutines: goroutinesOf(x.Log)}
+	if v.Onset != nil && v.Onset.Rewritten {
+		c.Stalled = false
+	}
 	anchors := c.anchors()
 	c.findNodes(anchors)
 	c.addDecisions(anchors)
 	c.addWriters()
+	c.addOnset()
 	c.addReaders()
 	c.addListedChildren()
 	c.addMentions(anchors)

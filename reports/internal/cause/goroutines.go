@@ -13,10 +13,11 @@ import (
 type goroutines struct {
 	*recorded.Annotations
 	concurrent map[[2]recorded.Line]bool // outermost calls in which one process has been blocked at once
+	branches   map[[2]string]bool        // likewise, results of branch
 }
 
 func goroutinesOf(log *history.Log) goroutines {
-	g := goroutines{cmp.Or(log.Annotations, &recorded.Annotations{}), map[[2]recorded.Line]bool{}}
+	g := goroutines{cmp.Or(log.Annotations, &recorded.Annotations{}), map[[2]recorded.Line]bool{}, map[[2]string]bool{}}
 	waits := slices.Clone(g.Sleeps)
 	for i := range log.Ops {
 		if op := &log.Ops[i]; op.Kind == history.Wire {
@@ -29,14 +30,34 @@ func goroutinesOf(log *history.Log) goroutines {
 	for _, w := range waits {
 		open = slices.DeleteFunc(open, func(o recorded.Sleep) bool { return o.Until <= w.From })
 		for _, o := range open {
-			if a, b := g.root(w.Stack), g.root(o.Stack); o.Client == w.Client && a != b {
-				g.concurrent[[2]recorded.Line{a, b}] = true
-				g.concurrent[[2]recorded.Line{b, a}] = true
+			if o.Client == w.Client {
+				g.markConcurrent(w.Stack, o.Stack)
+				g.markConcurrent(o.Stack, w.Stack)
 			}
 		}
 		open = append(open, w)
 	}
 	return g
+}
+
+func (g goroutines) markConcurrent(a, b recorded.StackID) {
+	if x, y := g.root(a), g.root(b); x != y {
+		g.concurrent[[2]recorded.Line{x, y}] = true
+	} else if functions := g.branch(a, b); functions[0] != functions[1] {
+		g.branches[functions] = true
+	}
+}
+
+// branch returns the functions of the outermost calls in which two stacks differ. Goroutines that one helper starts, each with
+// its own function, differ only there.
+func (g goroutines) branch(a, b recorded.StackID) (functions [2]string) {
+	x, y := g.Stack(a), g.Stack(b)
+	for i, j := len(x)-1, len(y)-1; i >= 0 && j >= 0; i, j = i-1, j-1 {
+		if x[i] != y[j] {
+			return [2]string{x[i].Function, y[j].Function}
+		}
+	}
+	return functions
 }
 
 func (g goroutines) known(id recorded.StackID) bool { return len(g.Stack(id)) > 0 }
@@ -52,7 +73,7 @@ func (g goroutines) same(a, b recorded.StackID) bool {
 		return false
 	}
 	x, y := g.root(a), g.root(b)
-	return x.Function == y.Function && !g.concurrent[[2]recorded.Line{x, y}]
+	return x.Function == y.Function && !g.concurrent[[2]recorded.Line{x, y}] && !g.branches[g.branch(a, b)]
 }
 
 // differ is false if a stack is not known.

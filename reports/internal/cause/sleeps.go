@@ -16,6 +16,9 @@ const minSleep = 250 * time.Millisecond
 // maxPause is the longest time.Sleep that counts as the pause of a polling loop.
 const maxPause = 5 * time.Second
 
+// maxReaction is how soon after a change a goroutine falls asleep again, if that change woke it.
+const maxReaction = time.Second
+
 // addLastActions adds where a process sleeps at the violation, and what it did before. Unless the run has stalled, that
 // only shows why a holder did not give way.
 func (c *chooser) addLastActions(process int, anchors []moment) {
@@ -41,7 +44,9 @@ func (c *chooser) addLastActions(process int, anchors []moment) {
 		}
 		if suspect && c.Stalled && end.Sleep == nil {
 			end.Sleep = s
-			c.addLastRequest(end, rank+1)
+			if last := c.lastRequest(s); last != nil {
+				c.add(*last, rank+1)
+			}
 		}
 	}
 	if ended := c.lastEnd(process); ended != nil && c.Stalled {
@@ -50,14 +55,14 @@ func (c *chooser) addLastActions(process int, anchors []moment) {
 	c.addTrail(end, rank+1)
 }
 
-// addLastRequest adds the last request of a sleeping goroutine, whichever node it is on: that is often what it waits for.
-func (c *chooser) addLastRequest(end moment, rank int) {
-	for _, m := range slices.Backward(c.trails[end.process]) {
-		if m.at <= end.Sleep.From && c.goroutines.same(end.Sleep.Stack, c.goroutines.stackOf(m.Event)) {
-			c.add(m.Event, rank)
-			return
+// lastRequest returns that of a sleeping goroutine, whichever node it is on: that is often what it waits for.
+func (c *chooser) lastRequest(s *recorded.Sleep) *Event {
+	for _, m := range slices.Backward(c.trails[s.Client]) {
+		if m.at <= s.From && c.goroutines.same(s.Stack, c.goroutines.stackOf(m.Event)) {
+			return &m.Event
 		}
 	}
+	return nil
 }
 
 // sleepsAtViolation returns those of a process, and the ends of its goroutines, the latest first.
@@ -90,7 +95,7 @@ func (c *chooser) sleeps(process int) (all []*recorded.Sleep) {
 	if slices.ContainsFunc(candidates, func(s *recorded.Sleep) bool { return !s.Ended && !waitsForGoroutines(s) }) {
 		all = slices.DeleteFunc(all, waitsForGoroutines)
 	}
-	if i := slices.Index(all, cmp.Or(held.First(all, c.leftUnrepaired), held.First(all, c.madeEvidence))); i >= 0 {
+	if i := slices.Index(all, cmp.Or(held.First(all, c.leftUnrepaired), held.First(all, c.madeEvidence), held.First(all, c.sawOnset))); i >= 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 	} else if s := held.First(candidates, c.isSuspect); s != nil && s.Ended && c.Stalled {
 		all = slices.Insert(all, 0, s)
@@ -110,7 +115,20 @@ func (c *chooser) isPause(s *recorded.Sleep) bool {
 	})
 }
 
-func (c *chooser) isSuspect(s *recorded.Sleep) bool { return c.leftUnrepaired(s) || c.madeEvidence(s) }
+func (c *chooser) isSuspect(s *recorded.Sleep) bool {
+	return c.leftUnrepaired(s) || c.madeEvidence(s) || c.sawOnset(s)
+}
+
+// sawOnset reports whether the last request of a goroutine before it fell asleep was a read that showed the change which broke
+// a condition. So it could have repaired that.
+func (c *chooser) sawOnset(s *recorded.Sleep) bool {
+	x, found := c.onset()
+	if !found || s.Ended || s.From < x.At || s.From.Sub(x.At) > maxReaction {
+		return false
+	}
+	last := c.lastRequest(s)
+	return last != nil && last.Op != nil && wouldSee(last.Op, x.Fact)
+}
 
 func (c *chooser) leftUnrepaired(s *recorded.Sleep) bool {
 	return slices.ContainsFunc(c.unrepaired, func(op *history.Op) bool { return c.made(s, op.Client, op.Call) })

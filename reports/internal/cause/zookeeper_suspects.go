@@ -27,6 +27,36 @@ func (c *chooser) addSuspects(process int) {
 	}
 }
 
+func (c *chooser) onset() (_ change, found bool) {
+	for _, x := range c.tree.changes {
+		if c.Onset != nil && x.Seq == c.Onset.Position {
+			return x, true
+		}
+	}
+	return change{}, false
+}
+
+// addOnset adds the write with which a condition stopped holding. If the programs went on from a wrong value, it also adds what
+// that write was based on, and its goroutine's next requests, which may have been meant to complete it.
+func (c *chooser) addOnset() {
+	x, found := c.onset()
+	if !found {
+		return
+	}
+	c.addChange(x, 1)
+	op := c.tree.requestOf(x.in)
+	if op == nil || !c.Onset.Rewritten {
+		return
+	}
+	c.involve(op.Client, 0)
+	c.add(Event{Op: op}, 0).Suspect = true
+	c.addTrail(moment{Event{Op: op}, op.Client, op.Call, op.CallAt}, 1)
+	trail := c.trails[op.Client]
+	if at := slices.IndexFunc(trail, func(m moment) bool { return m.Op == op }); at >= 0 {
+		c.addWithNext(trail[at:], 0)
+	}
+}
+
 // unacknowledgedWrite returns the last write of a process that took effect without a reply, and whose effect still
 // stands on a node of the violation or on an ephemeral one.
 func (c *chooser) unacknowledgedWrite(process int) *history.Op {
