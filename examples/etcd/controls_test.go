@@ -64,9 +64,23 @@ func listServices(p *zootest.Process, client *clientv3.Client) {
 	<-client.Watch(ctx, "/services/", clientv3.WithPrefix(), clientv3.WithRev(all.Header.Revision+1))
 }
 
+// awaitRenewal makes Session.Done reliable. Until a keep-alive is answered, the client takes any lease to last for 5 s.
+func awaitRenewal(ctx context.Context, session *concurrency.Session) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	renewals, err := session.Client().KeepAlive(ctx, session.Lease())
+	if err == nil && <-renewals == nil {
+		return errors.New("the lease was not renewed")
+	}
+	return err
+}
+
 // leadIfStillFirst reads its key after Campaign, which also succeeds if the lease ended while it waited.
 func leadIfStillFirst(p *zootest.Process, client *clientv3.Client) {
 	withSession(p, client, func(ctx context.Context, session *concurrency.Session) error {
+		if err := awaitRenewal(ctx, session); err != nil {
+			return err
+		}
 		election := concurrency.NewElection(session, "/leader")
 		if err := election.Campaign(ctx, p.Host()); err != nil {
 			return err
