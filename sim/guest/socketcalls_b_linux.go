@@ -41,7 +41,11 @@ func (c *Conn) receiveCall(call exact.Syscall) (int, syscall.Errno) {
 	defer c.flush()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	m, errno := c.socket.Receive(callBytes(call, 1, call.Int(2)), recvfrom && call.Int(3)&syscall.MSG_PEEK != 0)
+	buffer, peek := callBytes(call, 1, call.Int(2)), recvfrom && call.Int(3)&syscall.MSG_PEEK != 0
+	m, errno := c.socket.Receive(buffer, peek)
+	if !peek {
+		c.noteTransfer(buffer[:min(m.N, len(buffer))], false)
+	}
 	if errno == 0 && recvfrom && call.Int(4) != 0 {
 		copyOut(call, 4, m.From.Sockaddr())
 	}
@@ -58,7 +62,9 @@ func (c *Conn) sendCall(call exact.Syscall) (n int, errno syscall.Errno) {
 	c.awaitCPU()
 	c.p.reachPoint(netWrite)
 	errno = c.try(func() (errno syscall.Errno) {
-		n, errno = c.socket.Send(callBytes(call, 1, call.Int(2)), to)
+		data := callBytes(call, 1, call.Int(2))
+		n, errno = c.socket.Send(data, to)
+		c.noteTransfer(data[:n], true)
 		return errno
 	})
 	return n, errno
