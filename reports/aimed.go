@@ -14,7 +14,7 @@ func aimText(f *history.Fault) string {
 	case f.Request == "":
 		return ""
 	case f.On == "request" && loses && f.Request == "reaction":
-		return ", and its first write after a notification is lost"
+		return ", and the write with which it reacts to a notification is lost"
 	case f.On == "request" && loses && f.Request == "withdrawal":
 		return ", and the delete with which it gives up waiting is lost"
 	case f.On == "request" && loses:

@@ -31,3 +31,14 @@ func (s *Scenario) admitRaces(c fault.Clause) error {
 	}
 	return nil
 }
+
+// ReactionPlan returns a plan with only the lost reactions of another, for twice as long. It returns nil if that has none.
+func (moduleMethods) ReactionPlan(first *Plan) *Plan {
+	faults, duration := patterns.OnlyReactions(first.Faults, first.Duration)
+	if faults == nil {
+		return nil
+	}
+	p := *first
+	p.Faults, p.Lasting, p.Duration = faults, nil, duration
+	return &p
+}

@@ -75,6 +75,42 @@ func TestOnlyAQuietEndShowsALostWakeUp(t *testing.T) {
 	assert.False(t, firstRace(careful).Missed)
 }
 
+// deadlineInbox is inbox with deadlines in place of a declared queue, and with so many items.
+func deadlineInbox(careful bool, items int) func(*Process) {
+	consume := func(p *Process, conn *zk.Conn) {
+		names, _, _ := conn.Children("/inbox")
+		for _, name := range names {
+			p.Happened("read", name)
+			conn.Delete("/inbox/"+name, -1)
+		}
+		if names, _, watch, err := conn.ChildrenW("/inbox"); err == nil && (len(names) == 0 || !careful) {
+			sleepOn(p, watch)
+		}
+	}
+	return func(p *Process) {
+		withSession(p, func(conn *zk.Conn) {
+			conn.Create("/inbox", nil, 0, anybody)
+			for p.Index() == 1 && p.Running() {
+				consume(p, conn)
+			}
+			for i := 0; i < items && p.Running(); i++ {
+				time.Sleep(time.Second)
+				p.Within("read", fmt.Sprint(i), time.Second)
+				conn.Create(fmt.Sprint("/inbox/", i), nil, 0, anybody)
+			}
+		})
+	}
+}
+
+func TestAQuietEndWaitsForALoadThatEnds(t *testing.T) {
+	assert.Equal(t, []string{"within"}, rulesBroken(underIn(t, twoRivals, deadlineInbox(false, 8), "on racing [late+watch] 2 for 2s quietend it")))
+	assert.Equal(t, outcome.Pass, underIn(t, twoRivals, deadlineInbox(true, 8), quietAtWatch).Verdict)
+
+	endless := underIn(t, twoRivals, deadlineInbox(false, 1000), quietAtWatch)
+	assert.True(t, firstRace(endless).Missed, "the rivals are stopped after all")
+	assert.Empty(t, rulesBroken(endless))
+}
+
 func TestAProgramMayNeedItsRivals(t *testing.T) {
 	out := underIn(t, twoRivals, func(p *Process) {
 		withSession(p, func(conn *zk.Conn) {

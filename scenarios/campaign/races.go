@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// seedRunner makes the runs of one seed. Some seeds have a second, short run with a quiet end, or one without faults.
+// seedRunner makes the runs of one seed. Some seeds have a second, short run with a quiet end, or one with fewer faults.
 // A hunt counts one run for each seed: a second one if only that has a finding, or else the first.
 // So a second run that tests little makes no hunt vacuous.
 type seedRunner struct {
@@ -25,8 +25,8 @@ type seedRunner struct {
 func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 	q.SecondPlan = true
 	first, err := r.Runner.Ask(q)
-	added := []json.RawMessage{first.SecondPlan, first.FaultFreePlan}
-	q.Bugs, q.SecondPlan, first.SecondPlan, first.FaultFreePlan = nil, false, nil, nil
+	added := append([]json.RawMessage{first.SecondPlan}, first.PropertyPlans...)
+	q.Bugs, q.SecondPlan, first.SecondPlan, first.PropertyPlans = nil, false, nil, nil
 	if err != nil || r.reports(first.Outcome) || first.Outcome.Setup != nil || first.Outcome.Verdict == outcome.Unknown {
 		return first, err
 	}

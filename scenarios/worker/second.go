@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -25,14 +26,20 @@ func (q Request) secondPlan(s *scenarios.Scenario, first *scenarios.Plan) json.R
 // faultFreeEvery is how many seeds share one run without faults.
 const faultFreeEvery = 5
 
-// faultFreePlan returns the value of Answer.FaultFreePlan. Faults and their recovery cover nearly all the time in which a
-// test has load, so without this run the clock of a deadline might never start.
-func (q Request) faultFreePlan(first *scenarios.Plan, o *outcome.Outcome) json.RawMessage {
-	hasTurn := q.SecondPlan && q.Seed.Root%faultFreeEvery == 1
-	if !hasTurn || len(first.Faults) == 0 || !declared.HasDeadlines(o.Recipes) {
+// propertyPlans returns the value of Answer.PropertyPlans. Only a run shows whether the programs state any properties.
+func (q Request) propertyPlans(s *scenarios.Scenario, first *scenarios.Plan, o *outcome.Outcome) (all []json.RawMessage) {
+	deadlines := declared.HasProperty(o.Recipes, recorded.Within)
+	if !q.SecondPlan || !deadlines && !declared.HasProperty(o.Recipes, recorded.Eventually) {
 		return nil
 	}
-	p := *first
-	p.Faults, p.Lasting = p.Faults[:0], nil
-	return p.Compact()
+	// Faults and their recovery cover nearly all the time in which a test has load, so a deadline's clock might never start.
+	if deadlines && q.Seed.Root%faultFreeEvery == 1 && len(first.Faults) > 0 {
+		p := *first
+		p.Faults, p.Lasting = p.Faults[:0], nil
+		all = append(all, p.Compact())
+	}
+	if p := private.Of(s).ReactionPlan(first); p != nil {
+		all = append(all, p.Compact())
+	}
+	return all
 }

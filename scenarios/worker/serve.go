@@ -80,8 +80,8 @@ type Answer struct {
 	Clues *clues.Run `json:"clues,omitempty"`
 	// SecondPlan is the plan of the short run that some seeds add, for a quiet end.
 	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
-	// FaultFreePlan is that of the run that some seeds add, if the programs have deadlines.
-	FaultFreePlan json.RawMessage `json:"fault_free_plan,omitempty"`
+	// PropertyPlans are those of the runs that some seeds add, if the test has conditions or deadlines.
+	PropertyPlans []json.RawMessage `json:"property_plans,omitempty"`
 
 	killedGuests bool
 	inputs       []string   // that no earlier run of the worker has read

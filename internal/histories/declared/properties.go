@@ -74,7 +74,7 @@ func howTested(p recorded.Property) string {
 	return text
 }
 
-// HasDeadlines reports whether a program has stated one.
-func HasDeadlines(n *recorded.Recipes) bool {
-	return n != nil && slices.ContainsFunc(recorded.Items(n.Properties), func(p recorded.Property) bool { return p.Kind == recorded.Within })
+// HasProperty reports whether a test has one of a kind.
+func HasProperty(n *recorded.Recipes, kind recorded.PropertyKind) bool {
+	return n != nil && slices.ContainsFunc(recorded.Items(n.Properties), func(p recorded.Property) bool { return p.Kind == kind })
 }

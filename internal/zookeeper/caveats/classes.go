@@ -18,10 +18,14 @@ type Class struct {
 	writes  bool
 	// answered is set once a reply has arrived, and losable once it was not the refusal of a write.
 	answered, losable bool
+	refused           bool // its latest request was
 }
 
 // AnyWatch is the value of fault.Clause.Request that selects all requests which set a watch.
 const AnyWatch = "+watch"
+
+// LateWatch selects, for a hold, a watch on what its client has last read without one.
+const LateWatch = "late+watch"
 
 // Numbered returns the value of fault.Clause.Request that selects the n-th class of a run, from 1.
 func Numbered(n int) string { return "#" + strconv.Itoa(n) }

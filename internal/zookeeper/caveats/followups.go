@@ -1,7 +1,6 @@
 package caveats
 
 import (
-	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -23,14 +22,11 @@ const reactionTime = 500 * time.Millisecond
 func isFollowUp(selector string) bool { return selector == Reaction || selector == Withdrawal }
 
 // followUps returns those selectors that match a request which is being sent.
-func (c *connection) followUps(at clock.Instant, r *wire.Request) (selectors []string) {
-	if !slices.Contains(writes, r.Op) {
-		return nil
+func (c *connection) followUps(at clock.Instant, class *Class, r *wire.Request) (selectors []string) {
+	// Many loops begin by creating a node that is there already.
+	if at < c.reactsUntil && class.writes && !class.refused {
+		selectors, c.reactsUntil = append(selectors, Reaction), 0
 	}
-	if at < c.reactsUntil {
-		selectors = append(selectors, Reaction)
-	}
-	c.reactsUntil = 0
 	if r.Op == wire.OpDelete && c.o.line.waitsWith(c.client, r.Path) {
 		selectors = append(selectors, Withdrawal)
 	}

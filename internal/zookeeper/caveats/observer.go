@@ -82,7 +82,7 @@ type connection struct {
 	greeted           bool // the reply to the handshake has passed
 	pending           []request
 	lost              bool
-	reactsUntil clock.Instant // a write before this is a Reaction
+	reactsUntil       clock.Instant // a write before this is a Reaction
 }
 
 // request is one that has no reply yet.
@@ -105,7 +105,7 @@ func (c *connection) Sent(at clock.Instant, b []byte) {
 			continue
 		}
 		if class, selectors := c.o.Classes.Of(c.client, &sent[0]); class != nil {
-			selectors = append(selectors, c.followUps(at, &sent[0])...)
+			selectors = append(selectors, c.followUps(at, class, &sent[0])...)
 			r := request{history.Handle(i), log.Ops[i].Xid, class, selectors}
 			c.pending = append(c.pending, r)
 			c.lost = c.o.report(c.client, fault.OnRequest, r)
@@ -170,6 +170,7 @@ func (c *connection) arriving(at clock.Instant, b []byte) (answered []request) {
 		}
 		r, class := c.pending[i], c.pending[i].class
 		answered, class.answered = append(answered, r), true
+		class.refused = header.Err != wire.OK
 		c.pending = slices.Delete(c.pending, i, i+1)
 		if header.Err == wire.OK || !class.writes { // losing the refusal of a write is the same as losing the request
 			class.losable = true

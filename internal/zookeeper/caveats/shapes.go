@@ -11,8 +11,8 @@ import (
 type shapes struct {
 	nodes    map[wire.Path]*usage
 	evidence map[slot]int
-	known map[wire.Path]string // the results of shapeOf that still hold
-	revision int // counts the changes that can alter the shape of a known path
+	known    map[wire.Path]string // the results of shapeOf that still hold
+	revision int                  // counts the changes that can alter the shape of a known path
 }
 
 // usage is what the clients have done with a node.

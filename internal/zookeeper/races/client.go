@@ -80,6 +80,13 @@ func (c *client) outdatedRead(write footprint) *request {
 	return nil
 }
 
+// watchesLate reports whether a request watches what the client has last read without a watch.
+func (c *client) watchesLate(r *request) bool {
+	return r.setsWatch() && slices.ContainsFunc(c.reads, func(old *request) bool {
+		return !old.setsWatch() && old.touches.overlaps(r.touches) && !old.footprint().changes() // no refused write
+	})
+}
+
 // mayRead reports whether it is likely to read what a write changes: it has read in that directory, or nothing yet.
 func (c *client) mayRead(write footprint) bool {
 	return len(c.reads) == 0 || slices.ContainsFunc(c.reads, func(r *request) bool {

@@ -20,7 +20,8 @@ type World interface {
 	ClientDid(client int, event string)
 	ServerDid(server int, event string)
 
-	Stop(client int) // tells it to stop
+	NeedsRivals() bool // stopping them would leave properties unjudged
+	Stop(client int)   // tells it to stop
 	Alive(client int) bool
 	Expire(client int)
 }
@@ -87,6 +88,9 @@ func (g *Gate) written(r *request) {
 		return
 	}
 	r.class, r.selectors = g.classes.Of(c.number, &r.Request)
+	if c.watchesLate(r) {
+		r.selectors = append(r.selectors, caveats.LateWatch)
+	}
 	if g.isRacing(r) {
 		g.world.ClientDid(c.number, fault.OnRacing)
 		if e := g.trigger(r); e != nil {

@@ -23,13 +23,16 @@ type hold struct {
 	due       clock.Instant  // when Fire looks at it again
 	overtaken bool           // by a request that conflicts with it
 	outdated  *request       // an earlier read of its client that a rival has made stale meanwhile
+
+	began, lastConflict clock.Instant
+	outwaits            bool // see outwait
 }
 
 func (h *hold) endsQuietly() bool { return h.entry.Clause.Kind == fault.QuietEnd }
 
 func (g *Gate) begin(e *fault.Entry, r *request) {
 	c := r.conn.client
-	h := &hold{request: r, entry: e, race: &recorded.Race{Held: r.record(g.log)}}
+	h := &hold{request: r, entry: e, began: g.kernel.Now(), race: &recorded.Race{Held: r.record(g.log)}}
 	if c.last != nil {
 		h.race.Previous = c.last.record(g.log)
 	}
@@ -67,7 +70,11 @@ func (g *Gate) overtake(h *hold, did footprint, rival recorded.Request) {
 			blame(a)
 		}
 	}
-	if a, found := did.conflict(h.touches); found && !h.overtaken {
+	a, found := did.conflict(h.touches)
+	if found {
+		h.lastConflict = g.kernel.Now()
+	}
+	if found && !h.overtaken {
 		h.overtaken = true
 		blame(a)
 		g.schedule(h, commitSpread)
@@ -94,6 +101,8 @@ func (g *Gate) Fire(int32, uint64) {
 		h.conn.release()
 	case g.quiet != nil:
 		g.quiet.poll()
+	case g.mayOutwait(h):
+		g.outwait(h)
 	case g.worthStopping(h):
 		g.stopRivals(h)
 	default:

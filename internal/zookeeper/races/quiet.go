@@ -31,7 +31,9 @@ type quietEnd struct {
 }
 
 // Stopping reports whether a quiet end is waiting for the rivals to stop.
-func (g *Gate) Stopping() bool { return g.quiet != nil && g.quiet.released == 0 }
+func (g *Gate) Stopping() bool {
+	return g.quiet != nil && g.quiet.released == 0 || slices.ContainsFunc(g.holds, func(h *hold) bool { return h.outwaits })
+}
 
 // Quiet reports whether a quiet end is complete.
 func (g *Gate) Quiet() bool { return g.quiet != nil && g.quiet.released != 0 }

@@ -117,11 +117,17 @@ func endQuietly(d *Draft) {
 		from(d.Usual/2, "", r.nth(4))
 		return
 	}
-	aimed, nth := d.Turn-d.Turn/3, 1 // the first request of a class may be its only one
+	aimed := d.Turn - d.Turn/3
+	class := caveats.NumberedWatch(watchClasses[aimed%uint64(len(watchClasses))])
 	if aimed%2 == 0 && aimed > 0 {
-		nth += r.nth(4)
+		// A service has too many classes for each to have an early turn. Its set-up would wake the client again, and so does
+		// every round that writes, so the turns take consecutive rounds after the set-up.
+		from(d.Usual/8, caveats.LateWatch, 1+int(aimed/2%3))
+		from(d.Usual/4, class, r.nth(4))
+		from(d.Usual/3, caveats.AnyWatch, r.nth(3))
+	} else {
+		from(0, class, 1)                           // the first request of a class may be its only one
+		from(d.Usual/5, caveats.AnyWatch, r.nth(3)) // the program may lack that class
 	}
-	from(0, caveats.NumberedWatch(watchClasses[aimed%uint64(len(watchClasses))]), nth)
-	from(d.Usual/5, caveats.AnyWatch, r.nth(3)) // the program may lack that class,
-	from(d.Usual*2/5, "", r.nth(3))             // or set no more watches
+	from(d.Usual*2/5, "", r.nth(3)) // it may set no more watches
 }

@@ -83,29 +83,6 @@ func (d *Draft) loseEach(event string) {
 	}
 }
 
-var lostFollowUps = &Pattern{
-	Name:    "lost-follow-ups",
-	Summary: "Again and again, the write with which a client reacts to a notification, or gives up waiting, is lost.",
-	Needs:   needsRecipe,
-	Share:   oneIn(4),
-	Unless:  lateHolder,
-	Draw:    loseFollowUps,
-}
-
-// loseFollowUps goes on until the end, because the next event or expiry repairs a write that was not retried. Only the last
-// loss shows, and a plan cannot know when the load ends.
-func loseFollowUps(d *Draft) {
-	lose := func(selector string, times time.Duration) {
-		for i := range times {
-			c := d.drawer().caveat(fault.Reset, fault.OnRequest, 1)
-			c.Request, c.At = selector, clock.Span((d.Usual * i / times).Truncate(time.Millisecond))
-			d.Add(c)
-		}
-	}
-	lose(caveats.Reaction, 16)
-	lose(caveats.Withdrawal, 4)
-}
-
 var expiriesInTurn = &Pattern{
 	Name:    "expiries-in-turn",
 	Summary: "The session of each client expires, one after the other. Every second time, so does that of each new holder.",

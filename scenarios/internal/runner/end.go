@@ -4,9 +4,9 @@ import (
 	"errors"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // end records what only this process can see of the run's end. Err is why the run could not go on, if so.

@@ -84,6 +84,7 @@ type gateWorld struct{ w *world }
 
 func (g gateWorld) Ledger() fault.Ledger               { return g.w.sim.Ledger() }
 func (g gateWorld) ArmedAt() clock.Instant             { return g.w.sim.ArmedAt() }
+func (g gateWorld) NeedsRivals() bool                  { return g.w.awaitsProperties() }
 func (g gateWorld) Leader() int                        { return g.w.sim.Leader() }
 func (g gateWorld) ClientDid(client int, event string) { g.w.sim.ClientDid(client, event) }
 func (g gateWorld) Expire(client int)                  { private.Of(g.w.sim).Expire(g.w.sim, client) }
