@@ -417,7 +417,7 @@ var Arrows = []Arrow{
 	{"internal/zookeeper/caveats", to("clock history wire sim/fault internal/host/machine/socket"), "taps requests, and triggers faults"},
 	{"scenarios/internal/patterns", to("internal/histories/opname"), "repeats the intrusions of a plan"},
 	{"workloads/drill", to("internal/histories/opname"), "names the verb of intrusions"},
-	{"scenarios/worker", to("internal/lib/private"), "draws the second plan of a seed"},
+	{"scenarios/worker", to("internal/lib/private internal/histories/recorded"), "draws the further plans of a seed"},
 	{"internal/zookeeper/races", to("clock history history/outcome wire sim/fault sim/kernel internal/zookeeper/caveats"), "holds requests"},
 	{"scenarios/internal/runner", to("internal/zookeeper/races"), "sends requests through the gate"},
 	{"scenarios", to("internal/zookeeper/races"), "limits what a run with stopped rivals can find"},
