@@ -109,11 +109,23 @@ func expireInTurn(d *Draft) {
 
 var expiryAfterRequests = &Pattern{
 	Name:    "expiry-after-requests",
-	Summary: "A session expires just after a request, for every second class.",
+	Summary: "A session expires just after a request, for every second class. Half of the time the connection breaks at once.",
 	Needs:   needsRecipe,
 	Share:   oneIn(2),
 	Unless:  expiriesInTurn,
-	Draw:    func(d *Draft) { d.Add(d.atClasses(fault.Expire, fault.OnReply, 2)...) },
+	Draw:    expireAfterRequests,
+}
+
+// expireAfterRequests often breaks the connection with the reply. A library then keeps the next request for a new session, and
+// its caller gets no error.
+func expireAfterRequests(d *Draft) {
+	for _, c := range d.atClasses(fault.Expire, fault.OnReply, 2) {
+		d.Add(c)
+		if d.Key.Of("unnoticed").Of(c.Request).Chance(1, 2) {
+			c.Kind = fault.Reset
+			d.Add(c)
+		}
+	}
 }
 
 var cutAtRequests = &Pattern{
