@@ -10,7 +10,7 @@ func aimText(f *history.Fault) string {
 	case f.On == "holding" && f.Who.Kind == "it":
 		return ", during its term"
 	case f.On == "waiting" && f.Who.Kind == "it":
-		return ", while it waits in the middle of the line"
+		return ", while it and another client wait"
 	case f.Request == "":
 		return ""
 	case f.On == "request" && loses && f.Request == "reaction":

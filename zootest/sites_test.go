@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,13 +22,14 @@ import (
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/reports/plots"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
-// runWithSites runs two clients without faults.
-func runWithSites(sites bool, program func(*zootest.Process, *zk.Conn)) *outcome.Outcome {
+// runWithSites runs two clients, with only the given faults.
+func runWithSites(sites bool, program func(*zootest.Process, *zk.Conn), faults ...fault.Clause) *outcome.Outcome {
 	s := scenarios.Guests("sites", 1, 2, 4*time.Second, 2*time.Second, func(p *zootest.Process, _ []workloads.Op) {
 		conn, _, _ := zk.Connect(p.Servers(), 4*time.Second, zk.WithDialer(p.Dial), zk.WithLogger(p))
 		defer conn.Close()
@@ -36,7 +38,9 @@ func runWithSites(sites bool, program func(*zootest.Process, *zk.Conn)) *outcome
 	}).WithoutFaults()
 	o := scenarios.Options{History: true}
 	private.Of(&o.Guest).CallSites = sites
-	out, _ := scenarios.Run(s, s.Draw(1), o)
+	plan := s.Draw(1)
+	plan.Faults = append(plan.Faults, faults...)
+	out, _ := scenarios.Run(s, plan, o)
 	return out
 }
 
@@ -90,6 +94,39 @@ func TestALostWakeUpNamesItsLines(t *testing.T) {
 	if guest.Exact {
 		require.Equal(t, runWithSites(false, postLetter).Digest, out.Digest)
 	}
+}
+
+func answerOnce(p *zootest.Process, conn *zk.Conn) {
+	conn.Create("/answer", nil, 0, zk.WorldACL(zk.PermAll))
+	<-p.Context().Done() // it should have tried again
+}
+
+func idleLater(p *zootest.Process, conn *zk.Conn) {
+	time.Sleep(time.Second)
+	conn.Exists("/box")
+	<-p.Context().Done()
+}
+
+func TestAStallPointsAtTheGoroutineWhoseRequestWasLost(t *testing.T) {
+	lost := fault.Clause{Kind: fault.Reset, Who: fault.It(), On: fault.OnRequest, Request: "create:/answer", Nth: 1}
+	out := runWithSites(true, func(p *zootest.Process, conn *zk.Conn) {
+		if p.Index() == 1 {
+			p.Eventually("answered", false)
+			idleLater(p, conn)
+			return
+		}
+		var loops sync.WaitGroup
+		for _, loop := range []func(*zootest.Process, *zk.Conn){answerOnce, idleLater} {
+			loops.Go(func() { loop(p, conn) })
+		}
+		loops.Wait()
+	}, lost)
+	f, text := briefOf(t, out)
+	require.Regexp(t, `client B sends create /answer; outcome unknown.* answerOnce`, text)
+	source, err := os.ReadFile("sites_test.go")
+	require.NoError(t, err)
+	_, line := f.Line()
+	require.Contains(t, strings.Split(string(source), "\n")[line-1], "it should have tried again")
 }
 
 func readLeft(conn *zk.Conn)  { conn.Exists("/readLeft") }

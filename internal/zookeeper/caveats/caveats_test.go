@@ -118,5 +118,5 @@ func TestLinesListThePairsThatNoRunFired(t *testing.T) {
 	sum = Sum(sum, Pairs{"multi": {lostReply: 2}, holder: {cutOff: 1}})
 	const count = "Aimed faults: tried 2 of 3 ways to disturb a request, a holder or a waiter"
 	assert.Equal(t, []string{count + "; -v lists the others."}, Lines(sum, false))
-	assert.Equal(t, []string{count + ". These did not:", "  multi: expiry"}, Lines(sum, true))
+	assert.Equal(t, []string{count + ". Not tried:", "  multi: expiry"}, Lines(sum, true))
 }

@@ -154,5 +154,5 @@ func Lines(p Pairs, verbose bool) []string {
 	case !verbose:
 		return []string{line + "; -v lists the others."}
 	}
-	return append([]string{line + ". These did not:"}, others...)
+	return append([]string{line + ". Not tried:"}, others...)
 }

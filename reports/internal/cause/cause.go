@@ -100,6 +100,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.addListedChildren()
 	c.addMentions(anchors)
 	c.addLostRequest()
+	c.addAimedLosses()
 	c.addRace()
 	processes := slices.Sorted(maps.Keys(c.involved))
 	if c.Stalled {
