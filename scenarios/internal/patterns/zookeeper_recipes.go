@@ -85,7 +85,7 @@ func (d *Draft) loseEach(event string) {
 
 var expiriesInTurn = &Pattern{
 	Name:    "expiries-in-turn",
-	Summary: "The session of each client expires, one after the other. Every second time, so does that of each new holder.",
+	Summary: "The session of each client expires, one after the other, and then all at once. Every second time, so does that of each new holder.",
 	Needs:   needsRecipe,
 	Share:   oneIn(5),
 	Unless:  lostRequests,
@@ -104,6 +104,11 @@ func expireInTurn(d *Draft) {
 		if d.Turn%2 == 0 { // a holder handles its expiry in other code than a waiter does
 			d.Add(d.drawer().caveat(fault.Expire, fault.OnHolding, i+1))
 		}
+	}
+	// The others expire again with the last. Nobody then sees them leave, and so nobody repairs what they have lost.
+	last := clock.Span(start + time.Duration(d.Clients-1)*gap)
+	for i := range d.Clients - 1 {
+		d.Add(fault.Clause{Kind: fault.Expire, Who: fault.Client(1 + (first+i)%d.Clients), At: last})
 	}
 }
 
