@@ -21,7 +21,11 @@ func (t *ticket) advanceInHerd(ctx context.Context) error {
 	}
 	switch slices.Index(line, t.name) {
 	case 0:
-		return nil
+		exists, stat, err := t.conn.Exists(t.node())
+		if err != nil || exists && t.owns(stat) {
+			return err
+		}
+		fallthrough // a node can outlast the session that the client has lost
 	case -1:
 		t.name = "" // its session has expired
 		return errAgain
