@@ -66,7 +66,7 @@ func (e *Entry) detail(label string, text ...string) {
 type Book struct {
 	withRecipes []*scenarios.Scenario // the library and the catalogue, once they are needed
 	library     []*scenarios.Scenario
-	lessons []course.Lesson
+	lessons     []course.Lesson
 	entries     []*Entry
 }
 
