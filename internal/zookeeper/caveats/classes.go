@@ -18,7 +18,7 @@ type Class struct {
 	writes  bool
 	// answered is set once a reply has arrived, and losable once it was not the refusal of a write.
 	answered, losable bool
-	refused           bool // its latest request was
+	refused           bool // the server refused its latest request
 }
 
 // AnyWatch is the value of fault.Clause.Request that selects all requests which set a watch.

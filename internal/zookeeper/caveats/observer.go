@@ -37,7 +37,8 @@ func (o *Observer) Tap(client int, recorder socket.Tap) socket.LossyTap {
 }
 
 // report counts an event of a request, and reports whether it has triggered a reset of that client. In the ledger, and so in
-// the history, a fault that is triggered gets the name of the class in place of its number.
+// the history, a fault that is triggered gets the name of the class in place of its number. A follow-up keeps its selector,
+// because its class has other requests too.
 func (o *Observer) report(client int, event string, r request) (reset bool) {
 	var waiting []*fault.Entry
 	for _, e := range o.Faults.Ledger() {

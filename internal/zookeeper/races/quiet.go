@@ -30,7 +30,7 @@ type quietEnd struct {
 	released     clock.Instant // 0 while the request is held
 }
 
-// Stopping reports whether a quiet end is waiting for the rivals to stop.
+// Stopping reports whether a quiet end is waiting for the rivals to stop, or for their writes to cease.
 func (g *Gate) Stopping() bool {
 	return g.quiet != nil && g.quiet.released == 0 || slices.ContainsFunc(g.holds, func(h *hold) bool { return h.outwaits })
 }

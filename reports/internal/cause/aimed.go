@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
-// fewFaults is how many a plan may have for each to count as a cause. Shrinking has then shown that they are needed.
+// fewFaults is how many may have fired for each to count as a cause. Such a plan is usually shrunk, and so needs them all.
 const fewFaults = 2
 
 // addAimedLosses adds the requests that such faults were aimed at, and left without a reply. In a stall their process is a
