@@ -7,10 +7,14 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/bubbleclock"
 )
 
-// scheduler stands for the stock scheduler, which is fair by itself and reports nothing.
-type scheduler struct{}
+// scheduler stands for the stock scheduler, which is fair by itself.
+type scheduler struct {
+	clock     *bubbleclock.Clock
+	residents int // goroutines that the bubble had before the first program
+}
 
 func (scheduler) Starving() (turn uint64, starving bool) { return 0, false }
 
@@ -18,7 +22,10 @@ func (scheduler) ForceYield(uint64) {}
 
 func forcedYields() uint64 { return 0 }
 
-func (*Bubble) takeOver(Options) {}
+func (b *Bubble) takeOver(Options) {
+	b.scheduler.clock = bubbleclock.Open()
+	b.scheduler.residents, _ = b.scheduler.clock.Goroutines()
+}
 
 func (*Bubble) beforeWait() {}
 
@@ -38,6 +45,9 @@ func (n *goroutineCount) changed() bool {
 
 // censusCandidates returns the goroutines that programs started.
 func (b *Bubble) censusCandidates() []goroutine {
+	if n, known := b.scheduler.clock.Goroutines(); known && n == b.scheduler.residents { // spare the dump of all stacks
+		return nil
+	}
 	return slices.DeleteFunc(bubbleGoroutines(b.turn.bubble), b.turn.isResident)
 }
 

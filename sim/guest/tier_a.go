@@ -92,13 +92,26 @@ func (c *Clock) turn(time.Duration) bool { panic(stock) }
 // count has nothing to count.
 func (c *Clock) count() {}
 
-// quiet reports whether the driver need not wait for the programs. The stock runtime does not say whether one can run,
+// quiet reports whether the driver need not wait for the programs. Not every build can ask the runtime whether one can run,
 // so the driver notes what it wakes. If other code has woken a program, as a custom fault can, that program still
 // runs before the next event: the event is at a later instant, and time passes only when all programs are blocked.
-func (b *Bubble) quiet() bool { return !b.woken && b.k.Next() > b.k.Now() }
+func (b *Bubble) quiet() bool {
+	if !b.woken && b.k.Next() > b.k.Now() {
+		return true
+	}
+	if !b.scheduler.clock.Idle() {
+		return false
+	}
+	b.ran, b.woken = b.ran || b.woken, false
+	return true
+}
 
 // sleepUntil lets time pass until t, or until a program posts a call or the run fails.
 func (b *Bubble) sleepUntil(t clock.Instant) {
+	if now := b.now(); t > now && !b.inbox.pending.Load() && b.scheduler.clock.Skip(t.Sub(now)) {
+		b.inbox.newInstant()
+		return
+	}
 	b.woken = true
 	if b.Err() != nil || !b.inbox.sleep() {
 		return

@@ -372,6 +372,8 @@ var Arrows = []Arrow{
 	{"scenarios/internal/runner", to("internal/host/machine/record"), "knows the port of ZooKeeper"},
 	{"scenarios/internal/deployment", to("internal/host/machine internal/host/machine/fs internal/host/machine/record internal/host/machine/socket internal/histories/etcdtap"), "sets up their hosts, and follows etcd's locks in their traffic"},
 	{"scenarios/internal/runner", to("internal/host/stagger"), "starts the guests of tier A apart"},
+	{"sim/guest", to("internal/host/bubbleclock"), "lets time pass in tier A without a goroutine switch"},
+	{"internal/host/bubbleclock", nil, "leaf: it knows only the runtime"},
 	{"internal/host/stagger", nil, "leaf: it only sleeps"},
 	{"scenarios/internal/runner", to("scenarios/internal/deploy"), "finds the project of a file"},
 	{"scenarios/internal/deployment", to("scenarios/internal/deploy scenarios/internal/driver internal/histories/workload"), "starts the roles of a file in order, and runs its workload"},

@@ -34,6 +34,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/testkit/slowtest", "reads the environment"},
 	{"internal/testkit/testcert", "makes keys, which nobody should be able to repeat"},
 	{"sim/guest", "runs unmodified Go code: goroutines in a bubble, a watchdog in real time"},
+	{"internal/host/bubbleclock", "reads and moves the runtime's clock of a bubble"},
 	{"internal/host/callsites", "reads the source of the user's module"},
 	{"internal/host/container", "reads the files of unpacked images"},
 	{"internal/host/container/compose", "reads Compose files and the environment"},
