@@ -16,21 +16,23 @@ func (moduleMethods) Guess(p *Plan, run *clues.Run, signature string, fails func
 }
 
 // ShrinkBriefly is Shrink for a budget of a few dozen runs. It removes parts, the most telling first, and hardly simplifies
-// those that stay: each such change costs a run, and makes the plan more fragile. Longest is the duration before any guess.
-func (moduleMethods) ShrinkBriefly(p *Plan, longest clock.Span, fails func(*Plan) bool, budget int) (*Plan, int) {
+// those that stay: each such change costs a run, and makes the plan more fragile.
+func (moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, quick: true}
 	s.shorten()
-	s.resetSettings()
+	s.try((*Plan).resetSettings)
 	s.faults()
 	s.clients()
 	s.blocks()
 	s.ops()
 	s.servers()
+	if s.best.isCheapIfShort() {
+		s.ownClients()
+	}
 	for s.mayDependOnTiming() && (s.advances(s.faults) || s.advances(s.retime)) {
 		s.clients()
 	}
 	if s.best.isCheapIfShort() {
-		s.soleClient(longest)
 		for s.advances(s.retimeClients) {
 		}
 	}
@@ -55,13 +57,11 @@ func (s *shrinker) shorten() {
 	}
 }
 
-func (s *shrinker) resetSettings() {
-	s.try(func(p *Plan) {
-		p.Mixed, p.Beyond = 0, false
-		for _, back := range usualSettings {
-			back(&p.Knobs)
-		}
-	})
+func (p *Plan) resetSettings() {
+	p.Mixed, p.Beyond = 0, false
+	for _, back := range usualSettings {
+		back(&p.Knobs)
+	}
 }
 
 // mayDependOnTiming reports whether retime is worth its runs. One fault is usually the true cause.
@@ -84,28 +84,6 @@ func (p *Plan) activeClients() (all []int) {
 func (p *Plan) makeIdle(clients ...int) {
 	p.Idle = append(p.Idle, clients...)
 	slices.Sort(p.Idle)
-}
-
-// soleClient tries a fault that can end a session at an instant, in full length, on a single client. The other clients may
-// be there only for its trigger, or to show the failure sooner.
-func (s *shrinker) soleClient(longest clock.Span) {
-	const settledIn = 2 * shortestDuration
-	active := s.best.activeClients()
-	i := slices.IndexFunc(s.best.Faults, func(c fault.Clause) bool {
-		onClient := c.Who == fault.It() || c.Who.Kind == fault.Client(1).Kind
-		outlasts := c.Kind == fault.Cut && c.For >= s.best.Session
-		return onClient && (c.Kind == fault.Expire || outlasts)
-	})
-	if len(active) < 2 || i < 0 {
-		return
-	}
-	c := s.best.Faults[i]
-	c.On, c.Of, c.Nth, c.Request = "", fault.Who{}, 0, ""
-	c.Who, c.At = fault.Client(active[0]), settledIn
-	s.try(func(p *Plan) {
-		p.Faults, p.Duration = []fault.Clause{c}, min(longest, c.At+c.For+aftermath)
-		p.makeIdle(active[1:]...)
-	})
 }
 
 // retimeClients tries the plan without its last client, under other timings.

@@ -28,34 +28,41 @@ type guesser struct {
 	planned  []fault.Clause // of the original plan
 	fired    []clues.Fault  // those that may still matter, in the order of time
 	evidence []clues.Event
+	longest  clock.Span // the duration of the original plan
 }
 
-// guess shortens the plan, and then tries it with no fault, with one, and with its first few.
+// guess shortens the plan, and then tries it with no fault, with one, with a simpler one, and with its first few.
 func (s *shrinker) guess(run *clues.Run, signature string) {
 	if run == nil {
 		return
 	}
-	g := &guesser{shrinker: s, planned: s.best.Faults, fired: run.Faults, evidence: run.Evidence[signature]}
+	g := &guesser{shrinker: s, planned: s.best.Faults, fired: run.Faults, evidence: run.Evidence[signature], longest: s.best.Duration}
 	g.endAtViolation()
-	if !g.noFault() && !g.oneFault() && !g.firstFaults() {
+	few := g.noFault() || g.allAtOnce() || g.oneFault()
+	if !g.simplerFault(run) && !few && !g.firstFaults() {
 		g.keep(g.fired, g.best.Duration)
 	}
-	g.citedOps()
+	g.fewerOps()
 }
 
 // keep tries the plan with only these faults, and with an end no later than the given one.
 func (g *guesser) keep(faults []clues.Fault, end clock.Span) bool {
-	faults = slices.Clone(faults)
-	slices.SortFunc(faults, func(a, b clues.Fault) int { return cmp.Compare(a.Index, b.Index) })
 	return g.try(func(p *Plan) {
-		p.Faults = []fault.Clause{}
-		for _, f := range faults {
-			c := g.planned[f.Index]
-			c.Request = f.Request
-			p.Faults = append(p.Faults, c)
-		}
+		p.Faults = g.clauses(faults...)
 		p.endBy(end)
 	})
+}
+
+// clauses returns faults in the order of the plan, each with the name of its class of requests.
+func (g *guesser) clauses(faults ...clues.Fault) []fault.Clause {
+	faults = slices.Clone(faults)
+	slices.SortFunc(faults, func(a, b clues.Fault) int { return cmp.Compare(a.Index, b.Index) })
+	all := make([]fault.Clause, len(faults))
+	for i, f := range faults {
+		all[i] = g.planned[f.Index]
+		all[i].Request = f.Request
+	}
+	return all
 }
 
 // endBy shortens the plan, and removes the faults and operations that would begin after its end.
@@ -96,13 +103,30 @@ func (g *guesser) only(faults ...clues.Fault) bool { return g.keep(faults, g.end
 
 func (g *guesser) noFault() bool { return len(g.best.Faults) == 0 || g.only() }
 
-// oneFault ends the plan a session timeout into the fault, by when most faults have had their effect.
+// endAfterOne ends the plan a session timeout into the fault, by when most faults have had their effect.
+func (g *guesser) endAfterOne(f clues.Fault) clock.Span {
+	f.End = min(f.End, f.Begin+g.best.Session)
+	return g.endAfter([]clues.Fault{f})
+}
+
+// allAtOnce tries the likeliest fault together with the cited operations and the usual settings. A run that fails waits
+// long for the system to recover, so each step that this saves costs several times as much as a wrong guess.
+func (g *guesser) allAtOnce() bool {
+	if len(g.fired) == 0 || !slices.Contains(g.best.citedOps(g.evidence, fewOps), true) {
+		return false
+	}
+	likeliest := clues.Suspects(g.fired, g.evidence)[0]
+	return g.try(func(p *Plan) {
+		p.Faults = g.clauses(likeliest)
+		p.endBy(g.endAfterOne(likeliest))
+		p.keepOps(p.citedOps(g.evidence, fewOps))
+		p.resetSettings()
+	})
+}
+
 func (g *guesser) oneFault() bool {
 	likely := clues.Suspects(g.fired, g.evidence)
-	alone := func(f clues.Fault) bool {
-		f.End = min(f.End, f.Begin+g.best.Session)
-		return g.only(f)
-	}
+	alone := func(f clues.Fault) bool { return g.keep([]clues.Fault{f}, g.endAfterOne(f)) }
 	// A quiet end is what keeps a lost wake-up from being repaired, however far from the evidence it is.
 	if slices.ContainsFunc(likely, func(f clues.Fault) bool { return g.planned[f.Index].Kind == fault.QuietEnd && alone(f) }) {
 		return true
@@ -121,12 +145,9 @@ func (g *guesser) oneEarlyFault(likely []clues.Fault) bool {
 	}
 	brief := slices.DeleteFunc(slices.Clone(likely), func(f clues.Fault) bool { return !g.fitsShortest(f) })
 	return slices.ContainsFunc(brief[:min(earlySuspects, len(brief))], func(f clues.Fault) bool {
-		c := g.planned[f.Index]
-		c.At, c.Nth, c.Request = 0, 1, f.Request
-		return g.try(func(p *Plan) {
-			p.Faults = []fault.Clause{c}
-			p.endBy(shortestDuration)
-		})
+		c := g.clauses(f)[0]
+		c.At, c.Nth = 0, 1
+		return g.alone(c, nil, shortestDuration)
 	})
 }
 
@@ -152,23 +173,32 @@ func (g *guesser) firstFaults() bool {
 	return g.successes > before
 }
 
-// citedOps tries the plan with only the last few operations that each cited client began before its evidence.
-func (g *guesser) citedOps() {
-	for _, depth := range []int{2, 8} {
-		cited := make([]bool, len(g.best.Ops))
-		for _, e := range g.evidence {
-			left := depth
-			for i, op := range slices.Backward(g.best.Ops) {
-				if left > 0 && op.Client == e.Client && op.At <= e.Begin {
-					cited[i] = true
-					left--
-				}
-			}
-		}
+// How many of a cited client's last operations the first guess keeps, and the second.
+const fewOps, moreOps = 2, 8
+
+// fewerOps tries the plan with only the operations that lead to the evidence.
+func (g *guesser) fewerOps() {
+	for _, depth := range []int{fewOps, moreOps} {
+		cited := g.best.citedOps(g.evidence, depth)
 		if !slices.Contains(cited, true) || g.try(func(p *Plan) { p.keepOps(cited) }) {
 			return
 		}
 	}
+}
+
+// citedOps marks the last so many operations that each cited client began before its evidence.
+func (p *Plan) citedOps(evidence []clues.Event, depth int) []bool {
+	cited := make([]bool, len(p.Ops))
+	for _, e := range evidence {
+		left := depth
+		for i, op := range slices.Backward(p.Ops) {
+			if left > 0 && op.Client == e.Client && op.At <= e.Begin {
+				cited[i] = true
+				left--
+			}
+		}
+	}
+	return cited
 }
 
 // keepOps removes the other operations, and makes idle each client that loses all of its own.

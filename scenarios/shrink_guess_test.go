@@ -50,7 +50,7 @@ func TestBriefShrinkingRemovesFaultsThatOnlyDecideARace(t *testing.T) {
 	p := s.Draw(1)
 	p.Ops, p.Faults = nil, []fault.Clause{{Kind: fault.Reset, Who: fault.Client(1)}, {Kind: fault.Reset, Who: fault.Client(2)}}
 	fails := func(q *scenarios.Plan) bool { return len(q.Faults) == 2 || q.Noise[0].Key == 2 }
-	small, _ := private.Of(s).ShrinkBriefly(p, p.Duration, fails, 30)
+	small, _ := private.Of(s).ShrinkBriefly(p, fails, 30)
 	require.Empty(t, small.Faults)
 }
 
@@ -62,4 +62,62 @@ func TestAPlanNeedsNoNoise(t *testing.T) {
 	read, err := scenarios.ParsePlan(text)
 	require.NoError(t, err)
 	require.Equal(t, p.JSON(), read.JSON())
+}
+
+func TestGuessesReplaceManyFaultsByASimplerOne(t *testing.T) {
+	const sec = clock.Span(time.Second)
+	s := scenarios.Servers()
+	lostReply := func(c fault.Clause) bool { return c.On == fault.OnReplying && c.Request == "create:/lock/*" }
+	lostSession := func(c fault.Clause) bool { return c.Kind == fault.Cut && c.For > 5*sec }
+	for name, c := range map[string]struct {
+		like    fault.Clause
+		simple  func(fault.Clause) bool
+		allowed bool
+	}{
+		"a lost reply":                {fault.Clause{Kind: fault.Reset, Pattern: "basic"}, lostReply, true},
+		"not for scripted faults":     {fault.Clause{Kind: fault.Reset}, lostReply, false},
+		"not of another kind":         {fault.Clause{Kind: fault.Expire, Pattern: "basic"}, lostReply, false},
+		"a lost session":              {fault.Clause{Kind: fault.Cut, For: 4 * sec, Pattern: "basic"}, lostSession, true},
+		"not if no partition is long": {fault.Clause{Kind: fault.Cut, For: sec, Pattern: "basic"}, lostSession, false},
+	} {
+		p := s.Draw(1)
+		p.Faults, p.Ops, p.Duration, p.Session = nil, nil, 30*sec, 4*sec
+		run := &clues.Run{Writes: []string{"create:/lock/*"}}
+		for i := range 4 {
+			c.like.Who, c.like.At = fault.Client(1), clock.Span(i+5)*sec
+			p.Faults = append(p.Faults, c.like)
+			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: c.like.At, End: c.like.At + c.like.For})
+		}
+		fails := func(q *scenarios.Plan) bool { return len(q.Faults) == 4 || slices.ContainsFunc(q.Faults, c.simple) }
+		small, _ := private.Of(s).Guess(p, run, "lost", fails, 100)
+		if !c.allowed {
+			require.Equal(t, p.Faults, small.Faults, name)
+			continue
+		}
+		require.Len(t, small.Faults, 1, name)
+		require.Len(t, small.Idle, p.Clients-1, name)
+	}
+}
+
+func TestOneGuessRemovesFaultsAndOperationsTogether(t *testing.T) {
+	const sec = clock.Span(time.Second)
+	s := scenarios.Servers()
+	p := s.Draw(1)
+	lost := p.Ops[0]
+	loss := fault.Clause{Kind: fault.Reset, Who: fault.Client(lost.Client), At: lost.At + sec}
+	p.Faults = []fault.Clause{loss, {Kind: fault.Reset, Who: fault.Client(1), At: loss.At + sec}}
+	run := &clues.Run{
+		Faults:   []clues.Fault{{Index: 0, Begin: loss.At, End: loss.At}, {Index: 1, Begin: loss.At + sec, End: loss.At + sec}},
+		Evidence: map[string][]clues.Event{"lost": {{Client: lost.Client, Begin: lost.At, End: lost.At}, {Begin: p.Duration, End: p.Duration}}},
+	}
+	failures := 0
+	small, _ := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool {
+		if slices.Contains(q.Faults, loss) {
+			failures++
+		}
+		return slices.Contains(q.Faults, loss)
+	}, 100)
+	require.Equal(t, []fault.Clause{loss}, small.Faults)
+	require.Len(t, small.Ops, 1)
+	require.Equal(t, 1, failures)
 }

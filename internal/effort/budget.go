@@ -10,7 +10,7 @@ func Of(o *outcome.Outcome) uint64 { return perRun + o.Events + o.Calls }
 
 const (
 	seeds = 20      // whose work a budget allows
-	least = 120_000 // about two seconds; a smaller budget would leave larger plans, and save little waiting
+	least = 160_000 // about two seconds; a smaller budget would leave larger plans, and save little waiting
 )
 
 // Budget limits all that follows a finding: the search for a worse one, shrinking, replays and neighbors. A nil Budget

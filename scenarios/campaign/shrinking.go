@@ -63,7 +63,7 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 	p, guesses := searches.Guess(p, s.clues, s.signature, fails, runs)
 	switch left := runs - guesses; {
 	case s.budget != nil:
-		p, _ = searches.ShrinkBriefly(p, s.found.Original.Duration, fails, left)
+		p, _ = searches.ShrinkBriefly(p, fails, left)
 	case s.Quick:
 		p, _ = scenarios.ShrinkQuickly(p, fails, left)
 	default:

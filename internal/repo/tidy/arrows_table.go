@@ -540,7 +540,7 @@ var Arrows = []Arrow{
 	{"scenarios/worker", to("scenarios/internal/traceback"), "gives the finding of a crashed worker its stack"},
 	{"scenarios/campaign", to("scenarios/internal/traceback"), "reads the panics that earlier releases have saved"},
 	{"internal/effort", to("history/outcome"), "counts the work of a run"},
-	{"scenarios/internal/clues", to("history history/outcome sim/fault clock"), "reads the times of faults and evidence"},
+	{"scenarios/internal/clues", to("history history/outcome sim/fault clock internal/zookeeper/caveats"), "reads the times of faults and evidence, and the classes of requests"},
 	{"scenarios", to("scenarios/internal/clues"), "guesses small plans"},
 	{"scenarios/worker", to("scenarios/internal/clues"), "reads them while the history is there"},
 	{"scenarios/campaign", to("scenarios/internal/clues internal/effort"), "guides shrinking, and limits it"},

@@ -120,3 +120,13 @@ func TestLinesListThePairsThatNoRunFired(t *testing.T) {
 	assert.Equal(t, []string{count + "; -v lists the others."}, Lines(sum, false))
 	assert.Equal(t, []string{count + ". Not tried:", "  multi: expiry"}, Lines(sum, true))
 }
+
+func TestClassesOfPairsPutTheNodesOfARecipeFirst(t *testing.T) {
+	p := Pairs{}
+	for _, target := range []string{holder, Withdrawal, "create:/a", "delete:/b/*", "multi(delete:/b/*)", "getData:/a", "getData+watch:/b/*"} {
+		p.add(target, 0, cutOff)
+	}
+	writing, reading := p.Classes()
+	assert.Equal(t, []string{"delete:/b/*", "multi(delete:/b/*)", "create:/a"}, writing)
+	assert.Equal(t, []string{"getData+watch:/b/*", "getData:/a"}, reading)
+}

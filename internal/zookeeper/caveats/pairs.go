@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // The caveats, and the targets that are no class of requests. They are keys in stored JSON.
@@ -39,6 +40,26 @@ func (p Pairs) add(target string, n int, caveats ...string) {
 	for _, c := range caveats {
 		p[target][c] += n
 	}
+}
+
+// Classes returns the names of the classes of requests that write, and of the others. Those whose paths vary come first,
+// because a recipe works on such nodes, and only sets up the rest.
+func (p Pairs) Classes() (writing, reading []string) {
+	constant := func(name string) bool { return !strings.Contains(name, "*") }
+	all := slices.Sorted(maps.Keys(p))
+	varying := slices.DeleteFunc(slices.Clone(all), constant)
+	for _, target := range append(varying, slices.DeleteFunc(all, func(name string) bool { return !constant(name) })...) {
+		operation, _, _ := strings.Cut(target, ":")
+		operation, _, _ = strings.Cut(operation, "(")
+		switch code, _ := wire.ParseOpCode(operation); {
+		case target == holder || target == waiter || isFollowUp(target):
+		case slices.Contains(writes, code):
+			writing = append(writing, target)
+		default:
+			reading = append(reading, target)
+		}
+	}
+	return writing, reading
 }
 
 // Pairs returns the pairs of the run, or nil if it had no request. Session returns a client's session timeout.

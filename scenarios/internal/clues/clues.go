@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -15,6 +16,9 @@ import (
 type Run struct {
 	Faults   []Fault            `json:"faults"`   // that fired, in the order in which they began
 	Evidence map[string][]Event `json:"evidence"` // by the signature of the finding, in the order of time
+	// Writes and Reads are the classes of the ZooKeeper requests that faults can aim at.
+	Writes []string `json:"writes,omitempty"`
+	Reads  []string `json:"reads,omitempty"`
 }
 
 // Fault is a fault that fired.
@@ -42,6 +46,7 @@ func Read(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *Run {
 	}
 	r := reader{log: cmp.Or(log, &history.Log{}), origin: clock.Instant(out.Start.ReadyNS)}
 	run := &Run{Evidence: map[string][]Event{}}
+	run.Writes, run.Reads = caveats.Pairs(out.Aimed).Classes()
 	for i, c := range planned {
 		if count := out.Faults[i]; count.Fired > 0 {
 			c.Request = count.Request

@@ -5,7 +5,7 @@
 //
 // Does not own: the plans that are tried (scenarios). A wrong clue costs a run, and never changes a verdict.
 //
-// May import: history, history/outcome, sim/fault and clock.
+// May import: history, history/outcome, sim/fault, clock and internal/zookeeper/caveats.
 //
 // Start reading at: Read.
 package clues
