@@ -40,7 +40,7 @@ func (b *Book) addMistakes() {
 		if m.Policy != "" {
 			e.detail("With a client", "that retries as "+m.Policy+" does")
 		}
-		e.detail(breaks, promise(m.Rule))
+		e.detail(breaks, b.promise(m.Rule))
 		e.detail("Symptom", m.Symptom)
 		e.detail("Fix", m.Fix)
 		e.detail("Seen in", strings.Join(m.Where, "; "))
@@ -54,7 +54,7 @@ func (b *Book) addBugs() {
 	for _, x := range bugs.All() {
 		e := &Entry{Kind: bug, Name: string(x.Bug), Summary: x.Summary}
 		if x.Found() {
-			e.detail(breaks, promise(x.Breaks))
+			e.detail(breaks, b.promise(x.Breaks))
 			e.Commands = []Command{{fmt.Sprintf("zoobreak hunt %s --bug %s", x.Scenario, x.Bug), "switches it on, and finds it"}, {"zoobreak hunt " + x.Scenario, "runs the same without it"}}
 		} else {
 			e.detail(breaks, "no hunt has found a violation yet")

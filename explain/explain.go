@@ -64,10 +64,11 @@ func (e *Entry) detail(label string, text ...string) {
 
 // Book is all that can be explained.
 type Book struct {
-	withRecipes []*scenarios.Scenario // the library and the catalogue, once they are needed
-	library     []*scenarios.Scenario
-	lessons     []course.Lesson
-	entries     []*Entry
+	plainest map[string]string // see plainestScenarios; nil until it is needed
+	said     map[string]string // see guarantees; likewise
+	library  []*scenarios.Scenario
+	lessons  []course.Lesson
+	entries  []*Entry
 }
 
 // Open returns the book. The library is the scenarios that commands may name, besides those of

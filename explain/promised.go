@@ -60,7 +60,18 @@ func ofGuests() (all []Named) {
 }
 
 // promise is a rule or an invariant, with what it says.
-func promise(name string) string {
+func (b *Book) promise(name string) string {
+	if b.said == nil {
+		b.said = guarantees()
+	}
+	if b.said[name] == "" {
+		panic("explain: no rule and no invariant is called " + name)
+	}
+	return fmt.Sprintf("%s: %q", name, b.said[name])
+}
+
+// guarantees returns what each rule and each invariant says.
+func guarantees() map[string]string {
 	said := map[string]string{}
 	for _, r := range ofRuns {
 		said[r.Name] = r.Summary
@@ -71,10 +82,7 @@ func promise(name string) string {
 	for _, x := range invariants.All() {
 		said[x.Name] = x.Meaning
 	}
-	if said[name] == "" {
-		panic("explain: no rule and no invariant is called " + name)
-	}
-	return fmt.Sprintf("%s: %q", name, said[name])
+	return said
 }
 
 func rules() []checkers.Rule {
@@ -170,31 +178,43 @@ func (b *Book) addRules() {
 	}
 }
 
-// has reports whether a scenario, or one of its workloads, has a checker.
-func has(s *scenarios.Scenario, checker string) bool {
-	named := func(c checkers.Checker) bool { return c.Name() == checker }
-	return slices.ContainsFunc(s.Checkers, named) || slices.ContainsFunc(s.Workloads, func(w scenarios.Workload) bool {
+// checkersOf returns the checkers of a scenario, and of each of its workloads.
+func checkersOf(s *scenarios.Scenario) []checkers.Checker {
+	all := slices.Clone(s.Checkers)
+	for _, w := range s.Workloads {
 		adapted := *s
 		adapted.Checkers = nil
 		w.Use(&adapted, &scenarios.Plan{Workload: w.Name, Party: w.Parties})
-		return slices.ContainsFunc(adapted.Checkers, named)
-	})
+		all = append(all, adapted.Checkers...)
+	}
+	return all
 }
 
-// judged names a scenario that a checker judges: the one with the shortest name, since variants have longer ones.
+// plainestScenarios returns, for each checker, the first of its scenarios with the shortest name: variants have longer ones.
+func plainestScenarios(all []*scenarios.Scenario) map[string]string {
+	plainest := map[string]string{}
+	for _, s := range all {
+		for _, c := range checkersOf(s) {
+			if known, found := plainest[c.Name()]; !found || len(s.Name) < len(known) {
+				plainest[c.Name()] = s.Name
+			}
+		}
+	}
+	return plainest
+}
+
+// judged names a scenario that a checker judges.
 func (b *Book) judged(checker string) []Command {
 	if checker == progress.Name { // no scenario lists it: it comes with the built-in servers
 		return []Command{{"zoobreak hunt servers", "checks it"}}
 	}
-	if b.withRecipes == nil {
-		b.withRecipes = append(slices.Clone(b.library), catalogue.Recipes()...)
+	if b.plainest == nil {
+		b.plainest = plainestScenarios(slices.Concat(b.library, catalogue.Recipes()))
 	}
-	all := slices.DeleteFunc(slices.Clone(b.withRecipes), func(s *scenarios.Scenario) bool { return !has(s, checker) })
-	if len(all) == 0 {
+	if b.plainest[checker] == "" {
 		return nil
 	}
-	plainest := slices.MinFunc(all, func(a, b *scenarios.Scenario) int { return len(a.Name) - len(b.Name) })
-	return []Command{{"zoobreak hunt " + plainest.Name, "checks it"}}
+	return []Command{{"zoobreak hunt " + b.plainest[checker], "checks it"}}
 }
 
 // point is the number of a point in the project's documents, which says nothing by itself.
@@ -256,7 +276,9 @@ func (b *Book) addRecipe(s *scenarios.Scenario, short, typ string) {
 		e.detail("In code", "recipes."+typ)
 		is := regexp.MustCompile(`\brecipes\.` + typ + `\b`)
 		for _, m := range b.Of(mistake) {
-			if slices.ContainsFunc(m.Details, func(d Detail) bool { return d.Label == "Fix" && is.MatchString(d.Text) }) {
+			if slices.ContainsFunc(m.Details, func(d Detail) bool {
+				return d.Label == "Fix" && strings.Contains(d.Text, typ) && is.MatchString(d.Text)
+			}) {
 				instead = append(instead, m)
 			}
 		}
@@ -264,8 +286,9 @@ func (b *Book) addRecipe(s *scenarios.Scenario, short, typ string) {
 	e.detail("Avoids", names(instead)...)
 	var kept []string
 	var first []*Entry
+	all := rules()
 	for _, c := range s.Checkers {
-		for _, r := range rules() {
+		for _, r := range all {
 			if r.Checker == c.Name() {
 				kept, first = append(kept, r.ID), append(first, b.Find(r.ID)...)
 			}

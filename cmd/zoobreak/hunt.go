@@ -9,6 +9,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime"
+	"runtime"
 	"slices"
 	"time"
 
@@ -264,7 +265,12 @@ func (p *printer) listener(ctx context.Context, b *board, result *campaign.Resul
 	}
 }
 
+// ballastSize is memory that a hunt reserves and never touches. The heap of a short hunt is otherwise so small that it is
+// collected every few milliseconds, and a higher GOGC would multiply that of a long one.
+const ballastSize = 24 << 20
+
 func hunt(c *cobra.Command, args []string, f huntFlags) error {
+	defer runtime.KeepAlive(make([]byte, ballastSize))
 	if f.all = slices.Contains(args, allScenarios); f.all {
 		f.defaultsOfAll(c)
 	}

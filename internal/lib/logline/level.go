@@ -47,13 +47,30 @@ var (
 
 // findLevel returns the first of levelNames in a line, and where its field ends, or 0 without one.
 func findLevel(line string) (_ Level, end int) {
-	for _, match := range levelField.FindAllStringSubmatchIndex(line[:min(len(line), headBytes)], -1) {
+	head := line[:min(len(line), headBytes)]
+	if !mayNameLevel(head) {
+		return Routine, 0
+	}
+	for _, match := range levelField.FindAllStringSubmatchIndex(head, -1) {
 		group := slices.DeleteFunc(match[2:], func(at int) bool { return at < 0 })
 		if level, known := levelNames[strings.ToLower(line[group[0]:group[1]])]; known {
 			return level, match[1]
 		}
 	}
 	return Routine, 0
+}
+
+// levelMarks has, in lower case, a part of every field with a level, except for that of glog.
+var levelMarks = []string{
+	"#", `"s":"`, "level", "lvl", "severity",
+	"trace", "trc", "debug", "dbg", "inf", "notice", "log", "warn", "wrn", "err", "severe", "fatal", "ftl", "panic", "crit",
+}
+
+// mayNameLevel spares most lines without a level the search for levelField, which tries every position.
+func mayNameLevel(head string) bool {
+	lower := strings.ToLower(head)
+	likeGlog := len(head) > 5 && head[5] == ' ' && strings.Contains("IWEF", head[:1])
+	return likeGlog || slices.ContainsFunc(levelMarks, func(mark string) bool { return strings.Contains(lower, mark) })
 }
 
 // MentionsFailure reports whether a line has a word such as "cannot" or "refused".
