@@ -114,7 +114,9 @@ func Contenders(l *history.Log, now clock.Instant) (clients []int) {
 // Candidates returns the clients that have had a node in an election. They must keep running for as long as its leader does,
 // although many declare nothing until they lead.
 func Candidates(l *history.Log, now clock.Instant) (clients []int) {
-	atMoment(l, now, func(m *moment) { clients = m.followers() })
+	if len(electionsIn(l.Facts)) > 0 { // otherwise the index is not worth building
+		atMoment(l, now, func(m *moment) { clients = m.followers() })
+	}
 	return clients
 }
 

@@ -37,9 +37,11 @@ func (m *moment) followers() (clients []int) {
 }
 
 // elections returns the paths about which leadership was declared.
-func (m *moment) elections() (paths []wire.Path) {
-	for i := range m.Facts {
-		if f := &m.Facts[i]; (f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader) && !slices.Contains(paths, f.Path) {
+func (m *moment) elections() []wire.Path { return electionsIn(m.Facts) }
+
+func electionsIn(facts []history.Fact) (paths []wire.Path) {
+	for i := range facts {
+		if f := &facts[i]; (f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader) && !slices.Contains(paths, f.Path) {
 			paths = append(paths, f.Path)
 		}
 	}

@@ -65,7 +65,7 @@ func (cs *Classes) Of(client int, r *wire.Request) (c *Class, selectors []string
 		return nil, nil
 	}
 	if cs.byName == nil {
-		cs.byName, cs.spellings = map[string]*Class{}, spellings{}
+		cs.byName = map[string]*Class{}
 	}
 	f := formOf(r)
 	names := []string{f.step.name(cs.spellings.shapeOf)}

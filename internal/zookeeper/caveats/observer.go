@@ -42,8 +42,7 @@ func (o *Observer) Tap(client int, recorder socket.Tap) socket.LossyTap {
 func (o *Observer) report(client int, event string, r request) (reset bool) {
 	var waiting []*fault.Entry
 	for _, e := range o.Faults.Ledger() {
-		selects := slices.Contains(r.selectors, e.Clause.Request)
-		if selects && e.Clause.On == event && e.Seen < e.Clause.Nth {
+		if e.Seen < e.Clause.Nth && e.Clause.On == event && slices.Contains(r.selectors, e.Clause.Request) {
 			waiting = append(waiting, e)
 		}
 	}

@@ -47,14 +47,14 @@ func (s slot) hasWords() bool { return strings.Trim(s.before+s.after, "*-") != "
 
 // slotsOf returns the slots that the i-th part of a name fills.
 func slotsOf(dir string, parts, words []string, i int) []slot {
+	if words[i] != "*" && slices.Contains(words, "*") { // the name has an id already, so a word such as "read" tells its kind
+		return nil
+	}
 	anyLength := slot{dir: dir, before: strings.Join(words[:i], "-"), after: strings.Join(words[i+1:], "-")}
 	sameLength := anyLength
 	sameLength.length = len(parts[i])
-	switch {
-	case words[i] == "*": // numbers beside "ready" do not make that an id
+	if words[i] == "*" { // numbers beside "ready" do not make that an id
 		return []slot{sameLength}
-	case slices.Contains(words, "*"): // the name has an id already, so a word such as "read" tells its kind
-		return nil
 	}
 	return []slot{sameLength, anyLength}
 }
@@ -91,7 +91,8 @@ func (s *shapes) usageOf(client int, path wire.Path) *usage {
 		s.usageOf(client, path.Parent())
 	}
 	u, dir := &usage{client: client}, s.dirOf(path)
-	parts, words := partsOf(path.Base()), wordsOf(path.Base())
+	parts := partsOf(path.Base())
+	words := wordsOf(parts)
 	for i := range parts {
 		u.slots = append(u.slots, slotsOf(dir, parts, words, i)...)
 	}
@@ -108,9 +109,9 @@ func (s *shapes) usageOf(client int, path wire.Path) *usage {
 
 func (s *shapes) weigh(u *usage, by int) {
 	for _, at := range u.slots {
-		varied := s.varies(at)
-		s.evidence[at] += by
-		if s.varies(at) != varied {
+		before, needed := s.evidence[at], at.needed()
+		s.evidence[at] = before + by
+		if (before >= needed) != (before+by >= needed) {
 			s.revision++
 			clear(s.known)
 		}
@@ -139,11 +140,12 @@ func (s *shapes) shapeOf(path wire.Path) string {
 }
 
 func (s *shapes) findShape(path wire.Path) string {
-	dir, words := s.dirOf(path), wordsOf(path.Base())
+	dir, parts := s.dirOf(path), partsOf(path.Base())
+	words := wordsOf(parts)
 	if u := s.nodes[path]; u != nil && u.fixed {
 		return dir + "/" + joinParts(words)
 	}
-	parts, shape := partsOf(path.Base()), slices.Clone(words)
+	shape := slices.Clone(words)
 	for i, word := range words {
 		if word != "*" && slices.ContainsFunc(slotsOf(dir, parts, words, i), s.varies) {
 			shape[i] = "*"

@@ -7,30 +7,41 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// spellings gives paths their shapes by their spelling alone. It has the shapes of the names in each directory.
-type spellings map[string][]string
+// spellings gives paths their shapes by their spelling alone.
+type spellings struct {
+	below map[string][]string  // the shapes of the names in each directory
+	known map[wire.Path]string // the results of shapeOf, which never change
+}
 
 // mostSiblings is how many shapes a directory has before further names count as data, such as the names of users.
 const mostSiblings = 6
 
-func (below spellings) shapeOf(path wire.Path) (shape string) {
+func (s *spellings) shapeOf(path wire.Path) string {
+	shape, found := s.known[path]
+	if found {
+		return shape
+	}
+	if s.known == nil {
+		s.below, s.known = map[string][]string{}, map[wire.Path]string{}
+	}
 	for name := range strings.SplitSeq(strings.TrimPrefix(string(path), "/"), "/") {
 		name = shapeOfName(name)
-		switch known := below[shape]; {
+		switch known := s.below[shape]; {
 		case slices.Contains(known, name):
 		case len(known) < mostSiblings:
-			below[shape] = append(known, name)
+			s.below[shape] = append(known, name)
 		default:
 			name = "*"
 		}
 		shape += "/" + name
 	}
+	s.known[path] = shape
 	return shape
 }
 
 // shapeOfName keeps the words of a node's name, and replaces each series of numbers and identifiers by *. The result has only
 // ASCII letters, dashes and stars, so it is one word of a clause.
-func shapeOfName(name string) string { return joinParts(wordsOf(name)) }
+func shapeOfName(name string) string { return joinParts(wordsOf(partsOf(name))) }
 
 func joinParts(parts []string) string { return strings.Join(slices.Compact(parts), "-") }
 
@@ -39,17 +50,20 @@ func partsOf(name string) []string {
 }
 
 // wordsOf returns the parts of a name, with * for each that cannot be a word.
-func wordsOf(name string) []string {
-	numbered := strings.ContainsAny(name, "0123456789")
-	parts := partsOf(name)
+func wordsOf(parts []string) []string {
+	words := make([]string, len(parts))
+	numbered := slices.ContainsFunc(parts, func(part string) bool { return strings.ContainsFunc(part, isDigit) })
 	for i, part := range parts {
-		hexadecimal := numbered && strings.Trim(part, "abcdefABCDEF") == "" // a part of a UUID may lack digits
-		initial := len(part) == 1 && len(parts) > 1                         // as in client-A
+		hexadecimal := numbered && !strings.ContainsFunc(part, notHexLetter) // a part of a UUID may lack digits
+		initial := len(part) == 1 && len(parts) > 1                          // as in client-A
+		words[i] = part
 		if hexadecimal || initial || strings.ContainsFunc(part, notLetter) {
-			parts[i] = "*"
+			words[i] = "*"
 		}
 	}
-	return parts
+	return words
 }
 
-func notLetter(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
+func isDigit(r rune) bool      { return '0' <= r && r <= '9' }
+func notLetter(r rune) bool    { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
+func notHexLetter(r rune) bool { return (r < 'a' || r > 'f') && (r < 'A' || r > 'F') }

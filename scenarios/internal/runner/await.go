@@ -34,7 +34,7 @@ func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	}
 	var spared []int
 	if w.awaitsProgress() {
-		spared = needed(w.log.Sorted(), w.now())
+		spared = needed(w.look().sorted, w.now())
 	}
 	for _, f := range w.deployment.LeakedConnections(w.now()) {
 		spared = append(spared, f.Client)
@@ -55,7 +55,7 @@ func (w *world) awaitProgress() error {
 	start, patience := w.now(), w.stallTime()
 	for {
 		waited := w.now().Sub(start)
-		if waited >= 2*patience || !guestchecks.Undecided(w.log.Sorted(), w.now(), patience) {
+		if waited >= 2*patience || !w.undecided(patience) {
 			break
 		}
 		if err := w.pass(max(awaitStep, waited/4)); err != nil {
@@ -68,6 +68,35 @@ func (w *world) awaitProgress() error {
 		w.log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.now(), Guest: limits})
 	}
 	return nil
+}
+
+// logView identifies what a look at the history sees. Operations return only while the kernel runs.
+type logView struct {
+	at         clock.Instant
+	events     uint64
+	ops, facts int
+}
+
+// looks keeps the results of the last look at the history, because most runs take several at the instant when the faults end.
+type looks struct {
+	of      logView
+	sorted  *history.Log
+	decided bool // Undecided was false
+}
+
+// look returns the results for the history as it is now.
+func (w *world) look() *looks {
+	if now := (logView{w.now(), w.sim.Kernel.Events(), len(w.log.Ops), len(w.log.Facts)}); w.lastLook.sorted == nil || w.lastLook.of != now {
+		w.lastLook = looks{of: now, sorted: w.log.Sorted()}
+	}
+	return &w.lastLook
+}
+
+// undecided is guestchecks.Undecided. Patience follows from the history too.
+func (w *world) undecided(patience time.Duration) bool {
+	l := w.look()
+	l.decided = l.decided || !guestchecks.Undecided(l.sorted, w.now(), patience)
+	return !l.decided
 }
 
 // stallTime is how long a lock or an election may rightly be without progress after the faults. Besides the usual time to

@@ -47,6 +47,7 @@ type world struct {
 	backingOff  bool          // a connection waits for a delayed retransmission
 	stoppedAt   clock.Instant // when all guest clients were told to stop
 	finished    bool          // it has been judged
+	lastLook    looks
 
 	accesses  accesses // of programs to the resource outside the service
 	trace     []outcome.TraceEvent

@@ -19,7 +19,7 @@ func (w *world) awaitFlows() error {
 	start, patience := w.now(), w.stallTime()
 	for {
 		waited := w.now().Sub(start)
-		if waited >= 2*patience || !guestchecks.Undecided(w.log.Sorted(), w.now(), patience) {
+		if waited >= 2*patience || !w.undecided(patience) {
 			break
 		}
 		if err := w.pass(max(flowStep, waited/3)); err != nil {
