@@ -2,9 +2,11 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -102,9 +104,16 @@ func huntRedis(c *checkout) (s sample, finding string, err error) {
 	return command{dir: dir}.hunt(c.binary(zoobreak), "hunt", "--workers", "1", redisFile)
 }
 
-func findLostWrite(c *checkout) (sample, error) {
-	s, _, err := huntRedis(c)
-	return s, err
+// findLostWrite returns the median of several hunts, because one takes only a second.
+func findLostWrite(c *checkout) (_ sample, err error) {
+	var samples [5]sample
+	for i := range samples {
+		if samples[i], _, err = huntRedis(c); err != nil {
+			return sample{}, err
+		}
+	}
+	slices.SortFunc(samples[:], func(a, b sample) int { return cmp.Compare(a.CPU, b.CPU) })
+	return samples[len(samples)/2], nil
 }
 
 func replayAfterFix(c *checkout) (sample, error) {
