@@ -20,6 +20,7 @@ var unraced = map[string]string{
 	"bench/snapshots":                        "it has no tests, and its two goroutines wait for commands",
 	"bench/zookeeper":                        "its tests are about arithmetic",
 	"docs/course/exercises":                  "its tests run it in other builds",
+	"internal/host/bubbleclock":              "it does nothing under the race detector",
 	"internal/repo/mutants":                  "it starts the go command",
 	"internal/repo/exampleplans":             "it starts no goroutine",
 	"internal/repo/readme":                   "it starts the go command",

@@ -130,3 +130,16 @@ func TestClassesOfPairsPutTheNodesOfARecipeFirst(t *testing.T) {
 	assert.Equal(t, []string{"delete:/b/*", "multi(delete:/b/*)", "create:/a"}, writing)
 	assert.Equal(t, []string{"getData+watch:/b/*", "getData:/a"}, reading)
 }
+
+func TestAClassThatARareRunHasRenamedIsNoGap(t *testing.T) {
+	p := Pairs{}
+	p.add("create:/gens/*/a", 1, lostReply)
+	p.add("multi(delete:/gens/*,delete:/gens/*/a,delete:/gens/*/b)", 1, lostReply)
+	for _, class := range []string{"create:/gens/*/*", "multi(delete:/gens/*,delete:/gens/*/*)", "create:/gens/*", "delete:/gens/*/*", "multi(delete:/gens/*)"} {
+		p.add(class, 0, lostReply)
+	}
+	assert.Equal(t, []string{
+		"Aimed faults: tried 2 of 5 ways to disturb a request, a holder or a waiter. Not tried:",
+		"  create:/gens/*: lost reply", "  delete:/gens/*/*: lost reply", "  multi(delete:/gens/*): lost reply",
+	}, Lines(p, true))
+}

@@ -49,8 +49,7 @@ func (p Pairs) Classes() (writing, reading []string) {
 	all := slices.Sorted(maps.Keys(p))
 	varying := slices.DeleteFunc(slices.Clone(all), constant)
 	for _, target := range append(varying, slices.DeleteFunc(all, func(name string) bool { return !constant(name) })...) {
-		operation, _, _ := strings.Cut(target, ":")
-		operation, _, _ = strings.Cut(operation, "(")
+		operation, _, _ := strings.Cut(operationsOf(target)[0], ":")
 		switch code, _ := wire.ParseOpCode(operation); {
 		case target == holder || target == waiter || isFollowUp(target):
 		case slices.Contains(writes, code):
@@ -159,6 +158,9 @@ func Lines(p Pairs, verbose bool) []string {
 	var others []string
 	fired, all := 0, 0
 	for _, target := range slices.Sorted(maps.Keys(p)) {
+		if p.isRenamed(target) {
+			continue
+		}
 		missed := slices.DeleteFunc(slices.Sorted(maps.Keys(p[target])), func(c string) bool { return p[target][c] > 0 })
 		all += len(p[target])
 		fired += len(p[target]) - len(missed)
