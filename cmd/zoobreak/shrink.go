@@ -5,13 +5,18 @@ import (
 	"fmt"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -53,11 +58,15 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 	if err != nil {
 		return err
 	}
+	var stored *neighbors.Stored
 	if r, err := campaign.ReproOf(path); err == nil { // neighbors need the load of the plan that first failed
-		f.Original = cmp.Or(r.Neighbors.Unshrunk(), f.Original)
+		stored, f.Original = r.Neighbors, cmp.Or(r.Neighbors.Unshrunk(), f.Original)
 	}
 	if err = shown.finding(f); err == nil && flags.test != "" {
 		err = s.writeTest(f, flags.test)
+	}
+	if err == nil && s.test != nil && stored != nil && isSavedByTest(path) {
+		err = s.offerReplacement(shown, f, path, stored)
 	}
 	if err != nil {
 		return internal(err)
@@ -69,6 +78,29 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 		}
 	}
 	return exit{code: exitViolation}
+}
+
+// isSavedByTest reports whether a plan is in the folder from which a Go test runs its plans.
+func isSavedByTest(path string) bool {
+	file, err := filepath.Abs(path)
+	return err == nil && strings.HasSuffix(filepath.ToSlash(filepath.Dir(file)), "/"+campaign.KeptDir)
+}
+
+// offerReplacement writes the shrunk plan as a Go test saves it, and prints the command that puts it in place of the old one.
+// That is left to the user, because a smaller plan can be a weaker regression test.
+func (s saved) offerReplacement(p *printer, f campaign.Found, old string, stored *neighbors.Stored) error {
+	f.Tags = s.test.Tags
+	r := f.Repro(s.test.Path)
+	r.Neighbors = &neighbors.Stored{Limits: stored.Limits, Original: f.Original}
+	if err := private.Of(r).Measure(p.c.Context(), r, s.pool, neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}); err != nil {
+		return err
+	}
+	file := filepath.Join(p.dir, f.Name(), "saved-plan.json")
+	if err := campaign.WriteFile(file, r.JSON()); err != nil || p.json {
+		return err
+	}
+	_, err := printable.Fprintf(p.out, "  %-14s %s\n", toKeep+":", cmdline.Program("cp").With(cmdline.Path(file), cmdline.Path(old)))
+	return err
 }
 
 func (s saved) shrink(c *cobra.Command, t campaign.Triager) (f campaign.Found, err error) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // shopTest is a test in somebody's module. Whether two write at a time is up to the version of a library.
@@ -168,6 +169,12 @@ func shrunkToATest(t *testing.T, dir, plan string) {
 	r := zoobreakIn(t, dir, "shrink", plan, "--analyse", "--test", file, "--out", t.TempDir())
 	require.Equal(t, 1, r.code, r.err)
 	require.Contains(t, r.out, "other latencies")
+	offered := regexp.MustCompile(`To keep: +cp (\S+) `).FindStringSubmatch(r.out)
+	require.NotNil(t, offered, r.out)
+	smaller, err := campaign.LoadRepro(offered[1])
+	require.NoError(t, err)
+	require.True(t, smaller.Neighbors.Measured())
+	require.Equal(t, "example.org/shopping", smaller.Package)
 	out, err := goTestIn(dir, "-run", "TestShop_")
 	require.Error(t, err)
 	require.Regexp(t, `(?s)ME-effect \[.*go test -run '\^TestShop_\w+\$' example.org/shopping\n`, out)

@@ -52,6 +52,8 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	}
 	if ctx.Err() != nil {
 		f.Notes = append(f.Notes, "Shrinking was stopped early; zoobreak shrink continues it.")
+	} else if len(f.Plan.Faults) > fewFaults && f.Runs > 0 && t.budget != nil && !s.affordable() {
+		f.Notes = append(f.Notes, "Shrinking has spent its budget, and fewer faults may be enough. Give the plan to zoobreak shrink, which searches longer.")
 	}
 	f.shrunkTo(f.Plan)
 	return s.best, s.err
