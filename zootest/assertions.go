@@ -67,6 +67,7 @@ func (a *assertions) monitor() *outcome.Finding {
 		Message:   cmp.Or(message, "the test was marked as failed, without a message"),
 		Quote:     "A test's assertions hold in every run.",
 		Detail:    detail,
+		Assertion: onlyPlace(log),
 	}
 }
 

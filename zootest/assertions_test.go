@@ -3,6 +3,7 @@ package zootest
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -62,6 +63,8 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 		passed, output := victim(t, dir, "^"+name+"$", "-zoobreak.seeds=1..1")
 		require.False(t, passed, output)
 		require.Regexp(t, `test-failed \[bug\]: assertions_test\.go:\d+: `+says, output)
+		places := regexp.MustCompile(`(\S+): Test assertion failed.*\[bug\]: (\S+): `).FindStringSubmatch(output)
+		require.Equal(t, places[2], places[1], "the failure is reported at the assertion")
 		require.Regexp(t, `(?s)to 0 faults.*replayed 2 of 2`, output)
 		require.Len(t, files(t, filepath.Join(dir, kept, name+"-*.json")), 1)
 	}
@@ -117,6 +120,7 @@ func TestALogInOneLine(t *testing.T) {
 	log := "    a_test.go:7: first\n        \tgoes on: 1: 2\n    a_test.go:9: other\n    a_test.go:7: again\n"
 	message, detail := describeLog(log)
 	require.Equal(t, "a_test.go:7: first goes on: 1: 2; a_test.go:9: other", message)
+	require.Nil(t, onlyPlace(log))
 	require.Equal(t, "a_test.go:7:\n  first\n      goes on: 1: 2\n", detail)
 }
 

@@ -18,12 +18,16 @@ import (
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // howToGoOn offers a line to paste only for a limitation or a dependency. Accepting anything else should take a decision.
 func howToGoOn(f outcome.Finding) string {
 	if f.Class == outcome.Limitation {
 		return printable.Sprintf("To look past this one, add the option zootest.Accept(%q, \"why\").", verdict.OfClass(f.Rule, f.Class))
+	}
+	if f.Rule == failedRule { // all assertions have one signature
+		return "To look past this one, make its assertion conditional: zootest.Accept would hide all others too."
 	}
 	if f.Dependency != nil {
 		return printable.Sprintf("If %s is not your code, add the option zootest.Accept(%q, \"why\").", f.Dependency.Role, f.Signature)
@@ -91,6 +95,9 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 
 // placeOf returns the line of a failure, from the directory of the package. Without a call site it is the line that hunts.
 func (h *hunt) placeOf(f reports.Finding) place {
+	if l := f.Finding.Assertion; l != nil {
+		return place{l.File, l.Number}
+	}
 	file, line := f.Line()
 	if file == "" {
 		return h.caller
@@ -133,5 +140,8 @@ func verdictCard(s campaign.Summary, reported ...campaign.Found) string {
 	var b strings.Builder
 	b.WriteString("Results, as numbers of runs:\n")
 	s.VerdictCard(told).Write(&b)
+	if !guest.Exact {
+		b.WriteString("Under plain go test, only the built-in servers and real processes crash or pause.\n")
+	}
 	return strings.TrimSuffix(b.String(), "\n")
 }

@@ -1,9 +1,13 @@
 package zootest
 
 import (
+	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 var (
@@ -33,6 +37,21 @@ func describeLog(log string) (message, detail string) {
 		}
 	}
 	return strings.Join(summaries, "; "), detail
+}
+
+// onlyPlace returns the line that has logged, or nil if several have: the log does not say which of them is the failure.
+func onlyPlace(log string) *recorded.Line {
+	var places []string
+	for _, m := range logEntry.FindAllStringSubmatch(log, -1) {
+		place, _ := tidyMock(m[1], strings.ReplaceAll(m[2], "\n        ", "\n"))
+		places = append(places, place)
+	}
+	if places = slices.Compact(places); len(places) != 1 {
+		return nil
+	}
+	colon := strings.LastIndexByte(places[0], ':')
+	number, _ := strconv.Atoi(places[0][colon+1:]) // logEntry has matched digits
+	return &recorded.Line{File: path.Base(places[0][:colon]), Number: number}
 }
 
 // longestSummary is the length up to which the message repeats the first paragraph of an entry, and not only its first line.

@@ -105,6 +105,8 @@ type Finding struct {
 	Dependency *recorded.UsedRole `json:"dependency,omitempty"`
 	// Property is set if a user's property of the tree has failed. Detail has the same, for people.
 	Property *recorded.Violation `json:"property,omitempty"`
+	// Assertion is the line of a Go test that has failed it, if no other line has logged anything. Its file has no directory.
+	Assertion *recorded.Line `json:"assertion,omitempty"`
 	// Stack is that of a panic, innermost call first.
 	Stack []history.Site `json:"stack,omitempty"`
 	// Visible is what a second opinion says of the run.

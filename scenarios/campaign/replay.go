@@ -93,7 +93,18 @@ func (r *Record) otherOrigin(replay *outcome.Outcome) string {
 	case r.Go != "" && r.Go != runtime.Version() && replay.Calls == 0: // real processes do not run on our runtime
 		return fmt.Sprintf("the finding was saved with %s and this is %s", r.Go, runtime.Version())
 	case r.Tier != "" && replay.Tier != "" && r.Tier != replay.Tier:
-		return fmt.Sprintf("the finding was saved on another Go runtime (--tier %s, and this is %s)", r.Tier, replay.Tier)
+		return fmt.Sprintf("the finding was saved under %s, and this is %s", runtimeName(r.Tier), runtimeName(replay.Tier))
 	}
 	return ""
+}
+
+// runtimeName returns what the manual calls a tier, with the flag that chooses it.
+func runtimeName(tier string) string {
+	switch tier {
+	case "A":
+		return "plain go test (--tier A)"
+	case "B":
+		return "zoobreak test (--tier B)"
+	}
+	return "--tier " + tier
 }

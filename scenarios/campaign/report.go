@@ -61,7 +61,7 @@ func (f *Found) notes() (notes []string) {
 			"which keeps its value between the runs of a worker: declare it in the program, or use zootest.Shared. "+
 			"docs/go-determinism.md lists the other causes.")
 	case !f.Scenario.Exact():
-		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: on the stock Go runtime, goroutines may be scheduled differently. Under zoobreak test they are not.", differ, f.Of))
+		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: under plain go test, the order of goroutines and of maps varies. A failure that zoobreak test finds replays exactly.", differ, f.Of))
 	case realProcesses(f.Scenario) && f.Unconfirmed():
 		notes = append(notes, "It is unconfirmed: no replay in a new process showed it, so it need not be a bug of the program.")
 	case f.Scenario.HasGuests():
