@@ -18,6 +18,9 @@ var ownFormats = [...]struct {
 		`^(DEBU|TRAC)\[`, `^([\d:./TZ -]+ )?(dbug|trce): `, ` VRB\]`, `\[System\] \[MY-`, `"s":"D\d?"`)},
 }
 
+// ownMarks has, in lower case, a part of every match of ownFormats. Most lines have none, and need no regular expression.
+var ownMarks = []string{"[", "]", ": ", `"s":"`, "level", "severity", "@l"}
+
 func anyOf(patterns ...string) *regexp.Regexp { return regexp.MustCompile(strings.Join(patterns, "|")) }
 
 // tagged matches one of the names in brackets after a time, perhaps with a module, or as the value of a field.
@@ -38,6 +41,9 @@ func LevelOf(line string) (_ Level, named bool) {
 	head := line[:min(len(line), headBytes)]
 	if end > 0 {
 		head, named = line[:end-1], true
+	}
+	if !hasAny(head, ownMarks) {
+		return level, named
 	}
 	for _, format := range ownFormats {
 		if match := format.pattern.FindStringIndex(head); match != nil {

@@ -68,9 +68,8 @@ var levelMarks = []string{
 
 // mayNameLevel spares most lines without a level the search for levelField, which tries every position.
 func mayNameLevel(head string) bool {
-	lower := strings.ToLower(head)
 	likeGlog := len(head) > 5 && head[5] == ' ' && strings.Contains("IWEF", head[:1])
-	return likeGlog || slices.ContainsFunc(levelMarks, func(mark string) bool { return strings.Contains(lower, mark) })
+	return likeGlog || hasAny(head, levelMarks)
 }
 
 // MentionsFailure reports whether a line has a word such as "cannot" or "refused".

@@ -20,7 +20,11 @@ func NewWords(list string) Words {
 
 // MatchString reports whether a line has one of the words.
 func (w Words) MatchString(line string) bool {
+	return hasAny(line, w.plain) && w.pattern.MatchString(line)
+}
+
+// hasAny reports whether a line, in lower case, contains one of the parts.
+func hasAny(line string, parts []string) bool {
 	lower := strings.ToLower(line)
-	has := func(word string) bool { return strings.Contains(lower, word) }
-	return slices.ContainsFunc(w.plain, has) && w.pattern.MatchString(line)
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(lower, part) })
 }
