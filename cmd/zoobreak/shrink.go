@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"runtime"
@@ -92,14 +93,15 @@ func (s saved) offerReplacement(p *printer, f campaign.Found, old string, stored
 	f.Tags = s.test.Tags
 	r := f.Repro(s.test.Path)
 	r.Neighbors = &neighbors.Stored{Limits: stored.Limits, Original: f.Original}
-	if err := private.Of(r).Measure(p.c.Context(), r, s.pool, neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}); err != nil {
+	err := private.Of(r).Measure(p.c.Context(), r, s.pool, neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest})
+	if err != nil && !errors.Is(err, worker.ErrInterrupted) { // after Ctrl-C, the plan is useful without a rate
 		return err
 	}
 	file := filepath.Join(p.dir, f.Name(), "saved-plan.json")
 	if err := campaign.WriteFile(file, r.JSON()); err != nil || p.json {
 		return err
 	}
-	_, err := printable.Fprintf(p.out, "  %-14s %s\n", toKeep+":", cmdline.Program("cp").With(cmdline.Path(file), cmdline.Path(old)))
+	_, err = printable.Fprintf(p.out, "  %-14s %s\n", toKeep+":", cmdline.Program("cp").With(cmdline.Path(file), cmdline.Path(old)))
 	return err
 }
 
