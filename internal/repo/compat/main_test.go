@@ -43,6 +43,9 @@ var releases = []*release{
 	{commit: "c028389b", samples: "c028389b", processes: true, hunts: map[string][]string{
 		"barrier-holds": {"barrier.yaml"}, "log-lost": {"stream.yaml"}, "set-unexpected": {"slow.yaml"},
 	}},
+	{commit: "92eea5de", samples: "92eea5de", processes: true, hunts: map[string][]string{
+		"eventually": {"member.yaml"}, "assert-always": {"seats.yaml"}, "within": {"tasks.yaml"}, "lock-granted": {"waiter.yaml"},
+	}},
 }
 
 // forEachRelease runs a parallel subtest for each.
