@@ -78,6 +78,8 @@ type FailedTest struct {
 	Cause string `json:"cause,omitempty"`
 	// ReportedAt is when the runner began to print the report.
 	ReportedAt clock.Instant `json:"reported_at,omitempty"`
+	// Stack has the user's frames, innermost first, if the test has declared its failure.
+	Stack []recorded.Line `json:"stack,omitempty"`
 }
 
 // FailureKind is the kind of a ProcessFailure, and the id of the rule that it breaks.

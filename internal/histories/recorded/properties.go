@@ -57,6 +57,8 @@ type Property struct {
 type Violation struct {
 	Name    string `json:"name"`
 	Message string `json:"message"`
+	// Stack has the frames of the failed assertion, innermost first, if the property is in another language.
+	Stack []Line `json:"stack,omitempty"`
 	// Transaction is the last that changed something which the function read, or Onset if that has the same message.
 	// It is nil if none did.
 	Transaction *Commit `json:"transaction,omitempty"`
