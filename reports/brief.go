@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
@@ -12,12 +11,9 @@ import (
 
 // What fits on one screen.
 const (
-	briefSteps    = 12
-	briefEvidence = 5  // of those steps, unless there is room left
-	briefFaults   = 3  // likewise
-	briefLines    = 12 // of another tool's text, such as a traceback or a diff
-	briefNodes    = 6  // lines about the nodes that a property read
-	briefBlock    = 5  // lines below a step that is not evidence
+	briefLines = 12 // of another tool's text, such as a traceback or a diff
+	briefNodes = 6  // lines about the nodes that a property read
+	briefBlock = 5  // lines below a step that is not evidence
 )
 
 // Brief writes the finding on one screen: what broke, at most twelve steps, and how to reproduce it. The steps keep
@@ -51,7 +47,7 @@ func (t timeline) brief(room int) (rows []row) {
 	lines := briefLines + briefBlock
 	for _, i := range chosen {
 		most := briefBlock
-		if t.events[i].weight == evidence {
+		if t.events[i].rank <= stuck {
 			most = briefLines
 		}
 		if all[i].Block = abridged(all[i].Block, min(most, lines)); all[i].Block != "" {
@@ -67,33 +63,15 @@ func (t timeline) brief(room int) (rows []row) {
 	return rows
 }
 
-// chief returns the indexes of so many events, the most important first. Evidence and faults have their shares, so
-// that neither crowds out the other, or what the programs did.
-func (t timeline) chief(room int) []int {
-	var proof, faults, rest []int
-	for i, e := range slices.Backward(t.events) {
-		switch {
-		case e.Contradiction || e.Remark == causeMark:
-			proof = append(proof, i)
-		case e.aside:
-		case e.Fault && e.Nth > 0:
-			faults = append(faults, i)
-		case !e.Fault && e.rank <= briefRank:
-			rest = append(rest, i)
+// chief returns the indexes of the events for one screen, by rank. The beginning of a fault stands for its end there.
+func (t timeline) chief(room int) (chosen []int) {
+	for i, e := range t.events {
+		if isEnd := e.Fault && e.Nth == 0 && !e.Contradiction; e.rank < aside && !isEnd {
+			chosen = append(chosen, i)
 		}
 	}
-	if len(proof) > briefEvidence { // its beginning and its cause say more than its middle
-		first, isKey := proof[len(proof)-1], map[bool]int{true: -1}
-		key := func(i int) int { return isKey[i == first || t.events[i].Remark == causeMark] }
-		slices.SortStableFunc(proof[1:], func(i, j int) int { return key(i) - key(j) })
-	}
-	byWeight := func(i, j int) int { return compareWeights(t.events[i], t.events[j]) }
-	slices.SortStableFunc(faults, byWeight)
-	p, f := min(len(proof), briefEvidence), min(len(faults), briefFaults)
-	slices.SortStableFunc(rest, byWeight)
-	major := sort.Search(len(rest), func(i int) bool { return t.events[rest[i]].weight < faultStart })
-	all := slices.Concat(proof[:p], faults[:f], rest[:major], proof[p:], faults[f:], rest[major:])
-	return all[:min(len(all), room)]
+	slices.SortFunc(chosen, func(i, j int) int { return t.events[i].standing - t.events[j].standing })
+	return chosen[:min(len(chosen), room)]
 }
 
 // abridged leaves out the middle of a text with too many lines: a stack has its point at the top, and a traceback at the bottom.

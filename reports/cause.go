@@ -9,34 +9,17 @@ import (
 // causeMark is the remark of the step that a checker has named as the cause.
 const causeMark = "the cause"
 
-// withCause marks the step at a position as the cause, and adds it if the events lack it.
-func (n *narrator) withCause(events []event, cause uint64) []event {
-	i := slices.IndexFunc(events, func(e event) bool {
-		return e.op != nil && e.op.Call == cause || e.op == nil && !e.between && e.pos == cause
-	})
-	if i < 0 {
-		e, found := n.eventAt(cause)
-		if !found {
-			return events
-		}
-		i, events = len(events), append(events, e)
+// namedCause returns the event at a position, if there is one.
+func (n *narrator) namedCause(position uint64) (events []event) {
+	if i := slices.IndexFunc(n.log.Ops, func(op history.Op) bool { return op.Call == position }); i >= 0 {
+		events = []event{n.logLine(&n.log.Ops[i])}
+	} else if f := n.factAt(position); f != nil {
+		events = []event{n.factEvent(f, proof)}
 	}
-	events[i].weight, events[i].Remark = evidence, causeMark
+	for i := range events {
+		events[i].rank, events[i].Remark = proof, causeMark
+	}
 	return events
-}
-
-func (n *narrator) eventAt(position uint64) (event, bool) {
-	for i := range n.log.Ops {
-		if op := &n.log.Ops[i]; op.Call == position {
-			return n.logLine(op), true
-		}
-	}
-	for i := range n.log.Facts {
-		if f := &n.log.Facts[i]; f.Seq == position {
-			return event{pos: f.Seq, Step: n.words.factStep(f)}, true
-		}
-	}
-	return event{}, false
 }
 
 // failedCalls returns the last request that failed, or got no reply, of each real process that the finding is about. The
@@ -49,10 +32,8 @@ func (n *narrator) failedCalls() (events []event) {
 			continue
 		}
 		if !slices.ContainsFunc(events, func(e event) bool { return e.op.Client == op.Client }) {
-			e := n.logLine(op)
-			e.weight = sessionEnd
-			events = append(events, e)
+			events = append(events, n.logLine(op))
 		}
 	}
-	return events
+	return withRank(decisive, events)
 }

@@ -7,9 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 )
 
-// maxGuestSteps is maxSteps for a finding about a guest, whose timeline has several kinds of context.
-const maxGuestSteps = 32
-
 // How many events of each kind precede a finding about a guest.
 const (
 	lastHandshakes  = 3
@@ -17,19 +14,8 @@ const (
 	linesAfterFault = 5
 )
 
-// withoutInstantEnds drops the ends of faults that take no time. A guest's timeline needs the room.
-func (n *narrator) withoutInstantEnds(events []event) []event {
-	ends := map[uint64]bool{}
-	for _, s := range n.log.FaultSpans() {
-		if n.topic == aboutProgram && s.Off != nil && s.On.Fault.For == 0 {
-			ends[s.Off.Seq] = true
-		}
-	}
-	return slices.DeleteFunc(events, func(e event) bool { return ends[e.pos] && !e.Contradiction })
-}
-
-// context returns what the evidence does not name and a reader needs, without the events that the timeline has already.
-func (n *narrator) context(have []event) (more []event) {
+// context returns what the evidence does not name and a reader needs.
+func (n *narrator) context() (more []event) {
 	switch n.topic {
 	case aboutWorkload:
 		more = append(n.workloadContext(), n.callsOfEvidence()...)
@@ -42,15 +28,9 @@ func (n *narrator) context(have []event) (more []event) {
 		for _, op := range n.explaining {
 			more = append(more, n.logLine(op))
 		}
-		more = withoutRepeats(slices.Concat(more, n.serverContext(), n.serviceContext()))
+		more = withoutRepeats(merged(more, n.serverContext(), n.serviceContext()))
 	}
-	for _, e := range n.failedCalls() {
-		more = append(slices.DeleteFunc(more, func(o event) bool { return o.op == e.op }), e)
-	}
-	more = slices.Concat(more, n.serverDisks(), n.exchangeContext(), n.halfOpenContext(), n.panicEvent(), n.race, n.printedStacks())
-	return slices.DeleteFunc(more, func(e event) bool {
-		return slices.ContainsFunc(have, func(h event) bool { return h.pos == e.pos && !e.between || h.op != nil && h.op == e.op })
-	})
+	return slices.Concat(n.failedCalls(), more, n.serverDisks(), n.exchangeContext(), n.halfOpenContext(), n.panicEvent(), n.race, n.printedStacks())
 }
 
 // guestContext returns the last handshakes and log lines of the clients concerned.
@@ -65,19 +45,19 @@ func (n *narrator) guestContext() []event {
 		if pos > n.to {
 			pos, at = op.Call, op.CallAt
 		}
-		e := event{pos: pos, weight: context, op: op, Step: opStep(op, at, "")}
+		e := event{pos: pos, rank: context, op: op, Step: opStep(op, at, "")}
 		switch {
 		case op.Kind == history.Note && !n.isNoise(op):
 			lines = append(lines, e)
 		case op.Kind == history.Wire && op.Name == history.Handshake:
-			e.rank, e.aside = briefRank, op.Call < n.index.FirstFault()
+			e.rank = further
+			if op.Call < n.index.FirstFault() {
+				e.rank = aside
+			}
 			handshakes = append(handshakes, e)
 		}
 	}
-	reaction := n.afterLastFault(lines)
-	all := slices.Concat(n.latest(handshakes, lastHandshakes), n.latest(lines, lastLogLines), n.latest(reaction, linesAfterFault))
-	slices.SortStableFunc(all, comparePositions)
-	return slices.CompactFunc(all, func(a, b event) bool { return a.op == b.op })
+	return slices.Concat(n.latest(handshakes, lastHandshakes), n.latest(lines, lastLogLines), n.latest(n.afterLastFault(lines), linesAfterFault))
 }
 
 // latest returns the last few operations, in the order of the timeline. Of several in a row that are alike it keeps the first, which

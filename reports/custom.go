@@ -107,7 +107,7 @@ func (n *narrator) serverContext() (events []event) {
 		if f.Seq > n.to || f.Server == 0 || f.At == 0 || f.Service != nil || f.Kind == history.Started && f.At < ready {
 			continue
 		}
-		e := event{pos: f.Seq, weight: context, Step: n.words.factStep(f)}
+		e := event{pos: f.Seq, rank: context, Step: n.words.factStep(f)}
 		switch {
 		case f.Kind == history.Established && len(n.serverRoles) == 1: // such as a storage engine, which has nobody to lead
 		case f.Kind == history.Established && f.Seq < n.from:
@@ -117,8 +117,8 @@ func (n *narrator) serverContext() (events []event) {
 		case f.Kind == history.Established:
 			events = append(events, e)
 		case f.Kind == history.Started || f.Kind == history.Stopped:
-			if e.lifecycle = true; f.Seq < n.from {
-				e.weight = distantFault
+			if f.Seq < n.from {
+				e.rank = background
 			}
 			events = append(events, e)
 		}
@@ -147,9 +147,16 @@ func (n *narrator) hasEvidence(kind history.Kind) bool {
 
 // causesFirst moves the beginning of each fault before the stops and starts of its instant. The history has it after
 // them, because only then is it known whom the fault hit.
-func causesFirst(events []event) {
+func (n *narrator) causesFirst(events []event) {
+	follows := func(e, fault event) bool {
+		f := n.factAt(e.pos)
+		if f == nil || e.At != fault.At || e.op != nil || e.Contradiction {
+			return false
+		}
+		return f.Disk != nil || n.custom && (f.Kind == history.Started || f.Kind == history.Stopped)
+	}
 	for i := range events {
-		for j := i; j > 0 && events[j].Fault && events[j].Nth > 0 && events[j-1].lifecycle && events[j-1].At == events[j].At; j-- {
+		for j := i; j > 0 && events[j].Fault && events[j].Nth > 0 && follows(events[j-1], events[j]); j-- {
 			events[j-1], events[j] = events[j], events[j-1]
 		}
 	}
@@ -167,18 +174,13 @@ func (n *narrator) lastLines(server int, before uint64, most int) (events []even
 
 func (n *narrator) logLine(op *history.Op) event {
 	pos, at := place(op)
-	return event{pos: pos, weight: context, op: op, Step: opStep(op, at, n.words.opText(op))}
+	return event{pos: pos, rank: context, op: op, Step: opStep(op, at, n.words.opText(op))}
 }
 
-// withoutRepeats drops an event that was selected twice, and keeps only the last two of those that read alike: a server
-// in a crash loop would fill the timeline.
+// withoutRepeats keeps only the last two of the events that read alike: a server in a crash loop would fill the timeline.
 func withoutRepeats(events []event) (kept []event) {
-	alike, seen := map[string]int{}, map[uint64]bool{}
+	alike := map[string]int{}
 	for _, e := range slices.Backward(events) {
-		if seen[e.pos] && !e.between {
-			continue
-		}
-		seen[e.pos] = seen[e.pos] || !e.between
 		if alike[e.Sentence()]++; alike[e.Sentence()] <= 2 {
 			kept = append(kept, e)
 		}

@@ -22,10 +22,7 @@ func isDeadline(f *history.Fact) bool {
 func (n *narrator) withoutBookkeeping(events []event) (kept []event) {
 	for _, e := range events {
 		switch f := n.factOf(e); {
-		case f == nil:
-		case f.Kind == history.Ready || f.Kind == history.BackoffBegan || f.Kind == history.BackoffEnded:
-			e.aside = true
-		case !isDeadline(f):
+		case f == nil || !isDeadline(f):
 		case !e.Contradiction || f.Seq != n.places[len(n.places)-1]:
 			continue
 		default:

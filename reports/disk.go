@@ -111,7 +111,7 @@ const zerosNote = "(on ext4 an append leaves zeros only if a commit of the journ
 func (n *narrator) diskContext() (events []event) {
 	for i := range n.log.Facts {
 		if f := &n.log.Facts[i]; f.Disk != nil && f.Seq <= n.to {
-			e := event{pos: f.Seq, weight: faultStart, lifecycle: true, Step: n.words.factStep(f)}
+			e := event{pos: f.Seq, rank: major, Step: n.words.factStep(f)}
 			e.Block = strings.Join(lossLines(f.Disk, n.complaints(), timelineLosses), "\n")
 			if slices.ContainsFunc(f.Disk.Lost, func(l history.DiskLoss) bool { return l.Zeros }) {
 				e.Block += "\n" + zerosNote
@@ -130,7 +130,7 @@ func (n *narrator) diskContext() (events []event) {
 			text += ", in " + frameText(*e.Site)
 		}
 		if failed = append(failed, e); n.positionBefore(e.At) < n.to {
-			events = append(events, event{pos: n.positionBefore(e.At), between: true, weight: faultEnd, Step: processStep(e.Client, e.At, text)})
+			events = append(events, event{pos: n.positionBefore(e.At), between: true, rank: context, Step: processStep(e.Client, e.At, text)})
 		}
 	}
 	return events
@@ -155,7 +155,7 @@ func (n *narrator) recoveryReads() (events []event) {
 		}
 		if len(files) > 0 {
 			step := processStep(history.ServerAsClient(f.Server), f.At, "reads "+strings.Join(files, ", "))
-			events = append(events, event{pos: f.Seq, between: true, lifecycle: true, weight: refusal, Step: step})
+			events = append(events, event{pos: f.Seq, between: true, rank: nearby, Step: step})
 		}
 	}
 	return events

@@ -79,7 +79,7 @@ func (n *narrator) diskBeforeStops() (events []event) {
 		}
 		if requests = tail(requests, maxSequence); len(requests) > 0 {
 			e := n.eventBetween(failure.Client, requests[0].At, text)
-			e.weight, e.Block = sessionEnd, strings.Join(diskLines(requests), "\n")
+			e.rank, e.Block = decisive, strings.Join(diskLines(requests), "\n")
 			events = append(events, e)
 		}
 	}

@@ -9,5 +9,6 @@
 // May import: history/outcome, history/edn, history, clock and wire, for values; reports/correct, reports/internal and
 // internal/traffic; internal/histories/held, recorded and factkind. Only the files named for ZooKeeper import wire.
 //
-// Start reading at: Finding, then Story. A narrator chooses the events, by the finding's topic, and a wording tells each.
+// Start reading at: Finding, then Story. Sources offer events with a rank (offers), selector.go sorts and cuts that
+// list, and a wording tells each event.
 package reports

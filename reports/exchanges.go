@@ -17,7 +17,7 @@ func (n *narrator) exchangeContext() (events []event) {
 		pos := n.positionBeforeInstant(x.At)
 		decoded := n.traffic != nil || slices.ContainsFunc(n.peerCalls, func(c recorded.Call) bool { return c.From == x.Client })
 		if n.topic == aboutProgram && !decoded && pos < n.to && (len(n.clients) == 0 || n.clients[x.Client]) {
-			events = append(events, event{pos: pos, between: true, weight: refusal, Step: processStep(x.Client, x.At, exchangeText(x))})
+			events = append(events, event{pos: pos, between: true, rank: nearby, Step: processStep(x.Client, x.At, exchangeText(x))})
 		}
 	}
 	return events

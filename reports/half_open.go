@@ -27,17 +27,15 @@ func (n *narrator) halfOpenContext() (events []event) {
 		}
 		shown = append(shown, c)
 		text := fmt.Sprintf("still has a half-open connection to %s, whose end has been gone since %s", n.log.HostName(history.ServerAsClient(c.Server)), c.From)
-		events = append(events, event{pos: n.positionBeforeInstant(at), between: true, weight: sessionEnd, Step: processStep(c.Client, at, text)})
+		events = append(events, event{pos: n.positionBeforeInstant(at), between: true, rank: decisive, Step: processStep(c.Client, at, text)})
 	}
 	return events
 }
 
 // instantOf returns the time of a position.
 func (n *narrator) instantOf(pos uint64) clock.Instant {
-	for i := range n.log.Facts {
-		if f := &n.log.Facts[i]; f.Seq == pos {
-			return f.At
-		}
+	if f := n.factAt(pos); f != nil {
+		return f.At
 	}
 	for i := range n.log.Ops {
 		if p, at := place(&n.log.Ops[i]); p == pos {

@@ -45,7 +45,7 @@ func (n *narrator) withOutput(events []event) []event {
 		}
 		line := n.entryEvent(e)
 		if i := slices.IndexFunc(events, func(x event) bool { return isPart(x) && x.Contradiction }); i >= 0 {
-			line.pos, line.At, line.Contradiction = events[i].pos, events[i].At, true
+			line.pos, line.At, line.Contradiction, line.rank = events[i].pos, events[i].At, true, proof
 		}
 		if i := slices.IndexFunc(picks, func(p *output.Pick) bool { return p.Line == e.Line && slices.Equal(p.More, e.More) }); i >= 0 {
 			line.Remark, picks = n.remark(picks[i]), slices.Delete(picks, i, i+1)
@@ -59,9 +59,7 @@ func (n *narrator) withOutput(events []event) []event {
 		line.Remark = n.remark(p)
 		lines = append(lines, line)
 	}
-	events = append(events, lines...)
-	slices.SortStableFunc(events, comparePositions)
-	return events
+	return append(events, lines...)
 }
 
 // loopRepeats is how often a warning must repeat to count as that of a loop.
@@ -77,7 +75,10 @@ func (n *narrator) entryEvent(e *output.Entry) event {
 	line := n.logLine(e.Notes[0])
 	line.entry = e
 	if n.index.ZooKeeper && !isSimulatorNote(e.Notes[0]) && n.log.Annotations.SiteOf(e.Notes[0].Call) == 0 { // its client libraries log what the requests show better
-		line.rank, line.aside = briefRank, !n.processes && len(n.stack) == 0
+		line.rank = further
+		if !n.processes && len(n.stack) == 0 {
+			line.rank = aside
+		}
 	}
 	line.Text, line.Block = "logs: "+output.Abridge(e.Line), strings.Join(e.Below(), "\n")
 	return line

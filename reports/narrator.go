@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -39,6 +40,7 @@ type narrator struct {
 	words wording
 
 	class        outcome.Class
+	passed       bool                  // the run has no finding, and no evidence
 	evidence     map[uint64]bool       // as given: Op.Call or Fact.Seq
 	proof        []*history.Fact       // the facts that are evidence
 	packets      []event               // the frames that are evidence and belong to no operation
@@ -54,6 +56,7 @@ type narrator struct {
 	clients    map[int]bool    // whose doings matter
 	servers    bool            // what happened to the servers matters
 	explaining []*history.Op   // see explainingCalls
+	culprit    *cause.Step     // see withCauses
 
 	dumps        []*history.Fact // the stacks that real processes have printed, and their connections
 	entries      []*output.Entry // see readOutput
@@ -83,6 +86,7 @@ func newNarrator(f Finding) *narrator {
 	n := &narrator{
 		setting: s, words: wording{s, f.Finding.Calls},
 		class: f.Finding.Class, stack: f.Finding.Stack, transactions: f.Finding.Transactions,
+		passed:   f.violatesNothing() && len(f.Finding.Evidence) == 0,
 		evidence: map[uint64]bool{}, relied: map[uint64]bool{}, clients: map[int]bool{},
 	}
 	if a := s.log.Annotations; a != nil {
@@ -200,7 +204,7 @@ func (n *narrator) nextGrant(pos uint64) uint64 {
 	next := uint64(math.MaxUint64)
 	for i := range n.log.Ops {
 		op := &n.log.Ops[i]
-		if p, _ := place(op); p > pos && opWeight(op) == grant && n.clients[op.Client] {
+		if p, _ := place(op); p > pos && isGrant(op) && n.clients[op.Client] {
 			next = min(next, p)
 		}
 	}
@@ -213,26 +217,19 @@ func (n *narrator) doubts(op *history.Op) bool {
 	return op.Kind == history.Recipe || op.Kind == history.Acquire && n.class == outcome.Bug
 }
 
-// weight is how much the story loses without an operation.
-func (n *narrator) weight(op *history.Op) int {
-	for _, r := range n.doubtful {
-		if op.Kind == history.Call && op.Client == r.Client && op.Call > r.Call && (r.Return == 0 || op.Return < r.Return) {
-			return inner
-		}
-	}
-	return opWeight(op)
+// isInner reports whether a recipe made a call for an answer which is evidence.
+func (n *narrator) isInner(op *history.Op) bool {
+	return op.Kind == history.Call && slices.ContainsFunc(n.doubtful, func(r *history.Op) bool {
+		return op.Client == r.Client && op.Call > r.Call && (r.Return == 0 || op.Return < r.Return)
+	})
 }
 
 // tells reports whether an operation that is no evidence belongs to the story.
 func (n *narrator) tells(op *history.Op, pos uint64) bool {
-	weight := n.weight(op)
-	if weight == inner {
-		return true
+	if opRank(op) == background {
+		return n.isInner(op)
 	}
-	if weight == background || !n.clients[op.Client] || pos < n.from {
-		return false
-	}
-	return pos <= n.to || weight == refusal && pos < n.after
+	return n.clients[op.Client] && pos >= n.from && (pos <= n.to || isRefusedWrite(op) && pos < n.after)
 }
 
 // place is where an operation stands in a story: a grant or an effect when it returned,
@@ -244,19 +241,6 @@ func place(op *history.Op) (uint64, clock.Instant) {
 	return op.Return, op.ReturnAt
 }
 
-// distance is how far pos is from the nearest evidence.
-func (n *narrator) distance(pos uint64) uint64 {
-	i, _ := slices.BinarySearch(n.places, pos)
-	nearest := uint64(math.MaxUint64)
-	if i < len(n.places) {
-		nearest = n.places[i] - pos
-	}
-	if i > 0 {
-		nearest = min(nearest, pos-n.places[i-1])
-	}
-	return nearest
-}
-
 // ops returns the operations worth telling.
 func (n *narrator) ops() []event {
 	var events []event
@@ -266,9 +250,9 @@ func (n *narrator) ops() []event {
 		if !n.evidence[op.Call] && (n.topic == aboutWorkload || !n.tells(op, pos)) {
 			continue
 		}
-		e := event{pos: pos, weight: n.weight(op), op: op}
-		if e.weight == grant && op.Kind == history.Acquire && len(n.relied) > 0 && !n.relied[pos] {
-			e.weight = read // one of many turns in which nothing went wrong
+		e := event{pos: pos, rank: opRank(op), op: op}
+		if isGrant(op) && op.Kind == history.Acquire && len(n.relied) > 0 && !n.relied[pos] {
+			e.rank = minor // one of many turns in which nothing went wrong
 		}
 		e.Step = opStep(op, at, cmp.Or(transactionText(n.transactions, op), n.words.opText(op)))
 		events = append(events, n.marked(e, op.Call))
@@ -276,66 +260,66 @@ func (n *narrator) ops() []event {
 	return events
 }
 
-// faults returns the starts and ends of faults up to the last of the evidence.
-func (n *narrator) faults() []event {
-	var events []event
-	for i := range n.log.Facts {
-		f := &n.log.Facts[i]
-		if f.Kind == history.Ready && f.Seq <= n.to {
-			events = append(events, event{pos: f.Seq, weight: max(faultStart, context), Step: n.words.factStep(f)})
-		}
-		if (f.Kind == history.BackoffBegan || f.Kind == history.BackoffEnded) && f.Seq <= n.to {
-			e := event{pos: f.Seq, weight: faultEnd, Step: n.words.factStep(f)}
-			if f.Seq < n.from { // it must not displace the fault from which it follows
-				e.weight = background
-			}
-			events = append(events, e)
-		}
-		if f.Kind != history.FaultOn && f.Kind != history.FaultOff || f.Seq > n.to {
+// faults returns the starts and ends of faults up to the last of the evidence. A guest's timeline has no room for the end of
+// one that takes no time. That of a cluster of real processes tells each end with its beginning.
+func (n *narrator) faults() (events []event) {
+	for _, s := range n.log.FaultSpans() {
+		if s.On.Seq > n.to {
 			continue
 		}
-		e := event{pos: f.Seq, weight: faultStart, Step: n.words.factStep(f)}
-		if f.Kind == history.FaultOff {
-			e.weight = faultEnd
+		e, condensed := n.factEvent(s.On, n.faultRank(s.On)), n.custom && n.followsTraffic()
+		switch {
+		case s.End() == s.On.At || s.End() == clock.Never:
+		case condensed:
+			e.Text += ", until " + s.End().String()
+		default:
+			e.endsAt = s.End()
 		}
-		for _, s := range n.index.Faults() {
-			if s.On == f && f.At < s.End() && s.End() != clock.Never {
-				e.endsAt = s.End()
-			}
+		events = append(events, e)
+		hidesEnd := condensed || n.topic == aboutProgram && s.On.Fault.For == 0
+		if s.Off != nil && s.Off.Seq <= n.to && !hidesEnd {
+			events = append(events, n.factEvent(s.Off, n.faultRank(s.Off)))
 		}
-		if f.Seq < n.from {
-			e.weight = distantFault
-		}
-		if cutsMessage(f) { // its first bytes may stay in a buffer for long
-			e.weight = faultStart
-		}
-		if n.custom && f.Kind == history.FaultOn { // what a fault does may show much later
-			if e.weight = max(e.weight, context); !f.Fault.Is("reset") { // of which a plan has many
-				e.weight = faultStart
-			}
-		}
-		events = append(events, n.marked(e, f.Seq))
 	}
 	return events
 }
 
-// facts returns the ends of the clients' sessions, and what servers did if the story is
-// about them.
-func (n *narrator) facts() []event {
-	var events []event
+func (n *narrator) faultRank(f *history.Fact) rank {
+	isLasting := n.custom && f.Kind == history.FaultOn // what it does to such a service may show much later
+	switch {
+	case cutsMessage(f), isLasting && !f.Fault.Is("reset"): // the first bytes of a message may stay in a buffer for long
+		return surplus
+	case f.Seq < n.from && !isLasting:
+		return background
+	case f.Seq < n.from || f.Kind == history.FaultOff:
+		return context
+	}
+	return surplus
+}
+
+// factEvent offers a fact with a rank, unless it is evidence.
+func (n *narrator) factEvent(f *history.Fact, r rank) event {
+	return n.marked(event{pos: f.Seq, rank: r, Step: n.words.factStep(f)}, f.Seq)
+}
+
+// facts returns those of the evidence, the ends of the clients' sessions, and what servers did if the story is about them.
+func (n *narrator) facts() (events []event) {
 	ended := n.endings()
 	for i := range n.log.Facts {
 		f := &n.log.Facts[i]
-		_, ends := ended[f.Seq]
-		if f.Kind == history.FaultOn || f.Kind == history.FaultOff || !n.evidence[f.Seq] && !ends && !n.aboutServers(f) {
-			continue
+		isPhase := f.Kind == history.Ready || f.Kind == history.BackoffBegan || f.Kind == history.BackoffEnded
+		switch {
+		case ended[f.Seq] != "":
+			e := n.factEvent(f, decisive)
+			e.Text = ended[f.Seq]
+			events = append(events, e)
+		case n.evidence[f.Seq] || n.aboutServers(f):
+			events = append(events, n.factEvent(f, background))
+		case n.passed && (f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader):
+			events = append(events, n.factEvent(f, nearby))
+		case isPhase && f.Seq <= n.to:
+			events = append(events, n.factEvent(f, aside))
 		}
-		e := event{pos: f.Seq, weight: background}
-		e.Step = n.words.factStep(f)
-		if ends {
-			e.weight, e.Text = sessionEnd, ended[f.Seq]
-		}
-		events = append(events, n.marked(e, f.Seq))
 	}
 	return events
 }
@@ -356,7 +340,7 @@ func (n *narrator) aboutServers(f *history.Fact) bool {
 
 func (n *narrator) marked(e event, pos uint64) event {
 	if n.evidence[pos] {
-		e.weight, e.Contradiction = evidence, true
+		e.rank, e.Contradiction = proof, true
 	}
 	return e
 }

@@ -22,7 +22,7 @@ func (n *narrator) panicEvent() []event {
 		s = processStep(client, s.At, s.Text)
 	}
 	s.Contradiction, s.Block = true, stackText(n.stack, "raised in")
-	return []event{{pos: math.MaxUint64, weight: evidence, Step: s}}
+	return []event{{pos: math.MaxUint64, rank: proof, Step: s}}
 }
 
 // panicked returns the process whose panic ended the run, as history.Op.Client, or 0.

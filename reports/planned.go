@@ -21,7 +21,7 @@ func (n *narrator) plannedOps() (events []event) {
 		op := &n.log.Ops[i]
 		request := op.Kind == history.Call || op.Kind == history.Operation || op.Kind == history.Wire && !calls[op.Client]
 		if request && op.Client != 0 && op.Call < n.to && !n.evidence[op.Call] && !n.routineHandshake(i) {
-			events = append(events, event{pos: op.Call, weight: context, op: op, Step: opStep(op, op.CallAt, n.words.action(op))})
+			events = append(events, event{pos: op.Call, rank: context, op: op, Step: opStep(op, op.CallAt, n.words.action(op))})
 		}
 	}
 	// If there are too many, the last writes stay.
@@ -35,5 +35,5 @@ func (n *narrator) failedAssertion() []event {
 	if len(n.evidence) > 0 || end == nil || end.Abort == nil || end.Abort.Kind != history.AssertionFailed {
 		return nil
 	}
-	return []event{{pos: n.to, weight: evidence, Step: Step{At: end.At, Who: "a server", Text: "fails an assertion", Contradiction: true}}}
+	return []event{{pos: n.to, rank: proof, Step: Step{At: end.At, Who: "a server", Text: "fails an assertion", Contradiction: true}}}
 }

@@ -10,96 +10,48 @@ import (
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
-const (
-	// maxProcessSteps bounds the timeline of real processes, with all kinds of step. maxUnfolded bounds its long form.
-	maxProcessSteps = 25
-	maxUnfolded     = 150
-	// chiefLines is how many lines of output rank with the faults.
-	chiefLines = 4
-)
+// followsTraffic reports whether the timeline is about real processes, whose calls are decoded from a capture.
+func (n *narrator) followsTraffic() bool { return n.processes && n.topic != aboutObserved }
 
-// LongStory is Story with the steps that were less likely to matter. It is nil unless the finding is of real processes.
-func LongStory(f Finding) []Step {
-	if f.Outcome.History == nil {
-		return nil
-	}
-	n := newNarrator(f)
-	if !n.choosesByCause() {
-		return nil
-	}
-	events := n.processEvents(f)
-	short := n.shortStory(events)
-	rest := slices.DeleteFunc(events, func(e event) bool { return slices.Contains(short, e) })
-	long := append(short, n.mostTelling(rest, maxUnfolded-len(short))...)
-	for i, e := range long {
-		if e.call != nil {
-			long[i].Block = strings.TrimSpace(strings.Join(append(hexLines(e.call), e.Block), "\n"))
-		}
-	}
-	return timeline{events: n.finished(n.mostTelling(long, maxUnfolded))}.steps()
-}
-
-func (n *narrator) choosesByCause() bool { return n.processes && n.topic != aboutObserved }
-
-func (n *narrator) shortStory(events []event) []event {
-	return n.mostTelling(slices.DeleteFunc(slices.Clone(events), func(e event) bool { return e.folded }), maxProcessSteps)
-}
-
-// processEvents returns all events that a timeline of real processes can have.
-func (n *narrator) processEvents(f Finding) []event {
-	n.readTraffic(f)
-	events, calls := n.candidates(f), n.chainEvents()
-	began := clock.Never
-	for _, e := range calls {
-		if !e.folded {
-			began = min(began, e.At)
-		}
-	}
-	for _, e := range n.failedRequests() {
-		if i := slices.IndexFunc(calls, func(c event) bool { return c.call == e.call }); i >= 0 {
-			calls[i].folded = calls[i].folded && e.folded
-		} else {
-			calls = append(calls, e)
-		}
-	}
-	events = n.withOutput(append(events, n.earlierFailures()...))
+// withTraffic adds the calls of real processes to their other events, and folds those that then explain nothing.
+func (n *narrator) withTraffic(events []event) []event {
+	calls := n.chainEvents()
+	gotThrough := slices.ContainsFunc(calls, func(e event) bool { return e.rank < folded })
 	for i := range events {
-		n.rate(&events[i], began)
+		switch e := &events[i]; {
+		case e.rank == proof:
+		case e.entry != nil:
+			n.rankLine(e, gotThrough)
+		case e.op != nil && n.isUnrelated(e.op):
+			e.rank = folded
+		}
 	}
 	if n.custom {
 		events = n.condensed(events)
 	}
-	return slices.Concat(events, calls, n.clientTraffic(calls), n.diskBeforeStops(), n.missingReconnects())
+	return merged(events, n.earlierFailures(), calls, n.failedRequests(), n.clientTraffic(), n.diskBeforeStops(), n.missingReconnects())
 }
 
-// rate weighs a line of output or an operation that is no evidence. Began is the time of the first call that led to the
-// violation, or clock.Never.
-func (n *narrator) rate(e *event, began clock.Instant) {
-	if e.Contradiction || e.Remark == causeMark {
-		e.weight = evidence
-		return
-	}
-	if e.entry == nil {
-		e.folded = e.folded || e.op != nil && n.isUnrelated(e.op)
-		return
-	}
-	rank := slices.IndexFunc(n.notable, func(p *output.Pick) bool { return p.Template() == e.entry.Template() })
-	concerned := n.topic == aboutProgram && (n.clients[e.op.Client] || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Client == e.op.Client }))
+// chiefLines is how many lines of output have the rank major.
+const chiefLines = 4
+
+// rankLine ranks a line of a real process. Any fault makes programs complain of their connections, which explains nothing if
+// some call got through that led to the violation.
+func (n *narrator) rankLine(e *event, gotThrough bool) {
+	i := slices.IndexFunc(n.notable, func(p *output.Pick) bool { return p.Template() == e.entry.Template() })
+	isNotable := i >= 0 && (n.notable[i].Unusual || !n.compared)
+	isCited := n.clients[e.op.Client] || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Client == e.op.Client })
 	lastWords := slices.ContainsFunc(n.log.Facts, func(f history.Fact) bool { return isCrash(&f) && f.Client == e.op.Client && f.At == e.At })
-	concerned = concerned || lastWords
+	concerned := n.topic == aboutProgram && isCited || lastWords
 	switch {
-	case rank >= 0 && (n.notable[rank].Unusual || !n.compared):
-		// Any fault makes programs complain of their connections. That explains nothing of a call that got through.
-		e.folded = n.notable[rank].OfConnection && began != clock.Never && !concerned && !n.isOutage()
-		if rank < chiefLines || lastWords {
-			e.weight = faultStart
-		} else if n.custom && !concerned && e.entry.IsRoutine() {
-			e.folded = true
-		}
-	case n.custom && (!concerned || e.At < n.log.ReadyAt()):
-		e.folded = true
+	case isNotable && n.notable[i].OfConnection && gotThrough && !concerned && !n.isOutage():
+		e.rank = folded
+	case isNotable && (i < chiefLines || lastWords):
+		e.rank = major
+	case n.custom && !concerned && (!isNotable || e.entry.IsRoutine()), n.custom && !isNotable && e.At < n.log.ReadyAt():
+		e.rank = folded
 	}
-	if !concerned && !e.folded {
+	if !concerned && e.rank != folded {
 		e.Block = strings.Join(e.entry.Gist(), "\n")
 	}
 }
@@ -121,28 +73,21 @@ func (n *narrator) earlierFailures() (events []event) {
 			continue
 		}
 		seen[f.Client] = true
-		if !n.evidence[f.Seq] {
-			events = append(events, event{pos: f.Seq, weight: sessionEnd, Step: n.words.factStep(f)})
-		}
+		events = append(events, n.factEvent(f, decisive))
 	}
 	return events
 }
 
-// condensed tells a fault in one step with its end and the stops that it causes, and a restart in one step for all hosts.
+// condensed leaves out the stops that faults cause, and tells a restart in one step for all hosts.
 func (n *narrator) condensed(events []event) (kept []event) {
-	ends, starts := map[uint64]clock.Instant{}, map[clock.Instant][]int{}
-	for _, s := range n.log.FaultSpans() {
-		ends[s.On.Seq] = s.End()
-	}
+	starts := map[clock.Instant][]int{}
 	for _, e := range events {
 		switch f := n.factOf(e); {
 		case f != nil && f.Kind == history.ConnectionsListed && len(f.Guest.Connections) == 0:
-			e.folded = true
-		case f == nil || e.weight == evidence:
-		case f.Kind == history.FaultOff || isKill(f):
+			e.rank = folded
+		case f == nil || e.rank == proof:
+		case isKill(f):
 			continue
-		case f.Kind == history.FaultOn && f.At < ends[f.Seq] && ends[f.Seq] != clock.Never:
-			e.Text, e.endsAt = e.Text+", until "+ends[f.Seq].String(), 0
 		case isStart(f):
 			starts[f.At] = append(starts[f.At], processOf(f))
 			if len(starts[f.At]) > 1 {
@@ -161,8 +106,15 @@ func (n *narrator) condensed(events []event) (kept []event) {
 
 // factOf returns the fact that an event tells, or nil.
 func (n *narrator) factOf(e event) *history.Fact {
-	i, found := slices.BinarySearchFunc(n.log.Facts, e.pos, func(f history.Fact, pos uint64) int { return cmp.Compare(f.Seq, pos) })
-	if !found || e.between {
+	if e.between {
+		return nil
+	}
+	return n.factAt(e.pos)
+}
+
+func (n *narrator) factAt(position uint64) *history.Fact {
+	i, found := slices.BinarySearchFunc(n.log.Facts, position, func(f history.Fact, pos uint64) int { return cmp.Compare(f.Seq, pos) })
+	if !found {
 		return nil
 	}
 	return &n.log.Facts[i]

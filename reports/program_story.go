@@ -9,12 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
-// The worst ranks of a cause.Step.
-const (
-	chiefRank = 2 // that weighs more than a fault
-	briefRank = 4 // on one screen
-	maxRank   = 6 // in a timeline
-)
+// causeRanks has the rank for each cause.Step.Rank. Steps beyond them are left out.
+var causeRanks = []rank{decisive, direct, indirect, nearby, further, aside, remote}
 
 // withCauses adds what package cause chooses to the events of a finding about a user's program. A step that they have
 // already is told as cause has it, and stays evidence. A property cites the writers of all that it read, which need have no
@@ -25,48 +21,56 @@ func (n *narrator) withCauses(events []event, property *recorded.Violation) []ev
 		v.Clients, v.Reads, v.Onset = nil, property.Reads, property.Onset
 	}
 	found := cause.Choose(n.index, v)
+	n.culprit = found.Culprit
 	for _, s := range found.Steps {
-		if s.Rank > maxRank {
+		if s.Rank >= len(causeRanks) {
 			break
 		}
 		e := n.causeEvent(s)
 		events = slices.DeleteFunc(events, func(old event) bool {
 			same := n.tellsSame(old, s)
 			onlyRead := property != nil && s.Commit != nil && old.pos < n.to
-			if same && old.weight > e.weight && !onlyRead {
-				e.weight, e.Contradiction = old.weight, old.Contradiction
+			if same && old.rank < min(e.rank, context) && !onlyRead {
+				e.rank, e.Contradiction = old.rank, old.Contradiction
 			}
 			return same
 		})
 		events = append(events, e)
 	}
-	for i, e := range events {
-		switch f := n.factOf(e); {
-		case f == nil || e.Contradiction:
-		case f.Kind == history.FaultOn && describesRace(f):
-			race := f.Hosts.Race
-			events[i].weight, events[i].aside, events[i].endsAt = faultStart, race.Rival.Op == "", 0
-			events[i].Stack = n.log.Annotations.SiteOf(race.Held.Position)
-		case f.Kind == history.FaultOn:
-			events[i].weight, events[i].rank = faultStart, faultRank(f, found.Processes)
-		case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
-			events[i].aside = true
-		case f.Kind == history.StackPrinted && slices.ContainsFunc(events, func(o event) bool { return o.sleeps || o.suspect && v.Onset != nil }):
-			events[i].weight, events[i].aside = context, true
-		}
+	for i := range events {
+		n.rankByCause(&events[i], found)
 	}
 	return events
 }
 
-// faultRank puts a fault of an involved process before one of the servers, and that before one of another client.
-func faultRank(fault *history.Fact, involved []int) int {
-	switch hit := processesOf(fault.Hosts); {
-	case slices.ContainsFunc(hit, func(p int) bool { return slices.Contains(involved, p) }):
-		return 1
-	case len(hit) == 0 || hit[0] < 0:
-		return 2
+// rankByCause ranks a fault by whom it hit, and puts aside the facts that the steps of a cause tell better.
+func (n *narrator) rankByCause(e *event, found cause.Cause) {
+	f := n.factOf(*e)
+	switch {
+	case f == nil || e.Contradiction:
+	case f.Kind == history.FaultOn && describesRace(f):
+		e.rank, e.endsAt, e.Stack = surplus, 0, n.log.Annotations.SiteOf(f.Hosts.Race.Held.Position)
+		if f.Hosts.Race.Rival.Op == "" {
+			e.rank = aside
+		}
+	case f.Kind == history.FaultOn:
+		e.rank = rankOfHit(processesOf(f.Hosts), found.Processes)
+	case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
+		e.rank = aside
+	case f.Kind == history.StackPrinted && found.Culprit != nil:
+		e.rank = aside
 	}
-	return 3
+}
+
+// rankOfHit puts a fault of an involved process before one of the servers, and that before one of another client.
+func rankOfHit(hit, involved []int) rank {
+	switch {
+	case slices.ContainsFunc(hit, func(p int) bool { return slices.Contains(involved, p) }):
+		return surplus
+	case len(hit) == 0 || hit[0] < 0:
+		return context
+	}
+	return nearby
 }
 
 func (n *narrator) violation() cause.Violation {
@@ -103,7 +107,7 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 	switch {
 	case s.Sleep != nil:
 		after := max(s.Sleep.After, n.positionBeforeInstant(s.Sleep.From))
-		e = event{pos: after, between: true, sleeps: true, Step: n.words.sleepStep(s.Sleep)}
+		e = event{pos: after, between: true, Step: n.words.sleepStep(s.Sleep)}
 	case s.Call != nil:
 		e = n.peerCallEvent(s.Call)
 	case s.Fact != nil:
@@ -112,10 +116,7 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 	default:
 		e = n.requestEvent(s)
 	}
-	e.suspect = s.Suspect
-	if e.weight, e.rank = context, s.Rank; s.Rank <= chiefRank {
-		e.weight = sessionEnd
-	}
+	e.rank = causeRanks[s.Rank]
 	return e
 }
 
@@ -145,7 +146,7 @@ func (n *narrator) requestEvent(s cause.Step) event {
 
 // peerCallEvent places a request after the records of its instant, and a message that a stream delivers before them.
 func (n *narrator) peerCallEvent(c *recorded.Call) event {
-	e := event{pos: n.positionBeforeInstant(c.Sent + 1), between: true, weight: context, Step: n.words.callStep(c)}
+	e := event{pos: n.positionBeforeInstant(c.Sent + 1), between: true, rank: context, Step: n.words.callStep(c)}
 	if c.OneWay {
 		e.pos = n.positionBeforeInstant(c.Sent)
 	}

@@ -20,5 +20,5 @@ func (n *narrator) placeRace(at clock.Instant) {
 		}
 	}
 	s := Step{At: at, Who: "the race detector", Text: "reports the second of the two accesses", Contradiction: true}
-	n.race = []event{{pos: n.to, between: true, weight: evidence, Step: s}}
+	n.race = []event{{pos: n.to, between: true, rank: proof, Step: s}}
 }

@@ -61,7 +61,7 @@ func (n *narrator) foldRepeats(events []event) (kept []event) {
 }
 
 func (n *narrator) standsAlone(e *event) bool {
-	return e.op == nil || e.op.Kind == history.Note || e.weight == evidence || e.Remark != "" || e.Block != "" || n.relied[e.pos]
+	return e.op == nil || e.op.Kind == history.Note || e.rank == proof || e.Remark != "" || e.Block != "" || n.relied[e.pos]
 }
 
 // repeatsIn groups operations. Those of a loop around a lock may have others between them; the rest must be adjacent.
@@ -105,9 +105,9 @@ func (n *narrator) fold(repeats []repeat, gone map[*event]bool) {
 	}
 }
 
-// foldLoop describes a loop in the first event of its weightiest repeat, and returns that event.
+// foldLoop describes a loop in the first event of its repeat of the best rank, and returns that event.
 func (n *narrator) foldLoop(parts []repeat) *event {
-	chief := slices.MaxFunc(parts, func(a, b repeat) int { return cmp.Compare(a[0].weight, b[0].weight) })
+	chief := slices.MinFunc(parts, func(a, b repeat) int { return cmp.Compare(a[0].rank, b[0].rank) })
 	phrase := func(r repeat) string { return loopVerbs[r[0].op.Kind] + " " + name(r[0].op.Name) }
 	line, last := chief[0], chief[len(chief)-1]
 	line.Text = phrase(chief) + " " + n.howOften(chief)

@@ -22,30 +22,27 @@ func ClientName(n int) string { return history.ClientName(n) }
 // name bounds a name that the program under test chose.
 func name(s string) string { return clip(s, maxName) }
 
-func opWeight(op *history.Op) int {
+// opRank is that of an operation of a client that the finding is about.
+func opRank(op *history.Op) rank {
 	switch {
 	case op.Kind == history.Wire || op.Kind == history.Call || op.Kind == history.Note:
 		return background
-	case op.Kind == history.Event && op.Name != sessionExpired:
+	case op.Kind == history.Event && op.Name != sessionExpired, op.Kind == history.Observation && op.Text == "":
 		return background
-	case op.Kind == history.Observation && op.Text == "":
-		return background
-	case op.Kind == history.Lost:
-		return release
-	case op.Kind == history.Phantom:
-		return grant
-	case op.Kind == history.Acquire && op.Status == history.OK:
-		return grant
-	case op.Kind == history.EffectWrite && op.Status == history.Fail:
-		return refusal
+	case isGrant(op) || isRefusedWrite(op):
+		return nearby
 	case op.Kind == history.EffectWrite:
-		return effect
-	case op.Kind == history.Release:
-		return release
-	case op.Kind == history.EffectRead:
-		return read
+		return further
 	}
-	return failedAttempt
+	return minor
+}
+
+func isGrant(op *history.Op) bool {
+	return op.Kind == history.Phantom || op.Kind == history.Acquire && op.Status == history.OK
+}
+
+func isRefusedWrite(op *history.Op) bool {
+	return op.Kind == history.EffectWrite && op.Status == history.Fail
 }
 
 // target is what the client acted on.

@@ -6,9 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 )
 
-// maxServerSteps is the length of a timeline of observed servers. One lost write takes three elections.
-const maxServerSteps = 48
-
 func isServerStep(f *history.Fact) bool {
 	return f.Service != nil && f.Service.Kind == history.ServerStep
 }
@@ -37,16 +34,18 @@ func (n *narrator) serverSteps() (events []event) {
 		f := &n.log.Facts[i]
 		tells := isServerStep(f) || f.Kind == history.Established || f.Kind == history.Stopped && f.Cause == history.Exited
 		if n.evidence[f.Seq] || tells && from <= f.Seq && f.Seq <= n.to {
-			events = append(events, n.marked(event{pos: f.Seq, weight: faultStart, Step: n.words.factStep(f)}, f.Seq))
+			events = append(events, n.factEvent(f, context))
 		}
 	}
 	for i := range n.log.Ops {
 		if op := &n.log.Ops[i]; op.Source == history.FromSimulator && op.Call <= n.to {
-			e := n.logLine(op)
-			e.weight = faultStart
-			events = append(events, e)
+			events = append(events, n.logLine(op))
 		}
 	}
+	slices.SortStableFunc(events, comparePositions)
+	for i := max(0, len(events)-briefSteps); i < len(events); i++ { // the last ones come before further faults
+		events[i].rank = min(events[i].rank, major)
+	}
 	evident := slices.DeleteFunc(n.ops(), func(e event) bool { return !e.Contradiction })
-	return slices.Concat(n.withoutInstantEnds(n.faults()), events, evident, n.diskContext())
+	return slices.Concat(n.faults(), events, evident, n.diskContext())
 }

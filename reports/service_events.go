@@ -124,15 +124,15 @@ func (n *narrator) serviceContext() (events []event) {
 			actions = addOrCount(actions, f)
 		}
 	}
-	show := func(all []repeated, weight int) {
+	show := func(all []repeated, of rank) {
 		for _, r := range all {
-			e := event{pos: r.Seq, weight: weight, Step: n.words.factStep(r.Fact)}
+			e := event{pos: r.Seq, rank: of, Step: n.words.factStep(r.Fact)}
 			e.Remark = moreLikeIt(r.more)
 			events = append(events, e)
 		}
 	}
 	show(tail(requests, lastServiceRequests), context)
-	show(lastOfEachKind(actions), sessionEnd)
+	show(lastOfEachKind(actions), decisive)
 	return events
 }
 

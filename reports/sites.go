@@ -70,46 +70,30 @@ func (f Finding) Line() (file string, line int) {
 	if len(a.Stacks) == 0 || len(f.Finding.Stack) > 0 { // a panic has its own stack
 		return "", 0
 	}
-	events := tell(f).events
-	var best *event
-	last := lastContradiction(events)
-	for i := range events {
-		e := &events[i]
-		if len(a.Stack(e.Stack)) == 0 {
-			continue
-		}
-		if i == last {
-			best = e
-			break
-		}
-		if best == nil || e.pointsBetter(best) {
-			best = e
-		}
-	}
-	if best == nil {
-		return "", 0
-	}
-	l := a.Stack(best.Stack)[0]
-	if best.sleeps {
-		l = waitingLine(a, best.Stack)
-	}
+	l, _ := tell(f).firstLine(a)
 	return l.File, l.Number
 }
 
-// pointsBetter reports whether the line of an event is more likely to be wrong than that of an earlier one.
-func (e *event) pointsBetter(earlier *event) bool {
-	isStuck, wasStuck := e.sleeps || e.suspect, earlier.sleeps || earlier.suspect
-	switch {
-	case isStuck != wasStuck:
-		return isStuck
-	case !isStuck:
-		return e.weight >= earlier.weight
-	case e.rank != earlier.rank:
-		return e.rank < earlier.rank
-	case e.suspect != earlier.suspect:
-		return e.suspect
+// firstLine returns the line of the step that breaks the rule, or else of the culprit, or else of the last step of a good rank.
+func (t timeline) firstLine(a *recorded.Annotations) (_ recorded.Line, found bool) {
+	var stack recorded.StackID
+	best := folded
+	for _, e := range t.events {
+		if len(a.Stack(e.Stack)) > 0 && e.rank <= best {
+			stack, best = e.Stack, max(e.rank, indirect)
+		}
 	}
-	return e.sleeps && !earlier.sleeps
+	switch last := lastContradiction(t.events); {
+	case last >= 0 && len(a.Stack(t.events[last].Stack)) > 0:
+		stack = t.events[last].Stack
+	case t.culprit != nil && t.culprit.Sleep != nil:
+		return waitingLine(a, t.culprit.Sleep.Stack), true
+	case t.culprit != nil:
+		stack = a.SiteOf(t.culprit.Op.Call)
+	case stack == 0:
+		return recorded.Line{}, false
+	}
+	return a.Stack(stack)[0], true
 }
 
 // waitingLine skips the helpers that only wait. It returns the innermost call in a function that has also made a request

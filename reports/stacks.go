@@ -30,7 +30,7 @@ func (n *narrator) printedStacks() (events []event) {
 		if len(events) > 0 && strings.HasPrefix(events[len(events)-1].Sentence(), s.Sentence()) {
 			s.Text += ", in another process"
 		}
-		events = append(events, event{pos: f.Seq, weight: evidence, Step: s})
+		events = append(events, event{pos: f.Seq, rank: stuck, Step: s})
 	}
 	return events
 }

@@ -1,8 +1,6 @@
 package reports
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -11,11 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
-
-// maxSteps is what a person reads without losing the thread.
-const maxSteps = 18
 
 // Step is one event of a story. Who and Text make a sentence.
 type Step struct {
@@ -81,10 +77,29 @@ func (s Step) Sentence() string { return s.Who + " " + s.Text }
 // they rely on. It is in the order of events.
 func Story(f Finding) []Step { return tell(f).steps() }
 
+// LongStory is Story with the steps that were less likely to matter. It is nil unless the finding is of real processes.
+func LongStory(f Finding) []Step {
+	if f.Outcome.History == nil {
+		return nil
+	}
+	n := newNarrator(f)
+	if !n.followsTraffic() {
+		return nil
+	}
+	long := cut(n.ranked(n.offers(f)), maxUnfolded, folded)
+	for i, e := range long {
+		if e.call != nil {
+			long[i].Block = strings.TrimSpace(strings.Join(append(hexLines(e.call), e.Block), "\n"))
+		}
+	}
+	return timeline{events: n.finished(long)}.steps()
+}
+
 // timeline is the events that were chosen for a story, in order.
 type timeline struct {
 	events  []event
-	leftOut int // how many found no room
+	leftOut int         // how many found no room
+	culprit *cause.Step // see cause.Cause; may be nil
 }
 
 func tell(f Finding) timeline {
@@ -93,14 +108,9 @@ func tell(f Finding) timeline {
 		return timeline{}
 	}
 	n := newNarrator(f)
-	if n.choosesByCause() {
-		events := n.processEvents(f)
-		kept := n.shortStory(events)
-		return timeline{f.markExcused(n.finished(kept)), len(events) - len(kept)}
-	}
-	events := n.candidates(f)
-	kept := n.mostTelling(events, n.room(events))
-	return timeline{f.markExcused(n.finished(n.withOutput(kept))), len(events) - len(kept)}
+	all := n.ranked(n.offers(f))
+	kept := cut(all, n.length(), remote)
+	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.culprit}
 }
 
 func (t timeline) steps() (steps []Step) {
@@ -126,7 +136,7 @@ func (f Finding) markExcused(events []event) []event {
 
 // finished completes the steps of the events that were chosen.
 func (n *narrator) finished(events []event) []event {
-	causesFirst(events)
+	n.causesFirst(events)
 	for i := range events {
 		e := &events[i]
 		if e.op != nil {
@@ -139,114 +149,43 @@ func (n *narrator) finished(events []event) []event {
 	return events
 }
 
-// candidates returns the events of the history that a timeline can have.
-func (n *narrator) candidates(f Finding) []event {
+// offers returns all events that a timeline can have, each with its rank.
+func (n *narrator) offers(f Finding) []event {
+	if n.followsTraffic() {
+		n.readTraffic(f)
+	}
 	n.readOutput(f.OnlyWithFaults)
-	events := slices.Concat(n.withoutInstantEnds(n.faults()), n.facts(), n.ops())
-	if f.violatesNothing() && len(n.evidence) == 0 {
-		events = append(events, n.elections()...)
-	}
-	if events = append(events, n.context(events)...); n.topic == aboutObserved {
-		events = n.serverSteps()
-	}
-	if n.topic == aboutProgram || n.topic == aboutOwnLock {
-		events = n.withCauses(events, f.Finding.Property)
-	}
-	if f.Finding.Cause != 0 {
-		events = n.withCause(events, f.Finding.Cause)
-	}
-	return n.foldRepeats(n.withoutBookkeeping(events))
-}
-
-// elections returns the events in which a client begins or ceases to lead.
-func (n *narrator) elections() (events []event) {
-	for i := range n.log.Facts {
-		if f := &n.log.Facts[i]; f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader {
-			events = append(events, event{pos: f.Seq, weight: grant, Step: n.words.factStep(f)})
-		}
-	}
-	return events
-}
-
-// event is a step that may be told.
-type event struct {
-	Step
-	pos     uint64 // in the order of recorded events
-	lastPos uint64 // of the last repeat that it stands for, if any
-	between bool   // it has no position of its own, and follows the event at pos
-	weight  int    // how much the story loses without it
-	rank    int    // among those of its weight, from 0: see cause.Step
-	aside   bool   // Brief leaves it out
-	folded  bool   // only LongStory has it
-
-	call  *protocol.Call // that it tells, if any
-	entry *output.Entry  // likewise
-
-	op *history.Op // likewise
-
-	endsAt    clock.Instant // of a fault that begins here, unless the text says so
-	sleeps    bool          // a goroutine falls asleep here
-	suspect   bool          // see cause.Step
-	lifecycle bool          // a server of a custom service stops or starts here
-}
-
-// The weights. Evidence and what endangers it come first, background last.
-const (
-	background = iota
-	inner      // a call that a recipe made for an answer which is evidence
-	distantFault
-	failedAttempt
-	read
-	release
-	effect
-	grant
-	refusal
-	context // what a guest did last
-	faultEnd
-	faultStart
-	sessionEnd
-	evidence
-)
-
-// mostTelling keeps so many events of most weight, the nearest to the evidence first
-// among equals, in the order in which they happened.
-func (n *narrator) mostTelling(events []event, room int) []event {
-	distance := func(e event) uint64 { return min(n.distance(e.pos), n.distance(max(e.pos, e.lastPos))) }
-	events = slices.Clone(events)
-	slices.SortStableFunc(events, func(a, b event) int {
-		return cmp.Or(compareWeights(a, b), cmp.Compare(distance(a), distance(b)), cmp.Compare(a.pos, b.pos))
-	})
-	events = events[:min(len(events), room)]
-	slices.SortStableFunc(events, func(a, b event) int { return cmp.Or(comparePositions(a, b), cmp.Compare(a.At, b.At)) })
-	return events
-}
-
-func compareWeights(a, b event) int { return cmp.Or(b.weight-a.weight, a.rank-b.rank) }
-
-func comparePositions(a, b event) int {
-	switch {
-	case a.pos != b.pos || a.between == b.between:
-		return cmp.Compare(a.pos, b.pos)
-	case a.between:
-		return 1
-	}
-	return -1
-}
-
-// room is how many events a timeline has. That of a custom service grows with its faults and its servers' events, so
-// that these do not crowd out what the clients did.
-func (n *narrator) room(events []event) int {
-	const clientSteps = 6
+	events := merged(n.faults(), n.facts(), n.ops(), n.context())
 	switch {
 	case n.topic == aboutObserved:
-		return maxServerSteps
-	case n.topic != aboutRecipe:
-		return maxGuestSteps
-	case n.custom:
-		major := slices.DeleteFunc(slices.Clone(events), func(e event) bool { return e.weight < context && !e.lifecycle })
-		return min(max(maxSteps, len(major)+clientSteps), maxGuestSteps)
+		events = n.serverSteps()
+	case n.topic == aboutProgram || n.topic == aboutOwnLock:
+		events = n.withCauses(events, f.Finding.Property)
 	}
-	return maxSteps
+	events = merged(events, n.namedCause(f.Finding.Cause))
+	events = n.withOutput(n.foldRepeats(n.withoutBookkeeping(events)))
+	if n.followsTraffic() {
+		return n.withTraffic(events)
+	}
+	return merged(events)
+}
+
+// event is a step that a source offers.
+type event struct {
+	Step
+	rank     rank
+	offered  int // its place among the offers, which orders the events of one position and instant
+	standing int // its place in the order of ranks
+
+	pos     uint64        // in the order of recorded events
+	lastPos uint64        // of the last repeat that it stands for, if any
+	between bool          // it has no position of its own, and follows the event at pos
+	endsAt  clock.Instant // of a fault that begins here, unless the text says so
+
+	// What it tells, if that is no fact.
+	op    *history.Op
+	call  *protocol.Call
+	entry *output.Entry
 }
 
 // number counts the faults that begin and the contradicting events.

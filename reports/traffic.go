@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// maxChain is how many calls rank above the faults.
+	// maxChain is how many calls have the rank decisive.
 	maxChain = 14
 	// maxAnchors bounds the evidence that is followed. The tenth lost value went the way of the first.
 	maxAnchors = 4
@@ -114,12 +114,13 @@ func (n *narrator) startBefore(process int, pos uint64) (at clock.Instant) {
 func (n *narrator) chainEvents() (events []event) {
 	for i, l := range chain.Follow(n.calls, n.anchors()) {
 		e := n.callEvent(l.Call, l.InReply)
-		e.Remark, e.folded = linkRemark(l), l.Reason == chain.Nearby || e.pos > n.to
+		e.Remark = linkRemark(l)
 		if i < maxChain {
-			e.weight = sessionEnd
+			e.rank = decisive
 		}
 		switch {
-		case e.folded:
+		case l.Reason == chain.Nearby || e.pos > n.to:
+			e.rank = folded
 		case l.Value != "" && !l.InReply:
 			e.Block = n.diskAfter(l.Call)
 		case l.Reason == chain.Own:
@@ -192,7 +193,7 @@ func hexLines(c *protocol.Call) (lines []string) {
 
 // eventBetween returns an event that the history has no record of. It precedes the records of its instant.
 func (n *narrator) eventBetween(process int, at clock.Instant, text string) event {
-	return event{pos: n.positionBefore(at), between: true, weight: refusal, Step: processStep(process, at, text)}
+	return event{pos: n.positionBefore(at), between: true, rank: nearby, Step: processStep(process, at, text)}
 }
 
 // fate says what was late or lost of a call that is shown at an instant.

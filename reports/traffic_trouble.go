@@ -25,9 +25,10 @@ func (n *narrator) failedRequests() (events []event) {
 		seen[link] = true
 		e := n.callEvent(c, false)
 		concerned := outage && link.From < 0 || n.topic == aboutProgram && n.clients[link.From] && unanswered
-		e.folded = !concerned || room == 0 || e.pos > n.to
-		if !e.folded {
+		if concerned && room > 0 && e.pos <= n.to {
 			room--
+		} else {
+			e.rank = folded
 		}
 		events = append(events, e)
 	}
@@ -53,11 +54,10 @@ func (n *narrator) missingReconnects() (events []event) {
 			}
 			e := n.eventBetween(h.Process, end, fmt.Sprintf("has not dialed %[1]s since %[2]s, although %[1]s stopped at %[3]s and runs again since %[4]s",
 				n.log.HostName(server.Process), dialed, stop.At, back))
-			e.weight = sessionEnd
 			events = append(events, e)
 		}
 	}
-	return events
+	return withRank(decisive, events)
 }
 
 // lastConnection returns when a host last dialed another before an instant, and when either closed that connection.

@@ -21,8 +21,8 @@ func (n *narrator) isWait() bool {
 }
 
 // clientTraffic returns the connections that the clients of a finding were slow to replace, each with its last call, and the
-// last calls of a client that waits. It leaves out the calls that the timeline shows anyway.
-func (n *narrator) clientTraffic(shown []event) (events []event) {
+// last calls of a client that waits.
+func (n *narrator) clientTraffic() (events []event) {
 	const lastCalls = 2
 	var calls []*protocol.Call
 	for _, lost := range n.lostConnections() {
@@ -34,16 +34,10 @@ func (n *narrator) clientTraffic(shown []event) (events []event) {
 			calls = append(calls, tail(n.callsBefore(client, n.endOfStory()), lastCalls)...)
 		}
 	}
-	for i, c := range calls {
-		isShown := slices.ContainsFunc(shown, func(e event) bool { return e.call == c && !e.folded })
-		if !isShown && !slices.Contains(calls[:i], c) {
-			events = append(events, n.callEvent(c, false))
-		}
+	for _, c := range calls {
+		events = append(events, n.callEvent(c, false))
 	}
-	for i := range events {
-		events[i].weight = sessionEnd
-	}
-	return events
+	return withRank(decisive, events)
 }
 
 // callsBefore returns those that a client sent before an instant, without pings and the like.
@@ -120,8 +114,8 @@ func (n *narrator) serverDisks() []event {
 		})
 	})
 	events := slices.Concat(n.diskContext(), n.recoveryReads())
-	for i := range events {
-		events[i].folded = unrelated
+	if unrelated {
+		return withRank(folded, events)
 	}
 	return events
 }

@@ -62,6 +62,8 @@ type Step struct {
 type Cause struct {
 	Steps     []Step // by rank
 	Processes []int  // that are involved
+	// Culprit is the sleep, or the suspect write, whose line is most likely wrong. It is nil if none has a known line.
+	Culprit *Step
 }
 
 // How far a choice goes back.
@@ -121,7 +123,23 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.linkCommits()
 	c.linkLateCommits()
 	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
-	return Cause{c.steps, processes}
+	return Cause{c.steps, processes, c.culprit()}
+}
+
+// culprit prefers the best rank, then a suspect, and then a sleep. The steps must be sorted.
+func (c *chooser) culprit() (best *Step) {
+	for i := range c.steps {
+		switch s := &c.steps[i]; {
+		case s.Sleep == nil && !s.Suspect || !c.goroutines.known(c.goroutines.stackOf(s.Event)):
+		case best == nil:
+			best = s
+		case s.Rank > best.Rank:
+			return best
+		case s.Suspect && !best.Suspect, s.Suspect == best.Suspect && s.Sleep != nil && best.Sleep == nil:
+			best = s
+		}
+	}
+	return best
 }
 
 // add chooses an event, or improves its rank.
