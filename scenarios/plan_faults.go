@@ -18,7 +18,8 @@ func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.
 	system.Servers, system.Clients, system.Roles = s.Servers, s.Clients, s.targetRoles()
 	system.Usual, system.Settle = s.Duration, s.Settle
 	system.GuestServers, system.GuestClients = p.GuestServers, kind.guestClients
-	system.Cluster, system.UnknownTimeouts = kind.cluster, s.unknownGuests
+	system.Serves, system.UsesZooKeeper = s.service().hasServingRole(), s.clientTraits().UsesZooKeeper
+	system.UnknownTimeouts = s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
 	system.Writer = len(s.GuestChecks.Writes) > 0
 	system.ControlledServers = kind.servers.Controlled()

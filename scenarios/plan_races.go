@@ -11,7 +11,7 @@ import (
 
 // SecondPlan returns the plan of the short run that a seed adds for a quiet end, or nil.
 func (moduleMethods) SecondPlan(s *Scenario, seed Seed) *Plan {
-	if len(seed.Branches) > 0 || !s.Production || s.systemKind().cluster {
+	if len(seed.Branches) > 0 || !s.Production || !s.clientTraits().UsesZooKeeper {
 		return nil
 	}
 	p := s.draw(seed.Root, Engine, (*patterns.System).DrawSecond)

@@ -24,7 +24,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	kind := s.systemKind()
 	service, checks := s.service(), s.GuestChecks
 	r := &resolved.Scenario{
-		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: kind.guests, Cluster: kind.cluster,
+		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: kind.guests,
 		RoleHosts: s.roleHosts, Addresses: s.serverAddresses(p), Port: service.Port, Decode: service.Decode, Outside: s.Outside, System: s.System,
 		Startup: resolved.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: s.probeServes(p)},
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
@@ -34,10 +34,12 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	r.Properties = s.awaitedProperties(p)
 	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
-		r.Servers = append(r.Servers, p.process(roleOf(service.Roles, i)))
+		role, instance := roleOf(service.Roles, i)
+		r.Servers = append(r.Servers, p.process(role, instance, s.serverTraits(role)))
 	}
 	for i := 1; i <= p.Clients; i++ {
-		r.Clients = append(r.Clients, p.process(s.clientRole(i)))
+		role, instance := s.clientRole(i)
+		r.Clients = append(r.Clients, p.process(role, instance, s.clientTraits()))
 	}
 	for _, w := range checks.Writes {
 		r.GuestChecks.Writes = append(r.GuestChecks.Writes, resolved.Write(w))
@@ -45,8 +47,9 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	return r
 }
 
-func (p *Plan) process(r Role, instance int) resolved.Process {
+func (p *Plan) process(r Role, instance int, traits resolved.Traits) resolved.Process {
 	role := r.forRunner()
+	role.Traits = traits
 	if role.Command != nil {
 		role.Command.Finish = p.mustFinish(r)
 	}

@@ -15,7 +15,6 @@ type systemKind struct {
 
 	guestClients bool
 	guestServers bool          // other than those that stand in for the built-in servers
-	cluster      bool          // they speak no protocol that a built-in client knows
 	commands     bool          // some role is a real process
 	apache       observedHooks // nil unless Apache's servers stand in for the built-in ones
 }
@@ -24,7 +23,7 @@ func (s *Scenario) systemKind() systemKind {
 	service := s.service()
 	k := systemKind{
 		servers: kindsOf(service.Roles), clients: kindsOf(s.Roles), probe: s.probeKind(),
-		guestServers: service.guestServers(), cluster: service.isCluster(), apache: service.observed(),
+		guestServers: service.guestServers(), apache: service.observed(),
 	}
 	if s.Guest != nil {
 		k.clients = append(k.clients, resolved.InProcess)

@@ -58,11 +58,8 @@ func (s *Service) guestServers() bool {
 	return s.observed() == nil && (s.Server == nil && len(s.Roles) > 0 || len(kindsOf(s.Roles)) > 0)
 }
 
-// isCluster reports whether the service has guest servers and no built-in client, and so no protocol that zoobreak speaks.
-func (s *Service) isCluster() bool { return s.guestServers() && s.Client == nil }
-
 // definesOperations reports whether the operations of plans are those in Operations, even if there are none.
-func (s *Service) definesOperations() bool { return len(s.Operations) > 0 || s.isCluster() }
+func (s *Service) definesOperations() bool { return len(s.Operations) > 0 || s.hasServingRole() }
 
 func (s *Service) serverKind(server int) *resolved.Kind {
 	r, _ := roleOf(s.Roles, server)

@@ -30,13 +30,13 @@ func (d *Deployment) beginCapture() {
 
 // readsReplies reports whether the replies to commands and loads have a part in the verdict.
 func (d *Deployment) readsReplies() bool {
-	if !d.scenario.Cluster || d.plan.Rules.RepliesAreUnread {
+	if d.plan.Rules.RepliesAreUnread {
 		return false
 	}
 	if config := d.scenario.System.ReadyWorkload(); config != nil {
-		return config.Commands != nil
+		return config.Commands != nil && d.scenario.DrivenRole().Calls
 	}
-	return slices.ContainsFunc(d.scenario.Clients, func(p resolved.Process) bool { return p.Kind == resolved.RealProcess })
+	return slices.ContainsFunc(d.scenario.Clients, func(p resolved.Process) bool { return p.Calls && p.Kind == resolved.RealProcess })
 }
 
 // Traffic returns the value of history.Log.Traffic.
@@ -85,7 +85,7 @@ func mayKnowSecrets(r resolved.Role, p *program.Program) bool {
 
 // hostNames returns the value of history.End.HostNames. The clients of ZooKeeper alone keep their letters.
 func (d *Deployment) hostNames() map[int]string {
-	if !d.scenario.Kinds.HasRealProcesses() || d.scenario.System == nil || !d.scenario.Cluster {
+	if !d.scenario.Kinds.HasRealProcesses() || d.scenario.System == nil || !d.scenario.HasServingRole() {
 		return nil
 	}
 	names := map[int]string{}

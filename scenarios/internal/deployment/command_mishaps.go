@@ -2,12 +2,12 @@ package deployment
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -76,17 +76,15 @@ func (d *Deployment) RecordMishaps() {
 
 // warnOfUnconnectedRoles is for clients that test nothing, while the probe makes the run look sound.
 func (d *Deployment) warnOfUnconnectedRoles() {
-	if !d.scenario.Cluster || d.sim.Kernel.Stopped() {
+	if d.sim.Kernel.Stopped() {
 		return
 	}
 	roles := map[int]string{}
-	for i, g := range d.guests {
-		if slices.Contains(d.clients, g) {
-			roles[g.Number()] = d.roles[i]
+	for i, client := range d.scenario.Clients {
+		isDriven := client.Kind == resolved.RealProcess && d.scenario.IsDriven(i+1)
+		if client.Calls && !isDriven {
+			roles[i+1] = client.Name
 		}
-	}
-	for _, h := range d.goClientHosts() {
-		roles[h.Process] = d.scenario.Clients[h.Process-1].Name
 	}
 	for _, warning := range runchecks.UnconnectedRoles(d.log.Facts, roles) {
 		d.world.Warn(warning)

@@ -45,7 +45,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	}
 	c := d.config(spec, role, p)
 	if spec.Supervisor != nil {
-		d.supervise(&c, spec)
+		d.supervise(&c, spec, role)
 	}
 	if spec.Index == runchecks.ProbeClient {
 		c.HostName = resolved.HostName(d.ownHost(role.Name), spec.Instance)

@@ -13,13 +13,14 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// supervise lets the supervisor rule on the exits of a server, and see which servers it tries to reach.
-func (d *Deployment) supervise(c *trap.Config, spec guest.Spec) {
+// supervise lets the supervisor rule on the exits of a server. It also sees which servers one that serves tries to reach.
+func (d *Deployment) supervise(c *trap.Config, spec guest.Spec, role resolved.Role) {
 	server := -spec.Index
 	c.Exited = func(x supervisor.Exit) supervisor.Ruling {
 		x.Faults = d.faultsSoFar()
@@ -32,7 +33,7 @@ func (d *Deployment) supervise(c *trap.Config, spec guest.Spec) {
 		}
 		return r
 	}
-	if !d.scenario.Cluster {
+	if !role.Serves {
 		return
 	}
 	moves := c.Machine.Sockets.Names.Faults

@@ -20,7 +20,7 @@ var basic = &Pattern{
 
 func drawBasic(d *Draft) {
 	menu := d.PlanMenu
-	if d.Cluster && d.Defaults { // opt-in kinds have patterns of their own, so that they take no other fault's place
+	if d.Serves && d.Defaults { // opt-in kinds have patterns of their own, so that they take no other fault's place
 		menu.Kinds = slices.DeleteFunc(slices.Clone(menu.Kinds), isOptIn)
 	}
 	faults := fault.Draw(d.planKey.Of("faults"), menu)

@@ -21,7 +21,8 @@ type System struct {
 	Servers, Clients           int
 	Usual, Settle              time.Duration // the duration of a plan that is not lengthened, and the time after it
 	GuestServers, GuestClients bool
-	Cluster                    bool // the servers are guests whose protocol is unknown
+	Serves                     bool // roles of the servers answer in a protocol of their own
+	UsesZooKeeper              bool // the clients are those of ZooKeeper
 	ControlledServers          bool // faults reach their processes, and not only their network
 	UnknownTimeouts            bool // the programs choose their own sessions and leases
 	Writer                     bool // a background writer changes nodes
@@ -61,9 +62,9 @@ type Need struct {
 
 var (
 	needsDefaults  = Need{"default kinds", func(s *System) bool { return s.Defaults }}
-	needsZooKeeper = Need{"", func(s *System) bool { return !s.Cluster }}
+	needsZooKeeper = Need{"", func(s *System) bool { return s.UsesZooKeeper }}
 	// A Go test that clears Scenario.Production gets only the basic faults and its own.
-	needsCluster = Need{"", func(s *System) bool { return s.Cluster && s.Menu.Max > 0 && (s.Defaults || s.Gate.Listed) }}
+	needsCluster = Need{"", func(s *System) bool { return s.Serves && s.Menu.Max > 0 && (s.Defaults || s.Gate.Listed) }}
 	needsTargets = Need{"", func(s *System) bool { return len(s.Roles) > 0 }}
 	needsFaults  = Need{"", func(s *System) bool { return s.Menu.Max > 0 }}
 	needsClients = Need{"clients", func(s *System) bool { return s.Clients > 0 && s.GuestClients }}
@@ -94,7 +95,7 @@ func (s *System) has(k fault.Kind) bool { return slices.Contains(s.Menu.Kinds, k
 
 // aimed adapts new faults to a cluster that has only one server.
 func (s *System) aimed(faults []fault.Clause) []fault.Clause {
-	if s.Cluster && s.Servers == 1 {
+	if s.Serves && s.Servers == 1 {
 		aimAtOnlyServer(faults)
 	}
 	return faults

@@ -20,10 +20,10 @@ func testSystem(name string, cluster bool) *System {
 		Servers: 5, Clients: 3, Guests: true, Max: 6, From: time.Second, Until: 8 * time.Second, Session: time.Second,
 		Kinds: append([]fault.Kind{fault.Isolate, fault.Cut, fault.Reset, fault.Pause, fault.SlowDisk}, CrashKinds...),
 	}
-	s := &System{Name: name, Servers: 5, Clients: 3, Usual: 10 * time.Second, GuestClients: true, UnknownTimeouts: true, Defaults: true}
+	s := &System{Name: name, Servers: 5, Clients: 3, Usual: 10 * time.Second, GuestClients: true, UnknownTimeouts: true, Defaults: true, UsesZooKeeper: !cluster}
 	if cluster {
 		m.Events, m.Points = []string{fault.OnEstablished, fault.OnUnsynced}, []string{fault.OnNetWrite, fault.OnDiskCall}
-		s.Cluster, s.GuestServers = true, true
+		s.Serves, s.GuestServers = true, true
 		s.Roles = []Role{{Servers: []int{1, 2, 3}}, {Servers: []int{4, 5}}}
 		for _, name := range []string{"backup", "switchover"} {
 			s.Actions = append(s.Actions, Action{name, fault.Kind("action." + name), []fault.Who{fault.Leader()}})
@@ -36,7 +36,7 @@ func testSystem(name string, cluster bool) *System {
 func withRequests(s *System) *System {
 	key := rng.New(1)
 	s.SetStory(slices.Concat(Pauses(s.Menu)(key), Kills(s.Menu, true)(key), Clocks(s.Menu, true)(key)))
-	if s.Cluster {
+	if s.Serves {
 		s.Menu.Kinds = slices.Concat(s.Menu.Kinds, optInKinds)
 		s.PlanMenu = s.Menu
 	} else {

@@ -20,7 +20,7 @@ var takeover = &Pattern{
 }
 
 func cutUntilTakeover(d *Draft) {
-	if !d.Cluster && d.Turn < firstTurns {
+	if d.UsesZooKeeper && d.Turn < firstTurns {
 		return
 	}
 	c := fault.Clause{Kind: fault.Cut, Who: fault.It(), On: fault.OnAcquire, Nth: 1, For: clock.Span(takeoverLimit), UntilTakeover: true}

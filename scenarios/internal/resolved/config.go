@@ -25,8 +25,6 @@ type Scenario struct {
 	Servers, Clients []Process
 	Probe            Role
 	Kinds            Kinds
-	// Cluster says that the servers are guests whose protocol no built-in client speaks.
-	Cluster bool
 	// RoleHosts returns the hosts of each role, and Addresses is where guests find the servers.
 	RoleHosts func() map[string][]string
 	Addresses []string

@@ -12,11 +12,12 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Role is a scenarios.Role with its kind.
+// Role is a scenarios.Role with its kind and its traits.
 type Role struct {
 	Name  string
 	Count int
 	Kind  *Kind // nil: its processes are built in
+	Traits
 
 	Run     func(*guest.Process)
 	RunOps  func(*guest.Process, []workloads.Op)

@@ -120,8 +120,8 @@ func (w *world) addGuestClient(i int) {
 	w.connect(&spec)
 	w.tapTraffic(&spec, role)
 	g := &guestClient{Guest: w.runtimeOf(role.Kind).Add(spec, role), w: w, client: i, core: private.Of(&spec).CPU}
-	// In a cluster an isolated client goes on recording: one that gives up its lock in time must not count as a holder.
-	if !w.scenario.Cluster {
+	// An isolated client of serving roles goes on recording: one that gives up its lock in time must not count as a holder.
+	if !role.Calls {
 		m.Hold = g.hold
 	}
 	if role.Kind.Controlled {

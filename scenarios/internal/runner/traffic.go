@@ -22,10 +22,10 @@ const (
 
 func awaitsTraffic(c fault.Clause) bool { return c.On == fault.OnRequest || c.On == fault.OnReply }
 
-// tapTraffic observes the connections of a cluster's client that no decoder understands, for triggers and for reports.
+// tapTraffic observes the connections that a client makes to serving roles, which no decoder understands, for triggers and for reports.
 func (w *world) tapTraffic(spec *guest.Spec, role resolved.Role) {
 	keeps := w.options.History && !passesVariables(role)
-	if !w.scenario.Cluster || !keeps && !slices.ContainsFunc(w.plan.Faults, awaitsTraffic) {
+	if !role.Calls || !keeps && !slices.ContainsFunc(w.plan.Faults, awaitsTraffic) {
 		return
 	}
 	decode := spec.Decode
