@@ -88,6 +88,11 @@ type Rules struct {
 	// server, no Accept-Encoding is sent, SET's option GET is ignored, and calls that cannot fit their workload are made.
 	// A service with a port is restarted after an exit with 0, and neither restarts nor health checks have a limit of retries.
 	LaxCallsAndCompose bool
+	// DoubtedStatusesFail makes an error of each 202 to a call that has had another success, and of each 302 that may lead to the same server.
+	DoubtedStatusesFail bool
+	// LaxStatements lets an older value stand after a declaration that cannot be read, and awaits no property that a program
+	// which must finish first states after the faults.
+	LaxStatements bool
 
 	// What is read from programs, and how findings are named.
 	CoarseGoFindings     bool // the error of a probe in Go is in no signature, and the stack of a Go client that waits is not recorded

@@ -77,7 +77,9 @@ func For(engine int) Rules {
 		UnconnectedServerBugs: until(5),
 		RecoveryIsEstimated:   until(7),
 
-		LaxCallsAndCompose: until(8),
+		LaxCallsAndCompose:  until(8),
+		DoubtedStatusesFail: until(9),
+		LaxStatements:       until(9),
 
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),

@@ -9,6 +9,13 @@ const (
 	DeclaredHappened   history.FactKind = "declared.happened"   // it has happened
 )
 
+// A program has made a statement that cannot be read. Guest.Data is the name of its property, or empty if that is not known.
+const (
+	UnreadableEventually history.FactKind = "unreadable.eventually"
+	UnreadableWithin     history.FactKind = "unreadable.within"
+	UnreadableHappened   history.FactKind = "unreadable.happened"
+)
+
 // PropertiesAwaited says that all programs have run on after the faults until now, for the times in Guest.Wait.
 // A history without it cannot show that something never happens.
 const PropertiesAwaited history.FactKind = "properties.awaited"

@@ -48,9 +48,22 @@ type Property struct {
 	Empty int `json:"empty,omitempty"`
 	// Reused counts the deadlines that were ignored, because one with their id had been met.
 	Reused int `json:"reused,omitempty"`
+	// EndedFalse counts the programs that ended while the condition was false, before its time was up.
+	EndedFalse int `json:"ended_false,omitempty"`
+	// Unreadable counts the statements about it that could not be read.
+	Unreadable int `json:"unreadable,omitempty"`
+	// Paths has what a function of the tree has asked for, sorted by shape.
+	Paths *[]NamedPath `json:"paths,omitempty"`
 	// Longest is the most that a deadline's clock has shown. Elapsed is the most time that one took, with faults and recovery.
 	Longest time.Duration `json:"longest,omitempty"`
 	Elapsed time.Duration `json:"elapsed,omitempty"`
+}
+
+// NamedPath stands for the paths and patterns of one shape that a function of the tree has asked for.
+type NamedPath struct {
+	Shape string `json:"shape"` // has * for numbers, and for the names that the function got from the tree
+	// Missing is one of them if none has ever existed, and is otherwise empty.
+	Missing string `json:"missing,omitempty"`
 }
 
 // Violation is an error that a property of the tree has returned.
