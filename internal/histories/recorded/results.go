@@ -50,7 +50,7 @@ type PatternCount struct {
 }
 
 // ListOf returns a list of Recipes, which is nil without items.
-func ListOf[T Property | Excused](items []T) *[]T {
+func ListOf[T Property | Excused | NamedPath](items []T) *[]T {
 	if len(items) == 0 {
 		return nil
 	}
@@ -58,7 +58,7 @@ func ListOf[T Property | Excused](items []T) *[]T {
 }
 
 // Items returns those of a list of Recipes.
-func Items[T Property | Excused](list *[]T) []T {
+func Items[T Property | Excused | NamedPath](list *[]T) []T {
 	if list == nil {
 		return nil
 	}
