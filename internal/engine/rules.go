@@ -45,6 +45,17 @@ type Rules struct {
 	// at 127.0.0.11, init makes no process 1, and a shell is stopped with SIGTERM whatever the stop signal is.
 	BasicContainers bool
 
+	// JVMOptionsInEnvironment passes our options in JAVA_TOOL_OPTIONS. Only a JVM that is a role's command, or runs in a container,
+	// has a class-data archive, which ends at the first directory of its class path.
+	JVMOptionsInEnvironment bool
+	// CollectionsTakeNoTime lets a Java loop that allocates collect garbage any number of times without virtual time passing.
+	CollectionsTakeNoTime bool
+	// ChecksumsIgnored replaces the real paths in a settings file even if the project has a checksum of that file.
+	ChecksumsIgnored bool
+	// UrgentDataUnnoticed records no limit when a program sends urgent data.
+	UrgentDataUnnoticed bool
+	// RenamesUnnoticed gives no warning about a rename whose directory is never synced.
+	RenamesUnnoticed bool
 	// ClassesBySpelling groups ZooKeeper requests by the spelling of their paths alone, and makes all multis one class.
 	ClassesBySpelling bool
 	// LostMessagesArrive lets through the ZooKeeper request or reply of a real process that a reset is meant to lose.

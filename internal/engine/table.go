@@ -51,6 +51,12 @@ func For(engine int) Rules {
 
 		BasicContainers: until(7),
 
+		JVMOptionsInEnvironment: until(9),
+		CollectionsTakeNoTime:   until(9),
+		ChecksumsIgnored:        until(9),
+		UrgentDataUnnoticed:     until(9),
+		RenamesUnnoticed:        until(9),
+
 		ClassesBySpelling:  until(8),
 		LostMessagesArrive: until(8),
 

@@ -5,16 +5,19 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Checkout is what a run saw of one copy of a project, and would see differently in another copy of the same commit.
 type Checkout struct {
 	// Dir is the project's path below /simhost.
 	Dir string `json:"dir"`
-	// Path is the user's PATH, with simulated paths.
+	// Path is the user's PATH, with simulated paths. A directory that the run did not use is a row of underscores of its length.
 	Path string `json:"path"`
 	// ShiftDays is by how much programs saw files as older than they were.
 	ShiftDays int `json:"shift_days"`
+	// Date, if set, replaces the plan's date. A run that shows real times needs it, so that no file is from the future.
+	Date time.Time `json:"date,omitzero"`
 	// Files has the mode, the real time in nanoseconds, a checksum and the name of each file that the run looked up.
 	Files []CheckoutFile `json:"files,omitempty"`
 }
