@@ -75,6 +75,8 @@ type Plan struct {
 	Finish []string `json:"finish,omitempty"`
 	// Checkout has the folder's name, the PATH and the file times that real processes saw when the plan was saved. Without it they see this machine's.
 	Checkout *recorded.Checkout `json:"checkout,omitempty"`
+	// Properties names those that a checker in another language had. Without them a run of the plan has no verdict.
+	Properties []string `json:"properties,omitempty"`
 }
 
 // JSON returns the canonical form.

@@ -33,7 +33,7 @@ func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, u
 	if service := s.service(); service.definesOperations() {
 		p.Service = cmp.Or(service.Name, "custom")
 	}
-	p.GuestServers = kind.guestServers
+	p.GuestServers, p.Properties = kind.guestServers, namesOf(s.externalProperties())
 	if len(kind.guests) > 0 {
 		p.Engine = engine
 	}

@@ -13,10 +13,20 @@ type scenarioPrivate = private.Field[moduleMethods]
 type moduleMethods struct {
 	// Properties are the functions of the tree that a Go test has added.
 	Properties []properties.Property
+	// Sources have those that are written in other languages.
+	Sources []properties.Source
 }
 
 // Restrict is Scenario.restrict.
 func (moduleMethods) Restrict(s *Scenario, p *Plan) { s.restrict(p) }
+
+// RemoveFaults makes the scenario draw no faults. Unlike WithoutFaults it keeps the name, so that saved plans still belong to it.
+func (moduleMethods) RemoveFaults(s *Scenario) {
+	calm := s.WithoutFaults()
+	calm.Name = s.Name
+	calm.alsoFix(func(p *Plan) { p.Faults, p.Lasting = p.Faults[:0], nil }) // a file's actions, and an earlier Fix, may still add some
+	*s = *calm
+}
 
 // TrainingPlan is trainingPlan, for the test in package spec that pins those of released engines.
 func (moduleMethods) TrainingPlan(s *Scenario, version int) *Plan { return s.trainingPlan(version) }

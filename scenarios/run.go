@@ -107,6 +107,7 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 		o.Second(s, p, log, out)
 	}
 	set.settle(log, out)
+	s.requireProperties(p, out)
 	if o.History {
 		out.Plan = p.JSON()
 	}
@@ -136,6 +137,7 @@ func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
 		_, found := saved.Find(d.Finding.Signature)
 		return found && len(saved.Limits) > 0
 	})
+	s.requireProperties(p, &out)
 	return &out
 }
 

@@ -15,6 +15,7 @@ func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
 	if len(roles) == 0 {
 		return deployment.Archives{}
 	}
+	s = s.withoutSources()
 	rules := p.rules()
 	training := s.trainingPlan(rules.TrainingEngine)
 	training.TimeZone = rules.TimeZone

@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
@@ -9,9 +11,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
-// properties returns those that a Go test has added.
+// properties returns those of a Go test, and those in other languages.
 func (s *Scenario) properties() properties.Set {
-	set := properties.Set{OfTree: private.Of(s).Properties}
+	set := properties.Set{OfTree: slices.Concat(private.Of(s).Properties, s.externalProperties())}
 	if s.initial != nil {
 		set.Initial = s.initial.Znodes
 	}

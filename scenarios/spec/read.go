@@ -105,6 +105,9 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 	if len(f.Roles) > 0 {
 		s.System.Warnings = f.warnings
 	}
+	if err := f.addChecker(s, dir); err != nil {
+		return nil, nil, jsonplace.At(text, "checker", err)
+	}
 	return s, f, nil
 }
 

@@ -25,9 +25,10 @@ import (
 // system is the part of a file that describes programs. It is not exported: Go programs use scenarios.Role.
 type system struct {
 	Roles          []role   `json:"roles,omitempty"`
-	Probe          words    `json:"probe,omitempty"` // a command that succeeds if the servers work
-	Check          words    `json:"check,omitempty"` // a command that succeeds if their data is right after the faults
-	With           []string `json:"with,omitempty"`  // faults that are not drawn by default
+	Probe          words    `json:"probe,omitempty"`   // a command that succeeds if the servers work
+	Check          words    `json:"check,omitempty"`   // a command that succeeds if their data is right after the faults
+	Checker        words    `json:"checker,omitempty"` // a command outside the simulation that has properties of the tree
+	With           []string `json:"with,omitempty"`    // faults that are not drawn by default
 	Writes         []string `json:"writes,omitempty"`
 	WritesChildren []string `json:"writes_children,omitempty"`
 	Checks         checkSet `json:"checks,omitempty"`

@@ -51,6 +51,7 @@ func schema() object {
 			"ready_timeout":   described("how long the start may take; the default is 3m", reference("span")),
 			"zookeeper":       described("how many servers of ZooKeeper run beside those of the roles; true is 3", object{"enum": []any{true, false, 1, 3, 5}}),
 			"workload":        described("clients of the servers, with their checks and a final read", workloadSchema()),
+			"checker":         described("a command that runs outside the simulation, and has properties of the tree", command()),
 			"check":           described("a command that runs once after recovery, and fails the run unless it succeeds", command()),
 			"checks":          described("all makes findings of the optional rules, which otherwise give warnings", oneOf([]string{"all", "default"})),
 			"actions":         described("what operators do while faults happen: commands, or signals to a server", list(actionSchema())),

@@ -15,6 +15,7 @@ type evaluation struct {
 	failed   bool   // the latest call returned an error
 	message  string // of that error
 	panicked *outcome.Finding
+	stack    []recorded.Line // of that error, if it is a Failure
 }
 
 // evaluations returns those of one kind, and the state that they read.
@@ -40,7 +41,7 @@ func (e *evaluation) update() (returned bool) {
 	}
 	t.begin()
 	defer e.catch(&returned)
-	err := e.property.Check(t)
+	err := e.takeFailure(e.property.Check(t))
 	e.failed = err != nil
 	if e.failed {
 		e.message = err.Error()

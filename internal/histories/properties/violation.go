@@ -24,7 +24,7 @@ const (
 // finding describes the latest call, but for the message.
 func (e *evaluation) finding(rule string) outcome.Finding {
 	t, reads := &e.tree, e.tree.reads()
-	f, v := newFinding(rule, e.property.Name), &recorded.Violation{Name: e.property.Name, Message: e.message}
+	f, v := newFinding(rule, e.property.Name), &recorded.Violation{Name: e.property.Name, Message: e.message, Stack: e.stack}
 	var cause edit
 	for _, r := range reads {
 		if last := r.lastEdit(); last.fact != nil && last.step > cause.step {

@@ -1,0 +1,97 @@
+package external
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/wordline"
+)
+
+// treeReader answers the requests of one call. Each makes only the reads that the same call in Go would make.
+type treeReader struct {
+	tree   *properties.Tree
+	before map[string]properties.Znode // by path: what Changes has yielded
+}
+
+// answer returns the line that answers a request. The error says that the request breaks the protocol.
+func (r *treeReader) answer(request []string) (line []string, err error) {
+	defer func() {
+		switch v := recover().(type) {
+		case nil:
+		case string: // the tree's complaint about a path or a pattern, which belongs in the user's function
+			line, err = []string{"!", v}, nil
+		default:
+			panic(v)
+		}
+	}()
+	words, known := r.read(request[0], request[1:])
+	if !known {
+		return nil, fmt.Errorf("sends %.60q, which is no request,", wordline.Join(request...))
+	}
+	return append([]string{"="}, words...), nil
+}
+
+func (r *treeReader) read(verb string, arguments []string) (words []string, known bool) {
+	switch {
+	case verb == "author":
+		return r.process(r.tree.Author()), true
+	case len(arguments) == 0:
+		return nil, false
+	case verb == "children":
+		return paths(r.tree.Children(arguments[0])), true
+	case verb == "glob":
+		return paths(r.tree.Glob(arguments[0])), true
+	case verb == "changes":
+		return r.changes(arguments[0]), true
+	case len(arguments) == 1 || verb != "node" && verb != "stat":
+		return nil, false
+	}
+	n, known := r.node(arguments[0], arguments[1])
+	if verb == "stat" {
+		return stat(n), known
+	}
+	return append([]string{strconv.FormatBool(n.Exists()), n.Data()}, r.process(n.Owner())...), known
+}
+
+func (r *treeReader) changes(pattern string) (changed []string) {
+	if r.before == nil {
+		r.before = map[string]properties.Znode{}
+	}
+	for before := range r.tree.Changes(pattern) {
+		r.before[before.Path()] = before
+		changed = append(changed, before.Path())
+	}
+	return changed
+}
+
+func (r *treeReader) node(when, path string) (n properties.Znode, known bool) {
+	if when == "now" {
+		return r.tree.Get(path), true
+	}
+	n, known = r.before[path]
+	return n, known && when == "before"
+}
+
+func (r *treeReader) process(number int) []string {
+	role, instance := "", 0
+	return []string{strconv.Itoa(number), role, strconv.Itoa(instance)}
+}
+
+func paths(nodes []properties.Znode) (all []string) {
+	for _, n := range nodes {
+		all = append(all, n.Path())
+	}
+	return all
+}
+
+func stat(n properties.Znode) (words []string) {
+	s := n.Stat()
+	for _, field := range []int64{
+		int64(s.Czxid), int64(s.Mzxid), s.Ctime, s.Mtime, int64(s.Version), int64(s.Cversion), int64(s.Aversion),
+		int64(s.EphemeralOwner), int64(s.DataLength), int64(s.NumChildren), int64(s.Pzxid),
+	} {
+		words = append(words, strconv.FormatInt(field, 10))
+	}
+	return words
+}

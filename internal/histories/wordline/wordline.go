@@ -1,0 +1,75 @@
+package wordline
+
+import (
+	"fmt"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// empty stands for the empty word, which would be lost between two blanks.
+const empty = "%"
+
+// Join returns the line of some words, without its end.
+func Join(words ...string) string {
+	const digits = "0123456789ABCDEF"
+	var b strings.Builder
+	for i, word := range words {
+		if i > 0 {
+			b.WriteByte(' ')
+		}
+		if word == "" {
+			b.WriteString(empty)
+		}
+		for _, c := range []byte(word) {
+			if c > ' ' && c <= '~' && c != '%' {
+				b.WriteByte(c)
+			} else {
+				b.Write([]byte{'%', digits[c>>4], digits[c&15]})
+			}
+		}
+	}
+	return b.String()
+}
+
+// Split returns the words of a line.
+func Split(line string) ([]string, error) {
+	words := strings.FieldsFunc(line, func(r rune) bool { return r == ' ' || r == '\r' })
+	for i, word := range words {
+		if word == empty {
+			words[i] = ""
+			continue
+		}
+		plain, err := url.PathUnescape(word)
+		if err != nil {
+			return nil, fmt.Errorf("word %d has a %% without two hexadecimal digits", i+1)
+		}
+		words[i] = plain
+	}
+	return words, nil
+}
+
+// maxFrames bounds what a history keeps of a stack.
+const maxFrames = 20
+
+// Frames reads a stack, in which each frame is the three words FUNCTION FILE LINE.
+func Frames(words []string) (stack []recorded.Line, err error) {
+	for ; len(words) >= 3 && len(stack) < maxFrames; words = words[3:] {
+		number, err := strconv.Atoi(words[2])
+		if err != nil {
+			return nil, fmt.Errorf("the line of a frame is %.20q, which is no number", words[2])
+		}
+		stack = append(stack, recorded.Line{Function: Text(words[0]), File: Text(words[1]), Number: number})
+	}
+	return stack, nil
+}
+
+// maxText is how many bytes of a message a history keeps.
+const maxText = 2000
+
+// Text returns a word that is meant for people, in a form that JSON stores unchanged.
+func Text(word string) string {
+	return strings.ToValidUTF8(word[:min(len(word), maxText)], "?")
+}

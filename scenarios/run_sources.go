@@ -1,0 +1,96 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+)
+
+// externalProperties returns the properties that are written in other languages.
+func (s *Scenario) externalProperties() (all []properties.Property) {
+	for _, source := range private.Of(s).Sources {
+		all = append(all, source.Properties()...)
+	}
+	return all
+}
+
+// withoutSources is for the run that trains a class archive, which must be the same with any checker.
+func (s *Scenario) withoutSources() *Scenario {
+	plain := *s
+	private.Of(&plain).Sources = nil
+	return &plain
+}
+
+func namesOf(all []properties.Property) (names []string) {
+	for _, p := range all {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// brokenSource returns nil as long as all checkers in other languages have answered.
+func (s *Scenario) brokenSource() *history.SetupError {
+	for _, source := range private.Of(s).Sources {
+		if err := source.Broken(); err != nil {
+			return err
+		}
+	}
+	names := namesOf(s.properties().OfTree)
+	for i, name := range names {
+		if slices.Contains(names[:i], name) {
+			return &history.SetupError{Kind: history.CannotStart, Process: "two checkers", Cause: fmt.Sprintf("have a property with the name %q", name)}
+		}
+	}
+	return nil
+}
+
+// StartSources starts the checkers in other languages, and says why one cannot be used.
+func (moduleMethods) StartSources(s *Scenario) error {
+	s.externalProperties()
+	if err := s.brokenSource(); err != nil {
+		return err
+	}
+	return nil
+}
+
+// MissingProperties says which properties of a plan the scenario lacks. It is empty if it has all.
+func (moduleMethods) MissingProperties(s *Scenario, p *Plan) string {
+	var missing []string
+	for _, name := range p.Properties {
+		if !slices.Contains(namesOf(s.properties().OfTree), name) {
+			missing = append(missing, strconv.Quote(name))
+		}
+	}
+	if len(missing) == 0 {
+		return ""
+	}
+	return "the plan was saved with properties that no checker has now: " + strings.Join(missing, ", ") +
+		`; give their checker, or correct the plan's "properties" if they were renamed or removed`
+}
+
+// requireProperties takes the verdict from a run whose properties were not all checked. Its other findings stand, unless a
+// checker has broken down: that may have changed how long the run lasted.
+func (s *Scenario) requireProperties(p *Plan, out *outcome.Outcome) {
+	if err := s.brokenSource(); err != nil {
+		out.Checks = slices.DeleteFunc(out.Checks, func(c outcome.Check) bool {
+			return c.Verdict == outcome.Fail || recorded.IsPropertyRule(c.Name)
+		})
+		out.Verdict, out.Reason, out.Setup = outcome.Unknown, err.What(), err
+		return
+	}
+	missing := private.Of(s).MissingProperties(s, p)
+	if missing == "" {
+		return
+	}
+	out.Checks = append(out.Checks, outcome.Check{Name: "properties", Verdict: outcome.Unknown, Reason: missing, Findings: []outcome.Finding{}})
+	if out.Verdict != outcome.Fail {
+		out.Verdict, out.Reason = outcome.Unknown, missing
+	}
+}
