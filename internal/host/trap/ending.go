@@ -78,7 +78,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		return
 	}
 	switch {
-	case ruling.Class == supervisor.Crash:
+	case ruling.Class == supervisor.Crash || g.tests.HasDeclared():
 		failure.Away, failure.ByPolicy = ruling.Away, ruling.ByPolicy
 		g.crashed(failure)
 	case ruling.Class == supervisor.Return && g.isServer():

@@ -45,6 +45,10 @@ func (g *Guest) line(text string, isError bool) {
 	if g.dump != nil {
 		g.readStacks(text)
 	}
+	if taken, mistake := g.tests.Declare(text, g.kernel.Now()); taken {
+		g.apply(lines.Line{Failure: mistake})
+		return
+	}
 	if g.config.Finish {
 		g.tests.Read(text, g.kernel.Now())
 	}

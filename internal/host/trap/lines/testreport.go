@@ -17,6 +17,8 @@ type TestReport struct {
 	at      clock.Instant
 	lines   []string
 	running []string // what go test -v has printed since a test began, which is before it names the failure
+
+	declared *history.FailedTest
 }
 
 // reportFormat is how a runner reports a failed test.
@@ -100,8 +102,8 @@ func lastGroup(re *regexp.Regexp, text string) (group string) {
 	return group
 }
 
-// Failed returns the first test that has failed, or nil.
-func (r *TestReport) Failed() *history.FailedTest {
+// reported returns the first test that the runner has reported as failed, or nil.
+func (r *TestReport) reported() *history.FailedTest {
 	if r.format == nil {
 		return nil
 	}

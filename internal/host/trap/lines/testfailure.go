@@ -1,0 +1,75 @@
+package lines
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/wordline"
+)
+
+// testFailed begins the line in which the library of a test framework declares that its test has failed.
+const testFailed = Prefix + "test-failed "
+
+// Declare takes a line if it declares the failure of a test. Only the first counts. The failure is set if the line is malformed.
+func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *history.ProcessFailure) {
+	rest, declares := strings.CutPrefix(line, testFailed)
+	if !declares || r.declared != nil {
+		return declares, nil
+	}
+	test, err := parseFailedTest(rest)
+	if err != nil {
+		return true, &history.ProcessFailure{Kind: history.BadDeclaration, Message: fmt.Sprintf("%.100q: %v", line, err)}
+	}
+	test.ReportedAt, r.declared = now, test
+	return true, nil
+}
+
+// HasDeclared reports whether a test has declared its failure. The program has then failed, however it ends.
+func (r *TestReport) HasDeclared() bool { return r.declared != nil }
+
+// Failed returns the first test that has failed, or nil. If the runner has printed a report too, that names the failure, because
+// stored signatures come from it.
+func (r *TestReport) Failed() *history.FailedTest {
+	test := cmp.Or(r.reported(), r.declared)
+	if r.declared != nil {
+		test.Stack = r.declared.Stack
+	}
+	return test
+}
+
+func parseFailedTest(text string) (*history.FailedTest, error) {
+	words, err := wordline.Split(text)
+	if err != nil {
+		return nil, err
+	}
+	if len(words) < 3 {
+		return nil, errors.New("write: test-failed TEST TYPE MESSAGE [FUNCTION FILE LINE]...")
+	}
+	test := &history.FailedTest{Name: wordline.Text(words[0])}
+	test.Stack, err = wordline.Frames(words[3:])
+	if err != nil {
+		return nil, err
+	}
+	exception := wordline.Text(words[1])
+	exception = exception[strings.LastIndexByte(exception, '.')+1:]
+	for line := range strings.Lines(strings.TrimSuffix(exception+": "+strings.TrimSpace(wordline.Text(words[2])), ": ")) {
+		test.Report = keep(test.Report, strings.TrimRight(line, "\r\n"))
+	}
+	if len(test.Report) > 0 {
+		test.Message = test.Report[0]
+	}
+	for _, frame := range test.Stack {
+		test.Report = keep(test.Report, fmt.Sprintf("  at %s(%s:%d)", frame.Function, frame.File, frame.Number))
+	}
+	// A fault can raise an exception at any call, so its type tells it apart. An assertion is known by its place.
+	test.Cause = exception
+	if assertionType.MatchString(exception) && len(test.Stack) > 0 {
+		test.Cause = fmt.Sprintf("%s:%d", path.Base(test.Stack[0].File), test.Stack[0].Number)
+	}
+	return test, nil
+}
