@@ -85,6 +85,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
 	addApacheFlags(c)
 	addPullFlag(c)
+	addCheckerFlag(c)
 	c.Use += " [-- PROGRAM [ARG...]]"
 	check, run := c.Args, c.RunE
 	c.Args = cobra.ArbitraryArgs
@@ -181,8 +182,13 @@ func (f programFlags) register(words []string) error {
 		return internal(err)
 	}
 	os.Setenv(programEnv, string(text))
-	_, err = readProgram(slices.Concat(f.arguments(), []string{"--"}, words)...)
-	return err
+	if _, err = readProgram(slices.Concat(f.arguments(), []string{"--"}, words)...); err != nil {
+		return err
+	}
+	d := read[programEnv]
+	d.program, d.words = f, words
+	read[programEnv] = d
+	return nil
 }
 
 // arguments returns the flags as they are typed.
@@ -221,6 +227,7 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 		return nil, usage("%v", err)
 	}
 	read[programEnv] = described{Scenario: s, file: file, text: text, named: named}
+	adjust(read[programEnv])
 	return s, nil
 }
 
@@ -228,7 +235,7 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 func withPrograms(c cmdline.Command, s *scenarios.Scenario) cmdline.Command {
 	c = c.With(apacheFlags(s)...)
 	if d, ok := source(s); ok && d.runsPrograms() {
-		return c.With(d.named...)
+		return c.With(checkerFlags()...).With(d.named...)
 	}
 	return c
 }

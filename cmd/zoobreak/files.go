@@ -29,6 +29,9 @@ type described struct {
 	file  *spec.File
 	text  []byte   // JSON
 	named []string // the arguments by which a replay is given its programs, if it has any
+
+	program programFlags // of a program on the command line
+	words   []string     // that program, or the file
 }
 
 func (d described) runsPrograms() bool { return len(d.file.Roles) > 0 }
@@ -62,7 +65,8 @@ func readScenario(name string) (*scenarios.Scenario, error) {
 		return nil, internal(err)
 	}
 	store.Pin(s.System.Images())
-	read[file] = described{s, f, text, []string{"--", cmdline.Path(name)}}
+	read[file] = described{Scenario: s, file: f, text: text, named: []string{"--", cmdline.Path(name)}, words: []string{name}}
+	adjust(read[file])
 	if all := filepath.SplitList(os.Getenv(scenariosEnv)); !slices.Contains(all, file) {
 		os.Setenv(scenariosEnv, strings.Join(append(all, file), string(filepath.ListSeparator)))
 		for _, w := range f.Warnings() { // only here, so that workers do not repeat them
@@ -103,11 +107,12 @@ func hasPrograms(file string) bool {
 	var keys struct {
 		Roles   []json.RawMessage
 		Compose json.RawMessage
+		Checker json.RawMessage
 	}
 	text, _ := os.ReadFile(file) // readScenario reports what is wrong with it
 	text, _ = textfile.Decode(text)
 	json.Unmarshal(text, &keys)
-	return len(keys.Roles) > 0 || keys.Compose != nil
+	return len(keys.Roles) > 0 || keys.Compose != nil || keys.Checker != nil
 }
 
 // source returns what is known of a scenario that came from a file.

@@ -51,6 +51,8 @@ type huntFlags struct {
 	verbose   bool
 	cover     bool
 
+	test testFlags
+
 	all bool // one of the arguments is all
 }
 
@@ -69,6 +71,9 @@ processes goes on after a finding of the class limitation, and with --for after 
 After "--" comes a program in any language. Each client then runs it as a real process, with the connect string
 of a simulated ZooKeeper ensemble in $ZOOKEEPER.
 
+With --plans the hunt is a regression test, as JUnit and pytest run it: saved plans come first, the plan of a
+new failure is kept, and there is one short result.
+
 The argument all stands for every built-in scenario that should pass. Run it after a change to the server, the
 client or a recipe. It implies --strategy portfolio, --for 1m and --cover, unless flags say otherwise.
 
@@ -78,10 +83,16 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
   zoobreak hunt compose.yaml
   zoobreak hunt cluster.yaml --for 10m
   zoobreak hunt --clients 3 -- python3 worker.py
+  zoobreak hunt --plans zoobreak-plans -- python3 worker.py
   zoobreak hunt all
   zoobreak hunt servers --bug ack-before-sync
   zoobreak hunt 'recipe-*' --for 10m --strategy portfolio`,
-		RunE: func(c *cobra.Command, args []string) error { return hunt(c, args, f) },
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(f.test.folders) > 0 {
+				return runTest(c, args, f)
+			}
+			return hunt(c, args, f)
+		},
 	}
 	c.Flags().StringVar(&f.seeds, "seeds", defaultSeeds, "the `seeds` to run: FIRST..LAST, or one branching seed such as 42@1500:7")
 	c.Flags().DurationVar(&f.duration, "for", 0, "run new seeds for this long, instead of --seeds; with --shard they start at 1")
@@ -100,7 +111,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	c.Flags().BoolVar(&f.cover, "cover", false, "measure code coverage, report it, and let it guide a strategy; builds an instrumented worker")
 	c.MarkFlagsMutuallyExclusive("seeds", "for")
 	addTier(c)
-	return c
+	return takesPlans(takesProgram(c), &f.test)
 }
 
 func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {

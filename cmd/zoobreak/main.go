@@ -106,7 +106,7 @@ Start with one of:
 		SilenceErrors: true, SilenceUsage: true,
 	}
 	c.PersistentFlags().Bool("json", false, "print JSON lines instead of text")
-	addGroup(c, "Everyday:", takesProgram(huntCommand()), testCommand(), takesProgramOfPlan(replayCommand()), takesProgram(runCommand()),
+	addGroup(c, "Everyday:", huntCommand(), testCommand(), takesProgramOfPlan(replayCommand()), takesProgram(runCommand()),
 		plansCommand(), checkCommand(), mergeCommand(), listCommand(), explainCommand(), envCommand(), versionCommand())
 	c.SetHelpCommandGroupID("Everyday:")
 	addGroup(c, "Inspecting a finding:", uiCommand(), takesProgramOfPlan(inspectCommand()), takesProgramOfPlan(shrinkCommand()),

@@ -101,10 +101,7 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 		if err != nil {
 			return usage("--add: %v", err)
 		}
-		if err := ownfiles.MakeDir(folders[0], ownfiles.Shared); err != nil {
-			return usage("--add: %v", err)
-		}
-		file, _, err := private.Of(r).Keep(r, filepath.Join(folders[0], r.FileName()))
+		file, _, err := keepIn(folders[0], r)
 		if err != nil {
 			return usage("--add: %v", err)
 		}
@@ -115,6 +112,14 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 		}
 	}
 	return nil
+}
+
+// keepIn adds a plan to a folder, unless it is there already.
+func keepIn(folder string, r *campaign.Repro) (file string, isNew bool, err error) {
+	if err := ownfiles.MakeDir(folder, ownfiles.Shared); err != nil {
+		return "", false, err
+	}
+	return private.Of(r).Keep(r, filepath.Join(folder, r.FileName()))
 }
 
 // scenarioFor returns the scenario of what follows "--". That of a program has as many clients as a plan needs.

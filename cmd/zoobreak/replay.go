@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -208,7 +209,11 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome, out strin
 		w = io.Discard
 	}
 	found, shown := s.findingIn(o)
+	missing := private.Of(s.scenario).MissingProperties(s.scenario, s.plan)
 	switch {
+	case !shown && missing != "":
+		printable.Fprintf(w, "\nno verdict: %s\n", missing)
+		return nil
 	case !shown && s.record != nil:
 		fmt.Fprintf(w, "\nnot reproduced: this run does not show %q\n", s.record.Finding.Signature)
 		return nil

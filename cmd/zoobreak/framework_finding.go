@@ -1,0 +1,121 @@
+package main
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
+	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// report saves a finding under out, and adds it to the result. The first one decides the test. Plan is empty if none was kept.
+func (t *frameworkTest) report(f campaign.Found, plan, out string) {
+	r := &t.result
+	t.failing = append(t.failing, f.Finding.Signature)
+	dir, err := t.save(f, out)
+	line, tooLong := f.Repro("").Line()
+	if err != nil {
+		r.warn("the report could not be saved: %v", err)
+	}
+	shown := t.oneScreen(f, cmp.Or(plan, dir, line), dir)
+	var text strings.Builder
+	_ = reports.Brief(&text, shown) // a builder takes everything
+	body := text.String()
+	if r.Verdict == "" {
+		r.Verdict, r.Headline, r.Frames = testFailed, shown.Heading(), framesOf(shown)
+		r.Signature, r.Plan, r.Dir, r.Replay = f.Finding.Signature, plan, dir, shown.Command
+		body = strings.TrimPrefix(body, r.Headline+"\n")
+		r.report.Reset() // what has passed is no news now
+	}
+	r.report.WriteString(body)
+	if reportdir.MayBeLost() && !tooLong { // a build server does not keep what a test has saved
+		r.printf("  In one line:   %s\n", line)
+	}
+	switch {
+	case t.expects(f.Finding):
+		r.Verdict, r.Headline = testPassed, "the expected finding shows: "+shown.Heading()
+	case f.Finding.Class == outcome.Limitation:
+		r.printf("To look past this one, let the test accept %q.\n", verdict.OfClass(f.Finding.Rule, f.Finding.Class))
+	case f.Finding.Dependency != nil:
+		r.printf("If %s is not your code, let the test accept %q.\n", f.Finding.Dependency.Role, f.Finding.Signature)
+	}
+}
+
+// save returns no directory if it fails.
+func (t *frameworkTest) save(f campaign.Found, out string) (string, error) {
+	if err := campaign.MakeOut(t.out); err != nil {
+		return "", err
+	}
+	dir, err := publish(f, out, true)
+	if err != nil {
+		return "", err
+	}
+	return dir, nil
+}
+
+// oneScreen returns the report of a finding with one command. The others would repeat the whole command line of the program.
+func (t *frameworkTest) oneScreen(f campaign.Found, plan, dir string) reports.Finding {
+	shown := reportOf(f, plan)
+	shown.Commands, shown.Dir, shown.Files = nil, dir, nil
+	if t.test.replayCommand != "" {
+		shown.Command = strings.ReplaceAll(t.test.replayCommand, "{plan}", cmdline.Quote(cmdline.Path(plan)))
+	}
+	if dir != "" {
+		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(dir, campaign.PageFile)}}
+	}
+	if len(t.failing) == 1 && within(t.test.folders[0], plan) {
+		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.folders[0] + ", where it runs before any seed; commit it"})
+	}
+	return shown
+}
+
+// framesOf returns the user's frames of a finding, innermost first. For a property, the call that broke it comes before its assertion.
+func framesOf(f reports.Finding) (frames []rec.Line) {
+	if stack := stackOfFailedTest(f); len(stack) > 0 {
+		return stack
+	}
+	for _, site := range f.Finding.Stack {
+		frames = append(frames, rec.Line{Function: site.Function, File: site.File, Number: site.Line})
+	}
+	if f.Finding.Class != outcome.Misuse || f.Finding.Property == nil {
+		frames = append(frames, callSiteOf(f)...)
+	}
+	if f.Finding.Property != nil {
+		frames = append(frames, f.Finding.Property.Stack...)
+	}
+	return frames
+}
+
+func stackOfFailedTest(f reports.Finding) []rec.Line {
+	if f.Outcome.History == nil {
+		return nil
+	}
+	for _, fact := range f.Outcome.History.Facts {
+		failed := fact.Guest != nil && fact.Guest.Failure != nil && fact.Guest.Failure.Test != nil
+		if failed && slices.Contains(f.Finding.Evidence, fact.Seq) {
+			return fact.Guest.Failure.Test.Stack
+		}
+	}
+	return nil
+}
+
+// callSiteOf returns the line that reports point at, if there is one.
+func callSiteOf(f reports.Finding) []rec.Line {
+	file, number := f.Line()
+	if file == "" {
+		return nil
+	}
+	for _, l := range slices.Concat(f.Outcome.History.Annotations.Stacks...) {
+		if l.File == file && l.Number == number {
+			return []rec.Line{l}
+		}
+	}
+	return nil
+}
