@@ -130,7 +130,7 @@ func (b *Book) addTriggers() {
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it under zoobreak test"}}
 		case ofMessage, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
-		case x.Name == fault.OnHolding, x.Name == fault.OnWaiting, x.Name == fault.OnRacing, x.Name == fault.OnOutdated:
+		case x.Name == fault.OnHolding, x.Name == fault.OnStaying, x.Name == fault.OnWaiting, x.Name == fault.OnRacing, x.Name == fault.OnOutdated:
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; hunts of ZooKeeper clients draw it"}}
 		case x.By == fault.AClient:
 			e.Commands = []Command{{"zoobreak run recipe-lock --plan FILE", "runs a plan that uses it; no seed draws it"}}

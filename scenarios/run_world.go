@@ -191,7 +191,8 @@ func (p *Plan) lasting() []fault.Clause {
 // backoff is how much longer than usual a program may need after the faults of a plan that was lengthened for an outage.
 // One that doubles its pauses can wait for as long as the outage lasted, and TCP does so too.
 func (s *Scenario) backoff(p *Plan) time.Duration {
-	if !p.GuestServers || !p.FollowSessions || p.Duration <= clock.Span(s.usualDuration(p)) {
+	applies := p.GuestServers || !p.rules().BackoffOnlyInClusters
+	if !applies || !p.FollowSessions || p.Duration <= clock.Span(s.usualDuration(p)) {
 		return 0
 	}
 	var longest clock.Span

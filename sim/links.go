@@ -212,8 +212,11 @@ func (w *World) halfOpen(o order) (lift func(), ok bool) {
 	return w.once(o, w.Net.HalfOpen)
 }
 
-// reset breaks connections that the hosts know of, at both ends.
+// reset breaks connections that the hosts know of: at both ends, unless the fault has a time.
 func (w *World) reset(o order) (lift func(), ok bool) {
+	if o.For > 0 {
+		return w.resetDialers(o)
+	}
 	lift, ok = w.once(o, w.Net.Reset)
 	if !ok && comesWithReply(o.Clause, o.it) { // the client has seen it already, and closed its end
 		*o.mattered++

@@ -54,7 +54,7 @@ func (v *waiting) any(events ...string) bool {
 
 // watch asks to be told of what somebody waits for, and of nothing else.
 func (w *World) watch() {
-	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching, fault.OnHolding) {
+	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching, fault.OnHolding, fault.OnStaying) {
 		w.Log.Watch = w.returned
 	}
 	if w.waiting.any(fault.OnReplying) {

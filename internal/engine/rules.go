@@ -58,6 +58,12 @@ type Rules struct {
 	RenamesUnnoticed bool
 	// ClassesBySpelling groups ZooKeeper requests by the spelling of their paths alone, and makes all multis one class.
 	ClassesBySpelling bool
+	// WordsBesideIDsStay takes each series of letters for a word of a class, if the node's name has a number too.
+	WordsBesideIDsStay bool
+	// PingsPassHolds lets a guest's pings overtake its delayed request, which can then wait for longer than a session.
+	PingsPassHolds bool
+	// BackoffOnlyInClusters gives clients of ZooKeeper no more time to recover after a long outage.
+	BackoffOnlyInClusters bool
 	// LostMessagesArrive lets through the ZooKeeper request or reply of a real process that a reset is meant to lose.
 	LostMessagesArrive bool
 

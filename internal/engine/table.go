@@ -60,6 +60,10 @@ func For(engine int) Rules {
 		ClassesBySpelling:  until(8),
 		LostMessagesArrive: until(8),
 
+		WordsBesideIDsStay:    until(9),
+		PingsPassHolds:        until(9),
+		BackoffOnlyInClusters: until(9),
+
 		BasicSockets:    until(5),
 		StoppedResolve:  until(7),
 		SharedHostNames: until(5),

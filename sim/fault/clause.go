@@ -12,7 +12,7 @@ type Clause struct {
 	Kind  Kind       `json:"kind"`
 	Who   Who        `json:"who"`
 	At    clock.Span `json:"at"`              // since the start of the run, or since the system was ready
-	For   clock.Span `json:"for,omitempty"`   // Time: not of kinds that happen at one instant
+	For   clock.Span `json:"for,omitempty"`   // Time: not of kinds that happen at one instant, except a one-sided Reset
 	Extra clock.Span `json:"extra,omitempty"` // Delay
 	Stage string     `json:"stage,omitempty"` // OneStage
 	// On, if set, delays the beginning until the Nth time after At that this happens. Of
@@ -33,11 +33,14 @@ type Clause struct {
 	// timeouts or leases when the fault begins, it lasts longer or shorter by the same factor.
 	Scaled bool `json:"scaled,omitempty"`
 
-	// UntilTakeover ends a fault on OnAcquire as soon as another guest declares that lock or leadership. For is its limit,
+	// UntilTakeover ends a fault on OnAcquire or OnStaying as soon as another guest declares that lock or leadership. For is its limit,
 	// and the time for faults is extended for it.
 	UntilTakeover bool `json:"until_takeover,omitempty"`
 
-	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It has no effect on a run, and
+	// UntilIdle ends a Hold when the other clients have stopped writing, and not at their first conflicting request.
+	UntilIdle bool `json:"until_idle,omitempty"`
+
+	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.
 	Pattern string `json:"pattern,omitempty"`
 }
@@ -125,6 +128,9 @@ const maxPercent = 10_000
 // admitParams says which parameter is missing, and which is one too many.
 func (i Info) admitParams(c Clause) error {
 	says := c.says()
+	if c.Kind == Reset { // a time is optional, and makes it one-sided
+		says &^= Time
+	}
 	for _, p := range paramNames {
 		switch {
 		case i.Takes&p.Param != 0 && says&p.Param == 0:

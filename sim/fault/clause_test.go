@@ -145,7 +145,7 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"at 1s on acquire 1 for 1s stall it stage x":      `stall cannot happen to a client`,
 		"at 1s on logged 1 for 1s cut it":                 `cut cannot happen to a server`,
 		"at 1s kill server 1":                             `kill needs a time: for 2s`,
-		"at 1s for 1s reset server 1":                     `reset does not take a time (for 2s)`,
+		"at 1s for 1s restart server 1":                   `restart does not take a time (for 2s)`,
 		"at 1s for 1s kill server 1 by 1s":                `kill does not take an extra time (by 50ms)`,
 		"at 1s for 1s slowdisk server 1":                  `slowdisk needs an extra time: by 50ms`,
 		"at 1s for 1s kill server 1 to 50%":               `kill does not take a percentage (to 150%)`,

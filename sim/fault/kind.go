@@ -22,7 +22,7 @@ const (
 	Throttle  Kind = "throttle"  // what is sent shares a Bandwidth
 	Refuse    Kind = "refuse"    // the host refuses whoever dials it
 	HalfOpen  Kind = "halfopen"  // connections cease, and nobody is told
-	Reset     Kind = "reset"     // connections break, with what is in flight
+	Reset     Kind = "reset"     // connections break, with what is in flight; with For, the accepting end learns it that much later, or when it writes
 	SlowDisk  Kind = "slowdisk"  // each sync takes Extra longer
 	SlowCPU   Kind = "slowcpu"   // each event takes Extra to handle, one after the other
 
@@ -90,7 +90,7 @@ var kinds = []Info{
 	{Throttle, "the host or link has limited bandwidth in each direction", AServer | AClient | ALink, Time | Bandwidth},
 	{Refuse, "the host refuses new connections; existing ones continue", AServer | Group | Ensemble, Time},
 	{HalfOpen, "the connections of the host or link become half-open; a sender notices only by a timeout", AServer | Group | AClient | ALink, 0},
-	{Reset, "the connections of the host or link are reset, and data in flight is lost", AServer | Group | AClient | ALink, 0},
+	{Reset, "the connections of the host or link are reset, and data in flight is lost; with a time, the end that accepted learns it only then, or when it writes", AServer | Group | AClient | ALink, 0},
 	{SlowDisk, "each sync of the host's disk takes longer", AServer | Group | Ensemble, Time | Delay},
 	{SlowCPU, "each event takes longer to handle and later ones queue, as on one busy core", AServer | Group | Ensemble | AClient | Own, Time | Delay},
 	{ClockRate, "the host's wall and monotonic clocks run fast or slow, and so do its timeouts", AServer | Group | Ensemble | AClient | Own, Time | Percent},

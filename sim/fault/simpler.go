@@ -28,6 +28,9 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 	if !c.Kind.holdsRequest() && !c.UntilTakeover { // their time is only a limit
 		add(func(d *Clause) { d.For = half(c.For) })
 	}
+	if c.Kind == Reset {
+		add(func(d *Clause) { d.For, d.Scaled = 0, false })
+	}
 	add(func(d *Clause) { d.Extra = half(c.Extra) })
 	add(func(d *Clause) { d.Shift = Signed(half(clock.Span(c.Shift))) })
 	if c.Percent != 0 {

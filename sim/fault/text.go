@@ -50,6 +50,9 @@ func (c Clause) String() string {
 	if c.UntilTakeover {
 		s += " until takeover"
 	}
+	if c.UntilIdle {
+		s += " until idle"
+	}
 	return s + " " + string(c.Kind) + " " + c.Who.String() + c.params()
 }
 
@@ -111,9 +114,9 @@ func (p *parser) clause() {
 		p.c.Scaled, p.words = true, p.words[1:]
 	}
 	if end, ok := p.after("until"); ok {
-		p.c.UntilTakeover = true
-		if end != "takeover" {
-			p.fail(fmt.Errorf("until %s: a fault can only last until takeover", end))
+		p.c.UntilTakeover, p.c.UntilIdle = end == "takeover", end == "idle"
+		if !p.c.UntilTakeover && !p.c.UntilIdle {
+			p.fail(fmt.Errorf("until %s: a fault can only last until takeover, or until idle", end))
 		}
 	}
 	if k, ok := p.word(); ok {

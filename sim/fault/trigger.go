@@ -72,6 +72,7 @@ var events = []Event{
 	{OnSending, "a host is sending a message; a reset of that host breaks the connection inside it", AServer | AClient},
 	{OnReceiving, "a message is on its way to a host; a reset of that host breaks the connection inside it", AServer | AClient},
 	{OnRacing, "a client is about to read or write a node, and no held request waits for that", AClient},
+	{OnStaying, "a client has held a lock or led for half as long again as the shortest term so far, and for a second or a quarter of a session", AClient},
 	{OnOutdated, "a write is on its way that a client of this follower is likely to read", AServer},
 }
 
