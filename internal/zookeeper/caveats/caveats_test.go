@@ -59,6 +59,35 @@ func TestARunShowsWhichWordsAreIDs(t *testing.T) {
 	}
 }
 
+func TestLettersBesideANumberMayBeAnID(t *testing.T) {
+	classes := func(cs *Classes, names ...string) []string {
+		for i, name := range names {
+			cs.Of(1+i%3, &wire.Request{Op: wire.OpCreate, Path: wire.Path("/d/" + name)})
+		}
+		return namesOf(cs)
+	}
+	for _, names := range [][]string{{"n1.ABNS"}, {"n1-aXkQzT"}, {"n1-xkqzt"}, {"n1-mopa", "n2-k3va"}, {"n1-mopa", "n2-tuvi", "n3-akle"}} {
+		assert.Equal(t, []string{"create:/d/*"}, classes(new(Classes), names...), names)
+	}
+	assert.Equal(t, []string{"create:/d/lock-*", "create:/d/read-*"}, classes(new(Classes), "read-1", "lock-2", "read-3"))
+	assert.Equal(t, []string{"create:/d/READ-*", "create:/d/WRITE-*"}, classes(new(Classes), "READ-1", "READ-2", "WRITE-3", "WRITE-4"))
+	assert.Equal(t, []string{"create:/d/*-ABNS"}, classes(&Classes{WordsBesideIDsStay: true}, "n1.ABNS"))
+}
+
+func TestAFaultKeepsItsNumberIfItsClassHadAnID(t *testing.T) {
+	var o Observer
+	for _, path := range []wire.Path{"/config", "/jobs/kqzwtb"} {
+		class, selectors := o.Classes.Of(1, &wire.Request{Op: wire.OpCreate, Path: path})
+		o.numbers = append(o.numbers, numbered{&fault.Entry{Clause: fault.Clause{Request: class.Name}}, selectors[0], class})
+	}
+	for _, id := range []wire.Path{"mmxrpl", "zztops", "whisky", "plughx", "xyzzyq"} {
+		o.Classes.Of(1, &wire.Request{Op: wire.OpCreate, Path: "/jobs/" + id})
+	}
+	o.dropStaleNames()
+	assert.Equal(t, "create:/config", o.numbers[0].entry.Clause.Request)
+	assert.Equal(t, "#2", o.numbers[1].entry.Clause.Request)
+}
+
 func TestTheConstantsOfAProgramStayApart(t *testing.T) {
 	var cs Classes
 	paths := []wire.Path{"/tasks", "/locks", "/queue", "/workers", "/b/c1", "/b/c2", "/b/c3", "/b/ready", "/l/read-1", "/l/write-2"}

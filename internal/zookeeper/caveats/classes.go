@@ -27,6 +27,10 @@ const AnyWatch = "+watch"
 // LateWatch selects, for a hold, a watch on what its client has last read without one.
 const LateWatch = "late+watch"
 
+// Unguarded narrows a hold's selector, which is a number or a name, to the requests that may act on a stale read. Such a number
+// counts only the classes that have had one.
+func Unguarded(selector string) string { return "unguarded:" + selector }
+
 // Numbered returns the value of fault.Clause.Request that selects the n-th class of a run, from 1.
 func Numbered(n int) string { return "#" + strconv.Itoa(n) }
 
@@ -40,6 +44,8 @@ func IsNumbered(selector string) bool { return strings.Contains(selector, "#") }
 type Classes struct {
 	// BySpelling is engine.Rules.ClassesBySpelling.
 	BySpelling bool
+	// WordsBesideIDsStay is the rule of that name.
+	WordsBesideIDsStay bool
 
 	all       []*Class          // two that have turned out to be one have the same name
 	byName    map[string]*Class // the first of those
@@ -101,6 +107,7 @@ func (cs *Classes) add(name string, f form) *Class {
 // numbers of the others, so the faults that wait for those still fire.
 func (cs *Classes) learn(client int, f form) {
 	known := cs.shapes.revision
+	cs.shapes.suffixes.off = cs.WordsBesideIDsStay
 	cs.shapes.see(client, f.step)
 	for _, op := range f.ops {
 		cs.shapes.see(client, op)

@@ -23,9 +23,10 @@ type Observer struct {
 	Armed   func() bool // reports whether faults can begin now
 	Classes Classes
 
-	named map[string]*Class // by the name that each had when it triggered a fault
-	line  line
-	held  bool // a holder was inferred
+	named   map[string]*Class // by the name that each had when it triggered a fault
+	numbers []numbered        // the faults that have got such a name in place of a number
+	line    line
+	held    bool // a holder was inferred
 }
 
 // Tap wraps the tap that records a connection of a client.
@@ -54,6 +55,9 @@ func (o *Observer) report(client int, event string, r request) (reset bool) {
 	}
 	for _, e := range waiting {
 		if e.Seen == e.Clause.Nth {
+			if IsNumbered(e.Clause.Request) && !o.Classes.WordsBesideIDsStay {
+				o.numbers = append(o.numbers, numbered{e, e.Clause.Request, r.class})
+			}
 			if !isFollowUp(e.Clause.Request) {
 				e.Clause.Request, o.named[r.class.Name] = r.class.Name, r.class
 			}
@@ -62,6 +66,23 @@ func (o *Observer) report(client int, event string, r request) (reset bool) {
 		}
 	}
 	return reset
+}
+
+// numbered is a fault that selected its class by a number.
+type numbered struct {
+	entry  *fault.Entry
+	number string
+	class  *Class
+}
+
+// dropStaleNames gives a fault its number back if its class has since been renamed. The former name may have a random id, which
+// must not reach a saved plan.
+func (o *Observer) dropStaleNames() {
+	for _, n := range o.numbers {
+		if n.class.Name != n.entry.Clause.Request {
+			n.entry.Clause.Request = n.number
+		}
+	}
 }
 
 // pinged infers the holder of a program that declares none. By its next ping, the head of a line has usually learned of its turn.

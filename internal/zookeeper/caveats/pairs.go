@@ -66,6 +66,7 @@ func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duratio
 	if len(o.Classes.all) == 0 {
 		return nil
 	}
+	o.dropStaleNames()
 	p := Pairs{}
 	if o.held || hasHolder(log) {
 		p.add(holder, 0, lostConnection, expiry, cutOff)

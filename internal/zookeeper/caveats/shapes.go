@@ -13,6 +13,7 @@ type shapes struct {
 	evidence map[slot]int
 	known    map[wire.Path]string // the results of shapeOf that still hold
 	revision int                  // counts the changes that can alter the shape of a known path
+	suffixes suffixes
 }
 
 // usage is what the clients have done with a node.
@@ -47,7 +48,7 @@ func (s slot) hasWords() bool { return strings.Trim(s.before+s.after, "*-") != "
 
 // slotsOf returns the slots that the i-th part of a name fills.
 func slotsOf(dir string, parts, words []string, i int) []slot {
-	if words[i] != "*" && slices.Contains(words, "*") { // the name has an id already, so a word such as "read" tells its kind
+	if words[i] != "*" && slices.Contains(words, "*") { // the name has an id already; see suffixes
 		return nil
 	}
 	anyLength := slot{dir: dir, before: strings.Join(words[:i], "-"), after: strings.Join(words[i+1:], "-")}
@@ -64,7 +65,12 @@ func (s *shapes) see(client int, op step) {
 	if op.path == "" || op.path == "/" {
 		return
 	}
+	informs := !s.suffixes.off && (s.nodes[op.path] == nil || isCreate(op.code))
 	u := s.usageOf(client, op.path)
+	if informs && s.suffixes.see(client, s.dirOf(op.path), op.path.Base(), isCreate(op.code)) {
+		s.revision++
+		clear(s.known)
+	}
 	switch {
 	case u.fixed:
 	case isCreate(op.code) && client != u.client:
@@ -147,7 +153,7 @@ func (s *shapes) findShape(path wire.Path) string {
 	}
 	shape := slices.Clone(words)
 	for i, word := range words {
-		if word != "*" && slices.ContainsFunc(slotsOf(dir, parts, words, i), s.varies) {
+		if word != "*" && slices.ContainsFunc(slotsOf(dir, parts, words, i), s.varies) || s.suffixes.isID(dir, path.Base(), i) {
 			shape[i] = "*"
 		}
 	}

@@ -19,6 +19,7 @@ func (w *world) observeRequests(spec *guest.Spec) {
 	if w.requests == nil {
 		w.requests = &caveats.Observer{Log: w.log, Faults: w.sim, Armed: w.faultsCanBegin}
 		w.requests.Classes.BySpelling = w.plan.Rules.ClassesBySpelling
+		w.requests.Classes.WordsBesideIDsStay = w.plan.Rules.WordsBesideIDsStay
 	}
 	decode := spec.Decode
 	spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {
