@@ -77,6 +77,10 @@ func TestOnlyAQuietEndShowsALostWakeUp(t *testing.T) {
 
 // deadlineInbox is inbox with deadlines in place of a declared queue, and with so many items.
 func deadlineInbox(careful bool, items int) func(*Process) {
+	return pacedInbox(careful, items, time.Second)
+}
+
+func pacedInbox(careful bool, items int, pause time.Duration) func(*Process) {
 	consume := func(p *Process, conn *zk.Conn) {
 		names, _, _ := conn.Children("/inbox")
 		for _, name := range names {
@@ -94,7 +98,7 @@ func deadlineInbox(careful bool, items int) func(*Process) {
 				consume(p, conn)
 			}
 			for i := 0; i < items && p.Running(); i++ {
-				time.Sleep(time.Second)
+				time.Sleep(pause)
 				p.Within("read", fmt.Sprint(i), time.Second)
 				conn.Create(fmt.Sprint("/inbox/", i), nil, 0, anybody)
 			}
@@ -107,7 +111,8 @@ func TestAQuietEndWaitsForALoadThatEnds(t *testing.T) {
 	assert.Equal(t, outcome.Pass, underIn(t, twoRivals, deadlineInbox(true, 8), quietAtWatch).Verdict)
 
 	endless := underIn(t, twoRivals, deadlineInbox(false, 1000), quietAtWatch)
-	assert.True(t, firstRace(endless).Missed, "the rivals are stopped after all")
+	holds := endless.History.FaultSpans()
+	assert.True(t, holds[len(holds)-1].On.Hosts.Race.Missed, "the rivals are stopped after all")
 	assert.Empty(t, rulesBroken(endless))
 }
 
@@ -163,7 +168,7 @@ func TestTheDepartureOfARivalIsAChange(t *testing.T) {
 				return
 			}
 			there, _, watch, err := conn.ExistsW("/leader")
-			assert.NoError(t, err, "pings keep the connection through a hold that outlasts its read timeout")
+			assert.NoError(t, err, "the hold ends before the read timeout")
 			assert.False(t, there)
 			sleepOn(p, watch)
 		}

@@ -9,9 +9,10 @@ import (
 // Traits say how the requests of a client may be held.
 type Traits struct {
 	Spared bool // not at all; it is a rival all the same
-	// Guest lets its pings pass, as if it had made the held call later, so a hold can outlast its session timeout. The packets
-	// of a built-in client are checked against the protocol's order, so its next ping ends the hold.
+	// Guest makes its pings wait behind a held request, as on a slow network. The next ping of a built-in client ends the hold.
 	Guest bool
+	// PingsPass is engine.Rules.PingsPassHolds.
+	PingsPass bool
 }
 
 // remembered bounds the lists of a client, and so the work for each request.
@@ -27,6 +28,9 @@ type client struct {
 	last   *request   // that was answered
 	reads  []*request // the latest read of each state
 	rivals []*request // of other clients, answered since last
+	recent []*request // its reads since its last write
+
+	leadIn *leadIn // nil unless a quiet end delays its reads too
 }
 
 func remember(list []*request, r *request) []*request {
@@ -44,6 +48,7 @@ func (c *client) see(r *request) {
 		return
 	}
 	c.last, c.rivals = r, nil
+	c.followReads(r)
 	if !r.touches.changes() {
 		c.reads = remember(slices.DeleteFunc(c.reads, func(old *request) bool { return old.touches.overlaps(r.touches) }), r)
 	}
@@ -80,11 +85,15 @@ func (c *client) outdatedRead(write footprint) *request {
 	return nil
 }
 
-// watchesLate reports whether a request watches what the client has last read without a watch.
-func (c *client) watchesLate(r *request) bool {
-	return r.setsWatch() && slices.ContainsFunc(c.reads, func(old *request) bool {
+// readBeforeWatch returns the client's last read without a watch of what a request watches, or nil.
+func (c *client) readBeforeWatch(r *request) *request {
+	i := slices.IndexFunc(c.reads, func(old *request) bool {
 		return !old.setsWatch() && old.touches.overlaps(r.touches) && !old.footprint().changes() // no refused write
 	})
+	if i < 0 || !r.setsWatch() {
+		return nil
+	}
+	return c.reads[i]
 }
 
 // mayRead reports whether it is likely to read what a write changes: it has read in that directory, or nothing yet.

@@ -3,7 +3,9 @@ package races
 import (
 	"encoding/binary"
 	"slices"
+	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -18,6 +20,9 @@ type Conn struct {
 	replies           wire.Framer
 	greeted, welcomed bool // the handshake has passed, and its reply
 	foreign           bool // the bytes are not ZooKeeper's protocol, and all pass
+
+	session  time.Duration // the timeout that the server has granted
+	answered clock.Instant // when the last reply left the server
 
 	hold    *hold      // nil unless a request is held
 	queued  []*request // that request, and those behind it
@@ -64,7 +69,11 @@ func (c *Conn) admitPacket(packet []byte) (out []byte) {
 		return append(c.unblock(), packet...)
 	}
 	if r.Op == wire.OpPing && c.client.Guest {
-		return packet
+		if c.hold == nil || c.client.PingsPass {
+			return packet
+		}
+		c.queued = append(c.queued, r)
+		return nil
 	}
 	if r.Op == wire.OpPing || r.Op == wire.OpCloseSession { // a hold must neither cost a session nor leave one open
 		out = c.unblock()
@@ -93,6 +102,18 @@ func (c *Conn) unblock() (out []byte) {
 	return out
 }
 
+// latestRelease returns until when a request that is written now can wait. A library gives up a connection that has been silent
+// for two thirds of a session, and some do so after a little less than half of one if a ping is unanswered.
+func (c *Conn) latestRelease() clock.Instant {
+	if !c.bounded() {
+		return clock.Never
+	}
+	return min(c.gate.kernel.Now().Add(c.session*9/20), c.answered.Add(c.session*3/5))
+}
+
+// bounded reports whether the gate must end a hold before the client notices a silent connection.
+func (c *Conn) bounded() bool { return c.client.Guest && !c.client.PingsPass }
+
 func (c *Conn) release() { c.send(true, c.unblock()) }
 
 func (c *Conn) readReplies(b []byte) {
@@ -104,13 +125,23 @@ func (c *Conn) readReplies(b []byte) {
 		}
 		if c.welcomed {
 			c.readReply(frame)
+		} else {
+			c.readWelcome(frame)
 		}
-		c.welcomed = true
 	}
+}
+
+func (c *Conn) readWelcome(frame []byte) {
+	d := wire.NewDecoder(frame)
+	d.Int32() // the version of the protocol
+	c.welcomed, c.session, c.answered = true, time.Duration(d.Int32())*time.Millisecond, c.gate.kernel.Now()
 }
 
 func (c *Conn) readReply(frame []byte) {
 	xid := wire.DecodeReplyHeader(wire.NewDecoder(frame)).Xid
+	if xid != wire.XidNotification { // that does not show that the server has heard from the client
+		c.answered = c.gate.kernel.Now()
+	}
 	i := slices.IndexFunc(c.pending, func(r *request) bool { return r.Xid == xid })
 	if i < 0 {
 		return

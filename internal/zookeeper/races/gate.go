@@ -37,10 +37,14 @@ type Gate struct {
 	classes, sparedClasses caveats.Classes
 	orders                 map[[2]*caveats.Class]int
 
-	holds  []*hold
-	futile map[*fault.Entry][]*caveats.Class // by quiet end: the classes of its holds that met no rival
-	quiet  *quietEnd                         // nil until the rivals are stopped
-	ended  bool
+	unguarded []*caveats.Class // that have had an unguarded request, in that order
+
+	holds   []*hold
+	shifted []*caveats.Class                  // of watches that have had a lead-in
+	chase   *chase                            // nil unless a quiet end follows a load
+	futile  map[*fault.Entry][]*caveats.Class // by quiet end: the classes of its holds that met no rival
+	quiet   *quietEnd                         // nil until the rivals are stopped
+	ended   bool
 }
 
 // Needed reports whether a fault needs a gate.
@@ -61,6 +65,11 @@ func (g *Gate) Open(client, server int, send func(fromClient bool, b []byte) boo
 	return &Conn{gate: g, client: g.clients[client], server: server, send: send}
 }
 
+// SetRules applies the rules of a plan's engine to the classes of requests.
+func (g *Gate) SetRules(wordsBesideIDsStay bool) {
+	g.classes.WordsBesideIDsStay, g.sparedClasses.WordsBesideIDsStay = wordsBesideIDsStay, wordsBesideIDsStay
+}
+
 // End releases all requests, and holds no more.
 func (g *Gate) End() {
 	g.ended = true
@@ -75,6 +84,9 @@ func (g *Gate) written(r *request) {
 	if g.quiet != nil {
 		g.quiet.written(r)
 	}
+	if g.chase != nil && g.chase.isOver(g.kernel.Now()) {
+		g.End()
+	}
 	if g.ended {
 		return
 	}
@@ -88,11 +100,29 @@ func (g *Gate) written(r *request) {
 		return
 	}
 	r.class, r.selectors = g.classes.Of(c.number, &r.Request)
-	if c.watchesLate(r) {
+	r.unwatched = c.readBeforeWatch(r)
+	if r.unwatched != nil {
 		r.selectors = append(r.selectors, caveats.LateWatch)
 	}
+	g.markUnguarded(r)
 	if g.isRacing(r) {
 		g.world.ClientDid(c.number, fault.OnRacing)
+		g.holdIfDue(r)
+	}
+}
+
+func (g *Gate) holdIfDue(r *request) {
+	c := r.conn.client
+	switch {
+	case r.conn.latestRelease() <= g.kernel.Now():
+	case c.leadIn.takes(r) && (g.chase != nil || g.waits(c.leadIn.entry)):
+		c.leadIn.due = false
+		g.begin(c.leadIn.entry, r).leadsIn = true
+	case g.chase != nil:
+		if g.chase.takes(r) {
+			g.begin(g.chase.entry, r)
+		}
+	default:
 		if e := g.trigger(r); e != nil {
 			g.begin(e, r)
 		}
@@ -122,12 +152,15 @@ func (g *Gate) trigger(r *request) (due *fault.Entry) {
 }
 
 // waits reports whether a clause is a hold that may begin now. Quiet ends try one request at a time, until one succeeds.
+// Unguarded requests are held one at a time too, so that rivals are left to write.
 func (g *Gate) waits(e *fault.Entry) bool {
 	switch {
 	case g.kernel.Now() < g.world.ArmedAt().Add(time.Duration(e.Clause.At)):
 		return false
 	case e.Clause.Kind == fault.QuietEnd:
 		return !slices.ContainsFunc(g.holds, (*hold).endsQuietly)
+	case aimsAtUnguarded(e.Clause) && slices.ContainsFunc(g.holds, (*hold).isUnguarded):
+		return false
 	}
 	return e.Clause.Kind == fault.Hold && e.Fired == 0
 }
@@ -155,6 +188,9 @@ func (g *Gate) outdate(r *request) {
 // answered sees a request whose reply is leaving its server.
 func (g *Gate) answered(r *request) {
 	g.countOrders(r)
+	if g.chase != nil {
+		g.chase.see(r, g.kernel.Now())
+	}
 	for _, h := range g.holds {
 		if h.conn.client != r.conn.client {
 			g.overtake(h, r.touches, r.record(g.log))

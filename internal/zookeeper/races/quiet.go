@@ -32,6 +32,9 @@ type quietEnd struct {
 
 // Stopping reports whether a quiet end is waiting for the rivals to stop, or for their writes to cease.
 func (g *Gate) Stopping() bool {
+	if g.chase != nil {
+		return !g.chase.isOver(g.kernel.Now())
+	}
 	return g.quiet != nil && g.quiet.released == 0 || slices.ContainsFunc(g.holds, func(h *hold) bool { return h.outwaits })
 }
 
@@ -49,6 +52,28 @@ func (g *Gate) worthStopping(h *hold) bool {
 	return (h.overtaken || h.outdated != nil || slices.ContainsFunc(g.rivalsOf(h), departs)) && !hasFailed(g.log)
 }
 
+// awaitsMore reports whether a quiet end should use the rest of its time to wait for a rival's write.
+func (g *Gate) awaitsMore(h *hold) bool {
+	switch {
+	case !h.conn.bounded() || g.kernel.Now() >= h.patience:
+		return false
+	case h.leadsIn || g.chases(h):
+		return true
+	case h.overtaken:
+		return false
+	}
+	mayChase := h.unwatched != nil && g.world.NeedsRivals()
+	return mayChase || !g.worthStopping(h)
+}
+
+// giveUp releases a request that has met no rival. Its fault then waits for another class, unless a lead-in is still to be tried.
+func (g *Gate) giveUp(h *hold) {
+	if !g.tryLeadIn(h) {
+		g.futile[h.entry] = append(g.futile[h.entry], h.class)
+	}
+	h.conn.release()
+}
+
 func hasFailed(log *history.Log) bool {
 	failure := func(f history.Fact) bool { return f.Kind == history.TestFailed || f.Kind == history.ProcessFailed }
 	objection := func(op history.Op) bool { return op.Kind == history.Observation && op.Text != "" }
@@ -57,7 +82,7 @@ func hasFailed(log *history.Log) bool {
 
 func (g *Gate) stopRivals(h *hold) {
 	now := g.kernel.Now()
-	g.quiet = &quietEnd{gate: g, hold: h, rivals: g.rivalsOf(h), began: now, heard: now}
+	g.chase, g.quiet = nil, &quietEnd{gate: g, hold: h, rivals: g.rivalsOf(h), began: now, heard: now}
 	stopped := &history.Hosts{Race: h.race}
 	for _, c := range g.quiet.rivals[1:] {
 		stopped.Clients = append(stopped.Clients, c.number)
@@ -85,7 +110,7 @@ func (q *quietEnd) poll() {
 			q.expire(c)
 		}
 	}
-	if now.Sub(q.heard) >= silence || now.Sub(q.began) >= mostSilences*limit {
+	if now.Sub(q.heard) >= silence || now.Sub(q.began) >= mostSilences*limit || now >= q.hold.limit {
 		q.hold.conn.release()
 		return
 	}
@@ -102,7 +127,7 @@ func (q *quietEnd) expire(c *client) {
 func (q *quietEnd) finish() {
 	h := q.hold
 	q.released = q.gate.kernel.Now()
-	h.race.Missed = h.setsWatch() && h.overtaken && h.outdated != nil
+	h.race.Missed = h.missesChange()
 }
 
 // written sees each request from the beginning of the quiet end.

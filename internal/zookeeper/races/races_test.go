@@ -1,6 +1,7 @@
 package races
 
 import (
+	"encoding/binary"
 	"slices"
 	"testing"
 	"time"
@@ -50,28 +51,104 @@ func (w ledgerWorld) Ledger() fault.Ledger { return w.ledger }
 func (ledgerWorld) ArmedAt() clock.Instant { return 0 }
 func (ledgerWorld) ClientDid(int, string)  {}
 
-func TestOnlyPingsOvertakeAHeldRequest(t *testing.T) {
-	exists := func(xid byte) []byte { return []byte{0, 0, 0, 15, 0, 0, 0, xid, 0, 0, 0, 3, 0, 0, 0, 2, '/', 'a', 0} }
-	hello, ping := []byte{0, 0, 0, 1, 0}, []byte{0, 0, 0, 8, 255, 255, 255, 254, 0, 0, 0, 11}
-	clause, err := fault.Parse("on racing 2 for 1s hold it")
+var (
+	hello = []byte{0, 0, 0, 1, 0}
+	ping  = []byte{0, 0, 0, 8, 255, 255, 255, 254, 0, 0, 0, 11}
+)
+
+func exists(xid byte) []byte {
+	return []byte{0, 0, 0, 15, 0, 0, 0, xid, 0, 0, 0, 3, 0, 0, 0, 2, '/', 'a', 0}
+}
+
+// link is a connection through a gate with one fault.
+type link struct {
+	*Conn
+	kernel *kernel.Kernel
+	sent   []byte // by the client
+}
+
+func openLink(t require.TestingT, traits Traits, session time.Duration, text string) *link {
+	clause, err := fault.Parse(text)
 	require.NoError(t, err)
-	rapid.Check(t, func(t *rapid.T) {
-		k, guest := kernel.New(), rapid.Bool().Draw(t, "guest")
-		gate := NewGate(ledgerWorld{ledger: fault.NewLedger([]fault.Clause{clause})}, k, &history.Log{}, []Traits{{}, {Guest: guest}})
-		var sent []byte
-		conn := gate.Open(1, 1, func(_ bool, b []byte) bool { sent = append(sent, b...); return true })
-		written := slices.Concat(hello, exists(1), exists(2), exists(3), ping)
-		for chunk := range slices.Chunk(written, rapid.IntRange(1, len(written)).Draw(t, "size")) {
-			conn.Write(true, chunk)
+	l := &link{kernel: kernel.New()}
+	gate := NewGate(ledgerWorld{ledger: fault.NewLedger([]fault.Clause{clause})}, l.kernel, &history.Log{}, []Traits{{}, traits})
+	l.Conn = gate.Open(1, 1, func(fromClient bool, b []byte) bool {
+		if fromClient {
+			l.sent = append(l.sent, b...)
 		}
-		if !guest {
-			require.Equal(t, written, sent)
-			return
-		}
-		require.Equal(t, slices.Concat(hello, exists(1), ping), sent)
-		require.NoError(t, k.Run(clock.Instant(2*time.Second)))
-		require.Equal(t, slices.Concat(hello, exists(1), ping, exists(2), exists(3)), sent)
+		return true
 	})
+	l.Write(true, hello)
+	l.Write(false, binary.BigEndian.AppendUint32([]byte{0, 0, 0, 8, 0, 0, 0, 0}, uint32(session.Milliseconds())))
+	return l
+}
+
+func TestOnlyThePingsOfStoredPlansOvertakeAHeldRequest(t *testing.T) {
+	written := slices.Concat(exists(1), exists(2), exists(3), ping)
+	for traits, want := range map[Traits][2][]byte{
+		{}:                             {written, written},
+		{Guest: true}:                  {exists(1), written},
+		{Guest: true, PingsPass: true}: {slices.Concat(exists(1), ping), slices.Concat(exists(1), ping, exists(2), exists(3))},
+	} {
+		rapid.Check(t, func(t *rapid.T) {
+			l := openLink(t, traits, 4*time.Second, "on racing 2 for 1s hold it")
+			for chunk := range slices.Chunk(written, rapid.IntRange(1, len(written)).Draw(t, "size")) {
+				l.Write(true, chunk)
+			}
+			require.Equal(t, want[0], l.sent[len(hello):])
+			require.NoError(t, l.kernel.Run(clock.Instant(2*time.Second)))
+			require.Equal(t, want[1], l.sent[len(hello):])
+		})
+	}
+}
+
+// Apache's C client sends no ping while it waits for a reply, so nothing but the time can end its hold.
+func TestAHoldEndsBeforeALibraryGivesUpItsConnection(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		session := time.Duration(rapid.IntRange(500, 40_000).Draw(t, "session")) * time.Millisecond
+		idle := time.Duration(rapid.Int64Range(0, int64(session/3)).Draw(t, "idle"))
+		l := openLink(t, Traits{Guest: true}, session, "on racing 1 for 1m hold it")
+		require.NoError(t, l.kernel.Run(clock.Instant(idle)))
+		l.Write(true, exists(1))
+		require.NoError(t, l.kernel.Run(clock.Instant(idle+session/4)))
+		require.Equal(t, hello, l.sent)
+		require.NoError(t, l.kernel.Run(clock.Instant(min(idle+session/2, session*5/8))))
+		require.Equal(t, slices.Concat(hello, exists(1)), l.sent)
+	})
+}
+
+func TestWhichRequestsAreUnguarded(t *testing.T) {
+	get, list := wire.Request{Op: wire.OpGetData, Path: "/d/a"}, wire.Request{Op: wire.OpGetChildren2, Path: "/d"}
+	set := func(path wire.Path, version int32) wire.Request {
+		return wire.Request{Op: wire.OpSetData, Path: path, Version: version}
+	}
+	watch := wire.Request{Op: wire.OpExists, Path: "/d/a", Watch: true}
+	create := wire.Request{Op: wire.OpCreate, Path: "/d/a"}
+	fenced := wire.Request{Op: wire.OpMulti, Ops: []wire.Op{{Type: wire.OpCheck, Path: "/d/a", Version: 3}, {Type: wire.OpCreate, Path: "/b"}}}
+	isUnguarded := func(all ...wire.Request) (last bool) {
+		conn := &Conn{client: &client{}}
+		for _, each := range all {
+			r := &request{Request: each, conn: conn}
+			r.touches = r.footprint()
+			r.unwatched = conn.client.readBeforeWatch(r)
+			last = len(conn.client.unguardedReads(r)) > 0
+			conn.client.see(r)
+		}
+		return last
+	}
+	assert.True(t, isUnguarded(get, set("/d/a", -1)))
+	assert.True(t, isUnguarded(watch, set("/b", -1), set("/d/a", -1)))
+	assert.True(t, isUnguarded(get, set("/b", 3)), "it checks one node, and writes another")
+	assert.True(t, isUnguarded(list, create))
+	assert.True(t, isUnguarded(get, watch))
+	assert.True(t, isUnguarded(list, watch))
+
+	assert.False(t, isUnguarded(set("/d/a", -1)))
+	assert.False(t, isUnguarded(get, set("/d/a", 3)))
+	assert.False(t, isUnguarded(get, create))
+	assert.False(t, isUnguarded(get, fenced))
+	assert.False(t, isUnguarded(get, set("/d/a", -1), set("/d/a", -1)), "a heartbeat relies on no read")
+	assert.False(t, isUnguarded(wire.Request{Op: wire.OpExists, Path: "/d"}, create))
 }
 
 func TestAnotherProtocolPassesUnchanged(t *testing.T) {

@@ -17,6 +17,10 @@ type request struct {
 	class     *caveats.Class // nil for a request that is no step of a recipe
 	selectors []string
 	touches   footprint // what it may do; once it is answered, what it has done
+
+	unwatched *request   // the read whose state it watches late, or nil
+	reliesOn  []*request // the reads whose results it may act on without a guard
+	acted     bool       // it is a read, and its client has since written what it read
 }
 
 // operations returns those of a multi, or else the request as one.
@@ -24,7 +28,7 @@ func (r *request) operations() []wire.Op {
 	if len(r.Ops) > 0 {
 		return r.Ops
 	}
-	return []wire.Op{{Type: r.Op, Path: r.Path, Flags: r.Flags}}
+	return []wire.Op{{Type: r.Op, Path: r.Path, Flags: r.Flags, Version: r.Version}}
 }
 
 func (r *request) footprint() (f footprint) {

@@ -22,9 +22,11 @@ func (w *world) addGate() {
 	}
 	traits := []races.Traits{{Spared: true}}
 	for client := 1; client <= w.plan.Clients; client++ {
-		traits = append(traits, races.Traits{Spared: w.spares(client), Guest: w.scenario.Clients[client-1].Kind != nil})
+		guest := w.scenario.Clients[client-1].Kind != nil
+		traits = append(traits, races.Traits{Spared: w.spares(client), Guest: guest, PingsPass: w.plan.Rules.PingsPassHolds})
 	}
 	w.gate = races.NewGate(gateWorld{w}, w.sim.Kernel, w.log, traits)
+	w.gate.SetRules(w.plan.Rules.WordsBesideIDsStay)
 	private.Of(w.sim.Net).Intercept = w.intercept
 }
 
