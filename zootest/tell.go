@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
-	"github.com/zoobreak/zoobreak/internal/host/callsites"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -103,7 +103,7 @@ func (h *hunt) placeOf(f reports.Finding) place {
 		return h.caller
 	}
 	here, _ := os.Getwd()
-	relative, err := filepath.Rel(here, filepath.Join(callsites.MainModule().Dir, file))
+	relative, err := filepath.Rel(here, filepath.Join(goroutines.MainModule().Dir, file))
 	if err != nil { // the test runs outside its module
 		relative = filepath.Base(file)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
@@ -26,11 +26,11 @@ const (
 	preciseDumps, maxDumped = 16 << 20, 256 << 20
 )
 
-// callSites feeds a callsites.Tracker. It adds no preemption point and no event, so the run stays the same. Only
+// callSites feeds a goroutines.Tracker. It adds no preemption point and no event, so the run stays the same. Only
 // transfers is used outside the driver.
 type callSites struct {
-	tracker   *callsites.Tracker // nil until there is a process
-	transfers []transfer         // guarded by stacks
+	tracker   *goroutines.Tracker // nil until there is a process
+	transfers []transfer          // guarded by stacks
 
 	stale  bool // a client may have run since the last look
 	looked clock.Instant
@@ -41,13 +41,13 @@ type callSites struct {
 
 	parsed      map[string]dumpedGoroutine // by its text in the last dump
 	owners      map[int]*Process           // by the id of a goroutine, also of one that has ended
-	taken       map[deepCallers]*callsites.Stack
-	connections map[*Conn]*callsites.Connection
+	taken       map[deepCallers]*goroutines.Stack
+	connections map[*Conn]*goroutines.Connection
 }
 
 type dumpedGoroutine struct {
 	goroutine
-	stack *callsites.Stack
+	stack *goroutines.Stack
 }
 
 // deepCallers has room for the user's frames above those of a library.
@@ -64,7 +64,7 @@ type transfer struct {
 func newCallSites() *callSites {
 	return &callSites{
 		buffer: make([]byte, 1<<16), owners: map[int]*Process{}, late: map[*Process]int{},
-		taken: map[deepCallers]*callsites.Stack{}, connections: map[*Conn]*callsites.Connection{},
+		taken: map[deepCallers]*goroutines.Stack{}, connections: map[*Conn]*goroutines.Connection{},
 	}
 }
 
@@ -105,7 +105,7 @@ func (b *Bubble) tracksSites() bool {
 		return false
 	}
 	if b.sites.tracker == nil {
-		b.sites.tracker = callsites.New(b.processes[0].spec.Log, callsites.MainModule())
+		b.sites.tracker = goroutines.New(b.processes[0].spec.Log, goroutines.MainModule())
 	}
 	return true
 }
@@ -173,7 +173,7 @@ func (b *Bubble) passTransfers() {
 }
 
 // connectionOf returns nil for a connection to ZooKeeper, or to a host of no known process.
-func (b *Bubble) connectionOf(c *Conn) *callsites.Connection {
+func (b *Bubble) connectionOf(c *Conn) *goroutines.Connection {
 	known, seen := b.sites.connections[c]
 	if seen {
 		return known
@@ -214,15 +214,15 @@ func (b *Bubble) look() {
 		all[i] = g.goroutine
 	}
 	owners := b.owners(all)
-	var seen []callsites.Goroutine
+	var seen []goroutines.Goroutine
 	for _, g := range dumped {
 		p := cmp.Or(owners[g.id], s.owners[g.id], s.owners[g.parent])
 		s.owners[g.id] = p
 		switch {
 		case p == nil:
-			seen = append(seen, callsites.Goroutine{ID: g.id, State: g.state, Stack: g.stack})
+			seen = append(seen, goroutines.Goroutine{ID: g.id, State: g.state, Stack: g.stack})
 		case p.isClient() && !p.dead.Load():
-			seen = append(seen, callsites.Goroutine{ID: g.id, Client: p.spec.Index, State: g.state, Stack: g.stack, Sampled: !s.follows(p)})
+			seen = append(seen, goroutines.Goroutine{ID: g.id, Client: p.spec.Index, State: g.state, Stack: g.stack, Sampled: !s.follows(p)})
 		}
 	}
 	s.tracker.Observe(s.looked, seen)
@@ -254,14 +254,14 @@ func (b *Bubble) dump() (all []dumpedGoroutine) {
 	return all
 }
 
-func (s *callSites) stackOf(c *deepCallers) *callsites.Stack {
+func (s *callSites) stackOf(c *deepCallers) *goroutines.Stack {
 	if s.taken[*c] == nil {
 		s.taken[*c] = s.stackWith(framesAt(c[:]))
 	}
 	return s.taken[*c]
 }
 
-func (s *callSites) stackWith(frames []frame) *callsites.Stack {
+func (s *callSites) stackWith(frames []frame) *goroutines.Stack {
 	all := make([]history.Site, 0, len(frames))
 	for _, f := range frames {
 		if f.function != "runtime.goexit" {

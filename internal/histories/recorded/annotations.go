@@ -11,13 +11,34 @@ import (
 type Annotations struct {
 	Requests []RequestDetail `json:"requests,omitempty"` // in the order of their calls
 
-	// The rest is about Go programs, and is collected only for a report.
+	// Readable says that a client or a server ran Java or Python, so that a replay can read its call sites.
+	Readable bool `json:"readable,omitempty"`
+
+	// The rest is about the user's code, and is collected only for a report.
 	HasSites bool      `json:"has_sites,omitempty"` // it was collected
 	Stacks   [][]Line  `json:"stacks,omitempty"`    // the calls in the user's module, innermost first
 	Sites    []Site    `json:"sites,omitempty"`
 	Sleeps   []Sleep   `json:"sleeps,omitempty"`
 	Calls    []Call    `json:"calls,omitempty"` // in the order of time
 	Sources  []Excerpt `json:"sources,omitempty"`
+
+	Unread     []Unread    `json:"unread,omitempty"`
+	TaskErrors []TaskError `json:"task_errors,omitempty"`
+}
+
+// Unread says why a process lacks call sites.
+type Unread struct {
+	Client int    `json:"client"`
+	Reason string `json:"reason"`
+}
+
+// TaskError is an exception that ended a task of a Java executor, and that nobody took from the task's Future.
+type TaskError struct {
+	Client    int           `json:"client"`
+	At        clock.Instant `json:"at"`
+	Exception string        `json:"exception"` // its class
+	Message   string        `json:"message,omitempty"`
+	Stack     StackID       `json:"stack"` // where it was made
 }
 
 // StackID is an index into Annotations.Stacks, plus 1. The zero value says that no call site is certain.
@@ -49,9 +70,11 @@ type Excerpt struct {
 type Site struct {
 	Position uint64  `json:"position"` // Op.Call or Fact.Seq
 	Stack    StackID `json:"stack"`
+	// Inherited says that a library made it in the background, and that Stack is the call which started that work.
+	Inherited bool `json:"inherited,omitempty"`
 }
 
-// Sleep is a time in which a goroutine was blocked at the same place whenever its stack was taken.
+// Sleep is a time in which a goroutine or a thread was blocked at the same place whenever its stack was taken.
 type Sleep struct {
 	Client int           `json:"client"`
 	Stack  StackID       `json:"stack"`

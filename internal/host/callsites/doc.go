@@ -1,15 +1,11 @@
-// Package callsites finds the lines of a user's Go module that made the requests of a run, and those at which its
-// goroutines slept.
+// Package callsites keeps the lines of the user's code that a run's steps came from. They are collected only in the replay for
+// a report, by one collector for each kind of guest: goroutines for Go, and processes for Java and Python.
 //
-// Most client libraries write to the socket from a goroutine of their own, whose stack names no line of the user's. But
-// the simulator sees a request only when all goroutines are blocked, so the caller is then waiting inside the library.
-// If several goroutines can be the caller, a request gets only the lines that they share, until the replies tell them apart.
+// Owns: how stacks and the excerpts of their source are stored in a history's annotations.
 //
-// Owns: which goroutine made which request, which frames are the user's, and the excerpts of their source.
+// Does not own: finding them (the subpackages), or showing them (reports).
 //
-// Does not own: taking stacks (sim/guest), or showing them (reports).
+// May import: internal/histories/recorded.
 //
-// May import: history, clock, internal/histories/recorded and internal/traffic.
-//
-// Start reading at: Tracker.
+// Start reading at: Store.
 package callsites

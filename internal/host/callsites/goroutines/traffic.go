@@ -1,4 +1,4 @@
-package callsites
+package goroutines
 
 import (
 	"net/netip"
@@ -91,7 +91,7 @@ func (t *Tracker) annotateCalls(a *recorded.Annotations) {
 	for _, c := range calls {
 		call, by := c.Record(), t.traffic.writes[write{c.Stream, c.Request.Sent}]
 		if !c.OneWay && (!by.inferred || made[moment{call.From, call.Sent}] == 1) {
-			call.Stack = t.keep(a, by.lines)
+			call.Stack = t.store.Keep(a, by.lines)
 		}
 		a.Calls = append(a.Calls, call)
 	}

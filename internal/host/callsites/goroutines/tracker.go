@@ -1,19 +1,15 @@
-package callsites
+package goroutines
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites"
 )
-
-// minSleep is the shortest sleep that is kept. Shorter ones are waits for replies, or the pauses of a loop.
-const minSleep = 250 * time.Millisecond
 
 // Tracker follows the goroutines of one run. Its methods are called while all of them are blocked: Observe, then Sent
 // for what they have written since, and Requested when that is in the history.
@@ -21,10 +17,9 @@ type Tracker struct {
 	log    *history.Log
 	module Module
 	stacks map[string]*Stack
-	files  map[string]string // where to read each file of the module
+	store  *callsites.Store
 
 	goroutines []*goroutine // by their ids
-	sites      map[uint64][]recorded.Line
 	sleeps     []sleep
 
 	zooKeeper zooKeeperRequests
@@ -61,7 +56,7 @@ type sleep struct {
 
 // New returns a tracker for the run that writes a log.
 func New(log *history.Log, m Module) *Tracker {
-	return &Tracker{log: log, module: m, stacks: map[string]*Stack{}, files: map[string]string{}, sites: map[uint64][]recorded.Line{}}
+	return &Tracker{log: log, module: m, stacks: map[string]*Stack{}, store: callsites.NewStore()}
 }
 
 // Observe takes all goroutines of the clients, sorted by id.
@@ -84,7 +79,7 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 	}
 	t.matchReplies()
 	for _, g := range before {
-		if (g.left || g.fresh) && now.Sub(g.since) >= minSleep {
+		if (g.left || g.fresh) && now.Sub(g.since) >= callsites.MinSleep {
 			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: now})
 		}
 		if g.left && len(g.Stack.own) > 0 && hasEnded(g.Goroutine, all) {
@@ -136,8 +131,8 @@ func (t *Tracker) Mark() Mark { return Mark{len(t.log.Ops), len(t.log.Facts)} }
 // Declared gives a call site to what a process has declared since a mark, unless that has one.
 func (t *Tracker) Declared(process int, since Mark, from *Stack) {
 	set := func(position uint64) {
-		if _, has := t.sites[position]; !has {
-			t.sites[position] = from.own
+		if !t.store.Has(position) {
+			t.store.Place(position, callsites.Site{Lines: from.own})
 		}
 	}
 	for i := since.ops; i < len(t.log.Ops); i++ {
@@ -154,12 +149,7 @@ func (t *Tracker) Declared(process int, since Mark, from *Stack) {
 
 // Annotate writes down what the tracker has found.
 func (t *Tracker) Annotate(a *recorded.Annotations) {
-	a.HasSites = true
-	for _, position := range slices.Sorted(maps.Keys(t.sites)) {
-		if id := t.keep(a, t.sites[position]); id != 0 {
-			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id})
-		}
-	}
+	t.store.Annotate(a)
 	sleeps := slices.Clip(t.sleeps)
 	for _, g := range t.goroutines {
 		sleeps = append(sleeps, sleep{goroutine: *g, until: clock.Never})
@@ -173,23 +163,8 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 			in = plainName(s.Stack.entry)
 		}
 		a.Sleeps = append(a.Sleeps, recorded.Sleep{
-			Client: s.Client, Stack: t.keep(a, s.Stack.own), In: in, From: s.since, Until: s.until, After: s.after, Ended: s.ended,
+			Client: s.Client, Stack: t.store.Keep(a, s.Stack.own), In: in, From: s.since, Until: s.until, After: s.after, Ended: s.ended,
 		})
 	}
 	t.annotateCalls(a)
-}
-
-// keep adds a stack and its source to the annotations, unless they have it.
-func (t *Tracker) keep(a *recorded.Annotations, lines []recorded.Line) recorded.StackID {
-	i := slices.IndexFunc(a.Stacks, func(s []recorded.Line) bool { return slices.Equal(s, lines) })
-	if i >= 0 || len(lines) == 0 {
-		return recorded.StackID(i + 1)
-	}
-	for _, l := range lines {
-		if !slices.ContainsFunc(a.Sources, func(x recorded.Excerpt) bool { return x.Around == l }) {
-			a.Sources = append(a.Sources, excerpt(l, t.files[l.File]))
-		}
-	}
-	a.Stacks = append(a.Stacks, lines)
-	return recorded.StackID(len(a.Stacks))
 }

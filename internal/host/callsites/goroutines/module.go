@@ -1,14 +1,14 @@
-package callsites
+package goroutines
 
 import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"runtime/debug"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // simulator is the path of this module.
@@ -45,20 +45,48 @@ func rootAbove(dir string) string {
 
 // has reports whether a frame is the user's. Of zoobreak's own module only tests and examples are.
 func (m Module) has(f history.Site) bool {
+	if f.Origin == history.InStandard && m.Path != simulator && strings.HasPrefix(f.File, m.Path+"/") && m.Path != "" {
+		f.Origin = history.InLibrary // under -trimpath, a module without a dot in its path looks like the standard library
+	}
 	if f.Origin != history.InLibrary || !strings.HasSuffix(f.File, ".go") {
 		return f.Origin == history.InTest
 	}
-	if strings.HasPrefix(path.Base(f.File), "_") || strings.HasSuffix(f.File, ".pb.go") || isDownloaded(f.File) {
+	if strings.HasPrefix(path.Base(f.File), "_") || strings.HasSuffix(f.File, ".pb.go") || m.isOfAnother(f.File) {
 		return false
 	}
 	if m.Path == simulator {
 		return strings.HasPrefix(f.Package, simulator+"/examples/")
 	}
-	return f.Package == "main" || f.Package == m.Path || strings.HasPrefix(f.Package, m.Path+"/")
+	pkg := strings.ReplaceAll(f.Package, "%2e", ".") // a symbol escapes the dots in the last element
+	return pkg == "main" || pkg == m.Path || strings.HasPrefix(pkg, m.Path+"/")
 }
 
-// isDownloaded reports whether a file is in the module cache. Its package does not tell: an inlined closure is named after its caller.
-func isDownloaded(file string) bool { return strings.Contains(file, "@v") }
+// isOfAnother reports whether a file belongs to a dependency. Its package does not tell: an inlined closure is named after its caller.
+func (m Module) isOfAnother(file string) bool {
+	if strings.Contains(file, "@v") { // in the module cache, or with -trimpath
+		return true
+	}
+	if !filepath.IsAbs(file) {
+		return m.Path != "" && !strings.HasPrefix(file, m.Path+"/") && !strings.HasPrefix(file, "./")
+	}
+	root := rootAbove(filepath.Dir(file))
+	if root == "" {
+		return false
+	}
+	other := moduleIn(root)
+	return strings.HasPrefix(file, filepath.ToSlash(root)+"/vendor/") || m.Path != "" && other != "" && other != m.Path
+}
+
+var moduleLine = regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`)
+
+// moduleIn returns the path of the module in a directory, or "".
+func moduleIn(dir string) string {
+	text, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // a file that cannot be read has no such line
+	if m := moduleLine.FindSubmatch(text); m != nil {
+		return string(m[1])
+	}
+	return ""
+}
 
 // locate returns the path of a frame's file from the root of its module, and where to read it.
 func (m Module) locate(file string) (relative, real string) {
@@ -71,16 +99,4 @@ func (m Module) locate(file string) (relative, real string) {
 		return path.Base(file), file
 	}
 	return filepath.ToSlash(relative), file
-}
-
-// excerpt returns the source around a line. It has no text if the file cannot be read.
-func excerpt(l recorded.Line, file string) recorded.Excerpt {
-	const margin = 5
-	x := recorded.Excerpt{Around: l, First: max(1, l.Number-margin)}
-	source, err := os.ReadFile(file)
-	lines := strings.Split(strings.TrimRight(strings.ReplaceAll(string(source), "\r\n", "\n"), "\n"), "\n")
-	if err == nil && l.Number <= len(lines) {
-		x.Text = lines[x.First-1 : min(len(lines), l.Number+margin)]
-	}
-	return x
 }

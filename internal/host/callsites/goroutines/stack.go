@@ -1,4 +1,4 @@
-package callsites
+package goroutines
 
 import (
 	"path"
@@ -37,7 +37,8 @@ func (t *Tracker) Stack(frames []history.Site) *Stack {
 		}
 		file, real := t.module.locate(f.File)
 		_, function, _ := strings.Cut(plainName(f), ".")
-		s.own, t.files[file] = append(s.own, recorded.Line{File: file, Number: f.Line, Function: function}), real
+		s.own = append(s.own, recorded.Line{File: file, Number: f.Line, Function: function})
+		t.store.Locate(file, real)
 	}
 	t.stacks[string(key)] = s
 	return s

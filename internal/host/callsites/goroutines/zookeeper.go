@@ -1,4 +1,4 @@
-package callsites
+package goroutines
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites"
 )
 
 // zooKeeperRequests is the state of matching the requests in a history with their callers.
@@ -109,7 +110,7 @@ func (t *Tracker) findCallers(ops []int, writers []*Stack, total int) {
 
 func (t *Tracker) place(ops []int, lines []recorded.Line) {
 	for _, i := range ops {
-		t.sites[t.log.Ops[i].Call] = lines
+		t.store.Place(t.log.Ops[i].Call, callsites.Site{Lines: lines})
 	}
 }
 
