@@ -120,6 +120,8 @@ type Group struct {
 	Periods int `json:"periods,omitempty"`
 	// State is what the goroutines wait for, as the Go runtime names it: "chan send", "select", "sleep".
 	State string `json:"state,omitempty"`
+	// Thread is the name of a thread of Java, or of the first of several.
+	Thread string `json:"thread,omitempty"`
 	// Main says that this is the goroutine that runs the program's function.
 	Main  bool   `json:"main,omitempty"`
 	Stack []Site `json:"stack"`

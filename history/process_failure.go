@@ -8,7 +8,7 @@ import (
 // ProcessFailed is the kind of fact that has a Guest.Failure. Its Client is the process, which may be a server.
 const ProcessFailed FactKind = "process.failed"
 
-// StackPrinted is the kind of fact whose Guest.Group is the main thread of a real process that seemed to hang.
+// StackPrinted is the kind of fact whose Guest.Group is a thread of a real process that seemed to hang.
 // It was asked for its stacks at Guest.Since.
 const StackPrinted FactKind = "process.stack"
 
@@ -41,6 +41,10 @@ type ProcessFailure struct {
 	Place     string `json:"place,omitempty"`
 	Message   string `json:"message,omitempty"`
 	Assertion string `json:"assertion,omitempty"` // the name of the one that failed
+	// Caller is the innermost function of the user's Java or Python code, unless that is Place.
+	Caller string `json:"caller,omitempty"`
+	// Deadlock says that the JVM which hangs has found one. Caller is then of one of its threads.
+	Deadlock bool `json:"deadlock,omitempty"`
 	// Error is the line with which a program that crashed said why, without its logger's prefix. It is empty if there is none.
 	Error string `json:"error,omitempty"`
 	// Reason, if set, is a later line that explains the crash better, as when Error is a warning. Signatures keep to Error.

@@ -108,6 +108,9 @@ func failureText(x *history.ProcessFailure) string {
 		if x.Place != "" {
 			text += " in " + name(x.Place)
 		}
+		if x.Caller != "" {
+			text += ", called by " + name(x.Caller)
+		}
 		return text
 	case history.Hung:
 		return noted("is still running", x.Message)
@@ -124,7 +127,7 @@ func groupText(kind history.FactKind, g *history.Group) string {
 	case kind == history.Spinning:
 		return fmt.Sprintf("loops without blocking at %s", g.Top())
 	case kind == history.StackPrinted:
-		return "waits in its main thread"
+		return threadText(g)
 	case kind == history.LeftOpen && g.Port != 0:
 		return fmt.Sprintf("had %s to port %d open before it was told to stop", count(g.Count, "connection"), g.Port)
 	case kind == history.LeftOpen:

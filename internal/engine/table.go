@@ -109,6 +109,7 @@ func For(engine int) Rules {
 		CoarseRefusals:       until(7),
 		NoStartFailures:      until(5),
 		OnlyMainCrashes:      until(7),
+		FewerFrames:          until(9),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 )
 
 // crashSignals are those that a bug raises. A pool ends its workers with others.
@@ -24,6 +26,10 @@ func (p *process) isWatched() bool {
 func (t *thread) noteWrite(d *description, b []byte) {
 	if d == t.process.descriptors[syscall.Stderr].description && t.process.isWatched() {
 		t.lastWords.Add(b, t.host.guest.kernel.Now())
+		if lines.EndsVirtualThread(b) && !t.host.rules.FewerFrames {
+			t.noteEnd()
+			t.lastWords = lines.LastWords{}
+		}
 	}
 }
 

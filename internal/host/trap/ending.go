@@ -113,6 +113,9 @@ func (g *Guest) crashOf(how Exit) history.ProcessFailure {
 	f.Kind, f.Exit = history.Crashed, how.String()
 	f.Error = g.errors.OfCrash(f, how.Signal != 0, g.machine.Incarnation, g.kernel.Now())
 	f.Code, f.Reason = g.errors.CodeOf(f.Error), g.errors.After(f.Error)
+	if caller := g.reader.Raised().Caller(); caller != f.Place && !g.config.Rules.FewerFrames {
+		f.Caller = caller
+	}
 	return f
 }
 

@@ -1,8 +1,10 @@
 package trap
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -95,8 +97,8 @@ func (g *Guest) Overruns(since clock.Instant) bool {
 var testFunction = regexp.MustCompile(`^test|\.[tT]est[^.]*(\.func\d+)*$|Tests?\.\w+$`)
 
 // runningTest returns the outermost test in a stack, or nil.
-func runningTest(main *history.Group) *history.FailedTest {
-	for _, s := range slices.Backward(main.Own()) {
+func runningTest(main *lines.Thread) *history.FailedTest {
+	for _, s := range slices.Backward(main.OutsideRuntime()) {
 		if testFunction.MatchString(s.Name()) && !strings.HasPrefix(s.Function, "org.junit.") && !strings.HasPrefix(s.Function, "junit.") {
 			return &history.FailedTest{Name: s.Name()}
 		}
@@ -108,24 +110,45 @@ func runningTest(main *history.Group) *history.FailedTest {
 func (g *Guest) RecordStacks() {
 	dump, hang := g.dump, g.hang
 	g.dump, g.hang = nil, nil
-	dumps := slices.DeleteFunc(g.dumps, func(d processDump) bool { return d.Main() == nil })
+	dumps := slices.DeleteFunc(g.dumps, func(d processDump) bool { return d.Groups() == nil })
 	slices.SortFunc(dumps, func(a, b processDump) int { return a.process - b.process })
 	for _, d := range dumps[:min(len(dumps), maxDumps)] {
-		main := &history.Group{Count: 1, Main: true, Stack: d.Main()}
-		g.machine.Record.Do(record.Fact{Kind: history.StackPrinted, Guest: &history.Guest{Group: main, Since: g.askedAt}})
+		for _, group := range d.Groups() {
+			g.machine.Record.Do(record.Fact{Kind: history.StackPrinted, Guest: &history.Guest{Group: &group, Since: g.askedAt}})
+		}
 	}
 	g.dumps = nil
-	if dump != nil && dump.Main() != nil {
-		main := &history.Group{Stack: dump.Main()}
-		if top := main.Top(); hang != nil {
-			hang.Place = top.File + ":" + top.Name()
-		}
-		if hang != nil && hang.Unfinished {
+	if hang == nil {
+		return
+	}
+	if dump != nil {
+		g.placeHang(hang, dump)
+	}
+	g.fail(*hang)
+}
+
+// placeHang says where the program hangs. What released signatures lack goes into Caller, which only narrows them.
+func (g *Guest) placeHang(hang *history.ProcessFailure, dump *lines.Dump) {
+	main, deadlock := dump.Main(), dump.Deadlock()
+	if main != nil && main.IsFirst() {
+		hang.Place = main.Place()
+		if hang.Unfinished {
 			hang.Test = runningTest(main)
 		}
 	}
-	if hang != nil {
-		g.fail(*hang)
+	var names, callers []string
+	for _, t := range deadlock {
+		names, callers = append(names, strconv.Quote(t.Name)), append(callers, cmp.Or(t.Caller(), t.Place()))
+	}
+	if names != nil {
+		hang.Message += ", and the JVM has found a deadlock of the threads " + strings.Join(names, ", ")
+	}
+	switch {
+	case g.config.Rules.FewerFrames:
+	case deadlock != nil:
+		hang.Deadlock, hang.Caller = true, slices.Min(callers)
+	case main != nil && !strings.HasSuffix(hang.Place, main.Caller()):
+		hang.Caller = main.Caller()
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 )
 
 // entry is a record of a server's log, with the stack trace that follows it.
@@ -22,7 +23,7 @@ var (
 	entryLine     = regexp.MustCompile(`^(INFO|WARN|ERROR) \S+ - (.*)`)
 	exceptionLine = regexp.MustCompile(`^(Exception in thread ".*?" )?(?:[a-z]\w*\.)+([\w$]+(?:Exception|Error))(?::|$)`)
 	forwarder     = regexp.MustCompile(`from thread : (Follower|Observer)RequestProcessor`)
-	frameLine     = regexp.MustCompile(`^\s+at org\.apache\.zookeeper\.(?:[a-z]\w*\.)*([A-Z][\w$]*\.[\w$<>]+)\(`)
+	ownMethod     = regexp.MustCompile(`^org\.apache\.zookeeper\.(?:[a-z]\w*\.)*([A-Z][\w$]*\.[\w$<>]+)$`)
 )
 
 // problems returns the warnings and errors in the log of a server.
@@ -52,8 +53,10 @@ func problems(ops []history.Op, server int) (all []entry) {
 func (e *entry) add(op *history.Op) {
 	if m := exceptionLine.FindStringSubmatch(op.Name); m != nil && e.thrown == nil {
 		e.thrown, e.exception = op, m[2]
-	} else if m := frameLine.FindStringSubmatch(op.Name); m != nil && e.thrown != nil && e.place == "" {
-		e.place = m[1]
+	} else if f, ok := frames.Parse(op.Name); ok && e.thrown != nil && e.place == "" {
+		if m := ownMethod.FindStringSubmatch(f.Loader + f.Function); m != nil {
+			e.place = m[1]
+		}
 	}
 }
 

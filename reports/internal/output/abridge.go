@@ -35,8 +35,8 @@ func Abridge(line string) string {
 	return strings.ToValidUTF8(short, "")
 }
 
-// Below returns the lines after the first. Of each stack it keeps the innermost frames. Of very many lines it keeps the
-// first and the last, where the root cause is.
+// Below returns the lines after the first. Of each stack it keeps the frames that cutStack chooses. Of very many lines
+// it keeps the first and the last, where the root cause is.
 func (e *Entry) Below() (lines []string) {
 	for rest := e.More; len(rest) > 0; {
 		n := 1
@@ -47,11 +47,7 @@ func (e *Entry) Below() (lines []string) {
 		for _, l := range rest[:n] {
 			run = append(run, Abridge(strings.ReplaceAll(l.Text, "\t", "    ")))
 		}
-		if e.isPython() { // the innermost frame is the last
-			run = elide(run, 0, maxFrames)
-		} else {
-			run = elide(run, maxFrames, 0)
-		}
+		run = cutStack(run, e.isPython())
 		lines, rest = append(lines, run...), rest[n:]
 	}
 	return elide(lines, maxLines/3, maxLines-maxLines/3)

@@ -80,6 +80,7 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 		shape, _, _ = strings.Cut(shape, `": `)
 		text = who + " prints " + x.Message
 	}
+	shape = finer(shape, callerPart(x))
 	rule := processRules[slices.IndexFunc(processRules, func(r checkers.Rule) bool { return r.ID == string(x.Kind) })]
 	evidence := []uint64{f.Seq}
 	if x.Kind != history.Hung && x.Test == nil && !x.KeepsExiting { // whose last lines are stacks, or a summary
@@ -87,6 +88,8 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 	}
 	r.Find(rule.ID, shape, rule.Class, evidence, "at %s %s", f.At, text)
 	switch {
+	case x.Deadlock:
+		r.Headline("Deadlock in " + x.Caller)
 	case x.Test != nil && !x.Unfinished:
 		r.Headline("Test failed")
 	case x.Error != "" && roles[f.Client] != "":
@@ -94,6 +97,17 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 	case x.Kind == history.DeclaredFailure && x.Assertion == "":
 		r.Headline(fmt.Sprintf("%.120s", x.Message))
 	}
+}
+
+// callerPart names the user's function in the signature of a crash or a hang. That of a test has its name instead.
+func callerPart(x *history.ProcessFailure) string {
+	switch {
+	case x.Deadlock:
+		return "deadlock in " + x.Caller
+	case x.Caller == "" || x.Test != nil || x.KeepsExiting:
+		return ""
+	}
+	return "in " + x.Caller
 }
 
 // lastLine returns the position of the line with the error of a failure, or else of the line that the process printed last.

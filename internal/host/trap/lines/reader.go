@@ -163,5 +163,8 @@ func (r *Reader) declare(text string, line *Line) error {
 	return nil
 }
 
+// Raised returns the stack of the exception in Cause, if that is of Java or Python.
+func (r *Reader) Raised() *Thread { return &Thread{Stack: r.trace.stack, format: r.trace.format} }
+
 // Cause returns what the program last wrote about a failure.
 func (r *Reader) Cause() history.ProcessFailure { return r.trace.failure }

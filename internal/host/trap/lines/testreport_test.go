@@ -57,7 +57,7 @@ testing.tRunner(0x1)
 		for _, line := range strings.Split(dump, "\n") {
 			d.Read(line)
 		}
-		assert.Equal(t, want, d.Main()[1].Function)
+		assert.Equal(t, want, d.Main().Stack[1].Function)
 	}
 }
 

@@ -3,9 +3,11 @@ package lines
 import (
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 )
 
 // trace follows standard error for the report that a runtime prints when it dies. Without one, the last line is the message.
@@ -13,16 +15,20 @@ type trace struct {
 	failure history.ProcessFailure
 	python  bool   // in a traceback, whose exception comes last
 	frame   string // its innermost frame so far
+
+	stack  []history.Site // of the latest exception of Java or Python, innermost first
+	format frames.Format
+	closed bool // the frames that follow are of another exception, such as its cause
 }
 
 var (
-	pythonFrame = regexp.MustCompile(`^  File "(.*)", line \d+, in (.*)`)
 	// nativeFrame matches what backtrace_symbols prints for C and C++. It follows the message, and must not replace it.
 	nativeFrame = regexp.MustCompile(`\) ?\[0x[0-9a-f]+\]$`)
 	errorLevel  = regexp.MustCompile(`\b(ERROR|FATAL|CRITICAL|PANIC)\b`)
 	// The first line of the report of Java, Node or Go, with the exception and the message as groups.
-	firstLine  = regexp.MustCompile(`^(?:Exception in thread ".*?" ([\w.$]+)|(\w*(?:Error|Exception))(?: \[\w+\])?:|(panic|fatal error):)`)
-	laterFrame = regexp.MustCompile(`^\s+at (?:async |new )?(?:[\w.]+/)?([\w.$<>]+) ?\(|^([\w./-]+\.[\w.()*]+)\(.*\)$`)
+	firstLine = regexp.MustCompile(`^(?:Exception in thread ".*?" ([\w.$]+)|(\w*(?:Error|Exception))(?: \[\w+\])?:|(panic|fatal error):)`)
+	// laterFrame matches a frame of Node or Go.
+	laterFrame = regexp.MustCompile(`^\s+at (?:async |new )?([\w.$<>]+) \(|^([\w./-]+\.[\w.()*]+)\(.*\)$`)
 )
 
 const maxMessage = 300
@@ -30,25 +36,43 @@ const maxMessage = 300
 func (t *trace) read(line string) {
 	isNative := nativeFrame.MatchString(line)
 	line = line[:min(len(line), maxMessage)]
+	frame, _ := frames.Parse(line)
+	t.closed = t.closed || frame.Format == 0 && len(t.stack) > 0
 	switch f := &t.failure; {
 	case strings.TrimSpace(line) == "" || isNative:
 	case strings.HasPrefix(line, "Traceback (most recent call last)"):
-		t.python, t.frame = true, ""
+		t.python, t.frame, t.stack, t.closed = true, "", nil, true
 	case t.python && line[0] == ' ':
-		if m := pythonFrame.FindStringSubmatch(line); m != nil {
-			t.frame = path.Base(m[1]) + ":" + m[2]
+		if frame.Format == frames.PythonTraceback {
+			t.frame, t.format = frame.Name(), frame.Format
+			t.stack = slices.Insert(t.stack[:min(len(t.stack), maxDepth)], 0, frame.Site)
 		}
 	case t.python:
 		exception, _, _ := strings.Cut(line, ":")
 		t.python, *f = false, history.ProcessFailure{Exception: exception, Place: t.frame, Message: line}
 	case firstLine.MatchString(line):
 		*f = history.ProcessFailure{Exception: strings.Join(firstLine.FindStringSubmatch(line)[1:], ""), Message: line}
+		t.stack, t.closed = nil, false
 	case f.Exception == "":
 		f.Message = line
+	case frame.Format == frames.JavaTrace:
+		t.readJavaFrame(frame)
 	case f.Place == "":
 		if m := laterFrame.FindStringSubmatch(line); m != nil && !strings.HasPrefix(m[2], "runtime.") {
 			f.Place = path.Base(m[1] + m[2])
 		}
+	}
+}
+
+// plainMethod matches the methods, with their loaders, that can be the place in a signature.
+var plainMethod = regexp.MustCompile(`^([\w.]+/)?[\w.$<>]+$`)
+
+func (t *trace) readJavaFrame(f frames.Frame) {
+	if t.failure.Place == "" && plainMethod.MatchString(f.Loader+f.Function) {
+		t.failure.Place = f.Function
+	}
+	if !t.closed && len(t.stack) < maxDepth {
+		t.stack, t.format = append(t.stack, f.Site), f.Format
 	}
 }
 

@@ -1,8 +1,8 @@
 package lines
 
 import (
+	"bytes"
 	"cmp"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 )
 
 const (
@@ -74,6 +75,21 @@ func (w *LastWords) OfThread(now clock.Instant) (f history.ProcessFailure, main 
 	return f, false
 }
 
+// EndsVirtualThread reports whether a write has the outermost frame of a virtual thread of Java. Its carrier lives on, so this
+// takes the place of the thread's end.
+func EndsVirtualThread(b []byte) bool {
+	return bytes.Contains(b, []byte("/java.lang.VirtualThread.run(VirtualThread.java:"))
+}
+
+// Raised returns the stack of the latest exception.
+func (w *LastWords) Raised(now clock.Instant) []history.Site {
+	var t trace
+	for _, line := range w.lines(now) {
+		t.read(line)
+	}
+	return t.stack
+}
+
 // OfProcess returns the exception with which the thread's process fails now. Without one the result has no Exception.
 func (w *LastWords) OfProcess(now clock.Instant) history.ProcessFailure {
 	return exceptionIn(w.lines(now))
@@ -107,10 +123,11 @@ func exceptionIn(report []string) history.ProcessFailure {
 	return f
 }
 
-var (
-	javaFrame   = regexp.MustCompile(`^\tat (?:\S+/)?([\w.$<>]+)\(`)
-	javaLibrary = regexp.MustCompile(`^(javax?|jdk|sun|kotlinx?|scala)\.`)
-)
+var javaRuntime = regexp.MustCompile(`^(javax?|jdk|sun|kotlinx?|scala)\.`)
+
+func isOwnMethod(name string) bool {
+	return plainMethod.MatchString(name) && !javaRuntime.MatchString(name)
+}
 
 // ownFrame returns the function that lacks a handler, which is the same wherever a library raises the exception. That is Python's
 // innermost frame outside its libraries, and Java's outermost. It is "" for other runtimes.
@@ -119,11 +136,11 @@ func ownFrame(report []string) (place string) {
 		if strings.HasPrefix(line, "Caused by: ") {
 			break
 		}
-		if m := pythonFrame.FindStringSubmatch(line); m != nil && !strings.Contains(m[1], "/lib/python") {
-			place = path.Base(m[1]) + ":" + m[2]
-		}
-		if m := javaFrame.FindStringSubmatch(line); m != nil && !javaLibrary.MatchString(m[1]) {
-			place = m[1]
+		switch f, _ := frames.Parse(line); {
+		case f.Format == frames.PythonTraceback && !strings.Contains(f.File, "/lib/python"):
+			place = f.Name()
+		case f.Format == frames.JavaTrace && strings.HasPrefix(line, "\tat ") && isOwnMethod(f.Function):
+			place = f.Name()
 		}
 	}
 	return place

@@ -1,0 +1,69 @@
+package frames
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// InDependency is the origin of a frame in an installed or well-known library. The user's frames have history.InLibrary.
+const InDependency history.Origin = "dependency"
+
+// Deadlock is the history.Group.State of a thread that the JVM has found in a deadlock.
+const Deadlock = "deadlock"
+
+// IsUsers reports whether a frame may be in the user's code. That of a Java library which is not listed here counts too.
+func IsUsers(s history.Site) bool { return s.Origin == history.InLibrary || s.Origin == history.InTest }
+
+// javaLibraries are the packages that commonly stand between a user's code and the JDK.
+var javaLibraries = []string{
+	"javax.", "jakarta.", "com.sun.", "kotlin.", "kotlinx.", "scala.", "clojure.", "groovy.", "org.codehaus.groovy.",
+	"junit.", "org.junit.", "org.opentest4j.", "org.assertj.", "org.hamcrest.", "org.testng.", "org.mockito.", "org.awaitility.",
+	"org.apache.maven.", "org.gradle.", "worker.org.gradle.",
+	"org.slf4j.", "ch.qos.logback.", "org.apache.log4j.", "org.apache.logging.", "org.apache.commons.",
+	"com.google.common.", "com.google.gson.", "com.google.inject.", "com.google.protobuf.", "com.fasterxml.", "org.springframework.",
+	"io.netty.", "io.grpc.", "okhttp3.", "okio.", "org.apache.http.", "org.apache.hc.", "org.eclipse.jetty.", "reactor.", "io.reactivex.",
+	"org.apache.jute.", "org.I0Itec.zkclient.", "io.etcd.jetcd.", "redis.clients.", "io.lettuce.", "org.redisson.",
+	"org.postgresql.", "com.mysql.", "com.zaxxer.hikari.", "org.apache.kafka.clients.",
+}
+
+// relocatable matches ZooKeeper and Curator, also if a build has moved them below another package.
+var relocatable = regexp.MustCompile(`(^|\.)org\.apache\.(zookeeper|curator)\.|\.shaded\.(.*\.)?(zookeeper|curator)\d*\.`)
+
+func isOfJDK(name string) bool {
+	return strings.HasPrefix(name, "java.") || strings.HasPrefix(name, "jdk.")
+}
+
+// javaOrigin takes a package with a dot at its end.
+func javaOrigin(pkg string) history.Origin {
+	within := func(prefix string) bool { return strings.HasPrefix(pkg, prefix) }
+	switch {
+	case isOfJDK(pkg) || within("sun."):
+		return history.InStandard
+	case within("zoobreak."):
+		return history.InSimulator
+	case slices.ContainsFunc(javaLibraries, within) || relocatable.MatchString(pkg):
+		return InDependency
+	}
+	return history.InLibrary
+}
+
+var (
+	pythonStandard = regexp.MustCompile(`^<frozen |/lib/python[\d.]+/`)
+	pythonLibrary  = regexp.MustCompile(`-packages/|/lib(64)?/python[\d.]+t?/|\.(egg|whl)/|/(kazoo|_pytest|pluggy)/|/bin/py\.?test[-\d]*$`)
+)
+
+func pythonOrigin(file string) history.Origin {
+	switch dir, name := path.Split(file); {
+	case pythonStandard.MatchString(file) && !strings.Contains(file, "-packages/"):
+		return history.InStandard
+	case path.Base(dir) == "zoobreak" && (strings.HasPrefix(name, "_") || name == "pytest_plugin.py"):
+		return history.InSimulator
+	case pythonLibrary.MatchString(file):
+		return InDependency
+	}
+	return history.InLibrary
+}
