@@ -1,13 +1,17 @@
 package reports
 
-import "github.com/zoobreak/zoobreak/history"
+import (
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+)
 
 // aimText continues the description of a fault with the step of a recipe that it was aimed at, if any.
 func aimText(f *history.Fault) string {
 	request := name(f.Request)
 	loses := f.Is("reset") && f.Who.Kind == "it"
 	switch {
-	case f.On == "holding" && f.Who.Kind == "it":
+	case (f.On == "holding" || f.On == "staying") && f.Who.Kind == "it":
 		return ", during its term"
 	case f.On == "waiting" && f.Who.Kind == "it":
 		return ", while it and another client wait"
@@ -19,8 +23,8 @@ func aimText(f *history.Fault) string {
 		return ", and the delete with which it gives up waiting is lost"
 	case f.On == "request" && loses:
 		return ", and its request " + request + " is lost"
-	case f.On == "request":
-		return ", at the request " + request
+	case f.On == "request" || strings.HasPrefix(f.Request, "unguarded:"):
+		return ", at the request " + strings.TrimPrefix(request, "unguarded:")
 	case f.On == "replying" && loses:
 		return ", and the reply to its " + request + " is lost"
 	}

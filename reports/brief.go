@@ -20,7 +20,8 @@ const (
 // the numbers that they have in Text and in the other reports.
 func Brief(w io.Writer, f Finding) error {
 	var b strings.Builder
-	b.WriteString(f.Heading() + "\n")
+	t := tell(f)
+	b.WriteString(f.Heading() + "\n" + indented(t.lead(f), 2))
 	detail, room := abridged(f.Finding.Detail, briefLines), briefSteps
 	if lines := strings.SplitAfter(detail, "\n"); f.Finding.Property != nil && len(lines) > briefNodes+1 { // what changed comes first
 		detail = strings.Join(lines[:briefNodes], "") + "(more in the report)"
@@ -29,7 +30,6 @@ func Brief(w io.Writer, f Finding) error {
 		detail, room = f.Finding.Detail, briefFaults
 	}
 	b.WriteString(indented(detail, 2) + f.Transactions(2))
-	t := tell(f)
 	writeSteps(&b, f, t.brief(room))
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))

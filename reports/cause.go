@@ -3,23 +3,89 @@ package reports
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
-// causeMark is the remark of the step that a checker has named as the cause.
+// causeMark is the remark of the step from which the violation is known to follow.
 const causeMark = "the cause"
 
-// namedCause returns the event at a position, if there is one.
-func (n *narrator) namedCause(position uint64) (events []event) {
-	if i := slices.IndexFunc(n.log.Ops, func(op history.Op) bool { return op.Call == position }); i >= 0 {
-		events = []event{n.logLine(&n.log.Ops[i])}
-	} else if f := n.factAt(position); f != nil {
-		events = []event{n.factEvent(f, proof)}
+// namedCause returns the event that a checker has named. Most lost replies do no harm, so a request without a reply is not marked
+// on the checker's word: see markLoss.
+func (n *narrator) namedCause(position uint64) []event {
+	var e event
+	switch op, f := n.opAt(position), n.factAt(position); {
+	case op != nil && isUnanswered(op):
+		return withRank(decisive, []event{n.logLine(op)})
+	case op != nil:
+		e = n.logLine(op)
+	case f != nil:
+		e = n.factEvent(f, proof)
+	default:
+		return nil
 	}
+	e.rank, e.Remark = proof, causeMark
+	return []event{e}
+}
+
+func (n *narrator) opAt(position uint64) *history.Op {
+	if i := slices.IndexFunc(n.log.Ops, func(op history.Op) bool { return op.Call == position }); i >= 0 {
+		return &n.log.Ops[i]
+	}
+	return nil
+}
+
+func isUnanswered(op *history.Op) bool { return op.Status == history.Unknown || op.Return == 0 }
+
+// suspectLoss returns the request that is likeliest to be the cause, if a fault left it without a reply, and the position of that
+// fault. Otherwise the position is 0.
+func (n *narrator) suspectLoss(named uint64) (_ identity, fault uint64) {
+	op := n.opAt(named)
+	if named == 0 && n.isStall() {
+		op = n.cause.Culprit.Request
+	}
+	switch c := n.carrier; {
+	case op != nil && op.Status == history.Unknown:
+		return identity{op: op}, n.faultDuring(op.Client, op.CallAt, op.ReturnAt)
+	case c != nil && !c.OneWay && (c.Reply == nil || c.Reply.Arrived == clock.Never || c.Reply.Arrived.Sub(c.Reply.Sent) >= long):
+		return identity{call: c}, n.faultDuring(c.From.Process, c.Request.Sent, c.Request.Sent.Add(long))
+	}
+	return identity{}, 0
+}
+
+// faultDuring returns the position of the last fault within a time that hit a process, or else of the last one at all, or 0.
+func (n *narrator) faultDuring(process int, from, until clock.Instant) (position uint64) {
+	during := slices.DeleteFunc(slices.Clone(n.index.Faults()), func(f held.Fault) bool { return f.On.At > until || f.End() < from })
+	for _, f := range slices.Backward(during) {
+		if f.Hits(process) {
+			return f.On.Seq
+		}
+		position = max(position, f.On.Seq)
+	}
+	return position
+}
+
+// markLoss marks the suspect loss as the cause, if the plan passes without its fault.
+func (n *narrator) markLoss(events []event, f Finding) []event {
+	lost, fault := n.suspectLoss(f.Finding.Cause)
 	for i := range events {
-		events[i].rank, events[i].Remark = proof, causeMark
+		if e := &events[i]; fault != 0 && fault == f.Finding.NeededFault && e.identity() == lost {
+			e.rank, e.Remark = proof, causeMark
+		}
 	}
 	return events
+}
+
+// SuspectFault returns the position of the fault that a run must do without to confirm the cause of a finding, or 0.
+func (d *decodedTraffic) SuspectFault(f Finding) uint64 {
+	n := newNarrator(f)
+	if f.Finding.Cause == 0 && !n.isStall() {
+		return 0
+	}
+	n.investigate(f)
+	_, fault := n.suspectLoss(f.Finding.Cause)
+	return fault
 }
 
 // failedCalls returns the last request that failed, or got no reply, of each real process that the finding is about. The
@@ -28,7 +94,7 @@ func (n *narrator) failedCalls() (events []event) {
 	for i := len(n.log.Ops) - 1; i >= 0 && n.processes; i-- {
 		op := &n.log.Ops[i]
 		isRequest := op.Kind == history.Wire && op.Name != history.Handshake || op.Kind == history.Operation
-		if !isRequest || op.Status != history.Fail && op.Status != history.Unknown || op.Client <= 0 || !n.clients[op.Client] || op.Return > n.to {
+		if !isRequest || op.Status != history.Fail && op.Status != history.Unknown || op.Client == 0 || !n.clients[op.Client] || op.Return > n.to {
 			continue
 		}
 		if !slices.ContainsFunc(events, func(e event) bool { return e.op.Client == op.Client }) {

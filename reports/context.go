@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
 // How many events of each kind precede a finding about a guest.
@@ -57,7 +58,14 @@ func (n *narrator) guestContext() []event {
 			handshakes = append(handshakes, e)
 		}
 	}
+	if own := slices.DeleteFunc(slices.Clone(lines), n.isLibraryLine); len(own) > 0 {
+		lines = own
+	}
 	return slices.Concat(n.latest(handshakes, lastHandshakes), n.latest(lines, lastLogLines), n.latest(n.afterLastFault(lines), linesAfterFault))
+}
+
+func (n *narrator) isLibraryLine(e event) bool {
+	return n.isOfLibrary(&output.Entry{Notes: []*history.Op{e.op}, Line: e.op.Name})
 }
 
 // latest returns the last few operations, in the order of the timeline. Of several in a row that are alike it keeps the first, which

@@ -71,6 +71,9 @@ func (w wording) faultText(f *history.Fault, hit *history.Hosts) string {
 		}
 		return "one goroutine of " + who + " is held back (stall)"
 	}
+	if f.Is("reset") && f.For > 0 {
+		return "the connections of " + who + " are reset at the end that dialed; the other end learns it when it writes (reset)"
+	}
 	paths := "to and from " + who
 	switch {
 	case f.OneWay:

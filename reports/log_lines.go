@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -17,7 +18,7 @@ func OnlyWithFaults(with, without *history.Log) []uint64 { return output.OnlyIn(
 
 // readOutput finds the entries up to the last of the evidence, and the notable ones among them.
 func (n *narrator) readOutput(unusual []uint64) {
-	n.compared = unusual != nil
+	n.unusual = unusual
 	if n.entries = output.Entries(n.log); n.processes {
 		n.findBanners(n.entries)
 	}
@@ -44,13 +45,18 @@ func (n *narrator) withOutput(events []event) []event {
 			continue
 		}
 		line := n.entryEvent(e)
+		for _, x := range events {
+			if isPart(x) && x.rank < context {
+				line.rank = min(line.rank, x.rank)
+			}
+		}
 		if i := slices.IndexFunc(events, func(x event) bool { return isPart(x) && x.Contradiction }); i >= 0 {
-			line.pos, line.At, line.Contradiction, line.rank = events[i].pos, events[i].At, true, proof
+			line.pos, line.At, line.Contradiction = events[i].pos, events[i].At, true
 		}
 		if i := slices.IndexFunc(picks, func(p *output.Pick) bool { return p.Line == e.Line && slices.Equal(p.More, e.More) }); i >= 0 {
 			line.Remark, picks = n.remark(picks[i]), slices.Delete(picks, i, i+1)
 		}
-		if events = slices.DeleteFunc(events, isPart); line.Contradiction || line.Remark != "" || !n.isOfLoop(e) {
+		if events = slices.DeleteFunc(events, isPart); line.rank < context || line.Remark != "" || !n.isOfLoop(e) {
 			lines = append(lines, line)
 		}
 	}
@@ -74,7 +80,7 @@ func (n *narrator) isOfLoop(e *output.Entry) bool {
 func (n *narrator) entryEvent(e *output.Entry) event {
 	line := n.logLine(e.Notes[0])
 	line.entry = e
-	if n.index.ZooKeeper && !isSimulatorNote(e.Notes[0]) && n.log.Annotations.SiteOf(e.Notes[0].Call) == 0 { // its client libraries log what the requests show better
+	if n.isOfLibrary(e) {
 		line.rank = further
 		if !n.processes && len(n.stack) == 0 {
 			line.rank = aside
@@ -82,6 +88,37 @@ func (n *narrator) entryEvent(e *output.Entry) event {
 	}
 	line.Text, line.Block = "logs: "+output.Abridge(e.Line), strings.Join(e.Below(), "\n")
 	return line
+}
+
+// isOfLibrary reports whether ZooKeeper's client library has printed an entry. The requests show better what that says. A Go
+// program's own lines have call sites.
+func (n *narrator) isOfLibrary(e *output.Entry) bool {
+	if first := e.Notes[0]; !n.processes && n.index.ZooKeeper {
+		return !isSimulatorNote(first) && n.log.Annotations.SiteOf(first.Call) == 0
+	}
+	return e.OfClientLibrary()
+}
+
+// failureLines returns the routine lines that may explain why a server fails: what it was doing when a fault stopped it, and
+// what other servers last said about it, unless they say that without faults too.
+func (n *narrator) failureLines() (events []event) {
+	for _, f := range n.proof {
+		if !n.followsTraffic() || !isCrash(f) || f.Client >= 0 {
+			continue
+		}
+		host := n.log.HostName(f.Client)
+		events = append(events, tail(n.ownLines(func(e *output.Entry) bool {
+			first := e.Notes[0]
+			return first.Client != f.Client && slices.Contains(n.unusual, first.Call) && e.IsRoutine() && cause.HasWord(e.Message(), host)
+		}), reactingLines)...)
+		if stop := n.lastKill(f); stop != nil {
+			events = append(events, tail(n.ownLines(func(e *output.Entry) bool {
+				first := e.Notes[0]
+				return first.Client == f.Client && first.Call < stop.Seq && slices.Contains(n.unusual, first.Call)
+			}), 1)...)
+		}
+	}
+	return withRank(major, events)
 }
 
 // remark does not call a routine line of a restart unusual: a run without faults lacks it only because nothing restarts there.

@@ -123,6 +123,9 @@ func narrative(f Finding) string {
 		return codeBlock(f.Stack(), 0) + "No history was recorded, so there is no timeline.\n"
 	}
 	var b strings.Builder
+	if lead := t.lead(f); lead != "" {
+		b.WriteString(markdown(lead) + "\n\n")
+	}
 	for i, s := range steps {
 		fmt.Fprintf(&b, "%d. %s %s", i+1, s.At, markdown(s.Sentence()))
 		if s.Site != "" {

@@ -56,17 +56,18 @@ type narrator struct {
 	clients    map[int]bool    // whose doings matter
 	servers    bool            // what happened to the servers matters
 	explaining []*history.Op   // see explainingCalls
-	culprit    *cause.Step     // see withCauses
+	cause      cause.Cause     // see investigate
 
 	dumps        []*history.Fact // the stacks that real processes have printed, and their connections
 	entries      []*output.Entry // see readOutput
 	notable      []*output.Pick
-	compared     bool                 // the output was compared with that of a run without faults
+	unusual      []uint64             // see Finding.OnlyWithFaults
 	banners      map[*history.Op]bool // see findBanners
 	restartLines []*output.Entry      // the routine lines of restarts that are no banners
 
 	traffic   *capture.Capture // nil until readTraffic, and without a capture
 	calls     []*protocol.Call
+	carrier   *protocol.Call  // see lastCarrier
 	peerCalls []recorded.Call // between the user's processes, unless calls has them
 }
 

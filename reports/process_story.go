@@ -19,7 +19,7 @@ func (n *narrator) withTraffic(events []event) []event {
 	gotThrough := slices.ContainsFunc(calls, func(e event) bool { return e.rank < folded })
 	for i := range events {
 		switch e := &events[i]; {
-		case e.rank == proof:
+		case e.rank < surplus && (e.entry != nil || e.rank == proof):
 		case e.entry != nil:
 			n.rankLine(e, gotThrough)
 		case e.op != nil && n.isUnrelated(e.op):
@@ -29,7 +29,7 @@ func (n *narrator) withTraffic(events []event) []event {
 	if n.custom {
 		events = n.condensed(events)
 	}
-	return merged(events, n.earlierFailures(), calls, n.failedRequests(), n.clientTraffic(), n.diskBeforeStops(), n.missingReconnects())
+	return merged(events, n.earlierFailures(), calls, n.afterCarrier(), n.failedRequests(), n.clientTraffic(), n.diskBeforeStops(), n.missingReconnects())
 }
 
 // chiefLines is how many lines of output have the rank major.
@@ -39,7 +39,7 @@ const chiefLines = 4
 // some call got through that led to the violation.
 func (n *narrator) rankLine(e *event, gotThrough bool) {
 	i := slices.IndexFunc(n.notable, func(p *output.Pick) bool { return p.Template() == e.entry.Template() })
-	isNotable := i >= 0 && (n.notable[i].Unusual || !n.compared)
+	isNotable := i >= 0 && (n.notable[i].Unusual || n.unusual == nil)
 	isCited := n.clients[e.op.Client] || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Client == e.op.Client })
 	lastWords := slices.ContainsFunc(n.log.Facts, func(f history.Fact) bool { return isCrash(&f) && f.Client == e.op.Client && f.At == e.At })
 	concerned := n.topic == aboutProgram && isCited || lastWords

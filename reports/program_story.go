@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
@@ -16,13 +17,7 @@ var causeRanks = []rank{decisive, direct, indirect, nearby, further, aside, remo
 // already is told as cause has it, and stays evidence. A property cites the writers of all that it read, which need have no
 // part in its failure, so those keep only their rank.
 func (n *narrator) withCauses(events []event, property *recorded.Violation) []event {
-	v := n.violation()
-	if property != nil {
-		v.Clients, v.Reads, v.Onset = nil, property.Reads, property.Onset
-	}
-	found := cause.Choose(n.index, v)
-	n.culprit = found.Culprit
-	for _, s := range found.Steps {
+	for _, s := range n.cause.Steps {
 		if s.Rank >= len(causeRanks) {
 			break
 		}
@@ -38,13 +33,13 @@ func (n *narrator) withCauses(events []event, property *recorded.Violation) []ev
 		events = append(events, e)
 	}
 	for i := range events {
-		n.rankByCause(&events[i], found)
+		n.rankByCause(&events[i])
 	}
 	return events
 }
 
 // rankByCause ranks a fault by whom it hit, and puts aside the facts that the steps of a cause tell better.
-func (n *narrator) rankByCause(e *event, found cause.Cause) {
+func (n *narrator) rankByCause(e *event) {
 	f := n.factOf(*e)
 	switch {
 	case f == nil || e.Contradiction:
@@ -54,10 +49,12 @@ func (n *narrator) rankByCause(e *event, found cause.Cause) {
 			e.rank = aside
 		}
 	case f.Kind == history.FaultOn:
-		e.rank = rankOfHit(processesOf(f.Hosts), found.Processes)
-	case f.Kind == history.SessionClosing && n.index.Session(f.Session).Expired == nil:
-		e.rank = aside
-	case f.Kind == history.StackPrinted && found.Culprit != nil:
+		e.rank = rankOfHit(processesOf(f.Hosts), n.cause.Processes)
+	case f.Kind == history.SessionClosing && !slices.ContainsFunc(n.cause.Steps, func(s cause.Step) bool { return n.tellsSame(*e, s) }):
+		if n.index.Session(f.Session).Expired == nil {
+			e.rank = aside
+		}
+	case f.Kind == history.StackPrinted && len(culpritCalls(n.log.Annotations, n.cause.Culprit)) > 0:
 		e.rank = aside
 	}
 }
@@ -73,9 +70,9 @@ func rankOfHit(hit, involved []int) rank {
 	return nearby
 }
 
-func (n *narrator) violation() cause.Violation {
+func (n *narrator) violation(f outcome.Finding) cause.Violation {
 	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
-	v.Stalled = n.isWait() || slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return isDeadline(f) || f.Kind == history.Blocked })
+	v.Stalled, v.Named = n.isStall(), n.opAt(f.Cause)
 	for i := range n.log.Ops {
 		if op := &n.log.Ops[i]; n.evidence[op.Call] {
 			v.Ops = append(v.Ops, op)
@@ -85,6 +82,9 @@ func (n *narrator) violation() cause.Violation {
 		for _, p := range n.index.Processes { // it may be any of them
 			v.Clients = append(v.Clients, p.Client)
 		}
+	}
+	if p := f.Property; p != nil {
+		v.Clients, v.Reads, v.Onset = nil, p.Reads, p.Onset
 	}
 	return v
 }
@@ -112,6 +112,9 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 		e = n.peerCallEvent(s.Call)
 	case s.Fact != nil:
 		e = event{pos: s.Fact.Seq, Step: n.words.factStep(s.Fact)}
+		if s.Fact.Kind == history.SessionClosing {
+			e.Text = endText(s.Fact.Session, n.owner[s.Fact.Session], false)
+		}
 		e.Text += lostNodesText(s.LostNodes) + lostWatchesText(s.LostWatches)
 	default:
 		e = n.requestEvent(s)

@@ -98,8 +98,9 @@ func LongStory(f Finding) []Step {
 // timeline is the events that were chosen for a story, in order.
 type timeline struct {
 	events  []event
-	leftOut int         // how many found no room
-	culprit *cause.Step // see cause.Cause; may be nil
+	leftOut int // how many found no room
+	stalled bool
+	culprit cause.Culprit
 }
 
 func tell(f Finding) timeline {
@@ -110,7 +111,7 @@ func tell(f Finding) timeline {
 	n := newNarrator(f)
 	all := n.ranked(n.offers(f))
 	kept := cut(all, n.length(), remote)
-	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.culprit}
+	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.isStall(), n.cause.Culprit}
 }
 
 func (t timeline) steps() (steps []Step) {
@@ -149,25 +150,40 @@ func (n *narrator) finished(events []event) []event {
 	return events
 }
 
-// offers returns all events that a timeline can have, each with its rank.
-func (n *narrator) offers(f Finding) []event {
+// investigate reads what several sources need: the traffic, and the cause that the history shows. A process that should have
+// moved what is stuck becomes one that the finding is about.
+func (n *narrator) investigate(f Finding) {
 	if n.followsTraffic() {
 		n.readTraffic(f)
+		n.carrier = n.lastCarrier()
 	}
+	if n.topic == aboutProgram || n.topic == aboutOwnLock {
+		n.cause = cause.Choose(n.index, n.violation(f.Finding))
+	}
+	if n.carrier != nil {
+		n.clients = map[int]bool{n.carrier.From.Process: true}
+	} else if p := n.cause.Culprit.Process; p != 0 && n.isStall() && len(n.clients) > 0 {
+		n.clients[p] = true
+	}
+}
+
+// offers returns all events that a timeline can have, each with its rank.
+func (n *narrator) offers(f Finding) []event {
+	n.investigate(f)
 	n.readOutput(f.OnlyWithFaults)
 	events := merged(n.faults(), n.facts(), n.ops(), n.context())
-	switch {
-	case n.topic == aboutObserved:
+	switch n.topic {
+	case aboutObserved:
 		events = n.serverSteps()
-	case n.topic == aboutProgram || n.topic == aboutOwnLock:
+	case aboutProgram, aboutOwnLock:
 		events = n.withCauses(events, f.Finding.Property)
 	}
-	events = merged(events, n.namedCause(f.Finding.Cause))
+	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.failureLines())
 	events = n.withOutput(n.foldRepeats(n.withoutBookkeeping(events)))
 	if n.followsTraffic() {
-		return n.withTraffic(events)
+		events = n.withTraffic(events)
 	}
-	return merged(events)
+	return n.markLoss(merged(events), f)
 }
 
 // event is a step that a source offers.

@@ -16,7 +16,8 @@ const maxNotes = 3
 // Text writes the finding with its whole timeline and its caveats. Brief is the short form.
 func Text(w io.Writer, f Finding) error {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\n", oneLine(f.heading()))
+	t := tell(f)
+	b.WriteString(f.Heading() + "\n" + indented(t.lead(f), 2))
 	if f.Finding.Quote != "" {
 		fmt.Fprintf(&b, "  Guarantee: %q\n", oneLine(f.Finding.Quote))
 	}
@@ -25,7 +26,6 @@ func Text(w io.Writer, f Finding) error {
 	}
 	b.WriteString(indented(f.Finding.Detail, 2))
 	b.WriteString(f.Transactions(2))
-	t := tell(f)
 	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
 		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
 	}

@@ -112,7 +112,7 @@ func (n *narrator) startBefore(process int, pos uint64) (at clock.Instant) {
 
 // chainEvents returns the calls that led to the violation.
 func (n *narrator) chainEvents() (events []event) {
-	for i, l := range chain.Follow(n.calls, n.anchors()) {
+	for i, l := range chain.Follow(n.calls, append(n.anchors(), n.itemAnchors()...)) {
 		e := n.callEvent(l.Call, l.InReply)
 		e.Remark = linkRemark(l)
 		if i < maxChain {

@@ -18,7 +18,7 @@ func Matches(pattern, rule, signature string) bool {
 	if pattern == rule || inFamily(signature, pattern) {
 		return true
 	}
-	if recorded.IsPropertyRule(rule) && signature == rule+": "+pattern {
+	if recorded.IsPropertyRule(rule) && inFamily(signature, rule+": "+pattern) {
 		return true
 	}
 	part, sameRule := strings.CutPrefix(pattern, rule+": ")

@@ -99,6 +99,9 @@ type Finding struct {
 	NoticedAt *clock.Instant `json:"noticed_at,omitempty"`
 	// Cause is the position of the event from which the violation follows, if the checker knows it. It need not be evidence.
 	Cause uint64 `json:"cause,omitempty"`
+	// NeededFault is the position of the fault that lost the request which is likeliest to be the cause. It is set only if the plan was
+	// run without that fault, and did not show the finding.
+	NeededFault uint64 `json:"needed_fault,omitempty"`
 	// Follows is set if another finding explains this one. A hunt then reports only the other, and accepting that accepts both.
 	Follows recorded.Origin `json:"follows,omitzero"`
 	// Dependency is set if the finding is the failure of a server that other roles use.

@@ -5,14 +5,16 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // FindCause runs variants of the plan for what the timeline needs and one run cannot give: which lines of output are due to
-// the faults, and what happened before a panic that ended the worker. A report is complete without either, so a run that
-// fails only leaves its part out.
+// the faults, whether a lost request is the cause, and what happened before a panic that ended the worker. A report is complete
+// without any of them, so a run that fails only leaves its part out.
 func (f *Found) FindCause(pool *worker.Pool) { f.findCause(pool, nil) }
 
 func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
@@ -21,7 +23,11 @@ func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
 		f.recoverHistory(pool)
 	}
 	if f.Outcome != nil && f.Outcome.History != nil {
+		if replays == nil { // both may need the run without faults
+			replays = &replayMemo{}
+		}
 		f.compareOutput(pool, replays)
+		f.confirmCause(pool, replays)
 	}
 }
 
@@ -38,16 +44,52 @@ func (f *Found) compareOutput(pool *worker.Pool, replays *replayMemo) {
 	if !printed || len(f.Plan.Faults)+len(f.Plan.Lasting) == 0 {
 		return
 	}
-	faultFree := *f.Plan
-	faultFree.Faults, faultFree.Lasting = []fault.Clause{}, nil
-	run := pool.RunFresh
-	if realProcesses(f.Scenario) { // they keep no state in a worker, and may have a snapshot there
-		run = replays.once(pool.Run)
-	}
-	out, err := run(worker.Request{Scenario: f.Scenario.Name, Plan: faultFree.JSON(), History: true})
-	if err == nil && out.History != nil {
+	if out := f.runWith([]fault.Clause{}, nil, pool, replays); out != nil {
 		f.OnlyWithFaults = reports.OnlyWithFaults(f.Outcome.History, out.History)
 	}
+}
+
+// maxSuspectedFaults is the most that a plan may have for one to be tested as the cause. Among many, leaving out any changes all that follows.
+const maxSuspectedFaults = 3
+
+// confirmCause runs the plan without the fault that lost the likeliest cause of the finding.
+func (f *Found) confirmCause(pool *worker.Pool, replays *replayMemo) {
+	if !f.Scenario.HasGuests() || len(f.Plan.Faults) == 0 || len(f.Plan.Faults) > maxSuspectedFaults {
+		return
+	}
+	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
+	position := private.Of(&report).SuspectFault(report)
+	i := slices.IndexFunc(f.Outcome.History.Facts, func(x history.Fact) bool { return x.Seq == position && x.Fault != nil })
+	if i < 0 {
+		return
+	}
+	suspect := *f.Outcome.History.Facts[i].Fault
+	others := slices.DeleteFunc(slices.Clone(f.Plan.Faults), func(c fault.Clause) bool { return *c.Record() == suspect })
+	if len(others) == len(f.Plan.Faults) {
+		return
+	}
+	out := f.runWith(others, f.Plan.Lasting, pool, replays)
+	if out == nil || out.Verdict == outcome.Unknown {
+		return
+	}
+	if !slices.ContainsFunc(out.Findings(), func(x outcome.Finding) bool { return x.Rule == f.Finding.Rule }) {
+		f.Finding.NeededFault = position
+	}
+}
+
+// runWith runs the plan with other faults. It returns nil if that leaves no history.
+func (f *Found) runWith(faults, lasting []fault.Clause, pool *worker.Pool, replays *replayMemo) *outcome.Outcome {
+	variant := *f.Plan
+	variant.Faults, variant.Lasting = faults, lasting
+	run := pool.RunFresh
+	if realProcesses(f.Scenario) { // they keep no state in a worker, and may have a snapshot there
+		run = pool.Run
+	}
+	out, err := replays.once(run)(worker.Request{Scenario: f.Scenario.Name, Plan: variant.JSON(), History: true})
+	if err != nil || out.History == nil {
+		return nil
+	}
+	return out
 }
 
 // recoverHistory finds the last event that the worker survives, by bisection, and takes the history up to there.

@@ -9,7 +9,7 @@ import (
 )
 
 // fewFaults is how many may have fired for each to count as a cause. Such a plan is usually shrunk, and so needs them all.
-const fewFaults = 2
+const fewFaults = 3
 
 // addAimedLosses adds the requests that such faults were aimed at, and left without a reply. In a stall their process is a
 // suspect even if the evidence is only that of another, which waits for it.
@@ -23,10 +23,9 @@ func (c *chooser) addAimedLosses() {
 		if op == nil {
 			continue
 		}
-		c.add(Event{Op: op}, 0).Suspect = c.Stalled
+		c.add(Event{Op: op}, 0)
 		if c.Stalled {
-			c.blame(op.Client)
-			c.unrepaired = append(c.unrepaired, op)
+			c.suspectFirst(op)
 		}
 	}
 }

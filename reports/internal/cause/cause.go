@@ -30,6 +30,8 @@ type Violation struct {
 	// Reads are what a property that does not hold has read.
 	Reads []recorded.NodeRead
 	Onset *recorded.Onset // of that property; may be nil
+	// Named is the request that a checker takes for the cause; may be nil.
+	Named *history.Op
 }
 
 // Event is one thing that happened. Exactly one field is set.
@@ -49,8 +51,8 @@ type Step struct {
 	Commit *held.Transaction
 	// LateCommit is that of a write which was sent before the violation, and changed the tree only after it.
 	LateCommit *held.Transaction
-	// Suspect marks, in a stall, a write after which a fault left something to repair, and the sleep of a goroutine that
-	// made such a write or the evidence.
+	// Suspect marks, in a stall, a request after which the program had something to do, and the sleep of a goroutine that
+	// made such a request or the evidence.
 	Suspect bool
 	// Overtaken says of a read that a chosen change came after it, and before its reply.
 	Overtaken bool
@@ -62,8 +64,9 @@ type Step struct {
 type Cause struct {
 	Steps     []Step // by rank
 	Processes []int  // that are involved
-	// Culprit is the sleep, or the suspect write, whose line is most likely wrong. It is nil if none has a known line.
-	Culprit *Step
+	Culprit   Culprit
+	// Items are the ids of the items and deadlines that the evidence names, and Nodes the paths that it is about.
+	Items, Nodes []string
 }
 
 // How far a choice goes back.
@@ -84,37 +87,33 @@ type chooser struct {
 	trails   map[int][]moment
 
 	goroutines goroutines
-	unrepaired []*history.Op // suspect writes that the same goroutine should have followed up
+	suspects   []*history.Op
+	unrepaired []*history.Op // suspect requests that the same goroutine should have followed up
 }
 
 // Choose returns the steps that lead to a violation. They may include its evidence.
 func Choose(x *held.Index, v Violation) Cause {
 	c := &chooser{Violation: v, index: x, involved: map[int]int{}, trails: trails(x.Log, v), goroutines: goroutinesOf(x.Log)}
-	if v.Onset != nil && v.Onset.Rewritten {
-		c.Stalled = false
-	}
 	anchors := c.anchors()
 	c.findNodes(anchors)
+	if v.Onset != nil && v.Onset.Rewritten && !c.sleepsThroughOnset() {
+		c.Stalled = false
+	}
 	c.addDecisions(anchors)
 	c.addWriters()
 	c.addOnset()
 	c.addReaders()
 	c.addListedChildren()
 	c.addMentions(anchors)
-	c.addLostRequest()
+	if op := c.lostRequest(); op != nil {
+		c.add(Event{Op: op}, 0)
+	}
 	c.addAimedLosses()
 	c.addRace()
-	processes := slices.Sorted(maps.Keys(c.involved))
 	if c.Stalled {
-		for _, p := range processes {
-			c.addSuspects(p)
-		}
-		c.demoteFollowers(processes)
-		if len(anchors) == 0 {
-			c.demoteBystanders(processes)
-		}
+		c.followStall(anchors)
 	}
-	for _, p := range processes {
+	for _, p := range c.processes() {
 		c.addLastActions(p, anchors)
 		c.addLostReplies(p)
 		c.addLostSessions(p)
@@ -123,24 +122,14 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.linkCommits()
 	c.linkLateCommits()
 	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
-	return Cause{c.steps, processes, c.culprit()}
+	found := Cause{Processes: c.processes(), Culprit: c.culprit(), Steps: c.steps, Items: c.tree.items}
+	for _, p := range c.tree.nodes {
+		found.Nodes = append(found.Nodes, string(p))
+	}
+	return found
 }
 
-// culprit prefers the best rank, then a suspect, and then a sleep. The steps must be sorted.
-func (c *chooser) culprit() (best *Step) {
-	for i := range c.steps {
-		switch s := &c.steps[i]; {
-		case s.Sleep == nil && !s.Suspect || !c.goroutines.known(c.goroutines.stackOf(s.Event)):
-		case best == nil:
-			best = s
-		case s.Rank > best.Rank:
-			return best
-		case s.Suspect && !best.Suspect, s.Suspect == best.Suspect && s.Sleep != nil && best.Sleep == nil:
-			best = s
-		}
-	}
-	return best
-}
+func (c *chooser) processes() []int { return slices.Sorted(maps.Keys(c.involved)) }
 
 // add chooses an event, or improves its rank.
 func (c *chooser) add(e Event, rank int) *Step {
@@ -164,7 +153,7 @@ func (c *chooser) anchors() (all []moment) {
 		all = append(all, opMoment(op, c.Until))
 	}
 	for _, f := range c.Facts {
-		if f.Server == 0 && f.Kind != history.NodeChanged {
+		if (f.Server == 0 || f.Client < 0) && f.Kind != history.NodeChanged {
 			all = append(all, factMoment(f))
 		}
 	}
@@ -218,7 +207,7 @@ func (c *chooser) addRace() {
 		}
 	}
 	for i := range c.index.Ops {
-		if op := &c.index.Ops[i]; op.Client > 0 && op.Call <= c.Until && slices.Contains(race, op.Call) {
+		if op := &c.index.Ops[i]; op.Client != 0 && op.Call <= c.Until && slices.Contains(race, op.Call) {
 			c.add(Event{Op: op}, 1)
 		}
 	}
@@ -241,8 +230,8 @@ func (c *chooser) addMentions(anchors []moment) {
 	}
 }
 
-// addLostRequest adds the last request without a reply that names an item. If it had no effect, no node leads to it.
-func (c *chooser) addLostRequest() {
+// lostRequest returns the last request without a reply that names an item, or nil. If it had no effect, no node leads to it.
+func (c *chooser) lostRequest() *history.Op {
 	names := func(p recorded.Part) bool { return c.tree.isNamedIn(p.Path + " " + p.Data) }
 	for i := len(c.index.Ops) - 1; i >= 0; i-- {
 		op := &c.index.Ops[i]
@@ -250,23 +239,29 @@ func (c *chooser) addLostRequest() {
 			continue
 		}
 		if r := c.index.Annotations.Request(op.Call); r != nil && slices.ContainsFunc(r.Parts, names) {
-			c.add(Event{Op: op}, 0)
-			return
+			return op
 		}
 	}
+	return nil
 }
 
 func (t *tree) isNamedIn(text string) bool {
-	return slices.ContainsFunc(t.names, func(name string) bool { return hasWord(text, name) })
+	return slices.ContainsFunc(t.names, func(name string) bool { return HasWord(text, name) })
 }
 
-// hasWord reports whether a text has a name that is not a part of a longer number or word.
-func hasWord(text, name string) bool {
-	inWord := func(r rune, _ int) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+// HasWord reports whether a text has a name that is not a part of a longer word or number, such as a time or an address.
+func HasWord(text, name string) bool {
+	isPart := func(r rune, _ int) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	isDigit := func(r rune, _ int) bool { return unicode.IsDigit(r) }
 	for name != "" {
 		before, after, found := strings.Cut(text, name)
-		if !found || !inWord(utf8.DecodeLastRuneInString(before)) && !inWord(utf8.DecodeRuneInString(after)) {
-			return found
+		if !found {
+			break
+		}
+		inNumber := isDigit(utf8.DecodeRuneInString(name)) && isDigit(utf8.DecodeLastRuneInString(strings.TrimSuffix(before, ".")))
+		inNumber = inNumber || isDigit(utf8.DecodeLastRuneInString(name)) && isDigit(utf8.DecodeRuneInString(strings.TrimPrefix(after, ".")))
+		if !inNumber && !isPart(utf8.DecodeLastRuneInString(before)) && !isPart(utf8.DecodeRuneInString(after)) {
+			return true
 		}
 		text = after
 	}

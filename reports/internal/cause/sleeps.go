@@ -87,6 +87,11 @@ func (c *chooser) lastEnd(process int) *recorded.Sleep {
 // sleeps returns the places at which a process is stuck. That of a suspect goroutine comes first, even if it has ended.
 func (c *chooser) sleeps(process int) (all []*recorded.Sleep) {
 	candidates := c.sleepsAtViolation(process)
+	for _, op := range c.unrepaired {
+		if s := c.waitAfter(op); op.Client == process && s != nil && s.Ended {
+			return []*recorded.Sleep{s} // where its other goroutines sleep explains nothing
+		}
+	}
 	for _, s := range candidates {
 		if !s.Ended && !c.isPause(s) && !slices.ContainsFunc(all, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) {
 			all = append(all, s)

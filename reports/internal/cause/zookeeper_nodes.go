@@ -15,6 +15,8 @@ import (
 // tree is the part of the service's tree that a violation is about.
 type tree struct {
 	nodes       []wire.Path     // that the evidence names, or that hold its items
+	items       []string        // the ids of those items
+	itemNodes   []wire.Path     // the nodes that hold them
 	names       []string        // of those items and nodes, as a call would have them
 	pivots      []*history.Fact // the changes that a reader may have missed
 	changes     []change        // all up to the violation, in order
@@ -75,7 +77,7 @@ func (t *tree) read(x *held.Index, until uint64) {
 	}
 	t.requests = map[requestID][]*history.Op{}
 	for i := range x.Ops {
-		if op := &x.Ops[i]; op.Kind == history.Wire && op.Client > 0 && op.Xid > 0 && x.Annotations.Request(op.Call) != nil {
+		if op := &x.Ops[i]; op.Kind == history.Wire && op.Client != 0 && op.Xid > 0 && x.Annotations.Request(op.Call) != nil {
 			id := requestID{op.Session, op.Xid}
 			t.requests[id] = append(t.requests[id], op)
 		}
@@ -100,10 +102,14 @@ func (t *tree) addNode(p wire.Path) {
 
 // addItem guesses the nodes of an item from their names and data.
 func (t *tree) addItem(item string) {
-	t.names = append(t.names, item)
+	if item == "" || slices.Contains(t.items, item) {
+		return
+	}
+	t.items, t.names = append(t.items, item), append(t.names, item)
 	for _, x := range t.changes {
-		if hasWord(string(x.Path), item) || hasWord(x.Guest.Data, item) {
+		if HasWord(string(x.Path), item) || HasWord(x.Guest.Data, item) {
 			t.addNode(x.Path)
+			t.itemNodes = append(t.itemNodes, x.Path)
 		}
 	}
 }
@@ -117,6 +123,7 @@ func (t *tree) near(p wire.Path) bool {
 }
 
 // concerns reports whether an event may have to do with the nodes. A sibling does: it is a rival in a lock or a queue.
+// But the many items that pass a stuck one say nothing about it.
 func (c *chooser) concerns(e Event) bool {
 	var p wire.Path
 	switch {
@@ -129,7 +136,11 @@ func (c *chooser) concerns(e Event) bool {
 	case e.Fact != nil:
 		p = e.Fact.Path
 	}
-	return p == "" || len(c.tree.nodes) == 0 || c.tree.near(p) || parent(p) != "/" && c.tree.near(parent(p))
+	if p == "" || len(c.tree.nodes) == 0 || c.tree.near(p) {
+		return true
+	}
+	followsItem := c.Stalled && len(c.tree.itemNodes) > 0
+	return !followsItem && parent(p) != "/" && c.tree.near(parent(p))
 }
 
 func (t *tree) createsDirectory(op *history.Op) bool {
@@ -244,7 +255,7 @@ func (c *chooser) addReaders() {
 	for _, process := range slices.Sorted(maps.Keys(c.trails)) {
 		for _, pivot := range c.tree.pivots[:min(len(c.tree.pivots), maxPivots)] {
 			reads := readsAround(c.trails[process], pivot)
-			if process <= 0 || len(reads) == 0 {
+			if process == 0 || len(reads) == 0 {
 				continue
 			}
 			if c.involve(process, 3); unblamed {

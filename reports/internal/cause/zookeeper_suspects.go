@@ -18,12 +18,12 @@ func (c *chooser) addSuspects(process int) {
 	rank := c.involved[process]
 	for _, op := range []*history.Op{c.unacknowledgedWrite(process), c.unrepeatedCreate(process)} {
 		if op != nil {
-			c.add(Event{Op: op}, rank).Suspect = true
+			c.suspect(op, rank)
 			c.unrepaired = append(c.unrepaired, op)
 		}
 	}
 	if op := c.interruptedWrite(process); op != nil {
-		c.add(Event{Op: op}, rank).Suspect = true
+		c.suspect(op, rank)
 	}
 }
 
@@ -45,11 +45,11 @@ func (c *chooser) addOnset() {
 	}
 	c.addChange(x, 1)
 	op := c.tree.requestOf(x.in)
-	if op == nil || !c.Onset.Rewritten {
+	if op == nil || c.Stalled {
 		return
 	}
 	c.involve(op.Client, 0)
-	c.add(Event{Op: op}, 0).Suspect = true
+	c.suspect(op, 0)
 	c.addTrail(moment{Event{Op: op}, op.Client, op.Call, op.CallAt}, 1)
 	trail := c.trails[op.Client]
 	if at := slices.IndexFunc(trail, func(m moment) bool { return m.Op == op }); at >= 0 {

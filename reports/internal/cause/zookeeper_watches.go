@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -52,17 +53,7 @@ func (c *chooser) addLostSessions(process int) {
 		if s.Expired == nil || s.Expired.Seq > c.Until || found == maxTroubles {
 			continue
 		}
-		var lost []string
-		for _, w := range c.index.Watches() {
-			if w.Set.Session == s.ID && w.Fired == nil && !slices.Contains(lost, string(w.Set.Path)) {
-				lost = append(lost, string(w.Set.Path))
-			}
-		}
-		expiry := c.add(Event{Fact: s.Expired}, rank)
-		expiry.LostWatches = lost
-		for _, n := range c.expiredNodes(s) {
-			expiry.LostNodes = append(expiry.LostNodes, string(n.Path))
-		}
+		c.addSessionEnd(s, s.Expired, rank)
 		i := slices.IndexFunc(c.index.Ops, func(op history.Op) bool {
 			return op.Session == s.ID && op.Name == history.Handshake && op.Status == history.Fail && op.Return <= c.Until
 		})
@@ -71,4 +62,53 @@ func (c *chooser) addLostSessions(process int) {
 		}
 		rank, found = rank+2, found+1
 	}
+}
+
+// addSessionEnd adds the fact with which a session ends, with the watches and nodes that it had.
+func (c *chooser) addSessionEnd(s *held.Session, end *history.Fact, rank int) {
+	step := c.add(Event{Fact: end}, rank)
+	step.LostWatches, step.LostNodes = nil, nil
+	for _, w := range c.index.Watches() {
+		if w.Set.Session == s.ID && w.Fired == nil && !slices.Contains(step.LostWatches, string(w.Set.Path)) {
+			step.LostWatches = append(step.LostWatches, string(w.Set.Path))
+		}
+	}
+	for _, n := range c.expiredNodes(s) {
+		step.LostNodes = append(step.LostNodes, string(n.Path))
+	}
+}
+
+// addLostWatch suspects the last watch of a process on a node of the violation, if it ended with its session and the process has
+// missed a change since. The program may have closed that session itself, as Curator does.
+func (c *chooser) addLostWatch(process int) {
+	var later []*held.Watch
+	for _, w := range slices.Backward(c.index.Watches()) {
+		if w.Set.Client != process || w.Set.Call > c.Until || !c.tree.near(w.Set.Path) {
+			continue
+		}
+		replaces := func(o *held.Watch) bool { // a waiter in a line watches another node each time
+			return o.Set.Path == w.Set.Path || !w.Children && !o.Children && parent(w.Set.Path) != "/" && parent(o.Set.Path) == parent(w.Set.Path)
+		}
+		if !slices.ContainsFunc(later, replaces) && c.missesChange(w) {
+			s, rank := c.index.Session(w.Set.Session), c.involved[process]
+			c.suspect(w.Set, rank)
+			c.unrepaired = append(c.unrepaired, w.Set)
+			c.addSessionEnd(s, cmp.Or(s.Expired, held.First(s.Closings, func(*history.Fact) bool { return true }), w.Lost), rank)
+			return
+		}
+		later = append(later, w)
+	}
+}
+
+// missesChange reports whether a watch was lost, its node has changed, and its process runs on without having read it again.
+func (c *chooser) missesChange(w *held.Watch) bool {
+	if w.Lost == nil || w.Lost.Seq > c.Until || !c.runsOn(w.Set) {
+		return false
+	}
+	for _, x := range slices.Backward(c.tree.changes) {
+		if wouldSee(w.Set, x.Fact) {
+			return x.Zxid > w.Set.Zxid && !c.index.ReadAgain(w, x.Zxid, c.Until)
+		}
+	}
+	return false
 }

@@ -70,9 +70,13 @@ func Notable(entries []*Entry, unusual []uint64) (picks []*Pick) {
 		}
 		p := &Pick{Entry: e, Unusual: slices.Contains(unusual, e.Notes[0].Call)}
 		p.rate(unusual != nil)
-		if byTemplate[t] = p; p.score >= leastScore {
-			picks = append(picks, p)
+		if byTemplate[t] = p; p.score < leastScore {
+			continue
 		}
+		if p.OfClientLibrary() && p.level() < fatal { // it comes after all lines of the program
+			p.score -= levelScores[fatal]
+		}
+		picks = append(picks, p)
 	}
 	slices.SortStableFunc(picks, func(a, b *Pick) int { return cmp.Compare(b.score, a.score) })
 	return picks

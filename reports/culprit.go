@@ -1,0 +1,150 @@
+package reports
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
+)
+
+// Line returns the line of the user's module to look at first, with the file's path from the root of the module.
+// That is where the rule is broken, or else the likeliest cause of a stall. The file is empty if no step has a call site.
+func (f Finding) Line() (file string, line int) {
+	if f.Outcome == nil || f.Outcome.History == nil || len(f.Finding.Stack) > 0 { // a panic has its own stack
+		return "", 0
+	}
+	a := f.Outcome.History.Annotations
+	if a == nil || len(a.Stacks) == 0 {
+		return "", 0
+	}
+	calls := tell(f).firstCalls(a)
+	if len(calls) == 0 {
+		return "", 0
+	}
+	return calls[0].File, calls[0].Number
+}
+
+// firstCalls returns the line to look at first, and its callers. It is that of a stall's culprit, or else of the step that breaks
+// the rule, or else of the last step of a good rank.
+func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
+	var broken, latest []recorded.Line
+	best := folded
+	for _, e := range t.events {
+		calls := a.Stack(e.Stack)
+		if e.Contradiction {
+			broken = calls
+		}
+		if len(calls) > 0 && e.rank <= best {
+			latest, best = calls, max(e.rank, indirect)
+		}
+	}
+	switch blamed := culpritCalls(a, t.culprit); {
+	case len(blamed) > 0 && (t.stalled || len(broken) == 0):
+		return blamed
+	case len(broken) > 0:
+		return broken
+	}
+	return latest
+}
+
+// lead names the line that is to blame for a stall, whose last step has none. It is empty for any other finding.
+func (t timeline) lead(f Finding) string {
+	const callers = 3
+	if !t.stalled {
+		return ""
+	}
+	calls := culpritCalls(f.Outcome.History.Annotations, t.culprit)
+	if len(calls) == 0 {
+		return ""
+	}
+	names := []string{lineText(calls[0])}
+	for _, l := range calls[1:min(len(calls), 1+callers)] {
+		names = append(names, name(l.Function))
+	}
+	return "Look first at " + strings.Join(names, " < ") + ", in " + f.Outcome.History.HostName(t.culprit.Process) + "."
+}
+
+// culpritCalls prefers the line of a request to that of a sleep: where a program waits is mostly right, and what it did about the
+// request was not. A sleep counts if the same function decided on it, or if it is all that is known.
+func culpritCalls(a *recorded.Annotations, c cause.Culprit) []recorded.Line {
+	var waits []recorded.Line
+	if c.Wait != nil {
+		waits = waitingCalls(a, c.Wait.Stack)
+	}
+	request := c.Request
+	if request == nil && len(waits) > 0 && dispatches(a, waits[0]) {
+		request = c.Last
+	}
+	if request == nil {
+		return waits
+	}
+	calls := withoutHelpers(a, request)
+	if len(calls) == 0 || len(waits) > 0 && !c.Wait.Ended && sameFunction(waits[0], calls[0]) {
+		return waits
+	}
+	return calls
+}
+
+func sameFunction(a, b recorded.Line) bool { return a.File == b.File && a.Function == b.Function }
+
+// waitingCalls skips the helpers that only wait. It begins with the innermost call in a function that has also made a request
+// or a declaration, since that function decided to wait.
+func waitingCalls(a *recorded.Annotations, sleep recorded.StackID) []recorded.Line {
+	calls := tellingCalls(a.Stack(sleep))
+	for i, l := range calls {
+		inFunction := func(o recorded.Line) bool { return sameFunction(o, l) }
+		if slices.ContainsFunc(a.Sites, func(s recorded.Site) bool { return slices.ContainsFunc(a.Stack(s.Stack), inFunction) }) {
+			return calls[i:]
+		}
+	}
+	return calls
+}
+
+// withoutHelpers skips the innermost calls that only wrap a request: a function that is named after it, or that several others call.
+func withoutHelpers(a *recorded.Annotations, request *history.Op) []recorded.Line {
+	const deepest = 2
+	calls, skipped := tellingCalls(a.Stack(a.SiteOf(request.Call))), 0
+	for i := 0; i < deepest && i+1 < len(calls); i++ {
+		helper, user := calls[i], calls[i+1]
+		if dispatches(a, user) || isTest(user) && !isTest(helper) {
+			break
+		}
+		method := helper.Function[strings.LastIndex(helper.Function, ".")+1:]
+		isShared := anyCall(a, func(caller, callee recorded.Line) bool {
+			return sameFunction(callee, helper) && !sameFunction(caller, user)
+		})
+		if !isShared && !strings.Contains(strings.ToLower(request.Name), strings.ToLower(method)) {
+			break
+		}
+		skipped++
+	}
+	return calls[skipped:]
+}
+
+// dispatches reports whether the function of a line calls several functions from one of its lines, as an event loop does.
+func dispatches(a *recorded.Annotations, l recorded.Line) bool {
+	called := map[int]string{}
+	return anyCall(a, func(caller, callee recorded.Line) bool {
+		if !sameFunction(caller, l) {
+			return false
+		}
+		other, seen := called[caller.Number]
+		called[caller.Number] = callee.Function
+		return seen && other != callee.Function
+	})
+}
+
+// anyCall reports whether some call in the stacks of a run satisfies is.
+func anyCall(a *recorded.Annotations, is func(caller, callee recorded.Line) bool) bool {
+	for _, stack := range a.Stacks {
+		calls := tellingCalls(stack)
+		for i := 1; i < len(calls); i++ {
+			if is(calls[i], calls[i-1]) {
+				return true
+			}
+		}
+	}
+	return false
+}
