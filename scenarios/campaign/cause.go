@@ -18,7 +18,7 @@ import (
 func (f *Found) FindCause(pool *worker.Pool) { f.findCause(pool, nil) }
 
 func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
-	f.findCallSites(pool)
+	f.findCallSites(pool, replays)
 	if f.Outcome != nil && f.Outcome.History == nil && len(f.Finding.Stack) > 0 {
 		f.recoverHistory(pool)
 	}

@@ -11,7 +11,7 @@ type replayMemo map[replayKey]*outcome.Outcome
 
 type replayKey struct {
 	scenario, plan string
-	trace          bool // only a replay in a new process has one
+	trace, sites   bool // only a replay in a new process has one
 }
 
 type runFunc = func(worker.Request) (*outcome.Outcome, error)
@@ -25,7 +25,7 @@ func (m *replayMemo) once(run runFunc) runFunc {
 		*m = replayMemo{}
 	}
 	return func(q worker.Request) (*outcome.Outcome, error) {
-		key := replayKey{q.Scenario, string(q.Plan), q.Trace}
+		key := replayKey{q.Scenario, string(q.Plan), q.Trace, q.ProcessSites}
 		if out := (*m)[key]; out != nil {
 			return out, nil
 		}

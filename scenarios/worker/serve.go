@@ -36,6 +36,8 @@ type Request struct {
 	HistoryOfFailure bool `json:"history_of_failure,omitempty"`
 	// CallSites adds to History where Go programs made their requests. It is for the run that a report shows.
 	CallSites bool `json:"call_sites,omitempty"`
+	// ProcessSites does the same for real processes of Java and Python. It reads them, so only a repeated run should have it.
+	ProcessSites bool `json:"process_sites,omitempty"`
 	// Fresh asks for a new process and no snapshot, as Pool.RunFresh does. Such a run needs no audit.
 	Fresh bool `json:"-"`
 	// Shared is that of scenarios.Options.

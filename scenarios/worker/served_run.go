@@ -76,6 +76,7 @@ func (r *servedRun) options() scenarios.Options {
 		Second:       r.keepEvidence,
 	}
 	private.Of(&o.Guest).CallSites = q.CallSites
+	o.Debugging.Sites = q.ProcessSites
 	if q.Output {
 		o.Debugging.Print = func(l history.OutputLine) { r.answers.Encode(answer{Printed: &l}) }
 	}

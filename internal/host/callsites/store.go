@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
@@ -76,4 +77,17 @@ func excerpt(l recorded.Line, file string) recorded.Excerpt {
 		x.Text = lines[x.First-1 : min(len(lines), l.Number+margin)]
 	}
 	return x
+}
+
+// LastPosition returns that of a history that is being written. It looks only at the latest operations, which is exact unless
+// a reply has taken long.
+func LastPosition(log *history.Log) (last uint64) {
+	const latest = 32
+	for i := max(0, len(log.Ops)-latest); i < len(log.Ops); i++ {
+		last = max(last, log.Ops[i].Call, log.Ops[i].Return)
+	}
+	if n := len(log.Facts); n > 0 {
+		last = max(last, log.Facts[n-1].Seq)
+	}
+	return last
 }

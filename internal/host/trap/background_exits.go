@@ -41,6 +41,9 @@ func (t *thread) noteEnd() {
 		t.process.uncaught = f
 	case f.Exception != "" && t.process.isWatched():
 		g.crashedBelow("", f)
+		if g.sites != nil {
+			g.sites.Raised(f.Message, t.lastWords.Raised(g.kernel.Now()))
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
@@ -54,6 +55,8 @@ type Config struct {
 	// Rules has the former behaviors on which the plan depends.
 	Rules engine.Rules
 
+	// Sites is shared by the guests of a run that collects call sites; nil: it collects none.
+	Sites *processes.Collector
 	// Transcript, if set, gets each line of output uncut, declarations too, and the simulator's notes about the program.
 	Transcript func(line string)
 	// Opened, if set, is called whenever the program opens or executes a real file, or lists a real directory.

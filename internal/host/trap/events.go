@@ -98,6 +98,7 @@ func (g *Guest) declare(q record.Request) {
 			h := g.host
 			t.Done = func() { h.answer(answerTo(step, t)) }
 		}
+		g.placeWhenDone(t)
 	}
 	g.machine.Record.Do(q)
 }

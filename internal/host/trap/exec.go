@@ -111,7 +111,8 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 func (p *process) setProgram(e executable, calledAs string) {
 	const maxCommand = 15
 	base := path.Base(calledAs)
-	p.executable, p.command = e.name, base[:min(len(base), maxCommand)]
+	p.executable, p.command, p.sites = e.name, base[:min(len(base), maxCommand)], nil
+	p.host.guest.noteRuntime(e.name)
 }
 
 // isReally reports whether the real kernel finds the binary by this name too.

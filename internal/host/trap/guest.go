@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
@@ -41,6 +42,8 @@ type Guest struct {
 	background  []recorded.BackgroundCrash
 	dialedHosts []netip.Addr
 	buildTool   string
+	printing    *processes.Step  // of the line that is being read, if it has a call site
+	sites       *processes.Guest // nil unless call sites are collected
 
 	// The latest incarnation.
 	machine    *machine.Machine
@@ -94,6 +97,7 @@ func New(c Config) *Guest {
 	connectSockets(g, &m.Sockets)
 	g.machine = machine.Boot(m)
 	g.install()
+	g.collectSites()
 	return g
 }
 

@@ -125,6 +125,11 @@ func (g *Guest) RecordStacks() {
 		g.placeHang(hang, dump)
 	}
 	g.fail(*hang)
+	if g.sites != nil && dump != nil {
+		if t := cmp.Or(append(dump.Deadlock(), dump.Main())...); t != nil {
+			g.sites.Failed(t.Stack)
+		}
+	}
 }
 
 // placeHang says where the program hangs. What released signatures lack goes into Caller, which only narrows them.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/machine/procfs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/trap/budget"
@@ -67,6 +68,7 @@ type host struct {
 	futexWaits, randomWords, opens uint64
 	inodes                         uint64
 	spare                          []byte
+	stubs                          *hotspot.Stubs // nil unless a process is read for its call sites
 
 	booting         bool // it is in a fixed boot
 	running, paused bool
@@ -219,6 +221,7 @@ func (h *host) close() {
 		return
 	}
 	h.over = true
+	h.endWaits(h.guest.kernel.Now())
 	h.cancelHealthCheck()
 	page := *h.page // the file systems read the clock once more
 	h.page = &page

@@ -137,6 +137,9 @@ func (t *thread) transmit(d *description, s *socketFile, o *outgoing, flags int)
 	if t.faulted {
 		return fail(syscall.EFAULT)
 	}
+	if r := t.reader(); r != nil && s.Family() != socket.Unix {
+		r.Sends(t.stopped(), o.data)
+	}
 	send := func() result {
 		_, timeout := s.Timeouts()
 		blocks, raises := d.blocks() && flags&syscall.MSG_DONTWAIT == 0, flags&syscall.MSG_NOSIGNAL == 0

@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 )
@@ -37,6 +38,7 @@ type process struct {
 	vforker        *thread                // waits in vfork until this process executes a program or ends
 	limits         map[int]syscall.Rlimit // those that have been set
 	uncaught       history.ProcessFailure // the exception that has ended its main thread
+	sites          *processes.Process     // see thread.reader
 	kinship
 	stopState
 	posixTimers
@@ -242,6 +244,9 @@ func (p *process) end(how Exit, stop func()) {
 	}
 	p.ended, p.exit = true, how
 	p.noteEnd(how)
+	for _, t := range p.threads() {
+		t.endWait(h.guest.kernel.Now())
+	}
 	p.abandonFutexes()
 	p.dropThreads(nil)
 	p.leaveParent(func(*tape.Process) bool { stop(); return true })

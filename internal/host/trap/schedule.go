@@ -174,7 +174,7 @@ func (h *host) turn(t *thread, r result) {
 			t.payForRead(r)
 			return
 		}
-		if r != again && !h.release(t, r) {
+		if r != again && !h.release(t, r) || !t.observe() {
 			return
 		}
 		t.wait = wait{deadline: never}
@@ -201,6 +201,7 @@ func (h *host) release(t *thread, r result) bool {
 		r = fail(syscall.EFAULT)
 	}
 	h.trace(t, r)
+	t.endWait(h.guest.kernel.Now())
 	t.faulted, t.signaled = false, false
 	if r == native {
 		return h.survived(t, t.Continue())

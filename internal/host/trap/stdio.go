@@ -48,7 +48,13 @@ func (o output) write(t *thread, b []byte) (int, syscall.Errno) {
 func (t *thread) endLine(stream int) {
 	line := string(bytes.TrimSuffix(t.partial[stream], []byte("\r")))
 	t.partial[stream] = t.partial[stream][:0]
-	t.host.guest.line(line, stream == 1)
+	g := t.host.guest
+	if r := t.reader(); r != nil {
+		g.printing = r.Prints(t.stopped())
+	}
+	g.line(line, stream == 1)
+	g.printing.Recorded()
+	g.printing = nil
 }
 
 // syslogHeader is the priority and the time with which a message to syslog begins.

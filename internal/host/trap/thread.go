@@ -7,6 +7,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
@@ -65,6 +66,7 @@ type thread struct {
 	borrowed     []byte    // see borrow
 
 	lastWords lines.LastWords
+	waiting   processes.Wait
 }
 
 // wait is what a stopped thread waits for.
@@ -90,6 +92,7 @@ func interrupts() result { return fail(syscall.EINTR) }
 func (t *thread) block(w wait) result {
 	w.seen = t.host.changes
 	t.wait = w
+	t.beginWait()
 	return blocked
 }
 

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
@@ -25,6 +26,7 @@ func connectSockets(*Guest, *socket.Config) {}
 func startHost(*Guest, *program.Program) (*host, error) { return nil, Available() }
 
 func (*host) run()                              {}
+func (*host) endWaits(clock.Instant)            {}
 func (*host) reseed()                           {}
 func (*host) close()                            {}
 func (*host) pause()                            {}

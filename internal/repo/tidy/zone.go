@@ -36,6 +36,8 @@ var Outside = []struct{ Path, Reason string }{
 	{"sim/guest", "runs unmodified Go code: goroutines in a bubble, a watchdog in real time"},
 	{"internal/host/bubbleclock", "reads and moves the runtime's clock of a bubble"},
 	{"internal/host/callsites", "reads the user's source"},
+	{"internal/host/callsites/processes", "looks for the user's source"},
+	{"internal/host/callsites/remote", "reads the symbols of real files"},
 	{"internal/host/callsites/goroutines", "looks for the user's module"},
 	{"internal/host/container", "reads the files of unpacked images"},
 	{"internal/host/container/compose", "reads Compose files and the environment"},

@@ -89,6 +89,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 		Volumes:    d.volumesOf(role.Name),
 		Jobs:       d.scenario.System.HasJobs(),
 		Secret:     secret,
+		Sites:      d.sites,
 		Opened:     d.inputRecorder(),
 		Root:       d.startsAsRoot(role.Name),
 		Transcript: d.transcribe(spec.Name, d.hostNames()[spec.Index], role),

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/etcdtap"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
@@ -53,6 +54,7 @@ const Forever time.Duration = math.MaxInt64
 type Options struct {
 	History    bool                     // keep output and traffic
 	RealInputs bool                     // report inputs from the real machine, which matter only where two runs are compared
+	Sites      bool                     // collect call sites
 	Print      func(history.OutputLine) // gets the output as it comes
 	Secrets    *secret.Mask
 	Tape       *tape.Session // nil without snapshots
@@ -90,6 +92,7 @@ type Deployment struct {
 	workload   drivenWorkload
 	claims     claims
 
+	sites   *processes.Collector // nil: call sites are not collected
 	etcd    etcdtap.Observer
 	packets *capture.Recorder // nil: traffic is not captured
 	opened  map[recorded.Input]bool
@@ -109,6 +112,9 @@ func New(w World, s *resolved.Scenario, p *resolved.Plan, o Options) *Deployment
 	d.options = o
 	if s.Kinds.HasRealProcesses() {
 		d.budget = budget.New(budget.Default)
+	}
+	if o.Sites {
+		d.sites = processes.New(d.log, d.now)
 	}
 	d.beginCapture()
 	d.watchClaims()

@@ -14,7 +14,7 @@ import (
 func (w *world) deploy() {
 	o := deployment.Options{
 		History: w.options.History, RealInputs: w.options.Look != nil, Print: w.options.Debugging.Print,
-		Secrets: w.secrets, Tape: w.tape, Archives: w.options.Archives, FailedAlone: w.options.failedAlone,
+		Sites: w.options.Debugging.Sites, Secrets: w.secrets, Tape: w.tape, Archives: w.options.Archives, FailedAlone: w.options.failedAlone,
 	}
 	if observer, ok := w.service.Hooks.(serverObserver); ok {
 		o.Attach = observer.Attach

@@ -126,6 +126,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 		if w.bubble != nil {
 			private.Of(w.bubble).Annotate(log)
 		}
+		w.deployment.AddCallSites(log)
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
 			log.Files, log.Traffic = w.deployment.OutputFiles(), w.deployment.Traffic(log, out.Findings())

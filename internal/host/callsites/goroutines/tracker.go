@@ -83,13 +83,13 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: now})
 		}
 		if g.left && len(g.Stack.own) > 0 && hasEnded(g.Goroutine, all) {
-			g.since, g.after = now, t.lastPosition()
+			g.since, g.after = now, callsites.LastPosition(t.log)
 			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: clock.Never, ended: true})
 		}
 	}
 	for i, g := range t.goroutines {
 		if g.fresh {
-			g.since, g.after, g.Sampled = now, t.lastPosition(), all[i].Sampled
+			g.since, g.after, g.Sampled = now, callsites.LastPosition(t.log), all[i].Sampled
 		}
 	}
 }
@@ -98,18 +98,6 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 func hasEnded(g Goroutine, all []Goroutine) bool {
 	gone := !slices.ContainsFunc(all, func(o Goroutine) bool { return o.ID == g.ID })
 	return gone && slices.ContainsFunc(all, func(o Goroutine) bool { return o.Client == g.Client && o.ID < g.ID })
-}
-
-// lastPosition looks only at the latest operations, which is exact unless a reply has taken long.
-func (t *Tracker) lastPosition() (last uint64) {
-	const latest = 32
-	for i := max(0, len(t.log.Ops)-latest); i < len(t.log.Ops); i++ {
-		last = max(last, t.log.Ops[i].Call, t.log.Ops[i].Return)
-	}
-	if n := len(t.log.Facts); n > 0 {
-		last = max(last, t.log.Facts[n-1].Seq)
-	}
-	return last
 }
 
 // callers returns the goroutines that may be a client's, are free to make a request, and pass a test.

@@ -34,6 +34,9 @@ const (
 	pollCode       = clockData - 9*codeSize
 )
 
+// SpareCode is a part of the code page that this package leaves empty. All processes of a group can run what is written there.
+const SpareCode, SpareCodeSize = clockCode + 6*codeSize, 4 * codeSize
+
 // A Go program sleeps for pollPause nanoseconds after so many polls without a trapped call, which is about as long as they take on
 // a real processor. Other threads then run, and the runtime preempts the goroutine when it has had its time. Unlike a
 // timer, a count stops the program at the same instruction in every run.

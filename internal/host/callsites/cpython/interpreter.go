@@ -1,0 +1,148 @@
+package cpython
+
+import (
+	"regexp"
+	"strconv"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+)
+
+// Interpreter is the CPython of one process.
+type Interpreter struct {
+	*remote.Memory
+	layout
+	minor              int
+	runtime            uint64
+	cellType, codeType uint64
+	functions          map[[2]string]history.Site // by name and file
+}
+
+// release matches the name of the binary or the library, with the flags of a special build.
+var release = regexp.MustCompile(`python3\.(\d+)([dt]*)`)
+
+// Attach returns nil if the process has not loaded CPython 3. Maps is the content of its /proc/PID/maps.
+func Attach(m *remote.Memory, maps string) *Interpreter {
+	library := remote.FindLibrary(maps, "python", "_PyRuntime")
+	if library == nil {
+		return nil
+	}
+	symbols := library.Symbols
+	p := &Interpreter{
+		Memory: m, runtime: symbols["_PyRuntime"], cellType: symbols["PyCell_Type"], codeType: symbols["PyCode_Type"], functions: map[[2]string]history.Site{},
+	}
+	named := release.FindStringSubmatch(library.Name)
+	if symbols["Py_Version"] != 0 {
+		p.minor = int(m.U64(symbols["Py_Version"]) >> 16 & 0xff)
+	} else if named != nil {
+		p.minor, _ = strconv.Atoi(named[1]) // too many digits give an unknown version
+	}
+	known := false
+	if p.layout, known = layouts[p.minor]; !known {
+		remote.Fail("%s is not a CPython from 3.8 to 3.14", library.Name)
+	}
+	if p.minor >= 13 {
+		if m.U64(p.runtime+freeThreaded) != 0 {
+			remote.Fail("its Python is a free-threaded build")
+		}
+		p.interpreters, p.threads = m.U64(p.runtime+offsetOfInterpreters), m.U64(p.runtime+offsetOfThreads)
+	}
+	return p
+}
+
+// Stack returns the frames of a thread, innermost first. Functions in C have none.
+func (p *Interpreter) Stack(t remote.Thread) (all []remote.Frame) {
+	const ownedByC = 3 // and all above it
+	for f := p.innermost(t); f != 0 && len(all) < remote.MaxFrames; f = p.U64(f + p.previous) {
+		if p.minor < 11 || p.U8(f+p.owner) < ownedByC {
+			all = append(all, p.frameAt(f))
+		}
+	}
+	return all
+}
+
+// innermost takes the first state with a frame: a thread that has yet to start has its parent's ids, and none.
+func (p *Interpreter) innermost(t remote.Thread) uint64 {
+	const sizeOfPthread = 2048
+	interpreter := p.U64(p.runtime + p.interpreters)
+	if interpreter == 0 {
+		return 0
+	}
+	for state := p.U64(interpreter + p.threads); state != 0; state = p.U64(state + nextThread) {
+		hasID := p.nativeID != 0 && p.U64(state+p.nativeID) == uint64(t.ID)
+		if !hasID && (t.ExitWord == 0 || t.ExitWord-p.U64(state+p.pthread) >= sizeOfPthread) {
+			continue
+		}
+		f := p.U64(state + p.frame)
+		switch p.minor { // these point to a structure on the stack of C
+		case 11:
+			f = p.U64(f + 8)
+		case 12:
+			f = p.U64(f)
+		}
+		if f != 0 {
+			return f
+		}
+	}
+	return 0
+}
+
+// untagged clears the bits in which 3.14 says whether a reference is borrowed.
+func untagged(reference uint64) uint64 { return reference &^ 3 }
+
+func (p *Interpreter) frameAt(address uint64) remote.Frame {
+	code := untagged(p.U64(address + p.code))
+	if p.ClassOf(code) != p.codeType {
+		remote.Fail("its frames do not have the layout of CPython 3.%d", p.minor)
+	}
+	key := [2]string{p.text(p.U64(code + p.name)), p.text(p.U64(code + p.file))}
+	if _, known := p.functions[key]; !known {
+		p.functions[key] = frames.Python(key[0], key[1], 0)
+	}
+	f := remote.Frame{Site: p.functions[key], Variables: address + p.variables}
+	f.Line = p.line(code, address)
+	for _, names := range p.names {
+		f.Slots += int(p.U64(p.U64(code+names) + sizeOfObject))
+	}
+	return f
+}
+
+// Argument returns a variable of a frame, or 0 if it has none there. The arguments come first.
+func (p *Interpreter) Argument(f remote.Frame, i int) uint64 {
+	if i >= f.Slots {
+		return 0
+	}
+	object := untagged(p.U64(f.Variables + 8*uint64(i)))
+	if p.ClassOf(object) == p.cellType {
+		return p.U64(object + contentOfCell)
+	}
+	return object
+}
+
+// ClassOf returns the type of an object, or 0 if there is no memory at that address.
+func (p *Interpreter) ClassOf(object uint64) uint64 {
+	if object == 0 || !p.IsMapped(object+typeOfObject) {
+		return 0
+	}
+	return p.U64(object + typeOfObject)
+}
+
+// text reads a compact string, as all names in a code object are.
+func (p *Interpreter) text(s uint64) string {
+	const isASCII = 1 << 6
+	state, length := p.U8(s+stateOfString), p.U64(s+sizeOfObject)
+	if state&isASCII != 0 {
+		return string(p.Bytes(s+p.ascii, length))
+	}
+	width := max(state>>2&7, 1)
+	var runes []rune
+	for b := p.Bytes(s+p.unicode, length*width); len(b) > 0; b = b[width:] {
+		var r rune
+		for i, part := range b[:width] {
+			r |= rune(part) << (8 * i)
+		}
+		runes = append(runes, r)
+	}
+	return string(runes)
+}

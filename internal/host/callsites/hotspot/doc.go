@@ -1,0 +1,15 @@
+// Package hotspot reads the stacks and objects of a stopped HotSpot JVM on x86-64, from version 8 on.
+//
+// All offsets come from the tables that libjvm.so exports for debuggers. Every method must be called inside a visit of the
+// JVM's remote.Memory.
+//
+// Invariant: the only writes are those of Probe. A probe runs no bytecode, allocates nothing and reads no clock.
+//
+// Owns: the layouts of frames, methods, classes and objects in each version.
+//
+// Does not own: which methods are probed, and what their calls mean (internal/host/callsites/processes).
+//
+// May import: history, internal/histories/frames and internal/host/callsites/remote.
+//
+// Start reading at: Attach, then VM.Stack.
+package hotspot

@@ -1,0 +1,131 @@
+package processes
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites"
+)
+
+// Collector gathers the call sites of one run.
+type Collector struct {
+	log     *history.Log
+	now     func() clock.Instant
+	store   *callsites.Store
+	sources sources
+	guests  []*Guest
+}
+
+// New returns the collector of the run that writes a log.
+func New(log *history.Log, now func() clock.Instant) *Collector {
+	return &Collector{log: log, now: now, store: callsites.NewStore()}
+}
+
+// Guest is a client or a server, through all its incarnations.
+type Guest struct {
+	*Collector
+	number   int // as in history.Op.Client
+	realFile func(name string) string
+
+	inProject bool   // one of its frames of Java has been found in the project's source
+	hasLines  bool   // one of its stacks has had a line of the user's
+	problem   string // the first reason why a stack could not be read
+
+	written    []written
+	sleeps     []sleep
+	taskErrors []*taskError
+}
+
+type sleep struct {
+	recorded.Sleep
+	lines []recorded.Line
+}
+
+// Guest adds one that starts in a real directory. RealFile translates a path of its programs, or returns "".
+func (c *Collector) Guest(number int, dir string, realFile func(name string) string) *Guest {
+	c.sources.addDirectory(dir)
+	c.guests = append(c.guests, &Guest{Collector: c, number: number, realFile: realFile})
+	return c.guests[len(c.guests)-1]
+}
+
+// Step is something that a thread is about to add to the history.
+type Step struct {
+	guest  *Guest
+	lines  []recorded.Line
+	logged bool // the user's code has printed it, or has called a logger itself
+
+	ops, facts int // the lengths of the history before it
+}
+
+// Recorded gives the step's call site to what the guest has declared or printed since the step began. A nil Step does nothing.
+func (s *Step) Recorded() {
+	if s != nil {
+		s.place(s.logged, true)
+	}
+}
+
+// Completed is Recorded for a declaration that has taken time. Lines and other facts since then are not its own.
+func (s *Step) Completed() { s.place(false, false) }
+
+func (s *Step) place(lines, allFacts bool) {
+	g := s.guest
+	place := func(position uint64) {
+		if !g.store.Has(position) {
+			g.store.Place(position, callsites.Site{Lines: s.lines})
+		}
+	}
+	for _, op := range g.log.Ops[s.ops:] {
+		isOwnLine := lines && op.Source != history.FromSimulator
+		if op.Client == g.number && op.Kind != history.Wire && (op.Kind != history.Note || isOwnLine) {
+			place(op.Call)
+		}
+	}
+	for _, f := range g.log.Facts[s.facts:] {
+		if f.Client == g.number && (allFacts || strings.HasPrefix(string(f.Kind), "declared.")) {
+			place(f.Seq)
+		}
+	}
+}
+
+// Failed gives a printed stack to the guest's latest fact, which is its crash or its hang.
+func (g *Guest) Failed(stack []history.Site) {
+	if n := len(g.log.Facts); n > 0 && g.log.Facts[n-1].Client == g.number && g.log.Facts[n-1].Kind == history.ProcessFailed {
+		g.store.Place(g.log.Facts[n-1].Seq, callsites.Site{Lines: g.userLines(stack)})
+	}
+}
+
+// Raised gives a printed stack to the latest line of output that has the message of its exception.
+func (g *Guest) Raised(message string, stack []history.Site) {
+	for _, op := range slices.Backward(g.log.Ops) {
+		if op.Kind == history.Note && op.Client == g.number && message != "" && strings.Contains(op.Name, message) {
+			g.store.Place(op.Call, callsites.Site{Lines: g.userLines(stack)})
+			return
+		}
+	}
+}
+
+// Annotate writes down what has been found.
+func (c *Collector) Annotate(a *recorded.Annotations) {
+	for _, g := range c.guests {
+		g.placeRequests()
+	}
+	c.store.Annotate(a)
+	for _, g := range c.guests {
+		for _, s := range g.sleeps {
+			s.Stack = c.store.Keep(a, s.lines)
+			a.Sleeps = append(a.Sleeps, s.Sleep)
+		}
+		for _, e := range g.taskErrors {
+			if !e.read {
+				e.Stack = c.store.Keep(a, e.lines)
+				a.TaskErrors = append(a.TaskErrors, e.TaskError)
+			}
+		}
+		if !g.hasLines && g.problem != "" {
+			a.Unread = append(a.Unread, recorded.Unread{Client: g.number, Reason: g.problem})
+		}
+	}
+}

@@ -1,0 +1,170 @@
+package processes
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+)
+
+var runtimeName = regexp.MustCompile(`^(java|(python|pypy)[\d.]*[dt]?)$`)
+
+// IsReadable reports whether an executable is the launcher of Java or Python.
+func IsReadable(executable string) bool { return runtimeName.MatchString(path.Base(executable)) }
+
+// Thread is a thread that is stopped in a system call, as are all others of its process.
+type Thread struct {
+	remote.Thread
+	Memory remote.Target
+	Maps   func() []byte // returns the content of /proc/PID/maps
+}
+
+// runtime is what both readers can do.
+type runtime interface {
+	Stack(remote.Thread) []remote.Frame
+	Argument(f remote.Frame, i int) uint64
+	ClassOf(object uint64) uint64
+}
+
+// libraries follows the client libraries of one language.
+type libraries interface {
+	// stopped is called for each system call.
+	stopped(t remote.Thread, mayWake bool)
+	// writes returns the call site of the request that a thread is writing.
+	writes(t remote.Thread, r request) callsites.Site
+}
+
+// Process is one execution of a readable program.
+type Process struct {
+	*Guest
+	isJava    bool
+	stubs     *hotspot.Stubs
+	memory    remote.Memory
+	runtime   runtime // nil until the process has loaded it
+	libraries libraries
+	attempts  int // to find it
+	origins   objects
+}
+
+// Process begins one. Stubs is shared by the processes of a host.
+func (g *Guest) Process(executable string, stubs *hotspot.Stubs) *Process {
+	return &Process{Guest: g, isJava: path.Base(executable) == "java", stubs: stubs, origins: objects{}}
+}
+
+// maxAttempts bounds the searches for the runtime. A launcher may print or wait before it has loaded that.
+const maxAttempts = 8
+
+// visit calls read if the process has a known runtime, and notes what goes wrong.
+func (p *Process) visit(t Thread, read func()) {
+	if p.runtime == nil && p.attempts == maxAttempts {
+		return
+	}
+	err := p.memory.Visit(t.Memory, func() {
+		if p.runtime == nil {
+			p.attempts++
+			p.attach(string(t.Maps()))
+		}
+		read()
+	})
+	if err != nil {
+		p.problem = cmp.Or(p.problem, err.Error())
+	}
+}
+
+func (p *Process) attach(maps string) {
+	if p.isJava {
+		vm := hotspot.Attach(&p.memory, maps)
+		if vm == nil {
+			remote.Fail("its JVM is not HotSpot")
+		}
+		p.runtime, p.libraries = vm, &java{Process: p, vm: vm, queued: objects{}, failed: objects{}}
+	} else {
+		python := cpython.Attach(&p.memory, maps)
+		if python == nil {
+			remote.Fail("its Python is not a CPython from 3.8 to 3.14")
+		}
+		p.runtime, p.libraries = python, &kazoo{Process: p, queued: map[uint64]callsites.Site{}}
+	}
+	p.problem = ""
+}
+
+// Stopped takes a system call before it is handled. MayWake says that it starts a thread, or can end the wait of one.
+func (p *Process) Stopped(t Thread, mayWake bool) {
+	if p.runtime != nil || mayWake {
+		p.visit(t, func() { p.libraries.stopped(t.Thread, mayWake) })
+	}
+}
+
+// Probed takes the call of a probe.
+func (p *Process) Probed(t Thread, pushed uint64) {
+	if j, ok := p.libraries.(*java); ok {
+		p.visit(t, func() { j.probed(j.vm.ProbedStack(pushed)) })
+	}
+}
+
+// Prints takes a thread that is about to complete a line of output. It returns nil if that is not in the user's code.
+func (p *Process) Prints(t Thread) (s *Step) {
+	p.visit(t, func() {
+		stack := sitesOf(p.runtime.Stack(t.Thread))
+		if lines := p.userLines(stack); lines != nil {
+			s = &Step{guest: p.Guest, lines: lines, logged: isLogger(p.called(stack)), ops: len(p.log.Ops), facts: len(p.log.Facts)}
+		}
+	})
+	return s
+}
+
+// isLogger takes the function that the user's code has called. Python's print has no frame.
+func isLogger(called history.Site) bool {
+	name := strings.ToLower(cmp.Or(called.Package, path.Base(path.Dir(called.File))))
+	return called.Function == "" || called.Origin == history.InSimulator || name == "java.io" || strings.Contains(name, "log") || strings.Contains(name, "slf4j")
+}
+
+// Wait is the beginning of a thread's wait in a system call.
+type Wait struct {
+	since clock.Instant
+	after uint64
+	begun bool
+}
+
+// Waits returns a wait that begins now.
+func (g *Guest) Waits() Wait { return Wait{g.now(), callsites.LastPosition(g.log), true} }
+
+// Waited ends a wait, before the thread runs again. Its stack has not changed meanwhile, so only those of long waits are read.
+// Until is clock.Never at the end of the run. Call names the system call, for Python's functions in C.
+func (p *Process) Waited(t Thread, w Wait, until clock.Instant, call string) {
+	if !w.begun || until != clock.Never && until.Sub(w.since) < callsites.MinSleep {
+		return
+	}
+	p.visit(t, func() {
+		stack := sitesOf(p.runtime.Stack(t.Thread))
+		lines, called := p.userLines(stack), p.called(stack)
+		if lines == nil || slices.Contains([]string{"accept", "accept4"}, call) {
+			return
+		}
+		in := shortName(called)
+		if in == "" {
+			in = cmp.Or(builtIns[call], call)
+		}
+		p.sleeps = append(p.sleeps, sleep{recorded.Sleep{Client: p.number, In: in, From: w.since, Until: until, After: w.after}, lines})
+	})
+}
+
+// builtIns names the functions of Python that wait in each system call.
+var builtIns = map[string]string{"clock_nanosleep": "time.sleep", "pselect6": "time.sleep", "select": "time.sleep", "futex": "a lock"}
+
+func sitesOf(stack []remote.Frame) []history.Site {
+	all := make([]history.Site, len(stack))
+	for i, f := range stack {
+		all[i] = f.Site
+	}
+	return all
+}

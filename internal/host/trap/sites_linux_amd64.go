@@ -1,0 +1,79 @@
+package trap
+
+import (
+	"syscall"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child"
+)
+
+// reader returns what collects the call sites of the thread's process, or nil.
+func (t *thread) reader() *processes.Process {
+	h, p := t.host, t.process
+	if h.guest.sites == nil || h.guest.step != nil {
+		return nil
+	}
+	if p.sites == nil && processes.IsReadable(p.executable) {
+		if h.stubs == nil {
+			h.stubs = &hotspot.Stubs{Address: child.SpareCode, Size: child.SpareCodeSize}
+		}
+		p.sites = h.guest.sites.Process(p.executable, h.stubs)
+	}
+	return p.sites
+}
+
+func (t *thread) stopped() processes.Thread {
+	return processes.Thread{Thread: remote.Thread{ID: t.id, ExitWord: t.clearID}, Memory: t.Thread, Maps: func() []byte { return t.ProcFile("maps") }}
+}
+
+// observe shows the collector a thread that has stopped in a call, and reports whether the thread has survived. The call of a
+// probe is neither counted nor traced, and draws nothing, so the run stays the same.
+func (t *thread) observe() bool {
+	r := t.reader()
+	if r == nil {
+		return true
+	}
+	for t.Number == syscall.SYS_FUTEX && t.Args[1] == hotspot.ProbeOperation {
+		r.Probed(t.stopped(), t.Args[0])
+		if !t.host.survived(t, t.Return(0)) {
+			return false
+		}
+	}
+	r.Stopped(t.stopped(), t.mayWake())
+	return true
+}
+
+// mayWake reports whether the current call starts a thread, or can end the wait of one.
+func (t *thread) mayWake() bool {
+	switch t.Number {
+	case syscall.SYS_FUTEX:
+		return t.int(1)&^(futexPrivate|futexRealtime) == futexWakeOp
+	case syscall.SYS_WRITE:
+		return t.int(0) > syscall.Stderr
+	}
+	return t.Number == syscall.SYS_CLONE || t.Number == syscall.SYS_SENDTO
+}
+
+// beginWait is called when a thread has blocked.
+func (t *thread) beginWait() {
+	if r := t.reader(); r != nil && t.waiting == (processes.Wait{}) {
+		t.waiting = r.Waits()
+	}
+}
+
+// endWait is called before a thread runs again, or is gone.
+func (t *thread) endWait(until clock.Instant) {
+	if r := t.reader(); r != nil {
+		r.Waited(t.stopped(), t.waiting, until, t.row().name)
+		t.waiting = processes.Wait{}
+	}
+}
+
+func (h *host) endWaits(until clock.Instant) {
+	for i := 0; h.guest.sites != nil && h.group != nil && i < len(h.threads); i++ {
+		h.threads[i].endWait(until)
+	}
+}
