@@ -20,6 +20,8 @@ const keepingPage = "docs/keeping-a-test.md"
 var (
 	theFix = regexp.MustCompile(`(?m)^.*(#|//) the fix: .*\n`)
 	toKeep = regexp.MustCompile(`(?m)To keep: +(\S*zoobreak plans \S+ --add \S+)`)
+
+	toReproduce = regexp.MustCompile(`To reproduce: +(.*)`)
 )
 
 // copyIn copies the files of a directory of the repository.
@@ -40,12 +42,13 @@ func (x *tutorial) keepsTheTest(example, file, hunt, plans, failure, folder stri
 	require.Equal(x.t, 1, code, out)
 	require.Contains(x.t, out, failure)
 	require.Contains(x.t, out, "<- fault 1")
-	require.Regexp(x.t, toKeep, out)
-	x.expect(toKeep.FindStringSubmatch(out)[1], 0, "kept "+folder+"/")
+	if keep := toKeep.FindStringSubmatch(out); keep != nil { // otherwise the test has kept the plan itself
+		x.expect(keep[1], 0, "kept "+folder+"/")
+	}
+	x.expect("ls "+folder, 0, ".json")
 
 	out, code = x.sh(plans)
 	require.Equal(x.t, 1, code, out)
-	require.Contains(x.t, out, ".json fails")
 	require.Contains(x.t, out, failure)
 
 	x.write(file, fixed)
@@ -76,7 +79,7 @@ func TestKeepingATestWithPytest(t *testing.T) {
 	x.write("conftest.py", "import pytest\n\ndef pytest_itemcollected(item):\n    item.add_marker(pytest.mark.zoobreak(shrink=0))\n")
 	pytest := "venv/bin/python -m " + shown(t, "    pytest")
 	x.keepsTheTest("examples/tests/pytest", "registry.py", pytest, pytest+" --zoobreak-seeds 0",
-		"E   AssertionError: assert [] == ['a']", "zoobreak-plans/test_registry/test_stays_registered")
+		"AssertionError: assert [] == ['a']", "zoobreak-plans/test_registry/test_stays_registered")
 }
 
 func TestKeepingATestWithJUnit(t *testing.T) {
@@ -121,7 +124,7 @@ func TestThePytestPlugin(t *testing.T) {
 		"PASSED test_uses.py::test_until_sigterm", "PASSED test_uses.py::test_unmarked_fixture_is_not_shared",
 		"XFAIL test_uses.py::test_expected_to_fail", "test_short ends within 2 s", "the hunt has no verdict",
 		"the test was skipped under zoobreak", "the marker zoobreak has no argument 'seed'", "plan.json is unreadable",
-		`--with: `, "5 failed, 5 passed, 1 skipped, 1 xfailed",
+		`--with: `, "1 failed, 5 passed, 1 skipped, 1 xfailed, 4 errors",
 	} {
 		require.Contains(t, out, want)
 	}

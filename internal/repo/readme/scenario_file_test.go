@@ -53,7 +53,7 @@ func TestTheHelpersTakeAScenarioFile(t *testing.T) {
 	x.write("test_a.py", scenarioPytest)
 	out, code := x.sh("python3 -m pytest -p zoobreak.pytest_plugin -rA")
 	require.Equal(t, 1, code, out)
-	for _, want := range []string{"it is broken", "plans zoobreak-plans/test_a/test_broken --add", "PASSED test_a.py::test_fixed", "the body ran", "takes no 'clients'"} {
+	for _, want := range []string{"it is broken", "--zoobreak-plan=zoobreak-plans/test_a/test_broken/", "PASSED test_a.py::test_fixed", "the body ran", "takes no 'clients'"} {
 		require.Contains(t, out, want)
 	}
 

@@ -1,25 +1,21 @@
-"""Runs a program's saved plans and its seeds with the zoobreak command, and reads its JSON lines."""
+"""Starts the zoobreak command for one test, and reads its result. docs/reference/framework-protocol.md specifies both."""
 from __future__ import annotations
 
 import importlib.metadata
 import json
 import os
-import shlex
 import shutil
 import subprocess
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+import tempfile
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import TypedDict
 
-
-class Failure(Exception):
-    """The program did not pass. The message is the whole report."""
+from ._words import Frame
 
 
-class Scope(TypedDict, total=False):
-    checked: list[str]
-    unchecked: list[str]
+class SetupError(Exception):
+    """The test could not be run."""
 
 
 class Assertion(TypedDict, total=False):
@@ -31,48 +27,20 @@ class Declared(TypedDict, total=False):
     assertions: list[Assertion]
 
 
-class Reason(TypedDict, total=False):
-    text: str
+class Result(TypedDict, total=False):
+    """The fields that are used here."""
 
-
-class Decision(TypedDict, total=False):
-    reasons: list[Reason]
-
-
-class HuntWarning(TypedDict, total=False):
-    message: str
-    remedy: str
-
-
-class Line(TypedDict, total=False):
-    """The fields of --json that are used here."""
-
-    type: str
-    file: str  # of a plan
-    state: str
-    says: str
-    drifted: bool  # it is a neighbor that fails
-    report: str
-    dir: str  # of a finding
-    seed: str  # of a finding or a run
     verdict: str
-    reason: str
-    runs: int  # of the summary
-    decision: Decision
-    warnings: list[HuntWarning]
-    scope: Scope
+    headline: str
+    frames: list[Frame]
+    report: str
+    warnings: list[str]
+    runs: int
     declared: list[Declared]
 
 
-def describe_pass(summary: Line) -> str:
-    scope = summary.get("scope", Scope())
-    warnings = ["; ".join(filter(None, ["warning: " + w["message"], w.get("remedy")])) for w in summary.get("warnings", [])]
-    return "\n".join([*warnings, f"runs passed: {summary['runs']}", *("checked: " + s for s in scope.get("checked", [])),
-                      *("not checked: " + s for s in scope.get("unchecked", []))])
-
-
-def times_held(summary: Line, assertion: str) -> int:
-    return sum(a.get("true", 0) for role in summary.get("declared", []) for a in role.get("assertions", []) if a["name"] == assertion)
+def times_held(result: Result, assertion: str) -> int:
+    return sum(a.get("true", 0) for role in result.get("declared", []) for a in role.get("assertions", []) if a["name"] == assertion)
 
 
 def binary() -> str:
@@ -85,69 +53,23 @@ def binary() -> str:
     for candidate in [*installed, "zoobreak"]:
         if found := shutil.which(candidate):
             return found
-    raise Failure("the zoobreak command is neither installed with this package nor on PATH")
+    raise SetupError("the zoobreak command is neither installed with this package nor on PATH")
 
 
-@dataclass(frozen=True)
-class Hunt:
-    """A program or a scenario file under test. Paths are relative to cwd, so that the commands in reports work from there."""
-
-    program: list[str]
-    flags: list[str]  # that go with the program
-    cwd: Path
-    plans: str
-    out: str
-    env: Mapping[str, str] = field(default_factory=dict)  # of the zoobreak command
-
-    def run_plans(self) -> str:
-        """Returns what has passed, or raises Failure."""
-        if not (self.cwd / self.plans).exists():
-            return "no saved plans"
-        lines, problem = self._run("plans", self.plans)
-        plans = [line for line in lines if line["type"] == "plan"]
-        if problem is None:
-            return "\n".join([f"saved plans passed: {len(plans)}", *(f"{p['file']}: {p['says']}" for p in plans)])
-        reports = [self._describe_plan(p) for p in plans if p["state"] not in ("fixed", "expected")]
-        raise Failure(_paragraphs(*reports, problem))
-
-    def run_seeds(self, seeds: str, *flags: str) -> tuple[Line, str | None]:
-        """Returns the summary, which is empty if the hunt could not start, and the report unless it has passed."""
-        lines, problem = self._run("hunt", "--seeds", seeds, *flags)
-        summary = next((line for line in lines if line["type"] == "summary"), Line())
-        if problem is None:
-            return summary, None
-        reports = [self._describe_finding(line) for line in lines if line["type"] == "finding"]
-        if summary and not reports:
-            undecided = [f"seed {r['seed']}: {r.get('reason', r['verdict'])}" for r in lines if r.get("verdict") in ("unknown", "vacuous")]
-            reasons = [r["text"] for r in summary.get("decision", Decision()).get("reasons", [])]
-            reports = ["\n  ".join(["the hunt has no verdict", *reasons, *undecided[:3]])]
-        if not any(line["type"] == "finding" for line in lines):
-            problem = _paragraphs(problem, "To repeat it: " + shlex.join(self._command("hunt", "--seeds", seeds)))
-        return summary, _paragraphs(*reports, problem)
-
-    def _describe_plan(self, plan: Line) -> str:
-        if plan["state"] == "fails":
-            how = f": {plan['says']}" if plan.get("drifted") else ""
-            return f"the saved plan {plan['file']} fails{how}\n{plan['report']}"
-        return f"the saved plan {plan['file']} is {plan['state']}, so it tests nothing: {plan['says']}\nReplace it or remove it."
-
-    def _describe_finding(self, finding: Line) -> str:
-        report = (self.cwd / finding["dir"] / "report.txt").read_text(encoding="utf-8", errors="replace")
-        return f"seed {finding['seed']} fails\n{report}"
-
-    def _command(self, *arguments: str) -> list[str]:
-        return [binary(), *arguments, "--out", self.out, *self.flags, "--", *self.program]
-
-    def _run(self, verb: str, *arguments: str) -> tuple[list[Line], str | None]:
-        """Returns the lines, and unless the command has succeeded its error message, which may be empty."""
-        env = {**os.environ, **self.env, "ZOOBREAK_PLANS_DIR": self.plans}  # for the command in a report that keeps its plan
-        command = self._command(verb, "--json", *arguments)
-        done = subprocess.run(command, cwd=self.cwd, env=env, stdin=subprocess.DEVNULL, capture_output=True)
-        lines: list[Line] = [json.loads(line) for line in done.stdout.split(b"\n")[:-1]]
-        if done.returncode < 0:
-            return lines, f"zoobreak was killed by signal {-done.returncode}"
-        return lines, done.stderr.decode(errors="replace") if done.returncode else None
-
-
-def _paragraphs(*texts: str) -> str:
-    return "\n\n".join(t.rstrip() for t in texts if t.strip())
+def hunt(arguments: Sequence[str], cwd: Path, env: Mapping[str, str], progress: Callable[[str], None]) -> Result:
+    """Runs the command. It ends when its standard input is closed, so neither a timeout nor a kill leaves it running."""
+    command = [binary(), "hunt", "--json", "--lifeline", *arguments]
+    with tempfile.TemporaryFile() as errors:
+        with subprocess.Popen(command, cwd=cwd, env={**os.environ, **env}, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                              stderr=errors) as process:
+            lines = []
+            for line in map(json.loads, process.stdout or ()):
+                lines.append(line)
+                if line["type"] == "progress":
+                    progress(line["text"])
+        errors.seek(0)
+        notes = errors.read().decode(errors="replace")
+    if not lines or lines[-1]["type"] != "result":
+        raise SetupError(notes.strip() or f"zoobreak ended with {process.returncode}, and without a result")
+    result: Result = lines[-1]
+    return result

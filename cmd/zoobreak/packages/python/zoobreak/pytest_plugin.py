@@ -1,9 +1,10 @@
 """Runs each test that is marked zoobreak under the simulator.
 
 The pytest that the user starts is the outer one. It sets up no fixture for a marked test, and runs zoobreak in its place.
-Each simulated client is an inner pytest, which runs only that test, with its fixtures.
+Each simulated client is an inner pytest, which runs only that test, with its fixtures. If the test has properties, the
+same command is their checker.
 
-A marker that names a scenario file has no inner pytest: the file says what runs. Its test keeps its fixtures and its body.
+A marker that names a scenario file has no such clients: the file says what runs. Its test keeps its fixtures and its body.
 """
 from __future__ import annotations
 
@@ -11,22 +12,23 @@ import dataclasses
 import hashlib
 import os
 import re
+import shlex
+import shutil
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
+from pathlib import Path
 
 import pytest
 
-from ._declarations import reachable
-from ._hunt import Failure, Hunt, describe_pass, times_held
+from ._display import RESULT, Display, failure_of, show_progress
+from ._hunt import Result, SetupError, hunt, times_held
+from ._inner import ENDS_EARLY, Inner, owners_of
 from ._options import CommandLine
+from .properties import _marked
 
 INNER = "--zoobreak-inner"
 COMMAND_LINE = "zoobreak-command-line"  # the name under which the CommandLine is registered
-
-# An inner pytest declares this, so that the outer one can warn of a test that few faults reach.
-SHORT_SECONDS = 2
-ENDS_EARLY = f"ends within {SHORT_SECONDS} s, before most faults"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -42,21 +44,30 @@ class Options:
     apache: bool = False
     shrink: int | None = None
     scenario: str | os.PathLike[str] | None = None
+    accept: str | Sequence[str] | Mapping[str, str] = ()  # patterns, with their reasons if it is a mapping
+    expect: str | None = None
 
-    def flags(self) -> list[str]:
-        """Returns the flags that go with the program."""
-        flags = ["--clients", str(self.clients)]
+    def program_flags(self) -> list[str]:
         variables = [name if value is None else f"{name}={value}" for name, value in dict(self.env).items()]
-        for flag, values in ("--with", self.faults), ("--writes", self.writes), ("--env", variables):
-            for value in [values] if isinstance(values, str) else values:
-                flags += [flag, value]
-        return flags + ["--finish=false"] * (not self.finish) + ["--apache"] * self.apache
+        flags = [f"--clients={self.clients}", *repeated("--with", self.faults), *repeated("--writes", self.writes), *repeated("--env", variables)]
+        return flags + ["--finish=false"] * (not self.finish)
+
+    def hunt_flags(self) -> list[str]:
+        flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
+        return flags + [f"--shrink={self.shrink}"] * (self.shrink is not None)
+
+
+def repeated(flag: str, values: str | Iterable[str]) -> list[str]:
+    return [f"{flag}={value}" for value in ([values] if isinstance(values, str) else values)]
 
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
     pluginmanager.register(CommandLine(parser), COMMAND_LINE)
     group = parser.getgroup("zoobreak")
     group.addoption("--zoobreak-seeds", metavar="N|FIRST..LAST", help="the seeds of every marked test; 0 runs only the saved plans")
+    group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
+    group.addoption("--zoobreak-no-faults", action="store_true", help="inject no faults and run no saved plan, to try the test itself")
+    group.addoption("--zoobreak-keep-going", action="store_true", help="go on after the first finding, and report each distinct one")
     group.addoption(INNER, action="store_true", help="run marked tests in this process, as each simulated client does")
 
 
@@ -72,38 +83,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
 def pytest_configure(config: pytest.Config) -> None:
     names = ", ".join(f.name for f in dataclasses.fields(Options))
     config.addinivalue_line("markers", f"zoobreak({names}): run the test under zoobreak, with its saved plans and then with seeds")
-    if config.getoption(INNER):
-        config.pluginmanager.register(Inner())
-
-
-class Inner:
-    """The hooks of an inner pytest. They are registered last, so they are called before those of pytest itself."""
-
-    def __init__(self) -> None:
-        self.collected: list[pytest.Item] = []
-
-    def pytest_itemcollected(self, item: pytest.Item) -> None:
-        self.collected.append(item)
-
-    def pytest_collection_finish(self, session: pytest.Session) -> None:
-        """Restores the test, which the outer pytest has selected, if a plugin has put it into another shard."""
-        session.items[:] = session.items or self.collected
-
-    def pytest_report_teststatus(self, report: pytest.TestReport) -> tuple[str, str, str] | None:
-        """Prints no dot, which would precede a declaration of a fixture's teardown on its line."""
-        return (report.outcome, "", report.outcome.upper()) if report.when == "call" else None
-
-    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        if report.when == "call" and report.passed and report.duration < SHORT_SECONDS:
-            reachable(ENDS_EARLY)
-
-    def pytest_runtest_makereport(self, call: pytest.CallInfo[None]) -> None:
-        """Makes a skip a failure, because its exit code 0 would count as a pass."""
-        if call.excinfo is not None and call.excinfo.errisinstance(pytest.skip.Exception):
-            try:
-                pytest.fail(f"the test was skipped under zoobreak ({call.excinfo.value}); use the marker skipif", pytrace=False)
-            except pytest.fail.Exception:
-                call.excinfo = pytest.ExceptionInfo.from_current()
+    config.pluginmanager.register(Inner(lambda item: options_of(item).finish) if config.getoption(INNER) else Display())
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -116,37 +96,37 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             vars(item).update(runtest=partial(run_before, item.runtest, item))
         elif markers:
             vars(item).update(setup=lambda: None, runtest=partial(run, item), teardown=lambda: None)
+    warn_of_idle_properties(config, items)
+
+
+def warn_of_idle_properties(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if any("::" in argument for argument in config.args):  # then only some tests of a module are known
+        return
+    hunted = {node for item in items if item.get_closest_marker("zoobreak") for node in item.listchain()}
+    for node in dict.fromkeys(node for item in items for node in item.listchain()):
+        if node not in hunted and isinstance(node, (pytest.Module, pytest.Class)):
+            for name, check in _marked(node.obj).items():
+                if check.__code__.co_filename == str(node.path):
+                    node.warn(pytest.PytestWarning(f"nothing checks the property {name}: no test of {node.name} is marked zoobreak"))
 
 
 def run_before(body: Callable[[], None], item: pytest.Item) -> None:
+    __tracebackhide__ = True
     run(item)
     body()
 
 
 def run(item: pytest.Item) -> None:
+    __tracebackhide__ = True
     try:
-        options = options_of(item)
-        hunt = hunt_of(item, options)
-        item.add_report_section("call", "zoobreak plans", hunt.run_plans())
-        seeds = str(item.config.getoption("--zoobreak-seeds") or options.seeds)
-        if seeds != "0":
-            run_seeds(item, hunt, options, "1.." + seeds if seeds.isdigit() else seeds)
-        elif not any((hunt.cwd / hunt.plans).glob("*")):
-            pytest.skip("it has no saved plans, and no seeds")
-    except Failure as e:
-        raise pytest.fail.Exception(str(e), pytrace=False) from None
-
-
-def run_seeds(item: pytest.Item, hunt: Hunt, options: Options, seeds: str) -> None:
-    flags = [] if options.shrink is None else ["--shrink", str(options.shrink)]
-    if "PYTEST_XDIST_WORKER" in os.environ:
-        flags += ["--workers", "1"]
-    summary, failure = hunt.run_seeds(seeds, *flags)
-    if 2 * times_held(summary, ENDS_EARLY) > summary.get("runs", 0) * options.clients:
-        item.warn(pytest.PytestWarning(f"{item.name} {ENDS_EARLY}; repeat its work for ten seconds or more"))
-    if failure is not None:
-        raise Failure(failure)
-    item.add_report_section("call", "zoobreak hunt", describe_pass(summary))
+        result = hunt_item(item, options_of(item))
+    except SetupError as e:
+        result = Result(verdict="error", headline=str(e))
+    item.stash[RESULT] = result
+    if result["verdict"] == "skipped":
+        pytest.skip(result["headline"])
+    if result["verdict"] != "pass":
+        raise failure_of(item, result)
 
 
 def options_of(item: pytest.Item) -> Options:
@@ -157,42 +137,68 @@ def options_of(item: pytest.Item) -> Options:
             if marker.name != "zoobreak":
                 continue
             for wrong in [*marker.args, *(name for name in marker.kwargs if name not in names)]:
-                raise Failure(f"the marker zoobreak has no argument {wrong!r}; its keywords are {', '.join(names)}")
+                raise SetupError(f"the marker zoobreak has no argument {wrong!r}; its keywords are {', '.join(names)}")
             options = dataclasses.replace(options, **marker.kwargs)
     return options
 
 
-def hunt_of(item: pytest.Item, options: Options) -> Hunt:
-    cwd = item.config.invocation_params.dir
-    relative = partial(os.path.relpath, start=cwd)
+def hunt_item(item: pytest.Item, options: Options) -> Result:
+    """Paths are relative to where pytest was started, so that the commands in reports work from there."""
+    config, cwd = item.config, item.config.invocation_params.dir
     names = [node.name for node in item.listchain() if isinstance(node, pytest.Class)] + [item.name]
-    folder = file_name(".".join(names))
-    module = re.sub(r"^(\.\./)+", "", os.path.splitext(relative(item.path))[0])
-    out = os.path.join("zoobreak-out", module, folder)
-    plans = relative(item.path.parent / "zoobreak-plans" / item.path.stem / folder)
+    folder, test = file_name(".".join(names)), "::".join([os.path.relpath(item.path, cwd), *names])
+    module = re.sub(r"^(\.\./)+", "", os.path.splitext(os.path.relpath(item.path, cwd))[0])
     (cwd / "zoobreak-out").mkdir(exist_ok=True)  # Python lists the directory, so it must not change between two runs
-    if options.scenario is None:
-        return Hunt(inner_pytest(item, names), options.flags(), cwd, plans, out)
+    flags = [
+        "--plans=" + os.path.relpath(item.path.parent / "zoobreak-plans" / item.path.stem / folder, cwd),
+        "--out=" + os.path.join("zoobreak-out", module, folder),
+        "--replay-command=" + shlex.join([*how_pytest_starts(), *forwarded(config), test]) + " --zoobreak-plan={plan}",
+        f"--seeds={config.getoption('--zoobreak-seeds') or options.seeds}",
+        *repeated("--plan", config.getoption("--zoobreak-plan") or ()),
+        *(f"--{name}" for name in ("no-faults", "keep-going") if config.getoption(f"--zoobreak-{name}")),
+        *["--workers=1"] * ("PYTEST_XDIST_WORKER" in os.environ),
+        *repeated("--checker", inner_pytest(config, test) if owners_of(item) else ()),
+        *options.hunt_flags(),
+    ]
+    if options.scenario is not None:
+        env = {name: str(value) for name, value in options.env.items() if value is not None}
+        return hunt([*flags, "--", os.path.relpath(scenario_of(item, options), cwd)], cwd, env, partial(show_progress, item))
+    result = hunt([*flags, *options.program_flags(), "--", *inner_pytest(config, test)], cwd, {}, partial(show_progress, item))
+    if 2 * times_held(result, ENDS_EARLY) > result["runs"] * options.clients:
+        result.setdefault("warnings", []).append(f"{item.name} {ENDS_EARLY}; repeat its work for ten seconds or more")
+    return result
+
+
+def scenario_of(item: pytest.Item, options: Options) -> Path:
     for name in "clients", "faults", "writes", "finish":
         if getattr(options, name) != getattr(Options(), name):
-            raise Failure(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
-    file = item.path.parent / options.scenario
+            raise SetupError(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
+    file = item.path.parent / str(options.scenario)
     if not file.is_file():
-        raise Failure(f"the scenario file {relative(file)} does not exist; the marker's path is relative to the test's file")
-    env = {name: str(value) for name, value in options.env.items() if value is not None}
-    return Hunt([relative(file)], ["--apache"] * options.apache, cwd, plans, out, env)
+        raise SetupError(f"the scenario file {file} does not exist; the marker's path is relative to the test's file")
+    return file
 
 
-def inner_pytest(item: pytest.Item, names: list[str]) -> list[str]:
-    """Returns the command that runs one test, which the names of its classes and its own select."""
-    config = item.config
-    relative = partial(os.path.relpath, start=config.invocation_params.dir)
+def forwarded(config: pytest.Config) -> list[str]:
     command_line = config.pluginmanager.get_plugin(COMMAND_LINE)
     assert isinstance(command_line, CommandLine)
-    program = [sys.executable, "-m", "pytest", "-s", INNER, *command_line.forwarded(config)]
+    return command_line.forwarded(config)
+
+
+def how_pytest_starts() -> list[str]:
+    """Returns how the user starts pytest."""
+    if os.path.basename(sys.argv[0]) != "pytest":
+        return [getattr(sys, "orig_argv", [sys.executable])[0], "-m", "pytest"]
+    return ["pytest" if shutil.which("pytest") == sys.argv[0] else sys.argv[0]]
+
+
+def inner_pytest(config: pytest.Config, test: str) -> list[str]:
+    """Returns the command that runs one test."""
+    relative = partial(os.path.relpath, start=config.invocation_params.dir)
+    program = [sys.executable, "-m", "pytest", "-s", INNER, *forwarded(config)]
     if config.inipath is not None:
         program += ["-c", relative(config.inipath)]
-    return program + ["--rootdir=" + relative(config.rootpath), "::".join([relative(item.path), *names])]
+    return program + ["--rootdir=" + relative(config.rootpath), test]
 
 
 def file_name(test: str) -> str:
