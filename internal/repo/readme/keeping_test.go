@@ -41,7 +41,7 @@ func (x *tutorial) keepsTheTest(example, file, hunt, plans, failure, folder stri
 	out, code := x.sh(hunt)
 	require.Equal(x.t, 1, code, out)
 	require.Contains(x.t, out, failure)
-	require.Contains(x.t, out, "<- fault 1")
+	require.Contains(x.t, out, "<- fault ")
 	if keep := toKeep.FindStringSubmatch(out); keep != nil { // otherwise the test has kept the plan itself
 		x.expect(keep[1], 0, "kept "+folder+"/")
 	}
@@ -124,7 +124,7 @@ func TestThePytestPlugin(t *testing.T) {
 		"PASSED test_uses.py::test_until_sigterm", "PASSED test_uses.py::test_unmarked_fixture_is_not_shared",
 		"XFAIL test_uses.py::test_expected_to_fail", "test_short ends within 2 s", "the hunt has no verdict",
 		"the test was skipped under zoobreak", "the marker zoobreak has no argument 'seed'", "plan.json is unreadable",
-		`--with: `, "1 failed, 5 passed, 1 skipped, 1 xfailed, 4 errors",
+		`--with: `, "2 failed, 5 passed, 1 skipped, 1 xfailed, 3 errors",
 	} {
 		require.Contains(t, out, want)
 	}

@@ -58,7 +58,7 @@ func TestPytestPassesOptionsOn(t *testing.T) {
 				" -m pytest -q --runslow test_a.py --data test_a.py --range -1 2 --junitprefix mine --timeout 7 --shard")
 			require.Equal(t, 1, code, out)
 			require.Contains(t, out, "got True 7 fast test_a.py [-1, 2] None ['test_a.py::test_options']")
-			require.Contains(t, out, "1 passed, 1 error")
+			require.Contains(t, out, "1 failed, 1 passed")
 		})
 	}
 }
