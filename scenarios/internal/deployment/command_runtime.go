@@ -43,6 +43,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 			p.CompileLater()
 		}
 	}
+	d.warnOfDebugger(p)
 	c := d.config(spec, role, p)
 	if spec.Supervisor != nil {
 		d.supervise(&c, spec, role)

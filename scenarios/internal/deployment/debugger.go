@@ -1,0 +1,26 @@
+package deployment
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+)
+
+// noJavaDebugger is the kind of warning about a JVM that is meant to be debugged.
+const noJavaDebugger history.WarningKind = "no-java-debugger"
+
+// warnOfDebugger looks at the variables too, because launch scripts take the JVM's options from there.
+func (d *Deployment) warnOfDebugger(p *program.Program) {
+	loadsAgent := func(text string) bool {
+		return strings.Contains(text, "-agentlib:jdwp") || strings.Contains(text, "-Xrunjdwp")
+	}
+	if slices.ContainsFunc(slices.Concat(p.Args, p.Env), loadsAgent) {
+		d.world.Warn(history.Warning{
+			Kind:    noJavaDebugger,
+			Message: "no debugger can attach to a JVM with -agentlib:jdwp, because its port is on the simulated network; with suspend=y it never starts",
+			Remedy:  "remove the option, and see the stacks of all threads at any time with zoobreak replay DIR --at TIME",
+		})
+	}
+}
