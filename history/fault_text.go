@@ -61,7 +61,7 @@ func (f *Fault) Named() (all []Target) {
 		return nil
 	}
 	for _, t := range []Target{f.Who, f.From, f.To} {
-		if t.Index > 0 {
+		if t.Index != 0 {
 			all = append(all, t)
 		}
 	}

@@ -57,6 +57,10 @@ type Plan struct {
 
 	AwaitProgress bool `json:"await_progress,omitempty"` // after the faults, guests are not told to stop while a lock, an election or a client may have stalled
 
+	// AimsAtZooKeeper is for a scenario with ZooKeeper beside the user's servers. The faults then take the ensemble for the servers,
+	// and all other processes for its clients.
+	AimsAtZooKeeper bool `json:"aims_at_zookeeper,omitempty"`
+
 	// Engine is the engine that drew a plan with guests. The plan runs by its rules, and without one by those of engine 5.
 	Engine int `json:"engine,omitempty"`
 	// TimeZone is "UTC", the variable TZ of real processes whose role does not set it. Without it they get UTC0, which names no file of zones.

@@ -18,11 +18,27 @@ import (
 )
 
 // Draw draws the plan of a seed.
-func (s *Scenario) Draw(seed uint64) *Plan { return s.draw(seed, Engine, (*patterns.System).Draw) }
+func (s *Scenario) Draw(seed uint64) *Plan {
+	if !s.sharesSeeds(seed) {
+		return s.draw(seed, Engine, (*patterns.System).Draw)
+	}
+	turn, ofZooKeeper := patterns.ShareSeed(seed)
+	if ofZooKeeper {
+		return s.drawForEnsemble(seed, turn, (*patterns.System).Draw)
+	}
+	return s.draw(seed, Engine, func(system *patterns.System, _ uint64) patterns.Drawn { return system.Draw(turn) })
+}
 
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class
 // archives of stored plans are trained on such a plan.
 func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
+	return s.drawWith(seed, engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
+		return faults(s.forPatterns(kind, p, seed), seed)
+	})
+}
+
+// drawWith gives faults the plan, and the scenario as the plan's workload has adapted it.
+func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, systemKind, *Plan) patterns.Drawn) *Plan {
 	kind := s.systemKind()
 	key := rng.New(seed).Of(s.Name)
 	p := &Plan{
@@ -74,11 +90,14 @@ func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, u
 	if s.unknownGuests {
 		p.drawForUnknownGuests(key.Of("guests"))
 	}
+	if s.observedEnsemble(p) > 0 {
+		p.Knobs.drawContainerCheck(settings)
+	}
 	if kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
 		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
 	}
 	s.setStartup(p)
-	s.setFaults(p, faults(s.forPatterns(kind, p, seed), seed))
+	s.setFaults(p, faults(s, kind, p))
 	s.drawRoot(kind, p, settings)
 	return p
 }
@@ -126,9 +145,14 @@ func (p *Plan) drawForUnknownGuests(key rng.Key) {
 	p.FollowSessions = true
 	// Other plans deliver a backlog at the moment of healing. That is what Linux does at best, and it has races of its own.
 	p.Knobs.TCPBackoff = key.Of("tcp backoff").Chance(1, 3)
-	if !p.GuestServers { // ZooKeeper looks once a minute, which a run of seconds would never see
-		p.Knobs.ContainerCheck = workloads.AnyOrder(key.Of("containers"), 200*time.Millisecond, 5*time.Second)
+	if !p.GuestServers {
+		p.Knobs.drawContainerCheck(key)
 	}
+}
+
+// drawContainerCheck shortens ZooKeeper's minute between two looks for empty containers, which a run of seconds would never see.
+func (k *Knobs) drawContainerCheck(key rng.Key) {
+	k.ContainerCheck = workloads.AnyOrder(key.Of("containers"), 200*time.Millisecond, 5*time.Second)
 }
 
 // setStartup records how the programs of a scenario file are brought up and driven.

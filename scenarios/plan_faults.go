@@ -18,7 +18,8 @@ func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.
 	system.Servers, system.Clients, system.Roles = s.Servers, s.Clients, s.targetRoles()
 	system.Usual, system.Settle = s.Duration, s.Settle
 	system.GuestServers, system.GuestClients = p.GuestServers, kind.guestClients
-	system.Serves, system.UsesZooKeeper = s.service().hasServingRole(), s.clientTraits().UsesZooKeeper
+	system.Serves = s.service().hasServingRole()
+	system.UsesZooKeeper = !system.Serves // the clients of an ensemble beside the servers are those of ensembleForPatterns
 	system.UnknownTimeouts = s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
 	system.Writer = len(s.GuestChecks.Writes) > 0
@@ -69,7 +70,7 @@ func (s *Scenario) targetRoles() (all []patterns.Role) {
 // setFaults gives a new plan the faults that the patterns have drawn, as far as they are allowed.
 func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 	// Fix may adapt the operations to the faults, so it must not see those that the gate removes.
-	p.Faults, p.Lasting = s.gate().Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
+	p.Faults, p.Lasting = s.gateFor(p).Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	if drawn.Ops != nil {
 		p.Ops = drawn.Ops
@@ -90,12 +91,13 @@ func (p *Plan) lengthenTo(duration clock.Span) {
 // restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
 // Draw ends with it. Code that then adds or changes faults, such as a search strategy, must call it again.
 func (s *Scenario) restrict(p *Plan) {
-	gate := s.forPlan(p).gate()
+	s.restrictAim(p)
+	gate := s.forPlan(p).gateFor(p)
 	p.Faults = gate.Pass(p.Noise[0].Key, p.Faults)
 	if p.Lasting != nil {
 		p.Lasting = gate.Pass(p.Noise[0].Key, p.Lasting)
 	}
-	if s.systemKind().apache != nil {
+	if s.systemKind().apache != nil || p.AimsAtZooKeeper && s.service().Server == nil {
 		p.Faults = slices.DeleteFunc(p.Faults, needsBuiltInServers)
 	}
 	s.LimitRestarts(p)

@@ -11,11 +11,11 @@ import (
 
 // SecondPlan returns the plan of the short run that a seed adds for a quiet end, or nil.
 func (moduleMethods) SecondPlan(s *Scenario, seed Seed) *Plan {
-	if len(seed.Branches) > 0 || !s.Production || !s.clientTraits().UsesZooKeeper {
+	if len(seed.Branches) > 0 || !s.Production {
 		return nil
 	}
-	p := s.draw(seed.Root, Engine, (*patterns.System).DrawSecond)
-	if !slices.ContainsFunc(p.Faults, patterns.NeedsSecondRun) {
+	p := s.drawForZooKeeperClients(seed.Root, (*patterns.System).DrawSecond)
+	if p == nil || !slices.ContainsFunc(p.Faults, patterns.NeedsSecondRun) {
 		return nil
 	}
 	return p

@@ -26,6 +26,8 @@ type CheckerSet struct {
 	service []checkers.Checker // the service's; one that examines nothing is left out
 	always  []checkers.Checker // these also judge a run that ended early, since they may show why it did
 	cross   CrossChecks
+	// forEnsemble are those of the service's that only a ZooKeeper beside the user's servers has added.
+	forEnsemble []checkers.Checker
 }
 
 // CrossChecks are checkers that know nothing of a scenario, and take longer than its own. One that reaches no
@@ -64,6 +66,9 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	}
 	if s.unknownGuests {
 		set.service = append(set.service, optional.Tokens(), optional.Herd())
+	}
+	if s.observedEnsemble(p) > 0 {
+		set.addEnsembleCheckers()
 	}
 	if s.Program != nil {
 		set.always = append(set.always, runchecks.Programs{})
@@ -159,6 +164,12 @@ func (set *CheckerSet) Named(name string) checkers.Checker { return runchecks.Na
 func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 	out.Recipes = nil // a saved outcome is counted anew
 	out.Ops = runchecks.Succeeded(log) + runchecks.ClientAssertions(log)
+	if users := set.ensembleRoles(); users != nil {
+		out.Ops -= runchecks.SucceededRequests(log) // they say nothing about whether the user's service was used
+		var unchecked []history.Warning
+		log, unchecked = users.WithoutUnconnected(log)
+		out.Warn(unchecked...)
+	}
 	if log.End != nil && log.End.Abort != nil {
 		out.Checks = append(out.Checks, runchecks.Aborted(log))
 	}
@@ -170,7 +181,7 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 			if isOptional {
 				c = marked.Checker
 			}
-			x := judge(c)
+			x := set.demoteDoubtful(c, judge(c), log, out)
 			countProperties(out, x)
 			switch {
 			case isOptional && !set.scenario.AllChecks:
@@ -237,9 +248,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	if log.End != nil {
 		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack
 		out.Warn(log.End.Warnings...)
-		if set.scenario.System.HasContainerServers() {
-			out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
-		}
+		out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
 		runchecks.WarnOfLostFiles(log, out)
 	}
 	set.relateFindings(log, out)

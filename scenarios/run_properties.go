@@ -14,6 +14,9 @@ import (
 // properties returns those of a Go test, and those in other languages.
 func (s *Scenario) properties() properties.Set {
 	set := properties.Set{OfTree: slices.Concat(private.Of(s).Properties, s.externalProperties())}
+	if len(set.OfTree) > 0 {
+		set.Processes = s.processesByNumber()
+	}
 	if s.initial != nil {
 		set.Initial = s.initial.Znodes
 	}

@@ -30,16 +30,21 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
-	r.View = v
+	r.View, r.Ensemble = v, s.observedEnsemble(p)
 	r.Properties = s.awaitedProperties(p)
 	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		role, instance := roleOf(service.Roles, i)
-		r.Servers = append(r.Servers, p.process(role, instance, s.serverTraits(role)))
+		r.Servers = append(r.Servers, p.process(role, instance, s.serverTraits(role, p)))
 	}
 	for i := 1; i <= p.Clients; i++ {
 		role, instance := s.clientRole(i)
-		r.Clients = append(r.Clients, p.process(role, instance, s.clientTraits()))
+		r.Clients = append(r.Clients, p.process(role, instance, s.clientTraits(role, p)))
+	}
+	for i := range r.Ensemble {
+		if c := r.Servers[i].Command; c != nil {
+			c.Patterns = nil // the observer of Apache's servers reports who leads
+		}
 	}
 	for _, w := range checks.Writes {
 		r.GuestChecks.Writes = append(r.GuestChecks.Writes, resolved.Write(w))
@@ -88,6 +93,7 @@ func (p *Plan) forRunner(s *Scenario) *resolved.Plan {
 		Seed: p.Seed, Key: p.Noise.first(), Root: p.Root, Servers: p.Servers, Clients: p.Clients, Idle: p.Idle,
 		Duration: time.Duration(p.Duration), Date: p.startDate(), Schedule: p.Schedule, Faults: p.Faults, Lasting: p.lasting(), Ops: p.Ops,
 		Rules: p.rules(), Driven: p.Driven, AwaitProgress: p.AwaitProgress, FollowSessions: p.FollowSessions, TCPBackoff: p.Knobs.TCPBackoff,
+		AimsAtZooKeeper: p.AimsAtZooKeeper,
 	}
 }
 
@@ -102,9 +108,14 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	if len(s.properties().OfTree) > 0 {
 		about.Guests, private.Of(a.World.Log).WholeData = true, true
 	}
+	about.hasTTLNodes = about.hasCommands || set.kind.guestClients && !p.rules().NoTTLForGoGuests
+	about.answersWords = about.hasCommands && !p.rules().NoFourLetterWords
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)
+	}
+	if s.System.Ensemble() > 0 {
+		service, hooks = s.withEnsemble(p, a, &about)
 	}
 	set.watch(about)
 	return runner.Service{

@@ -212,6 +212,9 @@ func (r Role) admitDisk() error {
 
 // admitOptional refuses the faults and triggers that the scenario's world cannot have.
 func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
+	if err := s.admitAim(p); err != nil || p.AimsAtZooKeeper {
+		return err
+	}
 	for i, c := range p.Faults {
 		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
 		switch err := s.admitRaces(c); {

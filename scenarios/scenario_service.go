@@ -145,9 +145,11 @@ type World struct {
 	// sweepsByKnob makes the servers of raw clients obey ContainerCheck. Those of older scenarios ignore it, and stored plans rely on that.
 	sweepsByKnob bool
 	// hasCommands says that some clients are real processes. Their libraries expect more of the servers than Go's do: Curator
-	// parses the addresses in /zookeeper/config, and has recipes that need TTL nodes.
-	hasCommands bool
-	audits      *audits // nil: the servers are not audited
+	// parses the addresses in /zookeeper/config.
+	hasCommands  bool
+	hasTTLNodes  bool
+	answersWords bool    // the servers answer the four-letter words
+	audits       *audits // nil: the servers are not audited
 }
 
 // Has reports whether a bug is switched on.

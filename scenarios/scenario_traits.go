@@ -1,8 +1,12 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -17,12 +21,43 @@ func (s *Service) serves(r Role) bool {
 func (s *Service) hasServingRole() bool { return slices.ContainsFunc(s.Roles, s.serves) }
 
 // serverTraits returns those of a role of servers.
-func (s *Scenario) serverTraits(r Role) resolved.Traits {
-	return resolved.Traits{Serves: s.service().serves(r)}
+func (s *Scenario) serverTraits(r Role, p *Plan) resolved.Traits {
+	return resolved.Traits{Serves: s.service().serves(r), UsesZooKeeper: s.mayUseEnsemble(r, p) && r.Name != deploy.ZooKeeper}
 }
 
-// clientTraits returns those of the clients.
-func (s *Scenario) clientTraits() resolved.Traits {
+// clientTraits returns those of a role of clients.
+func (s *Scenario) clientTraits(r Role, p *Plan) resolved.Traits {
 	calls := s.service().hasServingRole()
-	return resolved.Traits{Calls: calls, UsesZooKeeper: !calls}
+	return resolved.Traits{Calls: calls, UsesZooKeeper: !calls || s.mayUseEnsemble(r, p)}
+}
+
+// mayUseEnsemble is true for every real process beside an ensemble. A file need not show which of them connect: a program
+// can read the connect string from its environment, or from a file of its own.
+func (s *Scenario) mayUseEnsemble(r Role, p *Plan) bool {
+	return r.kind() == resolved.RealProcess && s.observedEnsemble(p) > 0
+}
+
+// observedEnsemble returns how many servers of ZooKeeper run beside the user's, or 0 if the history lacks their transactions.
+// Those of Apache's servers are read from the traffic between them, so one alone shows none.
+func (s *Scenario) observedEnsemble(p *Plan) int {
+	n := s.System.Ensemble()
+	if n == 0 || p.rules().EnsembleIsUnobserved || n == 1 && s.service().Server == nil {
+		return 0
+	}
+	return n
+}
+
+// processesByNumber returns the role and the instance of each process, by its number in the history.
+func (s *Scenario) processesByNumber() map[int]properties.Process {
+	all := map[int]properties.Process{}
+	for client := 1; client <= s.Clients; client++ {
+		role, instance := roleOf(s.Roles, client)
+		all[client] = properties.Process{Role: cmp.Or(role.Name, "client"), Instance: cmp.Or(instance, client)}
+	}
+	servers := s.service().Roles
+	for server := 1; server <= count(servers); server++ {
+		role, instance := roleOf(servers, server)
+		all[history.ServerAsClient(server)] = properties.Process{Role: role.Name, Instance: instance}
+	}
+	return all
 }

@@ -91,7 +91,7 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
 		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame, Version: w.Modes.ZooKeeper,
 		MinSession: minSession, MaxSession: usualLongest, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
-		SnapBytes: w.knobs.SnapshotBytes, Standalone: w.Modes.Standalone, ExtendedTypes: w.hasCommands,
+		SnapBytes: w.knobs.SnapshotBytes, Standalone: w.Modes.Standalone, ExtendedTypes: w.hasTTLNodes,
 	}
 	if int(id) <= len(w.MaxSessions) {
 		c.MaxSession = time.Duration(w.MaxSessions[id-1])
@@ -145,6 +145,9 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 		machine.Outstanding, machine.Log.RollBytes = w.knobs.Outstanding, cmp.Or(int64(w.knobs.RollBytes), machine.Log.RollBytes)
 		if w.audits != nil {
 			return simserver.BootAudited(w.audits, cfg, machine, now)
+		}
+		if w.answersWords {
+			return simserver.BootWithWords(cfg, machine, now)
 		}
 		return simserver.Boot(cfg, machine, now)
 	}

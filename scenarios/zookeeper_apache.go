@@ -227,8 +227,11 @@ func leaveOut(out *outcome.Outcome, dependent []checkers.Checker, why string) {
 	})
 }
 
-// dependOnApache makes Apache's servers of the ensemble that runs beside the user's. They are not observed or checked.
+// dependOnApache makes Apache's servers of the ensemble that runs beside the user's. They are not checked.
 func (s *Scenario) dependOnApache() error {
+	if s.initial != nil {
+		return errors.New("imported data needs the built-in servers; Apache's start empty")
+	}
 	classPath, err := apachezk.ClassPath()
 	settings := apache.Settings{Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit}
 	for i := 1; i <= s.System.Ensemble(); i++ {

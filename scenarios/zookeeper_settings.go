@@ -65,7 +65,9 @@ func (s *Scenario) UseZooKeeper(v wire.Version) { s.alsoFix(func(p *Plan) { p.Mo
 // A run has its own zxids and its own clock. So the nodes get zxid 0, and containers and TTL nodes
 // become persistent. Plans hold only a hash of the nodes, because plans end up in logs.
 func (s *Scenario) StartFrom(nodes []tree.Stored) error {
-	if service := s.service(); service.Name != ownService.Name || service.Raw {
+	service := s.service()
+	isBeside := s.System.Ensemble() > 0 && service.Server != nil
+	if !isBeside && (service.Name != ownService.Name || service.Raw) {
 		return errors.New("only the built-in ZooKeeper can start from imported znodes, and not with raw clients")
 	}
 	initial, err := simserver.NewInitialTree(nodes)

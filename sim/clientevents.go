@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -15,9 +13,8 @@ func (w *World) ClientDid(client int, event string) {
 
 // sent counts the data that a server sends to a client.
 func (w *World) sent(from, to *simnet.Host) {
-	client := slices.IndexFunc(w.clients, func(m *Machine) bool { return m.Host == to })
-	if client >= 0 && slices.ContainsFunc(w.serverHosts, func(m *Machine) bool { return m.Host == from }) {
-		w.ClientDid(client+1, fault.OnReplying)
+	if receiver := w.endOn(to); receiver.Kind == "client" && w.endOn(from).Kind == "server" {
+		w.ClientDid(receiver.Index, fault.OnReplying)
 	}
 }
 

@@ -112,13 +112,7 @@ func (w *World) hostsOf(on []target) *history.Hosts {
 	if len(on) == 0 {
 		return nil
 	}
-	h := &history.Hosts{Servers: numbers(on)}
-	for _, t := range on {
-		if i := slices.Index(w.clients, t.Machine); i >= 0 {
-			h.Clients = append(h.Clients, i+1)
-		}
-	}
-	return h
+	return &history.Hosts{Servers: slices.DeleteFunc(numbers(on), w.actsAsClient), Clients: w.clientsOf(on)}
 }
 
 // chosenLinks returns the value of history.Hosts.Blocked for a fault that has just been imposed.

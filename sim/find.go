@@ -57,8 +57,9 @@ func (w *World) ends(e fault.End) []target {
 		return []target{w.serverTarget(w.leader)}
 	case e.Kind == "leader" && w.cfg.Roles != nil && len(w.mainServers()) == 1:
 		return w.mainServers()
-	case e.Kind == "client" && 0 < e.Index && e.Index <= len(w.clients):
-		return []target{{w.clients[e.Index-1], w.clients[e.Index-1].process}}
+	case e.Kind == "client" && w.clientMachine(e.Index) != nil:
+		m := w.clientMachine(e.Index)
+		return []target{{m, m.process}}
 	}
 	return nil
 }

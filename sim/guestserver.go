@@ -67,13 +67,22 @@ func (s *GuestServer) Report(f history.Fact) { s.world.fact(s.serverID, f) }
 
 // Leads records that the server has become the leader.
 func (s *GuestServer) Leads(term uint64) {
-	s.world.fact(s.serverID, history.Fact{Kind: history.Role, Role: history.Leading, Note: string(history.Leading)})
-	s.world.fact(s.serverID, history.Leadership(term))
+	s.declare(history.Fact{Kind: history.Role, Role: history.Leading, Note: string(history.Leading)})
+	s.declare(history.Leadership(term))
 }
 
 // Follows records that it does not lead.
 func (s *GuestServer) Follows() {
-	s.world.fact(s.serverID, history.Fact{Kind: history.Role, Role: history.Following, Note: string(history.Following)})
+	s.declare(history.Fact{Kind: history.Role, Role: history.Following, Note: string(history.Following)})
+}
+
+// declare records what a server says of its role. Beside an ensemble the fact names the process, so that no reader takes it
+// for one of the ensemble's.
+func (s *GuestServer) declare(f history.Fact) {
+	if s.world.isBesideEnsemble(s.serverID) {
+		f.Client = history.ServerAsClient(s.serverID)
+	}
+	s.world.fact(s.serverID, f)
 }
 
 // A server that exits is restarted after RestartDelay, as by an init system. Unless a missing dependency explains the exits of a

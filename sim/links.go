@@ -35,7 +35,7 @@ func (w *World) touching(o order) (links []direction) {
 	for i := range hosts {
 		links = append(links, between(hosts[i:i+1], hosts[i+1:])...)
 	}
-	return links
+	return w.inScope(links)
 }
 
 func machinesOf(targets []target) (all []*Machine) {
@@ -90,7 +90,7 @@ func (w *World) cut(o order) (lift func(), ok bool) {
 	if len(o.links) > 0 {
 		return w.block(o.links, o.mattered)
 	}
-	return w.block(between(machinesOf(o.on), w.serverMachines()), o.mattered)
+	return w.block(w.inScope(between(machinesOf(o.on), w.serverMachines())), o.mattered)
 }
 
 func (w *World) oneWay(o order) (lift func(), ok bool) {
@@ -109,7 +109,7 @@ func (w *World) leaving(o order) (links []direction) {
 			}
 		}
 	}
-	return links
+	return w.inScope(links)
 }
 
 // shuffled returns the servers in an order that the clause's chance decides.

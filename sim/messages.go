@@ -28,6 +28,9 @@ func (w *World) messageSent(from, to *simnet.Host, size int) (arrived int) {
 	if from == to || sender.Index == 0 || receiver.Index == 0 {
 		return 0
 	}
+	if w.beside.aimedAt && sender.Kind == "client" && receiver.Kind == "client" {
+		return 0
+	}
 	breakers := append(w.countMessage(fault.OnSending, sender), w.countMessage(fault.OnReceiving, receiver)...)
 	if len(breakers) == 0 {
 		return 0
@@ -93,6 +96,9 @@ func (w *World) notePartial(from, to *simnet.Host, arrived, size int) {
 // endOn returns the server or client on a host, or the zero End.
 func (w *World) endOn(h *simnet.Host) fault.End {
 	for i, m := range w.serverHosts {
+		if m.Host == h && w.actsAsClient(i+1) {
+			return fault.End{Kind: "client", Index: history.ServerAsClient(i + 1)}
+		}
 		if m.Host == h {
 			return fault.End{Kind: "server", Index: i + 1}
 		}

@@ -22,6 +22,9 @@ func (w *World) mainRoles() []Role {
 	if w.cfg.Roles == nil {
 		return []Role{{Servers: numbers(w.serverTargets())}}
 	}
+	if w.beside.aimedAt {
+		return []Role{w.roleOf(1)}
+	}
 	exposed := slices.DeleteFunc(slices.Clone(w.cfg.Roles), func(r Role) bool { return r.Spared || len(r.Servers) == 0 })
 	if own := slices.DeleteFunc(slices.Clone(exposed), func(r Role) bool { return r.Dependency }); len(own) > 0 {
 		return own

@@ -18,12 +18,12 @@ const longestSession = 2 * time.Minute
 // Without arguments it returns those of all clients but the probe.
 func (w *World) SessionTimeouts(clients ...int) (all []time.Duration) {
 	add := func(client int, timeout time.Duration) {
-		wanted := client > 0 && (len(clients) == 0 || slices.Contains(clients, client))
+		wanted := (client > 0 || w.actsAsClient(-client)) && (len(clients) == 0 || slices.Contains(clients, client))
 		if wanted && timeout > 0 && timeout <= longestSession && !slices.Contains(all, timeout) {
 			all = append(all, timeout)
 		}
 	}
-	for i := range w.Log.Ops {
+	for i := 0; i < len(w.Log.Ops) && w.followsSessions(); i++ {
 		if op := &w.Log.Ops[i]; op.Kind == history.Wire && op.Name == history.Handshake && op.Detail != nil {
 			add(op.Client, time.Duration(op.Detail.TimeoutMillis)*time.Millisecond)
 		}

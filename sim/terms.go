@@ -63,7 +63,7 @@ func (t *terms) readEnds(log *history.Log) {
 		}
 	}
 	for ; t.facts < len(log.Facts); t.facts++ {
-		if f := &log.Facts[t.facts]; f.Kind == history.DeclaredNotLeader || f.Kind == history.ClientStarted {
+		if f := &log.Facts[t.facts]; f.Kind == history.DeclaredNotLeader || f.Kind == history.ClientStarted || f.Kind == history.Started {
 			t.end(f.Client, f.At)
 		}
 	}

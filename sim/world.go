@@ -133,6 +133,7 @@ type World struct {
 	healed      bool // no fault begins any more
 
 	supervisor *supervisor.Driver // nil without guest servers
+	beside     ensembleBeside
 
 	worldPrivate
 }
@@ -236,7 +237,7 @@ func (w *World) fact(server int, f history.Fact) {
 	if w.budget != nil && server > 0 {
 		w.budget.See(server, f)
 	}
-	if w.waiting.on != nil && server > 0 {
+	if w.waiting.on != nil && server > 0 && !w.actsAsClient(server) {
 		w.reported(server, f)
 	}
 }

@@ -74,7 +74,7 @@ func (w *World) openSessions(clients []int) (open []int64) {
 
 // replied counts the events of a reply that has reached a client. Client 0 is the probe, which no fault selects.
 func (w *World) replied(op *history.Op) {
-	if op.Kind != history.Wire || op.Client < 1 || op.Client > len(w.clients) || op.Status != history.OK && op.Status != history.Fail {
+	if op.Kind != history.Wire || w.clientMachine(op.Client) == nil || op.Status != history.OK && op.Status != history.Fail {
 		return
 	}
 	w.ClientDid(op.Client, fault.OnReply)

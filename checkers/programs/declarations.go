@@ -79,7 +79,7 @@ func (d *ledger) see(f *history.Fact) bool {
 	switch f.Kind {
 	case history.NodeChanged:
 		d.noteChange(f)
-	case history.Returned, history.ClientStopped:
+	case history.Returned, history.ClientStopped, history.Stopped:
 		d.drop(func(o *history.Fact) bool { return o.Client == f.Client })
 	case history.Retracted:
 		d.drop(func(o *history.Fact) bool { return o.Client == f.Client && o.Path == f.Path })

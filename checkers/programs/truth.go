@@ -76,7 +76,7 @@ func (t *truth) now() *tree { return t.trees[t.leader] }
 func (t *truth) see(f *history.Fact) {
 	switch f.Kind {
 	case history.Established:
-		if !t.reported {
+		if !t.reported && held.EstablishesLeader(f) {
 			t.leader = f.Server
 		}
 	case history.Restored:

@@ -81,6 +81,9 @@ type Rules struct {
 	BlankPIDFilesStay     bool // nobody removes the blank PID file that keeps a server from starting after a crash
 	UnorderedRestarts     bool // after a power loss all roles start at once, whatever they depend on
 	ServersAwaitNoLocks   bool // a run ends although a server waits for a lock that has no holder
+	EnsembleIsUnobserved  bool // nothing beside a user's servers counts as a client of ZooKeeper
+	NoTTLForGoGuests      bool // the built-in servers have TTL nodes only if some guest is a real process
+	NoFourLetterWords     bool // the built-in servers answer only isro
 	FewerHoldRules        bool // a process holds one lock at a time, leaders may overlap, and only declared waiters count
 	AwaitsDeadRoles       bool // a run waits a minute for a late recovery although no server of a role will start again
 	NoTestCleanups        bool // what a Go guest gives to t.Cleanup never runs

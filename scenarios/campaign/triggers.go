@@ -50,6 +50,9 @@ func (a *aimer) aim(s *scenarios.Scenario, p *scenarios.Plan) {
 	if atStart := s.System != nil && s.System.StartupCrashes && !p.FromReady; atStart || !realProcesses(s) { // the counts leave the start out
 		return
 	}
+	if p.AimsAtZooKeeper { // the counts are those of the user's servers
+		return
+	}
 	w := aim.World{
 		Servers: p.Servers, Clients: p.Clients, From: s.Faults.From, Until: s.Faults.Until, Timeout: s.Session,
 		GuestServers: p.GuestServers, MayLead: hasLeaderPattern(s),

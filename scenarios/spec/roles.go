@@ -204,8 +204,8 @@ func (f *File) systemFlaw() (path string, err error) {
 		return "servers", errors.New("the counts of the roles say how many servers there are")
 	case ensemble && len(f.Probe) > 0:
 		return "probe", errors.New("a probe needs a role with server: true")
-	case !ensemble && len(f.Writes)+len(f.WritesChildren) > 0:
-		return "writes", errors.New("the background writer needs ZooKeeper, and this file has its own servers")
+	case !ensemble && f.ensembleSize() == 0 && len(f.Writes)+len(f.WritesChildren) > 0:
+		return "writes", errors.New("the background writer needs ZooKeeper, and this file has only its own servers; add zookeeper: 3")
 	}
 	for i, name := range f.With {
 		at := slices.IndexFunc(extras, func(x extra) bool { return x.name == name })
@@ -290,7 +290,7 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	if s.System.ProbesContainers {
 		s.Checkers = append(s.Checkers, runchecks.Recovers())
 	}
-	s.Date = f.Date.Time
+	s.Date, s.GuestChecks.Writes = f.Date.Time, f.writes()
 	s.AllChecks = f.Checks == allChecks
 	for _, x := range extras {
 		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers) {

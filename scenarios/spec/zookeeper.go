@@ -25,13 +25,18 @@ func (f *File) ensembleWorld(clients []scenarios.Role, duration time.Duration) *
 	s := scenarios.Guests("", cmp.Or(f.Servers, defaultEnsemble), n, session, duration, nil)
 	s.Roles, s.Production = clients, f.Faults.Kinds == nil
 	s.Settle = max(s.Settle, 2*session+4*time.Second)
+	return s
+}
+
+// writes returns the nodes that the background writer changes.
+func (f *File) writes() (all []scenarios.Write) {
 	for _, path := range f.Writes {
-		s.GuestChecks.Writes = append(s.GuestChecks.Writes, scenarios.Write{Path: wire.Path(path)})
+		all = append(all, scenarios.Write{Path: wire.Path(path)})
 	}
 	for _, path := range f.WritesChildren {
-		s.GuestChecks.Writes = append(s.GuestChecks.Writes, scenarios.Write{Path: wire.Path(path), Children: true})
+		all = append(all, scenarios.Write{Path: wire.Path(path), Children: true})
 	}
-	return s
+	return all
 }
 
 func (f *File) writesFlaw() (path string, err error) {
@@ -91,7 +96,10 @@ func addEnsemble(service *scenarios.Service, n int) {
 	boot := scenarios.ZooKeeper().Server
 	service.Roles = slices.Insert(service.Roles, 0, scenarios.Role{Name: deploy.ZooKeeper, Count: n})
 	service.Server = func(w scenarios.World, id int) sim.Boot {
-		w.Servers, w.MaxSessions = w.Servers[:n], slices.Repeat([]clock.Span{clock.Span(deploy.MaxSession)}, n)
+		w.Servers = w.Servers[:n]
+		if w.MaxSessions == nil {
+			w.MaxSessions = slices.Repeat([]clock.Span{clock.Span(deploy.MaxSession)}, n)
+		}
 		w.Marks = nil // the ensemble is not under test
 		return boot(w, id)
 	}

@@ -9,7 +9,7 @@ import (
 // Who selects hosts, when the clause fires.
 type Who struct {
 	Kind  string // server, client, leader, follower, minority, majority, servers, leader+clients, it, link, new-leader, restarted
-	Index int    // from 1; of a server or a client
+	Index int    // from 1; of a server or a client. See Client for a negative one
 	Link  Link   // of a link
 }
 
@@ -28,7 +28,7 @@ type End struct {
 // Server selects a server.
 func Server(i int) Who { return Who{Kind: "server", Index: i} }
 
-// Client selects a client.
+// Client selects a client. With history.ServerAsClient(n) it selects server n as a client of the ZooKeeper beside it.
 func Client(i int) Who { return Who{Kind: "client", Index: i} }
 
 // Leader selects the server that last became leader.
@@ -75,10 +75,12 @@ func (w Who) targets() Targets {
 // Named returns the numbers of the servers and of the clients that are named.
 func (w Who) Named() (servers, clients []int) {
 	for _, e := range []End{{w.Kind, w.Index}, w.Link.A, w.Link.B} {
-		switch e.Kind {
-		case "server":
+		switch {
+		case e.isServerAsClient():
+			servers = append(servers, -e.Index)
+		case e.Kind == "server":
 			servers = append(servers, e.Index)
-		case "client":
+		case e.Kind == "client":
 			clients = append(clients, e.Index)
 		}
 	}
@@ -95,7 +97,12 @@ func (w Who) String() string {
 	return "link " + w.Link.A.String() + " - " + w.Link.B.String()
 }
 
+func (e End) isServerAsClient() bool { return e.Kind == "client" && e.Index < 0 }
+
 func (e End) String() string {
+	if e.isServerAsClient() {
+		return "server " + strconv.Itoa(-e.Index) + " as client"
+	}
 	if e.Index == 0 {
 		return e.Kind
 	}
@@ -159,6 +166,9 @@ func takeEnd(words []string) (End, []string) {
 			break
 		}
 		if n, err := strconv.Atoi(words[1]); err == nil && n > 0 && strconv.Itoa(n) == words[1] {
+			if words[0] == "server" && len(words) >= 4 && words[2] == "as" && words[3] == "client" {
+				return End{"client", -n}, words[4:]
+			}
 			return End{words[0], n}, words[2:]
 		}
 	}

@@ -160,7 +160,7 @@ func faultOnUnseenLease(x *held.Index, c *Case) *Evidence {
 	for _, f := range slices.Backward(x.Faults()) {
 		// On ZooKeeper alone, such a lease is one that programs measure with their clocks.
 		timed := f.On.Fault.AffectsClock() || stops(f, c.Hold)
-		if !timed && x.ZooKeeper && !x.GuestServers {
+		if !timed && x.ZooKeeper && !c.Hold.MayRestOnServers() {
 			continue
 		}
 		if f.On.Seq < c.By && since <= recoveredBy(f) && touches(x, f, c.Client) {
@@ -178,7 +178,7 @@ func mayHaveUnseenLease(x *held.Index, c *Case) bool {
 	case c.Kind == LeaderOverlap:
 		return c.Hold.Node() == nil || !x.ZooKeeper
 	}
-	return x.GuestServers
+	return c.Hold.MayRestOnServers()
 }
 
 // recoveredBy returns by when a client can have reconnected after a fault. It may have backed off for as long as that lasted.

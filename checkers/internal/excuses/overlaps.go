@@ -87,7 +87,7 @@ func Unexcused(x *held.Index, a, b int) (shape, how string) {
 	switch {
 	case len(x.Leases(a))+len(x.Leases(b)) > 0:
 		return "with a live lease", "; no lease had run out"
-	case x.GuestServers:
+	case x.GuestServers && !(x.IsServerWithSession(a) && x.IsServerWithSession(b)):
 		return withoutLease, "; no fault on the holder or the service explains that. " +
 			"If it expires by itself, record its lease with p.Lease, or the declaration lease"
 	}

@@ -101,7 +101,7 @@ func (x *Index) findTerms() (all []*Hold) {
 	since := map[claim]uint64{}
 	for i := range x.Facts {
 		f := &x.Facts[i]
-		c, gone := claim{f.Client, string(f.Path)}, f.Kind == history.Returned || f.Kind == history.ClientStopped
+		c, gone := claim{f.Client, string(f.Path)}, f.Kind == history.Returned || EndsIncarnation(f)
 		concerned := func(h *Hold) bool { return h.Client == c.client && (gone || h.Name == c.name) }
 		switch {
 		case f.Kind == history.DeclaredLeader && !slices.ContainsFunc(open, concerned):

@@ -87,6 +87,10 @@ func (x *Index) addFact(f *history.Fact) {
 		x.GuestServers = x.GuestServers || f.Client < 0
 	case history.ClientStopped:
 		*x.addProcess(f.Client) = Process{Client: f.Client, Born: f.Seq}
+	case history.Stopped:
+		if x.IsServerWithSession(f.Client) {
+			*x.addProcess(f.Client) = Process{Client: f.Client, Born: f.Seq}
+		}
 	case history.Returned:
 		x.addProcess(f.Client).Returned = f
 		x.returns = append(x.returns, f)

@@ -44,10 +44,12 @@ func (n *Node) Dir() wire.Path { return n.Path.Parent() }
 
 // Nodes returns all of them, oldest first: those of ZooKeeper's servers, or those that a service of guests has reported.
 func (x *Index) Nodes() []*Node {
-	if x.ZooKeeper {
-		return x.nodes.get(x.zooKeeperNodes)
-	}
-	return x.nodes.get(x.reportedNodes)
+	return x.nodes.get(func() []*Node {
+		if x.ZooKeeper && !(x.GuestServers && x.reportsOwnNodes()) {
+			return x.zooKeeperNodes()
+		}
+		return x.reportedNodes()
+	})
 }
 
 func (x *Index) zooKeeperNodes() (all []*Node) {
@@ -98,7 +100,9 @@ func ReplayNodes(all []*Node, facts []history.Fact) []*Node {
 }
 
 // IsCurrent reports whether the last incarnation of its owner created a node.
-func (x *Index) IsCurrent(n *Node) bool { return n.Client > 0 && n.Opened > x.Process(n.Client).Born }
+func (x *Index) IsCurrent(n *Node) bool {
+	return (n.Client > 0 || x.IsServerWithSession(n.Client)) && n.Opened > x.Process(n.Client).Born
+}
 
 // RecreatedBefore reports whether a later node had taken the path of a node before a position.
 func (x *Index) RecreatedBefore(n *Node, position uint64) bool {
@@ -107,7 +111,7 @@ func (x *Index) RecreatedBefore(n *Node, position uint64) bool {
 
 // restoredZxid returns the end of the first leader's history.
 func restoredZxid(facts []history.Fact) wire.Zxid {
-	if i := slices.IndexFunc(facts, func(f history.Fact) bool { return f.Kind == history.Established }); i >= 0 {
+	if i := slices.IndexFunc(facts, func(f history.Fact) bool { return EstablishesLeader(&f) }); i >= 0 {
 		return facts[i].Zxid
 	}
 	return 0

@@ -60,10 +60,10 @@ func (x *Index) addGuestFact(f *history.Fact) {
 }
 
 // IsRunning reports whether the incarnation that did something at a position has neither returned nor been killed.
-// A server counts only if it has declared a wait for a lock.
+// A server counts only if it has declared a wait for a lock, or uses ZooKeeper.
 func (x *Index) IsRunning(client int, position uint64) bool {
 	if client < 0 {
-		return x.declaresWait[client] && !x.KilledAfter(client, position)
+		return (x.declaresWait[client] || x.IsServerWithSession(client)) && !x.KilledAfter(client, position)
 	}
 	p := x.Process(client)
 	return client > 0 && p.Born < position && p.Returned == nil

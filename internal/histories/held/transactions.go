@@ -69,7 +69,7 @@ func (x *Index) committedIn(facts []history.Fact) (all []*Transaction) {
 func link(era []*Transaction, facts []history.Fact, byZxid map[wire.Zxid]*Transaction) {
 	bases := map[wire.Epoch]wire.Zxid{}
 	for i := range facts {
-		if f := &facts[i]; f.Kind == history.Established && f.Zxid.Epoch() < f.Epoch {
+		if f := &facts[i]; EstablishesLeader(f) && f.Zxid.Epoch() < f.Epoch {
 			bases[f.Epoch] = f.Zxid
 		}
 	}

@@ -23,6 +23,7 @@ type replay struct {
 
 func (set Set) newReplay(log *history.Log, s *state) *replay {
 	x := held.Of(log)
+	s.processes = set.Processes
 	return &replay{index: x, state: s, initial: set.Initial, rest: x.Transactions()}
 }
 

@@ -22,6 +22,8 @@ type Set struct {
 	OfTree []Property
 	// Initial has all imported nodes. A history keeps only those that its operations name.
 	Initial []history.Znode
+	// Processes has those of the test, by the number in history.Op.Client.
+	Processes map[int]Process
 }
 
 // PanicRule is broken by a function of the tree that panics.

@@ -35,6 +35,8 @@ type state struct {
 	readers []*Tree
 	reader  *Tree // of the property that is running
 
+	processes map[int]Process // by the number in history.Op.Client
+
 	step    int          // counts the transactions
 	last    *transaction // nil if none has led to this state
 	touched []*entry     // those of which it changed an aspect

@@ -162,6 +162,19 @@ func (t *Tree) Author() int {
 	return t.state.last.Author
 }
 
+// Process returns the role and the instance, from 1, of a number that Author or Owner has returned. They are "" and 0 for
+// a number that no process of the test has, such as 0.
+func (t *Tree) Process(number int) (role string, instance int) {
+	p := t.state.processes[number]
+	return p.Role, p.Instance
+}
+
+// Process is one process of a role.
+type Process struct {
+	Role     string
+	Instance int
+}
+
 // stale reports whether the last transaction can have changed the result of the latest call.
 func (t *Tree) stale() bool {
 	if t.began == 0 || t.volatile {

@@ -15,7 +15,11 @@ const (
 	howUnreachable = "unreachable"
 	howStarting    = "starting"
 	howDisturbed   = "disturbed"
+	howSessionLost = "session-lost"
 )
+
+// IsLostSession reports whether a server has missed ZooKeeper, because a fault has cost it its session.
+func IsLostSession(a *recorded.Absence) bool { return a != nil && a.How == howSessionLost }
 
 // Describe returns an absence as a clause about the server that missed the one with this name.
 func Describe(a *recorded.Absence, name string) string {
@@ -26,6 +30,8 @@ func Describe(a *recorded.Absence, name string) string {
 		return name + " was stopped, so its name did not resolve"
 	case howStarting:
 		return name + " had restarted earlier, and may not have been ready"
+	case howSessionLost:
+		return "a fault had left it without a session of ZooKeeper"
 	case howDisturbed:
 		return "a fault had hit " + name
 	}

@@ -17,6 +17,10 @@ type Exit struct {
 
 	Blank  []BlankFile // the files on its disk that Output names, and that have no content
 	Faults []Fault     // all that have begun in the run
+
+	// These are set only in a run whose faults aim at the clients of ZooKeeper.
+	SessionLost  bool // the faults have just cost it a session, or kept it from getting one
+	Disconnected bool // they have just broken one of its connections to ZooKeeper
 }
 
 func (x Exit) clean() bool { return x.Code == 0 && x.Signal == 0 }
@@ -25,6 +29,13 @@ func (x Exit) clean() bool { return x.Code == 0 && x.Signal == 0 }
 func (x Exit) violent() bool {
 	const ill, trap, abrt, bus, fpe, segv = 4, 5, 6, 7, 8, 11
 	return x.Signal != 0 || slices.Contains([]int{ill, trap, abrt, bus, fpe, segv}, x.Code-128)
+}
+
+// deliberate reports whether the program can have chosen this exit: many abort or kill themselves to stop at once.
+func (x Exit) deliberate() bool {
+	const abrt, kill, term = 6, 9, 15
+	chosen := []int{abrt, kill, term}
+	return !x.violent() || slices.Contains(chosen, x.Signal) || slices.Contains(chosen, x.Code-128)
 }
 
 // Class is what an exit means.
@@ -37,7 +48,7 @@ const (
 	Expected               // it was told to stop, or has failed fast on a disk error
 	TooEarly               // during the first start, where its restart policy stands in for an order
 	BlankLock              // a crash has left its lock file blank, which an operator would remove
-	Cycle                  // with 0, and its restart policy or a missing dependency explains that
+	Cycle                  // with 0, and its restart policy, a missing dependency or a lost session explains that
 	JobDone                // it was a job
 	GaveUp                 // its restart policy leaves it down: it has exited with 0, or after its last retry
 )
@@ -46,7 +57,7 @@ const (
 type Ruling struct {
 	Class    Class
 	Away     *recorded.Absence // the dependency that it missed, if any
-	ByPolicy bool              // of a Crash: a fault explains it, and the user has asked for a restart
+	ByPolicy bool              // of a Crash: a fault explains it, and the user has asked for a restart or it has lost its session
 	Lock     string            // of BlankLock: the file to remove
 }
 
@@ -60,6 +71,10 @@ func (s *Supervisor) classify(v *server, x Exit) Ruling {
 	switch {
 	case x.Requested:
 		return Ruling{Class: Expected}
+	case x.clean() && (x.SessionLost || x.Disconnected):
+		return Ruling{Class: Cycle}
+	case x.SessionLost && x.deliberate():
+		return Ruling{Class: Crash, Away: &recorded.Absence{Server: 1, How: howSessionLost}, ByPolicy: true}
 	case mayBeJob && (s.starting || s.Policy.Estimates || away == nil && !wasHit(v, x.Faults)):
 		return Ruling{Class: JobDone}
 	case mayBeJob:

@@ -64,11 +64,14 @@ func NewObserver(s Settings, report func(server int, f history.Fact)) *Observer 
 
 // Install writes the settings of a server to its disk.
 func (o *Observer) Install(server int, d *fs.Disk) {
-	o.servers[server-1].disk = d
+	o.UseDisk(server, d)
 	for _, f := range o.settings.files(server) {
 		d.WriteFile(f.name, []byte(f.content), 0o644) // which cannot fail on an empty disk
 	}
 }
+
+// UseDisk says where the files of a server are.
+func (o *Observer) UseDisk(server int, d *fs.Disk) { o.servers[server-1].disk = d }
 
 // Tap returns the tap of a connection that a server has accepted, or nil.
 func (o *Observer) Tap(server int, port net.Port) socket.Tap {

@@ -159,7 +159,7 @@ func (c *connection) Got(at clock.Instant, b []byte) {
 	c.recorder.Got(at, b)
 	for _, r := range answered {
 		c.o.report(c.client, fault.OnReply, r)
-		if waiter := c.o.line.answered(&c.o.Log.Ops[r.op]); waiter > 0 {
+		if waiter := c.o.line.answered(&c.o.Log.Ops[r.op]); waiter != 0 {
 			c.o.Faults.ClientDid(waiter, fault.OnWaiting)
 		}
 	}

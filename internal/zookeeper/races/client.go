@@ -13,6 +13,8 @@ type Traits struct {
 	Guest bool
 	// PingsPass is engine.Rules.PingsPassHolds.
 	PingsPass bool
+	// Server is set if the client is one of the user's servers. A quiet end does not stop it.
+	Server int
 }
 
 // remembered bounds the lists of a client, and so the work for each request.

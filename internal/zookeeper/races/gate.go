@@ -54,15 +54,19 @@ func Needed(c fault.Clause) bool { return c.On == fault.OnRacing || c.On == faul
 func NewGate(w World, k *kernel.Kernel, log *history.Log, clients []Traits) *Gate {
 	g := &Gate{world: w, kernel: k, log: log, orders: map[[2]*caveats.Class]int{}, futile: map[*fault.Entry][]*caveats.Class{}}
 	for number, traits := range clients {
+		if traits.Server > 0 {
+			number = history.ServerAsClient(traits.Server)
+		}
 		g.clients = append(g.clients, &client{Traits: traits, number: number})
 	}
 	return g
 }
 
 // Open returns what takes the writes of a new connection. Send puts bytes on the network.
-func (g *Gate) Open(client, server int, send func(fromClient bool, b []byte) bool) *Conn {
-	g.clients[client].server = server
-	return &Conn{gate: g, client: g.clients[client], server: server, send: send}
+func (g *Gate) Open(number, server int, send func(fromClient bool, b []byte) bool) *Conn {
+	c := g.clients[slices.IndexFunc(g.clients, func(c *client) bool { return c.number == number })]
+	c.server = server
+	return &Conn{gate: g, client: c, server: server, send: send}
 }
 
 // SetRules applies the rules of a plan's engine to the classes of requests.

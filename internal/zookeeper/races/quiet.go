@@ -85,7 +85,9 @@ func (g *Gate) stopRivals(h *hold) {
 	g.chase, g.quiet = nil, &quietEnd{gate: g, hold: h, rivals: g.rivalsOf(h), began: now, heard: now}
 	stopped := &history.Hosts{Race: h.race}
 	for _, c := range g.quiet.rivals[1:] {
-		stopped.Clients = append(stopped.Clients, c.number)
+		if c.Server == 0 {
+			stopped.Clients = append(stopped.Clients, c.number)
+		}
 	}
 	g.log.Fact(history.Fact{Kind: factkind.RivalsStopped, At: now, Client: h.conn.client.number, Hosts: stopped})
 	for _, other := range slices.Clone(g.holds) {

@@ -89,7 +89,7 @@ func TargetName(log *history.Log, t history.Target) string {
 	switch {
 	case t.Index > 0 && t.Kind == "server":
 		return ServerNumber(t.Index).NameIn(log)
-	case t.Index > 0 && t.Kind == "client":
+	case t.Index != 0 && t.Kind == "client":
 		return log.HostName(t.Index)
 	}
 	return t.String()

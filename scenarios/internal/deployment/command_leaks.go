@@ -11,13 +11,19 @@ import (
 // The connections of real processes must be counted before SIGTERM, which closes them.
 
 // LeakedConnections returns the LeftOpen facts of the clients that have a pile of connections open since an instant.
-// It returns none once a leak is certain.
+// Of a server, only those to ZooKeeper count. It returns none once a leak is certain.
 func (d *Deployment) LeakedConnections(since clock.Instant) (all []history.Fact) {
 	if d.plan.Rules.NoConnectionCensus || d.leftOpen != nil {
 		return nil
 	}
 	for _, g := range d.clients {
 		all = append(all, g.Census(since, d.plan.Duration/history.Periods)...)
+	}
+	for _, g := range d.servers {
+		if d.scenario.Servers[-g.Number()-1].UsesZooKeeper {
+			toOthers := func(f history.Fact) bool { return !f.Guest.ZooKeeper }
+			all = append(all, slices.DeleteFunc(g.Census(since, d.plan.Duration/history.Periods), toOthers)...)
+		}
 	}
 	return slices.DeleteFunc(all, func(f history.Fact) bool {
 		return !guestchecks.LeakSuspected(&history.Log{Facts: []history.Fact{{Kind: history.Census, Guest: &history.Guest{}}, f}})

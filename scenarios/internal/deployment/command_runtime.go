@@ -59,7 +59,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		c.Machine.Sockets.Tap = func(port net.Port) socket.Tap { return d.etcd.Tap(spec.Index, decode(port)) }
 	}
 	if d.options.Attach != nil && spec.Supervisor != nil {
-		d.options.Attach(spec.Instance, &c)
+		d.options.Attach(-spec.Index, &c)
 	}
 	if d.scenario.IsDriven(spec.Index) {
 		return d.addDriven(spec, c)
@@ -98,7 +98,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 			Kernel: d.sim.Kernel, Host: spec.Host, Key: d.plan.StartupKey(spec), Disk: spec.Disk, Traits: d.plan.TraitsOf(spec),
 			Record: record.Config{
 				Log: spec.Log, Client: spec.Index, Name: spec.Name, Resource: spec.Resource, Elected: spec.Elected, Supervisor: spec.Supervisor,
-				Lines: commandLines, Echo: func(line string) { d.print(spec.Name, line) },
+				Lines: commandLines, UsesZooKeeper: role.UsesZooKeeper, Echo: func(line string) { d.print(spec.Name, line) },
 			},
 			Sockets: socket.Config{
 				Names: d.names(spec, role.Name), Reset: spec.Reset, Tap: func(port net.Port) socket.Tap { return spec.Decode(spec.Log, spec.Index, port) },

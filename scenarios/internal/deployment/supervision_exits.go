@@ -27,7 +27,13 @@ func (d *Deployment) supervise(c *trap.Config, spec guest.Spec, role resolved.Ro
 		if spec.Disk != nil && x.Code != 0 && len(x.Faults) > 0 {
 			x.Blank = blankFiles(spec.Disk, x.Output)
 		}
+		if role.UsesZooKeeper && d.plan.AimsAtZooKeeper {
+			x.SessionLost, x.Disconnected = sessionTrouble(d.log, spec.Index, d.now())
+		}
 		r := d.supervisor.Send(supervisor.Event{Kind: supervisor.Exited, Server: server, Exit: x})
+		if r.Class == supervisor.Cycle && (x.SessionLost || x.Disconnected) {
+			d.world.Warn(exitOnDisconnect(role.Name, d.processName(role.Name, spec.Instance), d.now()))
+		}
 		if r.Class == supervisor.BlankLock && !d.removeLock(spec, r.Lock) {
 			r.Class = supervisor.Crash
 		}
@@ -70,7 +76,13 @@ func (d *Deployment) serversHit(on *history.Fact) (servers []int) {
 	from, to := on.Fault.From, on.Fault.To
 	switch {
 	case on.Hosts != nil:
-		return on.Hosts.Servers
+		servers = slices.Clone(on.Hosts.Servers)
+		for _, client := range on.Hosts.Clients {
+			if client < 0 {
+				servers = append(servers, -client)
+			}
+		}
+		return servers
 	case from.Kind == "client" || to.Kind == "client":
 		return nil
 	case from.Index > 0 && to.Index > 0:

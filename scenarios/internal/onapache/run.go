@@ -39,7 +39,7 @@ func NewRun(settings apache.Settings, w World) *Run {
 	w.Sim.Expirer, r.OnReadOnly = r, r.read
 	w.Sim.Log.WatchFact = func(f *history.Fact) {
 		switch {
-		case f.Server == 0:
+		case f.Server == 0 || f.Server > len(settings.Hosts):
 		case f.Kind == history.Started:
 			r.Started(f.Server)
 		case f.Kind == history.Stopped || f.Kind == history.Halted:
@@ -59,7 +59,7 @@ func mustStart(p *sim.Process) {
 func (r *Run) Attach(server int, c *trap.Config) {
 	m := &c.Machine
 	r.Install(server, m.Disk)
-	m.Sockets.TapAccepted = func(port net.Port) socket.Tap { return r.Tap(server, port) }
+	r.follow(server, c)
 	if r.settings.Reconfig {
 		m.Sockets.Names.Groups = append(m.Sockets.Names.Groups, socket.Group{Each: apache.HostPrefix, Hosts: r.settings.Hosts})
 	}
@@ -71,6 +71,12 @@ func (r *Run) Attach(server int, c *trap.Config) {
 		first.Args = apache.Args(first.Args[0], apachezk.DebianClassPath()) // the class-data archive is that of the other jars
 		c.Program, c.Upgraded = &first, c.Program
 	}
+}
+
+// follow shows the observer the traffic and the log of a server.
+func (r *Run) follow(server int, c *trap.Config) {
+	m := &c.Machine
+	m.Sockets.TapAccepted = func(port net.Port) socket.Tap { return r.Tap(server, port) }
 	echo := m.Record.Echo
 	m.Record.Echo = func(line string) {
 		echo(line)

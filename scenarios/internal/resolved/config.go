@@ -30,6 +30,8 @@ type Scenario struct {
 	Addresses []string
 	Port      net.Port
 	Decode    guest.Decoder // nil: traffic is not recorded
+	// Ensemble is how many servers of ZooKeeper run beside the user's, if their clients are observed. They come first.
+	Ensemble int
 	// Outside adds the resource outside the service. A world with guests always has it.
 	Outside bool
 	System  *deploy.System // nil unless the scenario is a file
@@ -82,6 +84,7 @@ type Plan struct {
 
 	Rules                         engine.Rules
 	AwaitProgress, FollowSessions bool
+	AimsAtZooKeeper               bool
 	TCPBackoff                    bool // see scenarios.Knobs
 }
 

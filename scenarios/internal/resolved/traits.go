@@ -16,3 +16,13 @@ type Traits struct {
 func (s *Scenario) HasServingRole() bool {
 	return slices.ContainsFunc(s.Servers, func(p Process) bool { return p.Serves })
 }
+
+// ServersUsingZooKeeper returns the numbers of the servers that are clients of the ensemble beside them.
+func (s *Scenario) ServersUsingZooKeeper() (servers []int) {
+	for i, p := range s.Servers {
+		if p.UsesZooKeeper {
+			servers = append(servers, i+1)
+		}
+	}
+	return servers
+}

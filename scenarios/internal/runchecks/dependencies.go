@@ -69,11 +69,14 @@ func (roles Roles) RestartNotes(log *history.Log) (all []history.Warning) {
 		if !Tolerated(log, f) {
 			continue
 		}
-		x, rule := f.Guest.Failure, string(history.Crashed)
+		x, rule, restart := f.Guest.Failure, string(history.Crashed), "its restart policy starts it again"
+		if supervisor.IsLostSession(x.Away) {
+			restart = "is started again"
+		}
 		all = append(all, history.Warning{
 			Kind: history.OptionalRuleBroken, Rule: rule, Subject: finer(rule+": "+x.Exit, roles.part(f.Client)),
-			Message: fmt.Sprintf("at %s %s ends with %s (%s), and its restart policy starts it again: %s",
-				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away), cmp.Or(x.Reason, x.Error, x.Message, "it prints no error")),
+			Message: fmt.Sprintf("at %s %s ends with %s (%s), and %s: %s",
+				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away), restart, cmp.Or(x.Reason, x.Error, x.Message, "it prints no error")),
 			Remedy: `if it must not rely on a restart, write "checks: all" in the file`,
 		})
 	}

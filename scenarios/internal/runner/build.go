@@ -70,6 +70,7 @@ func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *
 	w := emptyWorld(*s, p)
 	w.options, w.bubble, w.secrets = o, b, secretMask(s)
 	w.beginRoot(o.tape)
+	w.observeEnsemble()
 	reserveHistory(p, w.log)
 	w.writers = writers{w: w, key: p.Key.Of("writer")}
 	w.service = o.NewService(Access{
@@ -143,7 +144,7 @@ func (w *world) addProbe() {
 		w.addGuestProbe(w.scenario.Probe)
 	case w.scenario.System != nil && w.scenario.System.ProbesContainers:
 		w.guestProbe = w.deployment.AddContainerProbe()
-	case w.service.Probe != nil:
+	case w.service.Probe != nil && w.scenario.Ensemble == 0:
 		w.probe = w.sim.AddProcess(resolved.ProbeHost, w.bootProbe)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
@@ -17,7 +18,7 @@ func (w *world) end(err error) *history.End {
 		end.Abort.Client = w.panicked(err)
 	}
 	if server := private.Of(w.log).DeclaringServer; server != "" {
-		end.Warnings = append(end.Warnings, uncheckedDeclarations(server))
+		end.Warnings = append(end.Warnings, runchecks.UncheckedDeclarations(server))
 	}
 	errors.As(err, &end.Setup)
 	w.deployment.DescribeEnd(end)
@@ -34,15 +35,6 @@ func (w *world) end(err error) *history.End {
 		observe(end)
 	}
 	return end
-}
-
-// uncheckedDeclarations warns that a pass says nothing about what a server has declared as a client would.
-func uncheckedDeclarations(server string) history.Warning {
-	return history.Warning{
-		Kind:    "declarations-unchecked",
-		Message: server + " is a server, so its declarations of leadership, views and registrations are not checked",
-		Remedy:  "make its role a client, or declare its leadership as a lock (acquired and releasing), which is checked for servers too",
-	}
 }
 
 func abortOf(err error) *history.Abort {

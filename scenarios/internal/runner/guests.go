@@ -117,6 +117,7 @@ func (w *world) addGuestClient(i int) {
 	spec := w.guestSpec(i, m)
 	spec.Role, spec.Instance = role.Name, instance
 	w.equip(&spec, role, m)
+	w.decodeZooKeeper(&spec, role)
 	w.connect(&spec)
 	w.tapTraffic(&spec, role)
 	g := &guestClient{Guest: w.runtimeOf(role.Kind).Add(spec, role), w: w, client: i, core: private.Of(&spec).CPU}
@@ -165,6 +166,7 @@ func (w *world) addGuestServer(i int) {
 	spec := w.guestSpec(history.ServerAsClient(i), m.Machine)
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, m
 	w.equip(&spec, role, m.Machine)
+	w.connectServer(&spec, role)
 	g := guestServer{w.runtimeOf(role.Kind).Add(spec, role), m, private.Of(&spec).CPU, w.deployment.Supervisor()}
 	if role.Kind.Controlled {
 		m.Lodge(g, g.Clocks())

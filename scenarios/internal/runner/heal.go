@@ -21,6 +21,7 @@ func (w *world) demandProgress() {
 	}
 	w.deployment.DemandReadiness()
 	w.stopUnneeded(guestchecks.Contenders)
+	w.probeEnsemble()
 	switch {
 	case w.guestProbe != nil:
 		w.guestProbe.Start(nil)

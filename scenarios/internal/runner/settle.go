@@ -55,7 +55,7 @@ func (w *world) awaitReturn() error {
 // awaitDeclarations waits twice if there is a writer. The first time shows a change that a program missed during the faults, which the
 // next change would repair. The second, after more changes, shows a program that has stopped following.
 func (w *world) awaitDeclarations() error {
-	if !slices.ContainsFunc(w.guests, func(g *guestClient) bool { return g.Declares() }) {
+	if !slices.ContainsFunc(w.guests, func(g *guestClient) bool { return g.Declares() }) && !w.serverDeclares() {
 		return nil
 	}
 	w.writers.createMissing()

@@ -13,7 +13,7 @@ import (
 
 // observeRequests lets faults aim at a guest's ZooKeeper requests. Its tap can lose data, so no other may wrap it.
 func (w *world) observeRequests(spec *guest.Spec) {
-	if w.scenario.Decode == nil || w.spares(spec.Index) {
+	if w.scenario.Decode == nil && !w.plan.AimsAtZooKeeper || w.spares(spec.Index) {
 		return
 	}
 	if w.requests == nil {

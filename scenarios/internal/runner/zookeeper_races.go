@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -25,18 +26,26 @@ func (w *world) addGate() {
 		guest := w.scenario.Clients[client-1].Kind != nil
 		traits = append(traits, races.Traits{Spared: w.spares(client), Guest: guest, PingsPass: w.plan.Rules.PingsPassHolds})
 	}
+	for _, server := range w.scenario.ServersUsingZooKeeper() {
+		traits = append(traits, races.Traits{Spared: w.spares(history.ServerAsClient(server)), Guest: true, Server: server})
+	}
 	w.gate = races.NewGate(gateWorld{w}, w.sim.Kernel, w.log, traits)
 	w.gate.SetRules(w.plan.Rules.WordsBesideIDsStay)
 	private.Of(w.sim.Net).Intercept = w.intercept
 }
 
 func (w *world) spares(client int) bool {
-	return slices.ContainsFunc(w.plan.Sim.Roles, func(r sim.Role) bool { return r.Spared && slices.Contains(r.Clients, client) })
+	return slices.ContainsFunc(w.plan.Sim.Roles, func(r sim.Role) bool {
+		return r.Spared && (slices.Contains(r.Clients, client) || slices.Contains(r.Servers, -client))
+	})
 }
 
 func (w *world) intercept(from, to string, port net.Port, send func(bool, []byte) bool) interface{ Write(bool, []byte) bool } {
 	client, server := hostNumber(from, sim.ClientHost, w.plan.Clients), hostNumber(to, sim.ServerHost, w.plan.Servers)
-	isClient := client > 0 || strings.HasPrefix(from, writerNetwork)
+	if n := hostNumber(from, sim.ServerHost, w.plan.Servers); slices.Contains(w.scenario.ServersUsingZooKeeper(), n) {
+		client = history.ServerAsClient(n)
+	}
+	isClient := client != 0 || strings.HasPrefix(from, writerNetwork)
 	if !isClient || server == 0 || port != record.ZooKeeperPort {
 		return nil
 	}
@@ -107,5 +116,5 @@ func (g gateWorld) Stop(client int) {
 }
 
 func (g gateWorld) Alive(client int) bool {
-	return slices.ContainsFunc(g.w.guests, func(guest *guestClient) bool { return guest.client == client && guest.Alive() })
+	return client < 0 || slices.ContainsFunc(g.w.guests, func(guest *guestClient) bool { return guest.client == client && guest.Alive() })
 }

@@ -34,7 +34,7 @@ func (r Run) ExtraSettle() time.Duration {
 		switch s := process.Server().(type) {
 		case *Audited:
 			return !s.Serving()
-		case Server:
+		case interface{ Serving() bool }:
 			return !s.Serving() && r.MustJoin
 		}
 		return false

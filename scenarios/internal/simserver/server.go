@@ -23,8 +23,8 @@ func Boot(cfg node.Config, env host.Env, now clock.Now) (Server, error) {
 // Serving reports whether the server leads or has joined a leader.
 func (s Server) Serving() bool { return s.Node().Status().Serving }
 
-// NetEvent implements sim.Server. It answers "isro", the only four-letter word that client libraries
-// send. The host then closes the connection, as it does after any bytes that are no packet.
+// NetEvent implements sim.Server. Of the four-letter words it answers only "isro", by which client libraries look for a server.
+// The host then closes the connection, as it does after any bytes that are no packet.
 func (s Server) NetEvent(now clock.Now, ev net.Event) {
 	if ev.Kind == net.Received && string(ev.Data) == "isro" {
 		switch status := s.Node().Status(); {

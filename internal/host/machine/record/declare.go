@@ -74,8 +74,9 @@ func (r *Recorder) declare(kind history.FactKind, at string, detail *history.Gue
 		return
 	}
 	r.declared[string(f.Path)] = f
-	r.clientFact(f)
-	if r.cfg.Client < 0 && r.live() {
+	if r.IsClient() || r.cfg.UsesZooKeeper {
+		Fact(f).apply(r)
+	} else if r.cfg.Client < 0 && r.live() {
 		private.Of(r.cfg.Log).DeclaringServer = r.cfg.Name
 	}
 	if kind == history.DeclaredLeader && r.cfg.Elected != nil {

@@ -26,6 +26,8 @@ type Config struct {
 	Echo       func(line string) // if set, it receives every line of output
 	Elected    func()            // if set, it is called when the process declares Leading
 	Supervisor Supervisor        // nil unless the process is a server
+	// UsesZooKeeper makes a server record its declarations and its dials of ZooKeeper, as a client does.
+	UsesZooKeeper bool
 }
 
 // Request is something that a process says or asks for. It is one of:
@@ -147,5 +149,7 @@ type Dialed struct {
 
 func (d Dialed) apply(r *Recorder) {
 	detail := &history.Guest{Address: string(d.To), Error: d.Error, Library: d.Library, ZooKeeper: IsZooKeeper(d.To)}
-	r.clientFact(history.Fact{Kind: history.Dialed, Guest: detail})
+	if r.IsClient() || r.cfg.UsesZooKeeper && detail.ZooKeeper {
+		Fact{Kind: history.Dialed, Guest: detail}.apply(r)
+	}
 }

@@ -1,0 +1,143 @@
+package scenarios
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// This file has the plans whose faults aim at a ZooKeeper beside the user's servers, and at the processes that use it.
+
+// ensembleUsers returns those that faults may name, by their numbers in the history. The clients of a ready workload are
+// left out, because most have no session. Faults that wait for a request still reach them.
+func (s *Scenario) ensembleUsers(p *Plan) (users []int) {
+	if s.observedEnsemble(p) == 0 {
+		return nil
+	}
+	for _, server := range s.System.Exposed(true) {
+		if role, _ := roleOf(s.service().Roles, server); s.serverTraits(role, p).UsesZooKeeper {
+			users = append(users, history.ServerAsClient(server))
+		}
+	}
+	for _, client := range s.System.Exposed(false) {
+		role, _ := s.clientRole(client)
+		if isDriven := s.System.Workload != nil && role.Name == driver.Role; !isDriven && s.clientTraits(role, p).UsesZooKeeper {
+			users = append(users, client)
+		}
+	}
+	return users
+}
+
+// sharesSeeds reports whether ZooKeeper's patterns draw beside the cluster's. They are default patterns, so a list of kinds
+// rules them out.
+func (s *Scenario) sharesSeeds(seed uint64) bool {
+	if s.System.Ensemble() == 0 || !s.Production || s.Faults.Max == 0 {
+		return false
+	}
+	return len(s.ensembleUsers(&Plan{Engine: Engine})) > 0 && !s.storySystem(seed).HasCustomFaults()
+}
+
+// drawForZooKeeperClients draws a plan for the clients of ZooKeeper, whatever their roles. It returns nil if there are none.
+func (s *Scenario) drawForZooKeeperClients(seed uint64, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
+	switch {
+	case s.sharesSeeds(seed):
+		return s.drawForEnsemble(seed, seed, faults)
+	case s.service().hasServingRole():
+		return nil
+	}
+	return s.draw(seed, Engine, faults)
+}
+
+// drawForEnsemble draws the plan of a seed with the faults that a turn has for the ensemble.
+func (s *Scenario) drawForEnsemble(seed, turn uint64, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
+	return s.drawWith(seed, Engine, func(s *Scenario, _ systemKind, p *Plan) patterns.Drawn {
+		// A cluster's timeout is often far shorter than any session.
+		p.AimsAtZooKeeper, p.Session = true, max(p.Session, clock.Span(defaults.Session))
+		return s.ensembleForPatterns(p).Draw(faults, turn)
+	})
+}
+
+// ensembleForPatterns describes the ensemble and its users as a test of ZooKeeper's clients would.
+func (s *Scenario) ensembleForPatterns(p *Plan) patterns.Beside {
+	users := s.ensembleUsers(p)
+	like := Guests(s.Name, s.System.Ensemble(), len(users), time.Duration(p.Session), s.Duration, nil)
+	like.Production, like.GuestChecks, like.excluded = true, s.GuestChecks, s.excluded
+	like.Faults.Max, like.Faults.From, like.Faults.Until = s.Faults.Max, s.Faults.From, s.Faults.Until
+	system := like.forPatterns(systemKind{guestClients: true}, &Plan{Servers: like.Servers, Clients: like.Clients}, 0)
+	return patterns.Beside{System: system, Users: users}
+}
+
+// gateFor returns the gate of a plan. If that aims at ZooKeeper, no server of the user takes the place of a spared one of the ensemble.
+func (s *Scenario) gateFor(p *Plan) patterns.Gate {
+	g := s.gate()
+	if p.AimsAtZooKeeper && g.Exposed != nil {
+		ofUser := func(server int) bool { return server > s.System.Ensemble() }
+		g.Exposed = &patterns.Hosts{Servers: slices.DeleteFunc(s.System.Exposed(true), ofUser), Clients: s.ensembleUsers(p)}
+	}
+	return g
+}
+
+// restrictAim repairs a plan whose faults a strategy has replaced by the cluster's, or has taken from other plans.
+func (s *Scenario) restrictAim(p *Plan) {
+	if s.System.Ensemble() == 0 {
+		return
+	}
+	p.AimsAtZooKeeper = p.AimsAtZooKeeper && slices.ContainsFunc(p.Faults, patterns.IsDrawn)
+	if p.AimsAtZooKeeper {
+		return
+	}
+	p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool {
+		alone := &Plan{GuestServers: true, Faults: []fault.Clause{c}}
+		return patterns.IsDrawn(c) && s.admitOptional(s.systemKind(), alone) != nil
+	})
+}
+
+// serversAsClients returns the servers that a fault names as clients.
+func serversAsClients(c fault.Clause) (servers []int) {
+	for _, who := range []fault.Who{c.Who, c.Of} {
+		for _, e := range []fault.End{{Kind: who.Kind, Index: who.Index}, who.Link.A, who.Link.B} {
+			if e.Index < 0 {
+				servers = append(servers, -e.Index)
+			}
+		}
+	}
+	return servers
+}
+
+// admitAim says why the faults of a plan cannot aim at ZooKeeper, or why they would have to.
+func (s *Scenario) admitAim(p *Plan) error {
+	if p.AimsAtZooKeeper && s.observedEnsemble(p) == 0 {
+		return errors.New("aims_at_zookeeper needs ZooKeeper beside the servers of a scenario file, engine 10 or later, and at least 3 servers if they are Apache's")
+	}
+	for i, c := range p.Faults {
+		if err := s.admitAimOf(p, c); err != nil {
+			return fmt.Errorf("faults[%d]: %s: %w", i, c, err)
+		}
+	}
+	return nil
+}
+
+func (s *Scenario) admitAimOf(p *Plan, c fault.Clause) error {
+	servers := serversAsClients(c)
+	switch {
+	case !p.AimsAtZooKeeper && len(servers) > 0:
+		return errors.New(`a server is a client only in a plan with "aims_at_zookeeper": true`)
+	case !p.AimsAtZooKeeper:
+	case len(servers) > 0 && slices.Min(servers) <= s.System.Ensemble():
+		return fmt.Errorf("server %d belongs to the role %s", slices.Min(servers), deploy.ZooKeeper)
+	case c.Kind == fault.Move || c.Kind.LosesData():
+		return errors.New("that cannot happen to a ZooKeeper beside other servers")
+	case s.service().Server == nil && needsBuiltInServers(c):
+		return errors.New("that needs the built-in servers, and these are Apache's")
+	}
+	return nil
+}
