@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 )
@@ -113,14 +114,32 @@ func (r relay) repeat(a access) bool {
 
 var started = time.Now()
 
+// randomPart matches the number by which os.MkdirTemp, os.CreateTemp and t.TempDir make a name unique.
+var randomPart = regexp.MustCompile(`\d{5}`)
+
 // isTransient reports whether nobody can edit a file between two tests: it is the kernel's, or a temporary file of this test.
+// The time of the temporary directory itself says nothing, because every test changes it.
 func isTransient(name string) bool {
-	if !within(name, os.TempDir()) {
+	temp := filepath.Clean(os.TempDir())
+	if !within(name, temp) {
 		return within(name, "/proc") || within(name, "/sys") || filepath.Dir(name) == "/dev"
 	}
+	below, _ := filepath.Rel(temp, name) // it is within
+	if below == "." {
+		return true
+	}
+	entry, _, _ := strings.Cut(below, string(filepath.Separator))
+	if !randomPart.MatchString(entry) {
+		return false
+	}
+	return isNewOrGone(name, filepath.Join(temp, entry))
+}
+
+// isNewOrGone reports whether a file is newer than this test. For a missing one, its directories up to top decide.
+func isNewOrGone(name, top string) bool {
 	info, err := os.Stat(name)
 	if err != nil { // a file may yet appear in a directory that is older than the test
-		return isTransient(filepath.Dir(name))
+		return name == top || isNewOrGone(filepath.Dir(name), top)
 	}
 	return info.ModTime().After(started)
 }
