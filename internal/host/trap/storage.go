@@ -112,6 +112,14 @@ func (g *Guest) FilesLost() history.FilesLost {
 	return g.storage.lost
 }
 
+// UnsyncedRename is fs.Disk.UnsyncedRename for the guest's disk, if it has one.
+func (g *Guest) UnsyncedRename() string {
+	if g.storage.disk == nil || g.config.Rules.RenamesUnnoticed {
+		return ""
+	}
+	return g.storage.disk.UnsyncedRename()
+}
+
 func (s *storage) usage() (bytes int64) {
 	for _, d := range s.volatile {
 		bytes += int64(d.Usage())

@@ -218,6 +218,9 @@ func (d *Deployment) WarnOfLikelyMistakes(log *history.Log, out *outcome.Outcome
 	if d.scenario.Kinds.HasRealProcesses() {
 		all = append(all, runchecks.UnsharedLocks(log, out.Findings())...)
 	}
+	if out.Verdict != outcome.Fail {
+		all = append(all, d.unsyncedRenames()...)
+	}
 	log.End.Warnings = append(log.End.Warnings, all...)
 	out.Warn(all...)
 }

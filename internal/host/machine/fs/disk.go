@@ -54,6 +54,7 @@ type Disk struct {
 
 	onlyZeroTails bool // see LimitZerosToTails
 	powerLosses   int
+	renames       []renamed
 
 	lower        Lower  // nil unless it is a layer
 	origin, home string // see Overlay

@@ -66,6 +66,7 @@ func (m *Mount) Unmount() {
 		return
 	}
 	m.disk.absorbAll()
+	m.noteLateRenames()
 	for _, n := range m.mapped {
 		n.mapped = nil
 	}

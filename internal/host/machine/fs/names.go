@@ -219,6 +219,7 @@ func (m *Mount) rename(from, to entry, exchange bool) {
 		c.file, c.mark = n, n.medium.Mark()
 	}
 	m.change(history.DiskRename, from.path(), to.path(), c)
+	m.noteRename(to)
 	for _, f := range m.open {
 		if at := (entry{f.slot, f.node}); at == from {
 			f.slot = to.slot

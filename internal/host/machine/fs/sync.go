@@ -80,6 +80,9 @@ func (f *File) BeginWriteSync(flags int) (*Sync, syscall.Errno) {
 func (f *File) beginSync(scope Scope, from, to int, r request) *Sync {
 	n, d := f.node, f.mount.disk
 	n.absorb(from, to)
+	if n.kind == directory {
+		d.noteDirectorySync(n)
+	}
 	s := f.mount.newSync(n, r)
 	s.file, s.from, s.to = f, from, to
 	needsJournal := scope == AllMetadata || n.kind == directory || n.size != n.medium.DurableSize() || len(n.delayed) > 0
@@ -114,6 +117,7 @@ func (d *Disk) startWriteback(n *node, scope Scope, from, to int) int {
 func (m *Mount) BeginSyncAll() *Sync {
 	d := m.disk
 	d.absorbAll()
+	d.noteDirectorySync(nil)
 	s := m.newSync(d.root, m.request(history.DiskSyncAll, 0, 0))
 	s.to, s.names, s.Dirty = maxSize, d.journal.count, len(d.journal.pending) > 0
 	d.journal.running = transaction{} // all data is written before this commit
