@@ -82,7 +82,11 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.
 			return again.Digest
 		}
 	}
-	return runner.Run(s.forRunner(p, v), p.forRunner(s), options)
+	plan := p.forRunner(s)
+	if date := v.Date(); !date.IsZero() { // snapshots have the plan's date
+		plan.Date, options.Snapshots = date, nil
+	}
+	return runner.Run(s.forRunner(p, v), plan, options)
 }
 
 // repeatOneIn is how many runs of the general scenarios there are for each that is run twice. The plan's timing seed picks them.

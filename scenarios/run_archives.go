@@ -11,7 +11,7 @@ import (
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
 // Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
 func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
-	roles := deployment.JavaRoles(s.commandsForRunner())
+	roles := deployment.JavaRoles(s.commandsForRunner(), p.rules())
 	if len(roles) == 0 {
 		return deployment.Archives{}
 	}
@@ -19,14 +19,14 @@ func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
 	rules := p.rules()
 	training := s.trainingPlan(rules.TrainingEngine)
 	training.TimeZone = rules.TimeZone
-	if rules.LeanJVM {
+	if rules.LeanJVM || !rules.JVMOptionsInEnvironment {
 		training.Faults = s.trainingFaults(training)
 	}
 	if rules.NoReadiness {
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
 	v := s.newView(p) // an archive has the paths and the times that this plan gives its jars
-	return deployment.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules.LeanJVM, func(a deployment.Archives) {
+	return deployment.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules, func(a deployment.Archives) {
 		run(s.forPlan(training), training, Options{}, a, v)
 	})
 }

@@ -39,20 +39,32 @@ func runWithEitherTimes(s *Scenario, p *Plan, o Options, v *view.View) (out *out
 		return out, clean
 	}
 	if clean {
-		var again *outcome.Outcome
-		if again, clean = runWithRealTimes(s, *p, o, v); len(again.Findings()) > 0 {
-			out = again
-		}
+		out, clean = runLater(s, p, o, v, out)
 	}
 	o.judged(out)
 	return out, clean
 }
 
-func runWithRealTimes(s *Scenario, p Plan, o Options, seen *view.View) (out *outcome.Outcome, clean bool) {
-	p.Checkout = seen.Checkout()
-	p.Checkout.ShiftDays = 0
-	o.Judged, o.Debugging, o.Snapshots = nil, trap.Debugging{}, nil
-	return run(s.forPlan(&p), &p, o, s.prepareArchives(&p), s.forPlan(&p).newView(&p))
+// runLater repeats a run that has passed, with real times. No file may be from the future, so its date is later too. A failure
+// stands only if those times cause it, and not the date, which the user has not chosen.
+func runLater(s *Scenario, p *Plan, o Options, seen *view.View, passed *outcome.Outcome) (out *outcome.Outcome, clean bool) {
+	o.Judged, o.Debugging = nil, trap.Debugging{}
+	with := func(realTimes bool) (*outcome.Outcome, bool) {
+		later := *p
+		later.Checkout = seen.Later(p.startDate(), realTimes)
+		return run(s.forPlan(&later), &later, o, s.prepareArchives(&later), s.forPlan(&later).newView(&later))
+	}
+	if out, clean = with(true); len(out.Findings()) == 0 {
+		return passed, clean
+	}
+	if !clean {
+		return out, false
+	}
+	control, clean := with(false)
+	if len(control.Findings()) > 0 {
+		return passed, clean
+	}
+	return out, clean
 }
 
 func (o Options) judged(out *outcome.Outcome) {

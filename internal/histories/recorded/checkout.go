@@ -27,7 +27,7 @@ const Unnamed = "_"
 
 // Validate names the field that is wrong, if one is. The receiver may be nil.
 func (c *Checkout) Validate() error {
-	const maxShiftDays = 100_000
+	const maxShiftDays, firstYear, lastYear = 100_000, 1970, 2261
 	switch {
 	case c == nil:
 	case !strings.HasPrefix(c.Dir, Unnamed+"/") || slices.ContainsFunc(strings.Split(c.Dir, "/"), isNoName):
@@ -36,6 +36,8 @@ func (c *Checkout) Validate() error {
 		return fmt.Errorf("path is %q; it must not have a null byte", c.Path)
 	case c.ShiftDays < 0 || c.ShiftDays > maxShiftDays:
 		return fmt.Errorf("shift_days is %d; it must be 0 to %d", c.ShiftDays, maxShiftDays)
+	case !c.Date.IsZero() && (c.Date.Year() < firstYear || c.Date.Year() > lastYear):
+		return fmt.Errorf("date is %s; it must be in the years %d to %d", c.Date.Format(time.DateOnly), firstYear, lastYear)
 	}
 	return nil
 }

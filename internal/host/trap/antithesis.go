@@ -32,6 +32,9 @@ func (g *Guest) variable(name string) string {
 // environment returns the variables of a program or a step, and those of the SDKs unless the role sets them.
 func (g *Guest) environment(p *program.Program) []string {
 	env := g.withPreemptionSignal(slices.Clone(p.Env))
+	if !g.config.Rules.JVMOptionsInEnvironment {
+		env = program.WithoutToolOptions(env)
+	}
 	for _, v := range [][2]string{{sdkFileVariable, sdkDir + "/" + sdkFile}, {sdkDirVariable, sdkDir}} {
 		if !g.config.Rules.NoAntithesisSDK && !slices.ContainsFunc(env, func(entry string) bool { return strings.HasPrefix(entry, v[0]+"=") }) {
 			env = append(env, v[0]+"="+v[1])

@@ -4,13 +4,10 @@ package trap
 
 import (
 	"io"
-	"path"
-	"slices"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
 // fileReader implements io.ReaderAt.
@@ -69,15 +66,4 @@ func (t *thread) findLoader(name string) (string, syscall.Errno) {
 		return "", syscall.ELIBBAD
 	}
 	return t.host.container().Image.ForKernel(file), 0
-}
-
-// addJVMOptions puts the role's options before those of a JVM, unless a health check starts it. Env is called only for a JVM.
-func (t *thread) addJVMOptions(e *executable, args []string, env func() []string) {
-	p := t.host.program
-	if p.JVMOptions == nil || path.Base(e.name) != "java" || e.Before != nil || len(args) == 0 || t.host.health.includes(t.process) {
-		return
-	}
-	jvm := &program.Program{Path: e.name, Args: args, Env: env(), Dir: p.Dir, WorkDir: t.process.workDir(), Container: p.Container}
-	jvm.View = p.View // its archive is dumped with the file times that it sees
-	e.Before = slices.Concat(args[:1], p.JVMOptions(jvm))
 }

@@ -74,7 +74,7 @@ func (t *thread) become() result {
 	e, name, errno := t.searchPath(args[0])
 	r := fail(errno)
 	if errno == 0 {
-		t.addJVMOptions(&e, args, func() []string { return h.program.Env })
+		t.addJVMOptions(&e, jvmStart{args: args, env: func() []string { return h.guest.environment(h.program) }})
 		if e.Before == nil {
 			e.Before = args[:1]
 		}

@@ -22,7 +22,7 @@ var colors = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
 // line takes a line of output.
 func (g *Guest) line(text string, isError bool) {
-	if strings.HasPrefix(text, "Picked up JAVA_TOOL_OPTIONS") { // the JVM's notice of the options that it was given here
+	if strings.HasPrefix(text, "Picked up JAVA_TOOL_OPTIONS") { // the JVM's notice, which may show secrets
 		return
 	}
 	if g.isDumpHeading(text) {
@@ -31,6 +31,7 @@ func (g *Guest) line(text string, isError bool) {
 	if strings.Contains(text, "\x1b[") {
 		text = colors.ReplaceAllLiteralString(text, "")
 	}
+	g.paths().NotePrinted(text)
 	if g.transcribe(text); g.divert != nil {
 		g.divert(text)
 		return

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
 // The real kernel knows nothing of the private layer. So the file to execute is found here, and so is the interpreter of a
@@ -26,6 +27,8 @@ type executable struct {
 
 	inContainer bool // its name means another file to the real kernel
 	runsAsRoot  bool // it has the set-user-ID bit
+
+	jvm program.Launch // the arguments that it really gets, if it is a JVM; /proc shows those that it was given
 }
 
 func (t *thread) execve() result {
@@ -71,10 +74,7 @@ func (t *thread) executeAt(at location, name string, argv, envp uint64) result {
 		return t.executeCommand(args[0], argv, envp)
 	}
 	t.noteCommand(args)
-	t.addJVMOptions(&e, args, func() []string {
-		_, env := t.arguments(envp)
-		return env
-	})
+	t.addJVMOptions(&e, jvmStart{args: args, pointers: pointers, env: t.environmentAt(envp)})
 	return t.executeFound(e, name, pointers, args, envp)
 }
 
@@ -90,6 +90,11 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 	if e.Before != nil && len(args) > 0 {
 		pointers, args = pointers[1:], args[1:]
 	}
+	shown := slices.Concat(e.Before, args)
+	if n := e.jvm.Replaced; n > 0 {
+		fromBefore := min(n, len(e.Before))
+		e.Before, pointers = slices.Concat(e.jvm.Args, e.Before[fromBefore:]), pointers[n-fromBefore:]
+	}
 	t.DependOn(t.host.program.Dir, e.Path)
 	t.host.padPath(&e)
 	if t.Number != syscall.SYS_EXECVE || !e.isReally(name) {
@@ -99,7 +104,7 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 			return fail(errno)
 		}
 	}
-	r := t.execute(slices.Concat(e.Before, args))
+	r := t.execute(shown)
 	if r == again {
 		t.process.setProgram(e, name)
 		t.afterExec(e.runsAsRoot)
@@ -112,6 +117,7 @@ func (p *process) setProgram(e executable, calledAs string) {
 	const maxCommand = 15
 	base := path.Base(calledAs)
 	p.executable, p.command, p.sites = e.name, base[:min(len(base), maxCommand)], nil
+	p.unlisted = e.jvm.Unlisted
 	p.host.guest.noteRuntime(e.name)
 }
 
@@ -222,7 +228,7 @@ func (h *host) firstCommand() (child.Command, *process, syscall.Errno) {
 		return child.Command{}, nil, errno
 	}
 	e, errno := t.findExecutable(at, p.Path, 0)
-	t.addJVMOptions(&e, p.Args, func() []string { return p.Env })
+	t.addJVMOptions(&e, jvmStart{args: p.Args, env: func() []string { return h.guest.environment(p) }, isCommand: true})
 	h.padPath(&e)
 	c := child.Command{Path: e.Path, Content: e.Content, Args: p.Args, Env: h.guest.environment(h.program), Dir: p.Dir}
 	if e.Before != nil {
@@ -232,6 +238,9 @@ func (h *host) firstCommand() (child.Command, *process, syscall.Errno) {
 		c.Path = p.Path
 	}
 	t.process.args = c.Args
+	if n := e.jvm.Replaced; n > 0 {
+		c.Args = slices.Concat(e.jvm.Args, p.Args[n:])
+	}
 	t.process.setProgram(e, p.Path)
 	h.startAsSpawner(&c, t.process)
 	return c, t.process, errno

@@ -140,6 +140,9 @@ func (t *thread) transmit(d *description, s *socketFile, o *outgoing, flags int)
 	if r := t.reader(); r != nil && s.Family() != socket.Unix {
 		r.Sends(t.stopped(), o.data)
 	}
+	if flags&syscall.MSG_OOB != 0 && !t.host.rules.UrgentDataUnnoticed {
+		t.host.guest.refused(t.newRefusal("has sent urgent data, which arrives as ordinary data here", doWithout, 0))
+	}
 	send := func() result {
 		_, timeout := s.Timeouts()
 		blocks, raises := d.blocks() && flags&syscall.MSG_DONTWAIT == 0, flags&syscall.MSG_NOSIGNAL == 0

@@ -88,6 +88,10 @@ func (h *host) image() *image.Image {
 	if archive := h.guest.config.Program.Archive; archive != "" {
 		m.Lend(program.ArchivePath, archive)
 	}
+	h.guest.config.Program.Archives.Lend(m.Lend)
+	if p.HidesClassFiles {
+		m.HiddenSuffix = ".class"
+	}
 	if h.rules.SpecialEtcFiles { // they were special files
 		m.MountPoints = []string{"/etc/hostname", "/etc/hosts", "/etc/machine-id", "/etc/nsswitch.conf", "/etc/resolv.conf"}
 	} else {

@@ -25,6 +25,8 @@ func (t *thread) openPath(a pathArg, flags, mode int) result {
 	switch {
 	case errno != 0:
 		return fail(errno)
+	case flags&syscall.O_DIRECTORY != 0 && t.hidesListing(at):
+		return fail(syscall.ENOENT)
 	case at.mount == nil && (!writes || t.mayWriteSpecial(at.absolute)):
 		d, errno := t.openSpecial(at.absolute, flags)
 		if errno != 0 {

@@ -36,6 +36,7 @@ type scheduler struct {
 	runnable  []*thread
 	spinners  []*thread       // those that were parked, and after which no other thread has run
 	loaded    map[string]bool // the real files that it has opened
+	collector collector
 	accounts
 }
 
@@ -93,12 +94,14 @@ func (h *host) runThreads() {
 		t, r := h.pick()
 		if t == nil {
 			h.calls, h.hostCalls, h.realReads, h.slices = 0, 0, 0, 0
+			h.collector = collector{}
 			return
 		}
 		h.beginAccounting(t)
 		h.turn(t, r)
 		h.account()
 		h.wakeSpinners(t)
+		h.restAfterCollecting(t)
 	}
 }
 

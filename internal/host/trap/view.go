@@ -122,9 +122,13 @@ func (t *thread) executeCommand(command string, argv, envp uint64) result {
 		return fail(errno)
 	}
 	e, errno := t.findExecutable(at, name, 0)
-	switch {
-	case errno != 0:
+	if errno != 0 {
 		return fail(errno)
+	}
+	if !t.host.rules.JVMOptionsInEnvironment {
+		t.addJVMOptions(&e, jvmStart{args: args, pointers: pointers, env: t.environmentAt(envp)})
+	}
+	switch {
 	case e.Before != nil:
 		p.wrapper = wrapper{name, rest}
 	case len(args) > 0 && path.Base(args[0]) == command:

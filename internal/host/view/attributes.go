@@ -140,7 +140,7 @@ func (v *View) Identify(file string, info fs.FileInfo) string {
 	name := v.Simulated(file)
 	switch {
 	case Within(name, "/usr"): // a package's files change with their times
-		return fmt.Sprintln(v.shiftDays)
+		return v.Era() + "\n"
 	case v.uniform:
 		return fmt.Sprintln(v.summarize(file).sum)
 	}

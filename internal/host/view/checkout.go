@@ -2,6 +2,7 @@ package view
 
 import (
 	"cmp"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -20,6 +21,7 @@ import (
 // checkout is the state of that.
 type checkout struct {
 	shiftDays int
+	date      time.Time            // see Date
 	saved     map[string]savedFile // by simulated path; empty after an edit
 	seen      map[string]*seenFile // likewise
 }
@@ -49,8 +51,37 @@ func shiftFor(date time.Time) (days int) {
 	return days
 }
 
-// ShiftDays returns by how much programs see files as older than they are.
-func (v *View) ShiftDays() int { return v.shiftDays }
+// Era returns a text that changes with the way in which real times are shown.
+func (v *View) Era() string {
+	if v.date.IsZero() {
+		return fmt.Sprint(v.shiftDays)
+	}
+	return fmt.Sprint(v.shiftDays, v.date.Unix())
+}
+
+// Date returns the date that replaces the plan's, or the zero time. The view may be nil.
+func (v *View) Date() time.Time {
+	if v == nil {
+		return time.Time{}
+	}
+	return v.date
+}
+
+// Later returns a saved checkout with a date after the real times of all that the run has seen. With realTimes it shows those times.
+func (v *View) Later(runDate time.Time, realTimes bool) *recorded.Checkout {
+	const day = 24 * time.Hour
+	c := v.Checkout()
+	c.Path, c.Date = v.shownPath, runDate
+	for _, f := range v.seen {
+		if next := time.Unix(0, f.modified).UTC().Truncate(day).Add(day); next.After(c.Date) {
+			c.Date = next
+		}
+	}
+	if realTimes {
+		c.ShiftDays = 0
+	}
+	return c
+}
 
 // earliest is the oldest time that is shown. A zip file can hold none before 1980.
 var earliest = time.Date(1980, 1, 2, 0, 0, 0, 0, time.UTC)
@@ -60,6 +91,9 @@ func (v *View) Shifted(real time.Time) time.Time {
 	shifted := time.Unix(real.Unix()-int64(v.shiftDays)*24*60*60, int64(real.Nanosecond()))
 	if shifted.Before(earliest) {
 		return earliest
+	}
+	if !v.date.IsZero() && !shifted.Before(v.date) { // a file that the run which chose the date did not see
+		return v.date.Add(-time.Second)
 	}
 	return shifted
 }
@@ -78,7 +112,7 @@ func (v *View) restore(c *recorded.Checkout) {
 		}
 		saved[name] = savedFile{f, info.ModTime().UnixNano()}
 	}
-	v.saved, v.shiftDays = saved, c.ShiftDays
+	v.saved, v.shiftDays, v.date = saved, c.ShiftDays, c.Date
 }
 
 // absolute returns the simulated path of a file in a checkout.
@@ -155,6 +189,7 @@ func (v *View) Checkout() *recorded.Checkout {
 	}
 	files := append(inside, outside...)
 	return &recorded.Checkout{
-		Dir: strings.TrimPrefix(v.project, Root+"/"), Path: v.shownPath, ShiftDays: v.shiftDays, Files: files[:min(len(files), maxSavedFiles)],
+		Dir: strings.TrimPrefix(v.project, Root+"/"), Path: v.usedPath(), ShiftDays: v.shiftDays, Date: v.date,
+		Files: files[:min(len(files), maxSavedFiles)],
 	}
 }

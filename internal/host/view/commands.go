@@ -89,6 +89,64 @@ func (v *View) commandLink(command string) string {
 	return found[0]
 }
 
+// NotePrinted takes a line of output. A replay must print it again, so the directories of PATH that it names count as used.
+func (v *View) NotePrinted(line string) {
+	if v == nil || strings.IndexByte(line, '/') < 0 {
+		return
+	}
+	for dir := range strings.SplitSeq(v.shownPath, ":") {
+		if strings.Contains(line, dir) && !slices.Contains(v.printed, dir) {
+			v.printed = append(v.printed, dir)
+		}
+	}
+}
+
+// usedPath returns the PATH for a saved plan, which users publish. A directory from which the run took nothing becomes a missing
+// one of the same length, because the size of the environment moves what a program has on its stack.
+func (v *View) usedPath() string {
+	var used []string
+	for command, found := range v.commands {
+		for _, file := range found {
+			used = append(used, path.Dir(v.Real(file)))
+			if !isScript(v.Real(file)) { // a script may be a wrapper of the next
+				break
+			}
+		}
+		if len(found) == 0 {
+			used = append(used, v.dirsWith(command)...)
+		}
+	}
+	dirs := filepath.SplitList(v.shownPath)
+	for i, dir := range dirs {
+		isNeeded := slices.Contains(used, resolve(v.Real(dir))) || slices.Contains(v.printed, dir)
+		if path.IsAbs(dir) && !isNeeded && !slices.Contains(standardDirs, dir) {
+			dirs[i] = "/" + strings.Repeat("_", len(dir)-1)
+		}
+	}
+	return strings.Join(dirs, ":")
+}
+
+// dirsWith returns the real directories of the user's PATH that have a file, such as one that a shell reads with ".".
+func (v *View) dirsWith(name string) (dirs []string) {
+	for _, dir := range v.path {
+		if exists(path.Join(dir, name)) {
+			dirs = append(dirs, resolve(dir))
+		}
+	}
+	return dirs
+}
+
+func isScript(file string) bool {
+	f, err := os.Open(file)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	var head [2]byte
+	n, _ := f.Read(head[:]) // a shorter file is none
+	return string(head[:n]) == "#!"
+}
+
 // findSourced finds a file in the user's PATH that is not executable. A shell's "." accepts one.
 func (v *View) findSourced(name string) string {
 	for _, dir := range v.path {

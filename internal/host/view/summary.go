@@ -30,6 +30,9 @@ var summaries = struct {
 	of map[fileVersion]summary
 }{of: map[fileVersion]summary{}}
 
+// Sum identifies the content of a real file, or the names in a directory. It is 0 for one that is missing or empty.
+func (v *View) Sum(file string) uint32 { return v.summarize(file).sum }
+
 // summarize returns the zero value for anything but a directory, or a regular file with content.
 func (v *View) summarize(file string) summary {
 	info, err := os.Stat(file)

@@ -38,6 +38,8 @@ type Config struct {
 	Saved *recorded.Checkout // that of a saved plan, or nil
 	// Uniform gives every project the same name and PATH, and all its files the same time and mode, as engine 8 did.
 	Uniform bool
+	// IgnoresChecksums makes IsSealed false for every file, as it was in engine 9.
+	IgnoresChecksums bool
 }
 
 // View maps the paths of simulated hosts to real ones, and back. A nil View maps each path to itself.
@@ -56,10 +58,14 @@ type View struct {
 	isReadOnlyCopy func() bool
 	libraries      map[string]Attributes // the real ones of the directories that libraryOf has returned
 
+	ignoresChecksums bool
+	sealed           map[string]bool // the results of IsSealed
+
 	shownPath string   // the PATH of programs, after Commands
 	shownDirs []string // its real directories
 	path      []string // those of the user's PATH
 	commands  map[string][]string
+	printed   []string // the directories of shownPath that programs have printed
 	prefixes  []string // the real directories above those of the linked commands, in the order of their first use
 }
 
@@ -71,6 +77,7 @@ type mapping struct {
 // New returns the view of a project.
 func New(c Config) *View {
 	v := &View{uniform: c.Uniform, commands: map[string][]string{}, libraries: map[string]Attributes{}}
+	v.ignoresChecksums, v.sealed = c.IgnoresChecksums, map[string]bool{}
 	project, _ := filepath.Abs(c.Project) // without a current directory no program starts
 	if !path.IsAbs(c.Home) {
 		c.Home = ""

@@ -1,8 +1,11 @@
 package deployment
 
 import (
+	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -10,65 +13,147 @@ import (
 
 // Archives are the class-data archives of a scenario's Java programs, by role.
 type Archives struct {
-	byRole   map[string]*program.Archive
+	ofHosts  map[string]*program.Archives
 	ofImages map[string]*program.ImageArchive
-	lists    map[string][][]byte // of the classes that each role's processes loaded; nil except in the training run
+	former   map[string]*program.Archive // in place of ofHosts, for a plan that passes the JVM's options in a variable
+	// lists has, by role, the files in which its processes have listed their classes. It is nil except in the training run.
+	lists map[string][]classList
+}
+
+type classList struct {
+	name    string
+	content []byte
 }
 
 // JavaRoles returns those of the roles whose programs can have an archive.
-func JavaRoles(roles []resolved.Role) []resolved.Role {
+func JavaRoles(roles []resolved.Role, rules engine.Rules) []resolved.Role {
 	return slices.DeleteFunc(roles, func(r resolved.Role) bool {
 		p, err := Program(r)
-		return err != nil || !p.IsJava() && !p.MayStartJava()
+		if err != nil {
+			return true
+		}
+		if p.IsJava() || p.MayStartJava() {
+			return false
+		}
+		return rules.JVMOptionsInEnvironment || !p.ScriptMayStartJava()
 	})
 }
 
 // PrepareArchives makes the archives of these Java roles that are missing. Train must run a plan with the archives that it gets,
-// which shows the classes that belong in them. Training identifies that run. Lean is LeanJVM of the plan that will use them.
-func PrepareArchives(roles []resolved.Role, v *view.View, training string, lean bool, train func(Archives)) (a Archives) {
-	a.byRole, a.ofImages = map[string]*program.Archive{}, map[string]*program.ImageArchive{}
+// which shows the classes that belong in them. Training identifies that run. The rules are those of the plan that will use them.
+func PrepareArchives(roles []resolved.Role, v *view.View, training string, rules engine.Rules, train func(Archives)) Archives {
+	a := Archives{ofHosts: map[string]*program.Archives{}, ofImages: map[string]*program.ImageArchive{}, former: map[string]*program.Archive{}}
 	complete := true
 	for _, r := range roles {
 		p, _ := programOf(r, place{instance: 1}, "", v) // JavaRoles has checked it
-		if p.Container != nil {
-			archive := program.ImageArchiveFor(p, training)
-			a.ofImages[r.Name], complete = archive, archive.Exists() && complete
-			continue
-		}
-		if lean {
-			p.NameManifestJars()
-		}
-		if archive := program.ArchiveFor(p, training); archive != nil {
-			a.byRole[r.Name], complete = archive, archive.Exists() && complete
-		}
+		complete = a.add(r.Name, p, training, rules) && complete
 	}
 	if complete {
 		return a
 	}
-	lists := map[string][][]byte{}
-	train(Archives{a.byRole, a.ofImages, lists})
+	for _, r := range roles { // all list their classes, so that the training run is the same whichever archive is missing
+		if archives := a.ofHosts[r.Name]; archives != nil {
+			archives.Train()
+		}
+	}
+	listing := a
+	listing.lists = map[string][]classList{}
+	train(listing)
 	for _, r := range roles {
-		archive := a.byRole[r.Name]
-		if archive != nil && !archive.Exists() && (archive.IsSimulated() || archive.Make(lists[r.Name]) != nil) {
-			delete(a.byRole, r.Name)
+		if archives := a.ofHosts[r.Name]; archives != nil && !archives.Exist() {
+			delete(a.ofHosts, r.Name)
+		}
+		archive := a.former[r.Name]
+		if archive != nil && !archive.Exists() && (archive.IsSimulated() || archive.Make(listing.contents(r.Name)) != nil) {
+			delete(a.former, r.Name)
 		}
 	}
 	return a
 }
 
-// apply adds to a role's program what makes it use its archive, or list its classes.
-func (a Archives) apply(role string, p *program.Program, relocated bool) {
-	switch archive := a.byRole[role]; {
+// add finds the archives of a role, and reports whether none is still to be made.
+func (a Archives) add(role string, p *program.Program, training string, rules engine.Rules) bool {
+	if p.Container != nil {
+		a.ofImages[role] = program.ImageArchiveFor(p, training)
+		return a.ofImages[role].Exists()
+	}
+	if !rules.JVMOptionsInEnvironment {
+		archives := program.ArchivesFor(p, training)
+		if archives != nil {
+			a.ofHosts[role] = archives
+		}
+		return archives == nil || archives.Exist()
+	}
+	if rules.LeanJVM {
+		p.NameManifestJars()
+	}
+	archive := program.ArchiveFor(p, training)
+	if archive != nil {
+		a.former[role] = archive
+	}
+	return archive == nil || archive.Exists()
+}
+
+func (a Archives) contents(role string) (all [][]byte) {
+	for _, list := range a.lists[role] {
+		all = append(all, list.content)
+	}
+	return all
+}
+
+// apply prepares a role's program for the JVMs that it starts: they use their archives, or list their classes.
+func (a Archives) apply(role string, p *program.Program, rules *engine.Rules, isClient bool) {
+	p.Archives, p.IsClient = a.ofHosts[role], isClient
+	switch archive := a.former[role]; {
 	case a.ofImages[role] != nil && a.lists != nil:
 		a.ofImages[role].Train(p)
 	case a.ofImages[role] != nil:
-		a.ofImages[role].Apply(p)
+		a.ofImages[role].Apply(p, rules.JVMOptionsInEnvironment)
 	case archive == nil:
 	case a.lists != nil:
 		p.ListClasses()
 	default:
-		if p.Use(archive); !relocated {
+		p.Use(archive)
+		if !rules.RelocatedArchives {
 			p.MapArchivesInPlace()
 		}
 	}
+	if rules.JVMOptionsInEnvironment && rules.LeanJVM && p.IsJava() {
+		p.MakeJVMLean()
+		if isClient {
+			p.CompileLater()
+		}
+	}
+}
+
+// collect takes the class lists of a process of a role, in the training run. Read returns a temporary file of its host.
+func (a Archives) collect(role string, read func(name string) []byte) {
+	if a.lists == nil {
+		return
+	}
+	names := []string{program.ClassList}
+	if archives := a.ofHosts[role]; archives != nil {
+		names = archives.ListNames()
+	}
+	for _, name := range names {
+		if content := read(name); len(content) > 0 {
+			a.lists[role] = append(a.lists[role], classList{name, content})
+		}
+	}
+}
+
+const noArchive history.WarningKind = "no-class-archive"
+
+// warnings names the roles whose archives the JVM has refused to make.
+func (a Archives) warnings() (all []history.Warning) {
+	for _, role := range slices.Sorted(maps.Keys(a.ofHosts)) {
+		for _, reason := range a.ofHosts[role].Failures() {
+			all = append(all, history.Warning{
+				Kind: noArchive, Subject: role,
+				Message: "a JVM of the role " + role + " has no class-data archive, so each start costs about twice as much: " + reason,
+				Remedy:  "check the jars of its class path, or pass -Xshare:auto to do without an archive",
+			})
+		}
+	}
+	return all
 }

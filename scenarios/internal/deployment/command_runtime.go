@@ -37,12 +37,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if err != nil {
 		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
 	}
-	d.options.Archives.apply(role.Name, p, d.plan.Rules.RelocatedArchives)
-	if d.plan.Rules.LeanJVM && p.IsJava() {
-		if p.MakeJVMLean(); spec.Index > 0 {
-			p.CompileLater()
-		}
-	}
+	d.options.Archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
 	d.warnOfDebugger(p)
 	c := d.config(spec, role, p)
 	if spec.Supervisor != nil {
@@ -186,9 +181,8 @@ func (d *Deployment) Err() error { return d.failure }
 // Teardown ends all processes. Nothing of them is ever left.
 func (d *Deployment) Teardown() bool {
 	for i, g := range d.guests {
-		if g.Close(); d.options.Archives.lists != nil {
-			d.options.Archives.lists[d.roles[i]] = append(d.options.Archives.lists[d.roles[i]], g.TempFile(program.ClassList))
-		}
+		g.Close()
+		d.options.Archives.collect(d.roles[i], g.TempFile)
 	}
 	d.dumpArchives()
 	return true

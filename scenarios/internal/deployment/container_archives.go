@@ -1,8 +1,12 @@
 package deployment
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
@@ -11,32 +15,51 @@ import (
 // dumpArchives ends a training run. Without its archive a role is only slower.
 func (d *Deployment) dumpArchives() {
 	a := d.options.Archives
-	for _, role := range slices.Sorted(maps.Keys(a.byRole)) {
-		archive := a.byRole[role]
-		if a.lists != nil && archive.IsSimulated() && !archive.Exists() && archive.Dump(a.lists[role], d.runApart) != nil {
-			delete(a.byRole, role)
+	if a.lists == nil {
+		return
+	}
+	for _, role := range slices.Sorted(maps.Keys(a.ofHosts)) {
+		lists := map[string][]byte{}
+		for _, list := range a.lists[role] {
+			lists[list.name] = list.content
+		}
+		if a.ofHosts[role].Dump(lists, d.runApart) != nil {
+			delete(a.ofHosts, role)
+		}
+	}
+	run := func(p *program.Program, result string) []byte {
+		content, _ := d.runApart(p, result) // an empty archive says that the JVM has failed
+		return content
+	}
+	for _, role := range slices.Sorted(maps.Keys(a.former)) {
+		if archive := a.former[role]; archive.IsSimulated() && !archive.Exists() && archive.Dump(a.contents(role), run) != nil {
+			delete(a.former, role)
 		}
 	}
 	for _, role := range slices.Sorted(maps.Keys(a.ofImages)) {
-		if archive := a.ofImages[role]; a.lists != nil && !archive.Exists() && archive.Dump(a.lists[role], d.runApart) != nil {
+		if archive := a.ofImages[role]; !archive.Exists() && archive.Dump(a.contents(role), run) != nil {
 			delete(a.ofImages, role)
 		}
 	}
 }
 
-// runApart runs a program in an empty world like this one, and returns a temporary file that it has written, or nil if it fails.
-func (d *Deployment) runApart(p *program.Program, result string) []byte {
+// runApart implements program.Dumper, with an empty world like this one.
+func (d *Deployment) runApart(p *program.Program, result string) ([]byte, error) {
+	const quotedLines = 3
 	apart := newEmpty(d.world.Empty(), d.scenario, d.plan)
 	g := apart.addOperator(apart.addHost(setupHost), "setup")
 	defer g.Close()
 	step := g.RunStep(p)
 	for left := d.policy().Start; left > 0 && step.Exit == nil; left -= time.Second {
-		if apart.world.Pass(time.Second) != nil {
-			return nil
+		if err := apart.world.Pass(time.Second); err != nil {
+			return nil, cmp.Or(apart.Err(), err)
 		}
 	}
-	if !step.Succeeded() {
-		return nil
+	if step.Exit == nil {
+		return nil, errors.New("java -Xshare:dump did not end")
 	}
-	return g.TempFile(result)
+	if !step.Succeeded() {
+		return nil, fmt.Errorf("java -Xshare:dump failed with %q", strings.Join(step.Output[max(0, len(step.Output)-quotedLines):], " "))
+	}
+	return g.TempFile(result), nil
 }

@@ -29,7 +29,7 @@ func (d *Deployment) DescribeEnd(end *history.End) {
 		}
 	}
 	end.NothingReadBack, end.LossConfirmed = d.claims.nothingReadBack, d.claims.lossConfirmed
-	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings())
+	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings(), d.options.Archives.warnings())
 }
 
 // Describe adds to an outcome how the processes started and ended, and what they declared.

@@ -18,7 +18,7 @@ func NewView(roles []resolved.Role, system *deploy.System, rules engine.Rules, c
 	if len(roles) == 0 || rules.RealUserAndPaths {
 		return nil
 	}
-	c.Uniform = rules.UniformCheckout
+	c.Uniform, c.IgnoresChecksums = rules.UniformCheckout, rules.ChecksumsIgnored
 	if system != nil {
 		c.Project, c.Relative = system.Dir, system.RelativePaths
 		return view.New(c)

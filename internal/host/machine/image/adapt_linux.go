@@ -30,7 +30,7 @@ func (m *Image) adapt(name, file string, size int) (content string, exists bool)
 	case size <= maxScript && isInstallersFile(name):
 		return m.adaptPaths(name, readFile(file)), true
 	case size <= maxSettings && m.isUsersSettings(name, file):
-		return m.adaptSettings(readFile(file)), true
+		return m.adaptSettings(file), true
 	}
 	return "", true
 }
@@ -50,11 +50,13 @@ func (m *Image) isUsersSettings(name, file string) bool {
 	return slices.Contains(settingsFiles, path.Ext(name)) || slices.Contains(settingsFiles, path.Base(name))
 }
 
-func (m *Image) adaptSettings(real string) string {
-	if adapted := m.view.SimulatedText(real); adapted != real && !strings.Contains(real, "\x00") {
-		return adapted
+func (m *Image) adaptSettings(file string) string {
+	real := readFile(file)
+	adapted := m.view.SimulatedText(real)
+	if adapted == real || strings.Contains(real, "\x00") || m.view.IsSealed(file, []byte(real)) {
+		return ""
 	}
-	return ""
+	return adapted
 }
 
 // isInstallersFile reports whether a file is one into which pip, venv, pyenv and their like write absolute paths.

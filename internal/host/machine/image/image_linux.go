@@ -24,6 +24,8 @@ type Image struct {
 	Exposed map[string]bool
 	// ListsExposed says whether the listing of a private directory has those too.
 	ListsExposed bool
+	// HiddenSuffix, if set, hides each real file whose name ends with it.
+	HiddenSuffix string
 	// WorkDir is the real directory in which the programs start.
 	WorkDir string
 	// Generated, if set, returns the content of a file that replaces the real one.
@@ -103,6 +105,9 @@ func (m *Image) privateEntry(name string) string {
 }
 
 func (m *Image) hides(name string) bool {
+	if m.HiddenSuffix != "" && strings.HasSuffix(name, m.HiddenSuffix) {
+		return true
+	}
 	entry := m.privateEntry(name)
 	if entry != "" && m.container != nil { // it may have a bind mount
 		_, isUnpacked := m.real(name)

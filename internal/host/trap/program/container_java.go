@@ -35,7 +35,7 @@ func (p *Program) MayStartJava() bool {
 // ImageArchiveFor is ArchiveFor for such a program.
 func ImageArchiveFor(p *Program, training string) *ImageArchive {
 	if p.View != nil && !p.View.IsUniform() { // the archive has the shifted times of the jars
-		training += fmt.Sprint(p.View.ShiftDays())
+		training += p.View.Era()
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %q", training, p.Args, p.Env, p.WorkDir, p.Files))
 	return &ImageArchive{Archive: Archive{file: filepath.Join(p.Container.Image.Dir, "java", fmt.Sprintf("%x.jsa", sum[:12]))}}
@@ -65,40 +65,42 @@ func (p *Program) jarsOfImage() string {
 	return strings.Join(jars, ":")
 }
 
-// setJVMOptions gives each JVM the lean options, and those that more returns.
-func (p *Program) setJVMOptions(more func(jvm *Program) []string) {
-	p.JVMOptions = func(jvm *Program) []string {
-		if slices.Contains(jvm.Args, quiet) { // the launcher executes itself again
-			return nil
-		}
-		return slices.Concat([]string{"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", quiet}, leanOptions, more(jvm))
+// FormerJVMOptions returns what a JVM in the program's container gets in a plan that passes the other options in a variable.
+func (p *Program) FormerJVMOptions(jvm *Program) []string {
+	if slices.Contains(jvm.Args, quiet) { // the launcher executes itself again
+		return nil
 	}
+	return slices.Concat([]string{"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", quiet}, leanOptions, p.JVMOptions(jvm))
 }
 
 // Train makes the JVMs of a program list their classes.
 func (a *ImageArchive) Train(p *Program) {
-	p.setJVMOptions(func(jvm *Program) []string {
+	p.JVMOptions = func(jvm *Program) []string {
 		if jvm.subject() == "" {
 			return nil
 		}
 		a.trained = jvm
 		return []string{"-XX:DumpLoadedClassList=" + path.Join(ScratchDir, ClassList)}
-	})
+	}
 }
 
 // Apply makes the JVMs of a program use the archive, if it is for them.
-func (a *ImageArchive) Apply(p *Program) {
+// InPlace adds the option that newer plans give to every JVM.
+func (a *ImageArchive) Apply(p *Program, inPlace bool) {
 	var options []string
 	subject, _ := os.ReadFile(a.subjectFile()) // without it no JVM gets the archive
 	if info, err := os.Stat(a.file); err == nil && info.Size() > 0 && len(subject) > 0 {
-		options = []string{"-XX:ArchiveRelocationMode=0", "-XX:SharedArchiveFile=" + p.lend(a.file, "classes.jsa")}
+		if inPlace {
+			options = append(options, "-XX:ArchiveRelocationMode=0")
+		}
+		options = append(options, "-XX:SharedArchiveFile="+p.lend(a.file, "classes.jsa"))
 	}
-	p.setJVMOptions(func(jvm *Program) []string {
+	p.JVMOptions = func(jvm *Program) []string {
 		if jvm.subject() != string(subject) {
 			return nil
 		}
 		return options
-	})
+	}
 }
 
 // Dump is Make. Run runs a program on a simulated host, and returns the content of a file in its ScratchDir, or nil if it fails.

@@ -16,11 +16,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 )
 
-// Archive is the class-data archive of a Java program: its classes, parsed and verified, which the JVM maps instead of loading
-// them. That halves the cost of a start.
-//
-// An archive changes what a seed does. So it is made before the first run and never afterwards, and its name covers
-// everything that its content depends on.
+// Archive is the class-data archive of a role whose command is java, in a plan that passes the JVM's options in a variable.
+// Newer plans have Archives, which explains the rest.
 type Archive struct {
 	java, classPath, dir string
 	file                 string // an empty one says that no archive can be made
@@ -144,11 +141,14 @@ func (p *Program) leadingJars() (jars []string) {
 }
 
 // Exists reports whether the archive has been made, or cannot be.
-func (a *Archive) Exists() bool {
-	info, err := os.Stat(a.file)
+func (a *Archive) Exists() bool { return markUsed(a.file) }
+
+// markUsed keeps an archive from being pruned, and reports whether it exists.
+func markUsed(file string) bool {
+	info, err := os.Stat(file)
 	// The time says when it was last used, to the hour: programs see it, so each change costs the snapshots that have read it.
 	if now := time.Now(); err == nil && now.Sub(info.ModTime()) > time.Hour {
-		err = os.Chtimes(a.file, now, now)
+		err = os.Chtimes(file, now, now)
 	}
 	return err == nil
 }
@@ -248,11 +248,17 @@ func mergeClassLists(lists [][]byte) (merged []byte) {
 	return merged
 }
 
-// keptArchives bounds the cache. An archive has some tens of megabytes.
-const keptArchives = 16
+// These bound the cache. An archive has some tens of megabytes, and an index is small.
+const keptArchives, keptIndexes = 24, 256
 
 func pruneArchives(dir string) {
-	files, _ := filepath.Glob(filepath.Join(dir, "*.jsa"))
+	prune(dir, "*.jsa", keptArchives)
+	prune(dir, "*.json", keptIndexes)
+}
+
+// prune removes the files that have been unused for longest.
+func prune(dir, pattern string, kept int) {
+	files, _ := filepath.Glob(filepath.Join(dir, pattern))
 	used := func(file string) time.Time {
 		if info, err := os.Stat(file); err == nil {
 			return info.ModTime()
@@ -260,7 +266,8 @@ func pruneArchives(dir string) {
 		return time.Time{}
 	}
 	slices.SortFunc(files, func(a, b string) int { return used(b).Compare(used(a)) })
-	for _, file := range files[min(len(files), keptArchives):] {
+	for _, file := range files[min(len(files), kept):] {
 		os.Remove(file)
+		os.Remove(file + failureSuffix)
 	}
 }

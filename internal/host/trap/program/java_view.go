@@ -3,11 +3,9 @@ package program
 import (
 	"fmt"
 	"io"
-	"net/url"
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/host/view"
 )
@@ -39,24 +37,10 @@ func (a *Archive) Dump(lists [][]byte, run func(p *Program, result string) []byt
 // describeJars identifies jars, and all that their manifests name. The JVM checks only their sizes and simulated times, which
 // two builds can share, so the archive's name must keep it from running the classes of the earlier one.
 func describeJars(w io.Writer, v *view.View, jars []string) {
-	for i := 0; i < len(jars); i++ {
-		info, err := os.Stat(jars[i])
-		if err != nil {
-			continue
-		}
-		fmt.Fprintln(w, v.Simulated(jars[i]), info.Size(), info.ModTime().UnixNano())
-		fmt.Fprint(w, v.Identify(realPath(jars[i]), info))
-		for _, name := range cachedClassPath(jars[i]) {
-			u, err := url.Parse(name)
-			if err != nil {
-				continue
-			}
-			if !filepath.IsAbs(u.Path) {
-				u.Path = filepath.Join(filepath.Dir(jars[i]), u.Path)
-			}
-			if !slices.Contains(jars, u.Path) {
-				jars = append(jars, u.Path)
-			}
+	for _, jar := range withManifestJars(jars) {
+		if info, err := os.Stat(jar); err == nil {
+			fmt.Fprintln(w, v.Simulated(jar), info.Size(), info.ModTime().UnixNano())
+			fmt.Fprint(w, v.Identify(realPath(jar), info))
 		}
 	}
 }

@@ -45,8 +45,15 @@ type Program struct {
 	// Container, if set, has the files that it sees in place of the real machine's. Path and WorkDir are paths there.
 	Container *container.Spec
 	Account   container.Account
-	// JVMOptions, if set, returns the options that are added to a JVM which is executed in the container.
+	// JVMOptions, if set, returns the options by which a JVM in the container uses its archive, or lists its classes.
 	JVMOptions func(jvm *Program) []string
+
+	Archives *Archives // of the JVMs that it starts outside a container; may be nil
+	IsClient bool      // its JVMs compile later than those of a server
+	// Unlisted and HidesClassFiles are for the JVM that dumps an archive. It must take those directories for empty, and load
+	// no class from them.
+	Unlisted        []string
+	HidesClassFiles bool
 }
 
 // File is an initial file. With a relative name it is in DiskDir; otherwise it is installed like a file of the real machine.
@@ -81,8 +88,7 @@ var fixed = map[string]string{
 	"PYTHONUNBUFFERED": "1", "PYTHONDONTWRITEBYTECODE": "1", "PYTHONFAULTHANDLER": "1",
 	// Only stored plans of former engines keep this: see withPreemptionSignal in package trap.
 	"GODEBUG": "asyncpreemptoff=1",
-	// A run is too short for compiling to pay off, except for the hottest loops, which then wait for the compiler because no
-	// other thread runs beside them. The JVM's performance counters would wake it 20 times a second.
+	// Only stored plans keep this too: see WithoutToolOptions.
 	"JAVA_TOOL_OPTIONS": "-XX:+IgnoreUnrecognizedVMOptions -XX:-UsePerfData -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=30 " +
 		"-XX:-BackgroundCompilation -XX:-UseDynamicNumberOfCompilerThreads",
 	"UV_USE_IO_URING": "0",

@@ -1,10 +1,11 @@
 #!/bin/sh
 # Builds the pinned programs in the current directory, and two images in the format of docker save.
 set -eu
-for program in calls checkout rules store steps web; do
+for program in calls checkout notes rules store steps web; do
 	cc -O1 -static -nostdlib -ffreestanding -fno-stack-protector -o $program $program.c
 done
 cp rules python3 # only its name matters
+pwd >sealed.conf && sha256sum sealed.conf >sealed.sum
 for program in steps rules; do
 	tar -cf layer.tar --owner=0 --group=0 --mode=755 --mtime=@0 $program
 	cat >config.json <<END

@@ -1,0 +1,71 @@
+package main_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// jvmScript builds a library, and a program that comes before it on the class path.
+const jvmScript = `mkdir -p src/lib classes libs
+cat >src/lib/Greeting.java <<END
+package lib;
+public class Greeting { public static String text() { return "library"; } }
+END
+cat >src/Main.java <<END
+public class Main {
+    public static void main(String[] args) {
+        System.out.println("greeting of the " + lib.Greeting.text());
+        System.out.println("zoobreak: reachable greeted");
+        System.out.println("classes has " + new java.io.File("classes").list().length + ", path " + System.getProperty("java.class.path"));
+    }
+}
+END
+javac -d libs src/lib/Greeting.java && jar cf lib.jar -C libs . && javac -cp lib.jar -d classes src/Main.java
+echo 'exec java -Xlog:class+load -cp classes:lib.jar Main' >start.sh`
+
+func (l *libraryTest) shell(script string) {
+	c := exec.Command("sh", "-ec", script)
+	c.Dir = l.dir
+	output, err := c.CombinedOutput()
+	require.NoError(l, err, "%s", output)
+}
+
+func (l *libraryTest) outputOfOneRun() string {
+	r := l.zoobreak("run", "--no-faults", "--clients", "1", "--finish")
+	require.Equal(l, 0, r.code, r.err)
+	return r.out
+}
+
+func TestAJVMOfAScriptHasAnArchiveThatHidesNoClassOfTheProject(t *testing.T) {
+	l := enterLibrary(t, []string{"/usr/bin/javac"}, "sh", "start.sh")
+	if l == nil {
+		return
+	}
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	l.shell(jvmScript)
+	output := l.outputOfOneRun()
+	require.Regexp(t, `lib\.Greeting source: shared objects file`, output)
+	require.Contains(t, output, "greeting of the library")
+	require.Contains(t, output, "classes has 1, path classes:lib.jar")
+
+	l.shell(`sed -i s/library/project/ src/lib/Greeting.java && javac -d classes src/lib/Greeting.java`)
+	require.Contains(t, l.outputOfOneRun(), "greeting of the project")
+}
+
+// OTHER_JDKS lists the homes of more JDKs.
+func TestAJVMStartsAsOnLinux(t *testing.T) {
+	const script = `echo "first line: $("$0" -version 2>&1 | head -n 1)"; "$0" -XX:+NoSuchOption -version 2>&- || echo "it is refused"
+JAVA_TOOL_OPTIONS=-Xmx99m "$0" -XX:+PrintFlagsFinal -version 2>&- | grep -w BackgroundCompilation; echo zoobreak: reachable end`
+	l := enterLibrary(t, []string{"/usr/bin/java"})
+	if l == nil {
+		return
+	}
+	for _, home := range append(filepath.SplitList(os.Getenv("OTHER_JDKS")), "/usr") {
+		l.program = []string{"sh", "-c", script, filepath.Join(home, "bin/java")}
+		require.Regexp(t, `(?s)first line: \w+ version.*it is refused.*BackgroundCompilation +:?= false`, l.outputOfOneRun(), home)
+	}
+}

@@ -1,0 +1,147 @@
+package program
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Our options are arguments, which each JVM gets when it is executed. So scripts find no variable of ours, the JVM prints no
+// notice, and it refuses a wrong option of the user's. It gets only options that its version knows, and none that the user sets.
+
+// newestJDK is the newest version whose options are known. A later one is told to ignore those that it lacks.
+const newestJDK = 25
+
+// jvmOption is an option that the versions from first to last know.
+type jvmOption struct {
+	text         string
+	first, last  int // last is 0 for one that the newest version has
+	isDiagnostic bool
+}
+
+// leanJVM spares a JVM work that no program sees. A run is too short for compiling to pay off, except for the hottest loops, which
+// then wait for the compiler because no other thread runs beside them. The interpreter touches each shadow page of the stack on
+// every call, and 10 is the fewest that it accepts. The JVM's own threads would wake several times a second for clean-ups.
+// Moving an archive to a random address rewrites nearly all its pages, which each start and each copy of a snapshot pays for.
+var leanJVM = []jvmOption{
+	{text: "-XX:TieredStopAtLevel=1"},
+	{text: "-XX:-BackgroundCompilation"},
+	{text: "-XX:-UseDynamicNumberOfCompilerThreads", first: 11},
+	{text: "-XX:StackShadowPages=10"},
+	{text: "-XX:GuaranteedSafepointInterval=0", isDiagnostic: true},
+	{text: "-XX:ArchiveRelocationMode=0", first: 14, isDiagnostic: true},
+	{text: "-XX:AsyncDeflationInterval=0", first: 15, isDiagnostic: true},
+}
+
+// thresholds make a JVM compile a method after 30 times the usual number of calls. A client computes little, and gets 150: each
+// copy of a snapshot would compile the same small methods again, and end before that has paid. Loops are compiled alike in both.
+func thresholds(isClient bool) []jvmOption {
+	const invocations, fewestInvocations, invocationsAndTurns, turns = 200, 100, 2000, 1_800_000
+	scale := 30
+	if isClient {
+		scale = 150
+	}
+	return []jvmOption{
+		{text: fmt.Sprint("-XX:CompileThresholdScaling=", scale), first: 9},
+		{text: fmt.Sprint("-XX:Tier3BackEdgeThreshold=", turns/scale), first: 9},
+		{text: fmt.Sprint("-XX:Tier3InvocationThreshold=", invocations*scale), last: 8},
+		{text: fmt.Sprint("-XX:Tier3MinInvocationThreshold=", fewestInvocations*scale), last: 8},
+		{text: fmt.Sprint("-XX:Tier3CompileThreshold=", invocationsAndTurns*scale), last: 8},
+		{text: fmt.Sprint("-XX:Tier3BackEdgeThreshold=", turns), last: 8},
+	}
+}
+
+// counters are about the performance counters, by which jps finds a JVM. Sampling them would wake it 20 times a second.
+// A JVM that is a role's whole command has no script beside it that could ask.
+func (j *JVM) counters() jvmOption {
+	if j.IsCommand && !j.isTool() {
+		return jvmOption{text: "-XX:-UsePerfData"}
+	}
+	return jvmOption{text: "-XX:PerfDataSamplingInterval=10000", last: 24}
+}
+
+// flagOf returns the name of the flag that an option such as -XX:+Name or -XX:Name=1 sets, or "".
+func flagOf(option string) string {
+	rest, isFlag := strings.CutPrefix(option, "-XX:")
+	if !isFlag {
+		return ""
+	}
+	name, _, _ := strings.Cut(strings.TrimLeft(rest, "+-"), "=")
+	return name
+}
+
+func setsFlag(options []string, flag string) bool {
+	return slices.ContainsFunc(options, func(option string) bool { return flagOf(option) == flag })
+}
+
+// leanOptions returns our options for the JVM, which are none if it has them all, as when the launcher executes itself again.
+func (j *JVM) leanOptions(isClient bool) []string {
+	const unlock = "UnlockDiagnosticVMOptions"
+	version, users := j.version(), j.userOptions()
+	var plain, diagnostic []string
+	for _, o := range slices.Concat(leanJVM, thresholds(isClient), []jvmOption{j.counters()}) {
+		isKnown := version >= o.first && (o.last == 0 || version <= o.last)
+		switch {
+		case !isKnown || setsFlag(users, flagOf(o.text)):
+		case o.isDiagnostic:
+			diagnostic = append(diagnostic, o.text)
+		default:
+			plain = append(plain, o.text)
+		}
+	}
+	if len(diagnostic) > 0 && !setsFlag(j.optionsInVariables(), unlock) { // the user's own must stay locked
+		diagnostic = slices.Concat([]string{"-XX:+" + unlock}, diagnostic, []string{"-XX:-" + unlock})
+	}
+	if version > newestJDK {
+		plain = slices.Insert(plain, 0, "-XX:+IgnoreUnrecognizedVMOptions")
+	}
+	return append(plain, diagnostic...)
+}
+
+// Launch returns how a JVM on the program's host is started. With mayShare it can get a class-data archive.
+func (p *Program) Launch(j *JVM, mayShare bool) (l Launch) {
+	if j.version() == 0 {
+		return l
+	}
+	options := j.leanOptions(p.IsClient && !j.isTool())
+	var shared sharing
+	switch {
+	case j.isTool():
+		for i := range options {
+			options[i] = "-J" + options[i]
+		}
+	case !mayShare || !j.canShare():
+	case p.JVMOptions != nil:
+		shared.options = append(p.JVMOptions(&j.Program), quiet)
+	case p.Archives != nil:
+		shared = p.Archives.share(j)
+	}
+	l = Launch{Args: slices.Concat(j.Args[:1], options, shared.options), Replaced: 1, Unlisted: shared.unlisted}
+	if at := parseCommandLine(j.Args).classPathAt; at > 0 && shared.classPath != "" {
+		l.Args, l.Replaced = slices.Concat(l.Args, j.Args[1:at], []string{shared.classPath}), at+1
+	}
+	return l
+}
+
+// managesSharing are the beginnings of the options with which the JVM would refuse our archive, ignore it or warn about it.
+// An argument file may have any of them.
+var managesSharing = []string{
+	"@", "-Xshare", "-XX:SharedArchiveFile", "-XX:SharedClassListFile", "-XX:DumpLoadedClassList", "-XX:ArchiveClasses", "-XX:AOT",
+	"-XX:+AutoCreateSharedArchive", "-XX:+UseCompactObjectHeaders", "-XX:-UseCompressed", "-XX:+UseZGC", "-Xbootclasspath", "-javaagent",
+	"-Djava.system.class.loader", "--module", "--patch-module", "--upgrade-module", "--limit-modules", "--source",
+}
+
+// canShare reports whether the JVM runs a program, and can do so with an archive of ours.
+func (j *JVM) canShare() bool {
+	const firstWithApplicationArchives = 10
+	excludes := func(option string) bool {
+		begins := func(prefix string) bool { return strings.HasPrefix(option, prefix) }
+		return option == "-p" || option == "-m" || slices.ContainsFunc(managesSharing, begins)
+	}
+	return j.version() >= firstWithApplicationArchives && parseCommandLine(j.Args).hasMain && !slices.ContainsFunc(j.userOptions(), excludes)
+}
+
+// WithoutToolOptions returns an environment without the value that stored plans have in JAVA_TOOL_OPTIONS.
+func WithoutToolOptions(env []string) []string {
+	return slices.DeleteFunc(env, func(entry string) bool { return entry == "JAVA_TOOL_OPTIONS="+fixed["JAVA_TOOL_OPTIONS"] })
+}

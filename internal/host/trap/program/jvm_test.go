@@ -1,0 +1,113 @@
+package program
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func writeFiles(t *testing.T, dir string, files map[string]string) {
+	for name, content := range files {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o777))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(content), 0o777))
+	}
+}
+
+// jvmOf returns a JVM of a made-up JDK.
+func jvmOf(t *testing.T, version, command string, env ...string) *JVM {
+	home, library := t.TempDir(), "lib/server/libjvm.so"
+	if strings.HasPrefix(version, "1.8") {
+		library = "jre/lib/amd64/server/libjvm.so"
+	}
+	writeFiles(t, home, map[string]string{library: "", "release": `JAVA_VERSION="` + version + `"`})
+	args := strings.Fields(command)
+	return &JVM{Program: Program{Path: filepath.Join(home, "bin", args[0]), Args: args, Env: env, WorkDir: home}}
+}
+
+func launched(j *JVM) string {
+	l := new(Program).Launch(j, true)
+	return strings.Join(append(l.Args, j.Args[l.Replaced:]...), " ")
+}
+
+func TestAJVMGetsOnlyOptionsThatItKnows(t *testing.T) {
+	assert.NotRegexp(t, "Scaling|Relocation|Deflation|DynamicNumber|IgnoreUnrec", launched(jvmOf(t, "1.8.0_472", "java Main")))
+	assert.Contains(t, launched(jvmOf(t, "1.8.0_472", "java Main")), "-XX:Tier3InvocationThreshold=6000")
+	assert.Regexp(t, `Scaling=30 .*SamplingInterval.* -XX:-UnlockDiagnosticVMOptions Main$`, launched(jvmOf(t, "17.0.15", "java Main")))
+	assert.NotRegexp(t, "SamplingInterval|IgnoreUnrec", launched(jvmOf(t, "25", "java Main")))
+	assert.Regexp(t, "^java -XX:.IgnoreUnrecognizedVMOptions", launched(jvmOf(t, "31-ea", "java Main")))
+	assert.Regexp(t, `^javac( -J-XX:\S+)+ A.java$`, launched(jvmOf(t, "17", "javac A.java")))
+	assert.Equal(t, "java Main", launched(&JVM{Program: Program{Path: t.TempDir() + "/bin/java", Args: []string{"java", "Main"}}}), "it is no JDK's")
+}
+
+func TestTheUsersOptionsWin(t *testing.T) {
+	for _, j := range []*JVM{
+		jvmOf(t, "17", "java -cp x -XX:StackShadowPages=20 Main"),
+		jvmOf(t, "17", "java Main", "JDK_JAVA_OPTIONS=-Xmx1g -XX:StackShadowPages=20"),
+		jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS=-XX:StackShadowPages=20"),
+	} {
+		assert.NotContains(t, launched(j), "StackShadowPages=10")
+		assert.Contains(t, launched(j), "-XX:-BackgroundCompilation")
+	}
+	assert.Contains(t, launched(jvmOf(t, "17", "java Main -XX:StackShadowPages=20")), "StackShadowPages=10", "that argument is the program's")
+	assert.NotContains(t, launched(jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS=-XX:+UnlockDiagnosticVMOptions")), "Unlock")
+	once := launched(jvmOf(t, "17", "java Main"))
+	assert.Equal(t, once, launched(jvmOf(t, "17", once)), "the launcher may execute itself again")
+}
+
+func TestWhichJVMsCanHaveAnArchive(t *testing.T) {
+	for command, want := range map[string]bool{
+		"java -cp x Main -p 80 --module a": true, "java --add-opens java.base/java.lang=ALL-UNNAMED -jar a.jar": true,
+		"java -version": false, "java -XX:AOTCache=a.aot Main": false, "java -p mods -m app": false, "java @args": false,
+	} {
+		assert.Equal(t, want, jvmOf(t, "25", command).canShare(), command)
+	}
+	assert.False(t, jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS=-javaagent:a.jar").canShare())
+	assert.False(t, jvmOf(t, "1.8.0", "java Main").canShare())
+}
+
+func writeClasses(t *testing.T, jar string, names ...string) {
+	f, err := os.Create(jar)
+	require.NoError(t, err)
+	w := zip.NewWriter(f)
+	for _, name := range names {
+		_, err := w.Create(name)
+		require.NoError(t, err)
+	}
+	require.NoError(t, w.Close())
+	require.NoError(t, f.Close())
+}
+
+func TestAnArchiveEndsBeforeAJarWhoseClassADirectoryHides(t *testing.T) {
+	dir := t.TempDir()
+	writeFiles(t, dir, map[string]string{"classes/org/b/B.class": "", "classes/org/a/Own.class": "", "classes/log.properties": "", "lib/readme": ""})
+	writeClasses(t, dir+"/lib/a.jar", "org/a/A.class", "log.properties", "module-info.class")
+	writeClasses(t, dir+"/b.jar", "org/b/B.class")
+	writeClasses(t, dir+"/versions.jar", "META-INF/versions/11/org/b/B.class")
+	writeJar(t, dir+"/names-b.jar", "Class-Path: b.jar\n")
+	for path, want := range map[string]string{
+		"classes:lib/a.jar":                "classes:lib/a.jar",
+		"classes:missing:lib/*:b.jar":      "classes:missing:lib/*",
+		"b.jar:classes":                    "b.jar",
+		"classes:versions.jar:lib/a.jar":   "",
+		"classes:lib/a.jar:names-b.jar:x/": "classes:lib/a.jar",
+	} {
+		c := classPath{WorkDir: dir, Entries: strings.Split(path, ":"), Directories: []string{"classes"}}
+		assert.Equal(t, want, strings.Join(c.archivable(filepath.Clean).entries, ":"), path)
+	}
+}
+
+func TestScriptsThatMayStartJava(t *testing.T) {
+	dir := t.TempDir()
+	writeFiles(t, dir, map[string]string{
+		"bin/start.sh": `exec $base_dir/run-class.sh Server`, "bin/run-class.sh": `exec "$JAVA" -cp "$CLASSPATH" "$@"`, "other.sh": "exec redis-server",
+	})
+	for command, want := range map[string]bool{"bin/start.sh a.conf": true, "sleep 1; java Main": true, "./other.sh": false} {
+		p := &Program{Path: "/bin/sh", Args: []string{"sh", "-c", command}, Dir: dir}
+		assert.Equal(t, want, p.ScriptMayStartJava(), command)
+	}
+}

@@ -1,0 +1,3 @@
+roles:
+  - {name: app, count: 1, finish: true, disk: true, command: [./notes]}
+faults: {max: 0}
