@@ -102,8 +102,8 @@ func TestAHangNamesItsDeadlock(t *testing.T) {
 	}
 	l.addSource("Stuck.java", "-g:source")
 	out, _ := l.huntOnce("--finish")
-	assert.Contains(t, out, "; deadlock in Stuck.both")
-	assert.Contains(t, out, `is deadlocked in its thread "right"`)
+	assert.Contains(t, out, "Deadlock in Stuck.both")
+	assert.Contains(t, out, `a deadlock of the threads "left", "right"`)
 	assert.Contains(t, out, "name no lines, because its classes were compiled without line numbers")
 	assert.Contains(t, out, "no debugger can attach")
 }

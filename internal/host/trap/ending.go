@@ -123,9 +123,7 @@ func (g *Guest) crashed(failure history.ProcessFailure) {
 	g.blame(&g.last)
 	if e := g.StartFailure(); e == nil || !g.config.Setup(e) {
 		g.fail(failure)
-		if g.sites != nil && failure.Exception != "" {
-			g.sites.Failed(g.reader.Raised().Stack)
-		}
+		g.placeCrash(failure)
 	}
 }
 

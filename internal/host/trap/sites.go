@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
@@ -56,6 +57,16 @@ func (g *Guest) placeWhenDone(t *record.Task) {
 		if done != nil {
 			done()
 		}
+	}
+}
+
+// placeCrash gives a crash the stack of its exception. A failed test has its own, and the program may have logged another.
+func (g *Guest) placeCrash(f history.ProcessFailure) {
+	if g.sites == nil || f.Exception == "" {
+		return
+	}
+	if f.Test == nil || strings.Contains(f.Test.Message, f.Exception[strings.LastIndexByte(f.Exception, '.')+1:]) {
+		g.sites.Failed(g.reader.Raised().Stack)
 	}
 }
 

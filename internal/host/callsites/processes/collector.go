@@ -39,11 +39,6 @@ type Guest struct {
 	taskErrors []*taskError
 }
 
-type sleep struct {
-	recorded.Sleep
-	lines []recorded.Line
-}
-
 // Guest adds one that starts in a real directory. RealFile translates a path of its programs, or returns "".
 func (c *Collector) Guest(number int, dir string, realFile func(name string) string) *Guest {
 	c.sources.addDirectory(dir)

@@ -4,12 +4,9 @@ import (
 	"cmp"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
@@ -53,11 +50,12 @@ type Process struct {
 	libraries libraries
 	attempts  int // to find it
 	origins   objects
+	asleep    map[int]int // by thread: the index of its latest sleep, if it has done nothing since
 }
 
 // Process begins one. Stubs is shared by the processes of a host.
 func (g *Guest) Process(executable string, stubs *hotspot.Stubs) *Process {
-	return &Process{Guest: g, isJava: path.Base(executable) == "java", stubs: stubs, origins: objects{}}
+	return &Process{Guest: g, isJava: path.Base(executable) == "java", stubs: stubs, origins: objects{}, asleep: map[int]int{}}
 }
 
 // maxAttempts bounds the searches for the runtime. A launcher may print or wait before it has loaded that.
@@ -99,6 +97,9 @@ func (p *Process) attach(maps string) {
 
 // Stopped takes a system call before it is handled. MayWake says that it starts a thread, or can end the wait of one.
 func (p *Process) Stopped(t Thread, mayWake bool) {
+	if mayWake {
+		delete(p.asleep, t.ID)
+	}
 	if p.runtime != nil || mayWake {
 		p.visit(t, func() { p.libraries.stopped(t.Thread, mayWake) })
 	}
@@ -106,6 +107,7 @@ func (p *Process) Stopped(t Thread, mayWake bool) {
 
 // Probed takes the call of a probe.
 func (p *Process) Probed(t Thread, pushed uint64) {
+	delete(p.asleep, t.ID)
 	if j, ok := p.libraries.(*java); ok {
 		p.visit(t, func() { j.probed(j.vm.ProbedStack(pushed)) })
 	}
@@ -113,6 +115,7 @@ func (p *Process) Probed(t Thread, pushed uint64) {
 
 // Prints takes a thread that is about to complete a line of output. It returns nil if that is not in the user's code.
 func (p *Process) Prints(t Thread) (s *Step) {
+	delete(p.asleep, t.ID)
 	p.visit(t, func() {
 		stack := sitesOf(p.runtime.Stack(t.Thread))
 		if lines := p.userLines(stack); lines != nil {
@@ -127,39 +130,6 @@ func isLogger(called history.Site) bool {
 	name := strings.ToLower(cmp.Or(called.Package, path.Base(path.Dir(called.File))))
 	return called.Function == "" || called.Origin == history.InSimulator || name == "java.io" || strings.Contains(name, "log") || strings.Contains(name, "slf4j")
 }
-
-// Wait is the beginning of a thread's wait in a system call.
-type Wait struct {
-	since clock.Instant
-	after uint64
-	begun bool
-}
-
-// Waits returns a wait that begins now.
-func (g *Guest) Waits() Wait { return Wait{g.now(), callsites.LastPosition(g.log), true} }
-
-// Waited ends a wait, before the thread runs again. Its stack has not changed meanwhile, so only those of long waits are read.
-// Until is clock.Never at the end of the run. Call names the system call, for Python's functions in C.
-func (p *Process) Waited(t Thread, w Wait, until clock.Instant, call string) {
-	if !w.begun || until != clock.Never && until.Sub(w.since) < callsites.MinSleep {
-		return
-	}
-	p.visit(t, func() {
-		stack := sitesOf(p.runtime.Stack(t.Thread))
-		lines, called := p.userLines(stack), p.called(stack)
-		if lines == nil || slices.Contains([]string{"accept", "accept4"}, call) {
-			return
-		}
-		in := shortName(called)
-		if in == "" {
-			in = cmp.Or(builtIns[call], call)
-		}
-		p.sleeps = append(p.sleeps, sleep{recorded.Sleep{Client: p.number, In: in, From: w.since, Until: until, After: w.after}, lines})
-	})
-}
-
-// builtIns names the functions of Python that wait in each system call.
-var builtIns = map[string]string{"clock_nanosleep": "time.sleep", "pselect6": "time.sleep", "select": "time.sleep", "futex": "a lock"}
 
 func sitesOf(stack []remote.Frame) []history.Site {
 	all := make([]history.Site, len(stack))

@@ -165,7 +165,8 @@ func (d *Dump) Groups() (all []history.Group) {
 
 // shownStack has no directories, which differ between machines. If no frame is the user's, those of libraries take their place.
 func (t *Thread) shownStack() []history.Site {
-	stack, hasUsers := slices.Clone(t.Stack), slices.ContainsFunc(t.Stack, frames.IsUsers)
+	stack := slices.DeleteFunc(slices.Clone(t.Stack), isGenerated)
+	hasUsers := slices.ContainsFunc(stack, frames.IsUsers)
 	for i := range stack {
 		stack[i].File = path.Base(stack[i].File)
 		if stack[i].Origin == frames.InDependency && !hasUsers {
@@ -192,9 +193,11 @@ func (t *Thread) IsFirst() bool { return t.first }
 // Caller returns the innermost function of the user's in a stack of Java or Python, or "".
 func (t *Thread) Caller() string { return callerIn(t.Stack, t.format) }
 
-// callerIn skips the classes that Java generates for lambdas, whose names vary.
+// isGenerated reports whether a frame is of a class that Java makes for a lambda. It has no source, and its name varies.
+func isGenerated(s history.Site) bool { return strings.Contains(s.Function, "$$Lambda") }
+
 func callerIn(stack []history.Site, format frames.Format) string {
-	i := slices.IndexFunc(stack, func(s history.Site) bool { return frames.IsUsers(s) && !strings.Contains(s.Function, "$$Lambda") })
+	i := slices.IndexFunc(stack, func(s history.Site) bool { return frames.IsUsers(s) && !isGenerated(s) })
 	if i < 0 || format == 0 {
 		return ""
 	}

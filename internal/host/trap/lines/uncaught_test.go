@@ -1,6 +1,7 @@
 package lines
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -33,5 +34,25 @@ func TestTheExceptionThatEndsAThread(t *testing.T) {
 		assert.Equal(t, history.ProcessFailure{Exception: c.exception, Place: c.place, Message: c.message}, got, c.output)
 		got, _ = w.OfThread(clock.Instant(time.Minute))
 		assert.Zero(t, got, "a thread that ends much later has survived it")
+	}
+}
+
+func TestAVirtualThreadEndsWithItsOutermostFrame(t *testing.T) {
+	assert.True(t, EndsVirtualThread([]byte("\tat java.base/java.lang.VirtualThread.run(VirtualThread.java:456)\n")))
+	assert.False(t, EndsVirtualThread([]byte("\tat java.base/java.lang.Thread.run(Thread.java:1474)\n")))
+}
+
+func TestTheCallerOfACrashIsTheUsersInnermostFrame(t *testing.T) {
+	for want, text := range map[string]string{
+		"a.B.poll": "Exception in thread \"main\" a.Down: db\n\tat org.apache.curator.L.call(L.java:9)\n\tat a.B.poll(B.java:3)\n\tat a.B.main(B.java:1)",
+		"":         "Exception in thread \"main\" a.Down: db\n\tat org.apache.curator.L.call(L.java:9)\nCaused by: a.E\n\tat a.B.other(B.java:3)",
+		"a.py:poll": "Traceback (most recent call last):\n  File \"a.py\", line 9, in <module>\n    poll()\n  File \"a.py\", line 3, in poll\n" +
+			"  File \"/usr/lib/python3.11/socket.py\", line 9, in get\nOSError: down",
+	} {
+		r := NewReader(nil, false)
+		for line := range strings.SplitSeq(text, "\n") {
+			r.Read(line, true)
+		}
+		assert.Equal(t, want, r.Raised().Caller())
 	}
 }
