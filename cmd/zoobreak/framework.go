@@ -143,6 +143,9 @@ func (t *frameworkTest) open(args []string) (err error) {
 	if t.scenario, _ = source(s); t.scenario.Scenario == nil || s.HasInProcessGuests() {
 		return usage("--plans needs a program, or the scenario file of one; %s is neither", args[0])
 	}
+	for _, w := range t.scenario.file.Warnings() {
+		t.result.warn("%s: %v", args[0], w)
+	}
 	return cmp.Or(t.readAcceptances(s), internal(private.Of(s).StartSources(s)))
 }
 

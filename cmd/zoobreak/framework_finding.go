@@ -2,7 +2,10 @@ package main
 
 import (
 	"cmp"
+	"os"
+	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -114,8 +117,27 @@ func callSiteOf(f reports.Finding) []rec.Line {
 	}
 	for _, l := range slices.Concat(f.Outcome.History.Annotations.Stacks...) {
 		if l.File == file && l.Number == number {
+			l.Function = qualified(l)
 			return []rec.Line{l}
 		}
 	}
 	return nil
+}
+
+var packageClause = regexp.MustCompile(`(?m)^\s*package\s+([\pL\pN_$.]+)`)
+
+// qualified returns the function of a call site with its package, if it runs on a JVM, because an IDE finds a frame by its class.
+// A file that is not in the project has its package as its directory.
+func qualified(l rec.Line) string {
+	if !slices.Contains([]string{".java", ".kt", ".scala", ".groovy"}, path.Ext(l.File)) {
+		return l.Function
+	}
+	source, err := os.ReadFile(l.File)
+	if clause := packageClause.FindSubmatch(source); clause != nil {
+		return string(clause[1]) + "." + l.Function
+	}
+	if dir := path.Dir(l.File); err != nil && dir != "." {
+		return strings.ReplaceAll(dir, "/", ".") + "." + l.Function
+	}
+	return l.Function
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -71,7 +72,7 @@ func (t *frameworkTest) showProgress(cfg campaign.Config) campaign.Listener {
 // reportFindings keeps and reports the most informative finding, and names the others. A hunt that keeps going reports them all.
 func (t *frameworkTest) reportFindings(found []campaign.Found, pool *worker.Pool) {
 	found = slices.DeleteFunc(found, func(f campaign.Found) bool {
-		expectedByFile := slices.Contains(strings.Fields(strings.ReplaceAll(t.scenario.file.Expects, ",", " ")), f.Finding.Rule)
+		expectedByFile := slices.Contains(expectations([]*scenarios.Scenario{f.Scenario}), f.Finding.Rule)
 		return slices.Contains(t.failing, f.Finding.Signature) || expectedByFile && !t.expects(f.Finding)
 	})
 	for i, f := range found {

@@ -38,7 +38,7 @@ class TestWorker:
         print("harmless")
         for before, after in tree.changes("/tasks/*"):
             master = tree.get("/master")
-            assert (master.owner, master.data, tree.author.index) == (tree.author, b"\xff", 1)
+            assert (master.owner, master.data, tree.author.role, tree.author.instance) == (tree.author, b"\xff", "client", 1)
             assert after.stat.version == (before.stat.version + 1 if before.exists else 0)
 
     @pytest.mark.zoobreak(seeds=1, shrink=0, finish=False, env={"REOPEN": None})
@@ -57,16 +57,23 @@ func TestThePropertiesOfThePageInPython(t *testing.T) {
 	shownProperties := regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(document(t, propertiesPage))[1]
 	x.write("worker.py", reopeningWorker)
 	x.write("test_worker.py", shownProperties+propertiesTest)
+	x.write("test_idle.py", shownProperties+"\ndef test_plain(): pass\n")
+	x.expect("mkdir -p zoobreak-plans/test_worker/test_old && echo >zoobreak-plans/test_worker/test_old/a.json", 0, "")
 	const pytest = " python3 -m pytest -p zoobreak.pytest_plugin --zoobreak-no-faults"
 	out, code := x.sh("REOPEN=" + pytest)
 	require.Equal(t, 0, code, out)
-	for _, want := range []string{`always "the_master_writes": judged on`, `eventually "there_is_a_master": judged 1 time`, "warning: no fault was injected"} {
+	for _, want := range []string{
+		`always "the_master_writes": judged on`, `eventually "there_is_a_master": judged 1 time`, "warning: no fault was injected",
+		"nothing checks the property there_is_a_master: no test of test_idle.py", "no test runs the plans in zoobreak-plans/test_worker/test_old",
+	} {
 		require.Contains(t, out, want)
 	}
+	require.NotContains(t, out, "declared nothing")
 
 	out, code = x.sh("REOPEN=yes" + pytest)
 	require.Equal(t, 1, code, out)
 	require.Regexp(t, `(?m)^>? +assert before.text != "done"`, out)
+	require.Regexp(t, `(?m)^>? +zk.set\("/tasks/1", b"open"\)\nE `, out, "the innermost frame is the call that breaks it")
 	require.Equal(t, 1, strings.Count(out, "To reproduce:"), out)
 	x.expect("REOPEN=yes "+toReproduce.FindStringSubmatch(out)[1], 1, `/tasks/1: "done" -> "open"`)
 

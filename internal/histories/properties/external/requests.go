@@ -74,7 +74,7 @@ func (r *treeReader) node(when, path string) (n properties.Znode, known bool) {
 }
 
 func (r *treeReader) process(number int) []string {
-	role, instance := "", 0
+	role, instance := r.tree.Process(number)
 	return []string{strconv.Itoa(number), role, strconv.Itoa(instance)}
 }
 

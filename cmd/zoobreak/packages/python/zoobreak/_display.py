@@ -14,7 +14,8 @@ if TYPE_CHECKING:
     from _pytest.terminal import TerminalReporter
     from pluggy import Result as Outcome
 
-RESULT = pytest.StashKey[Result]()
+RESULT = pytest.StashKey[Result]()  # of a test
+DOUBTS = pytest.StashKey[list[str]]()  # of the configuration: warnings that belong to no test
 
 
 def show_progress(item: pytest.Item, text: str) -> None:
@@ -41,8 +42,7 @@ def failure_of(item: pytest.Item, result: Result) -> BaseException:
 class Display:
     """Its notes travel in the reports, which xdist passes on. They are no Python warnings, which a project may treat as errors."""
 
-    @pytest.hookimpl(hookwrapper=True)
-    def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Outcome[pytest.TestReport], None]:
+    def annotate(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Outcome[pytest.TestReport], None]:
         report, result = (yield).get_result(), item.stash.get(RESULT, None)
         if result is None or call.when != "call":
             return
@@ -53,13 +53,18 @@ class Display:
             getattr(report.longrepr, "addsection")("zoobreak", result["report"].rstrip())
         vars(report).update(zoobreak_notes=notes, zoobreak_verdict=result["verdict"])
 
+    pytest_runtest_makereport = pytest.hookimpl(hookwrapper=True)(annotate)  # as a decorator it has no type in pytest 7
+
     def pytest_report_teststatus(self, report: pytest.TestReport) -> tuple[str, str, str] | None:
         return ("error", "E", "ERROR") if report.failed and getattr(report, "zoobreak_verdict", "") == "error" else None
 
     def pytest_terminal_summary(self, terminalreporter: TerminalReporter) -> None:
         reports = [r for group in terminalreporter.stats.values() for r in group if getattr(r, "zoobreak_notes", None)]
-        if reports:
+        doubts: list[str] = terminalreporter.config.stash.get(DOUBTS, [])
+        if reports or doubts:
             terminalreporter.section("zoobreak")
+        for doubt in doubts:
+            terminalreporter.line("warning: " + doubt, yellow=True)
         for report in reports:
             terminalreporter.line(report.nodeid, bold=True)
             for note in report.zoobreak_notes:

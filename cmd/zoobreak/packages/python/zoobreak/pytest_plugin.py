@@ -15,13 +15,13 @@ import re
 import shlex
 import shutil
 import sys
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
 import pytest
 
-from ._display import RESULT, Display, failure_of, show_progress
+from ._display import DOUBTS, RESULT, Display, failure_of, show_progress
 from ._hunt import Result, SetupError, hunt, times_held
 from ._inner import ENDS_EARLY, Inner, owners_of
 from ._options import CommandLine
@@ -49,8 +49,8 @@ class Options:
 
     def program_flags(self) -> list[str]:
         variables = [name if value is None else f"{name}={value}" for name, value in dict(self.env).items()]
-        flags = [f"--clients={self.clients}", *repeated("--with", self.faults), *repeated("--writes", self.writes), *repeated("--env", variables)]
-        return flags + ["--finish=false"] * (not self.finish)
+        flags = [f"--clients={self.clients}", *repeated("--with", self.faults), *repeated("--writes", self.writes)]
+        return flags + repeated("--env", variables) + ["--finish=false"] * (not self.finish)
 
     def hunt_flags(self) -> list[str]:
         flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
@@ -96,18 +96,32 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             vars(item).update(runtest=partial(run_before, item.runtest, item))
         elif markers:
             vars(item).update(setup=lambda: None, runtest=partial(run, item), teardown=lambda: None)
-    warn_of_idle_properties(config, items)
+    if not any("::" in argument for argument in config.args) and not config.getoption("lf", False):  # else only some tests are known
+        config.stash[DOUBTS] = [*idle_properties(items), *orphaned_plans(items)]
 
 
-def warn_of_idle_properties(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if any("::" in argument for argument in config.args):  # then only some tests of a module are known
-        return
+def idle_properties(items: list[pytest.Item]) -> Iterator[str]:
     hunted = {node for item in items if item.get_closest_marker("zoobreak") for node in item.listchain()}
     for node in dict.fromkeys(node for item in items for node in item.listchain()):
         if node not in hunted and isinstance(node, (pytest.Module, pytest.Class)):
-            for name, check in _marked(node.obj).items():
-                if check.__code__.co_filename == str(node.path):
-                    node.warn(pytest.PytestWarning(f"nothing checks the property {name}: no test of {node.name} is marked zoobreak"))
+            names = [name for name, check in _marked(node.obj).items() if check.__code__.co_filename == str(node.path)]
+            yield from (f"nothing checks the property {name}: no test of {node.nodeid} is marked zoobreak" for name in names)
+
+
+def orphaned_plans(items: list[pytest.Item]) -> Iterator[str]:
+    """Renaming a test must not end its regression tests unnoticed."""
+    folders = {plans_of(item) for item in items if item.get_closest_marker("zoobreak")}
+    for module in sorted({folder.parent for folder in folders}):
+        for orphan in sorted({plan.parent for plan in module.glob("*/*.json")} - folders):
+            yield f"no test runs the plans in {os.path.relpath(orphan)}; if their test was renamed, rename the folder too"
+
+
+def names_of(item: pytest.Item) -> list[str]:
+    return [node.name for node in item.listchain() if isinstance(node, pytest.Class)] + [item.name]
+
+
+def plans_of(item: pytest.Item) -> Path:
+    return item.path.parent / "zoobreak-plans" / item.path.stem / file_name(".".join(names_of(item)))
 
 
 def run_before(body: Callable[[], None], item: pytest.Item) -> None:
@@ -145,13 +159,12 @@ def options_of(item: pytest.Item) -> Options:
 def hunt_item(item: pytest.Item, options: Options) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
-    names = [node.name for node in item.listchain() if isinstance(node, pytest.Class)] + [item.name]
-    folder, test = file_name(".".join(names)), "::".join([os.path.relpath(item.path, cwd), *names])
+    plans, test = plans_of(item), "::".join([os.path.relpath(item.path, cwd), *names_of(item)])
     module = re.sub(r"^(\.\./)+", "", os.path.splitext(os.path.relpath(item.path, cwd))[0])
     (cwd / "zoobreak-out").mkdir(exist_ok=True)  # Python lists the directory, so it must not change between two runs
     flags = [
-        "--plans=" + os.path.relpath(item.path.parent / "zoobreak-plans" / item.path.stem / folder, cwd),
-        "--out=" + os.path.join("zoobreak-out", module, folder),
+        "--plans=" + os.path.relpath(plans, cwd),
+        "--out=" + os.path.join("zoobreak-out", module, plans.name),
         "--replay-command=" + shlex.join([*how_pytest_starts(), *forwarded(config), test]) + " --zoobreak-plan={plan}",
         f"--seeds={config.getoption('--zoobreak-seeds') or options.seeds}",
         *repeated("--plan", config.getoption("--zoobreak-plan") or ()),
