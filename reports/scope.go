@@ -56,6 +56,8 @@ var programChecks = []struct {
 	{name: "effects", failure: "a lost update", needs: "updates under a lock"},
 	{name: "fenced-effects", failure: "a lost update"},
 	{name: "declarations", failure: "a wrong view, registration or leader", needs: "views, registrations and leaders"},
+	{name: "always", holds: "the test's invariants hold after every transaction", failure: "a broken property"},
+	{name: "eventually", holds: "its conditions come to hold after the faults", failure: "a broken property"},
 	{name: "leaders", holds: "no term has two leaders", failure: "a second leader"},
 	{name: "states", holds: "the servers agree at each applied index", failure: "a replica that differs"},
 	{name: registerChecker, holds: "the recorded reads and writes are linearizable", failure: "a wrong read"},
@@ -189,6 +191,9 @@ func (s *Scope) cover(failures []string) {
 }
 
 func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
+	if examined["always"]+examined["eventually"] > 0 { // properties of the tree check a client that declares nothing
+		return
+	}
 	text := r.Role + " declared nothing, so only crashes and hangs were checked"
 	if r.MustFinish {
 		s.Checked = append(s.Checked, r.Role+" finishes with exit code 0")

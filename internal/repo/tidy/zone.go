@@ -46,6 +46,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/readset", "sums real files"},
 	{"zootest/internal/testcache", "reads the logs of workers"},
 	{"internal/host/gotest", "shares a testing.T with guests, and starts their cleanups"},
+	{"internal/histories/properties/external", "talks to a real process, and limits its time"},
 	{"internal/histories/properties/stack", "reads the Go stack of a panic"},
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
 	{"internal/host/stagger", "sleeps on the goroutine of a guest"},
