@@ -2,8 +2,10 @@ package main_test
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/assert"
 
@@ -11,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-// It answers every write with 202. Its argument says whether it drops some.
+// It answers writes with 202. Its first argument says whether it drops some, and a second one makes some replies 201.
 const acceptingServer = `import http.server, sys
 values = []
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -23,22 +25,26 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.reply(200, "\n".join(values))
     def do_PUT(self):
-        if sys.argv[1] == "keeps" or int(self.path[1:]) % 2:
+        first, kept = not values, sys.argv[1] == "keeps" or int(self.path[1:]) % 2
+        if kept:
             values.append(self.path[1:])
-        self.reply(202, "")
+        created = len(sys.argv) > 2 and (first if sys.argv[1] == "keeps" else kept)
+        self.reply(201 if created else 202, "")
 http.server.HTTPServer(("", 8080), Handler).serve_forever()
 `
 
 const acceptingScenario = `duration: 2s
+faults: {max: 0}
 roles: [{name: web, server: true, command: python3 web.py %s}]
 workload:
   kind: set
   http:
     add: {method: PUT, url: "http://$HOST:8080/$VALUE"%s}
     read: GET http://$HOST:8080/
+%s
 `
 
-func TestAServerWhoseOnlySuccessIs202(t *testing.T) {
+func TestAServerThatAnswersWith202(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if _, err := exec.LookPath("/usr/bin/python3"); err != nil {
 		t.Skip(err)
@@ -46,16 +52,27 @@ func TestAServerWhoseOnlySuccessIs202(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
+	const accepted = "# the loss is accepted"
 	for _, c := range []struct {
-		server, fields, says string
-		code                 int
+		server, fields, more, says string
+		code                       int
 	}{
-		{"keeps", "", "PASS", 0},
-		{"drops", "", "its add was answered with 202", 64},
-		{"drops", ", success: 202", "rule SET-lost", 1},
+		{"keeps", "", "", "1 passed", 0},
+		{"drops", "", "", "its add was answered with 202", 64},
+		{"drops", ", success: 202", "", "rule SET-lost", 1},
+		{"drops", "", "expects: SET-lost", "rule SET-lost", 0},
+		{"drops", "", accepted, "warning: the data is wrong", 0},
+		{"keeps mixed", "", "", "1 passed", 0},
+		{"drops mixed", "", "", "warning: calls that were answered with 202", 0},
+		{"drops mixed", "", "expects: SET-lost", "rule SET-lost", 0},
 	} {
-		_, zoobreak := programsIn(t, map[string]string{"web.py": acceptingServer, "web.yaml": fmt.Sprintf(acceptingScenario, c.server, c.fields)})
-		r := zoobreak("run", "--no-faults", "web.yaml")
+		file := fmt.Sprintf(acceptingScenario, c.server, c.fields, c.more)
+		dir, zoobreak := programsIn(t, map[string]string{"web.py": acceptingServer, "web.yaml": file})
+		if c.more == accepted {
+			list := fstest.MapFS{"testdata/zoobreak/accepted.json": {Data: []byte(`[{"rule": "SET-lost", "reason": "it is known"}]`)}}
+			assert.NoError(t, os.CopyFS(dir, list))
+		}
+		r := zoobreak("hunt", "web.yaml", "--seeds", "1..1", "--shrink", "0")
 		assert.Equal(t, c.code, r.code, c)
 		assert.Contains(t, r.out+r.err, c.says)
 	}

@@ -76,7 +76,7 @@ func mistakeNotes(o *outcome.Outcome) (notes []string) {
 			if w.Rule == runchecks.BackgroundCrash {
 				notes = append(notes, "In this run "+w.Message)
 			}
-		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, runchecks.ServersUnreached, runchecks.LockUnshared:
+		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, workload.CallsMisfit, runchecks.ServersUnreached, runchecks.LockUnshared:
 			notes = append(notes, "Check the test: "+w.Message+". Remedy: "+w.Remedy+".")
 		}
 	}

@@ -186,7 +186,7 @@ func (f *File) drive(s *scenarios.Scenario) {
 	}
 	first := f.Roles[slices.IndexFunc(f.Roles, func(r role) bool { return r.Server })]
 	c := &driver.Config{Workload: w.describe(), Servers: cmp.Or(w.Role, first.Name), Commands: w.commands(), FailOnCrash: w.FailOnCrash}
-	c.BuiltIn = w.builtIn
+	c.BuiltIn, c.Expects = w.builtIn, strings.Fields(strings.ReplaceAll(f.Expects, ",", " "))
 	c.Times = c.Paced(workload.TimesFor(s.Duration, s.Session, s.Settle), s.Duration)
 	c.Times.Timeout = cmp.Or(span(w.Timeout), c.Times.Timeout)
 	if len(w.Driver) == 0 { // each command starts a program, and a file that moves to built-in calls keeps its plans

@@ -16,6 +16,9 @@ import (
 // CallsSuspect is the kind of warning about a violation that a common mistake in the calls produces.
 const CallsSuspect history.WarningKind = "calls-suspect"
 
+// CallsMisfit is the kind of warning about calls with which a correct server can break the workload's rules.
+const CallsMisfit history.WarningKind = "calls-misfit"
+
 // Suspects returns those warnings. A broken server can produce the same histories, so the violations stay findings.
 func Suspects(ops []history.Op) (all []history.Warning) {
 	writes := map[string]*history.Op{}

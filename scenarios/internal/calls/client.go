@@ -21,10 +21,13 @@ type Run struct {
 	StoppedSince func(clock.Instant) bool
 	// Lax is the engine rule LaxCallsAndCompose.
 	Lax bool
+	// Strict is the engine rule DoubtedStatusesFail.
+	Strict bool
 
 	hasMatched  bool                   // a compare-and-set has succeeded
 	acceptances map[string]*acceptance // by the name of the call
 	trusted202  string
+	provisional map[Provisional]bool
 }
 
 // Host is the machine of a client.
@@ -146,11 +149,13 @@ type attempt struct {
 	began     clock.Instant
 	done      func(Result)
 
-	step       func()      // goes on as far as it can; it may be called at any time
-	conn       *connection // that it is using, or nil
-	mayHaveRun bool        // a server may execute the call, or may have done so
-	redirects  int
-	result     Result
+	step        func()      // goes on as far as it can; it may be called at any time
+	conn        *connection // that it is using, or nil
+	mayHaveRun  bool        // a server may execute the call, or may have done so
+	redirects   int
+	doubted     bool // it has followed a redirect that may lead to the same server
+	provisional bool // its reply is a 202 that counts only provisionally
+	result      Result
 }
 
 func (a *attempt) name() string { return a.variables.call.Name }
@@ -195,6 +200,10 @@ func (a *attempt) refused() {
 
 // accept ends a call with what was read from its reply.
 func (a *attempt) accept(r workload.Reply, unreadable error) {
+	if unreadable != nil && a.provisional {
+		a.fail(errAccepted)
+		return
+	}
 	a.result.Err, a.result.Unreadable, a.result.Corrupt = unreadable, unreadable != nil, errors.Is(unreadable, errCorrupt)
 	if unreadable == nil || a.result.Corrupt {
 		a.result.Reply = r

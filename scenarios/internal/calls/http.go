@@ -72,16 +72,18 @@ func (c *httpCall) answered(a *attempt, u *url.URL, reply protocol.HTTPReply) {
 	}
 }
 
+var errAccepted = errors.New("the reply is 202, which does not promise that the call is executed; if your server does, write success: 202")
+
 func (c *httpCall) accepted(a *attempt, reply protocol.HTTPReply) {
-	if a.run.trusts202(a.name()) {
+	if a.trusts202() {
 		c.succeeded(a, reply)
 		return
 	}
-	a.fail(errors.New("the reply is 202, which does not promise that the call is executed; if your server does, write success: 202"))
+	a.fail(errAccepted)
 }
 
 func (c *httpCall) succeeded(a *attempt, reply protocol.HTTPReply) {
-	if reply.Status != 202 {
+	if reply.Status != 202 && !a.doubted {
 		a.run.acceptanceOf(a.name()).confirmed = true
 	}
 	switch {
@@ -102,9 +104,8 @@ func (c *httpCall) redirected(a *attempt, from *url.URL, reply protocol.HTTPRepl
 		a.fail(fmt.Errorf("the reply is %d, and its Location is not a URL", reply.Status))
 		return
 	}
-	toPeer := to.Host != from.Host && to.Path == from.Path && (a.run.Lax || !a.mayBeReplier(to.Hostname()))
 	isPlainRead := a.name() == workload.Read && c.method == "GET"
-	if !isPlainRead && (reply.Status == 303 || reply.Status == 302 && !toPeer) {
+	if !isPlainRead && (reply.Status == 303 || reply.Status == 302 && !a.leadsToPeer(from, to)) {
 		err := fmt.Errorf("the reply is %d to %s, which does not say whether the call was executed", reply.Status, excerpt(to.Path))
 		if !a.run.Lax { // stored signatures may quote the error
 			err = fmt.Errorf("%w; if it was, write success: %d", err, reply.Status)
@@ -118,6 +119,14 @@ func (c *httpCall) redirected(a *attempt, from *url.URL, reply protocol.HTTPRepl
 	}
 	to.User = cmp.Or(to.User, from.User) // every host is one of the system under test
 	c.send(a, to)
+}
+
+// leadsToPeer reports whether a redirect is taken to name the same resource on another server.
+func (a *attempt) leadsToPeer(from, to *url.URL) bool {
+	if to.Host == from.Host || to.Path != from.Path {
+		return false
+	}
+	return a.run.Lax || !a.mayBeReplier(to.Hostname()) || a.trusts302()
 }
 
 // mayBeReplier reports whether a host may be the server that has just replied. An application's base URL often has the name of

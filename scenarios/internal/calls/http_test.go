@@ -147,6 +147,16 @@ func TestAWriteFollowsOnlyARedirectThatAsksForIt(t *testing.T) {
 	}
 }
 
+func TestAServerThatAlwaysRedirectsToItsOwnNameIsFollowed(t *testing.T) {
+	const redirect = "HTTP/1.1 302 X\r\nLocation: //db/items\r\nContent-Length: 0\r\n\r\n"
+	w, name := httpWorld(t, "set add", calls.HTTP{}, redirect, redirect, redirect, redirect, redirect, redirect, ok(""), redirect, ok(""))
+	for range 5 {
+		require.Regexp(t, "^unknown", w.call(name))
+	}
+	require.Regexp(t, "^ok", w.call(name))
+	require.Regexp(t, "^ok", w.call(name))
+}
+
 func (w *world) request(i int) *http.Request {
 	_, text, _ := strings.Cut(w.requests[i], " ")
 	r, err := http.ReadRequest(bufio.NewReader(strings.NewReader(text)))

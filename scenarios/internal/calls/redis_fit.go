@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 )
 
-// Misfit is a call that would break the rules of its workload on any correct server.
+// Misfit is a call that can break the rules of its workload on a correct server.
 type Misfit struct {
 	Call    string
 	Problem string // completes a sentence about the call

@@ -14,7 +14,8 @@ import (
 func (d *Deployment) newSender(g *trap.Guest, c trap.Config, instance int) *calls.Client {
 	if d.workload.senders == nil {
 		d.workload.senders = &calls.Run{Set: d.workload.run.BuiltIn, Kernel: d.sim.Kernel, StoppedSince: d.serverStoppedSince}
-		d.workload.senders.Lax = d.plan.Rules.LaxCallsAndCompose
+		d.workload.senders.Lax, d.workload.senders.Strict = d.plan.Rules.LaxCallsAndCompose, d.plan.Rules.DoubtedStatusesFail
+		d.warnOfMisfit()
 	}
 	host := calls.Host{Address: c.Machine.Host.Name(), Instance: instance, Sockets: g.Sockets, Names: c.Machine.Sockets.Names, CPU: c.CPU}
 	return d.workload.senders.NewClient(host)

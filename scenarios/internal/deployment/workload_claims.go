@@ -76,10 +76,8 @@ func (d *Deployment) CheckClaims() error {
 	if c.run.Kind == "" || c.deliveries == nil {
 		return nil
 	}
+	d.doubt202()
 	losses := c.run.Losses(d.log.Ops)
-	if call := d.workload.senders.Trusted202(); call != "" && c.breakRule(losses, d.log) {
-		return undefined202(call)
-	}
 	if len(losses.Missing) > 0 && d.readsReplies() && d.workloadProgram().HasCommands() {
 		if e := d.checkReplies(losses); e != nil {
 			return e
@@ -105,14 +103,6 @@ func (d *Deployment) CheckClaims() error {
 		return nil
 	}
 	return d.callsDoNotFit(losses.Acknowledged)
-}
-
-func undefined202(call string) *history.SetupError {
-	return &history.SetupError{
-		Kind: history.ImpossibleAck, Process: "the " + driver.Role, Role: driver.Role,
-		Cause: "finds its data wrong, but its " + call + " was answered with 202, which does not promise that a call is executed",
-		Notes: []string{"if your server does promise that, write success: 202, and this is a finding; otherwise use a call that waits for its effect"},
-	}
 }
 
 // breakRule reports whether the losses are more than the workload allows. No committed append of a transaction may be missing.

@@ -22,10 +22,6 @@ func (p withSender) End() {
 }
 
 func (s *session) callBuiltIn(c workload.Call, then func(workload.Reply, error)) {
-	if m := s.Misfit; m != nil && !s.State.Rules.LaxCallsAndCompose {
-		s.Misuse("the "+Role, fmt.Sprintf("cannot test a %s with these calls: its %s %s", s.Kind, m.Call, m.Problem), m.Remedy)
-		return
-	}
 	p, limit := s.begin(c, then), s.Times.Limit(c)
 	s.after(limit, func() { s.sender.TimeOut(limit) })
 	s.sender.Call(p.Call, p.host, func(r calls.Result) {

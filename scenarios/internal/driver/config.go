@@ -28,8 +28,10 @@ type Config struct {
 	Commands map[string]string
 	// BuiltIn has the calls if the simulator sends them itself, and is otherwise nil.
 	BuiltIn *calls.Set
-	// Misfit, if set, ends each run at its first call. It is no error of the file, because stored plans must still replay.
+	// Misfit, if set, is a warning in each run.
 	Misfit *calls.Misfit
+	// Expects has the rules that the file expects to be violated.
+	Expects []string
 	// FailOnCrash makes the death of a driver a finding. Otherwise it is a warning.
 	FailOnCrash bool
 }
