@@ -15,6 +15,8 @@ type moduleMethods struct {
 	Properties []properties.Property
 	// Sources have those that are written in other languages.
 	Sources []properties.Source
+
+	limits *limits // of the searches; see Within
 }
 
 // Restrict is Scenario.restrict.

@@ -16,8 +16,7 @@ import (
 // plan that failed, and the runs it took.
 func Shrink(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget}
-	for s.advances(s.singly) || s.advances(s.jointly) {
-	}
+	s.toFixpoint()
 	return s.best, budget - s.left
 }
 
@@ -25,13 +24,22 @@ func Shrink(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
 // each fault only once. Within the budget, no single fault or operation can be removed from its result.
 func ShrinkQuickly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, quick: true}
-	if len(p.Ops) > manyOps {
+	s.toFixpoint()
+	return s.best, budget - s.left
+}
+
+func (s *shrinker) toFixpoint() {
+	if !s.quick {
+		for s.advances(s.singly) || s.advances(s.jointly) {
+		}
+		return
+	}
+	if len(s.best.Ops) > manyOps {
 		s.coarsely()
 	}
 	s.singly()
 	for s.advances(s.faults) || s.advances(s.ops) {
 	}
-	return s.best, budget - s.left
 }
 
 // advances reports whether a pass made the plan any smaller.
@@ -94,6 +102,9 @@ type shrinker struct {
 	successes int
 	quick     bool                       // see ShrinkQuickly
 	passing   map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
+
+	limits     *limits
+	lengthened bool // they have given a candidate its duration back
 }
 
 // try runs a changed copy of the best plan and keeps it if it fails as well. Neither the best plan nor one that has passed is run again.
@@ -105,7 +116,10 @@ func (s *shrinker) try(change func(*Plan)) bool {
 	c.Faults, c.Ops, c.Idle, c.Noise = slices.Clone(c.Faults), slices.Clone(c.Ops), slices.Clone(c.Idle), slices.Clone(c.Noise)
 	c.Lasting = slices.Clone(c.Lasting)
 	change(&c)
-	if c.Validate() != nil {
+	if s.limits.restore(&c) {
+		s.lengthened = true
+	}
+	if c.Validate() != nil || !s.limits.allows(&c) {
 		return false
 	}
 	hash := sha256.Sum256(c.Compact())

@@ -11,7 +11,7 @@ import (
 
 // Many faults together often do no more than lose one message, or end one session, at the wrong moment. None of them does
 // so alone, and removing any moves that moment. So these guesses try a simpler fault that the plan need not have. They keep
-// to the kinds of the original plan, which the user has allowed.
+// to the kinds of the original plan, and like every candidate to the limits of the test.
 // Rivals often repair the damage, so most guesses have none.
 
 const (

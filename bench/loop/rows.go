@@ -65,7 +65,12 @@ func findMistake(m coord.Mistake) benchCase {
 			return sample{}, err
 		}
 		test := command{dir: dir, env: []string{"MISTAKE=" + m.Name, "SUBTEST=" + *nameFlag}}
-		s, _, err := test.hunt(c.binary(recipesTest), "-test.run=^"+m.Test+"$", oneWorker)
+		s, finding, err := test.hunt(c.binary(recipesTest), "-test.run=^"+m.Test+"$", oneWorker)
+		if err != nil {
+			return s, err
+		}
+		test.env[0] = "MISTAKE=" // the correct form must pass the shrunk plan; that is not timed
+		_, err = test.run(c.binary(recipesTest), "-test.run=^"+m.Test+"$", oneWorker, "-zoobreak.plan="+filepath.Join(finding, "plan.json"))
 		return s, err
 	}}
 }

@@ -14,13 +14,15 @@ import (
 type hunter struct {
 	binary, name string
 	seeds        int
+	shrinks      bool // with the default budget
 }
 
 // finding has the fields of a saved plan that are measured.
 type finding struct {
 	Rule string `json:"rule"`
 	Plan struct {
-		Seed int `json:"seed,string"`
+		Seed   int               `json:"seed,string"`
+		Faults []json.RawMessage `json:"faults"`
 	} `json:"plan"`
 }
 
@@ -44,15 +46,37 @@ func (h hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	test := exec.Command(h.binary, "-test.run=^"+m.Test+"$", "-zoobreak.shrink=0", fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last))
-	test.Dir = dir
-	test.Env = append(os.Environ(), "MISTAKE="+m.Name, "SUBTEST="+h.name)
-	output, failure := test.CombinedOutput()
+	flags := []string{fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last)}
+	if !h.shrinks {
+		flags = append(flags, "-zoobreak.shrink=0")
+	}
+	output, failure := h.test(dir, m, flags...)
 	f, err := earliest(filepath.Join(dir, "testdata", "zoobreak"))
 	if err == nil && f == nil && failure != nil {
 		return nil, fmt.Errorf("%s failed without a finding: %w\n%s", m.Test, failure, output)
 	}
+	if err == nil && h.shrinks && m.Name != "" {
+		err = h.replayOnCorrect(dir, m)
+	}
 	return f, err
+}
+
+func (h hunter) test(dir string, m coord.Mistake, flags ...string) (output []byte, err error) {
+	test := exec.Command(h.binary, append([]string{"-test.run=^" + m.Test + "$"}, flags...)...)
+	test.Dir = dir
+	test.Env = append(os.Environ(), "MISTAKE="+m.Name, "SUBTEST="+h.name)
+	return test.CombinedOutput()
+}
+
+// replayOnCorrect returns an error unless the correct form passes each plan that the hunt of a mistake has saved.
+func (h hunter) replayOnCorrect(dir string, m coord.Mistake) error {
+	plans, _ := filepath.Glob(filepath.Join(dir, "testdata", "zoobreak", "*.json")) // the pattern is valid
+	for _, plan := range plans {
+		if output, err := h.test(dir, coord.Mistake{Test: m.Test}, "-zoobreak.plan="+plan); err != nil {
+			return fmt.Errorf("the correct form fails a shrunk plan of %s/%s: %w\n%s", m.Test, h.name, err, output)
+		}
+	}
+	return nil
 }
 
 func earliest(plans string) (*finding, error) {

@@ -16,11 +16,15 @@ import (
 // shortSeeds is how many seeds go test -short runs.
 const shortSeeds = 20
 
+// fewFaults is the most that a well-shrunk plan has.
+const fewFaults = 3
+
 func main() {
 	names := flag.String("names", "orders,billing,search", "the names of subtests; each draws other plans from the same seeds")
 	only := flag.String("mistakes", "", "hunt only the mistakes that match this regular expression")
 	seeds := flag.Int("seeds", 200, "how many seeds a mistake gets at most")
 	ofServices := flag.Bool("services", false, "the binaries are tests of package services, and not of coord")
+	shrinks := flag.Bool("shrink", false, "shrink each finding, count its faults, and replay its plan on the correct form")
 	flag.Parse()
 	log.SetFlags(0)
 	pattern, err := regexp.Compile(*only)
@@ -33,7 +37,7 @@ func main() {
 	var columns []hunter
 	for _, binary := range flag.Args() {
 		for name := range strings.SplitSeq(*names, ",") {
-			columns = append(columns, hunter{binary: binary, name: name, seeds: *seeds})
+			columns = append(columns, hunter{binary: binary, name: name, seeds: *seeds, shrinks: *shrinks})
 		}
 	}
 	mistakes := coord.Mistakes
@@ -53,7 +57,7 @@ func measure(columns []hunter, mistakes []coord.Mistake) error {
 		fmt.Printf(" %s, %s |", filepath.Base(h.binary), h.name)
 	}
 	fmt.Printf(" rules |\n%s|\n", strings.Repeat("|---", len(columns)+2))
-	early, found := make([]int, len(columns)), make([]int, len(columns))
+	early, found, small := make([]int, len(columns)), make([]int, len(columns)), make([]int, len(columns))
 	for _, m := range mistakes {
 		label := m.Name
 		if m.Catalogue != "" {
@@ -70,7 +74,10 @@ func measure(columns []hunter, mistakes []coord.Mistake) error {
 				fmt.Print(" missed |")
 				continue
 			}
-			fmt.Printf(" %d |", f.Plan.Seed)
+			fmt.Printf(" %s |", h.cell(f))
+			if len(f.Plan.Faults) <= fewFaults {
+				small[i]++
+			}
 			rules = append(rules, f.Rule)
 			found[i]++
 			if f.Plan.Seed <= shortSeeds {
@@ -81,5 +88,15 @@ func measure(columns []hunter, mistakes []coord.Mistake) error {
 		fmt.Printf(" %s |\n", strings.Join(slices.Compact(rules), ", "))
 	}
 	fmt.Printf("\nOf %d mistakes, the first %d seeds found %v, and all seeds %v.\n", len(mistakes), shortSeeds, early, found)
+	if columns[0].shrinks {
+		fmt.Printf("Of those, %v were shrunk to at most %d faults. The correct forms pass every shrunk plan.\n", small, fewFaults)
+	}
 	return nil
+}
+
+func (h hunter) cell(f *finding) string {
+	if h.shrinks {
+		return fmt.Sprintf("%d; faults: %d", f.Plan.Seed, len(f.Plan.Faults))
+	}
+	return fmt.Sprint(f.Plan.Seed)
 }

@@ -20,6 +20,8 @@ const processReplays = 2
 const (
 	// fewestShrinkRuns are made however costly they are. They are enough to remove most faults of a plan.
 	fewestShrinkRuns = 10
+	// livenessTries are enough for the guesses, and to remove fifty faults by halves.
+	livenessTries = 120
 	// fewFaults are seldom worth a longer search.
 	fewFaults = 2
 	// mostReplays limits those of a finding that does not show every time.

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -26,26 +27,28 @@ type shrinking struct {
 	best        *outcome.Outcome               // of the last candidate that showed the finding
 	smallest    atomic.Pointer[scenarios.Plan] // that candidate, or the original
 	err         error                          // the first of the pool
+
+	keep      clues.Premises
+	liveness  bool // the finding is that something never happens
+	leastRuns int  // are made however costly they are
 }
 
 // shrink sets f.Plan to the smallest plan that it finds from f.Original. It returns the run of that plan, or nil if that is the original.
 func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outcome.Outcome, error) {
-	s := &shrinking{Triager: t, found: f, signature: signature}
+	s := &shrinking{Triager: t, found: f, signature: signature, leastRuns: fewestShrinkRuns}
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
+	s.keep, s.liveness = s.knownPremises()
 	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
 	f.shrunkTo(f.Original)
 	start := f.Original
 	if t.clues == nil { // otherwise the guesses name them
 		start = s.nameRequests(fails)
 	}
-	if t.Quick {
-		s.ahead = newLookahead(t.Pool.Size(), t.Runs, s.run, func(fails func(*scenarios.Plan) bool, runs int) { s.search(start, fails, runs) })
-	}
-	f.Plan = s.search(start, fails, t.Runs)
-	if s.ahead != nil {
-		s.ahead.wait()
-		s.ahead = nil
+	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
+	f.Plan = search()
+	if ctx.Err() == nil {
+		f.Plan = s.keepPremises(f.Plan, fails, search)
 	}
 	if s.err == nil && ctx.Err() == nil {
 		s.anchor(fails)
@@ -59,24 +62,44 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	return s.best, s.err
 }
 
-// search tries the guesses, and then shrinks the best of them as thoroughly as the triager can afford.
-func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, runs int) *scenarios.Plan {
-	searches := private.Of(s.found.Scenario)
-	p, guesses := searches.Guess(p, s.clues, s.signature, fails, runs)
-	switch left := runs - guesses; {
-	case s.budget != nil:
-		p, _ = searches.ShrinkBriefly(p, fails, left)
-	case s.Quick:
-		p, _ = scenarios.ShrinkQuickly(p, fails, left)
-	default:
-		p, _ = scenarios.Shrink(p, fails, left)
+// searchAhead is search with the runs that are left. If they are expensive, idle workers run the next candidates early.
+func (s *shrinking) searchAhead(start *scenarios.Plan, fails func(*scenarios.Plan) bool) *scenarios.Plan {
+	runs := s.Runs - s.found.Runs
+	if !s.Quick {
+		return s.search(start, fails, runs)
 	}
+	s.ahead = newLookahead(s.Pool.Size(), runs, s.run, func(fails func(*scenarios.Plan) bool, runs int) { s.search(start, fails, runs) })
+	p := s.search(start, fails, runs)
+	s.ahead.wait()
+	s.ahead = nil
 	return p
 }
 
-// affordable reports whether the limits allow another candidate. Once it is false, it stays so.
+// search tries the guesses, and then shrinks the best of them as thoroughly as the triager can afford.
+func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, runs int) *scenarios.Plan {
+	searches := private.Of(s.found.Scenario).Within(s.found.Scenario, s.found.Original, s.keep)
+	p, guesses := searches.Guess(p, s.clues, s.signature, fails, runs)
+	if s.budget == nil {
+		return searches.Shrink(p, fails, runs-guesses, s.Quick)
+	}
+	p, _ = searches.ShrinkBriefly(p, fails, runs-guesses)
+	return p
+}
+
+// affordable reports whether the limits allow another candidate. Once it is false, it stays so for the rest of a search.
 func (s *shrinking) affordable() bool {
-	return s.found.Runs < s.Runs && (s.found.Runs < fewestShrinkRuns || s.budget.Allows(effort.Shrinking))
+	runs := s.found.Runs
+	return runs < s.Runs && (runs < s.leastRuns || s.budget.Allows(effort.Shrinking) || s.hasTriesLeft())
+}
+
+// hasTriesLeft gives a finding of liveness a number of tries, until its plan has few faults. Each run that shows one waits out
+// the whole time for recovery, so a budget of work would end after a few.
+func (s *shrinking) hasTriesLeft() bool {
+	tries := livenessTries
+	if s.Quick {
+		tries /= 2
+	}
+	return s.liveness && s.found.Runs < tries && len(s.smallest.Load().Faults) > fewFaults
 }
 
 func (s *shrinking) run(c *scenarios.Plan) (*outcome.Outcome, error) {
@@ -106,7 +129,7 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	s.budget.Spend(effort.Of(out))
 	finding, shown := out.Find(s.signature)
 	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finestSignature()) && !s.lacksPeer(c, finding)
-	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps) && !s.losesWrites(out)
+	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps) && !s.losesWrites(out) && !s.movesAssertion(finding)
 	if shown {
 		s.best = out
 		s.smallest.Store(c)
@@ -143,8 +166,8 @@ func (s *shrinking) finestSignature() string {
 
 // runOriginal returns the run of the original plan, which is empty if it cannot be made.
 func (s *shrinking) runOriginal() *outcome.Outcome {
-	if s.seen != nil {
-		return s.seen
+	if known := cmp.Or(s.seen, s.first); known != nil {
+		return known
 	}
 	out, err := s.run(s.found.Original)
 	if err != nil {

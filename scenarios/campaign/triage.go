@@ -30,7 +30,8 @@ type Triager struct {
 	// Progress, if set, is called after each run of shrinking, with the size of the best plan so far.
 	Progress func(reports.ShrinkStep)
 
-	seen    *outcome.Outcome // of the plan that is triaged, if a hunt has run it
+	seen    *outcome.Outcome // of the plan that is triaged, if a hunt has run it and it has real processes
+	first   *outcome.Outcome // likewise, but of any plan; a replay need not agree with it
 	replays *replayMemo
 	keeps   []string       // the signatures that a shrunk plan must show too
 	clues   *clues.Run     // of the plan that is triaged; may be nil
@@ -85,6 +86,7 @@ func (h *hunt) triager(seen Found) Triager {
 		t.Enough = 3
 	}
 	t.allowForApache(seen)
+	t.first = seen.Outcome
 	t.clues, t.budget, t.keeps = seen.clues, private.Of(&seen).Budget, h.otherAnomalies(seen)
 	switch {
 	case h.KeepGoing || !h.secondary(seen):

@@ -19,6 +19,12 @@ func (p Pair) breaksIn(plan *scenarios.Plan) bool {
 	return breaks(out, p.Rule)
 }
 
+// requireCured replays a shrunk plan on the correct recipe.
+func (p Pair) requireCured(b *testing.B, plan *scenarios.Plan) {
+	out, _ := scenarios.Run(p.Fixed, p.On(plan, p.Fixed), scenarios.Options{})
+	require.False(b, breaks(out, p.Rule), "the correct form of %s fails its shrunk plan", p.ID)
+}
+
 // firstBroken is the plan of the first seed that breaks a mistake when it has been cut, or nil.
 func (p Pair) firstBroken(seeds uint64, cut func(*scenarios.Plan)) *scenarios.Plan {
 	for seed := range seeds {
@@ -40,6 +46,7 @@ func BenchmarkShrinkMistakes(b *testing.B) {
 			plan := p.firstBroken(mostRuns, func(*scenarios.Plan) {})
 			require.NotNil(b, plan, p.ID)
 			small, _ := scenarios.Shrink(plan, p.breaksIn, shrinkBudget)
+			p.requireCured(b, small)
 			sizes = append(sizes, elements(small))
 		}
 	}
@@ -60,6 +67,7 @@ func BenchmarkShrinkAgainstBruteForce(b *testing.B) {
 			}
 			if plan := p.firstBroken(30, fewElements); plan != nil {
 				small, _ := scenarios.Shrink(plan, p.breaksIn, shrinkBudget)
+				p.requireCured(b, small)
 				is, best := float64(elements(small)), float64(smallestSubset(plan, p.breaksIn))
 				shrunk, least, tried, worst = shrunk+is, least+best, tried+1, max(worst, is/max(best, 1))
 			}

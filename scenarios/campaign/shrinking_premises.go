@@ -1,0 +1,134 @@
+package campaign
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// A user's program may rely on the test's duration, and on its other clients. Some such premises are known before shrinking.
+// A control run finds the others: if the small plan fails without its faults, and stops doing so when it has its time or its
+// clients back, then shrinking has caused that failure, and no fix would end it.
+
+// knownPremises looks at the original run. It also says whether the finding is one of liveness.
+func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
+	scenario := s.found.Scenario
+	if !scenario.HasGuests() || s.Runs == 0 {
+		return keep, false
+	}
+	out := s.originalRun()
+	finding, _ := out.Find(s.signature)
+	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
+	keep.Clients = finding.Rule == string(recorded.Eventually) || finding.Rule == string(recorded.Within) // an idle one voids these
+	return keep, private.Of(scenario).OfLiveness(scenario, s.found.Original, finding.Checker)
+}
+
+// keepPremises returns a plan that passes the control. Search shrinks the original anew, under the premises that are then known.
+func (s *shrinking) keepPremises(p *scenarios.Plan, fails func(*scenarios.Plan) bool, search func() *scenarios.Plan) *scenarios.Plan {
+	for s.err == nil && s.found.Scenario.HasGuests() && s.best != nil {
+		keep := s.neededPremises(p)
+		if keep == s.keep {
+			break
+		}
+		s.keep, s.leastRuns = keep, s.found.Runs+1+retries
+		s.Runs = max(s.Runs, s.found.Runs+1)
+		if p = s.restored(p, keep); fails(p) {
+			continue
+		}
+		s.best = nil
+		s.smallest.Store(s.found.Original)
+		s.Runs = max(s.Runs, s.leastRuns)
+		p = search()
+	}
+	return p
+}
+
+// retries is how many candidates a second search gets, whatever is left of the budget.
+const retries = 30
+
+func (s *shrinking) restored(p *scenarios.Plan, keep clues.Premises) *scenarios.Plan {
+	return private.Of(s.found.Scenario).Within(s.found.Scenario, s.found.Original, keep).Restored(p)
+}
+
+// neededPremises makes the control runs of the best plan.
+func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
+	longer, whole := s.keep, s.keep
+	longer.Duration, whole.Duration, whole.Clients = true, true, true
+	if bytes.Equal(s.restored(p, whole).JSON(), p.JSON()) {
+		return s.keep
+	}
+	out := s.best
+	if len(p.Faults)+len(p.Lasting) > 0 {
+		out = s.withoutFaults(p)
+	}
+	doubted := s.mayNeedPremises(out)
+	showsThem := func(keep clues.Premises) bool {
+		q := s.restored(p, keep)
+		return bytes.Equal(q.JSON(), p.JSON()) || showsAll(s.withoutFaults(q), doubted)
+	}
+	withClients := s.keep
+	withClients.Clients = true
+	switch {
+	case len(doubted) == 0:
+		return s.keep
+	case !showsThem(longer):
+		return longer
+	case len(p.Idle) > len(s.found.Original.Idle) && (s.isInvariant(out) || !showsThem(whole)):
+		return withClients
+	}
+	return s.keep
+}
+
+// isInvariant reports whether a run without faults shows the finding, and that is about a user's function of the tree. No control
+// can then tell a wrong program from a missing one, such as the consumer of a queue whose length is bounded.
+func (s *shrinking) isInvariant(faultFree *outcome.Outcome) bool {
+	finding, shown := faultFree.Find(s.signature)
+	return shown && finding.Property != nil
+}
+
+// withoutFaults makes the same request as compareOutput, which then needs no run of real processes.
+func (s *shrinking) withoutFaults(p *scenarios.Plan) *outcome.Outcome {
+	control := *p
+	control.Faults, control.Lasting = []fault.Clause{}, nil
+	ofProcesses := realProcesses(s.found.Scenario)
+	run := s.Pool.Run
+	if ofProcesses {
+		run = s.replays.once(run)
+	}
+	out, err := run(worker.Request{Scenario: s.found.Scenario.Name, Plan: control.JSON(), History: ofProcesses})
+	if err != nil {
+		s.err = cmp.Or(s.err, err)
+		return &outcome.Outcome{}
+	}
+	return out
+}
+
+// mayNeedPremises returns the signatures of a run, except that of the finding if it is wrong in any world, as two holders are.
+func (s *shrinking) mayNeedPremises(out *outcome.Outcome) (signatures []string) {
+	own, _ := out.Find(s.signature)
+	byUser := slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always)}, own.Checker)
+	for _, f := range out.Findings() {
+		if f.Signature != own.Signature || byUser || s.liveness {
+			signatures = append(signatures, f.Signature)
+		}
+	}
+	return signatures
+}
+
+// movesAssertion reports whether a candidate fails another of the test's assertions than the original. They share a signature.
+func (s *shrinking) movesAssertion(finding outcome.Finding) bool {
+	if finding.Assertion == nil {
+		return false
+	}
+	first, _ := s.originalRun().Find(s.signature)
+	return first.Assertion != nil && *first.Assertion != *finding.Assertion
+}

@@ -1,0 +1,9 @@
+package clues
+
+// Premises say what a correct program may rely on, so that shrinking must leave it as it is.
+type Premises struct {
+	// Duration keeps the scenario's duration. Clients makes no further client idle.
+	Duration, Clients bool
+	// Conditions keeps the duration of each plan in which conditions are judged, because their load ends only within it.
+	Conditions bool
+}

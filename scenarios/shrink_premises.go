@@ -1,0 +1,105 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// limits keep the candidates of a search within what the test has promised its programs, so that a correct one passes each.
+// Nil allows every plan.
+type limits struct {
+	scenario *Scenario
+	original *Plan
+	keep     clues.Premises
+}
+
+// Within returns the searches for the plans that shrinking may make of an original.
+func (m moduleMethods) Within(s *Scenario, original *Plan, keep clues.Premises) moduleMethods {
+	m.limits = &limits{scenario: s.forPlan(original), original: original, keep: keep}
+	return m
+}
+
+// Shrink is the function Shrink or ShrinkQuickly, within the limits.
+func (m moduleMethods) Shrink(p *Plan, fails func(*Plan) bool, budget int, quick bool) *Plan {
+	s := &shrinker{best: p, fails: fails, left: budget, quick: quick, limits: m.limits}
+	s.toFixpoint()
+	return s.best
+}
+
+// Restored returns a copy of a plan that has the premises again.
+func (m moduleMethods) Restored(p *Plan) *Plan {
+	restored := *p
+	m.limits.restore(&restored)
+	return &restored
+}
+
+// HasConditions reports whether a Go test has a function of the tree that must hold eventually.
+func (m moduleMethods) HasConditions() bool {
+	return slices.ContainsFunc(m.Properties, func(p properties.Property) bool { return p.Kind == recorded.Eventually })
+}
+
+// OfLiveness reports whether a plan has a checker with the name, and that has only rules of liveness.
+func (moduleMethods) OfLiveness(s *Scenario, p *Plan, checker string) bool {
+	c := s.CheckersFor(p).Named(checker)
+	return c != nil && checkers.OfLiveness(c)
+}
+
+// restore undoes the part of a change that removes a premise, and reports whether that has made the plan longer.
+func (l *limits) restore(p *Plan) (lengthened bool) {
+	if l == nil {
+		return false
+	}
+	if l.keep.Clients {
+		p.Idle = slices.Clone(l.original.Idle)
+	}
+	least := min(l.original.Duration, clock.Span(l.scenario.Duration))
+	if p.Duration >= least || !l.needsDuration(p) {
+		return false
+	}
+	p.Duration = least
+	return true
+}
+
+// needsDuration holds for programs that must finish too, because their time counts from its end.
+func (l *limits) needsDuration(p *Plan) bool {
+	finishes := func(r Role) bool { return r.Command != nil && p.mustFinish(r) }
+	judgesConditions := l.keep.Conditions && l.scenario.awaitedProperties(p) != nil
+	return l.keep.Duration || judgesConditions || slices.ContainsFunc(l.scenario.Roles, finishes)
+}
+
+// allows reports whether the test allows each fault that a candidate has changed or invented.
+func (l *limits) allows(p *Plan) bool {
+	return l == nil || !slices.ContainsFunc(p.Faults, func(c fault.Clause) bool {
+		return !slices.Contains(l.original.Faults, c) && !l.allowsFault(c)
+	})
+}
+
+func (l *limits) allowsFault(c fault.Clause) bool {
+	alike := slices.DeleteFunc(slices.Clone(l.original.Faults), func(o fault.Clause) bool { return o.Kind != c.Kind })
+	if slices.ContainsFunc(alike, func(o fault.Clause) bool { return !l.passesGate(o) }) { // the plan was written by hand
+		return true
+	}
+	switch {
+	case !l.passesGate(c):
+		return false
+	case !l.scenario.HasGuests(): // the built-in programs survive every fault of the model
+		return true
+	case c.Pattern == "": // a script may keep its faults short on purpose
+		return slices.ContainsFunc(alike, func(o fault.Clause) bool { return o.For >= c.For })
+	}
+	return len(alike) > 0 || slices.Contains(l.scenario.Faults.Kinds, c.Kind)
+}
+
+func (l *limits) passesGate(c fault.Clause) bool {
+	gate := l.scenario.gate()
+	if !l.scenario.HasGuests() {
+		return !slices.Contains(gate.Excluded, c.Kind)
+	}
+	return slices.Equal(gate.Pass(l.original.Noise[0].Key, []fault.Clause{c}), []fault.Clause{c})
+}
