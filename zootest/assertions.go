@@ -22,6 +22,7 @@ type assertions struct {
 	raceLog string           // empty without the race detector
 	race    *outcome.Finding // kept, so that the worker ends: the detector reports each race only once
 	racedBy *clock.Instant   // when the driver first saw that there was a race
+	log     string           // of the current run, as far as it has been read
 	opaque  bool             // this release of Go lacks a field that lineage reads
 }
 
@@ -31,7 +32,7 @@ func watch(t *testing.T) *assertions {
 	gotest.Watch(t, lineage)
 	a := &assertions{t: t, lineage: lineage, raceLog: raceLog(), opaque: err != nil}
 	a.passing = slices.DeleteFunc(slices.Clone(lineage), (*gotest.Test).Failed)
-	a.unread()
+	a.takeLog()
 	if a.raceLog != "" {
 		lineage[0].IgnoreRaces()
 	}
@@ -50,10 +51,8 @@ func (a *assertions) monitor() *outcome.Finding {
 			a.race.NoticedAt = a.racedBy
 		}
 	}
-	failed, log := a.failed(), a.unread()
-	if !failed && slices.ContainsFunc(a.lineage, (*gotest.Test).Skipped) {
-		return skipFinding(log)
-	}
+	failed, log := a.failed(), a.takeLog()
+	a.takeSkip() // one during the teardown belongs to no later run
 	if !failed {
 		return a.race
 	}
@@ -71,14 +70,12 @@ func (a *assertions) monitor() *outcome.Finding {
 	}
 }
 
-// skipFinding refuses t.Skip in a program. It ends only that goroutine, so the run would pass without the program's checks.
-func skipFinding(log string) *outcome.Finding {
-	message, _ := describeLog(log)
-	return &outcome.Finding{
-		Checker: "test", Rule: failedRule, Class: outcome.Bug, Signature: misuse,
-		Message: "a program cannot skip the test; call t.Skip before the hunt: " + cmp.Or(message, "it has called t.SkipNow"),
-		Quote:   "Only the test's own goroutine skips it.",
+// takeSkip reports whether a program has called t.Skip since it was last called.
+func (a *assertions) takeSkip() (skipped bool) {
+	for _, test := range a.lineage {
+		skipped = test.TakeSkip() || skipped
 	}
+	return skipped
 }
 
 // poll is called after every event of a run, so it must be cheap. It reports whether an assertion has failed.
@@ -97,10 +94,16 @@ func (a *assertions) failed() bool {
 	return a.lineage[0].Failed() || slices.ContainsFunc(a.passing, (*gotest.Test).Failed)
 }
 
-// unread returns what was logged since it was last called.
-func (a *assertions) unread() (log string) {
+// readLog returns what was logged since takeLog was last called.
+func (a *assertions) readLog() string {
 	for _, test := range a.lineage {
-		log += test.Unread()
+		a.log += test.Unread()
 	}
+	return a.log
+}
+
+func (a *assertions) takeLog() string {
+	log := a.readLog()
+	a.log = ""
 	return log
 }

@@ -15,7 +15,7 @@ import (
 func (h *hunt) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 	check := func(err error) {
 		if err != nil {
-			h.t.Errorf("zootest: cannot keep this result out of go test's cache, so pass -count=1: %v", err)
+			warn(h.t, "cannot keep this result out of go test's cache, so pass -count=1: "+err.Error())
 		}
 	}
 	if !testcache.Enabled() || !h.cacheable() {

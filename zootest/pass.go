@@ -55,9 +55,6 @@ func (h *hunt) warnOfUntested(end *ending) {
 	if h.faultsOffByFlag {
 		warn(h.t, "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run")
 	}
-	for _, line := range declared.Untested(end.Recipes) {
-		warn(h.t, line)
-	}
 	if end.stalled.runs > 0 {
 		warn(h.t, end.stalled.describe(end.Summary))
 	}

@@ -56,6 +56,7 @@ func Eventually(name string, check func(t *Tree) error) Option {
 }
 
 func addProperty(p properties.Property) Option {
+	noteIfDropped(p)
 	return func(h *hunt) {
 		h.t.Helper()
 		all := &private.Of(h.scenario).Properties

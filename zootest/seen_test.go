@@ -61,7 +61,7 @@ func TestWhatAHuntSaysOfRecipes(t *testing.T) {
 		{"Fine", true, `Saw \d+ acquisitions, 0 holders lost their session or lease, \d+ updates`},
 		{"Undeclared", true, `warning: Undeclared: No recipe was checked.*assertions.*did apply`},
 		{"NeverAcquired", false, `a lock was requested 6 times, and acquired in no run`},
-		{"EveryCallFails", false, `every recorded call failed, even without faults: zk: invalid ACL specified`},
+		{"EveryCallFails", true, `warning: .*every recorded call failed, even without faults: zk: invalid ACL specified`},
 		{"EveryCreateFails", false, `acquired in no run: every create failed, even without faults: (?i:no ?node)`},
 		{"GivesUp", false, `The test works without faults. In seed 1, these left nothing to check: .*isolate server 1`},
 		{"Forgiven", true, `the acceptance of all of ME-belief hides a bug.*\n.*3 runs.*\n.*"ME-belief \[limitation\]"`},

@@ -26,7 +26,7 @@ type untestedRuns struct {
 	left    uint64           // until the control run; 0 after it, or once a run has tested something
 	first   *outcome.Outcome // of those runs
 	byFault bool             // the control run tested something
-	problem string           // why no run can, if the control run shows that
+	problem string           // why the control run did not, if it shows that
 }
 
 // testsNothing reports whether a run without a finding has left a recipe, a workload or all of the test's checkers idle.
@@ -59,7 +59,9 @@ func (h *hunt) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	switch {
 	case err != nil || control.History == nil: // the hunt's own runs report that
 	case h.testsNothing(control):
-		u.problem = whyCallsFail(control)
+		if u.problem = whyCallsFail(control); u.problem != "" {
+			warn(h.t, "the first seeds have tested nothing: "+u.problem)
+		}
 	default:
 		u.byFault = control.Verdict == outcome.Pass
 	}

@@ -66,6 +66,8 @@ func (h *hunt) whyNoPass(v verdict.Verdict, e *ending) string {
 		return fmt.Sprintf("undecided: %s.%s", noVerdict(e.Summary), whyUndecided(e.Summary, e.unknown))
 	case v.Has(verdict.CanaryMissed):
 		return fmt.Sprintf("%s: %v", proveNothing(e.Runs), e.Canary)
+	case v.Has(verdict.Vacuous) && e.untested.problem != "":
+		return "the hunt tests nothing: " + e.untested.problem
 	case v.Has(verdict.Vacuous):
 		return describeGaps(gaps, e)
 	}

@@ -3,9 +3,9 @@ package zootest
 import (
 	"fmt"
 	"os"
-	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -21,14 +21,28 @@ func (h *hunt) warnOfUnfired(s campaign.Summary) {
 }
 
 // warn prints, because the log of a test that passes is shown under -v only.
-func warn(t *testing.T, line string) {
-	printable.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", t.Name(), line)
-}
+func warn(t *testing.T, line string) { showWarning(t, printable.Line(line)) }
 
 // warnOfTest prints the warnings of a hunt, whatever its verdict.
 func warnOfTest(t *testing.T, s campaign.Summary) {
 	for _, w := range s.Warnings {
-		fmt.Fprintf(os.Stdout, "zootest: warning: %s: %s\n", printable.Line(t.Name()), strings.Join(w.Lines(), "\n"))
+		if w.Runs == 0 {
+			w.Scenario = "" // the first line names the test
+		}
+		showWarning(t, w.Lines()...)
+	}
+}
+
+// showWarning takes printable lines. Given a list of packages, the go command discards the output of those that pass, so under
+// zoobreak test it goes past that command.
+func showWarning(t *testing.T, lines ...string) {
+	lines[0] = fmt.Sprintf("zootest: warning: %s: %s", printable.Line(t.Name()), lines[0])
+	for _, line := range lines {
+		if heldBack() {
+			progress.Println(line)
+		} else {
+			fmt.Fprintln(os.Stdout, line)
+		}
 	}
 }
 

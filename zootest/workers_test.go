@@ -24,6 +24,16 @@ func huntAfter(t *testing.T, first func()) {
 func init() {
 	victims = append(victims, []testing.InternalTest{
 		{Name: "SkipsInside", F: func(t *testing.T) { huntAfter(t, func() { t.Skip("no database") }) }},
+		{Name: "SkipsAndFails", F: func(t *testing.T) {
+			Hunt(t, World{Clients: 2}, func(p *Process) {
+				if p.Index() == 1 {
+					t.SkipNow()
+				}
+				time.Sleep(time.Second)
+				t.Error("the other client fails")
+			})
+		}},
+		{Name: "DropsProperty", F: func(t *testing.T) { huntAfter(t, func() { Always("late", func(*Tree) error { return nil }) }) }},
 		{Name: "SkipsInWorker", F: func(t *testing.T) {
 			if os.Getenv(worker.Env) != "" {
 				t.Skip()
@@ -90,13 +100,20 @@ func TestGoTestLearnsWhatWorkersRead(t *testing.T) {
 	require.Regexp(t, `(?s)^# test log\n.*getenv ZOOTEST_INPUT\nstat \S*go.mod\nopen \S*go.mod\n`, log)
 }
 
-func TestASkipInAWorkerIsRefused(t *testing.T) {
-	for name, want := range map[string]string{"SkipsInside": "cannot skip the test.*no database", "SkipsInWorker": "neither fail nor skip"} {
-		dir := t.TempDir()
-		passed, output := victim(t, dir, "^"+name+"$")
-		require.False(t, passed, output)
-		require.Regexp(t, want, output)
-		require.NoDirExists(t, filepath.Join(dir, kept))
+func TestASkipInAProgramSkipsButHidesNoFinding(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		passes bool
+		says   string
+	}{
+		{"SkipsInside", true, `(?s)warning: .*no database.*3 runs.*--- SKIP`},
+		{"SkipsAndFails", false, `the other client fails`},
+		{"SkipsInWorker", false, "neither fail nor skip"},
+		{"DropsProperty", true, `warning: DropsProperty: always "late": tested nothing`},
+	} {
+		passed, output := victim(t, t.TempDir(), "^"+c.name+"$", "-zoobreak.shrink=0")
+		require.Equal(t, c.passes, passed, output)
+		require.Regexp(t, c.says, output)
 	}
 }
 

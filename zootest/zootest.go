@@ -181,7 +181,8 @@ func serve(t *testing.T, s *scenarios.Scenario) {
 		t.Fatal("zootest: ", err)
 	}
 	a := watch(t)
-	s.GuestChecks.Failed = a.poll
+	s.GuestChecks.Failed, s.AtEnd = a.poll, append(slices.Clip(s.AtEnd), a.warnOfPrograms)
+	takeDropped()
 	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
 	if err != nil {
 		t.Log(err)
@@ -261,9 +262,6 @@ func (h *hunt) search(ctx context.Context) {
 	c.Listen.Run = func(o *outcome.Outcome) {
 		end.count(o)
 		h.noteUntested(&end.untested, o)
-		if end.untested.problem != "" {
-			stop()
-		}
 	}
 	if h.expected != "" {
 		c.Wanted, c.Extra, end.untested.left = h.expected, 0, 0
@@ -273,9 +271,6 @@ func (h *hunt) search(ctx context.Context) {
 		h.t.Fatalf("zootest: %s", end.misuse)
 	}
 	warnOfTest(h.t, summary)
-	if end.untested.problem != "" {
-		h.t.Fatalf("zootest: the hunt tests nothing: %s", end.untested.problem)
-	}
 	end.Summary, end.early = summary, cutShort(ctx, summary)
 	if err != nil {
 		h.t.Fatalf("%szootest: %s", end.early, printable.Lines(err.Error()))
@@ -283,6 +278,8 @@ func (h *hunt) search(ctx context.Context) {
 	v := h.policy().Decide(summary.Results())
 	if len(found) > 0 {
 		h.fail(ctx, summary, found)
+	} else {
+		h.skipIfAsked(summary)
 	}
 	switch {
 	case v.Has(verdict.Violation) && len(found) > 0: // the findings have said why

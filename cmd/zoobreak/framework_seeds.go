@@ -172,9 +172,6 @@ func (t *frameworkTest) warnOfUntested(s campaign.Summary, undecided string) {
 	if t.test.noFaults {
 		r.warn("no fault was injected and no saved plan was run, as asked")
 	}
-	for _, line := range declared.Untested(s.Recipes) {
-		r.warn("%s", line)
-	}
 	if s.Unknown > 0 {
 		r.warn("%d of %s have no verdict, such as %s", s.Unknown, count(s.Runs, "run"), undecided)
 	}

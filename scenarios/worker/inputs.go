@@ -2,6 +2,8 @@ package worker
 
 import (
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 
@@ -23,11 +25,25 @@ func (s pathSet) addInputs(log *history.Log) (added []string) {
 		paths = append(paths, in.Path)
 	}
 	for _, path := range paths {
+		if len(s) >= manyInputs && !s[path] {
+			path = itselfOrParent(path)
+		}
 		if !s[path] {
 			s[path], added = true, append(added, path)
 		}
 	}
 	return added
+}
+
+// manyInputs is the size from which a set no longer grows with each missing path. Programs look for random names too.
+const manyInputs = 5000
+
+// itselfOrParent replaces a missing path by its directory, whose list of names changes when it appears.
+func itselfOrParent(path string) string {
+	if _, err := os.Lstat(path); err != nil {
+		return filepath.Dir(path)
+	}
+	return path
 }
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.

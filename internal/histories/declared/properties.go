@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
@@ -27,18 +29,90 @@ func SumProperties(lists ...[]recorded.Property) (sum []recorded.Property) {
 			}
 			s := &sum[i]
 			s.Judged, s.Empty, s.Reused = s.Judged+p.Judged, s.Empty+p.Empty, s.Reused+p.Reused
+			s.EndedFalse, s.Unreadable = s.EndedFalse+p.EndedFalse, s.Unreadable+p.Unreadable
+			s.Paths = recorded.ListOf(SumPaths(recorded.Items(s.Paths), recorded.Items(p.Paths)))
 			s.Longest, s.Elapsed = max(s.Longest, p.Longest), max(s.Elapsed, p.Elapsed)
 		}
 	}
 	return sum
 }
 
-// Untested describes each property that was never judged, or whose deadlines were in part ignored.
-func Untested(n *recorded.Recipes) []string {
+// maxPaths bounds the shapes of paths that are kept for a property, and shownPaths the missing ones in its warning.
+const maxPaths, shownPaths = 100, 5
+
+// SumPaths returns one entry for each shape, sorted. A shape is missing only if it is in every list that has it.
+func SumPaths(lists ...[]recorded.NamedPath) []recorded.NamedPath {
+	all := slices.Concat(lists...)
+	slices.SortFunc(all, func(a, b recorded.NamedPath) int {
+		return cmp.Or(cmp.Compare(a.Shape, b.Shape), cmp.Compare(a.Missing, b.Missing))
+	})
+	all = slices.CompactFunc(all, func(a, b recorded.NamedPath) bool { return a.Shape == b.Shape })
+	return all[:min(len(all), maxPaths)]
+}
+
+// missingPaths returns those that a property names and that never existed, without the ones below another.
+func missingPaths(p recorded.Property) (all []string) {
+	for _, named := range recorded.Items(p.Paths) {
+		covers := func(other string) bool { return strings.HasPrefix(named.Missing+"/", other+"/") }
+		if named.Missing != "" && !slices.ContainsFunc(all, covers) {
+			all = append(all, named.Missing)
+		}
+	}
+	return all[:min(len(all), shownPaths)]
+}
+
+// PropertyUntested is the kind of warning about a property that was not judged, or only in part.
+const PropertyUntested history.WarningKind = "property-untested"
+
+// Untested returns those warnings, for the sum of all runs.
+func Untested(n *recorded.Recipes) (all []history.Warning) {
 	if n == nil {
 		return nil
 	}
-	return describeProperties(slices.DeleteFunc(slices.Clone(recorded.Items(n.Properties)), func(p recorded.Property) bool { return p.Judged > 0 && p.Reused == 0 }))
+	for _, p := range recorded.Items(n.Properties) {
+		if remedy := remedyFor(p); remedy != "" {
+			all = append(all, history.Warning{Kind: PropertyUntested, Subject: fmt.Sprintf("%s: %s", p.Kind, p.Name), Message: describeProperty(p), Remedy: remedy})
+		}
+	}
+	if more := len(all) - shownProperties; more > 0 {
+		all = append(all[:shownProperties], history.Warning{Kind: PropertyUntested, Subject: "~", Message: fmt.Sprintf("%d more properties were not fully tested", more)})
+	}
+	return all
+}
+
+// remedyFor returns "" for a property that was fully tested.
+func remedyFor(p recorded.Property) string {
+	switch {
+	case p.Unreadable > 0:
+		return "log each statement as a message of its own, with double quotes around a name that has blanks"
+	case p.EndedFalse > 0:
+		return "let the program run on until the condition is true; if it is meant to be false at the end, do not state that"
+	case len(missingPaths(p)) > 0:
+		return "check the spelling, and include the client's chroot; if the node must never exist, all is well"
+	case p.Reused > 0:
+		return "give each deadline its own id"
+	case p.Judged > 0:
+		return ""
+	case p.Empty == 0:
+		return "state it from the start, and let the program run until it is told to stop"
+	case p.Kind == recorded.Within:
+		return "state within and happened with the same name"
+	}
+	return "check its paths, and include the client's chroot"
+}
+
+func describeProperty(p recorded.Property) string {
+	text := fmt.Sprintf("%s %q: %s", p.Kind, p.Name, howTested(p))
+	if p.EndedFalse > 0 {
+		text += fmt.Sprintf("; %s ended while it was false, before its time was up", count(p.EndedFalse, "program", "programs"))
+	}
+	if p.Unreadable > 0 {
+		text += fmt.Sprintf("; %s about it could not be read", count(p.Unreadable, "statement", "statements"))
+	}
+	if missing := missingPaths(p); len(missing) > 0 {
+		text += fmt.Sprintf("; it names %s, which never existed", strings.Join(missing, " and "))
+	}
+	return text
 }
 
 func describeProperties(all []recorded.Property) (lines []string) {
@@ -46,13 +120,15 @@ func describeProperties(all []recorded.Property) (lines []string) {
 		if i == shownProperties {
 			return append(lines, fmt.Sprintf("and %d more", len(all)-i))
 		}
-		lines = append(lines, fmt.Sprintf("%s %q: %s", p.Kind, p.Name, howTested(p)))
+		lines = append(lines, describeProperty(p))
 	}
 	return lines
 }
 
 func howTested(p recorded.Property) string {
 	switch {
+	case p.Judged == 0 && p.EndedFalse+p.Unreadable > 0:
+		return "tested nothing"
 	case p.Judged == 0 && p.Empty == 0:
 		return "tested nothing, because the programs did not run on after the faults"
 	case p.Judged == 0 && p.Kind != recorded.Within:

@@ -9,7 +9,7 @@ const (
 	DeclaredHappened   history.FactKind = "declared.happened"   // it has happened
 )
 
-// A program has made a statement that cannot be read. Guest.Data is the name of its property, or empty if that is not known.
+// A program has made a statement that cannot be read. Guest.Data is what follows its first word.
 const (
 	UnreadableEventually history.FactKind = "unreadable.eventually"
 	UnreadableWithin     history.FactKind = "unreadable.within"

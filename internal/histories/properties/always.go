@@ -35,6 +35,8 @@ func (set Set) checkAlways(log *history.Log, c *outcome.Check) {
 		if e.panicked != nil {
 			report(c, *e.panicked)
 		}
-		c.Properties = append(c.Properties, e.tally(states))
+		tally := e.tally(states)
+		tally.Paths = e.namedPaths(log)
+		c.Properties = append(c.Properties, tally)
 	}
 }

@@ -85,19 +85,48 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 		return
 	}
 	calm, reported := calmPeriods(log, end), map[string]bool{}
+	unreadable, counted := unreadableDeadlines(log, end.Seq), map[string]bool{}
 	for _, d := range deadlines(log, end.Seq) {
 		tally := recorded.Property{Kind: recorded.Within, Name: d.name, Reused: d.reused}
+		if !counted[d.name] {
+			counted[d.name], tally.Unreadable = true, len(d.about(unreadable))
+		}
 		if d.due == nil {
 			tally.Empty = 1
-		} else if counted := calm.longest(d.open(end.At)); d.happened != nil || counted.length() > d.limit() {
-			tally.Judged, tally.Longest, tally.Elapsed = 1, counted.length(), d.open(end.At).length()
+		} else if longest := calm.longest(d.open(end.At)); d.isDecided(longest, unreadable) {
+			tally.Judged, tally.Longest, tally.Elapsed = 1, longest.length(), d.open(end.At).length()
 			if tally.Longest > d.limit() && !reported[d.name] {
 				reported[d.name] = true
-				report(c, d.missed(log, counted, end))
+				report(c, d.missed(log, longest, end))
 			}
 		}
 		c.Properties = append(c.Properties, tally)
 	}
+}
+
+// isDecided reports whether a deadline was met or missed. An unreadable statement before its limit may have met it.
+func (d *deadline) isDecided(longest period, unreadable []*history.Fact) bool {
+	if longest.length() <= d.limit() {
+		return d.happened != nil
+	}
+	return !slices.ContainsFunc(d.about(unreadable), func(f *history.Fact) bool {
+		return f.Kind == factkind.UnreadableHappened && f.At <= longest.from.Add(d.limit())
+	})
+}
+
+func unreadableDeadlines(log *history.Log, end uint64) (all []*history.Fact) {
+	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end; i++ {
+		f := &log.Facts[i]
+		if f.Guest != nil && (f.Kind == factkind.UnreadableWithin || f.Kind == factkind.UnreadableHappened) {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// about returns the unreadable statements that may have the deadline's name.
+func (d *deadline) about(unreadable []*history.Fact) []*history.Fact {
+	return slices.DeleteFunc(slices.Clone(unreadable), func(f *history.Fact) bool { return !mayName(f.Guest.Data, d.name) })
 }
 
 // missed describes a deadline whose clock has run for too long a period.

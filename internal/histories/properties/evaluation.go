@@ -2,6 +2,7 @@ package properties
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/stack"
@@ -16,6 +17,9 @@ type evaluation struct {
 	message  string // of that error
 	panicked *outcome.Finding
 	stack    []recorded.Line // of that error, if it is a Failure
+
+	patterns map[string]bool // of all calls
+	watched  map[string]bool // those of them that were given to Changes
 }
 
 // evaluations returns those of one kind, and the state that they read.
@@ -30,7 +34,7 @@ func (set Set) evaluations(kind recorded.PropertyKind) (all []*evaluation, s *st
 	if len(all) == 0 {
 		return nil, nil
 	}
-	return all, newState(readers, set.Initial)
+	return all, newState(readers)
 }
 
 // update calls the function if its result can have changed, and reports whether there is a new result.
@@ -44,9 +48,20 @@ func (e *evaluation) update() (returned bool) {
 	err := e.takeFailure(e.property.Check(t))
 	e.failed = err != nil
 	if e.failed {
-		e.message = err.Error()
+		e.message = shorten(err.Error())
 	}
+	e.notePatterns()
 	return true
+}
+
+// maxMessage is the length at which a message is cut, as the details of an assertion are.
+const maxMessage = 2000
+
+func shorten(message string) string {
+	if len(message) <= maxMessage {
+		return message
+	}
+	return fmt.Sprintf("%s... (%d more bytes)", strings.ToValidUTF8(message[:maxMessage], ""), len(message)-maxMessage)
 }
 
 // catch turns a panic of the function into a finding. Nothing can stop runtime.Goexit, so that becomes a panic which says why.
@@ -62,7 +77,7 @@ func (e *evaluation) catch(returned *bool) {
 	if v == nil {
 		panic(fmt.Sprintf("the property %q calls t.Fatal, t.Skip or require%s; it must return an error instead", e.property.Name, where))
 	}
-	e.message = fmt.Sprint(v)
+	e.message = shorten(fmt.Sprint(v))
 	f := e.finding(PanicRule)
 	f.Stack, f.Message = sites, fmt.Sprintf("the property %q panics%s, which is a mistake in the test: %s", e.property.Name, where, e.message)
 	e.panicked = &f

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
@@ -17,7 +18,8 @@ type condition struct {
 	broken   bool
 	since    clock.Instant // when it last came to hold; 0 if it always has
 	relapses int           // how often it stopped holding during the wait
-	ended    bool          // its program has, or its function has panicked
+	ended    bool          // its program has, its function has panicked, or a statement about it was unreadable
+	overdue  bool          // its program has ended, and had made it true too late or never; the finding is complete
 
 	finding outcome.Finding // about the last time that it did not hold
 	reason  string
@@ -64,7 +66,7 @@ func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
 	for _, c := range conditions {
 		check.Properties = append(check.Properties, c.tally)
 		switch f := c.finding; {
-		case f.Rule == PanicRule:
+		case f.Rule == PanicRule || c.overdue:
 			report(check, f)
 		case !c.ended && c.stableAt(end) > end.At:
 			f.Message, f.Evidence = c.describe(end), append(f.Evidence, end.Seq)
@@ -129,45 +131,13 @@ func (set Set) treeConditions(log *history.Log, end *history.Fact) (all []*condi
 		return nil, order.gap
 	}
 	for i, e := range functions {
-		if all[i].tally = e.tally(1); e.panicked != nil {
+		all[i].tally = e.tally(1)
+		if end.Seq != held.Endless { // a run that still waits needs no paths
+			all[i].tally.Paths = e.namedPaths(log)
+		}
+		if e.panicked != nil {
 			all[i].finding, all[i].ended = *e.panicked, true
 		}
 	}
 	return all, ""
-}
-
-func statedConditions(log *history.Log, end *history.Fact) (all []*condition) {
-	open := map[int]map[string]*condition{} // by process and name
-	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end.Seq; i++ {
-		f := &log.Facts[i]
-		if endsProgram(f) {
-			for _, c := range open[f.Client] { //tidy:order-free marks each
-				c.ended = true
-				if c.broken || f.At < end.Guest.Wait.Since {
-					c.tally.Judged = 0
-				}
-			}
-			delete(open, f.Client)
-		}
-		s := statementOf(f)
-		if s == nil || f.Kind != factkind.DeclaredEventually {
-			continue
-		}
-		if open[f.Client] == nil {
-			open[f.Client] = map[string]*condition{}
-		}
-		c := open[f.Client][s.Name]
-		if c == nil {
-			c = &condition{tally: recorded.Property{Kind: recorded.Eventually, Name: s.Name, Judged: 1}, finding: newFinding(eventually, s.Name)}
-			open[f.Client][s.Name], all = c, append(all, c)
-		}
-		if c.observe(s.Holds, f.At, end.Guest.Wait); !s.Holds {
-			c.finding.Evidence, c.reason = []uint64{f.Seq}, fmt.Sprintf("it became false for %s at %s", log.HostName(f.Client), f.At)
-		}
-	}
-	return all
-}
-
-func endsProgram(f *history.Fact) bool {
-	return f.Kind == history.Returned || f.Kind == history.ClientStopped || f.Kind == history.Stopped && f.Client != 0
 }

@@ -30,7 +30,7 @@ func (set Set) addOnset(log *history.Log, f *outcome.Finding, end uint64) {
 // lastBreak returns the finding of the last call that failed after one that did not, or nil.
 func (set Set) lastBreak(log *history.Log, p Property, end uint64) (last *outcome.Finding) {
 	e := &evaluation{property: p}
-	order := set.newReplay(log, newState([]*Tree{&e.tree}, set.Initial))
+	order := set.newReplay(log, newState([]*Tree{&e.tree}))
 	for holds := false; order.next(end); {
 		if e.update() {
 			if holds && e.failed {

@@ -24,6 +24,10 @@ type replay struct {
 func (set Set) newReplay(log *history.Log, s *state) *replay {
 	x := held.Of(log)
 	s.processes = set.Processes
+	if all := x.Transactions(); len(all) > 0 && all[0].Kind != history.NodeChanged { // the servers are ZooKeeper's
+		s.hidden = 1
+	}
+	s.reset(set.Initial)
 	return &replay{index: x, state: s, initial: set.Initial, rest: x.Transactions()}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -33,7 +34,9 @@ type change struct {
 type state struct {
 	entries map[string]*entry
 	readers []*Tree
-	reader  *Tree // of the property that is running
+	// hidden counts the children of the root that the tree leaves out: ZooKeeper's own /zookeeper.
+	hidden int32
+	reader *Tree // of the property that is running
 
 	processes map[int]Process // by the number in history.Op.Client
 
@@ -71,12 +74,12 @@ type version struct {
 	stat   wire.Stat
 }
 
-func newState(readers []*Tree, initial []history.Znode) *state {
+// newState returns one that a replay has yet to reset.
+func newState(readers []*Tree) *state {
 	s := &state{entries: map[string]*entry{}, readers: readers}
 	for _, t := range readers {
 		t.state = s
 	}
-	s.reset(initial)
 	return s
 }
 
@@ -87,6 +90,7 @@ func (s *state) reset(initial []history.Znode) {
 	}
 	root := s.entry("/")
 	root.now.exists, root.existed = true, true
+	root.now.stat = wire.Stat{NumChildren: s.hidden, Cversion: -s.hidden} // no transaction has created those
 	s.begin(&transaction{})
 	for _, z := range initial {
 		e := s.entry(string(z.Path))
@@ -94,6 +98,11 @@ func (s *state) reset(initial []history.Znode) {
 			s.create(e, change{})
 		}
 		e.now.data, e.now.stat.DataLength, e.now.stat.Version = string(z.Data), int32(len(z.Data)), z.Version
+	}
+	for i := range initial { // only now, because each child has changed its parent's
+		if stat := *private.Of(&initial[i]); stat != (wire.Stat{}) {
+			s.entry(string(initial[i].Path)).now.stat = stat
+		}
 	}
 	s.begin(nil)
 }
@@ -134,13 +143,25 @@ func (s *state) touch(e *entry, a aspect, c change) {
 
 func (s *state) apply(x *transaction) {
 	s.begin(x)
+	transient := map[*entry]bool{}
 	for _, c := range x.changes {
 		switch e := s.entry(string(c.fact.Path)); {
 		case !c.fact.Guest.Missing:
 			s.write(e, c)
 		case e.now.exists && e.path != "/":
 			s.remove(e, c)
+		case s.hidden > 0 && !s.changed(e, content) && !transient[e]:
+			transient[e] = true
+			s.countTransient(e, c)
 		}
+	}
+}
+
+// countTransient counts a node that one multi has created and deleted. Servers report it only as missing.
+func (s *state) countTransient(e *entry, c change) {
+	if parent := s.parent(e); parent.now.exists {
+		s.relist(parent, parent.children, c)
+		s.relist(parent, parent.children, c)
 	}
 }
 
@@ -184,9 +205,10 @@ func (s *state) remove(e *entry, c change) {
 
 func (s *state) relist(e *entry, children []Znode, c change) {
 	s.touch(e, listing, c)
-	e.children = children
 	stat := &e.now.stat
-	stat.Cversion, stat.NumChildren, stat.Pzxid = stat.Cversion+1, int32(len(children)), wire.Zxid(s.last.Zxid)
+	stat.NumChildren += int32(len(children) - len(e.children))
+	stat.Cversion, stat.Pzxid = stat.Cversion+1, wire.Zxid(s.last.Zxid)
+	e.children = children
 }
 
 func (e *entry) position(child *entry) int {

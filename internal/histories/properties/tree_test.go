@@ -95,7 +95,8 @@ func TestOnlyAChangeOfWhatWasReadCausesACall(t *testing.T) {
 func TestReadingOnlyMissingNodesTestsNothing(t *testing.T) {
 	c := newRun().commit(1, "/open/job=").always(inOnePlace)
 	require.Equal(t, outcome.Vacuous, c.Verdict)
-	require.Equal(t, []recorded.Property{{Kind: recorded.Always, Name: "p", Empty: 1}}, c.Properties)
+	paths := []recorded.NamedPath{{Shape: "/"}, {Shape: "/*/task", Missing: "/*/task"}}
+	require.Equal(t, []recorded.Property{{Kind: recorded.Always, Name: "p", Empty: 1, Paths: &paths}}, c.Properties)
 }
 
 func TestAPanicIsAtTheUsersLine(t *testing.T) {

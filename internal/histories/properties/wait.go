@@ -31,6 +31,11 @@ func (set Set) NeedsWait(log *history.Log) bool {
 	return needed && endOfWait(log) == nil
 }
 
+// HasOpenStatements is NeedsWait for a run in which no program was stopped after the faults, so that any statement counts.
+func HasOpenStatements(log *history.Log) bool {
+	return endOfWait(log) == nil && slices.ContainsFunc(log.Facts, func(f history.Fact) bool { return statementOf(&f) != nil })
+}
+
 // Remaining returns how long the run should go on before it asks again. It is 0 once everything is decided.
 func (set Set) Remaining(log *history.Log, w recorded.Wait, now clock.Instant) time.Duration {
 	end := &history.Fact{Seq: held.Endless, At: now, Guest: &history.Guest{Wait: &w}}

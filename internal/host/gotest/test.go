@@ -63,10 +63,14 @@ func (t *Test) Creator() []uintptr { return *t.creator }
 //go:norace
 func (t *Test) Failed() bool { return *t.failed }
 
-// Skipped reports whether the test was skipped. Like Failed, it takes no lock.
+// TakeSkip reports whether the test was skipped, and undoes that. Like Failed, it takes no lock.
 //
 //go:norace
-func (t *Test) Skipped() bool { return *t.skipped }
+func (t *Test) TakeSkip() bool {
+	skipped := *t.skipped
+	*t.skipped = false
+	return skipped
+}
 
 // Unread returns what the test has logged since the last call. All programs must be blocked, which the detector cannot know.
 //

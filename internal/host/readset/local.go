@@ -20,8 +20,8 @@ type Local map[string]string
 // edited replaces the sum of a file that was written during the hunt, because runs may have read either version.
 const edited = "edited"
 
-// Add sums the paths that are new, for a hunt that began at an instant. Runs do not report the files that they looked for in
-// vain, so it also sums the names in the current directory, and beside each file of the project.
+// Add sums the paths that are new, for a hunt that began at an instant. A missing one has an empty sum. It also sums the
+// names in the current directory, and beside each file of the project, because the shell and the loader look there too.
 func (l Local) Add(paths []string, began time.Time) {
 	add := func(path string) {
 		if _, known := l[path]; !known {

@@ -86,6 +86,9 @@ func New(c Config) *Guest {
 	if c.Rules.NoLoggedDeclarations {
 		g.reader.IgnoreLoggers()
 	}
+	if c.Rules.LaxStatements {
+		g.reader.KeepOlderValues()
+	}
 	if c.Rules.DroppedAssertions {
 		g.reader.RequireStrictSDK()
 	}

@@ -24,6 +24,7 @@ type checkout struct {
 	date      time.Time            // see Date
 	saved     map[string]savedFile // by simulated path; empty after an edit
 	seen      map[string]*seenFile // likewise
+	missing   map[string]bool      // the real paths that programs have looked for in vain
 }
 
 type savedFile struct {
@@ -153,7 +154,8 @@ func (v *View) amongSaved(real int64) int64 {
 	return real - lead
 }
 
-// SeenFiles returns the real paths of the regular files whose times the run has seen, sorted. The view may be nil.
+// SeenFiles returns the real paths of the regular files whose times the run has seen, and of those that it has looked for
+// in vain, sorted. The view may be nil.
 func (v *View) SeenFiles() (files []string) {
 	if v == nil {
 		return nil
@@ -163,8 +165,20 @@ func (v *View) SeenFiles() (files []string) {
 			files = append(files, f.file)
 		}
 	}
+	files = slices.AppendSeq(files, maps.Keys(v.missing))
 	slices.Sort(files)
 	return files
+}
+
+// NoteMissing records that a program has looked for a real path that does not exist. V may be nil.
+func (v *View) NoteMissing(file string) {
+	if v == nil {
+		return
+	}
+	if v.missing == nil {
+		v.missing = map[string]bool{}
+	}
+	v.missing[file] = true
 }
 
 // maxSavedFiles bounds a plan whose run walks a large tree. The files in the project have precedence.

@@ -17,6 +17,7 @@ func (d *Deployment) unfinished() []*trap.Guest {
 // over. The other clients run on meanwhile, because a test may need them.
 func (d *Deployment) AwaitFinish() (err error) {
 	since := d.now()
+	d.awaitedFinish = d.HasUnfinished()
 	for len(d.unfinished()) > 0 && d.now().Sub(since) < exitPatience {
 		if err = d.world.Pass(time.Second); err != nil {
 			return err
@@ -30,6 +31,9 @@ func (d *Deployment) AwaitFinish() (err error) {
 	}
 	return err
 }
+
+// AwaitedFinish reports whether AwaitFinish has had a client to wait for. No client was told to stop before that.
+func (d *Deployment) AwaitedFinish() bool { return d.awaitedFinish }
 
 // HasUnfinished reports whether a client that must finish is still running.
 func (d *Deployment) HasUnfinished() bool { return len(d.unfinished()) > 0 }

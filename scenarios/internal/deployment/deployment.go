@@ -92,7 +92,9 @@ type Deployment struct {
 	workload   drivenWorkload
 	claims     claims
 
-	sites   *processes.Collector // nil: call sites are not collected
+	sites         *processes.Collector // nil: call sites are not collected
+	awaitedFinish bool
+
 	etcd    etcdtap.Observer
 	packets *capture.Recorder // nil: traffic is not captured
 	opened  map[recorded.Input]bool

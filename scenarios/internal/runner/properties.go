@@ -11,7 +11,8 @@ import (
 
 // awaitsProperties reports whether the run has yet to wait for a user's conditions and deadlines.
 func (w *world) awaitsProperties() bool {
-	if set := w.scenario.Properties; set == nil || !set.NeedsWait(w.log) {
+	set, allRanOn := w.scenario.Properties, w.deployment.AwaitedFinish() && !w.plan.Rules.LaxStatements
+	if set == nil || !set.NeedsWait(w.log) && !(allRanOn && properties.HasOpenStatements(w.log)) {
 		return false
 	}
 	return !slices.ContainsFunc(w.log.Facts, func(f history.Fact) bool { return f.Kind == factkind.RivalsStopped })

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/txnlog"
@@ -44,7 +45,9 @@ func NewInitialTree(nodes []tree.Stored) (*InitialTree, error) {
 		n := t.Node(stored.Path)
 		if stored.Path != tree.ConfigPath {
 			open := acl.Policy{}.Allowed(t.ACL(n), wire.PermRead, nil)
-			initial.Znodes = append(initial.Znodes, history.Znode{Path: stored.Path, Version: n.Version(), Data: n.Data, Restricted: !open})
+			z := history.Znode{Path: stored.Path, Version: n.Version(), Data: n.Data, Restricted: !open}
+			*private.Of(&z) = n.Stat()
+			initial.Znodes = append(initial.Znodes, z)
 		}
 	}
 	return initial, nil

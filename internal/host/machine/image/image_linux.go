@@ -155,7 +155,13 @@ var directoryTime = view.FixedTime
 func (m *Image) lookupReal(name string) (fs.Info, bool) {
 	var st syscall.Stat_t
 	file, isUnpacked := m.real(name)
-	if m.hides(name) || installed.lstat(file, &st) != nil {
+	if m.hides(name) {
+		return fs.Info{}, false
+	}
+	if installed.lstat(file, &st) != nil {
+		if !isUnpacked {
+			m.attributes.NoteMissing(file)
+		}
 		return fs.Info{}, false
 	}
 	info := fs.Info{Mode: st.Mode, Modified: time.Unix(st.Mtim.Unix())}

@@ -14,6 +14,11 @@ type (
 	Within recorded.Statement
 	// Happened has a Name and an ID.
 	Happened recorded.Statement
+	// Unreadable is a statement that cannot be read.
+	Unreadable struct {
+		Kind history.FactKind
+		Text string // after its first word
+	}
 )
 
 // Only changes are recorded, because programs state a condition in a polling loop.
@@ -26,6 +31,12 @@ func (s Eventually) apply(r *Recorder) {
 
 func (s Within) apply(r *Recorder)   { r.state(factkind.DeclaredWithin, recorded.Statement(s)) }
 func (s Happened) apply(r *Recorder) { r.state(factkind.DeclaredHappened, recorded.Statement(s)) }
+
+// It may have ended a condition, whose next statement then counts even if it has the former value.
+func (s Unreadable) apply(r *Recorder) {
+	clear(r.conditions)
+	Fact{Kind: s.Kind, Guest: &history.Guest{Data: s.Text}}.apply(r)
+}
 
 func (r *Recorder) state(kind history.FactKind, s recorded.Statement) {
 	s.ID = history.Abridge([]byte(s.ID))

@@ -15,6 +15,7 @@ func (r *Reader) readLogged(whole, text string, where placement, from origin, li
 		return
 	case where == inText:
 		r.tally.ignore(outcome.NotAMessage, whole, "a declaration must begin its line, or the message of a logger")
+		r.withdrawMentioned(afterMarker(whole), line)
 		return
 	case r.bareOnly:
 		r.tally.ignore(outcome.NotAMessage, whole, "in a plan of an earlier release, a declaration must begin its line")

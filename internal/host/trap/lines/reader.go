@@ -72,6 +72,9 @@ type Reader struct {
 	last               string // the latest declaration, until it has been repeated
 	lastFrom           origin
 
+	keepsOlder    bool // see KeepOlderValues
+	declaredPaths map[string]bool
+
 	tally    *tally
 	recorded map[evaluation]bool
 }
@@ -96,7 +99,7 @@ func (r *Reader) RefuseJobs() { r.noJobs = true }
 func (r *Reader) Next() *Reader {
 	next := NewReader(r.patterns, r.isServer)
 	next.lastProcess, next.tally, next.bareOnly, next.noJobs = r.lastProcess, r.tally, r.bareOnly, r.noJobs
-	next.strictSDK, next.paths = r.strictSDK, r.paths
+	next.strictSDK, next.paths, next.keepsOlder = r.strictSDK, r.paths, r.keepsOlder
 	return next
 }
 
@@ -133,7 +136,7 @@ func (r *Reader) mustDeclare(text string, line *Line) {
 	}
 }
 
-// declare adds the meaning of a declaration to the line, unless it has a mistake.
+// declare adds the meaning of a declaration to the line. One with a mistake only ends what it may have replaced.
 func (r *Reader) declare(text string, line *Line) error {
 	word, rest := cut(text)
 	d := declarations[word]
@@ -153,11 +156,13 @@ func (r *Reader) declare(text string, line *Line) error {
 	q := d.parse(a)
 	switch a.check(a.valid(), "it has too many words"); {
 	case a.err != nil:
+		r.withdraw(text, line)
 		return fmt.Errorf("%w; write: %s", a.err, strings.TrimSpace(word+" "+d.usage))
 	case a.assertion != nil:
 		r.assert(*a.assertion, line)
 	default:
 		line.Requests = append(line.Requests, q)
+		r.notePath(word, rest)
 		r.tally.kinds[word]++
 	}
 	return nil
