@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // causeMark is the remark of the step from which the violation is known to follow.
@@ -42,11 +41,11 @@ func isUnanswered(op *history.Op) bool { return op.Status == history.Unknown || 
 // fault. Otherwise the position is 0.
 func (n *narrator) suspectLoss(named uint64) (_ identity, fault uint64) {
 	op := n.opAt(named)
-	if named == 0 && n.isStall() {
+	if named == 0 && n.isStall() && !n.cause.Culprit.MadeUpFor {
 		op = n.cause.Culprit.Request
 	}
 	switch c := n.carrier; {
-	case op != nil && op.Status == history.Unknown:
+	case op != nil && op.Status == history.Unknown && !n.expiredWith(op):
 		return identity{op: op}, n.faultDuring(op.Client, op.CallAt, op.ReturnAt)
 	case c != nil && !c.OneWay && (c.Reply == nil || c.Reply.Arrived == clock.Never || c.Reply.Arrived.Sub(c.Reply.Sent) >= long):
 		return identity{call: c}, n.faultDuring(c.From.Process, c.Request.Sent, c.Request.Sent.Add(long))
@@ -54,16 +53,21 @@ func (n *narrator) suspectLoss(named uint64) (_ identity, fault uint64) {
 	return identity{}, 0
 }
 
-// faultDuring returns the position of the last fault within a time that hit a process, or else of the last one at all, or 0.
-func (n *narrator) faultDuring(process int, from, until clock.Instant) (position uint64) {
-	during := slices.DeleteFunc(slices.Clone(n.index.Faults()), func(f held.Fault) bool { return f.On.At > until || f.End() < from })
-	for _, f := range slices.Backward(during) {
-		if f.Hits(process) {
+// expiredWith reports whether the session of a request was never resumed after it. Its fault has then done more than lose a reply.
+func (n *narrator) expiredWith(op *history.Op) bool {
+	s := n.index.Session(op.Session)
+	return s.Expired != nil && s.Expired.Seq <= n.to && !slices.ContainsFunc(s.Handshakes, func(hello *history.Op) bool { return hello.Call > op.Call })
+}
+
+// faultDuring returns the position of the last fault that hit a process within a time, or 0. A fault of a server does not count,
+// because it loses the requests of all clients.
+func (n *narrator) faultDuring(process int, from, until clock.Instant) uint64 {
+	for _, f := range slices.Backward(n.index.Faults()) {
+		if f.Hits(process) && f.On.At <= until && from <= f.End() {
 			return f.On.Seq
 		}
-		position = max(position, f.On.Seq)
 	}
-	return position
+	return 0
 }
 
 // markLoss marks the suspect loss as the cause, if the plan passes without its fault.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
@@ -36,12 +37,13 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 		if e.Contradiction {
 			broken = calls
 		}
-		if len(calls) > 0 && e.rank <= best {
+		isBystander := t.blames && t.culprit.Process != 0 && e.Actor != actor.Process(t.culprit.Process)
+		if len(calls) > 0 && e.rank <= best && !isBystander {
 			latest, best = calls, max(e.rank, indirect)
 		}
 	}
 	switch blamed := culpritCalls(a, t.culprit); {
-	case len(blamed) > 0 && (t.stalled || len(broken) == 0):
+	case len(blamed) > 0 && (t.blames || len(broken) == 0):
 		return blamed
 	case len(broken) > 0:
 		return broken
@@ -52,7 +54,7 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 // lead names the line that is to blame for a stall, whose last step has none. It is empty for any other finding.
 func (t timeline) lead(f Finding) string {
 	const callers = 3
-	if !t.stalled {
+	if !t.blames {
 		return ""
 	}
 	calls := culpritCalls(f.Outcome.History.Annotations, t.culprit)
@@ -67,24 +69,34 @@ func (t timeline) lead(f Finding) string {
 }
 
 // culpritCalls prefers the line of a request to that of a sleep: where a program waits is mostly right, and what it did about the
-// request was not. A sleep counts if the same function decided on it, or if it is all that is known.
+// request was not. A sleep counts if the same function decided on it, or if it is all that is known and no idle one.
 func culpritCalls(a *recorded.Annotations, c cause.Culprit) []recorded.Line {
 	var waits []recorded.Line
 	if c.Wait != nil {
 		waits = waitingCalls(a, c.Wait.Stack)
 	}
 	request := c.Request
-	if request == nil && len(waits) > 0 && dispatches(a, waits[0]) {
-		request = c.Last
-	}
-	if request == nil {
+	switch {
+	case request != nil:
+	case len(waits) == 0:
+		return tellingCalls(a.Stack(c.Call))
+	case !isIdle(a, waits):
 		return waits
+	case c.Last == nil:
+		return nil
+	default:
+		request = c.Last
 	}
 	calls := withoutHelpers(a, request)
 	if len(calls) == 0 || len(waits) > 0 && !c.Wait.Ended && sameFunction(waits[0], calls[0]) {
 		return waits
 	}
 	return calls
+}
+
+// isIdle reports whether a wait is in an event loop, or in the outermost function, where a goroutine ends up with nothing to do.
+func isIdle(a *recorded.Annotations, waits []recorded.Line) bool {
+	return len(waits) == 1 || dispatches(a, waits[0])
 }
 
 func sameFunction(a, b recorded.Line) bool { return a.File == b.File && a.Function == b.Function }

@@ -81,7 +81,7 @@ func (n *narrator) entryEvent(e *output.Entry) event {
 	line := n.logLine(e.Notes[0])
 	line.entry = e
 	if n.isOfLibrary(e) {
-		line.rank = further
+		line.rank = minor
 		if !n.processes && len(n.stack) == 0 {
 			line.rank = aside
 		}
@@ -96,7 +96,7 @@ func (n *narrator) isOfLibrary(e *output.Entry) bool {
 	if first := e.Notes[0]; !n.processes && n.index.ZooKeeper {
 		return !isSimulatorNote(first) && n.log.Annotations.SiteOf(first.Call) == 0
 	}
-	return e.OfClientLibrary()
+	return n.index.ZooKeeper && e.OfClientLibrary()
 }
 
 // failureLines returns the routine lines that may explain why a server fails: what it was doing when a fault stopped it, and

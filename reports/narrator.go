@@ -167,12 +167,17 @@ func (n *narrator) placeFacts() {
 		n.places, n.proof = append(n.places, f.Seq), append(n.proof, f)
 		if client, ok := n.owner[f.Session]; ok {
 			n.clients[client] = true
-		} else if f.Client > 0 && (f.Guest != nil || f.Kind == history.AcquireBegan) {
+		} else if n.isClient(f.Client) && (f.Guest != nil || f.Kind == history.AcquireBegan) {
 			n.clients[f.Client] = true
 		} else if f.Server > 0 && f.Kind != history.NodeChanged {
 			n.servers = true
 		}
 	}
+}
+
+// isClient reports whether a process is a client, or a user's server that has sessions of ZooKeeper.
+func (s *setting) isClient(process int) bool {
+	return process > 0 || process < 0 && len(s.index.Sessions(process)) > 0
 }
 
 // firstGrant is where the story begins: at the earliest of the grants that the clients

@@ -46,7 +46,7 @@ func (n *narrator) rankLine(e *event, gotThrough bool) {
 	switch {
 	case isNotable && n.notable[i].OfConnection && gotThrough && !concerned && !n.isOutage():
 		e.rank = folded
-	case isNotable && (i < chiefLines || lastWords):
+	case isNotable && (i < chiefLines && !n.isOfLibrary(e.entry) || lastWords):
 		e.rank = major
 	case n.custom && !concerned && (!isNotable || e.entry.IsRoutine()), n.custom && !isNotable && e.At < n.log.ReadyAt():
 		e.rank = folded

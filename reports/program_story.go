@@ -13,6 +13,11 @@ import (
 // causeRanks has the rank for each cause.Step.Rank. Steps beyond them are left out.
 var causeRanks = []rank{decisive, direct, indirect, nearby, further, aside, remote}
 
+// seeksCause reports whether the finding is about a user's program, or about a service that keeps its state in ZooKeeper.
+func (n *narrator) seeksCause() bool {
+	return n.topic == aboutProgram || n.topic == aboutOwnLock || n.custom && n.index.ZooKeeper && n.topic != aboutObserved
+}
+
 // withCauses adds what package cause chooses to the events of a finding about a user's program. A step that they have
 // already is told as cause has it, and stays evidence. A property cites the writers of all that it read, which need have no
 // part in its failure, so those keep only their rank.
@@ -54,7 +59,7 @@ func (n *narrator) rankByCause(e *event) {
 		if n.index.Session(f.Session).Expired == nil {
 			e.rank = aside
 		}
-	case f.Kind == history.StackPrinted && len(culpritCalls(n.log.Annotations, n.cause.Culprit)) > 0:
+	case f.Kind == history.StackPrinted && n.blames() && len(culpritCalls(n.log.Annotations, n.cause.Culprit)) > 0:
 		e.rank = aside
 	}
 }
@@ -81,6 +86,11 @@ func (n *narrator) violation(f outcome.Finding) cause.Violation {
 	if len(v.Clients) == 0 && !slices.ContainsFunc(n.proof, func(f *history.Fact) bool { return f.Path != "" }) {
 		for _, p := range n.index.Processes { // it may be any of them
 			v.Clients = append(v.Clients, p.Client)
+		}
+	}
+	for server := 1; server <= len(n.serverRoles) && n.topic != aboutProgram && n.topic != aboutOwnLock; server++ {
+		if p := history.ServerAsClient(server); n.isClient(p) { // the evidence is only what its own clients saw
+			v.Clients = append(v.Clients, p)
 		}
 	}
 	if p := f.Property; p != nil {
@@ -112,9 +122,6 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 		e = n.peerCallEvent(s.Call)
 	case s.Fact != nil:
 		e = event{pos: s.Fact.Seq, Step: n.words.factStep(s.Fact)}
-		if s.Fact.Kind == history.SessionClosing {
-			e.Text = endText(s.Fact.Session, n.owner[s.Fact.Session], false)
-		}
 		e.Text += lostNodesText(s.LostNodes) + lostWatchesText(s.LostWatches)
 	default:
 		e = n.requestEvent(s)

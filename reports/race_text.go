@@ -45,7 +45,7 @@ func racingOp(r recorded.Request) string {
 
 func rivalDeed(log *history.Log, r *recorded.Race) string {
 	rival, node := "the writer", "that node"
-	if r.Rival.Client > 0 {
+	if r.Rival.Client != 0 {
 		rival = log.HostName(r.Rival.Client)
 	}
 	if r.Rival.Path != r.Held.Path {

@@ -225,10 +225,6 @@ func factText(f *history.Fact, owner sessionOwners) string {
 		return "ends all faults"
 	case history.CoreHealed:
 		return "ends all faults on servers " + f.Note + "; the other servers stay faulty"
-	case history.SessionClosing:
-		return endText(f.Session, owner[f.Session], false)
-	case history.SessionExpired:
-		return endText(f.Session, owner[f.Session], true)
 	}
 	if text := cmp.Or(diskText(f), guestText(f), serverText(f, owner)); text != "" {
 		return text

@@ -30,7 +30,11 @@ func (n *narrator) printedStacks() (events []event) {
 		if len(events) > 0 && strings.HasPrefix(events[len(events)-1].Sentence(), s.Sentence()) {
 			s.Text += ", in another process"
 		}
-		events = append(events, event{pos: f.Seq, rank: stuck, Step: s})
+		e := event{pos: f.Seq, rank: stuck, Step: s}
+		if !isDeadlock(f) && slices.ContainsFunc(n.dumps, isDeadlock) {
+			e.rank = context
+		}
+		events = append(events, e)
 	}
 	return events
 }

@@ -98,8 +98,8 @@ func LongStory(f Finding) []Step {
 // timeline is the events that were chosen for a story, in order.
 type timeline struct {
 	events  []event
-	leftOut int // how many found no room
-	stalled bool
+	leftOut int  // how many found no room
+	blames  bool // see narrator.blames
 	culprit cause.Culprit
 }
 
@@ -111,7 +111,7 @@ func tell(f Finding) timeline {
 	n := newNarrator(f)
 	all := n.ranked(n.offers(f))
 	kept := cut(all, n.length(), remote)
-	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.isStall(), n.cause.Culprit}
+	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause.Culprit}
 }
 
 func (t timeline) steps() (steps []Step) {
@@ -157,12 +157,16 @@ func (n *narrator) investigate(f Finding) {
 		n.readTraffic(f)
 		n.carrier = n.lastCarrier()
 	}
-	if n.topic == aboutProgram || n.topic == aboutOwnLock {
-		n.cause = cause.Choose(n.index, n.violation(f.Finding))
-	}
 	if n.carrier != nil {
 		n.clients = map[int]bool{n.carrier.From.Process: true}
-	} else if p := n.cause.Culprit.Process; p != 0 && n.isStall() && len(n.clients) > 0 {
+	}
+	if n.seeksCause() {
+		n.cause = cause.Choose(n.index, n.violation(f.Finding))
+	}
+	if n.carrier != nil && n.cause.Culprit.Request == nil {
+		n.cause.Culprit = cause.Culprit{Process: n.carrier.From.Process, Call: stackOfCall(n.log, n.carrier)}
+	}
+	if p := n.cause.Culprit.Process; p != 0 && n.isStall() && len(n.clients) > 0 {
 		n.clients[p] = true
 	}
 }
@@ -172,10 +176,10 @@ func (n *narrator) offers(f Finding) []event {
 	n.investigate(f)
 	n.readOutput(f.OnlyWithFaults)
 	events := merged(n.faults(), n.facts(), n.ops(), n.context())
-	switch n.topic {
-	case aboutObserved:
+	switch {
+	case n.topic == aboutObserved:
 		events = n.serverSteps()
-	case aboutProgram, aboutOwnLock:
+	case n.seeksCause():
 		events = n.withCauses(events, f.Finding.Property)
 	}
 	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.failureLines())

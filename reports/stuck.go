@@ -21,6 +21,21 @@ func (n *narrator) isStall() bool {
 	})
 }
 
+// blames reports whether the culprit of a stall says more than the stacks of a process that hangs. It does if it has a request,
+// and there is no deadlock.
+func (n *narrator) blames() bool {
+	hangs := slices.ContainsFunc(n.proof, isHang)
+	return n.isStall() && !slices.ContainsFunc(n.dumps, isDeadlock) && (!hangs || n.cause.Culprit.Request != nil)
+}
+
+func isHang(f *history.Fact) bool {
+	return f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
+}
+
+func isDeadlock(dump *history.Fact) bool {
+	return dump.Guest.Group != nil && dump.Guest.Group.State == "deadlock"
+}
+
 // stuckItem returns the declaration of the item or deadline that a stall is about, and its id. It is nil if there is none.
 func (n *narrator) stuckItem() (_ *history.Fact, id string) {
 	for _, f := range n.proof {

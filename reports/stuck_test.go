@@ -141,3 +141,16 @@ func TestACrashShowsWhatLedToItAmongRoutineLines(t *testing.T) {
 	assert.Contains(t, text, "compacting the store")
 	assert.Contains(t, text, "asking db1 to register again")
 }
+
+func TestARequestThatWasRepeatedWithSuccessIsNotToBlame(t *testing.T) {
+	s := connectedProgram()
+	s.do(s.stack("consume", 11), "getData", "/jobs/job-7")
+	s.sleep(s.stack("consume", 12), "select", clock.Never)
+	lost := s.log.Call(s.now, history.Op{Client: clientA, Kind: history.Wire, Name: "create", Path: "/jobs/job-7", Session: sessionA, Xid: 99})
+	s.notes.Requests = append(s.notes.Requests, recorded.RequestDetail{Call: s.log.Ops[lost].Call, Parts: []recorded.Part{{Name: "create", Path: "/jobs/job-7"}}})
+	s.log.Return(lost, s.now, history.Unknown, nil)
+	s.zxid++
+	s.do(s.stack("produce", 21), "create", "/jobs/job-7")
+	text, line := s.brief(t, []uint64{s.due(clientA, "job-7"), s.givesUp()})
+	assert.Equal(t, 12, line, text)
+}

@@ -55,10 +55,29 @@ func (n *narrator) readTraffic(f Finding) {
 	switch {
 	case decoded.capture == nil:
 	case n.custom:
-		n.traffic, n.calls, n.peerCalls = decoded.capture, decoded.calls, nil
+		n.traffic, n.calls, n.peerCalls = decoded.capture, n.withoutZooKeeper(decoded), nil
 	case len(n.peerCalls) == 0:
 		n.peerCalls = decoded.peerCalls
 	}
+}
+
+// zooKeeperPort is the one on which the simulated ensemble serves its clients.
+const zooKeeperPort = 2181
+
+// withoutZooKeeper leaves out the calls that the history has as ZooKeeper's requests.
+func (n *narrator) withoutZooKeeper(d *decodedTraffic) []*protocol.Call {
+	if !n.index.ZooKeeper {
+		return d.calls
+	}
+	streams := map[uint32]bool{}
+	for i := range d.capture.Packets {
+		if p := &d.capture.Packets[i]; p.FromDialer && p.To.Port() == zooKeeperPort {
+			streams[p.Stream] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(d.calls), func(c *protocol.Call) bool {
+		return streams[c.Stream] && len(n.index.Sessions(c.From.Process))+len(n.index.Sessions(c.To.Process)) > 0
+	})
 }
 
 // anchors returns the events of the evidence that traffic can explain.

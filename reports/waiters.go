@@ -16,7 +16,7 @@ import (
 func (n *narrator) isWait() bool {
 	return slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
 		awaited := f.Kind == history.ProgressAwaited || f.Kind == factkind.FlowsAwaited || f.Kind == factkind.PropertiesAwaited
-		return awaited || f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Kind == history.Hung
+		return awaited || isHang(f)
 	})
 }
 

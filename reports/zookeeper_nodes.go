@@ -10,14 +10,14 @@ import (
 
 // requester names the client that a server changes a node for. The change directly follows the transaction that makes it.
 func (w wording) requester(f *history.Fact) string {
-	if w.custom || f.Kind != history.NodeChanged && f.Kind != history.NodeCreated && f.Kind != history.NodeDeleted {
+	if w.custom && !w.index.ZooKeeper || f.Kind != history.NodeChanged && f.Kind != history.NodeCreated && f.Kind != history.NodeDeleted {
 		return ""
 	}
 	facts := w.log.Facts
 	i := sort.Search(len(facts), func(i int) bool { return facts[i].Seq >= f.Seq })
 	for i--; i >= 0 && facts[i].Zxid == f.Zxid; i-- {
 		switch txn, client := &facts[i], w.owner[facts[i].Session]; {
-		case txn.Kind != history.Applied || client <= 0:
+		case txn.Kind != history.Applied || client == 0:
 		case txn.Op == wire.OpCloseSession:
 			return ", as the session of " + w.log.HostName(client) + " ends"
 		default:

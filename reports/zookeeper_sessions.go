@@ -40,7 +40,7 @@ func (n *narrator) endings() map[uint64]string {
 		if !known || first[f.Session] != f.Seq || !n.clients[c] || f.Seq < n.from || f.Seq > n.to {
 			continue
 		}
-		texts[f.Seq] = endText(f.Session, c, expired[f.Session])
+		texts[f.Seq] = endText(f.Session, n.log.HostName(c), expired[f.Session])
 	}
 	return texts
 }
@@ -53,11 +53,11 @@ func (n *narrator) preferred(old, now uint64) uint64 {
 	return old
 }
 
-func endText(s wire.SessionID, owner int, expired bool) string {
+func endText(s wire.SessionID, owner string, expired bool) string {
 	if expired {
-		return fmt.Sprintf("expire %s's session %s", ClientName(owner), s)
+		return fmt.Sprintf("expire %s's session %s", owner, s)
 	}
-	return fmt.Sprintf("close %s's session %s", ClientName(owner), s)
+	return fmt.Sprintf("close %s's session %s", owner, s)
 }
 
 // handshakeText describes the request that opens or resumes a session.

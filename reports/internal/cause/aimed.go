@@ -24,7 +24,11 @@ func (c *chooser) addAimedLosses() {
 			continue
 		}
 		c.add(Event{Op: op}, 0)
-		if c.Stalled {
+		switch {
+		case c.Stalled && c.isMadeUpFor(op): // something else has gone wrong in that process, such as a watch of its connection
+			c.blame(op.Client)
+			c.retried = op
+		case c.Stalled:
 			c.suspectFirst(op)
 		}
 	}

@@ -88,6 +88,7 @@ type chooser struct {
 
 	goroutines goroutines
 	suspects   []*history.Op
+	retried    *history.Op   // a request that a fault was aimed at, and that was made up for; may be nil
 	unrepaired []*history.Op // suspect requests that the same goroutine should have followed up
 }
 
@@ -235,7 +236,7 @@ func (c *chooser) lostRequest() *history.Op {
 	names := func(p recorded.Part) bool { return c.tree.isNamedIn(p.Path + " " + p.Data) }
 	for i := len(c.index.Ops) - 1; i >= 0; i-- {
 		op := &c.index.Ops[i]
-		if op.Status != history.Unknown || op.Call > c.Until {
+		if op.Status != history.Unknown || op.Call > c.Until || c.Stalled && c.isMadeUpFor(op) {
 			continue
 		}
 		if r := c.index.Annotations.Request(op.Call); r != nil && slices.ContainsFunc(r.Parts, names) {
@@ -243,6 +244,27 @@ func (c *chooser) lostRequest() *history.Op {
 		}
 	}
 	return nil
+}
+
+// isMadeUpFor reports whether a request without a reply had no effect, and its process then repeated it with success.
+func (c *chooser) isMadeUpFor(lost *history.Op) bool {
+	if slices.ContainsFunc(c.tree.changes, func(x change) bool { return c.tree.requestOf(x.in) == lost }) {
+		return false
+	}
+	return slices.ContainsFunc(c.trails[lost.Client], func(m moment) bool {
+		op := m.Op
+		if op == nil || op.Call < lost.Call || op.Status != history.OK || op.Name != lost.Name {
+			return false
+		}
+		return op.Path == lost.Path && op.Watches == lost.Watches && slices.Equal(c.pathsOf(op), c.pathsOf(lost))
+	})
+}
+
+func (c *chooser) pathsOf(op *history.Op) (paths []string) {
+	for _, p := range cmp.Or(c.index.Annotations.Request(op.Call), &recorded.RequestDetail{}).Parts {
+		paths = append(paths, p.Path)
+	}
+	return paths
 }
 
 func (t *tree) isNamedIn(text string) bool {

@@ -102,17 +102,23 @@ func (c *chooser) sleeps(process int) (all []*recorded.Sleep) {
 	}
 	if i := slices.Index(all, cmp.Or(held.First(all, c.leftUnrepaired), held.First(all, c.madeEvidence), held.First(all, c.sawOnset))); i >= 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
-	} else if s := held.First(candidates, c.isSuspect); s != nil && s.Ended && c.Stalled {
+	} else if s := held.First(candidates, c.isSuspect); s != nil && s.Ended && c.Stalled && c.lastRequest(s) != nil {
 		all = slices.Insert(all, 0, s)
 	}
 	return all[:min(len(all), maxSleeps)]
 }
 
-func waitsForGoroutines(s *recorded.Sleep) bool { return s.In == "sync.WaitGroup.Wait" }
+func waitsForGoroutines(s *recorded.Sleep) bool {
+	return slices.Contains([]string{"sync.WaitGroup.Wait", "Thread.join"}, s.In)
+}
+
+func waitsForTime(s *recorded.Sleep) bool {
+	return slices.Contains([]string{"time.Sleep", "time.sleep", "Thread.sleep", "TimeUnit.sleep"}, s.In)
+}
 
 // isPause reports whether a stall merely ends between two rounds of a polling loop.
 func (c *chooser) isPause(s *recorded.Sleep) bool {
-	if !c.Stalled || s.In != "time.Sleep" || min(c.At, c.index.StoppedAt()).Sub(s.From) > maxPause {
+	if !c.Stalled || !waitsForTime(s) || min(c.At, c.index.StoppedAt()).Sub(s.From) > maxPause {
 		return false
 	}
 	return slices.ContainsFunc(c.index.Annotations.Sleeps, func(o recorded.Sleep) bool {

@@ -14,6 +14,10 @@ type Culprit struct {
 	Process int
 	// Request is the one after which the program did not go on as it should have.
 	Request *history.Op
+	// Call is the site of a request in another protocol, which takes the place of Request.
+	Call recorded.StackID
+	// MadeUpFor says that Request got no reply, but was repeated with success. Its loss alone explains nothing.
+	MadeUpFor bool
 	// Wait is where the goroutine of that request sleeps. Without such a request it is the sleep of the best rank, and Last is
 	// the request before it.
 	Wait *recorded.Sleep
@@ -50,6 +54,9 @@ func (c *chooser) followStall(anchors []moment) {
 	}
 	if op := c.silentReader(); op != nil && len(c.suspects) == 0 {
 		c.suspectFirst(op)
+	}
+	if c.retried != nil && len(c.suspects) == 0 {
+		c.suspectFirst(c.retried)
 	}
 	c.demoteFollowers(c.processes())
 	if len(anchors) == 0 {
@@ -142,7 +149,7 @@ func (c *chooser) culprit() (found Culprit) {
 		}
 	}
 	if op := found.Request; op != nil && (best == nil || rankOf(Event{Op: op}) <= best.Rank) {
-		found.Process, found.Wait = op.Client, c.waitAfter(op)
+		found.Process, found.Wait, found.MadeUpFor = op.Client, c.waitAfter(op), op == c.retried
 		return found
 	}
 	if best == nil {

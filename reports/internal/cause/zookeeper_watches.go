@@ -107,7 +107,9 @@ func (c *chooser) missesChange(w *held.Watch) bool {
 	}
 	for _, x := range slices.Backward(c.tree.changes) {
 		if wouldSee(w.Set, x.Fact) {
-			return x.Zxid > w.Set.Zxid && !c.index.ReadAgain(w, x.Zxid, c.Until)
+			return !slices.ContainsFunc(c.trails[w.Set.Client], func(m moment) bool {
+				return m.Op != nil && m.Op.Path == w.Set.Path && wouldSee(m.Op, x.Fact) && m.Op.Zxid >= x.Zxid
+			})
 		}
 	}
 	return false
