@@ -38,6 +38,10 @@ type Detail struct {
 	Closed bool `json:"closed,omitempty"`
 	// Requested is set in the Acquire of a process that holds several locks. It may have been granted from this position on.
 	Requested uint64 `json:"requested,omitempty"`
+	// OtherThread is set in a Release that was declared by another thread or goroutine than its grant.
+	OtherThread bool `json:"other_thread,omitempty"`
+	// Undelayed is set in a Release that was recorded at once, although its process was isolated.
+	Undelayed bool `json:"undelayed,omitempty"`
 	// Since is the zxid after which a guest's setWatches asks for the events that it has missed. Names has its paths.
 	Since wire.Zxid `json:"since,omitempty"`
 	// Within is the time after which the context of the call ended, and Failure how the call failed. See Op.Ended.

@@ -246,6 +246,11 @@ type logPrivate = private.Field[struct {
 	// HoldRules lets a process hold several locks, and applies the same rules to locks and leadership. These can make a run
 	// longer too, so it is off for plans that were drawn without it.
 	HoldRules bool
+	// BroadWaits lets unrelated locks, nodes and kills end the wait for a stall, and awaits no leaked permit. It changes how long
+	// the runs of older plans last, and not how any history is checked.
+	BroadWaits bool
+	// Warnings are those that the recorders of processes have noticed. The run adds them to End.Warnings.
+	Warnings []Warning
 	// WholeData keeps Guest.Whole, which only properties of the tree read.
 	WholeData bool
 	// LookedAt has the real paths of the files whose times real processes saw. Make opens no source that is up to date.

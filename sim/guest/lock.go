@@ -3,6 +3,9 @@ package guest
 import (
 	"errors"
 	"fmt"
+	"runtime"
+	"strconv"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
@@ -63,4 +66,13 @@ func failureOf(err error) record.Failure {
 	}
 	var d interface{ Definite() bool }
 	return record.Failure{Reason: err.Error(), Definite: errors.As(err, &d) && d.Definite()}
+}
+
+// currentGoroutine returns the number in the heading of the caller's stack, "goroutine 7 [running]:", or 0.
+func currentGoroutine() uint64 {
+	var heading [32]byte
+	n := runtime.Stack(heading[:], false)
+	number, _, _ := strings.Cut(strings.TrimPrefix(string(heading[:n]), "goroutine "), " ")
+	id, _ := strconv.ParseUint(number, 10, 64)
+	return id
 }

@@ -71,6 +71,10 @@ func (p *Process) submit(s record.Step) (*record.Task, <-chan struct{}) {
 		p.b.woken = true
 		close(done)
 	}}
+	switch s.(type) {
+	case record.Acquired, record.Releasing, record.Released:
+		t.Thread = currentGoroutine()
+	}
 	p.record(t)
 	return t, done
 }

@@ -90,6 +90,7 @@ func (g *Guest) apply(line lines.Line) {
 
 func (g *Guest) declare(q record.Request) {
 	if t, ok := q.(*record.Task); ok {
+		t.Thread = g.printer
 		switch step := t.Step.(type) {
 		case record.Acquiring:
 			g.waitsSince = min(g.waitsSince, g.kernel.Now())

@@ -53,6 +53,7 @@ type Guest struct {
 	ports      []dialedPort
 	taps       []*tap
 	reader     *lines.Reader
+	printer    uint64 // the thread whose line is being read, or 0
 	errors     lines.Errors
 	tests      lines.TestReport
 	output     tail

@@ -52,9 +52,10 @@ func (t *thread) endLine(stream int) {
 	if r := t.reader(); r != nil {
 		g.printing = r.Prints(t.stopped())
 	}
+	g.printer = uint64(t.id)
 	g.line(line, stream == 1)
 	g.printing.Recorded()
-	g.printing = nil
+	g.printing, g.printer = nil, 0
 }
 
 // syslogHeader is the priority and the time with which a message to syslog begins.

@@ -421,6 +421,8 @@ var Arrows = []Arrow{
 	{"checkers/internal/grants", to("internal/histories/held"), "asks when a grant was requested"},
 	{"internal/histories/optional", to("internal/histories/held"), "checks the tokens of exclusive holders only"},
 	{"internal/host/machine/record", to("internal/histories/held"), "marks shared holders"},
+	{"internal/host/machine/record", to("internal/lib/logline"), "notices a process that repeats one error"},
+	{"scenarios/internal/runchecks", to("internal/histories/held"), "keeps the stored signature of a holder that knew of its lost session"},
 	{"reports", to("internal/histories/held reports/internal/cause"), "chooses steps from the index of a history"},
 	{"reports/internal/cause", to("internal/histories/held history clock wire"), "follows nodes, watches and sessions back from a violation"},
 	{"reports/plots", to("internal/histories/held"), "draws holds"},

@@ -12,6 +12,9 @@ import (
 
 // end records what only this process can see of the run's end. Err is why the run could not go on, if so.
 func (w *world) end(err error) *history.End {
+	for _, noted := range private.Of(w.log).Warnings {
+		w.warn(noted)
+	}
 	end := &history.End{At: w.now(), Stopped: err == nil && w.sim.Kernel.Stopped(), Warnings: w.warnings}
 	if err != nil {
 		end.Abort = abortOf(err)

@@ -33,6 +33,7 @@ type claim struct {
 	token   int64 // of the latest acquisition
 	session wire.SessionID
 	permits int
+	thread  uint64 // that declared the latest acquisition; see Task.Thread
 	// idleSince is the position of the latest step. The next grant was requested after it.
 	idleSince uint64
 }

@@ -74,7 +74,7 @@ func (a Acquired) start(r *Recorder) {
 	l.endRelease()
 	l.name, l.token, l.session = cmp.Or(a.Lock, l.name), a.Token, wire.SessionID(a.Session)
 	c := l.held.named(l.name)
-	c.token, c.session = l.token, l.session
+	c.token, c.session, c.thread = l.token, l.session, r.tasks.running.Thread
 	l.held.push(c)
 	op := history.Op{Kind: history.Acquire, Status: history.OK, Token: l.token, Session: l.session}
 	if a.Shared {
@@ -157,12 +157,24 @@ func (l *lock) acquire(op history.Op) {
 func (l *lock) releasing(c *claim) {
 	l.endRelease()
 	cfg := &l.r.cfg
-	h := cfg.Log.Call(cfg.Kernel.Now(), history.Op{Client: cfg.Client, Kind: history.Release, Name: c.name, Token: c.token, Session: c.session})
+	op := history.Op{Client: cfg.Client, Kind: history.Release, Name: c.name, Token: c.token, Session: c.session, Detail: l.howReleased(c)}
+	h := cfg.Log.Call(cfg.Kernel.Now(), op)
 	l.release, l.releaseOf, l.waiting = &h, c.name, false
 	l.held.leaving, c.idleSince = c, cfg.Log.Ops[h].Call
 	if l.requested == nil { // otherwise the next Acquired is about the lock that was requested
 		l.name = c.name
 	}
+}
+
+// howReleased returns what can show that nothing kept a late holder from letting go sooner, or nil.
+func (l *lock) howReleased(c *claim) *history.Detail {
+	t := l.r.tasks.running
+	otherThread := c.thread != 0 && t.Thread != 0 && t.Thread != c.thread
+	undelayed := l.r.tasks.holds > 0 && !t.delayed
+	if !otherThread && !undelayed {
+		return nil
+	}
+	return &history.Detail{OtherThread: otherThread, Undelayed: undelayed}
 }
 
 // released may come without releasing; the operation then takes no time.

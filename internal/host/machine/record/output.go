@@ -47,6 +47,9 @@ func (r *Recorder) keepLine(o Output, at clock.Instant) {
 	op := history.Op{Client: r.cfg.Client, Kind: history.Note, Name: o.Line, Status: history.OK, Source: o.Source, CallAt: at, ReturnAt: at}
 	op.Call, op.Return = log.Next(), log.Next()
 	r.output.keep(log, op, r.cfg.Lines)
+	if o.Source != history.FromSimulator {
+		r.watchForStorm(o.Line, at)
+	}
 }
 
 // output is a ring of the slots in the history that hold the lines of one process.

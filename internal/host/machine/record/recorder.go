@@ -49,6 +49,7 @@ type Recorder struct {
 	closed      bool // the run is over
 
 	output     output
+	storms     storms
 	declared   map[string]history.Fact // the latest declaration about each path
 	conditions map[string]bool         // the latest Eventually of each name
 	lock       lock

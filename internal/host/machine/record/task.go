@@ -10,6 +10,8 @@ type Step interface{ start(*Recorder) }
 // a time, because a client does one thing at a time in a history.
 type Task struct {
 	Step Step
+	// Thread identifies the thread or goroutine that asks. It is 0 if that is unknown. Only its equality with another is recorded.
+	Thread uint64
 	// Done, if set, is called once when the task has completed. That may be before Do returns.
 	// It must not call the recorder.
 	Done func()
@@ -18,6 +20,8 @@ type Task struct {
 	Outcome Outcome
 	Value   int64 // of the counter, after an Access
 	Err     error // what Access.Apply returned
+
+	delayed bool // it had to wait for its turn, or for the end of an isolation
 }
 
 // Outcome says how a task ended.
@@ -41,6 +45,7 @@ type tasks struct {
 func (t *Task) apply(r *Recorder) {
 	r.tasks.queue = append(r.tasks.queue, t)
 	r.proceed()
+	t.delayed = true // this matters only if it is still queued
 }
 
 func (t *Task) complete() {

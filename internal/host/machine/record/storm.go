@@ -1,0 +1,103 @@
+package record
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/logline"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+)
+
+// retryStorm is the kind of warning about a process that repeats one error. Its subject is the shape of the line.
+const retryStorm history.WarningKind = "retry-storm"
+
+// A storm is one error in stormRate rounds a second or more, for stormTime, and without a pause of stormPause. A loop that
+// sleeps for 100 ms between its attempts is none.
+const (
+	stormRate  = 15
+	stormTime  = 3 * time.Second
+	stormPause = 500 * time.Millisecond
+	// roundTime is how long one attempt may go on printing the same error, as for each of several addresses.
+	roundTime = 2 * time.Millisecond
+	// maxStreaks bounds the different errors that are followed at once.
+	maxStreaks = 32
+	// maxQuote is how many bytes of a line are examined and quoted.
+	maxQuote = 300
+)
+
+// storms looks for a retry storm in the output of one incarnation. The history keeps too few lines for a checker to see one.
+type storms struct {
+	streaks []*streak
+	warned  bool
+}
+
+// streak is the recent occurrences of one error.
+type streak struct {
+	shape         string
+	lines, rounds int
+	first, latest clock.Instant // the beginnings of those rounds
+}
+
+func (r *Recorder) watchForStorm(line string, at clock.Instant) {
+	line = strings.ToValidUTF8(line[:min(len(line), maxQuote)], "")
+	if r.storms.warned || r.cfg.Client == 0 || !isError(line) {
+		return
+	}
+	message := logline.Message(line)
+	s := r.storms.add(logline.Shape(message), at)
+	if s == nil {
+		return
+	}
+	r.storms.warned = true
+	lasted := at.Sub(s.first)
+	noted := private.Of(r.cfg.Log)
+	noted.Warnings = append(noted.Warnings, history.Warning{
+		Kind: retryStorm, Subject: s.shape,
+		Message: fmt.Sprintf("%s repeated one error %.0f times a second, from %s to at least %s: %q",
+			r.cfg.Name, float64(s.lines-1)/lasted.Seconds(), s.first, at, message),
+		Remedy: "if it is retrying, let it back off: wait longer after each failure",
+	})
+}
+
+// isError reports whether a line states an error. The frames of a stack, and its heading in Python, say nothing about which.
+func isError(line string) bool {
+	if line == "" || line[0] == ' ' || line[0] == '\t' || strings.HasPrefix(line, "Traceback ") {
+		return false
+	}
+	level, named := logline.LevelOf(line)
+	if named && level != logline.Warning {
+		return level >= logline.Failure
+	}
+	return logline.MentionsFailure(line)
+}
+
+// add counts an occurrence, and returns its streak if that is now a storm.
+func (all *storms) add(shape string, at clock.Instant) *streak {
+	all.streaks = slices.DeleteFunc(all.streaks, func(s *streak) bool { return at.Sub(s.latest) >= stormPause })
+	i := slices.IndexFunc(all.streaks, func(s *streak) bool { return s.shape == shape })
+	if i < 0 {
+		if len(all.streaks) < maxStreaks {
+			all.streaks = append(all.streaks, &streak{shape: shape, lines: 1, first: at, latest: at})
+		}
+		return nil
+	}
+	s := all.streaks[i]
+	s.lines++
+	if at.Sub(s.latest) < roundTime {
+		return nil
+	}
+	s.rounds, s.latest = s.rounds+1, at
+	lasted := at.Sub(s.first)
+	switch {
+	case lasted < stormTime:
+		return nil
+	case float64(s.rounds) >= stormRate*lasted.Seconds():
+		return s
+	}
+	*s = streak{shape: shape, lines: 1, first: at, latest: at} // a slow beginning must not hide a later storm
+	return nil
+}
