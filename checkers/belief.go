@@ -7,8 +7,9 @@ import (
 )
 
 // Belief checks that no more clients believe at one time that they hold a lock than it admits. No lock can guarantee that to a
-// client whose session or lease ends while it is partitioned or paused: that overlap is a limitation, unless both
-// have the same token. A program whose lock is no ZooKeeper node records its lease with p.Lease.
+// client whose session or lease ends while it is paused. So an overlap after such an end is a limitation, unless both have the
+// same token, or the holder knew of the end. Whether it could have let go in time is the rule holder-notified.
+// A program whose lock is no ZooKeeper node records its lease with p.Lease.
 func Belief() Checker {
 	return builtIn(beliefChecker, func(e *Evidence, r *Result) {
 		x := e.index()

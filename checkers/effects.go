@@ -153,6 +153,9 @@ func (f *effects) updateLost(w, lost accepted) {
 	e := f.letIn(w, lost)
 	if e.Result == excuses.Bug {
 		e.Shape, e.How = excuses.Unexcused(f.index(), w.Client, lost.Client)
+		if x := f.index(); w.acquire != nil && lost.acquire != nil {
+			e = excuses.Unexplained(x, excuses.LostUpdate, x.HoldOf(w.acquire), x.HoldOf(lost.acquire))
+		}
 	} else {
 		e.How += ", which freed the lock"
 	}

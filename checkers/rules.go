@@ -39,7 +39,7 @@ const (
 	lostWhileHeld    = declared.HolderDeposed
 	lostWhileAcquire = "session lost while acquiring"
 	staleRejected    = "stale token rejected"
-	lockCallFailed   = "lock call failed"
+	lockCallFailed   = declared.LockCallFailed
 	sessionMoved     = "session moved"
 	writeRefused     = "write refused"
 	multiFailed      = "multi failed"

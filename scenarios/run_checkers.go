@@ -197,6 +197,9 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 			}
 			roles.NameCauses(causes, checks)
 		}
+		if set.plan.rules().KnownLossUnnamed {
+			runchecks.UnnameKnownLoss(checks)
+		}
 		if set.scenario.service().GuestProbe != nil && !set.plan.rules().CoarseGoFindings {
 			runchecks.NameProbeError(log, checks)
 		}
@@ -250,6 +253,9 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 		out.Warn(log.End.Warnings...)
 		out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
 		runchecks.WarnOfLostFiles(log, out)
+		if set.kind.commands && !set.kind.guestServers {
+			out.Warn(runchecks.EnsembleUnused(log.Facts)...)
+		}
 	}
 	set.relateFindings(log, out)
 	out.Recipes = set.scenario.countRecipes(log, out)

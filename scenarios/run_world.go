@@ -105,6 +105,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
 	a.World.Log.ServerWaits = set.kind.awaitsServers(p)
 	private.Of(a.World.Log).HoldRules = !p.rules().FewerHoldRules
+	private.Of(a.World.Log).BroadWaits = p.rules().BroadWaits
 	if len(s.properties().OfTree) > 0 {
 		about.Guests, private.Of(a.World.Log).WholeData = true, true
 	}

@@ -34,7 +34,7 @@ func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 		x := newRun(e)
 		// The service may keep the lock of a program that has returned, so a wait behind it is no stall. How long the
 		// runs of stored plans last depends on this too.
-		x.KeepAbandoned = true
+		x.KeepAbandoned, x.BroadWaits = true, private.Of(l).BroadWaits
 		if x.Healed == nil {
 			return
 		}
@@ -54,6 +54,9 @@ func (m *moment) stalls() []stall {
 	if len(idle) == 0 {
 		idle = m.idleAmongSeveral()
 	}
+	if len(idle) == 0 {
+		idle = m.leakedPermits()
+	}
 	return slices.Concat(idle, m.forgottenWaiters(), m.vacancies())
 }
 
@@ -72,14 +75,19 @@ func Undecided(l *history.Log, now clock.Instant, patience time.Duration) (undec
 			undecided = m.flowsUndecided(patience)
 			return
 		}
-		stalls := m.stalls()
-		if len(stalls) > 0 && m.Lingering() != nil && m.isContended() { // they would be excused
-			stalls = nil
-		}
+		stalls := slices.DeleteFunc(m.stalls(), m.isBehindLingering)
 		decided := slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
 		undecided = !decided && (len(stalls) > 0 || slices.ContainsFunc(m.Processes, m.isRestless) || m.awaitsOverstay(patience))
 	})
 	return undecided
+}
+
+// isBehindLingering reports whether a stall would be excused, so that it is not worth waiting for.
+func (m *moment) isBehindLingering(s stall) bool {
+	if m.BroadWaits {
+		return len(m.Lingering()) > 0 && m.isContended()
+	}
+	return !s.Unblocked && m.LingeringAt(s.Name, s.Client) != nil
 }
 
 // isContended reports whether a program has declared a hold, a wait or a candidacy.

@@ -16,7 +16,7 @@ func (m *moment) closedBarriers() (all []stall) {
 			case v.arrived.At > m.horizon():
 			case m.waitsToPass(v):
 				all = append(all, m.closedEntry(b, v)...)
-			case m.takesPart(v) && v.passed != nil && v.leaving != nil && m.Lingering() == nil:
+			case m.takesPart(v) && v.passed != nil && v.leaving != nil && m.LingeringAt(string(b.name), v.client) == nil:
 				all = append(all, m.closedExit(b, v))
 			}
 		}
@@ -35,7 +35,7 @@ func (m *moment) waitsToPass(v *visit) bool {
 // closedEntry counts the parties that wait with v, or that passed its round while it waited. Those that gave up or died do not
 // count, because their nodes may have gone before the others came. Nor does a full round that went ahead without v.
 func (m *moment) closedEntry(b *barrier, v *visit) []stall {
-	s := stall{Case: excuses.Case{Client: v.client, Unblocked: true}, rule: barrierOpens, shape: "nobody passes"}
+	s := stall{Case: excuses.Case{Client: v.client, Name: string(b.name), Unblocked: true}, rule: barrierOpens, shape: "nobody passes"}
 	present, passed := map[int]bool{}, map[int]bool{}
 	var passes []uint64
 	for _, o := range b.visits {
@@ -71,7 +71,7 @@ func (m *moment) closedEntry(b *barrier, v *visit) []stall {
 // closedExit is the stall of a process that waits to leave. It counts only once every party of the round has begun to leave, or
 // is gone.
 func (m *moment) closedExit(b *barrier, v *visit) stall {
-	s := stall{Case: excuses.Case{Client: v.client}, rule: barrierOpens, shape: "a party cannot leave"}
+	s := stall{Case: excuses.Case{Client: v.client, Name: string(b.name)}, rule: barrierOpens, shape: "a party cannot leave"}
 	s.text = fmt.Sprintf("%s still waits to leave the barrier %s, although no party is at work", who(m, v.client), b.name)
 	for _, o := range b.visits {
 		switch {

@@ -155,7 +155,7 @@ func (x *run) checkLeave(b *barrier, v *visit, r *checkers.Result) {
 		c.text = fmt.Sprintf("%s left the barrier %s at %s, although %s, which passed it at %s, had not begun to leave",
 			who(r, v.client), b.name, v.left.At, who(r, o.client), o.passed.At)
 		for _, party := range []*visit{o, v} {
-			c.Case = excuses.Case{Kind: excuses.EarlyLeave, Client: party.client, From: party.arrived.Seq, By: v.left.Seq}
+			c.Case = excuses.Case{Kind: excuses.EarlyLeave, Client: party.client, Name: string(b.name), From: party.arrived.Seq, By: v.left.Seq}
 			if excuses.For(x.Index, c.Case).Result != excuses.Bug {
 				break
 			}

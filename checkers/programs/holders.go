@@ -6,7 +6,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
@@ -17,6 +19,9 @@ func checkExclusion(x *run, r *checkers.Result) {
 		r.Examined(len(x.Locks()))
 	}
 	r.Examined(len(x.Holds()) - len(x.Locks()))
+	if len(x.Holds()) > 0 {
+		r.Threat(declared.Contended, x.contendedNames())
+	}
 	broken := map[string]bool{} // the locks for which Belief reports a bug
 	for _, o := range x.Overlaps() {
 		if o, isDeclared := o.Declared(); isDeclared && !o.Second.Election {
@@ -37,6 +42,30 @@ func checkExclusion(x *run, r *checkers.Result) {
 			show(r, x.overlap(first, o.Second, e.Shape), e)
 		}
 	}
+}
+
+// contendedNames counts the locks and elections that two processes wanted. A waiter shows that by a declaration, or else by a
+// request to ZooKeeper. In another service, any process that declares nothing may be one.
+func (x *run) contendedNames() (n int) {
+	var seen []string
+	for _, h := range x.Holds() {
+		if slices.Contains(seen, h.Name) {
+			continue
+		}
+		seen = append(seen, h.Name)
+		site := x.SiteOf(h.Name)
+		holds := func(o *held.Hold) bool { return o.Name == h.Name && o.Client != h.Client }
+		waits := func(p *held.Process) bool {
+			if p.Client == h.Client || len(x.Declared(p.Client)) > 0 {
+				return p.Client != h.Client && x.TakesPart(p.Client, h.Name)
+			}
+			return !site.Known || slices.ContainsFunc(x.Requests(p.Client, 0, held.Endless), func(op *history.Op) bool { return site.Has(op.Path) })
+		}
+		if slices.ContainsFunc(x.Holds(), holds) || slices.ContainsFunc(x.Processes, waits) {
+			n++
+		}
+	}
+	return n
 }
 
 func (x *run) overlap(first, second *held.Hold, shape string) contradiction {

@@ -23,7 +23,7 @@ func (m *moment) awaitedItems() (all []stall) {
 			continue
 		}
 		truth := truthOf(m.Log)
-		nodes, consumed := truth.now().nodes("/"), m.hasConsumer(q, m.nodesOf(owed[0])) && m.Lingering() == nil
+		nodes, consumed := truth.now().nodes("/"), m.hasConsumer(q, m.nodesOf(owed[0])) && m.LingeringAt(string(q.name), 0) == nil
 		worthWaiting := func(it *item) bool {
 			gone, killed := m.deletionOf(it) != nil, m.killedConsumer(q, it) != nil
 			if slices.ContainsFunc(nodes, it.isIn) {

@@ -10,6 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // owed returns the acknowledged items that are not processed, and when the queue last made progress. So a consumer that is
@@ -50,7 +52,7 @@ func (m *moment) unprocessedItems(queues []*workQueue, patience time.Duration) (
 // caseOf gathers what may excuse an owed item. The nodes that its producer wrote during the put can refute that, if the run has
 // waited: a deleted item needs no consumer to be lost, and no killed consumer took one that is still there.
 func (m *moment) caseOf(q *workQueue, it *item, waited bool) excuses.Case {
-	c := excuses.Case{Kind: excuses.OwedItem}
+	c := excuses.Case{Kind: excuses.OwedItem, Name: string(q.name)}
 	nodes := m.WrittenBy(it.acknowledged.Client, it.puts[0].Seq, it.acknowledged.Seq)
 	untouched, consumed := waited && len(nodes) > 0, m.hasConsumer(q, nil)
 	for i, n := range nodes {
@@ -87,8 +89,8 @@ func (x *run) hasConsumer(q *workQueue, nodes []*history.Fact) bool {
 	})
 }
 
-// killedConsumer returns the kill of a process that may have taken an at-most-once item, or nil. That is any client, or a server
-// that has declared something about the queue.
+// killedConsumer returns the kill of a process that may have taken an at-most-once item, or nil. That is a client which is not
+// shown to be occupied elsewhere, or a server that has declared something about the queue.
 func (x *run) killedConsumer(q *workQueue, it *item) *history.Fact {
 	for i := range x.Facts {
 		f := &x.Facts[i]
@@ -96,9 +98,17 @@ func (x *run) killedConsumer(q *workQueue, it *item) *history.Fact {
 			continue
 		}
 		declares := func(o history.Fact) bool { return o.Client < 0 && o.Client == f.Client && o.Path == q.name }
-		if f.Kind == history.ClientStopped || f.Kind == history.Stopped && slices.ContainsFunc(x.Facts, declares) {
+		killed := f.Kind == history.ClientStopped || f.Kind == history.Stopped && slices.ContainsFunc(x.Facts, declares)
+		if killed && (x.BroadWaits || x.mayHaveTaken(f.Client, q, it)) {
 			return f
 		}
 	}
 	return nil
+}
+
+func (x *run) mayHaveTaken(client int, q *workQueue, it *item) bool {
+	nodes := x.WrittenBy(it.acknowledged.Client, it.puts[0].Seq, it.acknowledged.Seq)
+	return !x.IsElsewhere(client, string(q.name), func(p wire.Path) bool {
+		return len(nodes) == 0 || slices.ContainsFunc(nodes, func(n *history.Fact) bool { return held.Within(p, n.Path.Parent()) })
+	})
 }

@@ -38,15 +38,21 @@ func (x *run) checkOverstays(leaders bool, r *checkers.Result) {
 	}
 }
 
-// showWorst judges one hold by the missed deadline that has the worst verdict.
+// showWorst judges one hold by the missed deadline that has the worst verdict. Among bugs it prefers one that needs no argument
+// about how long a delay counts.
 func (x *run) showWorst(r *checkers.Result, all []contradiction) {
 	all = slices.DeleteFunc(all, func(c contradiction) bool { return c.Deadline.Earliest() >= c.At })
 	if len(all) == 0 {
 		return
 	}
-	c := slices.MaxFunc(all, func(a, b contradiction) int {
-		return cmp.Compare(excuses.For(x.Index, a.Case).Result, excuses.For(x.Index, b.Case).Result)
-	})
+	rank := func(c contradiction) excuses.Result {
+		result := excuses.For(x.Index, c.Case).Result
+		if result == excuses.Bug && excuses.IsPlain(x.Index, c.Case) {
+			result++
+		}
+		return result
+	}
+	c := slices.MaxFunc(all, func(a, b contradiction) int { return cmp.Compare(rank(a), rank(b)) })
 	due, _ := excuses.Due(x.Index, c.Case)
 	if due >= c.At {
 		due = c.Deadline.Earliest()
@@ -70,7 +76,7 @@ func (m *moment) awaitsOverstay(patience time.Duration) bool {
 		}
 		var deadlines []clock.Instant
 		for _, c := range m.overstays(h, LongestLease(m.Log)+held.Reaction, patience) {
-			c.AnyFault = true
+			c.InFull = true
 			if due, binding := excuses.Due(m.Index, c.Case); binding {
 				deadlines = append(deadlines, due)
 			}

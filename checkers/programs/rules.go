@@ -28,6 +28,7 @@ const (
 	GrantIsLive     = "grant-is-live"
 	oneHolder       = "one-holder"
 	holderNotified  = "holder-notified"
+	permitFreed     = "permit-freed"
 
 	barrierHolds  = "barrier-holds"
 	barrierOpens  = "barrier-opens"
@@ -51,7 +52,7 @@ const (
 // The threats.
 const (
 	waited           = "waited for another client"
-	reconnected      = "client reconnected"
+	reconnected      = declared.Reconnected
 	reauthenticating = "client with credentials reconnected"
 	viewedChanged    = "viewed node changed"
 	registeredLost   = "session lost while registered"
@@ -80,6 +81,7 @@ var rules = []checkers.Rule{
 	rule(LeaderNotified, declarationsName, checkers.Progress, leaderLost, "A leader that has been deposed is notified within a bounded time."),
 	rule(LeaderElected, waitersName, checkers.Progress, leaderLost, "Once the faults are over, an election that has a candidate gets a leader."),
 	rule(LockGranted, waitersName, checkers.Progress, waited, "Once the faults are over, a lock that has waiters gets a holder."),
+	rule(permitFreed, waitersName, checkers.Progress, waited, "Once the faults are over, no node takes a permit of a semaphore unless its owner holds it or waits for it."),
 	rule(GrantIsLive, grantsName, checkers.Safety, lostWhileWaiting, "A program does not get a lock, or become the leader, on a session or lease that has already ended."),
 	rule(oneHolder, grantsName, checkers.Safety, lostWhileWaiting, "While a holder or a leader has its session or lease, no other program takes its place."),
 	rule(holderNotified, grantsName, checkers.Progress, holderLost, "A running holder without a fencing token gives up its lock when its session or lease has run out."),
@@ -125,15 +127,21 @@ func checker(name string, parts ...func(*run, *checkers.Result)) checkers.Checke
 	own := slices.DeleteFunc(Rules(), func(r checkers.Rule) bool { return r.Checker != name })
 	return checkers.New(name, own, func(e *checkers.Evidence, r *checkers.Result) {
 		x := newRun(e)
-		if excuse := x.excuseOfRun(); excuse.Result != excuses.Bug {
-			if r.Examined(1); name == clientsName {
-				show(r, contradiction{rule: Stuck, text: "the rules about programs were not checked"}, excuse)
+		checkAll := func(_ *checkers.Evidence, r *checkers.Result) {
+			for _, part := range parts {
+				part(x, r)
 			}
+		}
+		excuse := x.excuseOfRun()
+		if excuse.Result == excuses.Bug {
+			checkAll(e, r)
 			return
 		}
-		for _, part := range parts {
-			part(x, r)
+		r.Examined(1)
+		if name == clientsName {
+			show(r, contradiction{rule: Stuck, text: "the rules about programs were not checked for its process, or for those that depend on it"}, excuse)
 		}
+		x.keepUnaffected(checkers.New(name, own, checkAll).Check(x.Log), r)
 	})
 }
 

@@ -25,12 +25,16 @@ const (
 func checkSessions(x *run, r *checkers.Result) {
 	up := x.serviceBack()
 	for _, g := range x.Processes {
+		connections := 0
 		for _, op := range x.SentBy(g, checkers.Endless) {
 			if held.IsHandshake(op) && op.Status == history.OK {
-				r.Examined(1)
+				connections++
 			}
 		}
-		r.Threat(reconnected, min(max(len(g.Dials)-1, 0), 1))
+		r.Examined(connections)
+		if connections > 1 {
+			r.Threat(reconnected, 1)
+		}
 		if up == nil || len(x.Censuses) == 0 {
 			continue
 		}

@@ -29,6 +29,7 @@ func (m *moment) idleAmongSeveral() (all []stall) {
 			rule: LockGranted, shape: noGrant, since: max(free, w.At), evidence: []uint64{r.Holds[len(r.Holds)-1].Evidence, w.Seq},
 			text: fmt.Sprintf("%s has waited for %s since %s, although no program holds it", who(m, w.Client), r.Name, w.At),
 		}
+		s.Name = r.Name
 		if head := m.firstAt(r.Place); head != nil {
 			s.shape, s.since = s.shape+outcome.Finer+behindNode, max(s.since, m.TimeOf(head.Created))
 			m.blame(&s, head)

@@ -19,7 +19,10 @@ func (m *moment) vacancies() (all []stall) {
 		if len(stalls) == 0 && m.HoldRules {
 			stalls = m.dropouts(path)
 		}
-		all = append(all, stalls...)
+		for _, s := range stalls {
+			s.Name = string(path)
+			all = append(all, s)
+		}
 	}
 	return all
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // builtIn is the node in which ZooKeeper keeps its own data. No transaction creates it, or the root.
-const builtIn wire.Path = "/zookeeper"
+const builtIn = held.BuiltIn
 
 func isBuiltIn(view *history.Fact) bool {
 	return held.Within(view.Path, builtIn) || view.Path == "/" && view.Kind == history.DeclaredData

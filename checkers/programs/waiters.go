@@ -71,16 +71,17 @@ func (m *moment) idleLock() []stall {
 	switch tries := m.triesSince(free); {
 	case len(waiting) > 0:
 		w := waiting[0]
-		s.Client = w.Client
-		name, s.since, s.evidence = string(w.Path), max(free, w.At), append(s.evidence, w.Seq)
+		s.Client, s.Name = w.Client, string(w.Path)
+		name, s.since, s.evidence = string(w.Path), max(m.lastTurnFor(w.Path, free), w.At), append(s.evidence, w.Seq)
 		s.text = fmt.Sprintf("%s has waited for %s since %s", who(m, w.Client), name, w.At)
 	case len(tries) == 0 || m.now.Sub(tries[len(tries)-1].at) > held.RetryGap:
 		return nil
 	case len(tries) < minTries:
-		return []stall{{since: clock.Never}}
+		return []stall{{Case: excuses.Case{Name: m.nameOf(tries[0])}, since: clock.Never}}
 	default:
 		first, latest := tries[0], tries[len(tries)-1]
 		name, s.since, s.evidence = latest.lock, first.at, append(s.evidence, first.position, latest.position)
+		s.Name = m.nameOf(latest)
 		s.text = fmt.Sprintf("all %d attempts to get the lock from %s to %s have failed", len(tries), first.at, latest.at)
 	}
 	blocks := func(g *held.Hold) bool { return g.Name == name && g.Until == checkers.Endless && m.waitsForAnother(g) }
@@ -99,6 +100,23 @@ func (m *moment) idleLock() []stall {
 		m.blame(&s, head)
 	}
 	return []stall{s}
+}
+
+// lastTurnFor returns when a lock that may block the named one was last in use. Latest is that instant for all locks.
+func (m *moment) lastTurnFor(lock wire.Path, latest clock.Instant) clock.Instant {
+	r := held.First(m.Several(), func(r *held.Resource) bool { return r.Name == string(lock) && !r.Election })
+	if r == nil || m.BroadWaits {
+		return latest
+	}
+	return min(latest, m.freeSince(r))
+}
+
+// nameOf returns the lock of an attempt. That of an undeclared one is named after the parent of its nodes.
+func (m *moment) nameOf(t try) string {
+	if head := m.head(""); t.lock == "" && head != nil {
+		return string(head.Dir())
+	}
+	return t.lock
 }
 
 func (m *moment) waitsForAnother(g *held.Hold) bool {
@@ -211,12 +229,12 @@ func (m *moment) forgottenWaiters() (all []stall) {
 		switch {
 		case len(later) > 0 && !held.IsHandshake(latest) && latest.CallAt.Sub(later[0].At) > held.Recently: // it keeps trying
 		case len(later) < minTries || later[len(later)-minTries].Start < latest.Call:
-			all = append(all, stall{since: clock.Never})
+			all = append(all, stall{Case: excuses.Case{Client: w.Client, Name: string(w.Path)}, since: clock.Never})
 		default:
 			g := later[len(later)-1]
 			all = append(all, stall{
 				rule: LockGranted, shape: "a waiter is never woken", evidence: []uint64{w.Seq, latest.Call, g.Evidence}, since: max(w.At, latest.CallAt),
-				Case: excuses.Case{Client: w.Client}, cause: missedDeletion(latest),
+				Case: excuses.Case{Client: w.Client, Name: string(w.Path)}, cause: missedDeletion(latest),
 				text: fmt.Sprintf("%s has waited for %s since %s, and has sent nothing since its %s at %s, although others keep getting the lock, last %s at %s",
 					who(m, w.Client), w.Path, w.At, latest.Name, latest.CallAt, who(m, g.Client), g.At),
 			})

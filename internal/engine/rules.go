@@ -85,6 +85,7 @@ type Rules struct {
 	NoTTLForGoGuests      bool // the built-in servers have TTL nodes only if some guest is a real process
 	NoFourLetterWords     bool // the built-in servers answer only isro
 	FewerHoldRules        bool // a process holds one lock at a time, leaders may overlap, and only declared waiters count
+	BroadWaits            bool // an unrelated lock, node or kill ends the wait for a stall or a deposed holder, and no leaked permit is awaited
 	AwaitsDeadRoles       bool // a run waits a minute for a late recovery although no server of a role will start again
 	NoTestCleanups        bool // what a Go guest gives to t.Cleanup never runs
 	GuestsAreNeverSlow    bool // slowcpu does not fire on a guest
@@ -130,6 +131,7 @@ type Rules struct {
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
 	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids
+	KnownLossUnnamed     bool // the signature of two holders does not say that one knew of its lost session
 	SecretsInSignatures  bool // signatures are made of messages in which secrets are not masked
 
 	// Apache ZooKeeper's servers.

@@ -80,6 +80,7 @@ func For(engine int) Rules {
 		NoTTLForGoGuests:      until(9),
 		NoFourLetterWords:     until(9),
 		FewerHoldRules:        until(7),
+		BroadWaits:            until(9),
 		AwaitsDeadRoles:       until(6),
 		NoTestCleanups:        until(7),
 		GuestsAreNeverSlow:    until(7),
@@ -117,6 +118,7 @@ func For(engine int) Rules {
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),
+		KnownLossUnnamed:     until(9),
 		SecretsInSignatures:  until(7),
 
 		FewerKnownCauses:  until(5),

@@ -58,6 +58,7 @@ type Case struct {
 	At       clock.Instant
 
 	Hold, Rival *held.Hold     // its own, and the one that it overlaps
+	Name        string         // of the lock, election, barrier or queue, if there is no Hold
 	Deadline    Deadline       // that it has missed
 	Path        wire.Path      // the node whose change it has missed, if that is known
 	Nodes       []wire.Path    // the nodes that it should not have
@@ -69,7 +70,7 @@ type Case struct {
 	NoConsumer bool          // no process is left to take the item
 	Killed     *history.Fact // the kill of a process that may have taken an at-most-once item
 	Strict     bool          // defects of libraries are findings
-	AnyFault   bool          // faults on other clients delay the Deadline too; a run waits that long, so it never stops too early
+	InFull     bool          // each fault delays the Deadline as much as any can; a run waits that long, so it never stops too early
 }
 
 // Result is what becomes of a contradiction. The order is from best to worst.

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Deadline is by when a deposed holder should have let go, if nothing was in its way.
@@ -35,6 +34,8 @@ const (
 type span struct {
 	from, to clock.Instant
 	position uint64
+	// halts says that the holder merely stood still, so that its timers have lost no more than that time.
+	halts bool
 }
 
 // Earliest returns the deadline of a holder that nothing delays.
@@ -43,25 +44,44 @@ func (d Deadline) Earliest() clock.Instant {
 	return due
 }
 
-// after returns the deadline if the allowed time starts again after each span, and the last span that delayed it.
+// after returns the deadline that some spans leave, and the last one that delayed it. The allowed time starts again after a span,
+// because the holder may have to ask again. To notice a silence it need not, so a halt then counts only with its length, and with
+// some time to catch up.
 func (d Deadline) after(spans []span) (due clock.Instant, last span) {
 	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
-	since := d.Since
+	since, covered := d.Since, d.Since
 	for _, s := range spans {
-		if s.to > since && s.from < since.Add(d.Allowed) {
-			since, last = s.to, s
+		if s.to <= since || s.from >= since.Add(d.Allowed) {
+			continue
 		}
-	}
-	if since == clock.Never {
-		return since, last
+		if s.to == clock.Never {
+			return clock.Never, s
+		}
+		if s.halts && d.Signal == Silence {
+			lost := max(0, s.to.Sub(max(s.from, covered)))
+			since = min(s.to, since.Add(lost+min(lost, held.Reaction)))
+		} else {
+			since = s.to
+		}
+		covered, last = max(covered, s.to), s
 	}
 	return max(since.Add(d.Allowed), d.NotBefore), last
 }
 
 // Due returns when the holder of an Overstay has had its time in spite of all delays. It returns false if it is exempt.
 func Due(x *held.Index, c Case) (due clock.Instant, binding bool) {
-	due, _ = c.Deadline.after(obstacles(x, &c))
-	return due, fenced(x, &c) == nil && !mayBeInLibrary(x, &c)
+	spans, inLibrary := obstacles(x, &c), mayBeInLibrary(x, &c)
+	if inLibrary && !x.BroadWaits {
+		spans = libraryWaits(x, &c)
+	}
+	due, _ = c.Deadline.after(spans)
+	return due, fenced(x, &c) == nil && !(inLibrary && x.BroadWaits)
+}
+
+// IsPlain reports whether an Overstay is late even if every delay counts in full, and no call can have been waiting.
+func IsPlain(x *held.Index, c Case) bool {
+	c.InFull = true
+	return !mayBeInLibrary(x, &c) && delayedBy(hindrances)(x, &c) == nil
 }
 
 // delayedBy finds that a holder was in time if some spans do not count.
@@ -86,18 +106,39 @@ func stoppedBetween(x *held.Index, h *held.Hold, from, to clock.Instant) bool {
 
 func stoppages(x *held.Index, c *Case) (all []span) {
 	for _, f := range x.Faults() {
-		if stops(f, c.Hold) {
-			all = append(all, span{f.On.At, f.End(), f.On.Seq})
+		if !stops(f, c.Hold) || f.Is("isolate") && !c.InFull && c.Deadline.Signal == Silence && !delayedAStep(x, f, c.Hold) {
+			continue
 		}
+		all = append(all, span{from: f.On.At, to: f.End(), position: f.On.Seq, halts: !c.InFull && !f.On.Fault.AffectsClock()})
 	}
 	return all
 }
 
+// delayedAStep reports whether an isolation can have delayed a declaration of a holder. It delays only those that are made
+// before the client notices the disconnect, and at most until it ends.
+func delayedAStep(x *held.Index, f held.Fault, h *held.Hold) bool {
+	undelayed := h.Release != nil && h.Release.Detail != nil && h.Release.Detail.Undelayed
+	endsHold := func(o held.Fault) bool {
+		return o.Is("isolate") && o.Hits(h.Client) && o.On.At <= min(h.EndAt, x.StoppedAt()) && min(h.EndAt, x.StoppedAt()) <= o.End()
+	}
+	if !undelayed && slices.ContainsFunc(x.Faults(), endsHold) {
+		return true
+	}
+	isStep := func(op history.Op) bool {
+		ofLock := op.Kind == history.Acquire || op.Kind == history.Release
+		return ofLock && op.Client == h.Client && (op.CallAt == f.End() || op.ReturnAt == f.End())
+	}
+	begins := func(o history.Fact) bool {
+		return o.Kind == history.AcquireBegan && o.Client == h.Client && o.At == f.End()
+	}
+	return !undelayed && (slices.ContainsFunc(x.Ops, isStep) || slices.ContainsFunc(x.Facts, begins))
+}
+
 func spanOf(op *history.Op) span {
 	if op.Return == 0 {
-		return span{op.CallAt, clock.Never, op.Call}
+		return span{from: op.CallAt, to: clock.Never, position: op.Call}
 	}
-	return span{op.CallAt, op.ReturnAt, op.Call}
+	return span{from: op.CallAt, to: op.ReturnAt, position: op.Call}
 }
 
 // hindrances adds the holder's slow calls to the resource to its stoppages.
@@ -122,8 +163,8 @@ func obstacles(x *held.Index, c *Case) []span {
 		return all
 	}
 	for _, f := range x.Faults() {
-		if c.AnyFault || touches(x, f, h.Client) {
-			all = append(all, span{f.On.At, f.Felt, f.On.Seq})
+		if c.InFull || touches(x, f, h.Client, h.Name) {
+			all = append(all, span{from: f.On.At, to: f.Felt, position: f.On.Seq})
 		}
 	}
 	for _, op := range x.Requests(h.Client, h.From, h.Until) {
@@ -142,7 +183,7 @@ func disconnections(x *held.Index, client int) (all []span) {
 			continue
 		}
 		if gap.from < op.ReturnAt {
-			all = append(all, span{gap.from, op.ReturnAt, op.Call})
+			all = append(all, span{from: gap.from, to: op.ReturnAt, position: op.Call})
 		}
 		gap.from, gap.position = max(gap.from, op.Detail.HeardAt), op.Call
 	}
@@ -159,46 +200,4 @@ func fenced(x *held.Index, c *Case) *Evidence {
 		return mayBeDeposed(x, c)
 	}
 	return evidence(c.Hold.Evidence, "it has a fencing token")
-}
-
-func inACall(x *held.Index, c *Case) *Evidence {
-	if mayBeInLibrary(x, c) {
-		return evidence(c.Hold.Evidence, "holders use ZooKeeper during their turns, and a disconnected library keeps such a call waiting")
-	}
-	return delayedBy(hindrances)(x, c)
-}
-
-func mayBeInLibrary(x *held.Index, c *Case) bool {
-	return (c.Deadline.Signal == Silence || c.Deadline.Signal == Refusal) && callsService(x, c.Hold)
-}
-
-// callsService reports whether the holder of a lock may be inside a call to the service, which is then its resource. A library
-// keeps such a call to itself while it is disconnected, so what the lock's other holders did counts too.
-func callsService(x *held.Index, h *held.Hold) bool {
-	if h.Election {
-		return false
-	}
-	return !x.ZooKeeper || slices.ContainsFunc(x.Locks(), func(o *held.Hold) bool {
-		return slices.ContainsFunc(x.Requests(o.Client, o.From, o.Until), func(op *history.Op) bool {
-			ofOwnNode := o.Node() != nil && op.Path == o.Node().Path && held.IsRead(op)
-			return op.Name == wire.OpMulti.String() || op.Path != "" && !op.Watches && !ofOwnNode
-		})
-	})
-}
-
-// leadsUntilLost: a library reports a disconnect after two thirds of a session, and some give the session up a whole timeout
-// later. Leading until then is a documented trade-off. Go's libraries have no such timer, so there the leader must have
-// stepped down before a server refused its session.
-func leadsUntilLost(x *held.Index, c *Case) *Evidence {
-	h := c.Hold
-	if !h.Election || c.Deadline.Signal != Silence {
-		return nil
-	}
-	session := x.Basis(h).Session
-	_, timeout := x.Session(session).LastHeard()
-	due, _ := Deadline{Since: c.Deadline.Since, Allowed: timeout*5/3 + held.LateCallback}.after(hindrances(x, c))
-	if h.Until == held.Endless || h.EndAt > due || usesGoLibrary(x, h.Client) && x.Refusal(h.Client, session, h.From, h.Until) != nil {
-		return nil
-	}
-	return evidence(h.Until, "it stepped down at %s, as a leader does that waits for LOST", h.EndAt)
 }

@@ -60,9 +60,13 @@ func silenceUnnoticed(x *held.Index, c *Case) *Evidence {
 // the change.
 func eventLostIn(currentZK bool) func(*held.Index, *Case) *Evidence {
 	return func(x *held.Index, c *Case) *Evidence {
+		site := x.SiteOf(c.Name)
 		for _, w := range x.Watches() {
 			own := w.Set.Client == c.Client || c.Kind == OwedItem && c.Path != ""
 			if !own || c.Path != "" && w.Set.Path != c.Path || usesCurrentZK(x, w.Set.Client) != currentZK {
+				continue
+			}
+			if c.Kind == Stall && site.Known && !site.Has(w.Set.Path) && !isLastRequest(x, w.Set, c.By) {
 				continue
 			}
 			if e := skippedChange(x, w, c.By); e != nil {
@@ -71,6 +75,11 @@ func eventLostIn(currentZK bool) func(*held.Index, *Case) *Evidence {
 		}
 		return nil
 	}
+}
+
+// isLastRequest reports whether a process has made no other call before a position, so that it may well wait for the event of this one.
+func isLastRequest(x *held.Index, op *history.Op, before uint64) bool {
+	return !slices.ContainsFunc(x.Requests(op.Client, op.Call, before), isCall)
 }
 
 func skippedChange(x *held.Index, w *held.Watch, by uint64) *Evidence {
@@ -111,14 +120,38 @@ func blockedFlush(_ *held.Index, c *Case) *Evidence {
 
 // reauthDeadlock breaks nearly every rule about progress, also in the clients that wait for the deadlocked one.
 func reauthDeadlock(x *held.Index, _ *Case) *Evidence {
+	loops := blockedLoops(x)
+	if len(loops) == 0 {
+		return nil
+	}
+	return evidence(loops[0].Seq, "a connection's loop is blocked at %s", loops[0].Guest.Group.Top())
+}
+
+func blockedLoops(x *held.Index) []*history.Fact {
 	if len(x.Censuses) == 0 {
 		return nil
 	}
-	loop := held.First(x.Censuses[0].Goroutines, func(f *history.Fact) bool { return isInFlush(f.Guest.Group) })
-	if loop == nil || !slices.ContainsFunc(x.Ops, func(op history.Op) bool { return held.IsAuth(&op) }) {
-		return nil
+	return slices.DeleteFunc(slices.Clone(x.Censuses[0].Goroutines), func(f *history.Fact) bool {
+		return !isInFlush(f.Guest.Group) || len(authenticated(x, f.Client)) == 0
+	})
+}
+
+// authenticated returns the owner of a goroutine if it has sent credentials, or all that have if the owner is unknown.
+func authenticated(x *held.Index, owner int) (clients []int) {
+	for i := range x.Ops {
+		if op := &x.Ops[i]; held.IsAuth(op) && (owner == 0 || op.Client == owner) && !slices.Contains(clients, op.Client) {
+			clients = append(clients, op.Client)
+		}
 	}
-	return evidence(loop.Seq, "a connection's loop is blocked at %s", loop.Guest.Group.Top())
+	return clients
+}
+
+// Deadlocked returns the processes whose library may have deadlocked.
+func Deadlocked(x *held.Index) (clients []int) {
+	for _, loop := range blockedLoops(x) {
+		clients = append(clients, authenticated(x, loop.Client)...)
+	}
+	return clients
 }
 
 // protectedName matches a path up to the random id by which a protected create recognizes its node.

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // This file finds evidence that a holder was deposed before its rival began.
@@ -28,7 +29,7 @@ func toldToStop(x *held.Index, c *Case) *Evidence {
 // endedByForce: every lock has two holders when an operator ends a session or a lease early, so a finding would say nothing
 // about this one. That does not hold for a client that had heard of the end before its declaration.
 func endedByForce(x *held.Index, c *Case) *Evidence {
-	for _, end := range x.Closings(c.Client, c.From, c.By) {
+	for _, end := range lostSessions(x, c) {
 		refusal := x.Refusal(c.Client, end.Session, 0, c.Hold.From)
 		if x.ExpiredByForce(end.Session, end.At) && (refusal == nil || refusal.Return > c.Hold.From) {
 			return evidence(end.Seq, "session %s of %s was ended without warning at %s", end.Session, x.HostName(c.Client), end.At)
@@ -72,7 +73,7 @@ func deletedByOutsider(x *held.Index, c *Case) *Evidence {
 }
 
 func sessionLost(x *held.Index, c *Case) *Evidence {
-	lost := x.Closings(c.Client, c.From, c.By)
+	lost := lostSessions(x, c)
 	if len(lost) == 0 {
 		return nil
 	}
@@ -97,9 +98,9 @@ func leaseExpired(x *held.Index, c *Case) *Evidence {
 		e.How += " had run out"
 		return e
 	}
-	// Which process measures the lease is not known, so any clock counts.
 	for _, f := range x.Faults() {
-		if f.On.Fault.AffectsClock() && f.On.At <= c.At && (lease.Guest.Since <= f.End() || c.Hold.Election && f.Is("clockjump")) {
+		meanwhile := f.On.At <= c.At && (lease.Guest.Since <= f.End() || c.Hold.Election && f.Is("clockjump"))
+		if meanwhile && f.On.Fault.AffectsClock() && touches(x, f, c.Client, c.Hold.Name) {
 			e.How, e.Proof = fmt.Sprintf("%s could end early by a clock that was wrong from %s", e.How, f.On.At), append(e.Proof, f.On.Seq)
 			return e
 		}
@@ -163,7 +164,7 @@ func faultOnUnseenLease(x *held.Index, c *Case) *Evidence {
 		if !timed && x.ZooKeeper && !c.Hold.MayRestOnServers() {
 			continue
 		}
-		if f.On.Seq < c.By && since <= recoveredBy(f) && touches(x, f, c.Client) {
+		if f.On.Seq < c.By && since <= recoveredBy(f) && touches(x, f, c.Client, c.Hold.Name) {
 			return evidence(f.On.Seq, "no lease is recorded (with p.Lease, or the declaration lease), so the fault %s at %s may have made one expire",
 				f.On.Fault.Kind, f.On.At)
 		}
@@ -189,12 +190,15 @@ func recoveredBy(f held.Fault) clock.Instant {
 	return f.Felt.Add(f.End().Sub(f.On.At) + held.RetryGap)
 }
 
-// touches reports whether a fault was on a clock, on the service, on a process or on its link. The kill of a process does not
-// count: its next incarnation believes nothing yet.
-func touches(x *held.Index, f held.Fault, client int) bool {
+// touches reports whether a fault was on the service, on a process, on its link, or on a clock that may measure its lease under
+// a name. That is the clock of any process which is not shown to be occupied elsewhere. The kill of a process does not count:
+// its next incarnation believes nothing yet.
+func touches(x *held.Index, f held.Fault, client int, name string) bool {
 	switch fault := f.On.Fault; {
 	case fault.AffectsClock():
-		return true
+		site := x.SiteOf(name)
+		belongs := func(p wire.Path) bool { return !site.Known || site.Has(p) }
+		return len(f.Hit) == 0 || slices.ContainsFunc(f.Hit, func(o int) bool { return o < 0 || o == client || !x.IsElsewhere(o, name, belongs) })
 	case f.Hits(client) && client > 0:
 		return !f.Is("kill", "restart", "powerloss") || len(f.On.Hosts.Servers) > 0
 	case len(f.Hit) == 0: // a link, or an operator's action
@@ -212,14 +216,14 @@ func partyLost(x *held.Index, c *Case) *Evidence {
 	}
 	for _, s := range x.Sessions(c.Client) {
 		for _, end := range []*history.Fact{s.Expired, s.Closed} {
-			if end != nil && c.From < end.Seq && end.Seq < c.By {
+			if end != nil && c.From < end.Seq && end.Seq < c.By && !isBystander(x, s, end, c.By) {
 				return evidence(end.Seq, "%s lost its session at %s", who, end.At)
 			}
 		}
 	}
 	for _, f := range x.Faults() {
 		meanwhile := f.On.Seq < c.By && x.TimeOf(c.From) <= recoveredBy(f)
-		if len(x.Sessions(c.Client)) == 0 && meanwhile && touches(x, f, c.Client) {
+		if len(x.Sessions(c.Client)) == 0 && meanwhile && touches(x, f, c.Client, c.Name) {
 			return evidence(f.On.Seq, "the fault %s at %s may have ended a lease of %s", f.On.Fault.Kind, f.On.At, who)
 		}
 	}

@@ -34,7 +34,7 @@ func ofPair(x *held.Index, kind Kind, first, second *held.Hold) Excuse {
 	e := Between(x, kind, first, second)
 	switch {
 	case e.Result == Bug:
-		e.Shape, e.How = Unexcused(x, first.Client, second.Client)
+		e = Unexplained(x, kind, first, second)
 	case kind != LockOverlap && outstaysClose(x, first, second):
 		e.Result, e.Shape, e.Proof = Bug, "after closing its own session", []uint64{first.Node().Deleted}
 	case e.Result == Limitation && defeatsFencing(x, first, second):
@@ -48,7 +48,7 @@ func ofPair(x *held.Index, kind Kind, first, second *held.Hold) Excuse {
 // declaration. The tokens of exclusive holders show which that is. Otherwise it may be either, because a partitioned client
 // can learn of its grant long after it has lost it.
 func Between(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
-	ordered := a.Token > 0 && b.Token > 0 && a.Token != b.Token && a.Exclusive() && b.Exclusive()
+	ordered := isOrdered(a, b)
 	if ordered && b.Token < a.Token {
 		a, b = b, a
 	}
@@ -60,6 +60,11 @@ func Between(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
 		return other
 	}
 	return e
+}
+
+// isOrdered reports whether the tokens of two holds show which was granted first.
+func isOrdered(a, b *held.Hold) bool {
+	return a.Token > 0 && b.Token > 0 && a.Token != b.Token && a.Exclusive() && b.Exclusive()
 }
 
 // atRiskFrom returns the position from which the end of a session or lease of its client may have ended a hold.
@@ -80,6 +85,29 @@ func atRiskFrom(x *held.Index, kind Kind, h *held.Hold) uint64 {
 		return min(h.Start, n.Opened)
 	}
 	return n.Opened
+}
+
+// Unexplained returns the verdict on two holds that nothing excuses. If one was declared after the loss of a session, the
+// signature is a finer one of that limitation's, under which users have stored such findings.
+func Unexplained(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
+	e := Excuse{Result: Bug}
+	e.Shape, e.How = Unexcused(x, a.Client, b.Client)
+	if isOrdered(a, b) && b.Token < a.Token {
+		a, b = b, a
+	}
+	for _, pair := range [][2]*held.Hold{{a, b}, {b, a}} {
+		h, rival := pair[0], pair[1]
+		if end, known := staleSession(x, kind, h, rival); end != nil {
+			e.Shape, e.Proof = afterSessionLoss+outcome.Finer+held.KnownLoss, []uint64{end.Seq, known.Return}
+			e.How = fmt.Sprintf("; the end of session %s does not explain that, because %s had given it up at %s, before it declared its hold",
+				end.Session, x.HostName(h.Client), known.ReturnAt)
+			return e
+		}
+		if isOrdered(a, b) {
+			break
+		}
+	}
+	return e
 }
 
 // Unexcused returns the ends of the signature and of the message for two clients that nothing excuses.

@@ -21,7 +21,8 @@ const (
 	overlap  = ofLocks | inferred
 	stuck    = Stall | OwedItem | FalseBelief | Hang
 
-	withoutLease = "without a lease"
+	withoutLease     = "without a lease"
+	afterSessionLoss = "after session loss"
 )
 
 // Table has every excuse. The first row that finds its evidence applies. docs/reference/checks.md lists them too.
@@ -37,7 +38,7 @@ var Table = []Row{
 	{Name: "paused", About: inferred, find: deposedWhilePaused, When: "while the old one was paused"},
 	{
 		Name: "session-lost", About: overlap, Limits: ofLocks, find: sessionLost,
-		When: "after the old one lost its session", Shape: "after session loss",
+		When: "after the old one lost its session", Shape: afterSessionLoss,
 	},
 	{
 		Name: "lease-expired", About: overlap, Limits: ofLocks, find: leaseExpired,
@@ -51,7 +52,7 @@ var Table = []Row{
 	},
 
 	{Name: "stopped-clock", About: Overstay, find: delayedBy(stoppages), When: "while the holder was paused or its clock was wrong"},
-	{Name: "in-a-call", About: Overstay, find: inACall, When: "while the holder may have been blocked in a call"},
+	{Name: "in-a-call", About: Overstay, find: inACall, When: "while the holder was blocked in a call"},
 	{Name: "unreachable", About: Overstay, find: delayedBy(obstacles), When: "while the service could not notify the holder"},
 	{
 		Name: "no-local-expiry", About: Overstay, find: inOlderPlan(true), When: "by a partitioned leader in a plan of an earlier release",
@@ -69,6 +70,10 @@ var Table = []Row{
 		Defect: "known defect of kazoo: no disconnect while it keeps sending",
 		Text:   "each request puts off the next ping, so a client that sends without waiting for replies never notices a silent server",
 		Remedy: "this is a defect of the library, known in kazoo: wait for each reply with a timeout and step down without it, or use a fencing token",
+	},
+	{
+		Name: "perhaps-in-a-call", About: Overstay, find: perhapsInACall, When: "while the holder may have been blocked in a call",
+		Remedy: "declare the release from a listener, as soon as the connection is in doubt (SUSPENDED), and not only at LOST; or use a fencing token",
 	},
 	{Name: "leads-until-lost", About: Overstay, Limits: Overstay, find: leadsUntilLost},
 	{Name: "late-callback", About: DeadGrant, find: lateCallback, When: "corrected by the next callback"},

@@ -20,6 +20,14 @@ const (
 	LeaderDeposed = "session lost while leading"
 )
 
+// The threats without which a pass must not claim that clients reconnect, that holders exclude each other, or that a failed
+// call leaves nothing behind.
+const (
+	LockCallFailed = "lock call failed"
+	Reconnected    = "client reconnected"
+	Contended      = "competed with another process"
+)
+
 // Count returns what a history declares. Deposed is left to the caller, because only checkers know it.
 func Count(log *history.Log) recorded.Recipes {
 	var n recorded.Recipes

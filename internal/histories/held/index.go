@@ -31,6 +31,8 @@ type Index struct {
 
 	// KeepAbandoned makes a lock stay held if its program returns without releasing it. Set it before reading any table.
 	KeepAbandoned bool
+	// BroadWaits makes unrelated locks and nodes count as evidence. Only the run of an older plan sets it, to wait as it did then.
+	BroadWaits bool
 
 	returns      []*history.Fact
 	sessions     map[wire.SessionID]*Session
@@ -40,6 +42,7 @@ type Index struct {
 	declaresWait map[int]bool
 
 	requests     table[map[int][]*history.Op]
+	declared     table[map[int][]wire.Path]
 	faults       table[[]Fault]
 	transactions table[[]*Transaction]
 	nodes        table[[]*Node]

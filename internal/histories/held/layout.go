@@ -1,7 +1,6 @@
 package held
 
 import (
-	"path"
 	"slices"
 	"strings"
 
@@ -65,9 +64,11 @@ func (x *Index) nodeOf(g *Hold) *Node {
 }
 
 // isNamed reports whether a lock is named after the node or its parent.
-func (n *Node) isNamed(lock string) bool {
-	name := path.Clean("/" + lock)
-	return strings.HasSuffix(string(n.Path), name) || strings.HasSuffix(string(n.Dir()), name)
+func (n *Node) isNamed(lock string) bool { return isNamed(n.Path, lock) }
+
+func isNamed(node wire.Path, lock string) bool {
+	name := string(pathOf(lock))
+	return strings.HasSuffix(string(node), name) || strings.HasSuffix(string(node.Parent()), name)
 }
 
 // ownedAt reports whether the incarnation that declared a grant had created a node by then.

@@ -159,9 +159,15 @@ func (x *Index) Deleters(n *Node) (clients []int) {
 	if !x.ZooKeeper {
 		return []int{n.deletedBy}
 	}
+	deletion := Last(x.Transactions(), func(t *Transaction) bool {
+		return t.Zxid == wire.Zxid(n.Ended) && slices.ContainsFunc(t.Changes, func(c *history.Fact) bool { return c.Path == n.Path && c.Guest.Missing })
+	})
+	if deletion != nil && deletion.Author != 0 {
+		return []int{deletion.Author}
+	}
 	for i := range x.Ops {
 		op := &x.Ops[i]
-		deletes := IsDelete(op) && op.Path == n.Path || op.Name == wire.OpMulti.String()
+		deletes := IsDelete(op) && op.Path == n.Path || IsMulti(op)
 		if op.Kind == history.Wire && deletes && op.Status != history.Fail && op.Call < n.Deleted && End(op) > n.Created {
 			clients = append(clients, op.Client)
 		}
@@ -176,10 +182,4 @@ func (x *Index) EndedUnasked(n *Node) bool {
 		resigns := IsClose(op) || IsDelete(op) && op.Path == n.Path
 		return resigns && op.Session == n.Session && (op.Call < n.Deleted || !x.HoldRules)
 	})
-}
-
-// Lingering returns a node whose program has returned, or nil. A program in the simulator's process keeps its session unless
-// it closes its client, as no real one would, and others may rightly wait for that node.
-func (x *Index) Lingering() *Node {
-	return First(x.Nodes(), func(n *Node) bool { return n.Exists() && x.IsCurrent(n) && x.Process(n.Client).Returned != nil })
 }

@@ -152,6 +152,9 @@ func (x *Index) Independent(taken, awaited *Resource) bool {
 	if taken.Path != "" && awaited.Path != "" {
 		return !Within(taken.Path, awaited.Path) && !Within(awaited.Path, taken.Path)
 	}
+	if x.ZooKeeper && !x.BroadWaits && x.staysAway(taken, awaited) {
+		return true
+	}
 	// After a fault, even the holders of one lock may overlap.
 	early := x.FirstFault()
 	return slices.ContainsFunc(taken.Holds, func(a *Hold) bool {
@@ -159,6 +162,26 @@ func (x *Index) Independent(taken, awaited *Resource) bool {
 			return a.Client != b.Client && max(a.From, b.From) < min(a.Until, b.Until, early)
 		})
 	})
+}
+
+// staysAway reports whether the place of one resource is known, and no holder of another has had anything to do with it.
+func (x *Index) staysAway(taken, awaited *Resource) bool {
+	if awaited.Path == "" {
+		return false
+	}
+	concerns := func(p wire.Path) bool { return Within(p, awaited.Path) || Within(awaited.Path, p) && p != "/" }
+	var seen []int
+	for _, g := range taken.Holds {
+		if slices.Contains(seen, g.Client) {
+			continue
+		}
+		seen = append(seen, g.Client)
+		owns := func(n *Node) bool { return n.Client == g.Client && concerns(n.Path) }
+		if !x.IsElsewhere(g.Client, awaited.Name, concerns) || slices.ContainsFunc(x.Nodes(), owns) {
+			return false
+		}
+	}
+	return true
 }
 
 // MayBlock reports whether a grant can be the reason for a wait for a lock or an election.
