@@ -50,6 +50,7 @@ var programChecks = []struct {
 	{name: "lock", failure: "a lock error"},
 	{name: "grants", failure: "a lock error"},
 	{name: "tokens", holds: "fencing tokens rise", failure: "a lock error"},
+	{name: "herd", holds: "no release wakes a herd of waiters", failure: "a herd"},
 	{name: "waiters", failure: "a stalled lock or election"},
 	{name: "barriers", failure: "a barrier error"},
 	{name: "items", failure: "a queue error"},
@@ -115,7 +116,9 @@ func ScopeOfRun(o *outcome.Outcome) *Scope {
 	examined, threats := map[string]int{}, map[string]int{}
 	for _, c := range o.Checks {
 		examined[c.Name] += c.Examined
-		maps.Copy(threats, c.Threats)
+		for name, n := range c.Threats { //tidy:order-free sums
+			threats[name] += n
+		}
 	}
 	return ScopeOf(o.Endings, o.Declared, examined).WithTransactions(threats)
 }

@@ -63,9 +63,14 @@ func allowedAnomalies(threats map[string]int) string {
 		count(threats[opname.Overlapping], "committed transaction"), strings.Join(seen, ", "))
 }
 
-// WithTransactions adds the anomalies that were seen and are allowed to a scope, which may be nil, and returns it.
+// WithTransactions completes a scope, which may be nil, with what happened in its runs, and returns it. It adds the anomalies
+// that were seen and are allowed, and withdraws the claims whose premises never occurred.
 func (s *Scope) WithTransactions(threats map[string]int) *Scope {
-	if text := allowedAnomalies(threats); s != nil && text != "" {
+	if s == nil {
+		return nil
+	}
+	s.withdrawUnseen(threats)
+	if text := allowedAnomalies(threats); text != "" {
 		s.Checked = append(s.Checked, text)
 	}
 	return s

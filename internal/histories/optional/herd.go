@@ -24,7 +24,7 @@ const herdSize = 3
 func Herd() Checker {
 	return Checker{checkers.New(herdRule.Checker, []checkers.Rule{herdRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		x := private.Of(e).Index
-		if len(x.Processes) <= herdSize || len(x.Holds()) == 0 {
+		if len(x.Processes) <= herdSize || len(x.Holds()) == 0 || !hasCrowd(x) {
 			return
 		}
 		h := herd{index: x, watches: map[wire.Path][]*held.Watch{}}
@@ -39,6 +39,53 @@ func Herd() Checker {
 			}
 		}
 	})}
+}
+
+// hasCrowd reports whether some lock or election had enough contenders for a herd: in its queue at once, or for its one node.
+func hasCrowd(x *held.Index) bool {
+	var names []string
+	for _, h := range x.Holds() {
+		if h.Node() == nil || slices.Contains(names, h.Name) {
+			continue
+		}
+		names = append(names, h.Name)
+		contenders := creators(x, h.Node().Path)
+		if held.IsSequential(h.Node().Path) {
+			contenders = longestQueue(x, h.Node().Dir())
+		}
+		if contenders > herdSize {
+			return true
+		}
+	}
+	return false
+}
+
+// longestQueue returns the greatest number of clients that had a node in a directory at once.
+func longestQueue(x *held.Index, dir wire.Path) (longest int) {
+	var queue []*held.Node
+	for _, n := range x.Nodes() {
+		if n.Dir() != dir {
+			continue
+		}
+		queue = append(slices.DeleteFunc(queue, func(o *held.Node) bool { return o.Deleted < n.Created }), n)
+		clients := map[int]bool{}
+		for _, o := range queue {
+			clients[o.Client] = true
+		}
+		longest = max(longest, len(clients))
+	}
+	return longest
+}
+
+// creators counts the clients that tried to create a node.
+func creators(x *held.Index, node wire.Path) int {
+	clients := map[int]bool{}
+	for i := range x.Ops {
+		if op := &x.Ops[i]; op.Path == node && held.IsCreate(op) {
+			clients[op.Client] = true
+		}
+	}
+	return len(clients)
 }
 
 type herd struct {
