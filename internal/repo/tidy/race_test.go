@@ -31,6 +31,8 @@ var unraced = map[string]string{
 	"internal/lib/ownfiles":                  "it starts no goroutine",
 	"internal/lib/secret":                    "it starts no goroutine",
 	"internal/host/readset":                  "it starts no goroutine",
+	"internal/host/callsites/goroutines":     "it starts no goroutine",
+	"internal/host/callsites/remote":         "it starts no goroutine",
 	"zootest/internal/testcache":             "it starts no goroutine",
 	"internal/host/inputs":                   "it starts no goroutine",
 	"internal/host/container":                "it starts no goroutine",
