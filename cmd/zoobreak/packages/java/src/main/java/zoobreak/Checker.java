@@ -1,0 +1,118 @@
+package zoobreak;
+
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import zoobreak.Zoobreak.Launch;
+import zoobreak.Zoobreak.Words;
+
+/** Calls properties when zoobreak asks. It is a process of its own, outside the simulation. */
+final class Checker {
+    private final Pipe pipe;
+    private final Map<Class<?>, Object> instances = new HashMap<>();
+    private Map<String, Property> properties;
+
+    Checker(Pipe pipe) {
+        this.pipe = pipe;
+    }
+
+    /** Takes the name of the test's class, after those of the classes in which it is nested. */
+    public static void main(String[] arguments) throws IOException {
+        Launch.setProperties();
+        Pipe pipe = new Pipe(new FileInputStream(System.getenv("ZOOBREAK_CHECKER_IN")), new FileOutputStream(System.getenv("ZOOBREAK_CHECKER_OUT")));
+        new Checker(pipe).serve(arguments);
+        System.exit(0); // the test's fields may have started threads
+    }
+
+    void serve(String... classNames) throws IOException {
+        pipe.send(Arrays.asList("zoobreak-checker", "1"));
+        try {
+            load(classNames);
+        } catch (ClassNotFoundException | LinkageError | ExtensionConfigurationException e) {
+            pipe.send(Arrays.asList("refuse", e instanceof ExtensionConfigurationException ? e.getMessage() : e.toString()));
+            return;
+        }
+        for (Property property : properties.values()) {
+            pipe.send(Arrays.asList(property.kind, property.name));
+        }
+        pipe.send(Collections.singletonList("ready"));
+        for (List<String> line = pipe.receive(); line != null; line = pipe.receive()) {
+            if (line.get(0).equals("check")) {
+                pipe.send(check(properties.get(Words.text(line.get(1)))));
+            }
+        }
+    }
+
+    private void load(String... classNames) throws ClassNotFoundException {
+        List<Class<?>> classes = new ArrayList<>();
+        for (String name : classNames) {
+            classes.add(Class.forName(Words.text(name)));
+        }
+        properties = Property.of(classes);
+        for (Property property : properties.values()) {
+            property.method.setAccessible(true);
+            if (!Modifier.isStatic(property.method.getModifiers())) {
+                instantiate(classes.subList(0, classes.indexOf(property.owner) + 1), property);
+            }
+        }
+    }
+
+    /** Makes an instance of each class, inside that of the previous one. */
+    private void instantiate(List<Class<?>> nesting, Property property) {
+        Object outer = null;
+        for (Class<?> type : nesting) {
+            try {
+                if (!instances.containsKey(type)) {
+                    instances.put(type, construct(type, outer));
+                }
+                outer = instances.get(type);
+            } catch (ReflectiveOperationException e) {
+                throw new ExtensionConfigurationException("the property " + property.method.getName() + " runs outside the simulator, where a "
+                    + type.getSimpleName() + " cannot be constructed (" + (e.getCause() == null ? e : e.getCause())
+                    + "); make the property static, or move that work into @BeforeEach");
+            }
+        }
+    }
+
+    private static Object construct(Class<?> type, Object outer) throws ReflectiveOperationException {
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            Object[] arguments = Arrays.stream(constructor.getParameterTypes())
+                .map(parameter -> parameter == Client.class ? Client.ABSENT : parameter.isInstance(outer) ? outer : null).toArray();
+            if (!Arrays.asList(arguments).contains(null)) {
+                constructor.setAccessible(true);
+                return constructor.newInstance(arguments);
+            }
+        }
+        throw new InstantiationException("its constructor has parameters");
+    }
+
+    private List<String> check(Property property) {
+        Tree tree = new Tree(pipe);
+        try {
+            property.method.invoke(instances.get(property.owner), tree);
+            return Collections.singletonList("ok");
+        } catch (InvocationTargetException e) {
+            Throwable thrown = e.getCause();
+            boolean violated = thrown instanceof AssertionError;
+            String message = violated ? Objects.toString(thrown.getMessage(), "an assertion has failed") : thrown.toString();
+            List<String> answer = Failure.words(message, thrown, property.owner);
+            answer.add(0, violated ? "fail" : "error");
+            return answer;
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            tree.expire();
+        }
+    }
+}

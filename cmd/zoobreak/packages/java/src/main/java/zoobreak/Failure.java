@@ -1,0 +1,60 @@
+package zoobreak;
+
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import zoobreak.Zoobreak.Jvm;
+import zoobreak.Zoobreak.TestName;
+
+/** Describes an exception of a test or a property to zoobreak. */
+final class Failure {
+    private static final int MAX_MESSAGE = 2000;
+    private static final int MAX_FRAMES = 20;
+    private static final int MAX_CAUSES = 10;
+
+    private Failure() {}
+
+    /** Returns the message, and then the function, file and line of each of the user's frames. */
+    static List<String> words(String message, Throwable thrown, Class<?> testClass) {
+        List<String> words = new ArrayList<>();
+        words.add(message.substring(0, Math.min(message.length(), MAX_MESSAGE)));
+        for (StackTraceElement frame : usersFrames(thrown, testClass)) {
+            Collections.addAll(words, frame.getClassName() + "." + frame.getMethodName(), Objects.toString(frame.getFileName(), ""),
+                Integer.toString(Math.max(frame.getLineNumber(), 0)));
+        }
+        return words;
+    }
+
+    /** A library's wrapper may have none of them, while its cause has. */
+    private static List<StackTraceElement> usersFrames(Throwable thrown, Class<?> testClass) {
+        List<StackTraceElement> frames = new ArrayList<>();
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && frames.isEmpty() && depth < MAX_CAUSES; depth++) {
+            Arrays.stream(cause.getStackTrace()).filter(frame -> isUsers(frame, testClass)).limit(MAX_FRAMES).forEach(frames::add);
+            cause = cause.getCause();
+        }
+        return frames;
+    }
+
+    /** The user's classes are in a directory or the test's own jar, or else in a package of the same organization. */
+    private static boolean isUsers(StackTraceElement frame, Class<?> testClass) {
+        if (frame.getClassName().startsWith("zoobreak.")) {
+            return false;
+        }
+        if (organization(frame.getClassName()).equals(organization(testClass.getName()))) {
+            return true;
+        }
+        return TestName.load(frame).flatMap(Jvm::locationOf)
+            .filter(location -> Files.isDirectory(location) || Jvm.locationOf(testClass).filter(location::equals).isPresent()).isPresent();
+    }
+
+    /** Returns com.acme for com.acme.shop.Cart. Unrelated projects share such prefixes as org.apache, so those take one more name. */
+    private static String organization(String className) {
+        List<String> names = Arrays.asList(className.split("\\."));
+        int length = className.matches("(org\\.(apache|eclipse)|(com|io)\\.(github|google))\\..*") ? 3 : 2;
+        return String.join(".", names.subList(0, Math.min(length, names.size() - 1)));
+    }
+}

@@ -1,0 +1,55 @@
+package zoobreak;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.StringJoiner;
+import zoobreak.Zoobreak.Words;
+
+/** The checker's connection to zoobreak, which carries lines of {@link Words}. */
+final class Pipe {
+    private final BufferedReader in;
+    private final OutputStream out;
+
+    Pipe(InputStream in, OutputStream out) {
+        this.in = new BufferedReader(new InputStreamReader(in, ISO_8859_1));
+        this.out = out;
+    }
+
+    void send(List<String> words) throws IOException {
+        StringJoiner line = new StringJoiner(" ", "", "\n");
+        words.forEach(word -> line.add(Words.encode(word)));
+        out.write(line.toString().getBytes(ISO_8859_1));
+        out.flush();
+    }
+
+    /** Returns the encoded words of the next line, or null at the end. */
+    List<String> receive() throws IOException {
+        String line = in.readLine();
+        return line == null ? null : Arrays.asList(line.split(" "));
+    }
+
+    /** A property may read the tree from several threads, as a parallel stream does. */
+    synchronized List<String> request(String... words) {
+        try {
+            send(Arrays.asList(words));
+            List<String> answer = receive();
+            if (answer == null) {
+                throw new IOException("zoobreak has ended");
+            }
+            if (answer.get(0).equals("!")) {
+                throw new IllegalArgumentException(Words.text(answer.get(1)));
+            }
+            return answer.subList(1, answer.size());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package zoobreak;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+
+/** A method with {@link Always} or {@link Eventually}. */
+final class Property {
+    final String kind;
+    final String name;
+    final Method method;
+    /** The class to call it on, which may have inherited it. */
+    final Class<?> owner;
+
+    private Property(String kind, String name, Method method, Class<?> owner) {
+        this.kind = kind;
+        this.name = name.isEmpty() ? method.getName() : name;
+        this.method = method;
+        this.owner = owner;
+    }
+
+    /** Returns the properties of the hunts in a class, by name. Those of a nested test include those of the classes around it. */
+    static Map<String, Property> of(List<Class<?>> testClasses) {
+        Map<String, Property> byName = new TreeMap<>();
+        for (Class<?> type : testClasses) {
+            for (Property property : in(type)) {
+                property.requireShape();
+                if (byName.put(property.name, property) != null) {
+                    throw new ExtensionConfigurationException("zoobreak: two properties of " + type.getName() + " have the name " + property.name);
+                }
+            }
+        }
+        return byName;
+    }
+
+    /** Returns the properties that a class declares or inherits. */
+    static List<Property> in(Class<?> type) {
+        List<Property> all = new ArrayList<>();
+        collect(all, type, "always", Always.class, Always::value);
+        collect(all, type, "eventually", Eventually.class, Eventually::value);
+        return all;
+    }
+
+    static boolean isInner(Class<?> type) {
+        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+    }
+
+    private static <A extends Annotation> void collect(List<Property> all, Class<?> type, String kind, Class<A> marker, Function<A, String> name) {
+        for (Method method : AnnotationSupport.findAnnotatedMethods(type, marker, HierarchyTraversalMode.TOP_DOWN)) {
+            all.add(new Property(kind, name.apply(method.getAnnotation(marker)), method, type));
+        }
+    }
+
+    /** A method that returned false would seem to hold, so it must return nothing. */
+    private void requireShape() {
+        if (method.getReturnType() != void.class || !Arrays.equals(method.getParameterTypes(), new Class<?>[] {Tree.class})) {
+            throw new ExtensionConfigurationException("zoobreak: the property " + owner.getSimpleName() + "." + method.getName()
+                + " must be declared as void " + method.getName() + "(Tree tree), and fail by an assertion");
+        }
+    }
+}

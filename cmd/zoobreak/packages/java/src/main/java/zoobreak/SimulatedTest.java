@@ -1,0 +1,102 @@
+package zoobreak;
+
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import zoobreak.Zoobreak.Launch;
+import zoobreak.Zoobreak.Words;
+
+/** The main class of a simulated client. It runs one test with JUnit, so that its fields and extensions work as usual. */
+final class SimulatedTest implements TestExecutionListener {
+    private final String name;
+    private final Class<?> testClass;
+    private boolean ran;
+    private boolean failed;
+
+    private SimulatedTest(String name, Class<?> testClass) {
+        this.name = name;
+        this.testClass = testClass;
+    }
+
+    /** Takes the test's class, its method, its unique id, and then JUnit's configuration as pairs of a key and a value. */
+    public static void main(String[] encoded) throws ReflectiveOperationException {
+        Launch.setProperties();
+        String[] arguments = Arrays.stream(encoded).map(Words::text).toArray(String[]::new);
+        Client client = new Client(Integer.parseInt(System.getenv("ZOOBREAK_INSTANCE")), System.getenv("ZOOKEEPER"));
+        onSigterm(client::end);
+        HuntExtension.simulate(client);
+
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request().selectors(selectUniqueId(arguments[2]))
+            .configurationParameter("junit.jupiter.conditions.deactivate", "*") // the build has decided that the test runs
+            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled") // a timeout means real time
+            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+            .configurationParameter("junit.platform.output.capture.stdout", "false")
+            .configurationParameter("junit.platform.output.capture.stderr", "false");
+        for (int i = 3; i + 1 < arguments.length; i += 2) {
+            request.configurationParameter(arguments[i], arguments[i + 1]);
+        }
+        Class<?> testClass = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
+        SimulatedTest test = new SimulatedTest(testClass.getSimpleName() + "." + arguments[1], testClass);
+        LauncherFactory.create(onlyJupiter()).execute(request.build(), test);
+        if (!test.ran && !test.failed) {
+            test.fail(new IllegalStateException("JUnit does not find the test in the simulator: " + arguments[2]));
+        }
+        System.exit(test.failed ? 1 : 0); // the test may have left threads behind
+    }
+
+    /** Leaves out what reports, selects or repeats tests, which is the build's business. */
+    private static LauncherConfig onlyJupiter() throws ReflectiveOperationException {
+        return LauncherConfig.builder()
+            .enableTestEngineAutoRegistration(false)
+            .enableTestExecutionListenerAutoRegistration(false)
+            .enablePostDiscoveryFilterAutoRegistration(false)
+            .addTestEngines((TestEngine) Class.forName(HuntExtension.JUPITER).getConstructor().newInstance())
+            .build();
+    }
+
+    /** A shutdown hook would not do: the program's own hooks would run while the test still does. */
+    private static void onSigterm(Runnable action) throws ReflectiveOperationException {
+        Class<?> signal = Class.forName("sun.misc.Signal"); // naming it in the source is a warning that cannot be suppressed
+        Class<?> handler = Class.forName("sun.misc.SignalHandler");
+        InvocationHandler calls = (proxy, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(action, arguments);
+            }
+            action.run();
+            return null;
+        };
+        signal.getMethod("handle", signal, handler).invoke(null, signal.getConstructor(String.class).newInstance("TERM"),
+            Proxy.newProxyInstance(SimulatedTest.class.getClassLoader(), new Class<?>[] {handler}, calls));
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        ran |= test.isTest();
+        if (result.getStatus() == TestExecutionResult.Status.ABORTED) { // a client that did nothing must not count as a pass
+            fail(new IllegalStateException("an assumption cannot skip a test in the simulator; use @EnabledIf", result.getThrowable().orElse(null)));
+        } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            fail(result.getThrowable().orElseGet(AssertionError::new));
+        }
+    }
+
+    private void fail(Throwable thrown) {
+        failed = true;
+        List<String> words = new ArrayList<>(Arrays.asList("test-failed", name, thrown.getClass().getName()));
+        words.addAll(Failure.words(Objects.toString(thrown.getMessage(), ""), thrown, testClass));
+        System.out.flush();
+        Zoobreak.declare(words.stream().map(Words::encode).toArray());
+        thrown.printStackTrace();
+    }
+}
