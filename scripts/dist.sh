@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Builds the packages that docs/install.md lists. On Debian it needs python3-wheel and npm. Variables:
+# Builds the packages that docs/install.md lists. On Debian it needs python3-wheel, npm and maven. Variables:
 #
 #   PLATFORMS  any of linux/amd64 (the default), linux/arm64, darwin/amd64 and darwin/arm64
-#   FORMATS    any of archive, deb, wheel and npm; the default is all
+#   FORMATS    any of archive, deb, wheel, npm and maven; the default is all
 #   VERSION    such as v1.2.3 or v1.2.3-rc.1; the default comes from git
 #   BINARY     a binary to package as it is, for one platform
 #   DIST       the directory to fill; the default is dist in the checkout
@@ -16,7 +16,7 @@ packages=$root/cmd/zoobreak/packages
 dist=$(realpath -m "${DIST:-$root/dist}")
 binary=${BINARY:+$(realpath "$BINARY")}
 read -ra platforms <<<"${PLATFORMS:-linux/amd64}"
-read -ra formats <<<"${FORMATS:-archive deb wheel npm}"
+read -ra formats <<<"${FORMATS:-archive deb wheel npm maven}"
 cd "$root"
 
 # git_version prints the commit's tag, or a development version that sorts between the last release and the next.
@@ -62,13 +62,14 @@ check_inputs() {
     archive) ;;
     deb) command -v dpkg-deb >/dev/null || die "the deb needs dpkg-deb; or leave it out of FORMATS" ;;
     npm) command -v npm >/dev/null || die "the npm package needs npm; or leave it out of FORMATS" ;;
+    maven) command -v mvn >/dev/null || die "the Maven artifact needs Maven and a JDK; or leave it out of FORMATS" ;;
     wheel)
       for python in python3 /usr/bin/python3 ''; do
         [ -n "$python" ] || die "the wheel needs Python's package wheel (on Debian, python3-wheel); or leave it out of FORMATS"
         ! "$python" -c 'import wheel' 2>/dev/null || break
       done
       ;;
-    *) die "$format is not one of archive, deb, wheel and npm" ;;
+    *) die "$format is not one of archive, deb, wheel, npm and maven" ;;
     esac
   done
 }
@@ -149,6 +150,19 @@ pack_npm() {
   mv "$tree"/zoobreak-*.tgz "$out/zoobreak_${version}_${os}_$cpu.tgz"
 }
 
+# The library runs JVMs as real processes, which only linux/amd64 can.
+pack_maven() {
+  [ "$platform" = linux/amd64 ] || return 0
+  local tree=$work/maven
+  put "$work/bundle" "$work/zoobreak" "$work"/legal/*
+  put "$tree" "$packages/java/Zoobreak.java"
+  cp -R "$packages/java/src" "$tree"
+  sed "s|<version>.*-SNAPSHOT</version>|<version>$version</version>|" "$packages/java/pom.xml" >"$tree/pom.xml"
+  mvn -B -q -f "$tree" -Dbundle="$work/bundle" -Dmaven.test.skip -Dproject.build.outputTimestamp="$SOURCE_DATE_EPOCH" package >&2
+  cp "$tree/target/zoobreak-$version.jar" "$out"
+  cp "$tree/pom.xml" "$out/zoobreak-$version.pom"
+}
+
 check_inputs
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
@@ -162,6 +176,6 @@ done
 (cd "$out" && sha256sum zoobreak* >SHA256SUMS)
 
 # Packages of an earlier version would match the same patterns.
-rm -f "$dist"/zoobreak[-_][0-9]*.{tar.gz,deb,whl,tgz}
+rm -f "$dist"/zoobreak[-_][0-9]*.{tar.gz,deb,whl,tgz,jar,pom}
 mv "$out"/* "$dist"
 cat "$dist/SHA256SUMS"
