@@ -1,0 +1,143 @@
+//go:build unix
+
+package readme
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+)
+
+const (
+	javaTutorial = "docs/java-tutorial.md"
+	javaLibrary  = "cmd/zoobreak/packages/java"
+)
+
+// mavenProject returns a project with the tutorial's POM, or nil if the test has run in a namespace and must return.
+// Maven fetches what it needs before that, with a test that runs no hunt.
+func mavenProject(t *testing.T) *tutorial {
+	if os.Getenv("MAVEN_TESTS") == "" {
+		t.Skip("it needs the installed Maven artifact: run make java")
+	}
+	x := openTutorial(t, javaTutorial, "mvn --version")
+	x.env = []string{"HOME=" + os.Getenv("HOME"), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
+	x.expect("mkdir -p src/main/java src/test/java .mvn", 0, "")
+	x.write("pom.xml", blocksOf(t, javaTutorial, "xml")[0])
+	if os.Getenv("MAVEN_FETCHED") == "" {
+		x.write("src/test/java/FetchTest.java", "class FetchTest { @org.junit.jupiter.api.Test void fetches() {} }")
+		out, err := exec.Command("mvn", "-B", "-q", "-f", x.dir, "test").CombinedOutput()
+		require.NoError(t, err, "%s", out)
+		x.expect("rm -r target src/test/java/FetchTest.java", 0, "")
+		t.Setenv("MAVEN_FETCHED", "1")
+	}
+	if !netns.Enter(t) {
+		return nil
+	}
+	x.write(".mvn/maven.config", "--offline\n--batch-mode\n")
+	return x
+}
+
+func TestMavenRunsTheJavaTutorial(t *testing.T) {
+	x := mavenProject(t)
+	if x == nil {
+		return
+	}
+	require.Contains(t, document(t, "Makefile"), strings.Replace(commandOf(t, javaTutorial, "mvn -f"), "mvn", "mvn -B", 1))
+	code := blocksOf(t, javaTutorial, "java")
+	service, test := code[0], code[1]
+	x.write("src/main/java/Tasks.java", service)
+	x.write("src/test/java/TasksTest.java", test)
+	x.expect(commandOf(t, javaTutorial, "mvn test -D"), 0, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0")
+
+	x.write("src/test/java/TasksTest.java", strings.TrimSuffix(test, "}\n")+"\n"+code[2]+"}\n")
+	out, exit := x.sh("mvn test")
+	require.Equal(t, 1, exit, out)
+	requireShown(t, blocksOf(t, javaTutorial, "text")[0], out)
+	replay := regexp.MustCompile(`To reproduce: +(mvn .*)`).FindStringSubmatch(out)
+	require.NotNil(t, replay, out)
+	x.expect(replay[1], 1, "aTaskHasOneWorker")
+
+	x.write("src/main/java/Tasks.java", patched(t, service, blocksOf(t, javaTutorial, "diff")[0]))
+	x.expect("mvn test -Dzoobreak.seeds=3", 0, "everyTaskIsDone")
+	x.write("src/main/java/Tasks.java", service)
+	x.expect("mvn test -Dzoobreak.seeds=0", 1, "aTaskHasOneWorker")
+}
+
+func TestMavenRunsEachKindOfTest(t *testing.T) {
+	x := mavenProject(t)
+	if x == nil {
+		return
+	}
+	x.copyIn("internal/repo/readme/testdata/junit")
+	out, exit := x.sh("mv *.java src/test/java && mvn test -Dzoobreak.shrink=0 -Dapp.password=hunter2 -DargLine=--add-opens=java.base/java.lang=ALL-UNNAMED")
+	require.Equal(t, 1, exit, out)
+	for _, want := range []string{
+		"Tests run: 7, Failures: 1, Errors: 1, Skipped: 0", "KindsTest.failsAfterTheEnd:", "too late", "nothing checks the property unused",
+	} {
+		require.Contains(t, out, want)
+	}
+	x.expect("ls zoobreak-plans/KindsTest/failsAfterTheEnd", 0, ".json")
+	x.expect("grep -r hunter2 zoobreak-plans zoobreak-out", 1, "")
+}
+
+func TestMavenPackagesTheArtifact(t *testing.T) {
+	if os.Getenv("MAVEN_TESTS") == "" {
+		t.Skip("it needs the installed Maven artifact: run make java")
+	}
+	x := openTutorial(t, "docs/install.md", "mvn --version")
+	out, err := x.dist("FORMATS=maven", "BINARY=/bin/true")
+	require.NoError(t, err, out)
+	x.expect("jar xf dist/zoobreak-1.2.3-rc.4.jar && cmp META-INF/zoobreak/zoobreak /bin/true && ls zoobreak", 0, "ZoobreakTest.class")
+	require.FileExists(t, filepath.Join(x.dir, "META-INF/zoobreak/THIRD-PARTY"))
+	x.expect("cat dist/zoobreak-1.2.3-rc.4.pom", 0, "<version>1.2.3-rc.4</version>")
+}
+
+func TestTheCopiedJavaFileKeepsAPlan(t *testing.T) {
+	slowtest.LongOnly(t, "it hunts a JVM")
+	t.Parallel()
+	if !netns.Enter(t) {
+		return
+	}
+	x := openTutorial(t, javaTutorial, "which javac && ls /usr/share/java/junit-platform-console-standalone.jar /usr/share/java/curator-framework.jar")
+	x.copyIn("examples/tests/junit")
+	x.write("Zoobreak.java", document(t, javaLibrary+"/Zoobreak.java"))
+	fixed := document(t, "examples/tests/junit/Registry.java")
+	const junit, failure = "HOME=$PWD ./test.sh Zoobreak.java", "expected: <[a]> but was: <[]>"
+	x.write("Registry.java", theFix.ReplaceAllString(fixed, ""))
+	x.expect(junit, 1, failure)
+	x.expect("ls zoobreak-plans/RegistryTest/staysRegistered", 0, ".json")
+	x.expect("ZOOBREAK_SEEDS=0 "+junit, 1, failure)
+	x.write("Registry.java", fixed)
+	x.expect("ZOOBREAK_SEEDS=0 "+junit, 0, "")
+}
+
+// scenarioHunt hunts through another method, after which earlier releases named the folder.
+const scenarioHunt = `public class T {
+    public static void main(String[] arguments) throws Exception { test(); }
+    static void test() throws Exception { helper(); }
+    static void helper() throws Exception { zoobreak.Zoobreak.hunt(java.nio.file.Paths.get("a.yaml")).seeds(1).run(); }
+}`
+
+func TestTheCopiedJavaFileTakesAScenarioFile(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	if !netns.Enter(t) {
+		return
+	}
+	x := openTutorial(t, javaTutorial, "which javac")
+	x.write("Zoobreak.java", document(t, javaLibrary+"/Zoobreak.java"))
+	x.write("a.yaml", switchedServer)
+	x.write("T.java", scenarioHunt)
+	x.expect("javac -J-XX:TieredStopAtLevel=1 -d classes *.java", 0, "")
+	x.expect("java -cp classes T", 1, "it is broken")
+	x.expect("mv zoobreak-plans/T/test zoobreak-plans/T/helper && ZOOBREAK_SEEDS=0 java -cp classes T", 1, "it is broken")
+	x.expect("FIXED=1 java -cp classes T", 0, "the plans in zoobreak-plans/T/helper still run")
+}
