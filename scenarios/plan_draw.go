@@ -205,13 +205,17 @@ func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 	if !kind.hasRoots(p) || !p.FromReady && slices.ContainsFunc(p.Faults, early) {
 		return
 	}
+	if s.startsServersLate(p) { // that start-up differs from the one of the cluster's plans
+		key = key.Of("late servers")
+	}
 	p.Root = &resolved.Root{Noise: key.Of("noise").Uint64()}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Root.Mixed = mixedSegments
 	}
 	p.Root.FixedBoots = kind.apache != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
-	if kind.guestClients && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
+	startsGuests := kind.guestClients || s.startsServersLate(p)
+	if startsGuests && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
 		p.Root.Clients = clock.Span(clientStartup)
 	}
 }

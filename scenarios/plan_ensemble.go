@@ -76,6 +76,12 @@ func (s *Scenario) ensembleForPatterns(p *Plan) patterns.Beside {
 	return patterns.Beside{System: system, Users: users}
 }
 
+// startsServersLate reports whether faults reach the first requests of the user's servers. Those are often the only ones of
+// their kind, such as a registration. If the file can tell when the servers are ready, faults wait for that.
+func (s *Scenario) startsServersLate(p *Plan) bool {
+	return p.AimsAtZooKeeper && p.FromReady && s.System.StartsUnchecked() && s.service().ProbeCommand == nil
+}
+
 // gateFor returns the gate of a plan. If that aims at ZooKeeper, no server of the user takes the place of a spared one of the ensemble.
 func (s *Scenario) gateFor(p *Plan) patterns.Gate {
 	g := s.gate()

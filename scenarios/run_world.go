@@ -31,6 +31,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
 	r.View, r.Ensemble = v, s.observedEnsemble(p)
+	r.Startup.ServersStartLate = s.startsServersLate(p)
 	r.Properties = s.awaitedProperties(p)
 	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {

@@ -31,7 +31,7 @@ func Describe(a *recorded.Absence, name string) string {
 	case howStarting:
 		return name + " had restarted earlier, and may not have been ready"
 	case howSessionLost:
-		return "a fault had left it without a session of ZooKeeper"
+		return "a fault had cut it off from ZooKeeper"
 	case howDisturbed:
 		return "a fault had hit " + name
 	}

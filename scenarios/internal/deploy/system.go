@@ -119,6 +119,17 @@ func (s *System) HasSteps() bool {
 	})
 }
 
+// StartsUnchecked reports whether the user's servers all start at once, and nothing of the file waits for any of them.
+func (s *System) StartsUnchecked() bool {
+	if s.Setup != nil || s.Workload != nil || s.HasGoClients || s.HasContainerServers() || s.ShowsReadiness() {
+		return false
+	}
+	return !slices.ContainsFunc(s.Roles, func(r Role) bool {
+		waits := slices.ContainsFunc(r.DependsOn, func(other string) bool { return other != ZooKeeper })
+		return waits || r.Init != nil || r.ShowsReadiness()
+	})
+}
+
 // ReadyWorkload returns the Workload, or nil if there is no system.
 func (s *System) ReadyWorkload() *driver.Config {
 	if s == nil {

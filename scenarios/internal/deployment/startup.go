@@ -67,9 +67,13 @@ func (d *Deployment) WriteBack() {
 	}
 }
 
-// WatchStartup returns a function that reports whether a client has ended its start-up since this call.
+// WatchStartup returns a function that reports whether a client, or a server that starts late, has ended its start-up since this call.
 func (d *Deployment) WatchStartup() (ended func() bool) {
-	starting := slices.DeleteFunc(slices.Clone(d.clients), (*trap.Guest).PastStartup)
+	starting := slices.Clone(d.clients)
+	if d.scenario.Startup.ServersStartLate {
+		starting = append(starting, d.servers...)
+	}
+	starting = slices.DeleteFunc(starting, (*trap.Guest).PastStartup)
 	return func() bool { return slices.ContainsFunc(starting, (*trap.Guest).PastStartup) }
 }
 

@@ -58,6 +58,9 @@ func (d *Deployment) BringUp() error {
 	return err
 }
 
+// StartServers starts the servers that BringUp has left for later.
+func (d *Deployment) StartServers() { d.ownStarter().startRemaining() }
+
 // ownStarter returns the world's starter. Its time begins with the first call.
 func (d *Deployment) ownStarter() *starter {
 	if system := d.scenario.System; d.starter == nil {
@@ -78,6 +81,9 @@ func (d *Deployment) addSetupHost() *trap.Guest {
 
 func (s *starter) run() error {
 	stages, _ := s.system.Stages()
+	if s.d.scenario.Startup.ServersStartLate {
+		return s.startStage(stages[0])
+	}
 	var late []deploy.Role
 	for _, stage := range stages {
 		early := slices.DeleteFunc(slices.Clone(stage), func(r deploy.Role) bool { return !s.system.StartsEarly(r) })

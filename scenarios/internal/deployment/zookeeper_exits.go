@@ -11,13 +11,18 @@ import (
 
 // Many servers exit by design when they lose their session with ZooKeeper. This file finds the evidence for that.
 
-// shutdownTime is how long after it has noticed the loss a server may take to exit.
-const shutdownTime = 30 * time.Second
+const (
+	// shutdownTime is how long after it has noticed the loss a server may take to exit.
+	shutdownTime = 30 * time.Second
+	// startupTime is for how long a server counts as starting.
+	startupTime = time.Second
+)
 
 // sessionTrouble says what the faults have done to a server that exits now. It has lost its session if:
 //
 //   - the ensemble has ended one, or it has heard nothing in one for so long that a client gives it up;
-//   - it has got none, and a fault was on; or
+//   - it has got none, and a fault was on;
+//   - it was still starting when a fault cost it a request, which is when many servers do not retry; or
 //   - the session of its previous incarnation was still open when it started, so that its nodes were in the way.
 func sessionTrouble(log *history.Log, server int, now clock.Instant) (lost, disconnected bool) {
 	x := held.Of(log.Sorted())
@@ -40,7 +45,13 @@ func sessionTrouble(log *history.Log, server int, now clock.Instant) (lost, disc
 		disconnected = disconnected || faultSince(x, since) && brokeSince(s, since)
 	}
 	usesZooKeeper := len(x.Process(server).Dials) > 0 || len(x.Sessions(server)) > 0
-	return lost || usesZooKeeper && !connected && faultSince(x, since), disconnected
+	neverSettled := !connected || now.Sub(start.At) < startupTime && lostRequest(x, server, start.Seq)
+	return lost || usesZooKeeper && neverSettled && faultSince(x, since), disconnected
+}
+
+// lostRequest reports whether a request that was sent after a position has ended without a reply.
+func lostRequest(x *held.Index, server int, from uint64) bool {
+	return held.First(x.Requests(server, from, held.Endless), func(op *history.Op) bool { return op.Status == history.Unknown }) != nil
 }
 
 func lastStart(log *history.Log, server int) (start history.Fact) {

@@ -56,6 +56,8 @@ type Startup struct {
 	KnowsReadiness bool // something can
 	HasSteps       bool // the start is more than starting all servers at once
 	ProbeServes    bool // the probe, or else a write of the workload, stands in for a command that shows readiness
+	// ServersStartLate says that only ZooKeeper is brought up. The user's servers start when the faults begin, as its clients would.
+	ServersStartLate bool
 }
 
 // GuestChecks has the fields of scenarios.GuestChecks.

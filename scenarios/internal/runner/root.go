@@ -41,22 +41,46 @@ func (w *world) branchBeforeClients() error {
 
 // runClients starts the clients, branches when their start-up is over if it has not yet, and runs until an instant.
 func (w *world) runClients(end clock.Instant) error {
-	r := w.plan.Root
-	if r == nil || r.Clients == 0 {
+	if w.scenario.Startup.ServersStartLate {
+		return w.runLateServers(end)
+	}
+	if r := w.plan.Root; r == nil || r.Clients == 0 {
 		return w.runRaces(end, w.startClients)
 	}
+	if err := w.startAndBranch(end, w.startClients); err != nil {
+		return err
+	}
+	return w.runRaces(end, func() {})
+}
+
+// runLateServers is runClients for a run that starts the user's servers only now. Their clients follow after the usual time.
+func (w *world) runLateServers(end clock.Instant) (err error) {
+	warm := w.now().Add(resolved.WarmUp)
+	if r := w.plan.Root; r == nil || r.Clients == 0 {
+		err = w.advance(w.deployment.StartServers, 0)
+	} else {
+		err = w.startAndBranch(end, w.deployment.StartServers)
+	}
+	if err == nil {
+		err = w.pass(max(0, warm.Sub(w.now())))
+	}
+	if err != nil {
+		return err
+	}
+	return w.runRaces(max(end, w.now()), w.startClients)
+}
+
+// startAndBranch starts processes, and branches when the start-up of the first is over.
+func (w *world) startAndBranch(end clock.Instant, start func()) error {
 	startupEnded := w.deployment.WatchStartup()
-	latest, err := min(end, w.now().Add(time.Duration(r.Clients))), w.advance(w.startClients, 0)
+	latest, err := min(end, w.now().Add(time.Duration(w.plan.Root.Clients))), w.advance(start, 0)
 	for err == nil && w.now() < latest && !startupEnded() {
 		err = w.pass(min(w.sim.Kernel.Next(), latest).Sub(w.now()))
 	}
 	if err != nil {
 		return err
 	}
-	if err := w.branch(); err != nil {
-		return err
-	}
-	return w.runRaces(end, func() {})
+	return w.branch()
 }
 
 // checkpointGap is the least time that is worth a checkpoint.
