@@ -56,3 +56,14 @@ func TestNoRequestWaitsLongerThanAHealthyConnectionAllows(t *testing.T) {
 		assert.Greater(t, longest, session/3, name)
 	}
 }
+
+func TestTheLastWriteOfALoadIsMissedAtAnyPace(t *testing.T) {
+	for _, pause := range []time.Duration{300 * time.Millisecond, time.Second, 2500 * time.Millisecond} {
+		for _, items := range []int{9, 10} {
+			s := scenario("paced", World{Clients: 2}.orDefault(), pacedInbox(false, items, pause))
+			missed := func(out *outcome.Outcome) bool { return slices.Contains(rulesBroken(out), "within") }
+			runs := runsWithDelays(s, shortSeeds)
+			assert.True(t, slices.ContainsFunc(runs, missed), "%d items, %s apart", items, pause)
+		}
+	}
+}

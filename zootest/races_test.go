@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -145,13 +144,8 @@ func TestAQuietEndStopsTheWriter(t *testing.T) {
 		})
 	})
 	s.GuestChecks.Writes = []scenarios.Write{{Path: "/config"}}
-	var plans []*scenarios.Plan
-	for seed := range uint64(shortSeeds) {
-		if p := private.Of(s).SecondPlan(s, scenarios.Seed{Root: seed + 1}); p != nil {
-			plans = append(plans, p)
-		}
-	}
-	require.Len(t, plans, shortSeeds/2)
+	plans := secondPlans(s, "quiet-end")
+	require.Len(t, plans, 7)
 	out, _ := scenarios.Run(s, plans[0], scenarios.Options{History: true})
 	assert.Equal(t, []string{"view-converges"}, rulesBroken(out))
 	assert.True(t, firstRace(out).Missed)

@@ -37,7 +37,7 @@ type Clause struct {
 	// and the time for faults is extended for it.
 	UntilTakeover bool `json:"until_takeover,omitempty"`
 
-	// UntilIdle ends a Hold when the other clients have stopped writing, and not at their first conflicting request.
+	// UntilIdle ends a Hold when the other clients have not written for a third of For, and not at their first conflict.
 	UntilIdle bool `json:"until_idle,omitempty"`
 
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and

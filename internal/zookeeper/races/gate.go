@@ -37,7 +37,8 @@ type Gate struct {
 	classes, sparedClasses caveats.Classes
 	orders                 map[[2]*caveats.Class]int
 
-	unguarded []*caveats.Class // that have had an unguarded request, in that order
+	unguarded   []*caveats.Class // that have had an unguarded request, in that order
+	lateWatches bool             // some client has set one
 
 	holds   []*hold
 	shifted []*caveats.Class                  // of watches that have had a lead-in
@@ -106,7 +107,7 @@ func (g *Gate) written(r *request) {
 	r.class, r.selectors = g.classes.Of(c.number, &r.Request)
 	r.unwatched = c.readBeforeWatch(r)
 	if r.unwatched != nil {
-		r.selectors = append(r.selectors, caveats.LateWatch)
+		r.selectors, g.lateWatches = append(r.selectors, caveats.LateWatch), true
 	}
 	g.markUnguarded(r)
 	if g.isRacing(r) {
@@ -145,6 +146,9 @@ func (g *Gate) isRacing(r *request) bool {
 func (g *Gate) trigger(r *request) (due *fault.Entry) {
 	for _, e := range g.world.Ledger() {
 		if !g.waits(e) || !selects(e.Clause, r) || slices.Contains(g.futile[e], r.class) {
+			continue
+		}
+		if e.Clause.Kind == fault.QuietEnd && g.forestallsChase(r) {
 			continue
 		}
 		e.Seen++

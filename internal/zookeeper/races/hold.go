@@ -55,7 +55,7 @@ func (h *hold) firstWait() time.Duration {
 	wait := h.patience.Sub(h.began)
 	switch {
 	case h.entry.Clause.UntilIdle:
-		return wait / 3
+		return min(wait, time.Duration(h.entry.Clause.For)/3)
 	case h.endsQuietly() && h.conn.bounded(): // the rivals need the other half to stop
 		return min(wait, h.limit.Sub(h.began)/2)
 	}

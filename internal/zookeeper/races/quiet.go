@@ -35,7 +35,10 @@ func (g *Gate) Stopping() bool {
 	if g.chase != nil {
 		return !g.chase.isOver(g.kernel.Now())
 	}
-	return g.quiet != nil && g.quiet.released == 0 || slices.ContainsFunc(g.holds, func(h *hold) bool { return h.outwaits })
+	if g.quiet != nil {
+		return g.quiet.released == 0
+	}
+	return g.leadsIn() || slices.ContainsFunc(g.holds, func(h *hold) bool { return h.outwaits })
 }
 
 // Quiet reports whether a quiet end is complete.
