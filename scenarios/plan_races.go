@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// SecondPlan returns the plan of the short run that a seed adds for a quiet end, or nil.
+// SecondPlan returns the plan of the run that a seed adds for races or a long outage, or nil.
 func (moduleMethods) SecondPlan(s *Scenario, seed Seed) *Plan {
 	if len(seed.Branches) > 0 || !s.Production {
 		return nil

@@ -33,6 +33,9 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	r.View, r.Ensemble = v, s.observedEnsemble(p)
 	r.Startup.ServersStartLate = s.startsServersLate(p)
 	r.Properties = s.awaitedProperties(p)
+	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
+		r.GuestChecks.Converge += 2 * r.Backoff
+	}
 	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		role, instance := roleOf(service.Roles, i)

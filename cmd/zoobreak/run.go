@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
+	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
@@ -174,7 +175,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 	return exitWithRun(o)
 }
 
-// withSecondRun makes the short run that a seed may add, as a hunt does, and returns its outcome if only that shows a bug.
+// withSecondRun makes the second run that a seed may add, as a hunt does, and returns its outcome if only that shows a bug.
 func withSecondRun(s *scenarios.Scenario, q worker.Request, first *outcome.Outcome, run func(worker.Request) (*outcome.Outcome, error)) (*outcome.Outcome, error) {
 	showsBug := func(o *outcome.Outcome) bool {
 		return slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Class != outcome.Limitation })
@@ -188,6 +189,7 @@ func withSecondRun(s *scenarios.Scenario, q worker.Request, first *outcome.Outco
 	if err != nil || showsBug(second) && second.Setup == nil {
 		return second, err
 	}
+	first.Warn(optional.GivenUp(second)...)
 	return first, nil
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -13,7 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// seedRunner makes the runs of one seed. Some seeds have a second, short run with a quiet end, or one with fewer faults.
+// seedRunner makes the runs of one seed. Some seeds have a second run with races or a long outage, or one with fewer faults.
 // A hunt counts one run for each seed: a second one if only that has a finding, or else the first.
 // So a second run that tests little makes no hunt vacuous.
 type seedRunner struct {
@@ -54,7 +55,8 @@ func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Selects(f))
 }
 
-// withTotalsOf adds the cost, the orders, the properties and the default faults that fired in a second run to the answer of the first.
+// withTotalsOf adds the cost, the orders, the properties and the default faults that fired in a second run to the answer of the
+// first. Of its warnings it adds those that a program gave up, which no first run can have.
 func withTotalsOf(second, first worker.Answer) worker.Answer {
 	out := *first.Outcome // the pool may keep the original for an audit
 	fired := slices.DeleteFunc(slices.Clone(second.Outcome.Faults), func(f outcome.FaultCount) bool { return f.Fired == 0 || f.Pattern == "" })
@@ -63,6 +65,8 @@ func withTotalsOf(second, first worker.Answer) worker.Answer {
 	if n := second.Outcome.Recipes; n != nil {
 		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties})
 	}
+	out.Warnings = slices.Clip(out.Warnings)
+	out.Warn(optional.GivenUp(second.Outcome)...)
 	out.WallNS += second.Outcome.WallNS
 	first.Outcome, first.CPU = &out, first.CPU+second.CPU
 	return first

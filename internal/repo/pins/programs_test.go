@@ -36,6 +36,7 @@ var goScenarios = map[string]func() *scenarios.Scenario{
 	"view":            onZooKeeper(follow, scenarios.Write{Path: "/nodes", Children: true}),
 	"asserts":         onZooKeeper(func(s *session) { s.children(false) }),
 	"lettered-ids":    onZooKeeper(useLetteredID),
+	"suffixed-ids":    onZooKeeper(useSuffixedID),
 	"multis":          onZooKeeper(twoMultis),
 	"cluster":         cluster(0),
 	"slow-cluster":    cluster(23 * time.Second),
@@ -178,6 +179,11 @@ func follow(s *session) {
 // useLetteredID names a node by an id that is spelled like a word.
 func useLetteredID(s *session) {
 	s.delete(s.createChild(fmt.Sprintf("job-%c%c", 'k'+s.p.Index(), 'a'+s.xid%26), ephemeral))
+}
+
+// useSuffixedID names its nodes with a number and with capitals, which are a word or an id, depending on the engine.
+func useSuffixedID(s *session) {
+	s.delete(s.createChild(fmt.Sprintf("n1-Q%c%c", 'K'+s.p.Index(), 'A'+s.xid%26), ephemeral))
 }
 
 // twoMultis makes requests that are one class or two, depending on the engine.

@@ -24,6 +24,7 @@ var table = []section{
 		heldCalls,
 		brokenMinority,
 		takeover,
+		oneSidedReset,
 	}},
 	{"zookeeper", []*Pattern{
 		lateHolder,
@@ -87,8 +88,9 @@ var table = []section{
 	}},
 }
 
-// secondRun has the patterns that hide other bugs, and that other faults would hide. They get a run of their own.
-var secondRun = section{"second run", []*Pattern{quietEnd}}
+// secondRun has the patterns that hide other bugs, and that other faults would hide. They get a run of their own,
+// so no seed has two of them.
+var secondRun = section{"second run", []*Pattern{quietEnd, longCut, longRaces}}
 
 // rows yields the patterns in the order of the table.
 func rows(yield func(*Pattern) bool) {
@@ -126,7 +128,7 @@ func (s *System) DrawSecond(seed uint64) Drawn {
 }
 
 // NeedsSecondRun reports whether a fault makes that run worth its time.
-func NeedsSecondRun(c fault.Clause) bool { return c.Kind == fault.QuietEnd && quietEnd.drew(c) }
+func NeedsSecondRun(c fault.Clause) bool { return slices.Contains(secondRun.rows, rowOf(c)) }
 
 func (s *System) draw(seed uint64, patterns iter.Seq[*Pattern]) Drawn {
 	d := s.newDraft(seed)

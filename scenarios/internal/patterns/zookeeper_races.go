@@ -30,30 +30,6 @@ func holdEachClass(d *Draft) {
 		c.For = drawer{d.Menu, d.Key.Of(c.Request)}.holdLimit()
 		d.Add(c)
 	}
-	d.holdWatches()
-}
-
-// holdWatches holds one watch for each client, because a waiter that is on time takes its turn, and so wakes the others.
-func (d *Draft) holdWatches() {
-	first := 1
-	if d.Turn >= firstTurns {
-		first = d.drawer().nth(6)
-	}
-	for i := range min(d.Clients, classesPerPlan) {
-		d.Add(held(fault.Hold, caveats.AnyWatch, first+i, clock.Span(d.Menu.Session/3/time.Millisecond*time.Millisecond)))
-	}
-}
-
-// holdSome holds about every third request, whatever its class. Some races need two holds in a row, or a rare state.
-func (d *Draft) holdSome(count uint64, from clock.Span) {
-	nth := 0
-	for i := range count {
-		own := drawer{d.Menu, d.Key.Of("some").Int(i)}
-		nth += 1 + int(own.key.Of("gap").Below(5))
-		c := held(fault.Hold, "", nth, own.holdLimit())
-		c.At = from
-		d.Add(c)
-	}
 }
 
 func held(kind fault.Kind, class string, nth int, limit clock.Span) fault.Clause {
@@ -88,20 +64,22 @@ func (d *Draft) lagFollowers(count int) {
 var quietEnd = &Pattern{
 	Name: "quiet-end",
 	Summary: "During a hold the rivals are stopped, so that none wakes a client that has missed a change. " +
-		"The classes that set a watch take turns. Every third time, other holds and a lag come first. After seed 20, it uses a third of its turns.",
+		"The classes that set a watch take turns. It uses two thirds of its turns, and fewer after seed 20.",
 	Needs: needsRace,
 	Share: oneIn(2),
 	Draw:  endQuietly,
 }
 
-// earlyQuietEnds is how many turns the first 20 seeds have.
-const earlyQuietEnds = 10
+// earlyTurns of a pattern for second runs are all used. A long hunt spends more of its time on other faults.
+const earlyTurns = 10
+
+func (d *Draft) skipsTurn() bool { return d.Turn >= earlyTurns && !d.due("late", oneIn(3)) }
 
 // watchClasses is the order in which quiet ends aim at the classes that set a watch. Most programs have only one or two.
 var watchClasses = []int{1, 2, 1, 3, 2, 4, 1, 5, 3, 6, 2, 7, 8}
 
 func endQuietly(d *Draft) {
-	if d.Turn >= earlyQuietEnds && !d.due("late", oneIn(3)) {
+	if d.skipsTurn() || d.Turn%3 == 2 {
 		return
 	}
 	r := d.drawer()
@@ -110,12 +88,6 @@ func endQuietly(d *Draft) {
 		c := held(fault.QuietEnd, class, nth, limit)
 		c.At = clock.Span(at.Truncate(time.Millisecond))
 		d.Add(c)
-	}
-	if d.Turn%3 == 2 {
-		d.holdSome(24, 0)
-		d.lagFollowers(1)
-		from(d.Usual/2, "", r.nth(4))
-		return
 	}
 	aimed := d.Turn - d.Turn/3
 	class := caveats.NumberedWatch(watchClasses[aimed%uint64(len(watchClasses))])
@@ -130,4 +102,48 @@ func endQuietly(d *Draft) {
 		from(d.Usual/5, caveats.AnyWatch, r.nth(3)) // the program may lack that class
 	}
 	from(d.Usual*2/5, "", r.nth(3)) // it may set no more watches
+}
+
+var longRaces = &Pattern{
+	Name: "long-races",
+	Summary: "[Unguarded requests](#unguarded-requests) are held, one at a time, until a rival has changed what they rely on. " +
+		"In other turns they wait for as long as they can, or until the writers are idle. After seed 20, it uses a third of its turns.",
+	Needs:  needsRace,
+	Share:  always,
+	Unless: longCut,
+	Draw:   holdUnguarded,
+}
+
+const (
+	// unguardedClasses is more than most programs have, because classes that check a version do not count.
+	unguardedClasses = 24
+	// longestHold is half of a long session. The gate ends a hold sooner if the session is shorter.
+	longestHold = 10 * time.Second
+)
+
+// holdUnguarded aims at the first request of each class, which may be its only one, and at two later ones. A run has the time for
+// only a few long holds, so most turns leave some of those out.
+func holdUnguarded(d *Draft) {
+	if d.skipsTurn() {
+		return
+	}
+	// A rival may undo its write soon, or need a whole round of writes, or be so rare that most holds are in vain.
+	limit := clock.Span(longestHold)
+	if d.Turn%3 == 2 {
+		limit = clock.Span((d.Menu.Session / 2).Truncate(time.Millisecond))
+	}
+	for class := range uint64(unguardedClasses) {
+		for i := range uint64(3) {
+			own := drawer{d.Menu, d.Key.Int(class).Int(i)}
+			if d.Turn > 0 && own.key.Of("left out").Chance(1, 3) {
+				continue
+			}
+			c := held(fault.Hold, caveats.Unguarded(caveats.Numbered(int(class)+1)), 1, limit)
+			c.UntilIdle = d.Turn%3 > 0
+			if i > 0 {
+				c.At, c.Nth = own.instant(0, d.Usual*3/4), own.nth(2)
+			}
+			d.Add(c)
+		}
+	}
 }

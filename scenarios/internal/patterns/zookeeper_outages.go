@@ -1,0 +1,47 @@
+package patterns
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+var longCut = &Pattern{
+	Name: "long-cut",
+	Summary: "For one to three minutes, which [outlasts the retries](#an-outage-that-outlasts-the-retries) of libraries, " +
+		"all clients are cut off, or one at a request, or the servers are down. It uses every second turn.",
+	Needs:  []Need{needsZooKeeper, needsDefaults, needsFaults, needsClients, needsKind(fault.Cut)},
+	Share:  oneIn(5),
+	Unless: quietEnd,
+	Draw:   outlastRetries,
+}
+
+// OutlastsRetries reports whether a fault was drawn to make libraries give up. A program may then do so too.
+func OutlastsRetries(c fault.Clause) bool { return longCut.drew(c) }
+
+// outlastRetries begins with all clients, because it cannot know which of them must not give up. The plan grows by the outage,
+// so that as much time is left for work.
+func outlastRetries(d *Draft) {
+	if d.Turn%2 == 1 { // the first still comes within ten seeds
+		return
+	}
+	r, turn := d.drawer(), d.Turn/2
+	c := fault.Clause{Kind: fault.Cut, At: r.span("at", startUp, d.Usual/2), For: r.span("for", 70*time.Second, 100*time.Second)}
+	if turn%2 == 1 {
+		c.For = r.span("for", 100*time.Second, 3*time.Minute)
+	}
+	d.Duration += c.For
+	switch {
+	case turn%3 == 1:
+		c.Who, c.On, c.Nth = fault.It(), fault.OnRequest, r.nth(3)
+		d.Add(c)
+	case turn%3 == 2 && d.has(fault.Kill):
+		c.Kind, c.Who = fault.Kill, fault.Servers()
+		d.Add(c)
+	default:
+		for client := 1; client <= d.Clients; client++ {
+			c.Who = fault.Client(client)
+			d.Add(c)
+		}
+	}
+}
