@@ -31,6 +31,8 @@ var goScenarios = map[string]func() *scenarios.Scenario{
 	"lock":            onZooKeeper(lock{declaresWait: true}.turn),
 	"undeclared-wait": onZooKeeper(lock{losesWakeUp: true}.turn),
 	"lost-wake-up":    onZooKeeper(lock{declaresWait: true, losesWakeUp: true}.turn),
+	"stale-grant":     onZooKeeper(trustOldTurn),
+	"leaked-permit":   onZooKeeper(leakPermit),
 	"election":        onZooKeeper(lead),
 	"queue":           onZooKeeper(produceOrConsume),
 	"view":            onZooKeeper(follow, scenarios.Write{Path: "/nodes", Children: true}),
@@ -122,6 +124,42 @@ func (l lock) turn(s *session) {
 	s.p.Releasing()
 	s.delete(own)
 	s.p.Released()
+}
+
+// trustOldTurn takes the lock for granted in a new session, if its wait has failed.
+func trustOldTurn(s *session) {
+	s.p.Acquiring(parent)
+	own, first := lock{}.awaitTurn(s)
+	if !first {
+		time.Sleep(2 * sessionTimeout)
+		if s = connect(s.p, s.p.Index()); s == nil {
+			return
+		}
+		defer s.close()
+	}
+	s.p.AcquiredAs(parent, 0, 0)
+	time.Sleep(500 * time.Millisecond)
+	s.p.Releasing()
+	s.delete(own)
+	s.p.Released()
+}
+
+// leakPermit has one client take turns at a semaphore, beside a node that it has forgotten.
+func leakPermit(s *session) {
+	if s.p.Index() != 1 {
+		return
+	}
+	s.p.Permits(parent, 2)
+	s.createChild("", ephemeral|sequential)
+	for s.works() {
+		s.p.Acquiring(parent)
+		own := s.createChild("", ephemeral|sequential)
+		s.p.AcquiredAs(parent, 0, 0)
+		time.Sleep(500 * time.Millisecond)
+		s.p.Releasing()
+		s.delete(own)
+		s.p.Released()
+	}
 }
 
 // awaitTurn creates a node, and waits until it is the first.
