@@ -131,7 +131,6 @@ def run_before(body: Callable[[], None], item: pytest.Item) -> None:
 
 
 def run(item: pytest.Item) -> None:
-    __tracebackhide__ = True
     try:
         result = hunt_item(item, options_of(item))
     except SetupError as e:
@@ -140,7 +139,9 @@ def run(item: pytest.Item) -> None:
     if result["verdict"] == "skipped":
         pytest.skip(result["headline"])
     if result["verdict"] != "pass":
-        raise failure_of(item, result)
+        failure = failure_of(item, result)
+        __tracebackhide__ = failure.__traceback__ is not None  # pytest complains if all frames are hidden
+        raise failure
 
 
 def options_of(item: pytest.Item) -> Options:
