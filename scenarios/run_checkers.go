@@ -200,6 +200,9 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
 		if set.plan.rules().KnownLossUnnamed {
 			runchecks.UnnameKnownLoss(checks)
 		}
+		if !set.plan.rules().UnnamedStalls {
+			runchecks.NameStalls(log, checks)
+		}
 		if set.scenario.service().GuestProbe != nil && !set.plan.rules().CoarseGoFindings {
 			runchecks.NameProbeError(log, checks)
 		}

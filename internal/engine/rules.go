@@ -127,6 +127,8 @@ type Rules struct {
 	NoStartFailures      bool // a program that exits before it has done anything has crashed, and is no set-up error
 	OnlyMainCrashes      bool // the crash of a thread or a child process goes unnoticed
 	FewerFrames          bool // signatures name neither the user's function nor a deadlock, and the crash of a virtual thread goes unnoticed
+	FirstWordIsLevel     bool // the line that a signature quotes is chosen by the first word like a level, even in the name of a thread
+	UnnamedStalls        bool // the signature of a missed deadline or an unprocessed item does not say whether later ones are done
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other

@@ -114,6 +114,8 @@ func For(engine int) Rules {
 		NoStartFailures:      until(5),
 		OnlyMainCrashes:      until(7),
 		FewerFrames:          until(9),
+		FirstWordIsLevel:     until(9),
+		UnnamedStalls:        until(9),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),

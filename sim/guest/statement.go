@@ -20,7 +20,7 @@ func (p *Process) Eventually(name string, holds bool) {
 // Within states that something is due: some process must call Happened with the same name and id within the limit, even if
 // this one is gone by then. The name is the kind of deadline, such as "a task is done". The id is unique among those in a run.
 //
-// The clock starts again after each fault, once the system has had time to recover. A failure has the signature "within: NAME".
+// The clock starts again after each fault, once the system has had time to recover. The signature of a failure begins with "within: NAME".
 func (p *Process) Within(name, id string, limit time.Duration) {
 	p.requireName("Within", name)
 	if limit <= 0 {

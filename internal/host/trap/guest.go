@@ -83,7 +83,7 @@ func New(c Config) *Guest {
 	g.actor = m.Kernel.Register("program "+m.Record.Name, g)
 	g.reader = lines.NewReader(c.Program.Patterns, g.isServer())
 	g.reader.MatchRealPaths(g.paths())
-	g.errors.Levels.CommonOnly = c.Rules.FewerLogLevels
+	g.errors.Levels.CommonOnly, g.errors.Levels.FirstWord = c.Rules.FewerLogLevels, c.Rules.FirstWordIsLevel
 	if c.Rules.NoLoggedDeclarations {
 		g.reader.IgnoreLoggers()
 	}

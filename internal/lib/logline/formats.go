@@ -32,11 +32,11 @@ func numbered(number string) string { return `"level": ?` + number + `[,}]` }
 
 var color = regexp.MustCompile("\x1b\\[[0-9;]*m")
 
-// LevelOf returns the first level that a line names, so that an informational line which quotes an error is not one.
-func LevelOf(line string) (_ Level, named bool) {
-	if strings.Contains(line, "\x1b") {
-		line = color.ReplaceAllLiteralString(line, "")
-	}
+// LevelOf returns the level that a line names. That is the one in its logger's field, or else the first, so that an informational
+// line which quotes an error is not one.
+func LevelOf(line string) (_ Level, named bool) { return Levels{}.Of(line) }
+
+func firstLevel(line string) (_ Level, named bool) {
 	level, end := findLevel(line)
 	head := line[:min(len(line), headBytes)]
 	if end > 0 {
@@ -57,13 +57,28 @@ func LevelOf(line string) (_ Level, named bool) {
 type Levels struct {
 	// CommonOnly leaves out colors and ownFormats, as the signatures of older plans do.
 	CommonOnly bool
+	// FirstWord takes the first word like a level, wherever a logger has its field, as the signatures of older plans do.
+	FirstWord bool
 }
 
-// Of returns the first level that a line names.
+// Of returns the level that a line names.
 func (l Levels) Of(line string) (_ Level, named bool) {
-	if !l.CommonOnly {
-		return LevelOf(line)
+	if l.CommonOnly {
+		level, end := findLevel(line)
+		return level, end > 0
 	}
-	level, end := findLevel(line)
-	return level, end > 0
+	if strings.Contains(line, "\x1b") {
+		line = color.ReplaceAllLiteralString(line, "")
+	}
+	if level, end := l.field(line); end > 0 {
+		return level, true
+	}
+	return firstLevel(line)
+}
+
+func (l Levels) field(line string) (_ Level, end int) {
+	if l.FirstWord || l.CommonOnly {
+		return Routine, 0
+	}
+	return findField(line)
 }

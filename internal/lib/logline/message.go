@@ -15,14 +15,20 @@ var (
 )
 
 // Message returns a line without what its logger has added. It is the whole line if nothing else would be left.
-func Message(line string) string {
+func Message(line string) string { return Levels{}.Message(line) }
+
+// Message is the function Message for a signature.
+func (l Levels) Message(line string) string {
 	if m := messageField.FindStringSubmatch(line); m != nil {
 		if reason := errorField.FindStringSubmatch(line); reason != nil {
 			m[1] += ": " + reason[1]
 		}
 		return strings.ReplaceAll(m[1], `\"`, `"`)
 	}
-	_, end := findLevel(line)
+	_, end := l.field(line)
+	if end == 0 || line[0] == '{' {
+		_, end = findLevel(line)
+	}
 	if message := strings.TrimSpace(prefix.ReplaceAllLiteralString(line[end:], "")); message != "" {
 		return message
 	}

@@ -21,7 +21,7 @@ var finalCheckRule = checkers.Rule{
 
 // FinalCheck judges the result of a file's check. It examines nothing if that has not run.
 func FinalCheck(rules engine.Rules) checkers.Checker {
-	levels := logline.Levels{CommonOnly: rules.FewerLogLevels}
+	levels := logline.Levels{CommonOnly: rules.FewerLogLevels, FirstWord: rules.FirstWordIsLevel}
 	return checkers.New(finalCheckRule.Checker, []checkers.Rule{finalCheckRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		for i := range e.Facts {
 			switch f := &e.Facts[i]; {
@@ -51,7 +51,7 @@ func reportFinalCheck(e *checkers.Evidence, r *checkers.Result, f *history.Fact,
 	for _, op := range printed[max(0, len(printed)-shownLines):] {
 		evidence, lines = append(evidence, op.Call), append(lines, fmt.Sprintf("%.300s", strings.TrimSpace(op.Name)))
 	}
-	shape, text := finer(x.Exit, logline.Shape(logline.Message(errorLine(x, printed, levels)))), "the check ends with "+x.Exit
+	shape, text := finer(x.Exit, logline.Shape(levels.Message(errorLine(x, printed, levels)))), "the check ends with "+x.Exit
 	if x.Kind == history.Hung {
 		shape, text = "it does not end", fmt.Sprintf("the check is still running after %v", f.At.Sub(f.Guest.Since))
 	}

@@ -89,7 +89,7 @@ func (e *Errors) readStorageError(text string, at clock.Instant) {
 	if !damageWords.MatchString(text) && (level == logline.Routine || networkWords.MatchString(text)) {
 		return
 	}
-	switch message := messageOf(text); {
+	switch message := e.messageOf(text); {
 	case e.incarnation == 1:
 		e.usual = append(e.usual, logline.Shape(message))
 	case slices.Contains(e.usual, logline.Shape(message)):
@@ -134,13 +134,13 @@ func (e *Errors) OfCrash(cause history.ProcessFailure, bySignal bool, incarnatio
 // later complaint. An error gives way to the last one, if the program ran on between them.
 func (e *Errors) After(message string) string {
 	i := len(e.recent) - 1
-	for i >= 0 && messageOf(e.recent[i].text) != message {
+	for i >= 0 && e.messageOf(e.recent[i].text) != message {
 		i--
 	}
 	if i < 0 {
 		return ""
 	}
-	first, rest := e.recent[i], Errors{recent: e.recent[i+1:]}
+	first, rest := e.recent[i], Errors{Levels: e.Levels, recent: e.recent[i+1:]}
 	level, _ := e.Levels.Of(first.text)
 	harmless := e.severity(first.text) < logline.Failure && (level == logline.Warning || warningWord.MatchString(first.text))
 	return rest.latest(first.at, func(p printed) bool {
@@ -158,7 +158,7 @@ func (e *Errors) After(message string) string {
 // CodeOf returns the code that was printed with a result of OfCrash, or "".
 func (e *Errors) CodeOf(message string) string {
 	for _, p := range slices.Backward(e.recent) {
-		if messageOf(p.text) == message {
+		if e.messageOf(p.text) == message {
 			return p.code
 		}
 	}
@@ -169,16 +169,16 @@ func (e *Errors) CodeOf(message string) string {
 // A banner between asterisks is only a heading, so the last line is added to it.
 func (e *Errors) latest(since clock.Instant, fits func(printed) bool) string {
 	for i, p := range slices.Backward(e.recent) {
-		if p.at < since || !fits(p) || epilogue.MatchString(messageOf(p.text)) {
+		if p.at < since || !fits(p) || epilogue.MatchString(e.messageOf(p.text)) {
 			continue
 		}
 		if strings.HasSuffix(p.text, ":") && i+1 < len(e.recent) {
-			return messageOf(p.text + " " + e.recent[i+1].text)
+			return e.messageOf(p.text + " " + e.recent[i+1].text)
 		}
 		if strings.HasSuffix(p.text, "***") && i+1 < len(e.recent) {
-			return messageOf(strings.Trim(p.text, "* ") + ": " + e.recent[len(e.recent)-1].text)
+			return e.messageOf(strings.Trim(p.text, "* ") + ": " + e.recent[len(e.recent)-1].text)
 		}
-		return messageOf(p.text)
+		return e.messageOf(p.text)
 	}
 	return ""
 }
@@ -196,9 +196,9 @@ func (e *Errors) severity(text string) logline.Level {
 	return logline.Routine
 }
 
-func messageOf(text string) string {
+func (e *Errors) messageOf(text string) string {
 	if !firstLine.MatchString(text) {
-		text = logline.Message(text)
+		text = e.Levels.Message(text)
 	}
 	text = javaThread.ReplaceAllLiteralString(text, "")
 	return strings.ToValidUTF8(text[:min(len(text), maxMessage)], "")
