@@ -90,6 +90,7 @@ func TestALostWakeUpNamesItsLines(t *testing.T) {
 	var html strings.Builder
 	require.NoError(t, page.Write(&html, f))
 	require.Regexp(t, fmt.Sprintf(`class="here"> *%d +select { // the lost wake-up`, line), html.String())
+	require.Contains(t, html.String(), "<main>\n<section id=\"line\">", "the page begins with that line")
 
 	if guest.Exact {
 		require.Equal(t, runWithSites(false, postLetter).Digest, out.Digest)

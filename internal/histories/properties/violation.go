@@ -47,7 +47,10 @@ func (e *evaluation) finding(rule string) outcome.Finding {
 			others = append(others, r)
 		}
 	}
-	for i, r := range append(changed, others...)[:min(len(reads), maxReads)] {
+	// A function that probes many names finds most of them missing, and those say least.
+	missing := slices.DeleteFunc(slices.Clone(others), func(r read) bool { return r.entry.now.exists })
+	existing := slices.DeleteFunc(others, func(r read) bool { return !r.entry.now.exists })
+	for i, r := range slices.Concat(changed, existing, missing)[:min(len(reads), maxReads)] {
 		v.Reads = append(v.Reads, r.describe(i < len(changed)))
 		if fact := r.lastEdit().fact; fact != nil && i < len(changed)+citedReads {
 			f.Evidence = append(f.Evidence, fact.Seq)
