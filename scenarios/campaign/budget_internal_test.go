@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -21,6 +22,17 @@ func TestCostlyRunsGetFewerRunsOfShrinking(t *testing.T) {
 			s.budget.Spend(work)
 		}
 		require.Equal(t, runs, s.found.Runs, "each with the work %d", work)
+	}
+}
+
+func TestAFindingOfLivenessGetsTriesWhileItHasManyFaults(t *testing.T) {
+	for faults, runs := range map[int]int{fewFaults: fewestShrinkRuns, fewFaults + 1: livenessTries} {
+		s := &shrinking{Triager: Triager{Runs: 400, budget: effort.After(1, 1)}, found: &Found{}, liveness: true}
+		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, faults)})
+		for ; s.affordable(); s.found.Runs++ {
+			s.budget.Spend(1_000_000)
+		}
+		require.Equal(t, runs, s.found.Runs)
 	}
 }
 

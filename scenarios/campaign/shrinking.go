@@ -30,12 +30,12 @@ type shrinking struct {
 
 	keep      clues.Premises
 	liveness  bool // the finding is that something never happens
-	leastRuns int  // are made however costly they are
+	leastRuns int  // are made however costly they are, once a premise has required a second search
 }
 
 // shrink sets f.Plan to the smallest plan that it finds from f.Original. It returns the run of that plan, or nil if that is the original.
 func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outcome.Outcome, error) {
-	s := &shrinking{Triager: t, found: f, signature: signature, leastRuns: fewestShrinkRuns}
+	s := &shrinking{Triager: t, found: f, signature: signature}
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
 	s.keep, s.liveness = s.knownPremises()
@@ -89,7 +89,7 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 // affordable reports whether the limits allow another candidate. Once it is false, it stays so for the rest of a search.
 func (s *shrinking) affordable() bool {
 	runs := s.found.Runs
-	return runs < s.Runs && (runs < s.leastRuns || s.budget.Allows(effort.Shrinking) || s.hasTriesLeft())
+	return runs < s.Runs && (runs < max(fewestShrinkRuns, s.leastRuns) || s.budget.Allows(effort.Shrinking) || s.hasTriesLeft())
 }
 
 // hasTriesLeft gives a finding of liveness a number of tries, until its plan has few faults. Each run that shows one waits out

@@ -1,5 +1,6 @@
 // A list of values behind HTTP and Redis's protocol, for built-in calls. It syncs only each fourth write.
 // "web STATUS FILE" serves on port 7000, and answers a POST with that status. With 500 it stores nothing.
+// With "mixed" it answers the first write with 201, and later ones with 202.
 // "web call METHOD VALUE" makes one request to server 1, prints the body, and ignores the status.
 #include "linux.h"
 
@@ -30,6 +31,7 @@ static int answer(int fd, const char *status) {
 		char *end = in + 6;
 		while (*end != ' ') end++;
 		if (*status != '5') add(end);
+		if (*status == 'm') status = count == 1 ? "201" : "202";
 		put("HTTP/1.1 "), put(status), put(" Status\r\nConnection: close\r\nContent-Length: 0\r\n\r");
 	} else {
 		put("HTTP/1.0 200 OK\r\n\r");
