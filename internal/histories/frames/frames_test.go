@@ -25,6 +25,8 @@ func TestParse(t *testing.T) {
 		{"\tat com.acme.zookeeper.R.call(R.java:2)", "com.acme.zookeeper.R.call", "com/acme/zookeeper/R.java", 2, user},
 		{"\tat zoobreak.Zoobreak.fail(Zoobreak.java:2)", "zoobreak.Zoobreak.fail", "zoobreak/Zoobreak.java", 2, history.InSimulator},
 		{`  File "/app/a.py", line 3, in poll`, "a.py:poll", "/app/a.py", 3, user},
+		{`  File "/kazoo/lock.py", line 3, in poll`, "lock.py:poll", "/kazoo/lock.py", 3, user},
+		{`  File "/app/kazoo/recipe/lock.py", line 3, in get`, "lock.py:get", "/app/kazoo/recipe/lock.py", 3, InDependency},
 		{`  File "/usr/lib/python3.11/queue.py", line 7 in get`, "queue.py:get", "/usr/lib/python3.11/queue.py", 7, std},
 		{`  File "/v/lib/python3.9/site-packages/k.py", line 7, in get`, "k.py:get", "/v/lib/python3.9/site-packages/k.py", 7, InDependency},
 	} {

@@ -53,7 +53,8 @@ func javaOrigin(pkg string) history.Origin {
 
 var (
 	pythonStandard = regexp.MustCompile(`^<frozen |/lib/python[\d.]+/`)
-	pythonLibrary  = regexp.MustCompile(`-packages/|/lib(64)?/python[\d.]+t?/|\.(egg|whl)/|/(kazoo|_pytest|pluggy)/|/bin/py\.?test[-\d]*$`)
+	pythonLibrary  = regexp.MustCompile(`-packages/|/lib(64)?/python[\d.]+t?/|\.(egg|whl)/|/(_pytest|pluggy)/|/bin/py\.?test[-\d]*$|` +
+		`/kazoo/(client\.py|retry\.py|handlers/|protocol/|recipe/)`) // a copy of kazoo, but not a project in a directory of that name
 )
 
 func pythonOrigin(file string) history.Origin {

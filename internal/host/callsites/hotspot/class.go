@@ -41,23 +41,27 @@ type fieldKey struct {
 	name  string
 }
 
-// offsetOf returns that of a field in the objects of a class. Of two with one name it is the superclass's.
+// offsetOf returns that of a field which the objects of a class must have.
 func (v *VM) offsetOf(class uint64, name string) uint64 {
-	key := fieldKey{class, name}
-	if v.offsets[key] != 0 {
-		return v.offsets[key]
+	offset := v.findField(class, name)
+	if offset == 0 {
+		remote.Fail("the class %s has no field %s", v.ClassName(class), name)
 	}
-	for c := class; c != 0; c = v.pointer(c, "Klass._super") {
+	return offset
+}
+
+// findField returns an offset, or 0. Of two fields with one name it takes the superclass's.
+func (v *VM) findField(class uint64, name string) uint64 {
+	offset, known := v.offsets[fieldKey{class, name}]
+	for c := class; !known && c != 0; c = v.pointer(c, "Klass._super") {
 		for _, f := range v.fieldsOf(c) {
 			if v.poolText(v.pointer(c, "InstanceKlass._constants"), f.name) == name {
-				v.offsets[key] = f.offset
+				offset = f.offset
 			}
 		}
 	}
-	if v.offsets[key] == 0 {
-		remote.Fail("the class %s has no field %s", v.ClassName(class), name)
-	}
-	return v.offsets[key]
+	v.offsets[fieldKey{class, name}] = offset
+	return offset
 }
 
 // field has the index of its name in the constant pool.

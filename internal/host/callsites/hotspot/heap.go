@@ -3,6 +3,8 @@ package hotspot
 import (
 	"encoding/binary"
 	"unicode/utf16"
+
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )
 
 // heapLayout is how the JVM stores objects.
@@ -52,6 +54,15 @@ func (v *VM) ClassOf(object uint64) uint64 {
 // Int returns a field of that type.
 func (v *VM) Int(object uint64, name string) int32 {
 	return int32(v.U32(object + v.offsetOf(v.ClassOf(object), name)))
+}
+
+// Enclosing returns the object that has made the receiver of a frame, if that is of an inner class. Otherwise it returns 0.
+func (v *VM) Enclosing(f remote.Frame) uint64 {
+	receiver, offset := v.Argument(f, 0), v.findField(f.Class, "this$0")
+	if offset == 0 || v.ClassOf(receiver) != f.Class { // a collection does not update an argument that is no longer used
+		return 0
+	}
+	return v.reference(receiver+offset, 0)
 }
 
 func (v *VM) field(object uint64, name string) uint64 {

@@ -12,6 +12,7 @@ import (
 type method struct {
 	site       history.Site // without a line
 	name       string
+	class      uint64
 	identity   [2]uint64 // tells it from an unloaded one at the same address
 	code, size uint64    // of its bytecode, which the table of lines follows
 	arguments  int       // in slots; 0 if it is static
@@ -37,8 +38,8 @@ func (v *VM) method(address uint64) *method {
 	if v.u16(address, "Method._access_flags")&isStatic == 0 {
 		m.arguments = int(v.u16(constant, "ConstMethod._size_of_parameters"))
 	}
-	class := v.pointer(pool, "ConstantPool._pool_holder")
-	m.site = frames.Java(v.ClassName(class)+"."+m.name, v.sourceFile(class, pool), 0)
+	m.class = v.pointer(pool, "ConstantPool._pool_holder")
+	m.site = frames.Java(v.ClassName(m.class)+"."+m.name, v.sourceFile(m.class, pool), 0)
 	v.methods[address] = m
 	return m
 }
@@ -75,7 +76,7 @@ func (v *VM) frame(m *method, bytecode, locals uint64) remote.Frame {
 	if _, known := m.lines[bytecode]; !known {
 		m.lines[bytecode] = v.line(m, bytecode)
 	}
-	f := remote.Frame{Site: m.site, Variables: locals, Slots: m.arguments}
+	f := remote.Frame{Site: m.site, Variables: locals, Slots: m.arguments, Class: m.class}
 	f.Line = m.lines[bytecode]
 	return f
 }

@@ -38,6 +38,10 @@ var (
 	curatorRunner = regexp.MustCompile(`\.CuratorFramework(Impl|Base)\.((process|perform)BackgroundOperation|queueOperation)$`)
 )
 
+func isCuratorCarrier(f remote.Frame) bool {
+	return strings.Contains(f.File, "/framework/") && curatorCarrier.MatchString(f.File)
+}
+
 func isCuratorRunner(f remote.Frame) bool {
 	return strings.HasSuffix(f.Function, "Operation") && curatorRunner.MatchString(f.Function)
 }
@@ -105,7 +109,7 @@ func (j *java) handsOver(stack []remote.Frame) callsites.Site {
 		case site.Lines == nil:
 		case isCuratorRunner(f):
 			j.pass(site, j.vm.Argument(f, 1))
-		case strings.Contains(f.File, "/framework/") && curatorCarrier.MatchString(f.File):
+		case isCuratorCarrier(f):
 			j.pass(site, j.vm.Argument(f, 0))
 		}
 	}
@@ -113,8 +117,11 @@ func (j *java) handsOver(stack []remote.Frame) callsites.Site {
 }
 
 func (j *java) carriers(f remote.Frame) []uint64 {
-	if isCuratorRunner(f) {
+	switch {
+	case isCuratorRunner(f):
 		return []uint64{j.vm.Argument(f, 1)}
+	case isCuratorCarrier(f):
+		return []uint64{j.vm.Argument(f, 0), j.vm.Enclosing(f)}
 	}
 	return []uint64{j.vm.Argument(f, 0)}
 }

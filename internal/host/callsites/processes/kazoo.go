@@ -6,12 +6,14 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // kazoo follows the client of that name. It needs no probe, because it wakes its connection with a write for each request.
 type kazoo struct {
 	*Process
-	queued map[uint64]callsites.Site // by request
+	queued   map[uint64]callsites.Site // by request
+	stopping callsites.Site            // of the latest call that closes a session
 }
 
 // isKazoo reports whether a frame is of a method in one of its files. Before Python 3.11 a frame does not name the class.
@@ -20,6 +22,9 @@ func isKazoo(f remote.Frame, file, method string) bool {
 }
 
 func methodOf(f remote.Frame) string { return f.Function[strings.LastIndexByte(f.Function, '.')+1:] }
+
+// isMethod is false for a nested function, if the version says so.
+func isMethod(f remote.Frame) bool { return !strings.Contains(f.Function, "<locals>") }
 
 func (k *kazoo) stopped(t remote.Thread, mayWake bool) {
 	if !mayWake {
@@ -36,7 +41,10 @@ func (k *kazoo) stopped(t remote.Thread, mayWake bool) {
 			k.queued[k.runtime.Argument(f, 1)] = site
 			resultClass = k.runtime.ClassOf(k.runtime.Argument(f, 2))
 		}
-		if strings.Contains(f.File, "kazoo/recipe/") && site.Lines != nil {
+		if isKazoo(f, "client.py", "stop") {
+			k.stopping = site
+		}
+		if strings.Contains(f.File, "kazoo/recipe/") && site.Lines != nil && isMethod(f) {
 			k.pass(site, k.runtime.Argument(f, 0))
 		}
 		if resultClass != 0 && strings.HasSuffix(f.File, "kazoo/client.py") {
@@ -45,12 +53,19 @@ func (k *kazoo) stopped(t remote.Thread, mayWake bool) {
 	}
 }
 
-// carriers returns a receiver, or the result that a callback gets, which may follow a path.
-func (k *kazoo) carriers(f remote.Frame) []uint64 {
-	if !strings.Contains(f.File, "kazoo/") {
-		return nil
+// carriers returns a receiver, or the result that a callback gets, which may follow a path. A function that is nested in the
+// method of a recipe has the receiver among its other variables.
+func (k *kazoo) carriers(f remote.Frame) (all []uint64) {
+	n := 0
+	if strings.Contains(f.File, "kazoo/recipe/") {
+		n = f.Slots
+	} else if strings.Contains(f.File, "kazoo/") {
+		n = 2
 	}
-	return []uint64{k.runtime.Argument(f, 0), k.runtime.Argument(f, 1)}
+	for i := range n {
+		all = append(all, k.runtime.Argument(f, i))
+	}
+	return all
 }
 
 // passToResults reaches every result that a frame knows, because a call such as ensure_path is a chain of them.
@@ -63,7 +78,10 @@ func (k *kazoo) passToResults(site callsites.Site, f remote.Frame, class uint64)
 }
 
 // writes falls back on the writer's own stack, for a client that has no thread for its connection.
-func (k *kazoo) writes(t remote.Thread, _ request) callsites.Site {
+func (k *kazoo) writes(t remote.Thread, r request) callsites.Site {
+	if r.op == wire.OpCloseSession && k.stopping.Lines != nil {
+		return k.stopping
+	}
 	stack := k.runtime.Stack(t)
 	for _, f := range stack {
 		if isKazoo(f, "protocol/connection.py", "_submit") {

@@ -11,6 +11,7 @@ type Frame struct {
 	// Variables is the address of the first of so many slots, which begin with the arguments. It is 0 in compiled code.
 	Variables uint64
 	Slots     int
+	Class     uint64 // that declares the method, in Java
 }
 
 // Thread identifies a thread of a process.
