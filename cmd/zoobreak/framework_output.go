@@ -82,7 +82,7 @@ func printResult(c *cobra.Command, ending error) error {
 		for _, w := range r.Warnings {
 			fmt.Fprintln(c.OutOrStdout(), "warning:", w)
 		}
-		fmt.Fprintf(c.OutOrStdout(), "%s: %s\n%s", r.Verdict, r.Headline, r.Report)
+		fmt.Fprintf(c.OutOrStdout(), "%s\n%sverdict: %s\n", r.Headline, r.Report, r.Verdict)
 	}
 	if e.code == exitNothing {
 		return nil

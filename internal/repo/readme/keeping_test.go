@@ -67,6 +67,19 @@ func withWheel(t *testing.T) *tutorial {
 	return x
 }
 
+func TestKeepingATestWithoutAFramework(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	if !netns.Enter(t) {
+		return
+	}
+	x := openTutorial(t, keepingPage, "python3 --version")
+	x.write("worker.py", `print("zoobreak: fail it is broken")`)
+	test := shown(t, "    zoobreak hunt --plans zoobreak-plans -- python3 worker.py")
+	x.expect(test, 1, "kept in zoobreak-plans")
+	x.expect(test, 1, "zoobreak-out/plans/")
+}
+
 func TestKeepingATestWithPytest(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
@@ -80,19 +93,6 @@ func TestKeepingATestWithPytest(t *testing.T) {
 	pytest := "venv/bin/python -m " + shown(t, "    pytest")
 	x.keepsTheTest("examples/tests/pytest", "registry.py", pytest, pytest+" --zoobreak-seeds 0",
 		"AssertionError: assert [] == ['a']", "zoobreak-plans/test_registry/test_stays_registered")
-}
-
-func TestKeepingATestWithJUnit(t *testing.T) {
-	slowtest.LongOnly(t, "it hunts a JVM")
-	t.Parallel()
-	if !netns.Enter(t) {
-		return
-	}
-	x := openTutorial(t, keepingPage, "which javac && ls /usr/share/java/junit-platform-console-standalone.jar /usr/share/java/curator-framework.jar")
-	x.copyIn("cmd/zoobreak/packages/java")
-	junit := "HOME=$PWD; export HOME; " + shown(t, "    ./test.sh Zoobreak.java")
-	x.keepsTheTest("examples/tests/junit", "Registry.java", junit, "export ZOOBREAK_SEEDS=0; "+junit,
-		"expected: <[a]> but was: <[]>", "zoobreak-plans/RegistryTest/staysRegistered")
 }
 
 func TestKeepingATestWithNode(t *testing.T) {

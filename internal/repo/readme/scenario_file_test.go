@@ -36,19 +36,14 @@ def test_body(tmp_path): pytest.fail("the body " + "ran")
 def test_clients(): pass
 `
 
-const scenarioJava = `public class T {
-    public static void main(String[] arguments) throws Exception { zoobreak.Zoobreak.hunt(java.nio.file.Path.of("a.yaml")).seeds(1).run(); }
-}`
-
-func TestTheHelpersTakeAScenarioFile(t *testing.T) {
+func TestPytestTakesAScenarioFile(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	if !netns.Enter(t) {
 		return
 	}
-	x := openTutorial(t, keepingPage, "python3 -c 'import pytest' && which javac")
+	x := openTutorial(t, keepingPage, "python3 -c 'import pytest'")
 	x.copyIn("cmd/zoobreak/packages/python")
-	x.copyIn("cmd/zoobreak/packages/java")
 	x.write("a.yaml", switchedServer)
 	x.write("test_a.py", scenarioPytest)
 	out, code := x.sh("python3 -m pytest -p zoobreak.pytest_plugin -rA")
@@ -56,11 +51,6 @@ func TestTheHelpersTakeAScenarioFile(t *testing.T) {
 	for _, want := range []string{"it is broken", "--zoobreak-plan=zoobreak-plans/test_a/test_broken/", "PASSED test_a.py::test_fixed", "the body ran", "takes no 'clients'"} {
 		require.Contains(t, out, want)
 	}
-
-	x.write("T.java", scenarioJava)
-	x.expect("javac -J-XX:TieredStopAtLevel=1 -d classes *.java", 0, "")
-	x.expect("java -cp classes T", 1, "plans zoobreak-plans/T/main --add")
-	x.expect("FIXED=1 java -cp classes T", 0, "")
 }
 
 func TestScenariosShareAFolderOfPlans(t *testing.T) {

@@ -36,8 +36,8 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"go get", "TestInstalling"},
 	},
 	"docs/keeping-a-test.md": {
-		{"zoobreak plans", "TestFromAProgramToAFinding"}, {"zoobreak hunt", "TestFromAProgramToAFinding"},
-		{"pytest", "TestKeepingATestWithPytest"}, {"./test.sh", "TestKeepingATestWithJUnit"}, {"node --test", "TestKeepingATestWithNode"},
+		{"zoobreak hunt", "TestKeepingATestWithoutAFramework"},
+		{"pytest", "TestKeepingATestWithPytest"}, {"node --test", "TestKeepingATestWithNode"},
 	},
 	"docs/programs.md":    {{"zoobreak run", "TestFromAProgramToAFinding"}, {"zoobreak hunt", "TestFromAProgramToAFinding"}, {"zoobreak replay", "TestFromAProgramToAFinding"}},
 	"docs/recipes.md":     {{"zoobreak hunt", "TestTheHuntsOfTheRecipesPage"}},

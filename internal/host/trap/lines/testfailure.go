@@ -48,7 +48,7 @@ func parseFailedTest(text string) (*history.FailedTest, error) {
 		return nil, err
 	}
 	if len(words) < 3 {
-		return nil, errors.New("write: test-failed TEST TYPE MESSAGE [FUNCTION FILE LINE]...")
+		return nil, errors.New("write: test-failed TEST TYPE MESSAGE, and FUNCTION FILE LINE for each frame")
 	}
 	test := &history.FailedTest{Name: wordline.Text(words[0])}
 	test.Stack, err = wordline.Frames(words[3:])
