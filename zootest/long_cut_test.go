@@ -55,7 +55,7 @@ func inLongCut(t *testing.T, giveUp func(*Process) bool) (out *outcome.Outcome, 
 	s.AllChecks = true
 	plans := secondPlans(s, "long-cut")
 	require.Len(t, plans, 1)
-	require.GreaterOrEqual(t, time.Duration(plans[0].Faults[0].For), time.Minute)
+	require.GreaterOrEqual(t, time.Duration(plans[0].Duration), time.Minute)
 	out, _ = scenarios.Run(s, plans[0], scenarios.Options{History: true})
 	for _, w := range out.Warnings {
 		if w.Kind == "gave-up" {

@@ -8,7 +8,7 @@ import (
 
 var oneSidedReset = &Pattern{
 	Name: "one-sided-reset",
-	Summary: "The connections of a host are [reset at the end that dialed](#a-reset-that-one-end-sees), and the other end keeps them " +
+	Summary: "Twice, the connections of a host are [reset at the end that dialed](#a-reset-that-one-end-sees), and the other end keeps them " +
 		"for 5 to 10 s. The servers take turns. With only ZooKeeper's servers, it hits a client, and begins after seed 20.",
 	Needs: []Need{needsFaults, needsPeers, needsKind(fault.Reset), {"your programs", reachesPrograms}},
 	Share: oneIn(5),
@@ -19,15 +19,19 @@ func reachesPrograms(s *System) bool {
 	return s.Serves && needsCluster.Met(s) && needsTargets.Met(s) || s.UsesZooKeeper && s.Defaults && needsClients.Met(s)
 }
 
-// resetOneSide leaves the dialer the time to come back while its peer still has the old connection.
+// resetOneSide leaves the dialer the time to come back while its peer still has the old connection. It tries in each half of
+// the run, because other faults often leave no connection.
 func resetOneSide(d *Draft) {
-	r := d.drawer()
-	c := fault.Clause{Kind: fault.Reset, Who: r.client(), At: r.at(), For: r.span("for", 5*time.Second, 10*time.Second)}
+	who := d.drawer().client()
 	switch {
 	case d.Serves && len(d.Roles) > 0:
-		c.Who = d.serverOfTurn(d.Turn)
+		who = d.serverOfTurn(d.Turn)
 	case d.Turn < firstTurns:
 		return
 	}
-	d.Add(c)
+	half := (d.Menu.Until - d.Menu.From) / 2
+	for i := range time.Duration(2) {
+		own, from := drawer{d.Menu, d.Key.Int(uint64(i))}, d.Menu.From+i*half
+		d.Add(fault.Clause{Kind: fault.Reset, Who: who, At: own.span("at", from, from+half), For: own.span("for", 5*time.Second, 10*time.Second)})
+	}
 }

@@ -3,6 +3,7 @@ package patterns
 import (
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -26,11 +27,11 @@ func outlastRetries(d *Draft) {
 		return
 	}
 	r, turn := d.drawer(), d.Turn/2
-	c := fault.Clause{Kind: fault.Cut, At: r.span("at", startUp, d.Usual/2), For: r.span("for", 70*time.Second, 100*time.Second)}
+	c := fault.Clause{Kind: fault.Cut, At: r.span("at", 2*startUp, d.Usual/2), For: r.span("for", 70*time.Second, 100*time.Second)}
 	if turn%2 == 1 {
 		c.For = r.span("for", 100*time.Second, 3*time.Minute)
 	}
-	d.Duration += c.For
+	d.Duration = max(d.Duration, c.At+clock.Span(d.Usual/2)) + c.For
 	switch {
 	case turn%3 == 1:
 		c.Who, c.On, c.Nth = fault.It(), fault.OnRequest, r.nth(3)
@@ -41,7 +42,17 @@ func outlastRetries(d *Draft) {
 	default:
 		for client := 1; client <= d.Clients; client++ {
 			c.Who = fault.Client(client)
-			d.Add(c)
+			d.Add(interruptWork(c), c)
 		}
 	}
+}
+
+// workPeriod is how long before the outage a client may be cut off in the middle of its work.
+const workPeriod = clock.Span(startUp)
+
+// interruptWork begins a cut early, if its client gets a reply just before. The client's next request then uses up its retries,
+// where an idle one would only reconnect.
+func interruptWork(cut fault.Clause) fault.Clause {
+	cut.At, cut.For, cut.On, cut.Nth = cut.At-workPeriod, workPeriod, fault.OnReply, 1
+	return cut
 }

@@ -1,6 +1,7 @@
 package runchecks
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,9 +16,12 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// AllowGivingUp turns into warnings the failures of programs since one of the outages began, and the findings that may follow
+// AllowGivingUp turns into warnings the failures of programs since the longest of the outages began, and the findings that may follow
 // from those or from an exit. A program that stays alive must work again, and a violation of safety follows from no exit.
 func AllowGivingUp(log *history.Log, out *outcome.Outcome, outages []fault.Clause) {
+	if len(outages) == 0 {
+		return
+	}
 	g := findGivingUp(log, outages)
 	if len(g.quitters) == 0 {
 		return
@@ -65,8 +69,9 @@ type givingUp struct {
 
 func findGivingUp(log *history.Log, outages []fault.Clause) givingUp {
 	g, spans := givingUp{log: log}, log.FaultSpans()
+	longest := slices.MaxFunc(outages, func(a, b fault.Clause) int { return cmp.Compare(a.For, b.For) })
 	i := slices.IndexFunc(spans, func(s history.FaultSpan) bool {
-		return slices.ContainsFunc(outages, func(c fault.Clause) bool { return c.For == s.On.Fault.For && s.On.Fault.Is(string(c.Kind)) })
+		return s.On.Fault.For == longest.For && s.On.Fault.Is(string(longest.Kind))
 	})
 	if i < 0 || log.End == nil {
 		return g
