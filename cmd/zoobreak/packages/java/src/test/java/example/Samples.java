@@ -30,7 +30,7 @@ public final class Samples {
     private Samples() {}
 
     /** Its constructor works only in the simulator. */
-    @Accept(value = "lock-herd", reason = "it has three clients")
+    @Accept(value = "HERD", reason = "it has three clients")
     public static class Options {
         private final String servers;
 
