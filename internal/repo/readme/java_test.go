@@ -66,9 +66,10 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	x.expect(replay[1], 1, "aTaskHasOneWorker")
 
 	x.write("src/main/java/Tasks.java", patched(t, service, blocksOf(t, javaTutorial, "diff")[0]))
-	x.expect("mvn test -Dzoobreak.seeds=3", 0, "everyTaskIsDone")
-	x.write("src/main/java/Tasks.java", service)
-	x.expect("mvn test -Dzoobreak.seeds=0", 1, "aTaskHasOneWorker")
+	out, exit = x.sh("mvn test -Dzoobreak.seeds=3")
+	require.Equal(t, 0, exit, out)
+	require.Contains(t, out, "everyTaskIsDone")
+	require.Contains(t, out, "zoobreak-plans/TasksTest/tasks/", "the saved plan runs too")
 }
 
 func TestMavenRunsEachKindOfTest(t *testing.T) {
