@@ -100,7 +100,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: dist example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: dist java example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -108,7 +108,7 @@ help:
 	@echo '  make test                test every package, with few seeds and without the slowest tests'
 	@echo '  make check               run gofmt, go vet, and staticcheck on the files added since the first release'
 	@echo '  make docs                regenerate the command output in docs/course, and the page of system calls'
-	@echo '  make dist                build the archive, .deb, wheel and npm package in dist/ (PLATFORMS="linux/amd64 darwin/arm64")'
+	@echo '  make dist                build the archive, .deb, wheel, npm package and Maven artifact in dist/ (PLATFORMS="linux/amd64 darwin/arm64")'
 	@echo 'Also run by .ci/run:'
 	@echo '  make test E2E_TESTS=1    also run the end-to-end tests: browsers, Java, whole hunts, the examples of the docs'
 	@echo '  make test-rebuilds       run the tests that compile zoobreak again, for tier B'
@@ -119,6 +119,7 @@ help:
 	@echo '  make examples            lint and test these modules in examples/: $(EXAMPLES)'
 	@echo '  make etcd                lint examples/etcd and run a few seeds, in tier B'
 	@echo '  make python-checks       run flake8 and mypy on the Python files'
+	@echo '  make java                lint, test and install the Java library with Maven, and run its tutorial'
 	@echo '  make zk-suite            run the tests of go-zookeeper/zk against zoobreak serve'
 	@echo 'Longer tests:'
 	@echo '  make test-long           run all tests with all their seeds'
@@ -211,6 +212,12 @@ dist:
 
 python-checks:
 	scripts/python-checks.sh
+
+# It installs the artifact into the local Maven repository, where the tests' projects find it.
+java:
+	mvn -B -f cmd/zoobreak/packages/java install checkstyle:check
+	mvn -B -q -f bench/curator test-compile
+	MAVEN_TESTS=1 $(QUICK) go test -count=1 -run='^TestMaven' ./internal/repo/readme
 
 # The next three are slow, so only make soak runs them.
 installing:
