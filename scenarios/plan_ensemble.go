@@ -37,10 +37,14 @@ func (s *Scenario) ensembleUsers(p *Plan) (users []int) {
 	return users
 }
 
-// sharesSeeds reports whether ZooKeeper's patterns draw beside the cluster's. They are default patterns, so a list of kinds
-// rules them out.
+// sharesSeeds reports whether ZooKeeper's patterns draw beside the cluster's. A list of kinds must have one with which they
+// aim at a client: the others would only hit the ensemble.
 func (s *Scenario) sharesSeeds(seed uint64) bool {
-	if s.System.Ensemble() == 0 || !s.Production || s.Faults.Max == 0 {
+	if s.System.Ensemble() == 0 || s.Faults.Max == 0 || s.System.SparesAllThatNeedZooKeeper() {
+		return false
+	}
+	aims := slices.Contains(s.Faults.Kinds, fault.Reset) || slices.Contains(s.Faults.Kinds, fault.Cut)
+	if !s.Production && !(s.System.OnlyListedKinds && aims) {
 		return false
 	}
 	return len(s.ensembleUsers(&Plan{Engine: Engine})) > 0 && !s.storySystem(seed).HasCustomFaults()
@@ -72,6 +76,9 @@ func (s *Scenario) ensembleForPatterns(p *Plan) patterns.Beside {
 	like := Guests(s.Name, s.System.Ensemble(), len(users), time.Duration(p.Session), s.Duration, nil)
 	like.Production, like.GuestChecks, like.excluded = true, s.GuestChecks, s.excluded
 	like.Faults.Max, like.Faults.From, like.Faults.Until = s.Faults.Max, s.Faults.From, s.Faults.Until
+	if s.System.OnlyListedKinds {
+		like.Faults.Kinds = slices.DeleteFunc(like.Faults.Kinds, func(k fault.Kind) bool { return !slices.Contains(s.Faults.Kinds, k) })
+	}
 	system := like.forPatterns(systemKind{guestClients: true}, &Plan{Servers: like.Servers, Clients: like.Clients}, 0)
 	return patterns.Beside{System: system, Users: users}
 }

@@ -43,7 +43,7 @@ const brokerExpires = `{"version": 1, "scenario": "system", "service": "broker",
 "faults": [{"kind": "expire", "who": "server 5 as client", "at": "2s"}]}`
 
 func brokers(arguments, rest string) string {
-	return "zookeeper: 3\nroles:\n  - name: broker\n    server: true\n    count: 2\n    command: /usr/bin/python3 broker.py " + arguments + "\n" + rest
+	return "zookeeper: 3\nroles:\n  - name: broker\n    server: true\n    count: 2\n    command: '/usr/bin/python3 broker.py " + arguments + "'\n" + rest
 }
 
 // withKazoo reports whether the test goes on in this process, which then has only a loopback network.

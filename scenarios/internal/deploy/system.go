@@ -149,6 +149,12 @@ func (s *System) Ensemble() int {
 	return s.Roles[0].Count
 }
 
+// SparesAllThatNeedZooKeeper reports whether some roles depend on the ensemble, and faults may hit none of them.
+func (s *System) SparesAllThatNeedZooKeeper() bool {
+	needing := slices.DeleteFunc(slices.Clone(s.Roles), func(r Role) bool { return r.Task != nil || !slices.Contains(r.DependsOn, ZooKeeper) })
+	return len(needing) > 0 && !slices.ContainsFunc(needing, func(r Role) bool { return !r.Spared })
+}
+
 // Numbers returns the numbers of a role's processes among the servers, or among the clients.
 func (s *System) Numbers(role Role) (numbers []int) {
 	first := 1
