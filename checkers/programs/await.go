@@ -26,6 +26,7 @@ type moment struct {
 	calm       clock.Instant
 	waiting    []*held.Wait // the wait of each running program that has declared no outcome
 	undeclared []*held.Wait // the same for programs that wait without declaring it
+	outsiders  []int        // the processes that idleLock ignores
 }
 
 // atMoment calls use with the end of a history, unless that is invalid or its faults have not ended.
@@ -50,9 +51,15 @@ func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
 }
 
 func (m *moment) stalls() []stall {
-	idle := m.idleLock()
+	idle, apart := m.idleLock(), m.idleInAGroup()
+	if len(idle) > 0 && len(apart) > 0 && apart[0].since < idle[0].since { // the latest turn was in another group
+		idle = apart
+	}
 	if len(idle) == 0 {
 		idle = m.idleAmongSeveral()
+	}
+	if len(idle) == 0 {
+		idle = apart
 	}
 	if len(idle) == 0 {
 		idle = m.leakedPermits()

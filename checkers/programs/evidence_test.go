@@ -155,6 +155,20 @@ func TestALostEventOfAnotherPathExcusesNoStall(t *testing.T) {
 	loses("/settings").finds(t, "lock-granted: no waiter gets the lock; behind a node whose owner does not hold it")
 }
 
+func TestAnotherLockHidesNoLockThatWasNeverGranted(t *testing.T) {
+	beside := func(read wire.Path) *script {
+		s := beginWithSession()
+		s.send(1, history.Op{Name: "create", Path: lockNode(1)}, history.Unknown)
+		s.change(lockNode(1), 1, "")
+		other := bystander{client: 7, zooKeeper: true}
+		other.lockStep(history.Acquire, "create")(s)
+		other.request(s, "getChildren", read)
+		return s.awaitLock(healed)
+	}
+	beside("/elsewhere").finds(t, "lock-granted: no waiter gets the lock")
+	beside("/lock").finds(t) // that may be the same lock under another name
+}
+
 func TestADeadlockHidesNoBugOfOtherProcesses(t *testing.T) {
 	beside := func(path wire.Path) *script {
 		s := twoLeadersAfter(func(s *script) {

@@ -1,10 +1,12 @@
 package programs_test
 
 import (
+	"archive/zip"
 	"cmp"
 	"flag"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -21,6 +23,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -81,6 +84,42 @@ func TestEvidenceIsLocal(t *testing.T) {
 	}
 }
 
+// The same holds for the recorded runs of real programs. Their zxids leave no room, so the bystanders change no node.
+func TestEvidenceIsLocalInRecordedRuns(t *testing.T) {
+	archive, err := zip.OpenReader("../verdicts/testdata/programs.zip")
+	require.NoError(t, err)
+	defer archive.Close()
+	for _, file := range archive.File {
+		t.Run(file.Name, func(t *testing.T) {
+			lines, err := file.Open()
+			require.NoError(t, err)
+			log, err := history.ReadLines(lines)
+			require.NoError(t, err)
+			base := &script{log: *log}
+			unmixed, _ := base.mixedWith(nil)
+			want := coarse(unmixed.verdicts())
+			bystanders := rapid.Custom(func(t *rapid.T) []addition { return drawBystanders(t, base) })
+			for seed := range slowtest.Sample(3, 30) {
+				mixed, _ := base.mixedWith(bystanders.Example(seed))
+				require.Equal(t, want, coarse(mixed.verdicts()), "seed %d", seed)
+			}
+		})
+	}
+}
+
+// coarse leaves out the finer parts of signatures. A second lock can reveal where the first has its nodes, and so a cause.
+func coarse(verdicts []string) []string {
+	for i, v := range verdicts {
+		verdicts[i] = finerParts.ReplaceAllString(v, "$1")
+	}
+	return slices.Compact(verdicts)
+}
+
+var finerParts = regexp.MustCompile(outcome.Finer + `.*( \[\w+\])$`)
+
+// isRecorded reports whether a history is that of a real run.
+func (s *script) isRecorded() bool { return s.session == nil }
+
 // addition is a step of a bystander. It comes before the event of the base history with the number slot, after a share of the
 // time since the event before that.
 type addition struct {
@@ -93,12 +132,13 @@ type addition struct {
 type bystander struct {
 	client    int
 	zooKeeper bool
+	readOnly  bool // its requests change no node
 }
 
 // drawBystanders returns the steps of up to three processes. Each takes up an occupation, and then meets a fate.
 func drawBystanders(t *rapid.T, base *script) (all []addition) {
 	for i := range rapid.IntRange(1, 3).Draw(t, "bystanders") {
-		b := bystander{client: 7 + i, zooKeeper: held.Of(base.log.Sorted()).ZooKeeper}
+		b := bystander{client: 7 + i, zooKeeper: held.Of(base.log.Sorted()).ZooKeeper, readOnly: base.isRecorded()}
 		pick := func(label string, choices map[string][]func(*script)) []func(*script) {
 			return choices[rapid.SampledFrom(slices.Sorted(maps.Keys(choices))).Draw(t, label)]
 		}
@@ -140,8 +180,10 @@ func (b bystander) commit(s *script, name string, node wire.Path) {
 		data = nil
 	}
 	b.request(s, name, path)
-	s.change(node, s.session[b.client], data...)
-	s.authoredBy(b.client)
+	if !b.readOnly {
+		s.change(node, s.session[b.client], data...)
+		s.authoredBy(b.client)
+	}
 }
 
 // authoredBy says who asked for the latest change.
@@ -260,7 +302,8 @@ const zxidGap = 100
 func (s *script) mixedWith(additions []addition) (mixed *script, awaited bool) {
 	mixed = &script{session: map[int]wire.SessionID{}}
 	private.Of(&mixed.log).HoldRules = private.Of(&s.log).HoldRules
-	slots, calls := s.slots(), map[*history.Op]history.Handle{}
+	mixed.log.Initial = s.log.Initial
+	slots, calls, gap := s.slots(), map[*history.Op]history.Handle{}, either[wire.Zxid](s.isRecorded(), 1, zxidGap)
 	for _, e := range s.events() {
 		for len(additions) > 0 && slots[additions[0].slot] == e.position {
 			mixed.now = mixed.now.Add(time.Duration(additions[0].share * float64(e.at.Sub(mixed.now))))
@@ -273,9 +316,9 @@ func (s *script) mixedWith(additions []addition) (mixed *script, awaited bool) {
 			if e.fact.Kind == history.ProgressAwaited {
 				awaited = mixed.awaitsLocks()
 			}
-			mixed.copyFact(*e.fact)
+			mixed.copyFact(*e.fact, gap)
 		case e.position == e.op.Call:
-			calls[e.op] = mixed.copyCall(*e.op)
+			calls[e.op] = mixed.copyCall(*e.op, gap)
 		default:
 			mixed.log.Return(calls[e.op], e.at, e.op.Status, nil)
 		}
@@ -290,17 +333,17 @@ func (s *script) awaitsLocks() bool {
 	return programs.Undecided(log, s.now, time.Hour)
 }
 
-func (s *script) copyFact(f history.Fact) {
-	f.Zxid, f.Hash = f.Zxid*zxidGap, f.Hash*zxidGap
+func (s *script) copyFact(f history.Fact, gap wire.Zxid) {
+	f.Zxid, f.Hash = f.Zxid*gap, f.Hash*uint64(gap)
 	s.zxid = max(s.zxid, f.Zxid)
 	s.fact(f)
 }
 
-func (s *script) copyCall(op history.Op) history.Handle {
-	op.Zxid, op.Status, op.Return, op.ReturnAt = op.Zxid*zxidGap, history.Pending, 0, 0
+func (s *script) copyCall(op history.Op, gap wire.Zxid) history.Handle {
+	op.Zxid, op.Status, op.Return, op.ReturnAt = op.Zxid*gap, history.Pending, 0, 0
 	if op.Detail != nil {
 		detail := *op.Detail
-		detail.Since *= zxidGap
+		detail.Since *= gap
 		op.Detail = &detail
 	}
 	return s.log.Call(s.now, op)

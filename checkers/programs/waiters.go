@@ -33,19 +33,21 @@ func (m *moment) holders() []*held.Hold {
 	waiting := slices.Concat(m.waiting, m.undeclared)
 	return slices.DeleteFunc(slices.Clone(m.Holds()), func(g *held.Hold) bool {
 		waits := func(w *held.Wait) bool { return w.Client == g.Client }
-		return g.Until != checkers.Endless || slices.ContainsFunc(waiting, waits) && !m.standsBy(g)
+		return g.Until != checkers.Endless || m.ignores(g.Client) || slices.ContainsFunc(waiting, waits) && !m.standsBy(g)
 	})
 }
 
 // lastTurnAt returns when a lock was last acquired or released.
 func (m *moment) lastTurnAt() (at clock.Instant) {
 	for i := range m.Ops {
-		if op := &m.Ops[i]; op.Kind == history.Release || op.Kind == history.Acquire && op.Status == history.OK {
+		op := &m.Ops[i]
+		isTurn := op.Kind == history.Release || op.Kind == history.Acquire && op.Status == history.OK
+		if isTurn && !m.ignores(op.Client) {
 			at = max(at, checkers.When(op))
 		}
 	}
 	for _, g := range m.Holds() {
-		if g.Election && g.Until != checkers.Endless {
+		if g.Election && g.Until != checkers.Endless && !m.ignores(g.Client) {
 			at = max(at, m.TimeOf(g.Until))
 		}
 	}
@@ -127,7 +129,7 @@ func (m *moment) waitsForAnother(g *held.Hold) bool {
 
 // head returns the oldest existing node of a lock, or nil.
 func (m *moment) head(lock string) *held.Node {
-	if i := slices.IndexFunc(m.Nodes(), func(n *held.Node) bool { return n.Exists() && m.OfLock(lock, n) }); i >= 0 {
+	if i := slices.IndexFunc(m.Nodes(), func(n *held.Node) bool { return n.Exists() && !m.ignores(n.Client) && m.OfLock(lock, n) }); i >= 0 {
 		return m.Nodes()[i]
 	}
 	return nil
@@ -193,6 +195,7 @@ func (m *moment) triesSince(since clock.Instant) (all []try) {
 			}
 		}
 	}
+	all = slices.DeleteFunc(all, func(t try) bool { return m.ignores(t.client) })
 	slices.SortStableFunc(all, func(a, b try) int { return cmp.Compare(a.at, b.at) })
 	return all
 }

@@ -42,6 +42,7 @@ type Index struct {
 	declaresWait map[int]bool
 
 	requests     table[map[int][]*history.Op]
+	subjects     table[map[int][]wire.Path]
 	declared     table[map[int][]wire.Path]
 	faults       table[[]Fault]
 	transactions table[[]*Transaction]

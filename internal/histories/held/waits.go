@@ -138,9 +138,9 @@ func (x *Index) InferredLockWaits(now clock.Instant) []*Wait {
 	})
 }
 
-// IsTakenInTurns reports whether a lock was released before the first fault.
+// IsTakenInTurns reports whether a lock was released before the first fault that can have been the reason.
 func (x *Index) IsTakenInTurns(lock string) bool {
 	return slices.ContainsFunc(x.Holds(), func(g *Hold) bool {
-		return g.Name == lock && g.Until < x.FirstFault() && g.Node() != nil && g.Node().Removal == ByRequest
+		return g.Name == lock && g.Node() != nil && g.Node().Removal == ByRequest && g.Until < x.firstFaultFor(g.Client)
 	})
 }
