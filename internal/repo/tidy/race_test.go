@@ -33,7 +33,6 @@ var unraced = map[string]string{
 	"internal/host/readset":                  "it starts no goroutine",
 	"internal/host/callsites/goroutines":     "it starts no goroutine",
 	"internal/host/callsites/remote":         "it starts no goroutine",
-	"zootest/internal/testcache":             "it starts no goroutine",
 	"internal/host/inputs":                   "it starts no goroutine",
 	"internal/host/container":                "it starts no goroutine",
 	"internal/host/container/compose":        "it starts no goroutine",
