@@ -101,7 +101,8 @@ func (n *narrator) failedCalls() (events []event) {
 		if !isRequest || op.Status != history.Fail && op.Status != history.Unknown || op.Client == 0 || !n.clients[op.Client] || op.Return > n.to {
 			continue
 		}
-		if !slices.ContainsFunc(events, func(e event) bool { return e.op.Client == op.Client }) {
+		onlyWaits := n.blames() && n.cause.Culprit.Process != 0 && op.Client != n.cause.Culprit.Process
+		if !onlyWaits && !slices.ContainsFunc(events, func(e event) bool { return e.op.Client == op.Client }) {
 			events = append(events, n.logLine(op))
 		}
 	}

@@ -111,7 +111,7 @@ func (n *narrator) stallLines() []event {
 		}
 		return n.carrier != nil && first.Client == n.carrier.From.Process && first.CallAt > n.carrier.Request.Sent && !e.IsRoutine()
 	})
-	return withRank(direct, slices.Concat(tail(mentions, mentioningLines), reactions[:min(len(reactions), reactingLines)]))
+	return slices.Concat(withRank(direct, tail(mentions, mentioningLines)), withRank(decisive, reactions[:min(len(reactions), reactingLines)]))
 }
 
 // ownLines returns the entries that satisfy is, and that no client library has printed. Of those that are alike it keeps the first.

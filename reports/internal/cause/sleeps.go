@@ -38,7 +38,9 @@ func (c *chooser) addLastActions(process int, anchors []moment) {
 	sleepRank := rank
 	for _, s := range c.sleeps(process) {
 		suspect := c.isSuspect(s)
-		if suspect || c.Stalled {
+		if !suspect && c.Stalled && waitsForTime(s) && len(c.goroutines.Stack(s.Stack)) == 1 { // a main function that keeps its process alive
+			c.add(Event{Sleep: s}, rank+3)
+		} else if suspect || c.Stalled {
 			c.add(Event{Sleep: s}, sleepRank).Suspect = suspect && c.Stalled
 			sleepRank++
 		}
