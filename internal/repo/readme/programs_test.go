@@ -79,7 +79,7 @@ func TestFromAProgramToAFinding(t *testing.T) {
 	x.expect(commandOf(t, page, "zoobreak hunt"), 1, "replayed 1 of 1")
 	x.expect(replay, 1, "rule registered-once")
 	x.expect("zoobreak plans zoobreak-plans --add "+finding, 0, "kept ")
-	plans := commandOf(t, keepingPage, "zoobreak plans")
+	const plans = "zoobreak plans zoobreak-plans -- python3 worker.py"
 	x.expect(strings.Replace(plans, " plans", " plans --refresh", 1), 1, "its neighbors fail ")
 	stop := strings.Replace(commandOf(t, "docs/debugging.md", "zoobreak replay"), "FINDING", finding+" --out stopped", 1)
 	out, _ := x.sh(stop)
@@ -89,7 +89,7 @@ func TestFromAProgramToAFinding(t *testing.T) {
 	x.write("worker.py", x.blocks[0]+x.blocks[1])
 	x.expect(strings.Replace(replay, " replay", " replay --no-neighbors", 1), 0, "not reproduced")
 	x.expect(plans, 0, " before, and 0 of ")
-	x.expect(strings.Replace(commandOf(t, keepingPage, "zoobreak hunt"), "1..20", "1..6", 1), 0, "0 violations")
+	x.expect(strings.Replace(commandOf(t, keepingPage, "zoobreak hunt"), "zoobreak-plans", "no-plans --seeds 6", 1), 0, "0 violations")
 }
 
 func TestASystemOfPrograms(t *testing.T) {
