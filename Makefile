@@ -1,4 +1,4 @@
-# `make` lists the targets. docs/testing.md says when to run which.
+# `make` lists the targets. docs/design/contributing.md says when to run which.
 
 # The packages that use goroutines, and their test suites. The rest is single-threaded, which internal/repo/tidy enforces.
 RACE_PACKAGES = $(addprefix ./,client client/clienttest client/dial client/realtime client/runtimetest clock/clocktest clock/wall cmd/zoobreak disk/disktest \

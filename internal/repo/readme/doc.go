@@ -1,7 +1,7 @@
 // Package readme keeps the documents true.
 //
 // Owns: the tests that run what README.md and the pages under docs/ show: go tests in a module outside this one,
-// commands, exit codes; that the requests of docs/test-server.md are answered; and
+// commands, exit codes; that the requests of docs/reference/test-server.md are answered; and
 // that links between documents lead somewhere.
 //
 // Does not own: the documents, or any test of what they are about.

@@ -70,11 +70,11 @@ func TestGoTestOfALockInTierB(t *testing.T) {
 // breaks is seen, and once in a while whether it does, is up to the Go scheduler.
 const replays = 3
 
-// The ordinary test of docs/test-server.md passes, and its fault fires: without that it would fail.
+// The ordinary test of docs/reference/test-server.md passes, and its fault fires: without that it would fail.
 func TestOrdinaryTest(t *testing.T) {
 	t.Parallel()
 	long(t)
-	block := goBlock(t, document(t, "docs/test-server.md"), ordinary)
+	block := goBlock(t, document(t, "docs/reference/test-server.md"), ordinary)
 	dir := moduleOf(t, block)
 	out, err := inModule(dir, "test", "-count=1", "-v")
 	require.NoError(t, err, out)
@@ -85,11 +85,11 @@ func TestOrdinaryTest(t *testing.T) {
 	require.Contains(t, out, "zooserver: lose-reply create /lock/* nth 2: never fired (1 matched)")
 }
 
-// The program of docs/recipes.md is served, and gets its lock.
+// The program of docs/reference/built-in-client.md is served, and gets its lock.
 func TestProgramOfOurs(t *testing.T) {
 	t.Parallel()
 	long(t)
-	out, err := inModule(moduleOf(t, goBlock(t, document(t, "docs/recipes.md"), ours)), "test", "-count=1", "-v")
+	out, err := inModule(moduleOf(t, goBlock(t, document(t, "docs/reference/built-in-client.md"), ours)), "test", "-count=1", "-v")
 	require.NoError(t, err, out)
 	require.Regexp(t, `send this token with every protected write: 0x\w+`, out)
 }

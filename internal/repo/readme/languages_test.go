@@ -33,7 +33,7 @@ var (
 // with the page's own command, and prints what the page shows.
 func TestOtherLanguages(t *testing.T) {
 	slowtest.Mark(t)
-	page := document(t, "docs/test-server.md")
+	page := document(t, "docs/reference/test-server.md")
 	ready := serving(t, strings.Fields(start.FindStringSubmatch(page)[1]))
 	shown := map[string]string{}
 	require.NoError(t, json.Unmarshal([]byte(readyLine.FindStringSubmatch(page)[1]), &shown))

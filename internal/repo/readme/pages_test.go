@@ -139,7 +139,7 @@ func TestTheCommandsOfTheClustersPage(t *testing.T) {
 func TestTheHuntsOfTheRecipesPage(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
-	const page, few = "docs/recipes.md", " --seeds 1..20 --shrink 0"
+	const page, few = "docs/reference/built-in-client.md", " --seeds 1..20 --shrink 0"
 	x := &tutorial{t: t, dir: t.TempDir()}
 	x.expect(commandOf(t, page, "zoobreak hunt 'recipe")+few, 0, "0 violations")
 	x.expect(commandOf(t, page, "zoobreak hunt naive-b13 ")+few, 1, "ME-effect")
@@ -149,7 +149,7 @@ func TestTheHuntsOfTheRecipesPage(t *testing.T) {
 func TestTheCheckOfTheHistoriesPage(t *testing.T) {
 	slowtest.Mark(t)
 	t.Parallel()
-	const page = "docs/histories.md"
+	const page = "docs/reference/histories.md"
 	out, code := (&tutorial{t: t, dir: root}).sh(commandOf(t, page, "zoobreak check"))
 	require.Equal(t, 1, code, out)
 	first, _, _ := strings.Cut(out, "\n")
@@ -173,7 +173,7 @@ func TestTheServersOfTheServePage(t *testing.T) {
 			x := &tutorial{t: t, dir: t.TempDir()}
 			x.write("zoo.cfg", "clientPortAddress=127.0.0.1\nclientPort=2181\ndataDir="+x.dir+"\n")
 			paths := strings.NewReplacer("zoo.cfg", filepath.Join(x.dir, "zoo.cfg"), "/backup/zookeeper", backup)
-			args := strings.Fields(commandOf(t, "docs/serve.md", "zoobreak "+prefix))[1:]
+			args := strings.Fields(commandOf(t, "docs/reference/server.md", "zoobreak "+prefix))[1:]
 			for i := range args {
 				args[i] = paths.Replace(args[i])
 			}
@@ -196,5 +196,5 @@ func TestHuntingAllScenarios(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	// Coverage would compile zoobreak again.
-	(&tutorial{t: t, dir: t.TempDir()}).expect(commandOf(t, "docs/testing.md", "zoobreak hunt all")+" --seeds 1..20 --cover=false", 0, "0 violations")
+	(&tutorial{t: t, dir: t.TempDir()}).expect(commandOf(t, "docs/design/contributing.md", "zoobreak hunt all")+" --seeds 1..20 --cover=false", 0, "0 violations")
 }

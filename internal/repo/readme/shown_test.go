@@ -2,6 +2,7 @@ package readme
 
 import (
 	"io/fs"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -26,11 +27,11 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"go test", "TestTheGoCommandsOfTheDebuggingPage"}, {"eval", "TestTheGoCommandsOfTheDebuggingPage"},
 		{"go install github.com/go-delve", "TestTheGoCommandsOfTheDebuggingPage"}, {"dlv test", "TestTheGoCommandsOfTheDebuggingPage"},
 	},
-	"docs/go-recipes.md": {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
-	"docs/go-servers.md": {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
-	"docs/tutorial.md":   {{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestTheTutorial"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
-	"docs/histories.md":  {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
-	"docs/hunting.md":    {{"zoobreak hunt", "TestTheFirstHunt"}},
+	"docs/go-recipes.md":          {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
+	"docs/go-servers.md":          {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/tutorial.md":            {{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestTheTutorial"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/reference/histories.md": {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
+	"docs/hunting.md":             {{"zoobreak hunt", "TestTheFirstHunt"}},
 	"docs/install.md": {
 		{"go install", "TestAddingZoobreakFromAClone"}, {"zoobreak version", "TestEachPackageHuntsWithoutGo"}, {"zoobreak hunt", "TestEachPackageHuntsWithoutGo"},
 		{"go get", "TestInstalling"},
@@ -39,15 +40,15 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"zoobreak hunt", "TestKeepingATestWithoutAFramework"},
 		{"pytest", "TestKeepingATestWithPytest"}, {"node --test", "TestKeepingATestWithNode"},
 	},
-	"docs/programs.md":    {{"zoobreak run", "TestFromAProgramToAFinding"}, {"zoobreak hunt", "TestFromAProgramToAFinding"}, {"zoobreak replay", "TestFromAProgramToAFinding"}},
-	"docs/recipes.md":     {{"zoobreak hunt", "TestTheHuntsOfTheRecipesPage"}},
-	"docs/serve.md":       {{"zoobreak serve", "TestTheServersOfTheServePage"}},
-	"docs/compose.md":     {{"zoobreak", "TestFromAComposeFileToAFinding"}},
-	"docs/systems.md":     {{"zoobreak hunt counter", "TestASystemWithItsOwnClients"}, {"zoobreak", "TestASystemOfPrograms"}},
-	"docs/test-server.md": {{"zoobreak serve", "TestOtherLanguages"}},
-	"docs/testing.md":     {{"zoobreak hunt all", "TestHuntingAllScenarios"}},
-	"docs/checks.md":      {{"zoobreak", "TestTheLockFileOfTheChecksPage"}},
-	"docs/faults.md":      {{"zoobreak", "TestTheCommandsOfTheFaultsPage"}},
+	"docs/programs.md":                  {{"zoobreak run", "TestFromAProgramToAFinding"}, {"zoobreak hunt", "TestFromAProgramToAFinding"}, {"zoobreak replay", "TestFromAProgramToAFinding"}},
+	"docs/reference/built-in-client.md": {{"zoobreak hunt", "TestTheHuntsOfTheRecipesPage"}},
+	"docs/reference/server.md":          {{"zoobreak serve", "TestTheServersOfTheServePage"}},
+	"docs/compose.md":                   {{"zoobreak", "TestFromAComposeFileToAFinding"}},
+	"docs/systems.md":                   {{"zoobreak hunt counter", "TestASystemWithItsOwnClients"}, {"zoobreak", "TestASystemOfPrograms"}},
+	"docs/reference/test-server.md":     {{"zoobreak serve", "TestOtherLanguages"}},
+	"docs/design/contributing.md":       {{"zoobreak hunt all", "TestHuntingAllScenarios"}},
+	"docs/checks.md":                    {{"zoobreak", "TestTheLockFileOfTheChecksPage"}},
+	"docs/faults.md":                    {{"zoobreak", "TestTheCommandsOfTheFaultsPage"}},
 	"docs/findings.md": {
 		{"zoobreak replay", "TestTheReplaysOfTheFindingsPage"}, {"cd examples/etcd", "TestTheEtcdBugOfTheFindingsPage"}, {"cd examples", "TestTheReplaysOfTheFindingsPage"},
 	},
@@ -69,7 +70,9 @@ func TestEveryShownCommandHasATest(t *testing.T) {
 	tests := sources(t, "internal/repo/readme/*_test.go") + document(t, "cmd/zoobreak/install_test.go")
 	all, err := fs.Glob(os.DirFS(root), "docs/*.md")
 	require.NoError(t, err)
-	for _, page := range append(all, "README.md", "docs/ci/README.md", "examples/clusters/README.md") {
+	all = slices.AppendSeq(all, maps.Keys(runBy))
+	slices.Sort(all)
+	for _, page := range slices.Compact(all) {
 		commands := indentedCommand.FindAllStringSubmatch(fenced.ReplaceAllString(document(t, page), ""), -1)
 		for _, r := range runBy[page] {
 			assert.True(t, strings.Contains(tests, "\nfunc "+r.test+"("), "there is no %s", r.test)

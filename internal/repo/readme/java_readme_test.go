@@ -1,0 +1,30 @@
+//go:build unix
+
+package readme
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestMavenRunsTheREADME(t *testing.T) {
+	x := mavenProject(t)
+	if x == nil {
+		return
+	}
+	const page, file = "README.md", "src/test/java/OrdersTest.java"
+	require.Equal(t, commandOf(t, javaTutorial, "mvn -f"), commandOf(t, page, "mvn -f"))
+	dependency := strings.Join(strings.Fields(blocksOf(t, page, "xml")[0]), "")
+	require.Contains(t, blocksOf(t, javaTutorial, "xml")[0], dependency)
+
+	test := blocksOf(t, page, "java")[0]
+	x.write(file, test)
+	out, exit := x.sh(commandOf(t, page, "mvn test"))
+	require.Equal(t, 1, exit, out)
+	requireShown(t, blocksOf(t, page, "text")[2], out)
+
+	x.write(file, strings.Replace(test, ".withMode", ".withProtection().withMode", 1))
+	x.expect("mvn test -Dzoobreak.seeds=3", 0, "noOrderIsPlacedTwice")
+}
