@@ -3,6 +3,7 @@ package campaign
 import (
 	"encoding/json"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
@@ -36,6 +37,9 @@ func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 			continue
 		}
 		second, err := r.Runner.Ask(q)
+		if err == nil && tookTooLong(q.Plan, second.Outcome) {
+			continue
+		}
 		if err != nil || r.reports(second.Outcome) && second.Outcome.Setup == nil {
 			second.SecondPlan = q.Plan
 			return second, err
@@ -43,6 +47,15 @@ func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 		first = withTotalsOf(second, first)
 	}
 	return first, nil
+}
+
+// tookTooLong reports whether a run of minutes has used up the real time that a worker gets. That is sized for runs of seconds.
+func tookTooLong(plan json.RawMessage, o *outcome.Outcome) bool {
+	if !slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == "worker-hung" }) {
+		return false
+	}
+	p, err := scenarios.ParsePlan(plan)
+	return err == nil && time.Duration(p.Duration) > time.Minute
 }
 
 func (r seedRunner) reports(o *outcome.Outcome) bool {
