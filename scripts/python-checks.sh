@@ -8,5 +8,5 @@ python_files() { git ls-files -z --cached --others --exclude-standard -- "$@"; }
 python_files '*.py' | xargs -0 -r flake8 --max-line-length 140
 # One directory at a time, because programs in different ones may have the same name.
 python_files '*.py' ':!*/testdata/*' | xargs -0 -r dirname -z | sort -zu | while read -r -d '' dir; do
-  mypy --config-file scripts/mypy.ini --no-error-summary --cache-dir /dev/null "$dir"/*.py
+  MYPYPATH=cmd/zoobreak/packages/python mypy --config-file scripts/mypy.ini --no-error-summary --cache-dir /dev/null "$dir"/*.py
 done
