@@ -17,25 +17,33 @@ final class Master implements LeaderLatchListener {
 
     private final CuratorFramework zk;
     private final int number;
-    private final LeaderLatch latch;
     private final Set<String> seen = new HashSet<>();
+    private volatile LeaderLatch latch;
     private int epoch = -1;
     private int turn;
 
     Master(CuratorFramework zk, int number) {
         this.zk = zk;
         this.number = number;
-        latch = new LeaderLatch(zk, Layout.ELECTION, "node" + number);
     }
 
-    void start() throws Exception {
+    /** Enters the election, unless this node is in it. */
+    synchronized void join() {
+        if (latch != null && latch.getState() == LeaderLatch.State.STARTED) {
+            return;
+        }
+        latch = new LeaderLatch(zk, Layout.ELECTION, "node" + number);
         latch.addListener(this);
-        latch.start();
+        try {
+            latch.start();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     synchronized void resign() {
         try {
-            if (latch.getState() == LeaderLatch.State.STARTED) {
+            if (latch != null && latch.getState() == LeaderLatch.State.STARTED) {
                 latch.close();
             }
         } catch (IOException e) {
@@ -54,7 +62,7 @@ final class Master implements LeaderLatchListener {
     }
 
     private void balance() throws Exception {
-        if (!latch.hasLeadership()) {
+        if (latch == null || !latch.hasLeadership()) {
             return;
         }
         // A deposed master's claim can arrive late, so the master watches its own and renews it.

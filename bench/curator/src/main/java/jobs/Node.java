@@ -32,7 +32,7 @@ final class Node implements AutoCloseable {
             Thread.sleep(CONNECT_MILLIS);
         }
         zk.getConnectionStateListenable().addListener((client, state) -> connectionChanged(state));
-        master.start();
+        master.join();
         submitter.start();
         loops.forEach(Loop::wake);
     }
@@ -62,8 +62,11 @@ final class Node implements AutoCloseable {
     private void connectionChanged(ConnectionState state) {
         if (state.isConnected()) {
             loops.forEach(Loop::wake); // a new session has no member and no watches
-        } else if (Mistake.RESIGN_FOR_GOOD.isMade()) {
-            master.resign();
+            if (!Mistake.RESIGN_FOR_GOOD.isMade()) {
+                master.join();
+            }
+        } else if (state == ConnectionState.LOST || Mistake.RESIGN_FOR_GOOD.isMade()) {
+            master.resign(); // the latch would go on with its node, which the servers delete when they expire the old session
         }
     }
 }
