@@ -3,7 +3,7 @@ package scenarios
 import "testing"
 
 func TestRealProcessesGetMemberAddressesAndTTLNodes(t *testing.T) {
-	c, err := serverConfig(World{Servers: []string{"10.0.0.1", "10.0.0.2"}, Observers: 1, hasCommands: true}, 1)
+	c, err := serverConfig(World{Servers: []string{"10.0.0.1", "10.0.0.2"}, Observers: 1, hasCommands: true, hasTTLNodes: true}, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
@@ -38,6 +39,7 @@ func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 		}
 		second, err := r.Runner.Ask(q)
 		if err == nil && tookTooLong(q.Plan, second.Outcome) {
+			first = withoutLongRun(first)
 			continue
 		}
 		if err != nil || r.reports(second.Outcome) && second.Outcome.Setup == nil {
@@ -56,6 +58,19 @@ func tookTooLong(plan json.RawMessage, o *outcome.Outcome) bool {
 	}
 	p, err := scenarios.ParsePlan(plan)
 	return err == nil && time.Duration(p.Duration) > time.Minute
+}
+
+// withoutLongRun adds to the answer of a seed that its run with a long outage has no verdict.
+func withoutLongRun(first worker.Answer) worker.Answer {
+	out := *first.Outcome // the pool may keep the original for an audit
+	out.Warnings = slices.Clip(out.Warnings)
+	out.Warn(history.Warning{
+		Kind:    "long-outage-untested",
+		Message: "a run with an outage of minutes took too much real time, so the recovery from such an outage was not tested",
+		Remedy:  "let the program wait between its retries",
+	})
+	first.Outcome = &out
+	return first
 }
 
 func (r seedRunner) reports(o *outcome.Outcome) bool {
