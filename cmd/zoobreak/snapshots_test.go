@@ -249,8 +249,8 @@ func TestAfterAMismatchEarlierPassesAreRepeated(t *testing.T) {
 		return
 	}
 	const differs = `watch(); sleep(1); say(copied() ? "copy" : "original"); say("zoobreak: acquired"); say("zoobreak: released");`
-	r := huntCopyDetector(t, differs+`unsigned char luck; getentropy(&luck, 1); if (!copied() && luck < 32) say("zoobreak: fail unlucky");`, "--seeds", "1..32")
-	assert.Regexp(t, `snapshots are off: seed 32 .*\(digest`, r.err, "the audited run passes both ways")
+	r := huntCopyDetector(t, differs+`unsigned char luck; getentropy(&luck, 1); if (!copied() && luck >= 224) say("zoobreak: fail unlucky");`, "--seeds", "1..32")
+	assert.Regexp(t, `snapshots are off: seed \d+ .*\(digest`, r.err, "the audited run, which is the 32nd with second runs counted, passes both ways")
 	assert.Regexp(t, `seed \d+ does not pass without a snapshot .*unlucky`, r.err)
 	assert.Equal(t, 70, r.code, r.out)
 
