@@ -90,7 +90,10 @@ func (g *Guest) apply(line lines.Line) {
 
 func (g *Guest) declare(q record.Request) {
 	if t, ok := q.(*record.Task); ok {
-		t.Thread = g.printer
+		// The thread of a release is evidence against the holder, so it is named only if it cannot be a worker.
+		if _, isGrant := t.Step.(record.Acquired); isGrant || g.inListener {
+			t.Thread = g.printer
+		}
 		switch step := t.Step.(type) {
 		case record.Acquiring:
 			g.waitsSince = min(g.waitsSince, g.kernel.Now())

@@ -54,6 +54,7 @@ type Guest struct {
 	taps       []*tap
 	reader     *lines.Reader
 	printer    uint64 // the thread whose line is being read, or 0
+	inListener bool   // a client library calls listeners on that thread
 	errors     lines.Errors
 	tests      lines.TestReport
 	output     tail

@@ -184,6 +184,7 @@ func (t *thread) connect(d *description, s *socketFile) result {
 		return fail(errno)
 	}
 	t.host.guest.commands.connects(t.process.id)
+	t.noteConnect(to.IP)
 	if !d.blocks() {
 		return fail(s.Connect(to))
 	}

@@ -52,10 +52,10 @@ func (t *thread) endLine(stream int) {
 	if r := t.reader(); r != nil {
 		g.printing = r.Prints(t.stopped())
 	}
-	g.printer = uint64(t.id)
+	g.printer, g.inListener = uint64(t.id), t.callsListeners()
 	g.line(line, stream == 1)
 	g.printing.Recorded()
-	g.printing, g.printer = nil, 0
+	g.printing, g.printer, g.inListener = nil, 0, false
 }
 
 // syslogHeader is the priority and the time with which a message to syslog begins.

@@ -65,6 +65,8 @@ type thread struct {
 	partial      [2][]byte // the incomplete lines that it has written to standard output and error
 	borrowed     []byte    // see borrow
 
+	keepsConnection bool // see noteConnect
+
 	lastWords lines.LastWords
 	waiting   processes.Wait
 }
