@@ -54,6 +54,17 @@ func TestAJVMOfAScriptHasAnArchiveThatHidesNoClassOfTheProject(t *testing.T) {
 
 	l.shell(`sed -i s/library/project/ src/lib/Greeting.java && javac -d classes src/lib/Greeting.java`)
 	require.Contains(t, l.outputOfOneRun(), "greeting of the project")
+
+	l.shell(`echo 'ln -s "$PWD/classes" /tmp/current; exec java -cp /tmp/current:lib.jar Main' >start.sh`)
+	require.Contains(t, l.outputOfOneRun(), "greeting of the project", "through a link that only the run has")
+}
+
+func TestScriptsFindAJVMByTheArgumentsThatTheyGaveIt(t *testing.T) {
+	const script = `java -agentlib:jdwp=transport=dt_socket,server=y,address=5005 -version & sleep 2
+echo "it shows $(tr '\0' ' ' </proc/$!/cmdline)"; kill -9 $!; echo zoobreak: reachable end`
+	if l := enterLibrary(t, []string{"/usr/bin/java"}, "sh", "-c", script); l != nil {
+		require.Contains(t, l.outputOfOneRun(), "it shows java -agentlib:")
+	}
 }
 
 // OTHER_JDKS lists the homes of more JDKs.

@@ -117,7 +117,7 @@ func (p *process) setProgram(e executable, calledAs string) {
 	const maxCommand = 15
 	base := path.Base(calledAs)
 	p.executable, p.command, p.sites = e.name, base[:min(len(base), maxCommand)], nil
-	p.unlisted = e.jvm.Unlisted
+	p.unlisted, p.hasOurOptions = e.jvm.Unlisted, e.jvm.Replaced > 0
 	p.host.guest.noteRuntime(e.name)
 }
 

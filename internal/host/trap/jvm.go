@@ -94,6 +94,14 @@ func (h jvmHost) HasWrittenClasses() bool {
 	return slices.ContainsFunc(h.t.host.guest.ChangedFiles(), func(c fs.Change) bool { return strings.HasSuffix(c.Path, ".class") })
 }
 
+func (h jvmHost) MayHaveReplaced(names []string) bool {
+	isWithin := func(name, dir string) bool { return strings.HasPrefix(name+"/", strings.TrimSuffix(dir, "/")+"/") }
+	return slices.ContainsFunc(h.t.host.guest.ChangedFiles(), func(c fs.Change) bool {
+		mayHaveClasses := c.Target != "" || c.From != "" || strings.HasSuffix(c.Path, ".jar")
+		return mayHaveClasses && slices.ContainsFunc(names, func(name string) bool { return isWithin(name, c.Path) || isWithin(c.Path, name) })
+	})
+}
+
 // hidesListing reports whether a JVM must fail to open a directory of its class path, and so takes it for empty. Its launcher,
 // which is the first thread, still lists directories for wildcards. So does Java code, which runs later.
 func (t *thread) hidesListing(at location) bool {

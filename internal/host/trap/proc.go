@@ -171,6 +171,8 @@ func (n procName) open(name string) file {
 		return listingOf(name, numerals(ids))
 	case n.rest == "maps": // glibc finds the main thread's stack there
 		return &snapshot{path: name, content: memoryFileInode.ReplaceAll(n.process.host.simulatedMaps(owner.realProcFile(n.rest)), []byte(" 00:00 0 $1"))}
+	case n.rest == "cmdline" && n.process.hasOurOptions: // scripts look for the arguments that they gave it, as with pgrep -f
+		return nil
 	case complete && (n.rest == "cmdline" || n.rest == "environ"): // they are in its memory, where servers set their titles
 		return &snapshot{path: name, content: owner.realProcFile(n.rest)}
 	}

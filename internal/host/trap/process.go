@@ -24,6 +24,7 @@ type process struct {
 	becomes        []string // the command that it is to execute, if it runs child.Spawner
 	wrapper        wrapper  // see executeCommand
 	unlisted       []string // see hidesListing
+	hasOurOptions  bool     // it is a JVM whose real arguments are not args
 	started        int64    // on the monotonic clock
 	executable     string   // its path
 	command        string   // the name by which it was executed, as ps shows it
@@ -58,7 +59,7 @@ func (h *host) newProcess(like *process, real *tape.Thread) *thread {
 	p := &process{
 		host: h, real: real.Process, id: h.newID(), started: h.now(), group: like.group, session: like.session,
 		args: like.args, executable: like.executable, command: like.command, cwd: like.cwd, dir: like.dir, umask: like.umask,
-		limits: like.limits, unlisted: like.unlisted, descriptors: maps.Clone(like.descriptors),
+		limits: like.limits, unlisted: like.unlisted, hasOurOptions: like.hasOurOptions, descriptors: maps.Clone(like.descriptors),
 	}
 	for _, d := range p.descriptors {
 		d.references++

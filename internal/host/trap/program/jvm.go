@@ -22,6 +22,8 @@ type JVMHost interface {
 	IsDirectory(name string) bool
 	// HasWrittenClasses reports whether a program of the host has written a class file.
 	HasWrittenClasses() bool
+	// MayHaveReplaced reports whether one has made a link, moved a file or written a jar at, above or below one of the paths.
+	MayHaveReplaced(names []string) bool
 }
 
 // Launch says how a JVM is started.

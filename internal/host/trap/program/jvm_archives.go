@@ -146,6 +146,9 @@ func (a *Archives) share(j *JVM) sharing {
 	if len(found.directories) > 0 && j.Host.HasWrittenClasses() { // one of those may hide a class of the archive
 		return sharing{}
 	}
+	if j.Host.MayHaveReplaced(jvm.pathsOf(found.entries)) { // the JVM compares only the sizes of jars, and their times in seconds
+		return sharing{}
+	}
 	return sharing{[]string{"-XX:SharedArchiveFile=" + lentArchive(i), quiet}, found.extended, found.directories}
 }
 

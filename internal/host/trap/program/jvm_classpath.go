@@ -41,6 +41,14 @@ func (c classPath) absolute(entry string) string {
 	return path.Join(c.WorkDir, entry)
 }
 
+// pathsOf returns the absolute paths of some entries. That of a wildcard is its directory.
+func (c classPath) pathsOf(entries []string) (all []string) {
+	for _, entry := range entries {
+		all = append(all, c.absolute(strings.TrimSuffix(entry, "*")))
+	}
+	return all
+}
+
 // archivable is the beginning of a class path that an archive can cover.
 type archivable struct {
 	entries     []string // the last is a jar, or a wildcard
