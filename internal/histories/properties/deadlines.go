@@ -2,7 +2,9 @@ package properties
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -110,9 +112,20 @@ func (d *deadline) isDecided(longest period, unreadable []*history.Fact) bool {
 		return d.happened != nil
 	}
 	return !slices.ContainsFunc(d.about(unreadable), func(f *history.Fact) bool {
-		return f.Kind == factkind.UnreadableHappened && f.At <= longest.from.Add(d.limit())
+		return f.Kind == factkind.UnreadableHappened && f.At <= longest.from.Add(d.limit()) && !d.isAboutAnother(f.Guest.Data)
 	})
 }
+
+// isAboutAnother reports whether the text of an unreadable statement goes on after the name, and lacks the deadline's id.
+// An id that must be quoted or shortened can be spelled in too many ways to tell.
+func (d *deadline) isAboutAnother(text string) bool {
+	id := statementOf(d.due).ID
+	_, rest, _ := strings.Cut(text, d.name)
+	isComparable := plainID.MatchString(id) && !strings.HasSuffix(text, "...")
+	return isComparable && strings.Trim(rest, `"' `) != "" && !strings.Contains(rest, id)
+}
+
+var plainID = regexp.MustCompile(`^[\w/:-]+(\.[\w/:-]+)*$`)
 
 func unreadableDeadlines(log *history.Log, end uint64) (all []*history.Fact) {
 	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end; i++ {

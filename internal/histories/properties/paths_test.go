@@ -108,6 +108,8 @@ func TestUnreadableStatements(t *testing.T) {
 	})
 	checkCases(t, Set{}, 2, map[string]progressCase{
 		"in time":      {newRun().due(1).garbles(2, happened, "p 7 at last"), outcome.Vacuous, ""},
+		"no id":        {newRun().due(1).garbles(2, happened, "p"), outcome.Vacuous, ""},
+		"another id":   {newRun().due(1).garbles(2, happened, "p 8 at last"), outcome.Fail, ""},
 		"too late":     {newRun().due(1).garbles(5, happened, "p 7 at last"), outcome.Fail, ""},
 		"another name": {newRun().due(1).garbles(2, happened, "q 7 at last"), outcome.Fail, ""},
 	})
