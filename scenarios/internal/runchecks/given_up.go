@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
@@ -81,7 +82,10 @@ func findGivingUp(log *history.Log, outages []fault.Clause) givingUp {
 	for i := range log.Facts {
 		f := &log.Facts[i]
 		healed = healed || f.Kind == history.Healed
-		if f.Seq > g.outage.On.Seq && (isOwnFailure(f) || f.Kind == history.Returned && !healed && g.leavesWork(f)) {
+		if f.Seq < g.outage.On.Seq {
+			continue
+		}
+		if g.isOwnFailure(f) || f.Kind == history.Returned && !healed && g.leavesWork(f) {
 			g.quitters = append(g.quitters, f.Client)
 		}
 	}
@@ -96,21 +100,39 @@ func findGivingUp(log *history.Log, outages []fault.Clause) givingUp {
 	return g
 }
 
-func isOwnFailure(f *history.Fact) bool {
-	if f.Kind == history.ProcessFailed {
-		return f.Guest.Failure.Kind == history.Crashed || f.Guest.Failure.Kind == history.DeclaredFailure
+func (g givingUp) isOwnFailure(f *history.Fact) bool {
+	if f.Kind != history.ProcessFailed {
+		return f.Kind == history.TestFailed
 	}
-	return f.Kind == history.TestFailed
+	kind := f.Guest.Failure.Kind
+	return kind == history.Crashed || kind == history.DeclaredFailure || isAssertion(kind) && g.hasLasted(f.At)
+}
+
+func isAssertion(kind history.FailureKind) bool {
+	return kind == history.AlwaysFailed || kind == history.UnreachableReached
+}
+
+// usualOutage is about as long as the outages of other runs get.
+const usualOutage = 10 * time.Second
+
+// hasLasted reports whether the outage is still on at an instant, and is longer by then than usual. An assertion that fails
+// then may only say that a call succeeds within its retries. One that fails afterwards shows what the outage has left behind.
+func (g givingUp) hasLasted(at clock.Instant) bool {
+	return g.outage.On.At.Add(usualOutage) <= at && at <= g.outage.End()
 }
 
 // leavesWork reports whether an exit may be due to the outage. A client often learns only afterwards that its call has failed,
-// and its clean-up may then read and delete.
+// and its clean-up may then read and delete. A process that never used the network cannot have noticed the outage.
 func (g givingUp) leavesWork(exit *history.Fact) bool {
 	connected, later := g.requestsOf(exit.Client)
 	writes := func(name string) bool {
 		return strings.HasPrefix(name, "create") || name == "setData" || name == "multi"
 	}
-	return exit.At <= g.outage.End() || connected && !slices.ContainsFunc(later, writes)
+	if exit.At > g.outage.End() {
+		return connected && !slices.ContainsFunc(later, writes)
+	}
+	dials := func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == exit.Client }
+	return connected || slices.ContainsFunc(g.log.Facts, dials)
 }
 
 // requestsOf reports whether a process has used ZooKeeper, and returns the names of its requests that succeeded after the outage.
@@ -135,15 +157,14 @@ var ofOneProcess = []string{
 }
 
 // ofSafety are the rules of safety that no list of rules has.
-var ofSafety = []string{
-	"always", "property-panic",
-	string(history.AlwaysFailed), string(history.UnreachableReached), string(history.BadDeclaration), string(history.AssertionFailed),
-}
+var ofSafety = []string{"always", "property-panic", string(history.BadDeclaration), string(history.AssertionFailed)}
 
 func (g givingUp) explains(f outcome.Finding) bool {
 	aboutSafety := func(r checkers.Rule) bool { return r.ID == f.Rule && r.Severity != checkers.Progress }
 	processes, latest := g.evidenceOf(f)
 	switch {
+	case isAssertion(history.FailureKind(f.Rule)):
+		return g.hasLasted(latest)
 	case slices.Contains(ofSafety, f.Rule), slices.ContainsFunc(slices.Concat(guestchecks.Rules(), checkers.Rules()), aboutSafety):
 		return false
 	case f.Checker == ProcessChecker, f.Checker == testChecker, f.Checker == BackgroundCrash:
