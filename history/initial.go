@@ -26,6 +26,7 @@ type Znode struct {
 	Data []byte `json:"data,omitempty"`
 	// Restricted says that its ACL does not let everybody read.
 	Restricted bool `json:"restricted,omitempty"`
+	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	znodePrivate
 }
 
