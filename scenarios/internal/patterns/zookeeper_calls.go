@@ -17,7 +17,7 @@ import (
 
 var heldCalls = &Pattern{
 	Name: "held-calls",
-	Summary: "Several requests in a row are held while a call of a built-in recipe gives up, retries or releases. " +
+	Summary: "Several requests in a row are delayed while a call of a built-in recipe gives up, retries or releases. " +
 		"Meanwhile a rival makes its next call, a third party deletes nodes, or the connection breaks.",
 	Needs: []Need{needsFaults, {"an `api-` scenario of recipes", func(s *System) bool { return len(s.RecipeCalls) > 0 }}, needsKind(fault.SlowLink)},
 	Share: oneIn(2),

@@ -17,7 +17,7 @@ var needsRivals = Need{"2 clients or `Writes`", func(s *System) bool { return s.
 
 var holds = &Pattern{
 	Name:    "holds",
-	Summary: "Requests of each class are [held](#races-between-clients) until a rival's conflicting request has passed.",
+	Summary: "Requests of each class are [delayed](#races-between-clients) until a rival's conflicting request has passed.",
 	Needs:   needsRace,
 	Share:   oneIn(4),
 	Unless:  lateHolder,
@@ -63,7 +63,7 @@ func (d *Draft) lagFollowers(count int) {
 
 var quietEnd = &Pattern{
 	Name: "quiet-end",
-	Summary: "During a hold the rivals are stopped, so that none wakes a client that has missed a change. " +
+	Summary: "During a delay the rivals are stopped, so that none wakes a client that has missed a change. " +
 		"The classes that set a watch take turns. It uses two thirds of its turns, and fewer after seed 20.",
 	Needs: needsRace,
 	Share: oneIn(2),
@@ -106,7 +106,7 @@ func endQuietly(d *Draft) {
 
 var longRaces = &Pattern{
 	Name: "long-races",
-	Summary: "[Unguarded requests](#unguarded-requests) are held, one at a time, until a rival has changed what they rely on. " +
+	Summary: "[Unguarded requests](#unguarded-requests) are delayed, one at a time, until a rival has changed what they rely on. " +
 		"In other turns they wait for as long as they can, or until the writers are idle. After seed 20, it uses a third of its turns.",
 	Needs:  needsRace,
 	Share:  always,
