@@ -2,7 +2,7 @@
 # Builds the packages that docs/install.md lists. On Debian it needs python3-wheel, npm and maven. Variables:
 #
 #   PLATFORMS  any of linux/amd64 (the default), linux/arm64, darwin/amd64 and darwin/arm64
-#   FORMATS    any of archive, deb, wheel, npm and maven; the default is all
+#   FORMATS    any of archive, deb, wheel, npm and maven; the default is all, but maven only where Maven is installed
 #   VERSION    such as v1.2.3 or v1.2.3-rc.1; the default comes from git
 #   BINARY     a binary to package as it is, for one platform
 #   DIST       the directory to fill; the default is dist in the checkout
@@ -16,7 +16,10 @@ packages=$root/cmd/zoobreak/packages
 dist=$(realpath -m "${DIST:-$root/dist}")
 binary=${BINARY:+$(realpath "$BINARY")}
 read -ra platforms <<<"${PLATFORMS:-linux/amd64}"
-read -ra formats <<<"${FORMATS:-archive deb wheel npm maven}"
+read -ra formats <<<"${FORMATS:-archive deb wheel npm}"
+if [ -z "${FORMATS:-}" ]; then
+  if command -v mvn >/dev/null; then formats+=(maven); else echo "dist: mvn is missing, so the Maven artifact is left out" >&2; fi
+fi
 cd "$root"
 
 # git_version prints the commit's tag, or a development version that sorts between the last release and the next.
