@@ -692,7 +692,7 @@ public final class Zoobreak {
                 return gradleCommand(test, ancestors());
             }
             if (ownsStreams() || Files.exists(Paths.get("pom.xml"))) {
-                return mavenCommand(test, ancestors());
+                return mavenCommand(test, ancestors()) + reminder(Jvm.PROPERTIES.keySet(), System.getenv("MAVEN_CMD_LINE_ARGS"));
             }
             return "export ZOOBREAK_PLAN={plan}  # and run " + test + " again";
         }
@@ -715,6 +715,15 @@ public final class Zoobreak {
                 + " -am -D" + (failsafe ? "failsafe" : "surefire") + ".failIfNoSpecifiedTests=false";
             return (failsafe ? "mvn verify" : "mvn test") + modules + (failsafe ? " -Dit.test=" : " -Dtest=")
                 + shellWord(shortName(test) + "#" + test.method) + " -Dzoobreak.plan={plan}";
+        }
+
+        /** Returns a comment that names the properties which Maven's arguments have set. Their values may be secrets. */
+        static String reminder(Set<String> properties, String arguments) {
+            String given = properties.stream()
+                .filter(name -> name.matches("[\\w.-]+") && arguments != null)
+                .filter(name -> Pattern.compile("(^| )-D ?" + Pattern.quote(name) + "([= ]|$)").matcher(arguments).find())
+                .map(name -> "-D" + name).collect(Collectors.joining(", "));
+            return given.isEmpty() ? "" : "  # add your " + given;
         }
 
         private static String shortName(TestName test) { return test.testClass.getName().replaceAll(".*\\.", ""); }

@@ -14,6 +14,8 @@ import java.nio.file.Paths;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zoobreak.Zoobreak.Binary;
@@ -66,6 +68,14 @@ class BuildTest {
         assertEquals("mvn test -pl api -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest='Samples$Outer#m' -Dzoobreak.plan={plan}",
             Build.mavenCommand(test, ancestors));
         assertEquals("ZOOBREAK_PLAN={plan} ./gradlew -p api test --tests 'Samples$Outer.m'", Build.gradleCommand(test, ancestors));
+    }
+
+    @Test
+    void aReplayNamesThePropertiesOfTheCommandLineWithoutTheirValues() {
+        Set<String> properties = new TreeSet<>(Arrays.asList("basedir", "db", "db.password", "fast"));
+        assertEquals("  # add your -Ddb.password, -Dfast", Build.reminder(properties, " test -Ddb.password=x -Dzoobreak.seeds=3 -Dfast"));
+        assertEquals("", Build.reminder(properties, " test"));
+        assertEquals("", Build.reminder(properties, null));
     }
 
     @Test
