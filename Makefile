@@ -217,7 +217,7 @@ python-checks:
 java:
 	mvn -B -f cmd/zoobreak/packages/java install checkstyle:check
 	mvn -B -q -f bench/curator test-compile
-	MAVEN_TESTS=1 $(QUICK) go test -count=1 -run='^TestMaven' ./internal/repo/readme
+	MAVEN_TESTS=1 $(QUICK) go test -count=1 -timeout=30m -run='^TestMaven' ./internal/repo/readme
 
 # The next three are slow, so only make soak runs them.
 installing:

@@ -21,16 +21,20 @@ const (
 	javaLibrary  = "cmd/zoobreak/packages/java"
 )
 
-// mavenProject returns a project with the tutorial's POM, or nil if the test has run in a namespace and must return.
-// Maven fetches what it needs before that, with a test that runs no hunt.
 func mavenProject(t *testing.T) *tutorial {
+	return mavenProjectOf(t, blocksOf(t, javaTutorial, "xml")[0])
+}
+
+// mavenProjectOf returns a project with a POM, or nil if the test has run in a namespace and must return.
+// Maven fetches what it needs before that, with a test that runs no hunt.
+func mavenProjectOf(t *testing.T, pom string) *tutorial {
 	if os.Getenv("MAVEN_TESTS") == "" {
 		t.Skip("it needs the installed Maven artifact: run make java")
 	}
 	x := openTutorial(t, javaTutorial, "mvn --version")
 	x.env = []string{"HOME=" + os.Getenv("HOME"), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
 	x.expect("mkdir -p src/main/java src/test/java .mvn", 0, "")
-	x.write("pom.xml", blocksOf(t, javaTutorial, "xml")[0])
+	x.write("pom.xml", pom)
 	if os.Getenv("MAVEN_FETCHED") == "" {
 		x.write("src/test/java/FetchTest.java", "class FetchTest { @org.junit.jupiter.api.Test void fetches() {} }")
 		out, err := exec.Command("mvn", "-B", "-q", "-f", x.dir, "test").CombinedOutput()
@@ -87,6 +91,16 @@ func TestMavenRunsEachKindOfTest(t *testing.T) {
 	}
 	x.expect("ls zoobreak-plans/KindsTest/failsAfterTheEnd", 0, ".json")
 	x.expect("grep -r hunter2 zoobreak-plans zoobreak-out", 1, "")
+}
+
+func TestMavenRunsASeedOfKafka(t *testing.T) {
+	const example = "examples/kafka"
+	x := mavenProjectOf(t, document(t, example+"/pom.xml"))
+	if x == nil {
+		return
+	}
+	x.copyIn(example)
+	x.expect("mvn test -Dtest=KafkaTest#syncsEachRecord -Dzoobreak.seeds=1", 0, "everyPartitionHasALiveLeader")
 }
 
 func TestMavenPackagesTheArtifact(t *testing.T) {
