@@ -119,6 +119,9 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	h.reseed()
 	h.startClock()
 	h.joinBudget()
+	if p.HidesClassFiles {
+		h.group.SetPatience(dumpPatience)
+	}
 	h.launch(launcher, first)
 	h.changed()
 	return h, nil

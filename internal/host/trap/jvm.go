@@ -18,6 +18,10 @@ import (
 // archive, and before any Java code runs.
 const vmThread = "VM Thread"
 
+// dumpPatience is for the JVM that dumps an archive, which computes for seconds without a system call. With the usual patience,
+// the speed of the machine would decide whether there is an archive, and so what a seed does.
+const dumpPatience = 2 * time.Minute
+
 // jvmStart is a call of execve that may start a JVM.
 type jvmStart struct {
 	args      []string

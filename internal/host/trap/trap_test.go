@@ -199,6 +199,16 @@ func TestALoopWithoutSystemCallsEndsTheRun(t *testing.T) {
 	assert.Contains(t, fmt.Sprint(w.aborted.Stack), "main.main")
 }
 
+func TestOnlyTheDumpOfAnArchiveMayComputeForLong(t *testing.T) {
+	w := newWorld(t, 1)
+	ordinary := w.start("sleep", "100")
+	w.adjust = func(c *trap.Config) { c.Program.HidesClassFiles = true }
+	dump := w.start("sleep", "100")
+	w.pass(time.Second)
+	assert.Equal(t, 5*time.Second, ordinary.Patience())
+	assert.GreaterOrEqual(t, dump.Patience(), time.Minute)
+}
+
 // BenchmarkStart is the cost of one incarnation of a small program.
 func BenchmarkStart(b *testing.B) {
 	for b.Loop() {

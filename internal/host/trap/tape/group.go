@@ -84,6 +84,13 @@ func (g *Group) Watch(mayGoOn func() bool) {
 // Patience is that of a group that has real processes.
 func (g *Group) Patience() time.Duration { return g.real.Patience }
 
+// SetPatience sets child.Group.Patience. It is not on the tape, so the group must not be restored from a snapshot.
+func (g *Group) SetPatience(d time.Duration) {
+	if g.real != nil {
+		g.real.Patience = d
+	}
+}
+
 // Unsimulated is not on the tape, because only a run without a session reports it.
 func (g *Group) Unsimulated() []child.Instruction {
 	if g.real == nil {
