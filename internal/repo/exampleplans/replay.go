@@ -35,6 +35,9 @@ func (r replayer) missing(e example) (all []string) {
 	if e.npm && !exists(filepath.Join("examples", e.dir, "node_modules")) {
 		all = append(all, "npm install in examples/"+e.dir)
 	}
+	if e.maven {
+		all = append(all, "the command in examples/"+e.dir+"/README.md")
+	}
 	if folder := filepath.Join(r.releases, e.release); e.release != "" && !exists(folder) {
 		all = append(all, folder)
 	}

@@ -15,6 +15,7 @@ type example struct {
 
 	debian  string // the packages that it needs
 	npm     bool   // it needs npm install in dir
+	maven   bool   // only its JUnit test can run it
 	release string // the folder of a release that Debian lacks; its bin comes first in PATH
 
 	build string    // a script to run first
@@ -106,6 +107,8 @@ var examples = []example{
 	named("field/blind/python/redis-py-pubsub", example{debian: redisPy, release: "redis-py-5.3.0", env: "PYTHONPATH=RELEASE"}),
 	named("field/blind/shell/mosquitto", example{debian: mosquitto}),
 	named("field/blind/shell/redis-aof", example{debian: redis}),
+
+	{dir: "kafka", plans: "findings/*.json", maven: true},
 
 	{dir: "kazoo", plans: "plans/double_create.json", program: "semaphore.yaml", debian: kazoo},
 	{dir: "kazoo", plans: "plans/rwlock.json", program: "python3 rwlock.py", debian: kazoo},

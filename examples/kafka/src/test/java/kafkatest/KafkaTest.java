@@ -3,6 +3,7 @@ package kafkatest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import zoobreak.Accept;
 import zoobreak.Always;
 import zoobreak.Eventually;
 import zoobreak.Expect;
@@ -10,6 +11,11 @@ import zoobreak.Tree;
 import zoobreak.Znode;
 import zoobreak.ZoobreakTest;
 
+@Accept(reason = "README.md explains each", value = {
+    "process-crash: exit code 1; role broker; kafka.Kafka$ - Exiting Kafka due to fatal exception during startup",
+    "process-crash: a server exits at its start while a dependency is down",
+    "service-recovers: the probe never succeeds",
+})
 class KafkaTest {
     private static final String STATES = "/brokers/topics/*/partitions/*/state";
 
