@@ -59,7 +59,8 @@ func (h *hunt) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	switch {
 	case err != nil || control.History == nil: // the hunt's own runs report that
 	case h.testsNothing(control):
-		if u.problem = whyCallsFail(control); u.problem != "" {
+		u.problem = whyCallsFail(control)
+		if u.problem != "" {
 			warn(h.t, "the first seeds have tested nothing: "+u.problem)
 		}
 	default:

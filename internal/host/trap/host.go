@@ -119,7 +119,7 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	h.reseed()
 	h.startClock()
 	h.joinBudget()
-	if p.HidesClassFiles {
+	if p.IsDump {
 		h.group.SetPatience(dumpPatience)
 	}
 	h.launch(launcher, first)

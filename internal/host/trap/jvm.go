@@ -114,7 +114,7 @@ func (t *thread) hidesListing(at location) bool {
 		return false
 	}
 	hasStarted := slices.ContainsFunc(t.host.threads, func(o *thread) bool { return o.process == p && o.name == vmThread })
-	if hasStarted && !t.host.program.HidesClassFiles {
+	if hasStarted && !t.host.program.IsDump {
 		p.unlisted = nil
 		return false
 	}

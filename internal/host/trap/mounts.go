@@ -89,7 +89,7 @@ func (h *host) image() *image.Image {
 		m.Lend(program.ArchivePath, archive)
 	}
 	h.guest.config.Program.Archives.Lend(m.Lend)
-	if p.HidesClassFiles {
+	if p.IsDump {
 		m.HiddenSuffix = ".class"
 	}
 	if h.rules.SpecialEtcFiles { // they were special files

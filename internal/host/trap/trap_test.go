@@ -202,7 +202,7 @@ func TestALoopWithoutSystemCallsEndsTheRun(t *testing.T) {
 func TestOnlyTheDumpOfAnArchiveMayComputeForLong(t *testing.T) {
 	w := newWorld(t, 1)
 	ordinary := w.start("sleep", "100")
-	w.adjust = func(c *trap.Config) { c.Program.HidesClassFiles = true }
+	w.adjust = func(c *trap.Config) { c.Program.IsDump = true }
 	dump := w.start("sleep", "100")
 	w.pass(time.Second)
 	assert.Equal(t, 5*time.Second, ordinary.Patience())

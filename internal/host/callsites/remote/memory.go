@@ -51,7 +51,8 @@ func (m *Memory) forget() {
 
 // page returns nil for one that is not mapped.
 func (m *Memory) page(start uint64) *[pageSize]byte {
-	if m.reads++; m.reads > maxReads || len(m.pages) > maxPages {
+	m.reads++
+	if m.reads > maxReads || len(m.pages) > maxPages {
 		Fail("a structure in its memory does not end")
 	}
 	if page := m.pages[start]; page != nil {

@@ -60,7 +60,7 @@ func (a *Archives) dump(jvm indexedJVM, found archive, classes []byte, run Dumpe
 		return writeOnce(found.file, nil)
 	}
 	v := a.program.View
-	p := &Program{Path: v.Real(jvm.Java), Dir: a.program.Dir, WorkDir: jvm.WorkDir, View: v, Unlisted: found.directories, HidesClassFiles: true}
+	p := &Program{Path: v.Real(jvm.Java), Dir: a.program.Dir, WorkDir: jvm.WorkDir, View: v, Unlisted: found.directories, IsDump: true}
 	p.Inputs = []File{{Name: list, Content: string(classes)}}
 	for _, dir := range found.directories {
 		if !exists(v.Real(dir)) { // the run has made it

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Our options are arguments, which each JVM gets when it is executed. So scripts find no variable of ours, the JVM prints no
-// notice, and it refuses a wrong option of the user's. It gets only options that its version knows, and none that the user sets.
+// zoobreak passes its options as arguments when a JVM is executed. So scripts see no extra variable, the JVM prints no notice,
+// and it still rejects a user's invalid option. It gets only options that its version knows, and none that the user sets.
 
 // newestJDK is the newest version whose options are known. A later one is told to ignore those that it lacks.
 const newestJDK = 25
@@ -131,7 +131,7 @@ var managesSharing = []string{
 	"-Djava.system.class.loader", "--module", "--patch-module", "--upgrade-module", "--limit-modules", "--source",
 }
 
-// canShare reports whether the JVM runs a program, and can do so with an archive of ours.
+// canShare reports whether the JVM runs a program, and can use a class-data archive from zoobreak.
 func (j *JVM) canShare() bool {
 	const firstWithApplicationArchives = 10
 	excludes := func(option string) bool {

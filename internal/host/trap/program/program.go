@@ -50,10 +50,10 @@ type Program struct {
 
 	Archives *Archives // of the JVMs that it starts outside a container; may be nil
 	IsClient bool      // its JVMs compile later than those of a server
-	// Unlisted and HidesClassFiles are for the JVM that dumps an archive. It must take those directories for empty, and load
-	// no class from them.
-	Unlisted        []string
-	HidesClassFiles bool
+	// IsDump marks the JVM that dumps an archive. It must see the Unlisted directories as empty and load no class from them,
+	// and it may compute for longer than other programs.
+	Unlisted []string
+	IsDump   bool
 }
 
 // File is an initial file. With a relative name it is in DiskDir; otherwise it is installed like a file of the real machine.
