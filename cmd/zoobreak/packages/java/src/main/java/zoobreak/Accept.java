@@ -3,6 +3,7 @@ package zoobreak;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -10,6 +11,7 @@ import java.lang.annotation.Target;
 /** Lets a hunt, or all hunts of a class, go on past known findings. A pass still says how often they occurred. */
 @Documented
 @Inherited
+@Repeatable(Accept.Several.class)
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface Accept {
@@ -18,4 +20,14 @@ public @interface Accept {
 
     /** Why they are acceptable, for the reader of the test. */
     String reason();
+
+    /** The compiler puts repeated annotations into this one. */
+    @Documented
+    @Inherited
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target({ElementType.METHOD, ElementType.TYPE})
+    @interface Several {
+        /** The repeated annotations. */
+        Accept[] value();
+    }
 }

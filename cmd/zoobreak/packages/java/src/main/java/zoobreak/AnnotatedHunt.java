@@ -150,8 +150,10 @@ final class AnnotatedHunt {
         List<AnnotatedElement> scopes = new ArrayList<>(nesting);
         scopes.add(method);
         for (AnnotatedElement scope : scopes) {
-            for (String pattern : Optional.ofNullable(scope.getAnnotation(Accept.class)).map(Accept::value).orElse(new String[0])) {
-                hunt.flags("--accept=" + pattern);
+            for (Accept accept : scope.getAnnotationsByType(Accept.class)) {
+                for (String pattern : accept.value()) {
+                    hunt.flags("--accept=" + pattern);
+                }
             }
         }
         Optional.ofNullable(method.getAnnotation(Expect.class)).ifPresent(expect -> hunt.flags("--expect=" + expect.value()));

@@ -31,6 +31,7 @@ public final class Samples {
 
     /** Its constructor works only in the simulator. */
     @Accept(value = "HERD", reason = "it has three clients")
+    @Accept(value = "ME-effect", reason = "it has no fencing token")
     public static class Options {
         private final String servers;
 

@@ -47,7 +47,8 @@ class HuntTest {
         assertEquals(1, run(Samples.Options.class).getTestsSucceededCount());
         List<String> flags = flags("--");
         assertTrue(flags.containsAll(Arrays.asList("--clients=2", "--seeds=7", "--with=kills", "--with=data-loss", "--env=MODE",
-            "--accept=HERD", "--expect=always: x", "--plans=zoobreak-plans/example.Samples.Options/hunts")), flags.toString());
+            "--accept=HERD", "--accept=ME-effect", "--expect=always: x",
+            "--plans=zoobreak-plans/example.Samples.Options/hunts")), flags.toString());
         assertFalse(flags.toString().contains("secret"));
         assertEquals(Collections.emptyList(), flags("--checker"));
         assertEquals(Collections.emptyList(), Samples.CALLS);
