@@ -85,3 +85,10 @@ func TestOnlyAHuntOfProcessesGoesOnAfterALimitation(t *testing.T) {
 	require.True(t, ends(scenarios.Servers(), limitation))
 	require.Less(t, rank(bug, true), rank(limitation, true), "what ended the hunt is reported first")
 }
+
+func TestACrashIsReportedBeforeTheStallThatItCauses(t *testing.T) {
+	crash := outcome.Finding{Rule: "process-crash", Class: outcome.Bug}
+	for _, rule := range []string{"leader-elected", "eventually"} {
+		require.Equal(t, crash, Telling([]outcome.Finding{{Rule: rule, Class: outcome.Bug}, crash}))
+	}
+}

@@ -88,7 +88,7 @@ func rank(f outcome.Finding, processes bool) int {
 	}
 	within := len(anomalies)
 	switch {
-	case slices.Contains([]string{"service-recovers", programs.Stuck, "eventually", "within"}, f.Rule):
+	case slices.Contains(stalls, f.Rule):
 		within++
 	case slices.Contains(anomalies, f.Signature):
 		within = slices.Index(anomalies, f.Signature)
@@ -96,7 +96,10 @@ func rank(f outcome.Finding, processes bool) int {
 	return place*(len(anomalies)+2) + within
 }
 
-var anomalies = transactions.Signatures()
+var (
+	anomalies = transactions.Signatures()
+	stalls    = []string{"service-recovers", "eventually", "within", programs.Stuck, programs.LeaderElected, programs.LockGranted}
+)
 
 func weight(f outcome.Finding) int {
 	switch {
