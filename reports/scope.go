@@ -222,6 +222,8 @@ func (s *Scope) addServers(names string, examined map[string]int, declares bool)
 	case examined[registerChecker]+examined[opname.Checker]+examined[opname.Isolation] > 0:
 	case declares:
 		s.Unchecked = append(s.Unchecked, "the data in "+names+", beyond what the programs check themselves: no client recorded reads or writes")
+	case examined["always"]+examined["eventually"]+examined["declarations"] > 0:
+		s.Unchecked = append(s.Unchecked, "the data that "+names+" keeps outside ZooKeeper: no client recorded reads or writes")
 	default:
 		s.Unchecked = append(s.Unchecked, "the data in "+names+": no client recorded reads or writes, so "+only)
 	}

@@ -29,3 +29,12 @@ func TestScopeFollowsWhatWasDeclared(t *testing.T) {
 	assert.NotRegexp(t, "worker|test was still|belief|transactions", text)
 	assert.Equal(t, "a crash, a hang, a declared failure or a lock error", s.Covers)
 }
+
+func TestScopeOfServersWithPropertiesClaimsMoreThanCrashes(t *testing.T) {
+	endings := outcome.Endings{{Role: "broker", Server: true}}
+	unchecked := func(examined map[string]int) string {
+		return strings.Join(reports.ScopeOf(endings, nil, examined).Unchecked, "\n")
+	}
+	assert.Contains(t, unchecked(map[string]int{"processes": 1}), "only crashes were checked")
+	assert.NotContains(t, unchecked(map[string]int{"processes": 1, "always": 4}), "only crashes")
+}
