@@ -82,8 +82,8 @@ func (a *Archives) dump(jvm indexedJVM, found archive, classes []byte, run Dumpe
 	return writeOnce(found.file, content)
 }
 
-// scripts sums what the training run has read besides Java's code, and the folders of the jars, which a script may list. An edit of
-// any of that can change a class path. The command of a JVM itself says all.
+// scripts sums what the training run has read besides Java's code, and the folders in which a script may have searched for jars.
+// An edit of any of that can change a class path. The command of a JVM itself says all.
 func (a *Archives) scripts() map[string]uint32 {
 	v, files := a.program.View, map[string]bool{}
 	if a.program.IsJava() {
@@ -93,7 +93,9 @@ func (a *Archives) scripts() map[string]uint32 {
 		switch filepath.Ext(file) {
 		case ".class", ".jsa":
 		case ".jar":
-			files[filepath.Dir(file)] = filepath.Dir(file) != a.program.Dir
+			if a.program.mayHaveSearchedFor(file) {
+				files[filepath.Dir(file)] = true
+			}
 		default:
 			files[file] = true
 		}
@@ -105,4 +107,11 @@ func (a *Archives) scripts() map[string]uint32 {
 		}
 	}
 	return sums
+}
+
+// mayHaveSearchedFor is false for a jar that the program is given by name. Its folder is often in a build tool's cache, whose
+// other files come and go. The program's own directory is left out for the same reason.
+func (p *Program) mayHaveSearchedFor(jar string) bool {
+	names := func(text string) bool { return strings.Contains(text, jar) }
+	return filepath.Dir(jar) != p.Dir && !slices.ContainsFunc(p.Args, names) && !slices.ContainsFunc(p.Env, names)
 }

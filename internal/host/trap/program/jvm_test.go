@@ -111,3 +111,10 @@ func TestScriptsThatMayStartJava(t *testing.T) {
 		assert.Equal(t, want, p.ScriptMayStartJava(), command)
 	}
 }
+
+func TestOnlyTheFoldersOfUnnamedJarsOutdateAnArchive(t *testing.T) {
+	p := &Program{Dir: "/project", Args: []string{"start.sh", "/args/a.jar"}, Env: []string{"CLASSPATH=classes:/cache/b.jar"}}
+	for jar, want := range map[string]bool{"/args/a.jar": false, "/cache/b.jar": false, "/project/c.jar": false, "/lib/d.jar": true} {
+		require.Equal(t, want, p.mayHaveSearchedFor(jar), jar)
+	}
+}
