@@ -107,7 +107,8 @@ func endQuietly(d *Draft) {
 var longRaces = &Pattern{
 	Name: "long-races",
 	Summary: "[Unguarded requests](#unguarded-requests) are delayed, one at a time, until a rival has changed what they rely on. " +
-		"In other turns they wait for as long as they can, or until the writers are idle. After seed 20, it uses a third of its turns.",
+		"In other turns they wait for as long as they can, or until the writers are idle. " +
+		"In some, sessions expire meanwhile. After seed 20, it uses a third of its turns.",
 	Needs:  needsRace,
 	Share:  always,
 	Unless: longCut,
@@ -145,5 +146,19 @@ func holdUnguarded(d *Draft) {
 			}
 			d.Add(c)
 		}
+	}
+	if d.Turn > 2 && d.Turn%2 == 1 { // after one turn of each sort without them
+		d.expireOften()
+	}
+}
+
+// expireOften supplies the rival's write that no client makes: the end of a session, which deletes a member or a predecessor.
+// Each expiry also starts the round of work, such as a rebalance, whose request the next one may overtake.
+func (d *Draft) expireOften() {
+	at := clock.Span(d.Usual / 10)
+	for i := uint64(0); at < clock.Span(d.Menu.Until); i++ {
+		own := drawer{d.Menu, d.Key.Of("expiry").Int(i)}
+		d.Add(fault.Clause{Kind: fault.Expire, Who: own.client(), At: at})
+		at += own.span("gap", d.Menu.Session/8, d.Menu.Session/2)
 	}
 }

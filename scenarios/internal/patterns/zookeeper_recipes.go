@@ -55,7 +55,7 @@ func aimAtHolder(d *Draft) {
 
 var lostReplies = &Pattern{
 	Name:    "lost-replies",
-	Summary: "A request of each [class](#aiming-at-a-recipe) takes effect, and its reply is lost.",
+	Summary: "A request of each [class](#aiming-at-a-recipe) takes effect, and its reply is lost. Some turns begin after the program's set-up.",
 	Needs:   needsRecipe,
 	Share:   oneIn(4),
 	Unless:  lateHolder,
@@ -64,7 +64,7 @@ var lostReplies = &Pattern{
 
 var lostRequests = &Pattern{
 	Name:    "lost-requests",
-	Summary: "A request of each class is lost.",
+	Summary: "A request of each class is lost, in the same way.",
 	Needs:   needsRecipe,
 	Share:   oneIn(6),
 	Unless:  lostReplies,
@@ -74,13 +74,29 @@ var lostRequests = &Pattern{
 // loseEach resets a connection at a request of each class. Sometimes it also loses the next of that class, which may be the retry.
 func (d *Draft) loseEach(event string) {
 	d.spareSessions()
-	for _, c := range d.atClasses(fault.Reset, event, 1) {
+	faults := d.atClasses(fault.Reset, event, 1)
+	if d.Turn%firstTurns >= 2 && (d.Turn < firstTurns || d.Key.Of("after set-up").Chance(1, 2)) {
+		faults = d.resetsAfterSetUp(event)
+	}
+	for _, c := range faults {
 		d.Add(c)
 		if d.Key.Of("again").Of(c.Request).Chance(1, 4) {
 			c.Nth++
 			d.Add(c)
 		}
 	}
+}
+
+// resetsAfterSetUp leaves a program's first requests alone. A library may send dozens before its first real work, and
+// ZooKeeper's Java client needs over a second after each reset, so those resets alone can use up a run.
+func (d *Draft) resetsAfterSetUp(event string) (all []fault.Clause) {
+	for class := range uint64(4 * classesPerPlan) {
+		own := drawer{d.Menu, d.Key.Int(class)}
+		c := own.caveat(fault.Reset, event, own.nth(2))
+		c.Request, c.At = caveats.Numbered(int(class)+1), own.instant(d.Usual/20, d.Usual/4)
+		all = append(all, c)
+	}
+	return all
 }
 
 var expiriesInTurn = &Pattern{
