@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -136,10 +137,23 @@ func (t *frameworkTest) pass(cfg campaign.Config, s campaign.Summary, undecided 
 	}
 	printScope(&r.report, s)
 	r.printf("Faults that had an effect: %s.\n", effectiveFaults(s))
+	for _, line := range firstUntried(s.Aimed) {
+		r.printf("%s\n", line)
+	}
 	t.describeAcceptances(s)
 	printNeverHeld(&r.report, s.Declared)
 	fmt.Fprintln(&r.report, s.VerdictCard(nil).Bound())
 	t.warnOfUntested(s, undecided)
+}
+
+// firstUntried says how many of the aimed faults have fired, and names a few steps that some have not reached.
+func firstUntried(aimed caveats.Pairs) []string {
+	const most = 4
+	lines := caveats.Lines(aimed, true)
+	if len(lines) <= most {
+		return lines
+	}
+	return append(lines[:most-1], fmt.Sprintf("  and those of %d more steps", len(lines)-most+1))
 }
 
 func effectiveFaults(s campaign.Summary) string {
