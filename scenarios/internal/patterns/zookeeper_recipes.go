@@ -129,12 +129,13 @@ func expireInTurn(d *Draft) {
 }
 
 var expiryAfterRequests = &Pattern{
-	Name:    "expiry-after-requests",
-	Summary: "A session expires just after a request, for every second class. Half of the time the connection breaks at once.",
-	Needs:   needsRecipe,
-	Share:   oneIn(2),
-	Unless:  expiriesInTurn,
-	Draw:    expireAfterRequests,
+	Name: "expiry-after-requests",
+	Summary: "A session expires just after a request, for every second class. Half of the time the connection breaks at once. " +
+		"Later, each client's session expires several times while it recovers from the last expiry.",
+	Needs:  needsRecipe,
+	Share:  oneIn(2),
+	Unless: expiriesInTurn,
+	Draw:   expireAfterRequests,
 }
 
 // expireAfterRequests often breaks the connection with the reply. A library then keeps the next request for a new session, and
@@ -147,6 +148,23 @@ func expireAfterRequests(d *Draft) {
 			d.Add(c)
 		}
 	}
+	for client := 1; client <= d.Clients; client++ {
+		d.Add(drawer{d.Menu, d.Key.Of("recovery").Int(uint64(client))}.expireInRecovery(fault.Client(client))...)
+	}
+}
+
+// expireInRecovery ends a client's session, and each of the next ones after a few replies. It goes by client, because the
+// busiest process takes all the first classes, and a quiet one sends its requests only when it has a new session.
+func (d drawer) expireInRecovery(client fault.Who) []fault.Clause {
+	const sessions = 3
+	c := fault.Clause{Kind: fault.Expire, Who: client, At: d.instant(d.Until/3, d.Until*2/3)}
+	all := []fault.Clause{c}
+	c.On = fault.OnReply
+	for i := range uint64(sessions) {
+		c.Nth += drawer{d.Menu, d.key.Int(i)}.nth(6)
+		all = append(all, c)
+	}
+	return all
 }
 
 var cutAtRequests = &Pattern{

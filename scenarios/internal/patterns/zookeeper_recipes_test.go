@@ -32,6 +32,7 @@ func TestTwentySeedsAimAtEachPair(t *testing.T) {
 			drawn(middleWaiter, func(c fault.Clause) bool { return c.Kind == kind })
 		}
 		for client := 1; client <= s.Clients; client++ {
+			drawn(expiryAfterRequests, func(c fault.Clause) bool { return c.Who == fault.Client(client) && c.On == fault.OnReply })
 			drawn(expiriesInTurn, func(c fault.Clause) bool { return c.Who == fault.Client(client) })
 		}
 	})
