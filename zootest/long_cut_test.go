@@ -54,7 +54,7 @@ func inLongCut(t *testing.T, giveUp func(*Process) bool) (out *outcome.Outcome, 
 	s := scenario("retries", World{Clients: 2}.orDefault(), retryingQueue(giveUp))
 	s.AllChecks = true
 	plans := secondPlans(s, "long-cut")
-	require.Len(t, plans, 1)
+	require.Len(t, plans, 2, "a cut, and an outage of the servers")
 	require.GreaterOrEqual(t, time.Duration(plans[0].Duration), time.Minute)
 	out, _ = scenarios.Run(s, plans[0], scenarios.Options{History: true})
 	for _, w := range out.Warnings {

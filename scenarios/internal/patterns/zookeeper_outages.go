@@ -10,7 +10,7 @@ import (
 var longCut = &Pattern{
 	Name: "long-cut",
 	Summary: "For one to three minutes, which [outlasts the retries](#an-outage-that-outlasts-the-retries) of libraries, " +
-		"all clients are cut off, or one at a request, or the servers are down. It uses every second turn.",
+		"all clients are cut off, or one at a request, or the servers are down. After seed 20, it uses every second turn.",
 	Needs:  []Need{needsZooKeeper, needsDefaults, needsFaults, needsClients, needsKind(fault.Cut)},
 	Share:  oneIn(5),
 	Unless: quietEnd,
@@ -23,28 +23,36 @@ func OutlastsRetries(c fault.Clause) bool { return longCut.drew(c) }
 // outlastRetries begins with all clients, because it cannot know which of them must not give up. The plan grows by the outage,
 // so that as much time is left for work.
 func outlastRetries(d *Draft) {
-	if d.Turn%2 == 1 { // the first still comes within ten seeds
+	if d.Turn > 1 && d.Turn%2 == 1 {
 		return
 	}
-	r, turn := d.drawer(), d.Turn/2
+	r, turn := d.drawer(), (d.Turn+1)/2
 	c := fault.Clause{Kind: fault.Cut, At: r.span("at", 2*startUp, d.Usual/2), For: r.span("for", 70*time.Second, 100*time.Second)}
-	if turn%2 == 1 {
+	if turn > 1 && turn%2 == 0 {
 		c.For = r.span("for", 100*time.Second, 3*time.Minute)
 	}
 	d.Duration = max(d.Duration, c.At+clock.Span(d.Usual/2)) + c.For
 	switch {
-	case turn%3 == 1:
+	case turn%3 == 2:
 		c.Who, c.On, c.Nth = fault.It(), fault.OnRequest, r.nth(3)
 		d.Add(c)
-	case turn%3 == 2 && d.has(fault.Kill):
+	case turn%3 == 1 && d.has(fault.Kill):
 		c.Kind, c.Who = fault.Kill, fault.Servers()
-		d.Add(c)
+		d.Add(c, renewSessions(c, d.Menu.Session))
 	default:
 		for client := 1; client <= d.Clients; client++ {
 			c.Who = fault.Client(client)
 			d.Add(interruptWork(c), c)
 		}
 	}
+}
+
+// renewSessions restarts the servers once more, soon after an outage. A library may have given its session up meanwhile, and
+// each new leader renews that session. So the client meets its own old nodes, even if it is slow to create them again.
+func renewSessions(outage fault.Clause, session time.Duration) fault.Clause {
+	outage.At += outage.For + clock.Span((session * 3 / 4).Truncate(time.Millisecond))
+	outage.For = clock.Span(300 * time.Millisecond)
+	return outage
 }
 
 // workPeriod is how long before the outage a client may be cut off in the middle of its work.
