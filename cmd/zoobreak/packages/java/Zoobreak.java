@@ -1049,7 +1049,7 @@ public final class Zoobreak {
         void print(TestName test) {
             List<String> parts = new ArrayList<>();
             parts.add("zoobreak: " + test + ": " + json.text("verdict"));
-            if (Build.isGradle() && !json.text("verdict").equals("pass")) {
+            if (!json.text("verdict").equals("pass")) {
                 parts.add(headline());
             }
             parts.add(json.text("report").replaceAll("\\s+$", ""));
