@@ -16,7 +16,7 @@ const (
 const operationClass = `[a-z][A-Za-z0-9]*(\+watch)?(:/[-A-Za-z*/]*)?`
 
 // requestClass matches the values of Clause.Request.
-var requestClass = regexp.MustCompile(`^(unguarded:)?((\+watch)?#[1-9][0-9]*|\+watch|` + operationClass + `(\((` + operationClass + `,?)+\))?)$`)
+var requestClass = regexp.MustCompile(`^(unguarded:)?((\+watch|write)?#[1-9][0-9]*|\+watch|` + operationClass + `(\((` + operationClass + `,?)+\))?)$`)
 
 func (c Clause) validateRequest() error {
 	switch {

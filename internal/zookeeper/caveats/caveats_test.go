@@ -172,3 +172,11 @@ func TestAClassThatARareRunHasRenamedIsNoGap(t *testing.T) {
 		"  create:/gens/*: lost reply", "  delete:/gens/*/*: lost reply", "  multi(delete:/gens/*): lost reply",
 	}, Lines(p, true))
 }
+
+func TestWritesHaveNumbersOfTheirOwn(t *testing.T) {
+	var cs Classes
+	_, read := cs.Of(1, &wire.Request{Op: wire.OpGetData, Path: "/a"})
+	_, write := cs.Of(1, &wire.Request{Op: wire.OpSetData, Path: "/a"})
+	assert.NotContains(t, read, NumberedWrite(1))
+	assert.Subset(t, write, []string{Numbered(2), NumberedWrite(1)})
+}

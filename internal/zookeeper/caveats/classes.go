@@ -37,7 +37,10 @@ func Numbered(n int) string { return "#" + strconv.Itoa(n) }
 // NumberedWatch is Numbered among the classes that set a watch.
 func NumberedWatch(n int) string { return AnyWatch + Numbered(n) }
 
-// IsNumbered reports whether a selector is a result of Numbered or NumberedWatch.
+// NumberedWrite is Numbered among the classes that write.
+func NumberedWrite(n int) string { return "write" + Numbered(n) }
+
+// IsNumbered reports whether a selector goes by the order in which classes appear.
 func IsNumbered(selector string) bool { return strings.Contains(selector, "#") }
 
 // Classes has the classes of a run. The zero value is usable.
@@ -50,6 +53,7 @@ type Classes struct {
 	all       []*Class          // two that have turned out to be one have the same name
 	byName    map[string]*Class // the first of those
 	watches   int               // how many of all set a watch
+	writers   int               // how many of all write
 	spellings spellings
 	shapes    shapes
 }
@@ -98,6 +102,10 @@ func (cs *Classes) add(name string, f form) *Class {
 	if cs.setsWatch(f) {
 		cs.watches++
 		c.numbers = append(c.numbers, NumberedWatch(cs.watches))
+	}
+	if c.writes {
+		cs.writers++
+		c.numbers = append(c.numbers, NumberedWrite(cs.writers))
 	}
 	cs.all, cs.byName[name] = append(cs.all, c), c
 	return c

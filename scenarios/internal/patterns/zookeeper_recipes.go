@@ -90,10 +90,14 @@ func (d *Draft) loseEach(event string) {
 // resetsAfterSetUp leaves a program's first requests alone. A library may send dozens before its first real work, and
 // ZooKeeper's Java client needs over a second after each reset, so those resets alone can use up a run.
 func (d *Draft) resetsAfterSetUp(event string) (all []fault.Clause) {
-	for class := range uint64(4 * classesPerPlan) {
+	numbered, classes := caveats.Numbered, uint64(4*classesPerPlan)
+	if event == fault.OnReplying { // for a read, a lost reply is only a lost request
+		numbered, classes = caveats.NumberedWrite, 2*classesPerPlan
+	}
+	for class := range classes {
 		own := drawer{d.Menu, d.Key.Int(class)}
-		c := own.caveat(fault.Reset, event, own.nth(2))
-		c.Request, c.At = caveats.Numbered(int(class)+1), own.instant(d.Usual/20, d.Usual/4)
+		c := own.caveat(fault.Reset, event, 1)
+		c.Request, c.At = numbered(int(class)+1), own.instant(d.Usual/20, d.Usual/2)
 		all = append(all, c)
 	}
 	return all

@@ -26,7 +26,7 @@ func TestTwentySeedsAimAtEachPair(t *testing.T) {
 				drawn(p, func(c fault.Clause) bool { return c.Request == caveats.Numbered(class) })
 			}
 		}
-		drawn(lostReplies, func(c fault.Clause) bool { return c.Request == caveats.Numbered(4*classesPerPlan) && c.At > 0 })
+		drawn(lostReplies, func(c fault.Clause) bool { return c.Request == caveats.NumberedWrite(2*classesPerPlan) && c.At > 0 })
 		for _, kind := range []fault.Kind{fault.Reset, fault.Expire, fault.Cut} {
 			drawn(lateHolder, func(c fault.Clause) bool { return c.Kind == kind && c.On == fault.OnHolding })
 			drawn(middleWaiter, func(c fault.Clause) bool { return c.Kind == kind })
