@@ -17,6 +17,9 @@ func guestText(f *history.Fact) string {
 	case history.DeclaredRegistered:
 		return "declares that it is registered at " + path
 	case history.DeclaredLeader:
+		if f.Guest != nil && f.Guest.Token != 0 {
+			path += fmt.Sprintf(" (token %d)", f.Guest.Token)
+		}
 		return "declares that it leads " + path
 	case history.DeclaredNotLeader:
 		return "declares that it does not lead " + path

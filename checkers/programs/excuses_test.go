@@ -167,3 +167,13 @@ func TestAnExcuseUsesHostNames(t *testing.T) {
 	require.Len(t, excused, 1)
 	require.Contains(t, excused[0].Message, "the lease of app1")
 }
+
+func TestAFallingTokenIsBlamedOnlyIfTheOldLeaderWasDeposed(t *testing.T) {
+	const blame = "with the token 1, which is lower than its predecessor's 2"
+	cut := func(client int) outcome.Finding {
+		return takeover(history.Fault{Kind: "cut"}, &history.Hosts{Clients: []int{client}}, 3*time.Second, 2, 1).onlyFinding(t)
+	}
+	require.Contains(t, cut(1).Message, blame)
+	require.NotContains(t, cut(3).Message, blame)
+	require.Equal(t, cut(3).Signature, cut(1).Signature)
+}

@@ -52,14 +52,16 @@ func Between(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
 	if ordered && b.Token < a.Token {
 		a, b = b, a
 	}
-	deposed := func(h, rival *held.Hold) Excuse {
-		return For(x, Case{Kind: kind, Client: h.Client, Hold: h, Rival: rival, From: atRiskFrom(x, kind, h), By: rival.From, At: rival.At})
-	}
-	e := deposed(a, b)
-	if other := deposed(b, a); !ordered && other.Result < e.Result {
+	e := ifDeposed(x, kind, a, b)
+	if other := ifDeposed(x, kind, b, a); !ordered && other.Result < e.Result {
 		return other
 	}
 	return e
+}
+
+// ifDeposed returns what excuses a holder, if it was granted before its rival.
+func ifDeposed(x *held.Index, kind Kind, h, rival *held.Hold) Excuse {
+	return For(x, Case{Kind: kind, Client: h.Client, Hold: h, Rival: rival, From: atRiskFrom(x, kind, h), By: rival.From, At: rival.At})
 }
 
 // isOrdered reports whether the tokens of two holds show which was granted first.
@@ -93,6 +95,10 @@ func Unexplained(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
 	e := Excuse{Result: Bug}
 	e.Shape, e.How = Unexcused(x, a.Client, b.Client)
 	if isOrdered(a, b) && b.Token < a.Token {
+		if kind != LostUpdate && ifDeposed(x, kind, a, b).Result != Bug { // only the tokens stand against an excuse
+			e.How = fmt.Sprintf(", with the token %d, which is lower than its predecessor's %d; so fencing would accept the deposed holder, "+
+				"and refuse the new one", b.Token, a.Token)
+		}
 		a, b = b, a
 	}
 	for _, pair := range [][2]*held.Hold{{a, b}, {b, a}} {
