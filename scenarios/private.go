@@ -4,6 +4,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 )
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
@@ -40,4 +41,9 @@ type planPrivate = private.Field[planOverrides]
 type planOverrides struct {
 	// Rules replaces those of the plan's engine, for the test that each rule is guarded by a pin.
 	Rules *engine.Rules
+}
+
+// StartsJava reports whether a first run may have to make class-data archives.
+func (moduleMethods) StartsJava(s *Scenario) bool {
+	return len(deployment.JavaRoles(s.commandsForRunner(), engine.For(engine.Latest))) > 0
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
@@ -57,7 +58,10 @@ func (t *frameworkTest) showProgress(cfg campaign.Config) campaign.Listener {
 	if cfg.For == 0 {
 		of = fmt.Sprintf(" of %d", cfg.Runs())
 	}
-	t.progress.set("0%s seeds", of)
+	t.progress.set("0%s seeds; the first is running", of)
+	if slices.ContainsFunc(cfg.Scenarios, func(s *scenarios.Scenario) bool { return private.Of(s).StartsJava(s) }) {
+		t.progress.set("0%s seeds; with a new JDK or new jars, the first run also makes a class-data archive, which speeds up the others", of)
+	}
 	return campaign.Listener{
 		Progress: func(s campaign.Summary) { t.progress.set("%d%s seeds, %s", s.Runs, of, count(s.Findings, "finding")) },
 		Closer: func(f outcome.Finding, _, _ int) {
