@@ -58,6 +58,11 @@ func Parse(line string) (f Frame, ok bool) {
 	return f, true
 }
 
+var plainMethod = regexp.MustCompile(`^([\w.]+/)?[\w.$<>]+$`)
+
+// IsPlain reports whether a method of Java, with its loader, can be the place in a signature. That of a hidden class cannot.
+func IsPlain(method string) bool { return plainMethod.MatchString(method) }
+
 // number is 0 for a frame without a line.
 func number(digits string) int {
 	n, _ := strconv.Atoi(digits)

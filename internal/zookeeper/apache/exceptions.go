@@ -23,7 +23,6 @@ var (
 	entryLine     = regexp.MustCompile(`^(INFO|WARN|ERROR) \S+ - (.*)`)
 	exceptionLine = regexp.MustCompile(`^(Exception in thread ".*?" )?(?:[a-z]\w*\.)+([\w$]+(?:Exception|Error))(?::|$)`)
 	forwarder     = regexp.MustCompile(`from thread : (Follower|Observer)RequestProcessor`)
-	ownMethod     = regexp.MustCompile(`^org\.apache\.zookeeper\.(?:[a-z]\w*\.)*([A-Z][\w$]*\.[\w$<>]+)$`)
 )
 
 // problems returns the warnings and errors in the log of a server.
@@ -53,11 +52,13 @@ func problems(ops []history.Op, server int) (all []entry) {
 func (e *entry) add(op *history.Op) {
 	if m := exceptionLine.FindStringSubmatch(op.Name); m != nil && e.thrown == nil {
 		e.thrown, e.exception = op, m[2]
-	} else if f, ok := frames.Parse(op.Name); ok && e.thrown != nil && e.place == "" {
-		if m := ownMethod.FindStringSubmatch(f.Loader + f.Function); m != nil {
-			e.place = m[1]
-		}
+	} else if f, _ := frames.Parse(op.Name); e.thrown != nil && e.place == "" && isOwnMethod(f) {
+		e.place = strings.TrimPrefix(f.Function, f.Package+".")
 	}
+}
+
+func isOwnMethod(f frames.Frame) bool {
+	return f.Loader == "" && strings.HasPrefix(f.Function, "org.apache.zookeeper.") && frames.IsPlain(f.Function)
 }
 
 const jvmHandler = "Exception in thread "

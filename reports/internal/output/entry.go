@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 )
 
 // Entry is a line that a program printed, with the stack trace or the other lines that belong to it.
@@ -29,8 +30,9 @@ const together = 100 * time.Millisecond
 
 var (
 	colorCode = regexp.MustCompile(`\x1b\[[0-9;]*m`)
-	// stackFrame matches the frames of Java, Node.js and Python, and those of backtrace_symbols in C and C++.
-	stackFrame = regexp.MustCompile(`^\s+(at \S.*(\)|\]|:\d+)$|File ".*", line \d+)|\) ?\[0x[0-9a-f]+\]$`)
+	// otherFrame matches the frames that package frames does not parse: those of Node.js, of a syntax error or an indented trace of
+	// Python, and of backtrace_symbols in C and C++.
+	otherFrame = regexp.MustCompile(`^\s+(at \S.*( \(.*\)|:\d+)$|File ".*", line \d+)|\) ?\[0x[0-9a-f]+\]$`)
 	// traceHeader matches the line before the first frame in Python, Go and Rust.
 	traceHeader = regexp.MustCompile(`^(Traceback \(most recent call last\):|goroutine \d+ .*\[.*\]:|stack backtrace:)$`)
 	// traceLink matches the lines that chain one exception to the next.
@@ -127,7 +129,8 @@ func (e *Entry) isFrame(text, next string) bool {
 
 // isStackFrame spares most lines the pattern, which would take most of the time of a report.
 func isStackFrame(text string) bool {
-	return text != "" && (isIndented(text) || text[len(text)-1] == ']') && stackFrame.MatchString(text)
+	_, isParsed := frames.Parse(text)
+	return isParsed || text != "" && (isIndented(text) || text[len(text)-1] == ']') && otherFrame.MatchString(text)
 }
 
 func isIndented(text string) bool { return text[0] == ' ' || text[0] == '\t' }

@@ -64,11 +64,8 @@ func (t *trace) read(line string) {
 	}
 }
 
-// plainMethod matches the methods, with their loaders, that can be the place in a signature.
-var plainMethod = regexp.MustCompile(`^([\w.]+/)?[\w.$<>]+$`)
-
 func (t *trace) readJavaFrame(f frames.Frame) {
-	if t.failure.Place == "" && plainMethod.MatchString(f.Loader+f.Function) {
+	if t.failure.Place == "" && frames.IsPlain(f.Loader+f.Function) {
 		t.failure.Place = f.Function
 	}
 	if !t.closed && len(t.stack) < maxDepth {

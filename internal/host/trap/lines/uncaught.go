@@ -126,7 +126,7 @@ func exceptionIn(report []string) history.ProcessFailure {
 var javaRuntime = regexp.MustCompile(`^(javax?|jdk|sun|kotlinx?|scala)\.`)
 
 func isOwnMethod(name string) bool {
-	return plainMethod.MatchString(name) && !javaRuntime.MatchString(name)
+	return frames.IsPlain(name) && !javaRuntime.MatchString(name)
 }
 
 // ownFrame returns the function that lacks a handler, which is the same wherever a library raises the exception. That is Python's
