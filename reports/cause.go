@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
 // causeMark is the remark of the step from which the violation is known to follow.
@@ -41,8 +42,8 @@ func isUnanswered(op *history.Op) bool { return op.Status == history.Unknown || 
 // fault. Otherwise the position is 0.
 func (n *narrator) suspectLoss(named uint64) (_ identity, fault uint64) {
 	op := n.opAt(named)
-	if named == 0 && n.isStall() && !n.cause.Culprit.MadeUpFor {
-		op = n.cause.Culprit.Request
+	if named == 0 && n.isStall() && n.cause.Culprit().Sign != cause.Repeated {
+		op = n.cause.Culprit().Request
 	}
 	switch c := n.carrier; {
 	case op != nil && op.Status == history.Unknown && !n.expiredWith(op):
@@ -101,7 +102,7 @@ func (n *narrator) failedCalls() (events []event) {
 		if !isRequest || op.Status != history.Fail && op.Status != history.Unknown || op.Client == 0 || !n.clients[op.Client] || op.Return > n.to {
 			continue
 		}
-		onlyWaits := n.blames() && n.cause.Culprit.Process != 0 && op.Client != n.cause.Culprit.Process
+		onlyWaits := n.blames() && n.cause.Culprit().Process != 0 && op.Client != n.cause.Culprit().Process
 		if !onlyWaits && !slices.ContainsFunc(events, func(e event) bool { return e.op.Client == op.Client }) {
 			events = append(events, n.logLine(op))
 		}

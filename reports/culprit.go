@@ -31,18 +31,18 @@ func (f Finding) Line() (file string, line int) {
 // the rule, or else of the last step of a good rank.
 func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 	var broken, latest []recorded.Line
-	best := folded
+	best, culprit := folded, t.cause.Culprit()
 	for _, e := range t.events {
 		calls := a.Stack(e.Stack)
 		if e.Contradiction {
 			broken = calls
 		}
-		isBystander := t.blames && t.culprit.Process != 0 && e.Actor != actor.Process(t.culprit.Process)
+		isBystander := t.blames && culprit.Process != 0 && e.Actor != actor.Process(culprit.Process)
 		if len(calls) > 0 && e.rank <= best && !isBystander {
 			latest, best = calls, max(e.rank, indirect)
 		}
 	}
-	switch blamed := culpritCalls(a, t.culprit); {
+	switch blamed := culpritCalls(a, culprit); {
 	case len(blamed) > 0 && (t.blames || len(broken) == 0):
 		return blamed
 	case len(broken) > 0:
@@ -51,26 +51,35 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 	return latest
 }
 
-// lead names the line that is to blame for a stall, whose last step has none. It is empty for any other finding.
+// lead names the lines that may be to blame for a stall, whose last step has none, each with its callers and the reason. It is
+// empty for any other finding.
 func (t timeline) lead(f Finding) string {
-	const callers = 3
-	if !t.blames {
-		return ""
+	const deepest = 6
+	var b strings.Builder
+	log, opening := f.Outcome.History, "Look first at "
+	var shown []recorded.Line
+	for _, l := range t.cause.Leads {
+		calls := culpritCalls(log.Annotations, l)
+		if !t.blames || len(calls) == 0 || slices.Contains(shown, calls[0]) {
+			continue
+		}
+		var names []string
+		for _, call := range calls[:min(len(calls), deepest)] {
+			names = append(names, lineText(call))
+		}
+		b.WriteString(opening + strings.Join(names, " < "))
+		if l.Process != 0 {
+			b.WriteString(", in " + log.HostName(l.Process))
+		}
+		b.WriteString(".\n" + indented(reasonText(log, l), 2))
+		shown, opening = append(shown, calls[0]), "Then at "
 	}
-	calls := culpritCalls(f.Outcome.History.Annotations, t.culprit)
-	if len(calls) == 0 {
-		return ""
-	}
-	names := []string{lineText(calls[0])}
-	for _, l := range calls[1:min(len(calls), 1+callers)] {
-		names = append(names, name(l.Function))
-	}
-	return "Look first at " + strings.Join(names, " < ") + ", in " + f.Outcome.History.HostName(t.culprit.Process) + "."
+	return b.String()
 }
 
 // culpritCalls prefers the line of a request to that of a sleep: where a program waits is mostly right, and what it did about the
 // request was not. A sleep counts if the same function decided on it, or if it is all that is known and no idle one.
-func culpritCalls(a *recorded.Annotations, c cause.Culprit) []recorded.Line {
+func culpritCalls(a *recorded.Annotations, c cause.Lead) []recorded.Line {
 	var waits []recorded.Line
 	if c.Wait != nil {
 		waits = waitingCalls(a, c.Wait.Stack)
@@ -78,9 +87,9 @@ func culpritCalls(a *recorded.Annotations, c cause.Culprit) []recorded.Line {
 	request := c.Request
 	switch {
 	case request != nil:
-	case len(waits) == 0:
-		return tellingCalls(a.Stack(c.Call))
-	case !isIdle(a, waits):
+	case len(waits) == 0 || c.Sign == cause.Blocked:
+		return tellingCalls(a.Stack(c.Stack))
+	case c.Sign == cause.Ended || !isIdle(a, waits):
 		return waits
 	case c.Last == nil:
 		return nil

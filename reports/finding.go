@@ -18,6 +18,9 @@ type Size struct {
 }
 
 func (s Size) String() string {
+	if s.Ops == 0 { // a user's program makes its own
+		return count(s.Faults, "fault") + " and " + count(s.Clients, "client")
+	}
 	return count(s.Faults, "fault") + ", " + count(s.Ops, "operation") + " and " + count(s.Clients, "client")
 }
 

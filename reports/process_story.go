@@ -44,7 +44,7 @@ func (n *narrator) rankLine(e *event, gotThrough bool) {
 	lastWords := slices.ContainsFunc(n.log.Facts, func(f history.Fact) bool { return isCrash(&f) && f.Client == e.op.Client && f.At == e.At })
 	concerned := n.topic == aboutProgram && isCited || lastWords
 	switch {
-	case isNotable && n.notable[i].OfConnection && gotThrough && !concerned && !n.isOutage():
+	case isNotable && n.notable[i].OfConnection() && gotThrough && !concerned && !n.isOutage():
 		e.rank = folded
 	case isNotable && (i < chiefLines && !n.isOfLibrary(e.entry) || lastWords):
 		e.rank = major

@@ -24,7 +24,7 @@ func (n *narrator) seeksCause() bool {
 func (n *narrator) withCauses(events []event, property *recorded.Violation) []event {
 	for _, s := range n.cause.Steps {
 		if s.Rank >= len(causeRanks) {
-			break
+			continue
 		}
 		e := n.causeEvent(s)
 		events = slices.DeleteFunc(events, func(old event) bool {
@@ -59,7 +59,7 @@ func (n *narrator) rankByCause(e *event) {
 		if n.index.Session(f.Session).Expired == nil {
 			e.rank = aside
 		}
-	case f.Kind == history.StackPrinted && n.blames() && len(culpritCalls(n.log.Annotations, n.cause.Culprit)) > 0:
+	case f.Kind == history.StackPrinted && n.blames() && len(culpritCalls(n.log.Annotations, n.cause.Culprit())) > 0:
 		e.rank = aside
 	}
 }
@@ -77,7 +77,7 @@ func rankOfHit(hit, involved []int) rank {
 
 func (n *narrator) violation(f outcome.Finding) cause.Violation {
 	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
-	v.Stalled, v.Named = n.isStall(), n.opAt(f.Cause)
+	v.Stalled, v.Named, v.Complaints = n.isStall(), n.opAt(f.Cause), n.loggedFailures()
 	for i := range n.log.Ops {
 		if op := &n.log.Ops[i]; n.evidence[op.Call] {
 			v.Ops = append(v.Ops, op)
@@ -127,6 +127,9 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 		e = n.requestEvent(s)
 	}
 	e.rank = causeRanks[s.Rank]
+	if s.OfLead {
+		e.rank = stuck
+	}
 	return e
 }
 

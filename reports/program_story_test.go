@@ -52,7 +52,7 @@ func (s *programScript) send(from recorded.StackID, p recorded.Part) func(histor
 	s.notes.Sites = append(s.notes.Sites, recorded.Site{Position: s.log.Ops[h].Call, Stack: from})
 	return func(status history.Status) (change uint64) {
 		s.now = s.now.Add(time.Millisecond)
-		if p.Name != "getData" {
+		if !strings.HasPrefix(p.Name, "get") && status != history.Fail {
 			change = s.commit(xid, p)
 		}
 		s.log.Return(h, s.now, status, func(op *history.Op) { op.Zxid = s.zxid })
@@ -71,6 +71,10 @@ func (s *programScript) commit(xid int32, p recorded.Part) uint64 {
 	g := &history.Guest{Event: wire.NodeDataChanged, Data: p.Data}
 	if p.Name == "create" {
 		g.Event = wire.NodeCreated
+	}
+	if p.Name == "delete" {
+		g.Event = wire.NodeDeleted
+		s.report(history.Fact{Kind: history.NodeDeleted, Path: wire.Path(p.Path)})
 	}
 	if p.Ephemeral {
 		s.report(history.Fact{Kind: history.NodeCreated, Path: wire.Path(p.Path)})

@@ -31,12 +31,21 @@ func (n *narrator) printedStacks() (events []event) {
 			s.Text += ", in another process"
 		}
 		e := event{pos: f.Seq, rank: stuck, Step: s}
-		if !isDeadlock(f) && slices.ContainsFunc(n.dumps, isDeadlock) {
+		if isRoutine := outage && isIdleDump(f); !isDeadlock(f) && (isRoutine || slices.ContainsFunc(n.dumps, isDeadlock)) {
 			e.rank = context
 		}
 		events = append(events, e)
 	}
 	return events
+}
+
+// isIdleDump reports whether a healthy server could show the same: threads other than the main one, or connections that are
+// established and read.
+func isIdleDump(f *history.Fact) bool {
+	if f.Kind == history.StackPrinted {
+		return !f.Guest.Group.Main
+	}
+	return !slices.ContainsFunc(f.Guest.Connections, func(c history.Connection) bool { return c.Ended || c.Unread > 0 })
 }
 
 func connectionsText(all []history.Connection) string {

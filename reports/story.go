@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -60,6 +61,9 @@ func (w wording) factStep(f *history.Fact) Step {
 	s := Step{At: f.At, Text: w.factText(f), Stack: w.log.Annotations.SiteOf(f.Seq)}
 	s.Actor, s.Who = subject(f)
 	s.Fault = f.Kind == history.FaultOn || f.Kind == history.FaultOff
+	if f.Kind == history.Returned && w.processes {
+		s.Text = "exits"
+	}
 	if f.Kind == history.FaultOn {
 		s.Nth, s.Block = 1, w.blockedLinks(f)
 	}
@@ -100,7 +104,7 @@ type timeline struct {
 	events  []event
 	leftOut int  // how many found no room
 	blames  bool // see narrator.blames
-	culprit cause.Culprit
+	cause   cause.Cause
 }
 
 func tell(f Finding) timeline {
@@ -111,7 +115,7 @@ func tell(f Finding) timeline {
 	n := newNarrator(f)
 	all := n.ranked(n.offers(f))
 	kept := cut(all, n.length(), remote)
-	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause.Culprit}
+	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause}
 }
 
 func (t timeline) steps() (steps []Step) {
@@ -150,9 +154,10 @@ func (n *narrator) finished(events []event) []event {
 	return events
 }
 
-// investigate reads what several sources need: the traffic, and the cause that the history shows. A process that should have
+// investigate reads what several sources need: the output, the traffic, and the cause that the history shows. A process that should have
 // moved what is stuck becomes one that the finding is about.
 func (n *narrator) investigate(f Finding) {
+	n.readOutput(f.OnlyWithFaults)
 	if n.followsTraffic() {
 		n.readTraffic(f)
 		n.carrier = n.lastCarrier()
@@ -163,10 +168,10 @@ func (n *narrator) investigate(f Finding) {
 	if n.seeksCause() {
 		n.cause = cause.Choose(n.index, n.violation(f.Finding))
 	}
-	if n.carrier != nil && n.cause.Culprit.Request == nil {
-		n.cause.Culprit = cause.Culprit{Process: n.carrier.From.Process, Call: stackOfCall(n.log, n.carrier)}
+	if first := n.cause.Culprit(); n.carrier != nil && first.Request == nil && !first.Sign.IsStrong() {
+		n.cause.Leads = slices.Insert(n.cause.Leads, 0, cause.Lead{Process: n.carrier.From.Process, Stack: stackOfCall(n.log, n.carrier)})
 	}
-	if p := n.cause.Culprit.Process; p != 0 && n.isStall() && len(n.clients) > 0 {
+	if p := n.cause.Culprit().Process; p != 0 && n.isStall() && len(n.clients) > 0 {
 		n.clients[p] = true
 	}
 }
@@ -174,7 +179,6 @@ func (n *narrator) investigate(f Finding) {
 // offers returns all events that a timeline can have, each with its rank.
 func (n *narrator) offers(f Finding) []event {
 	n.investigate(f)
-	n.readOutput(f.OnlyWithFaults)
 	events := merged(n.faults(), n.facts(), n.ops(), n.context())
 	switch {
 	case n.topic == aboutObserved:
@@ -182,7 +186,7 @@ func (n *narrator) offers(f Finding) []event {
 	case n.seeksCause():
 		events = n.withCauses(events, f.Finding.Property)
 	}
-	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.failureLines())
+	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.lastNews(), n.failureLines())
 	events = n.withOutput(n.foldRepeats(n.withoutBookkeeping(events)))
 	if n.followsTraffic() {
 		events = n.withTraffic(events)

@@ -16,16 +16,16 @@ import (
 
 // isStall reports whether the finding is that something has not happened, or not in time.
 func (n *narrator) isStall() bool {
-	return n.isWait() || slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
+	return n.isWait() || n.isOutage() && n.index.ZooKeeper || slices.ContainsFunc(n.proof, func(f *history.Fact) bool {
 		return isDeadline(f) || f.Kind == history.Blocked || f.Kind == factkind.DeclaredWithin
 	})
 }
 
-// blames reports whether the culprit of a stall says more than the stacks of a process that hangs. It does if it has a request,
+// blames reports whether the culprit of a stall says more than the stacks of a process that hangs. It does if its sign is strong,
 // and there is no deadlock.
 func (n *narrator) blames() bool {
 	hangs := slices.ContainsFunc(n.proof, isHang)
-	return n.isStall() && !slices.ContainsFunc(n.dumps, isDeadlock) && (!hangs || n.cause.Culprit.Request != nil)
+	return n.isStall() && !slices.ContainsFunc(n.dumps, isDeadlock) && (!hangs || n.cause.Culprit().Sign.IsStrong())
 }
 
 func isHang(f *history.Fact) bool {
@@ -97,7 +97,7 @@ func (n *narrator) stallLines() []event {
 	if !n.isStall() {
 		return nil
 	}
-	names, culprit := n.cause.Items, n.cause.Culprit.Request
+	names, culprit := n.cause.Items, n.cause.Culprit().Request
 	if len(names) == 0 {
 		names = n.cause.Nodes
 	}
@@ -112,6 +112,28 @@ func (n *narrator) stallLines() []event {
 		return n.carrier != nil && first.Client == n.carrier.From.Process && first.CallAt > n.carrier.Request.Sent && !e.IsRoutine()
 	})
 	return slices.Concat(withRank(direct, tail(mentions, mentioningLines)), withRank(decisive, reactions[:min(len(reactions), reactingLines)]))
+}
+
+// loggedFailures returns the lines with a call site in which programs have logged a failure.
+func (n *narrator) loggedFailures() (lines []*history.Op) {
+	for _, e := range n.entries {
+		if first := e.Notes[0]; n.log.Annotations.SiteOf(first.Call) != 0 && !e.IsRoutine() && !n.isOfLibrary(e) {
+			lines = append(lines, first)
+		}
+	}
+	return lines
+}
+
+// lastNews returns the last kinds of failure that servers began to log before an outage. Those of earlier faults have been overcome,
+// and any fault makes servers complain of their connections.
+func (n *narrator) lastNews() []event {
+	if !n.isOutage() {
+		return nil
+	}
+	return withRank(decisive, tail(n.ownLines(func(e *output.Entry) bool {
+		first := e.Notes[0]
+		return first.Client < 0 && first.Call > n.index.FirstFault() && !e.IsRoutine() && !e.OfConnection() && slices.Contains(n.unusual, first.Call)
+	}), mentioningLines))
 }
 
 // ownLines returns the entries that satisfy is, and that no client library has printed. Of those that are alike it keeps the first.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
@@ -29,6 +30,7 @@ func Text(w io.Writer, f Finding) error {
 	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
 		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
 	}
+	b.WriteString(indented(t.faultsLeftOut(f), 2))
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}
@@ -123,6 +125,15 @@ func writeSteps(b *strings.Builder, f Finding, rows []row) {
 		}
 		b.WriteString(strings.TrimSuffix(line, " ") + "\n" + indented(r.Block, width+10))
 	}
+}
+
+// faultsLeftOut explains why the faults of a timeline have other numbers than those of a large plan.
+func (t timeline) faultsLeftOut(f Finding) string {
+	shown := len(slices.DeleteFunc(t.steps(), func(s Step) bool { return s.Nth == 0 || s.Contradiction }))
+	if shown == 0 || f.ShrunkTo.Faults <= max(shown, briefFaults) {
+		return ""
+	}
+	return fmt.Sprintf("(The timeline numbers only %d of the plan's %d faults. The others did not fire, came later, or matter less.)", shown, f.ShrunkTo.Faults)
 }
 
 // Mark says which fault a step is, or that it breaks the rule: that is the last of the contradicting steps. For any other

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -64,19 +65,20 @@ func (n *narrator) readTraffic(f Finding) {
 // zooKeeperPort is the one on which the simulated ensemble serves its clients.
 const zooKeeperPort = 2181
 
-// withoutZooKeeper leaves out the calls that the history has as ZooKeeper's requests.
+// withoutZooKeeper leaves out the calls that the history has as ZooKeeper's requests, and those within the ensemble.
 func (n *narrator) withoutZooKeeper(d *decodedTraffic) []*protocol.Call {
 	if !n.index.ZooKeeper {
 		return d.calls
 	}
-	streams := map[uint32]bool{}
+	streams, ensemble := map[uint32]bool{}, map[netip.Addr]bool{}
 	for i := range d.capture.Packets {
 		if p := &d.capture.Packets[i]; p.FromDialer && p.To.Port() == zooKeeperPort {
-			streams[p.Stream] = true
+			streams[p.Stream], ensemble[p.To.Addr()] = true, true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(d.calls), func(c *protocol.Call) bool {
-		return streams[c.Stream] && len(n.index.Sessions(c.From.Process))+len(n.index.Sessions(c.To.Process)) > 0
+		isRecorded := streams[c.Stream] && len(n.index.Sessions(c.From.Process))+len(n.index.Sessions(c.To.Process)) > 0
+		return isRecorded || ensemble[c.From.Addr] && ensemble[c.To.Addr] && !c.Decoded
 	})
 }
 

@@ -14,7 +14,7 @@ func TestRunTellsWhatWentWrong(t *testing.T) {
 	require.Equal(t, 1, r.code, r.err)
 	require.Contains(t, r.out, "\nDeposed leader keeps leading, rule KNOWS [limitation]: client B has led since ")
 	require.Contains(t, r.out, " run lesson-deposed --seed 1\n")
-	require.Contains(t, r.out, "The plan has 1 fault, 0 operations and 2 clients.\n")
+	require.Contains(t, r.out, "The plan has 1 fault and 2 clients.\n")
 
 	r = zoobreak(t, "run", "lesson-deposed-fixed", "--seed", "1")
 	require.Zero(t, r.code, r.err)

@@ -25,7 +25,7 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	dir := moduleOf(t, block)
 	out, err := inModule(dir, "test", "-count=1", "-v")
 	require.Error(t, err, out)
-	require.Regexp(t, `(?s)program-stuck \[bug\].*lock_test\.go:17 .* to [0-4] faults?, 0 operations .* replayed [1-9]\d* of \d+`, out)
+	require.Regexp(t, `(?s)program-stuck \[bug\].*lock_test\.go:17 .* to [0-4] faults? and .* replayed [1-9]\d* of \d+`, out)
 	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes? /lock.*sends exists /lock`, out)
 	t.Log(out)
 

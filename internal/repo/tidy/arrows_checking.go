@@ -175,7 +175,7 @@ var checkingArrows = []Arrow{
 	{"scenarios/campaign", to("internal/histories/transactions"), "reports the most basic anomaly first"},
 	{"internal/cli/reportdir", to("internal/traffic/pcapng"), "shares the capture among the findings of a run"},
 	{"scenarios/campaign", to("internal/traffic/pcapng"), "saves the capture of a finding"},
-	{"reports/internal/chain", to("clock internal/traffic/protocol"), "follows calls back from a violation"},
+	{"reports/internal/chain", to("clock internal/traffic/protocol reports/internal/cause"), "follows calls back from a violation"},
 	{"reports", to("reports/internal/chain internal/traffic/capture internal/traffic/pcapng internal/traffic/protocol"), "shows the calls that led to a violation"},
 	{"reports/internal/actor", to("history"), "names processes as the history does"},
 	{"reports", to("reports/internal/actor"), "says who acts in a step"},

@@ -1,48 +1,78 @@
 package cause
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // fewFaults is how many may have fired for each to count as a cause. Such a plan is usually shrunk, and so needs them all.
 const fewFaults = 3
 
-// addAimedLosses adds the requests that such faults were aimed at, and left without a reply. In a stall their process is a
-// suspect even if the evidence is only that of another, which waits for it.
-func (c *chooser) addAimedLosses() {
+// aimedLosses returns the requests that such faults were aimed at, and left without a reply or delayed. In a stall their process is
+// a suspect even if the evidence is only that of another, which waits for it.
+func (c *chooser) aimedLosses() (all []Lead) {
 	faults := c.index.Faults()
 	if len(faults) > fewFaults {
-		return
+		return nil
 	}
 	for _, f := range faults {
-		op := c.lostBy(f)
-		if op == nil {
-			continue
-		}
-		c.add(Event{Op: op}, 0)
-		switch {
-		case c.Stalled && c.isMadeUpFor(op): // something else has gone wrong in that process, such as a watch of its connection
-			c.blame(op.Client)
-			c.retried = op
-		case c.Stalled:
-			c.suspectFirst(op)
+		switch op, race := c.lostBy(f), c.raceOf(f.On); {
+		case len(race) > 0:
+			if delayed := c.requestAt(f.On.Hosts.Race.Held.Position); delayed != nil {
+				all = append(all, c.leadTo(Raced, delayed))
+			}
+		case op == nil:
+		case c.isMadeUpFor(op): // something else has gone wrong in that process, such as a watch of its connection
+			all = append(all, c.leadTo(Repeated, op))
+		default:
+			all = append(all, c.leadTo(Lost, op))
 		}
 	}
+	return all
 }
 
-// blame ranks a process before those of the evidence, unless it is one of them.
-func (c *chooser) blame(process int) {
-	if rank, known := c.involved[process]; known && rank == 0 {
-		return
+// raceOf returns the positions of the three requests of a fault during which a rival acted, or nil.
+func (c *chooser) raceOf(f *history.Fact) []uint64 {
+	if f.Kind != history.FaultOn || f.Seq > c.Until || f.Hosts == nil || f.Hosts.Race == nil || f.Hosts.Race.Rival.Op == "" {
+		return nil
 	}
-	for _, other := range slices.Sorted(maps.Keys(c.involved)) {
-		c.involved[other] = max(c.involved[other], 1)
+	return []uint64{f.Hosts.Race.Previous.Position, f.Hosts.Race.Held.Position, f.Hosts.Race.Rival.Position}
+}
+
+// requestAt returns the request of a program that was sent at a position before the violation, or nil.
+func (c *chooser) requestAt(position uint64) *history.Op {
+	i := slices.IndexFunc(c.index.Ops, func(op history.Op) bool { return op.Call == position && op.Client != 0 })
+	if i < 0 || position > c.Until {
+		return nil
 	}
-	c.involved[process] = 0
+	return &c.index.Ops[i]
+}
+
+// addAimed adds the requests that faults have lost, the three of the last race, and the stop of the rivals.
+func (c *chooser) addAimed() {
+	for _, l := range c.aimedLosses() {
+		if l.Sign != Raced {
+			c.add(Event{Op: l.Request}, 0)
+		}
+	}
+	var last []uint64
+	for i := range c.index.Facts {
+		f := &c.index.Facts[i]
+		if f.Kind == factkind.RivalsStopped && f.Seq <= c.Until {
+			c.add(Event{Fact: f}, 3)
+		}
+		if race := c.raceOf(f); race != nil {
+			last = race
+		}
+	}
+	for _, position := range last {
+		if op := c.requestAt(position); op != nil {
+			c.add(Event{Op: op}, 1)
+		}
+	}
 }
 
 // lostBy returns the request that a fault has lost, or whose reply it has lost, or nil.

@@ -32,6 +32,8 @@ type Violation struct {
 	Onset *recorded.Onset // of that property; may be nil
 	// Named is the request that a checker takes for the cause; may be nil.
 	Named *history.Op
+	// Complaints are the lines in which programs themselves have logged a failure.
+	Complaints []*history.Op
 }
 
 // Event is one thing that happened. Exactly one field is set.
@@ -51,8 +53,9 @@ type Step struct {
 	Commit *held.Transaction
 	// LateCommit is that of a write which was sent before the violation, and changed the tree only after it.
 	LateCommit *held.Transaction
-	// Suspect marks, in a stall, a request after which the program had something to do, and the sleep of a goroutine that
-	// made such a request or the evidence.
+	// OfLead marks, in a stall, the request, sleep or end of a session that a lead is about.
+	OfLead bool
+	// Suspect marks, in a stall, the sleep of a goroutine that made the request of the first lead, or the evidence.
 	Suspect bool
 	// Overtaken says of a read that a chosen change came after it, and before its reply.
 	Overtaken bool
@@ -64,9 +67,17 @@ type Step struct {
 type Cause struct {
 	Steps     []Step // by rank
 	Processes []int  // that are involved
-	Culprit   Culprit
+	Leads     []Lead // of a stall, the likeliest first
 	// Items are the ids of the items and deadlines that the evidence names, and Nodes the paths that it is about.
 	Items, Nodes []string
+}
+
+// Culprit returns the first lead, or the zero value.
+func (c Cause) Culprit() Lead {
+	if len(c.Leads) == 0 {
+		return Lead{}
+	}
+	return c.Leads[0]
 }
 
 // How far a choice goes back.
@@ -79,6 +90,7 @@ const (
 
 type chooser struct {
 	Violation
+	end   clock.Instant // of the violation, or else when the programs were told to stop
 	index *held.Index
 	tree  tree
 	steps []Step
@@ -87,18 +99,21 @@ type chooser struct {
 	trails   map[int][]moment
 
 	goroutines goroutines
-	suspects   []*history.Op
-	retried    *history.Op   // a request that a fault was aimed at, and that was made up for; may be nil
-	unrepaired []*history.Op // suspect requests that the same goroutine should have followed up
+	leads      []Lead
+	sent       map[int][]*history.Op // see requestsOf
 }
 
 // Choose returns the steps that lead to a violation. They may include its evidence.
 func Choose(x *held.Index, v Violation) Cause {
 	c := &chooser{Violation: v, index: x, involved: map[int]int{}, trails: trails(x.Log, v), goroutines: goroutinesOf(x.Log)}
+	c.end, c.sent = min(v.At, x.StoppedAt()), requestsOf(c.trails)
 	anchors := c.anchors()
 	c.findNodes(anchors)
 	if v.Onset != nil && v.Onset.Rewritten && !c.sleepsThroughOnset() {
 		c.Stalled = false
+	}
+	if c.Stalled {
+		c.findStuckItem()
 	}
 	c.addDecisions(anchors)
 	c.addWriters()
@@ -109,10 +124,12 @@ func Choose(x *held.Index, v Violation) Cause {
 	if op := c.lostRequest(); op != nil {
 		c.add(Event{Op: op}, 0)
 	}
-	c.addAimedLosses()
-	c.addRace()
+	c.addAimed()
 	if c.Stalled {
-		c.followStall(anchors)
+		for _, l := range c.findLeads() {
+			c.follow(l)
+		}
+		c.demoteFollowers(c.processes())
 	}
 	for _, p := range c.processes() {
 		c.addLastActions(p, anchors)
@@ -120,10 +137,11 @@ func Choose(x *held.Index, v Violation) Cause {
 		c.addLostSessions(p)
 	}
 	c.addWatches()
+	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
+	c.followWait()
 	c.linkCommits()
 	c.linkLateCommits()
-	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
-	found := Cause{Processes: c.processes(), Culprit: c.culprit(), Steps: c.steps, Items: c.tree.items}
+	found := Cause{Processes: c.processes(), Leads: c.leads, Steps: c.steps, Items: c.tree.items}
 	for _, p := range c.tree.nodes {
 		found.Nodes = append(found.Nodes, string(p))
 	}
@@ -195,25 +213,6 @@ func (c *chooser) addDecisions(anchors []moment) {
 	}
 }
 
-// addRace adds the three requests of the last hold during which a rival acted, and the stop of the rivals.
-func (c *chooser) addRace() {
-	var race []uint64
-	for i := range c.index.Facts {
-		switch f := &c.index.Facts[i]; {
-		case f.Seq > c.Until:
-		case f.Kind == factkind.RivalsStopped:
-			c.add(Event{Fact: f}, 3)
-		case f.Kind == history.FaultOn && f.Hosts != nil && f.Hosts.Race != nil && f.Hosts.Race.Rival.Op != "":
-			race = []uint64{f.Hosts.Race.Previous.Position, f.Hosts.Race.Held.Position, f.Hosts.Race.Rival.Position}
-		}
-	}
-	for i := range c.index.Ops {
-		if op := &c.index.Ops[i]; op.Client != 0 && op.Call <= c.Until && slices.Contains(race, op.Call) {
-			c.add(Event{Op: op}, 1)
-		}
-	}
-}
-
 // addMentions adds the last call between processes that names an item or a node of the violation, and the one on which
 // the earliest evidence is based. It involves their receivers.
 func (c *chooser) addMentions(anchors []moment) {
@@ -239,7 +238,7 @@ func (c *chooser) lostRequest() *history.Op {
 		if op.Status != history.Unknown || op.Call > c.Until || c.Stalled && c.isMadeUpFor(op) {
 			continue
 		}
-		if r := c.index.Annotations.Request(op.Call); r != nil && slices.ContainsFunc(r.Parts, names) {
+		if slices.ContainsFunc(c.partsOf(op), names) {
 			return op
 		}
 	}
@@ -261,10 +260,14 @@ func (c *chooser) isMadeUpFor(lost *history.Op) bool {
 }
 
 func (c *chooser) pathsOf(op *history.Op) (paths []string) {
-	for _, p := range cmp.Or(c.index.Annotations.Request(op.Call), &recorded.RequestDetail{}).Parts {
+	for _, p := range c.partsOf(op) {
 		paths = append(paths, p.Path)
 	}
 	return paths
+}
+
+func (c *chooser) partsOf(op *history.Op) []recorded.Part {
+	return cmp.Or(c.index.Annotations.Request(op.Call), &recorded.RequestDetail{}).Parts
 }
 
 func (t *tree) isNamedIn(text string) bool {

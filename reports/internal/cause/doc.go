@@ -2,7 +2,7 @@
 //
 // It starts at the nodes and items that the evidence names. It takes their last writers, every process that read or
 // watched them, what those did last, where they sleep, and the lost replies and sessions that touched them. In a stall it
-// also guesses who should have acted, and after which request (stall.go).
+// also finds leads: the places in the program that have left the trace of a typical mistake (leads.go).
 //
 // Owns: that choice, and the rank of each step. A guess, such as which node holds an item, or which goroutine made
 // a request, affects the choice, and never what a step says.

@@ -76,6 +76,12 @@ func (g goroutines) same(a, b recorded.StackID) bool {
 	return x.Function == y.Function && !g.concurrent[[2]recorded.Line{x, y}] && !g.branches[g.branch(a, b)]
 }
 
+// alike reports whether two known stacks are in the same functions.
+func (g goroutines) alike(a, b recorded.StackID) bool {
+	sameFunction := func(x, y recorded.Line) bool { return x.File == y.File && x.Function == y.Function }
+	return g.known(a) && slices.EqualFunc(g.Stack(a), g.Stack(b), sameFunction)
+}
+
 // differ is false if a stack is not known.
 func (g goroutines) differ(a, b recorded.StackID) bool {
 	return g.known(a) && g.known(b) && !g.same(a, b)

@@ -38,7 +38,7 @@ func (c *chooser) addLastActions(process int, anchors []moment) {
 	sleepRank := rank
 	for _, s := range c.sleeps(process) {
 		suspect := c.isSuspect(s)
-		if !suspect && c.Stalled && waitsForTime(s) && len(c.goroutines.Stack(s.Stack)) == 1 { // a main function that keeps its process alive
+		if !suspect && c.Stalled && c.isIdle(s) {
 			c.add(Event{Sleep: s}, rank+3)
 		} else if suspect || c.Stalled {
 			c.add(Event{Sleep: s}, sleepRank).Suspect = suspect && c.Stalled
@@ -69,7 +69,7 @@ func (c *chooser) lastRequest(s *recorded.Sleep) *Event {
 
 // sleepsAtViolation returns those of a process, and the ends of its goroutines, the latest first.
 func (c *chooser) sleepsAtViolation(process int) (all []*recorded.Sleep) {
-	a, at := c.index.Annotations, min(c.At, c.index.StoppedAt())
+	a, at := c.index.Annotations, c.end
 	if a == nil {
 		return nil
 	}
@@ -89,20 +89,18 @@ func (c *chooser) lastEnd(process int) *recorded.Sleep {
 // sleeps returns the places at which a process is stuck. That of a suspect goroutine comes first, even if it has ended.
 func (c *chooser) sleeps(process int) (all []*recorded.Sleep) {
 	candidates := c.sleepsAtViolation(process)
-	for _, op := range c.unrepaired {
-		if s := c.waitAfter(op); op.Client == process && s != nil && s.Ended {
-			return []*recorded.Sleep{s} // where its other goroutines sleep explains nothing
-		}
+	if len(c.leads) > 0 && c.leads[0].Process == process && c.leads[0].Wait != nil && c.leads[0].Wait.Ended {
+		return []*recorded.Sleep{c.leads[0].Wait} // where its other goroutines sleep explains nothing
 	}
 	for _, s := range candidates {
-		if !s.Ended && !c.isPause(s) && !slices.ContainsFunc(all, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) {
+		if !s.Ended && !c.isPause(s) && s.In != "Client.awaitEnd" && !slices.ContainsFunc(all, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) {
 			all = append(all, s)
 		}
 	}
 	if slices.ContainsFunc(candidates, func(s *recorded.Sleep) bool { return !s.Ended && !waitsForGoroutines(s) }) {
 		all = slices.DeleteFunc(all, waitsForGoroutines)
 	}
-	if i := slices.Index(all, cmp.Or(held.First(all, c.leftUnrepaired), held.First(all, c.madeEvidence), held.First(all, c.sawOnset))); i >= 0 {
+	if i := slices.Index(all, cmp.Or(held.First(all, c.isOfLead), held.First(all, c.madeEvidence), held.First(all, c.sawOnset))); i >= 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 	} else if s := held.First(candidates, c.isSuspect); s != nil && s.Ended && c.Stalled && c.lastRequest(s) != nil {
 		all = slices.Insert(all, 0, s)
@@ -118,9 +116,18 @@ func waitsForTime(s *recorded.Sleep) bool {
 	return slices.Contains([]string{"time.Sleep", "time.sleep", "Thread.sleep", "TimeUnit.sleep"}, s.In)
 }
 
+// isIdle reports whether a sleep is that of a main function that keeps its process alive, or of a thread that waits at the same
+// place in another process.
+func (c *chooser) isIdle(s *recorded.Sleep) bool {
+	isShared := slices.ContainsFunc(c.index.Annotations.Sleeps, func(o recorded.Sleep) bool {
+		return o.Client != s.Client && o.Stack == s.Stack && o.Until >= c.end
+	})
+	return isShared && len(c.leads) > 0 || waitsForTime(s) && len(c.goroutines.Stack(s.Stack)) == 1
+}
+
 // isPause reports whether a stall merely ends between two rounds of a polling loop.
 func (c *chooser) isPause(s *recorded.Sleep) bool {
-	if !c.Stalled || !waitsForTime(s) || min(c.At, c.index.StoppedAt()).Sub(s.From) > maxPause {
+	if !c.Stalled || !waitsForTime(s) || c.end.Sub(s.From) > maxPause {
 		return false
 	}
 	return slices.ContainsFunc(c.index.Annotations.Sleeps, func(o recorded.Sleep) bool {
@@ -129,7 +136,7 @@ func (c *chooser) isPause(s *recorded.Sleep) bool {
 }
 
 func (c *chooser) isSuspect(s *recorded.Sleep) bool {
-	return c.leftUnrepaired(s) || c.madeEvidence(s) || c.sawOnset(s)
+	return c.isOfLead(s) || c.madeEvidence(s) || c.sawOnset(s)
 }
 
 // sawOnset reports whether the last request of a goroutine before it fell asleep was a read that showed the change which broke
@@ -141,10 +148,6 @@ func (c *chooser) sawOnset(s *recorded.Sleep) bool {
 	}
 	last := c.lastRequest(s)
 	return last != nil && last.Op != nil && wouldSee(last.Op, x.Fact)
-}
-
-func (c *chooser) leftUnrepaired(s *recorded.Sleep) bool {
-	return slices.ContainsFunc(c.unrepaired, func(op *history.Op) bool { return c.made(s, op.Client, op.Call) })
 }
 
 func (c *chooser) madeEvidence(s *recorded.Sleep) bool {
@@ -167,7 +170,7 @@ func (c *chooser) demoteFollowers(processes []int) {
 	}
 	for _, s := range chief {
 		follows := slices.ContainsFunc(chief, func(o *recorded.Sleep) bool { return o.Stack == s.Stack && o.From < s.From })
-		if follows && !c.isChiefSuspect(s.Client) {
+		if follows && (len(c.leads) == 0 || c.leads[0].Process != s.Client) {
 			c.involved[s.Client] = 2
 		}
 	}

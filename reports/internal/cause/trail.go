@@ -2,6 +2,7 @@ package cause
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -33,7 +34,7 @@ func (m moment) compare(o moment) int {
 func trails(log *history.Log, v Violation) map[int][]moment {
 	var all []moment
 	for i := range log.Ops {
-		if op := &log.Ops[i]; op.Call <= v.Until && (op.Kind == history.Operation || op.Kind == history.Wire && op.Name != history.Handshake) {
+		if op := &log.Ops[i]; op.Call <= v.Until && (op.Kind == history.Operation || op.Kind == history.Wire && op.Name != history.Handshake) && op.Path != ensembleConfig {
 			all = append(all, opMoment(op, v.Until))
 		}
 	}
@@ -54,6 +55,22 @@ func trails(log *history.Log, v Violation) map[int][]moment {
 	}
 	return byProcess
 }
+
+// requestsOf returns those of each process in the order of their calls.
+func requestsOf(trails map[int][]moment) map[int][]*history.Op {
+	sent := map[int][]*history.Op{}
+	for _, p := range slices.Sorted(maps.Keys(trails)) {
+		for _, m := range trails[p] {
+			if m.Op != nil && m.Op.Kind == history.Wire && !isSetWatches(m.Op) {
+				sent[p] = append(sent[p], m.Op)
+			}
+		}
+		slices.SortFunc(sent[p], byCall)
+	}
+	return sent
+}
+
+func byCall(a, b *history.Op) int { return cmp.Compare(a.Call, b.Call) }
 
 // trailBefore returns the events of a process before a moment.
 func (c *chooser) trailBefore(end moment) []moment {
@@ -130,7 +147,9 @@ func (e Event) lostReply() bool {
 // how the program handled that. A suspect write counts as the last: a connection often takes many reads with it.
 func (c *chooser) addLostReplies(process int) {
 	trail, found := c.trails[process], 0
-	suspect := slices.IndexFunc(trail, func(m moment) bool { return m.lostReply() && slices.Contains(c.unrepaired, m.Op) })
+	suspect := slices.IndexFunc(trail, func(m moment) bool {
+		return m.lostReply() && len(c.leads) > 0 && m.Op == c.leads[0].Request && m.Op != nil
+	})
 	if suspect >= 0 {
 		c.addWithNext(trail[suspect:], c.involved[process])
 		found++

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
@@ -22,6 +23,9 @@ type tree struct {
 	changes     []change        // all up to the violation, in order
 	requests    map[requestID][]*history.Op
 	directories map[wire.Path]bool // the nodes that have had a child
+
+	stuck    *item       // see findStuckItem; may be nil
+	nextStep *history.Op // that has moved another item on from its state
 }
 
 type change struct {
@@ -108,10 +112,14 @@ func (t *tree) addItem(item string) {
 	t.items, t.names = append(t.items, item), append(t.names, item)
 	for _, x := range t.changes {
 		if HasWord(string(x.Path), item) || HasWord(x.Guest.Data, item) {
-			t.addNode(x.Path)
-			t.itemNodes = append(t.itemNodes, x.Path)
+			t.addItemNode(x.Path)
 		}
 	}
+}
+
+func (t *tree) addItemNode(p wire.Path) {
+	t.addNode(p)
+	t.itemNodes = append(t.itemNodes, p)
 }
 
 // parent accepts any name, such as that of a lock.
@@ -131,6 +139,8 @@ func (c *chooser) concerns(e Event) bool {
 		return false
 	case e.Call != nil:
 		return len(c.tree.changes) == 0 || len(c.tree.nodes) == 0 || c.tree.isNamedIn(e.Call.Request)
+	case e.Op != nil && e.Op.Path == "" && c.Stalled && len(c.tree.itemNodes) > 0: // a multi
+		return c.namesItem(e.Op)
 	case e.Op != nil:
 		p = e.Op.Path
 	case e.Fact != nil:
@@ -144,7 +154,7 @@ func (c *chooser) concerns(e Event) bool {
 }
 
 func (t *tree) createsDirectory(op *history.Op) bool {
-	return op.Name == wire.OpCreate.String() && t.directories[op.Path]
+	return strings.HasPrefix(op.Name, wire.OpCreate.String()) && t.directories[op.Path]
 }
 
 // addChange adds the request that made a change, or else the change itself.
@@ -168,6 +178,8 @@ func (c *chooser) addWriters() {
 	t, taken, cited, others := &c.tree, map[wire.Path]int{}, 0, 0
 	for _, x := range slices.Backward(t.changes) {
 		switch {
+		case c.cites(x) && t.stuck != nil && !t.near(x.Path): // the items that have moved on
+			c.addChange(x, 4)
 		case c.cites(x):
 			t.pivots = append(t.pivots, x.Fact)
 			if !c.breaksRule(x.Fact) {
@@ -292,15 +304,20 @@ func readsAround(trail []moment, change *history.Fact) (reads []*history.Op) {
 
 // wouldSee reports whether a request is an answered read whose result a change affects.
 func wouldSee(op *history.Op, change *history.Fact) bool {
-	switch code, _ := wire.ParseOpCode(op.Name); {
-	case !held.IsAnswered(op):
-	case code == wire.OpGetData || code == wire.OpExists:
-		return op.Path == change.Path
-	case code == wire.OpGetChildren || code == wire.OpGetChildren2:
-		return op.Path == parent(change.Path)
+	switch {
+	case !held.IsAnswered(op) || !isRead(op):
+		return false
+	case isListing(op):
+		return op.Path == parent(change.Path) && (change.Guest == nil || change.Guest.Event != wire.NodeDataChanged)
 	}
-	return false
+	return op.Path == change.Path
 }
+
+func isRead(op *history.Op) bool {
+	return isListing(op) || op.Name == wire.OpGetData.String() || op.Name == wire.OpExists.String()
+}
+
+func isListing(op *history.Op) bool { return strings.HasPrefix(op.Name, wire.OpGetChildren.String()) }
 
 // linkLateCommits sets Step.LateCommit.
 func (c *chooser) linkLateCommits() {

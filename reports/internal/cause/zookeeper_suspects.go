@@ -1,31 +1,22 @@
 package cause
 
 import (
+	"path"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+// This file finds the writes after which a fault left something for the program to repair. They can be long ago, and on nodes
+// that the evidence does not name.
+
 // maxInterruption is how soon after a write its session must expire to have cut off the next write.
 const maxInterruption = 100 * time.Millisecond
-
-// addSuspects adds the writes after which a fault left something for the program to repair. In a stall they can be
-// long ago, and on nodes that the evidence does not name.
-func (c *chooser) addSuspects(process int) {
-	rank := c.involved[process]
-	for _, op := range []*history.Op{c.unacknowledgedWrite(process), c.unrepeatedCreate(process)} {
-		if op != nil {
-			c.suspect(op, rank)
-			c.unrepaired = append(c.unrepaired, op)
-		}
-	}
-	if op := c.interruptedWrite(process); op != nil {
-		c.suspect(op, rank)
-	}
-}
 
 func (c *chooser) onset() (_ change, found bool) {
 	for _, x := range c.tree.changes {
@@ -49,7 +40,7 @@ func (c *chooser) addOnset() {
 		return
 	}
 	c.involve(op.Client, 0)
-	c.suspect(op, 0)
+	c.follow(c.leadTo(Broke, op))
 	c.addTrail(moment{Event{Op: op}, op.Client, op.Call, op.CallAt}, 1)
 	trail := c.trails[op.Client]
 	if at := slices.IndexFunc(trail, func(m moment) bool { return m.Op == op }); at >= 0 {
@@ -57,83 +48,109 @@ func (c *chooser) addOnset() {
 	}
 }
 
-// unacknowledgedWrite returns the last write of a process that took effect without a reply, and whose effect still
-// stands on a node of the violation or on an ephemeral one.
-func (c *chooser) unacknowledgedWrite(process int) *history.Op {
+// unrepairedWrites returns those of a process whose effect still stands, and that got no reply or were the last of their session.
+func (c *chooser) unrepairedWrites(process int) (all []Lead) {
 	overwritten := map[wire.Path]bool{}
 	for _, x := range slices.Backward(c.tree.changes) {
 		op, stands := c.tree.requestOf(x.in), !overwritten[x.Path]
 		overwritten[x.Path] = true
-		if !stands || op == nil || op.Client != process || op.Status != history.Unknown || c.tree.createsDirectory(op) {
+		if op == nil || op.Client != process || c.tree.createsDirectory(op) {
 			continue
 		}
-		if c.tree.near(x.Path) || slices.ContainsFunc(c.index.Nodes(), x.creates) {
+		s := c.index.Session(x.in.Session)
+		switch unanswered := stands && op.Status == history.Unknown; {
+		case unanswered && (c.tree.near(x.Path) || slices.ContainsFunc(c.index.Nodes(), x.creates) || c.conflictsWithItself(op, x)):
+			all = append(all, c.leadTo(Unacknowledged, op))
+		case c.hasExpired(s) && s.Expired.At.Sub(x.At) <= maxInterruption && slices.Contains(c.tree.nodes, x.Path):
+			l := c.leadTo(Interrupted, op)
+			l.Session = s
+			all = append(all, l)
+		}
+	}
+	return all
+}
+
+// droppedWrite returns the last request without a reply that was to create a persistent node, which has never come to exist.
+func (c *chooser) droppedWrite() *history.Op {
+	isMissing := func(p recorded.Part) bool {
+		exists := slices.ContainsFunc(c.tree.changes, func(x change) bool { return strings.HasPrefix(string(x.Path), p.Path) })
+		return strings.HasPrefix(p.Name, wire.OpCreate.String()) && !p.Ephemeral && !exists && c.tree.near(parent(wire.Path(p.Path)))
+	}
+	for i := range slices.Backward(c.index.Ops) {
+		op := &c.index.Ops[i]
+		if op.Status == history.Unknown && op.Client != 0 && op.Call <= c.Until && slices.ContainsFunc(c.partsOf(op), isMissing) {
 			return op
 		}
 	}
 	return nil
 }
 
+// conflictsWithItself reports whether a process has repeated the write that set a node, which failed because of the first.
+func (c *chooser) conflictsWithItself(write *history.Op, x change) bool {
+	return x.Guest.Event == wire.NodeDataChanged && slices.ContainsFunc(c.sent[write.Client], func(op *history.Op) bool {
+		return op.Call > write.Call && op.Name == write.Name && c.hasFailed(op) && slices.Equal(c.pathsOf(op), c.pathsOf(write))
+	})
+}
+
+func (c *chooser) hasExpired(s *held.Session) bool {
+	return s.Expired != nil && s.Expired.Seq <= c.Until
+}
+
 func (x change) creates(n *held.Node) bool { return n.Path == x.Path && n.Born == int64(x.Zxid) }
 
-// expiredNodes returns the ephemeral nodes that the expiry of a session has deleted before the violation.
-func (c *chooser) expiredNodes(s *held.Session) (all []*held.Node) {
-	for _, n := range c.index.Nodes() {
-		if s.Expired != nil && n.Session == s.ID && n.Removal == held.WithSession && n.Deleted <= c.Until {
-			all = append(all, n)
+// lostNodes returns the ephemeral nodes that a process has lost or given up in a fault, and has not replaced.
+func (c *chooser) lostNodes(process int) (all []Lead) {
+	for _, n := range slices.Backward(c.index.Nodes()) {
+		if n.Client != process || n.Deleted > c.Until || c.isReplaced(n) {
+			continue
 		}
+		var l Lead
+		s, last := c.index.Session(n.Session), c.lastRequestOn(n)
+		switch {
+		case last == nil:
+			continue
+		case n.Removal == held.WithSession && c.hasExpired(s):
+			l = c.leadTo(NodeLost, last)
+			l.Session = s
+		case n.Removal == held.ByRequest && last.Name == wire.OpDelete.String() && c.runsOn(last) && c.livedThroughFault(n):
+			l = c.leadTo(Withdrawn, last)
+		default:
+			continue
+		}
+		l.Node = string(n.Path)
+		all = append(all, l)
 	}
 	return all
 }
 
-// unrepeatedCreate returns the request that created a node which a process lost in an expiry, if none has replaced it.
-func (c *chooser) unrepeatedCreate(process int) *history.Op {
-	for _, s := range slices.Backward(c.index.Sessions(process)) {
-		for _, n := range c.expiredNodes(s) {
-			i := slices.IndexFunc(c.tree.changes, func(x change) bool { return x.creates(n) })
-			if i >= 0 && !c.isReplaced(n) {
-				return c.tree.requestOf(c.tree.changes[i].in)
-			}
-		}
+// lastRequestOn returns the request that created a node. If its owner has since deleted it, or found it from another session, it
+// returns that request.
+func (c *chooser) lastRequestOn(n *held.Node) *history.Op {
+	later := held.Last(c.sent[n.Client], func(op *history.Op) bool {
+		findsIt := op.Session != n.Session && op.Call < n.Deleted && held.IsAnswered(op)
+		return op.Path == n.Path && op.Call > n.Created && (findsIt || op.Name == wire.OpDelete.String() && n.Removal == held.ByRequest)
+	})
+	if i := slices.IndexFunc(c.tree.changes, func(x change) bool { return x.creates(n) }); later == nil && i >= 0 {
+		return c.tree.requestOf(c.tree.changes[i].in)
 	}
-	return nil
+	return later
 }
 
-// isReplaced accepts a sibling with the same owner, since a sequential node never gets its name again.
-func (c *chooser) isReplaced(n *held.Node) bool {
-	return slices.ContainsFunc(c.index.Nodes(), func(o *held.Node) bool {
-		alike := o.Path == n.Path || o.Client == n.Client && o.Dir() == n.Dir()
-		return alike && o.Session != n.Session && o.Born > n.Born && o.Created <= c.Until
+// livedThroughFault reports whether a fault began while a node existed, and not long before its end.
+func (c *chooser) livedThroughFault(n *held.Node) bool {
+	return slices.ContainsFunc(c.index.Faults(), func(f held.Fault) bool {
+		return n.Created < f.On.Seq && f.On.Seq < n.Deleted && c.index.TimeOf(n.Deleted).Sub(f.End()) <= maxPause
 	})
 }
 
-// interruptedWrite returns the last write to a node of the violation that a process made just before its session expired.
-func (c *chooser) interruptedWrite(process int) *history.Op {
-	for _, x := range slices.Backward(c.tree.changes) {
-		expiry := c.index.Session(x.in.Session).Expired
-		if x.in.Author != process || expiry == nil || expiry.Seq > c.Until {
-			continue
-		}
-		if expiry.At.Sub(x.At) <= maxInterruption && slices.Contains(c.tree.nodes, x.Path) {
-			return c.tree.requestOf(x.in)
-		}
-	}
-	return nil
-}
-
-// isChiefSuspect reports whether a process of the best rank has a suspect write.
-func (c *chooser) isChiefSuspect(process int) bool {
-	return c.involved[process] == 0 && slices.ContainsFunc(c.steps, func(s Step) bool { return s.Suspect && s.Op != nil && s.Op.Client == process })
-}
-
-// demoteBystanders lowers the rank of the other processes, if there is a chief suspect.
-func (c *chooser) demoteBystanders(processes []int) {
-	if !slices.ContainsFunc(processes, c.isChiefSuspect) {
-		return
-	}
-	for _, p := range processes {
-		if !c.isChiefSuspect(p) {
-			c.involved[p] = max(c.involved[p], 2)
-		}
-	}
+// isReplaced accepts a sibling with the same owner, since a sequential node never gets its name again. A claim of an item needs
+// no replacement.
+func (c *chooser) isReplaced(n *held.Node) bool {
+	isClaim := slices.ContainsFunc(c.tree.changes, func(x change) bool {
+		return x.Path != n.Path && path.Base(string(x.Path)) == path.Base(string(n.Path)) && int64(x.Zxid) >= n.Ended
+	})
+	return isClaim || slices.ContainsFunc(c.index.Nodes(), func(o *held.Node) bool {
+		alike := o.Path == n.Path || o.Client == n.Client && o.Dir() == n.Dir() && (o.Session != n.Session || n.Removal == held.ByRequest)
+		return alike && o.Born > n.Born && o.Created <= c.Until
+	})
 }

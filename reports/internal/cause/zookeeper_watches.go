@@ -9,6 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+// ensembleConfig is the node that Curator reads and watches in each session, whatever the program does.
+const ensembleConfig = "/zookeeper/config"
+
 func isSetWatches(op *history.Op) bool {
 	return op != nil && (op.Name == wire.OpSetWatches.String() || op.Name == wire.OpSetWatches2.String())
 }
@@ -50,10 +53,10 @@ func (c *chooser) addAwaited(w *held.Watch, rank int) {
 func (c *chooser) addLostSessions(process int) {
 	rank, found := c.involved[process]+1, 0
 	for _, s := range slices.Backward(c.index.Sessions(process)) {
-		if s.Expired == nil || s.Expired.Seq > c.Until || found == maxTroubles {
+		if !c.hasExpired(s) || found == maxTroubles {
 			continue
 		}
-		c.addSessionEnd(s, s.Expired, rank)
+		c.addSessionEnd(s, rank)
 		i := slices.IndexFunc(c.index.Ops, func(op history.Op) bool {
 			return op.Session == s.ID && op.Name == history.Handshake && op.Status == history.Fail && op.Return <= c.Until
 		})
@@ -64,53 +67,22 @@ func (c *chooser) addLostSessions(process int) {
 	}
 }
 
-// addSessionEnd adds the fact with which a session ends, with the watches and nodes that it had.
-func (c *chooser) addSessionEnd(s *held.Session, end *history.Fact, rank int) {
+// addSessionEnd adds the fact with which a session ends, with the watches and nodes that it had. The program may have closed it
+// itself, as Curator does.
+func (c *chooser) addSessionEnd(s *held.Session, rank int) *Step {
+	end := cmp.Or(s.Expired, held.First(s.Closings, func(*history.Fact) bool { return true }), s.Closed)
 	step := c.add(Event{Fact: end}, rank)
 	step.LostWatches, step.LostNodes = nil, nil
 	for _, w := range c.index.Watches() {
-		if w.Set.Session == s.ID && w.Fired == nil && !slices.Contains(step.LostWatches, string(w.Set.Path)) {
-			step.LostWatches = append(step.LostWatches, string(w.Set.Path))
+		lost := string(w.Set.Path)
+		if w.Set.Session == s.ID && w.Fired == nil && lost != ensembleConfig && !slices.Contains(step.LostWatches, lost) {
+			step.LostWatches = append(step.LostWatches, lost)
 		}
 	}
-	for _, n := range c.expiredNodes(s) {
-		step.LostNodes = append(step.LostNodes, string(n.Path))
-	}
-}
-
-// addLostWatch suspects the last watch of a process on a node of the violation, if it ended with its session and the process has
-// missed a change since. The program may have closed that session itself, as Curator does.
-func (c *chooser) addLostWatch(process int) {
-	var later []*held.Watch
-	for _, w := range slices.Backward(c.index.Watches()) {
-		if w.Set.Client != process || w.Set.Call > c.Until || !c.tree.near(w.Set.Path) {
-			continue
-		}
-		replaces := func(o *held.Watch) bool { // a waiter in a line watches another node each time
-			return o.Set.Path == w.Set.Path || !w.Children && !o.Children && parent(w.Set.Path) != "/" && parent(o.Set.Path) == parent(w.Set.Path)
-		}
-		if !slices.ContainsFunc(later, replaces) && c.missesChange(w) {
-			s, rank := c.index.Session(w.Set.Session), c.involved[process]
-			c.suspect(w.Set, rank)
-			c.unrepaired = append(c.unrepaired, w.Set)
-			c.addSessionEnd(s, cmp.Or(s.Expired, held.First(s.Closings, func(*history.Fact) bool { return true }), w.Lost), rank)
-			return
-		}
-		later = append(later, w)
-	}
-}
-
-// missesChange reports whether a watch was lost, its node has changed, and its process runs on without having read it again.
-func (c *chooser) missesChange(w *held.Watch) bool {
-	if w.Lost == nil || w.Lost.Seq > c.Until || !c.runsOn(w.Set) {
-		return false
-	}
-	for _, x := range slices.Backward(c.tree.changes) {
-		if wouldSee(w.Set, x.Fact) {
-			return !slices.ContainsFunc(c.trails[w.Set.Client], func(m moment) bool {
-				return m.Op != nil && m.Op.Path == w.Set.Path && wouldSee(m.Op, x.Fact) && m.Op.Zxid >= x.Zxid
-			})
+	for _, n := range c.index.Nodes() {
+		if c.hasExpired(s) && n.Session == s.ID && n.Removal == held.WithSession && n.Deleted <= c.Until {
+			step.LostNodes = append(step.LostNodes, string(n.Path))
 		}
 	}
-	return false
+	return step
 }

@@ -6,7 +6,7 @@
 //
 // Does not own: decoding (internal/traffic/protocol), or sentences and the other kinds of step (reports).
 //
-// May import: internal/traffic/protocol and clock.
+// May import: internal/traffic/protocol, clock, and reports/internal/cause for its search of words.
 //
 // Start reading at: Follow.
 package chain

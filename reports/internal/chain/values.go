@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
 // identifiers returns the words of a text that are unlikely to be equal by chance.
@@ -81,29 +82,13 @@ func contains(m *protocol.Message, value string) bool {
 	case m == nil:
 		return false
 	case m.Binary == nil:
-		return hasWord(m.Text, value)
+		return cause.HasWord(m.Text, value)
 	case bytes.Contains(m.Binary, []byte(value)):
 		return true
 	}
 	n, err := strconv.ParseUint(value, 10, 32)
 	return err == nil && (bytes.Contains(m.Binary, binary.LittleEndian.AppendUint32(nil, uint32(n))) ||
 		bytes.Contains(m.Binary, binary.BigEndian.AppendUint32(nil, uint32(n))))
-}
-
-// hasWord reports whether a text has the word with no letter or digit beside it.
-func hasWord(text, word string) bool {
-	isPart := func(i int) bool {
-		return 0 <= i && i < len(text) && (unicode.IsLetter(rune(text[i])) || unicode.IsDigit(rune(text[i])))
-	}
-	for at := 0; ; at++ {
-		i := strings.Index(text[at:], word)
-		if at += i; i < 0 {
-			return false
-		}
-		if !isPart(at-1) && !isPart(at+len(word)) {
-			return true
-		}
-	}
 }
 
 // followMention adds the requests that wrote something which the message of a failure names, such as the id of a payment,
@@ -113,7 +98,7 @@ func (s *search) followMention(a Anchor) {
 	words := identifiers(a.Message)
 	for _, word := range words[:min(len(words), maxWords)] {
 		writes := filter(s.calls, func(c *protocol.Call) bool {
-			return c.Effect == protocol.Writes && !c.Failed && c.Request.Arrived <= a.Until && hasWord(c.Request.Text, word)
+			return c.Effect == protocol.Writes && !c.Failed && c.Request.Arrived <= a.Until && cause.HasWord(c.Request.Text, word)
 		})
 		if len(writes) == 0 || len(writes) > common {
 			continue

@@ -23,6 +23,12 @@ var (
 // Template is equal for entries that differ only in numbers and ids.
 func (e *Entry) Template() string { return variable.ReplaceAllString(e.messages(), "#") }
 
+// OfConnection reports whether an entry is about a peer that cannot be reached.
+func (e *Entry) OfConnection() bool {
+	text := e.messages()
+	return connectionWords.MatchString(text) && !dataWords.MatchString(text)
+}
+
 // OnlyIn returns the position of the first entry of each template that one history has, and the other does not. It is never nil.
 func OnlyIn(log, other *history.Log) []uint64 {
 	seen, positions := map[string]bool{}, []uint64{}
@@ -43,9 +49,7 @@ type Pick struct {
 	Repeats int  // later entries with the template, of any process
 	Unusual bool // the plan does not print it without its faults
 	Serious bool // it is a warning, or worse
-	// OfConnection says that it is about a peer that cannot be reached.
-	OfConnection bool
-	score        int
+	score   int
 }
 
 // The parts of a Pick's score, besides its level.
@@ -96,8 +100,7 @@ func (p *Pick) rate(compared bool) {
 		p.score -= connectionMalus
 	case dataWords.MatchString(text):
 		p.score += dataBonus
-	case connectionWords.MatchString(text):
-		p.OfConnection = true
+	case p.OfConnection():
 		p.score -= connectionMalus
 	}
 }
