@@ -59,7 +59,7 @@ func (n *narrator) rankByCause(e *event) {
 		if n.index.Session(f.Session).Expired == nil {
 			e.rank = aside
 		}
-	case f.Kind == history.StackPrinted && n.blames() && len(culpritCalls(n.log.Annotations, n.cause.Culprit())) > 0:
+	case f.Kind == history.StackPrinted && n.blames() && !slices.ContainsFunc(n.proof, isHang) && len(culpritCalls(n.log.Annotations, n.cause.Culprit())) > 0:
 		e.rank = aside
 	}
 }
@@ -78,6 +78,7 @@ func rankOfHit(hit, involved []int) rank {
 func (n *narrator) violation(f outcome.Finding) cause.Violation {
 	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
 	v.Stalled, v.Named, v.Complaints = n.isStall(), n.opAt(f.Cause), n.loggedFailures()
+	v.Hangs = slices.ContainsFunc(n.proof, isHang)
 	for i := range n.log.Ops {
 		if op := &n.log.Ops[i]; n.evidence[op.Call] {
 			v.Ops = append(v.Ops, op)

@@ -24,6 +24,8 @@ type Violation struct {
 	At    clock.Instant
 	// Stalled says that something has not happened by then.
 	Stalled bool
+	// Hangs says that this is the end of a process.
+	Hangs bool
 	// Clients are further processes that it is about.
 	Clients []int
 	Calls   []recorded.Call // of the whole run

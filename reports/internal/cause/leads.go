@@ -86,8 +86,8 @@ func (c *chooser) findLeads() []Lead {
 			all = slices.Concat(all, c.staleReads(p), c.unrepairedWrites(p), c.lostNodes(p), c.stoppedThreads(p))
 		}
 	}
-	isBystander := func(l Lead) bool { // only its own process can repair a view
-		return slices.ContainsFunc(c.Facts, isView) && c.rankOf(l.Process) != 0
+	isBystander := func(l Lead) bool { // only its own process can repair a view, and a hang is most often that process's doing
+		return (slices.ContainsFunc(c.Facts, isView) || c.Hangs && l.Sign > Raced) && c.rankOf(l.Process) != 0
 	}
 	all = slices.DeleteFunc(all, isBystander)
 	slices.SortStableFunc(all, func(a, b Lead) int {
