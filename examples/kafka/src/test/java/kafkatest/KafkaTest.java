@@ -11,11 +11,9 @@ import zoobreak.Tree;
 import zoobreak.Znode;
 import zoobreak.ZoobreakTest;
 
-@Accept(reason = "README.md explains each", value = {
-    "process-crash: exit code 1; role broker; kafka.Kafka$ - Exiting Kafka due to fatal exception during startup",
-    "process-crash: a server exits at its start while a dependency is down",
-    "service-recovers: the probe never succeeds",
-})
+@Accept(value = "process-crash: exit code 1; role broker; kafka.Kafka$ - Exiting Kafka due to fatal exception during startup",
+    reason = "a broker gives up its start if ZooKeeper does not answer, or if its old session is still registered")
+@Accept(value = "process-crash: a server exits at its start while a dependency is down", reason = "the same, while ZooKeeper is down")
 class KafkaTest {
     private static final String STATES = "/brokers/topics/*/partitions/*/state";
 
@@ -23,7 +21,7 @@ class KafkaTest {
     void syncsEachRecord() {}
 
     /** By default Kafka never syncs a record, and relies on the replicas not to lose power together. */
-    @ZoobreakTest(scenario = "kafka.yaml", env = "FLUSH=9223372036854775807")
+    @ZoobreakTest(scenario = "kafka.yaml", env = "FLUSH=9223372036854775807", flags = "--shrink=0")
     @Expect("LOG-lost")
     void neverSyncs() {}
 
