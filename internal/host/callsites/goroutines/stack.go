@@ -45,10 +45,23 @@ func (t *Tracker) Stack(frames []history.Site) *Stack {
 }
 
 // decoration is what the compiler adds to the name of a function: for a pointer receiver, type parameters and closures.
-var decoration = regexp.MustCompile(`\(\*|\)|\[\.\.\.\]|(\.(func|gowrap|deferwrap)\d+|-range\d+|-fm).*`)
+var decoration = regexp.MustCompile(`\(\*|\)|\[\.\.\.\]|(\.(func|gowrap|deferwrap)?\d+|-range\d+|-fm).*`)
 
-// plainName returns "zk.Conn.Get" for a closure in (*Conn).Get.
-func plainName(f history.Site) string { return decoration.ReplaceAllString(f.Name(), "") }
+// closure matches a part of a name that stands for a closure.
+var closure = regexp.MustCompile(`^(func|gowrap|deferwrap)?\d+(-range\d+)*$`)
+
+// plainName returns "zk.Conn.Get" for a closure in (*Conn).Get. If the compiler has inlined Get into another closure, the name
+// begins with that one.
+func plainName(f history.Site) string {
+	parts := strings.Split(f.Name(), ".")
+	for i := len(parts) - 1; i > 1; i-- {
+		if closure.MatchString(parts[i-1]) && !closure.MatchString(parts[i]) {
+			parts = slices.Delete(parts, 1, i)
+			break
+		}
+	}
+	return decoration.ReplaceAllString(strings.Join(parts, "."), "")
+}
 
 // method returns the last part of the name of a function.
 func method(function string) string { return function[strings.LastIndexByte(function, '.')+1:] }
