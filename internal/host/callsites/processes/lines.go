@@ -22,7 +22,7 @@ func (g *Guest) isUsers(s history.Site) bool {
 		return false
 	case !isOfJava(s):
 		return frames.IsUsers(s) && s.Line > 0
-	case s.Line == 0 || strings.Contains(s.Function, ".access$"): // the compiler has made it
+	case isSynthetic(s):
 		return false
 	case g.sources.findJava(s) != "":
 		g.inProject = true
@@ -51,9 +51,23 @@ func (g *Guest) called(stack []history.Site) history.Site {
 }
 
 // userLines returns the user's calls in a stack, innermost first.
-func (g *Guest) userLines(stack []history.Site) (lines []recorded.Line) {
-	for _, s := range stack[g.firstOfUser(stack):] {
-		if !g.isUsers(s) {
+func (g *Guest) userLines(stack []history.Site) []recorded.Line {
+	lines := g.linesOf(stack[g.firstOfUser(stack):], g.isUsers)
+	if lines == nil && slices.ContainsFunc(stack, lacksLines) {
+		g.problem = cmp.Or(g.problem, "its classes were compiled without line numbers")
+	}
+	return lines
+}
+
+// isOfUnknownJar reports whether a frame is of Java, and in none of the well-known libraries.
+func isOfUnknownJar(s history.Site) bool { return isOfJava(s) && frames.IsUsers(s) && !isSynthetic(s) }
+
+// isSynthetic reports whether Java's compiler has made a method.
+func isSynthetic(s history.Site) bool { return s.Line == 0 || strings.Contains(s.Function, ".access$") }
+
+func (g *Guest) linesOf(stack []history.Site, counts func(history.Site) bool) (lines []recorded.Line) {
+	for _, s := range stack {
+		if !counts(s) {
 			continue
 		}
 		var real string
@@ -65,9 +79,6 @@ func (g *Guest) userLines(stack []history.Site) (lines []recorded.Line) {
 		file := cmp.Or(g.sources.shown(real), s.File)
 		g.store.Locate(file, real)
 		lines, g.hasLines = append(lines, recorded.Line{File: file, Number: s.Line, Function: shortName(s)}), true
-	}
-	if lines == nil && slices.ContainsFunc(stack, lacksLines) {
-		g.problem = cmp.Or(g.problem, "its classes were compiled without line numbers")
 	}
 	return lines
 }

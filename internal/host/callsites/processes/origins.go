@@ -16,7 +16,8 @@ type object struct {
 }
 
 // siteOf returns the user's lines in a stack, and the frames of libraries that they have called. Without any it returns the
-// lines that the innermost known object has inherited. Carriers returns the objects of a frame that may have some.
+// lines that the innermost known object has inherited, or else those of a jar that may be under test.
+// Carriers returns the objects of a frame that may have some.
 func (p *Process) siteOf(stack []remote.Frame, carriers func(remote.Frame) []uint64) (site callsites.Site, library []remote.Frame) {
 	sites := sitesOf(stack)
 	if first := p.firstOfUser(sites); first < len(stack) {
@@ -29,7 +30,7 @@ func (p *Process) siteOf(stack []remote.Frame, carriers func(remote.Frame) []uin
 			}
 		}
 	}
-	return site, stack
+	return callsites.Site{Lines: p.linesOf(sites, isOfUnknownJar)}, stack
 }
 
 // pass lets an object carry a call site to other threads. An empty one replaces that of an earlier object at the address.
