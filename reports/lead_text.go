@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // reasons say what the history shows about a lead. In them REQUEST is its request with its time, NODE its node, and CHANGE what
@@ -71,12 +70,4 @@ func requestName(log *history.Log, op *history.Op) string {
 		path = "on " + r.Parts[len(r.Parts)-1].Path
 	}
 	return strings.TrimSpace(name(op.Name)+" "+name(path)) + " (sent at " + op.CallAt.String() + ")"
-}
-
-func changeName(f *history.Fact) string {
-	if f == nil {
-		return ""
-	}
-	verbs := map[wire.EventType]string{wire.NodeCreated: "created", wire.NodeDeleted: "deleted", wire.NodeDataChanged: "set"}
-	return fmt.Sprintf("%s was %s at %s", name(string(f.Path)), verbs[f.Guest.Event], f.At)
 }

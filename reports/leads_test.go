@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -139,4 +140,17 @@ func TestARealProcessExitsAndDoesNotReturn(t *testing.T) {
 	f := s.ofProcesses()
 	f.Finding.Evidence = []uint64{end}
 	assert.Contains(t, screen(t, f), "client A exits")
+}
+
+func TestALostValueShowsThePowerLossAmongLaterFaults(t *testing.T) {
+	s := &system{}
+	s.at(2000)
+	written := s.op(history.Op{Client: user1, Kind: history.Operation, Name: "add", Status: history.OK})
+	for _, kind := range []string{"powerloss", "cut", "cut", "cut", "cut", "cut", "cut", "cut", "cut", "cut", "cut", "cut", "cut"} {
+		s.fact(history.Fact{Kind: history.FaultOn, Fault: &history.Fault{Kind: kind}, Hosts: &history.Hosts{Servers: []int{1}}})
+	}
+	f := s.finding(written, s.op(history.Op{Client: user1, Kind: history.Operation, Name: "read", Status: history.OK}))
+	assert.NotContains(t, screen(t, f), "loses power")
+	f.Finding.Checker = opname.Checker
+	assert.Contains(t, screen(t, f), "loses power")
 }

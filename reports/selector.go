@@ -89,6 +89,8 @@ func withShares(events []event) {
 		case e.Fault && e.Nth > 0 && e.rank < aside && faults < briefFaults:
 			e.rank = chiefFault
 			faults++
+		case e.Fault && e.Nth > 0:
+			e.rank = max(e.rank, surplus)
 		}
 	}
 	slices.SortStableFunc(evidence, func(a, b *event) int { return comparePositions(*a, *b) })

@@ -191,7 +191,7 @@ func (n *narrator) offers(f Finding) []event {
 	if n.followsTraffic() {
 		events = n.withTraffic(events)
 	}
-	return n.markLoss(merged(events), f)
+	return n.markLoss(n.withDataFaultsFirst(merged(events)), f)
 }
 
 // event is a step that a source offers.

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
@@ -101,4 +102,28 @@ func (n *narrator) explanationOf(cited *history.Op) *history.Op {
 		}
 	}
 	return nil
+}
+
+// withDataFaultsFirst ranks the faults that can lose a value before all others, if they began between the first and the last of
+// the evidence. The earliest that takes data from a disk comes first, and a mere crash last.
+func (n *narrator) withDataFaultsFirst(events []event) []event {
+	if n.topic != aboutWorkload || len(n.places) == 0 {
+		return events
+	}
+	ranks, next := map[uint64]rank{}, decisive
+	for _, f := range n.index.Faults() {
+		switch {
+		case f.On.Seq < n.places[0] || !slices.ContainsFunc(processesOf(f.On.Hosts), func(p int) bool { return p < 0 }):
+		case f.Is("powerloss", "wipe", "rot", "redeploy", "restore"):
+			ranks[f.On.Seq], next = next, direct
+		case f.Is("kill", "restart"):
+			ranks[f.On.Seq] = major
+		}
+	}
+	for i, e := range events {
+		if r, loses := ranks[e.pos]; loses && e.Fault {
+			events[i].rank = min(e.rank, r)
+		}
+	}
+	return events
 }

@@ -36,3 +36,11 @@ func changeText(g *history.Guest, path string) string {
 	}
 	return fmt.Sprintf("sets %s to %s", path, contentText(g))
 }
+
+func changeName(f *history.Fact) string {
+	if f == nil {
+		return ""
+	}
+	verbs := map[wire.EventType]string{wire.NodeCreated: "created", wire.NodeDeleted: "deleted", wire.NodeDataChanged: "set"}
+	return fmt.Sprintf("%s was %s at %s", name(string(f.Path)), verbs[f.Guest.Event], f.At)
+}

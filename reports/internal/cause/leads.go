@@ -81,7 +81,9 @@ func (c *chooser) findLeads() []Lead {
 	if op := c.droppedWrite(); op != nil {
 		all = append(all, c.leadTo(Dropped, op))
 	}
-	for _, p := range slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(c.processes(), maps.Keys(c.trails))))) {
+	processes := slices.Concat(c.processes(), slices.Sorted(maps.Keys(c.trails)))
+	slices.Sort(processes)
+	for _, p := range slices.Compact(processes) {
 		if p != 0 {
 			all = slices.Concat(all, c.staleReads(p), c.unrepairedWrites(p), c.lostNodes(p), c.stoppedThreads(p))
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // This file finds the threads that have died, fallen silent, blocked, or got into a loop.
@@ -114,11 +113,6 @@ func (c *chooser) lastWords(process int) *history.Op {
 		last := c.lastOfThread(op)
 		return last != nil && last.Call <= op.Call && c.runsOn(op) && c.end.Sub(op.CallAt) > maxPause
 	})
-}
-
-// isRefused reports whether a request failed with another error than those that every program expects.
-func isRefused(op *history.Op) bool {
-	return op.Status == history.Fail && !slices.Contains([]wire.Code{wire.NoNode, wire.NodeExists, wire.NoWatcher}, op.Code)
 }
 
 // lastOfThread returns the last request of the thread that made an operation, or nil if that is not known.

@@ -146,6 +146,9 @@ func (c *chooser) livedThroughFault(n *held.Node) bool {
 // isReplaced accepts a sibling with the same owner, since a sequential node never gets its name again. A claim of an item needs
 // no replacement.
 func (c *chooser) isReplaced(n *held.Node) bool {
+	if x, found := c.onset(); found && x.Path == n.Path && int64(x.Zxid) == n.Ended { // the condition needs this very node
+		return c.index.RecreatedBefore(n, c.Until)
+	}
 	isClaim := slices.ContainsFunc(c.tree.changes, func(x change) bool {
 		return x.Path != n.Path && path.Base(string(x.Path)) == path.Base(string(n.Path)) && int64(x.Zxid) >= n.Ended
 	})
@@ -153,4 +156,9 @@ func (c *chooser) isReplaced(n *held.Node) bool {
 		alike := o.Path == n.Path || o.Client == n.Client && o.Dir() == n.Dir() && (o.Session != n.Session || n.Removal == held.ByRequest)
 		return alike && o.Born > n.Born && o.Created <= c.Until
 	})
+}
+
+// isRefused reports whether a request failed with another error than those that every program expects.
+func isRefused(op *history.Op) bool {
+	return op.Status == history.Fail && !slices.Contains([]wire.Code{wire.NoNode, wire.NodeExists, wire.NoWatcher}, op.Code)
 }
