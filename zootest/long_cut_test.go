@@ -110,3 +110,16 @@ func TestTheCutUntilATakeoverSkipsAShortTurn(t *testing.T) {
 	assert.Equal(t, time.Second, cut.On.At.Sub(out.History.Ops[second].CallAt).Round(100*time.Millisecond), "a second into the long turn")
 	assert.Less(t, cut.End().Sub(cut.On.At), 3*time.Second)
 }
+
+func TestEachFaultBeginsWithinItsRun(t *testing.T) {
+	for _, w := range []World{{Duration: time.Second}, {Duration: time.Minute}, {Session: 40 * time.Second}} {
+		s := scenario("any", w.orDefault(), func(*Process) {})
+		plans := slices.Concat(secondPlans(s, "long-cut"), secondPlans(s, "long-races"))
+		for seed := range uint64(shortSeeds) {
+			plans = append(plans, s.Draw(seed+1))
+		}
+		for _, p := range plans {
+			require.NoError(t, p.Validate())
+		}
+	}
+}

@@ -55,7 +55,11 @@ func TestARaceWithAWindowOfSecondsIsRun(t *testing.T) {
 			tickets = nil
 			out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
 			require.NotEmpty(t, tickets)
-			held += len(out.History.FaultSpans())
+			for _, span := range out.History.FaultSpans() {
+				if span.On.Fault.Is(string(fault.Hold)) {
+					held++
+				}
+			}
 			if slices.Max(tickets) < len(tickets) {
 				lost++
 			}

@@ -38,7 +38,9 @@ func outlastRetries(d *Draft) {
 		d.Add(c)
 	case turn%3 == 1 && d.has(fault.Kill):
 		c.Kind, c.Who = fault.Kill, fault.Servers()
-		d.Add(c, renewSessions(c, d.Menu.Session))
+		again := renewSessions(c, d.Menu.Session)
+		d.Add(c, again)
+		d.Duration = max(d.Duration, again.At+again.For)
 	default:
 		for client := 1; client <= d.Clients; client++ {
 			c.Who = fault.Client(client)
