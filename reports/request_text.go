@@ -84,6 +84,13 @@ func listed(items []string, separator string, more int) string {
 
 // committedText describes a write that has taken effect, whether its client learns that or not.
 func (w wording) committedText(op *history.Op, t *held.Transaction) string {
+	if op.Status == history.OK && held.IsClose(op) {
+		var deleted []string
+		for _, change := range t.Changes {
+			deleted = append(deleted, string(change.Path))
+		}
+		return w.opText(op) + lostNodesText(deleted)
+	}
 	if op.Status == history.OK {
 		return w.opText(op)
 	}
