@@ -216,7 +216,7 @@ python-checks:
 # It installs the artifact into the local Maven repository, where the tests' projects find it.
 java:
 	mvn -B -f cmd/zoobreak/packages/java install checkstyle:check
-	mvn -B -q -f bench/curator test-compile
+	for project in bench/curator examples/bookkeeper examples/helix examples/reported/*/; do mvn -B -q -f $$project test-compile || exit 1; done
 	MAVEN_TESTS=1 $(QUICK) go test -count=1 -timeout=30m -run='^TestMaven' ./internal/repo/readme
 
 # The next three are slow, so only make soak runs them.

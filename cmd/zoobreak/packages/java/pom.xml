@@ -121,6 +121,10 @@
           <sourceDirectories>
             <directory>${project.basedir}</directory>
             <directory>${project.basedir}/../../../../bench/curator/src/main</directory>
+            <directory>${project.basedir}/../../../../examples/bookkeeper</directory>
+            <directory>${project.basedir}/../../../../examples/helix</directory>
+            <directory>${project.basedir}/../../../../examples/kafka</directory>
+            <directory>${project.basedir}/../../../../examples/reported</directory>
           </sourceDirectories>
         </configuration>
       </plugin>
