@@ -108,6 +108,7 @@ var examples = []example{
 	named("field/blind/shell/mosquitto", example{debian: mosquitto}),
 	named("field/blind/shell/redis-aof", example{debian: redis}),
 
+	{dir: "bookkeeper", plans: "findings/*.json", maven: true},
 	{dir: "helix", plans: "findings/*.json", maven: true},
 	{dir: "kafka", plans: "findings/*.json", maven: true},
 
