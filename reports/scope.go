@@ -213,9 +213,10 @@ func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
 
 func (s *Scope) addServers(names string, examined map[string]int, declares bool) {
 	only := "only crashes were checked"
-	if examined[probeChecker] > 0 {
+	switch {
+	case examined[probeChecker] > 0:
 		only = "only recovery and crashes were checked"
-	} else {
+	case examined["eventually"] == 0: // a condition says what recovery means
 		s.Unchecked = append(s.Unchecked, "whether "+names+" recovers, because no probe ran")
 	}
 	switch {
