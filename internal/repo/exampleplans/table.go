@@ -93,7 +93,7 @@ var examples = []example{
 	ofCurator("latch", "java -cp examples.jar Latch"),
 	ofCurator("latch_re*", "latch.yaml"),
 	ofCurator("abandoned_node", "selector.yaml"),
-	ofCurator("semaphore_no_node", "semaphore.yaml"),
+	ofCurator("semaphore_*", "semaphore.yaml"),
 	ofCurator("null_path", "mutex.yaml"),
 	ofCurator("*", "NAME.yaml"),
 
@@ -117,6 +117,8 @@ var examples = []example{
 	{dir: "kazoo", plans: "plans/*.json", program: "NAME.yaml", debian: kazoo},
 
 	named("proper-lockfile/lockfile", example{npm: true}),
+
+	{dir: "reported", plans: "*/zoobreak-plans/*/*/*.json", maven: true},
 }
 
 // named is for a plan NAME.plan.json beside its NAME.yaml.
