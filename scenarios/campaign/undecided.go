@@ -89,11 +89,12 @@ func (u Undecided) Lines() []string {
 	return lines
 }
 
-// limitNotes are the caveats of a finding whose run has also reached limits.
+// limitNotes are the caveats of a finding whose run has also reached limits. They give no remedy: a library often only
+// probes for a feature, as Netty does for UDP_SEGMENT, and its user can change nothing about that.
 func limitNotes(o *outcome.Outcome) []string {
 	for i := 0; o != nil && i < len(o.Limits); i++ {
 		if l := o.Limits[i]; l.Kind != history.RealInput {
-			return []string{fmt.Sprintf("This run also reached a limit of the simulator, which does not appear to be the cause: %v.", l)}
+			return []string{fmt.Sprintf("This run also reached a limit of the simulator, which does not appear to be the cause: %s.", l.What())}
 		}
 	}
 	return nil
