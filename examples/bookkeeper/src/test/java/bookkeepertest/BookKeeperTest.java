@@ -17,7 +17,6 @@ import zoobreak.Znode;
 import zoobreak.ZoobreakTest;
 
 @Accept(value = "process-crash: a server exits at its start while a dependency is down; role bookie", reason = "a supervisor must restart it")
-@Accept(value = "process-crash: exit code 4; role bookie", reason = "a bookie that cannot register exits, and a supervisor must restart it")
 @Accept(value = "assert-always: a closed handle knows its last entry", reason = "a defect of the client; see README.md")
 class BookKeeperTest {
     @ZoobreakTest(scenario = "bookkeeper.yaml", env = "SYNC=true")
