@@ -109,6 +109,7 @@ var examples = []example{
 	named("field/blind/shell/redis-aof", example{debian: redis}),
 
 	{dir: "bookkeeper", plans: "findings/*.json", maven: true},
+	{dir: "bookkeeper", plans: "zoobreak-plans/*/*/*.json", maven: true},
 	{dir: "helix", plans: "findings/*.json", maven: true},
 	{dir: "kafka", plans: "findings/*.json", maven: true},
 
