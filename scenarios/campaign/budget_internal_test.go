@@ -92,3 +92,11 @@ func TestACrashIsReportedBeforeTheStallThatItCauses(t *testing.T) {
 		require.Equal(t, crash, Telling([]outcome.Finding{{Rule: rule, Class: outcome.Bug}, crash}))
 	}
 }
+
+func TestRealClientsGetTriesBeyondTheBudget(t *testing.T) {
+	for _, ofClients := range []bool{false, true} {
+		s := &shrinking{found: &Found{Runs: fewestShrinkRuns}, ofClients: ofClients}
+		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, fewFaults+1)})
+		require.Equal(t, ofClients, s.hasTriesLeft())
+	}
+}

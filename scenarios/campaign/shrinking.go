@@ -30,6 +30,7 @@ type shrinking struct {
 
 	keep      clues.Premises
 	liveness  bool // the finding is that something never happens
+	ofClients bool // only clients are real processes
 	leastRuns int  // are made however costly they are, once a premise has required a second search
 }
 
@@ -39,6 +40,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
 	s.keep, s.liveness = s.knownPremises()
+	s.ofClients = realProcesses(f.Scenario) && !f.Original.GuestServers
 	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
 	f.shrunkTo(f.Original)
 	start := f.Original
@@ -92,14 +94,15 @@ func (s *shrinking) affordable() bool {
 	return runs < s.Runs && (runs < max(fewestShrinkRuns, s.leastRuns) || s.budget.Allows(effort.Shrinking) || s.hasTriesLeft())
 }
 
-// hasTriesLeft gives a finding of liveness a number of tries, until its plan has few faults. Each run that shows one waits out
-// the whole time for recovery, so a budget of work would end after a few.
+// hasTriesLeft gives some findings a number of tries, until their plan has few faults, because a budget of work would end after
+// too few. A run that shows a failure of liveness waits out the whole time for recovery. Real clients cost the same in each run,
+// so 20 seeds pay for only 20 tries; unlike servers, they are cheap enough for more.
 func (s *shrinking) hasTriesLeft() bool {
 	tries := livenessTries
 	if s.Quick {
 		tries /= 2
 	}
-	return s.liveness && s.found.Runs < tries && len(s.smallest.Load().Faults) > fewFaults
+	return (s.liveness || s.ofClients) && s.found.Runs < tries && len(s.smallest.Load().Faults) > fewFaults
 }
 
 func (s *shrinking) run(c *scenarios.Plan) (*outcome.Outcome, error) {
