@@ -27,12 +27,22 @@ const (
 	maxStreaks = 32
 	// maxQuote is how many bytes of a line are examined and quoted.
 	maxQuote = 300
+	// maxUnread bounds the lines that wait to be examined.
+	maxUnread = 256
 )
 
 // storms looks for a retry storm in the output of one incarnation. The history keeps too few lines for a checker to see one.
 type storms struct {
 	streaks []*streak
 	warned  bool
+
+	began, latest clock.Instant // the first and the last line since the last pause
+	unread        []timedLine
+}
+
+type timedLine struct {
+	text string
+	at   clock.Instant
 }
 
 // streak is the recent occurrences of one error.
@@ -42,9 +52,29 @@ type streak struct {
 	first, latest clock.Instant // the beginnings of those rounds
 }
 
+// watchForStorm examines lines only once they have come for as long as a storm lasts. Most programs pause before that, and
+// finding the level and the shape of each line would take a seventh of their runs.
 func (r *Recorder) watchForStorm(line string, at clock.Instant) {
-	line = strings.ToValidUTF8(line[:min(len(line), maxQuote)], "")
-	if r.storms.warned || r.cfg.Client == 0 || !isError(line) {
+	all := &r.storms
+	if all.warned || r.cfg.Client == 0 {
+		return
+	}
+	if at.Sub(all.latest) >= stormPause {
+		all.began, all.unread = at, all.unread[:0]
+	}
+	all.latest = at
+	all.unread = append(all.unread, timedLine{line[:min(len(line), maxQuote)], at})
+	if at.Sub(all.began) < stormTime && len(all.unread) < maxUnread {
+		return
+	}
+	for _, l := range all.unread {
+		r.countError(strings.ToValidUTF8(l.text, ""), l.at)
+	}
+	all.unread = all.unread[:0]
+}
+
+func (r *Recorder) countError(line string, at clock.Instant) {
+	if r.storms.warned || !isError(line) {
 		return
 	}
 	message := logline.Message(line)
