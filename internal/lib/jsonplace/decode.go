@@ -30,14 +30,12 @@ func (e *Error) Unwrap() error { return e.Err }
 // duplicate keys, null for a required value, and keys that are not exactly the name of a field.
 func Decode(file []byte, v any) error { return new(Decoder).Decode(file, v) }
 
-// Decoder is Decode with options. Reusing one for many values of a type is faster.
+// Decoder is Decode with options.
 type Decoder struct {
 	IgnoreCase    bool // of field names, as encoding/json does
 	IgnoreUnknown bool // fields, for files that a later release may have written
 	// Unknown, if set, is asked about each key that is no field. It may have the key ignored, or say what to write instead.
 	Unknown func(key string) (ignore bool, advice string)
-
-	types map[reflect.Type]*shape
 }
 
 // Decode is like the function Decode.
@@ -67,7 +65,7 @@ func (d *Decoder) decode(text []byte, v any) *Error {
 		}
 		return &Error{Line: lineAt(text, end), Err: err}
 	}
-	root := d.shapeOf(reflect.TypeOf(v).Elem())
+	root := shapeOf(reflect.TypeOf(v).Elem())
 	if wrong := (&walker{Decoder: d, text: text}).value(root, false); wrong != nil {
 		return wrong
 	}
