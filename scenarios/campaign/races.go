@@ -16,9 +16,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// seedRunner makes the runs of one seed. Some seeds have a second run with races or a long outage, or one with fewer faults.
-// A hunt counts one run for each seed: a second one if only that has a finding, or else the first.
-// So a second run that tests little makes no hunt vacuous.
+// seedRunner makes the runs of one seed. Some seeds have further runs: with races, a long outage, fewer faults or late ones.
+// A hunt counts one run for each seed: a further one if only that has a finding, or else the first.
+// So a further run that tests little makes no hunt vacuous.
 type seedRunner struct {
 	Runner
 	config *Config
@@ -33,7 +33,8 @@ func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 	if err != nil || r.reports(first.Outcome) || first.Outcome.Setup != nil || first.Outcome.Verdict == outcome.Unknown {
 		return first, err
 	}
-	for _, q.Plan = range added {
+	for len(added) > 0 {
+		q.Plan, added = added[0], added[1:]
 		if q.Plan == nil {
 			continue
 		}
@@ -43,9 +44,10 @@ func (r seedRunner) Ask(q worker.Request) (worker.Answer, error) {
 			continue
 		}
 		if err != nil || r.reports(second.Outcome) && second.Outcome.Setup == nil {
-			second.SecondPlan = q.Plan
+			second.SecondPlan, second.PropertyPlans = q.Plan, nil
 			return second, err
 		}
+		added = append(added, second.PropertyPlans...)
 		first = withTotalsOf(second, first)
 	}
 	return first, nil

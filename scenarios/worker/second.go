@@ -2,7 +2,9 @@ package worker
 
 import (
 	"encoding/json"
+	"slices"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
@@ -27,19 +29,28 @@ func (q Request) secondPlan(s *scenarios.Scenario, first *scenarios.Plan) json.R
 const faultFreeEvery = 5
 
 // propertyPlans returns the value of Answer.PropertyPlans. Only a run shows whether the programs state any properties.
-func (q Request) propertyPlans(s *scenarios.Scenario, first *scenarios.Plan, o *outcome.Outcome) (all []json.RawMessage) {
+// Evidence is nil unless the run is complete.
+func (q Request) propertyPlans(s *scenarios.Scenario, ran *scenarios.Plan, o *outcome.Outcome, evidence *history.Log) (all []json.RawMessage) {
 	deadlines := declared.HasProperty(o.Recipes, recorded.Within)
-	if !q.SecondPlan || !deadlines && !declared.HasProperty(o.Recipes, recorded.Eventually) {
-		return nil
+	var plans []*scenarios.Plan
+	switch {
+	case !deadlines && !declared.HasProperty(o.Recipes, recorded.Eventually):
+	case q.SecondPlan:
+		plans = []*scenarios.Plan{private.Of(s).ReactionPlan(ran), private.Of(s).CalmPlan(s, q.Seed)}
+		// Faults and their recovery cover nearly all the time in which a test has load, so a deadline's clock might never start.
+		if deadlines && q.Seed.Root%faultFreeEvery == 1 && len(ran.Faults) > 0 {
+			p := *ran
+			p.Faults, p.Lasting = p.Faults[:0], nil
+			plans = slices.Insert(plans, 0, &p)
+		}
+	case q.Sample && evidence != nil:
+		plans = private.Of(s).LatePlans(s, q.Seed, ran, evidence)
 	}
-	// Faults and their recovery cover nearly all the time in which a test has load, so a deadline's clock might never start.
-	if deadlines && q.Seed.Root%faultFreeEvery == 1 && len(first.Faults) > 0 {
-		p := *first
-		p.Faults, p.Lasting = p.Faults[:0], nil
-		all = append(all, p.Compact())
-	}
-	if p := private.Of(s).ReactionPlan(first); p != nil {
-		all = append(all, p.Compact())
+	for _, p := range plans {
+		if p != nil {
+			p.Bugs, p.Schedule = ran.Bugs, ran.Schedule
+			all = append(all, p.Compact())
+		}
 	}
 	return all
 }

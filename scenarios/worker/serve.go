@@ -82,7 +82,8 @@ type Answer struct {
 	Clues *clues.Run `json:"clues,omitempty"`
 	// SecondPlan is the plan of the short run that some seeds add, for a quiet end.
 	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
-	// PropertyPlans are those of the runs that some seeds add, if the test has conditions or deadlines.
+	// PropertyPlans are those of the runs that some seeds add, if the test has conditions or deadlines. The answer
+	// of one of those can have more.
 	PropertyPlans []json.RawMessage `json:"property_plans,omitempty"`
 
 	killedGuests bool

@@ -117,7 +117,7 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	if q.HistoryOfFailure && !q.History && len(out.Findings())+len(out.Doubts) == 0 {
 		out.Plan, out.History = nil, nil
 	}
-	a.SecondPlan, a.PropertyPlans = r.secondPlan, q.propertyPlans(r.scenario, r.plan, out)
+	a.SecondPlan, a.PropertyPlans = r.secondPlan, q.propertyPlans(r.scenario, r.plan, out, r.evidence)
 	return a
 }
 

@@ -138,7 +138,7 @@ func howTested(p recorded.Property) string {
 	case p.Kind == recorded.Always:
 		return "judged on " + count(p.Judged, "state", "states") + " of the tree"
 	case p.Kind == recorded.Eventually:
-		return "judged " + count(p.Judged, "time", "times") + " after the faults (a seed can run twice)"
+		return "judged " + count(p.Judged, "time", "times") + " after the faults (a seed can have several runs)"
 	}
 	text := fmt.Sprintf("%s judged; the longest took %s", count(p.Judged, "deadline", "deadlines"), p.Longest.Round(time.Millisecond))
 	if p.Elapsed > p.Longest {

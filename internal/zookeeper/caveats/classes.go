@@ -1,10 +1,13 @@
 package caveats
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -19,6 +22,8 @@ type Class struct {
 	// answered is set once a reply has arrived, and losable once it was not the refusal of a write.
 	answered, losable bool
 	refused           bool // the server refused its latest request
+	// lastWrite is when the last of its writes that succeeded was sent, or 0.
+	lastWrite clock.Instant
 }
 
 // AnyWatch is the value of fault.Clause.Request that selects all requests which set a watch.
@@ -91,6 +96,17 @@ func (cs *Classes) Of(client int, r *wire.Request) (c *Class, selectors []string
 		selectors = append(selectors, AnyWatch)
 	}
 	return c, selectors
+}
+
+// LastWrites returns one for each class that has written, the earliest first. Their times count from an origin.
+func (cs *Classes) LastWrites(origin clock.Instant) (all []recorded.LastWrite) {
+	for _, c := range cs.all {
+		if c.lastWrite > 0 && len(c.numbers) > 0 { // otherwise another class has taken it over
+			all = append(all, recorded.LastWrite{Selector: c.numbers[0], At: clock.Span(c.lastWrite.Sub(origin))})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b recorded.LastWrite) int { return cmp.Compare(a.At, b.At) })
+	return all
 }
 
 func (cs *Classes) setsWatch(f form) bool {

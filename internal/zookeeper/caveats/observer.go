@@ -193,6 +193,9 @@ func (c *connection) arriving(at clock.Instant, b []byte) (answered []request) {
 		answered, class.answered = append(answered, r), true
 		class.refused = header.Err != wire.OK
 		c.pending = slices.Delete(c.pending, i, i+1)
+		if header.Err == wire.OK && class.writes {
+			class.lastWrite = c.o.Log.Ops[r.op].CallAt
+		}
 		if header.Err == wire.OK || !class.writes { // losing the refusal of a write is the same as losing the request
 			class.losable = true
 			c.lost = c.o.report(c.client, fault.OnReplying, r)

@@ -6,7 +6,7 @@
 //
 // Does not own: what a fault does (sim/fault), or the rest of a plan (scenarios).
 //
-// May import: clock, sim/fault, wire, workloads, internal/lib/rng, internal/histories/opname, internal/zookeeper/caveats.
+// May import: clock, sim/fault, wire, workloads, internal/lib/rng, internal/histories/opname, internal/histories/recorded, internal/zookeeper/caveats.
 //
 // Start reading at: Pattern, then System.Draw.
 package patterns

@@ -28,6 +28,7 @@ func TestTheManualListsThePatterns(t *testing.T) {
 		replace(s.name, patternTable(s.rows))
 	}
 	replace(secondRun.name, patternTable(secondRun.rows))
+	replace(lateRuns.name, patternTable(lateRuns.rows))
 	replace("episodes", episodeTable())
 	if *rewrite {
 		require.NoError(t, os.WriteFile(manualPage, []byte(page), 0o644))

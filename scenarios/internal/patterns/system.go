@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -39,6 +40,8 @@ type System struct {
 	Story []fault.Clause // what Scenario.Story has drawn for the seed
 	// Tailor is set by a built-in scenario that aims at its own operations or servers. It replaces the basic faults.
 	Tailor func(key rng.Key, basic []fault.Clause) []fault.Clause
+
+	lastRound []recorded.LastWrite // for a late run
 }
 
 // Role is a role of servers.

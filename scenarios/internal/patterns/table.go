@@ -113,8 +113,10 @@ func rowOf(c fault.Clause) *Pattern {
 			return p
 		}
 	}
-	if i := slices.IndexFunc(secondRun.rows, func(p *Pattern) bool { return p.drew(c) }); i >= 0 {
-		return secondRun.rows[i]
+	for _, p := range slices.Concat(secondRun.rows, lateRuns.rows) {
+		if p.drew(c) {
+			return p
+		}
 	}
 	return nil
 }

@@ -163,6 +163,7 @@ func (w *world) judge(log *history.Log) *outcome.Outcome {
 	out.Digest, out.Events, out.VirtualNS = w.digest(), w.sim.Kernel.Events(), int64(w.now())
 	out.Aimed, out.Orders = w.aimedPairs(log), w.orders() // that completes the names in the ledger
 	out.Faults, out.Start.Leader = w.sim.Ledger().Counts(), w.firstLeader
+	w.noteLastWrites(log)
 	w.deployment.Describe(log, out)
 	w.service.Judge(log, out)
 	return out
