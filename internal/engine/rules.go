@@ -67,6 +67,9 @@ type Rules struct {
 	// LostMessagesArrive lets through the ZooKeeper request or reply of a real process that a reset is meant to lose.
 	LostMessagesArrive bool
 
+	// EtcdSnapshotsUnsynced leaves it to etcd to sync a received database, in the cluster that examples/etcd has for users' clients.
+	EtcdSnapshotsUnsynced bool
+
 	// The network.
 	BasicSockets    bool // sockets have few options, requests and statistics, and there is no syslog
 	StoppedResolve  bool // the names of a Compose service resolve after it has stopped

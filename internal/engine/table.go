@@ -54,6 +54,7 @@ func For(engine int) Rules {
 		JVMOptionsInEnvironment: until(9),
 		CollectionsTakeNoTime:   until(9),
 		ChecksumsIgnored:        until(9),
+		EtcdSnapshotsUnsynced:   until(9),
 		UrgentDataUnnoticed:     until(9),
 		RenamesUnnoticed:        until(9),
 

@@ -52,8 +52,14 @@ type Spec struct {
 }
 
 type specPrivate = private.Field[struct {
-	CPU *cpu.Core // nil: no fault slows the program
+	CPU   *cpu.Core // nil: no fault slows the program
+	Rules programRules
 }]
+
+// programRules are those engine rules that the project's own programs follow.
+type programRules struct{ EtcdSnapshotsUnsynced bool }
+
+type processPrivate = private.Field[programRules]
 
 // Process is one simulated process on a host of its own, as the program under test sees it. Any goroutine of the
 // program may call its methods. Most programs need only a few:
@@ -67,6 +73,8 @@ type specPrivate = private.Field[struct {
 //
 // The deprecated methods are for the simulator. They keep working, but a program must not call them.
 type Process struct {
+	processPrivate
+
 	b            *Bubble
 	spec         Spec
 	machine      *machine.Machine // its Sockets are guarded by stacks, its Disk by files, and its Record is the driver's
@@ -115,6 +123,7 @@ func (b *Bubble) NewProcess(spec Spec) *Process {
 // newLife returns the front end of an incarnation.
 func (b *Bubble) newLife(spec Spec, c *Clock, m *machine.Machine) *Process {
 	p := &Process{b: b, spec: spec, machine: m, clock: c, number: len(b.processes) + 1}
+	*private.Of(p) = private.Of(&spec).Rules
 	p.stopAt.Store(int64(clock.Never))
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	b.processes = append(b.processes, p)

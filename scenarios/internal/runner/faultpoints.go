@@ -26,6 +26,7 @@ func (w *world) equip(spec *guest.Spec, role resolved.Role, m *sim.Machine) {
 	if role.Disk {
 		spec.Disk = w.sim.AddGuestDisk(m, role.SyncCommitsName)
 		spec.Disk.SetRules(w.plan.Rules)
+		private.Of(spec).Rules.EtcdSnapshotsUnsynced = w.plan.Rules.EtcdSnapshotsUnsynced
 		if role.Command != nil && !w.plan.Rules.ZerosAnywhere && !w.plan.Rules.UnorderedAppends {
 			spec.Disk.LimitZerosToTails()
 		}

@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"go.etcd.io/etcd/server/v3/embed"
@@ -38,7 +37,7 @@ func PeerURL(p *zootest.Process, server int) string {
 // newConfig keeps etcd's timing. Each member draws low thresholds for snapshots and compaction batches, so that a run
 // of a few hundred writes reaches them. A generation after the first joins the cluster with an empty directory. An attempt
 // after the first forms another cluster.
-func newConfig(p *zootest.Process, generation int, attempt int32, won *atomic.Uint64) *embed.Config {
+func newConfig(p *zootest.Process, generation int, attempt int32) *embed.Config {
 	c := embed.NewConfig()
 	c.Name, c.Dir = name(p.Instance()), filepath.Join(p.Dir(), fmt.Sprint("data", generation))
 	var peers []string
@@ -57,7 +56,6 @@ func newConfig(p *zootest.Process, generation int, attempt int32, won *atomic.Ui
 	c.SnapshotCatchUpEntries = []uint64{2, 20}[r.IntN(2)]
 	c.QuotaBackendBytes = 64 << 20 // it is also the size of the memory map, which is 10 GB without a quota
 	c.EnableGRPCGateway = false
-	c.ZapLoggerBuilder = embed.NewZapLoggerBuilder(noteElections(Logger(p), won))
 	configureRelease(c, urls(p.Host(), peerPort), urls(p.Host(), clientPort), []int{4, 16, 1000}[r.IntN(3)])
 	return c
 }

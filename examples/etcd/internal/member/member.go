@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/embed"
 
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -19,7 +20,7 @@ const pollInterval = 200 * time.Millisecond
 const blankAfter = 20 * time.Second
 
 // Role returns the role of count members. With reportKeys they record requests and each change of a key, which
-// timelines and the checks of declarations need, and carry out the faults of an operator.
+// timelines and the checks of declarations need, carry out the faults of an operator, and sync received snapshots.
 func Role(count int, reportKeys bool) zootest.Role {
 	// etcd does not sync the directory of every file that it creates, so it gets the semantics of ext4.
 	return zootest.Role{Name: RoleName, Count: count, Disk: true, SyncCommitsName: true, Run: func(p *zootest.Process) { run(p, reportKeys) }}
@@ -35,12 +36,16 @@ func run(p *zootest.Process, reportKeys bool) {
 	generation := roster.generation(p.Instance())
 	attempt := roster.attempts.Load()
 	var won atomic.Uint64
-	config := newConfig(p, generation, attempt, &won)
+	config, logger := newConfig(p, generation, attempt), noteElections(Logger(p), &won)
 	var r recorder
 	if reportKeys {
 		r = recorder{truthOf(p), p}
 		intercept(config, r.unary, r.stream)
+		if !private.Of(p).EtcdSnapshotsUnsynced {
+			logger = syncSnapshots(logger, p, config.Dir)
+		}
 	}
+	config.ZapLoggerBuilder = embed.NewZapLoggerBuilder(logger)
 	e, err := embed.StartEtcd(config)
 	if err != nil {
 		p.Printf("etcd did not start: %v", err)
