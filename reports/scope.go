@@ -216,7 +216,9 @@ func (s *Scope) addServers(names string, examined map[string]int, declares bool)
 	switch {
 	case examined[probeChecker] > 0:
 		only = "only recovery and crashes were checked"
-	case examined["eventually"] == 0: // a condition says what recovery means
+	case examined["eventually"] > 0:
+		s.Unchecked = append(s.Unchecked, "whether "+names+" recovers in other ways than the conditions state, because no probe ran")
+	default:
 		s.Unchecked = append(s.Unchecked, "whether "+names+" recovers, because no probe ran")
 	}
 	switch {

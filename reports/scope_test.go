@@ -37,5 +37,5 @@ func TestScopeOfServersWithPropertiesClaimsMoreThanCrashes(t *testing.T) {
 	}
 	assert.Contains(t, unchecked(map[string]int{"processes": 1}), "only crashes were checked")
 	assert.NotContains(t, unchecked(map[string]int{"processes": 1, "always": 4}), "only crashes")
-	assert.NotContains(t, unchecked(map[string]int{"processes": 1, "eventually": 1}), "recovers")
+	assert.Contains(t, unchecked(map[string]int{"processes": 1, "eventually": 1}), "recovers in other ways than the conditions state")
 }
