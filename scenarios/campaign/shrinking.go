@@ -40,7 +40,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
 	s.keep, s.liveness = s.knownPremises()
-	s.ofClients = realProcesses(f.Scenario) && !f.Original.GuestServers
+	s.ofClients = realProcesses(f.Scenario) && !f.Original.GuestServers && !t.onApache
 	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
 	f.shrunkTo(f.Original)
 	start := f.Original

@@ -36,6 +36,8 @@ type Triager struct {
 	keeps   []string       // the signatures that a shrunk plan must show too
 	clues   *clues.Run     // of the plan that is triaged; may be nil
 	budget  *effort.Budget // if set, it limits shrinking too, which then leaves out the costly passes
+
+	onApache bool // the clients are those of Apache's servers
 }
 
 // expensive reports whether a run takes a large part of a second, as with real servers or real processes. The plan may be nil.

@@ -19,6 +19,7 @@ func (t *Triager) allowForApache(f Found) {
 	if f.Outcome == nil || !slices.ContainsFunc(f.Outcome.Checks, func(c outcome.Check) bool { return c.Name == apache.LogChecker }) {
 		return
 	}
+	t.onApache = true
 	if t.Runs = (t.Runs + 7) / 8; knownInRelease(f.Finding) {
 		t.Runs = 0
 	}
