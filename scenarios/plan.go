@@ -104,8 +104,8 @@ func ParsePlan(b []byte) (*Plan, error) {
 	if n := bytes.Count(b, []byte("{")); n > maxObjects {
 		return nil, fmt.Errorf("plan: it has %d JSON objects; at most %d are allowed", n, maxObjects)
 	}
-	p, d := &Plan{}, jsonplace.Decoder{IgnoreCase: true}
-	if err := d.Decode(b, p); err != nil {
+	p := &Plan{}
+	if err := planDecoder.Decode(b, p); err != nil {
 		return nil, fmt.Errorf("plan: %w", err)
 	}
 	if p.Noise == nil { // it was written by hand
@@ -116,6 +116,9 @@ func ParsePlan(b []byte) (*Plan, error) {
 	}
 	return p, nil
 }
+
+// planDecoder is shared, because a hunt parses a plan for most runs, and learning its type takes longer than reading it.
+var planDecoder = jsonplace.Prepared[Plan](jsonplace.Decoder{IgnoreCase: true})
 
 // rules resolves what the plan means.
 func (p *Plan) rules() engine.Rules {

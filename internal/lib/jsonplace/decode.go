@@ -30,12 +30,20 @@ func (e *Error) Unwrap() error { return e.Err }
 // duplicate keys, null for a required value, and keys that are not exactly the name of a field.
 func Decode(file []byte, v any) error { return new(Decoder).Decode(file, v) }
 
-// Decoder is Decode with options.
+// Decoder is Decode with options. Reusing one for many values of a type is faster.
 type Decoder struct {
 	IgnoreCase    bool // of field names, as encoding/json does
 	IgnoreUnknown bool // fields, for files that a later release may have written
 	// Unknown, if set, is asked about each key that is no field. It may have the key ignored, or say what to write instead.
 	Unknown func(key string) (ignore bool, advice string)
+
+	types map[reflect.Type]*shape
+}
+
+// Prepared returns a decoder that has learned a type. Any number of goroutines may decode values of that type with it.
+func Prepared[T any](d Decoder) *Decoder {
+	d.shapeOf(reflect.TypeFor[T]())
+	return &d
 }
 
 // Decode is like the function Decode.
@@ -65,7 +73,7 @@ func (d *Decoder) decode(text []byte, v any) *Error {
 		}
 		return &Error{Line: lineAt(text, end), Err: err}
 	}
-	root := shapeOf(reflect.TypeOf(v).Elem())
+	root := d.shapeOf(reflect.TypeOf(v).Elem())
 	if wrong := (&walker{Decoder: d, text: text}).value(root, false); wrong != nil {
 		return wrong
 	}

@@ -8,7 +8,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 )
 
 // shape is what JSON a type accepts. A nil shape accepts anything.
@@ -26,26 +25,15 @@ type field struct {
 	*shape
 }
 
-// known has the shapes of all types that were decoded. A hunt parses a plan for most runs, and its type is large.
-var known = struct {
-	sync.Mutex
-	shapes
-}{shapes: shapes{}}
-
-func shapeOf(t reflect.Type) *shape {
-	known.Lock()
-	defer known.Unlock()
-	return known.of(t)
-}
-
-type shapes map[reflect.Type]*shape
-
-func (all shapes) of(t reflect.Type) *shape {
-	if s := all[t]; s != nil {
+func (d *Decoder) shapeOf(t reflect.Type) *shape {
+	if s := d.types[t]; s != nil {
 		return s
 	}
+	if d.types == nil {
+		d.types = map[reflect.Type]*shape{}
+	}
 	s := &shape{Type: t}
-	all[t] = s
+	d.types[t] = s
 	for s.Kind() == reflect.Pointer {
 		s.Type = s.Elem()
 	}
@@ -54,16 +42,16 @@ func (all shapes) of(t reflect.Type) *shape {
 	switch {
 	case readsItself(s.Type):
 	case s.Kind() == reflect.Slice:
-		s.opens, s.element = '[', all.of(s.Elem())
+		s.opens, s.element = '[', d.shapeOf(s.Elem())
 	case s.Kind() == reflect.Map:
-		s.opens, s.element = '{', all.of(s.Elem())
+		s.opens, s.element = '{', d.shapeOf(s.Elem())
 	case s.Kind() == reflect.Struct:
 		s.opens = '{'
 		for _, f := range reflect.VisibleFields(s.Type) {
 			name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 			if f.IsExported() && name != "-" && (!f.Anonymous || name != "") {
 				optional := strings.Contains(options, "omit") || f.Type.Kind() == reflect.Pointer
-				s.fields = append(s.fields, field{cmp.Or(name, f.Name), optional, all.of(f.Type)})
+				s.fields = append(s.fields, field{cmp.Or(name, f.Name), optional, d.shapeOf(f.Type)})
 			}
 		}
 	}
