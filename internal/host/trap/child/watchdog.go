@@ -9,9 +9,10 @@ const (
 	// idleLimit is how long a thread may use no processor time at all: it reads a FIFO of the host, or a stalled mount.
 	idleLimit = time.Minute
 	// timePerStep is the processor time for which a thread is examined for one more instruction. It keeps the cost of
-	// examining a thread that computes to a fraction of its own.
-	timePerStep = 100 * time.Microsecond
-	fewestSteps = 64
+	// examining a thread that computes to a fraction of its own. A group with more patience is expected to compute, and
+	// reaches the same number of steps only when that runs out.
+	timePerStep            = 100 * time.Microsecond
+	fewestSteps, mostSteps = 64, defaultPatience / timePerStep
 	// A process whose memory grows by this much gets new patience, so that it is blamed for its memory and not for its loop.
 	fastGrowth = 256 << 20
 )
@@ -60,7 +61,8 @@ func (w *watchdog) check(p *Process) error {
 	}
 	if t := w.running; t != nil && used >= 2*w.examined {
 		w.examined = used
-		t.parkIfSpinning(max(fewestSteps, 2*t.loopSteps, int(used/timePerStep)))
+		perStep := max(timePerStep, p.group.Patience/mostSteps)
+		t.parkIfSpinning(max(fewestSteps, 2*t.loopSteps, int(used/perStep)))
 	}
 	return nil
 }
