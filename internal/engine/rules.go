@@ -103,6 +103,7 @@ type Rules struct {
 	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process
 	ShortFinalRead       bool // missing values count as lost after half of settle, and each empty poll interrupts a drain
 	ShortRedelivery      bool // the wait for a queue's missing values ends once it has cost as much as the run before it
+	AwaitsOverwritten    bool // a log's final read waits for late entries even if another append has taken the offset of one
 	CallsAreTrusted      bool // an impossible acknowledgment, or calls that do not fit together, give a finding
 	RepliesAreUnread     bool // exit code 0 acknowledges a write whatever its reply was, and a load that gets only errors passes
 	FinalReadAtOneServer bool // the contents of the servers are not compared

@@ -99,6 +99,7 @@ func For(engine int) Rules {
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),
 		ShortRedelivery:      until(8),
+		AwaitsOverwritten:    until(9),
 		CallsAreTrusted:      until(6),
 		RepliesAreUnread:     until(7),
 		FinalReadAtOneServer: until(6),

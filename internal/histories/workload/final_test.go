@@ -60,6 +60,26 @@ func TestEachValueThatTurnsUpRenewsThePatience(t *testing.T) {
 	require.Empty(t, s.run.awaited)
 }
 
+func TestNoEntryIsLateWhoseOffsetAnotherHasTaken(t *testing.T) {
+	waited := func(nextOffset int64, older bool) time.Duration {
+		s, _ := afterWrites(Workload{Kind: Log}, 1) // at offset 0
+		s.run.Rules.AwaitsOverwritten = older
+		entries := map[int64]string{}
+		s.answer = func(c Call) (Reply, error) {
+			if c.Name == Append {
+				entries[nextOffset] = c.Value
+				return Reply{Offset: nextOffset}, nil
+			}
+			return Reply{Entries: entries}, nil
+		}
+		s.finish(t)
+		return s.now.Truncate(time.Second)
+	}
+	require.Equal(t, 5*time.Second, waited(0, false), "it still gets the patience")
+	require.GreaterOrEqual(t, waited(1, false), leastWait)
+	require.GreaterOrEqual(t, waited(0, true), leastWait)
+}
+
 // queueOf answers as a queue that has the values, and shows them only when it says so.
 func queueOf(values []string, shows func() bool) func(Call) (Reply, error) {
 	return func(c Call) (r Reply, err error) {

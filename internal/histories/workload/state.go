@@ -20,10 +20,12 @@ type State struct {
 	values    int // how many were handed out
 	processes int // likewise
 	acked     []string
-	seen      map[string]bool // the values that a dequeue or the last final read returned
-	everRead  map[string]bool // the values that any read of a set or a log returned
-	doubtful  int             // the dequeues that have not ended, or whose outcome is unknown
-	keyOf     map[string]int  // by each value that a committed transaction has appended
+	seen      map[string]bool  // the values that a dequeue or the last final read returned
+	everRead  map[string]bool  // the values that any read of a set or a log returned
+	doubtful  int              // the dequeues that have not ended, or whose outcome is unknown
+	keyOf     map[string]int   // by each value that a committed transaction has appended
+	appended  map[int64]string // the value whose append was acknowledged last at each offset
+	displaced map[string]bool  // the values whose offset a later append has taken
 
 	waiting
 }
@@ -64,6 +66,9 @@ func (s *State) End(c Call, r Reply, status history.Status) {
 	if s.seen == nil {
 		s.seen, s.everRead = map[string]bool{}, map[string]bool{}
 	}
+	if c.Name == Append {
+		s.noteOffset(r.Offset, c.Value)
+	}
 	if c.Final {
 		clear(s.seen)
 	}
@@ -77,6 +82,16 @@ func (s *State) End(c Call, r Reply, status history.Status) {
 		s.everRead[v] = true
 		s.seen[v] = s.seen[v] || c.Final
 	}
+}
+
+func (s *State) noteOffset(offset int64, value string) {
+	if s.appended == nil {
+		s.appended, s.displaced = map[int64]string{}, map[string]bool{}
+	}
+	if earlier, taken := s.appended[offset]; taken {
+		s.displaced[earlier] = true
+	}
+	s.appended[offset] = value
 }
 
 // missing returns the acknowledged values that have not been seen.

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -86,7 +87,7 @@ func (s *State) cost() uint64 {
 
 // overtime returns the pause before the next read, once values are overdue. It returns false if they count as lost.
 func (r Run) overtime(idle time.Duration, missing []string) (pause time.Duration, goOn bool) {
-	if len(missing) <= r.excused() {
+	if len(missing) <= r.excused() || r.isOverwritten(missing) {
 		return 0, false
 	}
 	if r.overdue == nil {
@@ -101,6 +102,11 @@ func (r Run) overtime(idle time.Duration, missing []string) (pause time.Duration
 	redelivers := r.Kind == Queue || r.Kind == Jobs
 	costly := r.Rules.ShortRedelivery && r.cost() > 2*r.costBefore
 	return max(r.Times.Patience, idle/8), redelivers && !costly && idle < longestWait || idle < r.Times.leastWait()
+}
+
+// isOverwritten reports whether one of a log's missing values has lost its offset to a later append. No wait can bring both back there.
+func (s *State) isOverwritten(missing []string) bool {
+	return !s.Rules.AwaitsOverwritten && slices.ContainsFunc(missing, func(v string) bool { return s.displaced[v] })
 }
 
 func (t Times) leastWait() time.Duration { return max(leastWait, 8*t.Patience) }
