@@ -1,12 +1,15 @@
 package campaign
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -33,6 +36,29 @@ func (f *Found) findCallSites(pool *worker.Pool, replays *replayMemo) {
 	f.noteSites()
 }
 
+// withCallSites lets the first replay of a finding read the stacks of real processes too, which saves a replay. It counts only if
+// it repeats the earlier run of its plan, in which nothing was read. Otherwise an ordinary one follows.
+func (t Triager) withCallSites(s *scenarios.Scenario, earlier *outcome.Outcome, run runFunc) runFunc {
+	if earlier == nil || s.HasInProcessGuests() || !hasReadableProcesses(t.seen) {
+		return run
+	}
+	return func(q worker.Request) (*outcome.Outcome, error) {
+		reading := q
+		reading.ProcessSites = true
+		out, err := run(reading)
+		if errors.Is(err, worker.ErrInterrupted) || err == nil && isSameRun(out, earlier) {
+			return out, err
+		}
+		return run(q)
+	}
+}
+
+func hasReadableProcesses(o *outcome.Outcome) bool {
+	return o != nil && o.History != nil && o.History.Annotations != nil && o.History.Annotations.Readable
+}
+
+func isSameRun(a, b *outcome.Outcome) bool { return a.Digest == b.Digest && worker.Agree(a, b) }
+
 func (f *Found) findSitesOfGo(pool *worker.Pool, q worker.Request) {
 	q.CallSites = true
 	for range siteReplays {
@@ -56,7 +82,7 @@ func (f *Found) findSitesOfProcesses(pool *worker.Pool, replays *replayMemo, q w
 		return
 	}
 	finding, shown := out.Find(f.Finding.Signature)
-	if !shown || out.Digest != f.Outcome.Digest || !worker.Agree(out, f.Outcome) {
+	if !shown || !isSameRun(out, f.Outcome) {
 		f.noteOnce("Steps name no lines, because the replay that reads the stacks was not the same run.")
 		return
 	}

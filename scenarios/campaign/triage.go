@@ -172,7 +172,7 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 	var first *outcome.Outcome
 	for i := 0; i < f.Of; i++ {
 		late := errors.Is(ctx.Err(), context.DeadlineExceeded) || ctx.Err() != nil && i > 0 || interrupted(ctx, f.Scenario)
-		compared := i == 1 && realProcesses(f.Scenario) && earlier != nil && earlier.Digest == first.Digest && worker.Agree(earlier, first)
+		compared := i == 1 && realProcesses(f.Scenario) && earlier != nil && isSameRun(earlier, first)
 		if late || i > 0 && (i == t.Enough || compared) && f.Reproduced == i {
 			f.Of = i
 			return nil
@@ -182,7 +182,7 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 			run = t.Pool.RunFresh
 		}
 		if i == 0 {
-			run = t.replays.once(run)
+			run = t.withCallSites(f.Scenario, earlier, t.replays.once(run))
 		}
 		q.CallSites = q.History
 		out, err := run(q)

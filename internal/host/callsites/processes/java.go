@@ -16,6 +16,8 @@ type java struct {
 	vm          *hotspot.VM
 	unprobed    []uint64 // classes of probes that are loaded, and not yet initialized
 	hasClient   bool
+	hasCurator  bool
+	wakeUps     int // since it has had a client
 	collections uint64
 	queued      objects // the headers of requests
 	failed      objects // FutureTasks whose exceptions nobody has read
@@ -23,7 +25,8 @@ type java struct {
 
 var curatorProbes = []string{"processBackgroundOperation", "queueOperation"}
 
-// probes has the methods at which a thread hands something over without a system call.
+// probes has the methods at which a thread hands something over without a system call. The options of a JVM that warms up
+// keep them from being compiled.
 var probes = map[string][]string{
 	"ClientCnxn":           {"queuePacket"},
 	"CuratorFrameworkImpl": curatorProbes,
@@ -46,13 +49,21 @@ func isCuratorRunner(f remote.Frame) bool {
 	return strings.HasSuffix(f.Function, "Operation") && curatorRunner.MatchString(f.Function)
 }
 
+// Only Curator's objects take work from a thread that wakes another. In a process without them, the stacks of the first
+// wake-ups are still read, because they show early whether the project has its source.
+const searchedWakeUps = 100
+
 func (j *java) stopped(t remote.Thread, mayWake bool) {
 	j.followCollection()
 	if !mayWake {
 		return
 	}
 	j.addProbes() // each of those classes starts or wakes a thread before its probes matter
-	if j.hasClient {
+	if !j.hasClient {
+		return
+	}
+	j.wakeUps++
+	if j.hasCurator || !j.inProject && j.wakeUps <= searchedWakeUps {
 		j.handsOver(j.vm.Stack(t))
 	}
 }
@@ -74,6 +85,7 @@ func (j *java) addProbes() {
 	j.unprobed = slices.DeleteFunc(j.unprobed, func(class uint64) bool {
 		name := j.simpleName(class)
 		j.hasClient = j.hasClient || name != "FutureTask"
+		j.hasCurator = j.hasCurator || strings.HasPrefix(name, "Curator")
 		done := j.vm.Probe(class, probes[name], j.stubs)
 		if name == "CuratorFrameworkBase" {
 			done = done && slices.ContainsFunc(j.vm.Subclasses(class), func(c uint64) bool {

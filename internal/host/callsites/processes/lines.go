@@ -90,11 +90,14 @@ func lacksLines(s history.Site) bool {
 // decoration is what compilers add to the names of lambdas, anonymous classes and nested functions.
 var decoration = regexp.MustCompile(`lambda\$|\$anonfun\$|\$lambda|\$\d+|<locals>\.`)
 
+// nesting writes the names of nested classes with dots.
+var nesting = strings.NewReplacer("$.", ".", "$", ".")
+
 // shortName returns "Gate.pass" for a lambda in org.example.Gate.pass.
 func shortName(s history.Site) string {
 	name := s.Function
 	if s.Package != "" {
 		name = strings.TrimPrefix(name, s.Package+".")
 	}
-	return strings.NewReplacer("$.", ".", "$", ".").Replace(decoration.ReplaceAllString(name, ""))
+	return nesting.Replace(decoration.ReplaceAllString(name, ""))
 }
