@@ -120,7 +120,7 @@ type Listener struct {
 // reports each finding with its best plan so far.
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	start := time.Now()
-	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept), aimer: newAimer(c.Pool)}
+	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept), aimer: newAimer(c.Pool), runner: c.withoutIdleRuns()}
 	h.aimer.byRoot, h.aimer.fresh = c.Strategy == "", c.singleRun()
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	err := h.discover(ctx, start)
@@ -202,6 +202,7 @@ type hunt struct {
 	seen     []Found        // one for each signature, from the first run that showed it; a Plan is nil until it is drawn from its Seed
 	firstRun map[string]int // by signature: the number of that run
 	aimer    *aimer
+	runner   Runner // makes the runs of seeds
 	replays  replayMemo
 	triaged  []triaged
 	work     uint64         // of all runs of the search

@@ -140,7 +140,7 @@ func (s *scheduler) add(scenario *scenarios.Scenario, seed scenarios.Seed) {
 	s.mu.Lock()
 	number := s.queue.Add(startup)
 	s.mu.Unlock()
-	s.waiting[number] = waitingJob{j, s.hunt.Journal.prepare(seedRunner{s.hunt.Pool, &s.hunt.Config}, request)}
+	s.waiting[number] = waitingJob{j, s.hunt.Journal.prepare(seedRunner{s.hunt.runner, &s.hunt.Config}, request)}
 	s.jobs <- j
 }
 
