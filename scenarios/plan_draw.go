@@ -159,6 +159,9 @@ func (k *Knobs) drawContainerCheck(key rng.Key) {
 func (s *Scenario) setStartup(p *Plan) {
 	if s.System.ReadyWorkload() != nil {
 		p.Driven = driver.DefaultOptions()
+		if s.gainsFromWarmUp(p) {
+			p.Driven.WarmUpWrites = warmUpWrites
+		}
 	}
 	p.FromReady = s.knowsReadiness()
 	p.DurableSetup = p.FromReady && (s.System.Setup != nil || s.System.HasContainerServers()) && !s.System.StartupCrashes

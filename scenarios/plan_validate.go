@@ -57,6 +57,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("driven.shape.%w", p.Driven.Shape.Validate())
 	case p.Driven.ValueBase < 0 || p.Driven.ValueBase > math.MaxInt32/2:
 		return fmt.Errorf("driven.value_base is %d; it must be 0 to %d", p.Driven.ValueBase, math.MaxInt32/2)
+	case p.Driven.WarmUpWrites < 0 || p.Driven.WarmUpWrites > maxWarmUpWrites:
+		return fmt.Errorf("driven.warm_up_writes is %d; it must be 0 to %d", p.Driven.WarmUpWrites, maxWarmUpWrites)
 	case p.Checkout.Validate() != nil:
 		return fmt.Errorf("checkout.%w", p.Checkout.Validate())
 	case p.DiskImage < 0:

@@ -38,7 +38,7 @@ func (s *Scenario) trainingPlan(engine int) *Plan {
 	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
 		return system.DrawTraining(seed, s.System != nil)
 	})
-	p.Faults, p.Lasting, p.LeanJVM = nil, nil, false
+	p.Faults, p.Lasting, p.LeanJVM, p.Driven.WarmUpWrites = nil, nil, false, 0
 	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails, p.Knobs.UnorderedAppends = false, false, false
 	if p.Root != nil {
 		p.Root.FixedBoots = false

@@ -30,14 +30,19 @@ func (l *libraryTest) addSource(name string, javacOptions ...string) {
 func (l *libraryTest) huntOnce(flags ...string) (string, *history.Log) {
 	r := l.zoobreak(append([]string{"hunt", "--seeds", "1..1", "--clients", "1", "--workers", "1", "--shrink", "0", "--plans", "plans", "--no-faults"}, flags...)...)
 	require.Equal(l, 1, r.code, r.out+r.err)
+	return r.out, l.firstHistory(r.out)
+}
+
+// firstHistory returns that of a finding of the hunt that has printed out.
+func (l *libraryTest) firstHistory(out string) *history.Log {
 	files, _ := filepath.Glob(filepath.Join(l.dir, "zoobreak-out/*/history.jsonl"))
-	require.NotEmpty(l, files, r.out)
+	require.NotEmpty(l, files, out)
 	file, err := os.Open(files[0])
 	require.NoError(l, err)
 	defer file.Close()
 	log, err := history.ReadLines(file)
 	require.NoError(l, err)
-	return r.out, log
+	return log
 }
 
 var namedLine = regexp.MustCompile(`/line-(\d+)`)

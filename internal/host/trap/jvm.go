@@ -45,7 +45,8 @@ func (t *thread) addJVMOptions(e *executable, s jvmStart) {
 		return
 	}
 	jvm.Args, jvm.Env = t.withLongArguments(s.args, s.pointers), s.env()
-	e.jvm = p.Launch(&program.JVM{Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand}, !isCheck)
+	inStartup := t.host.guest.branch == nil
+	e.jvm = p.Launch(&program.JVM{Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup}, isCheck)
 	e.jvm.Unlisted = slices.Concat(e.jvm.Unlisted, p.Unlisted)
 }
 

@@ -38,6 +38,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
 	}
 	d.options.Archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
+	p.WarmsUp = d.warmsUp() && slices.Contains(d.scenario.System.CalledRoles(), role.Name)
 	d.warnOfDebugger(p)
 	c := d.config(spec, role, p)
 	if spec.Supervisor != nil {

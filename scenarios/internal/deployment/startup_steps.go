@@ -110,7 +110,10 @@ func (s *starter) run() error {
 			return err
 		}
 	}
-	return s.awaitReport()
+	if err := s.awaitReport(); err != nil {
+		return err
+	}
+	return s.d.warmUp()
 }
 
 // startStage starts roles that do not depend on each other, and waits until they are ready.

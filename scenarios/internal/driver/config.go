@@ -42,6 +42,8 @@ type Options struct {
 	ValueBase int `json:"value_base,omitempty"`
 	// AwaitsWrite says that without a probe or a ready command, the system is ready when it has acknowledged a write.
 	AwaitsWrite bool `json:"awaits_write,omitempty"`
+	// WarmUpWrites is how many writes end the start-up, so that the servers' JVMs have compiled their code before the snapshot.
+	WarmUpWrites int `json:"warm_up_writes,omitempty"`
 	// Shape is that of the transactions, if the workload has any.
 	Shape transactions.Shape `json:"shape,omitzero"`
 }

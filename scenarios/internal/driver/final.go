@@ -44,6 +44,17 @@ func (f *Reader) Start() {
 
 // Write makes one write before the faults, to see whether the system is ready. After an error the next goes to the next server.
 func (f *Reader) Write(then func(error)) {
+	f.writeAtStart(func(err error) {
+		if err == nil {
+			f.proc.End()
+		} else {
+			f.host++
+		}
+		then(err)
+	})
+}
+
+func (f *Reader) writeAtStart(then func(error)) {
 	call := workload.Call{Name: f.Calls()[0]}
 	if f.Kind == workload.Register {
 		call.Key = workload.Keys()[0]
@@ -51,9 +62,6 @@ func (f *Reader) Write(then func(error)) {
 	f.awaitsStart = true
 	f.Call(call, func(_ workload.Reply, err error) {
 		f.awaitsStart = false
-		if f.host++; err == nil {
-			f.proc.End()
-		}
 		then(err)
 	})
 }

@@ -15,6 +15,8 @@ type JVM struct {
 	Host JVMHost
 	// IsCommand says that it is the command of a role or a step, and not started by a script or another program.
 	IsCommand bool
+	// InStartup says that it starts before the runs of a root branch.
+	InStartup bool
 }
 
 // JVMHost answers questions about the files of a JVM's host, which its programs may have changed.

@@ -1,8 +1,8 @@
 package program
 
 import (
-	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -33,22 +33,53 @@ var leanJVM = []jvmOption{
 	{text: "-XX:AsyncDeflationInterval=0", first: 15, isDiagnostic: true},
 }
 
-// thresholds make a JVM compile a method after 30 times the usual number of calls. A client computes little, and gets 150: each
-// copy of a snapshot would compile the same small methods again, and end before that has paid. Loops are compiled alike in both.
-func thresholds(isClient bool) []jvmOption {
-	const invocations, fewestInvocations, invocationsAndTurns, turns = 200, 100, 2000, 1_800_000
-	scale := 30
-	if isClient {
-		scale = 150
+// Factors for the usual number of calls after which a JVM compiles a method.
+const (
+	// warmUpScale is for a server that is warmed up before the snapshot. It compiles once, for all copies.
+	warmUpScale = 0.1
+	usualScale  = 30
+	// clientScale is for programs that compute little. Each copy of a snapshot would compile the same small methods again, and
+	// end before that has paid.
+	clientScale = 150
+)
+
+func (p *Program) compileScale(j *JVM, isCheck bool) float64 {
+	switch {
+	case j.isTool():
+		return usualScale
+	case p.IsClient:
+		return clientScale
+	case p.WarmsUp && j.InStartup && !isCheck:
+		return warmUpScale
+	}
+	return usualScale
+}
+
+// thresholds scale the numbers of calls. Loops are compiled alike in all JVMs that do not warm up.
+func thresholds(scale float64) []jvmOption {
+	const invocations, fewestInvocations, invocationsAndTurns, usualTurns = 200, 100, 2000, 60_000
+	turns := usualTurns * min(scale, usualScale)
+	option := func(flag string, value float64) string {
+		return "-XX:" + flag + "=" + strconv.FormatFloat(value, 'f', -1, 32)
 	}
 	return []jvmOption{
-		{text: fmt.Sprint("-XX:CompileThresholdScaling=", scale), first: 9},
-		{text: fmt.Sprint("-XX:Tier3BackEdgeThreshold=", turns/scale), first: 9},
-		{text: fmt.Sprint("-XX:Tier3InvocationThreshold=", invocations*scale), last: 8},
-		{text: fmt.Sprint("-XX:Tier3MinInvocationThreshold=", fewestInvocations*scale), last: 8},
-		{text: fmt.Sprint("-XX:Tier3CompileThreshold=", invocationsAndTurns*scale), last: 8},
-		{text: fmt.Sprint("-XX:Tier3BackEdgeThreshold=", turns), last: 8},
+		{text: option("CompileThresholdScaling", scale), first: 9},
+		{text: option("Tier3BackEdgeThreshold", turns/scale), first: 9},
+		{text: option("Tier3InvocationThreshold", invocations*scale), last: 8},
+		{text: option("Tier3MinInvocationThreshold", fewestInvocations*scale), last: 8},
+		{text: option("Tier3CompileThreshold", invocationsAndTurns*scale), last: 8},
+		{text: option("Tier3BackEdgeThreshold", turns), last: 8},
 	}
+}
+
+// warmUpOptions go with warmUpScale. Each of thousands of compilations would wake a second compiler thread in vain. Reports get
+// their lines from the methods that are left out here, and can read those only while they are interpreted.
+var warmUpOptions = []jvmOption{
+	{text: "-XX:CICompilerCount=1"},
+	{text: "-XX:CompileCommand=quiet"},
+	{text: "-XX:CompileCommand=exclude,*ClientCnxn::queuePacket"},
+	{text: "-XX:CompileCommand=exclude,*curator*::*"},
+	{text: "-XX:CompileCommand=exclude,java.util.concurrent.FutureTask::*"},
 }
 
 // counters are about the performance counters, by which jps finds a JVM. Sampling them would wake it 20 times a second.
@@ -75,11 +106,15 @@ func setsFlag(options []string, flag string) bool {
 }
 
 // leanOptions returns our options for the JVM, which are none if it has them all, as when the launcher executes itself again.
-func (j *JVM) leanOptions(isClient bool) []string {
+func (j *JVM) leanOptions(scale float64) []string {
 	const unlock = "UnlockDiagnosticVMOptions"
 	version, users := j.version(), j.userOptions()
+	options := slices.Concat(leanJVM, thresholds(scale), []jvmOption{j.counters()})
+	if scale == warmUpScale {
+		options = append(options, warmUpOptions...)
+	}
 	var plain, diagnostic []string
-	for _, o := range slices.Concat(leanJVM, thresholds(isClient), []jvmOption{j.counters()}) {
+	for _, o := range options {
 		isKnown := version >= o.first && (o.last == 0 || version <= o.last)
 		switch {
 		case !isKnown || setsFlag(users, flagOf(o.text)):
@@ -98,19 +133,19 @@ func (j *JVM) leanOptions(isClient bool) []string {
 	return append(plain, diagnostic...)
 }
 
-// Launch returns how a JVM on the program's host is started. With mayShare it can get a class-data archive.
-func (p *Program) Launch(j *JVM, mayShare bool) (l Launch) {
+// Launch returns how a JVM on the program's host is started. A health check gets no class-data archive, and does not warm up.
+func (p *Program) Launch(j *JVM, isCheck bool) (l Launch) {
 	if j.version() == 0 {
 		return l
 	}
-	options := j.leanOptions(p.IsClient && !j.isTool())
+	options := j.leanOptions(p.compileScale(j, isCheck))
 	var shared sharing
 	switch {
 	case j.isTool():
 		for i := range options {
 			options[i] = "-J" + options[i]
 		}
-	case !mayShare || !j.canShare():
+	case isCheck || !j.canShare():
 	case p.JVMOptions != nil:
 		shared.options = append(p.JVMOptions(&j.Program), quiet)
 	case p.Archives != nil:

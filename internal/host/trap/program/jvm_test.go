@@ -30,7 +30,7 @@ func jvmOf(t *testing.T, version, command string, env ...string) *JVM {
 }
 
 func launched(j *JVM) string {
-	l := new(Program).Launch(j, true)
+	l := new(Program).Launch(j, false)
 	return strings.Join(append(l.Args, j.Args[l.Replaced:]...), " ")
 }
 
@@ -42,6 +42,22 @@ func TestAJVMGetsOnlyOptionsThatItKnows(t *testing.T) {
 	assert.Regexp(t, "^java -XX:.IgnoreUnrecognizedVMOptions", launched(jvmOf(t, "31-ea", "java Main")))
 	assert.Regexp(t, `^javac( -J-XX:\S+)+ A.java$`, launched(jvmOf(t, "17", "javac A.java")))
 	assert.Equal(t, "java Main", launched(&JVM{Program: Program{Path: t.TempDir() + "/bin/java", Args: []string{"java", "Main"}}}), "it is no JDK's")
+}
+
+func TestOnlyAJVMOfTheSharedStartUpCompilesEarly(t *testing.T) {
+	options := func(p Program, version string, inStartup, isCheck bool) string {
+		j := jvmOf(t, version, "java Main")
+		j.InStartup = inStartup
+		return strings.Join(p.Launch(j, isCheck).Args, " ")
+	}
+	server := Program{WarmsUp: true}
+	assert.Regexp(t, `Scaling=0\.1 -XX:Tier3BackEdgeThreshold=60000 .*exclude,\*ClientCnxn::queuePacket`, options(server, "17", true, false))
+	assert.Contains(t, options(server, "1.8.0", true, false), "-XX:Tier3InvocationThreshold=20 ")
+	for _, usual := range []string{options(server, "17", false, false), options(server, "17", true, true), options(Program{}, "17", true, false)} {
+		assert.Contains(t, usual, "Scaling=30 -XX:Tier3BackEdgeThreshold=60000 ")
+		assert.NotRegexp(t, "CompileCommand|CICompilerCount", usual)
+	}
+	assert.Contains(t, options(Program{IsClient: true}, "17", true, false), "Scaling=150 -XX:Tier3BackEdgeThreshold=12000 ")
 }
 
 func TestTheUsersOptionsWin(t *testing.T) {

@@ -50,6 +50,7 @@ type Program struct {
 
 	Archives *Archives // of the JVMs that it starts outside a container; may be nil
 	IsClient bool      // its JVMs compile later than those of a server
+	WarmsUp  bool      // the JVMs that it starts in the shared start-up compile early
 	// IsDump marks the JVM that dumps an archive. It must see the Unlisted directories as empty and load no class from them,
 	// and it may compute for longer than other programs.
 	Unlisted []string
