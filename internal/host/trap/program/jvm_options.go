@@ -49,10 +49,18 @@ func (p *Program) compileScale(j *JVM, isCheck bool) float64 {
 		return usualScale
 	case p.IsClient:
 		return clientScale
-	case p.WarmsUp && j.InStartup && !isCheck:
+	case p.WarmsUp && j.InStartup && !isCheck && !slices.ContainsFunc(j.userOptions(), maySteerCompiler):
 		return warmUpScale
 	}
 	return usualScale
+}
+
+// maySteerCompiler reports whether a user's option, or a file of them, may conflict with warmUpOptions. A JVM with two
+// compilers does not start with one thread for both, and the user's own CompileCommand would replace ours.
+func maySteerCompiler(option string) bool {
+	flag := flagOf(option)
+	isFile := strings.HasPrefix(option, "@") || flag == "Flags" || flag == "VMOptionsFile"
+	return isFile || strings.HasPrefix(flag, "Tier") || strings.Contains(flag, "Compil")
 }
 
 // thresholds scale the numbers of calls. Loops are compiled alike in all JVMs that do not warm up.

@@ -60,6 +60,20 @@ func TestOnlyAJVMOfTheSharedStartUpCompilesEarly(t *testing.T) {
 	assert.Contains(t, options(Program{IsClient: true}, "17", true, false), "Scaling=150 -XX:Tier3BackEdgeThreshold=12000 ")
 }
 
+func TestAJVMWhoseUserSteersTheCompilerDoesNotCompileEarly(t *testing.T) {
+	for _, j := range []*JVM{
+		jvmOf(t, "17", "java -XX:TieredStopAtLevel=4 Main"),
+		jvmOf(t, "17", "java -XX:-TieredCompilation Main"),
+		jvmOf(t, "17", "java -XX:CompileCommand=exclude,A::b Main"),
+		jvmOf(t, "17", "java @options Main"),
+		jvmOf(t, "17", "java -XX:VMOptionsFile=options Main"),
+		jvmOf(t, "17", "java Main", "_JAVA_OPTIONS=-XX:TieredStopAtLevel=4"),
+	} {
+		j.InStartup = true
+		assert.Equal(t, new(Program).Launch(j, false), (&Program{WarmsUp: true}).Launch(j, false), j.Args)
+	}
+}
+
 func TestTheUsersOptionsWin(t *testing.T) {
 	for _, j := range []*JVM{
 		jvmOf(t, "17", "java -cp x -XX:StackShadowPages=20 Main"),
