@@ -39,6 +39,15 @@ final class Ledgers {
         }
     }
 
+    Ledgers reconnect() throws InterruptedException {
+        try {
+            client.close();
+        } catch (BKException e) {
+            System.out.println("cannot close: " + e);
+        }
+        return connect();
+    }
+
     static List<Long> ids() throws IOException {
         return Notes.LEDGERS.lines().stream().map(Long::valueOf).toList();
     }

@@ -18,6 +18,8 @@ final class Writer {
     private static final int[][] QUORUMS = {{2, 2, 2}, {3, 3, 2}, {3, 2, 2}};
     private static final int BATCHES = 4;
     private static final int BATCH_SIZE = 2;
+    /** After so many errors the writer replaces its client, which can keep an outdated list of bookies for good. */
+    private static final int MOST_ERRORS = 20;
     private static final String PROGRESS = "the writer gets acknowledgements";
 
     private Writer() {}
@@ -25,7 +27,12 @@ final class Writer {
     public static void main(String[] arguments) throws InterruptedException, IOException {
         Zoobreak.eventually(PROGRESS, false);
         Ledgers ledgers = Ledgers.connect();
+        int errors = 0;
         for (int round = 0;; round++) {
+            if (errors == MOST_ERRORS) {
+                ledgers = ledgers.reconnect();
+                errors = 0;
+            }
             int[] quorums = QUORUMS[round % QUORUMS.length];
             try (LedgerHandle ledger = ledgers.create(quorums[0], quorums[1], quorums[2])) {
                 for (int batch = 0; batch < BATCHES; batch++) {
@@ -37,6 +44,7 @@ final class Writer {
                 System.out.println("cannot write: " + e);
                 if (!causedByRival(e)) {
                     Zoobreak.eventually(PROGRESS, false);
+                    errors++;
                 }
                 Thread.sleep(400);
             }
