@@ -100,7 +100,7 @@ func (r *idleRuns) isIdle(s *scenarios.Scenario, plan []byte) bool {
 }
 
 // findAbsent returns the kinds of which a run without faults has no request. It has the start-up of a plan, and nothing else of it.
-// Unless that run passes it returns none, and the hunt's own runs then report why.
+// That run is vacuous, since no fault fires. With any other verdict it returns none, and the hunt's own runs then report why.
 func (r *idleRuns) findAbsent(s *scenarios.Scenario, like *scenarios.Plan, kinds requestKinds) (absent []requestKind) {
 	p := s.Draw(0)
 	p.Root, p.FromReady, p.AimsAtZooKeeper, p.Session = like.Root, like.FromReady, true, like.Session
@@ -113,7 +113,7 @@ func (r *idleRuns) findAbsent(s *scenarios.Scenario, like *scenarios.Plan, kinds
 		})
 	}
 	a, err := r.Runner.Ask(worker.Request{Scenario: s.Name, Plan: p.Compact()})
-	if err != nil || a.Outcome.Verdict != outcome.Pass || len(a.Outcome.Faults) != len(counted) {
+	if err != nil || a.Outcome.Verdict != outcome.Vacuous || a.Outcome.EndedBy != nil || len(a.Outcome.Faults) != len(counted) {
 		return nil
 	}
 	for i, k := range counted {

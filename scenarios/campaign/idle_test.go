@@ -90,9 +90,9 @@ func TestASecondRunIsLeftOutOnlyIfNoDelayCanBegin(t *testing.T) {
 		return runs
 	}
 	onlyAtFirst := func(c fault.Clause) bool { return c.Request == "" && c.At == 0 }
-	assert.Equal(t, map[string]int{"timed": all["timed"]}, left(outcome.Pass, onlyAtFirst))
+	assert.Equal(t, map[string]int{"timed": all["timed"]}, left(outcome.Vacuous, onlyAtFirst))
 	assert.Equal(t, all, left(outcome.Fail, onlyAtFirst))
-	assert.Equal(t, all, left(outcome.Pass, func(fault.Clause) bool { return true }))
+	assert.Equal(t, all, left(outcome.Vacuous, func(fault.Clause) bool { return true }))
 	versionedWrites := func(c fault.Clause) bool { return c.Request == "" }
-	assert.Equal(t, map[string]int{"timed": all["timed"], "quiet-end": all["quiet-end"]}, left(outcome.Pass, versionedWrites))
+	assert.Equal(t, map[string]int{"timed": all["timed"], "quiet-end": all["quiet-end"]}, left(outcome.Vacuous, versionedWrites))
 }
