@@ -43,7 +43,7 @@ func (q Request) propertyPlans(s *scenarios.Scenario, ran *scenarios.Plan, o *ou
 			p.Faults, p.Lasting = p.Faults[:0], nil
 			plans = slices.Insert(plans, 0, &p)
 		}
-	case q.Sample && evidence != nil:
+	case q.Sample && evidence != nil: // a further run of a hunt's seed, which may be the calm one
 		plans = private.Of(s).LatePlans(s, q.Seed, ran, evidence)
 	}
 	for _, p := range plans {
