@@ -246,7 +246,7 @@ check: bin/lint
 
 compat:
 	$(QUICK) go test ./internal/repo/pins
-	$(QUICK) $(COUNT_SKIPS) go test -C internal/repo/compat -json -count=1 -timeout=30m .
+	MAVEN_TESTS=$(E2E_TESTS) $(QUICK) $(COUNT_SKIPS) go test -C internal/repo/compat -json -count=1 -timeout=30m .
 
 go-suite:
 	mkdir -p bin

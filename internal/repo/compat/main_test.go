@@ -24,7 +24,9 @@ type release struct {
 	processes bool
 	// pytest says that its sample program is a pytest suite, and not a Go module.
 	pytest bool
-	// hunts has, for each rule that its sample programs break, the arguments that name the program.
+	// libraries says that it has sample projects for the Java and Python libraries.
+	libraries bool
+	// hunts has, for each rule that its sample programs break, the files of those programs.
 	hunts map[string][]string
 }
 
@@ -32,10 +34,10 @@ var releases = []*release{
 	{commit: "53ec400", samples: "."},
 	{commit: "62bd9105", samples: "62bd9105"},
 	{commit: "50c244a8", samples: "50c244a8", processes: true, hunts: map[string][]string{
-		"registered-once": {"--", "python3", "worker.py"}, "process-fail": {"redis.yaml"},
+		"registered-once": {"worker.py"}, "process-fail": {"redis.yaml"},
 	}},
 	{commit: "8a812f80", samples: "8a812f80", processes: true, pytest: true, hunts: map[string][]string{
-		"registered-once": {"--", "python3", "worker.py"}, "set-lost": {"replica.yaml"},
+		"registered-once": {"worker.py"}, "set-lost": {"replica.yaml"},
 	}},
 	{commit: "f92b9bcd", samples: "f92b9bcd", processes: true, hunts: map[string][]string{
 		"internal": {"lists.yaml"}, "final-check": {"operator.yaml"},
@@ -45,6 +47,9 @@ var releases = []*release{
 	}},
 	{commit: "92eea5de", samples: "92eea5de", processes: true, hunts: map[string][]string{
 		"eventually": {"member.yaml"}, "assert-always": {"seats.yaml"}, "within": {"tasks.yaml"}, "lock-granted": {"waiter.yaml"},
+	}},
+	{commit: "d320115f", samples: "d320115f", processes: true, libraries: true, hunts: map[string][]string{
+		"registered-once": {"broker.yaml"}, "assert-always": {"counter.yaml", "registry.yaml"}, "eventually": {"poller.yaml", "publisher.yaml"},
 	}},
 }
 

@@ -43,13 +43,19 @@ var firstWithProcesses = releases[2]
 func TestHuntsOfTheReleaseStillFindTheirBugs(t *testing.T) { forEachRelease(t, huntsFindTheirBugs) }
 
 func huntsFindTheirBugs(t *testing.T, r *release) {
-	for rule, target := range r.hunts {
-		z := withProcesses(t, r.copyOfSample(t, "programs"))
-		hunt := z.run(append([]string{"hunt", "--shrink", "0", "--out", "out"}, target...)...)
-		require.Equal(t, 1, hunt.code, "%s", hunt.stderr)
-		found, err := filepath.Glob(filepath.Join(z.dir, "out", "*-"+rule+"-*"))
-		require.NoError(t, err)
-		require.NotEmpty(t, found, "%s", hunt.stdout)
+	for rule, files := range r.hunts {
+		for _, file := range files {
+			target := []string{file}
+			if filepath.Ext(file) == ".py" {
+				target = []string{"--", "python3", file}
+			}
+			z := withProcesses(t, r.copyOfSample(t, "programs"))
+			hunt := z.run(append([]string{"hunt", "--shrink", "0", "--out", "out"}, target...)...)
+			require.Equal(t, 1, hunt.code, "%s: %s", file, hunt.stderr)
+			found, err := filepath.Glob(filepath.Join(z.dir, "out", "*-"+rule+"-*"))
+			require.NoError(t, err)
+			require.NotEmpty(t, found, "%s: %s", file, hunt.stdout)
+		}
 	}
 }
 

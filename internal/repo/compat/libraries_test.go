@@ -1,0 +1,36 @@
+package compat
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestPythonProjectOfTheReleasePasses(t *testing.T) {
+	need(t, "python3-pytest and python3-kazoo", `/usr/bin/python3 -c "import pytest, kazoo"`)
+	projectsPass(t, "python")
+}
+
+func TestMavenProjectOfTheReleasePasses(t *testing.T) {
+	if os.Getenv("MAVEN_TESTS") == "" {
+		t.Skip("it needs the installed Maven artifact: run make java")
+	}
+	projectsPass(t, "java")
+}
+
+// projectsPass runs the scripts of each release's sample project. They expect the checkout at ../zoobreak, and the command on PATH.
+func projectsPass(t *testing.T, name string) {
+	t.Parallel()
+	for _, r := range releases {
+		if !r.libraries {
+			continue
+		}
+		dir := r.copyOfSample(t, name)
+		require.NoError(t, os.Symlink(currentTree, filepath.Join(dir, "..", "zoobreak")))
+		require.NoError(t, execute(dir, "bash", "prepare"))
+		command := offline("env", "PATH="+filepath.Dir(binary)+":/usr/bin:"+os.Getenv("PATH"), "bash", "run")
+		require.NoError(t, execute(dir, command[0], command[1:]...))
+	}
+}
