@@ -43,6 +43,11 @@ func (w *World) ArmedAt() clock.Instant { return w.armedAt }
 // due returns the instant at which a clause begins, or begins to wait for its trigger.
 func (w *World) due(c fault.Clause) clock.Instant { return w.armedAt.Add(time.Duration(c.At)) }
 
+// listens reports whether a trigger at an instant counts for a clause.
+func (w *World) listens(c fault.Clause, now clock.Instant) bool {
+	return !w.healed && now >= w.due(c) && (c.Before == 0 || now <= w.armedAt.Add(time.Duration(c.Before)))
+}
+
 // Ledger returns the counts of what was armed.
 func (w *World) Ledger() fault.Ledger { return w.ledger }
 

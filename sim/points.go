@@ -41,7 +41,7 @@ func (c CrashPoints) tallies(event string) bool {
 
 // Awaited reports whether the event is being counted on this machine.
 func (c CrashPoints) Awaited(event string, now clock.Instant) bool {
-	return c.tallies(event) || slices.ContainsFunc(c.world.waiting.on[event], func(i int) bool { return c.counts(i, now) })
+	return c.tallies(event) || c.world.countsTriggers(c.of) || slices.ContainsFunc(c.world.waiting.on[event], func(i int) bool { return c.counts(i, now) })
 }
 
 func (c CrashPoints) counts(i int, now clock.Instant) bool {
@@ -49,7 +49,10 @@ func (c CrashPoints) counts(i int, now clock.Instant) bool {
 	if c.of.Kind == "client" && (c.of.Index == 0 || !e.Clause.AtCrashPoint()) {
 		return false
 	}
-	return e.Seen < e.Clause.Nth && !w.healed && now >= w.due(e.Clause) && w.concerns(e.Clause, c.of)
+	if now == clock.Never { // the guest asks whether the event will ever count
+		now = w.due(e.Clause)
+	}
+	return e.Seen < e.Clause.Nth && w.listens(e.Clause, now) && w.concerns(e.Clause, c.of)
 }
 
 // Reach counts an event. If faults are due, it returns a function for the driver, which begins them and
@@ -58,6 +61,9 @@ func (c CrashPoints) Reach(event string, now clock.Instant) (begin func(release 
 	w, due := c.world, []int(nil)
 	if c.tallies(event) {
 		w.tally[tallied{c.of.Index, event}]++
+	}
+	if w.countsTriggers(c.of) {
+		w.countTrigger(event, c.of, now)
 	}
 	for _, i := range w.waiting.on[event] {
 		if e := w.ledger[i]; c.counts(i, now) {

@@ -43,7 +43,8 @@ func (w *World) scale(o order) fault.Clause {
 	if !c.Scaled {
 		return c
 	}
-	c.Scaled = false
+	longest := c.AtMost
+	c.Scaled, c.AtMost = false, 0
 	var timeouts []time.Duration
 	if hosts := w.hostsOf(o.on); hosts != nil {
 		timeouts = w.SessionTimeouts(hosts.Clients...)
@@ -56,6 +57,9 @@ func (w *World) scale(o order) fault.Clause {
 	}
 	timeout := rng.Pick(w.chance(c).Of("session"), timeouts...)
 	c.For = clock.Span(max(1, time.Duration(c.For).Milliseconds()*timeout.Milliseconds()/w.cfg.Session.Milliseconds()) * 1e6)
+	if longest > 0 {
+		c.For = min(c.For, longest)
+	}
 	return c
 }
 

@@ -54,7 +54,8 @@ func (v *waiting) any(events ...string) bool {
 
 // watch asks to be told of what somebody waits for, and of nothing else.
 func (w *World) watch() {
-	if w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching, fault.OnHolding, fault.OnStaying) {
+	counting := w.triggers != nil
+	if counting || w.waiting.any(fault.OnAcquire, fault.OnRelease, fault.OnRead, fault.OnWrite, fault.OnReply, fault.OnWatching, fault.OnHolding, fault.OnStaying) {
 		w.Log.Watch = w.returned
 	}
 	if w.waiting.any(fault.OnReplying) {
@@ -63,7 +64,7 @@ func (w *World) watch() {
 	if w.waiting.any(fault.OnUnapplied) {
 		w.waiting.applied = make([]int64, len(w.serverHosts)+1)
 	}
-	if w.waiting.any(fault.OnUnsynced) {
+	if counting || w.waiting.any(fault.OnUnsynced) {
 		for _, p := range w.servers {
 			p.disk.WatchSyncs(func() { w.happened(fault.OnUnsynced, fault.End{Kind: "server", Index: p.index}) })
 		}
@@ -140,9 +141,10 @@ func (w *World) happened(on string, it fault.End) {
 	if on == fault.OnAcquire && w.awaitsHolder() {
 		w.termBegan(it.Index)
 	}
+	w.countTrigger(on, it, w.Kernel.Now())
 	for _, i := range w.waiting.on[on] {
 		e := w.ledger[i]
-		if w.healed || w.Kernel.Now() < w.due(e.Clause) || !w.concerns(e.Clause, it) {
+		if !w.listens(e.Clause, w.Kernel.Now()) || !w.concerns(e.Clause, it) {
 			continue
 		}
 		if e.Seen++; e.Seen == e.Clause.Nth {

@@ -118,6 +118,7 @@ type World struct {
 	ledger      fault.Ledger
 	waiting     waiting
 	tally       map[tallied]int      // nil unless crash points are counted
+	triggers    *triggerCounts       // nil unless triggers are counted
 	budget      *fault.Budget        // nil where nothing can be refused
 	spent       []int                // servers whose disk was ever damaged
 	damaged     map[int]bool         // servers whose disk a fault has damaged

@@ -24,6 +24,8 @@ type Clause struct {
 	// path, as in "delete:/lock/*", or "#3" for the third class that appears in the run. A Reset of that client then always
 	// loses the request at OnRequest, and the reply at OnReplying.
 	Request string `json:"request,omitempty"`
+	// Before, if set, is when the fault stops waiting for its trigger. It counts like At.
+	Before clock.Span `json:"before,omitempty"`
 
 	Shift     Signed `json:"shift,omitempty"`     // Shift
 	Percent   int    `json:"percent,omitempty"`   // Percent
@@ -32,6 +34,8 @@ type Clause struct {
 	// Scaled says that For was drawn around the plan's session timeout. If clients have been granted other session
 	// timeouts or leases when the fault begins, it lasts longer or shorter by the same factor.
 	Scaled bool `json:"scaled,omitempty"`
+	// AtMost, if set, is the length beyond which a scaled fault does not grow.
+	AtMost clock.Span `json:"at_most,omitempty"`
 
 	// UntilTakeover ends a fault on OnAcquire or OnStaying as soon as another guest declares that lock or leadership. For is its limit,
 	// and the time for faults is extended for it.
@@ -145,7 +149,7 @@ func (i Info) admitParams(c Clause) error {
 	if c.Percent > maxPercent {
 		return fmt.Errorf("%s to %d%%: at most %d%%", i.Kind, c.Percent, maxPercent)
 	}
-	if c.For < 0 || c.Extra < 0 || c.Percent < 0 || c.Bandwidth < 0 {
+	if c.For < 0 || c.Before < 0 || c.AtMost < 0 || c.Extra < 0 || c.Percent < 0 || c.Bandwidth < 0 {
 		return fmt.Errorf("%s: a time, a percentage or a bandwidth must be positive", i.Kind)
 	}
 	if len(strings.Fields(c.Stage)) > 1 || strings.TrimSpace(c.Stage) != c.Stage {

@@ -41,11 +41,17 @@ func (c Clause) String() string {
 		}
 		s += " " + strconv.Itoa(c.Nth)
 	}
+	if c.Before != 0 {
+		s += " before " + c.Before.String()
+	}
 	if c.For != 0 {
 		s += " for " + c.For.String()
 	}
 	if c.Scaled {
 		s += " scaled"
+	}
+	if c.AtMost != 0 {
+		s += " at-most " + c.AtMost.String()
 	}
 	if c.UntilTakeover {
 		s += " until takeover"
@@ -109,10 +115,12 @@ func (p *parser) clause() {
 	if on, ok := p.after("on"); ok {
 		p.trigger(on)
 	}
+	p.span("before", &p.c.Before)
 	p.span("for", &p.c.For)
 	if len(p.words) > 0 && p.words[0] == "scaled" {
 		p.c.Scaled, p.words = true, p.words[1:]
 	}
+	p.span("at-most", &p.c.AtMost)
 	if end, ok := p.after("until"); ok {
 		p.c.UntilTakeover, p.c.UntilIdle = end == "takeover", end == "idle"
 		if !p.c.UntilTakeover && !p.c.UntilIdle {

@@ -98,6 +98,27 @@ func (cs *Classes) Of(client int, r *wire.Request) (c *Class, selectors []string
 	return c, selectors
 }
 
+// Summary is what one run shows of a class.
+type Summary struct {
+	Name    string `json:"name"`
+	Writes  bool   `json:"writes,omitempty"`
+	Watches bool   `json:"watches,omitempty"`
+	// LastWrite is when the last of its writes that succeeded was sent. It is 0 if another class has taken this one over.
+	LastWrite clock.Span `json:"last_write,omitempty"`
+}
+
+// Summaries returns the classes in the order of their numbers. Times count from an origin.
+func (cs *Classes) Summaries(origin clock.Instant) (all []Summary) {
+	for _, c := range cs.all {
+		s := Summary{Name: c.Name, Writes: c.writes, Watches: cs.setsWatch(c.example)}
+		if c.lastWrite > origin && len(c.numbers) > 0 {
+			s.LastWrite = clock.Span(c.lastWrite.Sub(origin))
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
 // LastWrites returns one for each class that has written, the earliest first. Their times count from an origin.
 func (cs *Classes) LastWrites(origin clock.Instant) (all []recorded.LastWrite) {
 	for _, c := range cs.all {

@@ -2,7 +2,6 @@ package races
 
 import (
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -162,8 +161,8 @@ func (g *Gate) trigger(r *request) (due *fault.Entry) {
 // waits reports whether a clause is a hold that may begin now. Quiet ends try one request at a time, until one succeeds.
 // Unguarded requests are held one at a time too, so that rivals are left to write.
 func (g *Gate) waits(e *fault.Entry) bool {
-	switch {
-	case g.kernel.Now() < g.world.ArmedAt().Add(time.Duration(e.Clause.At)):
+	switch since := clock.Span(g.kernel.Now().Sub(g.world.ArmedAt())); {
+	case since < e.Clause.At, e.Clause.Before > 0 && since > e.Clause.Before:
 		return false
 	case e.Clause.Kind == fault.QuietEnd:
 		return !slices.ContainsFunc(g.holds, (*hold).endsQuietly)

@@ -43,6 +43,14 @@ func (g *Gate) markUnguarded(r *request) {
 	r.selectors = append(r.selectors, caveats.Unguarded(number), caveats.Unguarded(r.class.Name))
 }
 
+// Unguarded returns the names of the classes that have had an unguarded request, in the order of their numbers.
+func (g *Gate) Unguarded() (names []string) {
+	for _, c := range g.unguarded {
+		names = append(names, c.Name)
+	}
+	return names
+}
+
 func (c *client) unguardedReads(r *request) (reads []*request) {
 	if r.unwatched != nil {
 		return []*request{r.unwatched}
