@@ -33,10 +33,13 @@ type testFlags struct {
 	expect        string
 	replayCommand string
 	lifeline      bool
+	name          string
+	framework     framework
+	pathsFrom     string
 }
 
 var (
-	onlyForTests = []string{"plan", "no-faults", "accept", "expect", "replay-command", "lifeline"}
+	onlyForTests = []string{"plan", "no-faults", "accept", "expect", "replay-command", "lifeline", "test-name", "framework", "paths-from"}
 	notForTests  = []string{"shard", "resume", "result", "junit", "cover"}
 )
 
@@ -48,6 +51,9 @@ func (f *testFlags) addTo(c *cobra.Command) {
 	c.Flags().StringVar(&f.expect, "expect", "", "with --plans: pass only if a finding matches this `pattern`")
 	c.Flags().StringVar(&f.replayCommand, "replay-command", "", "with --plans: the `command` that a report shows, in which {plan} stands for the plan's file")
 	c.Flags().BoolVar(&f.lifeline, "lifeline", false, "with --plans: end when standard input is closed")
+	c.Flags().StringVar(&f.name, "test-name", "", "with --plans: the `name` in the title of a report")
+	c.Flags().Func("framework", "with --plans: give advice in the terms of this `framework`, junit or pytest", f.framework.set)
+	c.Flags().StringVar(&f.pathsFrom, "paths-from", "", "with --plans: print paths as they open from this `directory`")
 }
 
 // takesPlans completes hunt. It comes after takesProgram, so that a mistake in the program is a result too.

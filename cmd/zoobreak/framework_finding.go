@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -22,7 +23,7 @@ import (
 func (t *frameworkTest) report(f campaign.Found, plan, out string) {
 	r := &t.result
 	t.failing = append(t.failing, f.Finding.Signature)
-	dir, err := t.save(f, out)
+	dir, err := t.save(f, plan, out)
 	line, tooLong := f.Repro("").Line()
 	if err != nil {
 		r.warn("the report could not be saved: %v", err)
@@ -45,17 +46,18 @@ func (t *frameworkTest) report(f campaign.Found, plan, out string) {
 	case t.expects(f.Finding):
 		r.Verdict, r.Headline = testPassed, "the expected finding shows: "+shown.Heading()
 	case f.Finding.Class == outcome.Limitation:
-		r.printf("To look past this one, let the test accept %q.\n", verdict.OfClass(f.Finding.Rule, f.Finding.Class))
+		r.printf("To look past this one, "+adviceOf[t.test.framework].accept+".\n", verdict.OfClass(f.Finding.Rule, f.Finding.Class))
 	case f.Finding.Dependency != nil:
-		r.printf("If %s is not your code, let the test accept %q.\n", f.Finding.Dependency.Role, f.Finding.Signature)
+		r.printf("If %s is not your code, "+adviceOf[t.test.framework].accept+".\n", f.Finding.Dependency.Role, f.Finding.Signature)
 	}
 }
 
 // save returns no directory if it fails.
-func (t *frameworkTest) save(f campaign.Found, out string) (string, error) {
+func (t *frameworkTest) save(f campaign.Found, plan, out string) (string, error) {
 	if err := campaign.MakeOut(t.out); err != nil {
 		return "", err
 	}
+	private.Of(&f).Test, f.Command = t.test.name, t.replayCommand(cmp.Or(plan, filepath.Join(out, f.Name())))
 	dir, err := publish(f, out, true)
 	if err != nil {
 		return "", err
@@ -63,18 +65,21 @@ func (t *frameworkTest) save(f campaign.Found, out string) (string, error) {
 	return dir, nil
 }
 
+// replayCommand returns the test's own command for a plan, or "" if it has none.
+func (t *frameworkTest) replayCommand(plan string) string {
+	return strings.ReplaceAll(t.test.replayCommand, "{plan}", cmdline.Quote(cmdline.Path(plan)))
+}
+
 // oneScreen returns the report of a finding with one command. The others would repeat the whole command line of the program.
 func (t *frameworkTest) oneScreen(f campaign.Found, plan, dir string) reports.Finding {
 	shown := reportOf(f, plan)
-	shown.Commands, shown.Dir, shown.Files = nil, dir, nil
-	if t.test.replayCommand != "" {
-		shown.Command = strings.ReplaceAll(t.test.replayCommand, "{plan}", cmdline.Quote(cmdline.Path(plan)))
-	}
+	shown.Commands, shown.Dir, shown.Files = nil, t.test.shownPath(dir), nil
+	shown.Command = cmp.Or(t.replayCommand(plan), shown.Command)
 	if dir != "" {
-		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(dir, campaign.PageFile)}}
+		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, campaign.PageFile)}}
 	}
 	if len(t.failing) == 1 && within(t.test.folders[0], plan) {
-		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.folders[0] + ", where it runs before any seed; commit it"})
+		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + ", where it runs before any seed; commit it"})
 	}
 	return shown
 }

@@ -39,7 +39,10 @@ type savedRun struct {
 
 func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
 	dir = filepath.Join(out, f.Name())
-	f.Package, f.Arguments = packageOf(f.Scenario), argumentsOf(f.Scenario)
+	f.Package = packageOf(f.Scenario)
+	if f.Command == "" { // otherwise a framework's test has its own, and its user cannot type ours
+		f.Arguments = argumentsOf(f.Scenario)
+	}
 	if len(f.Arguments) > 0 {
 		f.Command = withPrograms(replayOf(dir, f.Scenario.Tier()), f.Scenario).String()
 	}

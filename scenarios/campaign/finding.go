@@ -54,6 +54,8 @@ type Found struct {
 type saving = private.Field[saveOptions]
 
 type saveOptions struct {
+	// Test names the test of a framework, for the title of the report.
+	Test string
 	// LinksRun makes SaveAs leave out the history, the trace and the traffic, which the caller takes from another finding.
 	LinksRun bool
 	// Budget is what triage has left for measuring the neighbors of the saved plan. It may be nil.

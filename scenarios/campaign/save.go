@@ -36,7 +36,7 @@ const (
 type Record struct {
 	Version    int             `json:"version"`
 	Scenario   string          `json:"scenario"`
-	Program    string          `json:"program,omitempty"` // a test function of somebody else's module
+	Program    string          `json:"program,omitempty"` // the test that ran, if the scenario's name does not say
 	Package    string          `json:"package,omitempty"` // of the test, if the scenario is one
 	Tags       []string        `json:"tags,omitempty"`    // the build tags of that test
 	Finding    outcome.Finding `json:"finding"`
@@ -75,7 +75,7 @@ type Record struct {
 // Record returns what is kept about the finding.
 func (f *Found) Record() Record {
 	return Record{
-		Version: 1, Scenario: f.Scenario.Name, Package: f.Package, Tags: f.Tags, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
+		Version: 1, Scenario: f.Scenario.Name, Program: private.Of(f).Test, Package: f.Package, Tags: f.Tags, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 		OnlyWithFaults: f.OnlyWithFaults, Commands: f.Scenario.Commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
