@@ -118,6 +118,8 @@ type Rules struct {
 	// LaxStatements lets an older value stand after a declaration that cannot be read, and awaits no property that a program
 	// which must finish first states after the faults.
 	LaxStatements bool
+	// EndingsAreJudged fails a condition of the tree that programs break as they end by themselves, as by closing their sessions.
+	EndingsAreJudged bool
 
 	// What is read from programs, and how findings are named.
 	CoarseGoFindings     bool // the error of a probe in Go is in no signature, and the stack of a Go client that waits is not recorded

@@ -95,6 +95,7 @@ func For(engine int) Rules {
 		LaxCallsAndCompose:  until(8),
 		DoubtedStatusesFail: until(9),
 		LaxStatements:       until(9),
+		EndingsAreJudged:    until(10),
 
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),

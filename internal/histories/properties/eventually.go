@@ -137,6 +137,8 @@ func (set Set) treeConditions(log *history.Log, end *history.Fact) (all []*condi
 		}
 		if e.panicked != nil {
 			all[i].finding, all[i].ended = *e.panicked, true
+		} else if e.failed && end.Seq != held.Endless {
+			set.spareEnding(log, e.property, all[i], end)
 		}
 	}
 	return all, ""

@@ -36,6 +36,8 @@ type Wait struct {
 	Converge time.Duration `json:"converge"` // in which a condition must then come to hold
 	Stay     time.Duration `json:"stay"`     // for which it must go on holding
 	Recovery time.Duration `json:"recovery"` // after each fault, in which no deadline's clock runs
+	// SparesEndings says that a function of the tree does not fail because the programs have ended.
+	SparesEndings bool `json:"spares_endings,omitempty"`
 }
 
 // Property says how much one run or many have tested a property.

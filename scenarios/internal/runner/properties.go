@@ -24,6 +24,7 @@ func (w *world) awaitProperties() error {
 		return nil
 	}
 	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
+	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
 	for left := wait.Stay; left > 0; left = w.scenario.Properties.Remaining(w.log.Sorted(), wait, w.now()) {
 		if err := w.pass(left); err != nil {
 			return err
