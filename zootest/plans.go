@@ -143,7 +143,11 @@ func (h *hunt) runnable() (files []string) {
 func (h *hunt) refuseOrphans() {
 	h.t.Helper()
 	for _, file := range keptPlans() {
-		if r, err := campaign.LoadRepro(file); err == nil && gone(r.Plan.Scenario) {
+		r, err := campaign.LoadRepro(file)
+		if errors.As(err, new(interface{ TooLarge() })) {
+			h.t.Fatalf("zootest: %s", printable.Line(err.Error()))
+		}
+		if err == nil && gone(r.Plan.Scenario) {
 			h.t.Fatalf(`zootest: %s is a plan of %s, and this package has no such test: write the test's name as its "scenario", or remove the file`, printable.Line(file), printable.Line(r.Plan.Scenario))
 		}
 	}

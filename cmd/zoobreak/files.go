@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
+	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -111,7 +112,9 @@ func hasPrograms(file string) bool {
 	}
 	text, _ := os.ReadFile(file) // readScenario reports what is wrong with it
 	text, _ = textfile.Decode(text)
-	json.Unmarshal(text, &keys)
+	if json.Unmarshal(text, &keys) != nil {
+		json.Unmarshal(pasted.Repair(text), &keys) // as readScenario would
+	}
 	return len(keys.Roles) > 0 || keys.Compose != nil || keys.Checker != nil
 }
 

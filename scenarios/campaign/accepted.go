@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -62,7 +61,7 @@ func hiddenBugs(x Run, patterns []string) (all []history.Warning) {
 
 // ReadAcceptances returns what a file accepts today, and what it no longer does; without the file that is nothing.
 func ReadAcceptances(file string, today time.Time) (accepted, expired []Acceptance, err error) {
-	b, err := os.ReadFile(file)
+	b, err := readPlanFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, nil
 	}

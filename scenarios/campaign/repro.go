@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -87,7 +88,7 @@ func LoadRepro(path string) (*Repro, error) {
 		return ParseLine(path)
 	}
 	path = PlanPath(path)
-	b, err := os.ReadFile(path)
+	b, err := readPlanFile(path)
 	if err != nil {
 		return nil, err
 	}
@@ -114,6 +115,20 @@ func PlanPath(path string) string {
 
 // ParseRepro reads what Repro.JSON has written, a plan alone, or a line that begins with LinePrefix.
 func ParseRepro(file []byte) (*Repro, error) {
+	r, err := parseFile(file)
+	if err == nil {
+		return r, nil
+	}
+	if repaired := pasted.Repair(file); repaired != nil {
+		file = repaired
+		if r, err = parseFile(file); err == nil {
+			return r, nil
+		}
+	}
+	return nil, pasted.Blame(file, err)
+}
+
+func parseFile(file []byte) (*Repro, error) {
 	b, err := textfile.Decode(file)
 	if err != nil {
 		return nil, err

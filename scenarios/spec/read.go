@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -41,6 +42,32 @@ func readFile(name string, goClients []scenarios.Role) (*scenarios.Scenario, *Fi
 	if err != nil {
 		return nil, nil, err
 	}
+	s, f, err := readText(text, name, goClients)
+	remark := "which neither YAML nor a shell takes for a space"
+	if repaired := pasted.Repair(text); err != nil && repaired != nil {
+		if isCompose(repaired) { // Docker could not read it either
+			return nil, nil, pasted.Blame(text, err)
+		}
+		s, f, err = readText(repaired, name, goClients)
+		if err != nil {
+			text = repaired
+		}
+		remark = "so all such characters were read as plain blanks"
+	}
+	if err != nil {
+		return nil, nil, pasted.Blame(text, err)
+	}
+	if line, blank := pasted.OddBlank(text); line > 0 {
+		f.warnings = append(f.warnings, &jsonplace.Error{Line: line, Err: fmt.Errorf("it has %s, %s", blank, remark)})
+		if s.System != nil {
+			s.System.Warnings = f.warnings
+		}
+	}
+	return s, f, nil
+}
+
+// readText reads the text of the named file.
+func readText(text []byte, name string, goClients []scenarios.Role) (*scenarios.Scenario, *File, error) {
 	dir, err := filepath.Abs(filepath.Dir(name))
 	extension := filepath.Ext(name)
 	if err == nil && (strings.EqualFold(extension, ".yaml") || strings.EqualFold(extension, ".yml")) {
@@ -64,6 +91,7 @@ func Read(text []byte) (*scenarios.Scenario, *File, error) { return read(text, "
 
 // read takes the directory and the name of the file, without its extension.
 func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenarios.Scenario, *File, error) {
+	text = withoutNeedlessQuotes(text)
 	var only File
 	decoder := jsonplace.Decoder{Unknown: unknownKey}
 	if err := decoder.Decode(text, &only); err != nil {
