@@ -64,6 +64,9 @@ type Options struct {
 // Run runs a plan and judges what it saw. Clean reports whether this process may run
 // another: guests that cannot be wound down stay in it.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
+	if s.HasInProcessGuests() { // a pool isolates their runs if one affects the next, so only state within a run is a mistake
+		s.properties().Forget()
+	}
 	if v := s.forPlan(p).newView(p); v != nil {
 		return runWithEitherTimes(s, p, o, v)
 	}
@@ -103,6 +106,7 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	out.Beyond, out.Processes = p.Beyond, s.processes(p)
 	notify(o.Ended)
 	set.check(log, out)
+	s.noteCheckersFiles(log)
 	notify(o.Checked)
 	if log.End.Complete() && o.CrossCheck > 0 {
 		set.CrossCheck(log, out, o.CrossCheck)

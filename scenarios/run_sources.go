@@ -35,20 +35,28 @@ func namesOf(all []properties.Property) (names []string) {
 	return names
 }
 
-// brokenSource returns nil as long as all checkers in other languages have answered.
+// brokenSource returns nil as long as all checkers in other languages have answered, and no property has contradicted itself.
 func (s *Scenario) brokenSource() *history.SetupError {
 	for _, source := range private.Of(s).Sources {
 		if err := source.Broken(); err != nil {
 			return err
 		}
 	}
-	names := namesOf(s.properties().OfTree)
+	set := s.properties()
+	names := namesOf(set.OfTree)
 	for i, name := range names {
 		if slices.Contains(names[:i], name) {
 			return &history.SetupError{Kind: history.CannotStart, Process: "two checkers", Cause: fmt.Sprintf("have a property with the name %q", name)}
 		}
 	}
-	return nil
+	return set.Stateful()
+}
+
+// noteCheckersFiles makes the files of the checkers count among the inputs of a run.
+func (s *Scenario) noteCheckersFiles(log *history.Log) {
+	for _, source := range private.Of(s).Sources {
+		private.Of(log).LookedAt = slices.Concat(private.Of(log).LookedAt, source.Files())
+	}
 }
 
 // StartSources starts the checkers in other languages, and says why one cannot be used.

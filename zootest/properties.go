@@ -43,7 +43,7 @@ type Znode = properties.Znode
 // Check must depend on the tree alone: it runs on the recorded history, and again only when something that it read has changed.
 // See docs/properties.md.
 func Always(name string, check func(t *Tree) error) Option {
-	return addProperty(properties.Property{Kind: recorded.Always, Name: name, Check: check})
+	return addProperty(properties.New(recorded.Always, name, check))
 }
 
 // Eventually adds a property that must come to hold after the faults, within World.Settle, and stay so. All programs keep
@@ -52,7 +52,7 @@ func Always(name string, check func(t *Tree) error) Option {
 //
 // A program states its own conditions with p.Eventually, and deadlines with p.Within and p.Happened.
 func Eventually(name string, check func(t *Tree) error) Option {
-	return addProperty(properties.Property{Kind: recorded.Eventually, Name: name, Check: check})
+	return addProperty(properties.New(recorded.Eventually, name, check))
 }
 
 func addProperty(p properties.Property) Option {

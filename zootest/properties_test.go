@@ -109,6 +109,14 @@ func init() {
 	victims = append(victims, testing.InternalTest{Name: "PropertyFatal", F: func(t *testing.T) {
 		Hunt(t, one, mirrorStats, NoFaults(), Always("first", func(*Tree) error { t.FailNow(); return nil }))
 	}})
+	add("PanicsBesideExpect", one, mirrorStats, kept, Expect("kept"), Always("first", func(t *Tree) error { _ = t.Children("/a")[1]; return nil }))
+	calls := 0
+	add("Counts", one, miscount, Expect("tires"), Eventually("tires", func(t *Tree) error {
+		if calls++; calls > 1 {
+			return errors.New("enough")
+		}
+		return nil
+	}))
 	add("Onset", one, miscount, Eventually("even", isEven))
 	add("Met", World{Clients: 2}, lateWorker(time.Minute))
 	add("Missed", World{Clients: 2}, lateWorker(20*time.Second))
@@ -144,6 +152,8 @@ func TestPropertiesInAHunt(t *testing.T) {
 		{"Twice", false, `two properties have the name "kept"`},
 		{"Typo", true, `warning: PropertyTypo: always "typo": tested nothing, because it read only missing nodes`},
 		{"Panics", false, `panics at properties_test.go:\d+, which is a mistake in the test`},
+		{"PanicsBesideExpect", false, `"first" panics at`},
+		{"Counts", false, `the property "tires" keeps state`},
 		{"Fatal", false, `"first" calls t.Fatal, t.Skip or require at properties_test.go:\d+; it must return an error`},
 		{"Onset", false, `9 is odd.*It stopped holding with client A's setData at [^\n]*: 3 is odd.*sends setData /count "3"`},
 		{"Met", true, `within "done": 1 deadline judged; the longest took (29\.9|30)`},

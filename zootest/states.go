@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/defaults"
@@ -113,6 +114,7 @@ func (h *hunt) findAgain(ctx context.Context, signature string, variant *scenari
 	c := h.config(h.efforts())
 	c.Wanted, c.Extra, c.Accept = signature, 0, nil // what is accepted is looked for as well
 	summary, found, err := campaign.Hunt(ctx, c)
+	found = slices.DeleteFunc(found, func(f campaign.Found) bool { return !verdict.Pattern(signature).Selects(f.Finding) })
 	if len(found) == 0 {
 		return nil, summary.Runs, err
 	}

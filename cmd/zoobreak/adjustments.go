@@ -19,7 +19,8 @@ const adjustmentsEnv = "ZOOBREAK_ADJUSTMENTS"
 type adjustments struct {
 	Checker  []string `json:"checker,omitempty"`
 	NoFaults bool     `json:"no_faults,omitempty"`
-	Strict   bool     `json:"strict,omitempty"` // known defects of client libraries are findings
+	InTest   bool     `json:"in_test,omitempty"` // the hunt has --plans
+	Strict   bool     `json:"strict,omitempty"`  // known defects of client libraries are findings
 }
 
 func currentAdjustments() (a adjustments) {
@@ -59,6 +60,11 @@ func adjust(d described) {
 	a, s := currentAdjustments(), d.Scenario
 	if len(a.Checker) > 0 && d.runsPrograms() {
 		private.Of(s).Sources = append(private.Of(s).Sources, flagChecker())
+	}
+	for _, checker := range private.Of(s).Sources {
+		if !a.InTest { // a test is neither resumed nor merged
+			checker.WatchFiles()
+		}
 	}
 	if a.NoFaults {
 		private.Of(s).RemoveFaults(s)

@@ -16,7 +16,9 @@ import (
 
 func projectWithRules() map[string]string {
 	return map[string]string{
-		"app.yaml": "roles: [{name: app, count: 1, command: sh main.sh}]",
+		"app.yaml": "roles: [{name: app, count: 1, command: sh main.sh}]\nchecker: sh check.sh",
+		"check.sh": `printf 'zoobreak-checker 1\nalways p\nready\n' >&4; . ./limit.sh; while read -r call <&3; do echo ok >&4; done`,
+		"limit.sh": "LIMIT=1",
 		"main.sh":  "[ app.c -nt app ]; . ./rules.sh; echo zoobreak: always rules-hold $HOLDS; exec sleep 1000",
 		"rules.sh": "HOLDS=true",
 		"app.c":    "only its time is read",
@@ -42,8 +44,9 @@ func TestShardsMergeOnlyWithoutAnEdit(t *testing.T) {
 	}
 	require.Contains(t, merge(shard("2/2", "README", "another")), "4 runs from 2 files")
 	require.Contains(t, merge(shard("2/2", "rules.sh", "HOLDS=true; NEW=1")), "the checksum of rules.sh differs")
+	require.Contains(t, merge(shard("2/2", "limit.sh", "LIMIT=2")), "the checksum of limit.sh differs")
 	require.Contains(t, merge(shard("2/2", "app.c", "edited")), "the checksum of app.c differs")
-	require.Contains(t, merge(shard("2/2", "app.yaml", "roles: [{name: app, count: 1, command: sh main.sh -x}]")), "the scenario app differs")
+	require.Contains(t, merge(shard("2/2", "app.yaml", "roles: [{name: app, count: 1, command: sh main.sh -x}]\nchecker: sh check.sh")), "the scenario app differs")
 }
 
 func TestAHuntStartsOverAfterAnEdit(t *testing.T) {
@@ -73,4 +76,6 @@ func TestAHuntStartsOverAfterAnEdit(t *testing.T) {
 	require.Contains(t, interruptedHunt(), "resuming")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "rules.sh"), []byte("HOLDS=true; NEW=1"), 0o666))
 	require.Regexp(t, "starting over: .*rules.sh has changed", interruptedHunt())
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "limit.sh"), []byte("LIMIT=2"), 0o666))
+	require.Regexp(t, "starting over: .*limit.sh has changed", interruptedHunt())
 }

@@ -40,12 +40,17 @@ func TestAFrameworksTestFromFailureToRegressionTest(t *testing.T) {
 	}
 	require.Equal(t, "skipped", test(0, "--seeds", "0")["verdict"])
 
-	r := test(1, "--replay-command", "mvn test -Dplan={plan}")
+	r := test(1, "--replay-command", "mvn test -Dplan={plan}", "--test-name=T.t", "--framework=junit", "--paths-from=..")
 	plan := r["plan"].(string)
 	require.Contains(t, r["headline"], "AssertionError: 1 is not 2")
 	require.Equal(t, []object{{"function": "a.T.t", "file": "T.java", "line": 7.0}}, r.list(t, "frames"))
 	require.Contains(t, r["report"], "mvn test -Dplan="+plan+"\n")
 	require.NotContains(t, r["report"], "test.sh")
+	require.Contains(t, r["report"], " "+filepath.Join(filepath.Base(dir), r["dir"].(string), "report.html\n"))
+	require.Zero(t, zoobreak("report", r["dir"].(string)).code)
+	page, err := os.ReadFile(filepath.Join(dir, r["dir"].(string), "report.html"))
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)<title>T\.t: .*mvn test -Dplan=`, string(page))
 	saved, err := os.ReadFile(filepath.Join(dir, plan))
 	require.NoError(t, err)
 	require.NotContains(t, string(saved), "the-secret-value")
@@ -122,6 +127,29 @@ func TestAPlanHasNoVerdictWithoutItsChecker(t *testing.T) {
 	require.Equal(t, 64, dies.code)
 	require.Contains(t, dies.err, `the checker of properties ends with exit status 9 while it checks "small"`)
 	require.Contains(t, zoobreak("hunt", "--checker=sh", "servers").err, "--checker goes with a program")
+}
+
+func TestAMistakeInAPropertyIsReportedAlsoIfAFindingIsExpected(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	checker := func(result string) string {
+		return `printf 'zoobreak-checker 1\nalways p\nready\n' >&4; top=0
+while read -r call <&3; do echo node now /n >&4; read -r _ exists n rest <&3; ` + result + ` >&4; done`
+	}
+	dir, zoobreak := programsIn(t, map[string]string{
+		"plain.yaml": countingServer, "throws.sh": checker("echo error KeyError"),
+		"remembers.sh": checker(`if [ "$n" -lt $top ]; then echo fail fell; else top=$n; echo ok; fi`),
+	})
+	test := func(code int, file string) object {
+		return resultOfTest(t, zoobreak, code, "--seeds=3", "--expect=p", "--checker=sh", "--checker="+file, "--", "plain.yaml")
+	}
+	require.Contains(t, test(64, "remembers.sh")["headline"], `the property "p" keeps state`)
+	require.NoDirExists(t, filepath.Join(dir, "zoobreak-plans"))
+	for range 2 { // the second time, the saved plan shows it
+		require.Equal(t, "property-panic: p", test(1, "throws.sh")["signature"])
+	}
 }
 
 func TestAFrameworksTestEndsWithItsLifeline(t *testing.T) {

@@ -44,7 +44,7 @@ func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f hunt
 }
 
 // buildOf sums up what the workers of a hunt run: their binary, and the scenarios that came from files.
-// The journal itself checks the files that real processes read.
+// The journal itself checks the files that real processes and checkers read.
 func buildOf(cfg campaign.Config) (string, error) {
 	binary, err := os.Open(cfg.Pool.Program())
 	if err != nil {
@@ -57,6 +57,7 @@ func buildOf(cfg campaign.Config) (string, error) {
 		sum.Write(d.text)
 		writeContainers(sum, s)
 		writeVariables(sum, s)
+		writeChecker(sum, s)
 	}
 	size, err := io.Copy(sum, binary)
 	return fmt.Sprint(size, sum.Sum32()), err
@@ -69,6 +70,20 @@ func writeVariables(w io.Writer, s *scenarios.Scenario) {
 			if !strings.Contains(entry, "=") {
 				fmt.Fprintln(w, entry, os.Getenv(entry))
 			}
+		}
+	}
+}
+
+// writeChecker writes what chooses the files of an external checker. That gets the whole environment, most of which differs
+// from one shell to the next, so only search paths such as PYTHONPATH count.
+func writeChecker(w io.Writer, s *scenarios.Scenario) {
+	if len(private.Of(s).Sources) == 0 {
+		return
+	}
+	fmt.Fprintf(w, "%q", checkerFlags())
+	for _, entry := range slices.Sorted(slices.Values(os.Environ())) {
+		if name, _, _ := strings.Cut(entry, "="); strings.HasSuffix(name, "PATH") {
+			fmt.Fprintln(w, entry)
 		}
 	}
 }

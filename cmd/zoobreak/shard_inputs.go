@@ -43,6 +43,9 @@ func projectDir(s *scenarios.Scenario) string {
 // secrets, and the digests of images, which differ if each shard builds its own.
 func portableDefinition(d described) []byte {
 	text := bytes.Clone(d.text)
+	for _, flag := range checkerFlags() {
+		text = fmt.Appendln(text, flag)
+	}
 	for _, command := range roleCommands(d.Scenario) {
 		for _, c := range command.Containers {
 			text = fmt.Appendln(text, c.Ports, c.Health, c.Retries, c.Repeats, c.MaxRetries)

@@ -7,7 +7,7 @@ import "slices"
 // built-in checker examined nothing.
 type GoTest struct {
 	Checkers []string // that the test has added
-	// Expect, if set, is the only question of the hunt: it passes if a finding matches, whatever else has happened.
+	// Expect, if set, is the only question of the hunt: it passes if a finding matches, unless a property has thrown.
 	Expect Pattern
 }
 
@@ -32,8 +32,12 @@ func (t GoTest) Decide(results []Result) Verdict {
 
 func (t GoTest) expecting(whole Result) Result {
 	r := Result{Runs: whole.Runs, Expected: []string{string(t.Expect)}}
-	if slices.ContainsFunc(whole.Findings, t.Expect.Selects) {
-		r.Violated = r.Expected
+	for _, f := range whole.Findings {
+		if t.Expect.Selects(f) {
+			r.Violated = append(r.Violated, string(t.Expect))
+		} else if t.Expect.Decides(f) {
+			r.Violated = append(r.Violated, f.Rule)
+		}
 	}
 	return r
 }

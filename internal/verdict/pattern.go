@@ -43,6 +43,13 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly)
 }
 
+// propertyPanic is the rule of a property that panics or throws.
+const propertyPanic = "property-panic"
+
+// Decides reports whether a finding decides a test that expects the pattern. Such a test ignores other findings, but not a
+// property that throws: that has stopped checking.
+func (p Pattern) Decides(f outcome.Finding) bool { return p.Selects(f) || f.Rule == propertyPanic }
+
 // Accepts reports whether any of the patterns selects a finding, or the one from which it follows.
 func Accepts(patterns []string, f outcome.Finding) bool {
 	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Class: outcome.Class(f.Follows.Class)}

@@ -82,7 +82,7 @@ func (r seedRunner) reports(o *outcome.Outcome) bool {
 // reports says whether the hunt reports a finding of a scenario, and does not only count it.
 func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	expected := c.Wanted != "" || slices.Contains(c.Expected[scenario], f.Rule)
-	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Selects(f))
+	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
 }
 
 // withTotalsOf adds the cost, the orders, the properties and the default faults that fired in a second run to the answer of the

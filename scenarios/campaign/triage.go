@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -62,6 +63,9 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 	f, err = h.triager(seen).Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
 	if stopped(err) {
 		return seen, nil
+	}
+	if err == nil && f.Unconfirmed() && f.Outcome != nil {
+		err = properties.StateBetween(seen.Outcome, f.Outcome)
 	}
 	if f.Finding.Signature == "" { // no replay showed it, which tier A allows
 		f.Finding = seen.Finding

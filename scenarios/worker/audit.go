@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -100,6 +101,9 @@ func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
 func (p *Pool) compare(q Request, reused, fresh *outcome.Outcome) error {
 	if p.Isolation(q.Scenario) != nil {
 		return nil
+	}
+	if err := properties.StateBetween(reused, fresh); err != nil && ofProcesses(reused) {
+		return err
 	}
 	differs := difference(reused, fresh)
 	if differs == "" {

@@ -16,10 +16,18 @@ func (set Set) checkAlways(log *history.Log, c *outcome.Check) {
 		return
 	}
 	order, states := set.newReplay(log, s), 0
+	for _, e := range invariants {
+		e.witness.start = *order
+	}
 	for order.next(held.Endless) {
 		states++
 		for _, e := range invariants {
-			if e.failed || !e.update() || !e.failed {
+			if !e.holds() {
+				continue
+			}
+			e.update()
+			e.noteResult()
+			if !e.failed {
 				continue
 			}
 			f, when := e.finding(always), fmt.Sprintf("the loss of data at %s", order.at)
@@ -38,5 +46,6 @@ func (set Set) checkAlways(log *history.Log, c *outcome.Check) {
 		tally := e.tally(states)
 		tally.Paths = e.namedPaths(log)
 		c.Properties = append(c.Properties, tally)
+		e.finish(!e.holds())
 	}
 }

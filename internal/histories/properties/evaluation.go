@@ -18,6 +18,8 @@ type evaluation struct {
 	panicked *outcome.Finding
 	stack    []recorded.Line // of that error, if it is a Failure
 
+	witness witness
+
 	patterns map[string]bool // of all calls
 	watched  map[string]bool // those of them that were given to Changes
 }

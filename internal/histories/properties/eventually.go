@@ -23,6 +23,8 @@ type condition struct {
 
 	finding outcome.Finding // about the last time that it did not hold
 	reason  string
+
+	function *evaluation // nil for a statement
 }
 
 func (c *condition) observe(holds bool, at clock.Instant, w *recorded.Wait) {
@@ -65,6 +67,7 @@ func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
 	check.Reason = gap
 	for _, c := range conditions {
 		check.Properties = append(check.Properties, c.tally)
+		before := len(check.Findings)
 		switch f := c.finding; {
 		case f.Rule == PanicRule || c.overdue:
 			report(check, f)
@@ -74,6 +77,9 @@ func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
 				set.addOnset(log, &f, end.Seq)
 			}
 			report(check, f)
+		}
+		if c.function != nil {
+			c.function.finish(len(check.Findings) > before)
 		}
 	}
 }
@@ -112,14 +118,17 @@ func (set Set) treeConditions(log *history.Log, end *history.Fact) (all []*condi
 	if len(functions) == 0 {
 		return nil, ""
 	}
-	for range functions {
-		all = append(all, &condition{})
-	}
 	order, w := set.newReplay(log, s), end.Guest.Wait
+	for _, e := range functions {
+		e.witness = witness{start: *order, since: w.Since}
+		all = append(all, &condition{function: e})
+	}
 	order.skipTo(w.Since)
 	for more := true; more; more = order.next(end.Seq) {
 		for i, e := range functions {
-			if !e.update() {
+			updated := e.update()
+			e.noteResult()
+			if !updated {
 				continue
 			}
 			if all[i].observe(!e.failed, order.at, w); e.failed {

@@ -89,7 +89,7 @@ func TestConditionsOfTheTree(t *testing.T) {
 		}
 		return nil
 	}
-	checkCases(t, Set{OfTree: []Property{{recorded.Eventually, "p", drained}}}, 1, map[string]progressCase{
+	checkCases(t, Set{OfTree: []Property{New(recorded.Eventually, "p", drained)}}, 1, map[string]progressCase{
 		"during the faults": {newRun().commit(1, "/q/a=").commit(2, "/q/a"), outcome.Pass, ""},
 		"after them":        {newRun().commit(1, "/q/a=").commit(40, "/q/a"), outcome.Pass, ""},
 		"never":             {newRun().commit(1, "/q/a="), outcome.Fail, "a is left"},

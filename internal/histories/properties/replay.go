@@ -15,6 +15,7 @@ type replay struct {
 	index   *held.Index
 	state   *state
 	initial []history.Znode
+	roles   map[int]Process
 	applied *held.Transaction // nil at the initial tree
 	rest    []*held.Transaction
 	at      clock.Instant // when the state became the true one
@@ -23,12 +24,18 @@ type replay struct {
 
 func (set Set) newReplay(log *history.Log, s *state) *replay {
 	x := held.Of(log)
-	s.processes = set.Processes
-	if all := x.Transactions(); len(all) > 0 && all[0].Kind != history.NodeChanged { // the servers are ZooKeeper's
+	return replay{index: x, initial: set.Initial, roles: set.Processes, rest: x.Transactions()}.onto(s)
+}
+
+// onto returns a copy of a replay that has not begun, for a new state.
+func (r replay) onto(s *state) *replay {
+	s.processes = r.roles
+	if len(r.rest) > 0 && r.rest[0].Kind != history.NodeChanged { // the servers are ZooKeeper's
 		s.hidden = 1
 	}
-	s.reset(set.Initial)
-	return &replay{index: x, state: s, initial: set.Initial, rest: x.Transactions()}
+	s.reset(r.initial)
+	r.state = s
+	return &r
 }
 
 // next moves to the next different tree before a position, and reports whether there is one.

@@ -15,6 +15,8 @@ type Property struct {
 	Kind  recorded.PropertyKind // Always or Eventually
 	Name  string
 	Check func(*Tree) error
+
+	memory *memory // may be nil
 }
 
 // Set is the properties of a test. The statements of programs are in the history, so the zero value checks those.

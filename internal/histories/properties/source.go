@@ -15,6 +15,9 @@ type Source interface {
 	Properties() []Property
 	// Broken returns nil as long as the process has answered every call. After that its properties check nothing.
 	Broken() *history.SetupError
+	// WatchFiles, before the first call of Properties, makes Files return the real files that the process has read so far.
+	WatchFiles()
+	Files() []string
 }
 
 // Failure is the error of a property that a Source has.

@@ -48,7 +48,7 @@ func (r *run) commit(at int, changes ...string) *run {
 }
 
 func (r *run) always(check func(*Tree) error) outcome.Check {
-	return Set{OfTree: []Property{{recorded.Always, "p", check}}}.Checkers()[0].Check(&r.log)
+	return Set{OfTree: []Property{New(recorded.Always, "p", check)}}.Checkers()[0].Check(&r.log)
 }
 
 func inOnePlace(t *Tree) error {
@@ -158,7 +158,7 @@ func TestASkippedCallWouldHaveSeenTheSame(t *testing.T) {
 		reader, pattern := rapid.SampledFrom(readers).Draw(t, "reader"), patterns.Draw(t, "pattern")
 		lazy := func(t *Tree) error { return errors.New(reader(t, pattern)) }
 		eager := func(t *Tree) error { t.Author(); return lazy(t) }
-		set := Set{OfTree: []Property{{recorded.Always, "lazy", lazy}, {recorded.Always, "eager", eager}}}
+		set := Set{OfTree: []Property{New(recorded.Always, "lazy", lazy), New(recorded.Always, "eager", eager)}}
 		both, s := set.evaluations(recorded.Always)
 		for order := set.newReplay(&r.log, s); order.next(r.log.Next()); {
 			both[0].update()

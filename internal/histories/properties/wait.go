@@ -43,6 +43,9 @@ func (set Set) Remaining(log *history.Log, w recorded.Wait, now clock.Instant) t
 	conditions, _ := set.conditions(log, end)
 	for _, c := range conditions {
 		next = max(next, c.decidedAt(end))
+		if c.function != nil {
+			c.function.finish(false)
+		}
 	}
 	if all := deadlines(log, end.Seq); len(all) > 0 {
 		next = max(next, nextLook(all, calmPeriods(log, end), end))

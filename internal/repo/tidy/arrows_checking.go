@@ -269,6 +269,8 @@ var checkingArrows = []Arrow{
 	{"cmd/zoobreak", to("internal/histories/properties/external internal/histories/recorded"), "a flag names a checker, and a test's result has frames"},
 	{"internal/histories/properties/stack", to("history"), "returns call sites"},
 	{"scenarios/worker", to("internal/histories/declared"), "adds a run without faults for deadlines"},
+	{"scenarios/worker", to("internal/histories/properties"), "a property that keeps state is no fault of a snapshot"},
+	{"scenarios/campaign", to("internal/histories/properties"), "a property that keeps state is no finding"},
 	{"explain", to("internal/histories/properties"), "describes its rules"},
 	{"explain", to("internal/histories/optional"), "describes its rule"},
 	{"internal/histories/collections", to("internal/histories/opname"), "checks those operations"},

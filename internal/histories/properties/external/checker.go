@@ -24,6 +24,7 @@ type Checker struct {
 	command   []string
 	dir       string
 	callLimit time.Duration
+	reads     *reads // nil unless they are watched
 
 	mu         sync.Mutex
 	started    bool
@@ -37,6 +38,21 @@ func New(command []string, dir string) *Checker {
 	return &Checker{command: command, dir: dir, callLimit: callLimit}
 }
 
+// WatchFiles slows the checker's start a little, and has no effect after it.
+func (c *Checker) WatchFiles() {
+	if c.reads == nil {
+		c.reads = &reads{written: map[string]bool{}}
+	}
+}
+
+// Files returns those that a watched checker has read so far.
+func (c *Checker) Files() []string {
+	if c.reads == nil {
+		return nil
+	}
+	return c.reads.files()
+}
+
 // Properties returns those that the checker has named.
 func (c *Checker) Properties() []properties.Property {
 	c.mu.Lock()
@@ -46,7 +62,7 @@ func (c *Checker) Properties() []properties.Property {
 	}
 	c.started = true
 	var err error
-	c.process, err = start(c.command, c.dir)
+	c.process, err = start(c.command, c.dir, c.reads)
 	if err == nil {
 		c.properties, err = c.readProperties()
 	}
@@ -97,7 +113,7 @@ func (c *Checker) readProperties() (all []properties.Property, _ error) {
 			return nil, fmt.Errorf("has two properties with the name %q", name)
 		default:
 			check := func(t *properties.Tree) error { return c.check(words[1], t) }
-			all = append(all, properties.Property{Kind: recorded.PropertyKind(verb), Name: name, Check: check})
+			all = append(all, properties.New(recorded.PropertyKind(verb), name, check))
 		}
 	}
 }

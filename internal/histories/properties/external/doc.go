@@ -2,7 +2,7 @@
 // the simulation and keeps no tree: it asks over a pipe for each node that a function reads. So the tracking of reads, and
 // the reports, are those of a property in Go. docs/reference/framework-protocol.md specifies the lines.
 //
-// Owns: the checker's process, its time limits, and the protocol.
+// Owns: the checker's process, its time limits, which files it reads, and the protocol.
 //
 // Does not own: when a function is called, or what its failure means (internal/histories/properties).
 //

@@ -37,7 +37,7 @@ type process struct {
 	late    atomic.Bool
 }
 
-func start(command []string, dir string) (*process, error) {
+func start(command []string, dir string, watched *reads) (*process, error) {
 	in, to, err := os.Pipe()
 	if err != nil {
 		return nil, fmt.Errorf("cannot start: %w", err)
@@ -54,6 +54,9 @@ func start(command []string, dir string) (*process, error) {
 	c.Dir, c.ExtraFiles, c.WaitDelay = dir, []*os.File{in, out}, time.Second
 	c.Env, c.Stdout, c.Stderr = append(c.Environ(), environment...), &p.output, &p.output
 	go func() {
+		if watched != nil {
+			watched.watchChildren()
+		}
 		ending := describeEnding(lifeline.Run(c), c.ProcessState)
 		p.ending.Store(&ending)
 		in.Close()

@@ -1,0 +1,6 @@
+//go:build !linux || !amd64
+
+package external
+
+// watchChildren does nothing where no real process can be simulated either.
+func (r *reads) watchChildren() {}
