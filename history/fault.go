@@ -33,6 +33,7 @@ type Fault struct {
 	Percent   int           `json:"percent,omitempty"`
 	Bandwidth int           `json:"bandwidth,omitempty"`
 	Stage     string        `json:"stage,omitempty"`
+	Side      string        `json:"side,omitempty"`
 }
 
 // Target selects hosts as a plan does. Fact.Hosts has the hosts that were selected.

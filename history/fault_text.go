@@ -52,6 +52,7 @@ func (f *Fault) Params() (all []Param) {
 	add(f.Percent != 0, "to", "%d%%", f.Percent)
 	add(f.Bandwidth != 0, "to", "%dB/s", f.Bandwidth)
 	add(f.Stage != "", "stage", "%s", f.Stage)
+	add(f.Side != "", "side", "%s", f.Side)
 	return all
 }
 

@@ -71,7 +71,10 @@ func (w wording) faultText(f *history.Fault, hit *history.Hosts) string {
 		}
 		return "one goroutine of " + who + " is held back (stall)"
 	}
-	if f.Is("reset") && f.For > 0 {
+	if f.Is("reset") && f.Side == "acceptor" {
+		return "the connections of " + who + " are reset at the end that accepted; the other end learns it when it writes (reset)"
+	}
+	if f.Is("reset") && (f.For > 0 || f.Side != "") {
 		return "the connections of " + who + " are reset at the end that dialed; the other end learns it when it writes (reset)"
 	}
 	paths := "to and from " + who

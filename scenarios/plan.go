@@ -61,6 +61,10 @@ type Plan struct {
 	// and all other processes for its clients.
 	AimsAtZooKeeper bool `json:"aims_at_zookeeper,omitempty"`
 
+	// JudgeFailover lets the clocks of deadlines run while a minority of ZooKeeper's servers is down or silent, once clients
+	// have had the time to find the others.
+	JudgeFailover bool `json:"judge_failover,omitempty"`
+
 	// Engine is the engine that drew a plan with guests. The plan runs by its rules, and without one by those of engine 5.
 	Engine int `json:"engine,omitempty"`
 	// TimeZone is "UTC", the variable TZ of real processes whose role does not set it. Without it they get UTC0, which names no file of zones.

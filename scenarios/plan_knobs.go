@@ -42,6 +42,10 @@ type Knobs struct {
 	NoZeroTails    bool       `json:"no_zero_tails,omitempty"`    // a power loss leaves a prefix of a guest's unsynced appends, and never zeros in their place
 
 	UnorderedAppends bool `json:"unordered_appends,omitempty"` // a power loss may leave zeros in any unsynced append of a real process
+
+	MinSession    clock.Span `json:"min_session,omitempty"`    // the shortest session timeout that the servers grant
+	HostNames     bool       `json:"host_names,omitempty"`     // the connect strings of guests have names in place of addresses
+	StockWarnings bool       `json:"stock_warnings,omitempty"` // what a stock server of ZooKeeper would refuse gets a warning
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it
@@ -128,7 +132,7 @@ func (k Knobs) validate() error {
 	}{
 		{"retransmission", k.Retransmission, minTimeout}, {"connect", k.Connect, minTimeout}, {"append", k.Append, 0},
 		{"container_check", k.ContainerCheck, minPeriod}, {"max_session", k.MaxSession, clock.Span(minSession)}, {"max_session_step", k.MaxSessionStep, 0},
-		{"never_used", k.NeverUsed, clock.Span(time.Millisecond)},
+		{"never_used", k.NeverUsed, clock.Span(time.Millisecond)}, {"min_session", k.MinSession, clock.Span(minSession)},
 	} {
 		if x.value != 0 && x.value < x.least {
 			return fmt.Errorf("knobs: %s is %v; it must be at least %v, or be left out", x.name, x.value, x.least)
@@ -136,6 +140,9 @@ func (k Knobs) validate() error {
 		if x.value > maxDuration {
 			return fmt.Errorf("knobs: %s is %v; it must be at most %v", x.name, x.value, maxDuration)
 		}
+	}
+	if k.MaxSession != 0 && k.MinSession > k.MaxSession {
+		return fmt.Errorf("knobs: min_session is %v, which is more than max_session, %v", k.MinSession, k.MaxSession)
 	}
 	return nil
 }
@@ -148,7 +155,8 @@ func (k Knobs) tcp() simnet.TCP {
 // append is how long an append takes.
 func (k Knobs) append() simdisk.Latency { return simdisk.Latency{Max: time.Duration(k.Append)} }
 
-// usualSettings puts back one knob each.
+// usualSettings puts back one knob each. The limits of sessions stay if a test has set them, because they describe its servers.
+// Those that are drawn have a step.
 var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.Window = 0 },
 	func(k *Knobs) { k.Retransmission = 0 },
@@ -164,7 +172,11 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.SendChunk = 0 },
 	func(k *Knobs) { k.SendAhead = 0 },
 	func(k *Knobs) { k.MaxFrame = 0 },
-	func(k *Knobs) { k.MaxSession, k.MaxSessionStep = 0, 0 },
+	func(k *Knobs) {
+		if k.MaxSessionStep != 0 {
+			k.MaxSession, k.MaxSessionStep = 0, 0
+		}
+	},
 	func(k *Knobs) { k.SnapshotBytes = 0 },
 	func(k *Knobs) { k.RollBytes = 0 },
 	func(k *Knobs) { k.Outstanding = 0 },
@@ -174,4 +186,5 @@ var usualSettings = []func(*Knobs){
 	func(k *Knobs) { k.TCPBackoff = false },
 	func(k *Knobs) { k.NoZeroTails = false },
 	func(k *Knobs) { k.UnorderedAppends = false },
+	func(k *Knobs) { k.HostNames = false },
 }

@@ -67,6 +67,7 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	if s.HasInProcessGuests() { // a pool isolates their runs if one affects the next, so only state within a run is a mistake
 		s.properties().Forget()
 	}
+	p = s.withSessionLimits(p)
 	if v := s.forPlan(p).newView(p); v != nil {
 		return runWithEitherTimes(s, p, o, v)
 	}

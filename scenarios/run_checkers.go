@@ -249,6 +249,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	}
 	set.allowForReusedVersion(log, out)
 	set.allowForNarrowWindow(out)
+	set.allowForLocalSessions(out)
 	races.SetAside(log, out)
 	runchecks.AllowGivingUp(log, out, set.plan.longCuts())
 	runchecks.SetAside(log, out, set.All(), set.plan.rules())

@@ -31,6 +31,8 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
 	r.View, r.Ensemble = v, s.observedEnsemble(p)
+	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
+	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}
 	r.Startup.ServersStartLate = s.startsServersLate(p)
 	r.Properties = s.awaitedProperties(p)
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
@@ -50,6 +52,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 			c.Patterns = nil // the observer of Apache's servers reports who leads
 		}
 	}
+	s.configureApacheBeside(p, r.Servers)
 	for _, w := range checks.Writes {
 		r.GuestChecks.Writes = append(r.GuestChecks.Writes, resolved.Write(w))
 	}
@@ -115,6 +118,10 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	}
 	about.hasTTLNodes = about.hasCommands || set.kind.guestClients && !p.rules().NoTTLForGoGuests
 	about.answersWords = about.hasCommands && !p.rules().NoFourLetterWords
+	about.shortConf, about.hasGuestModes = p.rules().ShortConf, s.hasGuestModes(p)
+	about.longestSession = s.longestSession(p)
+	about.MaxSessions = p.Knobs.maxSessions(p.Servers, about.longestSession)
+	private.Of(a.World.Log).Warnings = s.ignoredSettings(p)
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)
@@ -144,7 +151,7 @@ func (p *Plan) world() World {
 		Observers: p.Observers, Spares: p.Spares, Session: time.Duration(p.Session), Modes: p.Modes,
 		SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
 		FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence, FirstVersion: k.FirstVersion,
-		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, MaxSessions: k.maxSessions(p.Servers), Bugs: p.Bugs, knobs: k,
+		SendChunk: k.SendChunk, SendAhead: k.SendAhead, MaxFrame: k.MaxFrame, MaxSessions: k.maxSessions(p.Servers, 0), Bugs: p.Bugs, knobs: k,
 	}
 	for i := 1; i <= p.Servers; i++ {
 		w.Servers = append(w.Servers, sim.ServerHost(i))

@@ -106,6 +106,8 @@ type Scenario struct {
 	AtEnd []func(end *history.End)
 	// initial is the tree that StartFrom has set; nil is an empty one.
 	initial *initialTree
+	// sessions are the limits that the test has set for its servers.
+	sessions sessionLimits
 	// MinOps is how many operations must succeed for a run to say anything.
 	MinOps int
 	// Weight is its share of the time when a portfolio hunts several scenarios. The default is 1.

@@ -36,6 +36,9 @@ func (s *Scenario) Admit(p *Plan) error {
 	if p.Knobs.TCPBackoff && !s.HasGuests() && !s.unknownGuests { // their rules bound the progress between faults
 		return fmt.Errorf("knobs: tcp_backoff is for scenarios with guests, and %s has none", s.Name)
 	}
+	if p.Knobs.MinSession != 0 && !s.servesGuests() {
+		return fmt.Errorf("knobs: min_session is for programs that use ZooKeeper, and scenario %s has none", s.Name)
+	}
 	if err := s.admitWorkload(p); err != nil {
 		return err
 	}
@@ -221,7 +224,7 @@ func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
 		case err != nil:
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd:
-		case !kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching):
+		case !kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
 		case (c.Request != "" || c.On == fault.OnWaiting) && (!kind.guestClients || s.service().Decode == nil):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients of ZooKeeper, and scenario %s has none", i, c, s.Name)

@@ -68,6 +68,8 @@ type Service struct {
 	hooks serviceHooks // nil: it has none
 	// alwaysReconfigures says that the built-in servers allow reconfiguration, whatever the modes of a plan are.
 	alwaysReconfigures bool
+	// hasAllModes says that they obey every mode.
+	hasAllModes bool
 }
 
 // serviceHooks let a built-in service take part in a run.
@@ -150,6 +152,10 @@ type World struct {
 	hasTTLNodes  bool
 	answersWords bool    // the servers answer the four-letter words
 	audits       *audits // nil: the servers are not audited
+
+	shortConf      bool          // see engine.Rules
+	hasGuestModes  bool          // the servers obey the modes that need no client of ours
+	longestSession time.Duration // see Scenario.longestSession
 }
 
 // Has reports whether a bug is switched on.

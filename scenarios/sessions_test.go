@@ -46,16 +46,16 @@ func runClause(t *testing.T, s *scenarios.Scenario, text string) (lasted time.Du
 }
 
 func TestScaledFaultsFollowTheSessionOfTheirClient(t *testing.T) {
-	s := withSessions(keepAsking, time.Minute, 2*time.Second) // the servers grant at most 10s
+	s := withSessions(keepAsking, time.Minute, 2*time.Second) // the servers grant at most 40s
 	for _, c := range []struct {
 		clause  string
 		lasts   time.Duration
 		expires bool
 	}{
 		{"at 2s for 6s cut client 1", 6 * time.Second, false},
-		{"at 2s for 6s scaled cut client 1", 15 * time.Second, true},
+		{"at 2s for 6s scaled cut client 1", 60 * time.Second, true},
 		{"at 2s for 6s scaled cut client 2", 3 * time.Second, true},
-		{"at 8s for 6s scaled cut client 1", 5 * time.Second, false}, // the duration cuts off two thirds
+		{"at 8s for 6s scaled cut client 1", 20 * time.Second, false}, // the duration cuts off two thirds
 	} {
 		lasted, out := runClause(t, s, c.clause)
 		require.InDelta(t, c.lasts, lasted, 1e3, c.clause)

@@ -72,7 +72,7 @@ func watchInvariants(w World) Watcher {
 	return m
 }
 
-// Tick is the unit of a service's times: a session lasts 2 to 20. SyncLimit is after how many a learner
+// Tick is the unit of a service's times: the session of a built-in client lasts 2 to 20. SyncLimit is after how many a learner
 // that does not hear of its leader gives it up. The session timeouts of plans lie well above two ticks.
 const (
 	Tick      = 500 * time.Millisecond
@@ -90,11 +90,20 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
 		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame, Version: w.Modes.ZooKeeper,
-		MinSession: minSession, MaxSession: usualLongest, Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
+		MinSession: cmp.Or(time.Duration(w.knobs.MinSession), minSession), MaxSession: cmp.Or(w.longestSession, usualLongest),
+		Bugs: set.Noting(w.Asked), Marks: w.Marks, ReportChanges: w.Guests,
 		SnapBytes: w.knobs.SnapshotBytes, Standalone: w.Modes.Standalone, ExtendedTypes: w.hasTTLNodes,
 	}
 	if int(id) <= len(w.MaxSessions) {
 		c.MaxSession = time.Duration(w.MaxSessions[id-1])
+	}
+	c.MaxSession = max(c.MaxSession, c.MinSession)
+	if m := w.Modes; w.hasGuestModes {
+		c.ReadOnly, c.LocalSessions, c.UpgradeSessions = m.ReadOnly, m.LocalSessions, m.UpgradeSessions
+		c.SkipACL, c.EnforceQuota, c.NeverUsed = m.SkipACL, m.Quotas, time.Duration(w.knobs.NeverUsed)
+		if m.ReadOnly || m.LocalSessions || m.Quotas || c.NeverUsed > 0 { // the scenario collects none of their marks
+			c.Marks = nil
+		}
 	}
 	if w.SnapshotEvery > 0 {
 		c.SnapEvery = w.SnapshotEvery
@@ -147,7 +156,7 @@ func bootServerWith(w World, id int, set func(*node.Config)) sim.Boot {
 			return simserver.BootAudited(w.audits, cfg, machine, now)
 		}
 		if w.answersWords {
-			return simserver.BootWithWords(cfg, machine, now)
+			return simserver.BootWithWords(cfg, machine, now, w.shortConf)
 		}
 		return simserver.Boot(cfg, machine, now)
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/onapache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim"
@@ -100,17 +101,19 @@ func (s *Scenario) OnApache() error {
 	classPath, err := apachezk.ClassPath()
 	service := ZooKeeper()
 	service.Server, service.Watch, service.Marks, service.Bugs, service.Canary = nil, nil, nil, nil, ""
-	service.Survives, service.hooks = fault.NoDamage, apacheHooks{release: apachezk.Release()}
+	service.Survives, service.hooks = fault.NoDamage, apacheHooks{release: apachezk.Release(), forGuests: s.servesGuests()}
 	// The plan says how many of them there are.
 	service.Roles = []Role{{Name: "apache", Count: deploy.MaxEnsemble, Disk: true, SyncCommitsName: true, Command: &Command{
 		Args: apache.Args(apachezk.Java(), classPath), Dir: "/simdisk",
 	}}}
-	fix := s.Fix
+	fix, keeps := s.Fix, service.hooks.(apacheHooks).keepsSettings
 	s.Service, s.Fix = service, func(p *Plan) {
 		if fix != nil {
 			fix(p)
 		}
-		p.Knobs, p.Modes = p.Knobs.onApache(), Modes{}
+		if !keeps(p) {
+			p.Knobs, p.Modes = p.Knobs.onApache(), Modes{}
+		}
 	}
 	return cmp.Or(trap.Available(), err)
 }
@@ -143,7 +146,12 @@ func (k Knobs) onApache() Knobs {
 type apacheHooks struct {
 	release string // of ZooKeeper
 	sweep   bool   // the servers have modes and observer masters, and each start removes old snapshots and logs
+	// forGuests says that their clients are guests.
+	forGuests bool
 }
+
+// keepsSettings reports whether a plan has all the settings of its test. Those that Apache's servers lack then get a warning.
+func (h apacheHooks) keepsSettings(p *Plan) bool { return h.forGuests && !p.rules().IgnoredSettings }
 
 func (h apacheHooks) admit(p *Plan) error {
 	switch i := slices.IndexFunc(p.Faults, needsBuiltInServers); {
@@ -153,6 +161,7 @@ func (h apacheHooks) admit(p *Plan) error {
 		return errors.New("spares: Apache's servers have them only in apache-sweep, with modes.reconfig")
 	case i >= 0:
 		return fmt.Errorf("faults[%d]: %s: that needs the built-in servers, and these are Apache's", i, p.Faults[i])
+	case h.keepsSettings(p):
 	case p.Knobs != p.Knobs.onApache():
 		return errors.New("knobs: Apache's servers have only the knobs window, retransmission, connect, snapshot_every, commit_log and container_check")
 	case h.sweep:
@@ -164,15 +173,25 @@ func (h apacheHooks) admit(p *Plan) error {
 }
 
 func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World) runner.Hooks {
-	k, m := p.Knobs, p.Modes
-	settings := apache.Settings{
-		Release: h.release, Hosts: about.Servers, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit,
-		SnapCount: k.SnapshotEvery, CommitLogCount: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
-		Purge: h.sweep, Rules: p.rules(), ListsLeaves: p.Root == nil, FixedBoots: p.Root != nil && p.Root.FixedBoots,
-		Observers: p.Observers, Spares: p.Spares, ObserverMasters: h.sweep, FirstRelease: string(m.ZooKeeper),
-		Reconfig: m.Reconfig, SkipACL: m.SkipACL, ReadOnly: m.ReadOnly, LocalSessions: m.LocalSessions, UpgradeSessions: m.UpgradeSessions,
+	settings := s.apacheSettings(p, about.Servers)
+	settings.Release, settings.Rules = h.release, p.rules()
+	settings.ListsLeaves, settings.FixedBoots = p.Root == nil, p.Root != nil && p.Root.FixedBoots
+	settings.Observers, settings.Spares = p.Observers, p.Spares
+	if h.sweep {
+		settings.Purge, settings.ObserverMasters, settings.Reconfig, settings.FirstRelease = true, true, p.Modes.Reconfig, string(p.Modes.ZooKeeper)
 	}
 	return apacheRun{Run: onapache.NewRun(settings, onapache.World{Sim: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report})}
+}
+
+// apacheSettings returns what the knobs and modes of a plan say to Apache's servers.
+func (s *Scenario) apacheSettings(p *Plan, hosts []string) apache.Settings {
+	k, m := p.Knobs, p.Modes
+	return apache.Settings{
+		Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit,
+		SnapCount: k.SnapshotEvery, CommitLogCount: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
+		MinSession: time.Duration(k.MinSession), MaxSession: cmp.Or(min(time.Duration(k.MaxSession), s.longestSession(p)), s.longestSession(p)),
+		SkipACL: m.SkipACL, ReadOnly: m.ReadOnly, LocalSessions: m.LocalSessions, UpgradeSessions: m.UpgradeSessions,
+	}
 }
 
 // apacheRun is the hooks of one run.
@@ -200,9 +219,7 @@ func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outc
 	if broken { // the others would only repeat that under other names
 		leaveOut(out, slices.Concat(set.cross.Checkers, set.cross.Models, []checkers.Checker{checkers.Calls(), runchecks.Programs{}}), "it assumes correct servers")
 	}
-	if set.plan.Modes.LocalSessions {
-		leaveOut(out, set.cross.Checkers, "it assumes that each session begins and ends with a transaction, and these are local")
-	}
+	set.allowForLocalSessions(out)
 	onapache.Revise(log, out)
 	// A test of a user's program is not failed by what the ensemble gets over.
 	excused := func(f outcome.Finding) bool {
@@ -222,7 +239,9 @@ func leaveOut(out *outcome.Outcome, dependent []checkers.Checker, why string) {
 		if runchecks.Named(dependent, c.Name) == nil {
 			return false
 		}
-		out.Unchecked = append(out.Unchecked, outcome.Unchecked{Name: c.Name, Reason: why})
+		if x := (outcome.Unchecked{Name: c.Name, Reason: why}); !slices.Contains(out.Unchecked, x) { // a saved outcome has it already
+			out.Unchecked = append(out.Unchecked, x)
+		}
 		return true
 	})
 }
@@ -233,20 +252,37 @@ func (s *Scenario) dependOnApache() error {
 		return errors.New("imported data needs the built-in servers; Apache's start empty")
 	}
 	classPath, err := apachezk.ClassPath()
-	settings := apache.Settings{Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit}
-	for i := 1; i <= s.System.Ensemble(); i++ {
-		settings.Hosts = append(settings.Hosts, sim.ServerHost(i))
-	}
 	service := *s.Service
 	service.Server, service.Roles = nil, slices.Clone(service.Roles)
 	ensemble := &service.Roles[0]
 	ensemble.Disk, ensemble.SyncCommitsName = true, true
 	ensemble.Command = &Command{
-		Args: apache.Args(apachezk.Java(), classPath), Dir: program.DiskDir, Files: settings.Files("${ZOOBREAK_INSTANCE}", deploy.MaxSession),
+		Args: apache.Args(apachezk.Java(), classPath), Dir: program.DiskDir, Files: s.apacheFiles(&Plan{}),
 		Patterns: []Pattern{{Match: "Have quorum of supporters", Declare: "leads"}},
 	}
 	s.Service = &service
 	return cmp.Or(trap.Available(), err)
+}
+
+// apacheFiles returns the files of those servers in a plan.
+func (s *Scenario) apacheFiles(p *Plan) map[string]string {
+	var hosts []string
+	for i := 1; i <= s.System.Ensemble(); i++ {
+		hosts = append(hosts, sim.ServerHost(i))
+	}
+	settings := s.apacheSettings(p, hosts)
+	settings.MaxSession = cmp.Or(settings.MaxSession, deploy.MaxSession)
+	return settings.Files("${ZOOBREAK_INSTANCE}")
+}
+
+// configureApacheBeside gives those servers the settings of a plan.
+func (s *Scenario) configureApacheBeside(p *Plan, servers []resolved.Process) {
+	if s.service().Server != nil || p.rules().IgnoredSettings {
+		return
+	}
+	for _, server := range servers[:s.System.Ensemble()] {
+		server.Command.Files = s.apacheFiles(p)
+	}
 }
 
 // apacheDirs returns the directory of an unpacked release, if a command uses it. Each user has it elsewhere.

@@ -44,6 +44,9 @@ func witnessConfig(s *Scenario, p *Plan) witness.Config {
 		return c
 	}
 	c.Behind = SyncLimit*Tick + p.Bounds().Session
+	if s.unknownGuests {
+		c.Behind = max(c.Behind, SyncLimit*Tick+p.longestSession())
+	}
 	for _, f := range p.Faults {
 		if f.Kind == fault.Stall {
 			c.Behind += time.Duration(f.For)
@@ -96,6 +99,13 @@ func (set *CheckerSet) allowForReusedVersion(log *history.Log, out *outcome.Outc
 	}
 }
 
+// allowForLocalSessions leaves out the witness, if the clients whose packets it reads have local sessions.
+func (set *CheckerSet) allowForLocalSessions(out *outcome.Outcome) {
+	if set.plan.Modes.LocalSessions && (set.kind.apache != nil || set.scenario.hasGuestModes(set.plan)) {
+		leaveOut(out, set.cross.Checkers, "it assumes that each session begins and ends with a transaction, and these are local")
+	}
+}
+
 // narrowWindow is a TCP window that carries less than a small tree in the time to settle, at the round trips of a slow link.
 const narrowWindow = 4 << 10
 
@@ -111,28 +121,6 @@ func (set *CheckerSet) allowForNarrowWindow(out *outcome.Outcome) {
 			c.Reason = "a server is still catching up, and knobs.window lets a link that stays slow carry too little for that"
 		}
 	}
-}
-
-// The session timeouts that servers grant, unless knobs lower the longest.
-const (
-	minSession   = 2 * Tick
-	usualLongest = 20 * Tick
-)
-
-// maxSessions returns the longest session timeout that each server grants, or nil if all have the usual limit.
-func (k Knobs) maxSessions(servers int) (all []clock.Span) {
-	for i := 0; i < servers && k.MaxSession != 0; i++ {
-		all = append(all, min(k.MaxSession+clock.Span(i)*k.MaxSessionStep, clock.Span(usualLongest)))
-	}
-	return all
-}
-
-// grantedSession returns the timeout of every session of a plan, or 0 if that depends on the server.
-func (p *Plan) grantedSession() time.Duration {
-	if p.Knobs.MaxSession != 0 {
-		return 0
-	}
-	return min(max(time.Duration(p.Session), minSession), usualLongest)
 }
 
 // rawModel is the reference model of the servers that raw clients use.

@@ -53,7 +53,7 @@ func Edges() *Scenario {
 // clients. Its servers may have further settings.
 func rawZooKeeper(settings ...func(*node.Config)) *Service {
 	s := ZooKeeper()
-	s.Raw, s.ClientMarks = true, nil
+	s.Raw, s.ClientMarks, s.hasAllModes = true, nil, true
 	s.Marks = append(s.Marks, node.ModeMarks()...)
 	s.Server = func(w World, id int) sim.Boot {
 		return bootServerWith(w, id, func(c *node.Config) {

@@ -84,7 +84,7 @@ func (s *Scenario) StartFrom(nodes []tree.Stored) error {
 
 // initialOf is what the history of a run records about the servers before it.
 func (s *Scenario) initialOf(p *Plan) *history.Initial {
-	initial := &history.Initial{Version: p.Modes.ZooKeeper, MaxSessions: p.Knobs.maxSessions(p.Servers)}
+	initial := &history.Initial{Version: p.Modes.ZooKeeper, MaxSessions: p.Knobs.maxSessions(p.Servers, s.longestSession(p))}
 	if s.initial != nil {
 		initial.Znodes = s.initial.Znodes
 	} else if initial.Version == "" && initial.MaxSessions == nil {

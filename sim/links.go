@@ -212,10 +212,10 @@ func (w *World) halfOpen(o order) (lift func(), ok bool) {
 	return w.once(o, w.Net.HalfOpen)
 }
 
-// reset breaks connections that the hosts know of: at both ends, unless the fault has a time.
+// reset breaks connections that the hosts know of: at both ends, unless the fault has a time or a side.
 func (w *World) reset(o order) (lift func(), ok bool) {
-	if o.For > 0 {
-		return w.resetDialers(o)
+	if o.For > 0 || o.Side != "" {
+		return w.resetOneEnd(o)
 	}
 	lift, ok = w.once(o, w.Net.Reset)
 	if !ok && comesWithReply(o.Clause, o.it) { // the client has seen it already, and closed its end

@@ -3,6 +3,9 @@ package sim
 import (
 	"fmt"
 	"time"
+
+	"github.com/zoobreak/zoobreak/net/simnet"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // DNS is how guests find hosts. Each method counts in mattered the dials or lookups that it affects.
@@ -11,6 +14,19 @@ type DNS interface {
 	Move(host, address string, mattered *int)
 	// Disturb makes the lookups of a host take longer, or fail, until lift is called.
 	Disturb(host string, extra time.Duration, fail bool, mattered *int) (lift func())
+}
+
+// LookedUp counts a query of a host. It calls answer at once, or else when the faults that the query triggers have begun.
+func (moduleMethods) LookedUp(w *World, host *simnet.Host, answer func()) {
+	triggered := len(w.waiting.who)
+	if it := w.endOn(host); it.Kind == "client" {
+		w.happened(fault.OnLookup, it)
+	}
+	if len(w.waiting.who) == triggered {
+		answer()
+		return
+	}
+	w.later(w.Kernel.Now().Add(time.Microsecond), answer)
 }
 
 // moveFor restarts a server at an address that no host has had. Only guests see the change: the servers and the probe

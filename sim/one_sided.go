@@ -3,15 +3,18 @@ package sim
 import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net/simnet"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// resetDialers breaks connections at the ends that dialed them. The other ends are told when the fault ends, so that no server
-// keeps a lock or a transaction for a lost client while it must make progress.
-func (w *World) resetDialers(o order) (lift func(), ok bool) {
+// resetOneEnd breaks connections at one end. A fault with a time tells the other ends when it is over, so that no server keeps
+// a lock or a transaction for a lost client while it must make progress. One with a side never does.
+func (w *World) resetOneEnd(o order) (lift func(), ok bool) {
 	var lifts []func()
 	_, ok = w.once(o, func(a, b *simnet.Host) int {
-		tellPeers := private.Of(w.Net).ResetDialers(a, b)
-		lifts = append(lifts, tellPeers...)
+		tellPeers := private.Of(w.Net).ResetOneEnd(a, b, o.Side == fault.Acceptor)
+		if o.Side == "" {
+			lifts = append(lifts, tellPeers...)
+		}
 		return len(tellPeers)
 	})
 	return all(lifts), ok

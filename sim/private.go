@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"time"
+
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -10,7 +12,10 @@ import (
 type worldPrivate = private.Field[moduleMethods]
 
 // moduleMethods has the methods of World that our other packages need, and users do not.
-type moduleMethods struct{}
+type moduleMethods struct {
+	// LongestSession raises the longest timeout that faults follow, for servers that are set to grant more.
+	LongestSession time.Duration
+}
 
 // ServerDid is World.ClientDid for a server.
 func (moduleMethods) ServerDid(w *World, server int, event string) {

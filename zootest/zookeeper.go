@@ -7,15 +7,19 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// setUpZooKeeper applies the servers, the version and the imported data of the world.
+// setUpZooKeeper applies the servers, their limits, the version and the imported data of the world.
 func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario) error {
 	t.Helper()
+	if err := private.Of(s).LimitSessions(s, w.MinSession, w.MaxSession); err != nil {
+		return fmt.Errorf("World.MinSession and MaxSession: %w", err)
+	}
 	if w.Apache {
 		return w.setUpApache(t, s)
 	}

@@ -43,6 +43,10 @@ type World struct {
 	// It also replaces the time in which a deposed leader that is connected must notice: a session plus 2s.
 	Settle time.Duration
 
+	// MinSession and MaxSession limit the session timeouts that the servers grant, as minSessionTimeout and maxSessionTimeout
+	// do in zoo.cfg. The defaults are 1s and 40s.
+	MinSession, MaxSession time.Duration
+
 	// Each of these adds its fault to half of the runs, in both tiers. See docs/faults.md.
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
 	DataLoss bool // the ensemble comes back empty, or from an old backup; the rules of servers and locks skip such a run

@@ -2,8 +2,10 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"sync"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -21,6 +23,9 @@ type adjustments struct {
 	NoFaults bool     `json:"no_faults,omitempty"`
 	InTest   bool     `json:"in_test,omitempty"` // the hunt has --plans
 	Strict   bool     `json:"strict,omitempty"`  // known defects of client libraries are findings
+
+	MinSession time.Duration `json:"min_session,omitempty"`
+	MaxSession time.Duration `json:"max_session,omitempty"`
 }
 
 func currentAdjustments() (a adjustments) {
@@ -36,18 +41,35 @@ func (a adjustments) export() error {
 	return os.Setenv(adjustmentsEnv, string(text))
 }
 
-func addCheckerFlag(c *cobra.Command) {
+func addAdjustingFlags(c *cobra.Command) {
 	var a adjustments
 	c.Flags().Func("checker", "with a program or a scenario file: the next `word` of a command that has properties of the tree; repeatable", func(word string) error {
 		a.Checker = append(a.Checker, word)
 		return a.export()
 	})
+	limit := func(to *time.Duration) func(string) error {
+		return func(text string) (err error) {
+			if *to, err = time.ParseDuration(text); err != nil || *to <= 0 {
+				return errors.New("it must be a time with a unit, such as 30s")
+			}
+			return a.export()
+		}
+	}
+	c.Flags().Func("min-session", "with a program or a scenario file: the shortest session `timeout` that ZooKeeper grants (default 1s)", limit(&a.MinSession))
+	c.Flags().Func("max-session", "with a program or a scenario file: the longest session `timeout` that ZooKeeper grants (default 40s)", limit(&a.MaxSession))
 }
 
-// checkerFlags returns the flags that name the same checker again.
-func checkerFlags() (flags []string) {
-	for _, word := range currentAdjustments().Checker {
+// adjustingFlags returns the flags that give the same checker and limits again.
+func adjustingFlags() (flags []string) {
+	a := currentAdjustments()
+	for _, word := range a.Checker {
 		flags = append(flags, "--checker="+word)
+	}
+	if a.MinSession != 0 {
+		flags = append(flags, "--min-session="+a.MinSession.String())
+	}
+	if a.MaxSession != 0 {
+		flags = append(flags, "--max-session="+a.MaxSession.String())
 	}
 	return flags
 }
@@ -56,7 +78,7 @@ func checkerFlags() (flags []string) {
 var flagChecker = sync.OnceValue(func() *external.Checker { return external.New(currentAdjustments().Checker, "") })
 
 // adjust changes a scenario that has just been read.
-func adjust(d described) {
+func adjust(d described) error {
 	a, s := currentAdjustments(), d.Scenario
 	if len(a.Checker) > 0 && d.runsPrograms() {
 		private.Of(s).Sources = append(private.Of(s).Sources, flagChecker())
@@ -70,11 +92,19 @@ func adjust(d described) {
 		private.Of(s).RemoveFaults(s)
 	}
 	s.GuestChecks.Strict = s.GuestChecks.Strict || a.Strict
+	if err := private.Of(s).LimitSessions(s, a.MinSession, a.MaxSession); err != nil {
+		return usage("--min-session and --max-session: %v", err)
+	}
+	return nil
 }
 
-// admitChecker refuses a checker that the scenario would ignore.
-func admitChecker(s *scenarios.Scenario) error {
-	if len(currentAdjustments().Checker) > 0 && len(private.Of(s).Sources) == 0 {
+// admitAdjustments refuses a checker or a limit that the scenario would ignore.
+func admitAdjustments(s *scenarios.Scenario) error {
+	a := currentAdjustments()
+	if _, isRead := source(s); !isRead && a.MinSession+a.MaxSession != 0 {
+		return usage("--min-session and --max-session go with a program or a scenario file; %s is neither", s.Name)
+	}
+	if len(a.Checker) > 0 && len(private.Of(s).Sources) == 0 {
 		return usage("--checker goes with a program, or a scenario file that has roles; %s is neither", s.Name)
 	}
 	return nil

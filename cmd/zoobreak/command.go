@@ -85,7 +85,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
 	addApacheFlags(c)
 	addPullFlag(c)
-	addCheckerFlag(c)
+	addAdjustingFlags(c)
 	c.Use += " [-- PROGRAM [ARG...]]"
 	check, run := c.Args, c.RunE
 	c.Args = cobra.ArbitraryArgs
@@ -227,15 +227,14 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 		return nil, usage("%v", err)
 	}
 	read[programEnv] = described{Scenario: s, file: file, text: text, named: named}
-	adjust(read[programEnv])
-	return s, nil
+	return s, adjust(read[programEnv])
 }
 
 // withPrograms completes a command that repeats a plan of the scenario, if that runs programs or Apache's servers.
 func withPrograms(c cmdline.Command, s *scenarios.Scenario) cmdline.Command {
 	c = c.With(apacheFlags(s)...)
 	if d, ok := source(s); ok && d.runsPrograms() {
-		return c.With(checkerFlags()...).With(d.named...)
+		return c.With(adjustingFlags()...).With(d.named...)
 	}
 	return c
 }

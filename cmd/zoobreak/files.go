@@ -67,7 +67,9 @@ func readScenario(name string) (*scenarios.Scenario, error) {
 	}
 	store.Pin(s.System.Images())
 	read[file] = described{Scenario: s, file: f, text: text, named: []string{"--", cmdline.Path(name)}, words: []string{name}}
-	adjust(read[file])
+	if err := adjust(read[file]); err != nil {
+		return nil, err
+	}
 	if all := filepath.SplitList(os.Getenv(scenariosEnv)); !slices.Contains(all, file) {
 		os.Setenv(scenariosEnv, strings.Join(append(all, file), string(filepath.ListSeparator)))
 		for _, w := range f.Warnings() { // only here, so that workers do not repeat them

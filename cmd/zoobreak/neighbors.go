@@ -49,7 +49,7 @@ func huntOf(s *scenarios.Scenario, plan string) cmdline.Command {
 	case fromFile && d.Scenario == read[programEnv].Scenario:
 		return withPrograms(zoobreak("hunt"), s)
 	case fromFile:
-		return zoobreak("hunt", d.named[len(d.named)-1]).With(apacheFlags(s)...).With(checkerFlags()...)
+		return zoobreak("hunt", d.named[len(d.named)-1]).With(apacheFlags(s)...).With(adjustingFlags()...)
 	}
 	return zoobreak("hunt", s.Name).With(apacheFlags(s)...)
 }

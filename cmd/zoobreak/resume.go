@@ -80,7 +80,7 @@ func writeChecker(w io.Writer, s *scenarios.Scenario) {
 	if len(private.Of(s).Sources) == 0 {
 		return
 	}
-	fmt.Fprintf(w, "%q", checkerFlags())
+	fmt.Fprintf(w, "%q", adjustingFlags())
 	for _, entry := range slices.Sorted(slices.Values(os.Environ())) {
 		if name, _, _ := strings.Cut(entry, "="); strings.HasSuffix(name, "PATH") {
 			fmt.Fprintln(w, entry)

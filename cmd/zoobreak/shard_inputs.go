@@ -43,7 +43,7 @@ func projectDir(s *scenarios.Scenario) string {
 // secrets, and the digests of images, which differ if each shard builds its own.
 func portableDefinition(d described) []byte {
 	text := bytes.Clone(d.text)
-	for _, flag := range checkerFlags() {
+	for _, flag := range adjustingFlags() {
 		text = fmt.Appendln(text, flag)
 	}
 	for _, command := range roleCommands(d.Scenario) {

@@ -142,6 +142,11 @@ type Rules struct {
 	KnownLossUnnamed     bool // the signature of two holders does not say that one knew of its lost session
 	SecretsInSignatures  bool // signatures are made of messages in which secrets are not masked
 
+	// The settings of ZooKeeper's servers.
+	ShortSessions   bool // servers grant at most 10 s, unless they run beside a user's, and their knob can only lower that
+	IgnoredSettings bool // servers have modes only for raw clients, and Apache's have no knobs beside a user's servers
+	ShortConf       bool // the answer to conf lacks the lines about elections and the directories' sizes
+
 	// Apache ZooKeeper's servers.
 	FewerKnownCauses  bool // damage to a server's files is not traced, and signatures name fewer known bugs
 	NoEpochRepair     bool // a server's epoch files are not repaired before it restarts

@@ -126,6 +126,10 @@ func For(engine int) Rules {
 		KnownLossUnnamed:     until(9),
 		SecretsInSignatures:  until(7),
 
+		ShortSessions:   until(10),
+		IgnoredSettings: until(10),
+		ShortConf:       until(10),
+
 		FewerKnownCauses:  until(5),
 		NoEpochRepair:     until(5),
 		SnapshotSizeLimit: until(5),

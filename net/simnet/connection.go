@@ -185,6 +185,18 @@ func (h *Host) all() []*end {
 	return list
 }
 
+// MostAccepted returns the greatest number of connections that h has dialed to one port of one host, and that are open there.
+func (writeHooks) MostAccepted(h *Host, port net.Port) (most int) {
+	counts := map[*Host]int{}
+	for e := h.oldest; e != nil; e = e.newer {
+		if _, to, err := e.addr.Split(); err == nil && to == port && e == &e.c.ends[0] && e.peer.state == open {
+			counts[e.peer.host]++
+			most = max(most, counts[e.peer.host])
+		}
+	}
+	return most
+}
+
 // keyOf returns the key of what e sends at this instant.
 func (n *Net) keyOf(e *end) rng.Key {
 	if era := n.noise.Era(); e.era != era {

@@ -17,7 +17,7 @@ func TestTheAcceptorLearnsOfAOneSidedResetLate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := build(1)
 			w.connect()
-			tells := private.Of(w.net).ResetDialers(w.server.h, w.client.h)
+			tells := private.Of(w.net).ResetOneEnd(w.server.h, w.client.h, false)
 			require.Len(t, tells, 1)
 			w.pass(5000 * ms)
 			require.Equal(t, []string{"connected", reset}, w.client.seen)
@@ -32,4 +32,19 @@ func TestTheAcceptorLearnsOfAOneSidedResetLate(t *testing.T) {
 			require.Empty(t, w.client.got)
 		})
 	}
+}
+
+func TestADialerThatOnlyReadsNeverLearnsOfAResetAtTheAcceptor(t *testing.T) {
+	const reset = "closed connection reset by peer"
+	w := build(1)
+	w.connect()
+	require.Len(t, private.Of(w.net).ResetOneEnd(w.server.h, w.client.h, true), 1)
+	w.pass(3_600_000 * ms)
+	require.Equal(t, []string{"connected"}, w.client.seen)
+	require.Equal(t, []string{"accepted", reset}, w.server.seen)
+
+	w.say(w.client, "x")
+	w.pass(20 * ms)
+	require.Equal(t, []string{"connected", reset}, w.client.seen)
+	require.Empty(t, w.server.got)
 }

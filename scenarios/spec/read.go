@@ -127,6 +127,7 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 	if err := drawable(s); err != nil {
 		return nil, nil, jsonplace.At(text, "", err)
 	}
+	f.limitSessions(s)
 	for _, w := range slices.Concat(f.composeWarnings(), f.literalVariables(), f.readyWarnings(), f.unawaitedClients(), f.misplacedFiles(dir), f.idleFaults(s), f.unknownRules(), f.uselessTests(dir)) {
 		f.warnings = append(f.warnings, jsonplace.At(text, w.path, w.err))
 	}
@@ -345,7 +346,7 @@ func (f *File) scenario(base *scenarios.Scenario) *scenarios.Scenario {
 		}
 	}
 	allowForSettle(&s, recoveryTime(base))
-	s.Ops, s.Fix = stretched(base, s.Duration), f.Fixed.fix(base.Fix)
+	s.Ops, s.Fix = stretched(base, s.Duration), f.Fixed.fix(f.upgradingSessions(base.Fix))
 	f.drive(&s)
 	return &s
 }

@@ -10,6 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim"
@@ -89,6 +91,28 @@ func (f *File) ensembleSize() int {
 		return defaultEnsemble
 	}
 	return int(f.ZooKeeper)
+}
+
+// limitSessions makes the file's limits hold in its saved plans too. Drawing a plan has already refused invalid ones.
+func (f *File) limitSessions(s *scenarios.Scenario) {
+	if k := f.Fixed.Knobs; k.MaxSessionStep == 0 {
+		_ = private.Of(s).LimitSessions(s, span(k.MinSession), span(k.MaxSession)) // without ZooKeeper, each run warns of the knob
+	}
+}
+
+// upgradingSessions lets the local sessions that a plan draws own ephemeral nodes, as nearly every program needs.
+func (f *File) upgradingSessions(before func(*scenarios.Plan)) func(*scenarios.Plan) {
+	if len(f.Roles) == 0 || !slices.Contains(f.Varies, "modes") {
+		return before
+	}
+	return func(p *scenarios.Plan) {
+		if before != nil {
+			before(p)
+		}
+		if !engine.For(p.Engine).IgnoredSettings { // the training plans of earlier engines must stay as they are
+			p.Modes.UpgradeSessions = p.Modes.LocalSessions
+		}
+	}
 }
 
 // addEnsemble puts n built-in servers of ZooKeeper before those of the service.

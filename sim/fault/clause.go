@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -44,9 +45,32 @@ type Clause struct {
 	// UntilIdle ends a Hold when the other clients have not written for a third of For, and not at their first conflict.
 	UntilIdle bool `json:"until_idle,omitempty"`
 
+	// Side is Dialer or Acceptor, for a Reset without a time that reaches only this end of each connection. The other end
+	// learns of it when it writes, or sends a keep-alive probe.
+	Side string `json:"side,omitempty"`
+
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.
 	Pattern string `json:"pattern,omitempty"`
+}
+
+// The values of Clause.Side.
+const (
+	Dialer   = "dialer"
+	Acceptor = "acceptor"
+)
+
+func (c Clause) validateSide() error {
+	switch {
+	case c.Side == "":
+	case c.Side != Dialer && c.Side != Acceptor:
+		return fmt.Errorf("%s: side is %q; it must be %s or %s", c.Kind, c.Side, Dialer, Acceptor)
+	case c.Kind != Reset || c.For != 0:
+		return fmt.Errorf("%s: only a reset without a time takes a side", c.Kind)
+	case c.Request != "" || c.On == OnSending || c.On == OnReceiving || c.On == OnReply:
+		return fmt.Errorf("%s: a reset at a message or a class of requests reaches both ends, and takes no side", c.Kind)
+	}
+	return nil
 }
 
 // says returns the parameters that the clause has.
@@ -80,7 +104,7 @@ func (c Clause) Validate() error {
 	if err := c.validateTrigger(); err != nil {
 		return err
 	}
-	if err := c.validateCrashPoint(); err != nil {
+	if err := cmp.Or(c.validateCrashPoint(), c.validateSide()); err != nil {
 		return err
 	}
 	if e, _ := event(c.On); c.Who.Kind == "it" && e.By&i.Can == 0 {

@@ -35,6 +35,9 @@ func (k Kind) IsOptional() bool {
 // LosesData reports whether the kind makes the whole ensemble forget committed transactions.
 func (k Kind) LosesData() bool { return k == Redeploy || k == Restore }
 
+// OnLookup is a query of a guest to the name server. A DNSFail or a DNSSlow of that guest hits this very query.
+const OnLookup = "lookup"
+
 // The events of a guest's connections. ZooKeeper's pings are no requests or replies. Where the protocol is not known,
 // each write is a request and each segment that arrives is a reply; OnReplying always counts the writes of servers.
 const (

@@ -29,7 +29,7 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 		add(func(d *Clause) { d.For = half(c.For) })
 	}
 	if c.Kind == Reset {
-		add(func(d *Clause) { d.For, d.Scaled = 0, false })
+		add(func(d *Clause) { d.For, d.Scaled, d.Side = 0, false, "" })
 	}
 	add(func(d *Clause) { d.Extra = half(c.Extra) })
 	add(func(d *Clause) { d.Shift = Signed(half(clock.Span(c.Shift))) })

@@ -78,6 +78,9 @@ func (c Clause) params() (s string) {
 	if c.Stage != "" {
 		s += " stage " + c.Stage
 	}
+	if c.Side != "" {
+		s += " side " + c.Side
+	}
 	return s
 }
 
@@ -138,6 +141,7 @@ func (p *parser) clause() {
 		p.to(to)
 	}
 	p.c.Stage, _ = p.after("stage")
+	p.c.Side, _ = p.after("side")
 }
 
 func (p *parser) word() (string, bool) {

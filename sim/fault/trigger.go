@@ -74,6 +74,7 @@ var events = []Event{
 	{OnRacing, "a client is about to read or write a node, and no held request waits for that", AClient},
 	{OnStaying, "a client has held a lock or led for half as long again as the shortest term so far, and for a second or a quarter of a session", AClient},
 	{OnOutdated, "a write is on its way that a client of this follower is likely to read", AServer},
+	{OnLookup, "a guest asks the name server, which has not answered yet", AClient},
 }
 
 // Events lists what a clause can wait for.

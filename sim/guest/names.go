@@ -55,8 +55,17 @@ func errNoHost(name string) error {
 // roundTrip is how long a failed lookup takes, so that a program that retries at once lets time pass.
 const roundTrip = 2 * time.Millisecond
 
+// lookup tells the faults that wait for a query of the name server.
+type lookup struct{}
+
+func (lookup) apply(p *Process) { p.spec.DNS.Faults.Watch(p.spec.Host, func() {}) }
+
 // queryDNS waits as long as the lookup of a name takes, and returns its error if a fault makes it fail.
 func (p *Process) queryDNS(ctx context.Context, name string) error {
+	if faults := p.spec.DNS.faults(); faults != nil && faults.Watch != nil && !p.over() {
+		p.await(lookup{})
+		time.Sleep(time.Millisecond) // in which the faults begin that this has triggered
+	}
 	extra, fail := p.spec.DNS.query(p.Host())
 	if extra == 0 && !fail {
 		return nil

@@ -54,6 +54,8 @@ type Spec struct {
 type specPrivate = private.Field[struct {
 	CPU   *cpu.Core // nil: no fault slows the program
 	Rules programRules
+	// ServerNames, if set, are given to the program in place of Servers.
+	ServerNames []string
 }]
 
 // programRules are those engine rules that the project's own programs follow.
@@ -186,8 +188,12 @@ func (p *Process) Elapsed() time.Duration { return time.Duration(p.b.now()) }
 // Name returns the name of the process in reports.
 func (p *Process) Name() string { return p.spec.Name }
 
-// Servers returns the addresses that the servers have now. Only the fault move changes them.
+// Servers returns the addresses that the servers have now. Only the fault move changes them. With the knob host_names,
+// in tier B, they have names in place of IP addresses.
 func (p *Process) Servers() []string {
+	if names := private.Of(&p.spec).ServerNames; names != nil && Exact { // in tier A, package net would ask a real name server
+		return append([]string(nil), names...)
+	}
 	all := append([]string(nil), p.spec.Servers...)
 	for i, a := range all {
 		if host, port, err := net.Addr(a).Split(); err == nil {

@@ -47,13 +47,17 @@ func calmPeriods(log *history.Log, end *history.Fact) (calm periods) {
 // a server's restart, and a handshake that is lost. go-zookeeper/zk waits almost seven sessions for the answer to one.
 func disturbances(log *history.Log, end *history.Fact) (all periods) {
 	x := held.Of(log)
+	var faults periods
+	away := absences{quorum: end.Guest.Wait.Quorum}
 	for _, f := range x.Faults() {
-		all = append(all, period{f.On.At, min(f.Felt, end.Guest.Wait.Since)})
+		p := period{f.On.At, min(f.Felt, end.Guest.Wait.Since)}
+		if faults = append(faults, p); !away.add(p, serversRemovedBy(f)) {
+			all = append(all, p)
+		}
 	}
-	if len(all) == 0 {
+	if len(faults) == 0 {
 		return nil
 	}
-	faults := slices.Clip(all)
 	for i := range log.Ops {
 		op := &log.Ops[i]
 		if op.Kind != history.Wire || op.Name != history.Handshake {
@@ -64,7 +68,7 @@ func disturbances(log *history.Log, end *history.Fact) (all periods) {
 			continue
 		}
 		if slices.ContainsFunc(faults, func(f period) bool { return f.from <= handshake.to && handshake.from <= f.to }) {
-			all = append(all, handshake)
+			all = append(all, away.withDials(handshake))
 		}
 	}
 	stopped := map[int]clock.Instant{}
@@ -73,10 +77,10 @@ func disturbances(log *history.Log, end *history.Fact) (all periods) {
 		case history.Stopped:
 			stopped[f.Server] = f.At
 		case history.Started, factkind.ReadyAgain:
-			if since, was := stopped[f.Server]; was && since >= faults[0].from {
+			if since, was := stopped[f.Server]; was && since >= faults[0].from && !away.add(period{since, f.At}, []int{f.Server}) {
 				all = append(all, period{since, f.At})
 			}
 		}
 	}
-	return all
+	return append(all, away.disturbances()...)
 }

@@ -38,6 +38,15 @@ type Wait struct {
 	Recovery time.Duration `json:"recovery"` // after each fault, in which no deadline's clock runs
 	// SparesEndings says that a function of the tree does not fail because the programs have ended.
 	SparesEndings bool `json:"spares_endings,omitempty"`
+	// Quorum, if set, lets those clocks run while a minority of ZooKeeper's servers is away.
+	Quorum *Quorum `json:"quorum,omitempty"`
+}
+
+// Quorum says which outages of servers the clients of an ensemble must get over.
+type Quorum struct {
+	Servers   int           `json:"servers"`   // the ensemble is the first so many
+	Tolerates int           `json:"tolerates"` // how many of them may be away
+	FailOver  time.Duration `json:"fail_over"` // which a client may spend on each of those, before it tries another
 }
 
 // Property says how much one run or many have tested a property.

@@ -21,6 +21,7 @@ import (
 // goClients are the clients of the servers of a scenario file.
 var goClients = map[string][]scenarios.Role{
 	"caller": {{Name: "caller", Count: 2, Run: caller}},
+	"conf":   {{Name: "conf", Count: 1, Run: printConf}},
 	"waiter": {{Name: "waiter", Count: 1, Run: func(p *guest.Process) {
 		p.Acquiring("lock")
 		caller(p)
@@ -40,6 +41,8 @@ var goScenarios = map[string]func() *scenarios.Scenario{
 	"lettered-ids":    onZooKeeper(useLetteredID),
 	"suffixed-ids":    onZooKeeper(useSuffixedID),
 	"multis":          onZooKeeper(twoMultis),
+	"long-session":    longSession,
+	"local-sessions":  localSessions,
 	"cluster":         cluster(0),
 	"slow-cluster":    cluster(23 * time.Second),
 	"stuck-cluster":   cluster(time.Hour),
@@ -232,4 +235,29 @@ func twoMultis(s *session) {
 		s.call(int32(wire.OpMulti), header, text(parent+"/missing"), none, end)
 	}
 	s.children(false)
+}
+
+// longSession has a client that asks for a session of 30 s, and abandons it.
+func longSession() *scenarios.Scenario {
+	return scenarios.Guests("pinned", 3, 1, sessionTimeout, 2*time.Second, func(p *guest.Process, _ []workloads.Op) {
+		if s := connectFor(p, 0, 30*time.Second); s != nil {
+			s.conn.Close()
+		}
+	})
+}
+
+func localSessions() *scenarios.Scenario {
+	s := onZooKeeper(useLetteredID)()
+	s.Fix = func(p *scenarios.Plan) { p.Modes.LocalSessions = true }
+	return s
+}
+
+func printConf(p *guest.Process) {
+	if conn, err := p.Dial("tcp", p.Servers()[0], time.Second); err == nil {
+		defer conn.Close()
+		conn.SetDeadline(time.Now().Add(time.Second))
+		io.WriteString(conn, "conf")
+		answer, _ := io.ReadAll(conn)
+		p.Printf("%q", answer)
+	}
 }

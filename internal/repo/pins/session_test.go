@@ -35,13 +35,15 @@ func text(s string) []byte { return append(integer(int32(len(s))), s...) }
 func integerAt(b []byte, offset int) int32 { return int32(binary.BigEndian.Uint32(b[offset:])) }
 
 // connect returns a session with the n-th server, or nil.
-func connect(p *guest.Process, n int) *session {
+func connect(p *guest.Process, n int) *session { return connectFor(p, n, sessionTimeout) }
+
+func connectFor(p *guest.Process, n int, timeout time.Duration) *session {
 	conn, err := p.Dial("tcp", p.Servers()[n%len(p.Servers())], time.Second)
 	if err != nil {
 		return nil
 	}
 	s := &session{p: p, conn: conn}
-	s.send(make([]byte, 12), integer(int32(sessionTimeout.Milliseconds())), make([]byte, 8), integer(16), make([]byte, 16))
+	s.send(make([]byte, 12), integer(int32(timeout.Milliseconds())), make([]byte, 8), integer(16), make([]byte, 16))
 	s.receive()
 	s.create(parent, 0)
 	if s.broken {

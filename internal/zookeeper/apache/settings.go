@@ -46,6 +46,8 @@ type Settings struct {
 	ContainerCheck       time.Duration
 	Purge                bool // each start removes all but three snapshots and their logs
 	Rules                engine.Rules
+	// MinSession and MaxSession limit the session timeouts that the servers grant.
+	MinSession, MaxSession time.Duration
 	// ListsLeaves makes an audit ask for the children of nodes that have none, which doubles its cost. It is for plans that may be stored ones.
 	ListsLeaves bool
 	// FixedBoots makes all restarts of a server alike until it uses its State or the network.
@@ -127,15 +129,15 @@ func (s Settings) files(server int) []file {
 	return []file{{"myid", strconv.Itoa(server)}, {"zoo.cfg", s.config(server)}, {"jvm.options", s.options()}, {"log4j.properties", log4j}, {"logback.xml", logback}}
 }
 
-// Files returns the files of a server that no Observer follows, by name. It grants sessions of up to maxSession, and is
-// a quorum peer even if it is alone.
-func (s Settings) Files(id string, maxSession time.Duration) map[string]string {
-	all := map[string]string{}
+// Files returns the files of a server that no Observer follows, by name. It is a quorum peer even if it is alone.
+func (s Settings) Files(id string) map[string]string {
+	all, limits := map[string]string{}, s.sessionLines()
+	s.MinSession, s.MaxSession = 0, 0 // stored plans have those lines last
 	for _, f := range s.files(0) {
 		all[f.name] = f.content
 	}
 	all["myid"] = id
-	all["zoo.cfg"] += fmt.Sprintf("standaloneEnabled=false\nmaxSessionTimeout=%d\n", maxSession.Milliseconds())
+	all["zoo.cfg"] += "standaloneEnabled=false\n" + limits
 	return all
 }
 
@@ -160,7 +162,17 @@ func (s Settings) config(server int) string {
 	if s.CommitLogCount > 0 && !s.Rules.SnapshotSizeLimit {
 		b.WriteString("snapshotSizeFactor=0\n")
 	}
-	return b.String() + s.modeLines(server) + s.memberLines(server)
+	return b.String() + s.sessionLines() + s.modeLines(server) + s.memberLines(server)
+}
+
+func (s Settings) sessionLines() (lines string) {
+	if s.MinSession > 0 {
+		lines = fmt.Sprintf("minSessionTimeout=%d\n", s.MinSession.Milliseconds())
+	}
+	if s.MaxSession > 0 {
+		lines += fmt.Sprintf("maxSessionTimeout=%d\n", s.MaxSession.Milliseconds())
+	}
+	return lines
 }
 
 func (s Settings) modeLines(server int) (lines string) {

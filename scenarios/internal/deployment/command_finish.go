@@ -18,7 +18,7 @@ func (d *Deployment) unfinished() []*trap.Guest {
 func (d *Deployment) AwaitFinish() (err error) {
 	since := d.now()
 	d.awaitedFinish = d.HasUnfinished()
-	for len(d.unfinished()) > 0 && d.now().Sub(since) < exitPatience {
+	for len(d.unfinished()) > 0 && d.now().Sub(since) < d.exitPatience() {
 		if err = d.world.Pass(time.Second); err != nil {
 			return err
 		}
@@ -40,11 +40,11 @@ func (d *Deployment) HasUnfinished() bool { return len(d.unfinished()) > 0 }
 
 // exitPatience is how long a program may take to end after SIGTERM. One that finishes its turn first may have to
 // wait until the sessions of several others have expired.
-const exitPatience = 2 * time.Minute
+func (d *Deployment) exitPatience() time.Duration { return 2*time.Minute + d.scenario.SessionPatience }
 
 // AwaitExits waits for the real processes that have been told to stop, and reports those that hang.
 func (d *Deployment) AwaitExits(stoppedAt clock.Instant) (err error) {
-	for slices.ContainsFunc(d.clients, (*trap.Guest).Alive) && d.now().Sub(stoppedAt) < exitPatience {
+	for slices.ContainsFunc(d.clients, (*trap.Guest).Alive) && d.now().Sub(stoppedAt) < d.exitPatience() {
 		if err = d.world.Pass(time.Second); err != nil {
 			return err
 		}

@@ -33,7 +33,11 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	} else if spec.Index == runchecks.ProbeClient {
 		spec.Instance = 1
 	}
-	p, err := programOf(role, place{spec.Instance, spec.Host.Name(), spec.Servers}, d.plan.Rules.TimeZone, d.scenario.View)
+	at := place{spec.Instance, spec.Host.Name(), spec.Servers}
+	if names := private.Of(&spec).ServerNames; names != nil {
+		at.servers = names
+	}
+	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
 	if err != nil {
 		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
 	}

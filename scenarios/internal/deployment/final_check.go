@@ -53,7 +53,7 @@ func (d *Deployment) RunFinalCheck() error {
 	if err := d.awaitServersAgain(); err != nil {
 		return err
 	}
-	since, limit := d.now(), max(exitPatience, d.scenario.Settle)
+	since, limit := d.now(), max(d.exitPatience(), d.scenario.Settle)
 	c := d.startFinalCheck()
 	for !c.ended && d.now().Sub(since) < limit {
 		if err := d.world.Pass(d.policy().Poll); err != nil {

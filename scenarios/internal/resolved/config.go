@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
@@ -28,6 +29,7 @@ type Scenario struct {
 	// RoleHosts returns the hosts of each role, and Addresses is where guests find the servers.
 	RoleHosts func() map[string][]string
 	Addresses []string
+	Names     []string // the same with host names, if the plan gives those to the user's programs
 	Port      net.Port
 	Decode    guest.Decoder // nil: traffic is not recorded
 	// Ensemble is how many servers of ZooKeeper run beside the user's, if their clients are observed. They come first.
@@ -41,6 +43,14 @@ type Scenario struct {
 	Session, Settle time.Duration
 	// Backoff is how much longer than usual a program may need after a long outage.
 	Backoff time.Duration
+	// LongestSession is the most that ZooKeeper's servers grant, if the plan's times follow sessions beyond FormerSessionLimit.
+	LongestSession time.Duration
+	// SessionPatience is how much longer than usual a real process may take to end, because of such a session.
+	SessionPatience time.Duration
+	// Quorum is nil unless deadlines are judged while a minority of the servers is away. Its FailOver is not known yet.
+	Quorum *recorded.Quorum
+	// Stock says which limits of a stock server get a warning.
+	Stock Stock
 	// DefaultSettle says that the scenario has not set its settle time.
 	DefaultSettle bool
 	// Properties are the user's, for which the run waits. It is nil if the plan promises them no progress.
@@ -49,6 +59,15 @@ type Scenario struct {
 	AllChecks   bool
 	GuestChecks GuestChecks
 	AtEnd       []func(*history.End)
+}
+
+// FormerSessionLimit is the longest session that servers granted up to engine 10. Tests have chosen their times for it.
+const FormerSessionLimit = 10 * time.Second
+
+// Stock selects warnings about what a program is allowed here, and would not be by a stock server of ZooKeeper.
+type Stock struct {
+	Refusals      bool // four-letter words, TTL nodes and many connections
+	ShortSessions bool
 }
 
 // Startup says what can show that a system is ready.

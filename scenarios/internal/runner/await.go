@@ -9,7 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
 const (
@@ -130,16 +132,27 @@ func (w *world) awaitScaledFaults() error {
 // program may have to wait for an abandoned session to expire, and then for its own. After a long outage they grow by
 // the backoff too.
 func (w *world) followSessions() {
-	if !w.plan.FollowSessions {
+	s, granted := w.scenario, slices.Max(append(w.sim.SessionTimeouts(), 0))
+	isLong := s.LongestSession > 0 && granted > resolved.FormerSessionLimit
+	if !w.plan.FollowSessions && !isLong {
 		return
 	}
-	excess, backoff := max(0, slices.Max(append(w.sim.SessionTimeouts(), 0))-w.scenario.Session), w.scenario.Backoff
-	if excess+backoff == 0 {
-		return
-	}
-	s := w.scenario
-	s.Session, s.Settle = s.Session+excess, s.Settle+2*(excess+backoff)
+	excess := max(0, granted-s.Session)
+	s.Session, s.Settle = s.Session+excess, s.Settle+2*(excess+s.Backoff)
 	if s.GuestChecks.Patience > 0 {
-		s.GuestChecks.Patience += excess + backoff
+		s.GuestChecks.Patience += excess + s.Backoff
 	}
+	if isLong {
+		w.followLongSession(granted)
+	}
+}
+
+// followLongSession lengthens the times that are fixed, or that a test has set, and that suffice only up to the former limit.
+func (w *world) followLongSession(granted time.Duration) {
+	s, beyond := w.scenario, granted-resolved.FormerSessionLimit
+	s.Settle = max(s.Settle, 2*granted+held.ElectionTime)
+	if s.GuestChecks.Converge > 0 {
+		s.GuestChecks.Converge += 2 * beyond
+	}
+	s.SessionPatience = 7 * beyond // go-zookeeper/zk waits almost seven sessions for the answer to a handshake
 }

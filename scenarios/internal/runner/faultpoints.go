@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -69,7 +70,7 @@ func (w *world) connect(spec *guest.Spec) {
 	spec.Reset = func() bool { return w.sim.ResetsWithReply(client) }
 	if w.deployment.AwaitsReadiness() || slices.ContainsFunc(w.plan.Faults, isOptional) {
 		if w.sim.DNS == nil {
-			w.sim.DNS = &guest.DNS{}
+			w.sim.DNS = w.newDNS()
 		}
 		spec.DNS, _ = w.sim.DNS.(*guest.DNS)
 	}
@@ -84,7 +85,17 @@ func (w *world) connect(spec *guest.Spec) {
 	w.observeRequests(spec)
 }
 
-func isOptional(c fault.Clause) bool { return c.Kind.IsOptional() }
+func isOptional(c fault.Clause) bool { return c.Kind.IsOptional() || awaitsLookup(c) }
+
+func awaitsLookup(c fault.Clause) bool { return c.On == fault.OnLookup }
+
+func (w *world) newDNS() *guest.DNS {
+	dns := &guest.DNS{}
+	if slices.ContainsFunc(w.plan.Faults, awaitsLookup) {
+		dns.Faults.Watch = func(host *simnet.Host, answer func()) { private.Of(w.sim).LookedUp(w.sim, host, answer) }
+	}
+	return dns
+}
 
 // AwaitsRequest reports whether a fault waits for a request of a client, which only a tap can see.
 func AwaitsRequest(c fault.Clause) bool {

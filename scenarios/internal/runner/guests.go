@@ -93,6 +93,9 @@ func (w *world) guestSpec(index int, m *sim.Machine) guest.Spec {
 		spec.Decode = func(*history.Log, int, net.Port) guest.Tap { return nil }
 	}
 	spec.Servers = slices.Clone(w.scenario.Addresses)
+	if index != runchecks.ProbeClient {
+		private.Of(&spec).ServerNames = w.scenario.Names
+	}
 	for i := 1; i <= w.plan.Clients; i++ {
 		spec.Clients = append(spec.Clients, sim.ClientHost(i))
 	}
@@ -118,6 +121,7 @@ func (w *world) addGuestClient(i int) {
 	spec.Role, spec.Instance = role.Name, instance
 	w.equip(&spec, role, m)
 	w.decodeZooKeeper(&spec, role)
+	w.compareWithStock(&spec)
 	w.connect(&spec)
 	w.tapTraffic(&spec, role)
 	g := &guestClient{Guest: w.runtimeOf(role.Kind).Add(spec, role), w: w, client: i, core: private.Of(&spec).CPU}

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // awaitsProperties reports whether the run has yet to wait for a user's conditions and deadlines.
@@ -25,6 +26,9 @@ func (w *world) awaitProperties() error {
 	}
 	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
 	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
+	if q := w.scenario.Quorum; q != nil {
+		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
+	}
 	for left := wait.Stay; left > 0; left = w.scenario.Properties.Remaining(w.log.Sorted(), wait, w.now()) {
 		if err := w.pass(left); err != nil {
 			return err

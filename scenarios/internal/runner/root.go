@@ -20,7 +20,11 @@ func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape
 	if o.Snapshots == nil || p.Root == nil || o.Until > 0 || o.Debugging.StopAt > 0 || watched {
 		return slices.Values([]*tape.Session{nil})
 	}
-	return o.Snapshots.Sessions(tape.Key{Scenario: s.Name, Root: p.Root.Noise}, o.Shared)
+	key := tape.Key{Scenario: s.Name, Root: p.Root.Noise}
+	if s.Names != nil { // the processes have another environment
+		key.Root = ^key.Root
+	}
+	return o.Snapshots.Sessions(key, o.Shared)
 }
 
 // beginRoot is called when the world has no machines yet.

@@ -34,7 +34,9 @@ func (w *world) decodeZooKeeper(spec *guest.Spec, role resolved.Role) {
 
 // connectServer is connect for a server. Only faults that aim at ZooKeeper's clients count what it does as one.
 func (w *world) connectServer(spec *guest.Spec, role resolved.Role) {
-	w.decodeZooKeeper(spec, role)
+	if w.decodeZooKeeper(spec, role); role.UsesZooKeeper {
+		w.compareWithStock(spec)
+	}
 	if role.UsesZooKeeper && w.plan.AimsAtZooKeeper {
 		w.connect(spec)
 	}

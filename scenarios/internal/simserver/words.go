@@ -1,7 +1,10 @@
 package simserver
 
 import (
+	"fmt"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -20,11 +23,12 @@ type WithWords struct {
 	gate         *gate.Gate
 	cfg          node.Config
 	started, now clock.Now
+	shortConf    bool // see engine.Rules
 }
 
 // BootWithWords starts such a server.
-func BootWithWords(cfg node.Config, env host.Env, now clock.Now) (*WithWords, error) {
-	s := &WithWords{cfg: cfg, started: now, now: now}
+func BootWithWords(cfg node.Config, env host.Env, now clock.Now, shortConf bool) (*WithWords, error) {
+	s := &WithWords{cfg: cfg, started: now, now: now, shortConf: shortConf}
 	settings := gate.Config{
 		Ports: []net.Port{host.ClientPort, host.QuorumPort, host.ElectionPort},
 		Now:   func() clock.Instant { return s.now.Mono }, Word: s.answer,
@@ -60,6 +64,10 @@ func (s *WithWords) answer(word string, _ net.Conn) (answer string, ok bool) {
 	}
 	answer = s.report().Answer(word)
 	switch word {
+	case "conf":
+		if !s.shortConf && s.Serving() {
+			answer = s.conf()
+		}
 	case "srst":
 		s.gate.ResetStats()
 	case "crst":
@@ -82,7 +90,28 @@ func (s *WithWords) report() *status.Report {
 	}
 }
 
-// settings is what conf shows.
+// conf is what ZooKeeperServer.dumpConf and QuorumZooKeeperServer.dumpConf print.
+func (s *WithWords) conf() string {
+	var b strings.Builder
+	c, size := &s.cfg, s.report().DirBytes()
+	fmt.Fprintf(&b, "clientPort=%d\nsecureClientPort=-1\n", host.ClientPort)
+	fmt.Fprintf(&b, "dataDir=/simdisk/version-2\ndataDirSize=%[1]d\ndataLogDir=/simdisk/version-2\ndataLogSize=%[1]d\n", size)
+	fmt.Fprintf(&b, "tickTime=%d\nmaxClientCnxns=0\n", c.Tick.Milliseconds())
+	fmt.Fprintf(&b, "minSessionTimeout=%d\nmaxSessionTimeout=%d\n", c.MinSession.Milliseconds(), c.MaxSession.Milliseconds())
+	fmt.Fprintf(&b, "clientPortListenBacklog=-1\nserverId=%v\n", c.ID)
+	if c.Standalone {
+		return b.String()
+	}
+	peerType := 0
+	if slices.Contains(c.Ensemble.Observers(), c.ID) {
+		peerType = 1
+	}
+	fmt.Fprintf(&b, "initLimit=%d\nsyncLimit=%d\nelectionAlg=3\n", c.InitLimit, c.SyncLimit)
+	fmt.Fprintf(&b, "electionPort=%d\nquorumPort=%d\npeerType=%d\nmembership: \n%v", host.ElectionPort, host.QuorumPort, peerType, c.Ensemble)
+	return b.String()
+}
+
+// settings is what conf shows in the plans of earlier engines.
 func (s *WithWords) settings() []status.Setting {
 	millis := func(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
 	c := &s.cfg

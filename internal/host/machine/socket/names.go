@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/zoobreak/zoobreak/net/simnet"
 )
 
 // Names is the host names of a world. The zero value knows only localhost.
@@ -106,6 +108,9 @@ func (n Names) Reverse(address netip.Addr) string {
 // NameFaults is what faults have done to the names and addresses of a world. It implements sim.DNS. The zero value has no
 // faults, and nor has nil.
 type NameFaults struct {
+	// Watch, if set, sees each query of a host, and calls answer when the name server may go on.
+	Watch func(host *simnet.Host, answer func())
+
 	moves        []move // oldest first
 	disturbances []*disturbance
 }

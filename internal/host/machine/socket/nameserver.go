@@ -71,16 +71,23 @@ func parseQuery(b []byte) (q query, ok bool) {
 // answerQuery ignores a malformed query.
 func (st *Stack) answerQuery(d simnet.Datagram) {
 	q, ok := parseQuery(d.Data)
-	if !ok {
-		return
+	switch faults := st.cfg.Names.Faults; {
+	case !ok:
+	case faults != nil && faults.Watch != nil:
+		faults.Watch(st.cfg.Host, func() { st.respond(d.Flow, q) })
+	default:
+		st.respond(d.Flow, q)
 	}
+}
+
+func (st *Stack) respond(asked simnet.Flow, q query) {
 	host := st.cfg.Host
 	records, code := st.cfg.Names.records(q)
 	delay, fail := st.cfg.Names.Faults.Query(host.Name())
 	if fail {
 		records, code = nil, serverFailure
 	}
-	host.SendDatagram(host, simnet.Datagram{Flow: simnet.Flow{From: d.To, To: d.From}, Data: q.response(code, records)}, delay)
+	host.SendDatagram(host, simnet.Datagram{Flow: simnet.Flow{From: asked.To, To: asked.From}, Data: q.response(code, records)}, delay)
 }
 
 // records returns the data of the records that answer a query, and the response code. A name has only A or PTR records.

@@ -1,0 +1,90 @@
+package properties
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// absences are the times in which servers of an ensemble are down or silent. While the others have a quorum, a client must
+// find them, so the clocks of deadlines stop only when a server leaves and when it returns.
+type absences struct {
+	quorum *recorded.Quorum // nil: each fault stops the clocks for as long as it lasts
+	all    []absence
+}
+
+type absence struct {
+	period
+	servers []int
+}
+
+// serversRemovedBy returns the servers that a fault takes away entirely, if it does nothing else. A server that is only slow,
+// or has lost some of its links, can keep its clients and hold up the others.
+func serversRemovedBy(f held.Fault) []int {
+	if hosts := f.On.Hosts; hosts != nil && len(hosts.Clients) == 0 && f.Is("kill", "powerloss", "pause", "isolate") {
+		return hosts.Servers
+	}
+	return nil
+}
+
+// add reports whether it has taken an outage, which it does if that is of the ensemble alone.
+func (a *absences) add(p period, servers []int) bool {
+	if a.quorum == nil || len(servers) == 0 || slices.Max(servers) > a.quorum.Servers {
+		return false
+	}
+	a.all = append(a.all, absence{p, servers})
+	return true
+}
+
+// count returns how many servers are away at some time of a period.
+func (a *absences) count(p period) int {
+	var servers []int
+	for _, x := range a.all {
+		if x.from <= p.to && p.from <= x.to {
+			servers = append(servers, x.servers...)
+		}
+	}
+	slices.Sort(servers)
+	return len(slices.Compact(servers))
+}
+
+// failOver is how long a client may spend on the servers that are away in a period.
+func (a *absences) failOver(p period) time.Duration {
+	if a.quorum == nil {
+		return 0
+	}
+	return time.Duration(a.count(p)) * a.quorum.FailOver
+}
+
+// withDials extends a handshake by the dials that may have gone unanswered before it. Each new connection may try such a server first.
+func (a *absences) withDials(handshake period) period {
+	return period{max(0, handshake.from.Add(-a.failOver(handshake))), handshake.to}
+}
+
+// disturbances returns the parts of the absences in which no clock runs.
+func (a *absences) disturbances() (all periods) {
+	for _, x := range a.all {
+		leaving := period{x.from, x.from}
+		all = append(all, period{x.from, min(x.to, x.from.Add(a.failOver(leaving)))}, period{x.to, x.to})
+		if a.count(leaving) > a.quorum.Tolerates {
+			all = append(all, a.withoutQuorum(leaving))
+		}
+	}
+	return all
+}
+
+// withoutQuorum extends an instant at which too many servers are away, until enough are back and have been found.
+func (a *absences) withoutQuorum(p period) period {
+	back := p.to
+	for _, x := range a.all {
+		back = max(back, x.to)
+	}
+	for _, x := range a.all {
+		if after := (period{x.to + 1, x.to + 1}); x.to >= p.from && x.to < back && a.count(after) <= a.quorum.Tolerates {
+			back = x.to
+		}
+	}
+	return period{p.from, back.Add(a.failOver(period{back + 1, back + 1}))}
+}

@@ -1,0 +1,46 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// compareSessions says so if a finding needs a longer session than earlier releases granted, because its test may have passed
+// with those. Limits that the test has set are no news to it, and an ensemble beside other servers has always granted more.
+func (f *Found) compareSessions(pool *worker.Pool, replays *replayMemo) {
+	const former = resolved.FormerSessionLimit
+	granted, k := longestGranted(f.Outcome.History), f.Plan.Knobs
+	if granted <= former || k.MaxSession != 0 || k.MinSession > clock.Span(former) || f.Plan.GuestServers {
+		return
+	}
+	plan := *f.Plan
+	plan.Knobs.MaxSession = clock.Span(former)
+	shorter := Found{Scenario: f.Scenario, Plan: &plan}
+	out := shorter.runWith(f.Plan.Faults, f.Plan.Lasting, pool, replays)
+	sameRule := func(x outcome.Finding) bool { return x.Rule == f.Finding.Rule }
+	if out == nil || out.Verdict == outcome.Unknown || slices.ContainsFunc(out.Findings(), sameRule) {
+		return
+	}
+	note := fmt.Sprintf("This finding goes away if the servers grant sessions of at most %[1]v, as earlier releases of zoobreak did. Here they granted %[2]v, "+
+		"as a stock server does. If yours have maxSessionTimeout=%[3]d, set --max-session %[1]v, or the test's option or knob of that name.",
+		former, granted, former.Milliseconds())
+	if !slices.Contains(f.Notes, note) {
+		f.Notes = append([]string{note}, f.Notes...)
+	}
+}
+
+func longestGranted(log *history.Log) (longest time.Duration) {
+	for i := range log.Ops {
+		if op := &log.Ops[i]; op.Kind == history.Wire && op.Name == history.Handshake && op.Detail != nil {
+			longest = max(longest, time.Duration(op.Detail.TimeoutMillis)*time.Millisecond)
+		}
+	}
+	return longest
+}

@@ -1,0 +1,4 @@
+package scenarios
+
+// IgnoredSettings is Scenario.ignoredSettings.
+var IgnoredSettings = (*Scenario).ignoredSettings
