@@ -22,11 +22,21 @@ func (p *Process) Eventually(name string, holds bool) {
 //
 // The clock starts again after each fault, once the system has had time to recover. The signature of a failure begins with "within: NAME".
 func (p *Process) Within(name, id string, limit time.Duration) {
-	p.requireName("Within", name)
-	if limit <= 0 {
-		panic(fmt.Sprintf("guest: %s calls Within with the limit %s for %q; it must be positive", p.spec.Name, limit, name))
+	p.stateDeadline("Within", record.Within{Name: name, ID: id, Limit: limit})
+}
+
+// WithinDuringFaults is Within for a limit that holds whatever the network and the servers do, such as the timeout of a call.
+// Its clock stops only while this process is paused or slowed down, or has a wrong clock. The deadline ends with the process.
+func (p *Process) WithinDuringFaults(name, id string, limit time.Duration) {
+	p.stateDeadline("WithinDuringFaults", record.Within{Name: name, ID: id, Limit: limit, DuringFaults: true})
+}
+
+func (p *Process) stateDeadline(method string, d record.Within) {
+	p.requireName(method, d.Name)
+	if d.Limit <= 0 {
+		panic(fmt.Sprintf("guest: %s calls %s with the limit %s for %q; it must be positive", p.spec.Name, method, d.Limit, d.Name))
 	}
-	p.record(record.Within{Name: name, ID: id, Limit: limit})
+	p.record(d)
 }
 
 // Happened meets the deadline with this name and id. It may be repeated, and may come before the call of Within.

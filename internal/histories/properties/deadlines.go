@@ -22,6 +22,8 @@ type deadline struct {
 	due, happened *history.Fact
 	// reused counts the times that it came due again after it was met. That may be a retry, so it opens no new deadline.
 	reused int
+	// owner is set if it holds during faults.
+	owner *owner
 }
 
 // deadlines returns those that were stated before a position.
@@ -48,6 +50,7 @@ func deadlines(log *history.Log, end uint64) (all []*deadline) {
 			d.reused++
 		}
 	}
+	addOwners(log, all, end)
 	return all
 }
 
@@ -57,6 +60,9 @@ func (d *deadline) limit() time.Duration { return statementOf(d.due).Limit }
 func (d *deadline) open(now clock.Instant) period {
 	if d.happened != nil {
 		now = max(d.happened.At, d.due.At)
+	}
+	if d.owner != nil && d.owner.end != nil {
+		now = min(now, d.owner.end.At)
 	}
 	return period{d.due.At, now}
 }
@@ -69,7 +75,7 @@ func nextLook(all []*deadline, calm periods, end *history.Fact) clock.Instant {
 	cutoff := max(recovered, w.Since).Add(held.DeadlineHorizon)
 	next := cutoff
 	for _, d := range all {
-		if d.happened != nil || d.due.At > cutoff || calm.longest(d.open(end.At)).length() > d.limit() {
+		if d.happened != nil || d.due.At > cutoff || d.owner != nil && d.owner.end != nil || d.clockRuns(calm).longest(d.open(end.At)).length() > d.limit() {
 			continue
 		}
 		// Most are met long before their limit, which may be hours.
@@ -95,7 +101,7 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 		}
 		if d.due == nil {
 			tally.Empty = 1
-		} else if longest := calm.longest(d.open(end.At)); d.isDecided(longest, unreadable) {
+		} else if longest := d.clockRuns(calm).longest(d.open(end.At)); d.isDecided(longest, unreadable) {
 			tally.Judged, tally.Longest, tally.Elapsed = 1, longest.length(), d.open(end.At).length()
 			if tally.Longest > d.limit() && !reported[d.name] {
 				reported[d.name] = true
@@ -148,10 +154,15 @@ func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) o
 	if d.happened != nil {
 		last, result = d.happened, "happened only at"
 	}
+	if d.owner != nil && d.owner.end != nil && d.owner.end.Seq < last.Seq {
+		last, result = d.owner.end, "had not happened when it ended at"
+	}
 	f.Evidence = append(nodesNamed(log, statementOf(d.due).ID, last.Seq), d.due.Seq, last.Seq)
 	f.Message = fmt.Sprintf("%q was due for %q within %s, as %s stated at %s, and %s %s",
 		d.name, statementOf(d.due).ID, d.limit(), log.HostName(d.due.Client), d.due.At, result, last.At)
-	if counted != d.open(end.At) {
+	if d.owner != nil {
+		f.Quote = "What a program has stated to be due during faults happens within its limit."
+	} else if counted != d.open(end.At) {
 		f.Detail = fmt.Sprintf("Its clock ran from %s to %s. It stops for each fault, and for %s of recovery.\n",
 			counted.from, counted.to, end.Guest.Wait.Recovery)
 	}

@@ -28,6 +28,8 @@ type Statement struct {
 	Holds bool          `json:"holds,omitempty"` // of a condition
 	ID    string        `json:"id,omitempty"`    // of one deadline among those with the name
 	Limit time.Duration `json:"limit,omitempty"` // of that deadline
+	// DuringFaults says that no fault of the network or the servers stops its clock.
+	DuringFaults bool `json:"during_faults,omitempty"`
 }
 
 // Wait has the times by which a run judges progress after its faults.

@@ -10,7 +10,7 @@ import (
 type (
 	// Eventually has a Name and Holds.
 	Eventually recorded.Statement
-	// Within has a Name, an ID and a Limit.
+	// Within has a Name, an ID, a Limit and DuringFaults.
 	Within recorded.Statement
 	// Happened has a Name and an ID.
 	Happened recorded.Statement

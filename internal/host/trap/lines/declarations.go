@@ -68,7 +68,7 @@ var declarations = map[string]declaration{
 	"unreachable": {usage: "NAME [DETAILS]", parse: parseAssertion(outcome.Unreachable)},
 
 	"eventually": {usage: "NAME true|false", parse: parseEventually},
-	"within":     {usage: "NAME ID LIMIT", parse: parseWithin},
+	"within":     {usage: "NAME ID LIMIT [during-faults]", parse: parseWithin},
 	"happened":   {usage: "NAME ID", parse: parseHappened},
 
 	"leads":   {usage: "[TERM]", ofServer: true, parse: func(a *arguments) record.Request { return record.Leads{Term: uint64(a.optionalNumber())} }},

@@ -23,7 +23,9 @@ func parseWithin(a *arguments) record.Request {
 	name, id := a.propertyName(), a.name()
 	limit, err := time.ParseDuration(a.required())
 	a.check(err == nil && limit > 0, "a time such as 2s must follow the name and the id, which need double quotes if they have blanks")
-	return record.Within{Name: name, ID: id, Limit: limit}
+	option := a.word()
+	a.check(option == "" || option == "during-faults", "only during-faults may follow the time")
+	return record.Within{Name: name, ID: id, Limit: limit, DuringFaults: option != ""}
 }
 
 func parseHappened(a *arguments) record.Request {

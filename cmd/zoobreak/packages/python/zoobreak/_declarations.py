@@ -234,9 +234,12 @@ def eventually(name: str, condition: object) -> None:
     _declare("eventually", _quote(name), str(bool(condition)).lower())
 
 
-def within(name: str, key: str | bytes | int, seconds: float) -> None:
-    """Some process must call happened with this name and key in time. The key is unique among those of the name."""
-    _declare("within", _quote(name), _quote(key), f"{round(seconds * 1e9)}ns")
+def within(name: str, key: str | bytes | int, seconds: float, *, during_faults: bool = False) -> None:
+    """Some process must call happened with this name and key in time. The key is unique among those of the name.
+
+    Faults stop the clock, unless during_faults is set, as for the timeout of a call.
+    """
+    _declare("within", _quote(name), _quote(key), f"{round(seconds * 1e9)}ns", "during-faults" if during_faults else None)
 
 
 def happened(name: str, key: str | bytes | int) -> None:
