@@ -1,16 +1,71 @@
 package scenarios
 
 import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/internal/givingup"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// longCuts returns the faults in which a program may give up.
-func (p *Plan) longCuts() (all []fault.Clause) {
-	for _, c := range p.Faults {
-		if patterns.OutlastsRetries(c) {
-			all = append(all, c)
+// allowGivingUp turns the findings that only show that a program has given up into warnings, and says which long outage the others follow.
+func (set *CheckerSet) allowGivingUp(log *history.Log, out *outcome.Outcome) {
+	if !set.scenario.HasGuests() {
+		return
+	}
+	run := givingup.Run{InGo: !set.kind.commands}
+	for _, span := range log.FaultSpans() {
+		if long, late := set.isHarsh(span); long || late {
+			run.Faults = append(run.Faults, givingup.Fault{FaultSpan: span, Late: !long})
 		}
 	}
-	return all
+	for _, c := range set.own {
+		run.Custom = append(run.Custom, c.Name())
+	}
+	givingup.Allow(log, out, run)
+	givingup.NoteLongOutage(log, out, run.Faults)
+}
+
+// longestUsualOutage is the longest that the first run of a seed has.
+const longestUsualOutage = clock.Span(64 * time.Second)
+
+// isHarsh reports whether a fault is a long outage, or begins after the usual duration. A program may give up at those.
+// A custom fault is neither, because the test asks to survive it.
+func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
+	f, p := span.On.Fault, set.plan
+	i := slices.IndexFunc(p.Faults, func(c fault.Clause) bool {
+		return c.Pattern != "" && f.Is(string(c.Kind)) && c.At == f.At && c.On == f.On
+	})
+	if i < 0 {
+		return false, false
+	}
+	if longest, found := p.longestCut(); found && patterns.OutlastsRetries(p.Faults[i]) {
+		// It keeps its role when shrinking has made it short. Its pattern adds short faults before and after it.
+		return p.Faults[i].For == longest.For, f.At > longest.At
+	}
+	if p.rules().OnlyLongCutsExcuse {
+		return false, false
+	}
+	return f.For > longestUsualOutage && deniesService(span, p.Servers), f.At > clock.Span(set.scenario.Duration)
+}
+
+// longestCut returns the outage that was drawn to outlast the retries of libraries, if the plan has one.
+func (p *Plan) longestCut() (longest fault.Clause, found bool) {
+	for _, c := range p.Faults {
+		if patterns.OutlastsRetries(c) && (!found || c.For > longest.For) {
+			longest, found = c, true
+		}
+	}
+	return longest, found
+}
+
+// deniesService reports whether a fault leaves some client without a quorum. A client must fail over from a minority.
+func deniesService(span history.FaultSpan, servers int) bool {
+	kinds := []fault.Kind{fault.Cut, fault.Isolate, fault.OneWay, fault.Refuse, fault.Kill, fault.PowerLoss, fault.Pause, fault.DNSFail}
+	hosts := span.On.Hosts
+	return slices.Contains(kinds, fault.Kind(span.On.Fault.Kind)) && hosts != nil && (len(hosts.Clients) > 0 || 2*len(hosts.Servers) >= servers)
 }

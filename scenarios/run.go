@@ -68,6 +68,13 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 		s.properties().Forget()
 	}
 	p = s.withSessionLimits(p)
+	if kind := s.forPlan(p).systemKind(); kind.commands && !kind.guests.HasInProcess() {
+		return runAndReadLogs(s, p, o)
+	}
+	return runOnce(s, p, o)
+}
+
+func runOnce(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	if v := s.forPlan(p).newView(p); v != nil {
 		return runWithEitherTimes(s, p, o, v)
 	}

@@ -251,7 +251,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	set.allowForNarrowWindow(out)
 	set.allowForLocalSessions(out)
 	races.SetAside(log, out)
-	runchecks.AllowGivingUp(log, out, set.plan.longCuts())
+	set.allowGivingUp(log, out)
 	runchecks.SetAside(log, out, set.All(), set.plan.rules())
 	if log.End != nil {
 		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack

@@ -135,6 +135,7 @@ type Rules struct {
 	FewerFrames          bool // signatures name neither the user's function nor a deadlock, and the crash of a virtual thread goes unnoticed
 	FirstWordIsLevel     bool // the line that a signature quotes is chosen by the first word like a level, even in the name of a thread
 	UnnamedStalls        bool // the signature of a missed deadline or an unprocessed item does not say whether later ones are done
+	OnlyLongCutsExcuse   bool // a program may give up only in the pattern long-cut, and not at a late fault or in another long outage
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other

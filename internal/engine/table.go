@@ -119,6 +119,7 @@ func For(engine int) Rules {
 		FewerFrames:          until(9),
 		FirstWordIsLevel:     until(9),
 		UnnamedStalls:        until(9),
+		OnlyLongCutsExcuse:   until(10),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),

@@ -57,5 +57,8 @@ func IsRead(op *history.Op) bool {
 	return is(op, wire.OpExists, wire.OpGetData, wire.OpGetChildren, wire.OpGetChildren2, wire.OpSync)
 }
 
+// IsListing reports whether a request reads the children of a node.
+func IsListing(op *history.Op) bool { return is(op, wire.OpGetChildren, wire.OpGetChildren2) }
+
 // IsAnswered reports whether a reply has reached the client.
 func IsAnswered(op *history.Op) bool { return op.Status == history.OK || op.Status == history.Fail }
