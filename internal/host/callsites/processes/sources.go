@@ -20,24 +20,52 @@ type sources struct {
 	found   map[string]string   // by the File of a frame
 }
 
-// buildFiles are in each directory from a module up to the root of its project.
-var buildFiles = []string{"pom.xml", "settings.gradle", "settings.gradle.kts", "build.gradle", "build.gradle.kts", "build.sbt"}
+var (
+	gradleSettings = []string{"settings.gradle", "settings.gradle.kts"}
+	buildFiles     = append([]string{"pom.xml", "build.gradle", "build.gradle.kts", "build.sbt"}, gradleSettings...)
+)
 
 // addDirectory adds the project of a directory, and that of the working directory.
 func (s *sources) addDirectory(dir string) {
 	s.workDir, _ = os.Getwd() // without one, paths stay absolute
-	for _, root := range []string{s.workDir, dir} {
-		for filepath.Dir(root) != root && hasBuildFile(filepath.Dir(root)) {
-			root = filepath.Dir(root)
-		}
+	for _, root := range []string{projectRoot(s.workDir), projectRoot(dir)} {
 		if filepath.IsAbs(root) && filepath.Dir(root) != root && !s.has(root) {
 			s.roots, s.byName = append(s.roots, root), nil
 		}
 	}
 }
 
-func hasBuildFile(dir string) bool {
-	return slices.ContainsFunc(buildFiles, func(name string) bool {
+// projectRoot returns the top directory of the build that a directory belongs to.
+func projectRoot(dir string) string {
+	root := dir
+	for ; filepath.Dir(dir) != dir; dir = filepath.Dir(dir) {
+		if above := filepath.Dir(dir); dir == root && hasAny(above, buildFiles) || includesModule(above, root) {
+			root = above
+		}
+	}
+	return root
+}
+
+// includesModule reports whether the build in a directory has a module further below. Folders that only group modules have no build file.
+func includesModule(dir, module string) bool {
+	if hasAny(dir, gradleSettings) { // Gradle takes the nearest, which may compute the names of its modules
+		return !hasAny(module, gradleSettings)
+	}
+	for _, name := range []string{"pom.xml", "build.sbt"} {
+		text, _ := os.ReadFile(filepath.Join(dir, name)) // a missing file names no module
+		for _, m := range moduleName.FindAllSubmatch(text, -1) {
+			if filepath.Join(dir, strings.TrimSuffix(string(m[1]), "pom.xml")) == module {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+var moduleName = regexp.MustCompile(`(?:<module>|<subproject>|file\(")\s*([^<"]*[^<"\s])`)
+
+func hasAny(dir string, files []string) bool {
+	return slices.ContainsFunc(files, func(name string) bool {
 		_, err := os.Stat(filepath.Join(dir, name))
 		return err == nil
 	})
