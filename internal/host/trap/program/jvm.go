@@ -122,8 +122,8 @@ func parseCommandLine(args []string) (c commandLine) {
 // optionVariables are the variables from which the launcher and the JVM take options.
 var optionVariables = []string{"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"}
 
-func (j *JVM) optionsInVariables() (all []string) {
-	for _, name := range optionVariables {
+func (j *JVM) optionsIn(variables []string) (all []string) {
+	for _, name := range variables {
 		for option := range strings.FieldsSeq(j.variable(name)) {
 			all = append(all, strings.Trim(option, `"'`))
 		}
@@ -133,7 +133,7 @@ func (j *JVM) optionsInVariables() (all []string) {
 
 // userOptions returns the options that the JVM has been given, in its arguments and its variables.
 func (j *JVM) userOptions() []string {
-	all := j.optionsInVariables()
+	all := j.optionsIn(optionVariables)
 	if !j.isTool() {
 		return append(all, parseCommandLine(j.Args).options...)
 	}

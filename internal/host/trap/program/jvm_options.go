@@ -113,9 +113,25 @@ func setsFlag(options []string, flag string) bool {
 	return slices.ContainsFunc(options, func(option string) bool { return flagOf(option) == flag })
 }
 
+const unlock = "UnlockDiagnosticVMOptions"
+
+// startsUnlocked reports whether a variable unlocks the diagnostic options before the JVM reads its arguments.
+// It reads _JAVA_OPTIONS after them, and only the command java of Java 9 or later knows JDK_JAVA_OPTIONS.
+func (j *JVM) startsUnlocked() (unlocked bool) {
+	early := []string{"JAVA_TOOL_OPTIONS"}
+	if j.version() >= 9 && !j.isTool() {
+		early = append(early, "JDK_JAVA_OPTIONS")
+	}
+	for _, option := range j.optionsIn(early) {
+		if flagOf(option) == unlock {
+			unlocked = option == "-XX:+"+unlock
+		}
+	}
+	return unlocked
+}
+
 // leanOptions returns our options for the JVM, which are none if it has them all, as when the launcher executes itself again.
 func (j *JVM) leanOptions(scale float64) []string {
-	const unlock = "UnlockDiagnosticVMOptions"
 	version, users := j.version(), j.userOptions()
 	options := slices.Concat(leanJVM, thresholds(scale), []jvmOption{j.counters()})
 	if scale == warmUpScale {
@@ -132,7 +148,7 @@ func (j *JVM) leanOptions(scale float64) []string {
 			plain = append(plain, o.text)
 		}
 	}
-	if len(diagnostic) > 0 && !setsFlag(j.optionsInVariables(), unlock) { // the user's own must stay locked
+	if len(diagnostic) > 0 && !j.startsUnlocked() { // the user's own must stay locked
 		diagnostic = slices.Concat([]string{"-XX:+" + unlock}, diagnostic, []string{"-XX:-" + unlock})
 	}
 	if version > newestJDK {

@@ -89,6 +89,19 @@ func TestTheUsersOptionsWin(t *testing.T) {
 	assert.Equal(t, once, launched(jvmOf(t, "17", once)), "the launcher may execute itself again")
 }
 
+func TestDiagnosticOptionsAreUnlockedUnlessAnEarlierVariableDoesSo(t *testing.T) {
+	const unlocks = "=-XX:+UnlockDiagnosticVMOptions"
+	for _, j := range []*JVM{
+		jvmOf(t, "17", "java Main", "_JAVA_OPTIONS"+unlocks),
+		jvmOf(t, "1.8.0_472", "java Main", "JDK_JAVA_OPTIONS"+unlocks),
+		jvmOf(t, "17", "javac A.java", "JDK_JAVA_OPTIONS"+unlocks),
+		jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS"+unlocks, "JDK_JAVA_OPTIONS=-XX:-UnlockDiagnosticVMOptions"),
+	} {
+		assert.Contains(t, launched(j), "-XX:+UnlockDiagnosticVMOptions", j.Env)
+	}
+	assert.NotContains(t, launched(jvmOf(t, "17", "java Main", "JDK_JAVA_OPTIONS"+unlocks)), "Unlock")
+}
+
 func TestWhichJVMsCanHaveAnArchive(t *testing.T) {
 	for command, want := range map[string]bool{
 		"java -cp x Main -p 80 --module a": true, "java --add-opens java.base/java.lang=ALL-UNNAMED -jar a.jar": true,
