@@ -66,6 +66,9 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		g.stayDown(ruling.Class)
 		return
 	}
+	if how == (Exit{}) && !wasTold {
+		g.tests.ExitedCleanly(g.kernel.Now())
+	}
 	g.RecordStacks() // Go exits when it has printed them
 	failure := g.crashOf(how)
 	failure.Test = g.tests.Failed()

@@ -12,11 +12,24 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 )
 
-// testFailed begins the line in which the library of a test framework declares that its test has failed.
-const testFailed = Prefix + "test-failed "
+// These begin the lines in which the library of a test framework declares how far its test has got.
+const (
+	testBegan  = Prefix + "test-began "
+	testEnded  = Prefix + "test-ended"
+	testFailed = Prefix + "test-failed "
+)
 
-// Declare takes a line if it declares the failure of a test. Only the first counts. The failure is set if the line is malformed.
+// Declare takes a line if it is one of those. Only the first failure counts. The result's failure is set if the line is malformed.
 func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *history.ProcessFailure) {
+	if rest, begins := strings.CutPrefix(line, testBegan); begins {
+		name, _, _ := strings.Cut(rest, " ")
+		r.unfinished = name
+		return true, nil
+	}
+	if line == testEnded {
+		r.unfinished = ""
+		return true, nil
+	}
 	rest, declares := strings.CutPrefix(line, testFailed)
 	if !declares || r.declared != nil {
 		return declares, nil
@@ -27,6 +40,13 @@ func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *his
 	}
 	test.ReportedAt, r.declared = now, test
 	return true, nil
+}
+
+// ExitedCleanly fails a test that has begun and not ended. The exit code 0 is no evidence that it has reached its assertions.
+func (r *TestReport) ExitedCleanly(now clock.Instant) {
+	if r.unfinished != "" {
+		r.Declare(testFailed+r.unfinished+" EarlyExit the%20process%20exits%20with%200%20before%20the%20test%20has%20ended", now)
+	}
 }
 
 // HasDeclared reports whether a test has declared its failure. The program has then failed, however it ends.

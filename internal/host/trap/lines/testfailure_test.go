@@ -42,3 +42,17 @@ func TestAMalformedFailureOfATestIsABadDeclaration(t *testing.T) {
 	require.Equal(t, history.BadDeclaration, mistake.Kind)
 	require.False(t, r.HasDeclared())
 }
+
+func TestAnExitFailsATestThatHasBegunAndNotEnded(t *testing.T) {
+	var early, late, program TestReport
+	early.Declare(testBegan+"a%20test", 1)
+	late.Declare(testBegan+"a%20test", 1)
+	late.Declare(testEnded, 2)
+	for _, r := range []*TestReport{&early, &late, &program} {
+		r.ExitedCleanly(3)
+	}
+	require.Equal(t, "a test", early.Failed().Name)
+	require.Equal(t, "EarlyExit: the process exits with 0 before the test has ended", early.Failed().Message)
+	require.False(t, late.HasDeclared())
+	require.False(t, program.HasDeclared())
+}

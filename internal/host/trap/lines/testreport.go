@@ -18,7 +18,8 @@ type TestReport struct {
 	lines   []string
 	running []string // what go test -v has printed since a test began, which is before it names the failure
 
-	declared *history.FailedTest
+	declared   *history.FailedTest
+	unfinished string // the name, as a word, of a test that has begun and not ended
 }
 
 // reportFormat is how a runner reports a failed test.
