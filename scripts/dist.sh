@@ -77,19 +77,6 @@ check_inputs() {
   done
 }
 
-# third_party prints the licenses of what is linked into the binary.
-third_party() {
-  local module dir file
-  {
-    echo "Go $(go env GOROOT)"
-    GOOS=$os GOARCH=$arch go list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/zoobreak | LC_ALL=C sort -u
-  } | while read -r module dir; do
-    for file in "$dir"/{LICEN[CS]E,COPYING,NOTICE}* "$dir"/licenses/ftl.txt; do
-      [ ! -f "$file" ] || { printf '\n==== %s: %s\n\n' "$module" "${file##*/}" && cat "$file"; }
-    done
-  done
-}
-
 # prepare puts what all formats hold into $work.
 prepare() {
   local stamp=github.com/zoobreak/zoobreak/internal/lib/release
@@ -101,7 +88,7 @@ prepare() {
       -ldflags "-s -w -X $stamp.Version=v$version -X $stamp.Revision=$revision" ./cmd/zoobreak
   fi
   install -m 644 LICENSE NOTICE "$work/legal"
-  third_party >"$work/legal/THIRD-PARTY"
+  go run ./internal/repo/licenses "$os" "$arch" >"$work/legal/THIRD-PARTY"
 }
 
 # put DIRECTORY FILE... copies files with modes that do not depend on the checkout's.
@@ -158,11 +145,12 @@ pack_maven() {
   [ "$platform" = linux/amd64 ] || return 0
   local tree=$work/maven
   put "$work/bundle" "$work/zoobreak" "$work"/legal/*
-  put "$tree" "$packages/java/Zoobreak.java"
+  mkdir -p "$tree"
   cp -R "$packages/java/src" "$tree"
   sed "s|<version>.*-SNAPSHOT</version>|<version>$version</version>|" "$packages/java/pom.xml" >"$tree/pom.xml"
   mvn -B -q -f "$tree" -Dbundle="$work/bundle" -Dmaven.test.skip -Dproject.build.outputTimestamp="$SOURCE_DATE_EPOCH" package >&2
   cp "$tree/target/zoobreak-$version.jar" "$out"
+  put "$out/maven" "$tree/target/zoobreak-$version"-{sources,javadoc}.jar # dist/*.jar must remain one file
   cp "$tree/pom.xml" "$out/zoobreak-$version.pom"
 }
 
@@ -179,6 +167,7 @@ done
 (cd "$out" && sha256sum zoobreak* >SHA256SUMS)
 
 # Packages of an earlier version would match the same patterns.
-rm -f "$dist"/zoobreak[-_][0-9]*.{tar.gz,deb,whl,tgz,jar,pom}
+rm -f "$dist"/zoobreak[-_][0-9]*.{tar.gz,deb,whl,tgz,jar,pom} "$dist"/maven/zoobreak-*.jar
+[ ! -d "$out/maven" ] || { put "$dist/maven" "$out"/maven/* && rm -r "$out/maven"; }
 mv "$out"/* "$dist"
 cat "$dist/SHA256SUMS"

@@ -24,6 +24,6 @@ jobs:
           sudo dpkg -i "$GITHUB_WORKSPACE"/dist/zoobreak_*_amd64.deb
           [ "$(zoobreak version --json | jq -r .version)" = "$GITHUB_REF_NAME" ]
           zoobreak hunt servers --seeds 1..20
-      - run: gh release create "$GITHUB_REF_NAME" dist/* --draft --verify-tag --notes 'See CHANGELOG.md and docs/install.md.'
+      - run: gh release create "$GITHUB_REF_NAME" $(find dist -type f) --draft --verify-tag --notes 'See CHANGELOG.md and docs/install.md.'
         env:
           GH_TOKEN: ${{ github.token }}

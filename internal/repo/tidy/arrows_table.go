@@ -254,6 +254,7 @@ var simulationArrows = []Arrow{
 	{"internal/testkit/realproc", nil, "leaf: it must not depend on the launcher, whose tests it skips"},
 	{"internal/testkit/testlog", nil, "leaf: it reads the output of tests"},
 	{"internal/repo/exampleplans", to("history/outcome"), "reads the runs that zoobreak prints"},
+	{"internal/repo/licenses", nil, "prints the licenses that the packages ship"},
 	{"internal/repo/skips", to("internal/testkit/testlog"), "counts skipped tests by reason"},
 	{"internal/repo/pins", nil, "has only tests, which replay the pinned plans"},
 	{"scenarios", to("internal/host/trap internal/host/trap/program"), "says why a command cannot run, and where its disk is"},

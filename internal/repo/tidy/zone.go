@@ -66,6 +66,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/testkit/testimage", "copies this machine's programs"},
 	{"internal/testkit/realproc", "asks the real kernel"},
 	{"internal/repo/exampleplans", "runs git and zoobreak"},
+	{"internal/repo/licenses", "runs the go command, and reads the modules' files"},
 	{"internal/repo/skips", "runs the go command"},
 	{"internal/repo/pins", "its tests compile programs, and have guests in Go"},
 	{"internal/testkit/netns", "starts a test again as a process"},

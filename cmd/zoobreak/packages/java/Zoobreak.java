@@ -1,7 +1,6 @@
-// Copy this file into your project, or depend on the Maven artifact. It needs Java 8 and no library. Licensed under the Apache License 2.0.
+// Copy this file into your project, or depend on the Maven artifact. It needs Java 8 and no library.
+// Licensed under the Apache License 2.0. It is generated from src/main/java by SingleFile.java.
 package zoobreak;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -34,12 +33,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -47,16 +49,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Runs a program under zoobreak from a test ({@link #hunt}), and prints the lines that zoobreak reads: declarations,
  * assertions, and the answers of a workload's driver ({@link #drive}).
- *
- * <p>This file also works alone, as a copy. So all that a hunt needs without JUnit is in its nested classes, at the end.
  */
 public final class Zoobreak {
     private static final FileOutputStream OUT = new FileOutputStream(FileDescriptor.out); // System.out may be replaced
@@ -66,108 +68,58 @@ public final class Zoobreak {
 
     /** Returns a hunt of a class with a main method, on the class path of the test. Its plans are named after the test. */
     public static Hunt hunt(Class<?> main, String... arguments) {
-        Hunt hunt = new Hunt(TestName.ofCaller(main, arguments));
+        HuntCommand command = new HuntCommand(TestName.ofCaller(main, arguments), Options.ofClassPath());
         Jvm jvm = new Jvm(main);
         if (Jvm.hasOwnProperties()) {
             jvm.open(main);
-            hunt.runs(jvm.command(Launch.class.getName(), main.getName())).passProperties();
+            command.runs(jvm.command(Launch.class.getName(), main.getName()));
+            command.pass(Launch.PROPERTIES, Jvm.encodedProperties());
         } else {
-            hunt.runs(jvm.command(main.getName()));
+            command.runs(jvm.command(main.getName()));
         }
-        return hunt.runs(Arrays.asList(arguments)).clients(1).finish(true);
+        command.runs(Arrays.asList(arguments));
+        return new Hunt(command).clients(1).finish(true);
     }
 
     /** Returns a hunt of a scenario file. Its plans are named after the test. */
     public static Hunt hunt(Path scenario) {
-        return new Hunt(TestName.ofCaller(null, String.valueOf(scenario.getFileName()))).runs(Collections.singletonList(scenario.toString()));
+        HuntCommand command = new HuntCommand(TestName.ofCaller(null, String.valueOf(scenario.getFileName())), Options.ofClassPath());
+        command.runs(Collections.singletonList(scenario.toString()));
+        return new Hunt(command);
     }
 
     /** A scenario file, or a client of the simulated ensemble. It runs first with its saved plans, and then with seeds. */
     public static final class Hunt {
-        private final List<String> program = new ArrayList<>();
-        private final List<String> flags = new ArrayList<>();
-        private final List<String> huntFlags = new ArrayList<>();
-        private final Map<String, String> programFlags = new TreeMap<>(); // zoobreak refuses them beside a scenario file
-        private final Map<String, String> environment = new TreeMap<>(System.getenv());
-        private TestName name;
-        private String seeds = "20";
+        private final HuntCommand command;
 
-        Hunt(TestName name) { this.name = name; }
+        Hunt(HuntCommand command) { this.command = command; }
 
         /** Sets the number of seeds. The option zoobreak.seeds, N or FIRST..LAST, overrides it; 0 runs only the plans. */
-        public Hunt seeds(int count) { seeds = Integer.toString(count); return this; }
+        public Hunt seeds(int count) { command.seeds(count); return this; }
 
         /** Sets how many processes run the program. */
-        public Hunt clients(int count) { programFlags.put("--clients", Integer.toString(count)); return this; }
+        public Hunt clients(int count) { command.set("clients", Integer.toString(count)); return this; }
 
         /** Says whether the program must exit by itself, as it must by default, or runs until SIGTERM. */
-        public Hunt finish(boolean must) { programFlags.put("--finish", Boolean.toString(must)); return this; }
+        public Hunt finish(boolean must) { command.set("finish", Boolean.toString(must)); return this; }
 
         /** Adds flags that go with a program, such as "--with", "pauses". */
-        public Hunt flags(String... words) { Collections.addAll(flags, words); return this; }
+        public Hunt flags(String... words) { command.flags(words); return this; }
 
         /** Adds flags for the search with seeds, such as "--shrink", "0". */
-        public Hunt huntFlags(String... words) { Collections.addAll(huntFlags, words); return this; }
+        public Hunt huntFlags(String... words) { command.searchFlags(words); return this; }
 
         /** Gives one case of a parameterized test its own folder of plans. */
-        public Hunt named(String folder) { name = name.withCase(folder); return this; }
+        public Hunt named(String folder) { command.nameCase(folder); return this; }
 
         /** Gives the commands of a scenario file this JVM's java on PATH, and the test's class path in CLASSPATH. */
-        public Hunt withClassPath() {
-            environment.put("CLASSPATH", new Jvm(name.testClass).flatClassPath());
-            environment.merge("PATH", Jvm.JAVA.getParent().toString(), (path, bin) -> bin + File.pathSeparator + path);
-            return this;
-        }
+        public Hunt withClassPath() { command.shareClassPath(); return this; }
 
         /**
          * Prints zoobreak's report, and throws an AssertionError with its headline unless all plans and seeds pass.
          * A hunt that cannot be set up throws an IllegalStateException.
          */
-        public void run() throws IOException, InterruptedException { execute(); }
-
-        /** Appends words to the program's command. */
-        Hunt runs(List<String> words) { program.addAll(words); return this; }
-
-        /** Uses a variable, because zoobreak stores the arguments of a program, and a property may be a secret. */
-        Hunt passProperties() {
-            environment.put(Launch.PROPERTIES, Jvm.encodedProperties());
-            return flags("--env=" + Launch.PROPERTIES);
-        }
-
-        Map<String, String> environment() { return environment; }
-
-        /** Returns a result that has passed or was skipped. */
-        Result execute() throws IOException, InterruptedException {
-            Build.keepGradleFromSkipping(name.testClass);
-            List<String> command = new ArrayList<>(Arrays.asList(Binary.find(), "hunt", "--json", "--lifeline"));
-            Collections.addAll(command, "--plans=" + name.plans(), "--out=" + name.out(), "--replay-command=" + Build.replayCommand(name));
-            for (Path former : name.formerFolders()) {
-                Build.print("warning: the plans in " + former + " still run, but this test now keeps its plans in " + name.plans());
-                command.add("--plans=" + former);
-            }
-            programFlags.forEach((flag, value) -> command.add(flag + "=" + value));
-            command.addAll(flags);
-            command.addAll(searchFlags());
-            command.add("--");
-            command.addAll(program);
-            Result result = Command.run(command, environment, name.toString());
-            result.print(name);
-            result.throwUnlessPassed(name);
-            return result;
-        }
-
-        private List<String> searchFlags() {
-            List<String> search = new ArrayList<>();
-            if (!Build.option("plan").isPresent()) {
-                search.add(Build.option("for").map(time -> "--for=" + time).orElse("--seeds=" + Build.option("seeds").orElse(seeds)));
-                search.addAll(huntFlags);
-            }
-            for (String option : Arrays.asList("plan", "shrink", "workers")) {
-                Build.option(option).ifPresent(value -> search.add("--" + option + "=" + value));
-            }
-            Stream.of("no-faults", "keep-going").filter(Build::isOn).forEach(option -> search.add("--" + option));
-            return search;
-        }
+        public void run() throws IOException, InterruptedException { command.execute(); }
     }
 
     /** The process begins to wait for a lock. */
@@ -467,21 +419,154 @@ public final class Zoobreak {
         return text(name);
     }
 
+    /** Collects the arguments and variables of one test's {@code zoobreak hunt}, and runs it. */
+    static final class HuntCommand {
+        final Map<String, String> environment = new TreeMap<>(System.getenv());
+
+        private final Options options;
+        private final List<String> program = new ArrayList<>();
+        private final List<String> flags = new ArrayList<>();
+        private final List<String> searchFlags = new ArrayList<>();
+        private final Map<String, String> settings = new TreeMap<>();
+        private TestName name;
+        private int seeds = 20;
+
+        HuntCommand(TestName name, Options options) {
+            this.name = name;
+            this.options = options;
+        }
+
+        /** Appends words to the program's command. */
+        void runs(List<String> words) { program.addAll(words); }
+
+        void seeds(int count) { seeds = count; }
+
+        /** Sets a flag that has one value. */
+        void set(String flag, String value) { settings.put(flag, value); }
+
+        void flags(String... words) { Collections.addAll(flags, words); }
+
+        /** Adds flags that a replay of one plan leaves out. */
+        void searchFlags(String... words) { Collections.addAll(searchFlags, words); }
+
+        void nameCase(String folder) { name = name.withCase(folder); }
+
+        /** Gives the program a value that may be a secret. zoobreak stores a program's arguments, but not such a variable. */
+        void pass(String variable, String value) {
+            environment.put(variable, value);
+            flags.add("--env=" + variable);
+        }
+
+        void shareClassPath() {
+            environment.put("CLASSPATH", new Jvm(name.testClass).flatClassPath());
+            environment.merge("PATH", Jvm.JAVA.getParent().toString(), (path, bin) -> bin + File.pathSeparator + path);
+        }
+
+        /** Returns a result that has passed or was skipped. */
+        Result execute() throws IOException, InterruptedException {
+            Build build = Build.of(name.module);
+            build.beforeHunt(name.testClass);
+            Optional<String> plan = options.get("plan").map(given -> locate(given, build));
+            if (plan.filter(name::isOfAnotherModule).isPresent()) {
+                return Result.skipped(plan.get() + " is a plan of another test");
+            }
+            UnusedPlans.warnOfTests(name, build);
+            List<String> command = new ArrayList<>(Arrays.asList(Binary.find(options), "hunt", "--json", "--lifeline"));
+            Collections.addAll(command, "--framework=junit", "--test-name=" + name, "--paths-from=" + build.start());
+            Collections.addAll(command, "--plans=" + name.plans(), "--out=" + name.out());
+            command.add("--replay-command=" + build.replayCommand(name).replace("{plan}", planFromStart(plan, build)));
+            for (Path former : name.formerFolders()) {
+                Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
+                command.add("--plans=" + former);
+            }
+            settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
+            command.addAll(flags);
+            command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
+            Stream.of("shrink", "workers").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
+            Stream.of("no-faults", "keep-going").filter(options::isOn).forEach(option -> command.add("--" + option));
+            command.add("--");
+            command.addAll(program);
+            Result result = Command.run(command, environment, name.toString());
+            result.print(name);
+            result.throwUnlessPassed(name);
+            return result;
+        }
+
+        private List<String> search() {
+            String extent = options.get("for").map(time -> "--for=" + time).orElse("--seeds=" + options.get("seeds").orElse(Integer.toString(seeds)));
+            return Stream.concat(Stream.of(extent), searchFlags.stream()).collect(Collectors.toList());
+        }
+
+        /** A plan's path may begin in the working directory, in the module, or where the build was started. */
+        private String locate(String plan, Build build) {
+            if (new File(plan).isAbsolute() || new File(plan).exists()) {
+                return plan;
+            }
+            return Stream.of(build.start(), name.module).map(directory -> new File(directory.toFile(), plan)).filter(File::exists)
+                .findFirst().map(file -> Build.fromHere(file.toPath()).toString()).orElse(plan);
+        }
+
+        /** zoobreak fills in a path from the working directory, unless it was given an absolute one or a plan as a line of text. */
+        private static String planFromStart(Optional<String> given, Build build) {
+            String here = build.shown(Paths.get("")).toString();
+            boolean staysAsGiven = given.map(File::new).filter(file -> file.isAbsolute() || !file.exists()).isPresent();
+            return here.isEmpty() || staysAsGiven ? "{plan}" : Build.shellWord(here) + "/{plan}";
+        }
+    }
+
+    /** The options zoobreak.NAME of a build: a system property, else a variable such as ZOOBREAK_NAME, else JUnit's configuration. */
+    static final class Options {
+        private final Function<String, Optional<String>> configuration;
+
+        Options(Function<String, Optional<String>> configuration) { this.configuration = configuration; }
+
+        /** Reads JUnit's file of configuration, for a hunt that JUnit does not know of. */
+        static Options ofClassPath() {
+            Properties file = new Properties();
+            ClassLoader loader = Optional.ofNullable(Thread.currentThread().getContextClassLoader()).orElseGet(ClassLoader::getSystemClassLoader);
+            try (InputStream content = loader.getResourceAsStream("junit-platform.properties")) {
+                if (content != null) {
+                    file.load(content);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return new Options(key -> Optional.ofNullable(file.getProperty(key)));
+        }
+
+        Optional<String> get(String name) {
+            String variable = "ZOOBREAK_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
+            return Stream.of(System.getProperty("zoobreak." + name), System.getenv(variable), configured(name))
+                .filter(value -> value != null && !value.isEmpty()).findFirst();
+        }
+
+        /** An option without a value is on, as in -Dzoobreak.no-faults. */
+        boolean isOn(String name) {
+            return "".equals(System.getProperty("zoobreak." + name))
+                || get(name).map(value -> !value.matches("(?i)0|f|false")).orElse("".equals(configured(name)));
+        }
+
+        private String configured(String name) { return configuration.apply("zoobreak." + name).map(String::trim).orElse(null); }
+    }
+
     /** The name of a test, and its folders. */
     static final class TestName {
-        private static final Path PLANS = Paths.get("zoobreak-plans");
+        static final Path PLANS = Paths.get("zoobreak-plans");
+
         /** Matches the name that Java or Kotlin gives to the method of a lambda. */
         private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$\\d+|(.+?)\\$lambda[$-].*");
         private static final Pattern REFLECTION = Pattern.compile("(java\\.lang|sun|jdk\\.internal)\\.(reflect|invoke)\\..*");
         private static final int MAX_NAME = 200;
 
         final Class<?> testClass;
-        final String method;
+        final Path module;
+        /** The stack of the call of hunt, or the annotated method without a line. */
+        final List<StackTraceElement> stack;
+        /** The method by which a build tool selects the test in testClass, or null if it must run the whole class. */
+        private final String method;
         private final Path folder;
         /** Where earlier releases kept this test's plans. They took the caller of hunt for the test, and each name as it was. */
         private final List<File> former;
-        /** The stack of the call of hunt, or the annotated method without a line. */
-        private final List<StackTraceElement> stack;
 
         TestName(Class<?> testClass, String method, Path folder, List<File> former, List<StackTraceElement> stack) {
             this.testClass = testClass;
@@ -489,6 +574,7 @@ public final class Zoobreak {
             this.folder = folder;
             this.former = former;
             this.stack = stack;
+            module = Build.moduleOf(testClass);
         }
 
         /** Names the test that is calling hunt. Main is null for a scenario file. */
@@ -537,12 +623,20 @@ public final class Zoobreak {
             return stack.get(0);
         }
 
-        static Optional<Class<?>> load(StackTraceElement frame) {
+        static Optional<Class<?>> load(StackTraceElement frame) { return load(frame.getClassName()); }
+
+        static Optional<Class<?>> load(String className) {
             try {
-                return Optional.of(Class.forName(frame.getClassName(), false, Thread.currentThread().getContextClassLoader()));
+                return Optional.of(Class.forName(className, false, Thread.currentThread().getContextClassLoader()));
             } catch (ClassNotFoundException | LinkageError hidden) {
                 return Optional.empty();
             }
+        }
+
+        /** Returns a class with all that it extends and implements. */
+        static Stream<Class<?>> hierarchy(Class<?> type) {
+            Stream<Class<?>> above = Stream.concat(Stream.of(type.getSuperclass()), Stream.<Class<?>>of(type.getInterfaces()));
+            return Stream.concat(Stream.of(type), above.filter(Objects::nonNull).flatMap(TestName::hierarchy));
         }
 
         static String withoutLambda(String method) {
@@ -580,46 +674,182 @@ public final class Zoobreak {
             return new TestName(testClass, method, folder.resolve(portable(name)), cases, stack);
         }
 
-        Path plans() { return PLANS.resolve(folder); }
+        Path plans() { return Build.fromHere(module).resolve(PLANS).resolve(folder); }
 
-        Path out() { return Paths.get("zoobreak-out").resolve(folder); }
+        Path out() { return Build.fromHere(module).resolve("zoobreak-out").resolve(folder); }
 
-        /** Returns those that have plans. */
+        /** Returns those that have plans. Earlier releases kept them in the working directory, even if that was not the module's. */
         List<Path> formerFolders() {
-            return former.stream()
+            return Stream.concat(former.stream(), Stream.of(PLANS.resolve(folder).toFile()))
                 .filter(f -> Optional.ofNullable(f.list((parent, name) -> name.endsWith(".json"))).map(names -> names.length > 0).orElse(false))
                 .map(File::toPath).filter(path -> !path.equals(plans())).distinct().collect(Collectors.toList());
         }
+
+        /** A replay also builds the modules that its own depends on, and gives the plan to their hunts. */
+        boolean isOfAnotherModule(String plan) {
+            Matcher kept = Pattern.compile("(.*/)?" + PLANS + "/(.+)/[^/]+\\.json").matcher(plan);
+            if (!kept.matches() || new File(plan).isAbsolute() || !new File(plan).exists() || folder.toString().equals(kept.group(2))) {
+                return false;
+            }
+            return Stream.of(module.resolve(PLANS), PLANS).map(Build::real).noneMatch(Build.real(Paths.get(plan))::startsWith);
+        }
+
+        /** Returns the name of the class without its package, as build tools take it. */
+        String selectedClass() { return testClass.getName().replaceAll(".*\\.", ""); }
+
+        /** A name that Kotlin allows may have characters that mean something else to a build tool. */
+        Optional<String> selectedMethod() { return Optional.ofNullable(method).filter(name -> !name.matches(".*[,+#!%*?].*")); }
 
         @Override
         public String toString() { return testClass.getSimpleName() + "." + folder.subpath(1, folder.getNameCount()); }
     }
 
-    /** The build tool that runs the test: its options, its console and its commands. */
-    static final class Build {
-        private static boolean warnedOfCache;
+    /** Warns of folders of plans that no test runs, as after a test was renamed. */
+    static final class UnusedPlans {
+        private static final Set<Path> CHECKED = new HashSet<>();
 
-        private Build() {}
+        private UnusedPlans() {}
 
-        static boolean isGradle() { return System.getProperty("org.gradle.test.worker") != null; }
+        /** Looks at all folders of a module, once. A build may run only some tests, so it asks whether their methods exist. */
+        static synchronized void warnOfTests(TestName any, Build build) {
+            if (CHECKED.add(any.module)) {
+                ofMissingTests(any.module, any.testClass.getClassLoader()).forEach(folder -> warn(folder, build));
+            }
+        }
+
+        /** Looks at the folders of one method, after its cases have run. */
+        static void warnOfCases(Path method, Set<Path> used, Build build) {
+            withPlans(method).filter(folder -> !used.contains(folder)).forEach(folder -> warn(folder, build));
+        }
+
+        private static void warn(Path folder, Build build) {
+            Build.warn("no test runs the plans in " + build.shown(folder) + "; give the folder its test's new name, or delete it");
+        }
+
+        static List<Path> ofMissingTests(Path module, ClassLoader loader) {
+            Path root = module.resolve(TestName.PLANS);
+            return withPlans(root).map(root::relativize).filter(folder -> folder.getNameCount() >= 2).map(folder -> folder.subpath(0, 2)).distinct()
+                .filter(folder -> folder.getName(0).toString().matches("(\\w+\\.)*[A-Z]\\w*")) // others are pytest's, or were shortened
+                .filter(folder -> !mayExist(folder.getName(0).toString(), folder.getName(1).toString(), module, loader))
+                .map(root::resolve).collect(Collectors.toList());
+        }
+
+        private static Stream<Path> withPlans(Path top) {
+            return filesBelow(top).stream().filter(file -> file.toString().endsWith(".json")).map(Path::getParent).distinct();
+        }
+
+        private static List<Path> filesBelow(Path top) {
+            try (Stream<Path> all = Files.walk(top)) {
+                return all.sorted().collect(Collectors.toList());
+            } catch (IOException | UncheckedIOException missing) {
+                return Collections.emptyList();
+            }
+        }
+
+        private static boolean mayExist(String className, String folder, Path module, ClassLoader loader) {
+            List<String> names = Arrays.asList(className.split("\\."));
+            for (int end = 1; end <= names.size(); end++) {
+                try {
+                    Stream<Class<?>> types = Stream.of(Class.forName(String.join(".", names.subList(0, end)), false, loader));
+                    for (String nested : names.subList(end, names.size())) {
+                        types = types.flatMap(TestName::hierarchy).flatMap(type -> Stream.<Class<?>>of(type.getDeclaredClasses()))
+                            .filter(type -> type.getSimpleName().equals(nested));
+                    }
+                    return hasMethod(types.flatMap(TestName::hierarchy), folder);
+                } catch (LinkageError cannotTell) {
+                    return true;
+                } catch (ClassNotFoundException e) {
+                    // These names may be those of a package.
+                }
+            }
+            // Another of Gradle's source sets has the same folder of plans, and another class path.
+            String topLevel = className.replaceAll("(^|\\.)([A-Z]\\w*)\\..*", "$1$2").replace('.', '/');
+            return filesBelow(module.resolve("src")).stream()
+                .anyMatch(file -> file.toString().matches(".*/(java|kotlin|groovy|scala)/" + topLevel + "\\.\\w+"));
+        }
+
+        /** A folder's name may go on with the parameters of an overloaded method, with a program, or with the number of a lambda. */
+        private static boolean hasMethod(Stream<Class<?>> types, String folder) {
+            List<String> methods = types.flatMap(type -> Stream.of(type.getDeclaredMethods())).map(Method::getName).collect(Collectors.toList());
+            return methods.stream().anyMatch(method -> folder.equals(TestName.slug(method))
+                || folder.matches(Pattern.quote(TestName.portable(method)) + "([-$].*)?")
+                || folder.startsWith(method + "_") && Collections.frequency(methods, method) > 1);
+        }
+    }
+
+    /** The tool that runs the test: its directories, its console and its commands. This class itself stands for an unknown one. */
+    static class Build {
+        /** The real path of the module that has the test. */
+        final Path module;
+
+        Build(Path module) { this.module = module; }
+
+        static Build of(Path module) {
+            if (Gradle.runsThis()) {
+                return Gradle.running(module);
+            }
+            return Maven.runsThis() || Files.exists(module.resolve("pom.xml")) ? Maven.running(module) : new Build(module);
+        }
+
+        /** Returns the directory in which the build was started. Printed commands and paths work there. */
+        Path start() { return module; }
+
+        /** Returns the command that runs the test with the plan {plan}. */
+        String replayCommand(TestName test) { return "export ZOOBREAK_PLAN={plan}  # and run " + test + " again"; }
+
+        void beforeHunt(Class<?> testClass) throws IOException {}
+
+        /** Returns a path as it opens from {@link #start}. */
+        final Path shown(Path path) { return start().relativize(path.toAbsolutePath().normalize()); }
+
+        /** A build can give its tests another working directory, such as one that it cleans. */
+        static Path moduleOf(Class<?> testClass) {
+            Path here = real(Paths.get(""));
+            if (Gradle.runsThis()) {
+                return Jvm.locationOf(testClass).flatMap(Gradle::moduleOf).filter(here::startsWith).orElse(here);
+            }
+            String base = System.getProperty("basedir");
+            return Maven.runsThis() && base != null && new File(base).isDirectory() ? real(Paths.get(base)) : here;
+        }
+
+        static Path fromHere(Path absolute) { return real(Paths.get("")).relativize(absolute.normalize()); }
+
+        static Path real(Path path) {
+            try {
+                return path.toRealPath();
+            } catch (IOException missing) {
+                return path.toAbsolutePath().normalize();
+            }
+        }
+
+        /** Returns the module's directory, and then those above it. */
+        static List<Path> ancestors(Path module) {
+            List<Path> all = new ArrayList<>();
+            for (Path directory = module; directory != null; directory = directory.getParent()) {
+                all.add(directory);
+            }
+            return all;
+        }
+
+        /** Returns no text for a file that cannot be read. */
+        static String textOf(Path file) {
+            try {
+                return new String(Files.readAllBytes(file), UTF_8);
+            } catch (IOException e) {
+                return "";
+            }
+        }
+
+        static String shellWord(String word) { return word.matches("[\\w./#,:=@-]+") ? word : "'" + word.replace("'", "'\\''") + "'"; }
 
         /** Reports whether this JVM's standard streams belong to the build tool, which talks to its fork over them. */
-        static boolean ownsStreams() { return isGradle() || System.getProperty("surefire.test.class.path") != null; }
+        static boolean ownsStreams() { return Gradle.runsThis() || Maven.runsThis(); }
 
-        /** Returns the system property zoobreak.NAME, or else the variable ZOOBREAK_NAME. */
-        static Optional<String> option(String name) {
-            String variable = "ZOOBREAK_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-            return Stream.of(System.getProperty("zoobreak." + name), System.getenv(variable)).filter(v -> v != null && !v.isEmpty()).findFirst();
-        }
-
-        /** A property without a value is on, as in -Dzoobreak.no-faults. */
-        static boolean isOn(String name) {
-            return "".equals(System.getProperty("zoobreak." + name)) || option(name).filter(value -> !value.matches("(?i)0|f|false")).isPresent();
-        }
+        static void warn(String text) { print("warning: " + text); }
 
         /** Gradle hides System.out and the messages of exceptions, but shows the real standard error of its workers. */
         static void print(String text) {
-            if (!isGradle()) {
+            if (!Gradle.runsThis()) {
                 System.out.println(text);
                 return;
             }
@@ -629,20 +859,253 @@ public final class Zoobreak {
                 throw new UncheckedIOException(e);
             }
         }
+    }
 
-        /** Gradle skips a test task whose inputs are unchanged, and knows neither plans nor seeds as inputs. */
-        static synchronized void keepGradleFromSkipping(Class<?> testClass) throws IOException {
-            if (!isGradle() || gradleSays("(?m)^[^/\\n]*doNotTrackState[ (]*['\"]zoobreak", "build.gradle", "build.gradle.kts")) {
+    /** One call of Maven. A replay keeps those of its arguments that decide whether and how a test runs. */
+    static final class Maven extends Build {
+        private static final String LAUNCHER = "org.codehaus.plexus.classworlds.launcher.Launcher";
+        private static final String WRAPPER = "org.apache.maven.wrapper.MavenWrapperMain";
+        private static final String KEPT = "-(P|f|s|gs|t|gt)|--(activate-profiles|file|(global-)?(settings|toolchains))";
+        private static final String FROM_INTEGRATION = "((pre|post)-)?integration-test|verify|install|deploy";
+        /** Matches the properties that select tests or seeds, or that would hide the failure. */
+        private static final String REPLACED = "(it\\.)?test|zoobreak\\.(?!binary$).*|.*failIfNo.*|maven\\.test\\.failure\\.ignore|.*\\.rerunFailing.*";
+        private static final String PUBLIC = "zoobreak\\.binary|maven\\.repo\\.local|jvm|revision|.*\\.version";
+
+        private final Path start;
+        private final String launcher;
+        private final boolean reportsAsFailsafe;
+        private final List<String> goals = new ArrayList<>();
+        private final List<String> kept = new ArrayList<>();
+        private final List<String> withheld = new ArrayList<>();
+        private Path root;
+
+        Maven(Path module, Path start, String launcher, List<String> arguments, boolean reportsAsFailsafe) {
+            super(module);
+            this.start = start;
+            this.launcher = launcher;
+            this.reportsAsFailsafe = reportsAsFailsafe;
+            root = start;
+            for (Iterator<String> words = arguments.stream().flatMap(Maven::detachValue).iterator(); words.hasNext();) {
+                String word = words.next();
+                if (word.matches(KEPT + "|-(D|pl|rf)|--(define|projects|resume-from)") && words.hasNext()) {
+                    readOption(word, words.next());
+                } else if (!word.startsWith("-")) {
+                    goals.add(word);
+                }
+            }
+        }
+
+        static boolean runsThis() { return System.getProperty("surefire.test.class.path") != null; }
+
+        /** Only Maven's process has its directory and its exact arguments. A daemon or an IDE has none, so the top POM stands in. */
+        static Maven running(Path module) {
+            boolean failsafe = runsThis() && reportsAsFailsafe(commandLine(Paths.get("/proc/self")));
+            for (Path process = Paths.get("/proc/self"); runsThis() && Files.exists(process); process = parentOf(process)) {
+                List<String> words = commandLine(process);
+                int main = Math.max(words.indexOf(LAUNCHER), words.indexOf(WRAPPER));
+                if (main >= 0) {
+                    Path start = real(process.resolve("cwd"));
+                    boolean wrapped = words.contains(WRAPPER) || words.stream().anyMatch(word -> word.matches("-Dmaven\\.home=.*/wrapper/dists/.*"));
+                    return new Maven(module, start, wrapped ? wrapperFrom(start) : "mvn", words.subList(main + 1, words.size()), failsafe);
+                }
+            }
+            Path top = ancestors(module).stream().filter(dir -> Files.exists(dir.resolve("pom.xml"))).reduce((inner, outer) -> outer).orElse(module);
+            return new Maven(module, top, "mvn", Arrays.asList(System.getenv().getOrDefault("MAVEN_CMD_LINE_ARGS", "").split(" +")), failsafe);
+        }
+
+        private static List<String> commandLine(Path process) { return Arrays.asList(textOf(process.resolve("cmdline")).split("\0")); }
+
+        private static Path parentOf(Path process) {
+            Matcher parent = Pattern.compile("(?m)^PPid:\\s*(\\d+)").matcher(textOf(process.resolve("status")));
+            return Paths.get("/proc", parent.find() ? parent.group(1) : "0");
+        }
+
+        private static String wrapperFrom(Path start) {
+            return ancestors(start).stream().map(dir -> dir.resolve("mvnw")).filter(Files::exists).findFirst()
+                .map(script -> script.getParent().equals(start) ? "./mvnw" : start.relativize(script).toString()).orElse("mvn");
+        }
+
+        /** Both plugins start the same program. Its last arguments are a directory, a name for dumps, and files of settings there. */
+        private static boolean reportsAsFailsafe(List<String> fork) {
+            for (int i = Math.max(fork.size() - 4, 0); i + 2 < fork.size(); i++) {
+                File settings = new File(fork.get(i), fork.get(i + 2));
+                if (settings.isFile()) {
+                    return Pattern.compile("(?m)^reportsDirectory=.*/failsafe-reports").matcher(textOf(settings.toPath())).find();
+                }
+            }
+            return false;
+        }
+
+        private static Stream<String> detachValue(String word) {
+            Matcher attached = Pattern.compile("(?s)(--[a-z-]+)=(.*)|(-[DPs]|-f(?!(?:ae|f|n|os)$))=?(.+)").matcher(word);
+            if (!attached.matches()) {
+                return Stream.of(word);
+            }
+            return attached.group(1) == null ? Stream.of(attached.group(3), attached.group(4)) : Stream.of(attached.group(1), attached.group(2));
+        }
+
+        private void readOption(String option, String value) {
+            if (option.matches("-D|--define")) {
+                readProperty(value);
+            } else if (option.equals("-P")) {
+                kept.add(shellWord(option + value));
+            } else if (option.matches(KEPT)) {
+                kept.add(option + " " + shellWord(value));
+            }
+            if (option.matches("-f|--file")) {
+                Path pom = real(start.resolve(value));
+                root = Files.isDirectory(pom) ? pom : pom.getParent();
+            }
+        }
+
+        /** Reports store the command. So it has only values that are no secrets: switches, and those by which a POM activates a profile. */
+        private void readProperty(String definition) {
+            String[] parts = definition.split("=", 2);
+            if (parts[0].matches(REPLACED)) {
                 return;
             }
-            Optional<Path> classes = Jvm.locationOf(testClass);
-            boolean changed = classes.isPresent() && changeAnInput(Paths.get("src"), classes.get());
-            // The build cache has a result under the inputs from before that change, which a new checkout has again.
-            boolean canSkip = !changed || gradleSays("(?m)^\\s*org\\.gradle\\.caching\\s*[=:]\\s*true", "gradle.properties");
-            if (canSkip && !warnedOfCache) {
-                warnedOfCache = true;
-                print("warning: Gradle may reuse this result for other plans or seeds; add doNotTrackState(\"zoobreak\") to the task test");
+            boolean isPublic = parts.length == 1 || parts[1].matches("(?i)|true|false") || parts[0].matches(PUBLIC)
+                || Stream.concat(Stream.of(root), ancestors(module).stream())
+                    .anyMatch(dir -> textOf(dir.resolve("pom.xml")).contains("<value>" + parts[1] + "</value>"));
+            if (isPublic) {
+                kept.add(shellWord("-D" + definition));
+            } else if (parts[0].matches("[\\w.-]+") && !parts[0].matches("(excludedG|g)roups")) {
+                withheld.add("-D" + parts[0]);
             }
+        }
+
+        @Override
+        Path start() { return start; }
+
+        @Override
+        String replayCommand(TestName test) {
+            boolean reachesFailsafe = goals.stream().anyMatch(goal -> goal.matches(FROM_INTEGRATION + "|.*failsafe.*"));
+            boolean mayBeFailsafe = reachesFailsafe || goals.stream().allMatch(String::isEmpty);
+            boolean failsafe = reportsAsFailsafe || mayBeFailsafe && test.selectedClass().matches("IT[A-Z].*|.*IT(Case)?(\\$.*)?");
+            List<String> words = new ArrayList<>(Arrays.asList(launcher, replayGoals(failsafe)));
+            words.addAll(kept);
+            if (!root.equals(module)) {
+                Collections.addAll(words, "-pl", shellWord(root.relativize(module).toString()), "-am");
+                words.add("-D" + (failsafe ? "failsafe" : "surefire") + ".failIfNoSpecifiedTests=false");
+            }
+            words.add((failsafe ? "-Dit.test=" : "-Dtest=") + shellWord(test.selectedClass() + test.selectedMethod().map("#"::concat).orElse("")));
+            words.add("-Dzoobreak.plan={plan}");
+            return String.join(" ", words) + (withheld.isEmpty() ? "" : "  # add your " + String.join(", ", withheld));
+        }
+
+        /** A replay never installs or deploys. Failsafe fails a build only in its goal verify. */
+        private String replayGoals(boolean failsafe) {
+            List<String> direct = goals.stream().filter(goal -> goal.matches(".*" + (failsafe ? "failsafe" : "surefire") + "(-plugin)?:.*"))
+                .map(Build::shellWord).collect(Collectors.toList());
+            if (!direct.isEmpty()) {
+                boolean lacksVerify = failsafe && direct.stream().noneMatch(goal -> goal.contains(":verify"));
+                return "test-compile " + String.join(" ", direct) + (lacksVerify ? " failsafe:verify" : "");
+            }
+            if (failsafe || goals.stream().anyMatch(goal -> goal.matches(FROM_INTEGRATION))) {
+                return "verify";
+            }
+            return goals.contains("package") ? "package" : "test";
+        }
+    }
+
+    /** One test task of Gradle. It skips a task whose inputs are unchanged, and knows neither plans nor seeds as inputs. */
+    static final class Gradle extends Build {
+        private static final Pattern TOKEN = Pattern.compile("(?<!:)//.*|(?s:(?<![*\\w])/\\*.*?\\*/)|doNotTrackState[ (]*['\"]zoobreak|[{};\\n]");
+        private static boolean warnedOfCache;
+
+        private final Path root;
+        private final Path start;
+        private final String task;
+
+        Gradle(Path module, Path shellDirectory, String task) {
+            super(module);
+            this.task = task;
+            root = ancestors(module).stream()
+                .filter(dir -> Files.exists(dir.resolve("settings.gradle")) || Files.exists(dir.resolve("settings.gradle.kts")))
+                .findFirst().orElse(module);
+            start = shellDirectory.startsWith(root) ? shellDirectory : root;
+        }
+
+        static boolean runsThis() { return System.getProperty("org.gradle.test.worker") != null; }
+
+        /** A worker has the variables of the shell that has called Gradle, and a temporary directory with the name of its task. */
+        static Gradle running(Path module) {
+            Matcher task = Pattern.compile(".*/tmp/([^/]+)/work").matcher(System.getProperty("org.gradle.internal.worker.tmpdir", ""));
+            return new Gradle(module, real(Paths.get(System.getenv().getOrDefault("PWD", "/"))), task.matches() ? task.group(1) : "test");
+        }
+
+        /** Knows the usual place of classes, MODULE/build/classes/LANGUAGE/SOURCE_SET. */
+        static Optional<Path> moduleOf(Path classes) {
+            Matcher usual = Pattern.compile("(.+)/build/classes/[^/]+/[^/]+").matcher(real(classes).toString());
+            return usual.matches() ? Optional.of(Paths.get(usual.group(1))).filter(dir -> Files.exists(dir.resolve("src"))) : Optional.empty();
+        }
+
+        @Override
+        Path start() { return start; }
+
+        @Override
+        String replayCommand(TestName test) {
+            Path wrapper = root.resolve("gradlew");
+            String launcher = !Files.exists(wrapper) ? "gradle" : start.equals(root) ? "./gradlew" : start.relativize(wrapper).toString();
+            String project = start.equals(module) ? "" : " -p " + shellWord(start.relativize(module).toString());
+            return "ZOOBREAK_PLAN={plan} " + launcher + project + " " + shellWord(task) + " --tests "
+                + shellWord(test.selectedClass() + test.selectedMethod().map("."::concat).orElse(""));
+        }
+
+        @Override
+        void beforeHunt(Class<?> testClass) throws IOException {
+            synchronized (Gradle.class) {
+                if (isUntracked()) {
+                    return;
+                }
+                Optional<Path> classes = Jvm.locationOf(testClass);
+                boolean changed = classes.isPresent() && changeAnInput(module.resolve("src"), classes.get());
+                // The build cache has a result under the inputs from before that change, which a new checkout has again.
+                if ((!changed || usesBuildCache()) && !warnedOfCache) {
+                    warnedOfCache = true;
+                    warn("Gradle may reuse this result for other plans or seeds; add doNotTrackState(\"zoobreak\") to the task " + task);
+                }
+            }
+        }
+
+        /** Reports whether a build file calls doNotTrackState for this task of this project. If that is unclear, it does not. */
+        boolean isUntracked() {
+            String thisTask = "(?s).*(\\b" + Pattern.quote(task) + "\\b|withType\\W+Test\\b).*";
+            for (Path directory : ancestors(module)) {
+                for (String file : Arrays.asList("build.gradle", "build.gradle.kts")) {
+                    for (String scope : scopesOfUntracking(textOf(directory.resolve(file)))) {
+                        boolean forThisProject = scope.contains("allprojects") || directory.equals(module) != scope.contains("subprojects");
+                        if (directory.startsWith(root) && forThisProject && scope.matches(thisTask) && !scope.matches("(?s).*\\b(project|if)\\b.*")) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
+        }
+
+        /** Returns, for each such call, the text before the braces around it, and that before it on its line. */
+        private static List<String> scopesOfUntracking(String script) {
+            List<String> scopes = new ArrayList<>();
+            List<String> blocks = new ArrayList<>();
+            Matcher token = TOKEN.matcher(script);
+            for (int from = 0; token.find(); from = token.end()) {
+                String before = script.substring(from, token.start());
+                if (token.group().equals("{")) {
+                    blocks.add(before);
+                } else if (token.group().equals("}") && !blocks.isEmpty()) {
+                    blocks.remove(blocks.size() - 1);
+                } else if (token.group().startsWith("doNotTrackState")) {
+                    scopes.add(String.join(" ", blocks) + " " + before);
+                }
+            }
+            return scopes;
+        }
+
+        private boolean usesBuildCache() {
+            Path home = Paths.get(System.getenv().getOrDefault("GRADLE_USER_HOME", System.getProperty("user.home") + "/.gradle"));
+            Pattern caching = Pattern.compile("(?m)^\\s*org\\.gradle\\.caching\\s*[=:]\\s*true");
+            return Stream.of(root, home).anyMatch(dir -> caching.matcher(textOf(dir.resolve("gradle.properties"))).find());
         }
 
         /**
@@ -662,73 +1125,6 @@ public final class Zoobreak {
             Files.createDirectories(classes.getParent().getParent().resolveSibling("resources").resolve(classes.getFileName()));
             return true;
         }
-
-        private static boolean gradleSays(String regex, String... files) throws IOException {
-            List<Path> directories = ancestors();
-            directories.add(Paths.get(System.getenv().getOrDefault("GRADLE_USER_HOME", System.getProperty("user.home") + "/.gradle")));
-            for (Path directory : directories) {
-                for (String name : files) {
-                    Path file = directory.resolve(name);
-                    if (Files.isReadable(file) && Pattern.compile(regex).matcher(new String(Files.readAllBytes(file), UTF_8)).find()) {
-                        return true;
-                    }
-                }
-            }
-            return false;
-        }
-
-        /** Returns the working directory, which is the module's, and those above it. */
-        private static List<Path> ancestors() {
-            List<Path> all = new ArrayList<>();
-            for (Path directory = Paths.get("").toAbsolutePath(); directory != null; directory = directory.getParent()) {
-                all.add(directory);
-            }
-            return all;
-        }
-
-        /** Returns the command that runs the test with the plan {plan}, from the root of the build. */
-        static String replayCommand(TestName test) {
-            if (isGradle()) {
-                return gradleCommand(test, ancestors());
-            }
-            if (ownsStreams() || Files.exists(Paths.get("pom.xml"))) {
-                return mavenCommand(test, ancestors()) + reminder(Jvm.PROPERTIES.keySet(), System.getenv("MAVEN_CMD_LINE_ARGS"));
-            }
-            return "export ZOOBREAK_PLAN={plan}  # and run " + test + " again";
-        }
-
-        static String gradleCommand(TestName test, List<Path> ancestors) {
-            Path module = ancestors.get(0);
-            Path root = ancestors.stream()
-                .filter(dir -> Files.exists(dir.resolve("settings.gradle")) || Files.exists(dir.resolve("settings.gradle.kts")))
-                .findFirst().orElse(module);
-            String project = root.equals(module) ? "" : "-p " + shellWord(root.relativize(module).toString()) + " ";
-            return "ZOOBREAK_PLAN={plan} " + (Files.exists(root.resolve("gradlew")) ? "./gradlew " : "gradle ") + project
-                + "test --tests " + shellWord(shortName(test) + "." + test.method);
-        }
-
-        static String mavenCommand(TestName test, List<Path> ancestors) {
-            Path module = ancestors.get(0);
-            Path root = ancestors.stream().filter(dir -> Files.exists(dir.resolve("pom.xml"))).reduce((inner, outer) -> outer).orElse(module);
-            boolean failsafe = shortName(test).matches("IT[A-Z].*|.*IT(Case)?");
-            String modules = root.equals(module) ? "" : " -pl " + shellWord(root.relativize(module).toString())
-                + " -am -D" + (failsafe ? "failsafe" : "surefire") + ".failIfNoSpecifiedTests=false";
-            return (failsafe ? "mvn verify" : "mvn test") + modules + (failsafe ? " -Dit.test=" : " -Dtest=")
-                + shellWord(shortName(test) + "#" + test.method) + " -Dzoobreak.plan={plan}";
-        }
-
-        /** Returns a comment that names the properties which Maven's arguments have set. Their values may be secrets. */
-        static String reminder(Set<String> properties, String arguments) {
-            String given = properties.stream()
-                .filter(name -> name.matches("[\\w.-]+") && arguments != null)
-                .filter(name -> Pattern.compile("(^| )-D ?" + Pattern.quote(name) + "([= ]|$)").matcher(arguments).find())
-                .map(name -> "-D" + name).collect(Collectors.joining(", "));
-            return given.isEmpty() ? "" : "  # add your " + given;
-        }
-
-        private static String shortName(TestName test) { return test.testClass.getName().replaceAll(".*\\.", ""); }
-
-        private static String shellWord(String word) { return word.matches("[\\w./#-]+") ? word : "'" + word.replace("'", "'\\''") + "'"; }
     }
 
     /** A command line that starts a JVM like this one, without its agents and its sizes. */
@@ -738,13 +1134,18 @@ public final class Zoobreak {
         /** Matches the options without which the test's code would not link or not behave alike. */
         private static final Pattern FORWARDED = Pattern.compile("--(add-(opens|exports|reads|modules)|(upgrade-)?module-path|patch-module"
             + "|enable-(preview|native-access)|illegal-(native-)?access|sun-misc-unsafe-memory-access)(=.*)?"
-            + "|-D(file\\.encoding|user\\.(language|country|variant|timezone)|java\\.library\\.path)=.+");
+            + "|-D(file\\.encoding|user\\.(language|country|variant|timezone)|java\\.library\\.path)=.+|-Djava\\.security\\.manager=allow");
+        /** Matches the JDK's own properties, some of which it reads before any main method could set them. Those of its agent are left out. */
+        private static final Pattern READ_AT_START = Pattern.compile("-D((?:java|jdk|sun|com\\.sun(?!\\.management))\\.[^=]+)(=.*)?");
+        /** Reports store a program's arguments. The JDK reads such properties only when it needs them. */
+        private static final Pattern MAY_BE_SECRET = Pattern.compile("(?i).*(passw|secret|credential|token|://[^/]*@).*");
         /** Matches the properties that describe this JVM, or that control the build. They would make each run of a plan differ. */
-        private static final Pattern NOT_FORWARDED = Pattern.compile("(os|user|sun|awt|file|line|path|native|stdin|stdout|stderr)\\."
-            + "(name|arch|version|home|dir|country|language|variant|script|timezone|toolkit|separator|encoding)(\\.(pkg|format|display))?"
-            + "|java\\.(version|vendor|home|vm|specification|runtime|class|library|io\\.tmpdir|ext|endorsed|awt|security\\.manager).*"
+        private static final Pattern NOT_FORWARDED = Pattern.compile("os\\.(name|arch|version)|user\\.(name|home|dir|timezone)|awt\\.toolkit"
+            + "|user\\.(country|language|variant|script)(\\.(format|display))?|(file|line|path)\\.separator"
+            + "|(file|native|stdin|stdout|stderr)\\.encoding(\\.pkg)?|java\\.awt\\.(graphicsenv|printerjob)"
+            + "|java\\.(version|vendor|home|vm|specification|runtime|class|library|io\\.tmpdir|ext|endorsed|security\\.manager).*"
             + "|sun\\.(arch|boot|cpu|desktop|io\\.unicode|java|jnu|management|os|std(out|err)|nio\\.ch\\.bugLevel).*|jdk\\.(debug|module\\..*)"
-            + "|(zoobreak|surefire|failsafe|maven|org\\.gradle|idea|intellij|jacoco-agent|env|style|classworlds|library\\.jansi)\\..*"
+            + "|(zoobreak|surefire|failsafe|maven|org\\.gradle|idea|intellij|jacoco-agent|library\\.jansi)\\..*|style\\.color|classworlds\\.conf"
             + "|(it\\.)?test|groups|excludedGroups|argLine|failIfNoTests|forkCount|reuseForks|trimStackTrace|localRepository");
         /** The properties as the build has set them. Those that earlier tests leave behind would make a run depend on their order. */
         private static final Map<String, String> PROPERTIES = forwardedProperties();
@@ -784,7 +1185,7 @@ public final class Zoobreak {
         void open(Class<?> type) {
             String module = moduleOf(type);
             if (module != null) {
-                String library = Optional.ofNullable(moduleOf(Zoobreak.class)).orElse("ALL-UNNAMED");
+                String library = Optional.ofNullable(moduleOf(Jvm.class)).orElse("ALL-UNNAMED");
                 options.add("--add-opens=" + module + "/" + type.getPackage().getName() + "=" + library);
             }
         }
@@ -823,19 +1224,26 @@ public final class Zoobreak {
                 Object runtime = Class.forName("java.lang.management.ManagementFactory").getMethod("getRuntimeMXBean").invoke(null);
                 return (List<?>) Class.forName("java.lang.management.RuntimeMXBean").getMethod("getInputArguments").invoke(runtime);
             } catch (ReflectiveOperationException e) {
-                Build.print("warning: this JVM lacks the module java.management, so its options do not reach the program");
+                Build.warn("this JVM lacks the module java.management, so its options do not reach the program");
                 return Collections.emptyList();
             }
         }
 
         static List<String> forwardedOptions(List<?> arguments) {
-            return arguments.stream().map(String::valueOf).filter(option -> FORWARDED.matcher(option).matches()).collect(Collectors.toList());
+            return arguments.stream().map(String::valueOf).filter(Jvm::isForwarded).collect(Collectors.toList());
+        }
+
+        private static boolean isForwarded(String option) {
+            Matcher property = READ_AT_START.matcher(option);
+            return FORWARDED.matcher(option).matches()
+                || property.matches() && !NOT_FORWARDED.matcher(property.group(1)).matches() && !MAY_BE_SECRET.matcher(option).matches();
         }
 
         static Map<String, String> forwardedProperties() {
             Map<String, String> forwarded = new TreeMap<>();
             for (String name : System.getProperties().stringPropertyNames()) {
-                if (!NOT_FORWARDED.matcher(name).matches()) {
+                boolean isVariable = name.startsWith("env.") && System.getenv(name.substring("env.".length())) != null; // as Maven has them
+                if (!isVariable && !NOT_FORWARDED.matcher(name).matches()) {
                     forwarded.put(name, System.getProperty(name, ""));
                 }
             }
@@ -845,11 +1253,7 @@ public final class Zoobreak {
         /** Maven sets basedir in every build. */
         static boolean hasOwnProperties() { return PROPERTIES.keySet().stream().anyMatch(name -> !name.equals("basedir")); }
 
-        /** Paths stay readable, so that zoobreak can replace them with those that the program sees. */
-        static String encodedProperties() {
-            return PROPERTIES.entrySet().stream().map(p -> Words.encode(p.getKey()) + " " + Words.encode(p.getValue()))
-                .collect(Collectors.joining(" "));
-        }
+        static String encodedProperties() { return Words.encodePairs(PROPERTIES); }
     }
 
     /** Starts a main class in a simulated JVM, with the system properties of the test. */
@@ -869,10 +1273,7 @@ public final class Zoobreak {
         }
 
         static void setProperties() {
-            String[] words = System.getenv().getOrDefault(PROPERTIES, "").split(" ");
-            for (int i = 0; i + 1 < words.length; i += 2) {
-                System.setProperty(Words.text(words[i]), Words.text(words[i + 1]));
-            }
+            Words.pairs(System.getenv().getOrDefault(PROPERTIES, "")).forEach(System::setProperty);
         }
 
         /** Since Java 25, main need not be static and need not take arguments. */
@@ -925,6 +1326,20 @@ public final class Zoobreak {
             return text.isEmpty() ? "%" : word.toString();
         }
 
+        /** Paths stay readable, so that zoobreak can replace them with those that the program sees. */
+        static String encodePairs(Map<String, String> pairs) {
+            return pairs.entrySet().stream().map(pair -> encode(pair.getKey()) + " " + encode(pair.getValue())).collect(Collectors.joining(" "));
+        }
+
+        static Map<String, String> pairs(String line) {
+            Map<String, String> pairs = new TreeMap<>();
+            String[] words = line.split(" ");
+            for (int i = 0; i + 1 < words.length; i += 2) {
+                pairs.put(text(words[i]), text(words[i + 1]));
+            }
+            return pairs;
+        }
+
         static byte[] bytes(String word) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(word.length());
             for (int i = word.equals("%") ? 1 : 0; i < word.length(); i += word.charAt(i) == '%' ? 3 : 1) {
@@ -940,10 +1355,10 @@ public final class Zoobreak {
     static final class Binary {
         private Binary() {}
 
-        static synchronized String find() throws IOException {
-            URL bundled = Zoobreak.class.getResource("/META-INF/zoobreak/zoobreak");
-            if (Build.option("binary").isPresent() || bundled == null) {
-                return Build.option("binary").orElse("zoobreak");
+        static synchronized String find(Options options) throws IOException {
+            URL bundled = Binary.class.getResource("/META-INF/zoobreak/zoobreak");
+            if (options.get("binary").isPresent() || bundled == null) {
+                return options.get("binary").orElse("zoobreak");
             }
             requireHost(System.getProperty("os.name"), System.getProperty("os.arch"));
             return unpack(bundled.openConnection()).toString();
@@ -952,7 +1367,7 @@ public final class Zoobreak {
         static void requireHost(String os, String arch) {
             if (!os.equals("Linux") || !arch.matches("amd64|x86_64")) {
                 throw new IllegalStateException("zoobreak simulates JVMs only on Linux on amd64, and this is " + os + " on " + arch
-                    + "; run this test on such a machine, and annotate it with @EnabledOnOs(LINUX) to skip it elsewhere");
+                    + "; run this test on such a machine, and skip it elsewhere with @EnabledOnOs(value = LINUX, architectures = \"amd64\")");
             }
         }
 
@@ -1041,6 +1456,8 @@ public final class Zoobreak {
 
         Result(Json json) { this.json = json; }
 
+        static Result skipped(String why) { return new Result(Json.object("verdict", "skipped", "headline", why)); }
+
         boolean isSkipped() { return json.text("verdict").equals("skipped"); }
 
         String headline() { return json.text("headline"); }
@@ -1098,6 +1515,15 @@ public final class Zoobreak {
         private String scalar = "";
 
         static Json parse(String text) { return new Parser(text).value(); }
+
+        /** Takes names and their texts, in turn. */
+        static Json object(String... pairs) {
+            Json object = new Json();
+            for (int i = 0; i < pairs.length; i += 2) {
+                object.fields.computeIfAbsent(pairs[i], name -> new Json()).scalar = pairs[i + 1];
+            }
+            return object;
+        }
 
         String text(String field) { return fields.getOrDefault(field, ABSENT).scalar; }
 

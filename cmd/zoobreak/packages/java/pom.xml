@@ -73,22 +73,6 @@
             <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <!-- Users copy Zoobreak.java from beside this file. -->
-              <compileSourceRoots>
-                <root>${project.basedir}</root>
-                <root>${project.basedir}/src/main/java</root>
-              </compileSourceRoots>
-              <includes>
-                <include>Zoobreak.java</include>
-                <include>zoobreak/*.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -109,6 +93,35 @@
         </configuration>
       </plugin>
       <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <configuration>
+          <excludeResources>true</excludeResources>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.11.2</version>
+        <configuration>
+          <doclint>all,-missing</doclint>
+          <quiet>true</quiet>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-install-plugin</artifactId>
         <version>3.1.4</version>
       </plugin>
@@ -119,7 +132,7 @@
           <configLocation>checkstyle.xml</configLocation>
           <consoleOutput>true</consoleOutput>
           <sourceDirectories>
-            <directory>${project.basedir}</directory>
+            <directory>${project.basedir}/src</directory>
             <directory>${project.basedir}/../../../../bench/curator/src/main</directory>
             <directory>${project.basedir}/../../../../examples/bookkeeper</directory>
             <directory>${project.basedir}/../../../../examples/helix</directory>
@@ -166,6 +179,7 @@
             <version>3.5.0</version>
             <executions>
               <execution>
+                <id>command</id>
                 <phase>generate-resources</phase>
                 <goals>
                   <goal>exec</goal>
@@ -174,16 +188,31 @@
                   <executable>go</executable>
                   <arguments>
                     <argument>build</argument>
+                    <argument>-trimpath</argument>
                     <argument>-ldflags=-s -w</argument>
                     <argument>-o</argument>
                     <argument>${bundle}/zoobreak</argument>
                     <argument>../..</argument>
                   </arguments>
-                  <!-- Real processes run on no other platform. -->
+                  <!-- Real processes run on no other platform. A static binary runs with any C library. -->
                   <environmentVariables>
+                    <CGO_ENABLED>0</CGO_ENABLED>
                     <GOOS>linux</GOOS>
                     <GOARCH>amd64</GOARCH>
                   </environmentVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>licenses</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>go</executable>
+                  <workingDirectory>${project.basedir}/../../../..</workingDirectory>
+                  <commandlineArgs>run ./internal/repo/licenses linux amd64</commandlineArgs>
+                  <outputFile>${bundle}/THIRD-PARTY</outputFile>
                 </configuration>
               </execution>
             </executions>

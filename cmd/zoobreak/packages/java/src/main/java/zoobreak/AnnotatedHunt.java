@@ -3,26 +3,26 @@ package zoobreak;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.UniqueId;
 import org.opentest4j.TestAbortedException;
-import zoobreak.Zoobreak.Hunt;
-import zoobreak.Zoobreak.Jvm;
-import zoobreak.Zoobreak.Launch;
-import zoobreak.Zoobreak.Result;
-import zoobreak.Zoobreak.TestName;
-import zoobreak.Zoobreak.Words;
 
 /** Turns one invocation of a {@link ZoobreakTest} into a hunt. */
 final class AnnotatedHunt {
@@ -31,25 +31,22 @@ final class AnnotatedHunt {
         HuntExtension.JUPITER, "org.junit.platform.launcher.Launcher", "org.junit.platform.engine.TestEngine",
         "org.junit.platform.commons.JUnitException", "org.opentest4j.TestAbortedException",
     };
-    /** The settings of JUnit that decide what a test does, and that a build may give in a way that no other JVM sees. */
-    private static final String[] CONFIGURATION = {
-        "junit.jupiter.extensions.autodetection.enabled", "junit.jupiter.extensions.autodetection.include",
-        "junit.jupiter.extensions.autodetection.exclude", "junit.jupiter.testinstance.lifecycle.default",
-    };
     /** These may name a debugger or an agent. What else they have is among this JVM's options, and is forwarded from there. */
     private static final List<String> OPTION_VARIABLES = Arrays.asList("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private final ExtensionContext context;
     private final List<Object> arguments;
+    private final Map<String, Object> constructorArguments;
     private final ZoobreakTest options;
     private final Class<?> testClass;
     private final Method method;
     /** The test's class, after those in which it is nested. */
     private final List<Class<?>> nesting;
 
-    AnnotatedHunt(ExtensionContext context, List<Object> arguments) {
+    AnnotatedHunt(ExtensionContext context, List<Object> arguments, Map<String, Object> constructorArguments) {
         this.context = context;
         this.arguments = arguments;
+        this.constructorArguments = constructorArguments;
         options = optionsOf(context);
         testClass = context.getRequiredTestClass();
         method = context.getRequiredTestMethod();
@@ -60,29 +57,68 @@ final class AnnotatedHunt {
         return AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), ZoobreakTest.class).orElseThrow(IllegalStateException::new);
     }
 
-    void run() throws IOException, InterruptedException {
-        Hunt hunt = new Hunt(name()).seeds(options.seeds());
-        Jvm jvm = jvm();
-        if (options.scenario().isEmpty()) {
-            hunt.runs(jvm.command(simulatedTest())).clients(options.clients()).finish(false).passProperties();
-            OPTION_VARIABLES.stream().filter(name -> !Arrays.asList(options.env()).contains(name)).forEach(hunt.environment()::remove);
-        } else {
-            addScenario(hunt);
+    Path plans() { return name().plans(); }
+
+    /** Takes the context of a method and the folders of its cases. An IDE may have run only one of them, so it asks only a build tool. */
+    static void warnOfUnusedCases(ExtensionContext context, Set<Path> used) {
+        if (!used.isEmpty() && Build.ownsStreams()) {
+            Path any = used.iterator().next();
+            Path ofMethod = HuntExtension.hasCases(context.getRequiredTestMethod()) ? any.getParent() : any;
+            UnusedPlans.warnOfCases(ofMethod, used, Build.of(Build.moduleOf(context.getRequiredTestClass())));
         }
-        if (!Property.of(nesting).isEmpty()) {
+    }
+
+    void run() throws IOException, InterruptedException, IllegalAccessException {
+        HuntCommand hunt = new HuntCommand(name(), new Options(context::getConfigurationParameter));
+        hunt.seeds(options.seeds());
+        Jvm jvm = jvm();
+        Handover handover = handover();
+        if (options.scenario().isEmpty()) {
+            addClients(hunt, jvm, handover);
+        } else {
+            addScenario(hunt, handover);
+        }
+        Collection<Property> properties = Property.of(nesting).values();
+        if (!properties.isEmpty()) {
             addChecker(hunt, jvm);
         }
+        UnusedProperties.warnOfThoseNear(nesting, properties);
+        warnOfMissingParameters(properties, handover);
         addFaults(hunt);
         addVerdicts(hunt);
-        Result result = hunt.flags(options.flags()).execute();
+        hunt.flags(options.flags());
+        Result result = hunt.execute();
         if (result.isSkipped()) {
             throw new TestAbortedException(result.headline());
         }
     }
 
+    private Handover handover() throws IllegalAccessException {
+        Handover handover = new Handover("");
+        Configuration.handOver(context, handover);
+        handover.put(constructorArguments);
+        handover.put(CaseArguments.ofFields(context.getRequiredTestInstances().getAllInstances()));
+        if (HuntExtension.hasCases(method)) {
+            handover.put(CaseArguments.ofCall(method, arguments));
+        }
+        if (HuntExtension.hasCases(method) || CaseArguments.isInParameterizedClass(context)) {
+            handover.putName(CaseArguments.nameOfCase(context));
+            Stream.of(options.env()).map(variable -> variable.split("=", 2)).filter(parts -> parts.length == 2)
+                .forEach(parts -> handover.putSimulated(parts[0], parts[1]));
+        }
+        return handover;
+    }
+
+    private void warnOfMissingParameters(Collection<Property> properties, Handover handover) {
+        if (properties.stream().anyMatch(property -> !Modifier.isStatic(property.method.getModifiers()))) {
+            nesting.stream().flatMap(type -> CaseArguments.fields(type).stream()).filter(field -> !handover.hasCopy(CaseArguments.key(field)))
+                .forEach(field -> Build.warn("the field " + field.getName() + " is null in properties; make its value serializable, or a record"));
+        }
+    }
+
     private Jvm jvm() {
         Jvm jvm = new Jvm(testClass);
-        jvm.include(Zoobreak.class);
+        jvm.include(SimulatedTest.class);
         for (String name : JUNIT) {
             try {
                 jvm.include(Class.forName(name, false, testClass.getClassLoader()));
@@ -94,33 +130,38 @@ final class AnnotatedHunt {
         return jvm;
     }
 
-    private String[] simulatedTest() {
-        List<String> words = new ArrayList<>(Arrays.asList(SimulatedTest.class.getName(), testClass.getName(), method.getName()));
-        words.add(context.getUniqueId());
-        for (String key : CONFIGURATION) {
-            context.getConfigurationParameter(key).ifPresent(value -> Collections.addAll(words, key, value));
-        }
-        return words.stream().map(Words::encode).toArray(String[]::new);
+    private void addClients(HuntCommand hunt, Jvm jvm, Handover handover) {
+        Stream<String> words = Stream.of(SimulatedTest.class.getName(), testClass.getName(), method.getName(), context.getUniqueId());
+        hunt.runs(jvm.command(words.map(Words::encode).toArray(String[]::new)));
+        hunt.set("clients", Integer.toString(options.clients()));
+        hunt.set("finish", "false");
+        hunt.pass(Launch.PROPERTIES, Jvm.encodedProperties());
+        hunt.pass(Handover.VARIABLE, handover.encoded());
+        OPTION_VARIABLES.stream().filter(name -> !Arrays.asList(options.env()).contains(name)).forEach(hunt.environment::remove);
     }
 
-    private void addScenario(Hunt hunt) {
-        if (!Files.isRegularFile(Paths.get(options.scenario()))) {
-            throw new ExtensionConfigurationException("zoobreak: there is no scenario file " + Paths.get(options.scenario()).toAbsolutePath());
+    private void addScenario(HuntCommand hunt, Handover handover) {
+        Path inModule = Build.moduleOf(testClass).resolve(options.scenario());
+        Path file = Files.isRegularFile(Paths.get(options.scenario())) ? Paths.get(options.scenario()) : Build.fromHere(inModule);
+        if (!Files.isRegularFile(file)) {
+            throw new ExtensionConfigurationException("zoobreak: there is no scenario file " + inModule);
         }
-        hunt.runs(Collections.singletonList(options.scenario())).withClassPath();
+        hunt.runs(Collections.singletonList(file.toString()));
+        hunt.shareClassPath();
         if (options.clients() != HuntExtension.DEFAULT_CLIENTS) {
-            hunt.clients(options.clients()); // zoobreak refuses it, and says where it belongs
+            hunt.set("clients", Integer.toString(options.clients())); // zoobreak refuses it, and says where it belongs
         }
-        hunt.environment().put(Launch.PROPERTIES, Jvm.encodedProperties()); // for the checker
+        hunt.environment.put(Launch.PROPERTIES, Jvm.encodedProperties()); // for the checker
+        hunt.environment.put(Handover.VARIABLE, handover.encoded());
     }
 
-    private void addChecker(Hunt hunt, Jvm jvm) {
+    private void addChecker(HuntCommand hunt, Jvm jvm) {
         List<String> command = jvm.command("-XX:TieredStopAtLevel=1", Checker.class.getName());
         nesting.forEach(type -> command.add(Words.encode(type.getName())));
         command.forEach(word -> hunt.flags("--checker=" + word));
     }
 
-    private void addFaults(Hunt hunt) {
+    private void addFaults(HuntCommand hunt) {
         addIf(hunt, options.pauses(), "--with=pauses");
         addIf(hunt, options.kills(), "--with=kills");
         addIf(hunt, options.clocks(), "--with=clocks");
@@ -134,19 +175,19 @@ final class AnnotatedHunt {
         for (String variable : options.env()) {
             String[] parts = variable.split("=", 2);
             if (parts.length == 2) {
-                hunt.environment().put(parts[0], parts[1]);
+                hunt.environment.put(parts[0], parts[1]);
             }
             addIf(hunt, options.scenario().isEmpty(), "--env=" + parts[0]); // a scenario file lists those that it passes on
         }
     }
 
-    private static void addIf(Hunt hunt, boolean wanted, String flag) {
+    private static void addIf(HuntCommand hunt, boolean wanted, String flag) {
         if (wanted) {
             hunt.flags(flag);
         }
     }
 
-    private void addVerdicts(Hunt hunt) {
+    private void addVerdicts(HuntCommand hunt) {
         List<AnnotatedElement> scopes = new ArrayList<>(nesting);
         scopes.add(method);
         for (AnnotatedElement scope : scopes) {
@@ -166,14 +207,17 @@ final class AnnotatedHunt {
         for (String name : caseNames()) {
             folder = folder.resolve(name);
         }
-        String file = method.getDeclaringClass().getName().replaceAll(".*\\.|\\$.*", "") + ".java";
-        StackTraceElement frame = new StackTraceElement(method.getDeclaringClass().getName(), method.getName(), file, -1);
-        return new TestName(testClass, method.getName(), folder, Collections.emptyList(), Collections.singletonList(frame));
+        Class<?> declaring = method.getDeclaringClass();
+        String file = declaring.getName().replaceAll(".*\\.|\\$.*", "") + (Property.isKotlin(declaring) ? ".kt" : ".java");
+        List<StackTraceElement> stack = Collections.singletonList(new StackTraceElement(declaring.getName(), method.getName(), file, -1));
+        // A nested test that is inherited has the name of another class, so a build tool can select only the class around it.
+        boolean inherited = IntStream.range(1, nesting.size()).anyMatch(i -> nesting.get(i).getDeclaringClass() != nesting.get(i - 1));
+        return new TestName(inherited ? nesting.get(0) : testClass, inherited ? null : method.getName(), folder, Collections.emptyList(), stack);
     }
 
     /** Returns the types of the parameters, if another hunt of the class has the same name. */
     private String overload() {
-        long namesakes = UnusedProperties.huntMethods(testClass).filter(other -> other.getName().equals(method.getName())).count();
+        long namesakes = Hunts.methods(testClass).filter(other -> other.getName().equals(method.getName())).count();
         return namesakes < 2 ? "" : Arrays.stream(method.getParameterTypes()).map(type -> "_" + type.getSimpleName()).collect(Collectors.joining());
     }
 
@@ -186,17 +230,12 @@ final class AnnotatedHunt {
                 names.add(segment.getValue().replace("#", "class-"));
             }
         }
-        if (!new HuntExtension().supportsTestTemplate(context)) {
+        if (HuntExtension.hasCases(method)) {
             List<Object> values = arguments.stream().filter(argument -> argument != Client.ABSENT).collect(Collectors.toList());
-            boolean plain = !values.isEmpty() && values.stream().allMatch(AnnotatedHunt::isPlain);
+            boolean plain = !values.isEmpty() && values.stream().allMatch(Values::isPlain);
             String text = values.stream().map(value -> plain ? String.valueOf(value) : "").collect(Collectors.joining(","));
             names.add(plain ? TestName.slug(text) : id.getLastSegment().getValue().replace("#", "case-"));
         }
         return names;
-    }
-
-    private static boolean isPlain(Object value) {
-        return value == null || value instanceof Enum || value.getClass().getName()
-            .matches("java\\.lang\\.(String|Boolean|Character|Byte|Short|Integer|Long|Float|Double|Class)|java\\.time\\.Duration");
     }
 }

@@ -4,6 +4,7 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -14,24 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import zoobreak.Zoobreak.Launch;
-import zoobreak.Zoobreak.Words;
 
 /** Calls properties when zoobreak asks. It is a process of its own, outside the simulation. */
 final class Checker {
     private final Pipe pipe;
     private final Map<Class<?>, Object> instances = new HashMap<>();
+    private final Handover handover;
     private Map<String, Property> properties;
 
-    Checker(Pipe pipe) {
+    Checker(Pipe pipe, Handover handover) {
         this.pipe = pipe;
+        this.handover = handover;
     }
 
     /** Takes the name of the test's class, after those of the classes in which it is nested. */
     public static void main(String[] arguments) throws IOException {
         Launch.setProperties();
         Pipe pipe = new Pipe(new FileInputStream(System.getenv("ZOOBREAK_CHECKER_IN")), new FileOutputStream(System.getenv("ZOOBREAK_CHECKER_OUT")));
-        new Checker(pipe).serve(arguments);
+        new Checker(pipe, Handover.received()).serve(arguments);
         System.exit(0); // the test's fields may have started threads
     }
 
@@ -39,7 +40,7 @@ final class Checker {
         pipe.send(Arrays.asList("zoobreak-checker", "1"));
         try {
             load(classNames);
-        } catch (ClassNotFoundException | LinkageError | ExtensionConfigurationException e) {
+        } catch (ReflectiveOperationException | LinkageError | ExtensionConfigurationException e) {
             pipe.send(Arrays.asList("refuse", e instanceof ExtensionConfigurationException ? e.getMessage() : e.toString()));
             return;
         }
@@ -54,7 +55,7 @@ final class Checker {
         }
     }
 
-    private void load(String... classNames) throws ClassNotFoundException {
+    private void load(String... classNames) throws ReflectiveOperationException {
         List<Class<?>> classes = new ArrayList<>();
         for (String name : classNames) {
             classes.add(Class.forName(Words.text(name)));
@@ -62,7 +63,11 @@ final class Checker {
         properties = Property.of(classes);
         for (Property property : properties.values()) {
             property.method.setAccessible(true);
-            if (!Modifier.isStatic(property.method.getModifiers())) {
+            if (Property.isCompanion(property.owner)) {
+                Field companion = property.owner.getDeclaringClass().getDeclaredField(property.owner.getSimpleName());
+                companion.setAccessible(true);
+                instances.put(property.owner, companion.get(null));
+            } else if (!Modifier.isStatic(property.method.getModifiers())) {
                 instantiate(classes.subList(0, classes.indexOf(property.owner) + 1), property);
             }
         }
@@ -74,7 +79,7 @@ final class Checker {
         for (Class<?> type : nesting) {
             try {
                 if (!instances.containsKey(type)) {
-                    instances.put(type, construct(type, outer));
+                    instances.put(type, withParameters(construct(type, outer)));
                 }
                 outer = instances.get(type);
             } catch (ReflectiveOperationException e) {
@@ -85,16 +90,32 @@ final class Checker {
         }
     }
 
-    private static Object construct(Class<?> type, Object outer) throws ReflectiveOperationException {
+    private Object construct(Class<?> type, Object outer) throws ReflectiveOperationException {
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            Object[] arguments = Arrays.stream(constructor.getParameterTypes())
-                .map(parameter -> parameter == Client.class ? Client.ABSENT : parameter.isInstance(outer) ? outer : null).toArray();
-            if (!Arrays.asList(arguments).contains(null)) {
+            List<Object> arguments = new ArrayList<>();
+            for (Class<?> parameter : constructor.getParameterTypes()) {
+                String key = CaseArguments.key(constructor, arguments.size());
+                if (handover.hasCopy(key)) {
+                    arguments.add(handover.copy(key));
+                } else if (parameter == Client.class || parameter.isInstance(outer)) {
+                    arguments.add(parameter == Client.class ? Client.ABSENT : outer);
+                }
+            }
+            if (arguments.size() == constructor.getParameterCount()) {
                 constructor.setAccessible(true);
-                return constructor.newInstance(arguments);
+                return constructor.newInstance(arguments.toArray());
             }
         }
         throw new InstantiationException("its constructor has parameters");
+    }
+
+    private Object withParameters(Object instance) throws IllegalAccessException {
+        for (Field field : CaseArguments.fields(instance.getClass())) {
+            if (handover.hasCopy(CaseArguments.key(field))) {
+                field.set(instance, handover.copy(CaseArguments.key(field)));
+            }
+        }
+        return instance;
     }
 
     private List<String> check(Property property) {

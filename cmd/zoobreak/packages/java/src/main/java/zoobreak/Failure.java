@@ -6,8 +6,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import zoobreak.Zoobreak.Jvm;
-import zoobreak.Zoobreak.TestName;
 
 /** Describes an exception of a test or a property to zoobreak. */
 final class Failure {

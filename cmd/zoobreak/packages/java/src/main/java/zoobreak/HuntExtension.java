@@ -1,13 +1,20 @@
 package zoobreak;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -16,23 +23,40 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** In the build's JVM, it runs a hunt in place of a {@link ZoobreakTest}. In a simulated JVM, it lets the test run. */
-final class HuntExtension implements TestTemplateInvocationContextProvider, InvocationInterceptor, ParameterResolver {
+/** In the build's JVM, it runs a hunt in place of a {@link ZoobreakTest}. In a simulated JVM, it lets the test run. Each method has its own. */
+final class HuntExtension implements TestTemplateInvocationContextProvider, InvocationInterceptor, ParameterResolver, BeforeEachCallback {
     static final int DEFAULT_CLIENTS = 3;
     static final String JUPITER = "org.junit.jupiter.engine.JupiterTestEngine";
 
-    private static volatile Client client = Client.ABSENT;
+    /** It is null in the build's JVM. */
+    private static volatile SimulatedCase simulated;
 
-    static void simulate(Client simulated) {
-        client = simulated;
+    /** The folders of plans of the cases that have run. */
+    private final Set<Path> folders = ConcurrentHashMap.newKeySet();
+    private volatile Map<String, Object> constructorArguments = Collections.emptyMap();
+
+    static void simulate(SimulatedCase running) {
+        simulated = running;
+    }
+
+    /** JUnit asks this before it makes any instance for the method, and no other call to this extension comes so early. */
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        if (simulated == null) {
+            Runnable restoreSpring = bodyRunsHere(context) ? () -> {} : Spring.keepFromStarting(context);
+            context.getStore(Namespace.create(this)).put(this, (AtEnd) () -> {
+                restoreSpring.run();
+                AnnotatedHunt.warnOfUnusedCases(context, folders);
+            });
+        }
+        return !hasCases(context.getRequiredTestMethod());
     }
 
     /** Another template, such as a parameterized test, provides the cases if there is one. */
-    @Override
-    public boolean supportsTestTemplate(ExtensionContext context) {
-        return Arrays.stream(context.getRequiredTestMethod().getAnnotations()).map(annotation -> annotation.annotationType())
+    static boolean hasCases(Method test) {
+        return Arrays.stream(test.getAnnotations()).map(annotation -> annotation.annotationType())
             .filter(type -> type != ZoobreakTest.class && !AnnotationSupport.isAnnotated(type, ZoobreakTest.class))
-            .noneMatch(type -> AnnotationSupport.isAnnotated(type, TestTemplate.class));
+            .anyMatch(type -> AnnotationSupport.isAnnotated(type, TestTemplate.class));
     }
 
     @Override
@@ -52,7 +76,7 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return client;
+        return simulated == null ? Client.ABSENT : simulated.client;
     }
 
     /**
@@ -62,25 +86,27 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
     @Override
     public <T> T interceptTestClassConstructor(Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> call, ExtensionContext context)
             throws Throwable {
+        if (CaseArguments.isInParameterizedClass(context)) {
+            constructorArguments = CaseArguments.ofCall(call.getExecutable(), call.getArguments());
+        }
+        if (simulated != null) {
+            return simulated.construct(invocation, call, constructorArguments);
+        }
         try {
             return invocation.proceed();
-        } catch (Exception e) {
-            if (client != Client.ABSENT || usesFields(call.getTargetClass())) {
+        } catch (Exception | AssertionError e) {
+            if (Hunts.in(call.getTargetClass()).anyMatch(hunt -> !hunt.scenario().isEmpty())) { // such a test runs here, on this instance
                 throw e;
             }
-            return blank(call.getExecutable().getDeclaringClass());
+            return Blank.of(call.getExecutable().getDeclaringClass());
         }
     }
 
-    /** The body of a test with a scenario file runs in the build's JVM, on this instance. */
-    private static boolean usesFields(Class<?> type) {
-        return UnusedProperties.hunts(type).anyMatch(hunt -> !hunt.scenario().isEmpty());
-    }
-
-    private static <T> T blank(Class<T> type) throws ReflectiveOperationException {
-        Field unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
-        unsafe.setAccessible(true);
-        return type.cast(unsafe.getType().getMethod("allocateInstance", Class.class).invoke(unsafe.get(null), type));
+    @Override
+    public void beforeEach(ExtensionContext context) throws IllegalAccessException {
+        if (simulated != null) {
+            simulated.correctFields(context);
+        }
     }
 
     @Override
@@ -98,9 +124,13 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
     @Override
     public void interceptTestTemplateMethod(Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
             throws Throwable {
-        if (client == Client.ABSENT) {
-            new AnnotatedHunt(context, call.getArguments()).run();
+        if (simulated != null) {
+            simulated.call(invocation, call, context);
+            return;
         }
+        AnnotatedHunt hunt = new AnnotatedHunt(context, call.getArguments(), constructorArguments);
+        folders.add(hunt.plans());
+        hunt.run();
         proceedIfBodyRunsHere(invocation, context);
     }
 
@@ -110,11 +140,21 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
         throw new ExtensionConfigurationException("zoobreak: @ZoobreakTest takes the place of @Test; remove @Test from " + name);
     }
 
+    private static boolean bodyRunsHere(ExtensionContext context) {
+        return simulated != null || !AnnotatedHunt.optionsOf(context).scenario().isEmpty();
+    }
+
     private static void proceedIfBodyRunsHere(Invocation<Void> invocation, ExtensionContext context) throws Throwable {
-        if (client != Client.ABSENT || !AnnotatedHunt.optionsOf(context).scenario().isEmpty()) {
+        if (bodyRunsHere(context)) {
             invocation.proceed();
         } else {
             invocation.skip();
         }
+    }
+
+    /** JUnit closes it after the method's last case: before 5.13 by the first of these interfaces, and since then by the second. */
+    private interface AtEnd extends Store.CloseableResource, AutoCloseable {
+        @Override
+        void close();
     }
 }

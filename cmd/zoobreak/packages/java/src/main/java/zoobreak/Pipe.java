@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
-import zoobreak.Zoobreak.Words;
 
 /** The checker's connection to zoobreak, which carries lines of {@link Words}. */
 final class Pipe {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -47,7 +49,20 @@ final class Property {
         List<Property> all = new ArrayList<>();
         collect(all, type, "always", Always.class, Always::value);
         collect(all, type, "eventually", Eventually.class, Eventually::value);
+        List<String> own = all.stream().map(property -> property.method.getName()).collect(Collectors.toList()); // @JvmStatic makes a second method
+        TestName.hierarchy(type).flatMap(each -> Stream.<Class<?>>of(each.getDeclaredClasses())).filter(Property::isCompanion).distinct()
+            .flatMap(companion -> in(companion).stream()).filter(property -> !own.contains(property.method.getName())).forEach(all::add);
         return all;
+    }
+
+    /** Kotlin's companion object is a nested class, whose instance is in a static field of the same name. */
+    static boolean isCompanion(Class<?> type) {
+        return type.isMemberClass() && isKotlin(type) && Stream.of(type.getDeclaringClass().getDeclaredFields())
+            .anyMatch(field -> field.getType() == type && field.getName().equals(type.getSimpleName()));
+    }
+
+    static boolean isKotlin(Class<?> type) {
+        return Stream.of(type.getDeclaredAnnotations()).anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
     }
 
     static boolean isInner(Class<?> type) {

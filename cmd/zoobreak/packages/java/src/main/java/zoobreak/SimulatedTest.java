@@ -2,6 +2,7 @@ package zoobreak;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
+import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -15,45 +16,71 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
-import zoobreak.Zoobreak.Launch;
-import zoobreak.Zoobreak.Words;
 
 /** The main class of a simulated client. It runs one test with JUnit, so that its fields and extensions work as usual. */
 final class SimulatedTest implements TestExecutionListener {
     private final String name;
     private final Class<?> testClass;
-    private boolean ran;
-    private boolean failed;
+    private volatile boolean failed;
+    private volatile boolean ended;
 
     private SimulatedTest(String name, Class<?> testClass) {
         this.name = name;
         this.testClass = testClass;
     }
 
-    /** Takes the test's class, its method, its unique id, and then JUnit's configuration as pairs of a key and a value. */
+    /** Takes the test's class, its method and its unique id. */
     public static void main(String[] encoded) throws ReflectiveOperationException {
         Launch.setProperties();
         String[] arguments = Arrays.stream(encoded).map(Words::text).toArray(String[]::new);
         Client client = new Client(Integer.parseInt(System.getenv("ZOOBREAK_INSTANCE")), System.getenv("ZOOKEEPER"));
+        Handover handover = Handover.received();
+        SimulatedCase running = new SimulatedCase(client, handover);
+        HuntExtension.simulate(running);
+        Class<?> testClass = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
+        SimulatedTest test = new SimulatedTest(testClass.getSimpleName() + "." + arguments[1], testClass);
         onSigterm(client::end);
-        HuntExtension.simulate(client);
+        test.watchForExit(client);
+        keepCrashesOfThreadsVisible();
 
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request().selectors(selectUniqueId(arguments[2]))
+            .configurationParameters(handover.configuration())
             .configurationParameter("junit.jupiter.conditions.deactivate", "*") // the build has decided that the test runs
             .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled") // a timeout means real time
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
             .configurationParameter("junit.platform.output.capture.stdout", "false")
             .configurationParameter("junit.platform.output.capture.stderr", "false");
-        for (int i = 3; i + 1 < arguments.length; i += 2) {
-            request.configurationParameter(arguments[i], arguments[i + 1]);
-        }
-        Class<?> testClass = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
-        SimulatedTest test = new SimulatedTest(testClass.getSimpleName() + "." + arguments[1], testClass);
         LauncherFactory.create(onlyJupiter()).execute(request.build(), test);
-        if (!test.ran && !test.failed) {
-            test.fail(new IllegalStateException("JUnit does not find the test in the simulator: " + arguments[2]));
+        if (!running.wasCalled() && !test.failed) {
+            test.fail(new IllegalStateException("JUnit does not run the test in the simulator: " + arguments[2]));
         }
+        test.ended = true;
+        Zoobreak.declare("test-ended");
         System.exit(test.failed ? 1 : 0); // the test may have left threads behind
+    }
+
+    /**
+     * zoobreak fails a test that exits with 0 before it has ended. After SIGTERM it takes any exit, because a program may have
+     * its own handler. So the test must fail itself if the signal has only made {@link Client#running()} false.
+     */
+    private void watchForExit(Client client) {
+        Zoobreak.declare("test-began", Words.encode(name));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            if (!ended && !client.running()) {
+                fail(new IllegalStateException("the process exits before the test has ended"));
+            }
+        }, "zoobreak-exit"));
+    }
+
+    /** zoobreak reads them from standard error, and a test may replace System.err. This prints what the JVM does. */
+    private static void keepCrashesOfThreadsVisible() {
+        PrintStream err = System.err;
+        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
+            if (!thrown.getClass().getName().equals("java.lang.ThreadDeath")) {
+                err.print("Exception in thread \"" + thread.getName() + "\" ");
+                thrown.printStackTrace(err);
+            }
+        });
     }
 
     /** Leaves out what reports, selects or repeats tests, which is the build's business. */
@@ -83,7 +110,6 @@ final class SimulatedTest implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        ran |= test.isTest();
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) { // a client that did nothing must not count as a pass
             fail(new IllegalStateException("an assumption cannot skip a test in the simulator; use @EnabledIf", result.getThrowable().orElse(null)));
         } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import zoobreak.Zoobreak.Words;
 
 /**
  * The committed state of ZooKeeper, as a property sees it. It is read-only, and it and its nodes are valid until the property returns.

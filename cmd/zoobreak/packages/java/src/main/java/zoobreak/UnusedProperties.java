@@ -1,16 +1,16 @@
 package zoobreak;
 
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.platform.commons.JUnitException;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.EngineExecutionListener;
@@ -34,20 +34,21 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 final class UnusedProperties {
     private UnusedProperties() {}
 
-    /** Returns the hunts that JUnit runs. It ignores a method that is private or static, or returns something. */
-    static Stream<Method> huntMethods(Class<?> type) {
-        return AnnotationSupport.findAnnotatedMethods(type, ZoobreakTest.class, HierarchyTraversalMode.TOP_DOWN).stream()
-            .filter(method -> (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0 && method.getReturnType() == void.class);
-    }
-
-    /** Includes those of the inner classes. */
-    static Stream<ZoobreakTest> hunts(Class<?> type) {
-        Stream<ZoobreakTest> own = huntMethods(type).map(method -> AnnotationSupport.findAnnotation(method, ZoobreakTest.class).get());
-        return Stream.concat(own, innerClasses(type).flatMap(UnusedProperties::hunts));
-    }
-
-    private static Stream<Class<?>> innerClasses(Class<?> type) {
-        return Arrays.stream(type.getDeclaredClasses()).filter(Property::isInner);
+    /** Warns of properties that stand near a hunt and are not its own: overridden ones, and those of static classes or of a Kotlin file. */
+    static void warnOfThoseNear(List<Class<?>> nesting, Collection<Property> judged) {
+        Set<Class<?>> own = nesting.stream().flatMap(TestName::hierarchy).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<Class<?>> near = new LinkedHashSet<>(own);
+        for (Class<?> type : nesting) {
+            List<Class<?>> members = Arrays.asList(type.getDeclaredClasses());
+            members.stream().filter(member -> !Property.isInner(member) && !Modifier.isAbstract(member.getModifiers()))
+                .filter(member -> members.stream().filter(member::isAssignableFrom).flatMap(Hunts::in).count() == 0).forEach(near::add);
+            TestName.load(type.getName() + "Kt").ifPresent(near::add);
+        }
+        near.stream().flatMap(type -> Stream.of(type.getDeclaredMethods()))
+            .filter(method -> method.isAnnotationPresent(Always.class) || method.isAnnotationPresent(Eventually.class))
+            .filter(method -> judged.stream().noneMatch(property -> property.method.getName().equals(method.getName())))
+            .forEach(method -> Build.warn("this hunt does not check " + method.getDeclaringClass().getSimpleName() + "." + method.getName()
+                + "; a property must be a method of the test's class, and an override needs the annotation too"));
     }
 
     private static Set<Class<?>> selectedClasses(EngineDiscoveryRequest request) {
@@ -74,17 +75,17 @@ final class UnusedProperties {
 
     private static void addUnused(TestDescriptor engine, Class<?> type) {
         UniqueId id = engine.getUniqueId().append("class", type.getName());
-        if (Modifier.isAbstract(type.getModifiers()) || engine.findByUniqueId(id).isPresent()) {
+        if (Modifier.isAbstract(type.getModifiers()) || Property.isCompanion(type) || engine.findByUniqueId(id).isPresent()) {
             return;
         }
-        if (!Property.in(type).isEmpty() && !hunts(type).findAny().isPresent()) {
+        if (!Property.in(type).isEmpty() && !Hunts.in(type).findAny().isPresent()) {
             TestDescriptor container = new Descriptor(id, type.getSimpleName(), ClassSource.from(type));
             for (Property property : Property.in(type)) {
                 container.addChild(new Descriptor(id.append(property.kind, property.name), property.name, MethodSource.from(type, property.method)));
             }
             engine.addChild(container);
         }
-        innerClasses(type).forEach(inner -> addUnused(engine, inner));
+        Stream.of(type.getDeclaredClasses()).filter(Property::isInner).forEach(inner -> addUnused(engine, inner));
     }
 
     private static void fail(TestDescriptor descriptor, EngineExecutionListener listener) {
@@ -103,7 +104,7 @@ final class UnusedProperties {
     /** It is public for JUnit's service loader. */
     public static final class Engine implements TestEngine {
         static {
-            Zoobreak.Jvm.hasOwnProperties(); // records the system properties, before any test can change them
+            Jvm.hasOwnProperties(); // records the system properties, before any test can change them
         }
 
         @Override
@@ -113,6 +114,7 @@ final class UnusedProperties {
 
         @Override
         public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
+            Configuration.remember(request.getConfigurationParameters());
             TestDescriptor engine = new EngineDescriptor(id, "zoobreak");
             selectedClasses(request).forEach(type -> ifLoadable(() -> addUnused(engine, type)));
             return engine;

@@ -1,7 +1,6 @@
 package zoobreak;
 
 import java.util.List;
-import zoobreak.Zoobreak.Words;
 
 /** A node of a {@link Tree}. One that does not exist has only its path and its name. */
 public final class Znode {

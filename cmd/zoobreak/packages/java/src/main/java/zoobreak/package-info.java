@@ -6,5 +6,6 @@
  *
  * <p>Three kinds of JVM take part. In the build's, {@code HuntExtension} starts the command zoobreak and shows its result. In each
  * simulated one, {@code SimulatedTest} runs the test with JUnit. In one outside the simulation, {@code Checker} calls the properties.
+ * {@code Handover} carries the arguments of a case from the first to the others.
  */
 package zoobreak;

@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zoobreak.Accept;
@@ -33,6 +35,8 @@ public final class Samples {
     @Accept(value = "HERD", reason = "it has three clients")
     @Accept(value = "ME-effect", reason = "it has no fencing token")
     public static class Options {
+        @RegisterExtension
+        final BeforeEachCallback extension = context -> CALLS.add("extension");
         private final String servers;
 
         Options(Client me) {
@@ -74,6 +78,9 @@ public final class Samples {
             void hunts() {}
         }
     }
+
+    /** It inherits its only hunt. */
+    public static class Heir extends Outer {}
 
     /** It has no hunt. */
     public static class Lonely {

@@ -14,27 +14,26 @@ import java.nio.file.Paths;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zoobreak.Zoobreak.Binary;
-import zoobreak.Zoobreak.Build;
-import zoobreak.Zoobreak.Jvm;
-import zoobreak.Zoobreak.TestName;
 
 class BuildTest {
+    private static final TestName TEST =
+        new TestName(Samples.Outer.class, "m", Paths.get("a", "b"), Collections.emptyList(), Collections.emptyList());
+
     @Test
     void optionsReachTheProgramButAgentsAndValuesDoNot() {
-        List<String> wanted = Arrays.asList("--add-opens=java.base/java.lang=ALL-UNNAMED", "--enable-preview", "-Dfile.encoding=UTF-8");
+        List<String> wanted = Arrays.asList("--add-opens=java.base/java.lang=ALL-UNNAMED", "--enable-preview", "-Djdk.attach.allowAttachSelf");
         assertEquals(wanted, Jvm.forwardedOptions(Arrays.asList("-javaagent:jacoco.jar", wanted.get(0), "-agentlib:jdwp=server=y",
-            wanted.get(1), "-Dpassword=x", wanted.get(2), "-Xmx8g")));
+            wanted.get(1), "-Dpassword=x", wanted.get(2), "-Xmx8g", "-Djdk.http.proxyPassword=x", "-Djava.io.tmpdir=/a")));
     }
 
     @Test
     void onlyTheUsersPropertiesReachTheProgram() {
-        List<String> own = Arrays.asList("app.mode", "java.security.auth.login.config", "user.table");
-        List<String> ofBuild = Arrays.asList("zoobreak.seeds", "it.test", "org.gradle.test.worker");
+        List<String> own = Arrays.asList("app.mode", "java.security.auth.login.config", "user.table", "env.name", "path.home", "java.awt.headless");
+        List<String> ofBuild = Arrays.asList("zoobreak.seeds", "it.test", "org.gradle.test.worker", "env.PATH");
         own.forEach(name -> System.setProperty(name, "x"));
         ofBuild.forEach(name -> System.setProperty(name, "x"));
         try {
@@ -50,32 +49,70 @@ class BuildTest {
     @Test
     void eachRunChangesAnInputOfGradle(@TempDir Path module) throws IOException {
         Path classes = module.resolve("build/classes/kotlin/slowTest");
-        assertFalse(Build.changeAnInput(module.resolve("src"), classes), "the sources are elsewhere");
+        assertFalse(Gradle.changeAnInput(module.resolve("src"), classes), "the sources are elsewhere");
         Path stamp = Files.createDirectories(module.resolve("src/slowTest")).resolve("resources/zoobreak-ran/README");
-        assertTrue(Build.changeAnInput(module.resolve("src"), classes));
+        assertTrue(Gradle.changeAnInput(module.resolve("src"), classes));
         List<String> first = Files.readAllLines(stamp);
-        Build.changeAnInput(module.resolve("src"), classes);
+        Gradle.changeAnInput(module.resolve("src"), classes);
         assertNotEquals(first, Files.readAllLines(stamp));
     }
 
     @Test
-    void aReplayWorksFromTheRootOfABuildWithModules(@TempDir Path root) throws IOException {
-        for (String file : Arrays.asList("pom.xml", "settings.gradle.kts", "gradlew")) {
-            Files.createFile(root.resolve(file));
-        }
-        TestName test = new TestName(Samples.Outer.class, "m", Paths.get("a", "b"), Collections.emptyList(), Collections.emptyList());
-        List<Path> ancestors = Arrays.asList(root.resolve("api"), root);
-        assertEquals("mvn test -pl api -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest='Samples$Outer#m' -Dzoobreak.plan={plan}",
-            Build.mavenCommand(test, ancestors));
-        assertEquals("ZOOBREAK_PLAN={plan} ./gradlew -p api test --tests 'Samples$Outer.m'", Build.gradleCommand(test, ancestors));
+    void aReplayKeepsWhatDecidesHowMavenRunsTheTest(@TempDir Path root) throws IOException {
+        Files.write(root.resolve("pom.xml"), Collections.singleton("<property><name>stage</name><value>ci</value></property>"));
+        String rest = " -Dtest='Samples$Outer#m' -Dzoobreak.plan={plan}";
+        assertEquals("mvn test" + rest, mavenReplay(root, root, "-B clean test -Dzoobreak.seeds=3 -Dtest=A -pl install", false));
+        assertEquals("mvn verify '-P!a,b' -s s.xml -Dstage=ci -Dfast" + rest + "  # add your -Ddb.password",
+            mavenReplay(root, root, "-P !a,b -s s.xml -fae deploy -Dstage=ci -D fast -Ddb.password=x", false));
+        assertEquals("mvn test -f shop -pl api -am -Dsurefire.failIfNoSpecifiedTests=false" + rest,
+            mavenReplay(Files.createDirectories(root.resolve("shop/api")), root, "-f shop test", false));
+        assertEquals("mvn verify -Pit -Dit.test='Samples$Outer#m' -Dzoobreak.plan={plan}", mavenReplay(root, root, "integration-test -Pit", true));
+        assertEquals("mvn test-compile surefire:test@slow" + rest, mavenReplay(root, root, "surefire:test@slow sonar:sonar", false));
+    }
+
+    private static String mavenReplay(Path module, Path start, String arguments, boolean failsafe) {
+        return new Maven(module, start, "mvn", Arrays.asList(arguments.split(" ")), failsafe).replayCommand(TEST);
     }
 
     @Test
-    void aReplayNamesThePropertiesOfTheCommandLineWithoutTheirValues() {
-        Set<String> properties = new TreeSet<>(Arrays.asList("basedir", "db", "db.password", "fast"));
-        assertEquals("  # add your -Ddb.password, -Dfast", Build.reminder(properties, " test -Ddb.password=x -Dzoobreak.seeds=3 -Dfast"));
-        assertEquals("", Build.reminder(properties, " test"));
-        assertEquals("", Build.reminder(properties, null));
+    void aReplayKeepsGradlesTaskAndDirectory(@TempDir Path root) throws IOException {
+        Files.createFile(root.resolve("settings.gradle.kts"));
+        Files.createFile(root.resolve("gradlew"));
+        Path module = root.resolve("api");
+        assertEquals("ZOOBREAK_PLAN={plan} ./gradlew -p api slow --tests 'Samples$Outer.m'", new Gradle(module, root, "slow").replayCommand(TEST));
+        assertEquals("ZOOBREAK_PLAN={plan} ../gradlew test --tests 'Samples$Outer.m'", new Gradle(module, module, "test").replayCommand(TEST));
+    }
+
+    @Test
+    void onlyTheTaskThatSaysSoIsUntracked(@TempDir Path root) throws IOException {
+        Files.createFile(root.resolve("settings.gradle"));
+        Path module = root.resolve("api");
+        Path script = root.resolve("build.gradle");
+        Files.write(script, Arrays.asList("test {", "  exclude '**/*IT*'", "  doNotTrackState('zoobreak')", "}",
+            "// slow.doNotTrackState('zoobreak')"));
+        assertTrue(new Gradle(root, root, "test").isUntracked());
+        assertFalse(new Gradle(root, root, "slow").isUntracked());
+        assertFalse(new Gradle(module, root, "test").isUntracked());
+        Files.write(script, Collections.singleton("subprojects { tasks.withType<Test> { doNotTrackState(\"zoobreak\") } }"));
+        assertTrue(new Gradle(module, root, "slow").isUntracked());
+        assertFalse(new Gradle(root, root, "test").isUntracked());
+    }
+
+    @Test
+    void plansOfAMissingTestAreNoticed(@TempDir Path module) throws IOException {
+        List<String> unused = Arrays.asList("example.Gone/hunts", "example.Samples.Options/renamed");
+        List<String> used = Arrays.asList("example.Samples.Cases/each/plain", "example.Samples.Heir.Inner/hunts", "example.Slow/any", "test_a/b");
+        for (String folder : Stream.concat(unused.stream(), used.stream()).collect(Collectors.toList())) {
+            Files.createFile(Files.createDirectories(module.resolve("zoobreak-plans/" + folder)).resolve("a.json"));
+        }
+        Files.createFile(Files.createDirectories(module.resolve("src/slow/java/example")).resolve("Slow.java"));
+        assertEquals(unused.stream().map(module.resolve("zoobreak-plans")::resolve).collect(Collectors.toList()),
+            UnusedPlans.ofMissingTests(module, getClass().getClassLoader()));
+    }
+
+    @Test
+    void theFileThatUsersCopyIsCurrent() throws IOException {
+        assertTrue(SingleFile.text().equals(Build.textOf(SingleFile.FILE)), "run this beside pom.xml: java src/test/java/zoobreak/SingleFile.java");
     }
 
     @Test

@@ -40,7 +40,7 @@ class CheckerTest {
 
     private static List<String> converse(String className, String... heard) throws IOException {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        new Checker(new Pipe(new ByteArrayInputStream(String.join("\n", heard).getBytes(UTF_8)), said)).serve(className);
+        new Checker(new Pipe(new ByteArrayInputStream(String.join("\n", heard).getBytes(UTF_8)), said), new Handover("")).serve(className);
         return Arrays.asList(said.toString("UTF-8").split("\n"));
     }
 }

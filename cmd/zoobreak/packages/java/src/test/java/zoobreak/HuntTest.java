@@ -110,6 +110,22 @@ class HuntTest {
     }
 
     @Test
+    void anInheritedNestedHuntChecksThePropertiesOfTheHeir() throws IOException {
+        TestExecutionSummary summary = run(Samples.Heir.class);
+        assertEquals(1, summary.getTestsSucceededCount());
+        assertEquals(0, summary.getTotalFailureCount());
+        assertTrue(flags("--replay-command").get(0).contains("-Dtest='Samples$Heir' "));
+    }
+
+    @Test
+    void optionsComeFromJUnitsConfigurationToo() throws IOException {
+        System.setProperty("zoobreak.workers", "1");
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Samples.Options.class))
+            .configurationParameter("zoobreak.seeds", "4").configurationParameter("zoobreak.no-faults", "").build());
+        assertTrue(flags("--").containsAll(Arrays.asList("--seeds=4", "--no-faults", "--workers=1")), flags("--").toString());
+    }
+
+    @Test
     void aPropertyThatWouldCheckNothingIsAnError() {
         assertTrue(failureOf(Samples.Lonely.class).getMessage().contains("nothing checks the property holds"));
         assertTrue(failureOf(Samples.Predicate.class).getMessage().contains("must be declared as void holds(Tree tree)"));

@@ -1,0 +1,93 @@
+package zoobreak;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+/**
+ * What the build's JVM tells the clients and the checker about one case of a test: its arguments and JUnit's configuration.
+ * JUnit selects a case by its number and calls the provider again, which may then give other arguments, or another order.
+ */
+final class Handover {
+    static final String VARIABLE = "ZOOBREAK_JAVA_TEST";
+
+    private static final String CONFIGURATION = "configuration:";
+    private static final String TEXT = "text:";
+    private static final String COPY = "copy:";
+    private static final String SIMULATED = "simulated:";
+    private static final String NAME = "name";
+
+    private final Map<String, String> entries;
+    private boolean differs;
+
+    Handover(String encoded) { entries = Words.pairs(encoded); }
+
+    static Handover received() { return new Handover(System.getenv().getOrDefault(VARIABLE, "")); }
+
+    String encoded() { return Words.encodePairs(entries); }
+
+    void putConfiguration(String key, String value) { entries.put(CONFIGURATION + key, value); }
+
+    Map<String, String> configuration() {
+        return entries.keySet().stream().filter(key -> key.startsWith(CONFIGURATION))
+            .collect(Collectors.toMap(key -> key.substring(CONFIGURATION.length()), entries::get));
+    }
+
+    /** Takes arguments by the keys of {@link CaseArguments}. */
+    void put(Map<String, Object> arguments) {
+        arguments.forEach((key, value) -> {
+            entries.put(TEXT + key, Values.describe(value));
+            Values.write(value).ifPresent(copy -> entries.put(COPY + key, copy));
+        });
+    }
+
+    boolean hasCopy(String key) { return entries.containsKey(COPY + key); }
+
+    Object copy(String key) { return Values.read(entries.get(COPY + key)); }
+
+    void putName(String name) { entries.put(NAME, Values.withoutIdentities(name)); }
+
+    /** Takes a variable that only the simulator has. An argument with its value is meant to differ there. */
+    void putSimulated(String variable, String value) { entries.put(SIMULATED + variable, value); }
+
+    private boolean hasSimulatedValue(String text) {
+        return entries.keySet().stream().filter(key -> key.startsWith(SIMULATED)).map(entries::get)
+            .anyMatch(value -> !value.isEmpty() && Values.words(text).containsAll(Values.words("[" + value + "]")));
+    }
+
+    /** Returns the arguments that must replace this JVM's own. It throws if some belong to another case, and cannot be replaced. */
+    Map<String, Object> corrections(Map<String, Object> own) {
+        Map<String, String> texts = new TreeMap<>();
+        own.forEach((key, value) -> texts.put(key, Values.describe(value)));
+        texts.keySet().removeIf(key -> !entries.containsKey(TEXT + key));
+        differs |= texts.keySet().removeIf(key -> !given(key).equals(texts.get(key)) && hasSimulatedValue(texts.get(key)));
+        boolean isOtherCase = texts.keySet().stream().anyMatch(key -> !Values.words(given(key)).equals(Values.words(texts.get(key))));
+        Map<String, Object> corrections = new TreeMap<>();
+        texts.forEach((key, text) -> {
+            boolean isWrong = text.isEmpty() ? isOtherCase : !text.equals(given(key));
+            if (isWrong && hasCopy(key)) {
+                corrections.put(key, copy(key));
+            } else if (isWrong && (text.isEmpty() || !Values.words(text).equals(Values.words(given(key))))) {
+                throw mismatch(texts.keySet().stream().map(this::given).collect(Collectors.joining()), String.join("", texts.values()));
+            }
+        });
+        differs |= !corrections.isEmpty();
+        return corrections;
+    }
+
+    /** For arguments that are known by their identity, the name of the case is the only evidence. */
+    void requireName(String own) {
+        String name = Values.withoutIdentities(own);
+        if (!differs && entries.containsKey(NAME) && !Values.words(entries.get(NAME)).equals(Values.words(name))) {
+            throw mismatch(entries.get(NAME), name);
+        }
+    }
+
+    private String given(String key) { return entries.get(TEXT + key); }
+
+    static RuntimeException mismatch(String given, String own) {
+        return new ExtensionConfigurationException("zoobreak: this case is " + given + ", but in the simulator its provider gives " + own
+            + "; make the provider repeatable, pass its variables with env, or use arguments that are serializable or records");
+    }
+}

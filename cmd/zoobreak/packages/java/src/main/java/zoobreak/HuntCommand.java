@@ -1,0 +1,110 @@
+package zoobreak;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the arguments and variables of one test's {@code zoobreak hunt}, and runs it. */
+final class HuntCommand {
+    final Map<String, String> environment = new TreeMap<>(System.getenv());
+
+    private final Options options;
+    private final List<String> program = new ArrayList<>();
+    private final List<String> flags = new ArrayList<>();
+    private final List<String> searchFlags = new ArrayList<>();
+    private final Map<String, String> settings = new TreeMap<>();
+    private TestName name;
+    private int seeds = 20;
+
+    HuntCommand(TestName name, Options options) {
+        this.name = name;
+        this.options = options;
+    }
+
+    /** Appends words to the program's command. */
+    void runs(List<String> words) { program.addAll(words); }
+
+    void seeds(int count) { seeds = count; }
+
+    /** Sets a flag that has one value. */
+    void set(String flag, String value) { settings.put(flag, value); }
+
+    void flags(String... words) { Collections.addAll(flags, words); }
+
+    /** Adds flags that a replay of one plan leaves out. */
+    void searchFlags(String... words) { Collections.addAll(searchFlags, words); }
+
+    void nameCase(String folder) { name = name.withCase(folder); }
+
+    /** Gives the program a value that may be a secret. zoobreak stores a program's arguments, but not such a variable. */
+    void pass(String variable, String value) {
+        environment.put(variable, value);
+        flags.add("--env=" + variable);
+    }
+
+    void shareClassPath() {
+        environment.put("CLASSPATH", new Jvm(name.testClass).flatClassPath());
+        environment.merge("PATH", Jvm.JAVA.getParent().toString(), (path, bin) -> bin + File.pathSeparator + path);
+    }
+
+    /** Returns a result that has passed or was skipped. */
+    Result execute() throws IOException, InterruptedException {
+        Build build = Build.of(name.module);
+        build.beforeHunt(name.testClass);
+        Optional<String> plan = options.get("plan").map(given -> locate(given, build));
+        if (plan.filter(name::isOfAnotherModule).isPresent()) {
+            return Result.skipped(plan.get() + " is a plan of another test");
+        }
+        UnusedPlans.warnOfTests(name, build);
+        List<String> command = new ArrayList<>(Arrays.asList(Binary.find(options), "hunt", "--json", "--lifeline"));
+        Collections.addAll(command, "--framework=junit", "--test-name=" + name, "--paths-from=" + build.start());
+        Collections.addAll(command, "--plans=" + name.plans(), "--out=" + name.out());
+        command.add("--replay-command=" + build.replayCommand(name).replace("{plan}", planFromStart(plan, build)));
+        for (Path former : name.formerFolders()) {
+            Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
+            command.add("--plans=" + former);
+        }
+        settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
+        command.addAll(flags);
+        command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
+        Stream.of("shrink", "workers").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
+        Stream.of("no-faults", "keep-going").filter(options::isOn).forEach(option -> command.add("--" + option));
+        command.add("--");
+        command.addAll(program);
+        Result result = Command.run(command, environment, name.toString());
+        result.print(name);
+        result.throwUnlessPassed(name);
+        return result;
+    }
+
+    private List<String> search() {
+        String extent = options.get("for").map(time -> "--for=" + time).orElse("--seeds=" + options.get("seeds").orElse(Integer.toString(seeds)));
+        return Stream.concat(Stream.of(extent), searchFlags.stream()).collect(Collectors.toList());
+    }
+
+    /** A plan's path may begin in the working directory, in the module, or where the build was started. */
+    private String locate(String plan, Build build) {
+        if (new File(plan).isAbsolute() || new File(plan).exists()) {
+            return plan;
+        }
+        return Stream.of(build.start(), name.module).map(directory -> new File(directory.toFile(), plan)).filter(File::exists)
+            .findFirst().map(file -> Build.fromHere(file.toPath()).toString()).orElse(plan);
+    }
+
+    /** zoobreak fills in a path from the working directory, unless it was given an absolute one or a plan as a line of text. */
+    private static String planFromStart(Optional<String> given, Build build) {
+        String here = build.shown(Paths.get("")).toString();
+        boolean staysAsGiven = given.map(File::new).filter(file -> file.isAbsolute() || !file.exists()).isPresent();
+        return here.isEmpty() || staysAsGiven ? "{plan}" : Build.shellWord(here) + "/{plan}";
+    }
+}

@@ -1,0 +1,60 @@
+package zoobreak;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The verdict of a hunt, in zoobreak's words. */
+final class Result {
+    private final Json json;
+
+    Result(Json json) { this.json = json; }
+
+    static Result skipped(String why) { return new Result(Json.object("verdict", "skipped", "headline", why)); }
+
+    boolean isSkipped() { return json.text("verdict").equals("skipped"); }
+
+    String headline() { return json.text("headline"); }
+
+    /** Prints once, so that the reports of parallel tests do not mix. */
+    void print(TestName test) {
+        List<String> parts = new ArrayList<>();
+        parts.add("zoobreak: " + test + ": " + json.text("verdict"));
+        if (!json.text("verdict").equals("pass")) {
+            parts.add(headline());
+        }
+        parts.add(json.text("report").replaceAll("\\s+$", ""));
+        json.list("warnings").forEach(warning -> parts.add("warning: " + warning));
+        parts.removeIf(String::isEmpty);
+        Build.print(String.join("\n", parts));
+    }
+
+    void throwUnlessPassed(TestName test) {
+        switch (json.text("verdict")) {
+            case "pass":
+            case "skipped":
+                return;
+            case "fail":
+            case "undecided":
+                throw withStack(new AssertionError(headline()), test);
+            default:
+                throw withStack(new IllegalStateException(headline()), test);
+        }
+    }
+
+    /** Puts the line of the simulated program on top, where an IDE jumps to. */
+    private <T extends Throwable> T withStack(T thrown, TestName test) {
+        List<StackTraceElement> stack = new ArrayList<>();
+        for (Json frame : json.list("frames")) {
+            String function = frame.text("function");
+            int dot = function.lastIndexOf('.');
+            int line = frame.text("line").isEmpty() ? -1 : Integer.parseInt(frame.text("line"));
+            String file = frame.text("file").replaceAll(".*/", "");
+            stack.add(new StackTraceElement(function.substring(0, Math.max(dot, 0)), function.substring(dot + 1), file, line));
+        }
+        if (stack.isEmpty() || test.stack.get(0).getLineNumber() > 0) {
+            stack.addAll(test.stack);
+        }
+        thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));
+        return thrown;
+    }
+}

@@ -1,0 +1,70 @@
+package zoobreak;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** The one case of a test that a simulated JVM runs. It gets the arguments that the case has in the build's JVM. */
+final class SimulatedCase {
+    final Client client;
+
+    private final Handover handover;
+    private volatile boolean called;
+
+    SimulatedCase(Client client, Handover handover) {
+        this.client = client;
+        this.handover = handover;
+        handover.putSimulated("ZOOKEEPER", client.connectString());
+    }
+
+    /** An extension can skip the method, and JUnit reports a success then too. */
+    boolean wasCalled() { return called; }
+
+    <T> T construct(Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> call, Map<String, Object> provided) throws Throwable {
+        Map<String, Object> corrections = handover.corrections(provided);
+        if (corrections.isEmpty()) {
+            return invocation.proceed();
+        }
+        invocation.skip();
+        Constructor<T> constructor = call.getExecutable();
+        constructor.setAccessible(true);
+        try {
+            return constructor.newInstance(CaseArguments.corrected(constructor, call.getArguments(), corrections));
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    void correctFields(ExtensionContext context) throws IllegalAccessException {
+        List<Object> instances = context.getRequiredTestInstances().getAllInstances();
+        Map<String, Object> corrections = handover.corrections(CaseArguments.ofFields(instances));
+        for (Object instance : instances) {
+            for (Field field : CaseArguments.fields(instance.getClass())) {
+                field.set(instance, corrections.getOrDefault(CaseArguments.key(field), field.get(instance)));
+            }
+        }
+    }
+
+    void call(Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
+        Method method = call.getExecutable();
+        Map<String, Object> provided = CaseArguments.ofCall(method, call.getArguments());
+        Map<String, Object> corrections = handover.corrections(provided);
+        handover.requireName(CaseArguments.nameOfCase(context));
+        called = true;
+        if (corrections.isEmpty()) {
+            invocation.proceed();
+        } else if (Hunts.isSuspending(method)) { // only JUnit can call it
+            throw Handover.mismatch(corrections.values().toString(), provided.values().toString());
+        } else {
+            invocation.skip();
+            ReflectionSupport.invokeMethod(method, call.getTarget().get(), CaseArguments.corrected(method, call.getArguments(), corrections));
+        }
+    }
+}
