@@ -3,6 +3,7 @@
 package readme
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -25,6 +26,9 @@ func TestMavenRunsTheREADME(t *testing.T) {
 	require.Equal(t, 1, exit, out)
 	requireShown(t, blocksOf(t, page, "text")[2], out)
 
-	x.write(file, strings.Replace(test, ".withMode", ".withProtection().withMode", 1))
-	x.expect("mvn test -Dzoobreak.seeds=3", 0, "noOrderIsPlacedTwice")
+	creation := regexp.MustCompile(`zk\.create\(.*;`)
+	statements := creation.FindAllString(document(t, page), -1)
+	require.Len(t, statements, 2, "the mistake and its fix")
+	x.write(file, strings.Replace(test, statements[0], statements[1], 1))
+	x.expect(commandOf(t, page, "mvn test"), 0, "noOrderIsPlacedTwice")
 }
