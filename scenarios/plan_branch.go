@@ -16,6 +16,11 @@ import (
 func (s *Scenario) DrawSeed(seed Seed, bugs ...string) (*Plan, error) {
 	p := s.Draw(seed.Root)
 	p.Bugs = append(p.Bugs, bugs...)
+	return s.followBranches(p, seed)
+}
+
+// followBranches continues the plan of a seed's root.
+func (s *Scenario) followBranches(p *Plan, seed Seed) (*Plan, error) {
 	if err := s.Admit(p); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
@@ -17,16 +18,13 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Draw draws the plan of a seed.
+// Draw draws the plan of a seed's first run, without running anything. A hunt first observes guests, and then aims the faults
+// of that plan at what they do: see campaign.PlanOf.
 func (s *Scenario) Draw(seed uint64) *Plan {
-	if !s.sharesSeeds(seed) {
-		return s.draw(seed, Engine, (*patterns.System).Draw)
+	if first := private.Of(s).FirstPlan; first != nil {
+		return first(seed)
 	}
-	turn, ofZooKeeper := patterns.ShareSeed(seed)
-	if ofZooKeeper {
-		return s.drawForEnsemble(seed, turn, (*patterns.System).Draw)
-	}
-	return s.draw(seed, Engine, func(system *patterns.System, _ uint64) patterns.Drawn { return system.Draw(turn) })
+	return s.drawFirst(seed, nil)
 }
 
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class
@@ -98,6 +96,9 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	}
 	s.setStartup(p)
 	s.setFaults(p, faults(s, kind, p))
+	if private.Of(s).Thorough {
+		s.addThoroughSettings(p)
+	}
 	s.drawRoot(kind, p, settings)
 	return p
 }

@@ -50,37 +50,25 @@ func (s *Scenario) sharesSeeds(seed uint64) bool {
 	return len(s.ensembleUsers(&Plan{Engine: Engine})) > 0 && !s.storySystem(seed).HasCustomFaults()
 }
 
-// drawForZooKeeperClients draws a plan for the clients of ZooKeeper, whatever their roles. It returns nil if there are none.
-func (s *Scenario) drawForZooKeeperClients(seed uint64, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
-	switch {
-	case s.sharesSeeds(seed):
-		return s.drawForEnsemble(seed, seed, faults)
-	case s.service().hasServingRole():
-		return nil
-	}
-	return s.draw(seed, Engine, faults)
-}
-
-// drawForEnsemble draws the plan of a seed with the faults that a turn has for the ensemble.
-func (s *Scenario) drawForEnsemble(seed, turn uint64, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
-	return s.drawWith(seed, Engine, func(s *Scenario, _ systemKind, p *Plan) patterns.Drawn {
-		// A cluster's timeout is often far shorter than any session.
-		p.AimsAtZooKeeper, p.Session = true, max(p.Session, clock.Span(defaults.Session))
-		return s.ensembleForPatterns(p).Draw(faults, turn)
-	})
-}
-
-// ensembleForPatterns describes the ensemble and its users as a test of ZooKeeper's clients would.
-func (s *Scenario) ensembleForPatterns(p *Plan) patterns.Beside {
+// aimAtEnsemble makes a plan one for the ensemble, and describes that and its users to the patterns.
+func (s *Scenario) aimAtEnsemble(p *Plan) *patterns.System {
+	// A cluster's timeout is often far shorter than any session.
+	p.AimsAtZooKeeper, p.Session = true, max(p.Session, clock.Span(defaults.Session))
 	users := s.ensembleUsers(p)
-	like := Guests(s.Name, s.System.Ensemble(), len(users), time.Duration(p.Session), s.Duration, nil)
-	like.Production, like.GuestChecks, like.excluded = true, s.GuestChecks, s.excluded
-	like.Faults.Max, like.Faults.From, like.Faults.Until = s.Faults.Max, s.Faults.From, s.Faults.Until
+	m := ensembleMenu(s.System.Ensemble(), len(users), time.Duration(p.Session), s.Duration)
+	m.Max, m.From, m.Until = s.Faults.Max, s.Faults.From, s.Faults.Until
 	if s.System.OnlyListedKinds {
-		like.Faults.Kinds = slices.DeleteFunc(like.Faults.Kinds, func(k fault.Kind) bool { return !slices.Contains(s.Faults.Kinds, k) })
+		m.Kinds = slices.DeleteFunc(m.Kinds, func(k fault.Kind) bool { return !slices.Contains(s.Faults.Kinds, k) })
 	}
-	system := like.forPatterns(systemKind{guestClients: true}, &Plan{Servers: like.Servers, Clients: like.Clients}, 0)
-	return patterns.Beside{System: system, Users: users}
+	system := s.describe(&patterns.System{Name: s.Name}, p)
+	system.Menu, system.PlanMenu, system.Servers, system.Clients, system.Users = m, m, m.Servers, len(users), users
+	system.GuestClients, system.UnknownTimeouts, system.ControlledServers, system.Defaults = true, true, true, true
+	return system
+}
+
+// aimsAtRequests reports whether the clients that the faults of a plan can name are those of ZooKeeper.
+func (s *Scenario) aimsAtRequests(p *Plan) bool {
+	return p.AimsAtZooKeeper || !s.service().traits().Serves
 }
 
 // startsServersLate reports whether faults reach the first requests of the user's servers. Those are often the only ones of
@@ -104,7 +92,7 @@ func (s *Scenario) restrictAim(p *Plan) {
 	if s.System.Ensemble() == 0 {
 		return
 	}
-	p.AimsAtZooKeeper = p.AimsAtZooKeeper && slices.ContainsFunc(p.Faults, patterns.IsDrawn)
+	p.AimsAtZooKeeper = p.AimsAtZooKeeper && (len(p.Faults) == 0 || slices.ContainsFunc(p.Faults, patterns.IsDrawn))
 	if p.AimsAtZooKeeper {
 		return
 	}

@@ -3,8 +3,10 @@ package scenarios
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -13,16 +15,13 @@ import (
 
 // forPatterns describes the scenario to the table of fault patterns, for one of its plans.
 func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.System {
-	system := s.storySystem(seed)
-	system.Menu, system.PlanMenu, system.Gate = s.Faults, s.MenuFor(p), s.gate()
+	system := s.describe(s.storySystem(seed), p)
+	system.Menu, system.PlanMenu = s.Faults, s.MenuFor(p)
 	system.Servers, system.Clients, system.Roles = s.Servers, s.Clients, s.targetRoles()
-	system.Usual, system.Settle = s.Duration, s.Settle
 	system.GuestServers, system.GuestClients = p.GuestServers, kind.guestClients
-	system.Serves = s.service().hasServingRole()
-	system.UsesZooKeeper = !system.Serves // the clients of an ensemble beside the servers are those of ensembleForPatterns
+	system.Serves = s.service().traits().Serves
 	system.UnknownTimeouts = s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
-	system.Writer = len(s.GuestChecks.Writes) > 0
 	system.ControlledServers = kind.servers.Controlled()
 	if s.detailed && !s.frames && len(kind.guests) == 0 {
 		system.RecipeCalls = p.Ops
@@ -39,6 +38,14 @@ func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.
 	if s.System.StartupCrashes {
 		system.CrashAtStartup = s.System.Exposed(true)
 	}
+	return system
+}
+
+// describe adds to a description what holds whichever servers the faults are for.
+func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
+	system.Gate, system.Usual, system.Settle = s.gate(), s.Duration, s.Settle
+	system.UsesZooKeeper, system.Writer = s.aimsAtRequests(p), len(s.GuestChecks.Writes) > 0
+	system.Thorough = private.Of(s).Thorough
 	return system
 }
 
@@ -70,7 +77,12 @@ func (s *Scenario) targetRoles() (all []patterns.Role) {
 // setFaults gives a new plan the faults that the patterns have drawn, as far as they are allowed.
 func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 	// Fix may adapt the operations to the faults, so it must not see those that the gate removes.
-	p.Faults, p.Lasting = s.gateFor(p).Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
+	gate := s.gateFor(p)
+	if s.unknownGuests {
+		gate.Contract = &patterns.Contract{Usual: s.Duration, Menu: s.Faults}
+		gate.Contract.Menu.Session = max(s.Faults.Session, time.Duration(p.Session))
+	}
+	p.Faults, p.Lasting = gate.Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	if drawn.Ops != nil {
 		p.Ops = drawn.Ops
@@ -104,7 +116,10 @@ func (s *Scenario) restrict(p *Plan) {
 }
 
 func (s *Scenario) gate() patterns.Gate {
-	g := patterns.Gate{Kinds: s.Faults.Kinds, Excluded: s.excluded}
+	g := patterns.Gate{Kinds: s.Faults.Kinds, Excluded: s.excluded, Limits: private.Of(s).Limits}
+	if s.usualUntil > 0 && s.Faults.Until != s.usualUntil { // the test has changed it
+		g.Until = clock.Span(s.Faults.Until)
+	}
 	if s.System == nil {
 		return g
 	}

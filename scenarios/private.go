@@ -5,6 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 )
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
@@ -17,11 +18,23 @@ type moduleMethods struct {
 	// Sources have those that are written in other languages.
 	Sources []properties.Source
 
+	// Limits are those that the test has stated for its faults.
+	Limits patterns.Limits
+	// Thorough adds the patterns of that switch.
+	Thorough bool
+	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.
+	FirstPlan func(seed uint64) *Plan
+
 	limits *limits // of the searches; see Within
 }
 
 // Restrict is Scenario.restrict.
 func (moduleMethods) Restrict(s *Scenario, p *Plan) { s.restrict(p) }
+
+// LacksThorough reports whether that switch would add runs to the scenario.
+func (m moduleMethods) LacksThorough(s *Scenario) bool {
+	return !m.Thorough && s.unknownGuests && s.Production && s.Faults.Max > 0
+}
 
 // RemoveFaults makes the scenario draw no faults. Unlike WithoutFaults it keeps the name, so that saved plans still belong to it.
 func (moduleMethods) RemoveFaults(s *Scenario) {
@@ -41,6 +54,16 @@ type planPrivate = private.Field[planOverrides]
 type planOverrides struct {
 	// Rules replaces those of the plan's engine, for the test that each rule is guarded by a pin.
 	Rules *engine.Rules
+}
+
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type optionsPrivate = private.Field[observer]
+
+// observer asks a run for its observation.
+type observer struct {
+	Report func(patterns.Observation)
+	// Fully adds what takes hooks of its own, which can change the run.
+	Fully bool
 }
 
 // StartsJava reports whether a first run may have to make class-data archives.

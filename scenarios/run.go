@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/host/view"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -23,6 +24,8 @@ const Engine = engine.Latest
 
 // Options says how to run, and what to keep. None of it changes what happens.
 type Options struct {
+	optionsPrivate
+
 	History bool   // keep plan and history in the outcome
 	Trace   bool   // keep a line for every event, and below it what guests log until the next
 	Until   uint64 // stop after this event; 0: run to the end
@@ -85,7 +88,7 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.
 	options := runner.Options{
 		History: o.History, Trace: o.Trace, CrashPoints: o.CrashPoints, ReviveKilled: o.ReviveKilled, Until: o.Until, Look: o.Look,
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Judged: o.Judged, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
-		EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
+		Observing: s.observing(p, *private.Of(&o)), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
 	}
 	if o.CrossCheck > 0 && s.repeats(p) {
 		options.Repeat = func() string {

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -34,7 +35,8 @@ func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
 // trainingPlan is that of seed 1, without faults and without a variant. The timing of stored plans depends on the classes that it loads.
 func (s *Scenario) trainingPlan(engine int) *Plan {
 	plain := *s
-	plain.variant = nil
+	plain.variant, plain.usualUntil = nil, 0 // earlier releases drew this plan without a test's limits
+	private.Of(&plain).Limits, private.Of(&plain).Thorough = patterns.Limits{}, false
 	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
 		return system.DrawTraining(seed, s.System != nil)
 	})

@@ -357,7 +357,7 @@ func (s *Scenario) exercisedProgram(checks []outcome.Check, log *history.Log) bo
 // and a Go program by t.Error. In a cluster without a probe it is then enough that a client has reached a server.
 // Without clients, servers in Go must have reached each other.
 func (s *Scenario) requiredOps(kind systemKind, log *history.Log) int {
-	if s.MinOps != 1 || !s.service().hasServingRole() || kind.probe != nil {
+	if s.MinOps != 1 || !s.service().traits().Serves || kind.probe != nil {
 		return s.MinOps
 	}
 	inGo := kind.guests.HasInProcess()

@@ -25,7 +25,7 @@ func (s *Scenario) countRecipes(log *history.Log, out *outcome.Outcome) *recorde
 	n := declared.Count(log)
 	n = *declared.Sum(&n, out.Recipes)
 	n.OwnChecks += runchecks.ClientAssertions(log)
-	if !declared.HasRecipe(&n) && (s.service().hasServingRole() || s.System.ReadyWorkload() != nil) {
+	if !declared.HasRecipe(&n) && (s.service().traits().Serves || s.System.ReadyWorkload() != nil) {
 		return nil
 	}
 	// Several checkers count the same losses, and a leader may also be declared as a holder.

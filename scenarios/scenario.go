@@ -54,6 +54,8 @@ type Scenario struct {
 	Production bool
 	// excluded are the kinds that were given to Without.
 	excluded []fault.Kind
+	// usualUntil is what Faults.Until was when the scenario was made for a user's programs.
+	usualUntil time.Duration
 	// Core says that in the end only a quorum of the servers is healed. The others stay broken, and Settle
 	// is how long the quorum then has.
 	Core bool

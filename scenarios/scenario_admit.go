@@ -189,7 +189,7 @@ func (s *Scenario) admitRoles(kind systemKind, p *Plan) error {
 		}
 		names = append(names, r.Name)
 	}
-	if servers, clients := count(service.Roles), count(s.Roles); p.Servers != servers || p.Clients != clients && (clients > 0 || service.hasServingRole()) {
+	if servers, clients := count(service.Roles), count(s.Roles); p.Servers != servers || p.Clients != clients && (clients > 0 || service.traits().Serves) {
 		return fmt.Errorf("servers is %d and clients is %d; the roles of scenario %s have %d and %d", p.Servers, p.Clients, s.Name, servers, clients)
 	}
 	if slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return s.needsControl(kind, c) }) {

@@ -59,7 +59,7 @@ func (s *Service) guestServers() bool {
 }
 
 // definesOperations reports whether the operations of plans are those in Operations, even if there are none.
-func (s *Service) definesOperations() bool { return len(s.Operations) > 0 || s.hasServingRole() }
+func (s *Service) definesOperations() bool { return len(s.Operations) > 0 || s.traits().Serves }
 
 func (s *Service) serverKind(server int) *resolved.Kind {
 	r, _ := roleOf(s.Roles, server)
@@ -92,6 +92,7 @@ func Cluster(service *Service, timeout, duration time.Duration, clients ...Role)
 		Kinds:  []fault.Kind{fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.Reset, fault.Halves, fault.Scatter},
 		Events: []string{fault.OnEstablished},
 	}
+	s.usualUntil = s.Faults.Until
 	if s.Servers >= 3 {
 		s.Faults.Kinds = append(s.Faults.Kinds, fault.Bridge, fault.Ring)
 	}

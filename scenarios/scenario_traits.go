@@ -18,7 +18,10 @@ func (s *Service) serves(r Role) bool {
 	return isGuest && s.Client == nil && s.observed() == nil
 }
 
-func (s *Service) hasServingRole() bool { return slices.ContainsFunc(s.Roles, s.serves) }
+// traits returns those that any role of the servers has, whatever the plan.
+func (s *Service) traits() resolved.Traits {
+	return resolved.Traits{Serves: slices.ContainsFunc(s.Roles, s.serves)}
+}
 
 // serverTraits returns those of a role of servers.
 func (s *Scenario) serverTraits(r Role, p *Plan) resolved.Traits {
@@ -27,7 +30,7 @@ func (s *Scenario) serverTraits(r Role, p *Plan) resolved.Traits {
 
 // clientTraits returns those of a role of clients.
 func (s *Scenario) clientTraits(r Role, p *Plan) resolved.Traits {
-	calls := s.service().hasServingRole()
+	calls := s.service().traits().Serves
 	return resolved.Traits{Calls: calls, UsesZooKeeper: !calls || s.mayUseEnsemble(r, p)}
 }
 

@@ -89,6 +89,7 @@ func everyKind() (kinds []fault.Kind) {
 
 // Guests is a world of servers and guests that all run one program.
 func Guests(name string, servers, clients int, session, duration time.Duration, program Program) *Scenario {
+	menu := ensembleMenu(servers, clients, session, duration)
 	return &Scenario{
 		Name: name, Summary: "unmodified Go clients under faults of servers, network and disks",
 		Servers: servers, Clients: clients,
@@ -96,10 +97,15 @@ func Guests(name string, servers, clients int, session, duration time.Duration, 
 		Guest:    program,
 		Checkers: lockCheckers(),
 		MinOps:   1, Partial: true, unknownGuests: true,
-		Faults: fault.Menu{
-			Servers: servers, Clients: clients, Stages: patterns.Stages, Max: 6, From: duration / 20, Until: duration * 2 / 3, Session: session, Acquires: true, Guests: true,
-			Kinds: []fault.Kind{fault.Kill, fault.PowerLoss, fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.Reset, fault.SlowDisk},
-		},
+		Faults: menu, usualUntil: menu.Until,
+	}
+}
+
+// ensembleMenu is the fault set of an ensemble whose clients are guests.
+func ensembleMenu(servers, clients int, session, duration time.Duration) fault.Menu {
+	return fault.Menu{
+		Servers: servers, Clients: clients, Stages: patterns.Stages, Max: 6, From: duration / 20, Until: duration * 2 / 3, Session: session, Acquires: true, Guests: true,
+		Kinds: []fault.Kind{fault.Kill, fault.PowerLoss, fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.SlowLink, fault.Reset, fault.SlowDisk},
 	}
 }
 

@@ -53,11 +53,7 @@ func (h *hunt) planToLookAt() *scenarios.Plan {
 	if *seedFlag == "" {
 		h.t.Fatal("zootest: -zoobreak.break needs -zoobreak.plan or -zoobreak.seed: an event number refers to one run")
 	}
-	seed, err := scenarios.ParseSeed(*seedFlag)
-	refuse(h.t, "seed", err)
-	p, err := h.scenario.DrawSeed(seed)
-	refuse(h.t, "seed", err)
-	return p
+	return h.planOfSeed()
 }
 
 // inhabitants are the stacks of the goroutines of programs under test.

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"strconv"
 
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -20,6 +21,10 @@ type controls struct {
 // NoFaults injects no faults, whatever the world and the other options ask for. Seeds still vary latencies and the order of
 // goroutines. Saved plans keep their faults.
 func NoFaults() Option { return func(h *hunt) { h.noFaults = true } }
+
+// Thorough adds what production can do, at any time before the end: faults after minutes, host names and failing lookups,
+// a minority that stays away, and half-open connections. Later releases may add more. Kills and pauses of clients are separate.
+func Thorough() Option { return func(h *hunt) { private.Of(h.scenario).Thorough = true } }
 
 // KeepGoing runs all saved plans and seeds although some fail. Each distinct finding is shrunk, reported and saved.
 func KeepGoing() Option { return func(h *hunt) { h.keepGoing = true } }
@@ -39,6 +44,9 @@ func Workers(n int) Option {
 func (h *hunt) applyControls() {
 	h.t.Helper()
 	h.keepGoing = isOn(h.t, "keep-going", *keepGoingFlag, h.keepGoing)
+	if isOn(h.t, "thorough", *thoroughFlag, false) {
+		Thorough()(h)
+	}
 	h.verbose = isOn(h.t, "verbose", *verboseFlag, false)
 	h.workers = cmp.Or(h.workers, runtime.NumCPU())
 	if *workersFlag != "" {

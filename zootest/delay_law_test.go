@@ -18,7 +18,7 @@ import (
 // runsWithDelays runs the plans of some seeds that delay requests, without their other faults.
 func runsWithDelays(s *scenarios.Scenario, seeds uint64) (all []*outcome.Outcome) {
 	for seed := uint64(1); seed <= seeds; seed++ {
-		for _, p := range []*scenarios.Plan{s.Draw(seed), private.Of(s).SecondPlan(s, scenarios.Seed{Root: seed})} {
+		for _, p := range []*scenarios.Plan{s.Draw(seed), private.Of(s).DrawAlone(s, seed, "quiet-end"), private.Of(s).DrawAlone(s, seed, "long-races")} {
 			if p == nil {
 				continue
 			}

@@ -30,6 +30,7 @@ var (
 	shrinkFlag = text("shrink", "the most runs to spend on shrinking a failure; 0 ends the test at the first failure (default: the work of about 20 seeds)")
 
 	noFaultsFlag  = boolean("no-faults", "inject no faults and run no saved plan, to try the test itself")
+	thoroughFlag  = boolean("thorough", "add the faults of the option Thorough")
 	keepGoingFlag = boolean("keep-going", "continue after the first finding, and report each distinct one")
 	workersFlag   = text("workers", "number of worker processes (default: one for each processor)")
 	verboseFlag   = boolean("verbose", "log the counts and the results matrix of a pass")

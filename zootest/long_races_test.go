@@ -11,17 +11,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// secondPlans returns those of the first 20 seeds that a pattern has drawn.
+// secondPlans returns the plans of a pattern's own runs in the first 20 seeds, as they are drawn without an observation.
 func secondPlans(s *scenarios.Scenario, pattern string) (all []*scenarios.Plan) {
 	for seed := range uint64(shortSeeds) {
-		p := private.Of(s).SecondPlan(s, scenarios.Seed{Root: seed + 1})
-		if p != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Pattern == pattern }) {
+		if p := private.Of(s).DrawAlone(s, seed+1, pattern); p != nil {
 			all = append(all, p)
 		}
 	}
@@ -92,4 +92,31 @@ func TestAHoldUntilIdleLetsARivalFinishItsRound(t *testing.T) {
 	}
 	assert.Equal(t, 2, lastWriter("on racing [unguarded:setData:/result] of client 1 1 for 1.5s hold it"))
 	assert.Equal(t, 1, lastWriter("on racing [unguarded:setData:/result] of client 1 1 for 1.5s until idle hold it"))
+}
+
+func TestAFaultKeepsItsLimitsWhenItWaitsOrIsScaled(t *testing.T) {
+	s := scenario("limits", World{Clients: 1, Session: time.Second}.orDefault(), func(p *Process) {
+		withSession(p, func(conn *zk.Conn) {
+			sleepUntil(p, 4*time.Second)
+			conn.Create("/late", nil, 0, anybody)
+		})
+	})
+	spans := func(clause string) []history.FaultSpan {
+		c, err := fault.Parse(clause)
+		require.NoError(t, err)
+		p := s.Draw(1)
+		p.Faults = []fault.Clause{c}
+		out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
+		return out.History.FaultSpans()
+	}
+	for _, form := range []string{"on request [create:/late] 1 before %s reset it", "on racing 1 before %s for 100ms hold it"} {
+		assert.Empty(t, spans(fmt.Sprintf(form, "2s")), form)
+		assert.Len(t, spans(fmt.Sprintf(form, "6s")), 1, form)
+	}
+	lasts := func(clause string) time.Duration {
+		cut := spans(clause)[0]
+		return cut.End().Sub(cut.On.At)
+	}
+	assert.Equal(t, 2*time.Second, lasts("at 3s for 500ms scaled cut client 1"))
+	assert.Equal(t, time.Second, lasts("at 3s for 500ms scaled at-most 1s cut client 1"))
 }

@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -64,6 +66,18 @@ func Without(kinds ...fault.Kind) Option {
 			}
 		}
 		h.scenario.Without(kinds...)
+	}
+}
+
+// LongestOutage states the longest outage that the program must survive: no drawn fault lasts longer. Faults can still overlap
+// or follow each other. Without it, a hunt has outages of up to three minutes. Saved plans and custom faults keep their lengths.
+func LongestOutage(d time.Duration) Option {
+	return func(h *hunt) {
+		h.t.Helper()
+		if d < time.Millisecond {
+			h.t.Fatalf("zootest: LongestOutage is %v; it must be at least 1ms", d)
+		}
+		private.Of(h.scenario).Limits.LongestOutage = clock.Span(d)
 	}
 }
 

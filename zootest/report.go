@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -99,13 +100,20 @@ func (h *hunt) requestToReport() worker.Request {
 		q.Plan = h.planToLookAt().JSON()
 		return q
 	}
+	q.Plan = h.planOfSeed().JSON()
+	return q
+}
+
+// planOfSeed returns the plan of the run that stands for -zoobreak.seed in a hunt: the one that fails, or else the first.
+func (h *hunt) planOfSeed() *scenarios.Plan {
+	h.t.Helper()
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)
-	q.Seed, q.Schedule = seed, schedule(h.t)
-	if h.scenario.Tier() == "process" { // a hunt adapts its faults to what the programs do
-		plan, err := campaign.PlanOf(h.pool, h.scenario, seed)
-		refuse(h.t, "seed", err)
-		q.Plan = plan.JSON()
+	c := &campaign.Config{Pool: h.pool, Accept: h.rules(), Wanted: h.expected}
+	run, err := private.Of(c).RunSeed(c, h.scenario, worker.Request{Scenario: h.scenario.Name, Seed: seed, Schedule: schedule(h.t)})
+	if err == nil && run.Plan == nil {
+		run.Plan, err = h.scenario.DrawSeed(seed)
 	}
-	return q
+	refuse(h.t, "seed", err)
+	return run.Plan
 }

@@ -4,11 +4,14 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"slices"
+	"strconv"
 	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -26,6 +29,9 @@ type adjustments struct {
 
 	MinSession time.Duration `json:"min_session,omitempty"`
 	MaxSession time.Duration `json:"max_session,omitempty"`
+
+	LongestOutage time.Duration `json:"longest_outage,omitempty"`
+	Thorough      bool          `json:"thorough,omitempty"`
 }
 
 func currentAdjustments() (a adjustments) {
@@ -57,6 +63,30 @@ func addAdjustingFlags(c *cobra.Command) {
 	}
 	c.Flags().Func("min-session", "with a program or a scenario file: the shortest session `timeout` that ZooKeeper grants (default 1s)", limit(&a.MinSession))
 	c.Flags().Func("max-session", "with a program or a scenario file: the longest session `timeout` that ZooKeeper grants (default 40s)", limit(&a.MaxSession))
+	c.Flags().Func("longest-outage", "with a program or a scenario file: the longest `time` that a fault lasts (default 3m)", limit(&a.LongestOutage))
+}
+
+// thorough is the entry of --with that also goes beside a scenario file. The variable adds it without an edit of a test.
+const thorough, thoroughEnv = "thorough", "ZOOBREAK_THOROUGH"
+
+// takeThorough returns the other entries of --with, and makes that one an adjustment.
+func takeThorough(with []string) ([]string, error) {
+	if value := os.Getenv(thoroughEnv); value != "" {
+		if _, err := strconv.ParseBool(value); err != nil {
+			return nil, usage("%s is %q; it must be 1 or 0", thoroughEnv, value)
+		}
+	}
+	if !slices.Contains(with, thorough) {
+		return with, nil
+	}
+	a := currentAdjustments()
+	a.Thorough = true
+	return slices.DeleteFunc(with, func(name string) bool { return name == thorough }), a.export()
+}
+
+func (a adjustments) isThorough() bool {
+	byVariable, _ := strconv.ParseBool(os.Getenv(thoroughEnv)) // takeThorough reports the error
+	return a.Thorough || byVariable
 }
 
 // adjustingFlags returns the flags that give the same checker and limits again.
@@ -70,6 +100,12 @@ func adjustingFlags() (flags []string) {
 	}
 	if a.MaxSession != 0 {
 		flags = append(flags, "--max-session="+a.MaxSession.String())
+	}
+	if a.LongestOutage != 0 {
+		flags = append(flags, "--longest-outage="+a.LongestOutage.String())
+	}
+	if a.isThorough() {
+		flags = append(flags, "--with="+thorough)
 	}
 	return flags
 }
@@ -88,6 +124,10 @@ func adjust(d described) error {
 			checker.WatchFiles()
 		}
 	}
+	if a.LongestOutage != 0 {
+		private.Of(s).Limits.LongestOutage = clock.Span(a.LongestOutage)
+	}
+	private.Of(s).Thorough = private.Of(s).Thorough || a.isThorough() && d.runsPrograms()
 	if a.NoFaults {
 		private.Of(s).RemoveFaults(s)
 	}
@@ -103,6 +143,9 @@ func admitAdjustments(s *scenarios.Scenario) error {
 	a := currentAdjustments()
 	if _, isRead := source(s); !isRead && a.MinSession+a.MaxSession != 0 {
 		return usage("--min-session and --max-session go with a program or a scenario file; %s is neither", s.Name)
+	}
+	if _, isRead := source(s); !isRead && (a.LongestOutage != 0 || a.Thorough) {
+		return usage("--longest-outage and --with thorough go with a program or a scenario file; %s is neither", s.Name)
 	}
 	if len(a.Checker) > 0 && len(private.Of(s).Sources) == 0 {
 		return usage("--checker goes with a program, or a scenario file that has roles; %s is neither", s.Name)

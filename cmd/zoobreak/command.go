@@ -80,7 +80,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	var f programFlags
 	c.Flags().IntVar(&f.clients, "clients", 3, "with a program: how many `processes` run it")
 	c.Flags().StringArrayVar(&f.env, "env", nil, "with a program: set `NAME=VALUE` in its environment, or pass on NAME; repeatable")
-	c.Flags().StringSliceVar(&f.with, "with", nil, "with a program: more `faults`, of pauses, kills, clocks, slowness, moves and data-loss")
+	c.Flags().StringSliceVar(&f.with, "with", nil, "with a program: more `faults`, of thorough, pauses, kills, clocks, slowness, moves and data-loss")
 	c.Flags().StringArrayVar(&f.writes, "writes", nil, "with a program: keep changing the node at this `path`, or its children if it ends in /*")
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
 	addApacheFlags(c)
@@ -93,6 +93,10 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 		if c.Flags().Changed("finish") {
 			f.finish = finish
 		}
+		if f.with, err = takeThorough(f.with); err != nil {
+			return err
+		}
+		c.Flags().Lookup("with").Changed = len(f.with) > 0
 		switch dash := c.ArgsLenAtDash(); {
 		case dash < 0:
 			err = f.unused(c)

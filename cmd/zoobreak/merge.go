@@ -90,7 +90,7 @@ func mergeFiles(files []string) (all *campaign.Result, err error) {
 }
 
 func effort(s campaign.Summary, files int) string {
-	return fmt.Sprintf("%s from %s, %v of running, %s", count(s.Runs, "run"), count(files, "file"), time.Duration(s.WallNS).Round(time.Millisecond), count(s.Findings, "distinct finding"))
+	return fmt.Sprintf("%s from %s, %v of running, %s", seedsAndRuns(s), count(files, "file"), time.Duration(s.WallNS).Round(time.Millisecond), count(s.Findings, "distinct finding"))
 }
 
 func printMerged(c *cobra.Command, s campaign.Summary, found []campaign.Told) error {

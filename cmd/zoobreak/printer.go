@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -26,6 +27,7 @@ import (
 type printer struct {
 	toldStart     bool
 	toldUnchecked bool
+	lacksThorough bool // that switch would add runs to the hunt
 
 	c         *cobra.Command
 	out       io.Writer
@@ -44,6 +46,7 @@ type printer struct {
 }
 
 func (p *printer) begin(cfg campaign.Config) {
+	p.lacksThorough = slices.ContainsFunc(cfg.Scenarios, func(s *scenarios.Scenario) bool { return private.Of(s).LacksThorough(s) })
 	if p.json {
 		return
 	}
@@ -289,6 +292,9 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 	}
 	printFindings(p.out, own, taught)
 	printBrief(p.out, s, own.title, p.keepGoing)
+	if p.lacksThorough && s.Verdict().Status == verdict.Pass {
+		fmt.Fprintln(p.out, "For what production can do over minutes, add --with thorough.")
+	}
 }
 
 // overview leaves the report of the campaign.

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
@@ -126,31 +124,22 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 	}
 	defer pool.Close()
 	pool.Output = func(l history.OutputLine) { printOutput(c, l) }
-	ofSeed := q.Plan == nil && !f.noFaults
 	if f.noFaults {
 		if q.Plan, err = withoutFaults(s, q); err != nil {
 			return usage("%v", err)
 		}
-	} else if q.Plan == nil && s.Tier() == processTier {
-		p, err := campaign.PlanOf(pool, s, q.Seed)
-		if err != nil {
-			return usage("%v", err)
-		}
-		q.Plan = p.JSON()
 	}
-	run := pool.Run
-	if q.Output || s.Tier() == processTier { // Run may repeat a run to compare the two, and makes a snapshot for later ones
-		run = pool.RunFresh
-	}
-	o, err := run(q)
-	if err == nil && ofSeed {
-		o, err = withSecondRun(s, q, o, run)
+	// The pool may repeat a run to compare the two, and makes a snapshot for later ones.
+	q.Fresh = q.Output || s.Tier() == processTier
+	var o *outcome.Outcome
+	if q.Plan == nil {
+		o, err = runSeed(c, pool, s, &q)
+	} else if o, err = pool.Run(q); err == nil {
+		p, _ := scenarios.ParsePlan(q.Plan) // the worker has read it
+		warnOfLateOps(c, p, o)
 	}
 	if err != nil {
 		return internal(err)
-	}
-	if p, err := scenarios.ParsePlan(q.Plan); err == nil { // a seed has none
-		warnOfLateOps(c, p, o)
 	}
 	if f.out != "" {
 		if err := keepRun(s, o, f.out, again); err != nil {
@@ -175,22 +164,24 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 	return exitWithRun(o)
 }
 
-// withSecondRun makes the second run that a seed may add, as a hunt does, and returns its outcome if only that shows a bug.
-func withSecondRun(s *scenarios.Scenario, q worker.Request, first *outcome.Outcome, run func(worker.Request) (*outcome.Outcome, error)) (*outcome.Outcome, error) {
-	showsBug := func(o *outcome.Outcome) bool {
-		return slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Class != outcome.Limitation })
+// runSeed makes the runs that a hunt makes for a seed. It returns the one that stands for the seed, and gives the request its plan.
+func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *worker.Request) (*outcome.Outcome, error) {
+	config := &campaign.Config{Pool: pool}
+	run, err := private.Of(config).RunSeed(config, s, *q)
+	if err != nil {
+		return nil, err
 	}
-	p := private.Of(s).SecondPlan(s, q.Seed)
-	if p == nil || showsBug(first) || first.Setup != nil || first.Verdict == outcome.Unknown {
-		return first, nil
+	if run.Plan != nil {
+		q.Plan = run.Plan.JSON()
 	}
-	q.Plan, q.Output = p.JSON(), false
-	second, err := run(q)
-	if err != nil || showsBug(second) && second.Setup == nil {
-		return second, err
+	switch {
+	case run.Runs == 1 || asJSON(c):
+	case run.Pattern == "":
+		printable.Fprintf(c.OutOrStdout(), "seed %v has %d runs; the checks below are those of its first\n", q.Seed, run.Runs)
+	default:
+		printable.Fprintf(c.OutOrStdout(), "seed %v fails in its run %d, which is that of the pattern %s\n", q.Seed, run.Runs, run.Pattern)
 	}
-	first.Warn(optional.GivenUp(second)...)
-	return first, nil
+	return run.Outcome, nil
 }
 
 // withoutFaults returns the plan of a request, without its faults.

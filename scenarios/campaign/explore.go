@@ -6,44 +6,79 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // apart is how far the seeds of two shards are from each other: each explores for itself, from other plans.
 const apart = 1_000_000
 
-// explore runs what the strategy asks for. Its runs have numbers in the place of seeds, because what the next one
-// is hangs on what came of those before; of several shards each has every Of-th number.
+// explore runs what the strategy asks for. Its tries have numbers in the place of seeds, because each depends on the earlier
+// ones; of several shards each has every Of-th number. A try takes the place of a seed's first run, and has that seed's further
+// runs. Each scenario goes through the seeds by itself, so that it misses the turn of no pattern.
 func (h *hunt) explore(ctx context.Context, start time.Time) error {
-	number, step := h.From, max(h.Shard.Of, 1)
-	strategy, err := search.New(h.Strategy, h.Scenarios, h.From+max(h.Shard.Index, 1)*apart-apart)
-	if err != nil {
+	first, step := h.From+max(h.Shard.Index, 1)-1, max(h.Shard.Of, 1)
+	aimed := h.withAimedDraws()
+	strategy, err := search.New(h.Strategy, aimed, h.From+max(h.Shard.Index, 1)*apart-apart)
+	if err != nil || h.For == 0 && first > h.To {
 		return err
 	}
-	last := h.To
-	if h.For > 0 {
-		last = math.MaxUint64
+	planned, most := (h.To-first)/step+1, uint64(math.MaxUint64)
+	if h.For == 0 && !h.FinishSweep {
+		most = planned
 	}
-	number += max(h.Shard.Index, 1) - 1
-	if number > last {
-		return nil
+	var tries uint64
+	triesOf := make([]uint64, len(aimed))
+	prepare := func(j *job) {
+		i := slices.Index(aimed, j.scenario)
+		j.scenario, j.seed.Root, j.request.Seed.Root = h.Scenarios[i], first+tries*step, first+triesOf[i]*step
+		tries, triesOf[i] = tries+1, triesOf[i]+1
+		h.adapt(j.scenario, j.try)
 	}
-	s := searcher{pool: h.Pool, journal: h.Journal, strategy: scheduled{strategy, h.Schedule, h.aimer}, bugs: h.Bugs, code: h.Code}
-	s.take = func(t search.Try, a worker.Answer) bool {
-		h.take(job{scenario: t.Scenario, seed: scenarios.Seed{Root: number}, plan: t.Plan, by: t.By}, a)
-		if h.stuck() {
-			h.Pool.Abort() // what else is under way would only take its seconds as well
+	w := h.workOf(strategy, most, prepare, func(j job, r seedResult) bool {
+		h.take(j, r)
+		h.summary.noteSweep(j.try.Progress)
+		usedUp := h.For == 0 && (j.seed.Root-first)/step+1 >= planned
+		return h.enough() || usedUp && !(h.FinishSweep && h.summary.sweeping())
+	})
+	w.workers, w.run = h.Pool.Size(), h.runner.run
+	return h.execute(ctx, start, w)
+}
+
+// withAimedDraws returns copies of the scenarios, from which a strategy draws the plans that the seeds of a hunt begin with.
+func (h *hunt) withAimedDraws() (all []*scenarios.Scenario) {
+	for _, s := range h.Scenarios {
+		aimed := *s
+		if s.HasGuests() && s.Test == nil {
+			private.Of(&aimed).FirstPlan = func(seed uint64) *scenarios.Plan {
+				if p, err := h.runner.firstPlan(s, worker.Request{Scenario: s.Name, Seed: scenarios.Seed{Root: seed}}); err == nil {
+					return p
+				}
+				return s.Draw(seed) // its run meets the error again
+			}
 		}
-		h.summary.noteSweep(t.Progress)
-		usedUp := (number >= last || last-number < step) && !(h.FinishSweep && h.summary.sweeping())
-		over := h.enough() || usedUp || h.For > 0 && time.Since(start) > h.For
-		number += step
-		return over
+		all = append(all, &aimed)
 	}
-	return s.run(ctx)
+	return all
+}
+
+// adapt gives the plan of a try the hunt's order of goroutines, and aims the faults that the strategy has added.
+func (h *hunt) adapt(s *scenarios.Scenario, t search.Try) {
+	if s.HasInProcessGuests() {
+		t.Plan.Schedule = h.Schedule
+	}
+	if t.Sweep { // it has counted its crash points itself
+		return
+	}
+	var seen patterns.Observation
+	if private.Of(s).OutlineOf(s, t.Plan).AtTriggers {
+		seen, _ = h.runner.observe(s, worker.Request{}, planner.RootOf(h.From, false)) // the try's run meets an error again
+	}
+	private.Of(s).Aim(s, t.Plan, &seen)
 }
 
 // noteSweep keeps the latest progress of each scenario's sweeps.
@@ -61,23 +96,4 @@ func (s *Summary) noteSweep(p *search.SweepProgress) {
 // sweeping reports whether a first sweep is under way.
 func (s *Summary) sweeping() bool {
 	return slices.ContainsFunc(s.Sweeps, func(p search.SweepProgress) bool { return p.Finished == 0 })
-}
-
-// scheduled is a strategy whose guests run in a given order, and whose faults are aimed at what exists.
-type scheduled struct {
-	search.Strategy
-	schedule guest.Schedule
-	aimer    *aimer
-}
-
-// Next implements search.Strategy.
-func (s scheduled) Next(n uint64) search.Try {
-	t := s.Strategy.Next(n)
-	if t.Scenario.HasInProcessGuests() {
-		t.Plan.Schedule = s.schedule
-	}
-	if !t.Sweep { // a sweep has counted its crash points itself
-		s.aimer.aim(t.Scenario, t.Plan)
-	}
-	return t
 }

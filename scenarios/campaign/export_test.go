@@ -10,8 +10,3 @@ import (
 func RecordOf(s *scenarios.Scenario, seed uint64, out *outcome.Outcome) Run {
 	return recordOf(job{scenario: s, seed: scenarios.Seed{Root: seed}}, worker.Answer{Outcome: out})
 }
-
-// WithoutIdleRuns returns the runner that a hunt of several seeds has.
-func WithoutIdleRuns(r Runner, s *scenarios.Scenario) Runner {
-	return newIdleRuns(r, []*scenarios.Scenario{s})
-}

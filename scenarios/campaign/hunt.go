@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"iter"
 	"math"
 	"slices"
 	"time"
@@ -16,12 +17,16 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // Config says what to hunt.
 type Config struct {
+	configPrivate
+
 	Scenarios []*scenarios.Scenario
 	From, To  uint64          // seeds, both included
 	Only      *scenarios.Seed // instead of both
@@ -75,7 +80,7 @@ func (c Config) Runs() uint64 {
 	return seeds * uint64(len(c.Scenarios))
 }
 
-// singleRun reports whether the hunt has one run. A snapshot and its audit would then only cost time.
+// singleRun reports whether the hunt has one seed of one scenario. A snapshot and its audit would then only cost time.
 func (c Config) singleRun() bool { return c.For == 0 && c.Strategy == "" && c.Runs() == 1 }
 
 func (c Config) names() (all []string) {
@@ -120,8 +125,8 @@ type Listener struct {
 // reports each finding with its best plan so far.
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	start := time.Now()
-	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept), aimer: newAimer(c.Pool), runner: c.withoutIdleRuns()}
-	h.aimer.byRoot, h.aimer.fresh = c.Strategy == "", c.singleRun()
+	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
+	h.runner = newSeeds(&h.Config)
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	err := h.discover(ctx, start)
 	var found []Found
@@ -201,8 +206,7 @@ type hunt struct {
 	summary  Summary
 	seen     []Found        // one for each signature, from the first run that showed it; a Plan is nil until it is drawn from its Seed
 	firstRun map[string]int // by signature: the number of that run
-	aimer    *aimer
-	runner   Runner // makes the runs of seeds
+	runner   *seeds
 	replays  replayMemo
 	triaged  []triaged
 	work     uint64         // of all runs of the search
@@ -216,69 +220,51 @@ type hunt struct {
 	likeFirst      int
 }
 
-// job is one run; its result comes through its channel.
+// job is one seed of a scenario; its result comes through its channel.
 type job struct {
 	scenario *scenarios.Scenario
-	seed     scenarios.Seed
-	plan     *scenarios.Plan // nil: that of the seed
-	by       string          // the strategy that asked for it
+	seed     scenarios.Seed  // under which it is recorded
+	request  worker.Request  // for its first run; the planner goes by the seed in there
+	plan     *scenarios.Plan // of that run, if a strategy has made it; once the job is answered, of the run that stands for it
+	outline  *scenarios.Plan // the first run's before it is aimed; set for a strategy, and for real processes
+	try      search.Try      // of the strategy that asked for it
 	result   chan result
 }
 
 type result struct {
-	worker.Answer
+	seedResult
 	request   uint64 // its digest
 	journaled bool   // the journal has an entry in its place already
 	err       error
 	release   func() // set by a scheduler: lets the worker start another job; it may be called twice
 }
 
-// search keeps the workers busy and takes the outcomes in the order of the jobs.
+// search runs the seeds of the hunt's shard.
 func (h *hunt) search(ctx context.Context, start time.Time) error {
-	searching, stop := context.WithCancel(ctx)
-	defer stop()
-	enough := false
-	var err error
-	for j := range h.schedule(searching, start) {
-		r := <-j.result
-		if h.outOfTime(err) && r.err == nil && len(r.Outcome.Findings()) > 0 && !interrupted(ctx, j.scenario) {
-			h.take(j, r.Answer) // an earlier run is unfinished, but a finding is too valuable to drop
-		}
-		if enough = enough || errors.Is(r.err, errDropped) || interrupted(ctx, j.scenario); enough || err != nil {
-			continue // drain what was under way
-		}
-		if err = h.Journal.keep(r); err == nil {
-			h.take(j, r.Answer)
-			enough = h.enough()
-		}
-		if enough || err != nil {
-			stop()
-		}
-		if enough && h.stuck() {
-			h.Pool.Abort() // what else is under way would only take its seconds as well
-		}
-		r.release()
-	}
-	return err
+	jobs := func(context.Context) iter.Seq[job] { return h.jobsOfSeeds }
+	return h.execute(ctx, start, work{jobs: jobs, workers: h.Pool.Size(), run: h.runner.run, take: func(j job, r seedResult) bool {
+		h.take(j, r)
+		return h.enough()
+	}})
 }
 
-// job returns the run of a seed, and the function that completes its plan and returns its request. The plans of real processes
-// are drawn here, where their faults can be aimed. That may take a run, so it waits until the job has a worker.
-func (h *hunt) job(s *scenarios.Scenario, seed scenarios.Seed) (job, func() worker.Request) {
-	j, q := job{scenario: s, seed: seed}, h.request(s, seed)
+func (h *hunt) jobsOfSeeds(yield func(job) bool) {
+	for seed := range h.seeds().All() {
+		for _, s := range h.Scenarios {
+			if h.Shard.has(seed.Root-h.From) && !yield(h.job(s, seed)) {
+				return
+			}
+		}
+	}
+}
+
+func (h *hunt) job(s *scenarios.Scenario, seed scenarios.Seed) job {
+	j := job{scenario: s, seed: seed, request: h.request(s, seed)}
 	if realProcesses(s) {
-		q.HistoryOfFailure, q.Fresh = true, h.singleRun()
-		if p, err := q.Draw(s); err == nil { // otherwise the worker reports the error
-			j.plan = p
-		}
+		j.request.HistoryOfFailure, j.request.Fresh = true, h.singleRun()
+		j.outline = s.Draw(seed.Root)
 	}
-	return j, func() worker.Request {
-		if j.plan != nil {
-			h.aimer.aim(s, j.plan)
-			q.Plan, q.Bugs = j.plan.Compact(), nil
-		}
-		return q
-	}
+	return j
 }
 
 // request is for the run of a seed.
@@ -286,18 +272,13 @@ func (h *hunt) request(s *scenarios.Scenario, seed scenarios.Seed) worker.Reques
 	return worker.Request{Scenario: s.Name, Seed: seed, Bugs: h.Bugs, Schedule: h.Schedule, Sample: true, States: sampled(seed), Code: h.Code != nil}
 }
 
-// draw returns the plan of a seed. Of somebody's test only the name is known here: its worker draws it.
+// draw returns the plan of a seed without running anything, so its faults are not aimed.
 func (h *hunt) draw(s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
 	q := h.request(s, seed)
 	if s.Test == nil {
 		return q.Draw(s)
 	}
-	q.History, q.Until = true, 1
-	out, err := h.Pool.Run(q)
-	if err != nil {
-		return nil, err
-	}
-	return scenarios.ParsePlan(out.Plan)
+	return h.runner.draw(s, q, planner.Try{Run: planner.Run{Seed: seed.Root}})
 }
 
 // seeds are those to run, as far as time allows.
@@ -355,10 +336,10 @@ func (h *hunt) stuck() bool {
 	return slices.ContainsFunc(h.seen, func(f Found) bool { return costly(f.Finding) })
 }
 
-// take counts an outcome.
-func (h *hunt) take(j job, a worker.Answer) {
-	j = j.answeredBy(a)
-	err := h.checkSetup(j, a.Outcome)
+// take counts a seed.
+func (h *hunt) take(j job, r seedResult) {
+	j.plan = r.Plan
+	err := h.checkSetup(j, r.Outcome)
 	if h.outOfTime(err) {
 		return
 	}
@@ -366,16 +347,17 @@ func (h *hunt) take(j job, a worker.Answer) {
 	if h.setup != nil {
 		return
 	}
-	j, a = h.withoutSharing(j, a)
+	j, a := h.withoutSharing(j, r.Answer)
 	out := a.Outcome
 	out.Exact, out.Tier = j.scenario.Exact(), j.scenario.Tier() // a lost worker could not say
 	x := recordOf(j, a)
+	x.addFurtherRuns(r)
 	h.summary.add(x, h.Accept)
 	h.countWork(out)
 	h.noteUndecided(j.scenario, out)
-	if h.Code != nil {
-		h.Code.Add(a.Code)
-		h.Code.AddUncounted(a.Between)
+	if first := cmp.Or(r.First, &a); h.Code != nil {
+		h.Code.Add(first.Code)
+		h.Code.AddUncounted(first.Between)
 	}
 	findings := out.Findings()
 	processes := realProcesses(j.scenario)

@@ -45,6 +45,9 @@ func find(name string) (*scenarios.Scenario, error) {
 			return s, nil
 		}
 	}
+	if r, known := reporters[name]; known {
+		return r.scenario(name), nil
+	}
 	return nil, fmt.Errorf("no scenario is called %s", name)
 }
 

@@ -65,8 +65,8 @@ type journalPrivate = private.Field[struct {
 
 // entry is an answer, and a digest of what was asked: two hunts that write to one journal put its pages out of step.
 type entry struct {
-	Request uint64        `json:"request"`
-	Answer  worker.Answer `json:"answer"`
+	Request uint64     `json:"request"`
+	Answer  seedResult `json:"answer"`
 }
 
 // answers reports whether the entry stands for a run. A worker that was lost may have gone down with its hunt.
@@ -117,23 +117,25 @@ func (j *Journal) firstSeedFile() string { return filepath.Join(j.dir, "first-se
 
 func (j *Journal) page(n int) string { return filepath.Join(j.dir, fmt.Sprintf("%06d.json.gz", n)) }
 
-// prepare returns the function that makes the next run of a hunt, unless its answer is known. Runs must be prepared in order, and
-// may then be made in any.
-func (j *Journal) prepare(r Runner, request func() worker.Request) func() result {
+// prepare returns the function that runs the next job of a hunt, unless its result is known. Jobs must be prepared in order, and
+// may then be run in any.
+func (j *Journal) prepare(next job, run func(job) (seedResult, error)) func() result {
 	e, there := j.recall()
 	return func() result {
-		q := request()
-		x := result{Answer: e.Answer, request: digestOf(q), journaled: there}
+		x := result{seedResult: e.Answer, request: digestOf(next), journaled: there}
 		if !there || !e.answers(x.request) {
-			x.Answer, x.err = r.Ask(q)
+			x.seedResult, x.err = run(next)
 		}
 		return x
 	}
 }
 
-func digestOf(q worker.Request) uint64 {
+func digestOf(j job) uint64 {
 	h := fnv.New64a()
-	fmt.Fprintf(h, "%s %v %s", q.Scenario, q.Seed, q.Plan)
+	fmt.Fprintf(h, "%s %v", j.scenario.Name, j.seed)
+	if j.outline != nil {
+		h.Write(j.outline.Compact())
+	}
 	return h.Sum64()
 }
 
@@ -175,7 +177,7 @@ func (j *Journal) keep(x result) error {
 		o.Plan, o.History = nil, nil
 		x.Outcome = &o
 	}
-	line, err := json.Marshal(entry{x.request, x.Answer})
+	line, err := json.Marshal(entry{x.request, x.seedResult})
 	if j.fresh = append(j.fresh, line); err != nil || time.Since(j.written) < j.Every {
 		return err
 	}

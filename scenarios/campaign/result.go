@@ -75,7 +75,7 @@ type Range struct {
 	To   uint64 `json:"to"`
 }
 
-// Run is what a campaign keeps of one run.
+// Run is what a campaign keeps of one seed of a scenario: the run that stands for it, with the findings and faults of its others.
 type Run struct {
 	Scenario  string                    `json:"scenario"`
 	Seed      scenarios.Seed            `json:"seed"`
@@ -94,6 +94,9 @@ type Run struct {
 	Marks     map[string]int            `json:"marks,omitempty"`
 	Outages   []recovery.Outage         `json:"outages,omitempty"`
 	Seen      []Sight                   `json:"seen,omitempty"`
+
+	// FurtherRuns is how many other runs of the seed were judged.
+	FurtherRuns int `json:"further_runs,omitempty"`
 
 	// Unexercised says that a run which fails would be vacuous without its findings. Accepting them does not make it count.
 	Unexercised bool `json:"unexercised,omitempty"`
@@ -226,7 +229,7 @@ func recordOf(j job, a worker.Answer) Run {
 		Scenario: j.scenario.Name, Seed: j.seed, Exact: j.scenario.Exact(), Digest: out.Digest, Verdict: out.Verdict, Hardest: a.Hardest,
 		Events: out.Events, Ops: out.Ops, VirtualNS: out.VirtualNS, WallNS: out.WallNS,
 		Examined: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Marks: out.Marks, Outages: a.Outages,
-		By: j.by, Strikes: a.Strikes, Cost: a.Cost, Undecided: undecidedOf(j, out), Endings: out.Endings,
+		By: j.try.By, Strikes: a.Strikes, Cost: a.Cost, Undecided: undecidedOf(j, out), Endings: out.Endings,
 	}
 	x.Declared, x.Recipes, x.Warnings = out.Declared, out.Recipes, out.Warnings
 	if sampled(j.seed) {
@@ -255,9 +258,21 @@ func recordOf(j job, a worker.Answer) Run {
 	x.recordAsked(j.scenario, out.Faults)
 	x.Patterns, x.Aimed, x.Orders = firedByPattern(out.Faults), out.Aimed, out.Orders
 	for _, f := range out.Findings() {
-		x.Seen = append(x.Seen, Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly})
+		x.Seen = append(x.Seen, sightOf(f))
 	}
 	return x
+}
+
+func sightOf(f outcome.Finding) Sight {
+	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly}
+}
+
+// addFurtherRuns counts their findings like those of the run itself.
+func (x *Run) addFurtherRuns(r seedResult) {
+	x.FurtherRuns, x.Seen = r.Further, append(x.Seen, r.Others...)
+	if len(r.Others) > 0 && x.Verdict != outcome.Fail {
+		x.Verdict, x.Unexercised = outcome.Fail, x.Verdict == outcome.Vacuous
+	}
 }
 
 // Summary adds up the runs, as the hunt that ran them all would have. Its time is that of

@@ -1,20 +1,66 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"iter"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign/internal/dispatch"
 )
 
-// scheduler starts the runs of a hunt's seeds, no more at a time than there are workers, in the order that package dispatch
+// work is what the one loop of hunts, strategies and tests is given.
+type work struct {
+	jobs    func(context.Context) iter.Seq[job] // they must stop waiting for results when the context ends
+	workers int
+	run     func(job) (seedResult, error)
+	take    func(job, seedResult) (enough bool)
+
+	mostAhead int  // if set, the next job is asked for only while no more are untaken, unless none waits for a worker
+	keepsAll  bool // every outcome keeps its history
+}
+
+// execute keeps the workers busy, and has the results taken in the order of the jobs.
+func (h *hunt) execute(ctx context.Context, start time.Time, w work) error {
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	enough := false
+	var err error
+	for j := range h.schedule(running, start, w) {
+		r := <-j.result
+		if h.outOfTime(err) && r.err == nil && len(r.Outcome.Findings()) > 0 && !interrupted(ctx, j.scenario) {
+			w.take(j, r.seedResult) // an earlier run is unfinished, but a finding is too valuable to drop
+		}
+		if enough = enough || errors.Is(r.err, errDropped) || interrupted(ctx, j.scenario); enough || err != nil {
+			continue // drain what was under way
+		}
+		if err = h.Journal.keep(r); err == nil {
+			enough = w.take(j, r.seedResult)
+		} else if j.try.By != "" {
+			err = fmt.Errorf("%s, %s: %w", j.scenario.Name, j.try.By, err)
+		}
+		if enough || err != nil {
+			stop()
+		}
+		if enough && h.stuck() {
+			h.Pool.Abort() // what else is under way would only take its seconds as well
+		}
+		r.release()
+	}
+	return err
+}
+
+var errDropped = errors.New("the search ended before this run began")
+
+// scheduler starts the jobs of a hunt, no more at a time than there are workers, in the order that package dispatch
 // chooses. Every job that it announces gets a result, which is errDropped if the run did not start.
 type scheduler struct {
 	hunt  *hunt
+	work  work
 	began time.Time
 	jobs  chan job // in the order of the seeds; its room bounds how far runs get ahead of the slowest
 	free  chan int // the workers without a run
@@ -41,36 +87,25 @@ type waitingJob struct {
 }
 
 // schedule starts runs until the seeds or the time are used up, or ctx ends. It returns their jobs in the order of the seeds.
-func (h *hunt) schedule(ctx context.Context, began time.Time) <-chan job {
-	workers := h.Pool.Size()
-	s := &scheduler{hunt: h, began: began, free: make(chan int, workers), waiting: map[int]waitingJob{}, queue: dispatch.New(workers), firstOf: map[sighting]int{}}
-	room := 4 * workers
-	if workers > 1 && slices.ContainsFunc(h.Scenarios, realProcesses) {
+func (h *hunt) schedule(ctx context.Context, began time.Time, w work) <-chan job {
+	s := &scheduler{hunt: h, work: w, began: began, free: make(chan int, w.workers), queue: dispatch.New(w.workers)}
+	s.waiting, s.firstOf = map[int]waitingJob{}, map[sighting]int{}
+	room := 4 * w.workers
+	if w.workers > 1 && slices.ContainsFunc(h.Scenarios, realProcesses) {
 		room += s.queue.MaxAhead()
 	}
-	s.jobs = make(chan job, room)
-	for worker := range workers {
+	s.jobs = make(chan job, cmp.Or(w.mostAhead, room))
+	for worker := range w.workers {
 		s.free <- worker
 	}
 	go s.run(ctx)
 	return s.jobs
 }
 
-// runs yields the runs of the hunt's shard, in order.
-func (h *hunt) runs(yield func(*scenarios.Scenario, scenarios.Seed) bool) {
-	for seed := range h.seeds().All() {
-		for _, s := range h.Scenarios {
-			if h.Shard.has(seed.Root-h.From) && !yield(s, seed) {
-				return
-			}
-		}
-	}
-}
-
 func (s *scheduler) run(ctx context.Context) {
 	defer close(s.jobs)
 	defer s.dropWaiting()
-	next, stop := iter.Pull2(s.hunt.runs)
+	next, stop := iter.Pull(s.work.jobs(ctx))
 	defer stop()
 	for {
 		var worker int
@@ -80,11 +115,11 @@ func (s *scheduler) run(ctx context.Context) {
 		}
 		late := s.timeIsUp() // a run for which there was time starts, however long its plan takes
 		for ctx.Err() == nil && !late && s.wantsMore() {
-			scenario, seed, ok := next()
+			j, ok := next()
 			if !ok {
 				break
 			}
-			s.add(scenario, seed)
+			s.add(j)
 		}
 		if ctx.Err() != nil || !s.start(worker, late) {
 			return
@@ -130,17 +165,16 @@ func (s *scheduler) shortOfTime() bool {
 	return s.hunt.For > 0 && used+2*perRun*time.Duration(s.queue.Len()) > s.hunt.For
 }
 
-func (s *scheduler) add(scenario *scenarios.Scenario, seed scenarios.Seed) {
-	j, request := s.hunt.job(scenario, seed)
+func (s *scheduler) add(j job) {
 	j.result = make(chan result, 1)
 	var startup dispatch.Startup
-	if j.plan != nil && j.plan.Root != nil {
-		startup = dispatch.Startup{Scenario: scenario.Name, Root: j.plan.Root.Noise}
+	if j.outline != nil && j.outline.Root != nil && realProcesses(j.scenario) {
+		startup = dispatch.Startup{Scenario: j.scenario.Name, Root: j.outline.Root.Noise}
 	}
 	s.mu.Lock()
 	number := s.queue.Add(startup)
 	s.mu.Unlock()
-	s.waiting[number] = waitingJob{j, s.hunt.Journal.prepare(seedRunner{s.hunt.runner, &s.hunt.Config}, request)}
+	s.waiting[number] = waitingJob{j, s.hunt.Journal.prepare(j, s.work.run)}
 	s.jobs <- j
 }
 
@@ -163,7 +197,7 @@ func (s *scheduler) start(worker int, late bool) bool {
 		r := j.run()
 		s.noteTime(time.Since(began))
 		r.release = sync.OnceFunc(func() { s.free <- worker })
-		if failed := j.scenario.HasGuests() && r.err == nil && len(r.Outcome.Findings()) > 0; !failed || !s.noteFailure(number, r) {
+		if failed := !s.work.keepsAll && j.scenario.HasGuests() && r.err == nil && len(r.Outcome.Findings()) > 0; !failed || !s.noteFailure(number, r) {
 			r.release()
 		}
 		j.result <- r

@@ -1,14 +1,15 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
+	"iter"
+	"math"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/cli/codecov"
-	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -26,121 +27,77 @@ type Runner interface {
 // Search runs what a strategy asks for, with bugs switched on in the servers, until take says that it is enough. Take gets
 // the outcomes in the order of the tries.
 func Search(ctx context.Context, pool Runner, strategy search.Strategy, bugs []string, take func(search.Try, worker.Answer) (enough bool)) error {
-	return (&searcher{pool: pool, strategy: strategy, bugs: bugs, take: take}).run(ctx)
+	h := &hunt{Config: Config{Bugs: bugs}}
+	w := h.workOf(strategy, math.MaxUint64, func(*job) {}, func(j job, r seedResult) bool { return take(j.try, r.Answer) })
+	w.workers, w.keepsAll = pool.Size(), true
+	w.run = func(j job) (r seedResult, err error) {
+		r.Answer, err = pool.Ask(j.request)
+		return r, err
+	}
+	return h.execute(ctx, time.Now(), w)
 }
 
-// run keeps a queue of requests for each worker. Outcomes are taken in order, so with a shorter queue one long run
-// would leave the other workers idle.
-func (s *searcher) run(ctx context.Context) error {
-	s.interrupted = func(x *scenarios.Scenario) bool { return interrupted(ctx, x) }
-	ctx, s.stop = context.WithCancel(ctx)
-	defer s.stop()
-	s.pool = queue{s.pool, ctx, make(chan struct{}, s.pool.Size())}
-	for n := uint64(0); ctx.Err() == nil && !s.enough && s.err == nil; n++ {
-		if len(s.known) > 0 && n >= lag {
-			s.strategy.Learn(s.known[0].try, s.seen(s.known[0]))
-			s.known = s.known[1:]
+// workOf returns the jobs of a strategy's first tries, which prepare completes. The strategy learns of each when it is taken.
+func (h *hunt) workOf(strategy search.Strategy, tries uint64, prepare func(*job), take func(job, seedResult) bool) work {
+	type lesson struct {
+		try  search.Try
+		seen search.Seen
+	}
+	lessons := make(chan lesson, lag)
+	w := work{mostAhead: lag - 1}
+	w.jobs = func(ctx context.Context) iter.Seq[job] {
+		return func(yield func(job) bool) {
+			for n := range tries {
+				if n >= lag {
+					select {
+					case l := <-lessons:
+						strategy.Learn(l.try, l.seen)
+					case <-ctx.Done():
+						return
+					}
+				}
+				j := job{try: strategy.Next(n)}
+				j.scenario = j.try.Scenario
+				prepare(&j)
+				if !yield(h.withRequest(j)) {
+					return
+				}
+			}
 		}
-		s.start(s.strategy.Next(n))
-		for len(s.asked) > lag-1 {
-			s.next()
-		}
 	}
-	for len(s.asked) > 0 { // what is under way
-		s.next()
+	w.take = func(j job, r seedResult) bool {
+		enough := take(j, r)
+		lessons <- lesson{j.try, h.lessonOf(*cmp.Or(r.First, &r.Answer))}
+		return enough
 	}
-	return s.err
+	return w
 }
 
-// queue is a Runner whose waiting requests are dropped when a context ends.
-type queue struct {
-	Runner
-	ctx     context.Context
-	running chan struct{}
-}
-
-var errDropped = errors.New("the search ended before this run began")
-
-// Ask implements Runner.
-func (q queue) Ask(r worker.Request) (worker.Answer, error) {
-	q.running <- struct{}{}
-	defer func() { <-q.running }()
-	if q.ctx.Err() != nil {
-		return worker.Answer{}, errDropped
-	}
-	return q.Runner.Ask(r)
-}
-
-// searcher is one search.
-type searcher struct {
-	pool     Runner
-	journal  *Journal
-	strategy search.Strategy
-	bugs     []string
-	take     func(search.Try, worker.Answer) bool
-	asked    []tried // and not answered, in order
-	known    []tried // of which the strategy has not heard
-	enough   bool
-	err      error
-	stop     context.CancelFunc // drops the requests that wait for a worker
-
-	interrupted func(*scenarios.Scenario) bool
-
-	code *codecov.Tally // nil without code coverage
-}
-
-// tried is a try and what came of it.
-type tried struct {
-	try    search.Try
-	result chan result
-	answer worker.Answer
-}
-
-// start asks for a run. The bugs of the search travel beside those of the scenario, so that a runner knows a plan again
-// under other bugs; one that was made of an earlier plan has both already.
-func (s *searcher) start(t search.Try) {
+// withRequest completes the job of a try. The bugs of the search travel beside those of the scenario, so that a runner knows
+// a plan again under other bugs; one that was made of an earlier plan has both already.
+func (h *hunt) withRequest(j job) job {
+	t, q := j.try, &j.request
 	plan := *t.Plan
-	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(s.bugs, bug) })
-	t.Plan.Bugs = slices.Concat(plan.Bugs, s.bugs)
-	q := worker.Request{Scenario: t.Scenario.Name, Plan: plan.Compact(), Bugs: s.bugs, Sample: true, States: true, Trace: t.Sweep, Code: s.code != nil}
-	q.HistoryOfFailure = realProcesses(t.Scenario)
+	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(h.Bugs, bug) })
+	t.Plan.Bugs = slices.Concat(plan.Bugs, h.Bugs)
+	q.Scenario, q.Plan, q.Bugs, q.Schedule = t.Scenario.Name, plan.Compact(), h.Bugs, h.Schedule
+	q.Sample, q.States, q.Trace, q.Code, q.HistoryOfFailure = true, true, t.Sweep, h.Code != nil, realProcesses(t.Scenario)
 	if t.Sweep && len(t.Scenario.Faults.Points) > 0 {
 		q.Trace, q.CrashPoints = false, true
 	}
-	run, done := s.journal.prepare(s.pool, func() worker.Request { return q }), make(chan result, 1)
-	go func() { done <- run() }()
-	s.asked = append(s.asked, tried{try: t, result: done})
+	j.plan, j.outline = t.Plan, t.Plan
+	return j
 }
 
-// next takes the outcome of the oldest try, unless there was enough before it.
-func (s *searcher) next() {
-	x := s.asked[0]
-	s.asked = s.asked[1:]
-	r := <-x.result
-	x.answer = r.Answer
-	s.known = append(s.known, x)
-	if s.enough = s.enough || errors.Is(r.err, errDropped) || s.interrupted(x.try.Scenario); s.enough || s.err != nil {
-		return
-	}
-	if err := s.journal.keep(r); err != nil {
-		s.err = fmt.Errorf("%s, %s: %w", x.try.Scenario.Name, x.try.By, err)
-	} else {
-		s.enough = s.take(x.try, r.Answer)
-	}
-	if s.enough || s.err != nil {
-		s.stop()
-	}
-}
-
-// seen returns what the strategy learns of a run.
-func (s *searcher) seen(x tried) search.Seen {
-	out := x.answer.Outcome
-	seen := search.Seen{Events: out.Events, Ops: out.Ops, Ready: clock.Span(out.Start.ReadyNS), Marks: out.Marks, States: x.answer.States, Points: points(out.Records)}
+// lessonOf returns what a strategy learns of a run.
+func (h *hunt) lessonOf(a worker.Answer) search.Seen {
+	out := a.Outcome
+	seen := search.Seen{Events: out.Events, Ops: out.Ops, Ready: clock.Span(out.Start.ReadyNS), Marks: out.Marks, States: a.States, Points: points(out.Records)}
 	for _, c := range out.CrashPoints {
 		seen.Reached = append(seen.Reached, search.Reached(c))
 	}
-	if s.code != nil {
-		seen.Code = s.code.Features(x.answer.Code)
+	if h.Code != nil {
+		seen.Code = h.Code.Features(a.Code)
 	}
 	return seen
 }

@@ -20,7 +20,7 @@ import (
 
 // Summary counts a campaign.
 type Summary struct {
-	Runs       int                       `json:"runs"`
+	Runs       int                       `json:"runs"` // one for each seed of each scenario
 	Events     uint64                    `json:"events"`
 	Ops        int                       `json:"ops"`
 	VirtualNS  int64                     `json:"virtual_ns"`
@@ -44,6 +44,8 @@ type Summary struct {
 	Code       *reports.CodeCoverage     `json:"code,omitempty"`   // nil unless the workers were instrumented
 	Sweeps     []search.SweepProgress    `json:"sweeps,omitempty"` // of the strategy crashes
 	Survey     *Survey                   `json:"-"`
+	// FurtherRuns is how many more runs those seeds had.
+	FurtherRuns int `json:"further_runs,omitempty"`
 	// Declared is what the real processes of each role declared in all runs, with the tallies of their assertions.
 	Declared outcome.Declared `json:"declared,omitempty"`
 	// Recipes counts what a user's programs declared in all runs.
@@ -108,6 +110,7 @@ func newCounts() Summary {
 // count adds what says how much a run has tested.
 func (s *Summary) count(x Run) {
 	s.Runs++
+	s.FurtherRuns += x.FurtherRuns
 	switch x.Verdict {
 	case outcome.Unknown:
 		s.Unknown++

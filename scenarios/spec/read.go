@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -124,6 +125,10 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 		return nil, nil, jsonplace.At(text, path, err)
 	}
 	s := f.scenario(base)
+	private.Of(s).Limits.LongestOutage = f.Faults.LongestOutage
+	if len(f.Roles) > 0 { // only a file that states it is limited by it
+		private.Of(s).Limits.Until = only.Faults.Until
+	}
 	if err := drawable(s); err != nil {
 		return nil, nil, jsonplace.At(text, "", err)
 	}
@@ -232,6 +237,8 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 		return "faults.until", fmt.Errorf("%v is not after %v, where faults begin", f.Faults.Until, f.Faults.From)
 	case f.Faults.Until >= f.Duration && f.Faults.Max > 0:
 		return "faults.until", fmt.Errorf("%v is after the end of the scenario's duration, %v", f.Faults.Until, f.Duration)
+	case f.Faults.LongestOutage != 0 && span(f.Faults.LongestOutage) < time.Millisecond:
+		return "faults.longest_outage", fmt.Errorf("it is %v; it must be at least 1ms", f.Faults.LongestOutage)
 	case f.Faults.Story && base.Story == nil:
 		return "faults.story", fmt.Errorf("%s draws none", base.Name)
 	case len(f.Policies) > 0 && base.Program == nil:

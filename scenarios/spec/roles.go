@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -161,7 +162,11 @@ type extra struct {
 
 func surviveDamage(s *scenarios.Scenario) { s.Service.Survives = fault.AnyMinority }
 
+// thorough is the one entry of with that is for any system.
+const thorough = "thorough"
+
 var extras = []extra{
+	{name: thorough, add: func(s *scenarios.Scenario) { private.Of(s).Thorough = true }},
 	{name: "pauses", add: campaign.Pauses},
 	{name: "kills", add: (*scenarios.Scenario).KillGuests},
 	{name: "clocks", add: (*scenarios.Scenario).SkewGuests},
@@ -293,7 +298,7 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	s.Date, s.GuestChecks.Writes = f.Date.Time, f.writes()
 	s.AllChecks = f.Checks == allChecks
 	for _, x := range extras {
-		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers) {
+		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers || x.name == thorough) {
 			if s.Faults.Kinds = append(s.Faults.Kinds, x.kinds...); x.add != nil {
 				x.add(s)
 			}

@@ -120,16 +120,17 @@ func roleSchema() object {
 
 func menu() object {
 	return described("the faults that plans may have", object{"type": "object", "additionalProperties": false, "properties": object{
-		"kinds":  described("see zoobreak list faults", list(oneOf(kindNames()))),
-		"roles":  described("the only roles that faults select", roleNames()),
-		"spare":  described("roles that no fault selects", roleNames()),
-		"max":    described("the most faults in one plan; 0 means none", number(0, mostFaults)),
-		"from":   described("earliest start of a fault", reference("span")),
-		"until":  described("latest start of a fault", reference("span")),
-		"events": described("events that faults may wait for; see zoobreak list triggers", list(oneOf(eventNames()))),
-		"stages": described("parts of a server that can be stalled", list(text())),
-		"limits": described("timeouts of the system; some faults last about as long", list(reference("span"))),
-		"story":  described("also draw the correlated faults of the base scenario", object{"type": "boolean"}),
+		"kinds":          described("see zoobreak list faults", list(oneOf(kindNames()))),
+		"roles":          described("the only roles that faults select", roleNames()),
+		"spare":          described("roles that no fault selects", roleNames()),
+		"max":            described("the most faults in one plan; 0 means none", number(0, mostFaults)),
+		"from":           described("earliest start of a fault", reference("span")),
+		"until":          described("latest start of a fault", reference("span")),
+		"longest_outage": described("the longest that a fault lasts", reference("span")),
+		"events":         described("events that faults may wait for; see zoobreak list triggers", list(oneOf(eventNames()))),
+		"stages":         described("parts of a server that can be stalled", list(text())),
+		"limits":         described("timeouts of the system; some faults last about as long", list(reference("span"))),
+		"story":          described("also draw the correlated faults of the base scenario", object{"type": "boolean"}),
 	}})
 }
 

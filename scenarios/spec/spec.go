@@ -51,6 +51,8 @@ type Menu struct {
 	Stages []string     `json:"stages,omitempty"` // of servers that can be stalled
 	Limits []clock.Span `json:"limits,omitempty"` // times that matter: some faults last just as long
 	Story  bool         `json:"story"`            // also those that belong together, which the scenario that it is like draws
+	// LongestOutage, if set, is the longest that a drawn fault lasts.
+	LongestOutage clock.Span `json:"longest_outage,omitempty"`
 
 	aim
 }

@@ -125,7 +125,7 @@ func TestReadSaysWhatIsWrongAndWhere(t *testing.T) {
 		admitted       bool // by the schema: it takes more than one value to see that it is wrong
 	}{
 		{`"servers": 5`, `"severs": 5`, `line 5, severs: there is no such field; there are $schema, scenario, name, `, false},
-		{`"servers": 5`, `"servers": "5"`, `line 5, servers: it is a text, and must be a whole number`, false},
+		{`"servers": 5`, `"servers": "five"`, `line 5, servers: it is a text, and must be a whole number`, false},
 		{`"servers": 5`, `"servers": 12`, `line 5, servers: 12 is not 1 to 9`, false},
 		{`"servers": 5`, `"settle": "0s"`, `line 5, settle: it is 0s; it must be 1s to 1h0m0s`, true},
 		{`"servers": 5`, `"settle": "87600h"`, `line 5, settle: it is 87600h0m0s; it must be 1s to 1h0m0s`, true},

@@ -39,6 +39,9 @@ func (f *File) whyIdle(x extra, s *scenarios.Scenario) string {
 	}
 	ofServers := x.needsServers || x.needsEnsemble
 	switch {
+	case x.name == thorough && !s.Production:
+		return "its patterns need the default kinds of faults"
+	case x.name == thorough:
 	case !ofServers && s.Clients == 0:
 		return "it hits only clients, and the file has none; servers are killed and paused by default, and have server-clocks"
 	case !ofServers && !f.controlsClients():

@@ -177,7 +177,7 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	}
 	p.set(c, true)
 	q.Loops, q.CPULimit = p.knownLoops(), p.CPULimit
-	a, err := c.ask(controlRequest{q, how, !fresh})
+	a, err := c.ask(controlRequest{q, how, !fresh, *private.Of(&q)})
 	c.hasSnapshots = c.hasSnapshots || a.Snapshot != tape.Use{}
 	c.startups = a.Startups
 	p.countSnapshot(a.Snapshot)
@@ -201,6 +201,7 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 		return Answer{}, reused, &RefusedError{a.Error}
 	}
 	a.Answer.killedGuests, a.Answer.startups = a.KilledGuests, a.Startups
+	*private.Of(&a.Answer) = a.Planning
 	return a.Answer, reused, nil
 }
 

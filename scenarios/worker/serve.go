@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/host/trap/affinity"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
@@ -24,6 +25,8 @@ import (
 
 // Request asks a worker for one run.
 type Request struct {
+	requestPrivate
+
 	Scenario string          `json:"scenario"`
 	Seed     scenarios.Seed  `json:"seed,omitzero"` // draws the plan, unless Plan is given
 	Plan     json.RawMessage `json:"plan,omitempty"`
@@ -53,7 +56,7 @@ type Request struct {
 	Code   bool `json:"code,omitempty"`   // report code coverage, if the worker is instrumented
 
 	CrashPoints bool `json:"crash_points,omitempty"` // see scenarios.Options
-	SecondPlan  bool `json:"second_plan,omitempty"`  // asks for the plans in the Answer
+	SecondPlan  bool `json:"second_plan,omitempty"`  // asks for SecondPlan and PropertyPlans in the Answer
 
 	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
 	Loops []string `json:"loops,omitempty"`
@@ -65,6 +68,8 @@ type Request struct {
 
 // Answer is what came of a run, and what only its evidence says, which stays in the worker.
 type Answer struct {
+	answerPrivate
+
 	Outcome *outcome.Outcome  `json:"outcome,omitempty"`
 	Hardest card.Class        `json:"hardest,omitempty"` // that happened in it
 	CPU     time.Duration     `json:"cpu_ns,omitempty"`  // processor time that it took
@@ -80,10 +85,10 @@ type Answer struct {
 
 	// Clues guide the shrinking of a hunt's failing run of guests.
 	Clues *clues.Run `json:"clues,omitempty"`
-	// SecondPlan is the plan of the short run that some seeds add, for a quiet end.
+	// SecondPlan is the plan of the further run that some seeds have for races or a long outage.
 	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
-	// PropertyPlans are those of the runs that some seeds add, if the test has conditions or deadlines. The answer
-	// of one of those can have more.
+	// PropertyPlans are those of the further runs that some seeds have, if the test has conditions or deadlines. The answer
+	// of one of those can have more. A hunt needs neither field.
 	PropertyPlans []json.RawMessage `json:"property_plans,omitempty"`
 
 	killedGuests bool
@@ -109,6 +114,7 @@ type answer struct {
 	Snapshot     tape.Use   `json:"snapshot,omitzero"`       // carries Answer.snapshot
 	Startups     []tape.Key `json:"startups,omitempty"`      // carries Answer.startups
 	Inputs       []string   `json:"inputs,omitempty"`        // carries Answer.inputs
+	Planning     planning   `json:"planning,omitzero"`       // carries the private part of Answer
 }
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
@@ -196,6 +202,10 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 	if err == nil && q.CPULimit > 0 && !s.HasGuests() { // guests have a watchdog of their own
 		defer limitRun(q.CPULimit)()
 	}
+	if err == nil && q.Planned.Draw != nil {
+		answers.Encode(q.drawn(s))
+		return true
+	}
 	if err == nil {
 		plan, err = q.plan(s)
 	}
@@ -230,7 +240,10 @@ func writer(answers *json.Encoder, disposable bool) (write func(Answer), end fun
 	go func() {
 		for a := range outcomes {
 			a.Outcome.WallNS, a.CPU = int64(time.Since(start)), cpuTime()-cpu
-			answers.Encode(answer{Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot, Startups: a.startups, Inputs: a.inputs})
+			answers.Encode(answer{
+				Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot, Startups: a.startups, Inputs: a.inputs,
+				Planning: *private.Of(&a),
+			})
 			written <- struct{}{}
 		}
 	}()

@@ -15,6 +15,8 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 )
 
@@ -27,17 +29,16 @@ type servedRun struct {
 	monitor  Monitor
 	kept     *workerState
 
-	secondPlan json.RawMessage
-	evidence   *history.Log // nil unless the run is complete
-	cost       Cost
-	judging    stopwatch
-	asked      map[string]bool
-	between    codecov.Hits
+	observed patterns.Observation
+	evidence *history.Log // nil unless the run is complete
+	cost     Cost
+	judging  stopwatch
+	asked    map[string]bool
+	between  codecov.Hits
 }
 
 // run answers as soon as the run is judged, which is before its guests are wound down. It reports whether they all ended.
 func (r *servedRun) run() (clean bool) {
-	r.secondPlan = r.request.secondPlan(r.scenario, r.plan)
 	write, end := writer(r.answers, serversHaveDisks(r.scenario))
 	defer end()
 	if r.request.Asked {
@@ -77,6 +78,10 @@ func (r *servedRun) options() scenarios.Options {
 	}
 	private.Of(&o.Guest).CallSites = q.CallSites
 	o.Debugging.Sites = q.ProcessSites
+	if r.scenario.HasGuests() {
+		private.Of(&o).Report = func(seen patterns.Observation) { r.observed = seen }
+		private.Of(&o).Fully = q.Planned.Purpose == planner.Observe
+	}
 	if q.Output {
 		o.Debugging.Print = func(l history.OutputLine) { r.answers.Encode(answer{Printed: &l}) }
 	}
@@ -117,7 +122,11 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	if q.HistoryOfFailure && !q.History && len(out.Findings())+len(out.Doubts) == 0 {
 		out.Plan, out.History = nil, nil
 	}
-	a.SecondPlan, a.PropertyPlans = r.secondPlan, q.propertyPlans(r.scenario, r.plan, out, r.evidence)
+	if q.Planned.Purpose != "" {
+		private.Of(&a).Observed = r.observed
+	} else {
+		r.addFurtherPlans(&a)
+	}
 	return a
 }
 

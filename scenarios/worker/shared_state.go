@@ -29,6 +29,8 @@ type controlRequest struct {
 	Control control `json:"control,omitempty"`
 	// Snapshots lets the worker make and use them. A run that defines a result has none.
 	Snapshots bool `json:"snapshots,omitempty"`
+	// Planned carries the private part of the Request.
+	Planned planned `json:"planned,omitzero"`
 }
 
 // doubtSharedState sets aside the findings of a tier B run that package-level state explains.

@@ -9,29 +9,20 @@ import (
 // A user's servers can be clients of a ZooKeeper beside them. Such a system has two descriptions: as a cluster, and as an
 // ensemble with its clients. Each seed draws for one of them, because their faults would hide each other.
 
-// Beside describes that ZooKeeper and the processes that use it.
-type Beside struct {
-	*System
-	// Users has, for each client of System, its number in the history.
-	Users []int
-}
-
-// Draw lets the patterns draw for the ensemble, and gives the clients in the faults their real numbers.
-func (b Beside) Draw(draw func(*System, uint64) Drawn, turn uint64) Drawn {
-	drawn := draw(b.System, turn)
-	renumber := func(kind string, index *int) {
-		if kind == fault.Client(1).Kind {
-			*index = b.Users[*index-1]
+// nameUsers gives the clients in the faults their numbers in the history. Rows know them by their places among the Users.
+func (s *System) nameUsers(faults []fault.Clause) {
+	name := func(kind string, index *int) {
+		if s.Users != nil && kind == fault.Client(1).Kind {
+			*index = s.Users[*index-1]
 		}
 	}
-	for i := range drawn.Faults {
-		c := &drawn.Faults[i]
-		renumber(c.Who.Kind, &c.Who.Index)
-		renumber(c.Of.Kind, &c.Of.Index)
-		renumber(c.Who.Link.A.Kind, &c.Who.Link.A.Index)
-		renumber(c.Who.Link.B.Kind, &c.Who.Link.B.Index)
+	for i := range faults {
+		c := &faults[i]
+		name(c.Who.Kind, &c.Who.Index)
+		name(c.Of.Kind, &c.Of.Index)
+		name(c.Who.Link.A.Kind, &c.Who.Link.A.Index)
+		name(c.Who.Link.B.Kind, &c.Who.Link.B.Index)
 	}
-	return drawn
 }
 
 // The faults of ZooKeeper's clients restart none of them, so their runs cost a fraction of the cluster's. They get three of

@@ -23,10 +23,11 @@ func TestEachDescriptionGetsAllItsSeedsInOrder(t *testing.T) {
 }
 
 func TestFaultsOfTheEnsembleNameItsUsers(t *testing.T) {
-	b := Beside{System: testSystem("beside", false), Users: []int{-6, -7, 2}}
+	s := testSystem("beside", false)
+	s.Users = []int{-6, -7, 2}
 	named := map[int]bool{}
 	for turn := uint64(1); turn <= 40; turn++ {
-		for _, c := range b.Draw((*System).Draw, turn).Faults {
+		for _, c := range allFaults(s, turn) {
 			parsed, err := fault.Parse(c.String())
 			require.NoError(t, err)
 			assert.Equal(t, [2]fault.Who{c.Who, c.Of}, [2]fault.Who{parsed.Who, parsed.Of})

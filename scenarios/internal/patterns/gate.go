@@ -1,8 +1,10 @@
 package patterns
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -15,6 +17,29 @@ type Gate struct {
 	Actions  []fault.Kind
 	// Exposed, if set, are the only hosts that faults may name.
 	Exposed *Hosts
+	Limits
+	// Contract is set for the plans that patterns draw for a user's programs. A strategy, like a request, may go beyond it.
+	Contract *Contract
+}
+
+// Limits are the times that a test has set for its faults. Its custom faults are its own to limit. Zero is no limit.
+type Limits struct {
+	Until         clock.Span // the latest start of a fault
+	LongestOutage clock.Span // the longest that one lasts
+}
+
+// apply shortens a fault to the limits, and reports whether it can begin within them.
+func (l Limits) apply(c fault.Clause) (_ fault.Clause, possible bool) {
+	if l.Until > 0 && c.Waits() {
+		c.Before = min(cmp.Or(c.Before, l.Until), l.Until)
+	}
+	if l.LongestOutage > 0 {
+		c.For = min(c.For, l.LongestOutage)
+		if c.Scaled {
+			c.AtMost = min(cmp.Or(c.AtMost, l.LongestOutage), l.LongestOutage)
+		}
+	}
+	return c, l.Until == 0 || c.At <= l.Until
 }
 
 // Hosts are numbers of servers and of clients.
@@ -25,7 +50,11 @@ type Hosts struct{ Servers, Clients []int }
 func (g Gate) Pass(seed uint64, faults []fault.Clause) []fault.Clause {
 	kept := make([]fault.Clause, 0, len(faults))
 	for _, c := range faults {
-		if c, possible := g.spare(seed, c); possible && g.allows(c) {
+		c, possible := g.spare(seed, c)
+		if possible && c.Pattern != "" {
+			c, possible = g.Limits.apply(c)
+		}
+		if possible && g.allows(c) && g.Contract.covers(c) {
 			kept = append(kept, c)
 		}
 	}

@@ -39,6 +39,7 @@ var tailored = &Pattern{
 	Summary: "Faults at the scenario's own operations, reconfigurations or elections. They often replace the basic ones.",
 	Needs:   []Need{needsFaults, {"a built-in scenario that has them", func(s *System) bool { return s.Tailor != nil }}},
 	Share:   always,
+	reach:   unbounded,
 	Draw: func(d *Draft) {
 		d.Faults = d.Tailor(d.planKey.Of("troubles"), d.Faults)
 		for i, c := range d.Faults {
@@ -52,6 +53,7 @@ var brokenMinority = &Pattern{
 	Summary: "After the other faults, a minority of the servers stays down, isolated or slow.",
 	Needs:   []Need{{"`Scenario.Core`", func(s *System) bool { return s.HealsQuorum }}},
 	Share:   always,
+	reach:   unbounded,
 	Draw: func(d *Draft) {
 		d.Lasting = Named(d.pattern.Name, lastingFaults(d.planKey.Of("lasting"), d.Servers, d.Settle))
 	},

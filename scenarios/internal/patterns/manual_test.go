@@ -27,8 +27,6 @@ func TestTheManualListsThePatterns(t *testing.T) {
 	for _, s := range table {
 		replace(s.name, patternTable(s.rows))
 	}
-	replace(secondRun.name, patternTable(secondRun.rows))
-	replace(lateRuns.name, patternTable(lateRuns.rows))
 	replace("episodes", episodeTable())
 	if *rewrite {
 		require.NoError(t, os.WriteFile(manualPage, []byte(page), 0o644))

@@ -24,10 +24,24 @@ type Pattern struct {
 	Kinds []fault.Kind
 	// Draw changes the draft. It may add nothing, as when the run is too short.
 	Draw func(d *Draft)
+	// Alone is set if the pattern has a run of its own, because it would hide other bugs, or other faults would hide its bugs.
+	Alone *OwnRun
 
 	inStory bool // see storyRow
+	first   bool // its one turn is the first seed of each block, so that the shortest hunt has it
+	reach   reach
 	// turnsOf names a former pattern whose seeds this one has taken, so that all other seeds keep their plans.
 	turnsOf string
+}
+
+// OwnRun says when a seed makes the run of a pattern. That run keeps the custom faults, because a test may rely on having them.
+type OwnRun struct {
+	// Wanted, if set, decides by what the seed's first run has shown.
+	Wanted func(Observation) bool
+	// After, if set, is the pattern whose run shows what this one aims at.
+	After *Pattern
+	// Faultless says that the run is worth its time although the pattern adds no fault.
+	Faultless bool
 }
 
 // requests reports whether a fault of the pattern is one that the user has asked for.

@@ -122,6 +122,7 @@ var longOutage = &Pattern{
 	Needs:   []Need{needsCluster, needsDefaults, needsPeers},
 	Share:   oneIn(5),
 	Draw:    func(d *Draft) { d.addOutage(d.aimed(d.drawer().longOutage())...) },
+	reach:   longOutages,
 }
 
 // IdleTime returns the length of the long outages among the faults. A plan grows by it, so that as much time is left for work.

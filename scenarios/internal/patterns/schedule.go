@@ -41,6 +41,9 @@ func (s *System) turn(p *Pattern, seed uint64) (earlier uint64, due bool) {
 	if !free {
 		return 0, false
 	}
+	if p.first {
+		return position / p.Share.Seeds, position%p.Share.Seeds == 0
+	}
 	return p.Share.at(s.scheduleKey(p), position)
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -28,10 +27,16 @@ type System struct {
 	UnknownTimeouts            bool // the programs choose their own sessions and leases
 	Writer                     bool // a background writer changes nodes
 
+	// Users, if set, has the number in the history of each client that rows can name. A server of the user can be one.
+	Users []int
+	// Seen is what runs have shown of the programs. It is nil for a plan that is drawn without any.
+	Seen *Observation
+
 	Roles   []Role // of the servers that patterns aim at
 	Actions []Action
 
 	Defaults       bool  // the user has not chosen the kinds of faults
+	Thorough       bool  // the user has asked for all that production can do
 	CrashAtStartup []int // the servers that may crash during their first start
 	HealsQuorum    bool  // only a quorum of the servers is healed
 
@@ -40,8 +45,6 @@ type System struct {
 	Story []fault.Clause // what Scenario.Story has drawn for the seed
 	// Tailor is set by a built-in scenario that aims at its own operations or servers. It replaces the basic faults.
 	Tailor func(key rng.Key, basic []fault.Clause) []fault.Clause
-
-	lastRound []recorded.LastWrite // for a late run
 }
 
 // Role is a role of servers.

@@ -1,8 +1,8 @@
 package patterns
 
 import (
-	"iter"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
@@ -86,11 +86,24 @@ var table = []section{
 		oneRoleCrashes,
 		startupCrashes,
 	}},
+	{"own runs", []*Pattern{
+		quietEnd,
+		longCut,
+		longRaces,
+		faultFree,
+		lostReactions,
+		calm,
+		lostLastWrites,
+		expiryInLastRound,
+		afterTheLoad,
+	}},
+	{"thorough", []*Pattern{
+		aged,
+		lookupsAfterExpiry,
+		absentMinority,
+		halfOpen,
+	}},
 }
-
-// secondRun has the patterns that hide other bugs, and that other faults would hide. They get a run of their own,
-// so no seed has two of them.
-var secondRun = section{"second run", []*Pattern{quietEnd, longCut, longRaces}}
 
 // rows yields the patterns in the order of the table.
 func rows(yield func(*Pattern) bool) {
@@ -103,38 +116,69 @@ func rows(yield func(*Pattern) bool) {
 	}
 }
 
+// These views of the table are filled late, because some rows refer to them.
+var (
+	byName              = map[string]*Pattern{}
+	ofFirstRun, ownRuns []*Pattern
+)
+
+func init() {
+	for p := range rows {
+		byName[p.Name] = p
+		if p.Alone == nil {
+			ofFirstRun = append(ofFirstRun, p)
+		} else {
+			ownRuns = append(ownRuns, p)
+		}
+	}
+	byName[""], byName[recoveries.Name] = custom, recoveries
+}
+
+// OwnRuns returns the patterns that have a run of their own, in the order of those runs.
+func OwnRuns() []*Pattern { return ownRuns }
+
 // rowOf returns the pattern that drew a fault, or nil if a strategy did.
 func rowOf(c fault.Clause) *Pattern {
-	if c.Pattern == "" {
-		return custom
-	}
-	for p := range rows {
-		if p.drew(c) {
-			return p
-		}
-	}
-	for _, p := range slices.Concat(secondRun.rows, lateRuns.rows) {
-		if p.drew(c) {
-			return p
-		}
-	}
-	return nil
+	name, _, _ := strings.Cut(c.Pattern, "/")
+	return byName[name]
 }
 
-// Draw lets each pattern draw whose turn it is. The faults have yet to pass the gate.
-func (s *System) Draw(seed uint64) Drawn { return s.draw(seed, rows) }
+// Draw lets each pattern draw whose turn it is, for the first run of a seed. The faults have yet to pass the gate.
+func (s *System) Draw(seed uint64) Drawn { return s.draw(seed, ofFirstRun...) }
 
-// DrawSecond is Draw for the seed's second run. It keeps the custom faults, because a test may rely on having them in each run.
-func (s *System) DrawSecond(seed uint64) Drawn {
-	return s.draw(seed, slices.Values(append([]*Pattern{custom}, secondRun.rows...)))
+// Due reports whether a seed has a turn of a pattern with a run of its own.
+func (s *System) Due(seed uint64, name string) bool {
+	p := byName[name]
+	if p == nil || p.Alone == nil {
+		return false
+	}
+	_, due := s.turn(p, seed)
+	return due
 }
 
-// NeedsSecondRun reports whether a fault makes that run worth its time.
-func NeedsSecondRun(c fault.Clause) bool { return slices.Contains(secondRun.rows, rowOf(c)) }
+// DrawAlone is Draw for the run of a pattern that is due.
+func (s *System) DrawAlone(seed uint64, name string) Drawn {
+	if name == faultFree.Name {
+		return s.draw(seed)
+	}
+	return s.draw(seed, custom, byName[name])
+}
 
-func (s *System) draw(seed uint64, patterns iter.Seq[*Pattern]) Drawn {
+// Tests reports whether some faults make the run of a pattern worth its time. The gate may have removed its own.
+func Tests(name string, faults []fault.Clause) bool {
+	p := byName[name]
+	return p.Alone.Faultless || slices.ContainsFunc(faults, p.drew)
+}
+
+func (s *System) draw(seed uint64, patterns ...*Pattern) Drawn {
+	drawn := s.draft(seed, patterns)
+	s.nameUsers(drawn.Faults)
+	return drawn
+}
+
+func (s *System) draft(seed uint64, patterns []*Pattern) Drawn {
 	d := s.newDraft(seed)
-	for p := range patterns {
+	for _, p := range patterns {
 		if turn, due := s.turn(p, seed); due {
 			d.pattern, d.Key, d.Turn = p, d.planKey.Of("pattern").Of(p.Name), turn
 			p.Draw(d)

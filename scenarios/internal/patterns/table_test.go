@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -35,6 +37,7 @@ func testSystem(name string, cluster bool) *System {
 
 func withRequests(s *System) *System {
 	key := rng.New(1)
+	s.Thorough = true
 	s.SetStory(slices.Concat(Pauses(s.Menu)(key), Kills(s.Menu, true)(key), Clocks(s.Menu, true)(key)))
 	if s.Serves {
 		s.Menu.Kinds = slices.Concat(s.Menu.Kinds, optInKinds)
@@ -43,6 +46,21 @@ func withRequests(s *System) *System {
 		s.SetStory(slices.Concat(s.Story, Moves(s.Menu)(key), DataLoss(s.Menu)(key)))
 	}
 	return s
+}
+
+// allFaults returns those of all runs of a seed. Late runs aim at a load that ends after second 12.
+func allFaults(s *System, seed uint64) []fault.Clause {
+	all := s.Draw(seed).Faults
+	for _, p := range OwnRuns() {
+		aimed := *s
+		if p.Alone.After != nil {
+			aimed.Seen = &Observation{Classes: []caveats.Summary{{Writes: true, LastWrite: clock.Span(s.Usual * 5 / 4)}}}
+		}
+		if aimed.Due(seed, p.Name) {
+			all = append(all, aimed.DrawAlone(seed, p.Name).Faults...)
+		}
+	}
+	return all
 }
 
 func TestRowsAreWellFormed(t *testing.T) {
@@ -93,14 +111,15 @@ func TestEachPatternComesEarlyWithValidFaults(t *testing.T) {
 		s := withRequests(testSystem(fmt.Sprint("system-", i), i%2 == 0))
 		var faults []fault.Clause
 		for seed := range uint64(64) {
-			faults = append(faults, s.Draw(1000*i+seed).Faults...)
+			faults = append(faults, allFaults(s, 1000*i+seed)...)
 		}
 		for _, c := range faults {
 			require.NoError(t, c.Validate(), c.Pattern)
 			require.NotEmpty(t, c.Pattern, c)
 		}
 		for p := range rows {
-			assert.Equal(t, p != custom && p.appliesTo(s), slices.ContainsFunc(faults, p.drew), "%s in %s", p.Name, s.Name)
+			draws := p != custom && (p.Alone == nil || !p.Alone.Faultless)
+			assert.Equal(t, draws && p.appliesTo(s), slices.ContainsFunc(faults, p.drew), "%s in %s", p.Name, s.Name)
 		}
 	}
 }
@@ -123,6 +142,9 @@ func TestPatternsMeetUnlessOneYields(t *testing.T) {
 		}
 		for p := range rows {
 			for q := range rows {
+				if p.Alone != nil || q.Alone != nil { // they share no run
+					continue
+				}
 				want := p.appliesTo(s) && q.appliesTo(s) && !yieldsTo(p, q) && !yieldsTo(q, p)
 				assert.Equal(t, want, met[[2]*Pattern{p, q}], "%s and %s", p.Name, q.Name)
 			}

@@ -18,6 +18,7 @@ var takeover = &Pattern{
 	Needs: []Need{needsDefaults, needsKind(fault.Cut), {"2 clients", func(s *System) bool { return s.GuestClients && s.Clients >= 2 }}},
 	Share: oneIn(5),
 	Draw:  cutUntilTakeover,
+	reach: longOutages,
 }
 
 func cutUntilTakeover(d *Draft) {

@@ -1,7 +1,6 @@
 package patterns
 
 import (
-	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -18,39 +17,43 @@ var lostFollowUps = &Pattern{
 	Draw:    loseFollowUps,
 }
 
+// lossesPerRun is how often a reaction is lost in the usual duration.
+const lossesPerRun = 16
+
 // loseFollowUps goes on until the end, because the next event or expiry repairs a write that was not retried. Only the last
 // loss shows, and a plan cannot know when the load ends.
 func loseFollowUps(d *Draft) {
-	lose := func(selector string, times time.Duration) {
-		for i := range times {
-			c := d.drawer().caveat(fault.Reset, fault.OnRequest, 1)
-			c.Request, c.At = selector, clock.Span((d.Usual * i / times).Truncate(time.Millisecond))
-			d.Add(c)
-		}
-	}
-	lose(caveats.Reaction, 16)
-	lose(caveats.Withdrawal, 4)
+	d.loseAgainAndAgain(caveats.Reaction, 1, lossesPerRun, d.Usual)
+	d.loseAgainAndAgain(caveats.Withdrawal, 1, lossesPerRun/4, d.Usual)
 }
 
-// reactionsInARow are lost, because one change often causes a chain of them, in several processes.
-const reactionsInARow = 3
+// loseAgainAndAgain loses the nth request of a kind after each of so many instants.
+func (d *Draft) loseAgainAndAgain(selector string, nth int, times, over time.Duration) {
+	for i := range times {
+		c := d.drawer().caveat(fault.Reset, fault.OnRequest, nth)
+		c.Request, c.At = selector, clock.Span((over * i / times).Truncate(time.Millisecond))
+		d.Add(c)
+	}
+}
 
-// OnlyReactions returns a plan's custom faults, and more of its lost reactions for twice as long. It returns nil if it loses none.
-// Other faults delay a load until after the last loss, and an expiry makes most services look at everything again.
-func OnlyReactions(faults []fault.Clause, duration clock.Span) (kept []fault.Clause, longer clock.Span) {
-	for _, c := range faults {
-		if c.Pattern == "" {
-			kept = append(kept, c)
-		} else if lostFollowUps.drew(c) && c.Request == caveats.Reaction {
-			for c.Nth = 1; c.Nth <= reactionsInARow; c.Nth++ {
-				later := c
-				later.At += duration
-				kept = append(kept, c, later)
-			}
-		}
+var lostReactions = &Pattern{
+	Name:    "lost-reactions",
+	Summary: "For twice the usual duration, the writes with which clients react to notifications are lost, three in a row.",
+	Needs:   needsRecipe,
+	Share:   lostFollowUps.Share,
+	Unless:  lostFollowUps.Unless,
+	Alone:   &OwnRun{Wanted: awaitsResults},
+	Draw:    loseReactions,
+	turnsOf: lostFollowUps.Name,
+	reach:   lateFaults,
+}
+
+// loseReactions needs a run of its own: other faults delay a load until after the last loss, and an expiry makes most services
+// look at everything again. One change often causes a chain of reactions, in several processes.
+func loseReactions(d *Draft) {
+	const inARow = 3
+	d.Duration = calmDuration(d.Usual)
+	for nth := 1; nth <= inARow; nth++ {
+		d.loseAgainAndAgain(caveats.Reaction, nth, 2*lossesPerRun, time.Duration(d.Duration))
 	}
-	if !slices.ContainsFunc(kept, lostFollowUps.drew) {
-		return nil, 0
-	}
-	return kept, 2 * duration
 }

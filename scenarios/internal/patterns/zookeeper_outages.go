@@ -10,11 +10,13 @@ import (
 var longCut = &Pattern{
 	Name: "long-cut",
 	Summary: "For one to three minutes, which [outlasts the retries](#an-outage-that-outlasts-the-retries) of libraries, " +
-		"all clients are cut off, or one at a request, or the servers are down. After seed 20, it uses every second turn.",
+		"all clients are cut off, or one at a request, or the servers are down.",
 	Needs:  []Need{needsZooKeeper, needsDefaults, needsFaults, needsClients, needsKind(fault.Cut)},
 	Share:  oneIn(5),
 	Unless: quietEnd,
+	Alone:  &OwnRun{},
 	Draw:   outlastRetries,
+	reach:  longOutages,
 }
 
 // OutlastsRetries reports whether a fault was drawn to make libraries give up. A program may then do so too.
@@ -30,6 +32,9 @@ func outlastRetries(d *Draft) {
 	c := fault.Clause{Kind: fault.Cut, At: r.span("at", 2*startUp, d.Usual/2), For: r.span("for", 70*time.Second, 100*time.Second)}
 	if turn > 1 && turn%2 == 0 {
 		c.For = r.span("for", 100*time.Second, 3*time.Minute)
+	}
+	if limit := d.Gate.LongestOutage; limit > 0 { // the cut may begin a little earlier
+		c.For = min(c.For, max(limit/2, limit-workPeriod))
 	}
 	d.Duration = max(d.Duration, c.At+clock.Span(d.Usual/2)) + c.For
 	switch {

@@ -62,24 +62,37 @@ func (d *Draft) lagFollowers(count int) {
 }
 
 var quietEnd = &Pattern{
-	Name: "quiet-end",
-	Summary: "During a delay the rivals are stopped, so that none wakes a client that has missed a change. " +
-		"The classes that set a watch take turns. It uses two thirds of its turns, and fewer after seed 20.",
-	Needs: needsRace,
-	Share: oneIn(2),
-	Draw:  endQuietly,
+	Name:    "quiet-end",
+	Summary: "During a delay the rivals are stopped, so that none wakes a client that has missed a change. The classes that set a watch take turns.",
+	Needs:   needsRace,
+	Share:   oneIn(2),
+	Alone:   &OwnRun{},
+	Draw:    endQuietly,
 }
 
-// earlyTurns of a pattern for second runs are all used. A long hunt spends more of its time on other faults.
+// earlyTurns of a pattern with a run of its own are all used. A long hunt spends more of its time on other faults.
 const earlyTurns = 10
 
 func (d *Draft) skipsTurn() bool { return d.Turn >= earlyTurns && !d.due("late", oneIn(3)) }
 
-// watchClasses is the order in which quiet ends aim at the classes that set a watch. Most programs have only one or two.
-var watchClasses = []int{1, 2, 1, 3, 2, 4, 1, 5, 3, 6, 2, 7, 8}
+// watchingClass returns the selector of a turn's class. Without an observation, the turns go through the first two.
+func (d *Draft) watchingClass(turn uint64) (selector string, exists bool) {
+	classes := uint64(2)
+	if d.Seen != nil {
+		classes = uint64(watchingClasses.count(d.Seen))
+	}
+	return watchingClasses.selector(1 + int(turn%max(1, classes))), classes > 0
+}
 
 func endQuietly(d *Draft) {
-	if d.skipsTurn() || d.Turn%3 == 2 {
+	aimed := d.Turn - d.Turn/3
+	isLate := aimed%2 == 0 && aimed > 0
+	place := (aimed + 1) / 2 // among the turns of its sort
+	if isLate {
+		place--
+	}
+	class, exists := d.watchingClass(place)
+	if !exists || d.skipsTurn() || d.Turn%3 == 2 {
 		return
 	}
 	r := d.drawer()
@@ -89,9 +102,7 @@ func endQuietly(d *Draft) {
 		c.At = clock.Span(at.Truncate(time.Millisecond))
 		d.Add(c)
 	}
-	aimed := d.Turn - d.Turn/3
-	class := caveats.NumberedWatch(watchClasses[aimed%uint64(len(watchClasses))])
-	if aimed%2 == 0 && aimed > 0 {
+	if isLate {
 		// A service has too many classes for each to have an early turn. Its set-up would wake the client again, and so does
 		// every round that writes, so the turns take consecutive rounds after the set-up.
 		from(d.Usual/8, caveats.LateWatch, 1+int(aimed/2%3))
@@ -99,7 +110,7 @@ func endQuietly(d *Draft) {
 		from(d.Usual/3, caveats.AnyWatch, r.nth(3))
 	} else {
 		from(0, class, 1)                           // the first request of a class may be its only one
-		from(d.Usual/5, caveats.AnyWatch, r.nth(3)) // the program may lack that class
+		from(d.Usual/5, caveats.AnyWatch, r.nth(3)) // it may have met no rival
 	}
 	from(d.Usual*2/5, "", r.nth(3)) // it may set no more watches
 }
@@ -108,16 +119,17 @@ var longRaces = &Pattern{
 	Name: "long-races",
 	Summary: "[Unguarded requests](#unguarded-requests) are delayed, one at a time, until a rival has changed what they rely on. " +
 		"In other turns they wait for as long as they can, or until the writers are idle. " +
-		"In some, sessions expire meanwhile. After seed 20, it uses a third of its turns.",
+		"In some, sessions expire meanwhile.",
 	Needs:  needsRace,
 	Share:  always,
 	Unless: longCut,
+	Alone:  &OwnRun{},
 	Draw:   holdUnguarded,
 }
 
 const (
-	// unguardedClasses is more than most programs have, because classes that check a version do not count.
-	unguardedClasses = 24
+	// unguardedPerPlan is for how many classes a run has the time. Only some of their holds last long.
+	unguardedPerPlan = 24
 	// longestHold is half of a long session. The gate ends a hold sooner if the session is shorter.
 	longestHold = 10 * time.Second
 )
@@ -133,13 +145,14 @@ func holdUnguarded(d *Draft) {
 	if d.Turn%3 == 2 {
 		limit = clock.Span((d.Menu.Session / 2).Truncate(time.Millisecond))
 	}
-	for class := range uint64(unguardedClasses) {
+	h := d.deal(unguardedClasses, unguardedPerPlan, d.Turn)
+	for class := h.first; class < h.end; class++ {
 		for i := range uint64(3) {
 			own := drawer{d.Menu, d.Key.Int(class).Int(i)}
 			if d.Turn > 0 && own.key.Of("left out").Chance(1, 3) {
 				continue
 			}
-			c := held(fault.Hold, caveats.Unguarded(caveats.Numbered(int(class)+1)), 1, limit)
+			c := held(fault.Hold, unguardedClasses.selector(int(class)+1), 1, limit)
 			c.UntilIdle = d.Turn%3 > 0
 			if i > 0 {
 				c.At, c.Nth = own.instant(0, d.Usual*3/4), own.nth(2)

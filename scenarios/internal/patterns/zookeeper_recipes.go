@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -13,7 +12,7 @@ import (
 // expiry removes the node that a lost reply has left behind. So the first six rows divide all seeds among themselves.
 
 const (
-	// classesPerPlan is how many classes of requests a plan aims at. A fault for a class that the run lacks does nothing.
+	// classesPerPlan is for how many classes of requests a run has the time. Turns deal out those of a larger program.
 	classesPerPlan = 16
 	// firstTurns of a pattern are systematic and dense. Later ones vary more, for programs that do not survive a dense plan.
 	firstTurns = 4
@@ -90,14 +89,15 @@ func (d *Draft) loseEach(event string) {
 // resetsAfterSetUp leaves a program's first requests alone. A library may send dozens before its first real work, and
 // ZooKeeper's Java client needs over a second after each reset, so those resets alone can use up a run.
 func (d *Draft) resetsAfterSetUp(event string) (all []fault.Clause) {
-	numbered, classes := caveats.Numbered, uint64(4*classesPerPlan)
+	classes, room := allClasses, uint64(4*classesPerPlan)
 	if event == fault.OnReplying { // for a read, a lost reply is only a lost request
-		numbered, classes = caveats.NumberedWrite, 2*classesPerPlan
+		classes, room = writingClasses, 2*classesPerPlan
 	}
-	for class := range classes {
+	h := d.deal(classes, room, d.Turn)
+	for class := h.first; class < h.end; class++ {
 		own := drawer{d.Menu, d.Key.Int(class)}
 		c := own.caveat(fault.Reset, event, 1)
-		c.Request, c.At = numbered(int(class)+1), own.instant(d.Usual/20, d.Usual/2)
+		c.Request, c.At = classes.selector(int(class)+1), own.instant(d.Usual/20, d.Usual/2)
 		all = append(all, c)
 	}
 	return all
@@ -229,21 +229,22 @@ func doubtWrites(d *Draft) {
 // atClasses returns a fault for every stride-th class of requests. Consecutive turns take the other classes. A class alternates
 // between its first request, which may be its only one, and a later one, which meets a recipe that is under way.
 func (d *Draft) atClasses(kind fault.Kind, event string, stride uint64) (all []fault.Clause) {
-	classes, oneIn := uint64(classesPerPlan), uint64(1)
+	room, oneIn := uint64(classesPerPlan), uint64(1)
 	if d.Turn >= firstTurns {
 		oneIn = rng.Pick[uint64](d.Key.Of("density"), 1, 1, 2, 3)
-		classes *= oneIn // a sparse plan has room for the classes of a large program
+		room *= oneIn // a sparse plan has room for the classes of a large program
 	} else if kind == fault.Reset {
-		classes *= 2 // a service spends its first classes on its set-up, and a reset costs it little time
+		room *= 2 // a service spends its first classes on its set-up, and a reset costs it little time
 	}
-	for class := d.Turn % stride; class < classes; class += stride {
+	h := d.deal(allClasses, room, d.Turn/stride)
+	for class := h.first + d.Turn%stride; class < h.end; class += stride {
 		own := drawer{d.Menu, d.Key.Int(class)}
 		if !own.key.Of("chosen").Chance(1, oneIn) {
 			continue
 		}
 		c := own.caveat(kind, event, 1)
-		c.Request = caveats.Numbered(int(class) + 1)
-		switch first := (class/stride+d.Turn/stride)%2 == 0; {
+		c.Request = allClasses.selector(int(class) + 1)
+		switch first := (class/stride+h.round)%2 == 0; {
 		case first:
 		case own.key.Of("timed").Chance(1, 3):
 			c.At = own.at()

@@ -18,7 +18,8 @@ import (
 
 // equip gives a guest the crash points and the processor of its machine, and the disk that its role asks for.
 func (w *world) equip(spec *guest.Spec, role resolved.Role, m *sim.Machine) {
-	if w.options.CrashPoints || w.deployment.AwaitsReadiness() || slices.ContainsFunc(w.plan.Faults, func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }) {
+	awaitsPoint := func(c fault.Clause) bool { return c.AtCrashPoint() || c.On == fault.OnUnsynced }
+	if w.options.CrashPoints || w.countsTriggers() || w.deployment.AwaitsReadiness() || slices.ContainsFunc(w.plan.Faults, awaitsPoint) {
 		spec.Points, spec.SyncPointsFrom = w.sim.CrashPointsOf(m), w.firstSyncPoint()
 	}
 	if role.Kind.Controlled && !w.plan.Rules.GuestsAreNeverSlow {
@@ -74,7 +75,7 @@ func (w *world) connect(spec *guest.Spec) {
 		}
 		spec.DNS, _ = w.sim.DNS.(*guest.DNS)
 	}
-	if decode := spec.Decode; slices.ContainsFunc(w.plan.Faults, AwaitsRequest) {
+	if decode := spec.Decode; w.countsTriggers() || slices.ContainsFunc(w.plan.Faults, AwaitsRequest) {
 		spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {
 			if t := decode(log, client, port); t != nil {
 				return requestCounter{t, w}

@@ -31,6 +31,7 @@ type Options struct {
 	Debugging                                 trap.Debugging
 	Snapshots                                 *tape.Cache
 	Shared                                    time.Duration
+	Observing                                 Observing
 
 	// NewService is called once for each world, before it has machines.
 	NewService func(Access) Service
@@ -163,9 +164,11 @@ func (w *world) judge(log *history.Log) *outcome.Outcome {
 	out.Digest, out.Events, out.VirtualNS = w.digest(), w.sim.Kernel.Events(), int64(w.now())
 	out.Aimed, out.Orders = w.aimedPairs(log), w.orders() // that completes the names in the ledger
 	out.Faults, out.Start.Leader = w.sim.Ledger().Counts(), w.firstLeader
-	w.noteLastWrites(log)
 	w.deployment.Describe(log, out)
 	w.service.Judge(log, out)
+	if report := w.options.Observing.Report; report != nil {
+		report(w.observation(log, out))
+	}
 	return out
 }
 

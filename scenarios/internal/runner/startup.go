@@ -2,6 +2,7 @@ package runner
 
 import (
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -22,6 +23,9 @@ func (w *world) start() error {
 func (w *world) arm() {
 	if w.options.CrashPoints {
 		w.sim.TallyCrashPoints()
+	}
+	if w.countsTriggers() {
+		private.Of(w.sim).CountTriggers(w.sim, w.options.Observing.ServersFrom)
 	}
 	w.sim.Arm(w.plan.Faults)
 }

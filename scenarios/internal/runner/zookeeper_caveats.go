@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -33,15 +32,6 @@ func (w *world) observeRequests(spec *guest.Spec) {
 }
 
 func (w *world) faultsCanBegin() bool { return w.sim.Ledger() != nil && !w.faultsOver }
-
-// noteLastWrites lets other plans aim at the end of this run's load.
-func (w *world) noteLastWrites(log *history.Log) {
-	if w.requests != nil {
-		noted := private.Of(log)
-		noted.FaultsFrom = w.sim.ArmedAt()
-		noted.LastWrites = w.requests.Classes.LastWrites(noted.FaultsFrom)
-	}
-}
 
 // aimedPairs returns the value of Outcome.Aimed.
 func (w *world) aimedPairs(log *history.Log) caveats.Pairs {

@@ -16,9 +16,9 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// addGate sends the clients' ZooKeeper requests through a gate, if the plan's faults need one.
+// addGate sends the clients' ZooKeeper requests through a gate, if the plan's faults or the observation need one.
 func (w *world) addGate() {
-	if !slices.ContainsFunc(w.plan.Faults, races.Needed) {
+	if !w.options.Observing.Unguarded && !slices.ContainsFunc(w.plan.Faults, races.Needed) {
 		return
 	}
 	traits := []races.Traits{{Spared: true}}

@@ -19,6 +19,21 @@ type Trigger struct {
 // Counts says how often each trigger happened in a run without faults. Nothing is known of a trigger that it lacks.
 type Counts map[Trigger]int
 
+// Count is an entry of Counts, in a form that travels as JSON.
+type Count struct {
+	Trigger
+	Times int
+}
+
+// CountsOf collects the entries.
+func CountsOf(entries []Count) Counts {
+	counts := Counts{}
+	for _, c := range entries {
+		counts[c.Trigger] = c.Times
+	}
+	return counts
+}
+
 // The events that depend on the programs. Those of clients are not counted by host, because a client that waits
 // in one run takes over in another.
 var (

@@ -2,7 +2,7 @@
 //
 // Owns: which triggers depend on the programs under test, and what replaces a target or a trigger that they lack.
 //
-// Does not own: drawing faults (sim/fault, scenarios), or the run that counts the triggers (scenarios/campaign).
+// Does not own: drawing faults (sim/fault, scenarios), or the run that counts the triggers (scenarios/internal/planner).
 //
 // May import: sim/fault, clock and internal/lib/rng.
 //

@@ -1,0 +1,111 @@
+package campaign
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// judgedRun is a run of a seed.
+type judgedRun struct {
+	worker.Answer
+	Plan    *scenarios.Plan `json:"plan,omitempty"` // nil if the worker has drawn it from the seed
+	pattern string          // whose own run it is
+}
+
+// seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.
+// So a further run that tests little makes no hunt vacuous.
+type seedResult struct {
+	judgedRun
+	Further int     `json:"further,omitempty"` // how many other runs were judged
+	Others  []Sight `json:"others,omitempty"`  // their findings that this run lacks; the hunt only counts those
+	// First is set if a further run stands for the seed. A strategy learns from the run that it has asked for.
+	First *worker.Answer `json:"first,omitempty"`
+}
+
+// decides reports whether a seed needs no run after this one.
+func (c *Config) decides(run judgedRun, isFirst bool) bool {
+	if o := run.Outcome; isFirst && (o.Setup != nil || o.Verdict == outcome.Unknown) {
+		return true
+	}
+	reported := func(f outcome.Finding) bool { return c.reports(run.Outcome.Scenario, f) }
+	return slices.ContainsFunc(run.Outcome.Findings(), reported) && (isFirst || run.untested() == nil)
+}
+
+// reports says whether the hunt reports a finding of a scenario, and does not only count it.
+func (c *Config) reports(scenario string, f outcome.Finding) bool {
+	expected := c.Wanted != "" || slices.Contains(c.Expected[scenario], f.Rule)
+	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
+}
+
+// merge returns the result of a seed's runs.
+func (c *Config) merge(runs []judgedRun) seedResult {
+	r, others := seedResult{judgedRun: runs[0], Further: len(runs) - 1}, runs[1:]
+	if last := runs[r.Further]; r.Further > 0 && c.decides(last, false) {
+		r.judgedRun, r.First, others = last, &runs[0].Answer, runs[:r.Further]
+	}
+	out := *r.Outcome // the pool may keep the original for an audit
+	out.Warnings, r.Outcome = slices.Clip(out.Warnings), &out
+	for _, other := range others {
+		out.WallNS, r.CPU = out.WallNS+other.Outcome.WallNS, r.CPU+other.CPU
+		if w := other.untested(); w != nil {
+			out.Warn(*w)
+			continue
+		}
+		r.addFindings(other.Outcome)
+		if r.First == nil { // the outcome of a finding must describe its own run
+			addTotals(&out, other.Outcome)
+		}
+	}
+	return r
+}
+
+func (r *seedResult) addFindings(other *outcome.Outcome) {
+	for _, f := range other.Findings() {
+		if _, own := r.Outcome.Find(f.Signature); !own && !slices.Contains(r.Others, sightOf(f)) {
+			r.Others = append(r.Others, sightOf(f))
+		}
+	}
+}
+
+// addTotals adds what a further run has tested, and its warnings.
+func addTotals(out, further *outcome.Outcome) {
+	fired := slices.DeleteFunc(slices.Clone(further.Faults), func(f outcome.FaultCount) bool { return f.Fired == 0 || f.Pattern == "" })
+	out.Faults = slices.Concat(out.Faults, fired)
+	out.Aimed = caveats.Sum(caveats.Sum(nil, out.Aimed), further.Aimed)
+	out.Orders = races.Sum(races.Sum(nil, out.Orders), further.Orders)
+	if n := further.Recipes; n != nil {
+		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties})
+	}
+	out.Warn(further.Warnings...)
+}
+
+// untested returns a warning if a further run has no verdict. That does not take away the verdict of the seed's other runs.
+func (run judgedRun) untested() *history.Warning {
+	o := run.Outcome
+	hung := slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == "worker-hung" })
+	what := "the run of the pattern " + cmp.Or(run.pattern, "calm")
+	w := &history.Warning{Kind: "run-undecided", Subject: run.pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
+	switch {
+	case hung && run.Plan != nil && time.Duration(run.Plan.Duration) > time.Minute: // a worker's patience is sized for runs of seconds
+		w.Kind, w.Subject, w.Remedy = "long-outage-untested", "", "let the program wait between its retries"
+		w.Message = "a run with an outage of minutes took too much real time, so the recovery from such an outage was not tested"
+	case o.Setup != nil:
+		w.Message = what + " has no verdict: " + o.Setup.What()
+	case o.Verdict == outcome.Unknown:
+		w.Message = what + " has no verdict: " + o.Reason
+	default:
+		return nil
+	}
+	return w
+}

@@ -1,0 +1,87 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	triggers "github.com/zoobreak/zoobreak/scenarios/internal/aim"
+)
+
+// Observation is what a run shows of the programs under test. Its times count like those of faults.
+type Observation struct {
+	Complete bool `json:"complete,omitempty"` // the run reached its end; otherwise the rest is empty
+	Failed   bool `json:"failed,omitempty"`   // it has a finding
+
+	Conditions bool         `json:"conditions,omitempty"` // the test states what must come to hold
+	Deadlines  bool         `json:"deadlines,omitempty"`  // it states how long something may take
+	Exits      []clock.Span `json:"exits,omitempty"`      // when programs ended by themselves
+
+	Classes []caveats.Summary `json:"classes,omitempty"`
+	// Only a run that is made to observe has these two, because they take hooks that other runs lack.
+	Unguarded []string         `json:"unguarded,omitempty"` // the names of the classes that had such a request
+	Triggers  []triggers.Count `json:"triggers,omitempty"`
+}
+
+// With returns the observation together with the classes that only another run had.
+func (o Observation) With(other Observation) Observation {
+	known, knownUnguarded := o.Classes, o.Unguarded
+	o.Classes, o.Unguarded = slices.Clone(known), slices.Clone(knownUnguarded)
+	for _, c := range other.Classes {
+		if !slices.ContainsFunc(known, func(k caveats.Summary) bool { return k.Name == c.Name }) {
+			o.Classes = append(o.Classes, c)
+		}
+	}
+	for _, name := range other.Unguarded {
+		if !slices.Contains(knownUnguarded, name) {
+			o.Unguarded = append(o.Unguarded, name)
+		}
+	}
+	return o
+}
+
+// A numbering is one of the ways in which selectors count the classes of a run.
+type numbering struct {
+	selector func(n int) string // from 1
+	count    func(*Observation) int
+}
+
+var (
+	allClasses       = numbering{caveats.Numbered, countClasses(func(caveats.Summary) bool { return true })}
+	writingClasses   = numbering{caveats.NumberedWrite, countClasses(func(c caveats.Summary) bool { return c.Writes })}
+	watchingClasses  = numbering{caveats.NumberedWatch, countClasses(func(c caveats.Summary) bool { return c.Watches })}
+	unguardedClasses = numbering{
+		func(n int) string { return caveats.Unguarded(caveats.Numbered(n)) },
+		func(o *Observation) int { return len(o.Unguarded) },
+	}
+)
+
+func countClasses(counts func(caveats.Summary) bool) func(*Observation) int {
+	return func(o *Observation) (n int) {
+		for _, c := range o.Classes {
+			if counts(c) {
+				n++
+			}
+		}
+		return n
+	}
+}
+
+// hand is the classes that one plan aims at: those from first up to end, counted from 0.
+type hand struct {
+	first, end uint64
+	round      uint64 // how often these classes have been dealt before
+}
+
+// deal divides the observed classes into hands for which a run has room, and returns that of a turn. A plan that is drawn
+// without an observation gets the first hand.
+func (s *System) deal(n numbering, room, turn uint64) hand {
+	if s.Seen == nil {
+		return hand{end: room, round: turn}
+	}
+	classes := uint64(n.count(s.Seen))
+	hands := max(1, (classes+room-1)/room)
+	size := (classes + hands - 1) / hands
+	first := turn % hands * size
+	return hand{first: first, end: min(first+size, classes), round: turn / hands}
+}

@@ -1,0 +1,136 @@
+package planner
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+)
+
+// Run names a plan, apart from what that aims by.
+type Run struct {
+	Seed uint64 `json:"seed"`
+	// Pattern is the one whose own run this is. It is empty for a seed's first run, and for a root's run without faults.
+	Pattern string `json:"pattern,omitempty"`
+	// OfRoot says that this is an observing run of the root that begins with Seed.
+	OfRoot bool `json:"of_root,omitempty"`
+	// OfEnsemble narrows that to the plans which aim at a ZooKeeper beside the user's servers. Their start-up differs.
+	OfEnsemble bool `json:"of_ensemble,omitempty"`
+}
+
+// Purpose says what becomes of a run.
+type Purpose string
+
+const (
+	// Search runs are judged.
+	Search Purpose = "search"
+	// Observe runs only give an observation. Their hooks can change the timing, so their findings might not replay.
+	Observe Purpose = "observe"
+)
+
+// Try is a run that the planner asks for. It is data, because only its worker can draw the plan of some Go tests.
+type Try struct {
+	Run
+	Purpose Purpose               `json:"purpose"`
+	Aim     *patterns.Observation `json:"aim,omitempty"`
+}
+
+// Outline is what the planner must know of the plan of a try.
+type Outline struct {
+	Exists bool `json:"exists,omitempty"` // otherwise it is not the pattern's turn, or it has no target, or the test rules it out
+	// AtClasses and AtTriggers say that its faults wait for requests, or for other events that the programs may lack.
+	AtClasses  bool `json:"at_classes,omitempty"`
+	AtTriggers bool `json:"at_triggers,omitempty"`
+	AtEnsemble bool `json:"at_ensemble,omitempty"` // see Run.OfEnsemble
+}
+
+// Planner plans the runs of one seed.
+type Planner struct {
+	seed    uint64
+	outline func(Try) Outline
+	queue   []Try
+	// observed has an entry for each observing run that was asked for.
+	observed map[Run]patterns.Observation
+}
+
+// New returns the planner of a seed.
+func New(seed uint64, outline func(Try) Outline) *Planner {
+	first := Try{Run: Run{Seed: seed}, Purpose: Search}
+	return &Planner{seed: seed, outline: outline, queue: []Try{first}, observed: map[Run]patterns.Observation{}}
+}
+
+// Next returns the next run, or false if the seed has no more. Learn must get its observation before the next call.
+func (p *Planner) Next() (Try, bool) {
+	for len(p.queue) > 0 {
+		t := p.queue[0]
+		o := p.outline(t)
+		if o.Exists && t.Aim == nil && !t.OfRoot && (o.AtClasses || o.AtTriggers) {
+			seen, missing := p.ofRoot(o)
+			if missing != nil {
+				return *missing, true
+			}
+			if seen.Complete { // otherwise the seed's own runs will show what is wrong
+				t.Aim = &seen
+				o = p.outline(t)
+			}
+		}
+		p.queue = p.queue[1:]
+		if o.Exists {
+			return t, true
+		}
+	}
+	return Try{}, false
+}
+
+// RootOf returns the observing run without faults that a seed shares with the others of its root.
+func RootOf(seed uint64, ofEnsemble bool) Try {
+	first := 1 + (max(seed, 1)-1)/defaults.SeedsPerRoot*defaults.SeedsPerRoot
+	return Try{Run: Run{Seed: first, OfRoot: true, OfEnsemble: ofEnsemble}, Purpose: Observe}
+}
+
+// ofRoot returns what the runs of the seed's root have shown, or else the next of those runs that a plan needs.
+func (p *Planner) ofRoot(o Outline) (seen patterns.Observation, missing *Try) {
+	t := RootOf(p.seed, o.AtEnsemble)
+	seen, known := p.observed[t.Run]
+	if !known {
+		return seen, &t
+	}
+	t.Pattern, t.Aim = patterns.Recoveries, &seen
+	if !o.AtClasses || !seen.Complete {
+		return seen, nil
+	}
+	recovered, known := p.observed[t.Run]
+	if !known && p.outline(t).Exists {
+		return seen, &t
+	}
+	return seen.With(recovered), nil
+}
+
+// Learn takes what the run of a try has shown.
+func (p *Planner) Learn(t Try, o patterns.Observation) {
+	switch {
+	case t.Purpose == Observe:
+		p.observed[t.Run] = o
+		if o.Failed && t.Seed == p.seed { // no other run may show that finding, so the root's first seed repeats this one
+			t.Purpose = Search
+			p.queue = append(p.queue, t)
+		}
+	case !t.OfRoot:
+		p.queue = slices.Concat(Following(t, o), p.queue)
+	}
+}
+
+// Following returns the tries that a run of a seed leads to. Some may turn out to have no plan.
+func Following(t Try, o patterns.Observation) (all []Try) {
+	for _, row := range patterns.OwnRuns() {
+		next := Try{Run: Run{Seed: t.Seed, Pattern: row.Name}, Purpose: Search}
+		switch own := row.Alone; {
+		case own.After != nil && own.After.Name == t.Pattern && o.Complete:
+			next.Aim = &o
+			all = append(all, next)
+		case own.After == nil && t.Pattern == "" && (own.Wanted == nil || own.Wanted(o)):
+			all = append(all, next)
+		}
+	}
+	return all
+}

@@ -1,0 +1,58 @@
+package runner
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// Observing says what a run observes for the plans of other runs.
+type Observing struct {
+	// Report, if set, gets the observation when the run has been judged.
+	Report func(patterns.Observation)
+
+	// Unguarded sends requests through the gate, which joins the parts of one that is written in pieces.
+	Unguarded bool
+	// Triggers are counted, those of a server from ServersFrom on.
+	Triggers    []aim.Trigger
+	ServersFrom time.Duration
+}
+
+func (w *world) countsTriggers() bool { return len(w.options.Observing.Triggers) > 0 }
+
+func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Observation {
+	o := patterns.Observation{
+		Complete: log.End.Complete(), Failed: len(out.Findings()) > 0,
+		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually), Deadlines: declared.HasProperty(out.Recipes, recorded.Within),
+	}
+	if !o.Complete {
+		return o
+	}
+	for i := range log.Facts {
+		if f := &log.Facts[i]; f.Kind == history.Returned {
+			o.Exits = append(o.Exits, clock.Span(f.At.Sub(w.sim.ArmedAt())))
+		}
+	}
+	if w.requests != nil {
+		o.Classes = w.requests.Classes.Summaries(w.sim.ArmedAt())
+	}
+	if w.gate != nil && w.options.Observing.Unguarded {
+		o.Unguarded = w.gate.Unguarded()
+	}
+	for _, t := range w.options.Observing.Triggers {
+		times := private.Of(w.sim).TriggerCount(w.sim, t.Event, t.Server)
+		if t.Event == fault.OnEstablished && w.firstLeader > 0 { // it was elected before the counting began
+			times++
+		}
+		o.Triggers = append(o.Triggers, aim.Count{Trigger: t, Times: times})
+	}
+	return o
+}

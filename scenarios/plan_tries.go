@@ -1,0 +1,156 @@
+package scenarios
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// This file turns the tries of the planner into plans.
+
+// PlanOf is DrawSeed for a try. It returns nil if there is no such run.
+func (moduleMethods) PlanOf(s *Scenario, t planner.Try, branches []Branch, bugs []string) (*Plan, error) {
+	p := s.drawTry(t)
+	if p == nil {
+		return nil, nil
+	}
+	p.Bugs = append(p.Bugs, bugs...)
+	return s.followBranches(p, Seed{t.Seed, branches})
+}
+
+// DrawAlone is Draw for the run of a pattern that has one of its own. It returns nil if the seed has no such run.
+func (moduleMethods) DrawAlone(s *Scenario, seed uint64, pattern string) *Plan {
+	return s.drawTry(planner.Try{Run: planner.Run{Seed: seed, Pattern: pattern}})
+}
+
+// Outline describes the plan of a try to the planner.
+func (m moduleMethods) Outline(s *Scenario, t planner.Try) planner.Outline {
+	if !s.HasGuests() { // built-in programs have one run, and all their triggers occur
+		return planner.Outline{Exists: t.Pattern == ""}
+	}
+	return m.OutlineOf(s, s.drawTry(t))
+}
+
+// OutlineOf is Outline for a plan, which may be nil.
+func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
+	if p == nil {
+		return planner.Outline{}
+	}
+	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
+	return planner.Outline{
+		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
+		AtTriggers: s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults),
+	}
+}
+
+// Aim changes the faults whose target or trigger the programs do not have. Seen may be nil.
+func (moduleMethods) Aim(s *Scenario, p *Plan, seen *patterns.Observation) { s.aim(p, seen) }
+
+func (s *Scenario) drawTry(t planner.Try) (p *Plan) {
+	switch {
+	case t.OfRoot:
+		p = s.drawObserving(t)
+	case t.Pattern == "":
+		p = s.drawFirst(t.Seed, t.Aim)
+	default:
+		p = s.drawAlone(t)
+	}
+	if p != nil {
+		s.aim(p, t.Aim)
+	}
+	return p
+}
+
+func (s *Scenario) drawFirst(seed uint64, seen *patterns.Observation) *Plan {
+	turn, ofEnsemble := seed, false
+	if s.sharesSeeds(seed) {
+		turn, ofEnsemble = patterns.ShareSeed(seed)
+	}
+	return s.drawFor(seed, ofEnsemble, seen, func(system *patterns.System) patterns.Drawn { return system.Draw(turn) })
+}
+
+func (s *Scenario) drawAlone(t planner.Try) *Plan {
+	ofEnsemble, kind := s.Production && s.sharesSeeds(t.Seed), s.systemKind()
+	// Most tries have no turn, and it is cheaper to learn that without their plans.
+	sketch := &Plan{Servers: s.Servers, Session: clock.Span(s.Session), GuestServers: kind.guestServers, Engine: Engine}
+	if !s.systemFor(sketch, kind, t.Seed, ofEnsemble).Due(t.Seed, t.Pattern) {
+		return nil
+	}
+	p := s.drawFor(t.Seed, ofEnsemble, t.Aim, func(system *patterns.System) patterns.Drawn { return system.DrawAlone(t.Seed, t.Pattern) })
+	if !patterns.Tests(t.Pattern, p.Faults) {
+		return nil
+	}
+	return p
+}
+
+func (s *Scenario) drawObserving(t planner.Try) *Plan {
+	p := s.drawFor(t.Seed, t.OfEnsemble, t.Aim, func(system *patterns.System) patterns.Drawn { return system.DrawObserving(t.Seed, t.Pattern) })
+	if t.Pattern != "" && !slices.ContainsFunc(p.Faults, patterns.IsDrawn) {
+		return nil
+	}
+	return p
+}
+
+// drawFor draws a plan whose faults are for the scenario's own service, or for the ZooKeeper beside that.
+func (s *Scenario) drawFor(seed uint64, ofEnsemble bool, seen *patterns.Observation, faults func(*patterns.System) patterns.Drawn) *Plan {
+	return s.drawWith(seed, Engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
+		system := s.systemFor(p, kind, seed, ofEnsemble)
+		system.Seen = seen
+		return faults(system)
+	})
+}
+
+func (s *Scenario) systemFor(p *Plan, kind systemKind, seed uint64, ofEnsemble bool) *patterns.System {
+	if ofEnsemble {
+		return s.aimAtEnsemble(p)
+	}
+	return s.forPatterns(kind, p, seed)
+}
+
+// aimsTriggers reports whether the faults of a plan are checked against counts of triggers. Only a run shows whether real
+// processes declare a leader, take locks or use their disks. The counts are those of the scenario's own servers, after their start.
+func (s *Scenario) aimsTriggers(p *Plan) bool {
+	atStart := s.System != nil && s.System.StartupCrashes && !p.FromReady
+	return s.HasGuests() && !s.HasInProcessGuests() && !atStart && !p.AimsAtZooKeeper
+}
+
+func (s *Scenario) aim(p *Plan, seen *patterns.Observation) {
+	if !s.aimsTriggers(p) {
+		return
+	}
+	w := s.aimWorld(p)
+	if seen != nil {
+		w.Counts = aim.CountsOf(seen.Triggers)
+	}
+	p.Faults = w.Aim(p.Faults, p.Noise[0].Key)
+	s.restrict(p)
+}
+
+func (s *Scenario) aimWorld(p *Plan) aim.World {
+	return aim.World{
+		Servers: p.Servers, Clients: p.Clients, From: s.Faults.From, Until: s.Faults.Until, Timeout: s.Session,
+		GuestServers: p.GuestServers, MayLead: s.hasLeaderPattern(),
+	}
+}
+
+// hasLeaderPattern reports whether the user has said how a server announces that it leads. It may do so only after a failover.
+func (s *Scenario) hasLeaderPattern() bool {
+	leads := func(p Pattern) bool { return strings.HasPrefix(strings.TrimSpace(p.Declare), "leads") }
+	return slices.ContainsFunc(s.service().Roles, func(r Role) bool { return r.Command != nil && slices.ContainsFunc(r.Command.Patterns, leads) })
+}
+
+// observing says what the run of a plan observes.
+func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
+	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p)}
+	if o.Fully && s.aimsTriggers(p) {
+		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From
+	}
+	return observing
+}
