@@ -61,9 +61,14 @@ func shown(t *testing.T, text string) string {
 	return text
 }
 
+const inVenv = ". venv/bin/activate && "
+
 func withWheel(t *testing.T) *tutorial {
 	x := openTutorial(t, keepingPage, hasWheelTools+" && python3 -c 'import kazoo, pytest'")
 	x.install("wheel", "pip", inNewVenv)
+	// The environment has the system's pytest, and so lacks the script that pip would have written.
+	x.write("venv/bin/pytest", "#!"+x.dir+"/venv/bin/python\nimport pytest\nraise SystemExit(pytest.console_main())\n")
+	x.expect("chmod +x venv/bin/pytest", 0, "")
 	return x
 }
 
@@ -89,9 +94,8 @@ func TestKeepingATestWithPytest(t *testing.T) {
 	x := withWheel(t)
 	example := document(t, "examples/tests/pytest/test_registry.py")
 	shown(t, example[strings.Index(example, "@pytest.mark"):]+"```")
-	x.write("conftest.py", "import pytest\n\ndef pytest_itemcollected(item):\n    item.add_marker(pytest.mark.zoobreak(shrink=0))\n")
-	pytest := "venv/bin/python -m " + shown(t, "    pytest")
-	x.keepsTheTest("examples/tests/pytest", "registry.py", pytest, pytest+" --zoobreak-seeds 0",
+	pytest := inVenv + shown(t, "    pytest")
+	x.keepsTheTest("examples/tests/pytest", "registry.py", pytest, pytest,
 		"AssertionError: assert [] == ['a']", "zoobreak-plans/test_registry/test_stays_registered")
 }
 

@@ -57,14 +57,11 @@ func TestThePropertiesOfThePageInPython(t *testing.T) {
 	shownProperties := regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(document(t, propertiesPage))[1]
 	x.write("worker.py", reopeningWorker)
 	x.write("test_worker.py", shownProperties+propertiesTest)
-	x.write("test_idle.py", shownProperties+"\ndef test_plain(): pass\n")
-	x.expect("mkdir -p zoobreak-plans/test_worker/test_old && echo >zoobreak-plans/test_worker/test_old/a.json", 0, "")
-	const pytest = " python3 -m pytest -p zoobreak.pytest_plugin --zoobreak-no-faults"
+	const pytest = " python3 -m pytest -p zoobreak.pytest_plugin --zoobreak-no-faults test_worker.py"
 	out, code := x.sh("REOPEN=" + pytest)
 	require.Equal(t, 0, code, out)
 	for _, want := range []string{
 		`always "the_master_writes": judged on`, `eventually "there_is_a_master": judged 1 time`, "warning: no fault was injected",
-		"nothing checks the property there_is_a_master: no test of test_idle.py", "no test runs the plans in zoobreak-plans/test_worker/test_old",
 	} {
 		require.Contains(t, out, want)
 	}

@@ -46,7 +46,7 @@ func TestPytestTakesAScenarioFile(t *testing.T) {
 	x.copyIn("cmd/zoobreak/packages/python")
 	x.write("a.yaml", switchedServer)
 	x.write("test_a.py", scenarioPytest)
-	out, code := x.sh("python3 -m pytest -p zoobreak.pytest_plugin -rA")
+	out, code := x.sh("python3 -m pytest -p zoobreak.pytest_plugin -rA test_a.py")
 	require.Equal(t, 1, code, out)
 	for _, want := range []string{"it is broken", "--zoobreak-plan=zoobreak-plans/test_a/test_broken/", "PASSED test_a.py::test_fixed", "the body ran", "takes no 'clients'"} {
 		require.Contains(t, out, want)

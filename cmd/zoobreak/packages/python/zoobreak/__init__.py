@@ -2,6 +2,7 @@
 
 Each function prints one line, as docs/programs.md and docs/data-workloads.md specify it. None needs zoobreak or pytest.
 """
+from ._client import Client
 from ._declarations import (
     acquire_failed, acquired, acquired_shared, acquiring, always, applied, arrived, at_most_once, call, children, deleted, done,
     enqueued, enqueuing, eventually, fail, follows, happened, leading, leads, lease, lease_granted, leaving, left, missing,
@@ -11,7 +12,7 @@ from ._declarations import (
 from ._driver import Failed, drive
 
 __all__ = [
-    "Failed", "acquire_failed", "acquired", "acquired_shared", "acquiring", "always", "applied", "arrived", "at_most_once",
+    "Client", "Failed", "acquire_failed", "acquired", "acquired_shared", "acquiring", "always", "applied", "arrived", "at_most_once",
     "call", "children", "deleted", "done", "drive", "enqueued", "enqueuing", "eventually", "fail", "follows", "happened",
     "leading", "leads", "lease", "lease_granted", "leaving", "left", "missing", "node", "not_leading", "passed", "permits",
     "phantom", "processed", "reachable", "read", "registered", "release_failed", "released", "releasing", "retract", "returned",

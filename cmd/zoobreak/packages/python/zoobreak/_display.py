@@ -4,7 +4,7 @@ from __future__ import annotations
 import contextlib
 import types
 from collections.abc import Generator
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 import pytest
 
@@ -16,6 +16,16 @@ if TYPE_CHECKING:
 
 RESULT = pytest.StashKey[Result]()  # of a test
 DOUBTS = pytest.StashKey[list[str]]()  # of the configuration: warnings that belong to no test
+
+WORKER_DOUBTS = "zoobreak_doubts"  # the same in the output of a worker of xdist
+
+
+class Worker(Protocol):
+    config: pytest.Config
+
+
+def show_doubts(config: pytest.Config, doubts: list[str]) -> None:
+    config.stash[DOUBTS] = getattr(config, "workeroutput", {})[WORKER_DOUBTS] = list(dict.fromkeys(doubts))
 
 
 def show_progress(item: pytest.Item, text: str) -> None:
@@ -57,6 +67,13 @@ class Display:
 
     def pytest_report_teststatus(self, report: pytest.TestReport) -> tuple[str, str, str] | None:
         return ("error", "E", "ERROR") if report.failed and getattr(report, "zoobreak_verdict", "") == "error" else None
+
+    def take_from_worker(self, node: Worker) -> None:
+        """Under xdist only the workers collect tests."""
+        known: list[str] = node.config.stash.get(DOUBTS, [])
+        show_doubts(node.config, known + getattr(node, "workeroutput", {}).get(WORKER_DOUBTS, []))
+
+    pytest_testnodedown = pytest.hookimpl(optionalhook=True)(take_from_worker)
 
     def pytest_terminal_summary(self, terminalreporter: TerminalReporter) -> None:
         reports = [r for group in terminalreporter.stats.values() for r in group if getattr(r, "zoobreak_notes", None)]

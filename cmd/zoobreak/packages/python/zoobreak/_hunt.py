@@ -43,6 +43,10 @@ def times_held(result: Result, assertion: str) -> int:
     return sum(a.get("true", 0) for role in result.get("declared", []) for a in role.get("assertions", []) if a["name"] == assertion)
 
 
+def assertions_of(result: Result) -> list[str]:
+    return list(dict.fromkeys(a["name"] for role in result.get("declared", []) for a in role.get("assertions", [])))
+
+
 def binary() -> str:
     """Returns the command that was installed with this package, whether or not its environment is activated."""
     try:

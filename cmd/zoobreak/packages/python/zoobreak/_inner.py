@@ -1,74 +1,250 @@
-"""The hooks of an inner pytest: a simulated client that runs one test, or the checker of that test's properties."""
+"""The hooks of an inner pytest: a simulated client that runs one test, or the checker of that test's properties.
+
+A client passes only if its test has run, and nothing in it has failed. Plugins and the test itself can change pytest's exit code,
+so failures are declared to zoobreak.
+"""
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+import re
+import signal
+from collections.abc import Callable, Generator
+from typing import TYPE_CHECKING, NoReturn
 
 import pytest
 
+from . import _arguments, _decided
+from ._client import Client
 from ._declarations import reachable
+from ._hunt import SetupError
 from ._output import emit
+from ._scope import checks_of
+from ._stopping import TEARDOWN_SECONDS, Stopped, Stopping
+from ._threads import FAILURES, watch_threads
 from ._words import describe, join
-from .properties import _marked, _serve
+from .properties import _defined, _serve
 
+if TYPE_CHECKING:
+    from pluggy import Result as Outcome
+
+FIXTURE = "zoobreak_client"
 # An inner pytest declares this, so that the outer one can warn of a test that few faults reach.
 SHORT_SECONDS = 2
 ENDS_EARLY = f"ends within {SHORT_SECONDS} s, before most faults"
+# It passes any other warning on as a declaration whose name begins with this.
+WARNING = "pytest warns: "
+# Unlike other declarations, these mean the same if they come late.
+FAILED_ASSERTION = re.compile(r"^zoobreak: (?:always|unreachable|fail)\b.*", re.MULTILINE)
 
 
-def owners_of(item: pytest.Item) -> list[object]:
-    """Returns the module and the classes of a test that have properties, the outermost first."""
-    return [node.obj for node in item.listchain() if isinstance(node, (pytest.Module, pytest.Class)) and _marked(node.obj)]
+def warn(text: str) -> None:
+    reachable(WARNING + text)
 
 
 class Inner:
     """It is registered last, so its hooks are called before those of pytest itself."""
 
-    def __init__(self, must_finish: Callable[[pytest.Item], bool]) -> None:
-        self.must_finish = must_finish
+    def __init__(self, must_finish: Callable[[pytest.Item], bool], variables: Callable[[pytest.Item], list[str]]) -> None:
+        self.must_finish, self.variables = must_finish, variables
         self.collected: list[pytest.Item] = []
-        self.failure: str | None = None
+        self.name = ""  # of the test, once it is found
+        self.replaced: list[str] = []  # its arguments that came from the outer pytest
+        self.exit: Callable[[int], NoReturn] = os._exit
+        self.client: Client | None = None
+        self.stopping: Stopping | None = None  # None for a test that must finish
+        self.failure: str | None = None  # the first one
+        self.declared = self.ran = False
+        self.attempts = self.known_properties = 0
+        watch_threads(self.fail_now)  # pytest restores this hook for the threads that outlive it
+
+    @property
+    def stopped(self) -> bool:
+        return self.stopping is not None and self.stopping.requested
+
+    def collect(self) -> Generator[None, object, None]:
+        with _decided.importing_without_skips():
+            yield
+
+    pytest_collection = pytest.hookimpl(hookwrapper=True)(collect)  # as a decorator it has no type in pytest 7
+
+    def pytest_sessionstart(self, session: pytest.Session) -> None:
+        """From here on, zoobreak notices an exit that no hook sees, as from C or while the module is imported."""
+        emit("zoobreak:", join("test-began", str(session.config.invocation_params.args[-1]).partition("::")[2]))
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
         self.collected.append(item)
 
-    def pytest_collection_finish(self, session: pytest.Session) -> None:
-        """Restores the test, which the outer pytest has selected, if a plugin has put it into another shard."""
-        session.items[:] = session.items or self.collected
-
     def pytest_runtestloop(self, session: pytest.Session) -> None:
-        """A checker runs no test and no fixture. It is a pytest only to import the module as the test does."""
-        if "ZOOBREAK_CHECKER_IN" in os.environ and session.items:
-            checks = []
-            for owner in owners_of(session.items[0]):
-                instance = owner() if isinstance(owner, type) else owner
-                checks += [(name, getattr(instance, name)) for name in _marked(owner)]
-            _serve(checks, (AssertionError, pytest.fail.Exception))
+        if session.testsfailed and not self.collected:  # pytest reports why it could not import the module
+            return
+        try:
+            item = _decided.select(session.config, self.collected)
+            simulated = [text for text in ("/simhost/", os.environ.get("ZOOKEEPER"), *self.variables(item)) if text]
+            replaced = list(_arguments.adopt(item, simulated))
+        except SetupError as e:
+            raise pytest.UsageError(e) from None
+        if "ZOOBREAK_CHECKER_IN" in os.environ:  # a checker runs no test, and is a pytest only to import the module as the test does
+            _serve(checks_of(item), FAILURES)
+        session.items[:], self.name, self.replaced, self.known_properties = [item], item.name, replaced, len(_defined)
+        _decided.run_once(session.config)
+        self.watch_exit()
+        if not self.must_finish(item):
+            self.client = Client() if FIXTURE in getattr(item, "fixturenames", ()) else None
+            self.stopping = Stopping(self.client, self.declare, self.give_up_teardown)
+            self.stopping.install()
 
-    def pytest_report_teststatus(self, report: pytest.TestReport) -> tuple[str, str, str] | None:
-        """Prints no dot, which would precede a declaration of a fixture's teardown on its line."""
-        return (report.outcome, "", report.outcome.upper()) if report.when == "call" else None
+    def watch_exit(self) -> None:
+        """os._exit runs no hook, so it is replaced."""
+        process = os.getpid()
 
-    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        if report.when == "call" and report.passed and report.duration < SHORT_SECONDS:
-            reachable(ENDS_EARLY)
+        def exit_with_verdict(status: int) -> NoReturn:
+            if os.getpid() == process:
+                if status == 0 and not self.ran and not self.stopped:
+                    self.fail(SystemExit("the test calls os._exit(0) before its end"), here=True)
+                self.conclude(status)
+            self.exit(status)
+
+        setattr(os, "_exit", exit_with_verdict)
+
+    def enter(self, phase: str | None) -> None:
+        watch_threads(self.fail_now)
+        if self.stopping is not None:
+            self.stopping.phase = phase
+
+    def pytest_runtest_setup(self) -> None:
+        self.enter("setup")
+
+    def pytest_runtest_call(self) -> None:
+        self.enter("call")
+        self.attempts += 1
+        if self.stopping is not None and self.stopping.interrupted:  # the signal came between two phases
+            raise Stopped(0)
+
+    def pytest_runtest_teardown(self) -> None:
+        self.enter("teardown")
+
+    def set_up_fixture(self) -> Generator[None, Outcome[object], None]:
+        """Passes on the failed assertions that the test takes out of capsys or capfd."""
+        outcome = yield
+        fixture = None if outcome.excinfo else outcome.get_result()
+        if type(fixture) is pytest.CaptureFixture:
+            read = fixture.readouterr
+
+            def read_and_pass_on() -> object:
+                captured = read()
+                out = captured.out.decode(errors="replace") if isinstance(captured.out, bytes) else captured.out
+                for line in FAILED_ASSERTION.findall(out):
+                    emit(line)
+                return captured
+
+            setattr(fixture, "readouterr", read_and_pass_on)
+
+    pytest_fixture_setup = pytest.hookimpl(hookwrapper=True)(set_up_fixture)
 
     def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> None:
         if call.excinfo is None:
             return
         error = call.excinfo.value
-        if self.failure is None and self.must_finish(item):  # the failure of any other test has the signature of a crash
-            self.failure = join("test-failed", item.name, type(error).__name__, *describe(error, str(error)))
         if isinstance(error, pytest.skip.Exception):  # its exit code 0 would count as a pass
+            self.fail(error)
             try:
                 pytest.fail(f"the test was skipped under zoobreak ({error}); use the marker skipif", pytrace=False)
             except pytest.fail.Exception:
                 call.excinfo = pytest.ExceptionInfo.from_current()
+        elif self.is_part_of_stopping(error):
+            item.session.shouldfail = "the run is over"  # or the next subtest would begin
+            if call.when == "setup":
+                warn("the run has ended before the test's fixtures were set up")
+            elif not isinstance(error, (SystemExit, KeyboardInterrupt)):
+                warn(f"the test raises {type(error).__name__} after SIGTERM, when only assertions are judged")
+            if call.when != "setup":  # there it keeps the test from running without its fixtures
+                call.excinfo = None
 
-    def pytest_sessionfinish(self, exitstatus: int) -> None:
-        if exitstatus == 0:  # a plugin has repeated the test, or has excused it
-            self.failure = None
+    def is_part_of_stopping(self, error: BaseException) -> bool:
+        """A program may end in any way once it is told to. Only a test that has asked for its Client must end well."""
+        return self.stopped and (isinstance(error, SystemExit) or self.client is None and not isinstance(error, FAILURES))
+
+    def judge(self, report: pytest.TestReport, error: BaseException | None) -> None:
+        """Takes a report as other plugins have left it. One may have excused an exception, but not by a second attempt."""
+        if error is not None and self.is_part_of_stopping(error) or report.passed and (error is None or self.attempts <= 1):
+            return
+        self.fail(error or AssertionError(report.longreprtext))
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        if hasattr(report, "context"):  # of a subtest
+            return
+        self.enter(None)
+        self.ran = self.ran or report.when == "call"
+        if report.when == "call" and report.passed and report.duration < SHORT_SECONDS:
+            reachable(ENDS_EARLY)
+
+    def hide_letter(self) -> Generator[None, Outcome[tuple[str, str, object]], None]:
+        """Prints no dot, which would precede the next declaration on its line."""
+        outcome = yield
+        category, _, word = outcome.get_result()
+        outcome.force_result((category, "", word))
+
+    pytest_report_teststatus = pytest.hookimpl(hookwrapper=True)(hide_letter)
+
+    def pytest_keyboard_interrupt(self, excinfo: pytest.ExceptionInfo[BaseException]) -> None:
+        """pytest.exit ends here too."""
+        if not self.ran and not self.stopped and getattr(excinfo.value, "returncode", None) == 0:
+            self.fail(excinfo.value)
+
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        self.session = session
 
     def pytest_unconfigure(self) -> None:
-        if self.failure is not None:
-            emit("zoobreak:", self.failure)
+        if not self.name:
+            return
+        status = self.session.exitstatus
+        if status == 0 and not self.ran and not self.stopped:
+            self.fail(SystemExit("pytest has ended without running the test"))
+        self.conclude(status)
+        if self.stopping is not None:
+            self.stopping.finish()
+
+    def give_up_teardown(self) -> None:
+        warn(f"the test has not ended {TEARDOWN_SECONDS} s after SIGTERM, so its teardown is not judged; use the fixture {FIXTURE}")
+        self.conclude(0)
+        self.exit(128 + signal.SIGTERM)
+
+    def fail(self, error: BaseException, here: bool = False) -> None:
+        self.failure = self.failure or join("test-failed", self.name, type(error).__name__, *describe(error, str(error), here))
+
+    def fail_now(self, error: BaseException) -> None:
+        """Takes the failure of a thread, which may outlive pytest. The teardown of an interrupted test may take what it asserts."""
+        if self.name and not (self.stopping is not None and self.stopping.interrupted):
+            self.fail(error)
+            self.declare()
+
+    def conclude(self, status: int) -> None:
+        # A test that runs until SIGTERM and fails before it has the signature of a crash, which stored plans have too.
+        if self.stopping is None or self.client is not None or self.stopped or status == 0:
+            self.declare()
+        if self.ran:
+            emit("\nzoobreak: test-ended")
+        if self.failure is None:  # a declaration would turn a set-up error into a finding
+            for name in self.replaced:
+                warn(f"the argument {name} comes out differently in the simulator, so the clients got the value from outside; "
+                     "a plan replays only with that value")
+            for function in _defined[self.known_properties:]:
+                warn(f"nothing checks the property {getattr(function, '__name__', function)}: it is defined only while the test runs")
+
+    def declare(self) -> None:
+        if self.failure is not None and not self.declared:
+            self.declared = True
+            emit("\nzoobreak:", self.failure)  # the test may have left a line open
+
+
+class FinalReports:
+    """Shows Inner each report after all other plugins. It is a plugin of its own, because Inner has a hook of the same name."""
+
+    def __init__(self, inner: Inner) -> None:
+        self.inner = inner
+
+    def show(self, call: pytest.CallInfo[None]) -> Generator[None, Outcome[pytest.TestReport], None]:
+        report = (yield).get_result()
+        self.inner.judge(report, call.excinfo.value if call.excinfo else None)
+
+    pytest_runtest_makereport = pytest.hookimpl(hookwrapper=True, tryfirst=True)(show)

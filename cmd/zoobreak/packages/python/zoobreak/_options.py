@@ -28,7 +28,7 @@ OF_PLUGINS = {
     "xdist": "numprocesses maxprocesses dist tx max-worker-restart maxschedchunk looponfail",
     "pytest_cov": "cov cov-.* no-cov no-cov-on-fail",
     "html": "html self-contained-html",
-    "rerunfailures": "reruns reruns-delay only-rerun rerun-except",
+    "rerunfailures": "reruns reruns-.* force-reruns only-rerun rerun-except",
     "timeout": "timeout timeout[-_]method session-timeout",
     "allure_pytest": "alluredir",
 }

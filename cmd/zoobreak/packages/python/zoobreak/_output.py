@@ -6,6 +6,14 @@ import threading
 
 _lock = threading.RLock()  # reentrant, because a signal handler may declare something
 
+_out, _error = 1, 2
+
+
+def keep_descriptors() -> None:
+    """Goes on writing to the present standard output and error when they are redirected, as pytest does to capture them."""
+    global _out, _error
+    _out, _error = os.dup(1), os.dup(2)
+
 
 def _new_lock() -> None:
     global _lock
@@ -17,10 +25,17 @@ os.register_at_fork(after_in_child=_new_lock)
 
 def emit(*words: str | int | None) -> None:
     """Writes a line at once, even if sys.stdout is buffered or replaced. Words that are None are left out."""
-    line = (" ".join(str(w) for w in words if w is not None) + "\n").encode(errors="surrogateescape")
+    _write(_out, (" ".join(str(w) for w in words if w is not None) + "\n").encode(errors="surrogateescape"))
+
+
+def emit_error(lines: str) -> None:
+    _write(_error, lines.encode(errors="backslashreplace"))
+
+
+def _write(descriptor: int, data: bytes) -> None:
     with _lock:
-        while line:
-            line = line[os.write(1, line):]
+        while data:
+            data = data[os.write(descriptor, data):]
 
 
 def prose(value: object) -> str | None:

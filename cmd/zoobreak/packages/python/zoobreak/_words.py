@@ -24,16 +24,17 @@ def split(line: bytes) -> list[bytes]:
     return [b"" if word == b"%" else unquote_to_bytes(word) for word in line.split()]
 
 
-def describe(error: BaseException, message: str) -> list[str | int]:
-    """Returns a message, followed by the user's frames of an exception, innermost first."""
-    frames = [f for f in reversed(traceback.extract_tb(error.__traceback__)) if _is_users(f.filename)]
+def describe(error: BaseException, message: str, here: bool = False) -> list[str | int]:
+    """Returns a message, followed by the user's frames of an exception or of this call, innermost first."""
+    stack = traceback.extract_stack() if here else traceback.extract_tb(error.__traceback__)
+    frames = [f for f in reversed(stack) if is_users(f.filename)]
     words: list[str | int] = [message[:MAX_MESSAGE]]
     for frame in frames[:MAX_FRAMES]:
         words += [frame.name, os.path.relpath(frame.filename), frame.lineno or 0]
     return words
 
 
-def _is_users(file: str) -> bool:
+def is_users(file: str) -> bool:
     installed = not {"site-packages", "dist-packages"}.isdisjoint(file.split(os.sep))
     standard = file.startswith(("<", os.path.dirname(os.__file__) + os.sep))
     return not installed and not standard and os.path.dirname(file) != os.path.dirname(__file__)

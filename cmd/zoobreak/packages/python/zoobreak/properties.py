@@ -5,7 +5,8 @@
         for task in tree.children("/tasks"):
             assert len(tree.glob(f"/assigned/*/{task.name}")) <= 1
 
-The pytest plugin checks those of a test's module and classes. A script that ends with serve() is the checker of a scenario file.
+The pytest plugin checks those of a test's module, classes and conftest.py files.
+A script that ends with serve() is the checker of a scenario file.
 """
 from __future__ import annotations
 
@@ -23,6 +24,8 @@ __all__ = ["Process", "Stat", "Tree", "Znode", "always", "eventually", "serve"]
 
 Function = TypeVar("Function", bound=Callable[..., object])
 _KIND = "_zoobreak_property"  # the attribute that marks a function
+_ORIGIN = "_zoobreak_origin"  # the one that has the marked function itself; functools.wraps copies both
+_defined: list[Callable[..., object]] = []  # all that were marked in this process, so that none is left unchecked in silence
 
 
 def always(check: Function) -> Function:
@@ -38,8 +41,15 @@ def eventually(check: Function) -> Function:
 def _mark(check: Function, kind: str) -> Function:
     if not callable(check):
         raise TypeError(f"@{kind} takes no argument; a property has the name of its function")
-    setattr(check, _KIND, kind)
+    function = getattr(check, "__func__") if isinstance(check, (staticmethod, classmethod)) else check
+    setattr(function, _KIND, kind)
+    setattr(function, _ORIGIN, function)
+    _defined.append(function)
     return check
+
+
+def _origin(check: Callable[..., object]) -> object:
+    return getattr(check, _ORIGIN)
 
 
 @dataclass(frozen=True)
@@ -177,8 +187,8 @@ class _Pipe:
 def _marked(owner: object) -> dict[str, Callable[..., object]]:
     """Returns the properties of a module, or of a class and its bases, by the names of their attributes."""
     values = {name: value for space in reversed(getattr(owner, "__mro__", [owner])) for name, value in vars(space).items()}
-    functions = {name: value.__func__ if isinstance(value, (staticmethod, classmethod)) else value for name, value in values.items()}
-    return {name: f for name, f in functions.items() if isinstance(f, type(_marked)) and hasattr(f, _KIND)}
+    functions = {name: value.__func__ if type(value) in (staticmethod, classmethod) else value for name, value in values.items()}
+    return {name: f for name, f in functions.items() if type(f) is type(_marked) and hasattr(f, _KIND)}
 
 
 def serve() -> None:

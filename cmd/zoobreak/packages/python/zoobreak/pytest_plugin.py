@@ -9,26 +9,29 @@ A marker that names a scenario file has no such clients: the file says what runs
 from __future__ import annotations
 
 import dataclasses
-import hashlib
 import os
 import re
-import shlex
-import shutil
-import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
 import pytest
 
-from ._display import DOUBTS, RESULT, Display, failure_of, show_progress
-from ._hunt import Result, SetupError, hunt, times_held
-from ._inner import ENDS_EARLY, Inner, owners_of
+from . import _arguments
+from ._client import Client
+from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
+from ._display import RESULT, Display, failure_of, show_doubts, show_progress
+from ._hunt import Result, SetupError, assertions_of, hunt, times_held
+from ._inner import ENDS_EARLY, FIXTURE, WARNING, FinalReports, Inner
 from ._options import CommandLine
-from .properties import _marked
+from ._output import keep_descriptors
+from ._plans import orphaned_plans, plans_of
+from ._scope import idle_properties, left_out, properties_of
 
-INNER = "--zoobreak-inner"
-COMMAND_LINE = "zoobreak-command-line"  # the name under which the CommandLine is registered
+INNER_PLUGIN = "zoobreak-inner"  # the name under which Inner is registered
+COLLECTED = pytest.StashKey[list[pytest.Item]]()  # of the configuration: all tests, also those that are not selected
+# These decide which plugins a pytest has.
+PLUGIN_VARIABLES = ("PYTEST_PLUGINS", "PYTEST_DISABLE_PLUGIN_AUTOLOAD")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -40,21 +43,28 @@ class Options:
     faults: str | Sequence[str] = ()
     writes: str | Sequence[str] = ()
     env: Mapping[str, str | None] = dataclasses.field(default_factory=dict)
-    finish: bool = True
+    finish: bool | None = None  # by default it is true, unless the test has the fixture
     apache: bool = False
     shrink: int | None = None
     scenario: str | os.PathLike[str] | None = None
     accept: str | Sequence[str] | Mapping[str, str] = ()  # patterns, with their reasons if it is a mapping
     expect: str | None = None
+    min_session: str | None = None  # times are such as "30s"
+    max_session: str | None = None
+
+    def values(self) -> dict[str, str]:
+        """Returns the variables that the marker sets, and does not only pass on."""
+        return {name: str(value) for name, value in dict(self.env).items() if value is not None}
 
     def program_flags(self) -> list[str]:
         variables = [name if value is None else f"{name}={value}" for name, value in dict(self.env).items()]
         flags = [f"--clients={self.clients}", *repeated("--with", self.faults), *repeated("--writes", self.writes)]
-        return flags + repeated("--env", variables) + ["--finish=false"] * (not self.finish)
+        return flags + repeated("--env", variables)
 
     def hunt_flags(self) -> list[str]:
         flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
-        return flags + [f"--shrink={self.shrink}"] * (self.shrink is not None)
+        valued = {"shrink": self.shrink, "min-session": self.min_session, "max-session": self.max_session}
+        return flags + [f"--{name}={value}" for name, value in valued.items() if value is not None]
 
 
 def repeated(flag: str, values: str | Iterable[str]) -> list[str]:
@@ -63,11 +73,14 @@ def repeated(flag: str, values: str | Iterable[str]) -> list[str]:
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
     pluginmanager.register(CommandLine(parser), COMMAND_LINE)
+    if "ZOOBREAK_INSTANCE" in os.environ:  # this hook is the first, and pytest has not begun to capture
+        keep_descriptors()
     group = parser.getgroup("zoobreak")
     group.addoption("--zoobreak-seeds", metavar="N|FIRST..LAST", help="the seeds of every marked test; 0 runs only the saved plans")
     group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
     group.addoption("--zoobreak-no-faults", action="store_true", help="inject no faults and run no saved plan, to try the test itself")
     group.addoption("--zoobreak-keep-going", action="store_true", help="go on after the first finding, and report each distinct one")
+    group.addoption(NO_SKIPS, action="store_true", help="run marked tests in spite of skipif, as a command that replays a plan does")
     group.addoption(INNER, action="store_true", help="run marked tests in this process, as each simulated client does")
 
 
@@ -75,7 +88,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
     """In an inner pytest, overrides the addopts that would hide the test or its failure, or start other processes."""
     if INNER in args:
         args += ["-m", "", "-k", "", "--runxfail", "--verbosity=-1", "--tb=short", "--color=no"]
-        for plugin, off in ("xdist", "--numprocesses=0"), ("pytest_cov", "--no-cov"):
+        for plugin, off in ("xdist", "--numprocesses=0"), ("pytest_cov", "--no-cov"), ("faulthandler", "-ofaulthandler_timeout=0"):
             if early_config.pluginmanager.hasplugin(plugin):
                 args.append(off)
 
@@ -83,45 +96,62 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
 def pytest_configure(config: pytest.Config) -> None:
     names = ", ".join(f.name for f in dataclasses.fields(Options))
     config.addinivalue_line("markers", f"zoobreak({names}): run the test under zoobreak, with its saved plans and then with seeds")
-    config.pluginmanager.register(Inner(lambda item: options_of(item).finish) if config.getoption(INNER) else Display())
+    config.stash[COLLECTED] = list[pytest.Item]()
+    if config.getoption(INNER):
+        inner = Inner(must_finish, lambda item: list(options_of(item).values().values()))
+        config.pluginmanager.register(inner, INNER_PLUGIN)
+        config.pluginmanager.register(FinalReports(inner))
+    else:
+        config.pluginmanager.register(Display())
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+@pytest.fixture(scope="session")
+def zoobreak_client(pytestconfig: pytest.Config) -> Client:
+    """The simulated process that runs a marked test. The test must go on while its running() is true, and then return."""
+    inner = pytestconfig.pluginmanager.get_plugin(INNER_PLUGIN)
+    if not isinstance(inner, Inner):
+        pytest.fail(f"{FIXTURE} exists only in a test that is marked zoobreak, and has no scenario file", pytrace=False)
+    if inner.client is None:
+        pytest.fail(f"{FIXTURE} must be an argument of the test or of one of its fixtures", pytrace=False)
+    return inner.client
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    item.config.stash[COLLECTED].append(item)
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    """It comes after all hooks that can add markers."""
+    config = session.config
     if config.getoption(INNER) or "ZOOBREAK_INSTANCE" in os.environ:
         return
-    for item in items:
+    for item in session.items:
         # The item stays what it is, so that selection, markers and reports treat it like any other test.
         markers = list(item.iter_markers("zoobreak"))  # the closest first
         if next((m.kwargs["scenario"] for m in markers if "scenario" in m.kwargs), None) is not None:
             vars(item).update(runtest=partial(run_before, item.runtest, item))
         elif markers:
-            vars(item).update(setup=lambda: None, runtest=partial(run, item), teardown=lambda: None)
-    if not any("::" in argument for argument in config.args) and not config.getoption("lf", False):  # else only some tests are known
-        config.stash[DOUBTS] = [*idle_properties(items), *orphaned_plans(items)]
+            vars(item).update(setup=partial(skip_as_unittest, item), runtest=partial(run, item), teardown=lambda: None)
+        if markers and config.getoption(NO_SKIPS):
+            for node in item.listchain():
+                node.own_markers[:] = [marker for marker in node.own_markers if marker.name != "skipif"]
+    items = config.stash[COLLECTED]
+    whole_files = not any("::" in argument for argument in config.args) and not config.getoption("lf", False)
+    show_doubts(config, [*idle_properties(items, whole_files), *orphaned_plans(items, whole_files)])
 
 
-def idle_properties(items: list[pytest.Item]) -> Iterator[str]:
-    hunted = {node for item in items if item.get_closest_marker("zoobreak") for node in item.listchain()}
-    for node in dict.fromkeys(node for item in items for node in item.listchain()):
-        if node not in hunted and isinstance(node, (pytest.Module, pytest.Class)):
-            names = [name for name, check in _marked(node.obj).items() if check.__code__.co_filename == str(node.path)]
-            yield from (f"nothing checks the property {name}: no test of {node.nodeid} is marked zoobreak" for name in names)
+def skip_as_unittest(item: pytest.Item) -> None:
+    """The decorators of unittest act only when the test is called, and the outer pytest does not call it."""
+    for decorated in getattr(item, "cls", None), getattr(item, "obj", None):
+        if getattr(decorated, "__unittest_skip__", False) and not item.config.getoption(NO_SKIPS):
+            pytest.skip(getattr(decorated, "__unittest_skip_why__", ""))
 
 
-def orphaned_plans(items: list[pytest.Item]) -> Iterator[str]:
-    """Renaming a test must not end its regression tests unnoticed."""
-    folders = {plans_of(item) for item in items if item.get_closest_marker("zoobreak")}
-    for module in sorted({folder.parent for folder in folders}):
-        for orphan in sorted({plan.parent for plan in module.glob("*/*.json")} - folders):
-            yield f"no test runs the plans in {os.path.relpath(orphan)}; if their test was renamed, rename the folder too"
-
-
-def names_of(item: pytest.Item) -> list[str]:
-    return [node.name for node in item.listchain() if isinstance(node, pytest.Class)] + [item.name]
-
-
-def plans_of(item: pytest.Item) -> Path:
-    return item.path.parent / "zoobreak-plans" / item.path.stem / file_name(".".join(names_of(item)))
+def must_finish(item: pytest.Item) -> bool:
+    finish, has_client = options_of(item).finish, FIXTURE in getattr(item, "fixturenames", ())
+    if finish and has_client:
+        raise SetupError(f"a test with the fixture {FIXTURE} runs until the run ends, so its marker cannot have finish=True")
+    return not has_client if finish is None else finish
 
 
 def run_before(body: Callable[[], None], item: pytest.Item) -> None:
@@ -160,62 +190,53 @@ def options_of(item: pytest.Item) -> Options:
 def hunt_item(item: pytest.Item, options: Options) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
-    plans, test = plans_of(item), "::".join([os.path.relpath(item.path, cwd), *names_of(item)])
+    plans = plans_of(item)
     module = re.sub(r"^(\.\./)+", "", os.path.splitext(os.path.relpath(item.path, cwd))[0])
     (cwd / "zoobreak-out").mkdir(exist_ok=True)  # Python lists the directory, so it must not change between two runs
     flags = [
         "--plans=" + os.path.relpath(plans, cwd),
         "--out=" + os.path.join("zoobreak-out", module, plans.name),
-        "--replay-command=" + shlex.join([*how_pytest_starts(), *forwarded(config), test]) + " --zoobreak-plan={plan}",
+        "--replay-command=" + replay_command(item),
+        "--test-name=" + name_of(item),
+        "--framework=pytest",
         f"--seeds={config.getoption('--zoobreak-seeds') or options.seeds}",
         *repeated("--plan", config.getoption("--zoobreak-plan") or ()),
         *(f"--{name}" for name in ("no-faults", "keep-going") if config.getoption(f"--zoobreak-{name}")),
         *["--workers=1"] * ("PYTEST_XDIST_WORKER" in os.environ),
-        *repeated("--checker", inner_pytest(config, test) if owners_of(item) else ()),
+        *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
     ]
-    if options.scenario is not None:
-        env = {name: str(value) for name, value in options.env.items() if value is not None}
-        return hunt([*flags, "--", os.path.relpath(scenario_of(item, options), cwd)], cwd, env, partial(show_progress, item))
-    result = hunt([*flags, *options.program_flags(), "--", *inner_pytest(config, test)], cwd, {}, partial(show_progress, item))
-    if 2 * times_held(result, ENDS_EARLY) > result["runs"] * options.clients:
-        result.setdefault("warnings", []).append(f"{item.name} {ENDS_EARLY}; repeat its work for ten seconds or more")
+    if options.scenario is None:
+        result = hunt_clients(item, options, flags)
+    else:
+        result = hunt([*flags, "--", os.path.relpath(scenario_of(item, options), cwd)], cwd, options.values(), partial(show_progress, item))
+    result.setdefault("warnings", []).extend(left_out(item))
     return result
+
+
+def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Result:
+    env = {_arguments.VARIABLE: _arguments.export(item)} if _arguments.arguments_of(item) else {}
+    passed_on = [*env, *(name for name in PLUGIN_VARIABLES if name in os.environ)]
+    flags = [*flags, *repeated("--env", passed_on), *options.program_flags(), *["--finish=false"] * (not must_finish(item))]
+    result = hunt([*flags, "--", *inner_pytest(item)], item.config.invocation_params.dir, env, partial(show_progress, item))
+    warnings = result.setdefault("warnings", [])
+    if 2 * times_held(result, ENDS_EARLY) > result["runs"] * options.clients:
+        warnings.append(f"{item.name} {ENDS_EARLY}; repeat its work for ten seconds or more")
+    warnings += [name.removeprefix(WARNING) for name in assertions_of(result) if name.startswith(WARNING)]
+    return result
+
+
+def checker_of(item: pytest.Item, options: Options) -> list[str]:
+    """It imports the test's module as the clients do, and so needs their variables."""
+    variables = [f"{name}={value}" for name, value in options.values().items() if options.scenario is None]
+    return [*["env"] * bool(variables), *variables, *inner_pytest(item)] if properties_of(item) else []
 
 
 def scenario_of(item: pytest.Item, options: Options) -> Path:
     for name in "clients", "faults", "writes", "finish":
-        if getattr(options, name) != getattr(Options(), name):
+        if getattr(options, name) != getattr(Options(), name) and (name, options.finish) != ("finish", True):
             raise SetupError(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
     file = item.path.parent / str(options.scenario)
     if not file.is_file():
         raise SetupError(f"the scenario file {file} does not exist; the marker's path is relative to the test's file")
     return file
-
-
-def forwarded(config: pytest.Config) -> list[str]:
-    command_line = config.pluginmanager.get_plugin(COMMAND_LINE)
-    assert isinstance(command_line, CommandLine)
-    return command_line.forwarded(config)
-
-
-def how_pytest_starts() -> list[str]:
-    """Returns how the user starts pytest."""
-    if os.path.basename(sys.argv[0]) != "pytest":
-        return [getattr(sys, "orig_argv", [sys.executable])[0], "-m", "pytest"]
-    return ["pytest" if shutil.which("pytest") == sys.argv[0] else sys.argv[0]]
-
-
-def inner_pytest(config: pytest.Config, test: str) -> list[str]:
-    """Returns the command that runs one test."""
-    relative = partial(os.path.relpath, start=config.invocation_params.dir)
-    program = [sys.executable, "-m", "pytest", "-s", INNER, *forwarded(config)]
-    if config.inipath is not None:
-        program += ["-c", relative(config.inipath)]
-    return program + ["--rootdir=" + relative(config.rootpath), test]
-
-
-def file_name(test: str) -> str:
-    """Returns a name that needs no quotes, and that no other test of the module has."""
-    plain = re.sub(r"[^A-Za-z0-9_.]+", "-", test).strip("-")[:100]
-    return test if plain == test else f"{plain}-{hashlib.sha256(test.encode()).hexdigest()[:6]}"

@@ -1,0 +1,79 @@
+"""What the plugin asks of zoobreak, and the commands that it prints."""
+import os
+import re
+import sys
+
+import pytest
+
+BROKEN = """
+from kazoo.client import KazooClient
+
+@always
+def nothing_is_forbidden(tree):
+    assert not tree.get("/forbidden")
+
+@pytest.mark.slow
+@pytest.mark.skipif("SLOW" not in os.environ, reason="slow")
+@pytest.mark.parametrize("name", ["it's $a b"])
+@pytest.mark.zoobreak(shrink=0)
+def test_it(name, request):
+    zk = KazooClient(os.environ["ZOOKEEPER"])
+    zk.start()
+    zk.create(request.config.getoption("--node"))
+"""
+
+
+@pytest.mark.parametrize("cwd, arguments", [
+    ("app/tests", ["-c", "../ci.ini", "."]),
+    ("elsewhere", ["-c", "../app/ci.ini", "../app/tests"]),
+])
+def test_the_printed_command_reproduces(project, cwd, arguments):
+    pytest.importorskip("kazoo")
+    project.write("app/ci.ini", "[pytest]\naddopts = --strict-markers -m 'not slow'\nmarkers = slow\npythonpath = src")
+    project.write("app/src/library.py", "")
+    project.write("app/tests/conftest.py", "import library\ndef pytest_addoption(parser): parser.addoption('--node')")
+    project.write("app/tests/test_a.py", BROKEN)
+    project.write("elsewhere/empty.txt", "")
+    first = project.hunt(*arguments, "-m", "slow", "--node=/forbidden", cwd=cwd, SLOW="1")
+    assert re.search(r"sends create.* /forbidden.* test_a\.py:18 ", first.stdout), "the step has the line of its call"
+    command, = re.findall(r"To reproduce: +(.*)", first.stdout)
+    again = project.run(command, cwd=cwd)
+    assert again.returncode == 1 and '"nothing_is_forbidden" does not hold' in again.stdout
+
+
+@pytest.fixture
+def flags_of(project):
+    """Returns the arguments that a stand-in for zoobreak gets for a marker."""
+    project.write("conftest.py", "import zoobreak._hunt\nzoobreak._hunt.binary = lambda: os.path.abspath('recorder')")
+    project.write("recorder", f"""\
+        #!{sys.executable}
+        import json, sys
+        open("arguments", "w").write("\\n".join(sys.argv))
+        print(json.dumps(dict(type="result", verdict="pass", headline="", report="", runs=1)))
+    """)
+    os.chmod(project.path / "recorder", 0o755)
+
+    def run(marker, *options, fixtures=""):
+        project.write("test_a.py", f"@pytest.mark.zoobreak({marker})\ndef test_it({fixtures}): pass")
+        assert project.pytest(*options).returncode == 0
+        return set((project.path / "arguments").read_text().splitlines())
+
+    return run
+
+
+def test_only_what_the_user_has_set_is_passed_on(flags_of):
+    usual = flags_of("")
+    assert {"--framework=pytest", "--test-name=test_a.py::test_it"} <= usual
+    assert flags_of("", fixtures="zoobreak_client") - usual == {"--finish=false"}
+    assert flags_of("min_session='2s', max_session='9s'") - usual == {"--min-session=2s", "--max-session=9s"}
+
+
+@pytest.mark.parametrize("source, says", [
+    ("@pytest.mark.zoobreak(seed=1)\ndef test_it(): pass", "has no argument 'seed'"),
+    ("@pytest.mark.zoobreak(finish=True)\ndef test_it(zoobreak_client): pass", "cannot have finish=True"),
+    ("def test_it(zoobreak_client): pass", "exists only in a test that is marked"),
+])
+def test_a_mistake_is_an_error(project, source, says):
+    project.write("test_a.py", source)
+    out = project.pytest().stdout
+    assert says in out and "1 error" in out

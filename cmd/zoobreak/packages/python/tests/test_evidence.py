@@ -1,0 +1,123 @@
+"""A client passes only if its test has run without a failure."""
+import signal
+
+import pytest
+
+FAILED = "zoobreak: test-failed test_it "
+STOP = "os.kill(os.getpid(), signal.SIGTERM); time.sleep(0.01)"
+
+
+def endless(body, arguments=""):
+    return f"@pytest.mark.zoobreak(finish=False)\ndef test_it({arguments}):\n" + "".join(f"    {line}\n" for line in body)
+
+
+def test_a_test_that_passes_declares_nothing(project):
+    assert project.client("def test_it(): pass") == (0, "")
+
+
+@pytest.mark.parametrize("statement, says", [
+    ("os._exit(0)", "os._exit(0) before its end test_it test_a.py 4"),
+    ("sys.exit(0)", "SystemExit"),
+    ("pytest.exit('enough', returncode=0)", "Exit enough"),
+    ("pytest.skip('no')", "Skipped no"),
+    ("print('open', end=''); assert 1 == 2", "assert 1 == 2"),
+])
+def test_an_early_end_is_a_failure(project, statement, says):
+    _, declared = project.client(f"def test_it(): {statement}")
+    assert declared.startswith(FAILED) and says in declared
+
+
+def test_an_exit_that_no_hook_sees_is_a_failure(project):
+    project.write("test_a.py", """
+        import ctypes
+        pytestmark = pytest.mark.zoobreak(shrink=0)
+
+        def test_exits():
+            zoobreak.always("it runs", True)
+            ctypes.CDLL(None).exit(0)
+
+        def test_leaves_a_line_open():
+            zoobreak.always("it runs", True)
+            print("open", end="")
+    """)
+    out = project.hunt().stdout
+    assert "fails the test test_exits: EarlyExit" in out and "1 failed, 1 passed" in out
+
+
+def test_a_child_process_may_exit(project):
+    assert project.client("def test_it():\n if not os.fork(): os._exit(0)\n os.wait()") == (0, "")
+
+
+@pytest.mark.parametrize("conftest", [
+    "def pytest_sessionfinish(session): session.exitstatus = 0",
+    "def pytest_runtest_protocol(): return True",
+    """
+    def pytest_runtest_protocol(item):
+        from _pytest.runner import runtestprotocol
+        return bool(runtestprotocol(item, log=False) and runtestprotocol(item))
+    """,
+])
+def test_no_hook_hides_a_failure(project, conftest):
+    project.write("conftest.py", conftest)
+    code, declared = project.client("tries = []\ndef test_it():\n tries.append(1)\n assert len(tries) > 1")
+    assert code == 0 and declared.startswith(FAILED)
+
+
+@pytest.mark.parametrize("fixture, statement", [
+    ("capfd", "zoobreak.always('a', False)"), ("capsys", "print('zoobreak: always \"a\" false')"),
+])
+def test_a_captured_assertion_arrives(project, fixture, statement):
+    assert project.client(f"def test_it({fixture}): {statement}; {fixture}.readouterr()") == (0, 'zoobreak: always "a" false')
+
+
+@pytest.mark.parametrize("statement, marker, fails", [
+    ("assert 1 == 2", "", True),
+    ("1 / 0", "", False),
+    ("assert 1 == 2", "@pytest.mark.filterwarnings('ignore::pytest.PytestUnhandledThreadExceptionWarning')", False),
+])
+def test_the_crash_of_a_thread_is_printed_and_its_assertion_fails(project, statement, marker, fails):
+    _, declared = project.client(
+        f"def work(): {statement}\n{marker}\ndef test_it(capfd):\n t = threading.Thread(target=work, name='w'); t.start(); t.join()")
+    assert "Exception in thread w:" in declared and (FAILED in declared) == fails
+
+
+def test_sigterm_runs_the_teardown(project):
+    source = "@pytest.fixture\ndef checked():\n yield\n assert os.environ['CLEAN']\n" + endless([STOP, "assert False"], "checked")
+    assert project.client(source, CLEAN="yes") == (-signal.SIGTERM, "")
+    assert project.client(source, CLEAN="")[1].startswith(FAILED)
+
+
+@pytest.mark.skipif(pytest.version_tuple < (9,), reason="subtests came with pytest 9")
+def test_a_failed_subtest_counts_at_sigterm(project):
+    body = ["with subtests.test(): assert os.environ['CLEAN']", "while True:", f"    with subtests.test(): {STOP}"]
+    assert project.client(endless(body, "subtests"), CLEAN="yes") == (-signal.SIGTERM, "")
+    assert project.client(endless(body, "subtests"), CLEAN="")[1].startswith(FAILED)
+
+
+@pytest.mark.parametrize("handler, says", [
+    ("sys.exit(143)", None), ("os._exit(0)", None), ("1 / 0", "raises ZeroDivisionError after SIGTERM"), ("None", FAILED),
+])
+def test_a_program_keeps_its_own_handler(project, handler, says):
+    _, declared = project.client(endless([f"assert not signal.signal(signal.SIGTERM, lambda *_: {handler})", STOP, "assert False"]))
+    assert says in declared if says else not declared
+
+
+def test_a_failure_before_sigterm_is_a_crash_unless_threads_hide_the_exit(project):
+    assert project.client(endless(["assert False"])) == (1, "")
+    outlive = f"def outlive():\n threading.main_thread().join()\n {STOP}; time.sleep(99)\n"
+    code, declared = project.client(outlive + endless(["threading.Thread(target=outlive).start()", "assert False"]))
+    assert code == -signal.SIGTERM and declared.startswith(FAILED)
+
+
+def test_a_client_ends_by_itself_and_is_judged(project):
+    source = f"""
+    def test_it(zoobreak_client):
+        assert zoobreak_client.running() and zoobreak_client.index == 2
+        threading.Timer(0.01, os.kill, [os.getpid(), signal.SIGTERM]).start()
+        zoobreak_client.await_end()
+        assert not zoobreak_client.running()
+        {STOP}
+        1 / int(os.environ["DIVISOR"])
+    """
+    assert project.client(source, DIVISOR="1") == (0, "")
+    assert project.client(source, DIVISOR="0")[1].startswith(FAILED + "ZeroDivisionError")

@@ -1,0 +1,46 @@
+"""Makes the crash of a thread known at once. pytest would keep it until the test ends, and then only warn."""
+from __future__ import annotations
+
+import threading
+import traceback
+import warnings
+from collections.abc import Callable
+
+import pytest
+
+from ._output import emit_error
+from ._words import is_users
+
+FAILURES = (AssertionError, pytest.fail.Exception)
+
+
+def watch_threads(failed: Callable[[BaseException], None]) -> None:
+    """Goes in front of the hook of Python or pytest. A test that has set its own has taken care of its threads."""
+    former = threading.excepthook
+    owner = getattr(getattr(former, "func", former), "__module__", None) or ""
+    if owner not in ("_thread", "threading", "_pytest.threadexception"):
+        return
+
+    def hook(crash: threading.ExceptHookArgs) -> None:
+        error = crash.exc_value
+        if error is not None and not isinstance(error, SystemExit):
+            # zoobreak knows a thread's crash by the text that Python prints for it.
+            name = crash.thread.name if crash.thread else threading.get_ident()
+            emit_error(f"Exception in thread {name}:\n" + "".join(traceback.format_exception(type(error), error, error.__traceback__)))
+            if _is_assertion_of_test(error) and not _is_ignored():
+                failed(error)
+        if owner.startswith("_pytest"):  # the project may have made pytest's warning an error
+            former(crash)
+
+    threading.excepthook = hook
+
+
+def _is_assertion_of_test(error: BaseException) -> bool:
+    """An assert within a library is only the crash of one of its threads."""
+    frames = traceback.extract_tb(error.__traceback__)
+    return isinstance(error, FAILURES) and any(is_users(frame.filename) for frame in frames)
+
+
+def _is_ignored() -> bool:
+    actions = [action for action, _, category, _, _ in warnings.filters if category is pytest.PytestUnhandledThreadExceptionWarning]
+    return actions[:1] == ["ignore"]
