@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Builds the packages that docs/install.md lists. On Debian it needs python3-wheel, npm and maven. Variables:
+# Builds the packages that docs/install.md lists. On Debian it needs python3, npm and maven. Variables:
 #
 #   PLATFORMS  any of linux/amd64 (the default), linux/arm64, darwin/amd64 and darwin/arm64
 #   FORMATS    any of archive, deb, wheel, npm and maven; the default is all, but maven only where Maven is installed
 #   VERSION    such as v1.2.3 or v1.2.3-rc.1; the default comes from git
 #   BINARY     a binary to package as it is, for one platform
+#   PYTHON     the interpreter that packs the wheel
 #   DIST       the directory to fill; the default is dist in the checkout
 set -euo pipefail
 umask 022
@@ -67,9 +68,9 @@ check_inputs() {
     npm) command -v npm >/dev/null || die "the npm package needs npm; or leave it out of FORMATS" ;;
     maven) command -v mvn >/dev/null || die "the Maven artifact needs Maven and a JDK; or leave it out of FORMATS" ;;
     wheel)
-      for python in python3 /usr/bin/python3 ''; do
-        [ -n "$python" ] || die "the wheel needs Python's package wheel (on Debian, python3-wheel); or leave it out of FORMATS"
-        ! "$python" -c 'import wheel' 2>/dev/null || break
+      for python in "${PYTHON:-python3}" /usr/bin/python3 ''; do
+        [ -n "$python" ] || die "the wheel needs Python 3.11 or later, or an older one with tomli; or leave it out of FORMATS"
+        ! "$python" -c 'import sys; sys.version_info >= (3, 11) or __import__("tomli")' 2>/dev/null || break
       done
       ;;
     *) die "$format is not one of archive, deb, wheel, npm and maven" ;;
@@ -119,17 +120,8 @@ pack_deb() {
   dpkg-deb --root-owner-group -Zgzip -z6 --build "$tree" "$out/zoobreak_${version}_$arch.deb" >/dev/null
 }
 
-# The binary is a script of the wheel, so it is on PATH itself, and no Python starts before it.
 pack_wheel() {
-  local tree=$work/wheel tags
-  local info=$tree/zoobreak-$python_version.dist-info
-  put "$tree/zoobreak" "$packages"/python/zoobreak/{*.py,py.typed}
-  put "$tree/zoobreak-$python_version.data/scripts" "$work/zoobreak"
-  put "$info" "$packages/python/entry_points.txt" "$work"/legal/*
-  sed "s/@VERSION@/$python_version/" "$packages/python/METADATA" >"$info/METADATA"
-  read -ra tags <<<"${wheel_tags[$os/$arch]}"
-  printf '%s\n' 'Wheel-Version: 1.0' 'Generator: wheel pack' 'Root-Is-Purelib: false' "${tags[@]/#/Tag: py3-none-}" >"$info/WHEEL"
-  "$python" -m wheel pack --dest-dir "$out" "$tree" >/dev/null
+  "$python" "$packages/python/backend/zoobreak_wheel.py" "$out" "$python_version" "${wheel_tags[$os/$arch]}" "$work/zoobreak" "$work/legal"
 }
 
 pack_npm() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs flake8 on every Python file, and mypy on those outside testdata. On Debian, install flake8 and mypy.
+# Runs flake8 on every Python file, and mypy on those outside testdata and the plugin's tests. On Debian, install flake8 and mypy.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -7,6 +7,6 @@ python_files() { git ls-files -z --cached --others --exclude-standard -- "$@"; }
 
 python_files '*.py' | xargs -0 -r flake8 --max-line-length 140
 # One directory at a time, because programs in different ones may have the same name.
-python_files '*.py' ':!*/testdata/*' | xargs -0 -r dirname -z | sort -zu | while read -r -d '' dir; do
+python_files '*.py' ':!*/testdata/*' ':!*/packages/python/tests/*' | xargs -0 -r dirname -z | sort -zu | while read -r -d '' dir; do
   MYPYPATH=cmd/zoobreak/packages/python mypy --config-file scripts/mypy.ini --no-error-summary --cache-dir /dev/null "$dir"/*.py
 done

@@ -16,7 +16,6 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version: "1.26"
-      - run: sudo apt-get update && sudo apt-get install -y python3-wheel
       - run: make dist VERSION="$GITHUB_REF_NAME" PLATFORMS='linux/amd64 linux/arm64 darwin/amd64 darwin/arm64'
       - name: Try the package
         working-directory: ${{ runner.temp }}

@@ -37,7 +37,7 @@ func (x *tutorial) install(format, tool, before string) {
 }
 
 const (
-	hasWheelTools = "python3 -c 'import pip, venv, wheel'"
+	hasWheelTools = "python3 -c 'import pip, tomllib, venv'"
 	// The environment takes pip, pytest and kazoo from the system.
 	inNewVenv = "python3 -m venv --system-site-packages --without-pip venv && PIP_NO_INDEX=1 venv/bin/python -m "
 )

@@ -4,6 +4,7 @@ package readme
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,34 +13,10 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-const optionsConftest = `pytest_plugins = ["zoobreak.pytest_plugin"]
+const pythonPackage = "cmd/zoobreak/packages/python"
 
-def pytest_addoption(parser):
-    parser.addoption("--runslow", action="store_true")
-    parser.addoption("--timeout", type=int)
-    group = parser.getgroup("mine")
-    group.addoption("--mode")
-    group.addoption("--data")
-    group.addoption("--range", nargs=2, type=int)
-    group.addoption("--shard", action="store_true")
-
-def pytest_collection_modifyitems(config, items):
-    if config.getoption("--shard") and len(items) == 1:
-        items.clear()
-`
-
-const optionsTest = `import pytest
-
-@pytest.mark.zoobreak(seeds=1, shrink=0)
-def test_options(request):
-    names = "runslow timeout mode data range junitprefix file_or_dir".split()
-    pytest.fail("got " + " ".join(str(request.config.getoption(name)) for name in names))
-
-def test_other():
-    pass
-`
-
-func TestPytestPassesOptionsOn(t *testing.T) {
+// The package has its own tests, in pytest.
+func TestThePythonPackage(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	if !netns.Enter(t) {
@@ -50,15 +27,37 @@ func TestPytestPassesOptionsOn(t *testing.T) {
 			if python == "" {
 				t.Skip("OTHER_PYTHON names no second interpreter")
 			}
-			x := openTutorial(t, keepingPage, python+" -c 'import pytest'")
-			x.copyIn("cmd/zoobreak/packages/python")
-			x.write("conftest.py", optionsConftest)
-			x.write("test_a.py", optionsTest)
-			out, code := x.sh("PYTEST_ADDOPTS=--mode=fast " + python +
-				" -m pytest -q --runslow test_a.py --data test_a.py --range -1 2 --junitprefix mine --timeout 7 --shard")
-			require.Equal(t, 1, code, out)
-			require.Contains(t, out, "got True 7 fast test_a.py [-1, 2] None ['test_a.py::test_options']")
-			require.Contains(t, out, "1 failed, 1 passed")
+			x := openTutorial(t, keepingPage, python+" -c 'import kazoo, pytest'")
+			x.copyIn(pythonPackage)
+			x.expect(python+" -m pytest -q --basetemp=temp tests", 0, " passed")
 		})
 	}
+}
+
+// The binary of these tests stands in for a new one. scripts/python-versions.sh compiles it, from a git URL.
+func TestPipInstallsFromTheClone(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	x := openTutorial(t, "docs/install.md", hasWheelTools)
+	clone, err := filepath.Abs(root)
+	require.NoError(t, err)
+	x.env = append(os.Environ(), "PYTHONDONTWRITEBYTECODE=1", "VERSION=of another project")
+	install := commandOf(t, "docs/install.md", "pip install ./")
+	x.expect("ln -s '"+clone+"/cmd' cmd && /usr/bin/"+inNewVenv+install+" --config-settings binary="+zoobreak, 0, "Successfully installed zoobreak-")
+	x.expect("venv/bin/zoobreak version", 0, "zoobreak")
+	x.expect("venv/bin/python -m pytest --help", 0, "--zoobreak-seeds")
+}
+
+func TestTheClientOfTheReference(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	if !netns.Enter(t) {
+		return
+	}
+	const page = "docs/reference/test-frameworks.md"
+	x := openTutorial(t, page, "python3 -c 'import kazoo, pytest'")
+	x.copyIn(pythonPackage)
+	x.copyIn("examples/tests/pytest")
+	x.write("test_shown.py", "import time, pytest, zoobreak\nfrom test_registry import KazooClient, zk\n"+blocksOf(t, page, "python")[0])
+	x.expect("python3 -m pytest -p zoobreak.pytest_plugin test_shown.py", 0, "5 seeds passed")
 }
