@@ -51,6 +51,8 @@ class Options:
     expect: str | None = None
     min_session: str | None = None  # times are such as "30s"
     max_session: str | None = None
+    longest_outage: str | None = None
+    thorough: bool = False
 
     def values(self) -> dict[str, str]:
         """Returns the variables that the marker sets, and does not only pass on."""
@@ -63,7 +65,9 @@ class Options:
 
     def hunt_flags(self) -> list[str]:
         flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
-        valued = {"shrink": self.shrink, "min-session": self.min_session, "max-session": self.max_session}
+        valued = {
+            "shrink": self.shrink, "min-session": self.min_session, "max-session": self.max_session, "longest-outage": self.longest_outage,
+        }
         return flags + [f"--{name}={value}" for name, value in valued.items() if value is not None]
 
 
@@ -80,6 +84,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
     group.addoption("--zoobreak-no-faults", action="store_true", help="inject no faults and run no saved plan, to try the test itself")
     group.addoption("--zoobreak-keep-going", action="store_true", help="go on after the first finding, and report each distinct one")
+    group.addoption("--zoobreak-thorough", action="store_true", help="hunt every marked test as with thorough=True")
     group.addoption(NO_SKIPS, action="store_true", help="run marked tests in spite of skipif, as a command that replays a plan does")
     group.addoption(INNER, action="store_true", help="run marked tests in this process, as each simulated client does")
 
@@ -202,6 +207,7 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
         f"--seeds={config.getoption('--zoobreak-seeds') or options.seeds}",
         *repeated("--plan", config.getoption("--zoobreak-plan") or ()),
         *(f"--{name}" for name in ("no-faults", "keep-going") if config.getoption(f"--zoobreak-{name}")),
+        *["--with=thorough"] * bool(options.thorough or config.getoption("--zoobreak-thorough")),
         *["--workers=1"] * ("PYTEST_XDIST_WORKER" in os.environ),
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
