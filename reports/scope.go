@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -20,6 +21,8 @@ type Scope struct {
 	Covers string `json:"covers"`
 
 	failures []string // the parts of Covers
+
+	scopePrivate
 }
 
 const (
@@ -206,8 +209,10 @@ func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
 		text += ", and what its traffic shows"
 	}
 	s.Unchecked = append(s.Unchecked, text)
+	silent := private.Of(s)
+	silent.roles, silent.lines = append(silent.roles, r.Role), append(silent.lines, text)
 	if r.Terminated > 0 {
-		s.Unchecked = append(s.Unchecked, r.Role+" was still running at the end, and SIGTERM ended it; if it must finish, as a test must, use --finish or finish: true")
+		s.Unchecked = append(s.Unchecked, stillRunning(r.Role, flagOrField))
 	}
 }
 
@@ -299,4 +304,33 @@ func (s *Scope) addIgnored(declared outcome.Declared) {
 				count(x.Count, "line"), r.Role, x.Example, cmp.Or(x.Problem, ignoredBecause[x.Reason], string(x.Reason))))
 		}
 	}
+}
+
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type scopePrivate = private.Field[silentClients]
+
+// silentClients has the roles that declared nothing, each with the line that says so.
+type silentClients struct{ roles, lines []string }
+
+func stillRunning(role, remedy string) string {
+	return role + " was still running at the end, and SIGTERM ended it; if it must finish, as a test must, use " + remedy
+}
+
+const flagOrField = "--finish or finish: true"
+
+// InFramework returns the scope for a user of JUnit or pytest, who gives no flags. Test is the role that runs the test's own
+// code, if one does: its assertions are checked although it declares nothing.
+func (c silentClients) InFramework(s Scope, test string) *Scope {
+	s.Unchecked = slices.Clone(s.Unchecked)
+	for i, role := range c.roles {
+		if role == test {
+			s.Unchecked = slices.DeleteFunc(s.Unchecked, func(line string) bool { return line == c.lines[i] || line == stillRunning(role, flagOrField) })
+		} else if at := slices.Index(s.Unchecked, stillRunning(role, flagOrField)); at >= 0 {
+			s.Unchecked[at] = stillRunning(role, "finish: true")
+		}
+	}
+	if test != "" {
+		s.Checked = append(slices.Clip(s.Checked), "no assertion of the test fails")
+	}
+	return &s
 }

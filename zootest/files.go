@@ -67,8 +67,8 @@ func namedFor(file, test string) bool {
 
 // keptPlans returns the files of the plans of all tests, in order.
 func keptPlans() []string {
-	all, _ := filepath.Glob(filepath.Join(inPackage(kept), "*.json")) // the pattern is well formed
-	return slices.DeleteFunc(all, func(file string) bool { return filepath.Base(file) == campaign.AcceptedFile })
+	all, _ := campaign.PlansIn(inPackage(kept)) // without the folder there are none
+	return all
 }
 
 // savedPlans returns the plans that are kept for a test, in order. A file that is named for it is among them also if it

@@ -1,13 +1,11 @@
 package zootest
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -59,20 +57,4 @@ func knownDefects(s campaign.Summary) string {
 		}
 	}
 	return b.String()
-}
-
-// mutexStalls counts the runs that tier A could not finish.
-type mutexStalls struct {
-	runs int
-	why  string // of the first
-}
-
-func (m *mutexStalls) count(o *outcome.Outcome) {
-	if why := scenarios.NeedsTierB(o); why != "" {
-		m.runs, m.why = m.runs+1, cmp.Or(m.why, why)
-	}
-}
-
-func (m mutexStalls) describe(s campaign.Summary) string {
-	return printable.Sprintf("%d of %d runs could not be finished: %s", m.runs, s.Runs, m.why)
 }

@@ -3,18 +3,15 @@ package zootest
 import (
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports/correct"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -124,20 +121,9 @@ func (h *hunt) efforts() effort {
 // Acceptances for a whole package go into testdata/zoobreak/accepted.json, with an optional expiry date: [{"rule":
 // "ME-belief [limitation]", "reason": "...", "until": "2027-01-31"}].
 func Accept(rule, reason string) Option {
-	return func(h *hunt) { h.accepted = append(h.accepted, acceptance{rule: rule, reason: reason}) }
-}
-
-type acceptance struct {
-	rule, reason string
-	inPlan       bool // a saved plan needed it
-	standing     bool // it is meant for all tests of the package, and may be for nothing in this one
-}
-
-func (h *hunt) rules() (rules []string) {
-	for _, a := range h.accepted {
-		rules = append(rules, a.rule)
+	return func(h *hunt) {
+		h.test.Accepted = append(h.test.Accepted, regression.Acceptance{Rule: rule, Reason: reason})
 	}
-	return rules
 }
 
 // admitAcceptances finds slips. The rules of a checker of the caller's are not known, nor those of the other tests
@@ -145,39 +131,13 @@ func (h *hunt) rules() (rules []string) {
 func (h *hunt) admitAcceptances() {
 	h.t.Helper()
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
-	for _, a := range h.accepted {
-		rule := verdict.Pattern(a.rule).Rule()
-		if a.standing || h.mayNameProperty(rule) {
+	for _, a := range h.test.Accepted {
+		rule := verdict.Pattern(a.Rule).Rule()
+		if a.Standing || h.mayNameProperty(rule) {
 			continue
 		}
 		if !foreign && !card.Claims(rule) && correct.Title(rule) == "" {
-			h.t.Fatalf("zootest: Accept: there is no rule %q", a.rule)
+			h.t.Fatalf("zootest: Accept: there is no rule %q", a.Rule)
 		}
 	}
-}
-
-// acceptances says how often each accepted rule was broken.
-func (h *hunt) acceptances(s campaign.Summary) string {
-	var b strings.Builder
-	for _, a := range h.accepted {
-		if runs := s.Accepted[a.rule]; runs > 0 {
-			printable.Fprintf(&b, "\nAccepted: %s, violated in %s: %s", a.rule, countRuns(runs), a.reason)
-			continue
-		}
-		if a.inPlan {
-			printable.Fprintf(&b, "\nAccepted: %s, violated only in saved plans: %s", a.rule, a.reason)
-			continue
-		}
-		if p := verdict.Pattern(a.rule); p == verdict.OfClass(p.Rule(), outcome.Limitation) { // it may be rare, and hides no bug
-			printable.Fprintf(&b, "\nAccepted: %s, not seen in these runs: %s", a.rule, a.reason)
-			continue
-		}
-		if a.standing {
-			printable.Fprintf(&b, "\nNot needed by this test: %s, which %s accepts. If no test needs it, remove it.", a.rule, campaign.AcceptedFile)
-			continue
-		}
-		printable.Fprintf(&b, "\nUnused acceptance: %s was never violated here. Remove it, or it will hide a future failure. (%s)", a.rule, a.reason)
-		h.annotate("warning", "zootest: unused acceptance", a.rule+" was never violated here")
-	}
-	return b.String()
 }

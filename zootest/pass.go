@@ -5,31 +5,41 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"testing"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/card"
 )
 
 // pass says how far a result without failures reaches.
-func (h *hunt) pass(e effort, end *ending) {
+func (h *hunt) pass(r *regression.Result) {
 	h.t.Helper()
-	s := end.Summary
+	s, c := r.Seeds.Summary, r.Seeds.Config
 	h.tellSeen(s)
-	h.warnOfUntested(end)
-	text := end.early
-	if e.lasts > 0 {
-		text += fmt.Sprintf("New seeds; -zoobreak.seeds=%d..%d runs them again.\n", e.seeds.First, e.seeds.First+uint64(s.Runs)-1)
+	if h.faultsOffByFlag {
+		warn(h.t, "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run")
+	}
+	warnAll(h.t, r.Untested())
+	text := h.early
+	if c.For > 0 {
+		text += fmt.Sprintf("New seeds; -zoobreak.seeds=%d..%d runs them again.\n", c.From, c.From+uint64(s.Runs)-1)
 	}
 	if *wayFlag != "" {
 		text += fmt.Sprintf("Seeds are run numbers of -zoobreak.strategy=%s.\n", *wayFlag)
 	}
-	text += clean(s) + h.aimed(s) + h.acceptances(s)
+	text += clean(s)
+	accepted, unused := r.Acceptances()
+	for _, line := range append(r.Seeds.Tried(h.inFull(), h.verbose), accepted...) {
+		text += printable.Sprintf("\n%s", line)
+	}
+	for _, a := range unused {
+		text += printable.Sprintf("\nUnused acceptance: %s was never violated here. Remove it, or it will hide a future failure. (%s)", a.Rule, a.Reason)
+		h.annotate("warning", "zootest: unused acceptance", a.Rule+" was never violated here")
+	}
 	if h.verbose {
 		text += knownDefects(s) + inFull(s)
 	} else {
@@ -50,26 +60,9 @@ func (h *hunt) tellSeen(s campaign.Summary) {
 	}
 }
 
-// warnOfUntested names what a test that passes has asked for, and has not got.
-func (h *hunt) warnOfUntested(end *ending) {
-	if h.faultsOffByFlag {
-		warn(h.t, "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run")
-	}
-	if end.stalled.runs > 0 {
-		warn(h.t, end.stalled.describe(end.Summary))
-	}
-	warnOfLimits(h.t, end.Summary, end.unknown)
-	h.warnOfUnfired(end.Summary)
-	for _, sweep := range end.Sweeps {
-		if sweep.Finished == 0 {
-			warn(h.t, "the crash sweep is "+sweep.String())
-		}
-	}
-}
-
 func clean(s campaign.Summary) string {
 	var b strings.Builder
-	printable.Fprintf(&b, "%s, %d of them vacuous, no failure: %s.", countRuns(s.Runs), s.Vacuous, bound(s))
+	printable.Fprintf(&b, "%s, %d of them vacuous, no failure: %s.", regression.Runs(s.Runs), s.Vacuous, bound(s))
 	if s.Unknown > 0 {
 		printable.Fprintf(&b, "\n%d of the runs are undecided, and do not count.", s.Unknown)
 	}
@@ -79,38 +72,19 @@ func clean(s campaign.Summary) string {
 	return b.String()
 }
 
-// aimed says which aimed faults have fired, and which races were run.
-func (h *hunt) aimed(s campaign.Summary) string {
-	verbose := testing.Verbose() || h.verbose
-	return h.firstFew(caveats.Lines(s.Aimed, verbose), "  and those of %d more steps") + h.firstFew(races.Lines(s.Orders, verbose), "  and %d more")
+// bound says which failures a clean hunt rules out.
+func bound(s campaign.Summary) string {
+	p := card.RuleOfThree(s.Runs - s.Vacuous - s.Unknown)
+	if p >= 1 {
+		return "too few runs to bound the probability of one"
+	}
+	return fmt.Sprintf("one with a probability above %.2g per run would have been seen with 95 %% confidence, for these faults and this program only", p)
 }
 
-// firstFew abridges a list, unless everything was asked for. More is the format of the line that counts the rest.
-func (h *hunt) firstFew(lines []string, more string) string {
-	const most = 4
-	if len(lines) > most && !h.verbose {
-		lines = append(lines[:most-1], fmt.Sprintf(more, len(lines)-most+1))
-	}
-	var b strings.Builder
-	for _, line := range lines {
-		printable.Fprintf(&b, "\n%s", line)
-	}
-	return b.String()
-}
-
-// inBrief has at most one line for each part of inFull.
+// inBrief abridges knownDefects and inFull.
 func inBrief(s campaign.Summary) string {
 	var b strings.Builder
-	var faults, defects []string
-	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
-		if n := s.Faults[kind].Mattered; n > 0 {
-			faults = append(faults, fmt.Sprint(n, " ", kind))
-		}
-	}
-	if len(faults) == 0 {
-		faults = []string{"none"}
-	}
-	printable.Fprintf(&b, "\nFaults that had an effect: %s.", strings.Join(faults, ", "))
+	var defects []string
 	for _, d := range programs.KnownDefects() {
 		if s.Threats[d.ID] > 0 {
 			defects = append(defects, d.ID)

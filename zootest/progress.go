@@ -56,10 +56,12 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 		}
 	}
 	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
+	save := c.Listen.Seen
 	c.Listen.Seen = func(f campaign.Found) {
 		if _, misused := f.Outcome.Find(misuse); misused { // a model of the wrong types finds false violations
 			return
 		}
+		save(f)
 		if shown = time.Now(); !h.expects(f.Finding) && f.Outcome != announced {
 			announced = f.Outcome
 			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Finding: f.Finding}.Label()))

@@ -45,7 +45,7 @@ func (h *hunt) warnOfLateRace(dir string) {
 		report, _ := os.ReadFile(filepath.Join(dir, log.Name()))
 		f := raceFinding(string(report))
 		accepts := func(pattern string) bool { return verdict.Pattern(pattern).Selects(*f) }
-		if f != nil && !h.t.Failed() && !h.expects(*f) && !slices.ContainsFunc(h.rules(), accepts) {
+		if f != nil && !h.t.Failed() && !h.expects(*f) && !slices.ContainsFunc(h.test.Patterns(), accepts) {
 			warn(h.t, "a data race outside the checked part of a run: "+f.Message)
 			fmt.Println(printable.Lines(f.Detail))
 			return

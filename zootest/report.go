@@ -109,7 +109,7 @@ func (h *hunt) planOfSeed() *scenarios.Plan {
 	h.t.Helper()
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)
-	c := &campaign.Config{Pool: h.pool, Accept: h.rules(), Wanted: h.expected}
+	c := &campaign.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect)}
 	run, err := private.Of(c).RunSeed(c, h.scenario, worker.Request{Scenario: h.scenario.Name, Seed: seed, Schedule: schedule(h.t)})
 	if err == nil && run.Plan == nil {
 		run.Plan, err = h.scenario.DrawSeed(seed)

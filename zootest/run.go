@@ -16,7 +16,7 @@ import (
 // other subtests that hunt are skipped.
 func Run(t *testing.T, plan string, test func(*testing.T)) {
 	t.Helper()
-	r, err := parseInline(strings.TrimSpace(plan))
+	r, err := campaign.ParseRepro([]byte(strings.TrimSpace(plan)))
 	if err != nil {
 		t.Fatalf("zootest: Run: %v", err)
 	}
@@ -30,13 +30,6 @@ func Run(t *testing.T, plan string, test func(*testing.T)) {
 		}
 	})
 	test(t)
-}
-
-func parseInline(text string) (*campaign.Repro, error) {
-	if campaign.IsLine(text) {
-		return campaign.ParseLine(text)
-	}
-	return campaign.ParseRepro([]byte(text))
 }
 
 // inline is a plan that was given to Run.
@@ -70,7 +63,7 @@ func (h *hunt) runInline(ctx context.Context, x *inline) {
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	default:
-		h.tellAlone(h.examineRepro(ctx, inlineName, x.repro, neighbors.Always))
+		h.tellAlone(h.test.Examine(ctx, inlineName, x.repro, neighbors.Always))
 	}
 }
 

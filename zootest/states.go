@@ -7,9 +7,9 @@ import (
 	"os"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -31,31 +31,35 @@ func (h *hunt) tellKept(ctx context.Context, into string) {
 
 // stateOf returns the state of a saved plan. On request it refreshes one that no longer shows its failure itself.
 func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) {
-	x := h.examine(ctx, file, neighbors.Always)
-	k := campaign.Kept{File: file, Test: h.t.Name(), State: x.state, Says: x.says, Neighbors: x.evidence}
+	x := h.test.Examine(ctx, file, nil, neighbors.Always)
+	if x.State == campaign.Fails {
+		x.Says = x.Found.Finding.Signature
+	}
+	k := x.Kept
+	k.Test = h.t.Name()
 	switch {
-	case x.state == campaign.Unreadable:
+	case x.State == campaign.Unreadable:
 		return k, nil
-	case x.state != campaign.Fails || h.expected == "":
-	case h.expects(x.found.Finding) || x.showsOwn():
+	case x.State != campaign.Fails || x.Decides && !h.expects(x.Found.Finding):
+	case h.expects(x.Found.Finding) || showsOwn(x):
 		k.State = campaign.Expected
 	default: // which does not fail a test that expects something
-		k.State, k.Says = campaign.Drifted, "it shows an unexpected finding: "+x.says
+		k.State, k.Says = campaign.Drifted, "it shows an unexpected finding: "+x.Says
 	}
 	var neighbor *scenarios.Plan
 	switch {
-	case x.plan != x.repro.Plan && x.showsOwn():
-		neighbor, k.Says = x.plan, x.repro.Signature+" ("+x.note+")"
-	case x.plan != x.repro.Plan: // another signature may be another bug, so the plan is not replaced
-		k.Says += " (" + x.note + ")"
+	case x.Found.Plan != x.Repro.Plan && showsOwn(x):
+		neighbor, k.Says = x.Found.Plan, x.Repro.Signature+" ("+x.Note+")"
+	case x.Found.Plan != x.Repro.Plan: // another signature may be another bug, so the plan is not replaced
+		k.Says += " (" + x.Note + ")"
 		return k, nil
 	case k.State == campaign.Fails || k.State == campaign.Expected:
 		return k, nil
-	case x.repro.Signature == "":
+	case x.Repro.Signature == "":
 		k.Says += "; the file does not say what it showed"
 		return k, nil
 	}
-	if os.Getenv(campaign.RefreshEnv) == "" {
+	if os.Getenv(campaign.RefreshEnv) == "" || campaign.PlanPath(file) != file { // the directory of a finding stays as it is
 		return k, nil
 	}
 	err := h.refresh(ctx, x, neighbor, &k)
@@ -63,20 +67,15 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 }
 
 // showsOwn reports whether the run has the finding for which the plan was saved.
-func (x examined) showsOwn() bool {
-	_, shown := x.out.Find(x.repro.Signature)
+func showsOwn(x regression.Plan) bool {
+	_, shown := x.Found.Outcome.Find(x.Repro.Signature)
 	return shown
-}
-
-// tolerates reports whether the test passes with a finding.
-func (h *hunt) tolerates(f outcome.Finding) bool {
-	return verdict.Accepts(h.rules(), f) || h.expected != ""
 }
 
 // refresh puts in the place of a plan one that shows what it showed: its variant, or what the test's seeds have. A failed
 // assertion may be another than it showed, and is kept beside a plan that passes.
-func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan, k *campaign.Kept) error {
-	r := x.repro
+func (h *hunt) refresh(ctx context.Context, x regression.Plan, variant *scenarios.Plan, k *campaign.Kept) error {
+	r := x.Repro
 	f, runs, err := h.findAgain(ctx, r.Signature, variant)
 	switch {
 	case err != nil:
@@ -89,20 +88,18 @@ func (h *hunt) refresh(ctx context.Context, x examined, variant *scenarios.Plan,
 		return nil
 	}
 	k.State, k.Refreshed, k.Says = campaign.Fails, true, fmt.Sprintf("%s, with another plan; the saved plan: %s", r.Signature, k.Says)
-	if h.tolerates(f.Finding) {
+	if verdict.Accepts(h.test.Patterns(), f.Finding) || h.test.Expect != "" {
 		k.State = campaign.Expected
 	}
 	if variant != nil {
 		f.Original = cmp.Or(r.Neighbors.Unshrunk(), f.Original)
 	}
-	if x.state != campaign.Drifted && f.Finding.Rule == failedRule {
-		file, err := h.keep(ctx, *f)
+	if x.State != campaign.Drifted && f.Finding.Rule == failedRule {
+		file, err := h.test.Keep(ctx, h.pool, *f, "")
 		k.Refreshed, k.Says = false, k.Says+"; it is kept, and the new plan is "+file
 		return err
 	}
-	refreshed := reproToKeep(*f)
-	h.measure(ctx, refreshed, *f)
-	return campaign.WriteFile(k.File, refreshed.JSON())
+	return h.test.Rewrite(ctx, h.pool, k.File, h.test.WithOriginal(*f), *f)
 }
 
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
@@ -112,7 +109,7 @@ func (h *hunt) findAgain(ctx context.Context, signature string, variant *scenari
 		return &f, 0, err
 	}
 	c := h.config(h.efforts())
-	c.Wanted, c.Extra, c.Accept = signature, 0, nil // what is accepted is looked for as well
+	c.Wanted, c.Extra, c.KeepGoing = signature, 0, false // what is accepted is looked for as well
 	summary, found, err := campaign.Hunt(ctx, c)
 	found = slices.DeleteFunc(found, func(f campaign.Found) bool { return !verdict.Pattern(signature).Selects(f.Finding) })
 	if len(found) == 0 {

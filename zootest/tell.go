@@ -1,6 +1,7 @@
 package zootest
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -10,12 +11,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -23,24 +24,10 @@ import (
 
 // howToGoOn offers a line to paste only for a limitation or a dependency. Accepting anything else should take a decision.
 func howToGoOn(f outcome.Finding) string {
-	if f.Class == outcome.Limitation {
-		return printable.Sprintf("To look past this one, add the option zootest.Accept(%q, \"why\").", verdict.OfClass(f.Rule, f.Class))
-	}
 	if f.Rule == failedRule { // all assertions have one signature
 		return "To look past this one, make its assertion conditional: zootest.Accept would hide all others too."
 	}
-	if f.Dependency != nil {
-		return printable.Sprintf("If %s is not your code, add the option zootest.Accept(%q, \"why\").", f.Dependency.Role, f.Signature)
-	}
-	return printable.Sprintf("This one is a %s. If you cannot fix it, zootest.Accept takes its signature, %q.", f.Class, f.Signature)
-}
-
-// rank puts last that somebody waits for ever: often it comes of something else.
-func rank(f campaign.Found) int {
-	if f.Finding.Rule == programs.Stuck {
-		return 1
-	}
-	return 0
+	return cmp.Or(advice.HowToGoOn(f), printable.Sprintf("This one is a %s. If you cannot fix it, zootest.Accept takes its signature, %q.", f.Class, f.Signature))
 }
 
 // repro returns the finding's plan, with what it takes to build this test again.
@@ -144,4 +131,49 @@ func verdictCard(s campaign.Summary, reported ...campaign.Found) string {
 		b.WriteString("Under plain go test, only the built-in servers and real processes crash or pause.\n")
 	}
 	return strings.TrimSuffix(b.String(), "\n")
+}
+
+// fail reports the findings of the seeds.
+func (h *hunt) fail(r *regression.Result) {
+	h.t.Helper()
+	var reported []campaign.Found
+	for _, f := range r.Findings {
+		line, _ := repro(f.Found).Line()
+		h.tellFailure(f.Found, cmp.Or(f.File, line))
+		reported = append(reported, f.Found)
+		if f.Err != nil && f.File == "" {
+			h.t.Errorf("zootest: the finding could not be saved: %v", f.Err)
+		} else if f.Err != nil {
+			h.t.Log(printable.Line("zootest: the neighbors of the plan were not measured: " + f.Err.Error()))
+		}
+	}
+	for _, f := range r.Others {
+		h.tellBeside(f)
+	}
+	switch first := append(reported, r.Others...)[0].Finding; {
+	case h.keepGoing || h.expects(first):
+	case h.inFull():
+		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")
+	case first.Class == outcome.Limitation || first.Dependency != nil:
+		h.t.Log(howToGoOn(first))
+	}
+	h.logMatrix(r.Seeds.Summary, reported...)
+}
+
+// tellBeside names a finding that gets no report.
+func (h *hunt) tellBeside(f campaign.Found) {
+	h.t.Helper()
+	label := reports.Finding{Finding: f.Finding}.Label()
+	text := printable.Sprintf("Also found: %s, in seed %v", label, f.Seed)
+	if recorded.IsPropertyRule(f.Finding.Rule) { // all properties of a kind have one label
+		text += printable.Sprintf(" (%s)", f.Finding.Signature)
+	}
+	if h.printsPlans() {
+		line, _ := repro(f).Line()
+		text = printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", label, f.Finding.Message, h.replayCommand(line))
+	}
+	h.t.Log(text)
+	if !h.expects(f.Finding) {
+		h.t.Fail()
+	}
 }

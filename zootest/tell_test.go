@@ -121,7 +121,7 @@ func TestAHuntWithoutTimeFails(t *testing.T) {
 func TestFreshSeeds(t *testing.T) {
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=500ms")
-	if strings.Contains(output, unfiredRemedy) { // a busy machine makes only one run, and none of its faults may fire
+	if strings.Contains(output, advice.Unfired) { // a busy machine makes only one run, and none of its faults may fire
 		passed, output = victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=15s")
 	}
 	require.True(t, passed, output)

@@ -8,7 +8,6 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -57,10 +56,4 @@ func TestAPlanWhoseFailureIsGoneIsFixedEvenIfItsRunIsVacuous(t *testing.T) {
 	k := stateIn(t, dir, "^Lazy$", "")
 	require.Equal(t, filepath.Join(kept, "Lazy-1.json"), k.File)
 	require.Equal(t, campaign.Fixed, k.State, k.Says)
-}
-
-func TestAVacuousRunGetsOnlyItsOwnRemedy(t *testing.T) {
-	var v vacuousRuns
-	v.count(&outcome.Outcome{Verdict: outcome.Vacuous, Faults: []outcome.FaultCount{{Armed: 1}}})
-	require.Equal(t, "\nIn 1 run, none of the planned faults fired. "+unfiredRemedy, v.describe())
 }

@@ -3,33 +3,19 @@ package zootest
 import (
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/verdict"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
-
-// warnOfUnfired names the kinds of fault that the test has asked for, and that have tested nothing.
-func (h *hunt) warnOfUnfired(s campaign.Summary) {
-	for _, u := range verdict.FaultsOf(s.Results()).Unfired(h.kinds...) {
-		if u.Asked || u.Vacuous {
-			warn(h.t, u.String())
-		}
-	}
-}
 
 // warn prints, because the log of a test that passes is shown under -v only.
 func warn(t *testing.T, line string) { showWarning(t, printable.Line(line)) }
 
-// warnOfTest prints the warnings of a hunt, whatever its verdict.
-func warnOfTest(t *testing.T, s campaign.Summary) {
-	for _, w := range s.Warnings {
-		if w.Runs == 0 {
-			w.Scenario = "" // the first line names the test
-		}
-		showWarning(t, w.Lines()...)
+func warnAll(t *testing.T, warnings []string) {
+	for _, w := range warnings {
+		showWarning(t, strings.Split(w, "\n")...)
 	}
 }
 

@@ -11,10 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -133,7 +132,6 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	}
 	onlyOnce(t)
 	dependOnVariables()
-	h.acceptStanding()
 	h.admit()
 	h.warnOfFile()
 	turn.Lock()
@@ -141,6 +139,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	h.pool = worker.NewPool(h.workers, h.logInputs(h.logRaces(command(t.Name()))))
 	defer h.pool.Close()
 	report := h.wantsReport()
+	h.completeTest()
 	h.run()
 	if report {
 		h.reportRun()
@@ -202,13 +201,13 @@ type hunt struct {
 	scenario *scenarios.Scenario
 	caller   place // who called Hunt
 	pool     *worker.Pool
-	accepted []acceptance
+	test     regression.Test
 	judges   []string     // the names of the caller's own
 	models   []callTypes  // given to Linearizable
 	kinds    []fault.Kind // given to Kinds
 	seeds    uint64       // at most; 0 is as many as usual
-	expected string       // the signature of what is to be found; empty is nothing
-	failing  []string     // the signatures with which saved plans have failed
+	early    string       // see cutShort
+	shown    time.Time    // when the last line of progress was printed
 
 	controls
 }
@@ -243,10 +242,8 @@ func (h *hunt) run() {
 		h.runGiven(ctx, givenPlan())
 	case told != "":
 		h.tellKept(ctx, told)
-	case h.expected != "":
-		h.demand(ctx)
-	case h.faultsOffByFlag || h.runKept(ctx): // saved plans have faults
-		h.search(ctx)
+	default:
+		h.runTest(ctx)
 	}
 }
 
@@ -256,52 +253,13 @@ const (
 	extraRuns  = 30  // after a finding that is not about effects, to find one that is
 )
 
-func (h *hunt) search(ctx context.Context) {
-	h.t.Helper()
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	effort, end := h.efforts(), &ending{stop: stop}
-	c := h.config(effort)
-	c.KeepGoing, end.untested.left = h.keepGoing, min(controlAfter, c.Runs())
-	c.Listen.Run = func(o *outcome.Outcome) {
-		end.count(o)
-		h.noteUntested(&end.untested, o)
-	}
-	if h.expected != "" {
-		c.Wanted, c.Extra, end.untested.left = h.expected, 0, 0
-	}
-	summary, found, err := h.huntWith(ctx, c)
-	if end.misuse != "" {
-		h.t.Fatalf("zootest: %s", end.misuse)
-	}
-	warnOfTest(h.t, summary)
-	end.Summary, end.early = summary, cutShort(ctx, summary)
-	if err != nil {
-		h.t.Fatalf("%szootest: %s", end.early, printable.Lines(err.Error()))
-	}
-	v := h.policy().Decide(summary.Results())
-	if len(found) > 0 {
-		h.fail(ctx, summary, found)
-	} else {
-		h.skipIfAsked(summary)
-	}
-	switch {
-	case v.Has(verdict.Violation) && len(found) > 0: // the findings have said why
-		h.t.Fail()
-	case v.Status != verdict.Pass:
-		h.t.Errorf("%szootest: %s", end.early, h.whyNoPass(v, end))
-	case h.expected == "":
-		h.pass(effort, end)
-	}
-}
-
 func (h *hunt) config(e effort) campaign.Config {
 	if e.seeds.Only != nil && *wayFlag != "" {
 		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *e.seeds.Only)
 	}
 	c := campaign.Config{
 		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
-		Schedule: schedule(h.t), Accept: h.rules(), Shrink: shrinkBudget(h.t), ShrinkByCost: *shrinkFlag == "",
+		Schedule: schedule(h.t), KeepGoing: h.keepGoing, Shrink: shrinkBudget(h.t), ShrinkByCost: *shrinkFlag == "",
 		Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
 		Strategy: *wayFlag, FinishSweep: chosen(h.t) == "" && h.seeds == 0 && !testing.Short(), Pool: h.pool,
 	}

@@ -178,7 +178,7 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 	require.False(t, passed)
 	require.Contains(t, output, "zootest: 3 runs prove nothing: 3 vacuous, 0 undecided")
 	require.Contains(t, output, "Connect to p.Servers() through p.Dial")
-	require.NotContains(t, output, unfiredRemedy)
+	require.NotContains(t, output, advice.Unfired)
 }
 
 // What is accepted is counted and does not fail the test.

@@ -27,8 +27,8 @@ import (
 // programEnv has the scenario of the command line's program, for the workers.
 const programEnv = "ZOOBREAK_PROGRAM"
 
-// programScenario is the name of that scenario.
-const programScenario = "program"
+// programScenario is the name of that scenario, and clientRole that of its role.
+const programScenario, clientRole = "program", "client"
 
 // programFlags are the flags that go with a program.
 type programFlags struct {
@@ -165,7 +165,7 @@ func (f programFlags) register(words []string) error {
 	if f.clients < 1 || f.clients > 64 {
 		return usage("--clients is %d; it must be 1 to 64", f.clients)
 	}
-	role := programRole{Name: "client", Count: f.clients, Command: words, Env: map[string]*string{}, Disk: true, Finish: f.finish}
+	role := programRole{Name: clientRole, Count: f.clients, Command: words, Env: map[string]*string{}, Disk: true, Finish: f.finish}
 	file := programFile{Name: programScenario, Roles: []programRole{role}, With: f.with}
 	for _, entry := range f.env {
 		if variable, value, set := strings.Cut(entry, "="); set {

@@ -37,6 +37,14 @@ type described struct {
 
 func (d described) runsPrograms() bool { return len(d.file.Roles) > 0 }
 
+// programRole returns the role that runs the program of the command line, or "" if the scenario has none.
+func (d described) programRole() string {
+	if d.program.clients == 0 {
+		return ""
+	}
+	return clientRole
+}
+
 // read is every scenario that came from a file, by the file.
 var read = map[string]described{}
 

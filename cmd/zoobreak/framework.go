@@ -5,21 +5,22 @@ import (
 	"errors"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// With --plans, hunt is one test of a framework such as JUnit or pytest. It does what zootest does for go test, and the
-// framework only shows the result. docs/reference/framework-protocol.md specifies the flags and the output.
+// With --plans, hunt is one test of a framework such as JUnit or pytest. It runs the same regression.Test as
+// go test, and the framework only shows the result. docs/reference/framework-protocol.md specifies the flags and the output.
 
 // testSeeds is the default of --seeds for a test.
 const testSeeds = "20"
@@ -92,38 +93,71 @@ type frameworkTest struct {
 	huntFlags
 	c        *cobra.Command
 	scenario described
-	accepted []string // the patterns of the flags and of the standing acceptances
+	runner   *plansFlags // what the command plans would use for the test's program
+	sequence *regression.Test
 	progress *testProgress
 	result   testResult
 
-	decisivePlans int      // that have passed or failed
-	failing       []string // the signatures that have been reported
-	neededInPlans []string // of the accepted patterns
+	passedPlans int
 }
 
 // runTest returns the *testResult as its error, unless the test could not be run.
-func runTest(c *cobra.Command, args []string, f huntFlags) error {
+func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	t := &frameworkTest{huntFlags: f, c: c, progress: startProgress(c)}
 	defer t.progress.stop()
 	if err := t.open(args); err != nil {
 		return err
 	}
-	if t.test.plan != "" {
-		return cmp.Or(t.runGivenPlan(), error(&t.result))
+	defer t.runner.closePool()
+	var plans []string
+	switch {
+	case t.test.plan != "" && t.isOfAnotherTest(t.test.plan):
+		t.result.conclude(testSkipped, "%s is a plan of another test", t.test.plan)
+		return &t.result
+	case t.test.plan != "":
+		plans, t.seeds, t.sequence.Neighbors.When = []string{t.test.plan}, "", neighbors.IfSaved
+	case !t.test.noFaults: // saved plans have faults
+		plans, err = t.savedPlans()
 	}
-	if !t.test.noFaults { // saved plans have faults
-		if err := t.runSavedPlans(); err != nil {
+	if err != nil {
+		return err
+	}
+	var config func() (campaign.Config, error)
+	if t.seeds != "" {
+		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
+	}
+	return cmp.Or(t.show(t.sequence.Run(c.Context(), plans, config)), error(&t.result))
+}
+
+// configOfSeeds replaces the runner's pool with that of the hunt.
+func (t *frameworkTest) configOfSeeds(args []string) (cfg campaign.Config, err error) {
+	t.runner.closePool()
+	if _, err := t.runner.scenarioFor(t.runner.program.clients); err != nil { // a plan may have had another number of clients
+		return cfg, err
+	}
+	cfg, _, err = t.prepare(t.c, args)
+	cfg.FinishSweep, t.runner.pool = false, cfg.Pool
+	return cfg, err
+}
+
+func (t *frameworkTest) show(r *regression.Result, err error) error {
+	t.result.Warnings = append(t.result.Warnings, r.Warnings...)
+	for _, p := range r.Plans {
+		if err := t.showPlan(p); err != nil {
 			return err
 		}
 	}
 	switch {
-	case t.result.Verdict == testPassed, t.result.Verdict == testFailed && !t.keepGoing:
-	case t.seeds == "":
+	case errors.As(err, new(exit)):
+		return err
+	case err != nil:
+		return internal(err)
+	case r.Seeds != nil:
+		return t.showSeeds(r)
+	case t.result.Verdict == "":
 		t.concludeFromPlans()
-	default:
-		return cmp.Or(t.runSeeds(args), error(&t.result))
 	}
-	return &t.result
+	return nil
 }
 
 // open checks the flags and the scenario. It leaves the seeds as a range, or empty if none is to run.
@@ -152,7 +186,28 @@ func (t *frameworkTest) open(args []string) (err error) {
 	for _, w := range t.scenario.file.Warnings() {
 		t.result.warn("%s: %v", args[0], w)
 	}
-	return cmp.Or(t.readAcceptances(s), internal(private.Of(s).StartSources(s)))
+	return cmp.Or(t.describe(s), admitExpectations([]*scenarios.Scenario{s}), internal(private.Of(s).StartSources(s)))
+}
+
+// describe turns the flags into the test to run.
+func (t *frameworkTest) describe(s *scenarios.Scenario) error {
+	t.runner = &plansFlags{out: t.out, program: t.scenario.program, words: t.scenario.words}
+	x := t.runner.testOf(s)
+	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.test.expect), t.keepGoing, t.test.framework.advice(), t.shrink == 0
+	x.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
+	x.PlanFile = func(_ campaign.Found, r *campaign.Repro) string {
+		return filepath.Join(t.test.folders[0], r.FileName())
+	}
+	x.Hunt, x.Progress = t.huntWithProgress, func(line string) { t.progress.set("%s", line) }
+	for _, pattern := range t.test.accept {
+		x.Accepted = append(x.Accepted, regression.Acceptance{Rule: pattern})
+	}
+	expired, err := x.AcceptStanding(campaign.Acceptances)
+	if err != nil {
+		return usage("%v", err)
+	}
+	t.sequence, t.result.Warnings = x, append(t.result.Warnings, expired...)
+	return nil
 }
 
 // rangeOfSeeds reads a count or a range. The range of 0 seeds is empty.
@@ -166,23 +221,4 @@ func rangeOfSeeds(text string) (string, error) {
 		return "", nil
 	}
 	return "1.." + text, nil
-}
-
-func (t *frameworkTest) readAcceptances(s *scenarios.Scenario) error {
-	standing, expired, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
-	if err != nil {
-		return usage("%v", err)
-	}
-	t.accepted = slices.Clone(t.test.accept)
-	for _, a := range standing {
-		t.accepted = append(t.accepted, a.Rule)
-	}
-	for _, a := range expired {
-		t.result.warn("%s no longer accepts %s: that expired on %s", campaign.Acceptances, a.Rule, a.Until)
-	}
-	return admitExpectations([]*scenarios.Scenario{s})
-}
-
-func (t *frameworkTest) expects(f outcome.Finding) bool {
-	return t.test.expect != "" && verdict.Pattern(t.test.expect).Selects(f)
 }

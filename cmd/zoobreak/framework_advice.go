@@ -3,24 +3,32 @@ package main
 import (
 	"errors"
 	"path/filepath"
+
+	"github.com/zoobreak/zoobreak/internal/regression"
 )
 
 // framework is the value of --framework. It is empty for a hunt that the user has typed.
 type framework string
 
-// frameworkAdvice says in a framework's own terms how to change a test.
-type frameworkAdvice struct {
-	accept string // a format with one pattern
+// frameworkTerms are the words in which the advice of frameworks differs.
+var frameworkTerms = map[framework]struct{ accept, expect, servers string }{
+	"":       {"let the test accept %q", "the expectation", "$ZOOKEEPER"},
+	"junit":  {`add @Accept(value = %q, reason = "why")`, "the @Expect", "me.connectString()"},
+	"pytest": {"give the marker accept=%q", "expect from the marker", `os.environ["ZOOKEEPER"]`},
 }
 
-var adviceOf = map[framework]frameworkAdvice{
-	"":       {accept: "let the test accept %q"},
-	"junit":  {accept: `add @Accept(value = %q, reason = "why")`},
-	"pytest": {accept: "give the marker accept=%q"},
+func (f framework) advice() regression.Advice {
+	terms := frameworkTerms[f]
+	return regression.Advice{
+		Accept: terms.accept, Expect: terms.expect, LongerHunt: "give the hunt more time",
+		Incomplete: "Check the recipe's paths, ACLs and number of clients.",
+		Unfired:    "Run more seeds, or keep the program working for longer.",
+		Unchecked:  "Use the servers at " + terms.servers + ", and wait for their replies; or declare what the program does (docs/checks.md).",
+	}
 }
 
 func (f *framework) set(name string) error {
-	if _, known := adviceOf[framework(name)]; !known {
+	if _, known := frameworkTerms[framework(name)]; !known {
 		return errors.New("it must be junit or pytest")
 	}
 	*f = framework(name)

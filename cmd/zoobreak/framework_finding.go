@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -22,11 +21,11 @@ import (
 // report saves a finding under out, and adds it to the result. The first one decides the test. Plan is empty if none was kept.
 func (t *frameworkTest) report(f campaign.Found, plan, out string) {
 	r := &t.result
-	t.failing = append(t.failing, f.Finding.Signature)
 	dir, err := t.save(f, plan, out)
 	line, tooLong := f.Repro("").Line()
 	if err != nil {
 		r.warn("the report could not be saved: %v", err)
+		dir = ""
 	}
 	shown := t.oneScreen(f, cmp.Or(plan, dir, line), dir)
 	var text strings.Builder
@@ -37,32 +36,25 @@ func (t *frameworkTest) report(f campaign.Found, plan, out string) {
 		r.Signature, r.Plan, r.Dir, r.Replay = f.Finding.Signature, plan, dir, shown.Command
 		body = strings.TrimPrefix(body, r.Headline+"\n")
 		r.report.Reset() // what has passed is no news now
+		if t.sequence.Expects(f.Finding) {
+			r.Verdict, r.Headline = testPassed, "the expected finding shows: "+r.Headline
+		}
 	}
 	r.report.WriteString(body)
 	if reportdir.MayBeLost() && !tooLong { // a build server does not keep what a test has saved
 		r.printf("  In one line:   %s\n", line)
 	}
-	switch {
-	case t.expects(f.Finding):
-		r.Verdict, r.Headline = testPassed, "the expected finding shows: "+shown.Heading()
-	case f.Finding.Class == outcome.Limitation:
-		r.printf("To look past this one, "+adviceOf[t.test.framework].accept+".\n", verdict.OfClass(f.Finding.Rule, f.Finding.Class))
-	case f.Finding.Dependency != nil:
-		r.printf("If %s is not your code, "+adviceOf[t.test.framework].accept+".\n", f.Finding.Dependency.Role, f.Finding.Signature)
+	if line := t.sequence.Advice.HowToGoOn(f.Finding); line != "" && !t.sequence.Expects(f.Finding) {
+		r.printf("%s\n", line)
 	}
 }
 
-// save returns no directory if it fails.
 func (t *frameworkTest) save(f campaign.Found, plan, out string) (string, error) {
 	if err := campaign.MakeOut(t.out); err != nil {
 		return "", err
 	}
 	private.Of(&f).Test, f.Command = t.test.name, t.replayCommand(cmp.Or(plan, filepath.Join(out, f.Name())))
-	dir, err := publish(f, out, true)
-	if err != nil {
-		return "", err
-	}
-	return dir, nil
+	return publish(f, out, true)
 }
 
 // replayCommand returns the test's own command for a plan, or "" if it has none.
@@ -78,7 +70,7 @@ func (t *frameworkTest) oneScreen(f campaign.Found, plan, dir string) reports.Fi
 	if dir != "" {
 		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, campaign.PageFile)}}
 	}
-	if len(t.failing) == 1 && within(t.test.folders[0], plan) {
+	if t.result.Verdict == "" && within(t.test.folders[0], plan) {
 		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + ", where it runs before any seed; commit it"})
 	}
 	return shown

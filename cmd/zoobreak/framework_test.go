@@ -76,7 +76,8 @@ func TestAFrameworksTestFromFailureToRegressionTest(t *testing.T) {
 	require.Equal(t, 0.0, r["plans"])
 
 	require.Equal(t, "error", test(64, "--with", "earthquakes")["verdict"])
-	require.Equal(t, "undecided", resultOfTest(t, zoobreak, 2, "--seeds", "1", "--no-faults", "--", "sleep", "99")["verdict"])
+	r = resultOfTest(t, zoobreak, 2, "--seeds", "1", "--no-faults", "--framework=junit", "--", "sleep", "99")
+	require.Contains(t, r["report"], "nothing that the program did was checked. Use the servers at me.connectString()")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, plan), []byte("{"), 0o666))
 	require.Contains(t, test(64)["headline"], "is unreadable")
 }

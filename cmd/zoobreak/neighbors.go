@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -54,19 +55,6 @@ func huntOf(s *scenarios.Scenario, plan string) cmdline.Command {
 	return zoobreak("hunt", s.Name).With(apacheFlags(s)...)
 }
 
-// acceptedIn returns the patterns of the findings that fail no saved plan of the scenario.
-func acceptedIn(s *scenarios.Scenario) ([]string, error) {
-	accepted, _, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
-	if err != nil {
-		return nil, usage("%v", err)
-	}
-	rules := expectations([]*scenarios.Scenario{s})
-	for _, a := range accepted {
-		rules = append(rules, a.Rule)
-	}
-	return rules, nil
-}
-
 // replayWithNeighbors runs the plan in a new process, and if it passes its neighbors. One that fails becomes the plan.
 func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayFlags) (campaign.Classified, *neighbors.Evidence, error) {
 	r, err := campaign.ReproOf(path)
@@ -75,7 +63,9 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	}
 	o, done := neighborOptions(c, s.scenario, path, neighbors.IfSaved, flags.noNeighbors)
 	o.Effort = neighbors.OfReplay
-	o.Accepted, _ = acceptedIn(s.scenario) // a broken file of acceptances is no reason to refuse a replay
+	var standing regression.Test
+	_, _ = standing.AcceptStanding(campaign.Acceptances) // a broken file is no reason to refuse a replay
+	o.Accepted = append(standing.Patterns(), expectations([]*scenarios.Scenario{s.scenario})...)
 	q := worker.Request{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
 	x, err := private.Of(r).Check(c.Context(), r, s.pool, q, o)
 	done()

@@ -119,9 +119,10 @@ func plans(c *cobra.Command, args []string, f plansFlags) error {
 // keeper is a package, and those of its saved plans that one build of its tests can run.
 type keeper struct {
 	dir, path string
-	files     []string // below dir
-	tags      []string // with which the tests of these plans are built
-	env       []string // more variables for those tests
+	files     []string          // below dir
+	repros    []*campaign.Repro // of each file; nil if it is unreadable
+	tags      []string          // with which the tests of these plans are built
+	env       []string          // more variables for those tests
 }
 
 func withPlans(patterns []string) (all []keeper, err error) {
@@ -155,20 +156,18 @@ func withPlans(patterns []string) (all []keeper, err error) {
 
 // keepersOf groups the saved plans of a package by their build tags.
 func keepersOf(dir, path string) (all []keeper) {
-	files, _ := os.ReadDir(filepath.Join(dir, campaign.KeptDir)) // without it there are none
+	files, _ := campaign.PlansIn(filepath.Join(dir, campaign.KeptDir)) // without it there are none
 	for _, f := range files {
-		if filepath.Ext(f.Name()) != ".json" || f.Name() == campaign.AcceptedFile {
-			continue
-		}
-		file, k := filepath.Join(campaign.KeptDir, f.Name()), keeper{dir: dir, path: path}
-		if r, err := campaign.LoadRepro(filepath.Join(dir, file)); err == nil {
+		file, k := filepath.Join(campaign.KeptDir, filepath.Base(f)), keeper{dir: dir, path: path}
+		r, err := campaign.LoadRepro(f)
+		if err == nil {
 			k.tags = r.Tags
 		}
 		i := slices.IndexFunc(all, func(other keeper) bool { return slices.Equal(other.tags, k.tags) })
 		if i < 0 {
 			i, all = len(all), append(all, k)
 		}
-		all[i].files = append(all[i].files, file)
+		all[i].files, all[i].repros = append(all[i].files, file), append(all[i].repros, r)
 	}
 	return all
 }
@@ -221,9 +220,8 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 // needsTierB reports whether the stock Go runtime cannot run one of the plans, or one was saved in tier B and that tier is
 // available: tier A may stall where tier B does not, and would call a fixed plan failing.
 func (k keeper) needsTierB() bool {
-	return slices.ContainsFunc(k.files, func(f string) bool {
-		r, err := campaign.LoadRepro(filepath.Join(k.dir, f))
-		if err != nil || tier(r.Tier) != tierB {
+	return slices.ContainsFunc(k.repros, func(r *campaign.Repro) bool {
+		if r == nil || tier(r.Tier) != tierB {
 			return false
 		}
 		_, unavailable := exactToolchain("")
@@ -234,9 +232,9 @@ func (k keeper) needsTierB() bool {
 // pattern means the tests whose plans can be read; of a file that cannot, its name says which test it is for.
 func (k keeper) pattern() string {
 	var names []string
-	for _, f := range k.files {
+	for i, f := range k.files {
 		name, _, _ := strings.Cut(strings.TrimSuffix(filepath.Base(f), ".json"), "-")
-		if r, err := campaign.LoadRepro(filepath.Join(k.dir, f)); err == nil {
+		if r := k.repros[i]; r != nil {
 			name, _, _ = strings.Cut(r.Plan.Scenario, "/")
 		}
 		names = append(names, name)

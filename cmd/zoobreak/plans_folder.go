@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
@@ -66,14 +67,21 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 		return err
 	}
 	defer f.closePool()
+	t := f.testOf(s)
+	if _, err := t.AcceptStanding(campaign.Acceptances); err != nil {
+		return usage("%v", err)
+	}
 	var all []keptLine
 	for _, folder := range folders {
-		files, err := f.plansOf(s.Name, folder, c.ErrOrStderr())
+		files, notes, err := f.plansOf(s.Name, folder)
 		if err != nil {
 			return usage("%v", err)
 		}
+		for _, note := range notes {
+			fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", note)
+		}
 		for _, file := range files {
-			l, err := f.runPlan(c, file)
+			l, err := f.runPlan(c, t, file)
 			if err == nil && asJSON(c) {
 				err = internal(printJSON(c, l))
 			}
@@ -101,8 +109,9 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 		if err != nil {
 			return usage("--add: %v", err)
 		}
-		file, _, err := keepIn(folders[0], r)
-		if err != nil {
+		unmade := ownfiles.MakeDir(folders[0], ownfiles.Shared)
+		file, _, err := private.Of(r).Keep(r, filepath.Join(folders[0], r.FileName()))
+		if err = cmp.Or(unmade, err); err != nil {
 			return usage("--add: %v", err)
 		}
 		f.added = append(f.added, file)
@@ -112,14 +121,6 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 		}
 	}
 	return nil
-}
-
-// keepIn adds a plan to a folder, unless it is there already.
-func keepIn(folder string, r *campaign.Repro) (file string, isNew bool, err error) {
-	if err := ownfiles.MakeDir(folder, ownfiles.Shared); err != nil {
-		return "", false, err
-	}
-	return private.Of(r).Keep(r, filepath.Join(folder, r.FileName()))
 }
 
 // scenarioFor returns the scenario of what follows "--". That of a program has as many clients as a plan needs.
@@ -136,69 +137,58 @@ func (f *plansFlags) scenarioFor(clients int) (*scenarios.Scenario, error) {
 	return find(programScenario)
 }
 
+// testOf returns the part of a test that runs saved plans.
+func (f *plansFlags) testOf(s *scenarios.Scenario) *regression.Test {
+	return &regression.Test{
+		Scenario: s, Tolerated: expectations([]*scenarios.Scenario{s}), Open: f.open, Request: worker.Request{HistoryOfFailure: true},
+		Repro: func(found campaign.Found) *campaign.Repro { return found.Repro("") },
+	}
+}
+
 // runPlan returns an error only if no other plan could run either.
-func (f *plansFlags) runPlan(c *cobra.Command, file string) (keptLine, error) {
-	l := keptLine{Type: "plan", Kept: campaign.Kept{File: file, State: campaign.Unreadable}}
-	r, s, err := f.open(file)
-	if err != nil {
-		l.Says = err.Error()
-		return l, nil
-	}
-	l.Test = s.Name
-	rules, err := acceptedIn(s)
-	if err != nil {
-		return l, err
-	}
-	pool, err := f.poolFor(s)
-	if err != nil {
-		return l, err
-	}
-	o, done := neighborOptions(c, s, file, neighbors.Always, f.noNeighbors)
+func (f *plansFlags) runPlan(c *cobra.Command, t *regression.Test, file string) (keptLine, error) {
+	var done func()
+	t.Neighbors, done = neighborOptions(c, t.Scenario, file, neighbors.Always, f.noNeighbors)
 	defer done()
-	o.Accepted = rules
-	x, err := private.Of(r).Check(c.Context(), r, pool, worker.Request{HistoryOfFailure: true, History: r.Inputs != nil}, o)
-	if err != nil {
-		return l, internal(err)
+	p := t.Examine(c.Context(), file, nil, neighbors.Always)
+	l := keptLine{Type: "plan", Kept: p.Kept}
+	if p.State == campaign.Unreadable {
+		return l, internal(p.Err)
 	}
-	if note := changedInputs(r, x.Exact); note != "" {
+	if note := changedInputs(p.Repro, p.Exact); note != "" {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s: %s\n", file, note)
 	}
-	l.State, l.Says, l.Neighbors = x.State, x.Says, x.Evidence
-	if x.State != campaign.Fails {
+	if p.State != campaign.Fails {
 		return l, nil
 	}
-	l.Drifted = x.Plan != r.Plan
-	found := campaign.Seen(s, x.Plan, x.Outcome, x.Finding)
-	if err := f.saveFailure(&l, found, pool); err != nil {
+	l.Drifted = p.Found.Plan != p.Repro.Plan
+	if err := f.saveFailure(&l, p.Found, p.Pool); err != nil {
 		return l, internal(err)
 	}
-	return l, internal(f.update(c, &l, r, found, o))
+	return l, internal(f.update(c, t, &l, p.Repro, p.Found))
 }
 
 // update rewrites the file of a failing plan, if the user has asked for that. With --refresh, a neighbor that fails takes the
 // place of a plan that passes. Both --refresh and --add measure the neighbors of a plan that has no rate.
-func (f *plansFlags) update(c *cobra.Command, l *keptLine, r *campaign.Repro, found campaign.Found, o neighbors.Options) error {
+func (f *plansFlags) update(c *cobra.Command, t *regression.Test, l *keptLine, r *campaign.Repro, found campaign.Found) error {
 	isFinding := filepath.Base(campaign.PlanPath(l.File)) == campaign.PlanFile
 	if isFinding || !f.refresh && !slices.Contains(f.added, l.File) {
 		return nil
 	}
 	l.Refreshed = f.refresh && l.Drifted
 	if l.Refreshed {
-		original := cmp.Or(r.Neighbors.Unshrunk(), found.Plan)
-		r = found.Repro("")
-		r.Neighbors = &neighbors.Stored{Original: original}
+		found.Original = cmp.Or(r.Neighbors.Unshrunk(), found.Plan)
+		r = t.WithOriginal(found)
 	}
 	_, shown := found.Outcome.Find(r.Signature)
 	if !shown || r.Neighbors.Measured() || f.noNeighbors {
 		return nil
 	}
-	if err := private.Of(r).Measure(c.Context(), r, f.pool, o); err != nil {
-		return err
-	}
+	err := t.Rewrite(c.Context(), f.pool, l.File, r, found)
 	if r.Neighbors.Measured() {
 		l.Says += "; " + r.Neighbors.String()
 	}
-	return campaign.WriteFile(l.File, r.JSON())
+	return err
 }
 
 // poolFor returns a pool that keeps its snapshots from plan to plan. A worker inherits the scenario as it is when it starts, so a
@@ -215,14 +205,11 @@ func (f *plansFlags) poolFor(s *scenarios.Scenario) (_ *worker.Pool, err error) 
 func (f *plansFlags) closePool() {
 	if f.pool != nil {
 		f.pool.Close()
+		f.pool = nil
 	}
 }
 
-func (f *plansFlags) open(file string) (*campaign.Repro, *scenarios.Scenario, error) {
-	r, err := campaign.ReproOf(file)
-	if err != nil {
-		return nil, nil, err
-	}
+func (f *plansFlags) open(r *campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) {
 	s, err := f.scenarioFor(r.Plan.Clients)
 	switch {
 	case err != nil:
@@ -233,19 +220,20 @@ func (f *plansFlags) open(file string) (*campaign.Repro, *scenarios.Scenario, er
 	default:
 		err = s.Admit(r.Plan)
 	}
-	return r, s, err
+	if err != nil {
+		return nil, nil, err
+	}
+	pool, err := f.poolFor(s)
+	return s, pool, err
 }
 
 // saveFailure saves the finding of a plan with its reports.
 func (f *plansFlags) saveFailure(l *keptLine, found campaign.Found, pool *worker.Pool) (err error) {
-	found.Variants = 1
 	found.FindCause(pool)
-	name := filepath.Base(l.File)
-	out := filepath.Join(f.out, "plans", name[:len(name)-len(filepath.Ext(name))]) // two plans may have one signature
 	if err := campaign.MakeOut(f.out); err != nil {
 		return err
 	}
-	if l.Dir, err = publish(found, out, false); err != nil {
+	if l.Dir, err = publish(found, outOfPlan(f.out, l.File), false); err != nil {
 		return err
 	}
 	shown := reportOf(found, l.Dir)

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"errors"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -14,21 +13,21 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// plansOf lists the plans of a folder that the named scenario must run, and prints a note about those that it leaves out.
+// plansOf lists the plans of a folder that the named scenario must run, and returns a note about those that it leaves out.
 //
 // Scenarios may share a folder. But the plans of a scenario that was renamed must not stop running unnoticed. So a plan is
 // left out only if its scenario is known to exist, or if the named scenario has plans here too.
-func (f *plansFlags) plansOf(scenario, folder string, notes io.Writer) ([]string, error) {
-	files, err := campaign.PlansIn(folder)
+func (f *plansFlags) plansOf(scenario, folder string) (files, notes []string, err error) {
+	files, err = campaign.PlansIn(folder)
 	if errors.Is(err, fs.ErrNotExist) && isProposedFolder(folder) {
-		printable.Fprintf(notes, "zoobreak: %s does not exist yet; a finding's \"%s\" command creates it\n", folder, toKeep)
-		return nil, nil
+		return nil, []string{printable.Sprintf("%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep)}, nil
 	}
 	if err != nil || slices.Equal(files, []string{folder}) { // a plan that is named is never left out
-		return files, err
+		return files, nil, err
 	}
 	plans := map[string][]string{} // by scenario
 	for _, file := range files {
@@ -38,11 +37,11 @@ func (f *plansFlags) plansOf(scenario, folder string, notes io.Writer) ([]string
 	}
 	for _, other := range slices.Sorted(maps.Keys(plans)) {
 		if other != scenario && (len(plans[scenario]) > 0 || f.scenarioExists(other)) {
-			printable.Fprintf(notes, "zoobreak: not run: %s of the scenario %s in %s\n", count(len(plans[other]), "plan"), other, folder)
+			notes = append(notes, printable.Sprintf("not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
 			files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(plans[other], file) })
 		}
 	}
-	return files, nil
+	return files, append(notes, regression.Strays(folder)...), nil
 }
 
 // isProposedFolder reports whether a folder is, or is below, the one in which reports propose to keep plans. It is missing until

@@ -30,6 +30,7 @@ var unraced = map[string]string{
 	"internal/lib/gojson":                    "it starts no goroutine",
 	"internal/lib/ownfiles":                  "it starts no goroutine",
 	"internal/lib/secret":                    "it starts no goroutine",
+	"internal/regression":                    "it starts no goroutine",
 	"internal/host/readset":                  "it starts no goroutine",
 	"internal/host/callsites/goroutines":     "it starts no goroutine",
 	"internal/host/callsites/remote":         "it starts no goroutine",

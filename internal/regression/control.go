@@ -1,4 +1,4 @@
-package zootest
+package regression
 
 import (
 	"cmp"
@@ -30,7 +30,7 @@ type untestedRuns struct {
 }
 
 // testsNothing reports whether a run without a finding has left a recipe, a workload or all of the test's checkers idle.
-func (h *hunt) testsNothing(o *outcome.Outcome) bool {
+func (t *Test) testsNothing(o *outcome.Outcome) bool {
 	if _, limited := o.Undecided(); limited || o.Verdict == outcome.Fail {
 		return false
 	}
@@ -38,13 +38,13 @@ func (h *hunt) testsNothing(o *outcome.Outcome) bool {
 		return true
 	}
 	unacknowledged := func(c outcome.Check) bool { return c.Name == opname.Acknowledged && c.Examined == 0 }
-	judged := func(c outcome.Check) bool { return c.Examined > 0 && slices.Contains(h.judges, c.Name) } // an idle one may be left out
-	return slices.ContainsFunc(o.Checks, unacknowledged) || len(h.judges) > 0 && !slices.ContainsFunc(o.Checks, judged)
+	judged := func(c outcome.Check) bool { return c.Examined > 0 && slices.Contains(t.Checkers, c.Name) } // an idle one may be left out
+	return slices.ContainsFunc(o.Checks, unacknowledged) || len(t.Checkers) > 0 && !slices.ContainsFunc(o.Checks, judged)
 }
 
 // noteUntested takes the next run of a hunt, and makes the control run if that is due.
-func (h *hunt) noteUntested(u *untestedRuns, o *outcome.Outcome) {
-	if u.left == 0 || !h.testsNothing(o) {
+func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
+	if u.left == 0 || !r.testsNothing(o) {
 		u.left = 0
 		return
 	}
@@ -53,15 +53,15 @@ func (h *hunt) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	if u.left > 0 {
 		return
 	}
-	plan := h.scenario.Draw(1)
+	plan := r.Scenario.Draw(1)
 	plan.Faults, plan.Lasting = []fault.Clause{}, nil
-	control, err := h.pool.Run(worker.Request{Scenario: h.scenario.Name, Plan: plan.Compact(), History: true})
+	control, err := r.Seeds.Config.Pool.Run(worker.Request{Scenario: r.Scenario.Name, Plan: plan.Compact(), History: true})
 	switch {
 	case err != nil || control.History == nil: // the hunt's own runs report that
-	case h.testsNothing(control):
+	case r.testsNothing(control):
 		u.problem = whyCallsFail(control)
 		if u.problem != "" {
-			warn(h.t, "the first seeds have tested nothing: "+u.problem)
+			r.warn("the first seeds have tested nothing: %s", u.problem)
 		}
 	default:
 		u.byFault = control.Verdict == outcome.Pass
