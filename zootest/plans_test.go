@@ -69,3 +69,18 @@ func TestDriftedPlansAreCounted(t *testing.T) {
 	require.True(t, passed, output)
 	require.Contains(t, output, "zootest: warning: Fine: plans that have drifted, and test nothing: 1 of 2")
 }
+
+func TestFilesAmongThePlansThatNoTestRuns(t *testing.T) {
+	dir := keeping(t, "Fine-1.json.orig", calm("Fine"))
+	other := filepath.Join(dir, kept, "dump.json")
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte("func Fine(t *testing.T) {}\n"), 0o666))
+	require.NoError(t, os.WriteFile(other, []byte("["), 0o666))
+	passed, output := victim(t, dir, "^Fine$")
+	require.True(t, passed, output)
+	require.Regexp(t, `no test runs the plan \S*Fine-1.json.orig.*\n.*no test runs \S*dump.json: line 1`, output)
+
+	require.NoError(t, os.Truncate(other, 3<<30))
+	passed, output = victim(t, dir, "^Fine$")
+	require.False(t, passed)
+	require.Contains(t, output, "dump.json: it has more than 1024 MiB")
+}

@@ -1,6 +1,7 @@
 package zootest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -117,6 +118,14 @@ func init() {
 		}
 		return nil
 	}))
+	var firstSeen int64
+	add("Remembers", one, miscount, Expect("same"), Always("same", func(t *Tree) error {
+		created := t.Get("/count").Stat().Ctime
+		if firstSeen = cmp.Or(firstSeen, created); created != 0 && created != firstSeen {
+			return errors.New("it was created at another time")
+		}
+		return nil
+	}))
 	add("Onset", one, miscount, Eventually("even", isEven))
 	add("Met", World{Clients: 2}, lateWorker(time.Minute))
 	add("Missed", World{Clients: 2}, lateWorker(20*time.Second))
@@ -162,6 +171,13 @@ func TestPropertiesInAHunt(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) { requireHunt(t, "Property"+c.name, c.passes, c.says) })
 	}
+}
+
+// Repeating a run does not show this state, so the pool does not notice it.
+func TestAPropertyThatRemembersAnotherSeedIsNoExpectedFinding(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^PropertyRemembers$", "-zoobreak.workers=1", "-zoobreak.shrink=0")
+	require.False(t, passed, output)
+	require.Contains(t, output, `the property "same" keeps state`)
 }
 
 func TestPropertiesOnApache(t *testing.T) {
