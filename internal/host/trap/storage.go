@@ -1,6 +1,7 @@
 package trap
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -110,6 +111,26 @@ func (g *Guest) FilesLost() history.FilesLost {
 		}
 	}
 	return g.storage.lost
+}
+
+// WrittenFiles returns the files that the guest has written where the user has files too: not on its disk, in a temporary
+// directory or in a container. Those below its role's directory are relative to that.
+func (g *Guest) WrittenFiles() (files []string) {
+	s, p := &g.storage, g.config.Program
+	root := cmp.Or(s.disk, s.volatile["/"])
+	if root == nil || s.container != nil {
+		return nil
+	}
+	for _, file := range root.WrittenFiles() {
+		if root == s.disk && !path.IsAbs(file) {
+			continue
+		}
+		file = path.Join("/", file)
+		if !slices.ContainsFunc(p.Files, func(f program.File) bool { return f.Name == file }) {
+			files = append(files, strings.TrimPrefix(file, p.View.Simulated(p.Dir)+"/"))
+		}
+	}
+	return files
 }
 
 // UnsyncedRename is fs.Disk.UnsyncedRename for the guest's disk, if it has one.

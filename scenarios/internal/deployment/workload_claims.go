@@ -209,7 +209,7 @@ func (d *Deployment) WarnOfLikelyMistakes(log *history.Log, out *outcome.Outcome
 		all = append(all, runchecks.UnsharedLocks(log, out.Findings())...)
 	}
 	if out.Verdict != outcome.Fail {
-		all = append(all, d.unsyncedRenames()...)
+		all = slices.Concat(all, d.unsyncedRenames(), d.unsharedFiles())
 	}
 	log.End.Warnings = append(log.End.Warnings, all...)
 	out.Warn(all...)

@@ -14,3 +14,13 @@ func (d *Disk) WrittenFile() (path string, synced bool) {
 	})
 	return path, synced
 }
+
+// WrittenFiles returns the paths of all files that have data and are no lock files. Those of the disk's own root are relative.
+func (d *Disk) WrittenFiles() (paths []string) {
+	d.eachFile(func(p string, n *node) {
+		if n.size > 0 && !lockFile.MatchString(p) {
+			paths = append(paths, p)
+		}
+	})
+	return paths
+}
