@@ -229,12 +229,17 @@ func (s *Scope) addServers(names string, examined map[string]int, declares bool)
 	switch {
 	case examined[registerChecker]+examined[opname.Checker]+examined[opname.Isolation] > 0:
 	case declares:
-		s.Unchecked = append(s.Unchecked, "the data in "+names+", beyond what the programs check themselves: no client recorded reads or writes")
+		s.Unchecked = append(s.Unchecked, beyondPrograms(names))
 	case examined["always"]+examined["eventually"]+examined["declarations"] > 0:
 		s.Unchecked = append(s.Unchecked, "the data that "+names+" keeps outside ZooKeeper: no client recorded reads or writes")
 	default:
 		s.Unchecked = append(s.Unchecked, "the data in "+names+": no client recorded reads or writes, so "+only)
+		private.Of(s).servers, private.Of(s).serversLine = names, s.Unchecked[len(s.Unchecked)-1]
 	}
+}
+
+func beyondPrograms(servers string) string {
+	return "the data in " + servers + ", beyond what the programs check themselves: no client recorded reads or writes"
 }
 
 // addUndeclared names the checks that the programs' declarations gave nothing to examine.
@@ -310,7 +315,11 @@ func (s *Scope) addIgnored(declared outcome.Declared) {
 type scopePrivate = private.Field[silentClients]
 
 // silentClients has the roles that declared nothing, each with the line that says so.
-type silentClients struct{ roles, lines []string }
+type silentClients struct {
+	roles, lines []string
+	servers      string // the names of those whose data no client has checked
+	serversLine  string
+}
 
 func stillRunning(role, remedy string) string {
 	return role + " was still running at the end, and SIGTERM ended it; if it must finish, as a test must, use " + remedy
@@ -328,6 +337,9 @@ func (c silentClients) InFramework(s Scope, test string) *Scope {
 		} else if at := slices.Index(s.Unchecked, stillRunning(role, flagOrField)); at >= 0 {
 			s.Unchecked[at] = stillRunning(role, "finish: true")
 		}
+	}
+	if at := slices.Index(s.Unchecked, c.serversLine); at >= 0 && test != "" {
+		s.Unchecked[at] = beyondPrograms(c.servers)
 	}
 	if test != "" {
 		s.Checked = append(slices.Clip(s.Checked), "no assertion of the test fails")

@@ -15,7 +15,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -27,6 +29,9 @@ import (
 // programEnv has the scenario of the command line's program, for the workers.
 const programEnv = "ZOOBREAK_PROGRAM"
 
+// serversEnv has the file of --servers, if there is one.
+const serversEnv = "ZOOBREAK_SERVERS_FILE"
+
 // programScenario is the name of that scenario, and clientRole that of its role.
 const programScenario, clientRole = "program", "client"
 
@@ -36,10 +41,11 @@ type programFlags struct {
 	env     []string
 	with    []string
 	writes  []string
-	finish  *bool // nil: it was not given
+	servers string // a scenario file
+	finish  *bool  // nil: it was not given
 }
 
-var programFlagNames = []string{"clients", "env", "with", "writes", "finish"}
+var programFlagNames = []string{"clients", "env", "with", "writes", "servers", "finish"}
 
 // takesProgram lets a command that takes scenarios take a program instead.
 func takesProgram(c *cobra.Command) *cobra.Command {
@@ -82,6 +88,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	c.Flags().StringArrayVar(&f.env, "env", nil, "with a program: set `NAME=VALUE` in its environment, or pass on NAME; repeatable")
 	c.Flags().StringSliceVar(&f.with, "with", nil, "with a program: more `faults`, of thorough, pauses, kills, clocks, slowness, moves and data-loss")
 	c.Flags().StringArrayVar(&f.writes, "writes", nil, "with a program: keep changing the node at this `path`, or its children if it ends in /*")
+	c.Flags().StringVar(&f.servers, "servers", "", "with a program: run it beside ZooKeeper and the servers of this scenario `file`")
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
 	addApacheFlags(c)
 	addPullFlag(c)
@@ -186,6 +193,7 @@ func (f programFlags) register(words []string) error {
 		return internal(err)
 	}
 	os.Setenv(programEnv, string(text))
+	os.Setenv(serversEnv, f.servers)
 	if _, err = readProgram(slices.Concat(f.arguments(), []string{"--"}, words)...); err != nil {
 		return err
 	}
@@ -209,6 +217,9 @@ func (f programFlags) arguments() (all []string) {
 	for _, node := range f.writes {
 		all = append(all, "--writes", node)
 	}
+	if f.servers != "" {
+		all = append(all, "--servers", cmdline.Path(f.servers))
+	}
 	if f.finish != nil {
 		all = append(all, strings.TrimSuffix("--finish="+strconv.FormatBool(*f.finish), "=true"))
 	}
@@ -222,6 +233,13 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 		return d.Scenario, nil
 	}
 	s, file, err := spec.Read(text)
+	if servers := os.Getenv(serversEnv); servers != "" && err == nil {
+		if s, file, err = private.Of(file).ReadBeside(servers, text); err != nil {
+			return nil, usage("--servers: %v", err)
+		}
+		text = private.Of(file).Text
+		store.Pin(s.System.Images())
+	}
 	if placed := new(jsonplace.Error); errors.As(err, &placed) { // the user has seen no file
 		field, _, _ := strings.Cut(placed.Path, "[")
 		flag := map[string]string{"with": "--with: ", "writes": "--writes: ", "writes_children": "--writes: "}[field]

@@ -184,7 +184,7 @@ func (t *frameworkTest) open(args []string) (err error) {
 		return usage("--plans needs a program, or the scenario file of one; %s is neither", args[0])
 	}
 	for _, w := range t.scenario.file.Warnings() {
-		t.result.warn("%s: %v", args[0], w)
+		t.result.warn("%s: %v", cmp.Or(t.scenario.program.servers, args[0]), w)
 	}
 	return cmp.Or(t.describe(s), admitExpectations([]*scenarios.Scenario{s}), internal(private.Of(s).StartSources(s)))
 }

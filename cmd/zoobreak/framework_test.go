@@ -2,6 +2,7 @@ package main_test
 
 import (
 	"bufio"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -151,6 +152,27 @@ while read -r call <&3; do echo node now /n >&4; read -r _ exists n rest <&3; ` 
 	for range 2 { // the second time, the saved plan shows it
 		require.Equal(t, "property-panic: p", test(1, "throws.sh")["signature"])
 	}
+}
+
+func TestATestWhoseClientsShareAFileOrAServer(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const holds = `echo zoobreak: always ok true; exec sleep 999`
+	_, zoobreak := programsIn(t, map[string]string{
+		"db.yaml":   "roles: [{name: db, server: true, command: sleep 999}]\nprobe: 'true'",
+		"both.yaml": "roles: [{name: db, server: true, command: sleep 999}, {name: c, command: sleep 999}]",
+	})
+	test := func(code int, script string, flags ...string) object {
+		return resultOfTest(t, zoobreak, code, slices.Concat([]string{"--seeds=1", "--no-faults", "--clients=2"}, flags, []string{"--", "sh", "-c", script})...)
+	}
+	require.Contains(t, fmt.Sprint(test(0, "echo 1 >stock.db; "+holds)["warnings"]), `own copies of "stock.db"`)
+	private := "echo 1 | tee a.log /tmp/a.db /simdisk/a.db $ZOOBREAK_INSTANCE.db; "
+	require.NotContains(t, fmt.Sprint(test(0, private+holds)["warnings"]), "own copies")
+
+	test(0, `getent hosts db && [ -n "$ZOOKEEPER" ] || exit 1; `+holds, "--servers=db.yaml")
+	require.Contains(t, test(64, holds, "--servers=both.yaml")["headline"], "both.yaml: it must have servers, and neither clients")
 }
 
 func TestAFrameworksTestEndsWithItsLifeline(t *testing.T) {

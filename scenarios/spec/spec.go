@@ -39,6 +39,7 @@ type File struct {
 	system // programs that run as real processes, in place of Like
 
 	warnings []error
+	filePrivate
 }
 
 // Menu says what may go wrong.
