@@ -55,6 +55,9 @@ FIRST = ./server ./zooserver ./client/clienttest ./zootest ./cmd/zoobreak ./scen
 BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$$.Dir}}/{{.}} {{end}}' ./... | \
 	sed 's|$(CURDIR)/|./|g' | xargs grep -l '^func Benchmark' | xargs -r -n 1 dirname | sort -u)
 
+# The commit that make last-release compares with.
+LAST_RELEASE = d320115f
+
 # The oldest Go release that go.mod allows. The go command downloads it.
 OLDER = go1.25.8
 
@@ -100,7 +103,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: dist java example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -124,6 +127,7 @@ help:
 	@echo 'Longer tests:'
 	@echo '  make test-long           run all tests with all their seeds'
 	@echo '  make controls            check that correct programs pass in tier B; with LONG_TESTS=1, on 300 new seeds'
+	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
@@ -269,6 +273,9 @@ bench-snapshots:
 
 bench-loop:
 	go run -C bench ./loop -before '$(abspath $(BEFORE))' $(LOOP)
+
+last-release:
+	go run -C bench ./loop -before $(LAST_RELEASE) -rows correct $(LOOP)
 
 bench-calls:
 	go build -o bin/zoobreak ./cmd/zoobreak

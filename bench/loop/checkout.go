@@ -26,7 +26,7 @@ func newCheckout(source, module string, recipes fs.FS) (*checkout, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(os.CopyFS(module, testdata), os.CopyFS(filepath.Join(module, "coord"), recipes)); err != nil {
+	if err := cmp.Or(os.CopyFS(module, testdata), os.CopyFS(filepath.Join(module, "recipes"), recipes)); err != nil {
 		return nil, err
 	}
 	for _, name := range []string{"go.mod", "go.sum"} {
@@ -35,7 +35,7 @@ func newCheckout(source, module string, recipes fs.FS) (*checkout, error) {
 			return nil, err
 		}
 	}
-	mistakes, err := fs.ReadFile(recipes, "mistakes.go")
+	mistakes, err := fs.ReadFile(recipes, "coord/mistakes.go")
 	if err != nil {
 		return nil, err
 	}
@@ -43,13 +43,27 @@ func newCheckout(source, module string, recipes fs.FS) (*checkout, error) {
 	return &checkout{source, module, string(mistakes)}, err
 }
 
+// extract writes the files of a commit of the repository in which the newer checkout is.
+func extract(commit, dir string) error {
+	if err := os.Mkdir(dir, 0o777); err != nil {
+		return err
+	}
+	_, err := command{dir: *afterFlag}.run("git", "archive", "--output", dir+".tar", commit)
+	if err == nil {
+		_, err = command{dir: dir}.run("tar", "-xf", dir+".tar")
+	}
+	return err
+}
+
 // program is a package that is built and run.
 type program string
 
 const (
-	zoobreak    program = "./cmd/zoobreak"
-	lockTest    program = "./testdata"
-	recipesTest program = "./coord"
+	zoobreak     program = "./cmd/zoobreak"
+	lockTest     program = "./testdata"
+	correctTest  program = "./testdata/correct"
+	recipesTest  program = "./recipes/coord"
+	servicesTest program = "./recipes/services"
 )
 
 func (c *checkout) binary(p program) string {
@@ -80,6 +94,9 @@ type command struct {
 	exit int
 }
 
+// anyExit accepts every exit code, which the sample then has.
+const anyExit = -1
+
 // run returns the processor time of a process and its children.
 func (c command) run(args ...string) (sample, error) {
 	cmd := exec.Command(args[0], args[1:]...)
@@ -90,10 +107,10 @@ func (c command) run(args ...string) (sample, error) {
 	if state == nil {
 		return sample{}, err
 	}
-	if state.ExitCode() != c.exit {
+	if c.exit != anyExit && state.ExitCode() != c.exit {
 		return sample{}, fmt.Errorf("%s: %v, not %d\n%s", strings.Join(args, " "), state, c.exit, output)
 	}
-	return sample{CPU: (state.UserTime() + state.SystemTime()).Seconds()}, nil
+	return sample{CPU: (state.UserTime() + state.SystemTime()).Seconds(), Exit: state.ExitCode(), output: output}, nil
 }
 
 // hunt runs a process that must report one finding, and also returns the directory of that.
@@ -114,6 +131,9 @@ func (c command) hunt(args ...string) (s sample, finding string, err error) {
 type sample struct {
 	CPU  float64 `json:"cpu_seconds"`
 	Plan *size   `json:"shrunk_to,omitempty"` // as finding.json has it; nil without a finding
+	Exit int     `json:"exit_code,omitempty"`
+
+	output []byte
 }
 
 type size struct {

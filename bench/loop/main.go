@@ -14,9 +14,9 @@ import (
 )
 
 var (
-	beforeFlag = flag.String("before", "", "the `directory` of the older checkout; both sides run its recipes")
+	beforeFlag = flag.String("before", "", "the `directory` of the older checkout, or a commit; both sides run its recipes")
 	afterFlag  = flag.String("after", "..", "the `directory` of the newer checkout")
-	rowsFlag   = flag.String("rows", "lock,mistakes,redis,passing,build", "what to measure")
+	rowsFlag   = flag.String("rows", "lock,mistakes,redis,passing,correct,build", "what to measure")
 	onlyFlag   = flag.String("only", "", "measure only the cases whose names match this regular `expression`")
 	nameFlag   = flag.String("name", "orders", "the name of the recipes' subtests, which decides what their seeds draw")
 	seedsFlag  = flag.Int("seeds", 200, "how many seeds each correct recipe passes")
@@ -39,6 +39,7 @@ type comparison struct {
 	before, after *checkout
 	only          *regexp.Regexp
 	kept          map[string]sample // of the older checkout, by the name of the case
+	differing     []string          // the cases whose exit codes differ
 }
 
 func run() error {
@@ -59,11 +60,14 @@ func run() error {
 		}
 		selected = append(selected, r)
 	}
-	fmt.Println("| case | CPU s before | after | ratio | faults/operations/clients of the plan |\n|---|---|---|---|---|")
+	fmt.Println("| case | CPU s before | after | ratio | exit codes, or faults/operations/clients of the plan |\n|---|---|---|---|---|")
 	for _, r := range selected {
 		if err := c.compare(r); err != nil {
 			return err
 		}
+	}
+	if len(c.differing) > 0 {
+		return fmt.Errorf("the verdicts differ for %s", strings.Join(c.differing, ", "))
 	}
 	return nil
 }
@@ -73,8 +77,15 @@ func newComparison(scratch string) (c *comparison, err error) {
 	if c.only, err = regexp.Compile(*onlyFlag); err != nil {
 		return nil, fmt.Errorf("-only: %w", err)
 	}
-	recipes := os.DirFS(filepath.Join(*beforeFlag, "bench", "recipes", "coord"))
-	if c.before, err = newCheckout(*beforeFlag, filepath.Join(scratch, "before"), recipes); err != nil {
+	older := *beforeFlag
+	if _, err := os.Stat(older); err != nil {
+		older = filepath.Join(scratch, "release")
+		if err := extract(*beforeFlag, older); err != nil {
+			return nil, fmt.Errorf("-before is neither a directory nor a commit: %w", err)
+		}
+	}
+	recipes := os.DirFS(filepath.Join(older, "bench", "recipes"))
+	if c.before, err = newCheckout(older, filepath.Join(scratch, "before"), recipes); err != nil {
 		return nil, fmt.Errorf("-before: %w", err)
 	}
 	if c.after, err = newCheckout(*afterFlag, filepath.Join(scratch, "after"), recipes); err != nil {
@@ -102,7 +113,11 @@ func (c *comparison) compare(r row) error {
 		if err != nil {
 			return fmt.Errorf("%s, after: %w", m.name, err)
 		}
-		sizes := ""
+		sizes := fmt.Sprintf("%d, then %d", before.Exit, after.Exit)
+		if before.Exit != after.Exit {
+			c.differing = append(c.differing, m.name)
+			log.Printf("%s, before:\n%s\nafter:\n%s", m.name, before.output, after.output)
+		}
 		if before.Plan != nil {
 			sizes = fmt.Sprintf("%v, then %v", before.Plan, after.Plan)
 			plans++

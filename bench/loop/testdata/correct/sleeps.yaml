@@ -1,0 +1,4 @@
+roles:
+  - name: program
+    command: python3 programs.py sleeps
+    finish: true
