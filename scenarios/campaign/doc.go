@@ -1,6 +1,6 @@
 // Package campaign hunts: many plans on many workers, and what is made of a failure.
 //
-// Owns: spreading seeds over workers and shards, findings by signature, confirming,
+// Owns: spreading seeds over workers and shards, making and merging the runs of each, findings by signature, confirming,
 // shrinking, the files of a finding, and results of campaigns that can be merged.
 //
 // Does not own: running a plan (scenarios, by way of scenarios/worker), or how a finding
