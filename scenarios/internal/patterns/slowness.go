@@ -1,8 +1,6 @@
 package patterns
 
 import (
-	"time"
-
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -26,15 +24,6 @@ var slowMember = &Pattern{
 	Share:   oneIn(4),
 	Unless:  slowLeader,
 	Draw:    func(d *Draft) { d.Add(d.drawer().slowdown(d.serverOfTurn(d.Turn))) },
-}
-
-// A slow ensemble can lose sessions as a paused one does, so a test that excludes pauses does not get it.
-var slowEnsemble = &Pattern{
-	Name:    "slow-ensemble",
-	Summary: "The leader or a follower is slow for up to two sessions.",
-	Needs:   []Need{needsZooKeeper, needsDefaults, needsKind(fault.Pause)},
-	Share:   oneIn(8),
-	Draw:    adds(drawer.slowZooKeeper),
 }
 
 var slowClients = storyRow("slowness", oneIn(2), []fault.Kind{fault.SlowCPU},
@@ -64,18 +53,6 @@ func (d drawer) slowdown(who fault.Who) fault.Clause {
 		Kind: fault.SlowCPU, Who: who, At: d.span("at", d.From, (d.From+d.Until)/2),
 		For: d.span("for", 2*d.Session, 5*d.Session), Extra: d.span("extra", least, 2*least),
 	}
-}
-
-// slowZooKeeper draws a lower cost, because a built-in server pays for its timers and its disk too.
-func (d drawer) slowZooKeeper() []fault.Clause {
-	c := fault.Clause{
-		Kind: fault.SlowCPU, Who: fault.Leader(), At: d.at(),
-		For: d.span("for", d.Session/2, 2*d.Session), Extra: d.span("extra", 5*time.Millisecond, 50*time.Millisecond),
-	}
-	if d.Servers > 1 && d.key.Of("follower").Chance(1, 3) {
-		c.Who = fault.Follower()
-	}
-	return []fault.Clause{c}
 }
 
 // serverOfTurn goes round the roles that are not spared, and within each round its servers.

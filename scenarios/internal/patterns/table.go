@@ -45,7 +45,6 @@ var table = []section{
 		ensembleLookups,
 		resetSweep,
 		partialPacket,
-		slowEnsemble,
 	}},
 	{"cluster", []*Pattern{
 		brokenCalls,
@@ -132,6 +131,7 @@ func init() {
 		}
 	}
 	byName[""], byName[recoveries.Name] = custom, recoveries
+	byName["slow-ensemble"] = slowLeader // stored plans have this name, and the gate must keep the fault in their neighbors
 }
 
 // OwnRuns returns the patterns that have a run of their own, in the order of those runs.
