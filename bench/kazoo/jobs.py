@@ -20,6 +20,7 @@ MISTAKES = {
 MISTAKE = os.environ.get("MISTAKE", "")
 assert MISTAKE in ("", *MISTAKES), f"there is no mistake {MISTAKE}"
 
+SESSION = int(os.environ.get("SESSION") or 4)  # seconds
 JOBS_EACH = 6
 SUBMIT_EVERY = 1.5  # seconds
 WORK_TAKES = 0.8
@@ -27,7 +28,7 @@ WORK_TAKES = 0.8
 
 class Worker:
     def __init__(self, servers: str, name: str) -> None:
-        self.zk, self.name = KazooClient(servers, timeout=4), name
+        self.zk, self.name = KazooClient(servers, timeout=SESSION), name
         self.changed = threading.Event()
         self.member = ""  # the node that lives as long as the session
         self.submitted = 0

@@ -10,10 +10,10 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
-const (
-	sessionTimeout = 4 * time.Second
-	retryPause     = 100 * time.Millisecond
-)
+const retryPause = 100 * time.Millisecond
+
+// sessionTimeout is a variable so that the benchmark can compare timeouts.
+var sessionTimeout = 4 * time.Second
 
 var openACL = zk.WorldACL(zk.PermAll)
 

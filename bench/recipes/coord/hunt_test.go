@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -12,8 +13,13 @@ import (
 )
 
 // hunt runs a program with a connected client. The variable MISTAKE switches a mistake on. SUBTEST gives the test
-// another name, and so other plans.
+// another name, and so other plans. SESSION is the timeout that clients ask for.
 func hunt(t *testing.T, program func(*zootest.Process, *Client), options ...zootest.Option) {
+	if text := os.Getenv("SESSION"); text != "" {
+		timeout, err := time.ParseDuration(text)
+		require.NoError(t, err, "SESSION")
+		sessionTimeout = timeout
+	}
 	var mistake Mistake
 	if name := os.Getenv("MISTAKE"); name != "" {
 		i := slices.IndexFunc(Mistakes, func(m Mistake) bool { return m.Name == name })
