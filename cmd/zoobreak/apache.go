@@ -2,9 +2,11 @@ package main
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,10 +68,28 @@ func withChosenServers(s *scenarios.Scenario) error {
 	if !onApache() {
 		return nil
 	}
+	dropsSettings := !s.HasGuests() // plans with guests keep theirs, and their runs warn
 	if err := s.OnApache(); err != nil {
 		return usage("--apache: %v", err)
 	}
+	if d, isRead := source(s); isRead && dropsSettings {
+		p := s.Draw(1)
+		for _, name := range slices.Concat(lostFields(d.file.Fixed.Knobs, p.Knobs), lostFields(d.file.Fixed.Modes, p.Modes)) {
+			fmt.Fprintf(os.Stderr, "zoobreak: warning: the file's setting %s has no effect on Apache's servers\n", name)
+		}
+	}
 	return nil
+}
+
+// lostFields returns the JSON names of the fields that are set in one struct, and not in the other.
+func lostFields[T scenarios.Knobs | scenarios.Modes](asked, got T) (names []string) {
+	for i, field := range reflect.VisibleFields(reflect.TypeFor[T]()) {
+		if !reflect.ValueOf(asked).Field(i).IsZero() && reflect.ValueOf(got).Field(i).IsZero() {
+			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // apacheFlags returns the flags that choose the same servers again.

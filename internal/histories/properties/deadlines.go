@@ -165,6 +165,9 @@ func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) o
 	} else if counted != d.open(end.At) {
 		f.Detail = fmt.Sprintf("Its clock ran from %s to %s. It stops for each fault, and for %s of recovery.\n",
 			counted.from, counted.to, end.Guest.Wait.Recovery)
+		if q := end.Guest.Wait.Quorum; q != nil {
+			f.Detail += fmt.Sprintf("While only a minority of the servers is away, it starts again when clients have had %s to leave each.\n", q.FailOver)
+		}
 	}
 	return f
 }
