@@ -33,7 +33,7 @@ func (x *run) checkOverstays(leaders bool, r *checkers.Result) {
 			r.Threat(holderLost, 1)
 		}
 		if h.EndAt.Sub(h.At) >= held.Prompt {
-			x.showWorst(r, x.overstays(h, x.Censuses[0].Guest.Notice, x.stallTime()))
+			x.showWorst(r, x.overstays(h, x.Renewed(h, x.Basis(h)), x.Censuses[0].Guest.Notice, x.stallTime()))
 		}
 	}
 }
@@ -75,7 +75,7 @@ func (m *moment) awaitsOverstay(patience time.Duration) bool {
 			return false
 		}
 		var deadlines []clock.Instant
-		for _, c := range m.overstays(h, LongestLease(m.Log)+held.Reaction, patience) {
+		for _, c := range m.overstays(h, m.Basis(h), LongestLease(m.Log)+held.Reaction, patience) {
 			c.InFull = true
 			if due, binding := excuses.Due(m.Index, c.Case); binding {
 				deadlines = append(deadlines, due)
@@ -85,10 +85,10 @@ func (m *moment) awaitsOverstay(patience time.Duration) bool {
 	})
 }
 
-// overstays returns the deadlines of a hold. Notice is how long a connected client may take. Patience applies where neither a
-// session nor a lease is known, and is 0 if the run has not waited for progress.
-func (x *run) overstays(h *held.Hold, notice, patience time.Duration) []contradiction {
-	n, rival := x.Basis(h), x.Replacement(h)
+// overstays returns the deadlines of a hold that rests on a node, which may be nil. Notice is how long a connected client may take.
+// Patience applies where neither a session nor a lease is known, and is 0 if the run has not waited for progress.
+func (x *run) overstays(h *held.Hold, n *held.Node, notice, patience time.Duration) []contradiction {
+	rival := x.Replacement(h)
 	expired := n != nil && n.Removal == held.WithSession
 	var all, besideRival []contradiction
 	if expired {
@@ -117,7 +117,7 @@ func (x *run) pastSession(h *held.Hold, n *held.Node, rival *held.Hold) (all []c
 	if n.Deleted > h.Until || timeout == 0 || s.Expired == nil || x.ExpiredByForce(s.ID, s.Expired.At) {
 		return nil
 	}
-	if rival == nil && (n != h.Node() || n.Deleted < h.Start) { // nothing shows that the hold depends on this node
+	if rival == nil && (n != h.Node() && n != x.Renewed(h, h.Node()) || n.Deleted < h.Start) { // nothing shows that the hold depends on this node
 		return nil
 	}
 	if n == h.Node() {
@@ -126,6 +126,9 @@ func (x *run) pastSession(h *held.Hold, n *held.Node, rival *held.Hold) (all []c
 		}
 	}
 	reason := fmt.Sprintf("it has heard nothing in its session of %s since %s; the session expired at %s", timeout, heard, x.TimeOf(n.Deleted))
+	if o := x.Successor(h, n); rival == nil && o != nil && o.Path == n.Path {
+		reason += fmt.Sprintf(", and %s created %s at %s", who(x, o.Client), o.Path, x.TimeOf(o.Created))
+	}
 	within := func(reaction time.Duration, deposed clock.Instant) contradiction {
 		d := excuses.Deadline{Signal: excuses.Silence, Since: max(heard, h.At), Allowed: timeout + reaction, NotBefore: deposed}
 		return x.overstay(h, d, partitioned, reason, n.Deleted)

@@ -29,6 +29,34 @@ func (x *Index) Replacement(h *Hold) *Hold {
 	})
 }
 
+// Successor returns the first node of another process that has had the place of a lost one during a hold, or nil.
+func (x *Index) Successor(h *Hold, lost *Node) *Node {
+	return First(x.Nodes(), func(o *Node) bool {
+		return o.Client != h.Client && o.Deleted > lost.Deleted && o.Created < h.Until && hasPlaceOf(o, lost)
+	})
+}
+
+// hasPlaceOf reports whether a node has the path of another, or stands in the same line.
+func hasPlaceOf(n, other *Node) bool {
+	return n.Path == other.Path || IsSequential(n.Path) && IsSequential(other.Path) && n.Dir() == other.Dir()
+}
+
+// Renewed returns the node on which a hold rests in the end. A holder that loses its node with its session may make it again
+// in a new one. That counts unless another process has had its place in between, or declares the hold while the new node exists.
+func (x *Index) Renewed(h *Hold, n *Node) *Node {
+	for n != nil && n.Removal == WithSession {
+		next := First(x.Nodes(), func(o *Node) bool {
+			return o.Client == h.Client && o.Session != n.Session && o.Born > n.Born && h.From < o.Created && o.Created < h.Until && hasPlaceOf(o, n)
+		})
+		successor, rival := x.Successor(h, n), x.Replacement(h)
+		if next == nil || successor != nil && successor.Born < next.Born || rival != nil && rival.From < next.Deleted {
+			break
+		}
+		n = next
+	}
+	return n
+}
+
 // Gap is a part of a term in which the leader has lost a node of its election, and owns no other.
 type Gap struct {
 	Lost     *Node
