@@ -1,16 +1,19 @@
 package campaign
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // Found is a finding on its way from a run to a report. Every command and zootest take it through the same stages:
@@ -74,7 +77,31 @@ func costly(f outcome.Finding) bool { return f.Rule == "stuck" || f.Rule == "wor
 
 // Telling returns the finding that says most about a run that has several.
 func Telling(all []outcome.Finding) outcome.Finding {
-	return slices.MinFunc(all, func(a, b outcome.Finding) int { return rank(a, false) - rank(b, false) })
+	return ranked(all, false)[0]
+}
+
+// ranked returns the findings of one run by rank. Among equals in a user's programs, the rule that broke first comes first,
+// because the others often follow from it.
+func ranked(all []outcome.Finding, processes bool) []outcome.Finding {
+	byTime := slices.ContainsFunc(all, isOfPrograms)
+	brokeAt := func(f outcome.Finding) uint64 {
+		if !byTime || len(f.Evidence) == 0 {
+			return 0
+		}
+		return slices.Max(f.Evidence)
+	}
+	return slices.SortedStableFunc(slices.Values(all), func(a, b outcome.Finding) int {
+		return cmp.Or(rank(a, processes)-rank(b, processes), cmp.Compare(brokeAt(a), brokeAt(b)))
+	})
+}
+
+func isOfPrograms(f outcome.Finding) bool {
+	for _, r := range programs.Rules() {
+		if r.ID == f.Rule {
+			return true
+		}
+	}
+	return f.Checker == runchecks.ProcessChecker || recorded.IsPropertyRule(f.Rule)
 }
 
 // rank orders the findings of a hunt. One of real processes goes on past limitations, so what ended it comes before them.

@@ -359,10 +359,7 @@ func (h *hunt) take(j job, r seedResult) {
 		h.Code.Add(first.Code)
 		h.Code.AddUncounted(first.Between)
 	}
-	findings := out.Findings()
-	processes := realProcesses(j.scenario)
-	slices.SortStableFunc(findings, func(a, b outcome.Finding) int { return rank(a, processes) - rank(b, processes) }) // a cause is announced first
-	for _, f := range findings {
+	for _, f := range ranked(out.Findings(), realProcesses(j.scenario)) { // a cause is announced first
 		if !h.reports(j.scenario.Name, f) {
 			continue
 		}
