@@ -203,6 +203,7 @@ func (c *chooser) addWriters() {
 	}
 	if c.Stalled {
 		c.addBlocker()
+		c.addClaims()
 	}
 }
 
@@ -256,6 +257,22 @@ func (c *chooser) addBlocker() {
 			c.addChange(x, 2)
 			c.involve(n.Client, 1)
 			return
+		}
+	}
+}
+
+// addClaims adds the creation of each node that is left, and is named after a node of the stuck item. Such a lock or claim keeps
+// the others from the item, although it has nothing of its data.
+func (c *chooser) addClaims() {
+	seen := map[wire.Path]bool{}
+	for _, x := range slices.Backward(c.tree.changes) {
+		name := path.Base(string(x.Path))
+		namesake := func(p wire.Path) bool { return path.Base(string(p)) == name }
+		if seen[x.Path] || x.Guest.Event == wire.NodeDataChanged || slices.Contains(c.tree.itemNodes, x.Path) {
+			continue
+		}
+		if seen[x.Path] = true; x.Guest.Event == wire.NodeCreated && slices.ContainsFunc(c.tree.itemNodes, namesake) && numbered.MatchString(name) {
+			c.addChange(x, 1)
 		}
 	}
 }
