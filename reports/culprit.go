@@ -13,18 +13,54 @@ import (
 // Line returns the line of the user's module to look at first, with the file's path from the root of the module.
 // That is where the rule is broken, or else the likeliest cause of a stall. The file is empty if no step has a call site.
 func (f Finding) Line() (file string, line int) {
-	if f.Outcome == nil || f.Outcome.History == nil || len(f.Finding.Stack) > 0 { // a panic has its own stack
+	if !f.hasSites() {
 		return "", 0
 	}
-	a := f.Outcome.History.Annotations
-	if a == nil || len(a.Stacks) == 0 {
-		return "", 0
-	}
-	calls := tell(f).firstCalls(a)
+	calls := tell(f).firstCalls(f.Outcome.History.Annotations)
 	if len(calls) == 0 {
 		return "", 0
 	}
 	return calls[0].File, calls[0].Number
+}
+
+// hasSites is false for a panic, which has its own stack.
+func (f Finding) hasSites() bool {
+	if f.Outcome == nil || f.Outcome.History == nil || len(f.Finding.Stack) > 0 {
+		return false
+	}
+	a := f.Outcome.History.Annotations
+	return a != nil && len(a.Stacks) > 0
+}
+
+// moduleMethods are those of a Finding that only this module may call.
+type moduleMethods struct{}
+
+// OffendingCall returns the whole stack around Finding.Line, innermost first: the frames of libraries, and then all of the user's.
+func (moduleMethods) OffendingCall(f Finding) []recorded.Line {
+	if !f.hasSites() {
+		return nil
+	}
+	a, t := f.Outcome.History.Annotations, tell(f)
+	calls := t.firstCalls(a)
+	if len(calls) == 0 {
+		return nil
+	}
+	requests := []*history.Op{t.cause.Culprit().Request}
+	if !t.blames {
+		requests = nil
+	}
+	for _, e := range slices.Backward(t.events) {
+		requests = append(requests, e.op)
+	}
+	for _, op := range requests {
+		if op == nil {
+			continue
+		}
+		if own := a.Stack(a.SiteOf(op.Call)); len(own) > 0 && (own[0] == calls[0] || op == t.cause.Culprit().Request && slices.Contains(own, calls[0])) {
+			return slices.Concat(a.LibraryOf(op.Call), own)
+		}
+	}
+	return calls
 }
 
 // firstCalls returns the line to look at first, and its callers. It is that of a stall's culprit, or else of the step that breaks
@@ -54,7 +90,6 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 // lead names the lines that may be to blame for a stall, whose last step has none, each with its callers and the reason. It is
 // empty for any other finding.
 func (t timeline) lead(f Finding) string {
-	const deepest = 6
 	var b strings.Builder
 	log, opening := f.Outcome.History, "Look first at "
 	var shown []recorded.Line
@@ -63,22 +98,21 @@ func (t timeline) lead(f Finding) string {
 		if !t.blames || len(calls) == 0 || slices.Contains(shown, calls[0]) {
 			continue
 		}
-		var names []string
-		for _, call := range calls[:min(len(calls), deepest)] {
-			names = append(names, lineText(call))
-		}
-		b.WriteString(opening + strings.Join(names, " < "))
+		b.WriteString(opening + callsText(calls))
 		if l.Process != 0 {
 			b.WriteString(", in " + log.HostName(l.Process))
 		}
 		b.WriteString(".\n" + indented(reasonText(log, l), 2))
+		if l.Request != nil && log.Annotations.LibraryOf(l.Request.Call) != nil {
+			b.WriteString("  It was sent by " + callsText(tellingCalls(log.Annotations.LibraryOf(l.Request.Call))) + ".\n")
+		}
 		shown, opening = append(shown, calls[0]), "Then at "
 	}
 	return b.String()
 }
 
 // culpritCalls prefers the line of a request to that of a sleep: where a program waits is mostly right, and what it did about the
-// request was not. A sleep counts if the same function decided on it, or if it is all that is known and no idle one.
+// request was not. A wait counts if the same function decided on it and it is no mere pause, or if it is all that is known and no idle one.
 func culpritCalls(a *recorded.Annotations, c cause.Lead) []recorded.Line {
 	var waits []recorded.Line
 	if c.Wait != nil {
@@ -97,7 +131,7 @@ func culpritCalls(a *recorded.Annotations, c cause.Lead) []recorded.Line {
 		request = c.Last
 	}
 	calls := withoutHelpers(a, request)
-	if len(calls) == 0 || len(waits) > 0 && !c.Wait.Ended && sameFunction(waits[0], calls[0]) {
+	if len(calls) == 0 || len(waits) > 0 && !c.Wait.Ended && !strings.HasSuffix(c.Wait.In, ".sleep") && sameFunction(waits[0], calls[0]) {
 		return waits
 	}
 	return calls

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
@@ -29,6 +30,26 @@ func siteText(a *recorded.Annotations, id recorded.StackID) string {
 		return lineText(calls[0]) + " < " + lineText(calls[2])
 	}
 	return lineText(calls[0]) + " < " + lineText(calls[1])
+}
+
+// libraryText returns " > queue.py:350 LockingQueue._take" for a request that a test has made through a recipe. The test's own
+// line then says little.
+func libraryText(a *recorded.Annotations, request *history.Op) string {
+	own, library := a.Stack(a.SiteOf(request.Call)), a.LibraryOf(request.Call)
+	if len(own) == 0 || len(library) == 0 || !frames.IsTestFile(own[0].File) {
+		return ""
+	}
+	return " > " + lineText(library[0])
+}
+
+// callsText names some calls, the innermost first.
+func callsText(calls []recorded.Line) string {
+	const deepest = 6
+	var names []string
+	for _, call := range calls[:min(len(calls), deepest)] {
+		names = append(names, lineText(call))
+	}
+	return strings.Join(names, " < ")
 }
 
 // tellingCalls leaves out the test that runs the program, and a helper, such as a retry loop, that calls a function's own closure.

@@ -149,6 +149,9 @@ func (n *narrator) finished(events []event) []event {
 			e.Text += n.words.staleBeliefText(e.op)
 		}
 		e.Pos, e.Between, e.Site = e.pos, e.between, siteText(n.log.Annotations, e.Stack)
+		if e.op != nil {
+			e.Site += libraryText(n.log.Annotations, e.op)
+		}
 		e.Step = n.words.named(e.Step)
 	}
 	return events

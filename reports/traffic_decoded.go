@@ -9,7 +9,10 @@ import (
 )
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type keptTraffic = private.Field[decodedTraffic]
+type findingPrivate = private.Field[struct {
+	decodedTraffic
+	moduleMethods
+}]
 
 // decodedTraffic is the capture of a run with its calls. Each format needs them, and decoding costs more than all the rest of a
 // report. So whoever renders several calls Decode once. Reports change nothing in it.
@@ -41,7 +44,7 @@ func (d *decodedTraffic) Decode(f Finding) {
 
 // traffic has no capture if the finding has none, or a damaged one.
 func (f Finding) traffic() *decodedTraffic {
-	d := private.Of(&f)
+	d := &private.Of(&f).decodedTraffic
 	d.Decode(f)
 	return d
 }

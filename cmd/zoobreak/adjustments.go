@@ -3,9 +3,12 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -23,6 +26,7 @@ const adjustmentsEnv = "ZOOBREAK_ADJUSTMENTS"
 // adjustments are what flags change in the scenario of a program or of a file.
 type adjustments struct {
 	Checker  []string `json:"checker,omitempty"`
+	Packages []string `json:"packages,omitempty"`
 	NoFaults bool     `json:"no_faults,omitempty"`
 	InTest   bool     `json:"in_test,omitempty"` // the hunt has --plans
 	Strict   bool     `json:"strict,omitempty"`  // known defects of client libraries are findings
@@ -47,10 +51,21 @@ func (a adjustments) export() error {
 	return os.Setenv(adjustmentsEnv, string(text))
 }
 
+var packageName = regexp.MustCompile(`^[\pL\pN_$]+(\.[\pL\pN_$]+)*$`)
+
 func addAdjustingFlags(c *cobra.Command) {
 	var a adjustments
 	c.Flags().Func("checker", "with a program or a scenario file: the next `word` of a command that has properties of the tree; repeatable", func(word string) error {
 		a.Checker = append(a.Checker, word)
+		return a.export()
+	})
+	c.Flags().Func("packages", "with a program or a scenario file: the `names` of installed Java or Python packages under test, with commas", func(names string) error {
+		for name := range strings.SplitSeq(names, ",") {
+			if name = strings.TrimSpace(name); !packageName.MatchString(name) {
+				return fmt.Errorf("%q is no name of a package, such as io.seata or kazoo.recipe", name)
+			}
+			a.Packages = append(a.Packages, name)
+		}
 		return a.export()
 	})
 	limit := func(to *time.Duration) func(string) error {
@@ -95,6 +110,9 @@ func adjustingFlags() (flags []string) {
 	for _, word := range a.Checker {
 		flags = append(flags, "--checker="+word)
 	}
+	if len(a.Packages) > 0 {
+		flags = append(flags, "--packages="+strings.Join(a.Packages, ","))
+	}
 	if a.MinSession != 0 {
 		flags = append(flags, "--min-session="+a.MinSession.String())
 	}
@@ -128,6 +146,9 @@ func adjust(d described) error {
 		private.Of(s).Limits.LongestOutage = clock.Span(a.LongestOutage)
 	}
 	private.Of(s).Thorough = private.Of(s).Thorough || a.isThorough() && d.runsPrograms()
+	if s.System != nil {
+		s.System.Packages = a.Packages
+	}
 	if a.NoFaults {
 		private.Of(s).RemoveFaults(s)
 	}
@@ -146,6 +167,9 @@ func admitAdjustments(s *scenarios.Scenario) error {
 	}
 	if _, isRead := source(s); !isRead && (a.LongestOutage != 0 || a.Thorough) {
 		return usage("--longest-outage and --with thorough go with a program or a scenario file; %s is neither", s.Name)
+	}
+	if len(a.Packages) > 0 && s.System == nil {
+		return usage("--packages goes with a program, or a scenario file that has roles; %s is neither", s.Name)
 	}
 	if len(a.Checker) > 0 && len(private.Of(s).Sources) == 0 {
 		return usage("--checker goes with a program, or a scenario file that has roles; %s is neither", s.Name)

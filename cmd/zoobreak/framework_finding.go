@@ -106,19 +106,13 @@ func stackOfFailedTest(f reports.Finding) []rec.Line {
 	return nil
 }
 
-// callSiteOf returns the line that reports point at, if there is one.
-func callSiteOf(f reports.Finding) []rec.Line {
-	file, number := f.Line()
-	if file == "" {
-		return nil
+// callSiteOf returns the stack of the call that reports point at, if there is one.
+func callSiteOf(f reports.Finding) (stack []rec.Line) {
+	for _, l := range private.Of(&f).OffendingCall(f) {
+		l.Function = qualified(l)
+		stack = append(stack, l)
 	}
-	for _, l := range slices.Concat(f.Outcome.History.Annotations.Stacks...) {
-		if l.File == file && l.Number == number {
-			l.Function = qualified(l)
-			return []rec.Line{l}
-		}
-	}
-	return nil
+	return stack
 }
 
 var packageClause = regexp.MustCompile(`(?m)^\s*package\s+([\pL\pN_$.]+)`)

@@ -107,6 +107,9 @@ func (f *Found) noteSites() {
 		f.noteOnce(fmt.Sprintf("At %s an exception ended a task of an executor in %s, and nobody read it: %s, at %s:%d %s.",
 			e.At, log.HostName(e.Client), exception, path.Base(l.File), l.Number, l.Function))
 	}
+	for _, name := range a.UnseenPackages {
+		f.noteOnce(fmt.Sprintf("No stack had a frame of the package %s. Check its name.", name))
+	}
 	for i, u := range a.Unread {
 		if !slices.ContainsFunc(a.Unread[:i], func(o recorded.Unread) bool { return o.Reason == u.Reason }) {
 			f.noteOnce(fmt.Sprintf("The steps of %s name no lines, because %s.", log.HostName(u.Client), u.Reason))

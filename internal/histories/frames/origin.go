@@ -18,6 +18,11 @@ const Deadlock = "deadlock"
 // IsUsers reports whether a frame may be in the user's code. That of a Java library which is not listed here counts too.
 func IsUsers(s history.Site) bool { return s.Origin == history.InLibrary || s.Origin == history.InTest }
 
+// IsTestFile reports whether a file of Java or Python is named as test runners expect.
+func IsTestFile(file string) bool { return testFile.MatchString(path.Base(file)) }
+
+var testFile = regexp.MustCompile(`^(test_.*|.*_test)\.py$|^(Test[A-Z].*|.*(Tests?|TestCase|IT))\.(java|kt|scala|groovy)$`)
+
 // javaLibraries are the packages that commonly stand between a user's code and the JDK.
 var javaLibraries = []string{
 	"javax.", "jakarta.", "com.sun.", "kotlin.", "kotlinx.", "scala.", "clojure.", "groovy.", "org.codehaus.groovy.",

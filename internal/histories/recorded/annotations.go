@@ -24,6 +24,8 @@ type Annotations struct {
 
 	Unread     []Unread    `json:"unread,omitempty"`
 	TaskErrors []TaskError `json:"task_errors,omitempty"`
+	// UnseenPackages are those that the test has named as its own, and that no stack has had.
+	UnseenPackages []string `json:"unseen_packages,omitempty"`
 }
 
 // Unread says why a process lacks call sites.
@@ -72,6 +74,8 @@ type Site struct {
 	Stack    StackID `json:"stack"`
 	// Inherited says that a library made it in the background, and that Stack is the call which started that work.
 	Inherited bool `json:"inherited,omitempty"`
+	// Library has the frames of libraries between Stack and ZooKeeper's client, such as those of a recipe.
+	Library StackID `json:"library,omitempty"`
 }
 
 // Sleep is a time in which a goroutine or a thread was blocked at the same place whenever its stack was taken.
@@ -130,13 +134,18 @@ func (a *Annotations) Request(call uint64) *RequestDetail {
 }
 
 // SiteOf returns the call site of the operation or fact at a position, or 0.
-func (a *Annotations) SiteOf(position uint64) StackID {
+func (a *Annotations) SiteOf(position uint64) StackID { return a.siteAt(position).Stack }
+
+// LibraryOf returns the frames of libraries through which the operation at a position was made, or nil.
+func (a *Annotations) LibraryOf(position uint64) []Line { return a.Stack(a.siteAt(position).Library) }
+
+func (a *Annotations) siteAt(position uint64) Site {
 	if a == nil {
-		return 0
+		return Site{}
 	}
 	i := sort.Search(len(a.Sites), func(i int) bool { return a.Sites[i].Position >= position })
 	if i == len(a.Sites) || a.Sites[i].Position != position {
-		return 0
+		return Site{}
 	}
-	return a.Sites[i].Stack
+	return a.Sites[i]
 }

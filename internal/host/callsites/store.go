@@ -23,7 +23,8 @@ type Store struct {
 // Site is the user's calls that led to a step, innermost first.
 type Site struct {
 	Lines     []recorded.Line
-	Inherited bool // see recorded.Site
+	Inherited bool            // see recorded.Site
+	Library   []recorded.Line // likewise
 }
 
 // NewStore returns an empty one.
@@ -47,7 +48,7 @@ func (s *Store) Annotate(a *recorded.Annotations) {
 	for _, position := range slices.Sorted(maps.Keys(s.sites)) {
 		site := s.sites[position]
 		if id := s.Keep(a, site.Lines); id != 0 {
-			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id, Inherited: site.Inherited})
+			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id, Inherited: site.Inherited, Library: s.Keep(a, site.Library)})
 		}
 	}
 }

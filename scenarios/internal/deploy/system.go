@@ -53,6 +53,8 @@ type System struct {
 	Compose *Compose
 	// HasGoClients says that a test has added clients that are Go functions. They take no part in the start.
 	HasGoClients bool
+	// Packages names the jars and installed packages whose lines reports show as the user's.
+	Packages []string
 	// Warnings are the likely mistakes in the file.
 	Warnings []error
 	// FixedDuration is the file's duration under the rule FixedDefaultDuration.

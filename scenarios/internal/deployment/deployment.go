@@ -116,7 +116,11 @@ func New(w World, s *resolved.Scenario, p *resolved.Plan, o Options) *Deployment
 		d.budget = budget.New(budget.Default)
 	}
 	if o.Sites {
-		d.sites = processes.New(d.log, d.now)
+		var packages []string
+		if s.System != nil {
+			packages = s.System.Packages
+		}
+		d.sites = processes.New(d.log, d.now, packages)
 	}
 	d.beginCapture()
 	d.watchClaims()

@@ -17,11 +17,16 @@ type Collector struct {
 	store   *callsites.Store
 	sources sources
 	guests  []*Guest
+	tested  []testedPackage
 }
 
-// New returns the collector of the run that writes a log.
-func New(log *history.Log, now func() clock.Instant) *Collector {
-	return &Collector{log: log, now: now, store: callsites.NewStore()}
+// New returns the collector of the run that writes a log. Packages are those that the test has named as its own.
+func New(log *history.Log, now func() clock.Instant, packages []string) *Collector {
+	c := &Collector{log: log, now: now, store: callsites.NewStore()}
+	for _, name := range packages {
+		c.tested = append(c.tested, testedPackage{name: name})
+	}
+	return c
 }
 
 // Guest is a client or a server, through all its incarnations.
@@ -108,6 +113,11 @@ func (c *Collector) Annotate(a *recorded.Annotations) {
 		g.placeRequests()
 	}
 	c.store.Annotate(a)
+	for _, p := range c.tested {
+		if !p.seen {
+			a.UnseenPackages = append(a.UnseenPackages, p.name)
+		}
+	}
 	for _, g := range c.guests {
 		for _, s := range g.sleeps {
 			s.Stack = c.store.Keep(a, s.lines)

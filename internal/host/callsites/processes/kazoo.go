@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 	"github.com/zoobreak/zoobreak/wire"
@@ -14,6 +15,8 @@ type kazoo struct {
 	*Process
 	queued   map[uint64]callsites.Site // by request
 	stopping callsites.Site            // of the latest call that closes a session
+	// closures has the lines from which each nested function of a recipe was called. They are nil if there were several.
+	closures map[string][]recorded.Line
 }
 
 // isKazoo reports whether a frame is of a method in one of its files. Before Python 3.11 a frame does not name the class.
@@ -35,6 +38,7 @@ func (k *kazoo) stopped(t remote.Thread, mayWake bool) {
 		return
 	}
 	site, library := k.siteOf(stack, k.carriers)
+	site = k.followClosure(site, library)
 	var resultClass uint64
 	for _, f := range library {
 		if isKazoo(f, "client.py", "_call") { // its arguments are the client, the request and the result
@@ -51,6 +55,26 @@ func (k *kazoo) stopped(t remote.Thread, mayWake bool) {
 			k.passToResults(site, f, resultClass)
 		}
 	}
+}
+
+// followClosure gives a watcher that is nested in a recipe's method the line that called that method. Its receiver only knows
+// the latest call of any method.
+func (k *kazoo) followClosure(site callsites.Site, library []remote.Frame) callsites.Site {
+	for _, f := range library {
+		if isMethod(f) || !strings.Contains(f.File, "kazoo/recipe/") {
+			continue
+		}
+		switch lines, known := k.closures[f.Function]; {
+		case site.Inherited && lines != nil:
+			site.Lines = lines
+		case site.Inherited:
+		case !known:
+			k.closures[f.Function] = site.Lines
+		case !slices.Equal(lines, site.Lines):
+			k.closures[f.Function] = nil
+		}
+	}
+	return site
 }
 
 // carriers returns a receiver, or the result that a callback gets, which may follow a path. A function that is nested in the

@@ -20,6 +20,9 @@ func (g *Guest) isUsers(s history.Site) bool {
 	switch {
 	case s.Origin == history.InStandard || s.Origin == history.InSimulator:
 		return false
+	case g.isTested(s) && !isSynthetic(s):
+		g.inProject = g.inProject || isOfJava(s) && g.sources.findJava(s) != ""
+		return true
 	case !isOfJava(s):
 		return frames.IsUsers(s) && s.Line > 0
 	case isSynthetic(s):

@@ -20,13 +20,18 @@ type object struct {
 // Carriers returns the objects of a frame that may have some.
 func (p *Process) siteOf(stack []remote.Frame, carriers func(remote.Frame) []uint64) (site callsites.Site, library []remote.Frame) {
 	sites := sitesOf(stack)
+	p.noteTested(sites)
 	if first := p.firstOfUser(sites); first < len(stack) {
-		return callsites.Site{Lines: p.userLines(sites)}, stack[:first]
+		return callsites.Site{Lines: p.userLines(sites), Library: p.libraryLines(sites[:first])}, stack[:first]
 	}
 	for _, f := range stack {
 		for _, address := range carriers(f) {
 			if o, known := p.origins[address]; known && o.class == p.runtime.ClassOf(address) {
-				return callsites.Site{Lines: o.site.Lines, Inherited: true}, stack
+				site = callsites.Site{Lines: o.site.Lines, Inherited: true, Library: p.libraryLines(sites)}
+				if site.Library == nil { // the client itself sends what a recipe has queued
+					site.Library = o.site.Library
+				}
+				return site, stack
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
@@ -90,7 +91,7 @@ func (p *Process) attach(maps string) {
 		if python == nil {
 			remote.Fail("its Python is not a CPython from 3.8 to 3.14")
 		}
-		p.runtime, p.libraries = python, &kazoo{Process: p, queued: map[uint64]callsites.Site{}}
+		p.runtime, p.libraries = python, &kazoo{Process: p, queued: map[uint64]callsites.Site{}, closures: map[string][]recorded.Line{}}
 	}
 	p.problem = ""
 }
