@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/givingup"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -34,7 +35,7 @@ func (set *CheckerSet) allowGivingUp(log *history.Log, out *outcome.Outcome) {
 const longestUsualOutage = clock.Span(64 * time.Second)
 
 // isHarsh reports whether a fault is a long outage, or begins after the usual duration. A program may give up at those.
-// A custom fault is neither, because the test asks to survive it.
+// A custom fault is neither, because the test asks to survive it. Nor is an outage long that the test says it must survive.
 func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 	f, p := span.On.Fault, set.plan
 	i := slices.IndexFunc(p.Faults, func(c fault.Clause) bool {
@@ -43,14 +44,16 @@ func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 	if i < 0 {
 		return false, false
 	}
+	required := private.Of(set.scenario).Limits.LongestOutage
 	if longest, found := p.longestCut(); found && patterns.OutlastsRetries(p.Faults[i]) {
 		// It keeps its role when shrinking has made it short. Its pattern adds short faults before and after it.
-		return p.Faults[i].For == longest.For, f.At > longest.At
+		harsh := longest.For > required
+		return harsh && p.Faults[i].For == longest.For, harsh && f.At > longest.At
 	}
 	if p.rules().OnlyLongCutsExcuse {
 		return false, false
 	}
-	return f.For > longestUsualOutage && deniesService(span, p.Servers), f.At > clock.Span(set.scenario.Duration)
+	return f.For > max(longestUsualOutage, required) && deniesService(span, p.Servers), f.At > clock.Span(set.scenario.Duration)
 }
 
 // longestCut returns the outage that was drawn to outlast the retries of libraries, if the plan has one.

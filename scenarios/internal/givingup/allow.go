@@ -119,8 +119,8 @@ func (j *judge) bestOf(explains func(quitter) proof) (best excuse) {
 }
 
 const (
-	retryRemedy = "if the program must outlast such a fault, let it retry; the same fault as a custom one makes this a finding"
-	doubtRemedy = "check whether the program is wrong; the same fault as a custom one makes this a finding"
+	retryRemedy = "if the program must outlast such a fault, let it retry; to make this a finding, state the longest outage that it must survive, or add a custom fault"
+	doubtRemedy = "check whether the program is wrong; to make this a finding, state the longest outage that it must survive, or add a custom fault"
 )
 
 func (j *judge) warning(f outcome.Finding, e excuse) history.Warning {
