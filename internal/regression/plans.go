@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
@@ -59,6 +60,11 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 	p.Found, p.Decides = campaign.Seen(s, c.Plan, c.Outcome, c.Finding), c.State == campaign.Fails && t.Expect == ""
 	p.Found.Reproduced, p.Found.Of, p.Found.Variants = 1, 1, 1
 	t.weighFindings(&p)
+	for _, w := range c.Exact.Warnings { // these stand for findings, so a plan that passes must not be silent about them
+		if w.Kind == optional.GaveUp || w.Kind == optional.LoggedError {
+			p.Warnings = append(p.Warnings, printable.Sprintf("in a saved plan, %s; %s", w.Message, w.Remedy))
+		}
+	}
 	return p
 }
 

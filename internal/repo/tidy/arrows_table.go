@@ -212,6 +212,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/internal/givingup", to("internal/histories/factkind internal/histories/frames internal/histories/held internal/histories/optional"), "reads the failed calls and the errors in a history"},
 	{"scenarios/internal/givingup", to("internal/histories/recorded internal/histories/usermodel"), "knows what a user's properties and models wait for"},
 	{"scenarios", to("scenarios/internal/givingup"), "says at which faults a program may give up"},
+	{"internal/regression", to("internal/histories/optional"), "tells of the warnings that stand for findings in a saved plan"},
 	{"scenarios/internal/runchecks", to("internal/histories/frames"), "finds programming errors in the output"},
 	{"scenarios/internal/runchecks", to("internal/host/supervisor"), "describes the dependency that a server has missed"},
 	{"internal/host/trap", to("internal/engine"), "a stored plan keeps the behavior of its engine"},
