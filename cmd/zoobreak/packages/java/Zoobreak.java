@@ -103,6 +103,24 @@ public final class Zoobreak {
         /** Says whether the program must exit by itself, as it must by default, or runs until SIGTERM. */
         public Hunt finish(boolean must) { command.set("finish", Boolean.toString(must)); return this; }
 
+        /** Adds all that production can do, over minutes. The option zoobreak.thorough does so for every hunt. */
+        public Hunt thorough() { return flags("--with=thorough"); }
+
+        /** Sets the longest that a fault lasts. */
+        public Hunt longestOutage(Duration time) { return limit("longest-outage", time); }
+
+        /** Sets the shortest session timeout that the servers grant. */
+        public Hunt minSession(Duration timeout) { return limit("min-session", timeout); }
+
+        /** Sets the longest session timeout that the servers grant. */
+        public Hunt maxSession(Duration timeout) { return limit("max-session", timeout); }
+
+        /** Names the packages in jars that are under test, so that reports name their lines as they do yours. */
+        public Hunt packages(String... names) { command.set("packages", String.join(",", names)); return this; }
+
+        /** Runs the program as the clients of a scenario file's servers too. */
+        public Hunt servers(Path scenario) { command.set("servers", scenario.toString()); return this; }
+
         /** Adds flags that go with a program, such as "--with", "pauses". */
         public Hunt flags(String... words) { command.flags(words); return this; }
 
@@ -120,6 +138,8 @@ public final class Zoobreak {
          * A hunt that cannot be set up throws an IllegalStateException.
          */
         public void run() throws IOException, InterruptedException { command.execute(); }
+
+        private Hunt limit(String flag, Duration time) { command.set(flag, time.toMillis() + "ms"); return this; }
     }
 
     /** The process begins to wait for a lock. */
@@ -284,6 +304,11 @@ public final class Zoobreak {
     /** Some process must call happened with this name and id in time. The id is unique among those of the name. */
     public static void within(String name, String id, Duration limit) { declare("within", quote(name), quote(text(id)), limit.toNanos() + "ns"); }
 
+    /** Like within, but faults do not stop the clock, as for the timeout of a call. */
+    public static void withinDuringFaults(String name, String id, Duration limit) {
+        declare("within", quote(name), quote(text(id)), limit.toNanos() + "ns", "during-faults");
+    }
+
     /** Meets that deadline. */
     public static void happened(String name, String id) { declare("happened", quote(name), quote(text(id))); }
 
@@ -441,8 +466,8 @@ public final class Zoobreak {
 
         void seeds(int count) { seeds = count; }
 
-        /** Sets a flag that has one value. */
-        void set(String flag, String value) { settings.put(flag, value); }
+        /** Sets a flag that has one value. An empty one leaves zoobreak's default. */
+        void set(String flag, String value) { settings.compute(flag, (same, former) -> value.isEmpty() ? null : value); }
 
         void flags(String... words) { Collections.addAll(flags, words); }
 
@@ -484,6 +509,9 @@ public final class Zoobreak {
             command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
             Stream.of("shrink", "workers").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
             Stream.of("no-faults", "keep-going").filter(options::isOn).forEach(option -> command.add("--" + option));
+            if (options.isOn("thorough")) {
+                command.add("--with=thorough");
+            }
             command.add("--");
             command.addAll(program);
             Result result = Command.run(command, environment, name.toString());

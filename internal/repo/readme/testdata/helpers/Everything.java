@@ -39,6 +39,7 @@ class Everything {
         atMostOnce("/q");
         eventually("I am listed", false);
         within("a job is done", "job 1", Duration.ofSeconds(2));
+        withinDuringFaults("a call returns", "call 1", Duration.ofSeconds(2));
         happened("a job is done", "job 1");
         leads(2);
         follows();

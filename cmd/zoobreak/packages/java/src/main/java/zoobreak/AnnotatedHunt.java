@@ -85,6 +85,7 @@ final class AnnotatedHunt {
         UnusedProperties.warnOfThoseNear(nesting, properties);
         warnOfMissingParameters(properties, handover);
         addFaults(hunt);
+        addSettings(hunt);
         addVerdicts(hunt);
         hunt.flags(options.flags());
         Result result = hunt.execute();
@@ -141,12 +142,7 @@ final class AnnotatedHunt {
     }
 
     private void addScenario(HuntCommand hunt, Handover handover) {
-        Path inModule = Build.moduleOf(testClass).resolve(options.scenario());
-        Path file = Files.isRegularFile(Paths.get(options.scenario())) ? Paths.get(options.scenario()) : Build.fromHere(inModule);
-        if (!Files.isRegularFile(file)) {
-            throw new ExtensionConfigurationException("zoobreak: there is no scenario file " + inModule);
-        }
-        hunt.runs(Collections.singletonList(file.toString()));
+        hunt.runs(Collections.singletonList(scenarioFile(options.scenario())));
         hunt.shareClassPath();
         if (options.clients() != HuntExtension.DEFAULT_CLIENTS) {
             hunt.set("clients", Integer.toString(options.clients())); // zoobreak refuses it, and says where it belongs
@@ -168,6 +164,7 @@ final class AnnotatedHunt {
         addIf(hunt, options.slowness(), "--with=slowness");
         addIf(hunt, options.moves(), "--with=moves");
         addIf(hunt, options.dataLoss(), "--with=data-loss");
+        addIf(hunt, options.thorough(), "--with=thorough");
         addIf(hunt, options.apache(), "--apache");
         for (String path : options.writes()) {
             hunt.flags("--writes=" + path);
@@ -179,6 +176,27 @@ final class AnnotatedHunt {
             }
             addIf(hunt, options.scenario().isEmpty(), "--env=" + parts[0]); // a scenario file lists those that it passes on
         }
+    }
+
+    private void addSettings(HuntCommand hunt) {
+        hunt.set("longest-outage", options.longestOutage());
+        hunt.set("min-session", options.minSession());
+        hunt.set("max-session", options.maxSession());
+        hunt.set("packages", String.join(",", options.packages()));
+        if (!options.servers().isEmpty()) {
+            hunt.set("servers", scenarioFile(options.servers()));
+            hunt.shareClassPath();
+        }
+    }
+
+    /** Earlier releases looked only in the working directory. */
+    private String scenarioFile(String name) {
+        Path inModule = Build.moduleOf(testClass).resolve(name);
+        Path file = Files.isRegularFile(Paths.get(name)) ? Paths.get(name) : Build.fromHere(inModule);
+        if (!Files.isRegularFile(file)) {
+            throw new ExtensionConfigurationException("zoobreak: there is no scenario file " + inModule);
+        }
+        return file.toString();
     }
 
     private static void addIf(HuntCommand hunt, boolean wanted, String flag) {

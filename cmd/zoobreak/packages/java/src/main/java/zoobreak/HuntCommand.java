@@ -36,8 +36,8 @@ final class HuntCommand {
 
     void seeds(int count) { seeds = count; }
 
-    /** Sets a flag that has one value. */
-    void set(String flag, String value) { settings.put(flag, value); }
+    /** Sets a flag that has one value. An empty one leaves zoobreak's default. */
+    void set(String flag, String value) { settings.compute(flag, (same, former) -> value.isEmpty() ? null : value); }
 
     void flags(String... words) { Collections.addAll(flags, words); }
 
@@ -79,6 +79,9 @@ final class HuntCommand {
         command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
         Stream.of("shrink", "workers").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
         Stream.of("no-faults", "keep-going").filter(options::isOn).forEach(option -> command.add("--" + option));
+        if (options.isOn("thorough")) {
+            command.add("--with=thorough");
+        }
         command.add("--");
         command.addAll(program);
         Result result = Command.run(command, environment, name.toString());

@@ -45,6 +45,24 @@ public @interface ZoobreakTest {
     /** The ensemble also comes back empty, or from an old backup. */
     boolean dataLoss() default false;
 
+    /** Adds all that production can do, over minutes. The option zoobreak.thorough does so for every test. */
+    boolean thorough() default false;
+
+    /** The longest that a fault lasts, such as "30s". */
+    String longestOutage() default "";
+
+    /** The shortest session timeout that the servers grant, such as "4s". */
+    String minSession() default "";
+
+    /** The longest session timeout that the servers grant, such as "60s". */
+    String maxSession() default "";
+
+    /** The packages in jars that are under test, so that reports name their lines as they do yours. */
+    String[] packages() default {};
+
+    /** A scenario file, relative to the module, whose servers run beside ZooKeeper. The method runs as their clients. */
+    String servers() default "";
+
     /** Runs Apache ZooKeeper's servers in place of the built-in ones. */
     boolean apache() default false;
 

@@ -55,6 +55,12 @@ public final class Samples {
         }
     }
 
+    /** It has the settings that have no default here. */
+    public static class Limits {
+        @ZoobreakTest(thorough = true, longestOutage = "30s", minSession = "4s", maxSession = "1m", packages = {"a.b", "c"}, servers = "pom.xml")
+        void hunts() {}
+    }
+
     /** Its cases would share a folder if only their letters counted. */
     public static class Cases {
         @ZoobreakTest

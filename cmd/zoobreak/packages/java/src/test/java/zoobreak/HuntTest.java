@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -52,6 +53,16 @@ class HuntTest {
         assertFalse(flags.toString().contains("secret"));
         assertEquals(Collections.emptyList(), flags("--checker"));
         assertEquals(Collections.emptyList(), Samples.CALLS);
+    }
+
+    @Test
+    void onlyTheLimitsThatATestSetsBecomeFlags() throws Exception {
+        run(Samples.Options.class);
+        assertFalse(flags("--").toString().matches(".*(thorough|--longest-outage|-session|--packages|--servers).*"));
+        run(Samples.Limits.class);
+        Zoobreak.hunt(Paths.get("a.yaml")).longestOutage(Duration.ofSeconds(5)).run();
+        assertTrue(flags("--").containsAll(Arrays.asList("--with=thorough", "--longest-outage=30s", "--min-session=4s", "--max-session=1m",
+            "--packages=a.b,c", "--servers=pom.xml", "--longest-outage=5000ms")), flags("--").toString());
     }
 
     @Test
