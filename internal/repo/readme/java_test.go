@@ -62,6 +62,7 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	x.expect(commandOf(t, javaTutorial, "mvn test -D"), 0, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0")
 
 	x.write("src/test/java/TasksTest.java", strings.TrimSuffix(test, "}\n")+"\n"+code[2]+"}\n")
+	require.Contains(t, document(t, javaTutorial), "\n    mvn test\n")
 	out, exit := x.sh("mvn test")
 	require.Equal(t, 1, exit, out)
 	requireShown(t, blocksOf(t, javaTutorial, "text")[0], out)
@@ -70,7 +71,7 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	x.expect(replay[1], 1, "aTaskHasOneWorker")
 
 	x.write("src/main/java/Tasks.java", patched(t, service, blocksOf(t, javaTutorial, "diff")[0]))
-	out, exit = x.sh("mvn test -Dzoobreak.seeds=3")
+	out, exit = x.sh("mvn test")
 	require.Equal(t, 0, exit, out)
 	require.Contains(t, out, "everyTaskIsDone")
 	require.Contains(t, out, "zoobreak-plans/TasksTest/tasks/", "the saved plan runs too")
@@ -85,7 +86,8 @@ func TestMavenRunsEachKindOfTest(t *testing.T) {
 	out, exit := x.sh("mv *.java src/test/java && mvn test -Dzoobreak.shrink=0 -Dapp.password=hunter2 -DargLine=--add-opens=java.base/java.lang=ALL-UNNAMED")
 	require.Equal(t, 1, exit, out)
 	for _, want := range []string{
-		"Tests run: 7, Failures: 1, Errors: 1, Skipped: 0", "KindsTest.failsAfterTheEnd:", "too late", "nothing checks the property unused",
+		"Tests run: 9, Failures: 2, Errors: 1, Skipped: 0", "KindsTest.failsAfterTheEnd:", "too late", "nothing checks the property unused",
+		"exits with 0 before the test has ended",
 	} {
 		require.Contains(t, out, want)
 	}
@@ -112,6 +114,8 @@ func TestMavenPackagesTheArtifact(t *testing.T) {
 	require.NoError(t, err, out)
 	x.expect("jar xf dist/zoobreak-1.2.3-rc.4.jar && cmp META-INF/zoobreak/zoobreak /bin/true && ls zoobreak", 0, "ZoobreakTest.class")
 	require.FileExists(t, filepath.Join(x.dir, "META-INF/zoobreak/THIRD-PARTY"))
+	x.expect("jar tf dist/maven/zoobreak-1.2.3-rc.4-sources.jar", 0, "zoobreak/Zoobreak.java")
+	x.expect("jar tf dist/maven/zoobreak-1.2.3-rc.4-javadoc.jar", 0, "zoobreak/ZoobreakTest.html")
 	x.expect("cat dist/zoobreak-1.2.3-rc.4.pom", 0, "<version>1.2.3-rc.4</version>")
 }
 

@@ -32,7 +32,7 @@ func TestTheClusterOfTheREADME(t *testing.T) {
 	x := openTutorial(t, page, "redis-server --version")
 	x.write("redis.yaml", x.blocks[0])
 	x.expect(commandOf(t, page, "zoobreak run"), 0, "Ready to accept connections")
-	x.expect(commandOf(t, page, "zoobreak hunt")+" --shrink 0", 1, "SET-lost")
+	x.expect(commandOf(t, page, "zoobreak hunt"), 1, "SET-lost")
 	x.expect("zoobreak replay zoobreak-out/redis-set-lost-* -- redis.yaml", 1, "\nreproduced:")
 	if _, code := x.sh("which tshark"); code == 0 {
 		x.expect(strings.Replace(commandOf(t, "docs/reports.md", "tshark"), "FINDING", "zoobreak-out/redis-set-lost-*", 1), 0, "redis1")

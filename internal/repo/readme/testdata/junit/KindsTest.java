@@ -62,6 +62,11 @@ class KindsTest {
         }
     }
 
+    @ZoobreakTest(clients = 1, seeds = 1, flags = "--no-faults")
+    void exitsEarly() {
+        Runtime.getRuntime().halt(0);
+    }
+
     @ZoobreakTest(clients = 1, seeds = 1)
     void failsAfterTheEnd(Client me) throws Exception {
         me.awaitEnd();
