@@ -33,6 +33,7 @@ var unraced = map[string]string{
 	"internal/regression":                    "it starts no goroutine",
 	"internal/host/readset":                  "it starts no goroutine",
 	"internal/host/callsites/goroutines":     "it starts no goroutine",
+	"internal/host/callsites/processes":      "it starts no goroutine",
 	"internal/host/callsites/remote":         "it starts no goroutine",
 	"internal/host/inputs":                   "it starts no goroutine",
 	"internal/host/container":                "it starts no goroutine",
