@@ -45,7 +45,7 @@ func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *his
 // ExitedCleanly fails a test that has begun and not ended. The exit code 0 is no evidence that it has reached its assertions.
 func (r *TestReport) ExitedCleanly(now clock.Instant) {
 	if r.unfinished != "" {
-		r.Declare(testFailed+r.unfinished+" EarlyExit the%20process%20exits%20with%200%20before%20the%20test%20has%20ended", now)
+		r.Declare(testFailed+r.unfinished+" "+wordline.Join("EarlyExit", "the process exits with 0 before the test has ended"), now)
 	}
 }
 
