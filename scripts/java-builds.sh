@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# Runs the project in java-builds/ with several JDKs, versions of JUnit and build tools. In each, one test must pass, and another
+# must fail at the right line of another module, and again by the command that it prints. It needs the installed Java library,
+# mvn, gradle 8 or later, and the homes of three JDKs in JAVA8, JAVA17 and JAVA25. Arguments select rows, such as gradle or 25.
+set -euo pipefail
+
+rows=('gradle 8 5.13.4' 'maven 25 5.13.4' 'kotlin 17 6.0.1')
+project=$(cd "$(dirname "$0")" && pwd)/java-builds
+export GRADLE_OPTS=-Dorg.gradle.daemon=false
+
+# offline runs a command line with only a loopback network, so that no simulated address can reach a real one.
+offline() { unshare -rn bash -c "ip link set lo up && $1"; }
+
+# expect FILE PATTERN...
+expect() {
+  local pattern
+  for pattern in "${@:2}"; do
+    grep -qE -- "$pattern" "$1" || { tail -60 "$1"; echo "missing: $pattern"; return 1; }
+  done
+}
+
+# prepare fetches the dependencies, turns the tool's network off, and sets the command of the tests.
+prepare() {
+  local home=JAVA$java
+  : "${!home:?set $home to the home of that JDK}"
+  if [ "$tool" = gradle ]; then
+    printf '%s\n' "junit=$junit" "jdk=${!home}" >gradle.properties
+    gradle -q fetch
+    echo 'gradle.startParameter.offline = true' >>settings.gradle
+    command='gradle hunts'
+  else
+    mkdir .mvn
+    printf '%s\n' "-Djunit.version=$junit" "-Djvm=${!home}/bin/java" --batch-mode >.mvn/maven.config
+    command="mvn test -P$tool"
+    $command -q -Dgroups=nothing
+    echo --offline >>.mvn/maven.config
+  fi
+}
+
+check() {
+  local command replay finding='Orders\.java:9'
+  prepare >log 2>&1 || { cat log; return 1; }
+  offline "ZOOBREAK_NO_FAULTS=1 $command" >log 2>&1 || true
+  expect log 'readsItsNode: pass' 'placesOrders: fail' "$finding.*breaks the rule here" "runs on Java $java\$" || return
+  [ -f "$(sed -n 's/^ *Report: *//p' log)" ] || { echo 'the report does not open'; return 1; }
+  replay=$(sed -n 's/^ *To reproduce: *//p' log)
+  offline "$replay" >log 2>&1 && { echo "this passes: $replay"; return 1; }
+  expect log 'placesOrders: fail' "$finding"
+}
+
+work=$(mktemp -d -p /var/tmp)
+trap 'rm -rf "$work"' EXIT
+wrong=0
+for row in "${rows[@]}"; do
+  for word; do [[ " $row " == *" $word "* ]] || continue 2; done
+  read -r tool java junit <<<"$row"
+  cp -R "$project" "$work/${row// /-}"
+  if (cd "$work/${row// /-}" && check); then result=ok; else result=WRONG wrong=1; fi
+  echo "$result: $tool, Java $java, JUnit $junit"
+done
+exit $wrong

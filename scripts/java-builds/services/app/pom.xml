@@ -1,0 +1,35 @@
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.example</groupId><artifactId>shop</artifactId><version>1</version><relativePath>../..</relativePath></parent>
+  <artifactId>app</artifactId>
+  <dependencies>
+    <dependency><groupId>org.example</groupId><artifactId>core</artifactId><version>1</version></dependency>
+  </dependencies>
+  <!-- No test runs without a profile, so a replay must keep it. -->
+  <profiles>
+    <profile>
+      <id>none</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+    <profile><id>maven</id></profile>
+    <profile>
+      <id>kotlin</id>
+      <dependencies>
+        <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>2.2.21</version></dependency>
+        <dependency><groupId>org.jetbrains.kotlinx</groupId><artifactId>kotlinx-coroutines-core-jvm</artifactId><version>1.10.2</version></dependency>
+      </dependencies>
+      <build><plugins>
+        <plugin>
+          <artifactId>maven-compiler-plugin</artifactId>
+          <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
+        </plugin>
+        <plugin>
+          <groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-maven-plugin</artifactId><version>2.2.21</version>
+          <configuration><sourceDirs><sourceDir>src/test/kotlin</sourceDir></sourceDirs></configuration>
+          <executions><execution><goals><goal>test-compile</goal></goals></execution></executions>
+        </plugin>
+      </plugins></build>
+    </profile>
+  </profiles>
+</project>
