@@ -27,13 +27,13 @@ func TestWhatIsExpected(t *testing.T) {
 	t.Setenv("ZOOTEST_FIXED", "1")
 	passed, output = victim(t, dir, "^Expected$")
 	require.False(t, passed)
-	require.Contains(t, output, `"ME-effect: update lost with a live session" is expected, and did not show in 3 runs`)
+	require.Contains(t, output, `"ME-effect: update lost with a live session" is expected, and did not show in 3 `)
 }
 
 // A test may hunt fewer seeds than is usual, but a flag counts more.
 func TestFewSeeds(t *testing.T) {
 	_, output := victim(t, t.TempDir(), "^Few$", "-zoobreak.seeds=")
-	require.Contains(t, output, "2 runs, 0 of them vacuous")
+	require.Regexp(t, `\b2 (runs|seeds \(\d+ runs\)), 0 of them vacuous`, output)
 	_, output = victim(t, t.TempDir(), "^Few$")
-	require.Contains(t, output, "3 runs, 0 of them vacuous")
+	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous`, output)
 }

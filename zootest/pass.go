@@ -33,7 +33,7 @@ func (h *hunt) pass(r *regression.Result) {
 	}
 	text += clean(s)
 	accepted, unused := r.Acceptances()
-	for _, line := range append(r.Seeds.Tried(h.inFull(), h.verbose), accepted...) {
+	for _, line := range slices.Concat(r.Seeds.Tried(h.inFull(), h.verbose), accepted, r.NameThorough()) {
 		text += printable.Sprintf("\n%s", line)
 	}
 	for _, a := range unused {
@@ -62,7 +62,7 @@ func (h *hunt) tellSeen(s campaign.Summary) {
 
 func clean(s campaign.Summary) string {
 	var b strings.Builder
-	printable.Fprintf(&b, "%s, %d of them vacuous, no failure: %s.", regression.Runs(s.Runs), s.Vacuous, bound(s))
+	printable.Fprintf(&b, "%s, %d of them vacuous, no failure: %s.", regression.Extent(s), s.Vacuous, bound(s))
 	if s.Unknown > 0 {
 		printable.Fprintf(&b, "\n%d of the runs are undecided, and do not count.", s.Unknown)
 	}

@@ -22,6 +22,7 @@ var noNeighborsFlag = boolean("no-neighbors", "run only the exact saved plans, a
 var advice = regression.Advice{
 	Accept:     `add the option zootest.Accept(%q, "why")`,
 	Expect:     "the Expect",
+	Thorough:   "add the option zootest.Thorough()",
 	LongerHunt: "raise -zoobreak.for",
 	Incomplete: "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error.",
 	Unfired:    "Run other seeds, or keep the program working while p.Running() is true.",

@@ -63,7 +63,7 @@ func TestHowTestsEnd(t *testing.T) {
 		{"Unseeing", []string{"-zoobreak.seeds=1..20"}, false, `20 runs prove nothing about dozing`},
 		{"Fatal", []string{"-test.short"}, false, `(?s)crashed: short: true.*: (stock Go runtime|deterministic), replayed`},
 		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time budget ran out`},
-		{"Fine", []string{"-zoobreak.strategy=portfolio", "-zoobreak.seeds=1..40"}, true, `40 runs`},
+		{"Fine", []string{"-zoobreak.strategy=portfolio", "-zoobreak.seeds=1..40"}, true, `40 seeds \(`},
 		{"Fine", []string{"-zoobreak.strategy=luck"}, false, `no strategy is called "luck"`},
 	} {
 		t.Run(c.victim, func(t *testing.T) {

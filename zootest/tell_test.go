@@ -83,7 +83,7 @@ func TestArtifacts(t *testing.T) {
 func TestParallelHuntsTakeTurns(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Together$")
 	require.True(t, passed, output)
-	require.Equal(t, 2, strings.Count(output, "3 runs, 0 of them vacuous, no failure"))
+	require.Equal(t, 2, strings.Count(output, ", 0 of them vacuous, no failure"))
 }
 
 // Who waits for ever for what nobody holds is found, and told where.

@@ -158,7 +158,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	passed, output = victim(t, dir, "^Broken$")
 	require.True(t, passed, output)
 	require.Contains(t, output, "testdata/zoobreak/"+name+": this plan does not fail")
-	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure")
+	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous, no failure`, output)
 	require.FileExists(t, plans[0], "it is a regression test now")
 }
 
@@ -166,7 +166,9 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.verbose")
 	require.True(t, passed, output)
-	require.Contains(t, output, "3 runs, 0 of them vacuous, no failure: too few runs to bound the probability of one.")
+	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous, no failure: too few runs to bound the probability of one.`, output)
+	require.Regexp(t, `3 seeds \(\d+ runs\)`, output)
+	require.Contains(t, output, "add the option zootest.Thorough()")
 	require.Contains(t, output, "Preconditions of the rules, and how often each was reached:")
 	require.Contains(t, output, "Faults, and how often each had an effect:")
 	require.Regexp(t, `failure looked for +races`, output, "the results matrix")

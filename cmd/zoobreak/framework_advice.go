@@ -11,16 +11,16 @@ import (
 type framework string
 
 // frameworkTerms are the words in which the advice of frameworks differs.
-var frameworkTerms = map[framework]struct{ accept, expect, servers string }{
-	"":       {"let the test accept %q", "the expectation", "$ZOOKEEPER"},
-	"junit":  {`add @Accept(value = %q, reason = "why")`, "the @Expect", "me.connectString()"},
-	"pytest": {"give the marker accept=%q", "expect from the marker", `os.environ["ZOOKEEPER"]`},
+var frameworkTerms = map[framework]struct{ accept, expect, servers, thorough string }{
+	"":       {"let the test accept %q", "the expectation", "$ZOOKEEPER", "add --with thorough"},
+	"junit":  {`add @Accept(value = %q, reason = "why")`, "the @Expect", "me.connectString()", "give the annotation thorough = true"},
+	"pytest": {"give the marker accept=%q", "expect from the marker", `os.environ["ZOOKEEPER"]`, "give the marker thorough=True"},
 }
 
 func (f framework) advice() regression.Advice {
 	terms := frameworkTerms[f]
 	return regression.Advice{
-		Accept: terms.accept, Expect: terms.expect, LongerHunt: "give the hunt more time",
+		Accept: terms.accept, Expect: terms.expect, Thorough: terms.thorough, LongerHunt: "give the hunt more time",
 		Incomplete: "Check the recipe's paths, ACLs and number of clients.",
 		Unfired:    "Run more seeds, or keep the program working for longer.",
 		Unchecked:  "Use the servers at " + terms.servers + ", and wait for their replies; or declare what the program does (docs/checks.md).",

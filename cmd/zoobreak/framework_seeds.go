@@ -76,7 +76,11 @@ func (t *frameworkTest) pass(x *regression.Result) {
 	if s.Vacuous > 0 {
 		passed += fmt.Sprintf(" (%d vacuous)", s.Vacuous)
 	}
-	r.conclude(testPassed, "%s passed", passed)
+	passed += " passed"
+	if s.FurtherRuns > 0 {
+		passed += ", in " + count(s.Runs+s.FurtherRuns, "run")
+	}
+	r.conclude(testPassed, "%s", passed)
 	if c := x.Seeds.Config; c.For > 0 {
 		r.printf("The seeds were new: %d..%d.\n", c.From, c.From+uint64(s.Runs)-1)
 	}
@@ -87,7 +91,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		s.Scope = private.Of(s.Scope).InFramework(*s.Scope, t.scenario.programRole())
 	}
 	accepted, unused := x.Acceptances()
-	for _, line := range slices.Concat(s.Scope.Lines(), x.Seeds.Tried(true, false), accepted) {
+	for _, line := range slices.Concat(s.Scope.Lines(), x.Seeds.Tried(true, false), accepted, x.NameThorough()) {
 		r.printf("%s\n", line)
 	}
 	printNeverHeld(&r.report, s.Declared)

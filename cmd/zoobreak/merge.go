@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -90,7 +91,7 @@ func mergeFiles(files []string) (all *campaign.Result, err error) {
 }
 
 func effort(s campaign.Summary, files int) string {
-	return fmt.Sprintf("%s from %s, %v of running, %s", seedsAndRuns(s), count(files, "file"), time.Duration(s.WallNS).Round(time.Millisecond), count(s.Findings, "distinct finding"))
+	return fmt.Sprintf("%s from %s, %v of running, %s", regression.Extent(s), count(files, "file"), time.Duration(s.WallNS).Round(time.Millisecond), count(s.Findings, "distinct finding"))
 }
 
 func printMerged(c *cobra.Command, s campaign.Summary, found []campaign.Told) error {

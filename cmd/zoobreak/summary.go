@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -70,7 +71,7 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 			verdicts = append(verdicts, fmt.Sprint(n, " ", v.meaning))
 		}
 	}
-	runs := seedsAndRuns(s)
+	runs := regression.Extent(s)
 	if subject != "" {
 		runs += " of " + subject
 	}
@@ -339,12 +340,4 @@ func printSeeds(w io.Writer, g group) {
 			printable.Fprintf(w, "seeds of %s: %s\n", signature, strings.Join(seeds, " "))
 		}
 	}
-}
-
-// seedsAndRuns counts the runs of a hunt, and its seeds if some had several runs.
-func seedsAndRuns(s campaign.Summary) string {
-	if s.FurtherRuns == 0 {
-		return count(s.Runs, "run")
-	}
-	return fmt.Sprintf("%s (%s)", count(s.Runs, "seed"), count(s.Runs+s.FurtherRuns, "run"))
 }

@@ -59,7 +59,7 @@ func (r *Result) WhyNoPass(noTime string) string {
 	case v.Has(verdict.NotViolated) && r.Expect != "" && noTime != "":
 		return printable.Sprintf("%q is expected, and was not seen so far: %s", r.Expect, noTime)
 	case v.Has(verdict.NotViolated) && r.Expect != "":
-		return printable.Sprintf("%q is expected, and did not show in %s. If it was fixed, remove %s.", r.Expect, Runs(s.Runs), r.Advice.Expect)
+		return printable.Sprintf("%q is expected, and did not show in %s. If it was fixed, remove %s.", r.Expect, Extent(s.Summary), r.Advice.Expect)
 	case untested && s.inconclusive.stalled > 0:
 		return s.describeStalls()
 	case untested && noTime != "":

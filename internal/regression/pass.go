@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -35,6 +36,25 @@ func (r *Result) Untested() (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+// Extent counts the runs of a hunt, and its seeds if some had several runs.
+func Extent(s campaign.Summary) string {
+	switch {
+	case s.FurtherRuns == 0:
+		return Runs(s.Runs)
+	case s.Runs == 1:
+		return fmt.Sprintf("1 seed (%s)", Runs(1+s.FurtherRuns))
+	}
+	return fmt.Sprintf("%d seeds (%s)", s.Runs, Runs(s.Runs+s.FurtherRuns))
+}
+
+// NameThorough returns the line that names that switch, if it would add runs to the test.
+func (t *Test) NameThorough() []string {
+	if !private.Of(t.Scenario).LacksThorough(t.Scenario) {
+		return nil
+	}
+	return []string{"For what production can do over minutes, " + t.Advice.Thorough + ", or set ZOOBREAK_THOROUGH=1."}
 }
 
 // Tried returns the lines that say which faults had an effect, which aimed ones have fired, and which races were run.

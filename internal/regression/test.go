@@ -50,6 +50,7 @@ type Advice struct {
 	Accept     string // a format with one pattern
 	Expect     string // names the expectation
 	LongerHunt string
+	Thorough   string // how to turn that switch on
 	// These are remedies for runs in which no fault fired, nothing was checked, or no recipe was completed.
 	Unfired, Unchecked, Incomplete string
 }
