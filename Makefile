@@ -103,7 +103,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks python-versions java-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -216,6 +216,13 @@ dist:
 
 python-checks:
 	scripts/python-checks.sh
+
+# These two download the oldest and the newest tools that the docs name, so CI leaves them out.
+python-versions:
+	scripts/python-versions.sh
+
+java-builds:
+	scripts/java-builds.sh
 
 # It installs the artifact into the local Maven repository, where the tests' projects find it.
 java:
