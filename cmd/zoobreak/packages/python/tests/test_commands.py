@@ -61,13 +61,15 @@ def flags_of(project):
     return run
 
 
-def test_only_what_the_user_has_set_is_passed_on(flags_of):
+def test_only_what_the_user_has_set_is_passed_on(project, flags_of):
     usual = flags_of("")
     assert {"--framework=pytest", "--test-name=test_a.py::test_it"} <= usual
     assert flags_of("", fixtures="zoobreak_client") - usual == {"--finish=false"}
     assert flags_of("min_session='2s', max_session='9s'") - usual == {"--min-session=2s", "--max-session=9s"}
     assert flags_of("thorough=True, longest_outage='30s'") - usual == {"--with=thorough", "--longest-outage=30s"}
     assert flags_of("", "--zoobreak-thorough") - usual == {"--with=thorough"}
+    project.write("db.yaml", "")
+    assert flags_of("packages=['a', 'b'], servers='db.yaml'") - usual == {"--packages=a,b", "--servers=db.yaml"}
 
 
 @pytest.mark.parametrize("source, says", [

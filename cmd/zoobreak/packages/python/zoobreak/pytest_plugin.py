@@ -53,6 +53,8 @@ class Options:
     max_session: str | None = None
     longest_outage: str | None = None
     thorough: bool = False
+    packages: str | Sequence[str] = ()  # installed ones that are under test
+    servers: str | os.PathLike[str] | None = None  # a scenario file, whose servers run beside the clients
 
     def values(self) -> dict[str, str]:
         """Returns the variables that the marker sets, and does not only pass on."""
@@ -67,6 +69,7 @@ class Options:
         flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
         valued = {
             "shrink": self.shrink, "min-session": self.min_session, "max-session": self.max_session, "longest-outage": self.longest_outage,
+            "packages": (self.packages if isinstance(self.packages, str) else ",".join(self.packages)) or None,
         }
         return flags + [f"--{name}={value}" for name, value in valued.items() if value is not None]
 
@@ -224,6 +227,8 @@ def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Resul
     env = {_arguments.VARIABLE: _arguments.export(item)} if _arguments.arguments_of(item) else {}
     passed_on = [*env, *(name for name in PLUGIN_VARIABLES if name in os.environ)]
     flags = [*flags, *repeated("--env", passed_on), *options.program_flags(), *["--finish=false"] * (not must_finish(item))]
+    if options.servers is not None:
+        flags.append("--servers=" + os.path.relpath(scenario_file(item, options.servers), item.config.invocation_params.dir))
     result = hunt([*flags, "--", *inner_pytest(item)], item.config.invocation_params.dir, env, partial(show_progress, item))
     warnings = result.setdefault("warnings", [])
     if 2 * times_held(result, ENDS_EARLY) > result["runs"] * options.clients:
@@ -239,10 +244,14 @@ def checker_of(item: pytest.Item, options: Options) -> list[str]:
 
 
 def scenario_of(item: pytest.Item, options: Options) -> Path:
-    for name in "clients", "faults", "writes", "finish":
+    for name in "clients", "faults", "writes", "finish", "servers":
         if getattr(options, name) != getattr(Options(), name) and (name, options.finish) != ("finish", True):
             raise SetupError(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
-    file = item.path.parent / str(options.scenario)
+    return scenario_file(item, str(options.scenario))
+
+
+def scenario_file(item: pytest.Item, path: str | os.PathLike[str]) -> Path:
+    file = item.path.parent / path
     if not file.is_file():
         raise SetupError(f"the scenario file {file} does not exist; the marker's path is relative to the test's file")
     return file
