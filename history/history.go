@@ -257,9 +257,6 @@ type logPrivate = private.Field[struct {
 	LookedAt []string
 	// DeclaringServer names a server whose views, registrations or leadership were not recorded, if there is one.
 	DeclaringServer string
-	// LastWrites are in the order of their times, which count from FaultsFrom.
-	LastWrites []recorded.LastWrite
-	FaultsFrom clock.Instant
 }]
 
 // Handle finds an operation that has been called and may yet return.

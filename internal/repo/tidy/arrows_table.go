@@ -32,7 +32,6 @@ var simulationArrows = []Arrow{
 	{"internal/histories/recorded", to("clock"), "plain data of stored files"},
 	{"internal/histories/factkind", to("history"), "names kinds of facts"},
 	{everyPure, to("internal/histories/recorded internal/histories/factkind"), "the parts of stored files that are no public API"},
-	{"internal/zookeeper/caveats", to("internal/histories/recorded"), "says when each class last wrote"},
 	{"internal/host/inputs", to("internal/histories/recorded"), "sums the files that a run has read"},
 	{"internal/host/trap", to("internal/histories/recorded"), "records inputs and background crashes"},
 	{"scenarios/campaign", to("internal/histories/recorded"), "counts recipes and patterns"},

@@ -1,13 +1,11 @@
 package caveats
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -116,17 +114,6 @@ func (cs *Classes) Summaries(origin clock.Instant) (all []Summary) {
 		}
 		all = append(all, s)
 	}
-	return all
-}
-
-// LastWrites returns one for each class that has written, the earliest first. Their times count from an origin.
-func (cs *Classes) LastWrites(origin clock.Instant) (all []recorded.LastWrite) {
-	for _, c := range cs.all {
-		if c.lastWrite > 0 && len(c.numbers) > 0 { // otherwise another class has taken it over
-			all = append(all, recorded.LastWrite{Selector: c.numbers[0], At: clock.Span(c.lastWrite.Sub(origin))})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b recorded.LastWrite) int { return cmp.Compare(a.At, b.At) })
 	return all
 }
 
