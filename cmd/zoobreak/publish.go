@@ -39,11 +39,8 @@ type savedRun struct {
 
 func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
 	dir = filepath.Join(out, f.Name())
-	f.Package = packageOf(f.Scenario)
-	if f.Command == "" { // otherwise a framework's test has its own, and its user cannot type ours
-		f.Arguments = argumentsOf(f.Scenario)
-	}
-	if len(f.Arguments) > 0 {
+	f.Package, f.Arguments = packageOf(f.Scenario), argumentsOf(f.Scenario)
+	if len(f.Arguments) > 0 && (f.Command == "" || private.Of(&f).Test == "") { // a framework's test keeps its own command
 		f.Command = withPrograms(replayOf(dir, f.Scenario.Tier()), f.Scenario).String()
 	}
 	p.recent = slices.DeleteFunc(p.recent, func(r savedRun) bool { return r.dir == dir })

@@ -34,6 +34,9 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 	if program == "" {
 		program = r.Scenario
 	}
+	if r.Program != "" && r.Command != "" { // the report of a framework's test shows its command, and none of ours
+		r.Arguments = nil
+	}
 	versions := r.Go
 	if r.Zoobreak != "" {
 		versions = "zoobreak " + r.Zoobreak + ", " + r.Go
