@@ -31,8 +31,12 @@ func (set *CheckerSet) allowGivingUp(log *history.Log, out *outcome.Outcome) {
 	givingup.NoteLongOutage(log, out, run.Faults)
 }
 
-// longestUsualOutage is the longest that the first run of a seed has.
-const longestUsualOutage = clock.Span(64 * time.Second)
+const (
+	// longestUsualOutage is the longest that the first run of a seed has.
+	longestUsualOutage = clock.Span(64 * time.Second)
+	// longestScaledOutage is the longest that follows a session of 10 s. One that follows a longer session can outlast a library's retries.
+	longestScaledOutage = clock.Span(25 * time.Second)
+)
 
 // isHarsh reports whether a fault is a long outage, or begins after the usual duration. A program may give up at those.
 // A custom fault is neither, because the test asks to survive it. Nor is an outage long that the test says it must survive.
@@ -53,7 +57,11 @@ func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 	if p.rules().OnlyLongCutsExcuse {
 		return false, false
 	}
-	return f.For > max(longestUsualOutage, required) && deniesService(span, p.Servers), f.At > clock.Span(set.scenario.Duration)
+	usual := longestUsualOutage
+	if p.Faults[i].Scaled && !p.GuestServers {
+		usual = longestScaledOutage
+	}
+	return f.For > max(usual, required) && deniesService(span, p.Servers), f.At > clock.Span(set.scenario.Duration)
 }
 
 // longestCut returns the outage that was drawn to outlast the retries of libraries, if the plan has one.

@@ -202,3 +202,11 @@ func citedBy(log *history.Log, f outcome.Finding) (c citation) {
 	}
 	return c
 }
+
+// hasExitOfEach reports whether a finding is about processes that have all ended, so that none is left waiting.
+func (c citation) hasExitOfEach() bool {
+	stays := func(process int) bool {
+		return !slices.ContainsFunc(c.facts, func(f *history.Fact) bool { return isExit(f) && f.Client == process })
+	}
+	return !slices.ContainsFunc(c.processes, stays)
+}

@@ -148,3 +148,14 @@ func TestAProcessThatRunsAgainHasNotGivenUp(t *testing.T) {
 	s.at(41).fact(history.Fact{Kind: history.ClientStarted, Client: 1})
 	require.Equal(t, "finding", s.verdict(crash, s.stalls("/a")))
 }
+
+func TestAnElectionMayEndWithCandidatesThatHaveGivenUp(t *testing.T) {
+	deserted := func(s *story, others ...uint64) string {
+		exit := s.log.Facts[len(s.log.Facts)-1].Seq
+		return s.verdict(outcome.Finding{Rule: "leader-elected", Evidence: append(others, exit)})
+	}
+	require.Equal(t, "gave up", deserted(newStory().loses().exits()))
+	require.Equal(t, "finding", deserted(newStory().at(15).exits()), "no call has failed")
+	s := newStory().loses().exits()
+	require.Equal(t, "finding", deserted(s, s.log.Ops[3].Call), "the other candidate still waits")
+}

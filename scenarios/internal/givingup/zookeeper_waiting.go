@@ -32,7 +32,8 @@ func (j *judge) waitedFor(f outcome.Finding, q quitter) proof {
 	case "item-processed":
 		return j.unprocessedItem(cited, q)
 	case programs.LockGranted, programs.LeaderElected, "permit-freed", "barrier-opens": // the others must get past one that has ended
-		return proofIf(own && !q.ended || j.keepsAwaitedNode(q, cited.processes))
+		deserted := f.Rule == programs.LeaderElected && cited.hasExitOfEach()
+		return proofIf(own && (!q.ended || deserted) || j.keepsAwaitedNode(q, cited.processes))
 	case "service-recovers":
 		return min(proofIf(q.process < 0), max(unclear, proofIf(own)))
 	case usermodel.RuleID, string(recorded.Always):

@@ -36,11 +36,13 @@ type Contract struct {
 
 const longestDefaultOutage = 3 * time.Minute
 
+func longestUsualFault(timeout time.Duration) time.Duration { return max(10*time.Second, 5*timeout) }
+
 // bounds returns the latest time at which a fault begins, or begins to wait for its trigger, and its greatest length.
 func (k *Contract) bounds(r reach) (latest, longest time.Duration) {
 	timeout := k.Menu.Session
 	latest = max(k.Usual, k.Menu.Until, 2*startUp)
-	longest = slices.Max(append([]time.Duration{10 * time.Second, 5 * timeout}, k.Menu.Limits...)) + time.Millisecond
+	longest = slices.Max(append([]time.Duration{longestUsualFault(timeout)}, k.Menu.Limits...)) + time.Millisecond
 	switch r {
 	case longOutages: // the servers may restart once more, just after one
 		return latest + longestDefaultOutage + timeout, longestDefaultOutage

@@ -130,8 +130,8 @@ var longRaces = &Pattern{
 const (
 	// unguardedPerPlan is for how many classes a run has the time. Only some of their holds last long.
 	unguardedPerPlan = 24
-	// longestHold is half of a long session. The gate ends a hold sooner if the session is shorter.
-	longestHold = 10 * time.Second
+	// longestHold is half of the longest session that a stock server grants. The gate ends a hold sooner if the session is shorter.
+	longestHold = 20 * time.Second
 )
 
 // holdUnguarded aims at the first request of each class, which may be its only one, and at two later ones. A run has the time for
@@ -141,7 +141,7 @@ func holdUnguarded(d *Draft) {
 		return
 	}
 	// A rival may undo its write soon, or need a whole round of writes, or be so rare that most holds are in vain.
-	limit := clock.Span(longestHold)
+	limit := clock.Span(min(longestHold, longestUsualFault(d.Menu.Session)))
 	if d.Turn%3 == 2 {
 		limit = clock.Span((d.Menu.Session / 2).Truncate(time.Millisecond))
 	}
