@@ -35,7 +35,7 @@ func (r *run) checkAfterEnd(spares bool) (found bool, tally recorded.Property) {
 	wait := usualWait
 	wait.Since, wait.SparesEndings = second(200), spares
 	r.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: second(260), Guest: &history.Guest{Wait: &wait}})
-	set := Set{OfTree: []Property{{recorded.Eventually, "p", oneMaster}}, Processes: map[int]Process{1: {}, 2: {}}}
+	set := Set{OfTree: []Property{{Kind: recorded.Eventually, Name: "p", Check: oneMaster}}, Processes: map[int]Process{1: {}, 2: {}}}
 	c := set.Checkers()[1].Check(&r.log)
 	return len(c.Findings) > 0, c.Properties[0]
 }
