@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -22,6 +23,8 @@ type moduleMethods struct {
 	Limits patterns.Limits
 	// Thorough adds the patterns of that switch.
 	Thorough bool
+	// Expected, if set, selects the findings that the test expects.
+	Expected func(outcome.Finding) bool
 	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.
 	FirstPlan func(seed uint64) *Plan
 

@@ -2,6 +2,7 @@ package zootest
 
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
@@ -9,7 +10,10 @@ import (
 // Accept, and fails if none does, so that a fix is noticed. Other findings are ignored, except a property's panic. The timeline is in the log (go test -v), and the report
 // is where those of failures are. All assertions of a program have one signature. Expect implies FailOnKnownDefects.
 func Expect(signature string) Option {
-	return func(h *hunt) { h.test.Expect, h.scenario.GuestChecks.Strict = verdict.Pattern(signature), true }
+	return func(h *hunt) {
+		h.test.Expect, h.scenario.GuestChecks.Strict = verdict.Pattern(signature), true
+		private.Of(h.scenario).Expected = h.test.Expect.Selects
+	}
 }
 
 func (h *hunt) expects(f outcome.Finding) bool { return h.test.Expects(f) }

@@ -62,6 +62,9 @@ func TestOnlyALongOrLateFaultLetsAProgramGiveUp(t *testing.T) {
 		require.Equal(t, c.excused, len(out.Findings()) == 0, c)
 		require.Equal(t, c.excused, len(out.Warnings) == 1, c)
 	}
+	Expect("guest-panic")(&hunt{scenario: s})
+	require.NotEmpty(t, underDrawn(t, s, scenarios.Engine, "any", "at 15s for 5s cut client 1").Findings(), "the test expects it")
+	require.Empty(t, underDrawn(t, s, scenarios.Engine, "long-cut", "at 3s for 30s cut client 1").Findings())
 }
 
 // loadFor tries for a time to submit eight tasks. Then it ends, or stays idle.

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -29,7 +30,7 @@ type adjustments struct {
 	Packages []string `json:"packages,omitempty"`
 	NoFaults bool     `json:"no_faults,omitempty"`
 	InTest   bool     `json:"in_test,omitempty"` // the hunt has --plans
-	Strict   bool     `json:"strict,omitempty"`  // known defects of client libraries are findings
+	Expect   string   `json:"expect,omitempty"`  // with it, known defects of client libraries are findings too
 
 	MinSession time.Duration `json:"min_session,omitempty"`
 	MaxSession time.Duration `json:"max_session,omitempty"`
@@ -152,7 +153,9 @@ func adjust(d described) error {
 	if a.NoFaults {
 		private.Of(s).RemoveFaults(s)
 	}
-	s.GuestChecks.Strict = s.GuestChecks.Strict || a.Strict
+	if a.Expect != "" {
+		s.GuestChecks.Strict, private.Of(s).Expected = true, verdict.Pattern(a.Expect).Selects
+	}
 	if err := private.Of(s).LimitSessions(s, a.MinSession, a.MaxSession); err != nil {
 		return usage("--min-session and --max-session: %v", err)
 	}

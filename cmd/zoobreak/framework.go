@@ -72,7 +72,7 @@ func takesPlans(c *cobra.Command, f *testFlags) *cobra.Command {
 			go exitAtEndOf(c.InOrStdin())
 		}
 		a := currentAdjustments()
-		a.InTest, a.NoFaults, a.Strict = true, f.noFaults, f.expect != ""
+		a.InTest, a.NoFaults, a.Expect = true, f.noFaults, f.expect
 		err := internal(errors.Join(a.export(), os.Setenv(plansEnv, f.folders[0])))
 		if err == nil {
 			err = run(c, args)

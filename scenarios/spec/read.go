@@ -14,6 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -125,6 +126,8 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 		return nil, nil, jsonplace.At(text, path, err)
 	}
 	s := f.scenario(base)
+	expected := strings.Fields(strings.ReplaceAll(f.Expects, ",", " "))
+	private.Of(s).Expected = func(found outcome.Finding) bool { return slices.Contains(expected, found.Rule) }
 	private.Of(s).Limits.LongestOutage = f.Faults.LongestOutage
 	if len(f.Roles) > 0 { // only a file that states it is limited by it
 		private.Of(s).Limits.Until = only.Faults.Until
