@@ -128,6 +128,8 @@ help:
 	@echo '  make test-long           run all tests with all their seeds'
 	@echo '  make controls            check that correct programs pass in tier B; with LONG_TESTS=1, on 300 new seeds'
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
+	@echo '  make python-versions     test the Python package on the oldest and the newest Python'
+	@echo '  make java-builds         run a project with Gradle, Maven, Kotlin, and Java 8 to 25; see scripts/java-builds.sh'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
@@ -217,7 +219,7 @@ dist:
 python-checks:
 	scripts/python-checks.sh
 
-# These two download the oldest and the newest tools that the docs name, so CI leaves them out.
+# These two need the oldest and the newest tools that the docs name, so CI leaves them out.
 python-versions:
 	scripts/python-versions.sh
 

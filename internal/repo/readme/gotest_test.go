@@ -15,7 +15,7 @@ import (
 )
 
 // The Go test of the README breaks a real lock in a module outside this one, and its plan
-// breaks it again in a new process. Under -short it is only compiled and vetted.
+// breaks it again in a new process. With the fix it passes. Under -short it is only compiled and vetted.
 func TestGoTestOfALock(t *testing.T) {
 	t.Parallel()
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
@@ -38,6 +38,14 @@ func TestGoTestOfALock(t *testing.T) {
 	}
 	require.Error(t, err, "the saved plan did not fail in %d runs:\n%s", replays, out)
 	failure(t, out)
+
+	fixed := goBlock(t, document(t, "README.md"), hunted)
+	for _, diff := range blocksOf(t, "docs/go-test.md", "diff")[:2] {
+		fixed = patched(t, fixed, diff)
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixed), 0o666))
+	out, err = inModule(dir, "test", "-count=1")
+	require.NoError(t, err, out)
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of README.md in tier B as well")

@@ -37,6 +37,9 @@ func TestTheClusterOfTheREADME(t *testing.T) {
 	if _, code := x.sh("which tshark"); code == 0 {
 		x.expect(strings.Replace(commandOf(t, "docs/reports.md", "tshark"), "FINDING", "zoobreak-out/redis-set-lost-*", 1), 0, "redis1")
 	}
+	fix := regexp.MustCompile("With `(--.*)` it passes").FindStringSubmatch(document(t, page))[1]
+	x.write("redis.yaml", strings.Replace(x.blocks[0], "--appendonly yes", "--appendonly yes "+fix, 1))
+	x.expect(commandOf(t, page, "zoobreak hunt"), 0, "0 violations")
 }
 
 // redisFile returns the scenario file of the README, on which other pages build.
