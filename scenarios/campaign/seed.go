@@ -113,7 +113,7 @@ func (x *plannedSeed) outline(t planner.Try) (o planner.Outline) {
 // judge makes a run of the seed. Only the first has the plan, the trace and the output that the job may ask for.
 func (x *plannedSeed) judge(t planner.Try, isFirst bool) (run judgedRun, err error) {
 	q := x.request
-	run.pattern = t.Pattern
+	run.pattern, run.repeats = t.Pattern, t.OfRoot
 	switch {
 	case isFirst && x.plan != nil:
 		run.Plan = x.plan

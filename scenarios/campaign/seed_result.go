@@ -21,6 +21,7 @@ type judgedRun struct {
 	worker.Answer
 	Plan    *scenarios.Plan `json:"plan,omitempty"` // nil if the worker has drawn it from the seed
 	pattern string          // whose own run it is
+	repeats bool            // it repeats an observing run that had a finding
 }
 
 // seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.
@@ -62,12 +63,21 @@ func (c *Config) merge(runs []judgedRun) seedResult {
 			out.Warn(*w)
 			continue
 		}
+		if other.repeats && len(other.Outcome.Findings()) == 0 {
+			out.Warn(unrepeatedFinding)
+		}
 		r.addFindings(other.Outcome)
 		if r.First == nil { // the outcome of a finding must describe its own run
 			addTotals(&out, other.Outcome)
 		}
 	}
 	return r
+}
+
+var unrepeatedFinding = history.Warning{
+	Kind:    "finding-unrepeated",
+	Message: "a run that only observed the programs had a finding, and the same plan passed when it was judged",
+	Remedy:  "the failure depends on timing, or on state that outlives a run; look for such state, and run more seeds",
 }
 
 func (r *seedResult) addFindings(other *outcome.Outcome) {
