@@ -34,7 +34,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/hunting.md":             {{"zoobreak hunt", "TestTheFirstHunt"}},
 	"docs/install.md": {
 		{"go install", "TestAddingZoobreakFromAClone"}, {"zoobreak version", "TestEachPackageHuntsWithoutGo"}, {"zoobreak hunt", "TestEachPackageHuntsWithoutGo"},
-		{"go get", "TestInstalling"},
+		{"go get", "TestInstalling"}, {"pip install ./", "TestPipInstallsFromTheClone"},
 	},
 	"docs/keeping-a-test.md": {
 		{"zoobreak hunt", "TestKeepingATestWithoutAFramework"},
