@@ -22,6 +22,7 @@ type Scope struct {
 
 	failures []string // the parts of Covers
 
+	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	scopePrivate
 }
 
