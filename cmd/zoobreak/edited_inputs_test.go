@@ -42,7 +42,7 @@ func TestShardsMergeOnlyWithoutAnEdit(t *testing.T) {
 		r := zoobreakIn(t, t.TempDir(), "merge", first, second)
 		return r.out + r.err
 	}
-	require.Contains(t, merge(shard("2/2", "README", "another")), "4 runs from 2 files")
+	require.Regexp(t, `4 seeds \(\d runs\) from 2 files`, merge(shard("2/2", "README", "another")))
 	require.Contains(t, merge(shard("2/2", "rules.sh", "HOLDS=true; NEW=1")), "the checksum of rules.sh differs")
 	require.Contains(t, merge(shard("2/2", "limit.sh", "LIMIT=2")), "the checksum of limit.sh differs")
 	require.Contains(t, merge(shard("2/2", "app.c", "edited")), "the checksum of app.c differs")
