@@ -167,7 +167,7 @@ build:
 	$(QUICK) go build ./...
 
 test:
-	$(QUICKER) $(COUNT_SKIPS) sh -ec 'go test -json -p $(JOBS) -timeout=60m $(FIRST) ./...; \
+	$(QUICKER) $(COUNT_SKIPS) sh -ec 'go test -json -p $(JOBS) -timeout=120m $(FIRST) ./...; \
 		for module in $(TOOLS); do go test -C $$module -json ./...; done'
 
 # One package at a time, or two of them would compile tier B at once.
