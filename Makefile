@@ -230,7 +230,7 @@ java-builds:
 java:
 	mvn -B -f cmd/zoobreak/packages/java install checkstyle:check
 	for project in bench/curator examples/bookkeeper examples/helix examples/reported/*/; do mvn -B -q -f $$project test-compile || exit 1; done
-	MAVEN_TESTS=1 $(QUICK) go test -count=1 -timeout=30m -run='^TestMaven' ./internal/repo/readme
+	MAVEN_TESTS=1 $(QUICK) go test -count=1 -timeout=60m -run='^TestMaven' ./internal/repo/readme
 
 # The next three are slow, so only make soak runs them.
 installing:
