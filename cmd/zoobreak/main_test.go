@@ -35,10 +35,14 @@ func TestMain(m *testing.M) {
 	}
 	flag.Parse()
 	os.Setenv("ZOOBREAK_TIER", "A") // the other one is tier_test.go's
+	if binary = os.Getenv(builtEnv); binary != "" {
+		os.Exit(m.Run())
+	}
 	dir, err := os.MkdirTemp("", "zoobreak")
 	if err == nil {
 		binary = filepath.Join(dir, "zoobreak")
 		os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH")) // as if installed
+		os.Setenv(builtEnv, binary)
 		err = build()
 	}
 	code := 1
@@ -51,6 +55,9 @@ func TestMain(m *testing.M) {
 	}
 	os.Exit(code)
 }
+
+// builtEnv names the program for a test that runs again in a namespace, which would otherwise link it again.
+const builtEnv = "COMMAND_TESTS_BINARY"
 
 func build() error {
 	out, err := exec.Command("go", "build", "-o", binary, ".").CombinedOutput()

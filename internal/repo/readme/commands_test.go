@@ -27,7 +27,13 @@ func TestMain(m *testing.M) {
 	os.Exit(run(m))
 }
 
+// builtEnv names the program for a test that runs again in a namespace, which would otherwise link it again.
+const builtEnv = "README_TESTS_BINARY"
+
 func run(m *testing.M) int {
+	if zoobreak = os.Getenv(builtEnv); zoobreak != "" {
+		return m.Run()
+	}
 	dir, err := os.MkdirTemp("", "readme")
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -35,6 +41,7 @@ func run(m *testing.M) int {
 	}
 	defer os.RemoveAll(dir)
 	zoobreak = filepath.Join(dir, "zoobreak")
+	os.Setenv(builtEnv, zoobreak)
 	c := exec.Command("go", "build", "-o", zoobreak, "./cmd/zoobreak")
 	c.Dir = root
 	if out, err := c.CombinedOutput(); err != nil {

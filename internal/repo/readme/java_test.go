@@ -96,6 +96,7 @@ func TestMavenRunsEachKindOfTest(t *testing.T) {
 }
 
 func TestMavenRunsASeedOfKafka(t *testing.T) {
+	slowtest.LongOnly(t, "the runs of its seed take six minutes")
 	const example = "examples/kafka"
 	x := mavenProjectOf(t, document(t, example+"/pom.xml"))
 	if x == nil {
