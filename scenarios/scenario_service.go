@@ -154,7 +154,7 @@ type World struct {
 	audits       *audits // nil: the servers are not audited
 
 	shortConf      bool          // see engine.Rules
-	hasGuestModes  bool          // the servers obey the modes that need no client of ours
+	hasGuestModes  bool          // the servers obey the modes that do not need the built-in client
 	longestSession time.Duration // see Scenario.longestSession
 }
 

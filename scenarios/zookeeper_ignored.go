@@ -27,7 +27,7 @@ const (
 	withModes      = guestsServers | rawServers | apacheServers
 )
 
-// hasGuestModes reports whether ZooKeeper's servers obey the modes that need no client of ours.
+// hasGuestModes reports whether ZooKeeper's servers obey the modes that do not need the built-in client.
 func (s *Scenario) hasGuestModes(p *Plan) bool { return s.servesGuests() && !p.rules().IgnoredSettings }
 
 // serverSort returns 0 for a custom service, which decides by itself what to take from its World.

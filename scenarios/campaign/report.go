@@ -34,7 +34,7 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 	if program == "" {
 		program = r.Scenario
 	}
-	if r.Program != "" && r.Command != "" { // the report of a framework's test shows its command, and none of ours
+	if r.Program != "" && r.Command != "" { // the report of a framework's test shows the test's command, and no zoobreak command
 		r.Arguments = nil
 	}
 	versions := r.Go

@@ -88,7 +88,8 @@ func Allow(log *history.Log, out *outcome.Outcome, run Run) {
 			checks = append(checks, c)
 		}
 	}
-	if out.Checks = checks; !excused {
+	out.Checks = checks
+	if !excused {
 		j.warnOfExit(out)
 	}
 }
@@ -187,7 +188,8 @@ type citation struct {
 
 func citedBy(log *history.Log, f outcome.Finding) (c citation) {
 	add := func(process int, at clock.Instant) {
-		if c.latest = max(c.latest, at); process != 0 {
+		c.latest = max(c.latest, at)
+		if process != 0 {
 			c.processes = append(c.processes, process)
 		}
 	}
