@@ -33,7 +33,11 @@ func newSeeds(c *Config) *seeds {
 	return &seeds{config: c, roots: map[rootRun]func() (patterns.Observation, error){}}
 }
 
-// firstPlan returns the plan of the first run that a hunt makes for a seed. With guests, that may take runs.
+// PlanOf returns the plan of the first run that a hunt makes for a seed of the scenario. With guests, that may take runs.
+func PlanOf(pool *worker.Pool, s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
+	return newSeeds(&Config{Pool: pool}).firstPlan(s, worker.Request{Scenario: s.Name, Seed: seed})
+}
+
 func (r *seeds) firstPlan(s *scenarios.Scenario, q worker.Request) (*scenarios.Plan, error) {
 	x := r.begin(job{scenario: s, request: q})
 	t, _ := x.next()
