@@ -13,10 +13,11 @@ import (
 type Interpreter struct {
 	*remote.Memory
 	layout
-	minor              int
-	runtime            uint64
-	cellType, codeType uint64
-	functions          map[[2]string]history.Site // by name and file
+	minor                int
+	runtime, runtimeSize uint64
+	cellType, codeType   uint64
+	functions            map[[2]string]history.Site // by name and file
+	codes                map[uint64]history.Site    // see Functions
 }
 
 // release matches the name of the binary or the library, with the flags of a special build.
@@ -31,6 +32,7 @@ func Attach(m *remote.Memory, maps string) *Interpreter {
 	symbols := library.Symbols
 	p := &Interpreter{
 		Memory: m, runtime: symbols["_PyRuntime"], cellType: symbols["PyCell_Type"], codeType: symbols["PyCode_Type"], functions: map[[2]string]history.Site{},
+		runtimeSize: library.Size, codes: map[uint64]history.Site{},
 	}
 	named := release.FindStringSubmatch(library.Name)
 	if symbols["Py_Version"] != 0 {
@@ -53,13 +55,38 @@ func Attach(m *remote.Memory, maps string) *Interpreter {
 
 // Stack returns the frames of a thread, innermost first. Functions in C have none.
 func (p *Interpreter) Stack(t remote.Thread) (all []remote.Frame) {
-	const ownedByC = 3 // and all above it
-	for f := p.innermost(t); f != 0 && len(all) < remote.MaxFrames; f = p.U64(f + p.previous) {
-		if p.minor < 11 || p.U8(f+p.owner) < ownedByC {
-			all = append(all, p.frameAt(f))
-		}
+	for _, f := range p.framesOf(t) {
+		all = append(all, p.frameAt(f))
 	}
 	return all
+}
+
+// Functions is a much cheaper Stack, without lines. It takes code at the address of freed code for that.
+func (p *Interpreter) Functions(t remote.Thread) (all []remote.Frame) {
+	for _, f := range p.framesOf(t) {
+		code := p.U64(f + p.code)
+		site, known := p.codes[code]
+		if !known {
+			site = p.frameAt(f).Site
+			site.Line = 0
+			p.codes[code] = site
+		}
+		all = append(all, remote.Frame{Site: site})
+	}
+	return all
+}
+
+// IsOwnLock reports whether an address is that of the global interpreter lock, or of another that no program sees.
+func (p *Interpreter) IsOwnLock(address uint64) bool { return address-p.runtime < p.runtimeSize }
+
+func (p *Interpreter) framesOf(t remote.Thread) (addresses []uint64) {
+	const ownedByC = 3 // and all above it
+	for f := p.innermost(t); f != 0 && len(addresses) < remote.MaxFrames; f = p.U64(f + p.previous) {
+		if p.minor < 11 || p.U8(f+p.owner) < ownedByC {
+			addresses = append(addresses, f)
+		}
+	}
+	return addresses
 }
 
 // innermost takes the first state with a frame: a thread that has yet to start has its parent's ids, and none.

@@ -12,13 +12,18 @@ func (v *VM) ClassName(class uint64) string {
 	return strings.ReplaceAll(v.symbol(v.pointer(class, "Klass._name")), "/", ".")
 }
 
-// NewClasses returns the classes that extend Object, and that have been loaded since the last call.
-func (v *VM) NewClasses() (all []uint64) {
+// objectClass returns the class Object, or 0 while the JVM starts.
+func (v *VM) objectClass() uint64 {
 	if v.object == 0 {
 		v.object = v.pointer(static, "vmClasses._klasses[static_cast<int>(vmClassID::Object_klass_knum)]",
 			"SystemDictionary._well_known_klasses[SystemDictionary::Object_klass_knum]")
 	}
-	if v.object == 0 {
+	return v.object
+}
+
+// NewClasses returns the classes that extend Object, and that have been loaded since the last call.
+func (v *VM) NewClasses() (all []uint64) {
+	if v.objectClass() == 0 {
 		return nil
 	}
 	// The latest class is the first of the list.
@@ -65,7 +70,7 @@ func (v *VM) findField(class uint64, name string) uint64 {
 }
 
 // field has the index of its name in the constant pool.
-type field struct{ name, offset uint64 }
+type field struct{ name, offset, modifiers uint64 }
 
 // fieldsOf returns those that the source of a class declares.
 func (v *VM) fieldsOf(class uint64) (all []field) {
@@ -73,7 +78,7 @@ func (v *VM) fieldsOf(class uint64) (all []field) {
 	if v.has("InstanceKlass._fields") { // up to 20, six numbers for each
 		table := v.pointer(class, "InstanceKlass._fields") + lengthOfArray
 		for i := range v.u16(class, "InstanceKlass._java_fields_count") {
-			all = append(all, field{v.U16(table + 12*i + 2), v.U32(table+12*i+8) >> 2})
+			all = append(all, field{v.U16(table + 12*i + 2), v.U32(table+12*i+8) >> 2, v.U16(table + 12*i)})
 		}
 		return all
 	}
@@ -81,11 +86,11 @@ func (v *VM) fieldsOf(class uint64) (all []field) {
 	s := stream{v, v.pointer(class, "InstanceKlass._fieldinfo_stream") + lengthOfArray}
 	declared, _ := s.unsigned(), s.unsigned()
 	for range declared {
-		name, _, offset, _, flags := s.unsigned(), s.unsigned(), s.unsigned(), s.unsigned(), s.unsigned()
+		name, _, offset, modifiers, flags := s.unsigned(), s.unsigned(), s.unsigned(), s.unsigned(), s.unsigned()
 		for range bits.OnesCount64(flags & optionalParts) {
 			s.unsigned()
 		}
-		all = append(all, field{name, offset})
+		all = append(all, field{name, offset, modifiers})
 	}
 	return all
 }

@@ -3,7 +3,7 @@
 // All offsets come from the tables that libjvm.so exports for debuggers. Every method must be called inside a visit of the
 // JVM's remote.Memory.
 //
-// Invariant: the only writes are those of Probe. A probe runs no bytecode, allocates nothing and reads no clock.
+// Invariant: the only writes are those of probes and hooks, which run no bytecode, allocate nothing and read no clock.
 //
 // Owns: the layouts of frames, methods, classes and objects in each version.
 //

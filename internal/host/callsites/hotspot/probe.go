@@ -72,5 +72,5 @@ func (v *VM) Probe(class uint64, names []string, s *Stubs) bool {
 func (v *VM) ProbedStack(pushed uint64) []remote.Frame {
 	m, returnAddress := v.method(v.U64(pushed)), pushed+8*pushedRegisters
 	entered := v.frame(m, 0, returnAddress+8*uint64(m.arguments))
-	return append([]remote.Frame{entered}, v.walk(registers{sp: v.U64(pushed + 16), fp: v.U64(pushed + 8), pc: v.U64(returnAddress)})...)
+	return append([]remote.Frame{entered}, v.walk(registers{sp: v.U64(pushed + 16), fp: v.U64(pushed + 8), pc: v.U64(returnAddress)}, nil)...)
 }

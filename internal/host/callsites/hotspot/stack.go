@@ -14,12 +14,15 @@ const (
 type registers struct{ sp, fp, pc uint64 }
 
 // Stack returns the frames of a thread that has left Java code for a system call, innermost first.
-func (v *VM) Stack(t remote.Thread) []remote.Frame {
+func (v *VM) Stack(t remote.Thread) []remote.Frame { return v.StackUntil(t, nil) }
+
+// StackUntil is Stack, but may leave out the callers of a frame that is enough.
+func (v *VM) StackUntil(t remote.Thread, enough func(remote.Frame) bool) []remote.Frame {
 	thread := v.javaThread(t.ID)
 	if thread == 0 {
 		return nil
 	}
-	return v.walk(v.anchor(thread + v.at("JavaThread._anchor")))
+	return v.walk(v.anchor(thread+v.at("JavaThread._anchor")), enough)
 }
 
 // anchor reads where the JVM has noted the last frame of Java.
@@ -33,7 +36,7 @@ func (v *VM) anchor(a uint64) registers {
 	return r
 }
 
-func (v *VM) walk(r registers) (all []remote.Frame) {
+func (v *VM) walk(r registers, enough func(remote.Frame) bool) (all []remote.Frame) {
 	if r.sp == 0 {
 		return nil
 	}
@@ -42,6 +45,8 @@ func (v *VM) walk(r registers) (all []remote.Frame) {
 	fromJVM := v.pointer(static, "StubRoutines._call_stub_return_address")
 	for r.sp != 0 && len(all) < remote.MaxFrames {
 		switch {
+		case enough != nil && len(all) > 0 && enough(all[len(all)-1]):
+			return all
 		case r.pc-start < size:
 			all = append(all, v.interpreted(r.fp))
 			r = registers{v.U64(r.fp - senderStackSlot), v.U64(r.fp), v.U64(r.fp + 8)}

@@ -18,6 +18,10 @@ type VM struct {
 	object  uint64          // the class Object, once it is known
 	heap    *heapLayout     // nil until it is needed, because the JVM chooses it while it starts
 	offsets map[fieldKey]uint64
+
+	operations   [256]Operation // by bytecode, once it is hooked
+	members      map[reference]Member
+	declarations map[uint64]map[declaration]uint64 // by class
 }
 
 // Attach returns nil if the process has not loaded HotSpot. Maps is the content of its /proc/PID/maps.
@@ -28,6 +32,7 @@ func Attach(m *remote.Memory, maps string) *VM {
 	}
 	v := &VM{
 		Memory: m, fields: map[string]uint64{}, methods: map[uint64]*method{}, classes: map[uint64]bool{}, offsets: map[fieldKey]uint64{},
+		members: map[reference]Member{}, declarations: map[uint64]map[declaration]uint64{},
 	}
 	v.readTables(func(name string) uint64 { return m.U64(library.Symbols["gHotSpotVM"+name]) })
 	return v
@@ -105,6 +110,22 @@ func (v *VM) javaThread(id int) uint64 {
 		v.threads[v.idOf(thread)] = thread
 	}
 	return v.threads[id]
+}
+
+// ThreadName returns the name that Java has for a thread, or "".
+func (v *VM) ThreadName(id int) string {
+	thread := v.javaThread(id)
+	if thread == 0 {
+		return ""
+	}
+	object := v.pointer(thread, "JavaThread._threadObj")
+	if object != 0 && v.version() >= 16 { // a handle
+		object = v.U64(object)
+	}
+	if object == 0 {
+		return ""
+	}
+	return v.text(v.field(object, "name"))
 }
 
 // isListed is false for a thread that is exiting, and whose structure may have been freed.

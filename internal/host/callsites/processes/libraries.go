@@ -60,7 +60,7 @@ func isClientCore(s history.Site) bool {
 }
 
 func isRetryWrapper(s history.Site) bool {
-	return retryWrapper.MatchString(shortName(s)) || path.Base(s.File) == "retry.py"
+	return retryWrapper.MatchString(ShortName(s)) || path.Base(s.File) == "retry.py"
 }
 
 // packageOf returns the name that a library's frame has in common with the rest of that library, or "" if it cannot be under test.

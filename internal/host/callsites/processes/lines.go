@@ -81,7 +81,7 @@ func (g *Guest) linesOf(stack []history.Site, counts func(history.Site) bool) (l
 		}
 		file := cmp.Or(g.sources.shown(real), s.File)
 		g.store.Locate(file, real)
-		lines, g.hasLines = append(lines, recorded.Line{File: file, Number: s.Line, Function: shortName(s)}), true
+		lines, g.hasLines = append(lines, recorded.Line{File: file, Number: s.Line, Function: ShortName(s)}), true
 	}
 	return lines
 }
@@ -96,8 +96,8 @@ var decoration = regexp.MustCompile(`lambda\$|\$anonfun\$|\$lambda|\$\d+|<locals
 // nesting writes the names of nested classes with dots.
 var nesting = strings.NewReplacer("$.", ".", "$", ".")
 
-// shortName returns "Gate.pass" for a lambda in org.example.Gate.pass.
-func shortName(s history.Site) string {
+// ShortName returns "Gate.pass" for a lambda in org.example.Gate.pass.
+func ShortName(s history.Site) string {
 	name := s.Function
 	if s.Package != "" {
 		name = strings.TrimPrefix(name, s.Package+".")

@@ -37,7 +37,7 @@ func (p *Process) Waited(t Thread, w Wait, until clock.Instant, call string) {
 		if lines == nil || slices.Contains([]string{"accept", "accept4"}, call) {
 			return
 		}
-		in := shortName(called)
+		in := ShortName(called)
 		if in == "" {
 			in = cmp.Or(builtIns[call], call)
 		}

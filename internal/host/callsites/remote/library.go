@@ -11,6 +11,7 @@ import (
 type Library struct {
 	Name    string            // without its directory
 	Symbols map[string]uint64 // the addresses of those that it exports
+	Size    uint64            // of the symbol by which it was found
 }
 
 // FindLibrary returns the first mapped file that has the text in its name and exports the symbol, or nil. Maps is the content
@@ -27,29 +28,32 @@ func FindLibrary(maps, text, symbol string) *Library {
 		}
 		from, _, _ := strings.Cut(line, "-")
 		start, _ := strconv.ParseUint(from, 16, 64) // the kernel has written it
-		if symbols := symbolsOf(file, start); symbols[symbol] != 0 {
-			return &Library{Name: path.Base(file), Symbols: symbols}
+		if l := readLibrary(file, start, symbol); l.Symbols[symbol] != 0 {
+			return l
 		}
 	}
 	return nil
 }
 
-// symbolsOf returns none for a file that cannot be read.
-func symbolsOf(name string, start uint64) map[string]uint64 {
+// readLibrary finds no symbols in a file that cannot be read.
+func readLibrary(name string, start uint64, symbol string) *Library {
+	l := &Library{Name: path.Base(name), Symbols: map[string]uint64{}}
 	file, err := elf.Open(name)
 	if err != nil {
-		return nil
+		return l
 	}
 	defer file.Close()
 	if file.Type != elf.ET_DYN {
 		start = 0
 	}
 	exported, _ := file.DynamicSymbols()
-	symbols := map[string]uint64{}
 	for _, s := range exported {
 		if s.Section != elf.SHN_UNDEF {
-			symbols[s.Name] = start + s.Value
+			l.Symbols[s.Name] = start + s.Value
+		}
+		if s.Name == symbol {
+			l.Size = s.Size
 		}
 	}
-	return symbols
+	return l
 }
