@@ -103,6 +103,8 @@ type Guest struct {
 	Failure *ProcessFailure `json:"failure,omitempty"`
 	// Connections is set in a ConnectionsListed fact.
 	Connections []Connection `json:"connections,omitempty"`
+
+	Delay *recorded.Delay `json:"delay,omitempty"` // of a slow thread
 }
 
 // Content describes Data and Missing, for people.

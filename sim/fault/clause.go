@@ -49,6 +49,11 @@ type Clause struct {
 	// learns of it when it writes, or sends a keep-alive probe.
 	Side string `json:"side,omitempty"`
 
+	// Point and Visit say where a SlowThread waits: at a method and what that is about to do, as in "Gate.pass:monitor", when
+	// the host's threads come there for that time. Visits count from the earliest At of the host's slow threads.
+	Point string `json:"point,omitempty"`
+	Visit int    `json:"visit,omitempty"`
+
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.
 	Pattern string `json:"pattern,omitempty"`
@@ -104,7 +109,7 @@ func (c Clause) Validate() error {
 	if err := c.validateTrigger(); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.validateCrashPoint(), c.validateSide()); err != nil {
+	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread()); err != nil {
 		return err
 	}
 	if e, _ := event(c.On); c.Who.Kind == "it" && e.By&i.Can == 0 {
@@ -158,6 +163,9 @@ func (i Info) admitParams(c Clause) error {
 	says := c.says()
 	if c.Kind == Reset { // a time is optional, and makes it one-sided
 		says &^= Time
+	}
+	if c.Kind == SlowThread { // see validateSlowThread
+		says &^= Percent
 	}
 	for _, p := range paramNames {
 		switch {

@@ -12,6 +12,9 @@ import (
 // and must say, is not known here, so that it keeps both. A scaled fault stays scaled, so that it still outlasts the
 // session after the program has changed its timeout.
 func (c Clause) Simpler(servers int) (all []Clause) {
+	if c.Kind == SlowThread { // a shorter delay is no easier to read, and loses its race after an edit
+		return nil
+	}
 	add := func(change func(*Clause)) {
 		d := c
 		if change(&d); d != c && d.Validate() == nil && (!c.Kind.Foreign() || d.Who == c.Who && d.says() == c.says()) {

@@ -81,6 +81,9 @@ func (c Clause) params() (s string) {
 	if c.Side != "" {
 		s += " side " + c.Side
 	}
+	if c.Point != "" {
+		s += " in " + c.Point + " visit " + strconv.Itoa(c.Visit)
+	}
 	return s
 }
 
@@ -142,6 +145,10 @@ func (p *parser) clause() {
 	}
 	p.c.Stage, _ = p.after("stage")
 	p.c.Side, _ = p.after("side")
+	p.c.Point, _ = p.after("in")
+	if visit, ok := p.after("visit"); ok {
+		p.c.Visit = p.count(visit)
+	}
 }
 
 func (p *parser) word() (string, bool) {
@@ -185,11 +192,15 @@ func (p *parser) trigger(on string) {
 		p.c.Of = p.who()
 	}
 	v, _ := p.word()
+	p.c.Nth = p.count(v)
+}
+
+func (p *parser) count(v string) int {
 	n, err := strconv.Atoi(v)
 	if err != nil {
 		p.fail(fmt.Errorf("%q is not a count", v))
 	}
-	p.c.Nth = n
+	return n
 }
 
 func (p *parser) who() Who {

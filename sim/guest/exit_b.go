@@ -14,7 +14,7 @@ import (
 func init() {
 	exact.HookExit(func(code int) { crashed(fmt.Sprintf("os.Exit(%d)", code)) })
 	exact.HookPanic(func(value any) { crashed(fmt.Sprint(value)) })
-	exact.HookSyncPoints(func() { exact.Current().(*Process).reachPoint(syncPoint) })
+	exact.HookSyncPoints(func() { exact.Current().(*Process).reachSyncPoint() })
 	exact.HookIdentity(func() (string, int) {
 		p := exact.Current().(*Process)
 		return p.Host(), maxRealPID + p.number

@@ -108,14 +108,17 @@ func (p *Process) leaveSyncPoints() {
 // calledByProgram reports whether the synchronization point is in the program's own code or its
 // libraries. Those in the simulator must not block, and those in the standard library depend on what its
 // caches hold from earlier runs.
-func calledByProgram() bool {
+func calledByProgram() bool { return ofProgram(syncCaller()) }
+
+// syncCaller returns the call that is a synchronization point.
+func syncCaller() runtime.Frame {
 	var pcs [16]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(1, pcs[:])])
 	for inHook := true; ; {
 		f, more := frames.Next()
 		primitive := strings.HasPrefix(f.Function, "runtime.") || strings.HasPrefix(f.Function, "sync.(*Mutex)") || strings.HasPrefix(f.Function, "sync.(*RWMutex)")
 		if inHook = inHook && !primitive; !inHook && !primitive || !more {
-			return ofProgram(f)
+			return f
 		}
 	}
 }

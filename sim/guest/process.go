@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
@@ -52,8 +53,9 @@ type Spec struct {
 }
 
 type specPrivate = private.Field[struct {
-	CPU   *cpu.Core // nil: no fault slows the program
-	Rules programRules
+	CPU    *cpu.Core    // nil: no fault slows the program
+	Delays *delays.Host // nil: no fault delays its goroutines
+	Rules  programRules
 	// ServerNames, if set, are given to the program in place of Servers.
 	ServerNames []string
 }]

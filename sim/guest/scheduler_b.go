@@ -24,11 +24,13 @@ func (b *Bubble) takeOver(o Options) {
 // forcedYields counts the turns that the watchdog has ended.
 func forcedYields() uint64 { return exact.ForcedYields() }
 
-// beforeWait turns on the hook at synchronization points for the servers at which a fault may count them. That
+// beforeWait turns on the hook at synchronization points for the guests at which a fault may count them. That
 // changes only while the driver runs.
 func (b *Bubble) beforeWait() {
 	for _, p := range b.processes {
-		if p.spec.Supervisor != nil && p.spec.Points != nil && !p.dead.Load() {
+		if p.delays() != nil && !p.dead.Load() {
+			exact.HookSyncPointsOf(p.number, true)
+		} else if p.spec.Supervisor != nil && p.spec.Points != nil && !p.dead.Load() {
 			exact.HookSyncPointsOf(p.number, p.spec.Points.Awaited(syncPoint, clock.Never))
 		}
 	}

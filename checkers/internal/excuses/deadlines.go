@@ -36,6 +36,8 @@ type span struct {
 	position uint64
 	// halts says that the holder merely stood still, so that its timers have lost no more than that time.
 	halts bool
+	// brief says that one of its threads was late. That counts only with its length, whatever the signal.
+	brief bool
 }
 
 // Earliest returns the deadline of a holder that nothing delays.
@@ -57,10 +59,12 @@ func (d Deadline) after(spans []span) (due clock.Instant, last span) {
 		if s.to == clock.Never {
 			return clock.Never, s
 		}
-		if s.halts && d.Signal == Silence {
-			lost := max(0, s.to.Sub(max(s.from, covered)))
+		switch lost := max(0, s.to.Sub(max(s.from, covered))); {
+		case s.brief:
+			since = since.Add(lost)
+		case s.halts && d.Signal == Silence:
 			since = min(s.to, since.Add(lost+min(lost, held.Reaction)))
-		} else {
+		default:
 			since = s.to
 		}
 		covered, last = max(covered, s.to), s
@@ -110,6 +114,11 @@ func stoppages(x *held.Index, c *Case) (all []span) {
 			continue
 		}
 		all = append(all, span{from: f.On.At, to: f.End(), position: f.On.Seq, halts: !c.InFull && !f.On.Fault.AffectsClock()})
+	}
+	for _, f := range x.Delays() {
+		if d := f.Guest.Delay; d.Process == c.Hold.Client {
+			all = append(all, span{from: f.At, to: f.At.Add(d.For), position: f.Seq, brief: true})
+		}
 	}
 	return all
 }

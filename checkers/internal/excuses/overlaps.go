@@ -139,7 +139,7 @@ func outstaysClose(x *held.Index, h, next *held.Hold) bool {
 		return false
 	}
 	return slices.ContainsFunc(x.Requests(h.Client, h.From, n.Deleted), func(op *history.Op) bool {
-		return held.IsClose(op) && op.Session == n.Session && op.Status == history.OK && h.EndAt > op.ReturnAt.Add(held.Prompt)
+		return held.IsClose(op) && op.Session == n.Session && op.Status == history.OK && h.EndAt > op.ReturnAt.Add(held.Prompt+x.Delays().Between(op.ReturnAt, h.EndAt))
 	})
 }
 

@@ -32,3 +32,6 @@ const (
 	// Cause is Exited if the server is down, or keeps exiting.
 	NotReadyAgain history.FactKind = "server.not-ready"
 )
+
+// ThreadDelayed has Guest.Delay. It is no FaultOn, because a delay is too short to excuse what other faults do.
+const ThreadDelayed history.FactKind = "thread.delayed"

@@ -45,6 +45,7 @@ type Index struct {
 	subjects     table[map[int][]wire.Path]
 	declared     table[map[int][]wire.Path]
 	faults       table[[]Fault]
+	delays       table[Delays]
 	transactions table[[]*Transaction]
 	nodes        table[[]*Node]
 	locks, holds table[[]*Hold]

@@ -24,12 +24,14 @@ type deadline struct {
 	reused int
 	// owner is set if it holds during faults.
 	owner *owner
+	// delays are those of the run. They stop its clock.
+	delays held.Delays
 }
 
 // deadlines returns those that were stated before a position.
 func deadlines(log *history.Log, end uint64) (all []*deadline) {
 	type key struct{ name, id string }
-	known := map[key]*deadline{}
+	known, delays := map[key]*deadline{}, held.DelaysOf(log)
 	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end; i++ {
 		f := &log.Facts[i]
 		s := statementOf(f)
@@ -38,7 +40,7 @@ func deadlines(log *history.Log, end uint64) (all []*deadline) {
 		}
 		d := known[key{s.Name, s.ID}]
 		if d == nil {
-			d = &deadline{name: s.Name}
+			d = &deadline{name: s.Name, delays: delays}
 			known[key{s.Name, s.ID}], all = d, append(all, d)
 		}
 		switch isDue := f.Kind == factkind.DeclaredWithin; {
@@ -55,6 +57,11 @@ func deadlines(log *history.Log, end uint64) (all []*deadline) {
 }
 
 func (d *deadline) limit() time.Duration { return statementOf(d.due).Limit }
+
+// counted returns how much of a period counts against the limit.
+func (d *deadline) counted(p period) time.Duration {
+	return p.length() - d.delays.Between(p.from, p.to)
+}
 
 // open returns the time for which it was due, as far as is known at an instant.
 func (d *deadline) open(now clock.Instant) period {
@@ -75,7 +82,7 @@ func nextLook(all []*deadline, calm periods, end *history.Fact) clock.Instant {
 	cutoff := max(recovered, w.Since).Add(held.DeadlineHorizon)
 	next := cutoff
 	for _, d := range all {
-		if d.happened != nil || d.due.At > cutoff || d.owner != nil && d.owner.end != nil || d.clockRuns(calm).longest(d.open(end.At)).length() > d.limit() {
+		if d.happened != nil || d.due.At > cutoff || d.owner != nil && d.owner.end != nil || d.counted(d.clockRuns(calm).longest(d.open(end.At))) > d.limit() {
 			continue
 		}
 		// Most are met long before their limit, which may be hours.
@@ -102,7 +109,7 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 		if d.due == nil {
 			tally.Empty = 1
 		} else if longest := d.clockRuns(calm).longest(d.open(end.At)); d.isDecided(longest, unreadable) {
-			tally.Judged, tally.Longest, tally.Elapsed = 1, longest.length(), d.open(end.At).length()
+			tally.Judged, tally.Longest, tally.Elapsed = 1, d.counted(longest), d.open(end.At).length()
 			if tally.Longest > d.limit() && !reported[d.name] {
 				reported[d.name] = true
 				report(c, d.missed(log, longest, end))
@@ -114,11 +121,11 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 
 // isDecided reports whether a deadline was met or missed. An unreadable statement before its limit may have met it.
 func (d *deadline) isDecided(longest period, unreadable []*history.Fact) bool {
-	if longest.length() <= d.limit() {
+	if d.counted(longest) <= d.limit() {
 		return d.happened != nil
 	}
 	return !slices.ContainsFunc(d.about(unreadable), func(f *history.Fact) bool {
-		return f.Kind == factkind.UnreadableHappened && f.At <= longest.from.Add(d.limit()) && !d.isAboutAnother(f.Guest.Data)
+		return f.Kind == factkind.UnreadableHappened && d.counted(period{longest.from, f.At}) <= d.limit() && !d.isAboutAnother(f.Guest.Data)
 	})
 }
 

@@ -22,6 +22,8 @@ type Annotations struct {
 	Calls    []Call    `json:"calls,omitempty"` // in the order of time
 	Sources  []Excerpt `json:"sources,omitempty"`
 
+	Overtakings []Overtaking `json:"overtakings,omitempty"` // in the order of time
+
 	Unread     []Unread    `json:"unread,omitempty"`
 	TaskErrors []TaskError `json:"task_errors,omitempty"`
 	// UnseenPackages are those that the test has named as its own, and that no stack has had.

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
@@ -26,9 +27,10 @@ type Config struct {
 	Machine  machine.Config
 	Program  *program.Program
 	HostName string
-	Points   CrashPoints // nil: no fault waits for one
-	CPU      *cpu.Core   // nil: no fault slows the program
-	Date     time.Time   // what its wall clock shows at the start of the run
+	Points   CrashPoints  // nil: no fault waits for one
+	CPU      *cpu.Core    // nil: no fault slows the program
+	Delays   *delays.Host // nil: no fault delays its threads
+	Date     time.Time    // what its wall clock shows at the start of the run
 	// Upgraded, if set, replaces Program after the first incarnation.
 	Upgraded *program.Program
 	// Ensemble names the variable that has the connect string, if the world has ZooKeeper's servers.

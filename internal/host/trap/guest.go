@@ -45,6 +45,8 @@ type Guest struct {
 	printing    *processes.Step  // of the line that is being read, if it has a call site
 	sites       *processes.Guest // nil unless call sites are collected
 
+	pointsProblem error
+
 	// The latest incarnation.
 	machine    *machine.Machine
 	host       *host // nil before the first start
@@ -69,6 +71,9 @@ type Guest struct {
 
 // BuildTool returns the name of a tool like make that the guest has run while the times of files were hidden, or "".
 func (g *Guest) BuildTool() string { return g.buildTool }
+
+// PointsProblem says why the threads of a JVM could not be delayed at all the points in its code, or is nil.
+func (g *Guest) PointsProblem() error { return g.pointsProblem }
 
 // Terminated reports whether Stop found it running.
 func (g *Guest) Terminated() bool { return g.sigterm }
@@ -102,6 +107,9 @@ func New(c Config) *Guest {
 	connectSockets(g, &m.Sockets)
 	g.machine = machine.Boot(m)
 	g.install()
+	if !g.runsUsersCode() {
+		g.config.Delays = nil
+	}
 	g.collectSites()
 	return g
 }

@@ -45,8 +45,8 @@ func (t *thread) addJVMOptions(e *executable, s jvmStart) {
 		return
 	}
 	jvm.Args, jvm.Env = t.withLongArguments(s.args, s.pointers), s.env()
-	inStartup := t.host.guest.branch == nil
-	e.jvm = p.Launch(&program.JVM{Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup}, isCheck)
+	inStartup, isDelayed := t.host.guest.branch == nil, t.host.guest.config.Delays != nil
+	e.jvm = p.Launch(&program.JVM{Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed}, isCheck)
 	e.jvm.Unlisted = slices.Concat(e.jvm.Unlisted, p.Unlisted)
 }
 

@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
@@ -41,6 +42,7 @@ type process struct {
 	limits         map[int]syscall.Rlimit // those that have been set
 	uncaught       history.ProcessFailure // the exception that has ended its main thread
 	sites          *processes.Process     // see thread.reader
+	points         *points.Finder         // nil until its threads can be delayed
 	kinship
 	stopState
 	posixTimers

@@ -177,6 +177,9 @@ func (h *host) turn(t *thread, r result) {
 			t.payForRead(r)
 			return
 		}
+		if r != again && h.guest.config.Delays != nil && t.wakesLate(r) {
+			return
+		}
 		if r != again && !h.release(t, r) || !t.observe() {
 			return
 		}

@@ -29,21 +29,25 @@ func (t *thread) stopped() processes.Thread {
 	return processes.Thread{Thread: remote.Thread{ID: t.id, ExitWord: t.clearID}, Memory: t.Thread, Maps: func() []byte { return t.ProcFile("maps") }}
 }
 
-// observe shows the collector a thread that has stopped in a call, and reports whether the thread has survived. The call of a
-// probe is neither counted nor traced, and draws nothing, so the run stays the same.
+// observe shows the collector a thread that has stopped in a call, and reports whether that call is to be handled. The calls of
+// probes and hooks are neither counted nor traced, and draw nothing, so the run stays the same.
 func (t *thread) observe() bool {
 	r := t.reader()
-	if r == nil {
-		return true
-	}
-	for t.Number == syscall.SYS_FUTEX && t.Args[1] == hotspot.ProbeOperation {
-		r.Probed(t.stopped(), t.Args[0])
-		if !t.host.survived(t, t.Return(0)) {
-			return false
+	for goesOn := true; goesOn; {
+		switch {
+		case t.isInHook():
+			goesOn = t.passHook()
+		case r == nil:
+			return true
+		case t.Number == syscall.SYS_FUTEX && t.Args[1] == hotspot.ProbeOperation:
+			r.Probed(t.stopped(), t.Args[0])
+			goesOn = t.host.survived(t, t.Return(0))
+		default:
+			r.Stopped(t.stopped(), t.mayWake())
+			return true
 		}
 	}
-	r.Stopped(t.stopped(), t.mayWake())
-	return true
+	return false
 }
 
 // mayWake reports whether the current call starts a thread, or can end the wait of one.

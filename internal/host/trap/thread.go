@@ -52,6 +52,7 @@ type thread struct {
 
 	used int64 // processor time, in nanoseconds
 	spin spinState
+	late lateness
 
 	wait     wait
 	signaled bool                // a handler will run when it is resumed
@@ -93,7 +94,7 @@ func interrupts() result { return fail(syscall.EINTR) }
 
 func (t *thread) block(w wait) result {
 	w.seen = t.host.changes
-	t.wait = w
+	t.wait, t.late.hasSlept = w, true
 	t.beginWait()
 	return blocked
 }

@@ -5,6 +5,7 @@ package child
 import (
 	"encoding/binary"
 	"errors"
+	"syscall"
 	"unsafe"
 )
 
@@ -37,3 +38,12 @@ func (t *Thread) interject(c Call) (result int64, err error) {
 
 // runs reports whether the thread is stopped in a function of the clock page.
 func (t *Thread) runs(function uint64) bool { return function <= t.pc && t.pc < function+codeSize }
+
+// MapCode gives the process zeroed, writable and executable memory at a free address. No signal handler may be due.
+func (t *Thread) MapCode(address, size uint64) bool {
+	const fixedIfFree = 0x100000
+	const access = syscall.PROT_READ | syscall.PROT_WRITE | syscall.PROT_EXEC
+	const flags = syscall.MAP_PRIVATE | syscall.MAP_ANONYMOUS | syscall.MAP_NORESERVE | fixedIfFree
+	mapped, err := t.interject(Call{Number: syscall.SYS_MMAP, Args: [6]uint64{address, size, access, flags, ^uint64(0)}})
+	return err == nil && uint64(mapped) == address
+}

@@ -17,6 +17,8 @@ type JVM struct {
 	IsCommand bool
 	// InStartup says that it starts before the runs of a root branch.
 	InStartup bool
+	// IsDelayed says that the plan delays its threads.
+	IsDelayed bool
 }
 
 // JVMHost answers questions about the files of a JVM's host, which its programs may have changed.

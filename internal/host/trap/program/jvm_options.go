@@ -137,6 +137,9 @@ func (j *JVM) leanOptions(scale float64) []string {
 	if scale == warmUpScale {
 		options = append(options, warmUpOptions...)
 	}
+	if j.IsDelayed { // taking a biased lock from a thread waits until its delay is over
+		options = append(options, jvmOption{text: "-XX:-UseBiasedLocking", last: 14})
+	}
 	var plain, diagnostic []string
 	for _, o := range options {
 		isKnown := version >= o.first && (o.last == 0 || version <= o.last)

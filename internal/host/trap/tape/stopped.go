@@ -75,6 +75,15 @@ func (t *Thread) InstallSignalFile(fd int, mask child.SignalSet) (ok bool) {
 	return ok
 }
 
+// MapCode gives the thread's process executable memory.
+func (t *Thread) MapCode(address, size uint64) (ok bool) {
+	if t.session.ask("map code", t.number, address, size) {
+		ok = t.real.MapCode(address, size)
+	}
+	keep(t.session, &ok)
+	return ok
+}
+
 // MemoryFiles returns the mappings of memory files.
 func (t *Thread) MemoryFiles() (all []child.Mapping) {
 	if t.session.ask("memory files", t.number) {

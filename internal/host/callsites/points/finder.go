@@ -1,0 +1,198 @@
+package points
+
+import (
+	"cmp"
+	"path"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
+)
+
+// Finder finds the points of one process.
+type Finder struct {
+	// Problem is the first reason why a JVM lacks some or all of the points in its code, or nil.
+	Problem error
+
+	memory remote.Memory
+	vm     *hotspot.VM          // nil unless it is a JVM that can be read
+	python *cpython.Interpreter // likewise
+
+	runsJava, isHooked bool
+
+	functions    map[[2]string]function // by file and name
+	classes      map[string]bool        // see hasPoints
+	methods      map[uint64]*hotspot.Code
+	instructions map[[2]uint64]Point // by method and address
+}
+
+// Point is a point with what a thread does there. One without a weight is none.
+type Point struct {
+	delays.Point
+	action  recorded.Action
+	subject string
+}
+
+type function struct {
+	name   string
+	weight delays.Weight
+}
+
+func (in function) point(action recorded.Action, subject string) Point {
+	return Point{delays.Point{Name: delays.Name(in.name, action, subject), Weight: in.weight}, action, subject}
+}
+
+// New takes a process that has several threads, and so has loaded its runtime.
+func New(executable string, t processes.Thread) *Finder {
+	f := &Finder{
+		functions: map[[2]string]function{}, classes: map[string]bool{}, methods: map[uint64]*hotspot.Code{}, instructions: map[[2]uint64]Point{},
+	}
+	if path.Base(executable) == "java" {
+		f.Problem = f.memory.Visit(t.Memory, func() {
+			if f.vm = hotspot.Attach(&f.memory, string(t.Maps())); f.vm == nil {
+				remote.Fail("its JVM is not HotSpot")
+			}
+		})
+	} else if processes.IsReadable(executable) {
+		f.try(t, func() { f.python = cpython.Attach(&f.memory, string(t.Maps())) })
+	}
+	return f
+}
+
+// try reads what only gives better names.
+func (f *Finder) try(t processes.Thread, read func()) { _ = f.memory.Visit(t.Memory, read) }
+
+func (f *Finder) functionOf(s history.Site) function {
+	key := [2]string{s.File, s.Function}
+	if _, known := f.functions[key]; !known {
+		f.functions[key] = function{processes.ShortName(s), weightOf(s)}
+	}
+	return f.functions[key]
+}
+
+// IsPython reports whether the process is a CPython that can be read.
+func (f *Finder) IsPython() bool { return f.python != nil }
+
+// IsInternal reports whether a futex is one of the runtime's, at which a delay would stop all threads.
+func (f *Finder) IsInternal(futex uint64) bool { return f.python != nil && f.python.IsOwnLock(futex) }
+
+// AtWakeUp returns the point of a thread whose call has ended. It has the thread's name unless a function is known.
+func (f *Finder) AtWakeUp(t processes.Thread, thread string, action recorded.Action) Point {
+	var stack []remote.Frame
+	f.try(t, func() {
+		if f.vm != nil {
+			stack = f.vm.StackUntil(t.Thread, func(in remote.Frame) bool { return isOfProgram(in.Site) })
+		} else if f.python != nil {
+			stack = f.python.Functions(t.Thread)
+		}
+	})
+	if f.vm != nil && len(stack) == 0 { // one of the JVM's own
+		return Point{}
+	}
+	f.runsJava = f.vm != nil
+	i := f.heaviest(stack)
+	if i < 0 {
+		return function{thread, delays.OfRecipe}.point(action, "")
+	}
+	called := ""
+	if i > 0 {
+		called = f.functionOf(stack[i-1].Site).name
+	}
+	return f.functionOf(stack[i].Site).point(action, called)
+}
+
+// heaviest returns the index of the program's innermost frame of the greatest weight, or -1.
+func (f *Finder) heaviest(stack []remote.Frame) int {
+	best := -1
+	for i, in := range stack {
+		if isOfProgram(in.Site) && (best < 0 || f.functionOf(in.Site).weight > f.functionOf(stack[best].Site).weight) {
+			best = i
+		}
+	}
+	return best
+}
+
+// Hook gives a JVM the points in its code, once a wake-up has shown that it runs any. Allocate maps executable memory.
+func (f *Finder) Hook(t processes.Thread, allocate func(address, size uint64) bool) {
+	if !f.runsJava || f.isHooked {
+		return
+	}
+	f.isHooked = true
+	f.Problem = f.memory.Visit(t.Memory, func() {
+		if !allocate(hotspot.HookAddress, hotspot.HookSize) {
+			remote.Fail("it cannot reserve 4 GiB of addresses")
+		}
+		f.vm.Hook()
+	})
+}
+
+var actions = [...]recorded.Action{
+	hotspot.GetField: recorded.Reads, hotspot.PutField: recorded.Writes, hotspot.Invoke: recorded.Calls, hotspot.EnterMonitor: recorded.Enters,
+}
+
+// AtHook returns the point of a thread that has stopped in a hook.
+func (f *Finder) AtHook(t processes.Thread, s hotspot.Stop) Point {
+	key := [2]uint64{s.Method, s.Instruction}
+	p, known := f.instructions[key]
+	if !known {
+		f.Problem = cmp.Or(f.Problem, f.memory.Visit(t.Memory, func() { p = f.decode(s) }))
+		f.instructions[key] = p
+	}
+	return p
+}
+
+func (f *Finder) decode(s hotspot.Stop) Point {
+	code := f.methods[s.Method]
+	if code == nil || !code.Has(s.Instruction) {
+		code = f.vm.CodeOf(s.Method)
+		f.methods[s.Method] = code
+	}
+	method := f.functionOf(code.Site)
+	if method.weight == 0 {
+		f.vm.SilenceMethod(s.Method)
+		return Point{}
+	}
+	in := f.vm.Decode(code, s.Instruction)
+	if method.weight = f.weigh(in, method.weight); method.weight == 0 {
+		return Point{}
+	}
+	if in.Operation == hotspot.Invoke {
+		in.Name = in.Class[strings.LastIndexAny(in.Class, ".$")+1:] + "." + in.Name
+	}
+	return method.point(actions[in.Operation], in.Name)
+}
+
+// Describe says where a thread is. Stop is nil at a wake-up. The name is for a thread that its runtime has none for.
+func (f *Finder) Describe(t processes.Thread, name string, p Point, stop *hotspot.Stop) recorded.Thread {
+	d := recorded.Thread{Name: name, Action: p.action, Subject: p.subject}
+	f.try(t, func() {
+		switch {
+		case stop != nil:
+			d.Lines = f.linesOf(f.vm.StackAt(*stop))
+		case f.vm != nil:
+			d.Lines = f.linesOf(f.vm.Stack(t.Thread))
+		case f.python != nil:
+			d.Lines = f.linesOf(f.python.Stack(t.Thread))
+		}
+		if f.vm != nil {
+			d.Name = cmp.Or(f.vm.ThreadName(t.ID), name)
+		}
+	})
+	return d
+}
+
+// linesOf returns the value of recorded.Thread.Lines: each frame that is closer to the user than those that it has called.
+func (f *Finder) linesOf(stack []remote.Frame) (lines []recorded.Line) {
+	var weight delays.Weight
+	for _, frame := range stack {
+		if in := f.functionOf(frame.Site); in.weight > weight && !strings.Contains(frame.Function, ".access$") {
+			lines, weight = append(lines, recorded.Line{File: path.Base(frame.File), Number: frame.Line, Function: in.name}), in.weight
+		}
+	}
+	return lines
+}
