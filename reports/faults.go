@@ -46,6 +46,7 @@ var effects = map[string]string{
 	"dnsfail":     "the DNS lookups of WHO fail",
 	"dnsslow":     "the DNS lookups of WHO take HOW longer",
 	"hold":        "a request of WHO is delayed",
+	"slowthread":  "threads of WHO are late",
 	"quietend":    "a request of WHO is delayed, and the other clients are stopped",
 }
 

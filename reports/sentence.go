@@ -205,6 +205,8 @@ func factText(f *history.Fact, owner sessionOwners) string {
 		return serviceText(f)
 	}
 	switch f.Kind {
+	case factkind.ThreadDelayed:
+		return "delays a thread"
 	case history.NodeCreated:
 		return "creates " + name(string(f.Path)) + coordinates(f)
 	case history.NodeDeleted:

@@ -189,7 +189,7 @@ func (n *narrator) offers(f Finding) []event {
 	case n.seeksCause():
 		events = n.withCauses(events, f.Finding.Property)
 	}
-	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.lastNews(), n.failureLines())
+	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.lastNews(), n.failureLines(), n.delays())
 	events = n.withOutput(n.foldRepeats(n.withoutBookkeeping(events)))
 	if n.followsTraffic() {
 		events = n.withTraffic(events)

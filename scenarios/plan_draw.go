@@ -204,6 +204,9 @@ func (s *Scenario) settingsKey(kind systemKind, seed uint64, p *Plan) rng.Key {
 // drawRoot is called when the plan has its faults. One with a fault during the start-up has nothing to share.
 func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 	early := func(c fault.Clause) bool { // other triggers need a client that has connected
+		if c.Kind == fault.SlowThread { // it begins where the shared start-up ends
+			return patterns.DelaysStartup(c)
+		}
 		return s.hasSteps() || c.At <= clock.Span(resolved.WarmUp) && (!c.Waits() || p.GuestServers && c.AtCrashPoint())
 	}
 	if !kind.hasRoots(p) || !p.FromReady && slices.ContainsFunc(p.Faults, early) {

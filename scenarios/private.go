@@ -23,6 +23,8 @@ type moduleMethods struct {
 	Limits patterns.Limits
 	// Thorough adds the patterns of that switch.
 	Thorough bool
+	// Threads adds slow threads to the first run of each seed.
+	Threads bool
 	// Expected, if set, selects the findings that the test expects.
 	Expected func(outcome.Finding) bool
 	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.

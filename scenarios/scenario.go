@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -129,6 +130,7 @@ func (s *Scenario) WithoutFaults() *Scenario {
 	calm := *s
 	calm.Name, calm.Summary = s.Name+"-calm", "the scenario "+s.Name+" without faults"
 	calm.Faults.Max, calm.Story, calm.Production, calm.Core = 0, nil, false, false
+	private.Of(&calm).Threads = false
 	return &calm
 }
 

@@ -223,7 +223,9 @@ func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
 		switch err := s.admitRaces(c); {
 		case err != nil:
 			return fmt.Errorf("faults[%d]: %w", i, err)
-		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd:
+		case c.Kind == fault.SlowThread && !s.hasThreads(c.Who):
+			return fmt.Errorf("faults[%d]: %s: that needs a real process, or a Go program under zoobreak test", i, c)
+		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd, c.Kind == fault.SlowThread:
 		case !kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
 		case (c.Request != "" || c.On == fault.OnWaiting) && (!kind.guestClients || s.service().Decode == nil):
@@ -255,7 +257,7 @@ func (s *Scenario) admitToClients(kind systemKind, c fault.Clause) error {
 		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.clientKind(i) })
 	}
 	switch {
-	case len(kinds) == 0 || !c.NeedsOwnClient():
+	case len(kinds) == 0 || !c.NeedsOwnClient() || c.Kind == fault.SlowThread:
 	case c.Kind != fault.Pause && c.Kind != fault.SlowCPU && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, slowed, killed, or given network and clock faults", c.Kind, s.Name)
 	case !kinds.Controlled():

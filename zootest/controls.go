@@ -2,11 +2,14 @@ package zootest
 
 import (
 	"cmp"
+	"os"
 	"runtime"
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // controls are the settings that both an option and a flag can give. The flag wins.
@@ -23,8 +26,20 @@ type controls struct {
 func NoFaults() Option { return func(h *hunt) { h.noFaults = true } }
 
 // Thorough adds what production can do, at any time before the end: faults after minutes, host names and failing lookups,
-// a minority that stays away, and half-open connections. Later releases may add more. Kills and pauses of clients are separate.
+// a minority that stays away, slow threads and half-open connections. Later releases may add more. Kills and pauses of clients are separate.
 func Thorough() Option { return func(h *hunt) { private.Of(h.scenario).Thorough = true } }
+
+// SlowThreads lets one thread of a program be late by tens of milliseconds while its others run, which shows races inside one
+// process. Goroutines get that only under zoobreak test. See docs/threads.md.
+func SlowThreads() Option {
+	return func(h *hunt) {
+		h.t.Helper()
+		private.Of(h.scenario).Threads = true
+		if h.scenario.HasInProcessGuests() && !guest.Exact && os.Getenv(worker.Env) == "" {
+			warn(h.t, "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test")
+		}
+	}
+}
 
 // KeepGoing runs all saved plans and seeds although some fail. Each distinct finding is shrunk, reported and saved.
 func KeepGoing() Option { return func(h *hunt) { h.keepGoing = true } }

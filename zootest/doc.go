@@ -63,7 +63,7 @@
 //
 // # Options
 //
-//   - Faults: [NoFaults], [Without], [Kinds], [Faults], and the fields of [World].
+//   - Faults: [NoFaults], [Without], [Kinds], [Faults], [SlowThreads], and the fields of [World].
 //   - Checks: [AllChecks], and [Judge] with a [Promise] or another checker.
 //   - Known findings: [Accept] and [Expect].
 //   - Effort: [Seeds], [KeepGoing] and [Workers].

@@ -37,6 +37,7 @@ type adjustments struct {
 
 	LongestOutage time.Duration `json:"longest_outage,omitempty"`
 	Thorough      bool          `json:"thorough,omitempty"`
+	Threads       bool          `json:"threads,omitempty"`
 }
 
 func currentAdjustments() (a adjustments) {
@@ -85,19 +86,23 @@ func addAdjustingFlags(c *cobra.Command) {
 // thorough is the entry of --with that also goes beside a scenario file. The variable adds it without an edit of a test.
 const thorough, thoroughEnv = "thorough", "ZOOBREAK_THOROUGH"
 
-// takeThorough returns the other entries of --with, and makes that one an adjustment.
+// threads is the other such entry.
+const threads = "threads"
+
+// takeThorough returns the other entries of --with, and makes those two adjustments.
 func takeThorough(with []string) ([]string, error) {
 	if value := os.Getenv(thoroughEnv); value != "" {
 		if _, err := strconv.ParseBool(value); err != nil {
 			return nil, usage("%s is %q; it must be 1 or 0", thoroughEnv, value)
 		}
 	}
-	if !slices.Contains(with, thorough) {
+	if !slices.Contains(with, thorough) && !slices.Contains(with, threads) {
 		return with, nil
 	}
 	a := currentAdjustments()
-	a.Thorough = true
-	return slices.DeleteFunc(with, func(name string) bool { return name == thorough }), a.export()
+	a.Thorough = a.Thorough || slices.Contains(with, thorough)
+	a.Threads = a.Threads || slices.Contains(with, threads)
+	return slices.DeleteFunc(with, func(name string) bool { return name == thorough || name == threads }), a.export()
 }
 
 func (a adjustments) isThorough() bool {
@@ -126,6 +131,9 @@ func adjustingFlags() (flags []string) {
 	if a.isThorough() {
 		flags = append(flags, "--with="+thorough)
 	}
+	if a.Threads {
+		flags = append(flags, "--with="+threads)
+	}
 	return flags
 }
 
@@ -147,6 +155,7 @@ func adjust(d described) error {
 		private.Of(s).Limits.LongestOutage = clock.Span(a.LongestOutage)
 	}
 	private.Of(s).Thorough = private.Of(s).Thorough || a.isThorough() && d.runsPrograms()
+	private.Of(s).Threads = private.Of(s).Threads || a.Threads && d.runsPrograms()
 	if s.System != nil {
 		s.System.Packages = a.Packages
 	}
@@ -170,6 +179,9 @@ func admitAdjustments(s *scenarios.Scenario) error {
 	}
 	if _, isRead := source(s); !isRead && (a.LongestOutage != 0 || a.Thorough) {
 		return usage("--longest-outage and --with thorough go with a program or a scenario file; %s is neither", s.Name)
+	}
+	if _, isRead := source(s); !isRead && a.Threads {
+		return usage("--with threads goes with a program or a scenario file; %s is neither", s.Name)
 	}
 	if len(a.Packages) > 0 && s.System == nil {
 		return usage("--packages goes with a program, or a scenario file that has roles; %s is neither", s.Name)

@@ -86,7 +86,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	var f programFlags
 	c.Flags().IntVar(&f.clients, "clients", 3, "with a program: how many `processes` run it")
 	c.Flags().StringArrayVar(&f.env, "env", nil, "with a program: set `NAME=VALUE` in its environment, or pass on NAME; repeatable")
-	c.Flags().StringSliceVar(&f.with, "with", nil, "with a program: more `faults`, of thorough, pauses, kills, clocks, slowness, moves and data-loss")
+	c.Flags().StringSliceVar(&f.with, "with", nil, "with a program: more `faults`, of thorough, threads, pauses, kills, clocks, slowness, moves and data-loss")
 	c.Flags().StringArrayVar(&f.writes, "writes", nil, "with a program: keep changing the node at this `path`, or its children if it ends in /*")
 	c.Flags().StringVar(&f.servers, "servers", "", "with a program: run it beside ZooKeeper and the servers of this scenario `file`")
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")

@@ -115,7 +115,7 @@ func (u *untestedRuns) blameFaults() string {
 	const most = 3
 	var fired []string
 	for _, f := range u.first.Faults {
-		onlyDelays := f.Kind == string(fault.Hold) || f.Kind == string(fault.QuietEnd)
+		onlyDelays := f.Kind == string(fault.Hold) || f.Kind == string(fault.QuietEnd) || f.Kind == string(fault.SlowThread)
 		if f.Fired > 0 && !onlyDelays {
 			fired = append(fired, f.Clause)
 		}

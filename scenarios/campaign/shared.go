@@ -19,7 +19,8 @@ func sharedTime(a, b *scenarios.Plan) time.Duration {
 		p.Faults, p.Lasting, p.Ops, p.Duration = nil, nil, nil, 0
 		return p.Compact()
 	}
-	if !bytes.Equal(untimed(*a), untimed(*b)) {
+	// Finding the points of slow threads reads too much memory for a tape.
+	if !bytes.Equal(untimed(*a), untimed(*b)) || slices.ContainsFunc(b.Faults, isSlowThread) {
 		return 0
 	}
 	until := min(a.Duration, b.Duration)

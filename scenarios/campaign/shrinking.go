@@ -47,6 +47,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	if t.clues == nil { // otherwise the guesses name them
 		start = s.nameRequests(fails)
 	}
+	start = s.nameDelays(ctx, start)
 	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
 	f.Plan = search()
 	if ctx.Err() == nil {

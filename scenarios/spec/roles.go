@@ -162,11 +162,12 @@ type extra struct {
 
 func surviveDamage(s *scenarios.Scenario) { s.Service.Survives = fault.AnyMinority }
 
-// thorough is the one entry of with that is for any system.
-const thorough = "thorough"
+// These entries of with are for any system.
+const thorough, threads = "thorough", "threads"
 
 var extras = []extra{
 	{name: thorough, add: func(s *scenarios.Scenario) { private.Of(s).Thorough = true }},
+	{name: threads, add: func(s *scenarios.Scenario) { private.Of(s).Threads = true }},
 	{name: "pauses", add: campaign.Pauses},
 	{name: "kills", add: (*scenarios.Scenario).KillGuests},
 	{name: "clocks", add: (*scenarios.Scenario).SkewGuests},
@@ -298,7 +299,7 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	s.Date, s.GuestChecks.Writes = f.Date.Time, f.writes()
 	s.AllChecks = f.Checks == allChecks
 	for _, x := range extras {
-		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers || x.name == thorough) {
+		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers || x.name == thorough || x.name == threads) {
 			if s.Faults.Kinds = append(s.Faults.Kinds, x.kinds...); x.add != nil {
 				x.add(s)
 			}

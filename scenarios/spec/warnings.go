@@ -41,7 +41,7 @@ func (f *File) whyIdle(x extra, s *scenarios.Scenario) string {
 	switch {
 	case x.name == thorough && !s.Production:
 		return "its patterns need the default kinds of faults"
-	case x.name == thorough:
+	case x.name == thorough, x.name == threads:
 	case !ofServers && s.Clients == 0:
 		return "it hits only clients, and the file has none; servers are killed and paused by default, and have server-clocks"
 	case !ofServers && !f.controlsClients():

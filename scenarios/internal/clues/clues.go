@@ -19,6 +19,8 @@ type Run struct {
 	// Writes and Reads are the classes of the ZooKeeper requests that faults can aim at.
 	Writes []string `json:"writes,omitempty"`
 	Reads  []string `json:"reads,omitempty"`
+	// Delays are those of slow threads, in the order of time, each as a fault that names its point.
+	Delays []Delay `json:"delays,omitempty"`
 }
 
 // Fault is a fault that fired.
@@ -53,6 +55,7 @@ func Read(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *Run {
 			run.Faults = append(run.Faults, r.fault(i, c))
 		}
 	}
+	run.Delays = r.delays(planned)
 	slices.SortStableFunc(run.Faults, func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) })
 	for _, f := range findings {
 		if _, known := run.Evidence[f.Signature]; !known {

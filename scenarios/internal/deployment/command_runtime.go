@@ -84,7 +84,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 	d.hosts = append(d.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: secret})
 	return trap.Config{
 		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: private.Of(&spec).CPU,
-		Date: d.plan.Date, Limit: d.reach, Abort: d.abort,
+		Date: d.plan.Date, Limit: d.reach, Abort: d.abort, Delays: private.Of(&spec).Delays,
 		Tape: d.options.Tape, Budget: d.budget, Rules: d.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
 		Setup:      func(e *history.SetupError) bool { return d.setupFailed(e, role.Name) },
 		Volumes:    d.volumesOf(role.Name),

@@ -40,6 +40,9 @@ type System struct {
 	CrashAtStartup []int // the servers that may crash during their first start
 	HealsQuorum    bool  // only a quorum of the servers is healed
 
+	Threads  bool        // the user has asked for slow threads
+	Threaded []fault.Who // the hosts that can have them, if Threads or Thorough is set
+
 	RecipeCalls []workloads.Op // the plan's operations, if they use the whole API of a built-in recipe
 
 	Story []fault.Clause // what Scenario.Story has drawn for the seed

@@ -85,6 +85,11 @@ var table = []section{
 		oneRoleCrashes,
 		startupCrashes,
 	}},
+	{"threads", []*Pattern{
+		slowThreads,
+		onlyThreads,
+		racingThreads,
+	}},
 	{"own runs", []*Pattern{
 		quietEnd,
 		longCut,

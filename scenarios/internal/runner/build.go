@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -36,6 +37,7 @@ type world struct {
 	runtimes     []openRuntime // one for each kind of guest in the world
 	guests       []*guestClient
 	guestServers []guestServer
+	delays       []*delays.Host
 	guestProbe   deployment.Guest // nil: the probe is built in, or there is none
 	clients      []builtInClient
 	programs     *programs // what the built-in clients run, if they run any

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
@@ -25,6 +26,7 @@ func (w *world) equip(spec *guest.Spec, role resolved.Role, m *sim.Machine) {
 	if role.Kind.Controlled && !w.plan.Rules.GuestsAreNeverSlow {
 		private.Of(spec).CPU = cpu.New(w.sim.Kernel, m.Host.Name())
 	}
+	private.Of(spec).Delays = w.addDelays(spec.Index)
 	if role.Disk {
 		spec.Disk = w.sim.AddGuestDisk(m, role.SyncCommitsName)
 		spec.Disk.SetRules(w.plan.Rules)
@@ -36,6 +38,25 @@ func (w *world) equip(spec *guest.Spec, role resolved.Role, m *sim.Machine) {
 			spec.Disk.KeepEvents()
 		}
 	}
+}
+
+// addDelays returns nil unless the plan has slow threads for the process.
+func (w *world) addDelays(process int) *delays.Host {
+	var faults []int
+	for i, c := range w.plan.Faults {
+		if delays.Names(c, process) {
+			faults = append(faults, i)
+		}
+	}
+	if faults == nil {
+		return nil
+	}
+	h := &delays.Host{
+		World: w.sim, Log: w.log, Key: w.plan.Key.Of("delays").Int(uint64(process)), Process: process, Faults: faults,
+		Held: w.plan.Root != nil, Explains: w.options.Debugging.Sites || private.Of(&w.options.Guest).CallSites,
+	}
+	w.delays = append(w.delays, h)
+	return h
 }
 
 // firstSyncPoint returns the instant from which synchronization points are counted.
@@ -86,7 +107,9 @@ func (w *world) connect(spec *guest.Spec) {
 	w.observeRequests(spec)
 }
 
-func isOptional(c fault.Clause) bool { return c.Kind.IsOptional() || awaitsLookup(c) }
+func isOptional(c fault.Clause) bool {
+	return c.Kind.IsOptional() && c.Kind != fault.SlowThread || awaitsLookup(c)
+}
 
 func awaitsLookup(c fault.Clause) bool { return c.On == fault.OnLookup }
 

@@ -124,6 +124,9 @@ func (w *world) branch() error {
 	w.sim.Kernel.Shake(noise...)
 	w.sim.Net.Mix(uint64(w.plan.Sim.Mixed))
 	w.deployment.Reseed(w.plan.Key.Of("branch"))
+	for _, h := range w.delays {
+		h.Held = false
+	}
 	return nil
 }
 
