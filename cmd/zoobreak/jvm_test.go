@@ -59,6 +59,26 @@ func TestAJVMOfAScriptHasAnArchiveThatHidesNoClassOfTheProject(t *testing.T) {
 	require.Contains(t, l.outputOfOneRun(), "greeting of the project", "through a link that only the run has")
 }
 
+func TestCommandsThatLoadTheSameClassesShareAnArchive(t *testing.T) {
+	l := enterLibrary(t, []string{"/usr/bin/javac"})
+	if l == nil {
+		return
+	}
+	l.shell(jvmScript)
+	digestWith := func(argument string) string {
+		l.program = []string{"java", "-cp", "classes:lib.jar", "Main", argument}
+		return digestLine.FindString(l.outputOfOneRun())
+	}
+	alone := digestWith("second")
+	require.NotEmpty(t, alone)
+	l.shell("rm -r cache")
+	digestWith("first")
+	require.Equal(t, alone, digestWith("second"), "whichever has made the archive")
+	archives, err := filepath.Glob(filepath.Join(l.dir, "cache/zoobreak/java/*.jsa"))
+	require.NoError(t, err)
+	require.Len(t, archives, 1)
+}
+
 func TestScriptsFindAJVMByTheArgumentsThatTheyGaveIt(t *testing.T) {
 	const script = `java -agentlib:jdwp=transport=dt_socket,server=y,address=5005 -version & sleep 2
 echo "it shows $(tr '\0' ' ' </proc/$!/cmdline)"; kill -9 $!; echo zoobreak: reachable end`

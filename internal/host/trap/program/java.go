@@ -254,6 +254,7 @@ const keptArchives, keptIndexes = 24, 256
 func pruneArchives(dir string) {
 	prune(dir, "*.jsa", keptArchives)
 	prune(dir, "*.json", keptIndexes)
+	prune(dir, "*.name", keptIndexes)
 }
 
 // prune removes the files that have been unused for longest.

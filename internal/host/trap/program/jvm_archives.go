@@ -19,6 +19,9 @@ import (
 //
 // Only a run shows which JVMs a script starts, so a training run writes an index of them. An archive changes what a seed does.
 // So all are made before the first run, and their names cover everything that their content depends on.
+//
+// Commands whose training runs load the same classes share one archive. Sharing it among all commands with the same jars would
+// need all classes of those, and none of the lambdas that only a run shows. A start would then cost half as much again.
 type Archives struct {
 	program *Program
 	dir     string // the cache
@@ -47,7 +50,11 @@ type indexedJVM struct {
 // archive is one for the jars as they are now.
 type archive struct {
 	archivable
-	file string
+	// inputs identifies the JDK and the jars.
+	inputs string
+	// pointer is a file with the name of the archive that the command has for those.
+	pointer string
+	file    string // empty until it is known
 	// extended is the class path with the jars that only manifests name, or "" if there are none.
 	extended string
 }
@@ -63,6 +70,10 @@ func ArchivesFor(p *Program, training string) *Archives {
 		return nil
 	}
 	shown := p.Simulated()
+	// A saved plan masks the directories of PATH that its run did not use, and must still find the archives of that run.
+	if i := slices.Index(shown.Env, "PATH="+p.View.SearchPath()); i >= 0 {
+		shown.Env[i] = fmt.Sprint(len(shown.Env[i]), os.Getenv("PATH"))
+	}
 	key := fmt.Sprintf("%q %q %q %q %q %q %q %q", training, shown.Args, shown.Env, shown.WorkDir, p.Files, p.Dir, realPath(p.Path), javaInPath())
 	a := &Archives{program: p, dir: dir, key: shortSum(key)}
 	a.load()
@@ -91,7 +102,7 @@ func (a *Archives) load() {
 	ready := []archive{}
 	for _, jvm := range index.JVMs {
 		found := a.archiveOf(jvm, index.Scripts)
-		if !markUsed(found.file) {
+		if !markUsed(found.pointer) || !markUsed(found.file) {
 			return
 		}
 		ready = append(ready, found)
@@ -113,9 +124,16 @@ func (a *Archives) archiveOf(jvm indexedJVM, scripts map[string]uint32) (found a
 		found.entries = slices.Concat(found.entries, missed)
 	}
 	var identity strings.Builder
-	fmt.Fprintf(&identity, "%q %q %q %q %v\n", a.key, jvm.Java, jvm.WorkDir, found.entries, scripts)
+	fmt.Fprintf(&identity, "%q %q %q\n", jvm.Java, jvm.WorkDir, found.entries)
+	for _, dir := range found.directories { // the dump reads their classes too
+		fmt.Fprintln(&identity, v.Real(dir))
+	}
 	describeJars(&identity, v, append(slices.Clone(found.jars), v.Real(path.Join(jvm.Java, "../../lib/server/libjvm.so"))))
-	found.file = filepath.Join(a.dir, shortSum(identity.String())+".jsa")
+	found.inputs = identity.String()
+	found.pointer = filepath.Join(a.dir, shortSum(fmt.Sprint(a.key, scripts, found.inputs))+".name")
+	if name, err := os.ReadFile(found.pointer); err == nil && filepath.Ext(string(name)) == ".jsa" {
+		found.file = filepath.Join(a.dir, filepath.Base(string(name)))
+	}
 	return found
 }
 

@@ -32,8 +32,8 @@ func (a *Archives) Dump(lists map[string][]byte, run Dumper) error {
 		for _, name := range names[first+i] {
 			classes = append(classes, lists[name])
 		}
-		found := a.archiveOf(jvm, a.index.Scripts)
-		if err := a.dump(jvm, found, mergeClassLists(classes), run); err != nil {
+		found, err := a.provide(jvm, mergeClassLists(classes), run)
+		if err != nil {
 			return err
 		}
 		ready = append(ready, found)
@@ -44,10 +44,28 @@ func (a *Archives) Dump(lists map[string][]byte, run Dumper) error {
 	if err != nil {
 		return err
 	}
-	if err := os.Remove(a.indexFile()); err != nil && !errors.Is(err, os.ErrNotExist) {
+	return replaceFile(a.indexFile(), index)
+}
+
+// provide returns the archive that the command has for a JVM, or else the one of these classes.
+func (a *Archives) provide(jvm indexedJVM, classes []byte, run Dumper) (archive, error) {
+	found := a.archiveOf(jvm, a.index.Scripts)
+	if markUsed(found.file) {
+		return found, nil
+	}
+	name := shortSum(found.inputs+string(classes)) + ".jsa"
+	found.file = filepath.Join(a.dir, name)
+	if err := a.dump(jvm, found, classes, run); err != nil {
+		return found, err
+	}
+	return found, replaceFile(found.pointer, []byte(name))
+}
+
+func replaceFile(name string, content []byte) error {
+	if err := os.Remove(name); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	return writeOnce(a.indexFile(), index)
+	return writeOnce(name, content)
 }
 
 // dump makes one archive, unless it exists. If the JVM fails, the archive is empty.
