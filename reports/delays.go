@@ -24,7 +24,7 @@ func (n *narrator) delays() (events []event) {
 	for _, f := range all[max(0, len(all)-shownDelays):] {
 		d := f.Guest.Delay
 		e := event{pos: f.Seq, rank: stuck, Step: Step{At: f.At, Who: "fault", Actor: actor.Actor{Kind: actor.Faults}, Fault: true, Nth: 1}}
-		e.Text = fmt.Sprintf("%s of %s waits %v %s (slowthread)", delayedName(d.Thread), n.log.HostName(d.Process), d.For, momentText(d.Thread))
+		e.Text = fmt.Sprintf("begins: %s of %s waits %v %s (slowthread)", delayedName(d.Thread), n.log.HostName(d.Process), d.For, momentText(d.Thread))
 		var lines []string
 		if len(d.Thread.Lines) > 0 {
 			lines = append(lines, "at "+callsText(d.Thread.Lines))
@@ -38,6 +38,14 @@ func (n *narrator) delays() (events []event) {
 		events = append(events, e)
 	}
 	return events
+}
+
+func (f Finding) hasFewDelays() bool {
+	if f.Outcome == nil || f.Outcome.History == nil {
+		return false
+	}
+	delays := len(held.DelaysOf(f.Outcome.History))
+	return 0 < delays && delays <= shownDelays
 }
 
 func delayedName(t recorded.Thread) string {

@@ -163,6 +163,9 @@ func (f Finding) Shrunk() string {
 	if f.ShrinkRuns == 0 {
 		return fmt.Sprintf("The plan has %s.", f.ShrunkTo)
 	}
+	if f.ShrunkFrom == f.ShrunkTo && f.hasFewDelays() { // one fault has drawn many delays, and now names one
+		return fmt.Sprintf("The plan has %s.", f.ShrunkTo)
+	}
 	if f.ShrunkFrom == f.ShrunkTo {
 		return fmt.Sprintf("Not shrunk: %s.", f.ShrunkTo)
 	}

@@ -33,3 +33,20 @@ func TestALimitDuringFaultsStopsOnlyWithItsProcess(t *testing.T) {
 		require.Len(t, c.Findings, missed, kind)
 	}
 }
+
+func TestSlowThreadsCountAgainstNoDeadline(t *testing.T) {
+	const ms = clock.Instant(time.Millisecond)
+	for happened, missed := range map[clock.Instant]int{165 * ms: 0, 175 * ms: 1} {
+		log := &history.Log{}
+		statement := &history.Guest{Statement: &recorded.Statement{Name: "a call returns", Limit: 100 * time.Millisecond, DuringFaults: true}}
+		log.Fact(history.Fact{Kind: factkind.DeclaredWithin, Client: 1, Guest: statement})
+		for _, at := range []clock.Instant{10 * ms, 30 * ms} { // they overlap, and take 70 ms together
+			log.Fact(history.Fact{Kind: factkind.ThreadDelayed, At: at, Guest: &history.Guest{Delay: &recorded.Delay{Process: 1, For: 50 * time.Millisecond}}})
+		}
+		log.Fact(history.Fact{Kind: factkind.DeclaredHappened, At: happened, Client: 1, Guest: statement})
+		log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: 9000 * ms, Guest: &history.Guest{Wait: &recorded.Wait{}}})
+		var c outcome.Check
+		checkDeadlines(log, &c)
+		require.Len(t, c.Findings, missed, happened)
+	}
+}

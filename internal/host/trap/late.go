@@ -57,7 +57,7 @@ func (t *thread) wakesLate(r result) bool {
 		return false
 	}
 	t.late.wakeUps++
-	p := f.AtWakeUp(t.stopped(), t.name, action)
+	p := f.AtWakeUp(t.stopped(), t.shownName(), action)
 	f.Hook(t.stopped(), t.MapCode)
 	if isLate, _ := t.visit(p, nil); !isLate {
 		return false
@@ -131,7 +131,7 @@ func (t *thread) shownName() string {
 	switch p := t.process; {
 	case t.id == p.id:
 		return "main"
-	case t.name == p.command:
+	case t.name == "" || t.name == p.command:
 		return fmt.Sprint("#", t.id-p.id)
 	}
 	return t.name

@@ -1,0 +1,74 @@
+package main_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// enterRaces is enterLibrary with a copy of testdata/threads.
+func enterRaces(t *testing.T, need string, program ...string) *libraryTest {
+	l := enterLibrary(t, []string{need}, program...)
+	if l != nil {
+		require.NoError(t, os.CopyFS(l.dir, os.DirFS("testdata/threads")))
+	}
+	return l
+}
+
+func (l *libraryTest) huntRace(code int, flags ...string) string {
+	r := l.zoobreak(append([]string{"hunt", "--workers=1", "--clients=1", "--finish"}, flags...)...)
+	require.Equal(l, code, r.code, "%v: %s%s", l.program, r.out, r.err)
+	return r.out
+}
+
+// findsRace returns the report of a race that needs slow threads, and that an argument of the program fixes. Its plan must
+// shrink to so many delays.
+func (l *libraryTest) findsRace(delays int) string {
+	l.huntRace(0, "--seeds=1..3")
+	fixed := libraryTest{l.T, l.dir, append(l.program, "careful")}
+	fixed.huntRace(0, "--seeds=1..5", "--with=threads")
+	report := l.huntRace(1, "--seeds=1..20", "--with=threads")
+	require.Contains(l, report, fmt.Sprintf("(slowthread) <- fault %d of %[1]d", delays))
+	require.Contains(l, report, "deterministic, replayed 1 of 1")
+	return report
+}
+
+// OTHER_JDKS lists the homes of more JDKs.
+func TestSlowThreadsInJava(t *testing.T) {
+	l := enterRaces(t, "/usr/bin/javac")
+	if l == nil {
+		return
+	}
+	const compile = "/usr/bin/javac --release 8 -d classes Gate.java"
+	l.shell(compile)
+	for _, home := range append(filepath.SplitList(os.Getenv("OTHER_JDKS")), "/usr") {
+		l.shell("rm -rf zoobreak-out")
+		l.program = []string{filepath.Join(home, "bin/java"), "-cp", "classes", "Gate"}
+		report := l.findsRace(1)
+		require.Regexp(t, `thread main of client A waits \d+ms before it enters a monitor.*\s+at Gate.java:12 Gate.pass`, report, home)
+		require.Regexp(t, `meanwhile thread .?the opener of the gate.? writes open at Gate.java:6 Gate.open`, report, home)
+	}
+
+	l.shell(`mv zoobreak-out/program-* kept; sed -i 's/^ *Gate gate = .*/&\ngate.open = false;/; 1i //' Gate.java; ` + compile)
+	r := l.zoobreak("replay", "kept", "--clients=1", "--finish")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	require.Contains(t, r.out, "at Gate.java:13 Gate.pass", "the plan survives an edit")
+}
+
+// Event.set wakes its waiter twice, the second time by releasing its lock. It must be late at both.
+func TestSlowThreadsInPython(t *testing.T) {
+	if l := enterRaces(t, "/usr/bin/python3", "python3", "reply.py"); l != nil {
+		require.Regexp(t, `thread #\d+ of client A waits .*\s+at reply.py:11 work\s+meanwhile thread main is woken`, l.findsRace(2))
+	}
+}
+
+func TestSlowThreadsInAnyProcess(t *testing.T) {
+	if l := enterRaces(t, "/usr/bin/gcc", "./reply"); l != nil {
+		l.shell("gcc -pthread -o reply reply.c")
+		require.Contains(t, l.findsRace(1), "after it signals or sends")
+		require.Contains(t, l.huntRace(1, "--seeds=1..40", "--with=thorough"), "(slowthread)")
+	}
+}

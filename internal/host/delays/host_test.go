@@ -1,0 +1,74 @@
+package delays
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+type world struct {
+	ledger  fault.Ledger
+	session time.Duration
+}
+
+func (w world) Ledger() fault.Ledger                   { return w.ledger }
+func (world) ArmedAt() clock.Instant                   { return 0 }
+func (w world) SessionTimeouts(...int) []time.Duration { return []time.Duration{w.session} }
+
+// delaysOf visits 200 points in turn, one each millisecond, and each only while the host wants more of it.
+func delaysOf(t *testing.T, session time.Duration, faults ...string) held.Delays {
+	h := &Host{Log: &history.Log{}, Key: rng.New(1), Process: 1}
+	var clauses []fault.Clause
+	for i, text := range faults {
+		c, err := fault.Parse(text)
+		require.NoError(t, err)
+		clauses, h.Faults = append(clauses, c), append(h.Faults, i)
+	}
+	h.World = world{fault.NewLedger(clauses), session}
+	silenced := map[Point]bool{}
+	for i := range 10_000 {
+		p, now := Point{fmt.Sprint("point", i%200), OfUser}, clock.Instant(i)*clock.Instant(time.Millisecond)
+		if silenced[p] || !h.Counts(now) {
+			continue
+		}
+		d, more := h.Reach(p, now)
+		if silenced[p] = !more; d.For > 0 {
+			h.Begin(d, recorded.Thread{}, now)
+		}
+	}
+	return held.DelaysOf(h.Log)
+}
+
+func TestNamedDelaysRepeatDrawnOnes(t *testing.T) {
+	texts := func(delays held.Delays) (all []string) {
+		for _, f := range delays {
+			d := f.Guest.Delay
+			all = append(all, fmt.Sprintf("at 1s slowthread client 1 by %v in %s visit %d", d.For, d.Point, d.Visit))
+		}
+		return all
+	}
+	named := texts(delaysOf(t, time.Second, "at 1s slowthread client 1 by 64ms to 25%"))
+	require.Greater(t, len(named), 20)
+	require.Equal(t, named, texts(delaysOf(t, time.Second, named...)))
+}
+
+func TestDelaysLeaveASessionItsTime(t *testing.T) {
+	for session, limit := range map[time.Duration]time.Duration{time.Second: 250 * time.Millisecond, time.Minute: 500 * time.Millisecond} {
+		all := delaysOf(t, session, "at 0s slowthread client 1 by 100ms to 100%")
+		var most time.Duration
+		for _, f := range all {
+			most = max(most, all.Between(f.At, f.At.Add(time.Second)))
+		}
+		require.LessOrEqual(t, most, limit)
+		require.Greater(t, most, limit/2)
+	}
+}
