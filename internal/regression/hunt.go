@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -40,6 +41,7 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 	if r.Expect != "" {
 		c.Extra, c.PastLimitations, s.untested.left = 0, false, 0
 	}
+	private.Of(&c).CanaryForPass = true
 	c.Listen.Seen = r.saveDraft
 	c.Listen.Run = func(o *outcome.Outcome) {
 		s.inconclusive.count(o)

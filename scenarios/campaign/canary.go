@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -34,6 +36,38 @@ func (c *Canary) String() string {
 		return fmt.Sprintf("%s, planted in %s, was detected in none of %d runs: the hunt is invalid", c.Bug, c.Scenario, c.Runs)
 	}
 	return fmt.Sprintf("%s, planted in %s, violated %s", c.Bug, c.Scenario, c.Rule)
+}
+
+// lookAndPlant runs the seeds or the strategy, and the canary. A hunt for a time begins with the canary, because it leaves no time.
+func (h *hunt) lookAndPlant(ctx context.Context, start time.Time) (err error) {
+	plantsLast := private.Of(&h.Config).CanaryForPass && h.For == 0
+	if !plantsLast {
+		h.summary.Canary, err = h.plant(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	look := h.search
+	if h.Strategy != "" {
+		look = h.explore
+	}
+	err = cmp.Or(look(ctx, start), h.setup)
+	if plantsLast && err == nil && !h.stuck() && !slices.ContainsFunc(h.seen, h.unexpected) {
+		h.summary.Canary, err = h.plantLast(ctx)
+	}
+	return err
+}
+
+// plantLast goes on after the deadline of ctx, because a test that is short of time still passes. The pool has a later one.
+func (h *hunt) plantLast(ctx context.Context) (*Canary, error) {
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) && h.summary.Runs > 0 {
+		ctx = context.WithoutCancel(ctx)
+	}
+	c, err := h.plant(ctx)
+	if errors.Is(err, worker.ErrDeadline) {
+		return &Canary{Skipped: "the time was over first"}, nil
+	}
+	return c, err
 }
 
 // plant hunts the canary of the first scenario whose service has one, in runs of its own, with the first seeds.

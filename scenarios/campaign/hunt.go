@@ -156,15 +156,7 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 // discover is the part of a hunt before triage. It completes the summary, and leaves the findings in h.seen.
 func (h *hunt) discover(ctx context.Context, start time.Time) (err error) {
 	defer h.limitTime(start)()
-	h.summary.Canary, err = h.plant(ctx)
-	if err != nil {
-		return err
-	}
-	look := h.search
-	if h.Strategy != "" {
-		look = h.explore
-	}
-	err = cmp.Or(look(ctx, start), h.setup)
+	err = h.lookAndPlant(ctx, start)
 	if h.outOfTime(err) {
 		err = nil
 	}

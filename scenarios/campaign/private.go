@@ -17,7 +17,10 @@ type reproMethods struct{}
 type configPrivate = private.Field[configMethods]
 
 // configMethods does the same for Config.
-type configMethods struct{}
+type configMethods struct {
+	// CanaryForPass is for a caller that shows the canary only with a pass. A hunt of seeds then plants it last, if nothing has failed.
+	CanaryForPass bool
+}
 
 // seedRun is the run that stands for a seed.
 type seedRun struct {
