@@ -22,7 +22,7 @@ func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int
 	s.shorten()
 	s.try((*Plan).resetSettings)
 	s.faults()
-	s.clients()
+	s.cheapClients()
 	s.blocks()
 	s.ops()
 	s.servers()
@@ -30,7 +30,7 @@ func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int
 		s.ownClients()
 	}
 	for s.mayDependOnTiming() && (s.advances(s.faults) || s.advances(s.retime)) {
-		s.clients()
+		s.cheapClients()
 	}
 	if s.best.isCheapIfShort() {
 		for s.advances(s.retimeClients) {
@@ -41,6 +41,14 @@ func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int
 	}
 	s.narrowTargets()
 	return s.best, budget - s.left
+}
+
+// cheapClients makes clients idle, unless they are JVMs of a shared start-up. Each such try needs a new start-up, and a saved
+// plan without them would need its own in every later test.
+func (s *shrinker) cheapClients() {
+	if p := s.best; !p.LeanJVM || p.Root == nil || p.Root.Clients == 0 {
+		s.clients()
+	}
 }
 
 // isCheapIfShort reports whether the cost of a run is that of clients that loop, and not that of starting real programs.

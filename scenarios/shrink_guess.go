@@ -31,7 +31,7 @@ type guesser struct {
 	longest  clock.Span // the duration of the original plan
 }
 
-// guess shortens the plan, and then tries it with no fault, with one, with a simpler one, and with its first few.
+// guess shortens the plan, and then tries it with no fault, with one, with a simpler one, with one effect of its faults, and with its first few.
 func (s *shrinker) guess(run *clues.Run, signature string) {
 	if run == nil {
 		return
@@ -39,9 +39,10 @@ func (s *shrinker) guess(run *clues.Run, signature string) {
 	g := &guesser{shrinker: s, planned: s.best.Faults, fired: run.Faults, evidence: run.Evidence[signature], longest: s.best.Duration}
 	g.endAtViolation()
 	few := g.noFault() || g.allAtOnce() || g.oneFault()
-	if !g.simplerFault(run) && !few && !g.firstFaults() {
+	if !g.simplerFault(run) && !few && !g.oneMishap(run.Mishaps) && !g.firstFaults() {
 		g.keep(g.fired, g.best.Duration)
 	}
+	g.preferRequest(run.Mishaps)
 	g.fewerOps()
 }
 

@@ -116,6 +116,9 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	if q.Sample && r.scenario.HasGuests() {
 		a.Clues = clues.Read(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
 	}
+	if a.Clues != nil {
+		a.Clues.Mishaps = r.observed.Mishaps
+	}
 	if q.Code {
 		a.Code, a.Between = r.kept.counters.Take(), r.between
 	}

@@ -27,12 +27,15 @@ type Observer struct {
 	numbers []numbered        // the faults that have got such a name in place of a number
 	line    line
 	held    bool // a holder was inferred
+
+	sent   []classified
+	lostAt map[history.Handle]string // the event at which a fault has lost a request
 }
 
 // Tap wraps the tap that records a connection of a client.
 func (o *Observer) Tap(client int, recorder socket.Tap) socket.LossyTap {
 	if o.named == nil {
-		o.named = map[string]*Class{}
+		o.named, o.lostAt = map[string]*Class{}, map[history.Handle]string{}
 	}
 	return &connection{o: o, client: client, recorder: recorder}
 }
@@ -64,6 +67,9 @@ func (o *Observer) report(client int, event string, r request) (reset bool) {
 			hitsClient := e.Clause.Who == fault.It() || e.Clause.Who == fault.Client(client)
 			reset = reset || hitsClient && e.Clause.Kind == fault.Reset
 		}
+	}
+	if reset {
+		o.lostAt[r.op] = event
 	}
 	return reset
 }
@@ -129,6 +135,7 @@ func (c *connection) Sent(at clock.Instant, b []byte) {
 			selectors = append(selectors, c.followUps(at, class, &sent[0])...)
 			r := request{history.Handle(i), log.Ops[i].Xid, class, selectors}
 			c.pending = append(c.pending, r)
+			c.o.sent = append(c.o.sent, classified{r.op, class})
 			c.lost = c.o.report(c.client, fault.OnRequest, r)
 		}
 		sent = sent[1:]

@@ -16,6 +16,7 @@ import (
 type Run struct {
 	Faults   []Fault            `json:"faults"`   // that fired, in the order in which they began
 	Evidence map[string][]Event `json:"evidence"` // by the signature of the finding, in the order of time
+	Mishaps  []caveats.Mishap   `json:"mishaps,omitempty"`
 	// Writes and Reads are the classes of the ZooKeeper requests that faults can aim at.
 	Writes []string `json:"writes,omitempty"`
 	Reads  []string `json:"reads,omitempty"`

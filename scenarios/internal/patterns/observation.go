@@ -21,6 +21,9 @@ type Observation struct {
 	// Only a run that is made to observe has these two, because they take hooks that other runs lack.
 	Unguarded []string         `json:"unguarded,omitempty"` // the names of the classes that had such a request
 	Triggers  []triggers.Count `json:"triggers,omitempty"`
+
+	// Mishaps are for shrinking, so only a run that has failed has them. They leave the worker among its clues.
+	Mishaps []caveats.Mishap `json:"-"`
 }
 
 // With returns the observation together with the classes that only another run had.

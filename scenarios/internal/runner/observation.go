@@ -33,6 +33,9 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		Complete: log.End.Complete(), Failed: len(out.Findings()) > 0,
 		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually), Deadlines: declared.HasProperty(out.Recipes, recorded.Within),
 	}
+	if o.Failed && w.requests != nil {
+		o.Mishaps = w.requests.Mishaps(w.sim.ArmedAt())
+	}
 	if !o.Complete {
 		return o
 	}
