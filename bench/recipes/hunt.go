@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"time"
 
 	"github.com/zoobreak/zoobreak/bench/recipes/coord"
 )
@@ -14,7 +15,10 @@ import (
 type hunter struct {
 	binary, name string
 	seeds        int
-	shrinks      bool // with the default budget
+	shrinks      bool   // with the default budget
+	keep         string // a folder for the findings, or ""
+
+	cpu time.Duration // of its hunts of mistakes, without the controls
 }
 
 // finding has the fields of a saved plan that are measured.
@@ -27,7 +31,7 @@ type finding struct {
 }
 
 // find returns the first finding of a mistake, or nil. It is an error if the correct recipe fails that seed too.
-func (h hunter) find(m coord.Mistake) (*finding, error) {
+func (h *hunter) find(m coord.Mistake) (*finding, error) {
 	f, err := h.hunt(m, 1, h.seeds)
 	if err != nil || f == nil {
 		return nil, err
@@ -40,13 +44,13 @@ func (h hunter) find(m coord.Mistake) (*finding, error) {
 }
 
 // hunt runs a test in an empty directory, so that it has no saved plans but those that it finds.
-func (h hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
+func (h *hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
 	dir, err := os.MkdirTemp("", "recipes")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	flags := []string{fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last)}
+	flags := []string{fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last), "-zoobreak.workers=1"} // more would run seeds ahead, in vain
 	if !h.shrinks {
 		flags = append(flags, "-zoobreak.shrink=0")
 	}
@@ -55,21 +59,28 @@ func (h hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
 	if err == nil && f == nil && failure != nil {
 		return nil, fmt.Errorf("%s failed without a finding: %w\n%s", m.Test, failure, output)
 	}
+	if f != nil && h.keep != "" && m.Name != "" {
+		err = os.CopyFS(filepath.Join(h.keep, m.Name, filepath.Base(h.binary), h.name), os.DirFS(filepath.Join(dir, "zoobreak-out")))
+	}
 	if err == nil && h.shrinks && m.Name != "" {
 		err = h.replayOnCorrect(dir, m)
 	}
 	return f, err
 }
 
-func (h hunter) test(dir string, m coord.Mistake, flags ...string) (output []byte, err error) {
+func (h *hunter) test(dir string, m coord.Mistake, flags ...string) (output []byte, err error) {
 	test := exec.Command(h.binary, append([]string{"-test.run=^" + m.Test + "$"}, flags...)...)
 	test.Dir = dir
 	test.Env = append(os.Environ(), "MISTAKE="+m.Name, "SUBTEST="+h.name)
-	return test.CombinedOutput()
+	output, err = test.CombinedOutput()
+	if state := test.ProcessState; state != nil && m.Name != "" {
+		h.cpu += state.UserTime() + state.SystemTime()
+	}
+	return output, err
 }
 
 // replayOnCorrect returns an error unless the correct form passes each plan that the hunt of a mistake has saved.
-func (h hunter) replayOnCorrect(dir string, m coord.Mistake) error {
+func (h *hunter) replayOnCorrect(dir string, m coord.Mistake) error {
 	plans, _ := filepath.Glob(filepath.Join(dir, "testdata", "zoobreak", "*.json")) // the pattern is valid
 	for _, plan := range plans {
 		if output, err := h.test(dir, coord.Mistake{Test: m.Test}, "-zoobreak.plan="+plan); err != nil {

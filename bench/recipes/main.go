@@ -25,6 +25,7 @@ func main() {
 	seeds := flag.Int("seeds", 200, "how many seeds a mistake gets at most")
 	ofServices := flag.Bool("services", false, "the binaries are tests of package services, and not of coord")
 	shrinks := flag.Bool("shrink", false, "shrink each finding, count its faults, and replay its plan on the correct form")
+	keep := flag.String("keep", "", "copy the findings into this new `folder`, for bench/leads")
 	flag.Parse()
 	log.SetFlags(0)
 	pattern, err := regexp.Compile(*only)
@@ -34,10 +35,10 @@ func main() {
 	if flag.NArg() == 0 {
 		log.Fatal("usage: recipes [flags] TEST-BINARY...")
 	}
-	var columns []hunter
+	var columns []*hunter
 	for _, binary := range flag.Args() {
 		for name := range strings.SplitSeq(*names, ",") {
-			columns = append(columns, hunter{binary: binary, name: name, seeds: *seeds, shrinks: *shrinks})
+			columns = append(columns, &hunter{binary: binary, name: name, seeds: *seeds, shrinks: *shrinks, keep: *keep})
 		}
 	}
 	mistakes := coord.Mistakes
@@ -51,7 +52,7 @@ func main() {
 }
 
 // measure prints a Markdown table with the first failing seed of each mistake.
-func measure(columns []hunter, mistakes []coord.Mistake) error {
+func measure(columns []*hunter, mistakes []coord.Mistake) error {
 	fmt.Print("| mistake |")
 	for _, h := range columns {
 		fmt.Printf(" %s, %s |", filepath.Base(h.binary), h.name)
@@ -87,6 +88,11 @@ func measure(columns []hunter, mistakes []coord.Mistake) error {
 		slices.Sort(rules)
 		fmt.Printf(" %s |\n", strings.Join(slices.Compact(rules), ", "))
 	}
+	fmt.Print("| CPU s |")
+	for _, h := range columns {
+		fmt.Printf(" %.0f |", h.cpu.Seconds())
+	}
+	fmt.Println(" |")
 	fmt.Printf("\nOf %d mistakes, the first %d seeds found %v, and all seeds %v.\n", len(mistakes), shortSeeds, early, found)
 	if columns[0].shrinks {
 		fmt.Printf("Of those, %v were shrunk to at most %d faults. The correct forms pass every shrunk plan.\n", small, fewFaults)
@@ -94,7 +100,7 @@ func measure(columns []hunter, mistakes []coord.Mistake) error {
 	return nil
 }
 
-func (h hunter) cell(f *finding) string {
+func (h *hunter) cell(f *finding) string {
 	if h.shrinks {
 		return fmt.Sprintf("%d; faults: %d", f.Plan.Seed, len(f.Plan.Faults))
 	}

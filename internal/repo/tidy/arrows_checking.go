@@ -101,6 +101,7 @@ var checkingArrows = []Arrow{
 	{"explain", to("checkers/rulebook"), "tells what a rule stands for"},
 	{"checkers/model", to("wire"), "the reference model answers in the values of the protocol, and shares nothing else with the server it judges"},
 	{"internal/zookeeper/conformance/overtcp", to("internal/zookeeper/conformance"), "connections of this machine for the player"},
+	{"bench/leads", to("scenarios/campaign internal/histories/recorded internal/lib/private"), "opens findings, and scores the leads of their reports"},
 	{"bench/calls", nil, "leaf: it runs a build of zoobreak as a command"},
 	{"bench/loop", to("bench/recipes/coord"), "lists the mistakes, and runs two checkouts as commands"},
 	{"bench/raft", nil, "leaf: it runs a build of zoobreak as a command"},

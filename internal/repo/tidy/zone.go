@@ -20,6 +20,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"client/runtimetest", "waits for a program from outside, as its callers do"},
 	{"internal/lib/inbox", "joins those goroutines to their owner's thread"},
 	{"internal/zookeeper/conformance/overtcp", "is sockets and real time"},
+	{"bench/leads", "is a program that reads findings"},
 	{"bench/calls", "is a program that measures processor time"},
 	{"bench/loop", "is a program that measures processor time"},
 	{"bench/raft", "is a program that runs a compiler and hunts"},

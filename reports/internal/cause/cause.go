@@ -70,6 +70,8 @@ type Cause struct {
 	Steps     []Step // by rank
 	Processes []int  // that are involved
 	Leads     []Lead // of a stall, the likeliest first
+	// Candidates are all leads that the stall has, so that their signs can be scored.
+	Candidates []Lead
 	// Items are the ids of the items and deadlines that the evidence names, and Nodes the paths that it is about.
 	Items, Nodes []string
 }
@@ -127,8 +129,10 @@ func Choose(x *held.Index, v Violation) Cause {
 		c.add(Event{Op: op}, 0)
 	}
 	c.addAimed()
+	var candidates []Lead
 	if c.Stalled {
-		for _, l := range c.findLeads() {
+		candidates = c.findLeads()
+		for _, l := range candidates {
 			c.follow(l)
 		}
 		c.demoteFollowers(c.processes())
@@ -143,7 +147,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.followWait()
 	c.linkCommits()
 	c.linkLateCommits()
-	found := Cause{Processes: c.processes(), Leads: c.leads, Steps: c.steps, Items: c.tree.items}
+	found := Cause{Processes: c.processes(), Leads: c.leads, Candidates: candidates, Steps: c.steps, Items: c.tree.items}
 	for _, p := range c.tree.nodes {
 		found.Nodes = append(found.Nodes, string(p))
 	}
