@@ -44,7 +44,7 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 		Servers: s.Servers, Observers: s.Observers, Spares: s.Spares, Clients: s.Clients, Duration: clock.Span(s.Duration), Session: clock.Span(s.Session),
 		Date: s.date(), Faults: []fault.Clause{}, Ops: []workloads.Op{},
 	}
-	if service := s.service(); service.definesOperations() {
+	if service := s.service(); service.definesOperations() || service == noService {
 		p.Service = cmp.Or(service.Name, "custom")
 	}
 	p.GuestServers, p.Properties = kind.guestServers, namesOf(s.externalProperties())
@@ -146,7 +146,7 @@ func (p *Plan) drawForUnknownGuests(key rng.Key) {
 	p.FollowSessions = true
 	// Other plans deliver a backlog at the moment of healing. That is what Linux does at best, and it has races of its own.
 	p.Knobs.TCPBackoff = key.Of("tcp backoff").Chance(1, 3)
-	if !p.GuestServers {
+	if !p.GuestServers && !p.hasNoService() {
 		p.Knobs.drawContainerCheck(key)
 	}
 }

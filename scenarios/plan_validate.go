@@ -41,11 +41,11 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("engine is %d; this zoobreak has engine %d", p.Engine, Engine)
 	case p.TimeZone != "" && p.TimeZone != timeZone:
 		return fmt.Errorf("time_zone is %q; it can only be %q. For another zone, set TZ in the env of a role", p.TimeZone, timeZone)
-	case p.Servers < 1 || p.Servers > maxServers:
+	case p.Servers < 1 && !p.hasNoService() || p.Servers > maxServers:
 		return fmt.Errorf("servers is %d; it must be 1 to %d", p.Servers, maxServers)
-	case p.Observers < 0 || p.Observers >= p.Servers:
+	case p.Observers < 0 || p.Observers >= max(p.Servers, 1):
 		return fmt.Errorf("observers is %d; it must be 0 to %d, so that at least one server votes", p.Observers, p.Servers-1)
-	case p.Spares < 0 || p.Spares+p.Observers >= p.Servers:
+	case p.Spares < 0 || p.Spares+p.Observers >= max(p.Servers, 1):
 		return fmt.Errorf("spares is %d; with %d observers it must be 0 to %d, so that at least one server votes", p.Spares, p.Observers, p.Servers-p.Observers-1)
 	case p.Modes.Standalone && (p.Servers > 1 || p.Modes.Growing):
 		return errors.New("modes.standalone needs servers to be 1, and modes.growing to be off")

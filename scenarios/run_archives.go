@@ -53,7 +53,7 @@ func (s *Scenario) trainingPlan(engine int) *Plan {
 // that handle those. They are not drawn, so a change to what seeds draw leaves the archives of stored plans as they are. None
 // restarts a process, which would overwrite its list of classes.
 func (s *Scenario) trainingFaults(p *Plan) (all []fault.Clause) {
-	if !s.systemKind().guestClients {
+	if !s.systemKind().guestClients || p.hasNoService() {
 		return nil
 	}
 	for _, c := range []fault.Clause{

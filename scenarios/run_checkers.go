@@ -98,6 +98,9 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 
 // guestCheckers are those that need no code in the guests.
 func (s *Scenario) guestCheckers(kind systemKind, p *Plan) []checkers.Checker {
+	if p.hasNoService() { // what an existing test leaves open is its own business
+		return flowCheckers
+	}
 	var waiters []checkers.Checker
 	// An older plan with a ready workload does not wait for locks, so Waiters would pass without having looked.
 	if kind.awaitsServers(p) || kind.guestClients && s.System.ReadyWorkload() == nil {
@@ -258,7 +261,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 		out.Warn(log.End.Warnings...)
 		out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
 		runchecks.WarnOfLostFiles(log, out)
-		if set.kind.commands && !set.kind.guestServers {
+		if set.kind.commands && !set.kind.guestServers && !set.plan.hasNoService() {
 			out.Warn(runchecks.EnsembleUnused(log.Facts)...)
 		}
 	}
@@ -266,6 +269,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	out.Recipes = set.scenario.countRecipes(log, out)
 	runchecks.ShowExcused(out, set.plan.Seed)
 	out.Settle(set.scenario.requiredOps(set.kind, log))
+	set.allowForNoDelay(log, out)
 	set.requireCompletion(out)
 	set.requireLoad(log.End, out)
 	if log.End != nil && log.End.Stopped {

@@ -27,6 +27,9 @@ func (s *Scenario) Admit(p *Plan) error {
 	if p.Scenario != s.Name {
 		return fmt.Errorf("the plan is for scenario %q, not for %q", p.Scenario, s.Name)
 	}
+	if p.hasNoService() != (s.Service == noService) {
+		return errors.New("only one of the plan and the test has an ensemble (see --no-ensemble); if the test has changed, delete the plan")
+	}
 	if !s.HasInProcessGuests() && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}

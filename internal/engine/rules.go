@@ -130,6 +130,7 @@ type Rules struct {
 	UnnamedGaps          bool // a call that fails as on an older kernel is not recorded
 	RefusalsExplainAll   bool // any refused call sets a failure aside, whether or not it caused it
 	CoarseRefusals       bool // trying io_uring beside epoll can explain a death, and a unix socket of another host is no refusal
+	OneLimitPerSuite     bool // a test runner gets no more time when a test has passed, and no warning names its limit
 	NoStartFailures      bool // a program that exits before it has done anything has crashed, and is no set-up error
 	OnlyMainCrashes      bool // the crash of a thread or a child process goes unnoticed
 	FewerFrames          bool // signatures name neither the user's function nor a deadlock, and the crash of a virtual thread goes unnoticed

@@ -114,6 +114,7 @@ func For(engine int) Rules {
 		UnnamedGaps:          until(5),
 		RefusalsExplainAll:   until(5),
 		CoarseRefusals:       until(7),
+		OneLimitPerSuite:     until(10),
 		NoStartFailures:      until(5),
 		OnlyMainCrashes:      until(7),
 		FewerFrames:          until(9),

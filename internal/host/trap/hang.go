@@ -86,6 +86,9 @@ func (g *Guest) Hangs(since clock.Instant) bool {
 // Unfinished reports whether the program must exit by itself, and still has time to.
 func (g *Guest) Unfinished() bool { return g.config.Finish && g.alive && !g.overran }
 
+// LastPassedTest returns when the program last reported one, or 0.
+func (g *Guest) LastPassedTest() clock.Instant { return g.tests.PassedAt }
+
 // Overruns is Hangs for a program that has not finished since the faults ended.
 func (g *Guest) Overruns(since clock.Instant) bool {
 	g.overran = true

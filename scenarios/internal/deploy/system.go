@@ -55,6 +55,8 @@ type System struct {
 	HasGoClients bool
 	// Packages names the jars and installed packages whose lines reports show as the user's.
 	Packages []string
+	// TimeLimit, if set, replaces the time that a client has to finish after the faults.
+	TimeLimit time.Duration
 	// Warnings are the likely mistakes in the file.
 	Warnings []error
 	// FixedDuration is the file's duration under the rule FixedDefaultDuration.

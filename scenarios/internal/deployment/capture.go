@@ -22,6 +22,9 @@ const maxCapture = 16 << 20
 
 // beginCapture has the packets recorded if the run may become a finding of real processes, or its verdict depends on them.
 func (d *Deployment) beginCapture() {
+	if d.plan.Servers == 0 { // the pings of a test to its embedded server would fill the timeline
+		return
+	}
 	if (d.options.History || d.readsReplies()) && d.scenario.Kinds.HasRealProcesses() {
 		d.packets = &capture.Recorder{}
 		d.sim.Net.Capture(d.packets)

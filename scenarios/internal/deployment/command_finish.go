@@ -1,10 +1,13 @@
 package deployment
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
 
@@ -18,18 +21,62 @@ func (d *Deployment) unfinished() []*trap.Guest {
 func (d *Deployment) AwaitFinish() (err error) {
 	since := d.now()
 	d.awaitedFinish = d.HasUnfinished()
-	for len(d.unfinished()) > 0 && d.now().Sub(since) < d.exitPatience() {
+	hasTime := func(g *trap.Guest) bool { return d.now() < d.finishBy(g, since) }
+	for slices.ContainsFunc(d.unfinished(), hasTime) {
 		if err = d.world.Pass(time.Second); err != nil {
 			return err
 		}
 	}
 	for _, g := range d.unfinished() {
+		d.nameTimeLimit(g)
 		if g.Overruns(since) && err == nil {
 			err = d.world.Pass(trap.StackTime)
 		}
 		g.RecordStacks()
 	}
 	return err
+}
+
+// timeLimitReached is the warning beside the hang of a client that must finish.
+const timeLimitReached history.WarningKind = "time-limit"
+
+func (d *Deployment) nameTimeLimit(g *trap.Guest) {
+	if !d.plan.Rules.OneLimitPerSuite {
+		d.world.Warn(history.Warning{
+			Kind: timeLimitReached, Subject: d.roleOf(g),
+			Message: fmt.Sprintf("%s has reached its time limit of %v", d.roleOf(g), d.timeLimit()),
+			Remedy:  "if it is only slow, raise that: --time-limit, or timeLimit in Java and time_limit in pytest",
+		})
+	}
+}
+
+// longestSuite ends the wait for a program that reports passed tests for ever.
+const longestSuite = 30 * time.Minute
+
+// existingTestLimit lets most of a test's own timeouts end first, since their assertions say more.
+const existingTestLimit = 5 * time.Minute
+
+// finishBy returns the deadline of a client. The limit is for each test, so it begins anew when one has passed.
+func (d *Deployment) finishBy(g *trap.Guest, faultsEnded clock.Instant) clock.Instant {
+	began := faultsEnded
+	if !d.plan.Rules.OneLimitPerSuite {
+		began = min(max(began, g.LastPassedTest()), began.Add(longestSuite))
+	}
+	due := began.Add(d.timeLimit())
+	if d.now() >= due { // delays do not count, but a stuck program may be delayed for ever
+		due = due.Add(min(held.DelaysOf(d.log).Between(began, d.now()), longestSuite))
+	}
+	return due
+}
+
+func (d *Deployment) timeLimit() time.Duration {
+	if s := d.scenario.System; s != nil && s.TimeLimit > 0 {
+		return s.TimeLimit
+	}
+	if d.plan.Servers == 0 {
+		return existingTestLimit
+	}
+	return d.exitPatience()
 }
 
 // AwaitedFinish reports whether AwaitFinish has had a client to wait for. No client was told to stop before that.

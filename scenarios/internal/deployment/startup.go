@@ -74,7 +74,11 @@ func (d *Deployment) WatchStartup() (ended func() bool) {
 		starting = append(starting, d.servers...)
 	}
 	starting = slices.DeleteFunc(starting, (*trap.Guest).PastStartup)
-	return func() bool { return slices.ContainsFunc(starting, (*trap.Guest).PastStartup) }
+	// Without servers a test need never connect, so its library makes an assertion where it begins.
+	asserts := func(f history.Fact) bool { return f.Kind == history.AssertionEvaluated }
+	return func() bool {
+		return slices.ContainsFunc(starting, (*trap.Guest).PastStartup) || d.plan.Servers == 0 && slices.ContainsFunc(d.log.Facts, asserts)
+	}
 }
 
 // Reseed gives each process new randomness, where the run branches from a shared start-up.

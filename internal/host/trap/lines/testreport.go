@@ -18,6 +18,8 @@ type TestReport struct {
 	lines   []string
 	running []string // what go test -v has printed since a test began, which is before it names the failure
 
+	PassedAt clock.Instant // when the runner last reported that a test has passed
+
 	declared   *history.FailedTest
 	unfinished string // the name, as a word, of a test that has begun and not ended
 }
@@ -51,12 +53,18 @@ var (
 	}
 )
 
+// passedTest matches such a line of pytest, unittest, JUnit's launcher, Surefire, Gradle, node and go test, and one in plain words.
+var passedTest = regexp.MustCompile(`\bPASSED\b|\.py \.+|\.\.\. ok$|\bSUCCESSFUL\b|\[OK\]$|✔|\bTests run: \d|^\s*ok \d+ |--- PASS: |\b[tT]est.* passed\b`)
+
 // maxReportLines bounds a report. Of a longer one the middle is dropped.
 const maxReportLines = 60
 
 // Read takes the next line of standard output or error.
 func (r *TestReport) Read(line string, now clock.Instant) {
 	line = strings.ToValidUTF8(line[:min(len(line), 300)], "")
+	if passedTest.MatchString(line) {
+		r.PassedAt = now
+	}
 	switch {
 	case r.ended:
 	case r.format == nil:

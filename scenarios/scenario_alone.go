@@ -1,0 +1,37 @@
+package scenarios
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// noService is that of a program which runs alone, such as a test with an embedded server.
+var noService = &Service{Name: "none"}
+
+func (p *Plan) hasNoService() bool { return p.Servers == 0 && p.Service == noService.Name }
+
+// RemoveEnsemble leaves the clients, and of all faults only slow threads. Those need no time of their own, so the
+// run consists of the wait for the clients to finish.
+func (moduleMethods) RemoveEnsemble(s *Scenario) {
+	s.Service, s.Servers, s.MinOps, s.Checkers = noService, 0, 0, nil
+	s.Duration, s.Settle = 2*resolved.WarmUp, time.Second
+	s.Faults = fault.Menu{Clients: s.Clients, Session: s.Session, Until: resolved.WarmUp}
+	s.Story, s.Production, s.usualUntil = nil, false, 0
+}
+
+// allowForNoDelay passes an existing test in which no thread was delayed. A class has such tests beside those with threads,
+// and their assertions have run. The hunt still warns if no run had a delay.
+func (set *CheckerSet) allowForNoDelay(log *history.Log, out *outcome.Outcome) {
+	if !set.plan.hasNoService() || out.Verdict != outcome.Vacuous || runchecks.ClientAssertions(log) == 0 {
+		return
+	}
+	withoutFaults := *out
+	withoutFaults.Faults = nil
+	withoutFaults.Settle(0)
+	out.Verdict, out.Reason = withoutFaults.Verdict, withoutFaults.Reason
+}
