@@ -35,6 +35,9 @@ type adjustments struct {
 	MinSession time.Duration `json:"min_session,omitempty"`
 	MaxSession time.Duration `json:"max_session,omitempty"`
 
+	TimeLimit  time.Duration `json:"time_limit,omitempty"`
+	NoEnsemble bool          `json:"no_ensemble,omitempty"`
+
 	LongestOutage time.Duration `json:"longest_outage,omitempty"`
 	Thorough      bool          `json:"thorough,omitempty"`
 	Threads       bool          `json:"threads,omitempty"`
@@ -78,6 +81,7 @@ func addAdjustingFlags(c *cobra.Command) {
 			return a.export()
 		}
 	}
+	c.Flags().Func("time-limit", "with a program that must finish: the `time` for each of its tests, after the faults (default 2m; 5m with --no-ensemble)", limit(&a.TimeLimit))
 	c.Flags().Func("min-session", "with a program or a scenario file: the shortest session `timeout` that ZooKeeper grants (default 1s)", limit(&a.MinSession))
 	c.Flags().Func("max-session", "with a program or a scenario file: the longest session `timeout` that ZooKeeper grants (default 40s)", limit(&a.MaxSession))
 	c.Flags().Func("longest-outage", "with a program or a scenario file: the longest `time` that a fault lasts (default 3m)", limit(&a.LongestOutage))
@@ -119,6 +123,12 @@ func adjustingFlags() (flags []string) {
 	if len(a.Packages) > 0 {
 		flags = append(flags, "--packages="+strings.Join(a.Packages, ","))
 	}
+	if a.TimeLimit != 0 {
+		flags = append(flags, "--time-limit="+a.TimeLimit.String())
+	}
+	if a.NoEnsemble {
+		flags = append(flags, "--no-ensemble")
+	}
 	if a.MinSession != 0 {
 		flags = append(flags, "--min-session="+a.MinSession.String())
 	}
@@ -157,7 +167,10 @@ func adjust(d described) error {
 	private.Of(s).Thorough = private.Of(s).Thorough || a.isThorough() && d.runsPrograms()
 	private.Of(s).Threads = private.Of(s).Threads || a.Threads && d.runsPrograms()
 	if s.System != nil {
-		s.System.Packages = a.Packages
+		s.System.Packages, s.System.TimeLimit = a.Packages, a.TimeLimit
+	}
+	if a.NoEnsemble {
+		private.Of(s).RemoveEnsemble(s)
 	}
 	if a.NoFaults {
 		private.Of(s).RemoveFaults(s)
@@ -171,6 +184,9 @@ func adjust(d described) error {
 	return nil
 }
 
+// maxTimeLimit keeps the wait for a stuck program short in real time.
+const maxTimeLimit = 24 * time.Hour
+
 // admitAdjustments refuses a checker or a limit that the scenario would ignore.
 func admitAdjustments(s *scenarios.Scenario) error {
 	a := currentAdjustments()
@@ -182,6 +198,12 @@ func admitAdjustments(s *scenarios.Scenario) error {
 	}
 	if _, isRead := source(s); !isRead && a.Threads {
 		return usage("--with threads goes with a program or a scenario file; %s is neither", s.Name)
+	}
+	if a.TimeLimit > maxTimeLimit {
+		return usage("--time-limit is %v; it must be at most %v", a.TimeLimit, maxTimeLimit)
+	}
+	if a.TimeLimit != 0 && len(s.Draw(1).Finish) == 0 {
+		return usage("--time-limit goes with a program that must finish; add --finish, or finish: true to its role")
 	}
 	if len(a.Packages) > 0 && s.System == nil {
 		return usage("--packages goes with a program, or a scenario file that has roles; %s is neither", s.Name)

@@ -45,7 +45,7 @@ type programFlags struct {
 	finish  *bool  // nil: it was not given
 }
 
-var programFlagNames = []string{"clients", "env", "with", "writes", "servers", "finish"}
+var programFlagNames = []string{"clients", "env", "with", "writes", "servers", "finish", "no-ensemble"}
 
 // takesProgram lets a command that takes scenarios take a program instead.
 func takesProgram(c *cobra.Command) *cobra.Command {
@@ -90,6 +90,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	c.Flags().StringArrayVar(&f.writes, "writes", nil, "with a program: keep changing the node at this `path`, or its children if it ends in /*")
 	c.Flags().StringVar(&f.servers, "servers", "", "with a program: run it beside ZooKeeper and the servers of this scenario `file`")
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
+	alone := c.Flags().Bool("no-ensemble", false, "with a program: run it alone until it finishes, as a test that starts its own servers")
 	addApacheFlags(c)
 	addPullFlag(c)
 	addAdjustingFlags(c)
@@ -104,6 +105,11 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 			return err
 		}
 		c.Flags().Lookup("with").Changed = len(f.with) > 0
+		if *alone {
+			if err := f.removeEnsemble(c); err != nil {
+				return err
+			}
+		}
 		switch dash := c.ArgsLenAtDash(); {
 		case dash < 0:
 			err = f.unused(c)

@@ -115,7 +115,7 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 		t.result.conclude(testSkipped, "%s is a plan of another test", t.test.plan)
 		return &t.result
 	case t.test.plan != "":
-		plans, t.seeds, t.sequence.Neighbors.When = []string{t.test.plan}, "", neighbors.IfSaved
+		plans, t.seeds, t.sequence.Neighbors.When = []string{t.test.plan}, "", min(t.sequence.Neighbors.When, neighbors.IfSaved)
 	case !t.test.noFaults: // saved plans have faults
 		plans, err = t.savedPlans()
 	}
@@ -195,6 +195,14 @@ func (t *frameworkTest) describe(s *scenarios.Scenario) error {
 	x := t.runner.testOf(s)
 	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.test.expect), t.keepGoing, t.test.framework.advice(), t.shrink == 0
 	x.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
+	if value := os.Getenv(noNeighborsEnv); value != "" {
+		off, err := strconv.ParseBool(value)
+		if err != nil {
+			t.result.warn("%s is %q, and is ignored; it must be 1 or 0", noNeighborsEnv, value)
+		} else if off {
+			x.Neighbors.When = neighbors.Never
+		}
+	}
 	x.PlanFile = func(_ campaign.Found, r *campaign.Repro) string {
 		return filepath.Join(t.test.folders[0], r.FileName())
 	}

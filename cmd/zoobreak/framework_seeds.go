@@ -32,7 +32,7 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 		t.progress.set("found %q; confirming it", shrunk)
 	}
 	cfg.Listen.Shrinking = func(s reports.ShrinkStep) {
-		t.progress.set("found %q; shrinking, run %d: down to %s", shrunk, s.Runs, s.Size)
+		t.progress.set("found %q; shrinking, run %d: the plan has %s", shrunk, s.Runs, s.Size)
 	}
 	return campaign.Hunt(ctx, cfg)
 }
@@ -52,6 +52,7 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	}
 	switch {
 	case r.Verdict != "":
+	case v.Status == verdict.Pass && r.skipsItself():
 	case v.Status == verdict.Pass:
 		t.pass(x)
 	case v.Status > verdict.Fail:
@@ -84,7 +85,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 	if c := x.Seeds.Config; c.For > 0 {
 		r.printf("The seeds were new: %d..%d.\n", c.From, c.From+uint64(s.Runs)-1)
 	}
-	if seen := declared.Seen(s.Recipes); seen != "" {
+	if seen := declared.Seen(s.Recipes); seen != "" && t.scenario.Servers > 0 {
 		fmt.Fprintln(&r.report, seen)
 	}
 	if t.test.framework != "" && s.Scope != nil {

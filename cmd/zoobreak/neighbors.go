@@ -16,7 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// noNeighborsEnv is --no-neighbors for Go tests.
+// noNeighborsEnv is --no-neighbors for the tests of Go and of other frameworks.
 const noNeighborsEnv = "ZOOBREAK_NO_NEIGHBORS"
 
 func addNoNeighbors(c *cobra.Command, off *bool) {

@@ -1,0 +1,50 @@
+package main
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// An existing test starts its own servers, so it runs with --no-ensemble.
+
+var needEnsemble = []string{"writes", "servers", "apache", "zookeeper", "checker", "min-session", "max-session", "longest-outage"}
+
+// removeEnsemble refuses the flags that would have no effect, and sets the defaults of such a test.
+func (f *programFlags) removeEnsemble(c *cobra.Command) error {
+	switch i := slices.IndexFunc(needEnsemble, c.Flags().Changed); {
+	case i >= 0:
+		return usage("--%s does not go with --no-ensemble", needEnsemble[i])
+	case len(f.with) > 0:
+		return usage("--with %s does not go with --no-ensemble, whose only fault is threads", f.with[0])
+	case f.finish != nil && !*f.finish:
+		return usage("--finish=false does not go with --no-ensemble: only its end shows that such a program works")
+	case !c.Flags().Changed("clients"):
+		f.clients = 1
+	}
+	finish, a := true, currentAdjustments()
+	f.finish, a.NoEnsemble = &finish, true
+	return internal(a.export())
+}
+
+// The library of a framework declares the end of an existing test as one of these assertions.
+const passAssertion, skipAssertion = "the test passes", "the test skips itself: "
+
+// skipsItself concludes a test whose assumption has failed in each run. It warns if only some runs were skipped.
+func (r *testResult) skipsItself() bool {
+	passed, skip := false, ""
+	for _, a := range r.Declared.Assertions() {
+		passed = passed || a.Name == passAssertion
+		if strings.HasPrefix(a.Name, skipAssertion) {
+			skip = a.Name
+		}
+	}
+	switch {
+	case skip != "" && passed:
+		r.warn("in some runs or cases, %s", skip)
+	case skip != "":
+		r.conclude(testSkipped, "in the simulator, %s", skip)
+	}
+	return r.Verdict == testSkipped
+}
