@@ -106,6 +106,12 @@ public final class Zoobreak {
         /** Adds all that production can do, over minutes. The option zoobreak.thorough does so for every hunt. */
         public Hunt thorough() { return flags("--with=thorough"); }
 
+        /** Makes threads late, which shows races within one process. */
+        public Hunt threads() { return flags("--with=threads"); }
+
+        /** Sets the virtual time in which the program must finish after the faults. */
+        public Hunt timeLimit(Duration time) { return limit("time-limit", time); }
+
         /** Sets the longest that a fault lasts. */
         public Hunt longestOutage(Duration time) { return limit("longest-outage", time); }
 
@@ -1526,7 +1532,8 @@ public final class Zoobreak {
                 String file = frame.text("file").replaceAll(".*/", "");
                 stack.add(new StackTraceElement(function.substring(0, Math.max(dot, 0)), function.substring(dot + 1), file, line));
             }
-            if (stack.isEmpty() || test.stack.get(0).getLineNumber() > 0) {
+            StackTraceElement own = test.stack.get(0); // a build's summary names a test by its frame
+            if (own.getLineNumber() > 0 || stack.stream().noneMatch(frame -> frame.getMethodName().equals(own.getMethodName()))) {
                 stack.addAll(test.stack);
             }
             thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));

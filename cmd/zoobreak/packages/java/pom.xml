@@ -138,6 +138,7 @@
             <directory>${project.basedir}/../../../../examples/helix</directory>
             <directory>${project.basedir}/../../../../examples/kafka</directory>
             <directory>${project.basedir}/../../../../examples/reported</directory>
+            <directory>${project.basedir}/../../../../examples/spring</directory>
           </sourceDirectories>
         </configuration>
       </plugin>

@@ -37,16 +37,22 @@ final class Failure {
         return frames;
     }
 
-    /** The user's classes are in a directory or the test's own jar, or else in a package of the same organization. */
+    /** The user's classes are in a directory or the test's own jar, or in a package of the same organization. A test may inherit its method. */
     private static boolean isUsers(StackTraceElement frame, Class<?> testClass) {
         if (frame.getClassName().startsWith("zoobreak.")) {
             return false;
         }
-        if (organization(frame.getClassName()).equals(organization(testClass.getName()))) {
+        if (declaresTests(frame, testClass) || organization(frame.getClassName()).equals(organization(testClass.getName()))) {
             return true;
         }
         return TestName.load(frame).flatMap(Jvm::locationOf)
             .filter(location -> Files.isDirectory(location) || Jvm.locationOf(testClass).filter(location::equals).isPresent()).isPresent();
+    }
+
+    /** Only for {@link Simulated}, because the signatures of released tests have no such frames. */
+    private static boolean declaresTests(StackTraceElement frame, Class<?> testClass) {
+        return testClass.isAnnotationPresent(Simulated.class)
+            && Hunts.allTests(testClass).anyMatch(test -> (frame.getClassName() + "$").startsWith(test.getDeclaringClass().getName() + "$"));
     }
 
     /** Returns com.acme for com.acme.shop.Cart. Unrelated projects share such prefixes as org.apache, so those take one more name. */

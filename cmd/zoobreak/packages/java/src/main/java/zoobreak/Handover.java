@@ -16,6 +16,7 @@ final class Handover {
     private static final String TEXT = "text:";
     private static final String COPY = "copy:";
     private static final String SIMULATED = "simulated:";
+    private static final String EXISTING = "existing";
     private static final String NAME = "name";
 
     private final Map<String, String> entries;
@@ -26,6 +27,10 @@ final class Handover {
     static Handover received() { return new Handover(System.getenv().getOrDefault(VARIABLE, "")); }
 
     String encoded() { return Words.encodePairs(entries); }
+
+    void putExistingTest() { entries.put(EXISTING, "true"); }
+
+    boolean isExistingTest() { return entries.containsKey(EXISTING); }
 
     void putConfiguration(String key, String value) { entries.put(CONFIGURATION + key, value); }
 

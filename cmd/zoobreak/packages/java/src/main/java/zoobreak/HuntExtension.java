@@ -28,16 +28,10 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
     static final int DEFAULT_CLIENTS = 3;
     static final String JUPITER = "org.junit.jupiter.engine.JupiterTestEngine";
 
-    /** It is null in the build's JVM. */
-    private static volatile SimulatedCase simulated;
-
+    private final SimulatedCase simulated = SimulatedCase.ofThisJvm();
     /** The folders of plans of the cases that have run. */
     private final Set<Path> folders = ConcurrentHashMap.newKeySet();
     private volatile Map<String, Object> constructorArguments = Collections.emptyMap();
-
-    static void simulate(SimulatedCase running) {
-        simulated = running;
-    }
 
     /** JUnit asks this before it makes any instance for the method, and no other call to this extension comes so early. */
     @Override
@@ -46,7 +40,7 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
             Runnable restoreSpring = bodyRunsHere(context) ? () -> {} : Spring.keepFromStarting(context);
             context.getStore(Namespace.create(this)).put(this, (AtEnd) () -> {
                 restoreSpring.run();
-                AnnotatedHunt.warnOfUnusedCases(context, folders);
+                HuntedCase.warnOfUnusedCases(context, folders);
             });
         }
         return !hasCases(context.getRequiredTestMethod());
@@ -128,9 +122,9 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
             simulated.call(invocation, call, context);
             return;
         }
-        AnnotatedHunt hunt = new AnnotatedHunt(context, call.getArguments(), constructorArguments);
-        folders.add(hunt.plans());
-        hunt.run();
+        HuntedCase test = new HuntedCase(context, call.getArguments(), constructorArguments);
+        folders.add(test.plans());
+        new AnnotatedHunt(test, AnnotatedHunt.optionsOf(context)).run();
         proceedIfBodyRunsHere(invocation, context);
     }
 
@@ -140,11 +134,11 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
         throw new ExtensionConfigurationException("zoobreak: @ZoobreakTest takes the place of @Test; remove @Test from " + name);
     }
 
-    private static boolean bodyRunsHere(ExtensionContext context) {
+    private boolean bodyRunsHere(ExtensionContext context) {
         return simulated != null || !AnnotatedHunt.optionsOf(context).scenario().isEmpty();
     }
 
-    private static void proceedIfBodyRunsHere(Invocation<Void> invocation, ExtensionContext context) throws Throwable {
+    private void proceedIfBodyRunsHere(Invocation<Void> invocation, ExtensionContext context) throws Throwable {
         if (bodyRunsHere(context)) {
             invocation.proceed();
         } else {
@@ -153,7 +147,7 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
     }
 
     /** JUnit closes it after the method's last case: before 5.13 by the first of these interfaces, and since then by the second. */
-    private interface AtEnd extends Store.CloseableResource, AutoCloseable {
+    interface AtEnd extends Store.CloseableResource, AutoCloseable {
         @Override
         void close();
     }

@@ -22,6 +22,11 @@ final class Hunts {
             .filter(method -> method.getReturnType() == void.class || isSuspending(method) && isJUnit6());
     }
 
+    /** Includes the tests without that annotation. */
+    static Stream<Method> allTests(Class<?> type) {
+        return AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN).stream();
+    }
+
     /** Includes those of the nested tests. */
     static Stream<ZoobreakTest> in(Class<?> type) {
         return withNested(type).stream().flatMap(Hunts::methods).map(method -> AnnotationSupport.findAnnotation(method, ZoobreakTest.class).get());
@@ -29,8 +34,7 @@ final class Hunts {
 
     /** Reports whether no test of a class runs its method in the build's JVM. */
     static boolean areAllTests(Class<?> type) {
-        return withNested(type).stream()
-            .flatMap(each -> AnnotationSupport.findAnnotatedMethods(each, Testable.class, HierarchyTraversalMode.TOP_DOWN).stream())
+        return withNested(type).stream().flatMap(Hunts::allTests)
             .allMatch(test -> AnnotationSupport.findAnnotation(test, ZoobreakTest.class).filter(hunt -> hunt.scenario().isEmpty()).isPresent());
     }
 

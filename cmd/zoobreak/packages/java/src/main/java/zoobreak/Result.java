@@ -51,7 +51,8 @@ final class Result {
             String file = frame.text("file").replaceAll(".*/", "");
             stack.add(new StackTraceElement(function.substring(0, Math.max(dot, 0)), function.substring(dot + 1), file, line));
         }
-        if (stack.isEmpty() || test.stack.get(0).getLineNumber() > 0) {
+        StackTraceElement own = test.stack.get(0); // a build's summary names a test by its frame
+        if (own.getLineNumber() > 0 || stack.stream().noneMatch(frame -> frame.getMethodName().equals(own.getMethodName()))) {
             stack.addAll(test.stack);
         }
         thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));

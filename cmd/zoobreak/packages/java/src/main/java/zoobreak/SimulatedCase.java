@@ -13,16 +13,26 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The one case of a test that a simulated JVM runs. It gets the arguments that the case has in the build's JVM. */
 final class SimulatedCase {
+    private static volatile SimulatedCase running;
+
     final Client client;
 
     private final Handover handover;
     private volatile boolean called;
 
-    SimulatedCase(Client client, Handover handover) {
+    private SimulatedCase(Client client, Handover handover) {
         this.client = client;
         this.handover = handover;
         handover.putSimulated("ZOOKEEPER", client.connectString());
     }
+
+    static SimulatedCase begin(Client client, Handover handover) {
+        running = new SimulatedCase(client, handover);
+        return running;
+    }
+
+    /** Returns null in the build's JVM. */
+    static SimulatedCase ofThisJvm() { return running; }
 
     /** An extension can skip the method, and JUnit reports a success then too. */
     boolean wasCalled() { return called; }
@@ -52,19 +62,20 @@ final class SimulatedCase {
         }
     }
 
-    void call(Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
+    <T> T call(Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
         Method method = call.getExecutable();
         Map<String, Object> provided = CaseArguments.ofCall(method, call.getArguments());
         Map<String, Object> corrections = handover.corrections(provided);
         handover.requireName(CaseArguments.nameOfCase(context));
         called = true;
         if (corrections.isEmpty()) {
-            invocation.proceed();
+            return invocation.proceed();
         } else if (Hunts.isSuspending(method)) { // only JUnit can call it
             throw Handover.mismatch(corrections.values().toString(), provided.values().toString());
         } else {
             invocation.skip();
             ReflectionSupport.invokeMethod(method, call.getTarget().get(), CaseArguments.corrected(method, call.getArguments(), corrections));
+            return null;
         }
     }
 }

@@ -21,24 +21,28 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class SimulatedTest implements TestExecutionListener {
     private final String name;
     private final Class<?> testClass;
+    /** It is a {@link Simulated} one, which was not written for zoobreak. */
+    private final boolean existing;
+    private volatile boolean passed;
+    private volatile boolean skipped;
     private volatile boolean failed;
     private volatile boolean ended;
 
-    private SimulatedTest(String name, Class<?> testClass) {
+    private SimulatedTest(String name, Class<?> testClass, boolean existing) {
         this.name = name;
         this.testClass = testClass;
+        this.existing = existing;
     }
 
     /** Takes the test's class, its method and its unique id. */
     public static void main(String[] encoded) throws ReflectiveOperationException {
         Launch.setProperties();
         String[] arguments = Arrays.stream(encoded).map(Words::text).toArray(String[]::new);
-        Client client = new Client(Integer.parseInt(System.getenv("ZOOBREAK_INSTANCE")), System.getenv("ZOOKEEPER"));
+        Client client = new Client(Integer.parseInt(System.getenv("ZOOBREAK_INSTANCE")), System.getenv().getOrDefault("ZOOKEEPER", ""));
         Handover handover = Handover.received();
-        SimulatedCase running = new SimulatedCase(client, handover);
-        HuntExtension.simulate(running);
+        SimulatedCase running = SimulatedCase.begin(client, handover);
         Class<?> testClass = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
-        SimulatedTest test = new SimulatedTest(testClass.getSimpleName() + "." + arguments[1], testClass);
+        SimulatedTest test = new SimulatedTest(testClass.getSimpleName() + "." + arguments[1], testClass, handover.isExistingTest());
         onSigterm(client::end);
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
@@ -51,8 +55,11 @@ final class SimulatedTest implements TestExecutionListener {
             .configurationParameter("junit.platform.output.capture.stdout", "false")
             .configurationParameter("junit.platform.output.capture.stderr", "false");
         LauncherFactory.create(onlyJupiter()).execute(request.build(), test);
-        if (!running.wasCalled() && !test.failed) {
+        if (!running.wasCalled() && !test.failed && !test.skipped) {
             test.fail(new IllegalStateException("JUnit does not run the test in the simulator: " + arguments[2]));
+        }
+        if (test.existing && !test.failed && (test.passed || !test.skipped)) {
+            Zoobreak.reachable("the test passes");
         }
         test.ended = true;
         Zoobreak.declare("test-ended");
@@ -110,7 +117,11 @@ final class SimulatedTest implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (result.getStatus() == TestExecutionResult.Status.ABORTED) { // a client that did nothing must not count as a pass
+        passed |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL; // a factory has several
+        if (result.getStatus() == TestExecutionResult.Status.ABORTED && existing) {
+            skipped = true;
+            Zoobreak.reachable("the test skips itself: " + result.getThrowable().map(Throwable::getMessage).orElse(""));
+        } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) { // a client that did nothing must not count as a pass
             fail(new IllegalStateException("an assumption cannot skip a test in the simulator; use @EnabledIf", result.getThrowable().orElse(null)));
         } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             fail(result.getThrowable().orElseGet(AssertionError::new));

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Keeps Spring from starting a test's application in the build's JVM, where it would dial real addresses for as long as the hunt.
@@ -22,10 +23,11 @@ final class Spring {
 
     private Spring() {}
 
-    /** Takes the context of a hunt's method, before its instances are made. Returns what gives the other tests their managers back. */
+    /** Takes the context of a hunt's method or class, before any instance is made. Returns what gives other tests their managers back. */
     static Runnable keepFromStarting(ExtensionContext hunt) {
         List<ExtensionContext> classes = new ArrayList<>();
-        for (ExtensionContext above = hunt.getParent().get(); above.getTestClass().isPresent(); above = above.getParent().get()) {
+        boolean isMethod = hunt.getTestMethod().isPresent();
+        for (ExtensionContext above = isMethod ? hunt.getParent().get() : hunt; above.getTestClass().isPresent(); above = above.getParent().get()) {
             classes.add(above);
         }
         try {
@@ -40,7 +42,8 @@ final class Spring {
     }
 
     private static Runnable replaceManagers(Store store, List<ExtensionContext> classes) throws ReflectiveOperationException {
-        boolean hasOtherTests = !Hunts.areAllTests(classes.get(classes.size() - 1).getRequiredTestClass());
+        Class<?> outermost = classes.get(classes.size() - 1).getRequiredTestClass();
+        boolean hasOtherTests = !AnnotationSupport.isAnnotated(outermost, Simulated.class) && !Hunts.areAllTests(outermost);
         Map<Class<?>, Object> replaced = new HashMap<>();
         for (ExtensionContext context : classes) {
             Class<?> type = context.getRequiredTestClass();

@@ -69,6 +69,12 @@ public final class Zoobreak {
         /** Adds all that production can do, over minutes. The option zoobreak.thorough does so for every hunt. */
         public Hunt thorough() { return flags("--with=thorough"); }
 
+        /** Makes threads late, which shows races within one process. */
+        public Hunt threads() { return flags("--with=threads"); }
+
+        /** Sets the virtual time in which the program must finish after the faults. */
+        public Hunt timeLimit(Duration time) { return limit("time-limit", time); }
+
         /** Sets the longest that a fault lasts. */
         public Hunt longestOutage(Duration time) { return limit("longest-outage", time); }
 

@@ -39,6 +39,9 @@ public @interface ZoobreakTest {
     /** Clients are also slow: their reads and writes on the network take time. */
     boolean slowness() default false;
 
+    /** Threads are also late, by tens of milliseconds, which shows races within one client. */
+    boolean threads() default false;
+
     /** Servers also restart at new addresses under the same names. */
     boolean moves() default false;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import zoobreak.Change;
 import zoobreak.Client;
 import zoobreak.Eventually;
 import zoobreak.Expect;
+import zoobreak.Simulated;
 import zoobreak.Tree;
 import zoobreak.Zoobreak;
 import zoobreak.ZoobreakTest;
@@ -48,10 +50,36 @@ public final class Samples {
             CALLS.add("connect");
         }
 
-        @ZoobreakTest(clients = 2, seeds = 7, kills = true, dataLoss = true, env = "MODE=secret")
+        @ZoobreakTest(clients = 2, seeds = 7, kills = true, threads = true, dataLoss = true, env = "MODE=secret")
         @Expect("always: x")
         void hunts() {
             CALLS.add(servers);
+        }
+    }
+
+    /** It was not written for zoobreak. */
+    @Simulated(seeds = 3, timeLimit = "5m")
+    public static class Existing {
+        Existing() { CALLS.add("constructor"); }
+
+        @BeforeAll
+        static void startServer() { CALLS.add("server"); }
+
+        @BeforeEach
+        void connect() { CALLS.add("connect"); }
+
+        @Test
+        void plain() { CALLS.add("plain"); }
+
+        @ParameterizedTest
+        @ValueSource(ints = {1, 2})
+        void each(int n) { CALLS.add("each"); }
+
+        @Nested
+        class Inner {
+            @Test
+            @Simulated(threads = false)
+            void nested() { CALLS.add("nested"); }
         }
     }
 

@@ -48,10 +48,22 @@ class HuntTest {
         assertEquals(1, run(Samples.Options.class).getTestsSucceededCount());
         List<String> flags = flags("--");
         assertTrue(flags.containsAll(Arrays.asList("--clients=2", "--seeds=7", "--with=kills", "--with=data-loss", "--env=MODE",
-            "--accept=HERD", "--accept=ME-effect", "--expect=always: x",
+            "--accept=HERD", "--accept=ME-effect", "--expect=always: x", "--with=threads",
             "--plans=zoobreak-plans/example.Samples.Options/hunts")), flags.toString());
         assertFalse(flags.toString().contains("secret"));
         assertEquals(Collections.emptyList(), flags("--checker"));
+        assertEquals(Collections.emptyList(), Samples.CALLS);
+    }
+
+    @Test
+    void eachExistingTestIsAHuntAndNothingRunsOutside() throws IOException {
+        assertEquals(4, run(Samples.Existing.class).getTestsSucceededCount());
+        assertEquals(4, flags("--plans").stream().distinct().count());
+        assertEquals(4, flags("--no-ensemble").size());
+        assertEquals(3, flags("--with=threads").size());
+        assertEquals(3, flags("--time-limit=5m").size());
+        answer("'verdict':'fail'");
+        assertEquals(4, run(Samples.Existing.class).getTestsFailedCount());
         assertEquals(Collections.emptyList(), Samples.CALLS);
     }
 
@@ -83,6 +95,7 @@ class HuntTest {
         assertEquals(AssertionError.class, thrown.getClass());
         assertEquals("a \"b\" < c", thrown.getMessage());
         assertEquals(new StackTraceElement("com.acme.Shards", "assign", "Shards.java", 42), thrown.getStackTrace()[0]);
+        assertEquals("hunts", thrown.getStackTrace()[1].getMethodName());
     }
 
     @Test

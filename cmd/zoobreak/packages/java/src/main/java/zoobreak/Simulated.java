@@ -1,0 +1,40 @@
+package zoobreak;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs each test of an existing class in a simulated JVM of its own, with slow threads and virtual time: first with its saved plans,
+ * and then with seeds. No ensemble is simulated, so the test starts what it needs, such as a {@code TestingServer}.
+ *
+ * <p>The constructor and the methods for set-up and tear-down run only in the simulator. The annotation of a method replaces its class's.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+@ExtendWith(SimulatedExtension.class)
+public @interface Simulated {
+    /** How many seeds run. The option zoobreak.seeds overrides it. */
+    int seeds() default 20;
+
+    /** The virtual time that one test may take, such as "10m". The default is five minutes. */
+    String timeLimit() default "";
+
+    /** Without slow threads, seeds differ only in their randomness and in the order of runnable threads. */
+    boolean threads() default true;
+
+    /** The packages in jars that are under test, so that reports name their lines as they do yours. */
+    String[] packages() default {};
+
+    /** Variables of the test: NAME=VALUE, or NAME to pass on the build's. */
+    String[] env() default {};
+
+    /** Further flags of {@code zoobreak hunt}. */
+    String[] flags() default {};
+}
