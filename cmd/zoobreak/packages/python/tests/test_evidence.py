@@ -44,6 +44,16 @@ def test_an_exit_that_no_hook_sees_is_a_failure(project):
     assert "fails the test test_exits: EarlyExit" in out and "1 failed, 1 passed" in out
 
 
+def test_a_program_that_replaces_the_test_decides_it(project):
+    project.write("test_a.py", """
+        @pytest.mark.zoobreak(shrink=0)
+        @pytest.mark.parametrize("program", ["true", "false"])
+        def test_it(program): os.execlp(program, program)
+    """)
+    out = project.hunt().stdout
+    assert "PASSED test_a.py::test_it[true]" in out and "FAILED test_a.py::test_it[false]" in out and "the test calls exec" in out
+
+
 def test_a_child_process_may_exit(project):
     assert project.client("def test_it():\n if not os.fork(): os._exit(0)\n os.wait()") == (0, "")
 

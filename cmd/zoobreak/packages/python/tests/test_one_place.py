@@ -92,3 +92,10 @@ def test_clients_get_the_options_that_decide_what_a_test_does(project):
     out = project.hunt(*arguments, PYTEST_ADDOPTS="--mode=fast").stdout
     assert "got True 7 fast test_a.py [-1, 2] None ['test_a.py::test_options']" in out
     assert "1 failed, 1 passed" in out
+
+
+def test_a_timeout_says_that_the_hunt_has_no_verdict(project):
+    pytest.importorskip("pytest_timeout")
+    project.write("test_a.py", "@pytest.mark.zoobreak(ensemble=False)\ndef test_it(): pass")
+    out = project.pytest("-p", "pytest_timeout", "--timeout=2", "--zoobreak-for=1h").stdout
+    assert "1 failed" in out and "The hunt has no verdict" in out and "_hunt.py" not in out

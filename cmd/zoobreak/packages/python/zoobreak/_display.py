@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from pluggy import Result as Outcome
 
 RESULT = pytest.StashKey[Result]()  # of a test
+PROGRESS = pytest.StashKey[str]()  # of a test: the last that its hunt has said
 DOUBTS = pytest.StashKey[list[str]]()  # of the configuration: warnings that belong to no test
 
 WORKER_DOUBTS = "zoobreak_doubts"  # the same in the output of a worker of xdist
@@ -29,6 +30,7 @@ def show_doubts(config: pytest.Config, doubts: list[str]) -> None:
 
 
 def show_progress(item: pytest.Item, text: str) -> None:
+    item.stash[PROGRESS] = text
     terminal, capture = map(item.config.pluginmanager.get_plugin, ("terminalreporter", "capturemanager"))
     if terminal is not None and not hasattr(item.config, "workerinput"):  # a worker of xdist has no terminal
         with capture.global_and_fixture_disabled() if capture is not None else contextlib.nullcontext():

@@ -9,6 +9,7 @@ import os
 import re
 import signal
 from collections.abc import Callable, Generator
+from time import sleep
 from typing import TYPE_CHECKING, NoReturn
 
 import pytest
@@ -44,8 +45,10 @@ def warn(text: str) -> None:
 class Inner:
     """It is registered last, so its hooks are called before those of pytest itself."""
 
-    def __init__(self, must_finish: Callable[[pytest.Item], bool], variables: Callable[[pytest.Item], list[str]]) -> None:
-        self.must_finish, self.variables = must_finish, variables
+    def __init__(self, must_finish: Callable[[pytest.Item], bool], variables: Callable[[pytest.Item], list[str]],
+                 is_existing: Callable[[pytest.Item], bool]) -> None:
+        self.must_finish, self.variables, self.is_existing = must_finish, variables, is_existing
+        self.existing = False  # the test was not written for zoobreak, and has no ensemble
         self.collected: list[pytest.Item] = []
         self.name = ""  # of the test, once it is found
         self.replaced: list[str] = []  # its arguments that came from the outer pytest
@@ -69,7 +72,27 @@ class Inner:
 
     def pytest_sessionstart(self, session: pytest.Session) -> None:
         """From here on, zoobreak notices an exit that no hook sees, as from C or while the module is imported."""
-        emit("zoobreak:", join("test-began", str(session.config.invocation_params.args[-1]).partition("::")[2]))
+        began = join("test-began", str(session.config.invocation_params.args[-1]).partition("::")[2])
+        emit("zoobreak:", began)
+        for name in "execv", "execve":  # the other forms call these
+            self.watch_exec(name, began)
+
+    def watch_exec(self, name: str, began: str) -> None:
+        """A test may replace itself with a program. The exit code of that is then its verdict."""
+        process, execute = os.getpid(), getattr(os, name)
+
+        def hand_over(*arguments: object, **keywords: object) -> None:
+            if os.getpid() != process or not self.name or self.ran:
+                execute(*arguments, **keywords)
+            self.declare()
+            warn("the test calls exec, so the new program is judged in place of the rest of the test and its teardown")
+            emit("\nzoobreak: test-ended")
+            try:
+                execute(*arguments, **keywords)
+            finally:  # it returns only if it has failed
+                emit("zoobreak:", began)
+
+        setattr(os, name, hand_over)
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
         self.collected.append(item)
@@ -88,6 +111,7 @@ class Inner:
         session.items[:], self.name, self.replaced, self.known_properties = [item], item.name, replaced, len(_defined)
         _decided.run_once(session.config)
         self.watch_exit()
+        self.existing = self.is_existing(item)
         if not self.must_finish(item):
             self.client = Client() if FIXTURE in getattr(item, "fixturenames", ()) else None
             self.stopping = Stopping(self.client, self.declare, self.give_up_teardown)
@@ -113,6 +137,9 @@ class Inner:
 
     def pytest_runtest_setup(self) -> None:
         self.enter("setup")
+        if self.existing:
+            reachable("the test begins")  # from here on, a failure is no set-up error
+            sleep(0.001)  # seeds share the start-up until time passes
 
     def pytest_runtest_call(self) -> None:
         self.enter("call")
@@ -145,7 +172,7 @@ class Inner:
         if call.excinfo is None:
             return
         error = call.excinfo.value
-        if isinstance(error, pytest.skip.Exception):  # its exit code 0 would count as a pass
+        if isinstance(error, pytest.skip.Exception) and not self.existing:  # its exit code 0 would count as a pass
             self.fail(error)
             try:
                 pytest.fail(f"the test was skipped under zoobreak ({error}); use the marker skipif", pytrace=False)
@@ -166,6 +193,10 @@ class Inner:
 
     def judge(self, report: pytest.TestReport, error: BaseException | None) -> None:
         """Takes a report as other plugins have left it. One may have excused an exception, but not by a second attempt."""
+        if self.existing and report.skipped:
+            reachable(f"the test skips itself: {error}")
+            self.ran = True
+            return
         if error is not None and self.is_part_of_stopping(error) or report.passed and (error is None or self.attempts <= 1):
             return
         self.fail(error or AssertionError(report.longreprtext))
@@ -175,7 +206,9 @@ class Inner:
             return
         self.enter(None)
         self.ran = self.ran or report.when == "call"
-        if report.when == "call" and report.passed and report.duration < SHORT_SECONDS:
+        if report.when == "call" and report.passed and self.existing:
+            reachable("the test passes")
+        elif report.when == "call" and report.passed and report.duration < SHORT_SECONDS:
             reachable(ENDS_EARLY)
 
     def hide_letter(self) -> Generator[None, Outcome[tuple[str, str, object]], None]:

@@ -11,6 +11,7 @@ A script that ends with serve() is the checker of a scenario file.
 from __future__ import annotations
 
 import os
+import re
 import sys
 import traceback
 from collections.abc import Callable, Iterable
@@ -210,7 +211,8 @@ def _call(check: Callable[..., object], tree: Tree, failures: tuple[type[BaseExc
     try:
         result = check(tree)
     except failures as e:
-        return ["fail", *describe(e, str(e) or traceback.extract_tb(e.__traceback__)[-1].line or "an assertion fails")]
+        message = re.sub(r"\n +\+ +(where|and) ", r", \1 ", str(e))  # on one line, pytest's explanation would read as a sum
+        return ["fail", *describe(e, message or traceback.extract_tb(e.__traceback__)[-1].line or "an assertion fails")]
     except BaseException as e:  # also sys.exit and pytest.skip
         return ["error", *describe(e, f"{type(e).__name__}: {e}")]
     # Nothing that a function returns may pass unread: a false condition, a message, or a coroutine that has not run.

@@ -20,7 +20,7 @@ import pytest
 from . import _arguments
 from ._client import Client
 from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
-from ._display import RESULT, Display, failure_of, show_doubts, show_progress
+from ._display import PROGRESS, RESULT, Display, failure_of, show_doubts, show_progress
 from ._hunt import Result, SetupError, assertions_of, hunt, times_held
 from ._inner import ENDS_EARLY, FIXTURE, WARNING, FinalReports, Inner
 from ._options import CommandLine
@@ -55,6 +55,9 @@ class Options:
     thorough: bool = False
     packages: str | Sequence[str] = ()  # installed ones that are under test
     servers: str | os.PathLike[str] | None = None  # a scenario file, whose servers run beside the clients
+    ensemble: bool = True  # false for an existing test, which starts what it needs
+    threads: bool | None = None  # by default they are slow only in such a test
+    time_limit: str | None = None
 
     def values(self) -> dict[str, str]:
         """Returns the variables that the marker sets, and does not only pass on."""
@@ -63,13 +66,15 @@ class Options:
     def program_flags(self) -> list[str]:
         variables = [name if value is None else f"{name}={value}" for name, value in dict(self.env).items()]
         flags = [f"--clients={self.clients}", *repeated("--with", self.faults), *repeated("--writes", self.writes)]
-        return flags + repeated("--env", variables)
+        return flags + repeated("--env", variables) + ["--no-ensemble"] * (not self.ensemble)
 
     def hunt_flags(self) -> list[str]:
         flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
+        flags += ["--with=threads"] * bool(not self.ensemble if self.threads is None else self.threads)
         valued = {
             "shrink": self.shrink, "min-session": self.min_session, "max-session": self.max_session, "longest-outage": self.longest_outage,
             "packages": (self.packages if isinstance(self.packages, str) else ",".join(self.packages)) or None,
+            "time-limit": self.time_limit,
         }
         return flags + [f"--{name}={value}" for name, value in valued.items() if value is not None]
 
@@ -84,6 +89,8 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
         keep_descriptors()
     group = parser.getgroup("zoobreak")
     group.addoption("--zoobreak-seeds", metavar="N|FIRST..LAST", help="the seeds of every marked test; 0 runs only the saved plans")
+    group.addoption("--zoobreak-for", metavar="TIME", help="run new seeds for that long in each test, such as 20m")
+    group.addoption("--zoobreak-workers", metavar="N", help="how many runs of a test happen at once")
     group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
     group.addoption("--zoobreak-no-faults", action="store_true", help="inject no faults and run no saved plan, to try the test itself")
     group.addoption("--zoobreak-keep-going", action="store_true", help="go on after the first finding, and report each distinct one")
@@ -106,7 +113,7 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", f"zoobreak({names}): run the test under zoobreak, with its saved plans and then with seeds")
     config.stash[COLLECTED] = list[pytest.Item]()
     if config.getoption(INNER):
-        inner = Inner(must_finish, lambda item: list(options_of(item).values().values()))
+        inner = Inner(must_finish, lambda item: list(options_of(item).values().values()), lambda item: not options_of(item).ensemble)
         config.pluginmanager.register(inner, INNER_PLUGIN)
         config.pluginmanager.register(FinalReports(inner))
     else:
@@ -159,6 +166,8 @@ def must_finish(item: pytest.Item) -> bool:
     finish, has_client = options_of(item).finish, FIXTURE in getattr(item, "fixturenames", ())
     if finish and has_client:
         raise SetupError(f"a test with the fixture {FIXTURE} runs until the run ends, so its marker cannot have finish=True")
+    if not options_of(item).ensemble and (has_client or finish is False):
+        raise SetupError(f"a test with ensemble=False ends by itself, so it takes neither finish=False nor the fixture {FIXTURE}")
     return not has_client if finish is None else finish
 
 
@@ -173,6 +182,10 @@ def run(item: pytest.Item) -> None:
         result = hunt_item(item, options_of(item))
     except SetupError as e:
         result = Result(verdict="error", headline=str(e))
+    except pytest.fail.Exception as e:  # from the signal of pytest-timeout
+        progress: str = item.stash.get(PROGRESS, "its start")
+        result = Result(verdict="undecided", headline=f"{e} The hunt has no verdict; it was at: {progress}. "
+                        "A timeout is for all plans and seeds, in real time: give this test @pytest.mark.timeout(0).")
     item.stash[RESULT] = result
     if result["verdict"] == "skipped":
         pytest.skip(result["headline"])
@@ -198,7 +211,7 @@ def options_of(item: pytest.Item) -> Options:
 def hunt_item(item: pytest.Item, options: Options) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
-    plans = plans_of(item)
+    plans, seeds = plans_of(item), config.getoption("--zoobreak-seeds") or options.seeds
     module = re.sub(r"^(\.\./)+", "", os.path.splitext(os.path.relpath(item.path, cwd))[0])
     (cwd / "zoobreak-out").mkdir(exist_ok=True)  # Python lists the directory, so it must not change between two runs
     flags = [
@@ -207,11 +220,11 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
         "--replay-command=" + replay_command(item),
         "--test-name=" + name_of(item),
         "--framework=pytest",
-        f"--seeds={config.getoption('--zoobreak-seeds') or options.seeds}",
+        *(repeated("--for", config.getoption("--zoobreak-for") or ()) or [f"--seeds={seeds}"]),
         *repeated("--plan", config.getoption("--zoobreak-plan") or ()),
         *(f"--{name}" for name in ("no-faults", "keep-going") if config.getoption(f"--zoobreak-{name}")),
         *["--with=thorough"] * bool(options.thorough or config.getoption("--zoobreak-thorough")),
-        *["--workers=1"] * ("PYTEST_XDIST_WORKER" in os.environ),
+        *repeated("--workers", config.getoption("--zoobreak-workers") or ["1"] * ("PYTEST_XDIST_WORKER" in os.environ)),
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
     ]
@@ -231,6 +244,8 @@ def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Resul
         flags.append("--servers=" + os.path.relpath(scenario_file(item, options.servers), item.config.invocation_params.dir))
     result = hunt([*flags, "--", *inner_pytest(item)], item.config.invocation_params.dir, env, partial(show_progress, item))
     warnings = result.setdefault("warnings", [])
+    if not options.ensemble and properties_of(item):
+        warnings.append(f"{item.name} has ensemble=False, so there is no tree, and its properties are not checked")
     if 2 * times_held(result, ENDS_EARLY) > result["runs"] * options.clients:
         warnings.append(f"{item.name} {ENDS_EARLY}; repeat its work for ten seconds or more")
     warnings += [name.removeprefix(WARNING) for name in assertions_of(result) if name.startswith(WARNING)]
@@ -240,11 +255,11 @@ def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Resul
 def checker_of(item: pytest.Item, options: Options) -> list[str]:
     """It imports the test's module as the clients do, and so needs their variables."""
     variables = [f"{name}={value}" for name, value in options.values().items() if options.scenario is None]
-    return [*["env"] * bool(variables), *variables, *inner_pytest(item)] if properties_of(item) else []
+    return [*["env"] * bool(variables), *variables, *inner_pytest(item)] if options.ensemble and properties_of(item) else []
 
 
 def scenario_of(item: pytest.Item, options: Options) -> Path:
-    for name in "clients", "faults", "writes", "finish", "servers":
+    for name in "clients", "faults", "writes", "finish", "servers", "ensemble":
         if getattr(options, name) != getattr(Options(), name) and (name, options.finish) != ("finish", True):
             raise SetupError(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
     return scenario_file(item, str(options.scenario))
