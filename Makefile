@@ -103,7 +103,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks python-versions java-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -128,8 +128,7 @@ help:
 	@echo '  make test-long           run all tests with all their seeds'
 	@echo '  make controls            check that correct programs pass in tier B; with LONG_TESTS=1, on 300 new seeds'
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
-	@echo '  make python-versions     test the Python package on the oldest and the newest Python'
-	@echo '  make java-builds         run a project with Gradle, Maven, Kotlin, and Java 8 to 25; see scripts/java-builds.sh'
+	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.14'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
@@ -219,12 +218,11 @@ dist:
 python-checks:
 	scripts/python-checks.sh
 
-# These two need the oldest and the newest tools that the docs name, so CI leaves them out.
-python-versions:
-	scripts/python-versions.sh
-
-java-builds:
+# It takes the oldest and the newest tools that the docs name from conda-forge, so CI leaves it out.
+real-builds:
+	mvn -B -q -f cmd/zoobreak/packages/java install -DskipTests
 	scripts/java-builds.sh
+	scripts/python-versions.sh
 
 # It installs the artifact into the local Maven repository, where the tests' projects find it.
 java:
