@@ -11,13 +11,16 @@ import (
 // Server is a server without audits. It implements sim.Server.
 type Server struct {
 	*host.Host
-	net net.Network
+	net       net.Network
+	strangers *strangers
 }
 
 // Boot starts a server.
 func Boot(cfg node.Config, env host.Env, now clock.Now) (Server, error) {
+	others := &strangers{conns: map[net.Conn]bool{}}
+	env.Evidence = others.filter(env.Evidence)
 	h, err := host.Boot(cfg, env, now)
-	return Server{h, env.Net}, err
+	return Server{h, env.Net, others}, err
 }
 
 // Serving reports whether the server leads or has joined a leader.
@@ -34,7 +37,7 @@ func (s Server) NetEvent(now clock.Now, ev net.Event) {
 			s.net.Send(ev.Conn, []byte("rw"))
 		}
 	}
-	s.Host.NetEvent(now, ev)
+	s.strangers.deliver(ev, func() { s.Host.NetEvent(now, ev) })
 }
 
 // StallStage implements sim.Staged.
