@@ -31,7 +31,7 @@ func Brief(w io.Writer, f Finding) error {
 	}
 	b.WriteString(indented(detail, 2) + f.Transactions(2))
 	writeSteps(&b, f, t.brief(room))
-	b.WriteString(indented(t.faultsLeftOut(f), 2))
+	b.WriteString(indented(t.libraryCalls(f, briefLibraryCalls)+t.faultsLeftOut(f), 2))
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}

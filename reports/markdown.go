@@ -139,6 +139,9 @@ func narrative(f Finding) string {
 	if leftOut > 0 {
 		fmt.Fprintf(&b, "\n%s of less relevance omitted.\n", count(leftOut, "event"))
 	}
+	for line := range strings.Lines(t.libraryCalls(f, maxLibraryCalls)) {
+		b.WriteString("\n" + markdown(strings.TrimSpace(line)) + "\n")
+	}
 	if right := f.Correct(); right != "" {
 		fmt.Fprintf(&b, "\nExpected: %s\n", markdown(right))
 	}

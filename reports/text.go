@@ -30,7 +30,7 @@ func Text(w io.Writer, f Finding) error {
 	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
 		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
 	}
-	b.WriteString(indented(t.faultsLeftOut(f), 2))
+	b.WriteString(indented(t.libraryCalls(f, maxLibraryCalls)+t.faultsLeftOut(f), 2))
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}

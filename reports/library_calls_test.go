@@ -1,0 +1,32 @@
+package reports
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+func TestEachWayThroughALibraryIsListedOnce(t *testing.T) {
+	s := &script{}
+	s.at(2000)
+	first := s.op(history.Op{Client: clientB, Kind: history.Wire, Name: "create", Path: "/a", Status: history.OK})
+	second := s.op(history.Op{Client: clientB, Kind: history.Wire, Name: "delete", Path: "/a", Status: history.OK})
+	f := s.ofProcesses()
+	f.Finding.Evidence = append([]uint64{first, second}, f.Finding.Evidence...)
+	assert.NotContains(t, screen(t, f), "was sent by")
+
+	f.Outcome.History.Annotations = &recorded.Annotations{
+		Stacks: [][]recorded.Line{
+			{{File: "Main.java", Number: 9, Function: "Main.main"}},
+			{{File: "Latch.java", Number: 50, Function: "Latch.reset"}, {File: "Latch.java", Number: 8, Function: "Latch.stateChanged"}},
+		},
+		Sites: []recorded.Site{{Position: first, Stack: 1, Library: 2}, {Position: second, Stack: 1, Library: 2}},
+	}
+	text := screen(t, f)
+	assert.Regexp(t, `Step \d \(delete\) was sent by Latch.java:50 Latch.reset < Latch.java:8 Latch.stateChanged\.`, text)
+	assert.Equal(t, 1, strings.Count(text, ") was sent by"), text)
+}
