@@ -15,6 +15,8 @@ func propertyText(f *history.Fact) string {
 	switch s := f.Guest.Statement; {
 	case f.Kind == factkind.PropertiesAwaited:
 		return "stops waiting for the properties"
+	case f.Kind == factkind.FailoverJudged:
+		return "judges the progress while servers were away"
 	case s == nil:
 		return ""
 	case f.Kind == factkind.DeclaredEventually:

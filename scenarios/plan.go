@@ -61,7 +61,7 @@ type Plan struct {
 	// and all other processes for its clients.
 	AimsAtZooKeeper bool `json:"aims_at_zookeeper,omitempty"`
 
-	// JudgeFailover lets the clocks of deadlines run while a minority of ZooKeeper's servers is down or silent, once clients
+	// JudgeFailover has deadlines, locks and elections judged while a minority of ZooKeeper's servers is down or silent, once clients
 	// have had the time to find the others.
 	JudgeFailover bool `json:"judge_failover,omitempty"`
 

@@ -30,13 +30,16 @@ type moment struct {
 }
 
 // atMoment calls use with the end of a history, unless that is invalid or its faults have not ended.
-func atMoment(l *history.Log, now clock.Instant, use func(*moment)) {
+func atMoment(l *history.Log, now clock.Instant, use func(*moment)) { atMomentSince(l, nil, now, use) }
+
+// atMomentSince is atMoment for a service that has worked since a fact although faults go on. Without one they must have ended.
+func atMomentSince(l *history.Log, usable *history.Fact, now clock.Instant, use func(*moment)) {
 	checkers.New("", nil, func(e *checkers.Evidence, _ *checkers.Result) {
 		x := newRun(e)
 		// The service may keep the lock of a program that has returned, so a wait behind it is no stall. How long the
 		// runs of stored plans last depends on this too.
 		x.KeepAbandoned, x.BroadWaits = true, private.Of(l).BroadWaits
-		if x.Healed == nil {
+		if x.Healed = cmp.Or(usable, x.Healed); x.Healed == nil {
 			return
 		}
 		m := &moment{run: x, now: now, calm: x.Healed.At, waiting: x.Waits()}
@@ -164,6 +167,9 @@ func checkWaiters(x *run, r *checkers.Result) {
 		if f := &x.Facts[i]; f.Kind == history.ProgressAwaited && f.Guest != nil && !x.hasStuckProgram() {
 			x.checkStalls(i, r, (*moment).stalls)
 		}
+	}
+	if !x.hasStuckProgram() { // last, because a signature keeps its first finding, and a stall that outlasts all faults says more
+		x.checkFailovers(r)
 	}
 }
 

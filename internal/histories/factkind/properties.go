@@ -19,3 +19,7 @@ const (
 // PropertiesAwaited says that all programs have run on after the faults until now, for the times in Guest.Wait.
 // A history without it cannot show that something never happens.
 const PropertiesAwaited history.FactKind = "properties.awaited"
+
+// FailoverJudged says that locks and elections had to make progress while a minority of the servers was away, by the times
+// in Guest.Wait.
+const FailoverJudged history.FactKind = "failover.judged"

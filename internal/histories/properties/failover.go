@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
@@ -87,4 +89,21 @@ func (a *absences) withoutQuorum(p period) period {
 		}
 	}
 	return period{p.from, back.Add(a.failOver(period{back + 1, back + 1}))}
+}
+
+// IsLongAbsence reports whether a fault has by now kept servers away for longer than programs have to converge.
+func IsLongAbsence(s history.FaultSpan, w recorded.Wait) bool {
+	return len(serversRemovedBy(held.Fault{FaultSpan: s})) > 0 && min(s.End(), w.Since).Sub(s.On.At) > w.Converge
+}
+
+// FailedOverAt returns since when clients could work with a quorum, in a history that ends just before an absent server returns.
+// That is the time of the return if anything else is still wrong.
+func FailedOverAt(log *history.Log, back *history.Fact, w recorded.Wait) (since clock.Instant) {
+	w.Since = back.At
+	for _, d := range disturbances(log, &history.Fact{Seq: back.Seq, At: back.At, Guest: &history.Guest{Wait: &w}}) {
+		if d.from < back.At {
+			since = max(since, min(d.to, back.At))
+		}
+	}
+	return since
 }

@@ -87,6 +87,7 @@ var checkingArrows = []Arrow{
 	{"checkers/witness", to("internal/zookeeper/requests"), "asks which request became a transaction"},
 	{"checkers/verdicts", nil, "keeps recorded runs; its tests ask every checker"},
 	{"checkers/programs", to("checkers history clock wire history/outcome"), "rules about guests, on the evidence that checkers prepares"},
+	{"checkers/programs", to("internal/histories/properties internal/histories/recorded"), "asks since when clients could reach a quorum"},
 	{"checkers/rulebook", to("checkers/programs"), "lists the rules about guests"},
 	{"scenarios", to("checkers/programs"), "has every guest checked, and asks when declarations hold"},
 	{"scenarios/card", to("checkers/programs checkers/progress checkers/contract"), "lists their rules"},

@@ -67,12 +67,12 @@ func failLookupsOfNewSession(d *Draft) {
 }
 
 var absentMinority = thoroughPattern("absent-minority",
-	"One server of ZooKeeper stays silent or down for 100 s to 5 minutes, depending on the session, and clients must reconnect meanwhile.",
+	"One server of ZooKeeper stays silent or down for 2 to 5 minutes, depending on the session, and clients must reconnect meanwhile.",
 	oneIn(10), keepServerAway, needsEnsembleClients, needsServers(3))
 
-// keepServerAway lasts long enough for deadlines to run again after a failover. The resets make each client choose a server again.
+// keepServerAway lasts long enough for a stall after the failover to count. The resets make each client choose a server again.
 func keepServerAway(d *Draft) {
-	const shortest, longest = 100 * time.Second, 5 * time.Minute
+	const shortest, longest = 2 * time.Minute, 5 * time.Minute
 	r := d.drawer()
 	c := fault.Clause{Kind: []fault.Kind{fault.Isolate, fault.Kill, fault.Pause}[d.Turn%3], At: r.span("at", startUp, d.Usual/2)}
 	c.Who = fault.Server(1 + int(d.Key.Of("server").Below(uint64(d.Servers))))
@@ -81,7 +81,7 @@ func keepServerAway(d *Draft) {
 	for client := 1; client <= d.Clients; client++ {
 		for i := range uint64(2) {
 			own := drawer{d.Menu, d.Key.Int(uint64(client)).Int(i)}
-			d.Add(fault.Clause{Kind: fault.Reset, Who: fault.Client(client), At: c.At + own.span("after", time.Second, 20*time.Second)})
+			d.Add(fault.Clause{Kind: fault.Reset, Who: fault.Client(client), At: c.At + own.span("after", time.Second, 10*time.Second)})
 		}
 	}
 	d.Duration = c.At + c.For

@@ -24,7 +24,7 @@ func (w *world) phases() []phase {
 	d, guests := w.deployment, len(w.runtimes) > 0
 	return []phase{
 		{"start", always, []step{w.start}},
-		{"faults", always, []step{w.begin, w.checkSnapshot, w.awaitScaledFaults, w.awaitRetransmissions}},
+		{"faults", always, []step{w.begin, w.checkSnapshot, w.awaitScaledFaults, w.awaitRetransmissions, instant(w.judgeFailover)}},
 		{"erase", w.options.EraseData, []step{w.eraseData}},
 		{"heal", always, []step{instant(w.followSessions), instant(w.reviveKilled), instant(w.demandProgress)}},
 		{"settle servers", !guests, []step{w.settleBuiltIn, w.letCommitsArrive, w.service.Hooks.Settled}},

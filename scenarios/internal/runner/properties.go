@@ -24,11 +24,7 @@ func (w *world) awaitProperties() error {
 	if !w.awaitsProperties() {
 		return nil
 	}
-	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
-	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
-	if q := w.scenario.Quorum; q != nil {
-		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
-	}
+	wait := w.newWait()
 	for left := wait.Stay; left > 0; left = w.scenario.Properties.Remaining(w.log.Sorted(), wait, w.now()) {
 		if err := w.pass(left); err != nil {
 			return err
@@ -38,4 +34,24 @@ func (w *world) awaitProperties() error {
 	w.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: w.now(), Guest: &history.Guest{Wait: &wait}})
 	w.stopUnneeded(guestchecks.Contenders)
 	return nil
+}
+
+func (w *world) newWait() recorded.Wait {
+	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
+	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
+	if q := w.scenario.Quorum; q != nil {
+		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
+	}
+	return wait
+}
+
+// judgeFailover records the times by which checkers judge progress during a long absence of servers.
+func (w *world) judgeFailover() {
+	if w.scenario.Quorum == nil || !w.awaitsProgress() {
+		return
+	}
+	wait := w.newWait()
+	if slices.ContainsFunc(w.log.FaultSpans(), func(s history.FaultSpan) bool { return properties.IsLongAbsence(s, wait) }) {
+		w.log.Fact(history.Fact{Kind: factkind.FailoverJudged, At: w.now(), Guest: &history.Guest{Wait: &wait}})
+	}
 }
