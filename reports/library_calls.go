@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
@@ -23,15 +24,39 @@ func (t timeline) libraryCalls(f Finding, most int) string {
 	var ways [][]recorded.Line
 	lines := make([]string, len(t.events))
 	for _, i := range t.chief(len(t.events)) {
-		op := t.events[i].op
-		if op == nil || len(ways) == most {
-			continue
-		}
-		calls := tellingCalls(f.Outcome.History.Annotations.LibraryOf(op.Call))
+		calls, how := t.events[i].libraryCalls(f.Outcome.History.Annotations)
 		listed := func(way []recorded.Line) bool { return slices.EqualFunc(way, calls, sameFunction) }
-		if len(calls) > 0 && !slices.ContainsFunc(ways, listed) {
-			ways, lines[i] = append(ways, calls), fmt.Sprintf("Step %d (%s) was sent by %s.\n", i+1, name(op.Name), callsText(calls))
+		if len(calls) > 0 && len(ways) < most && !slices.ContainsFunc(ways, listed) {
+			ways, lines[i] = append(ways, calls), fmt.Sprintf("Step %d %s %s.\n", i+1, how, callsText(calls))
 		}
 	}
 	return strings.Join(lines, "")
+}
+
+// libraryCalls returns the frames that sent a request, or that called the listener which made a declaration.
+func (e *event) libraryCalls(a *recorded.Annotations) (calls []recorded.Line, how string) {
+	switch {
+	case e.op != nil && e.op.Kind == history.Wire:
+		return tellingCalls(slices.Concat(a.LibraryOf(e.op.Call), inJars(a, a.Stack(e.Stack)))), "(" + name(e.op.Name) + ") was sent by"
+	case e.op != nil || e.between || e.Fault:
+		return nil, ""
+	}
+	return tellingCalls(a.LibraryOf(e.pos)), "is in a listener, called by"
+}
+
+// inJars returns the innermost of the user's frames that are in a jar under test, if a step cannot show them all. The two that it
+// shows may be in the jar's own wrapper of ZooKeeper's client.
+func inJars(a *recorded.Annotations, own []recorded.Line) []recorded.Line {
+	const shownInStep = 2
+	lacksSource := func(l recorded.Line) bool {
+		return slices.ContainsFunc(a.Sources, func(x recorded.Excerpt) bool { return x.Around == l && len(x.Text) == 0 })
+	}
+	n := 0
+	for n < len(own) && !strings.HasSuffix(own[n].File, ".go") && lacksSource(own[n]) {
+		n++
+	}
+	if n <= shownInStep {
+		return nil
+	}
+	return own[:n]
 }

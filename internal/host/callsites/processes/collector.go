@@ -53,9 +53,10 @@ func (c *Collector) Guest(number int, dir string, realFile func(name string) str
 
 // Step is something that a thread is about to add to the history.
 type Step struct {
-	guest  *Guest
-	lines  []recorded.Line
-	logged bool // the user's code has printed it, or has called a logger itself
+	guest   *Guest
+	lines   []recorded.Line
+	callers []recorded.Line // the frames of the recipe whose listener this is
+	logged  bool            // the user's code has printed it, or has called a logger itself
 
 	ops, facts int // the lengths of the history before it
 }
@@ -72,20 +73,20 @@ func (s *Step) Completed() { s.place(false, false) }
 
 func (s *Step) place(lines, allFacts bool) {
 	g := s.guest
-	place := func(position uint64) {
+	place := func(position uint64, library []recorded.Line) {
 		if !g.store.Has(position) {
-			g.store.Place(position, callsites.Site{Lines: s.lines})
+			g.store.Place(position, callsites.Site{Lines: s.lines, Library: library})
 		}
 	}
 	for _, op := range g.log.Ops[s.ops:] {
 		isOwnLine := lines && op.Source != history.FromSimulator
 		if op.Client == g.number && op.Kind != history.Wire && (op.Kind != history.Note || isOwnLine) {
-			place(op.Call)
+			place(op.Call, nil)
 		}
 	}
 	for _, f := range g.log.Facts[s.facts:] {
 		if f.Client == g.number && (allFacts || strings.HasPrefix(string(f.Kind), "declared.")) {
-			place(f.Seq)
+			place(f.Seq, s.callers)
 		}
 	}
 }

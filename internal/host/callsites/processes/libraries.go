@@ -116,3 +116,9 @@ func (g *Guest) libraryLines(called []history.Site) []recorded.Line {
 		return packageOf(s) != "" && !isRetryWrapper(s)
 	})
 }
+
+// callingLines returns the frames of recipes that have called the user's code. They decided what its listener is told.
+func (g *Guest) callingLines(stack []history.Site) []recorded.Line {
+	callers := slices.Clone(stack[g.firstOfUser(stack):])
+	return g.libraryLines(slices.DeleteFunc(callers, func(s history.Site) bool { return !isOfClient(s) || g.isUsers(s) }))
+}

@@ -121,6 +121,7 @@ func (p *Process) Prints(t Thread) (s *Step) {
 		stack := sitesOf(p.runtime.Stack(t.Thread))
 		if lines := p.userLines(stack); lines != nil {
 			s = &Step{guest: p.Guest, lines: lines, logged: isLogger(p.called(stack)), ops: len(p.log.Ops), facts: len(p.log.Facts)}
+			s.callers = p.callingLines(stack)
 		}
 	})
 	return s
