@@ -103,7 +103,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -159,6 +159,7 @@ help:
 	@echo '  make bench-calls         compare built-in calls with command lines; CALLS has more flags'
 	@echo '  make bench-raft          hunt the bugs that are planted in a small Raft store; RAFT has more flags'
 	@echo '  make bench-recipes       hunt the mistakes that are planted in recipes on go-zookeeper/zk; RECIPES has more flags'
+	@echo '  make bench-reported      hunt reported bugs of Java and Python libraries; REPORTED has flags and names'
 	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
 	@echo '  make screenshots         save every page (light, dark, phone, print) and plot in screenshots/'
 
@@ -297,6 +298,11 @@ bench-recipes:
 	go test -C bench -c -o $(CURDIR)/bin/tier-a ./recipes/coord
 	tier_b=$$(bin/zoobreak env) && eval "$$tier_b" && go test -C bench -c -o $(CURDIR)/bin/tier-b ./recipes/coord
 	go run -C bench ./recipes $(RECIPES) $(CURDIR)/bin/tier-a $(CURDIR)/bin/tier-b
+
+bench-reported:
+	go build -o bin/zoobreak ./cmd/zoobreak
+	go build -C bench -o $(CURDIR)/bin/bench-reported ./reported
+	bin/bench-reported $(REPORTED)
 
 bench-large:
 	go test -count=1 -run '^$$' -bench '^BenchmarkLarge$$' -benchtime 1x -timeout 30m ./cmd/zoobreak -large 1000000

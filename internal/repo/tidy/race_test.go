@@ -17,6 +17,7 @@ var unraced = map[string]string{
 	"internal/zookeeper/conformance/overtcp": "its test runs the register example on net/tcp, which is raced",
 	"bench/recipes/coord":                    "it is the input of a benchmark",
 	"bench/recipes/services":                 "it is the input of a benchmark",
+	"bench/reported":                         "it starts no goroutine",
 	"bench/snapshots":                        "it has no tests, and its two goroutines wait for commands",
 	"bench/zookeeper":                        "its tests are about arithmetic",
 	"docs/course/exercises":                  "its tests run it in other builds",

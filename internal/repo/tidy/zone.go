@@ -24,6 +24,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"bench/calls", "is a program that measures processor time"},
 	{"bench/loop", "is a program that measures processor time"},
 	{"bench/raft", "is a program that runs a compiler and hunts"},
+	{"bench/reported", "is a program that runs package managers, a compiler and hunts"},
 	{"bench/recipes", "is a program that runs tests"},
 	{"bench/recipes/coord", "is a user's code, which runs as a guest"},
 	{"bench/recipes/services", "is a user's code, which runs as a guest"},

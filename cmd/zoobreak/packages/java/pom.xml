@@ -134,6 +134,7 @@
           <sourceDirectories>
             <directory>${project.basedir}/src</directory>
             <directory>${project.basedir}/../../../../bench/curator/src/main</directory>
+            <directory>${project.basedir}/../../../../bench/reported/programs</directory>
             <directory>${project.basedir}/../../../../examples/bookkeeper</directory>
             <directory>${project.basedir}/../../../../examples/helix</directory>
             <directory>${project.basedir}/../../../../examples/kafka</directory>

@@ -1,0 +1,132 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// resources has the settings of logs and libraries, for every Java program.
+const resources = "bench/reported/programs/resources"
+
+// test is a bug's test, built for one release.
+type test struct {
+	release
+	path string // the class path, or Python's
+}
+
+// result is what one hunt or replay has shown.
+type result struct {
+	text      string // all that the user sees
+	plan      string // the file of the finding, or "" if there is none
+	signature string
+	message   string
+	seed      int
+	passed    bool
+}
+
+func (r release) dir() string { return filepath.Join(*outDir, r.Name, r.version) }
+
+func (r release) build() (test, error) {
+	if err := errors.Join(os.RemoveAll(r.dir()), os.MkdirAll(r.dir(), 0o755)); err != nil {
+		return test{}, err
+	}
+	if r.isPython() {
+		source, err := os.ReadFile(r.Sources[0])
+		return test{r, r.installed()}, errors.Join(err, os.WriteFile(filepath.Join(r.dir(), filepath.Base(r.Sources[0])), source, 0o644))
+	}
+	jars, err := os.ReadFile(r.installed())
+	classes := filepath.Join(r.dir(), "classes")
+	if err := errors.Join(err, os.CopyFS(classes, os.DirFS(resources))); err != nil {
+		return test{}, err
+	}
+	flags := []string{"-J-XX:TieredStopAtLevel=1", "-XDstringConcat=inline", "-proc:none", "-cp", string(jars), "-d", classes}
+	return test{r, string(jars) + ":classes"}, runTool("javac", append(flags, r.Sources...)...)
+}
+
+// command takes the option seeds=A..B or plan=FILE. Options have the same names for the command and for JUnit.
+func (t test) command(option string) *exec.Cmd {
+	options := func(prefix string) []string {
+		return []string{prefix + option, prefix + "shrink=" + strconv.Itoa(*shrink), prefix + "workers=" + strconv.Itoa(*workers)}
+	}
+	if t.isJUnit() {
+		return exec.Command("java", append(options("-Dzoobreak."), "-Dzoobreak.binary="+*binary, "-cp", t.path,
+			"org.junit.platform.console.ConsoleLauncher", "execute", "--disable-banner", "--details=none", "--fail-if-no-tests", "-c", t.class())...)
+	}
+	program := []string{"--", "java", "-cp", t.path, t.class()}
+	if t.isPython() {
+		program = []string{"--env=PYTHONPATH=" + t.path, "--", "python3", filepath.Base(t.Sources[0])}
+	}
+	start := append([]string{"hunt", "--plans=zoobreak-plans"}, options("--")...)
+	for _, rule := range t.Accept {
+		start = append(start, "--accept="+rule)
+	}
+	if isReplay(option) { // a hunt would also search the plans near it
+		start = []string{"run", "--" + option}
+	}
+	return exec.Command(*binary, slices.Concat(start, []string{"--finish=false", "--clients=2"}, t.Flags, program)...)
+}
+
+func isReplay(option string) bool { return strings.HasPrefix(option, "plan=") }
+
+// run keeps the output in the file of that name. No plan of an earlier run takes part.
+func (t test) run(name, option string) (result, error) {
+	log := filepath.Join(t.dir(), name+".txt")
+	cmd := t.command(option)
+	cmd.Dir, cmd.Env = t.dir(), append(os.Environ(), "ZOOBREAK_THOROUGH=1")
+	output, failure := cmd.CombinedOutput()
+	r := result{text: string(output), passed: failure == nil}
+	if err := errors.Join(os.WriteFile(log, output, 0o644), r.takeFinding(t.dir(), name)); err != nil {
+		return r, err
+	}
+	if failure != nil && (cmd.ProcessState.ExitCode() != 1 || r.plan == "" && !isReplay(option)) {
+		return r, fmt.Errorf("no verdict: %w; see %s", failure, log)
+	}
+	return r, nil
+}
+
+// takeFinding reads what a failed hunt has saved in a directory, and moves its plan to a file of that name.
+func (r *result) takeFinding(dir, name string) error {
+	plan := findFile(filepath.Join(dir, "zoobreak-plans"), "*.json")
+	if plan == "" {
+		return nil
+	}
+	var saved struct {
+		Plan struct {
+			Seed int `json:",string"`
+		}
+	}
+	var record struct {
+		Finding struct{ Signature, Message string }
+	}
+	report := findFile(filepath.Join(dir, "zoobreak-out"), strings.TrimSuffix(filepath.Base(plan), ".json"))
+	err := errors.Join(readJSON(plan, &saved), readJSON(filepath.Join(report, "finding.json"), &record))
+	r.plan, r.seed = filepath.Join(dir, name+".json"), saved.Plan.Seed
+	r.signature, r.message = record.Finding.Signature, record.Finding.Message
+	return errors.Join(err, os.Rename(plan, r.plan))
+}
+
+// findFile returns a match in a folder, or in JUnit's folders for a class and a method below it, or "".
+func findFile(folder, pattern string) string {
+	for _, below := range []string{"", "*/*/"} {
+		if matches, _ := fs.Glob(os.DirFS(folder), below+pattern); len(matches) > 0 {
+			return filepath.Join(folder, matches[0])
+		}
+	}
+	return ""
+}
+
+func readJSON[T any](file string, into *T) error {
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(data, into)
+}
