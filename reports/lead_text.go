@@ -34,7 +34,6 @@ var reasons = map[cause.Sign]string{
 	cause.Ended:          "That goroutine has ended, and still runs in another process.",
 	cause.Stopped:        "That thread has sent no request since its REQUEST, which was shortly before or during a fault.",
 	cause.Ignored:        "Its REQUEST showed that CHANGE. That thread has written nothing since.",
-	cause.Noticed:        "Its REQUEST showed that CHANGE.",
 }
 
 const (

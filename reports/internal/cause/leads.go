@@ -41,7 +41,6 @@ const (
 	Relieved                       // like Silenced, but another process has made that request since
 	Repeated                       // a fault was aimed at it, and it was repeated with success
 	Ended                          // none: a goroutine has ended, which still runs in another process
-	Noticed                        // it showed that a member had expired
 	Waits                          // none: a thread of a process that should have acted waits
 )
 

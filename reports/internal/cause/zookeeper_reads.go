@@ -134,26 +134,22 @@ func (c *chooser) sleepsThroughOnset() bool {
 // noticedChanges returns the reads by which the program saw the last member of a group expire, and the last one join. What it has
 // made of that leaves no other trace. A thread has ignored a new member only if it used to write, and has not since.
 func (c *chooser) noticedChanges() (all []Lead) {
-	expiry := c.noticed(func(x change, n *held.Node) bool { return n.Ended == int64(x.Zxid) && n.Removal == held.WithSession })
-	if expiry.Request != nil {
-		if c.tree.stuck != nil && c.tree.stuck.last().Seq < expiry.Change.Seq {
-			expiry.Sign = Orphaned
-		}
+	expiry := c.noticed(Orphaned, func(x change, n *held.Node) bool { return n.Ended == int64(x.Zxid) && n.Removal == held.WithSession })
+	if expiry.Request != nil && c.tree.stuck != nil && c.tree.stuck.last().Seq < expiry.Change.Seq {
 		all = append(all, expiry)
 	}
-	arrival := c.noticed(func(x change, n *held.Node) bool { return x.creates(n) && n.Deleted > c.Until })
+	arrival := c.noticed(Ignored, func(x change, n *held.Node) bool { return x.creates(n) && n.Deleted > c.Until })
 	write := held.Last(c.sent[arrival.Process], func(op *history.Op) bool {
 		return op.Status == history.OK && !isRead(op) && c.goroutines.same(arrival.Stack, c.goroutines.SiteOf(op.Call))
 	})
 	if write != nil && write.Call < arrival.Request.Call {
-		arrival.Sign = Ignored
 		all = append(all, arrival)
 	}
 	return all
 }
 
 // noticed returns the first list of children with a watch that showed the last such change of an ephemeral node, or the zero value.
-func (c *chooser) noticed(is func(change, *held.Node) bool) Lead {
+func (c *chooser) noticed(sign Sign, is func(change, *held.Node) bool) Lead {
 	for _, x := range slices.Backward(c.tree.changes) {
 		if !slices.ContainsFunc(c.index.Nodes(), func(n *held.Node) bool { return n.Path == x.Path && is(x, n) }) {
 			continue
@@ -161,7 +157,7 @@ func (c *chooser) noticed(is func(change, *held.Node) bool) Lead {
 		for i := range c.index.Ops {
 			op := &c.index.Ops[i]
 			if op.Watches && op.Call <= c.Until && op.Zxid >= x.Zxid && isListing(op) && wouldSee(op, x.Fact) {
-				l := c.leadTo(Noticed, op)
+				l := c.leadTo(sign, op)
 				l.Change = x.Fact
 				return l
 			}
