@@ -103,10 +103,11 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
+	@echo '  make changed             check and test only the packages that you have changed (BASE=main)'
 	@echo '  make build               compile every package'
 	@echo '  make test                test every package, with few seeds and without the slowest tests'
 	@echo '  make check               run gofmt, go vet, and staticcheck on the files added since the first release'
@@ -166,6 +167,9 @@ help:
 build:
 	$(QUICK) go build ./...
 
+changed:
+	$(QUICK) scripts/check-changed.sh $(BASE)
+
 test:
 	$(QUICKER) $(COUNT_SKIPS) sh -ec 'go test -json -p $(JOBS) -timeout=120m $(FIRST) ./...; \
 		for module in $(TOOLS); do go test -C $$module -json ./...; done'
@@ -180,10 +184,13 @@ test-long:
 	LONG_TESTS=1 $(MAKE) controls
 
 # The correct programs in tier B, where they are also paused and killed. With LONG_TESTS=1 each runs 300 new seeds.
-controls:
-	go build -o bin/zoobreak ./cmd/zoobreak
+controls: bin/zoobreak
 	E2E_TESTS=1 $(QUICK) bin/zoobreak test --tier B -count=1 -timeout=60m -v -run=CorrectProgramsPass ./zootest
 	cd examples/etcd && $(QUICK) ../../bin/zoobreak test --tier B -count=1 -timeout=120m -v -run=CorrectProgramsPass .
+
+# These two are phony, because only the go command knows whether they are up to date.
+bin/zoobreak:
+	go build -o $@ ./cmd/zoobreak
 
 bin/lint:
 	go build -C internal/repo/lint -o $(CURDIR)/$@ .
@@ -192,24 +199,20 @@ examples: bin/lint
 	$(QUICK) $(COUNT_SKIPS) sh -c 'for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -json -short ./...) || exit 1; done'
 
 # The checks run in tier B too, so that etcd is compiled once.
-etcd: bin/lint
-	go build -o bin/zoobreak ./cmd/zoobreak
+etcd: bin/lint bin/zoobreak
 	$(QUICK) $(COUNT_SKIPS) sh -c 'cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -json -count=1 ./...'
 
-example-plans:
-	go build -o bin/zoobreak ./cmd/zoobreak
+example-plans: bin/zoobreak
 	go run ./internal/repo/exampleplans $(PLANS)
 
 etcd-bugs:
 	examples/etcd/releases/replay.sh
 
 # It compiles Vitess, Prometheus and Vault, so CI leaves it out.
-field:
-	go build -o bin/zoobreak ./cmd/zoobreak
+field: bin/zoobreak
 	cd examples/field && go test . && go run . $(FIELD)
 
-libraries:
-	go build -o bin/zoobreak ./cmd/zoobreak
+libraries: bin/zoobreak
 	scripts/client-libraries.sh
 
 # The script describes its variables, which make passes on.
@@ -273,9 +276,8 @@ docs:
 bench:
 	go test -run '^$$' -bench . -benchmem $(BENCH_PACKAGES)
 
-bench-snapshots:
+bench-snapshots: bin/zoobreak
 	examples/curator/build.sh
-	go build -o bin/zoobreak ./cmd/zoobreak
 	go build -C bench -o $(CURDIR)/bin/bench-snapshots ./snapshots
 	bin/bench-snapshots -before '$(BEFORE)' $(SNAPSHOTS)
 
@@ -285,22 +287,18 @@ bench-loop:
 last-release:
 	go run -C bench ./loop -before $(LAST_RELEASE) -rows correct $(LOOP)
 
-bench-calls:
-	go build -o bin/zoobreak ./cmd/zoobreak
+bench-calls: bin/zoobreak
 	go run -C bench ./calls -zoobreak $(CURDIR)/bin/zoobreak $(CALLS)
 
-bench-raft:
-	go build -o bin/zoobreak ./cmd/zoobreak
+bench-raft: bin/zoobreak
 	go run -C bench ./raft -zoobreak $(CURDIR)/bin/zoobreak $(RAFT)
 
-bench-recipes:
-	go build -o bin/zoobreak ./cmd/zoobreak
+bench-recipes: bin/zoobreak
 	go test -C bench -c -o $(CURDIR)/bin/tier-a ./recipes/coord
 	tier_b=$$(bin/zoobreak env) && eval "$$tier_b" && go test -C bench -c -o $(CURDIR)/bin/tier-b ./recipes/coord
 	go run -C bench ./recipes $(RECIPES) $(CURDIR)/bin/tier-a $(CURDIR)/bin/tier-b
 
-bench-reported:
-	go build -o bin/zoobreak ./cmd/zoobreak
+bench-reported: bin/zoobreak
 	go build -C bench -o $(CURDIR)/bin/bench-reported ./reported
 	bin/bench-reported $(REPORTED)
 
@@ -312,8 +310,7 @@ race:
 	SLOW_TESTS=1 $(QUICK) $(COUNT_SKIPS) go test -json -race $(RACE_GCFLAGS) -short -timeout=30m -run="^Test($$(echo $(RACE_TESTS) | tr ' ' '|'))$$" $(RACE_IN_PART)
 
 # The race detector changes timing and memory layout, so it exposes a run that depends on either.
-determinism:
-	go build -o bin/zoobreak ./cmd/zoobreak
+determinism: bin/zoobreak
 	GOFLAGS="$$(go env GOFLAGS) -ldflags=-w $(RACE_GCFLAGS)" bin/zoobreak doctor --race --seeds 1..2
 
 determinism-tier-b:
@@ -343,21 +340,18 @@ screenshots:
 zookeeper-clients:
 	scripts/zookeeper-clients.sh
 
-recipes:
-	go build -o bin/zoobreak ./cmd/zoobreak
+recipes: bin/zoobreak
 	for recipe in $$(bin/zoobreak list recipes | awk '/^recipe-/ {print $$1}'); do out=zoobreak-out/recipes/$(SEEDS)/$$recipe; \
 		[ -e $$out/clean ] || { bin/zoobreak hunt $$recipe --seeds 1..$(SEEDS) --keep-going --resume --out $$out && touch $$out/clean; } || exit 1; done
 
 slurm:
 	E2E_TESTS=1 ZOOBREAK_SLURM=1 scripts/slurm.sh go test -count=1 -v -run=BySlurm ./cmd/zoobreak
 
-zk-suite:
-	go build -o bin/zoobreak ./cmd/zoobreak
+zk-suite: bin/zoobreak
 	$(ZK_SUITE)
 
-zookeeper:
+zookeeper: bin/zoobreak
 	scripts/zookeeper.sh --install
-	go build -o bin/zoobreak ./cmd/zoobreak
 	go build -C bench -o $(CURDIR)/bin/bench-zookeeper ./zookeeper
 	bin/bench-zookeeper $(ZOOKEEPER)
 	scripts/zookeeper-clients.sh
