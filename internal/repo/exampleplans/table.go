@@ -96,6 +96,7 @@ var examples = []example{
 	ofCurator("semaphore_*", "semaphore.yaml"),
 	ofCurator("null_path", "mutex.yaml"),
 	ofCurator("*", "NAME.yaml"),
+	named("curator/closing/closing", example{debian: curator, build: "./build.sh"}),
 
 	named("field/blind/node/mqtt-js", example{debian: mosquitto, npm: true}),
 	named("field/blind/node/nedb", example{npm: true}),
