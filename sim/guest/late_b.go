@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	stored "github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
@@ -39,7 +39,7 @@ func (p *Process) countVisit() *lateGoroutine {
 	}
 	d, _ := host.Reach(site.Point, now)
 	if d.For == 0 {
-		host.Passes(site.Point, now, func() recorded.Thread { return site.thread })
+		host.Passes(site.Point, now, func() stored.Thread { return site.thread })
 		return nil
 	}
 	return &lateGoroutine{heldGoroutine{syncPoint, make(chan struct{})}, p, d, site.thread}
@@ -48,7 +48,7 @@ func (p *Process) countVisit() *lateGoroutine {
 // syncSite is a synchronization point. It has no weight unless it is the program's.
 type syncSite struct {
 	delays.Point
-	thread recorded.Thread
+	thread stored.Thread
 }
 
 // syncSites spares looking up the frames of each visit. Its keys reach from the hook to the program. Counting guards it.
@@ -72,12 +72,12 @@ func newSyncSite(f runtime.Frame) syncSite {
 	}
 	// The numbers of closures change with an edit.
 	function, _, _ := strings.Cut(path.Base(f.Function), ".func")
-	point := delays.Point{Name: delays.Name(function, recorded.Synchronizes, ""), Weight: delays.OfUser}
+	point := delays.Point{Name: delays.Name(function, stored.Synchronizes, ""), Weight: delays.OfUser}
 	if strings.Contains(f.File, "@v") || strings.Contains(f.File, "/vendor/") { // another module
 		point.Weight = delays.OfClient
 	}
-	line := recorded.Line{File: path.Base(f.File), Number: f.Line, Function: function}
-	return syncSite{point, recorded.Thread{Action: recorded.Synchronizes, Lines: []recorded.Line{line}}}
+	line := stored.Line{File: path.Base(f.File), Number: f.Line, Function: function}
+	return syncSite{point, stored.Thread{Action: stored.Synchronizes, Lines: []stored.Line{line}}}
 }
 
 // lateGoroutine is the request of a goroutine that is delayed, and the kernel's actor that ends the delay.
@@ -85,7 +85,7 @@ type lateGoroutine struct {
 	heldGoroutine
 	process *Process
 	delay   delays.Delay
-	thread  recorded.Thread
+	thread  stored.Thread
 }
 
 func (l *lateGoroutine) apply(p *Process) {
@@ -93,7 +93,7 @@ func (l *lateGoroutine) apply(p *Process) {
 		close(l.release)
 		return
 	}
-	k := p.b.kernel
+	k := p.b.k
 	p.held = append(p.held, l.heldGoroutine)
 	p.delays().Begin(l.delay, l.thread, k.Now())
 	k.At(k.Now().Add(l.delay.For), k.Register("slow goroutine of "+p.spec.Name, l), 0, 0)
