@@ -15,6 +15,7 @@
     <profile><id>maven</id></profile>
     <profile>
       <id>kotlin</id>
+      <properties><kotlin.compiler.daemon>false</kotlin.compiler.daemon></properties>
       <dependencies>
         <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>2.2.21</version></dependency>
         <dependency><groupId>org.jetbrains.kotlinx</groupId><artifactId>kotlinx-coroutines-core-jvm</artifactId><version>1.10.2</version></dependency>
