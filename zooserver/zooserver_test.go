@@ -304,6 +304,8 @@ func TestPause(t *testing.T) {
 		case <-time.After(50 * time.Millisecond):
 		}
 		z.Resume()
+		z.Pause(time.Hour) // that is refused unless the first is over
+		z.Resume()
 		require.NoError(t, receive(t, done))
 		z.Pause(10 * time.Millisecond)
 		_, _, err := c.Get("/a")

@@ -23,7 +23,8 @@ type Control struct {
 	menu    *faults.Menu
 
 	lock   sync.Mutex
-	resume chan struct{} // closed: pauses end
+	resume chan struct{}                      // closed: pauses end
+	pauses map[*server.Server]<-chan struct{} // each is closed when a pause that resume can end is over
 }
 
 // New returns a control of servers, which have the menu in their configuration. The function
@@ -150,17 +151,31 @@ func (c *Control) PauseOne(s *server.Server, d time.Duration) error {
 	c.lock.Lock()
 	resume := c.resume
 	c.lock.Unlock()
-	if _, err := s.Pause(d, resume); err != nil && !errors.Is(err, server.ErrStopped) {
+	over, err := s.Pause(d, resume)
+	if errors.Is(err, server.ErrStopped) {
+		return nil
+	}
+	if err != nil {
 		return err
 	}
+	c.lock.Lock()
+	defer c.lock.Unlock()
+	if c.pauses == nil {
+		c.pauses = map[*server.Server]<-chan struct{}{}
+	}
+	c.pauses[s] = over
 	return nil
 }
 
-// Resume ends all pauses.
+// Resume ends all pauses. It returns when they are over, because a paused server refuses other calls.
 func (c *Control) Resume() {
 	c.lock.Lock()
 	defer c.lock.Unlock()
 	close(c.resume)
+	for _, over := range c.pauses {
+		<-over
+	}
+	clear(c.pauses)
 	c.resume = make(chan struct{})
 }
 
