@@ -39,7 +39,8 @@ func atMomentSince(l *history.Log, usable *history.Fact, now clock.Instant, use 
 		// The service may keep the lock of a program that has returned, so a wait behind it is no stall. How long the
 		// runs of stored plans last depends on this too.
 		x.KeepAbandoned, x.BroadWaits = true, private.Of(l).BroadWaits
-		if x.Healed = cmp.Or(usable, x.Healed); x.Healed == nil {
+		x.Healed = cmp.Or(usable, x.Healed)
+		if x.Healed == nil {
 			return
 		}
 		m := &moment{run: x, now: now, calm: x.Healed.At, waiting: x.Waits()}

@@ -55,7 +55,8 @@ func (s *shrinking) cluesOf(p *scenarios.Plan) *clues.Run {
 	}
 	s.found.Runs++
 	out, err := s.Pool.Run(worker.Request{Scenario: s.found.Scenario.Name, Plan: p.JSON(), History: true})
-	if s.err = cmp.Or(s.err, err); err != nil {
+	s.err = cmp.Or(s.err, err)
+	if err != nil {
 		return nil
 	}
 	return clues.Read(p.Faults, out.History, out)

@@ -30,7 +30,8 @@ func (r Run) For(planned, kept []fault.Clause) *Run {
 	fired := r.Faults
 	r.Faults = nil
 	for _, f := range fired {
-		if f.Index = slices.Index(kept, planned[f.Index]); f.Index >= 0 && kept[f.Index].Point == "" {
+		f.Index = slices.Index(kept, planned[f.Index])
+		if f.Index >= 0 && kept[f.Index].Point == "" {
 			r.Faults = append(r.Faults, f)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )
 
-// The interpreter jumps to the code of each bytecode through tables. Hook points some of their entries at code of ours, which makes
+// The interpreter jumps to the code of each bytecode through tables. Hook points some of their entries at injected code, which makes
 // a system call unless the class is the JDK's, or the instruction has been silenced. No class changes, so archives, signatures
 // and line numbers stay valid.
 

@@ -54,7 +54,8 @@ func New(executable string, t processes.Thread) *Finder {
 	}
 	if path.Base(executable) == "java" {
 		f.Problem = f.memory.Visit(t.Memory, func() {
-			if f.vm = hotspot.Attach(&f.memory, string(t.Maps())); f.vm == nil {
+			f.vm = hotspot.Attach(&f.memory, string(t.Maps()))
+			if f.vm == nil {
 				remote.Fail("its JVM is not HotSpot")
 			}
 		})
@@ -158,7 +159,8 @@ func (f *Finder) decode(s hotspot.Stop) Point {
 		return Point{}
 	}
 	in := f.vm.Decode(code, s.Instruction)
-	if method.weight = f.weigh(in, method.weight); method.weight == 0 {
+	method.weight = f.weigh(in, method.weight)
+	if method.weight == 0 {
 		return Point{}
 	}
 	if in.Operation == hotspot.Invoke {
