@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Hunts each mistake with 20 seeds, and prints the size of its shrunk plan and its headline.
-# Arguments choose mistakes; "correct" is none.
+# Arguments choose mistakes; "correct" is none. SESSION is the timeout that clients ask for, in seconds.
 set -euo pipefail
 cd "$(dirname "$0")"
 mistakes=("$@")
@@ -16,6 +16,6 @@ failure() {
 for mistake in "${mistakes[@]}"; do
   rm -rf zoobreak-plans # the plan of one mistake must not find the next
   log=target/$mistake.log start=$SECONDS result=passes
-  mvn -B test -Dmistake="${mistake#correct}" >"$log" 2>&1 || result=$(failure "$log")
+  mvn -B test -Dsession="${SESSION:-4}" -Dmistake="${mistake#correct}" >"$log" 2>&1 || result=$(failure "$log")
   printf '%-23s %3d s  %s\n' "$mistake" $((SECONDS - start)) "${result:-error: see $log}"
 done

@@ -6,7 +6,7 @@ from zoobreak.properties import Tree, always, eventually
 from jobs import JOBS_EACH, Worker
 
 
-@pytest.mark.zoobreak(clients=3, finish=False, faults=["pauses", "kills"], env={"MISTAKE": None})
+@pytest.mark.zoobreak(clients=3, finish=False, faults=["pauses", "kills"], env={"MISTAKE": None, "SESSION": os.environ.get("SESSION", "4")})
 def test_jobs() -> None:
     Worker(os.environ["ZOOKEEPER"], "w" + os.environ["ZOOBREAK_INSTANCE"]).run()
 

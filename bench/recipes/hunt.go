@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -57,6 +58,10 @@ func (h *hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
 	output, failure := h.test(dir, m, flags...)
 	f, err := earliest(filepath.Join(dir, "testdata", "zoobreak"))
 	if err == nil && f == nil && failure != nil {
+		if reports, _ := filepath.Glob(filepath.Join(dir, "zoobreak-out", "*", "finding.json")); len(reports) > 0 && m.Name != "" {
+			log.Printf("%s, %s: no replay showed its failure, which tier A allows; it counts as missed", m.Name, h.name)
+			return nil, nil
+		}
 		return nil, fmt.Errorf("%s failed without a finding: %w\n%s", m.Test, failure, output)
 	}
 	if f != nil && h.keep != "" && m.Name != "" {

@@ -1,6 +1,7 @@
 package services
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"os"
@@ -19,8 +20,10 @@ const (
 	port      = ":8080"
 )
 
-// hunt runs three instances of a service, and one process that uses them. MISTAKE and SUBTEST are as in package coord.
+// hunt runs three instances of a service, and one process that uses them. MISTAKE, SUBTEST and SESSION are as in package coord.
 func hunt(t *testing.T, serve func(*zootest.Process, Config) error, use func(*user), options ...zootest.Option) {
+	session, err := time.ParseDuration(cmp.Or(os.Getenv("SESSION"), "4s"))
+	require.NoError(t, err, "SESSION")
 	var mistake coord.Mistake
 	if name := os.Getenv("MISTAKE"); name != "" {
 		i := slices.IndexFunc(Mistakes, func(m coord.Mistake) bool { return m.Name == name })
@@ -40,7 +43,7 @@ func hunt(t *testing.T, serve func(*zootest.Process, Config) error, use func(*us
 			listener, err := p.Listen("tcp", port)
 			require.NoError(t, err)
 			require.NoError(t, serve(p, Config{
-				ID: fmt.Sprint("i", p.Index()), Servers: p.Servers(), SessionTimeout: 4 * time.Second, RetryPause: 100 * time.Millisecond,
+				ID: fmt.Sprint("i", p.Index()), Servers: p.Servers(), SessionTimeout: session, RetryPause: 100 * time.Millisecond,
 				Dial: p.Dial, Listener: listener, Log: p, Mistake: mistake,
 			}))
 		}, options...)

@@ -9,7 +9,7 @@ import org.apache.zookeeper.KeeperException;
 
 /** One node of a job scheduler. Every node accepts jobs and does jobs, and one of them is the master. */
 final class Node implements AutoCloseable {
-    private static final int SESSION_MILLIS = 4000;
+    private static final int SESSION_MILLIS = 1000 * Integer.getInteger("session", 4);
     private static final int CONNECT_MILLIS = 1000;
 
     private final CuratorFramework zk;
