@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 )
 
@@ -76,6 +77,7 @@ func (t timeline) chief(room int) (chosen []int) {
 }
 
 // abridged leaves out the middle of a text with too many lines: a stack has its point at the top, and a traceback at the bottom.
+// A text that ends with a Java stack loses its end instead, because the outermost frames say least.
 func abridged(text string, most int) string {
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	switch {
@@ -85,5 +87,17 @@ func abridged(text string, most int) string {
 		return ""
 	}
 	gap := fmt.Sprintf("(%d more lines in the report)", len(lines)-most+1)
-	return strings.Join(slices.Concat(lines[:most/2], []string{gap}, tail(lines, (most-1)/2)), "\n")
+	last := tail(lines, (most-1)/2)
+	if len(last) > 0 && isJavaFrame(last[0]) && !slices.ContainsFunc(last, isUnindented) {
+		last = nil
+	}
+	return strings.Join(slices.Concat(lines[:most-1-len(last)], []string{gap}, last), "\n")
 }
+
+func isJavaFrame(line string) bool {
+	f, _ := frames.Parse(line)
+	return f.Format == frames.JavaTrace
+}
+
+// isUnindented holds for the line that begins another exception or thread.
+func isUnindented(line string) bool { return line == strings.TrimLeft(line, " \t") }

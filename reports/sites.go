@@ -69,7 +69,11 @@ func tellingCalls(stack []recorded.Line) (calls []recorded.Line) {
 func isTest(l recorded.Line) bool { return strings.HasSuffix(l.File, "_test.go") }
 
 func lineText(l recorded.Line) string {
-	return fmt.Sprintf("%s:%d %s", name(path.Base(l.File)), l.Number, name(l.Function))
+	file := path.Base(l.File)
+	if file == "__init__.py" || file == "__main__.py" { // every package has these
+		file = path.Join(path.Base(path.Dir(l.File)), file)
+	}
+	return fmt.Sprintf("%s:%d %s", name(file), l.Number, name(l.Function))
 }
 
 // stackOfCall returns the call site of a Go client's call in a capture, or 0.

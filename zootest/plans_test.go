@@ -56,7 +56,7 @@ func TestAPlanThatPassesHasACard(t *testing.T) {
 	passed, output := victim(t, keeping(t, "Fine-1.json", calm("Fine")), "^Fine$",
 		"-zoobreak.plan="+filepath.Join(kept, "Fine-1.json"), "-zoobreak.verbose")
 	require.True(t, passed, output)
-	require.Regexp(t, `(?s)Results, as numbers of runs:.*0 violations in 1 run:`, output)
+	require.Regexp(t, `(?s)Results, as numbers of runs:.*0 violations in 1 (run|seed):`, output)
 }
 
 // The warning is seen without -v.

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -191,6 +192,7 @@ func (s *Summary) judged(x Run) {
 // VerdictCard says under what each guarantee has held, and where it breaks.
 func (s *Summary) VerdictCard(found []Told) *card.Card {
 	c := &card.Card{Tally: s.Card.ByRule(), Accepted: map[string]int{}, Runs: s.Runs - s.Vacuous - s.Unknown, Findings: s.Findings}
+	private.Of(c).Seeds = s.FurtherRuns > 0
 	if s.Scope != nil {
 		c.Covers = s.Scope.Covers
 	}

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -21,6 +22,15 @@ type Card struct {
 	Links    []Link
 	Runs     int // that say something
 	Findings int
+
+	cardPrivate
+}
+
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type cardPrivate = private.Field[counting]
+
+type counting struct {
+	Seeds bool // Runs counts seeds, of which some had several runs
 }
 
 // Link is a finding that was shrunk: what is left of its plan says under which class the guarantee
@@ -277,15 +287,19 @@ func (c *Card) Bound() string {
 	if c.Covers != "" {
 		reach += ", and only if it shows as " + c.Covers
 	}
+	unit := "run"
+	if private.Of(c).Seeds {
+		unit = "seed"
+	}
 	switch {
 	case c.Findings > 0:
-		return "where n runs are clean, a bug with a probability above 3/n per run " + reach
+		return fmt.Sprintf("where n %ss are clean, a bug with a probability above 3/n per %s %s", unit, unit, reach)
 	case c.Runs == 1:
-		return "0 violations in 1 run: too few to bound the probability of a bug"
+		return fmt.Sprintf("0 violations in 1 %s: too few to bound the probability of a bug", unit)
 	case RuleOfThree(c.Runs) >= 1:
-		return fmt.Sprintf("0 violations in %d runs: too few to bound the probability of a bug", c.Runs)
+		return fmt.Sprintf("0 violations in %d %ss: too few to bound the probability of a bug", c.Runs, unit)
 	}
-	return fmt.Sprintf("0 violations in %d runs: a bug with a probability above %.2g per run %s", c.Runs, RuleOfThree(c.Runs), reach)
+	return fmt.Sprintf("0 violations in %d %ss: a bug with a probability above %.2g per %s %s", c.Runs, unit, RuleOfThree(c.Runs), unit, reach)
 }
 
 // RuleOfThree is the probability above which something would have shown in so many runs, with 95 % confidence. Three runs or
