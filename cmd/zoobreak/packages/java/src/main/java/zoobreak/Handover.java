@@ -17,6 +17,7 @@ final class Handover {
     private static final String COPY = "copy:";
     private static final String SIMULATED = "simulated:";
     private static final String EXISTING = "existing";
+    private static final String PLAIN = "plain";
     private static final String NAME = "name";
 
     private final Map<String, String> entries;
@@ -31,6 +32,10 @@ final class Handover {
     void putExistingTest() { entries.put(EXISTING, "true"); }
 
     boolean isExistingTest() { return entries.containsKey(EXISTING); }
+
+    void putPlainTest() { entries.put(PLAIN, "true"); }
+
+    boolean isPlainTest() { return entries.containsKey(PLAIN); }
 
     void putConfiguration(String key, String value) { entries.put(CONFIGURATION + key, value); }
 

@@ -81,6 +81,9 @@ final class HuntedCase {
     Handover handover(String[] env) throws IllegalAccessException {
         Handover handover = new Handover("");
         Configuration.handOver(context, handover);
+        if (PlainTest.is(testClass, method)) {
+            handover.putPlainTest();
+        }
         handover.put(constructorArguments);
         handover.put(CaseArguments.ofFields(context.getRequiredTestInstances().getAllInstances()));
         if (HuntExtension.hasCases(method)) {

@@ -4,6 +4,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqu
 
 import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,8 +17,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
-/** The main class of a simulated client. It runs one test with JUnit, so that its fields and extensions work as usual. */
+/** The main class of a simulated client. It runs one test, with JUnit if that has extensions, lifecycle methods or arguments. */
 final class SimulatedTest implements TestExecutionListener {
     private final String name;
     private final Class<?> testClass;
@@ -47,16 +49,10 @@ final class SimulatedTest implements TestExecutionListener {
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
 
-        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request().selectors(selectUniqueId(arguments[2]))
-            .configurationParameters(handover.configuration())
-            .configurationParameter("junit.jupiter.conditions.deactivate", "*") // the build has decided that the test runs
-            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled") // a timeout means real time
-            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
-            .configurationParameter("junit.platform.output.capture.stdout", "false")
-            .configurationParameter("junit.platform.output.capture.stderr", "false");
-        LauncherFactory.create(onlyJupiter()).execute(request.build(), test);
-        if (!running.wasCalled() && !test.failed && !test.skipped) {
-            test.fail(new IllegalStateException("JUnit does not run the test in the simulator: " + arguments[2]));
+        if (handover.isPlainTest()) {
+            test.callDirectly(arguments[1], client);
+        } else {
+            test.launch(arguments[2], handover, running);
         }
         if (test.existing && !test.failed && (test.passed || !test.skipped)) {
             Zoobreak.reachable("the test passes");
@@ -64,6 +60,42 @@ final class SimulatedTest implements TestExecutionListener {
         test.ended = true;
         Zoobreak.declare("test-ended");
         System.exit(test.failed ? 1 : 0); // the test may have left threads behind
+    }
+
+    private void callDirectly(String method, Client client) throws ReflectiveOperationException {
+        Throwable thrown = null;
+        try {
+            PlainTest.call(testClass, method, client);
+        } catch (InvocationTargetException e) {
+            thrown = e.getCause();
+        } catch (Error ofStaticInitializer) {
+            thrown = ofStaticInitializer;
+        }
+        Thread.interrupted(); // as JUnit does after a test
+        if (thrown instanceof OutOfMemoryError) { // JUnit lets it end the thread too
+            throw (OutOfMemoryError) thrown;
+        } else if (thrown != null) {
+            fail(thrown instanceof TestAbortedException ? refusedAssumption(thrown) : thrown);
+        }
+    }
+
+    private void launch(String id, Handover handover, SimulatedCase running) throws ReflectiveOperationException {
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request().selectors(selectUniqueId(id))
+            .configurationParameters(handover.configuration())
+            .configurationParameter("junit.jupiter.conditions.deactivate", "*") // the build has decided that the test runs
+            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled") // a timeout means real time
+            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+            .configurationParameter("junit.platform.output.capture.stdout", "false")
+            .configurationParameter("junit.platform.output.capture.stderr", "false");
+        LauncherFactory.create(onlyJupiter()).execute(request.build(), this);
+        if (!running.wasCalled() && !failed && !skipped) {
+            fail(new IllegalStateException("JUnit does not run the test in the simulator: " + id));
+        }
+    }
+
+    /** A client that did nothing must not count as a pass. */
+    private static Throwable refusedAssumption(Throwable cause) {
+        return new IllegalStateException("an assumption cannot skip a test in the simulator; use @EnabledIf", cause);
     }
 
     /**
@@ -121,8 +153,8 @@ final class SimulatedTest implements TestExecutionListener {
         if (result.getStatus() == TestExecutionResult.Status.ABORTED && existing) {
             skipped = true;
             Zoobreak.reachable("the test skips itself: " + result.getThrowable().map(Throwable::getMessage).orElse(""));
-        } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) { // a client that did nothing must not count as a pass
-            fail(new IllegalStateException("an assumption cannot skip a test in the simulator; use @EnabledIf", result.getThrowable().orElse(null)));
+        } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+            fail(refusedAssumption(result.getThrowable().orElse(null)));
         } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             fail(result.getThrowable().orElseGet(AssertionError::new));
         }
