@@ -44,6 +44,7 @@ func rows(before *checkout) map[string]row {
 		"lock":     {cases: []benchCase{{"a busy lock, to its report", findLostUpdate}}},
 		"mistakes": {mistakes, "**all mistakes**"},
 		"redis":    {cases: []benchCase{{"Redis, the hunt", findLostWrite}, {"Redis, the replay after the fix", replayAfterFix}}},
+		"java":     {cases: tutorialCases()},
 		"passing":  {passing, "**all correct recipes**"},
 		"correct":  {correctCases(before), "**all correct tests**"},
 		"build":    {cases: []benchCase{coldBuild("the command", zoobreak), coldBuild("a user's test", lockTest)}},
