@@ -5,7 +5,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 )
 
@@ -69,9 +68,4 @@ type observer struct {
 	Report func(patterns.Observation)
 	// Fully adds what takes hooks of its own, which can change the run.
 	Fully bool
-}
-
-// StartsJava reports whether a first run may have to make class-data archives.
-func (moduleMethods) StartsJava(s *Scenario) bool {
-	return len(deployment.JavaRoles(s.commandsForRunner(), engine.For(engine.Latest))) > 0
 }

@@ -12,6 +12,16 @@ import (
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
 // Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
 func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
+	return s.findArchives(p, func(train func()) { train() })
+}
+
+// LacksArchives reports whether the first run of a hunt has to make class-data archives.
+func (moduleMethods) LacksArchives(s *Scenario) (lacks bool) {
+	s.findArchives(s.Draw(1), func(func()) { lacks = true })
+	return lacks
+}
+
+func (s *Scenario) findArchives(p *Plan, ifMissing func(train func())) deployment.Archives {
 	roles := deployment.JavaRoles(s.commandsForRunner(), p.rules())
 	if len(roles) == 0 {
 		return deployment.Archives{}
@@ -28,7 +38,7 @@ func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
 	}
 	v := s.newView(p) // an archive has the paths and the times that this plan gives its jars
 	return deployment.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules, func(a deployment.Archives) {
-		run(s.forPlan(training), training, Options{}, a, v)
+		ifMissing(func() { run(s.forPlan(training), training, Options{}, a, v) })
 	})
 }
 

@@ -125,17 +125,21 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	var config func() (campaign.Config, error)
 	if t.seeds != "" {
 		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
+		private.Of(&t.sequence.Request).BeforeHunt = true
 	}
 	return cmp.Or(t.show(t.sequence.Run(c.Context(), plans, config)), error(&t.result))
 }
 
-// configOfSeeds replaces the runner's pool with that of the hunt.
+// configOfSeeds replaces the runner's pool with that of the hunt, which takes over the worker of the saved plans if it can.
 func (t *frameworkTest) configOfSeeds(args []string) (cfg campaign.Config, err error) {
-	t.runner.closePool()
 	if _, err := t.runner.scenarioFor(t.runner.program.clients); err != nil { // a plan may have had another number of clients
 		return cfg, err
 	}
 	cfg, _, err = t.prepare(t.c, args)
+	if err == nil && t.runner.pool != nil && t.runner.poolClients == t.scenario.Clients && cfg.Code == nil {
+		private.Of(cfg.Pool).Adopt(cfg.Pool, t.runner.pool)
+	}
+	t.runner.closePool()
 	cfg.FinishSweep, t.runner.pool = false, cfg.Pool
 	return cfg, err
 }

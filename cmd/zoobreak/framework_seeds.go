@@ -23,8 +23,8 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 		of = fmt.Sprintf(" of %d", cfg.Runs())
 	}
 	t.progress.set("0%s seeds; the first is running", of)
-	if slices.ContainsFunc(cfg.Scenarios, func(s *scenarios.Scenario) bool { return private.Of(s).StartsJava(s) }) {
-		t.progress.set("0%s seeds; with a new JDK or new jars, the first run also makes a class-data archive, which speeds up the others", of)
+	if slices.ContainsFunc(cfg.Scenarios, func(s *scenarios.Scenario) bool { return private.Of(s).LacksArchives(s) }) {
+		t.progress.set("0%s seeds; preparing a class-data archive, which speeds up this hunt and later ones", of)
 	}
 	cfg.Listen.Progress = func(s campaign.Summary) { t.progress.set("%d%s seeds, %s", s.Runs, of, count(s.Findings, "finding")) }
 	cfg.Listen.Closer = func(f outcome.Finding, _, _ int) {
@@ -92,7 +92,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		s.Scope = private.Of(s.Scope).InFramework(*s.Scope, t.scenario.programRole())
 	}
 	accepted, unused := x.Acceptances()
-	for _, line := range slices.Concat(s.Scope.Lines(), x.Seeds.Tried(true, false), accepted, x.NameThorough()) {
+	for _, line := range slices.Concat(s.Scope.Lines(), x.Seeds.Tried(true, false), t.noteSparedClients(), accepted, x.NameThorough()) {
 		r.printf("%s\n", line)
 	}
 	printNeverHeld(&r.report, s.Declared)
@@ -105,4 +105,13 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		r.warn("%q is accepted, and no finding matches it; correct or remove it, or it will hide a future failure", a.Rule)
 	}
 	r.Warnings = append(r.Warnings, x.Untested()...)
+}
+
+// noteSparedClients keeps a reader from taking the kills of ZooKeeper's servers for kills of the test's own processes.
+func (t *frameworkTest) noteSparedClients() []string {
+	program := t.scenario.program
+	if t.test.framework == "" || t.test.noFaults || t.scenario.Name != programScenario || t.scenario.Servers == 0 || slices.Contains(program.with, "kills") {
+		return nil
+	}
+	return []string{"Only servers were killed. The test's option for kills also kills its clients."}
 }

@@ -29,8 +29,8 @@ const (
 const longerBy = 4
 
 // perRoot is how many neighbors of a family share a start-up of real processes. A new one costs a snapshot, but a failure may
-// depend on it.
-const perRoot = 8
+// depend on it. A family that fails often needs only one.
+const perRoot = enoughNeeded
 
 // Set is the neighbors of one plan.
 type Set struct {
@@ -127,6 +127,7 @@ func (n *Set) draw(f Family, i int) *scenarios.Plan {
 		q = *n.original
 	case Timings:
 		q = *n.plan
+		q.Checkout = n.loaded.Checkout // only an exact replay needs the saved one, which takes a start-up of its own
 	}
 	q.Noise = scenarios.Noise{{Key: key.Of("noise").Uint64()}}
 	if q.Root != nil && i >= perRoot {

@@ -51,6 +51,9 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 	}
 	q, s := t.Request, p.Found.Scenario
 	q.History = q.History || p.Repro.Inputs != nil
+	if private.Of(&q).BeforeHunt && s.Clients != t.Scenario.Clients { // the plan has a worker of its own
+		private.Of(&q).BeforeHunt = false
+	}
 	c, err := private.Of(p.Repro).Check(ctx, p.Repro, p.Pool, q, t.neighborOptions(p.Found, filepath.Base(file)+" passes", when))
 	if err != nil {
 		p.Err, p.Says = err, file+": "+err.Error()

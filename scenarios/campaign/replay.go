@@ -7,6 +7,7 @@ import (
 	"runtime"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -33,16 +34,16 @@ func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *R
 	return c.Replayed, err
 }
 
-// fromSnapshots returns a function that runs plans with a root from its snapshot. A run that does not pass is repeated in a
-// new process, and that outcome counts. So is the first run, unless it finds a snapshot: that audits the one it makes.
+// fromSnapshots returns a function that runs plans with a root from its snapshot. A run that fails or is undecided is
+// repeated in a new process, and that outcome counts. So is the first run, to audit the snapshot that it makes, unless a hunt will.
 func fromSnapshots(pool *worker.Pool) runFunc {
 	first := true
 	return func(q worker.Request) (*outcome.Outcome, error) {
 		restored := pool.Starts().Restored
 		out, err := pool.Run(q)
-		trusted := !first || pool.Starts().Restored > restored
+		trusted := !first || pool.Starts().Restored > restored || private.Of(&q).BeforeHunt
 		first = false
-		if err != nil || pool.Isolation(q.Scenario) != nil || out.Verdict == outcome.Pass && trusted {
+		if err != nil || pool.Isolation(q.Scenario) != nil || trusted && (out.Verdict == outcome.Pass || out.Verdict == outcome.Vacuous) {
 			return out, err
 		}
 		a, err := pool.Audit(q, out)

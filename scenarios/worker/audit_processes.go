@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Real processes keep nothing from one run to the next but snapshots, and an audit costs several restored runs. So only a
@@ -58,7 +59,7 @@ func (p *Pool) processesDue(q Request, o *outcome.Outcome) bool {
 		return false
 	case a.isolation != nil: // since this run began
 		return true
-	case q.Sample:
+	case q.Sample || private.Of(&q).BeforeHunt:
 		if a.hunted++; sampledProcesses(a.hunted) {
 			a.sampled = true
 			return true

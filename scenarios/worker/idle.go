@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"context"
 	"slices"
 	"sync"
 
@@ -76,4 +77,22 @@ func (q Request) startup() tape.Key {
 		return tape.Key{Scenario: q.Scenario, Root: p.Root.Noise}
 	}
 	return tape.Key{}
+}
+
+// Adopt replaces an unused worker of p with that of a pool of one, which keeps its snapshots and its pending audits.
+// The workers of both must have the same command, and no run may be under way.
+func (*poolInputs) Adopt(p, single *Pool) {
+	p.idle.all[0], single.idle.all[0] = single.idle.all[0], nil
+	p.audits, single.audits = single.audits, p.audits
+	if c := p.idle.all[0]; c != nil {
+		c.unwatch()
+		p.watch(c)
+	}
+}
+
+// watch ties a worker to the pool's deadline, output and interrupt.
+func (p *Pool) watch(c *child) {
+	c.deadline, c.output = p.Deadline, p.Output
+	process := c.cmd.Process
+	c.unwatch = context.AfterFunc(p.interrupted, func() { process.Kill() })
 }

@@ -19,6 +19,8 @@ type planned struct {
 	Purpose planner.Purpose `json:"purpose,omitempty"`
 	// Draw asks only for the plan and the outline of a try.
 	Draw *planner.Try `json:"draw,omitempty"`
+	// BeforeHunt says that a hunt will follow on the same worker, whose audits then cover this run too.
+	BeforeHunt bool `json:"-"`
 }
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.

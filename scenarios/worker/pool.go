@@ -171,9 +171,7 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 			giveBack(nil)
 			return Answer{}, reused, err
 		}
-		c.deadline, c.output = p.Deadline, p.Output
-		process := c.cmd.Process
-		c.unwatch = context.AfterFunc(p.interrupted, func() { process.Kill() })
+		p.watch(c)
 	}
 	p.set(c, true)
 	q.Loops, q.CPULimit = p.knownLoops(), p.CPULimit
