@@ -54,11 +54,20 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 	isPage(t, page, b.String())
 }
 
+const reportsOpening = `# How each naive recipe fails
+
+A test generates this page: the timeline of the smallest plan of each [naive recipe](naive-recipes.md). A rule's guarantee stands only in its first report.
+For a whole report, replay the plan with the recipe's id. Shrinking it also writes diagrams.
+
+    zoobreak replay scenarios/catalogue/testdata/naive/B01.json
+`
+
 // The page of their reports says what the smallest plans come to.
 func TestPageOfNaiveReports(t *testing.T) {
 	slowtest.Mark(t)
 	var b strings.Builder
-	b.WriteString("# How each naive recipe fails\n\nA test generates this page: the report of the smallest plan of each [naive recipe](naive-recipes.md). `zoobreak shrink` on the\nsame plan writes a report with diagrams.\n")
+	b.WriteString(reportsOpening)
+	explained := map[string]bool{}
 	for _, p := range Pairs() {
 		plan := p.smallest()
 		out, _ := scenarios.Run(p.Naive, plan, scenarios.Options{History: true})
@@ -66,10 +75,27 @@ func TestPageOfNaiveReports(t *testing.T) {
 		require.GreaterOrEqual(t, i, 0, p.ID)
 		found := campaign.Found{Scenario: p.Naive, Finding: out.Findings()[i], Original: plan, Plan: plan, Outcome: out}
 		fmt.Fprintf(&b, "\n## %s\n\n%s.\n\n```text\n", p.ID, sentence(p.Name))
-		require.NoError(t, reports.Text(&b, found.Report("zoobreak replay scenarios/catalogue/testdata/naive/"+p.ID+".json")))
-		b.WriteString("```\n")
+		b.WriteString(abridged(t, found.Report(""), explained) + "```\n")
 	}
 	isPage(t, "../../docs/reference/naive-reports.md", b.String())
+}
+
+// abridged returns a report without what the pages say elsewhere: its closing lines, and the explanations that it finds in
+// explained. It adds the others there.
+func abridged(t *testing.T, f reports.Finding, explained map[string]bool) string {
+	var whole, kept strings.Builder
+	require.NoError(t, reports.Text(&whole, f))
+	body, _, found := strings.Cut(whole.String(), "  "+f.Shrunk()+"\n")
+	require.True(t, found, whole.String())
+	for line := range strings.Lines(body) {
+		if !explained[line] {
+			kept.WriteString(line)
+		}
+		if strings.HasPrefix(line, "  Guarantee:") || strings.HasPrefix(line, "  Expected:") {
+			explained[line] = true
+		}
+	}
+	return kept.String()
 }
 
 func isPage(t *testing.T, page, want string) {
