@@ -174,6 +174,9 @@ func (f Finding) Shrunk() string {
 
 // Confirmed says how the replays went. It calls the run deterministic only if all of them agreed.
 func (f Finding) Confirmed() string {
+	if f.Outcome.Tier == "process" && !f.Outcome.Exact {
+		return "in real time"
+	}
 	agreed, replays := f.Mismatches == 0 && f.Reproduced == f.Of, fmt.Sprintf("replayed %d of %d", f.Reproduced, f.Of)
 	if a := f.Analysis; a != nil && a.Fresh.Of > 0 {
 		agreed, replays = agreed && a.Fresh.Shown == a.Fresh.Of, fmt.Sprintf("reproduced %d of %d in fresh processes", a.Fresh.Shown, a.Fresh.Of)

@@ -58,6 +58,8 @@ type planPrivate = private.Field[planOverrides]
 type planOverrides struct {
 	// Rules replaces those of the plan's engine, for the test that each rule is guarded by a pin.
 	Rules *engine.Rules
+
+	realTime bool // its clients are plain processes
 }
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.

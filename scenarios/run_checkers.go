@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios/internal/crosscheck"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -93,6 +94,9 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		h.adapt(set)
 	}
 	set.allowForKnobs()
+	if private.Of(p).realTime {
+		set.leaveOutServers()
+	}
 	return set
 }
 

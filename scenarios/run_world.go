@@ -119,6 +119,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	about.hasTTLNodes = about.hasCommands || set.kind.guestClients && !p.rules().NoTTLForGoGuests
 	about.answersWords = about.hasCommands && !p.rules().NoFourLetterWords
 	about.shortConf, about.hasGuestModes = p.rules().ShortConf, s.hasGuestModes(p)
+	about.realTime = private.Of(p).realTime
 	about.longestSession = s.longestSession(p)
 	about.MaxSessions = p.Knobs.maxSessions(p.Servers, about.longestSession)
 	private.Of(a.World.Log).Warnings = s.ignoredSettings(p)

@@ -78,7 +78,7 @@ func (r Role) Validate() error {
 		return r.validateName()
 	case r.Run != nil || r.RunOps != nil:
 		return fmt.Errorf("role %q has both a Command and a function to run", r.Name)
-	case trap.Available() != nil:
+	case !trap.OnlyPlain && trap.Available() != nil:
 		return trap.Available()
 	}
 	if _, err := deployment.Program(r.forRunner()); err != nil {

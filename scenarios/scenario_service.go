@@ -149,6 +149,7 @@ type World struct {
 	// hasCommands says that some clients are real processes. Their libraries expect more of the servers than Go's do: Curator
 	// parses the addresses in /zookeeper/config.
 	hasCommands  bool
+	realTime     bool // they are plain processes
 	hasTTLNodes  bool
 	answersWords bool    // the servers answer the four-letter words
 	audits       *audits // nil: the servers are not audited

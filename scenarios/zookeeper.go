@@ -122,6 +122,9 @@ func members(w World) (all []quorum.Member) {
 		if w.hasCommands { // no client address, or Curator would replace the connect string that it was given
 			m.Host, m.Quorum, m.Election = name, uint16(host.QuorumPort), uint16(host.ElectionPort)
 		}
+		if w.realTime { // a plain process must learn no simulated address, which may be a real host's
+			m.Host, m.Quorum, m.Election = "127.0.0.1", m.Quorum+uint16(i), m.Election+uint16(i)
+		}
 		switch {
 		case i >= observers:
 			m.Role = quorum.Observer

@@ -31,6 +31,8 @@ type Config struct {
 	CPU      *cpu.Core    // nil: no fault slows the program
 	Delays   *delays.Host // nil: no fault delays its threads
 	Date     time.Time    // what its wall clock shows at the start of the run
+	// Launcher, if set, runs the program as a plain process.
+	Launcher Launcher
 	// Upgraded, if set, replaces Program after the first incarnation.
 	Upgraded *program.Program
 	// Ensemble names the variable that has the connect string, if the world has ZooKeeper's servers.

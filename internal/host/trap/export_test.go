@@ -4,4 +4,4 @@ package trap
 
 import "time"
 
-func (g *Guest) Patience() time.Duration { return g.host.group.Patience() }
+func (g *Guest) Patience() time.Duration { return g.trapped().group.Patience() }

@@ -49,7 +49,7 @@ type Guest struct {
 
 	// The latest incarnation.
 	machine    *machine.Machine
-	host       *host // nil before the first start
+	host       incarnation // nil before the first start
 	alive      bool
 	step       *Step // runs in place of the program
 	ports      []dialedPort
@@ -104,7 +104,9 @@ func New(c Config) *Guest {
 	}
 	m.Sockets.Tap, m.Sockets.Dialed = g.newTap, g.dialed
 	m.Sockets.TapAccepted = g.accepting(m.Sockets.TapAccepted)
-	connectSockets(g, &m.Sockets)
+	if c.Launcher == nil {
+		connectSockets(g, &m.Sockets)
+	}
 	g.machine = machine.Boot(m)
 	g.install()
 	if !g.runsUsersCode() {
@@ -143,7 +145,7 @@ func (g *Guest) Start() {
 		g.attempt = &record.Call{Op: history.Op{Kind: history.Probe, Process: -1}}
 		g.machine.Record.Do(g.attempt)
 	}
-	h, err := startHost(g, g.config.Program)
+	h, err := g.startIncarnation()
 	if err != nil {
 		g.cannotStart(err.Error())
 		return

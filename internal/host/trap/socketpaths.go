@@ -11,19 +11,25 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 )
 
+// trapped returns the latest incarnation of a guest that has no Launcher, or nil.
+func (g *Guest) trapped() *host {
+	h, _ := g.host.(*host)
+	return h
+}
+
 // connectSockets gives a guest's sockets what they need to know of its files, processes and clock.
 func connectSockets(g *Guest, c *socket.Config) {
 	c.Paths, c.Detailed = socketPaths{g}, !g.config.Rules.BasicSockets
-	c.Caller = func() socket.Credentials { return g.host.caller.credentials() }
+	c.Caller = func() socket.Credentials { return g.trapped().caller.credentials() }
 	if !g.config.Rules.BasicSockets {
-		c.Syslog = func(message []byte) { g.host.syslog(message) }
+		c.Syslog = func(message []byte) { g.trapped().syslog(message) }
 	}
-	c.HasDockerResolver = func() bool { return g.host.container() != nil && !g.config.Rules.BasicContainers }
+	c.HasDockerResolver = func() bool { return g.trapped().container() != nil && !g.config.Rules.BasicContainers }
 	c.WallClock = func() time.Time {
-		if h := g.host; h.alive() && !h.running { // a datagram arrives between its turns
+		if h := g.trapped(); h.alive() && !h.running { // a datagram arrives between its turns
 			h.readClock()
 		}
-		return g.host.wallClock()
+		return g.trapped().wallClock()
 	}
 }
 
@@ -31,7 +37,7 @@ func connectSockets(g *Guest, c *socket.Config) {
 type socketPaths struct{ guest *Guest }
 
 func (p socketPaths) MakeSocket(name string) (uint64, syscall.Errno) {
-	t := p.guest.host.caller
+	t := p.guest.trapped().caller
 	at, errno := t.resolve(atCwd, name, false)
 	if errno != 0 {
 		return 0, errno
@@ -51,7 +57,7 @@ func (p socketPaths) MakeSocket(name string) (uint64, syscall.Errno) {
 
 // FindSocket finds no socket of the real machine.
 func (p socketPaths) FindSocket(name string) (uint64, syscall.Errno) {
-	h := p.guest.host
+	h := p.guest.trapped()
 	at, errno := h.caller.resolve(atCwd, name, true)
 	if errno != 0 || at.mount == nil {
 		return 0, cmp.Or(errno, syscall.ENOENT)

@@ -37,13 +37,18 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if names := private.Of(&spec).ServerNames; names != nil {
 		at.servers = names
 	}
+	if l := d.options.Launcher; l != nil {
+		at.host, at.servers = "127.0.0.1", l.Servers(spec.Index)
+	}
 	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
 	if err != nil {
 		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
 	}
-	d.options.Archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
+	if d.options.Launcher == nil {
+		d.options.Archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
+		d.warnOfDebugger(p)
+	}
 	p.WarmsUp = d.warmsUp() && slices.Contains(d.scenario.System.CalledRoles(), role.Name)
-	d.warnOfDebugger(p)
 	c := d.config(spec, role, p)
 	if spec.Supervisor != nil {
 		d.supervise(&c, spec, role)
@@ -89,6 +94,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 		Setup:      func(e *history.SetupError) bool { return d.setupFailed(e, role.Name) },
 		Volumes:    d.volumesOf(role.Name),
 		Jobs:       d.scenario.System.HasJobs(),
+		Launcher:   d.options.Launcher,
 		Secret:     secret,
 		Sites:      d.sites,
 		Opened:     d.inputRecorder(),

@@ -20,7 +20,8 @@ func (d *Deployment) warnOfDebugger(p *program.Program) {
 		d.world.Warn(history.Warning{
 			Kind:    noJavaDebugger,
 			Message: "no debugger can attach to a JVM with -agentlib:jdwp, because its port is on the simulated network; with suspend=y it never starts",
-			Remedy:  "remove the option, and see the stacks of all threads at any time with zoobreak replay DIR --at TIME",
+			Remedy: "remove the option, and see the stacks of all threads at any time with zoobreak replay DIR --at TIME, " +
+				"or attach to a client of ZooKeeper with replay --real --debug",
 		})
 	}
 }

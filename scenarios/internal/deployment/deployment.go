@@ -59,6 +59,7 @@ type Options struct {
 	Secrets    *secret.Mask
 	Tape       *tape.Session // nil without snapshots
 	Archives   Archives
+	Launcher   trap.Launcher // nil unless the clients are plain processes
 	// Attach, if set, is called for each server before its guest is made.
 	Attach func(server int, c *trap.Config)
 	// FailedAlone is set if an earlier start has shown that the probe does not succeed without clients.

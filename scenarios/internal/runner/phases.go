@@ -25,6 +25,7 @@ func (w *world) phases() []phase {
 	return []phase{
 		{"start", always, []step{w.start}},
 		{"faults", always, []step{w.begin, w.checkSnapshot, w.awaitScaledFaults, w.awaitRetransmissions, instant(w.judgeFailover)}},
+		{"real time", w.options.RealTime != nil, []step{w.awaitRealStarts, w.endIfDecided}},
 		{"erase", w.options.EraseData, []step{w.eraseData}},
 		{"heal", always, []step{instant(w.followSessions), instant(w.reviveKilled), instant(w.demandProgress)}},
 		{"settle servers", !guests, []step{w.settleBuiltIn, w.letCommitsArrive, w.service.Hooks.Settled}},
@@ -55,7 +56,7 @@ func (w *world) run(phases []phase) error {
 		}
 		for _, s := range p.steps {
 			switch err := w.try(s); {
-			case errors.Is(err, deployment.ErrStopped):
+			case errors.Is(err, deployment.ErrStopped), errors.Is(err, errDecided):
 				return nil
 			case err != nil:
 				return err

@@ -39,6 +39,9 @@ type Options struct {
 	Archives deployment.Archives
 	// Repeat, if set, runs the plan again and returns its digest, which must be that of this run.
 	Repeat func() string
+	// RealTime is nil in virtual time. With it, Decided may be set, and reports whether the run can end after its faults.
+	RealTime RealTime
+	Decided  func(*history.Log) bool
 
 	tape        *tape.Session
 	failedAlone *history.SetupError // see deployment.Options

@@ -47,6 +47,9 @@ func (w *world) begin() error {
 	if w.scenario.Startup.HasSteps { // faults may have been on meanwhile; the clients still get their time
 		end = w.now().Add(w.plan.Duration)
 	}
+	if w.options.RealTime != nil {
+		end = end.Add(RealGrace)
+	}
 	if err := w.writers.start(); err != nil {
 		return err
 	}
