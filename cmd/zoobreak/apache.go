@@ -65,7 +65,7 @@ func onApache() bool { return os.Getenv(apacheEnv) != "" }
 
 // withChosenServers gives the scenario Apache's servers if the command line asks for them.
 func withChosenServers(s *scenarios.Scenario) error {
-	if !onApache() {
+	if !onApache() || isReal() { // a real replay starts its own
 		return nil
 	}
 	dropsSettings := !s.HasGuests() // plans with guests keep theirs, and their runs warn

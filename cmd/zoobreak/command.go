@@ -63,6 +63,9 @@ func takesProgram(c *cobra.Command) *cobra.Command {
 // takesProgramOfPlan lets a command that takes a saved plan take the program, or the scenario file, that the plan is for.
 func takesProgramOfPlan(c *cobra.Command) *cobra.Command {
 	return acceptProgram(c, func(f programFlags, before, words []string) ([]string, error) {
+		if len(before) == 0 && isReal() && !namesScenarios(words) {
+			return []string{programScenario}, f.register(words)
+		}
 		if len(before) == 0 {
 			return words, f.unused(c)
 		}

@@ -37,10 +37,11 @@ type testFlags struct {
 	name          string
 	framework     framework
 	pathsFrom     string
+	real          realFlags
 }
 
 var (
-	onlyForTests = []string{"plan", "no-faults", "accept", "expect", "replay-command", "lifeline", "test-name", "framework", "paths-from"}
+	onlyForTests = []string{"plan", "no-faults", "accept", "expect", "replay-command", "lifeline", "test-name", "framework", "paths-from", "real", "runs", "debug"}
 	notForTests  = []string{"shard", "resume", "result", "junit", "cover"}
 )
 
@@ -55,6 +56,7 @@ func (f *testFlags) addTo(c *cobra.Command) {
 	c.Flags().StringVar(&f.name, "test-name", "", "with --plans: the `name` in the title of a report")
 	c.Flags().Func("framework", "with --plans: give advice in the terms of this `framework`, junit or pytest", f.framework.set)
 	c.Flags().StringVar(&f.pathsFrom, "paths-from", "", "with --plans: print paths as they open from this `directory`")
+	f.real.addTo(c, "with --plans: run no seeds, and the saved plans")
 }
 
 // takesPlans completes hunt. It comes after takesProgram, so that a mistake in the program is a result too.
@@ -67,6 +69,9 @@ func takesPlans(c *cobra.Command, f *testFlags) *cobra.Command {
 				return usage("--%s goes with --plans", onlyForTests[i])
 			}
 			return run(c, args)
+		}
+		if r := withoutSimulator(f.framework, thisPlatform); r != nil {
+			return printResult(c, r)
 		}
 		if f.lifeline {
 			go exitAtEndOf(c.InOrStdin())
@@ -105,7 +110,7 @@ type frameworkTest struct {
 func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	t := &frameworkTest{huntFlags: f, c: c, progress: startProgress(c)}
 	defer t.progress.stop()
-	if err := t.open(args); err != nil {
+	if err := cmp.Or(f.test.real.check(c), t.open(args)); err != nil {
 		return err
 	}
 	defer t.runner.closePool()
@@ -121,6 +126,9 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	}
 	if err != nil {
 		return err
+	}
+	if isReal() {
+		return cmp.Or(t.runReal(plans), error(&t.result))
 	}
 	var config func() (campaign.Config, error)
 	if t.seeds != "" {

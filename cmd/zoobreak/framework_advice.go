@@ -11,10 +11,10 @@ import (
 type framework string
 
 // frameworkTerms are the words in which the advice of frameworks differs.
-var frameworkTerms = map[framework]struct{ accept, expect, servers, thorough string }{
-	"":       {"let the test accept %q", "the expectation", "$ZOOKEEPER", "add --with thorough"},
-	"junit":  {`add @Accept(value = %q, reason = "why")`, "the @Expect", "me.connectString()", "give the annotation thorough = true"},
-	"pytest": {"give the marker accept=%q", "expect from the marker", `os.environ["ZOOKEEPER"]`, "give the marker thorough=True"},
+var frameworkTerms = map[framework]struct{ accept, expect, servers, thorough, real string }{
+	"":       {"let the test accept %q", "the expectation", "$ZOOKEEPER", "add --with thorough", "--real"},
+	"junit":  {`add @Accept(value = %q, reason = "why")`, "the @Expect", "me.connectString()", "give the annotation thorough = true", "-Dzoobreak.real"},
+	"pytest": {"give the marker accept=%q", "expect from the marker", `os.environ["ZOOKEEPER"]`, "give the marker thorough=True", "--zoobreak-real"},
 }
 
 func (f framework) advice() regression.Advice {

@@ -32,6 +32,7 @@ type replayFlags struct {
 	wait  bool
 
 	noNeighbors bool
+	real        realFlags
 }
 
 func replayCommand() *cobra.Command {
@@ -45,15 +46,19 @@ If the plan passes, replay runs its neighbors: plans near it, which find its fai
 It exits with 1 if one of them shows the failure, and with 2 if neither the plan nor its neighbors test anything.
 
 --at stops a run of real processes at a virtual time, or before a step of the finding's timeline. It saves the stacks,
-the output and the changed files of each host under --out (default: zoobreak-out), and exits with 0.`,
+the output and the changed files of each host under --out (default: zoobreak-out), and exits with 0.
+
+--real runs a plan of ZooKeeper's clients on ordinary processes, in real time: on any Unix, and under a debugger.
+It exits with 1 if the plan's finding shows, and otherwise with 2. Without a plan it makes one run without faults.`,
 		RunE: func(c *cobra.Command, args []string) error { return replay(c, args[0], f) },
 	}
 	c.Flags().Uint64Var(&f.until, "until", 0, "stop after the event with this `number`")
-	c.Flags().BoolVar(&f.trace, "trace", false, "print every event")
+	c.Flags().BoolVar(&f.trace, "trace", false, "print every event; with --real, the output of the clients")
 	c.Flags().StringVar(&f.out, "out", "", "save the finding and its HTML report under this `directory`")
 	c.Flags().StringVar(&f.at, "at", "", "stop real processes at this `time`, such as 12.5s, or before the step with this number")
 	c.Flags().BoolVar(&f.wait, "wait", false, "with --at: print the real process ids, and hold still for a debugger until Ctrl-C")
 	addNoNeighbors(c, &f.noNeighbors)
+	f.real.addTo(c, "run the plan")
 	c.MarkFlagsMutuallyExclusive("until", "out")
 	c.MarkFlagsMutuallyExclusive("at", "until")
 	c.MarkFlagsMutuallyExclusive("at", "trace")
@@ -121,6 +126,12 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 	}
 	if flags.out != "" && !stops && isSavedIn(path, flags.out) {
 		return usage("--out: the replay would replace the finding %s; choose another directory", path)
+	}
+	if err := flags.real.check(c, "until", "at"); err != nil {
+		return err
+	}
+	if isReal() {
+		return replayReal(c, path, flags)
 	}
 	s, err := openSaved(c, path, 1)
 	if err != nil {

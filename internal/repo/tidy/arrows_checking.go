@@ -343,6 +343,13 @@ var checkingArrows = []Arrow{
 	{"cmd/zoobreak", to("reports reports/correct reports/plots reports/page reports/inspect reports/export reports/ui"), "writes the report's directory"},
 	{"cmd/zoobreak", to("github.com/spf13/cobra"), "flags and help"},
 
+	// Replays in real time.
+	{"cmd/zoobreak", to("internal/realrun"), "replay --real"},
+	{"internal/realrun", to("scenarios scenarios/campaign history history/outcome internal/verdict internal/lib/private"), "runs a plan, and looks for its finding"},
+	{"internal/realrun", to("sim sim/fault clock clock/simclock net disk wire"), "drives a world by the real clock, and stands before its servers"},
+	{"internal/realrun", to("internal/host/trap internal/host/trap/program internal/host/machine/record internal/host/machine/socket"), "connects plain processes to their guests"},
+	{"internal/realrun", to("internal/zookeeper/apache internal/zookeeper/apachezk internal/zookeeper/zkdata"), "starts Apache's server, and reads its log"},
+
 	// Printed commands and users' text.
 	{"internal/lib/logline", nil, "leaf: the level and the message of a logged line"},
 	{"internal/host/trap/lines", to("internal/lib/logline"), "finds the error of a crash"},

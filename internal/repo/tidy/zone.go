@@ -94,6 +94,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/traffic/protocol", "parses captured bytes with net/http, which does no I/O here"},
 	{"reports/ui", "serves HTTP, and looks at files again and again, in real time"},
 	{"zootest/zoorapid", "seeds generators from the rand.Rand of zootest.Operations"},
+	{"internal/realrun", "runs plain processes in real time"},
 	{"internal/regression", "reads and writes the files of plans"},
 	{"zootest", "is called by go test: flags, files, parallel workers"},
 	{"examples/webapp", "is a web service, written as others are: goroutines, signals, sockets"},

@@ -1,0 +1,80 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"runtime"
+
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/realrun"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// withoutSimulator returns the result of a test on a platform that has none, or nil. No pipeline may be green without having run.
+func withoutSimulator(f framework, platform string) *testResult {
+	if platform == "linux/amd64" || isReal() {
+		return nil
+	}
+	r, option := &testResult{}, frameworkTerms[f].real
+	r.conclude(testSkipped, "the simulator needs linux/amd64, and this is %s; %s replays saved plans on ordinary processes", platform, option)
+	if os.Getenv("CI") != "" {
+		r.conclude(testBroken, "%s; the test is not skipped, because CI is set", r.Headline)
+	}
+	return r
+}
+
+const thisPlatform = runtime.GOOS + "/" + runtime.GOARCH
+
+// runReal replays the plans until one reproduces. Without any it makes a run without faults.
+func (t *frameworkTest) runReal(plans []string) error {
+	if err := private.Of(t.scenario.Scenario).AdmitRealTime(t.scenario.Scenario); err != nil { // a build gives the option to all tests
+		t.result.conclude(testSkipped, "only clients of ZooKeeper run in real time, and this test does not: %v", err)
+		return nil
+	}
+	if len(plans) == 0 {
+		plans = []string{""}
+	}
+	if t.test.replayCommand != "" {
+		t.test.replayCommand += " " + frameworkTerms[t.test.framework].real
+	}
+	sayNow(t.c, notIsolated)
+	var last realLine
+	for _, file := range plans {
+		x, err := t.realReplayOf(file)
+		if err != nil {
+			return err
+		}
+		x.Accepted = append(t.sequence.Patterns(), t.sequence.Tolerated...)
+		if last, err = runReal(t.c, x); err != nil {
+			return err
+		}
+		if last.Reproduced > 0 {
+			t.report(last.found, file, filepath.Join(t.out, "real"))
+			t.result.printf("%s\n", last.Text)
+			return nil
+		}
+	}
+	t.result.conclude(testSkipped, "%s", last.Text)
+	return nil
+}
+
+func (t *frameworkTest) realReplayOf(file string) (*realrun.Replay, error) {
+	if file == "" {
+		t.progress.set("a run without faults, in real time")
+		return t.test.real.replayOf(t.scenario.Scenario, nil, "")
+	}
+	t.progress.set("%s, in real time", filepath.Base(outOfPlan("", file)))
+	t.result.Plans++
+	r, err := campaign.ReproOf(file)
+	if err != nil {
+		return nil, usage("the plan %s is unreadable: %v", t.test.shownPath(file), err)
+	}
+	s, err := t.runner.scenarioFor(r.Plan.Clients)
+	if err != nil {
+		return nil, err
+	}
+	if s.Name != r.Plan.Scenario {
+		return nil, usage("%s is a plan of the scenario %s, and the test runs %s", t.test.shownPath(file), r.Plan.Scenario, s.Name)
+	}
+	return t.test.real.replayOf(s, r.Plan, r.Signature)
+}
