@@ -12,10 +12,14 @@ umask 022
 
 die() { echo "dist: $*" >&2; exit 1; }
 
+# pip runs this script on a Mac too, so the wheel needs only Bash 3.2, and none of GNU's tools.
+absolute() { if [[ $1 = /* ]]; then echo "$1"; else echo "$PWD/$1"; fi; }
+command -v sha256sum >/dev/null || sha256sum() { shasum -a 256 "$@"; }
+
 root=$(cd "$(dirname "$0")/.." && pwd)
 packages=$root/cmd/zoobreak/packages
-dist=$(realpath -m "${DIST:-$root/dist}")
-binary=${BINARY:+$(realpath "$BINARY")}
+dist=$(absolute "${DIST:-$root/dist}")
+binary=${BINARY:+$(absolute "$BINARY")}
 read -ra platforms <<<"${PLATFORMS:-linux/amd64}"
 read -ra formats <<<"${FORMATS:-archive deb wheel npm}"
 if [ -z "${FORMATS:-}" ]; then
@@ -40,15 +44,19 @@ version=${VERSION:-$(git_version)}
 version=${version#v}
 [[ $version =~ ^([0-9]+\.[0-9]+\.[0-9]+)(-(dev|alpha|beta|rc)\.([0-9]+))?(\+[a-z0-9.]+)?$ ]] ||
   die "the version $version is not like v1.2.3 or v1.2.3-rc.1"
-declare -A python_stage=([dev]=.dev [alpha]=a [beta]=b [rc]=rc)
-python_version=${BASH_REMATCH[1]}${BASH_REMATCH[3]:+${python_stage[${BASH_REMATCH[3]}]}}${BASH_REMATCH[4]}${BASH_REMATCH[5]}
+case ${BASH_REMATCH[3]} in dev) stage=.dev ;; alpha) stage=a ;; beta) stage=b ;; *) stage=${BASH_REMATCH[3]} ;; esac
+python_version=${BASH_REMATCH[1]}$stage${BASH_REMATCH[4]}${BASH_REMATCH[5]}
 deb_version=${version/-/\~}
 
 # A static binary runs with any C library.
-declare -A wheel_tags=(
-  [linux/amd64]='manylinux_2_17_x86_64 musllinux_1_1_x86_64' [linux/arm64]='manylinux_2_17_aarch64 musllinux_1_1_aarch64'
-  [darwin/amd64]=macosx_12_0_x86_64 [darwin/arm64]=macosx_12_0_arm64
-)
+wheel_tags() {
+  case $1 in
+  linux/amd64) echo manylinux_2_17_x86_64 musllinux_1_1_x86_64 ;;
+  linux/arm64) echo manylinux_2_17_aarch64 musllinux_1_1_aarch64 ;;
+  darwin/amd64) echo macosx_12_0_x86_64 ;;
+  darwin/arm64) echo macosx_12_0_arm64 ;;
+  esac
+}
 
 # The tools take their timestamps from this, so that one commit gives the same bytes.
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
@@ -59,7 +67,7 @@ check_inputs() {
   local platform format
   [ -z "$binary" ] || [ ${#platforms[@]} = 1 ] || die "BINARY goes with one platform"
   for platform in "${platforms[@]}"; do
-    [ -n "${wheel_tags[$platform]:-}" ] || die "$platform is not one of ${!wheel_tags[*]}"
+    [ -n "$(wheel_tags "$platform")" ] || die "$platform is not one of linux/amd64, linux/arm64, darwin/amd64 and darwin/arm64"
   done
   for format in "${formats[@]}"; do
     case $format in
@@ -121,7 +129,7 @@ pack_deb() {
 }
 
 pack_wheel() {
-  "$python" "$packages/python/backend/zoobreak_wheel.py" "$out" "$python_version" "${wheel_tags[$os/$arch]}" "$work/zoobreak" "$work/legal"
+  "$python" "$packages/python/backend/zoobreak_wheel.py" "$out" "$python_version" "$(wheel_tags "$platform")" "$work/zoobreak" "$work/legal"
 }
 
 pack_npm() {
@@ -132,7 +140,7 @@ pack_npm() {
   mv "$tree"/zoobreak-*.tgz "$out/zoobreak_${version}_${os}_$cpu.tgz"
 }
 
-# The library runs JVMs as real processes, which only linux/amd64 can.
+# The one artifact is for the platform that has the simulator. Elsewhere, mvn install builds one for its host.
 pack_maven() {
   [ "$platform" = linux/amd64 ] || return 0
   local tree=$work/maven

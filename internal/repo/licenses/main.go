@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path"
+	"runtime"
 	"slices"
 	"strings"
 )
@@ -20,8 +21,11 @@ func main() {
 }
 
 func run(args []string, out io.Writer) error {
+	if len(args) == 1 && args[0] == "host" {
+		args = []string{runtime.GOOS, runtime.GOARCH}
+	}
 	if len(args) != 2 {
-		return errors.New("it takes an operating system and an architecture, such as linux amd64")
+		return errors.New("it takes an operating system and an architecture, such as linux amd64, or the word host")
 	}
 	platform := []string{"GOOS=" + args[0], "GOARCH=" + args[1], "CGO_ENABLED=0"}
 	goroot, err := goLines(platform, "env", "GOROOT")

@@ -143,7 +143,7 @@ public final class Zoobreak {
          * Prints zoobreak's report, and throws an AssertionError with its headline unless all plans and seeds pass.
          * A hunt that cannot be set up throws an IllegalStateException.
          */
-        public void run() throws IOException, InterruptedException { command.execute(); }
+        public void run() throws IOException, InterruptedException { command.executeOrAbort(); }
 
         private Hunt limit(String flag, Duration time) { command.set(flag, time.toMillis() + "ms"); return this; }
     }
@@ -495,6 +495,11 @@ public final class Zoobreak {
 
         /** Returns a result that has passed or was skipped. */
         Result execute() throws IOException, InterruptedException {
+            Optional<Result> skipped = whyNoSimulator().map(Result::skipped);
+            if (skipped.isPresent()) {
+                skipped.get().print(name);
+                return skipped.get();
+            }
             Build build = Build.of(name.module);
             build.beforeHunt(name.testClass);
             Optional<String> plan = options.get("plan").map(given -> locate(given, build));
@@ -513,8 +518,9 @@ public final class Zoobreak {
             settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
             command.addAll(flags);
             command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
-            Stream.of("shrink", "workers").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
-            Stream.of("no-faults", "keep-going").filter(options::isOn).forEach(option -> command.add("--" + option));
+            (options.isOn("real") ? Stream.of("runs", "debug") : Stream.of("shrink", "workers"))
+                .forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
+            Stream.of("no-faults", "keep-going", "real").filter(options::isOn).forEach(option -> command.add("--" + option));
             if (options.isOn("thorough")) {
                 command.add("--with=thorough");
             }
@@ -524,6 +530,20 @@ public final class Zoobreak {
             result.print(name);
             result.throwUnlessPassed(name);
             return result;
+        }
+
+        /** A binary that the user names may run elsewhere, as in a container, so it answers for itself. */
+        private Optional<String> whyNoSimulator() {
+            return options.isOn("real") || options.get("binary").isPresent() ? Optional.empty()
+                : Binary.whyNoSimulator(System.getProperty("os.name"), System.getProperty("os.arch"), System.getenv());
+        }
+
+        /** Is execute for a caller that takes a return for a pass. A hunt that only had no plan to run has always returned. */
+        void executeOrAbort() throws IOException, InterruptedException {
+            Result result = execute();
+            if (result.isSkipped() && (options.isOn("real") || !Binary.hasSimulator(System.getProperty("os.name"), System.getProperty("os.arch")))) {
+                throw result.asAbort(name);
+            }
         }
 
         private List<String> search() {
@@ -1394,15 +1414,22 @@ public final class Zoobreak {
             if (options.get("binary").isPresent() || bundled == null) {
                 return options.get("binary").orElse("zoobreak");
             }
-            requireHost(System.getProperty("os.name"), System.getProperty("os.arch"));
             return unpack(bundled.openConnection()).toString();
         }
 
-        static void requireHost(String os, String arch) {
-            if (!os.equals("Linux") || !arch.matches("amd64|x86_64")) {
-                throw new IllegalStateException("zoobreak simulates JVMs only on Linux on amd64, and this is " + os + " on " + arch
-                    + "; run this test on such a machine, and skip it elsewhere with @EnabledOnOs(value = LINUX, architectures = \"amd64\")");
+        static boolean hasSimulator(String os, String arch) { return os.equals("Linux") && arch.matches("amd64|x86_64"); }
+
+        /** Returns why a test is skipped on a host. In a pipeline that is an error, so that none is green without having run. */
+        static Optional<String> whyNoSimulator(String os, String arch, Map<String, String> environment) {
+            if (hasSimulator(os, arch)) {
+                return Optional.empty();
             }
+            String why = "the simulator needs Linux on amd64, and this is " + os + " on " + arch
+                + "; -Dzoobreak.real replays saved plans on ordinary processes";
+            if (!environment.getOrDefault("CI", "").isEmpty()) {
+                throw new IllegalStateException(why + "; the test is not skipped, because CI is set");
+            }
+            return Optional.of(why);
         }
 
         private static Path unpack(URLConnection bundled) throws IOException {
@@ -1519,6 +1546,30 @@ public final class Zoobreak {
                     throw withStack(new AssertionError(headline()), test);
                 default:
                     throw withStack(new IllegalStateException(headline()), test);
+            }
+        }
+
+        /** Returns the exception by which the framework that is running this thread skips a test. Without one, it is an error. */
+        RuntimeException asAbort(TestName test) {
+            String[][] frameworks = {
+                {"org.junit.jupiter.", "org.opentest4j.TestAbortedException"}, {"org.junit.runners.", "org.junit.AssumptionViolatedException"},
+                {"org.testng.", "org.testng.SkipException"},
+            };
+            for (StackTraceElement frame : new Throwable().getStackTrace()) {
+                for (String[] framework : frameworks) {
+                    if (frame.getClassName().startsWith(framework[0])) {
+                        return newException(framework[1], test.testClass.getClassLoader());
+                    }
+                }
+            }
+            return new IllegalStateException(headline());
+        }
+
+        private RuntimeException newException(String type, ClassLoader loader) {
+            try {
+                return (RuntimeException) Class.forName(type, true, loader).getConstructor(String.class).newInstance(headline());
+            } catch (ReflectiveOperationException e) {
+                return new IllegalStateException(headline(), e);
             }
         }
 

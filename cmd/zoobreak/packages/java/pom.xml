@@ -196,11 +196,9 @@
                     <argument>${bundle}/zoobreak</argument>
                     <argument>../..</argument>
                   </arguments>
-                  <!-- Real processes run on no other platform. A static binary runs with any C library. -->
+                  <!-- It is for the host of the build. A static binary runs with any C library. -->
                   <environmentVariables>
                     <CGO_ENABLED>0</CGO_ENABLED>
-                    <GOOS>linux</GOOS>
-                    <GOARCH>amd64</GOARCH>
                   </environmentVariables>
                 </configuration>
               </execution>
@@ -213,7 +211,7 @@
                 <configuration>
                   <executable>go</executable>
                   <workingDirectory>${project.basedir}/../../../..</workingDirectory>
-                  <commandlineArgs>run ./internal/repo/licenses linux amd64</commandlineArgs>
+                  <commandlineArgs>run ./internal/repo/licenses host</commandlineArgs>
                   <outputFile>${bundle}/THIRD-PARTY</outputFile>
                 </configuration>
               </execution>

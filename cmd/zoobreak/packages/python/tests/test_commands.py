@@ -81,3 +81,16 @@ def test_a_mistake_is_an_error(project, source, says):
     project.write("test_a.py", source)
     out = project.pytest().stdout
     assert says in out and "1 error" in out
+
+
+def test_a_real_run_has_real_effects_and_never_passes(project):
+    project.write("test_a.py", """
+        @pytest.mark.zoobreak(env={"WRONG": None})
+        def test_it():
+            zoobreak.reachable("it runs")
+            open("effect", "w").close()
+            assert not os.environ["WRONG"]
+    """)
+    assert "1 skipped" in project.pytest("--zoobreak-real", WRONG="").stdout
+    assert (project.path / "effect").exists()
+    assert "failed in 1 of 1 run on real processes" in project.pytest("--zoobreak-real", WRONG="1").stdout

@@ -95,6 +95,9 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     group.addoption("--zoobreak-no-faults", action="store_true", help="inject no faults and run no saved plan, to try the test itself")
     group.addoption("--zoobreak-keep-going", action="store_true", help="go on after the first finding, and report each distinct one")
     group.addoption("--zoobreak-thorough", action="store_true", help="hunt every marked test as with thorough=True")
+    group.addoption("--zoobreak-real", action="store_true", help="replay saved plans on ordinary processes, without isolation; no seeds")
+    group.addoption("--zoobreak-runs", metavar="N", help="with --zoobreak-real: how often each plan runs")
+    group.addoption("--zoobreak-debug", metavar="CLIENT[:PORT]", help="with --zoobreak-real: this client waits for a debugger")
     group.addoption(NO_SKIPS, action="store_true", help="run marked tests in spite of skipif, as a command that replays a plan does")
     group.addoption(INNER, action="store_true", help="run marked tests in this process, as each simulated client does")
 
@@ -221,8 +224,8 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
         "--test-name=" + name_of(item),
         "--framework=pytest",
         *(repeated("--for", config.getoption("--zoobreak-for") or ()) or [f"--seeds={seeds}"]),
-        *repeated("--plan", config.getoption("--zoobreak-plan") or ()),
-        *(f"--{name}" for name in ("no-faults", "keep-going") if config.getoption(f"--zoobreak-{name}")),
+        *(f"--{name}={value}" for name in ("plan", "runs", "debug") if (value := config.getoption(f"--zoobreak-{name}"))),
+        *(f"--{name}" for name in ("no-faults", "keep-going", "real") if config.getoption(f"--zoobreak-{name}")),
         *["--with=thorough"] * bool(options.thorough or config.getoption("--zoobreak-thorough")),
         *repeated("--workers", config.getoption("--zoobreak-workers") or ["1"] * ("PYTEST_XDIST_WORKER" in os.environ)),
         *repeated("--checker", checker_of(item, options)),

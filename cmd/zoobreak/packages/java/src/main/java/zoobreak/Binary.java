@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
 
 /** The command zoobreak: the one that the option binary names, else the one in this library's jar, else the one on PATH. */
 final class Binary {
@@ -21,15 +23,22 @@ final class Binary {
         if (options.get("binary").isPresent() || bundled == null) {
             return options.get("binary").orElse("zoobreak");
         }
-        requireHost(System.getProperty("os.name"), System.getProperty("os.arch"));
         return unpack(bundled.openConnection()).toString();
     }
 
-    static void requireHost(String os, String arch) {
-        if (!os.equals("Linux") || !arch.matches("amd64|x86_64")) {
-            throw new IllegalStateException("zoobreak simulates JVMs only on Linux on amd64, and this is " + os + " on " + arch
-                + "; run this test on such a machine, and skip it elsewhere with @EnabledOnOs(value = LINUX, architectures = \"amd64\")");
+    static boolean hasSimulator(String os, String arch) { return os.equals("Linux") && arch.matches("amd64|x86_64"); }
+
+    /** Returns why a test is skipped on a host. In a pipeline that is an error, so that none is green without having run. */
+    static Optional<String> whyNoSimulator(String os, String arch, Map<String, String> environment) {
+        if (hasSimulator(os, arch)) {
+            return Optional.empty();
         }
+        String why = "the simulator needs Linux on amd64, and this is " + os + " on " + arch
+            + "; -Dzoobreak.real replays saved plans on ordinary processes";
+        if (!environment.getOrDefault("CI", "").isEmpty()) {
+            throw new IllegalStateException(why + "; the test is not skipped, because CI is set");
+        }
+        return Optional.of(why);
     }
 
     private static Path unpack(URLConnection bundled) throws IOException {

@@ -59,6 +59,11 @@ final class HuntCommand {
 
     /** Returns a result that has passed or was skipped. */
     Result execute() throws IOException, InterruptedException {
+        Optional<Result> skipped = whyNoSimulator().map(Result::skipped);
+        if (skipped.isPresent()) {
+            skipped.get().print(name);
+            return skipped.get();
+        }
         Build build = Build.of(name.module);
         build.beforeHunt(name.testClass);
         Optional<String> plan = options.get("plan").map(given -> locate(given, build));
@@ -77,8 +82,9 @@ final class HuntCommand {
         settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
         command.addAll(flags);
         command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
-        Stream.of("shrink", "workers").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
-        Stream.of("no-faults", "keep-going").filter(options::isOn).forEach(option -> command.add("--" + option));
+        (options.isOn("real") ? Stream.of("runs", "debug") : Stream.of("shrink", "workers"))
+            .forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
+        Stream.of("no-faults", "keep-going", "real").filter(options::isOn).forEach(option -> command.add("--" + option));
         if (options.isOn("thorough")) {
             command.add("--with=thorough");
         }
@@ -88,6 +94,20 @@ final class HuntCommand {
         result.print(name);
         result.throwUnlessPassed(name);
         return result;
+    }
+
+    /** A binary that the user names may run elsewhere, as in a container, so it answers for itself. */
+    private Optional<String> whyNoSimulator() {
+        return options.isOn("real") || options.get("binary").isPresent() ? Optional.empty()
+            : Binary.whyNoSimulator(System.getProperty("os.name"), System.getProperty("os.arch"), System.getenv());
+    }
+
+    /** Is execute for a caller that takes a return for a pass. A hunt that only had no plan to run has always returned. */
+    void executeOrAbort() throws IOException, InterruptedException {
+        Result result = execute();
+        if (result.isSkipped() && (options.isOn("real") || !Binary.hasSimulator(System.getProperty("os.name"), System.getProperty("os.arch")))) {
+            throw result.asAbort(name);
+        }
     }
 
     private List<String> search() {

@@ -41,6 +41,30 @@ final class Result {
         }
     }
 
+    /** Returns the exception by which the framework that is running this thread skips a test. Without one, it is an error. */
+    RuntimeException asAbort(TestName test) {
+        String[][] frameworks = {
+            {"org.junit.jupiter.", "org.opentest4j.TestAbortedException"}, {"org.junit.runners.", "org.junit.AssumptionViolatedException"},
+            {"org.testng.", "org.testng.SkipException"},
+        };
+        for (StackTraceElement frame : new Throwable().getStackTrace()) {
+            for (String[] framework : frameworks) {
+                if (frame.getClassName().startsWith(framework[0])) {
+                    return newException(framework[1], test.testClass.getClassLoader());
+                }
+            }
+        }
+        return new IllegalStateException(headline());
+    }
+
+    private RuntimeException newException(String type, ClassLoader loader) {
+        try {
+            return (RuntimeException) Class.forName(type, true, loader).getConstructor(String.class).newInstance(headline());
+        } catch (ReflectiveOperationException e) {
+            return new IllegalStateException(headline(), e);
+        }
+    }
+
     /** Puts the line of the simulated program on top, where an IDE jumps to. */
     private <T extends Throwable> T withStack(T thrown, TestName test) {
         List<StackTraceElement> stack = new ArrayList<>();

@@ -106,7 +106,7 @@ public final class Zoobreak {
          * Prints zoobreak's report, and throws an AssertionError with its headline unless all plans and seeds pass.
          * A hunt that cannot be set up throws an IllegalStateException.
          */
-        public void run() throws IOException, InterruptedException { command.execute(); }
+        public void run() throws IOException, InterruptedException { command.executeOrAbort(); }
 
         private Hunt limit(String flag, Duration time) { command.set(flag, time.toMillis() + "ms"); return this; }
     }

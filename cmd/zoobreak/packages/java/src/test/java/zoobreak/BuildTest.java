@@ -132,8 +132,9 @@ class BuildTest {
     }
 
     @Test
-    void anotherHostGetsOneMessage() {
-        Binary.requireHost("Linux", "amd64");
-        assertTrue(assertThrows(IllegalStateException.class, () -> Binary.requireHost("Mac OS X", "aarch64")).getMessage().contains("Mac OS X"));
+    void anotherHostSkipsExceptInAPipeline() {
+        assertFalse(Binary.whyNoSimulator("Linux", "amd64", Collections.singletonMap("CI", "true")).isPresent());
+        assertTrue(Binary.whyNoSimulator("Linux", "aarch64", Collections.emptyMap()).get().contains("aarch64; -Dzoobreak.real"));
+        assertThrows(IllegalStateException.class, () -> Binary.whyNoSimulator("Mac OS X", "x86_64", Collections.singletonMap("CI", "true")));
     }
 }

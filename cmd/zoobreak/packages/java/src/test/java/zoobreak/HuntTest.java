@@ -26,6 +26,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import org.opentest4j.TestAbortedException;
 
 /** Runs tests against a script that stands for the command, records its arguments, and prints a given result. */
 class HuntTest {
@@ -85,6 +86,16 @@ class HuntTest {
         run(Samples.Options.class);
         assertEquals(Collections.singletonList("--seeds=5..9"), flags("--seeds"));
         assertEquals(Collections.singletonList("--plan=p.json"), flags("--plan="));
+    }
+
+    @Test
+    void aRealRunThatShowsNothingIsSkipped() throws IOException {
+        System.setProperty("zoobreak.real", "");
+        System.setProperty("zoobreak.debug", "2");
+        answer("'verdict':'skipped','headline':'not reproduced'");
+        assertEquals(0, run(Samples.Options.class).getTestsSucceededCount());
+        assertTrue(flags("--").containsAll(Arrays.asList("--real", "--debug=2")));
+        assertThrows(TestAbortedException.class, () -> Zoobreak.hunt(Paths.get("a.yaml")).run());
     }
 
     @Test
