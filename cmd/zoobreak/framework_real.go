@@ -34,9 +34,6 @@ func (t *frameworkTest) runReal(plans []string) error {
 	if len(plans) == 0 {
 		plans = []string{""}
 	}
-	if t.test.replayCommand != "" {
-		t.test.replayCommand += " " + frameworkTerms[t.test.framework].real
-	}
 	sayNow(t.c, notIsolated)
 	var last realLine
 	for _, file := range plans {
@@ -61,7 +58,7 @@ func (t *frameworkTest) runReal(plans []string) error {
 func (t *frameworkTest) realReplayOf(file string) (*realrun.Replay, error) {
 	if file == "" {
 		t.progress.set("a run without faults, in real time")
-		return t.test.real.replayOf(t.scenario.Scenario, nil, "")
+		return t.test.real.replayOf(t.scenario.Scenario, nil)
 	}
 	t.progress.set("%s, in real time", filepath.Base(outOfPlan("", file)))
 	t.result.Plans++
@@ -76,5 +73,5 @@ func (t *frameworkTest) realReplayOf(file string) (*realrun.Replay, error) {
 	if s.Name != r.Plan.Scenario {
 		return nil, usage("%s is a plan of the scenario %s, and the test runs %s", t.test.shownPath(file), r.Plan.Scenario, s.Name)
 	}
-	return t.test.real.replayOf(s, r.Plan, r.Signature)
+	return t.test.real.replayOf(s, r)
 }

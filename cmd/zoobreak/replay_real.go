@@ -58,12 +58,15 @@ func (f realFlags) check(c *cobra.Command, excluded ...string) error {
 }
 
 // replayOf returns the admitted replay of a plan. Without one it is a run without faults.
-func (f realFlags) replayOf(s *scenarios.Scenario, p *scenarios.Plan, signature string) (*realrun.Replay, error) {
-	x := &realrun.Replay{Scenario: s, Plan: p, Signature: signature, Runs: max(1, f.runs), Apache: onApache(), Debug: f.debug}
-	if p == nil {
+func (f realFlags) replayOf(s *scenarios.Scenario, r *campaign.Repro) (*realrun.Replay, error) {
+	x := &realrun.Replay{Scenario: s, Runs: max(1, f.runs), Apache: onApache(), Debug: f.debug}
+	if r == nil {
 		private.Of(s).RemoveFaults(s)
 		x.Plan = s.Draw(1)
-	} else if f.runs == 0 && f.debug.Client == 0 {
+	} else {
+		x.Plan, x.Unshrunk, x.Signature = r.Plan, r.Neighbors.Unshrunk(), r.Signature
+	}
+	if r != nil && f.runs == 0 && f.debug.Client == 0 {
 		x.Runs = realRuns
 	}
 	if err := x.Admit(); err != nil {
@@ -125,7 +128,7 @@ func runReal(c *cobra.Command, x *realrun.Replay) (l realLine, _ error) {
 	case x.Signature == "":
 		verb = "failed"
 	}
-	l.Text, l.found = fmt.Sprintf("%s in %d of %s", verb, r.Shown, runs), campaign.Seen(x.Scenario, x.Plan, r.Outcome, r.Finding)
+	l.Text, l.found = fmt.Sprintf("%s in %d of %s", verb, r.Shown, runs), campaign.Seen(x.Scenario, r.Plan, r.Outcome, r.Finding)
 	return l, nil
 }
 
@@ -136,22 +139,20 @@ func (f realFlags) open(c *cobra.Command, path string) (*realrun.Replay, error) 
 		if err != nil {
 			return nil, err
 		}
-		return f.replayOf(s, nil, "")
+		return f.replayOf(s, nil)
 	}
-	p, record, err := loadPlan(path)
+	r, err := campaign.ReproOf(path)
 	if err != nil {
-		return nil, err
+		return nil, usage("%v", err)
 	}
-	s, err := find(p.Scenario)
+	s, err := find(r.Plan.Scenario)
 	switch {
 	case s == nil:
-		return nil, usage("--real needs the program or the scenario file of %s after \"--\"; no stored command is executed", p.Scenario)
+		return nil, usage("--real needs the program or the scenario file of %s after \"--\"; no stored command is executed", r.Plan.Scenario)
 	case err != nil:
 		return nil, err
-	case record == nil:
-		return f.replayOf(s, p, "")
 	}
-	return f.replayOf(s, p, record.Finding.Signature)
+	return f.replayOf(s, r)
 }
 
 func replayReal(c *cobra.Command, path string, flags replayFlags) error {

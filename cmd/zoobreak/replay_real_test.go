@@ -37,9 +37,13 @@ func enterOrders(t *testing.T, arguments ...string) *libraryTest {
 	return enterLibrary(t, needs, append([]string{"python3", realProgram(t, "orders.py")}, arguments...)...)
 }
 
-func writeRealPlan(t *testing.T, dir, signature string, clients int, duration string, faults ...string) {
-	text := fmt.Sprintf(`{"repro":1,"signature":%q,"plan":{"version":1,"scenario":"program","seed":"1","engine":11,"servers":3,`+
-		`"clients":%d,"duration":%q,"session_timeout":"4s","faults":[%s]}}`, signature, clients, duration, strings.Join(faults, ","))
+func realPlan(duration string, faults ...string) string {
+	return fmt.Sprintf(`{"version":1,"scenario":"program","seed":"1","noise":1,"engine":11,"servers":3,"clients":1,`+
+		`"duration":%q,"session_timeout":"4s","faults":[%s]}`, duration, strings.Join(faults, ","))
+}
+
+func writeRealPlan(t *testing.T, dir, signature, duration string, faults ...string) {
+	text := fmt.Sprintf(`{"repro":1,"signature":%q,"plan":%s}`, signature, realPlan(duration, faults...))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "p.json"), []byte(text), 0o666))
 }
 
@@ -66,7 +70,7 @@ func TestRealReplayReproduces(t *testing.T) {
 		if l == nil {
 			return
 		}
-		writeRealPlan(t, l.dir, placedTwice, 1, "1s", lostOrder, `{"kind":"clockjump","who":"client 1","at":"0s","shift":"1s"}`)
+		writeRealPlan(t, l.dir, placedTwice, "1s", lostOrder, `{"kind":"clockjump","who":"client 1","at":"0s","shift":"1s"}`)
 		r := l.untilItSays("reproduced in 1 of 1 run on real processes", "replay", "--real", server, "--runs=1", "--trace", "--out=out", "p.json")
 		assert.Equal(t, 1, r.code)
 		assert.Regexp(t, `^zoobreak: .*not isolated.*\nzoobreak: left out, because it needs a simulated process: .*clockjump.*\n`, r.err)
@@ -85,7 +89,7 @@ func TestRealReplayAppliesFaultsToACorrectProgram(t *testing.T) {
 		if l == nil {
 			return
 		}
-		writeRealPlan(t, l.dir, "", 1, "14.5s", lostOrder,
+		writeRealPlan(t, l.dir, "", "14.5s", lostOrder,
 			`{"kind":"kill","who":"majority","at":"2s","for":"5s"}`, `{"kind":"expire","who":"client 1","at":"10s"}`,
 			`{"kind":"pause","who":"client 1","at":"12s","for":"1.2s"}`, `{"kind":"restart","who":"client 1","at":"14s"}`)
 		effects := `(?s)state SUSPENDED.*\n +1\d\.\d+s +client A +state LOST.*it was paused.*is killed.*addresses`
@@ -107,10 +111,20 @@ func TestRealTestFailsOnlyWithThePlansFinding(t *testing.T) {
 		return
 	}
 	test := []string{"hunt", "--plans=plans", "--plan=p.json", "--real", "--runs=1"}
-	writeRealPlan(t, l.dir, placedTwice, 1, "1s", lostOrder)
+	writeRealPlan(t, l.dir, placedTwice, "1s", lostOrder)
 	assert.Contains(t, l.untilItSays("verdict: fail", test...).out, "reproduced in 1 of 1")
-	writeRealPlan(t, l.dir, "view-converges: stale data", 1, "1s", lostOrder)
+	writeRealPlan(t, l.dir, "view-converges: stale data", "1s", lostOrder)
 	assert.Contains(t, l.untilItSays("which is not the plan's finding", test...).out, "verdict: skipped")
+}
+
+func TestRealReplayEndsWithTheUnshrunkPlan(t *testing.T) {
+	l := enterOrders(t, "blindly")
+	if l == nil {
+		return
+	}
+	text := fmt.Sprintf(`{"repro":1,"signature":%q,"plan":%s,"neighbors":{"original":%s}}`, placedTwice, realPlan("1s"), realPlan("1s", lostOrder))
+	require.NoError(t, os.WriteFile(filepath.Join(l.dir, "p.json"), []byte(text), 0o666))
+	l.untilItSays("before shrinking\nzoobreak: run 2 of 2 shows \""+placedTwice, "replay", "--real", "--runs=2", "p.json")
 }
 
 // conversation is a command that is running.
@@ -154,7 +168,7 @@ func TestRealReplayWaitsAtABreakpoint(t *testing.T) {
 	}
 	compiled := run(t, exec.Command("javac", "-J-XX:TieredStopAtLevel=1", "-cp", zooKeeperJar, "-d", l.dir, realProgram(t, "Orders.java")))
 	require.Zero(t, compiled.code, compiled.err)
-	writeRealPlan(t, l.dir, placedTwice, 1, "8s", lostOrder)
+	writeRealPlan(t, l.dir, placedTwice, "8s", lostOrder)
 	replay := converse(t, l.dir, binary, "replay", "--real", "--debug=1", "p.json", "--", "java", "-cp", zooKeeperJar+":.", "Orders")
 	replay.await("client 1 waits for a debugger at 127.0.0.1:5005")
 	jdb := converse(t, l.dir, "jdb", "-J-XX:TieredStopAtLevel=1", "-attach", "127.0.0.1:5005")
@@ -195,7 +209,7 @@ func TestRealRunDoesNotCountAfterAStall(t *testing.T) {
 	if l == nil {
 		return
 	}
-	writeRealPlan(t, l.dir, placedTwice, 1, "6s", lostOrder)
+	writeRealPlan(t, l.dir, placedTwice, "6s", lostOrder)
 	c := converse(t, l.dir, append([]string{binary, "replay", "--real", "--runs=1", "--trace", "p.json", "--"}, l.program...)...)
 	c.await("state CONNECTED")
 	require.NoError(t, c.Process.Signal(syscall.SIGSTOP))
@@ -208,7 +222,7 @@ func TestRealRunDoesNotCountAfterAStall(t *testing.T) {
 func TestRealReplayRefuses(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	writeRealPlan(t, dir, placedTwice, 1, "1s")
+	writeRealPlan(t, dir, placedTwice, "1s")
 	servers := "name: own\nroles: [{name: db, server: true, count: 1, command: [sleep, '600']}]\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "own.yaml"), []byte(servers), 0o666))
 	for words, want := range map[string]string{

@@ -153,6 +153,11 @@ func (a *standalone) readLog() {
 		}
 		a.observer.Logged(a.run.world.Leader(), x)
 	}
+	for id, f := range a.fronts {
+		if len(all) > 0 && f.hasLed && !f.stopped && id != a.run.world.Leader() { // or it would seem to have lost them
+			f.catchUp()
+		}
+	}
 }
 
 // resume renews a session, and takes it from its connection. It then sends a last request, if there is one.

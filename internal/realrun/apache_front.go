@@ -21,6 +21,7 @@ type front struct {
 	report  func(history.Fact)
 	relays  map[net.Conn]*relay
 	leads   bool
+	hasLed  bool
 	stopped bool
 }
 
@@ -47,16 +48,21 @@ func (a *standalone) front(id int, boot sim.Boot) sim.Boot {
 
 // noteElection records only who leads. The history has Apache's transactions as those of that server.
 func (f *front) noteElection(fact history.Fact) {
-	switch head := f.apache.head; fact.Kind {
+	switch fact.Kind {
 	case history.Role, history.Synced:
 		f.leads = f.leads && fact.Role == history.Leading
 		f.report(fact)
 	case history.Established:
-		f.leads = true
-		f.report(history.Fact{Kind: history.Restored, Zxid: head, Hash: uint64(head)})
-		f.report(history.Fact{Kind: history.Established, Epoch: fact.Epoch, Zxid: head})
+		f.leads, f.hasLed = true, true
+		f.catchUp()
+		f.report(history.Fact{Kind: history.Established, Epoch: fact.Epoch, Zxid: f.apache.head})
 		f.apache.renewSessions()
 	}
+}
+
+// catchUp records that the server has all transactions. As for apache.Observer, a zxid is the digest of its tree.
+func (f *front) catchUp() {
+	f.report(history.Fact{Kind: history.Restored, Zxid: f.apache.head, Hash: uint64(f.apache.head)})
 }
 
 func (f *front) NetEvent(now clock.Now, ev net.Event) {

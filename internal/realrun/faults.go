@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -18,6 +19,11 @@ var (
 	// ofReplicas are the triggers that one server of Apache's does not have.
 	ofReplicas = []string{fault.OnUnsynced, fault.OnLogged, fault.OnUnapplied, fault.OnRestored, fault.OnOutdated}
 )
+
+func (x *Replay) applicablePlan(p scenarios.Plan) *scenarios.Plan {
+	p.Faults, p.Lasting = x.applicable(p.Faults), x.applicable(p.Lasting)
+	return &p
+}
 
 // applicable returns the faults that can be applied, and names the others.
 func (x *Replay) applicable(all []fault.Clause) (kept []fault.Clause) {

@@ -20,6 +20,9 @@ import (
 type Replay struct {
 	Scenario *scenarios.Scenario
 	Plan     *scenarios.Plan
+	// Unshrunk, if set, is for the last of several runs, if none has shown the finding. Shrinking leaves a failure only one
+	// chance, which may depend on the simulator's timing.
+	Unshrunk *scenarios.Plan
 	// Signature is the only finding that counts. Without one, any does.
 	Signature string
 	Accepted  []string // patterns of findings that do not count
@@ -33,7 +36,8 @@ type Replay struct {
 // Result is what the runs have shown.
 type Result struct {
 	Runs, Shown int
-	// Outcome is that of the first run that shows the Finding, or nil.
+	// Plan and Outcome are those of the first run that shows the Finding, or nil.
+	Plan     *scenarios.Plan
 	Outcome  *outcome.Outcome
 	Finding  outcome.Finding
 	Warnings []history.Warning
@@ -69,6 +73,16 @@ func (x *Replay) Admit() error {
 	return s.Admit(x.Plan)
 }
 
+func (x *Replay) admitsUnshrunk() bool {
+	return x.Unshrunk != nil && x.withPlan(x.Unshrunk).Admit() == nil
+}
+
+func (x *Replay) withPlan(p *scenarios.Plan) *Replay {
+	other := *x
+	other.Plan = p
+	return &other
+}
+
 func (x *Replay) apacheServer() (settings apache.Settings, classPath string, err error) {
 	if settings, err = private.Of(x.Scenario).StandaloneSettings(x.Scenario, x.Plan); err == nil {
 		classPath, err = apachezk.ClassPath()
@@ -78,16 +92,20 @@ func (x *Replay) apacheServer() (settings apache.Settings, classPath string, err
 
 // Run makes the runs of an admitted plan, one after the other. When it returns, none of their processes or files is left.
 func (x *Replay) Run(ctx context.Context) (r Result, err error) {
-	s, plan := x.Scenario, *x.Plan
+	s := x.Scenario
 	if err := private.Of(s).StartSources(s); err != nil { // or their start would stall the first run
 		return r, err
 	}
-	if missing := private.Of(s).MissingProperties(s, &plan); missing != "" {
+	if missing := private.Of(s).MissingProperties(s, x.Plan); missing != "" {
 		x.Say(missing)
 	}
-	plan.Faults, plan.Lasting = x.applicable(plan.Faults), x.applicable(plan.Lasting)
+	plan := x.applicablePlan(*x.Plan)
 	for r.Runs < x.Runs {
-		out, disturbance, err := x.once(ctx, &plan)
+		if r.Runs > 0 && r.Runs == x.Runs-1 && r.Shown == 0 && x.admitsUnshrunk() {
+			x.Say("the last run takes the plan as it was before shrinking")
+			plan = x.applicablePlan(*x.Unshrunk)
+		}
+		out, disturbance, err := x.once(ctx, plan)
 		if err != nil {
 			return r, err
 		}
@@ -99,7 +117,7 @@ func (x *Replay) Run(ctx context.Context) (r Result, err error) {
 		if shows && disturbance == "" {
 			r.Shown++
 			if r.Outcome == nil {
-				r.Outcome, r.Finding = out, f
+				r.Plan, r.Outcome, r.Finding = plan, out, f
 			}
 		}
 		x.Say(fmt.Sprintf("run %d of %d %s", r.Runs, x.Runs, x.describe(out, disturbance)))
@@ -110,7 +128,7 @@ func (x *Replay) Run(ctx context.Context) (r Result, err error) {
 func (x *Replay) once(ctx context.Context, plan *scenarios.Plan) (out *outcome.Outcome, disturbance string, err error) {
 	r := newRun(ctx)
 	defer r.close()
-	if err := r.open(x); err != nil {
+	if err := r.open(x.withPlan(plan)); err != nil {
 		return nil, "", err
 	}
 	out = private.Of(x.Scenario).RunInRealTime(x.Scenario, plan, x.Signature, r, x.Print)
@@ -146,6 +164,8 @@ func (x *Replay) describe(out *outcome.Outcome, disturbance string) string {
 		text = fmt.Sprintf("shows %q", f.Signature)
 	} else if f, shows := x.anyFinding(out); shows {
 		text = fmt.Sprintf("shows only %q, which is not the plan's finding", f.Signature)
+	} else if len(out.Findings()) > 0 {
+		text = "shows only findings that the test accepts"
 	} else if out.Verdict == outcome.Unknown {
 		text = "is undecided: " + out.Reason
 	}
