@@ -510,7 +510,7 @@ public final class Zoobreak {
             List<String> command = new ArrayList<>(Arrays.asList(Binary.find(options), "hunt", "--json", "--lifeline"));
             Collections.addAll(command, "--framework=junit", "--test-name=" + name, "--paths-from=" + build.start());
             Collections.addAll(command, "--plans=" + name.plans(), "--out=" + name.out());
-            command.add("--replay-command=" + build.replayCommand(name).replace("{plan}", planFromStart(plan, build)));
+            command.add("--replay-command=" + replayCommand(build).replace("{plan}", planFromStart(plan, build)));
             for (Path former : name.formerFolders()) {
                 Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
                 command.add("--plans=" + former);
@@ -544,6 +544,12 @@ public final class Zoobreak {
             if (result.isSkipped() && (options.isOn("real") || !Binary.hasSimulator(System.getProperty("os.name"), System.getProperty("os.arch")))) {
                 throw result.asAbort(name);
             }
+        }
+
+        private String replayCommand(Build build) {
+            String command = build.replayCommand(name);
+            return !options.isOn("real") ? command
+                : command.replace("-Dzoobreak.plan=", "-Dzoobreak.real -Dzoobreak.plan=").replace("ZOOBREAK_PLAN=", "ZOOBREAK_REAL=1 ZOOBREAK_PLAN=");
         }
 
         private List<String> search() {

@@ -40,6 +40,8 @@ def replay_command(item: pytest.Item) -> str:
             words += [f"-{option}", ""]
     if item.get_closest_marker("skipif") or issubclass(getattr(item, "cls", None) or object, unittest.TestCase):
         words.append(NO_SKIPS)
+    if config.getoption("--zoobreak-real"):
+        words.append("--zoobreak-real")
     return shlex.join([*words, name_of(item)]) + " --zoobreak-plan={plan}"
 
 
