@@ -54,6 +54,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	},
 	"docs/go-determinism.md": {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
 	"docs/plans.md":          {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}},
+	"docs/real-replay.md":    {{"zoobreak", "TestTheCommandsOfTheRealReplayPage"}, {"pytest", "TestTheCommandsOfTheRealReplayPage"}},
 	"docs/reports.md":        {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestTheClusterOfTheREADME"}},
 	"docs/transactions.md":   {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},
 	"examples/clusters/README.md": {
