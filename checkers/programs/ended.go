@@ -18,6 +18,7 @@ import (
 // That the session ended before the declaration proves nothing: a correct program may be paused between the reply that grants the
 // lock and its declaration. So each finding needs proof that no reply of the live session can have granted the lock.
 func checkGrants(x *run, r *checkers.Result) {
+	handshakes := x.acceptedHandshakes()
 	for _, g := range x.Holds() {
 		if g.Node() == nil {
 			x.checkQueuedKey(g, r)
@@ -27,7 +28,7 @@ func checkGrants(x *run, r *checkers.Result) {
 		if g.Node().Removal == held.WithSession && g.Node().Deleted < g.From {
 			r.Threat(lostWhileWaiting, 1)
 		}
-		if !x.HasOtherNode(g) && !x.checkTurn(g, r) && !x.checkLateRead(g, r) {
+		if mayBeDead(g, handshakes) && !x.HasOtherNode(g) && !x.checkTurn(g, r) && !x.checkLateRead(g, r) {
 			x.checkReplaced(g, r)
 		}
 	}
@@ -35,6 +36,24 @@ func checkGrants(x *run, r *checkers.Result) {
 	if x.HoldRules {
 		x.checkOverstays(false, r)
 	}
+}
+
+func (x *run) acceptedHandshakes() (all []*history.Op) {
+	for i := range x.Ops {
+		if op := &x.Ops[i]; held.IsHandshake(op) && op.Status == history.OK {
+			all = append(all, op)
+		}
+	}
+	return all
+}
+
+// mayBeDead reports whether a grant's node was gone, or its client had begun another session. Each proof needs one of the
+// two and reads the whole history, which after a wait of minutes has thousands of grants.
+func mayBeDead(g *held.Hold, handshakes []*history.Op) bool {
+	n := g.Node()
+	return n.Deleted <= g.From || slices.ContainsFunc(handshakes, func(op *history.Op) bool {
+		return op.Client == g.Client && op.Session != n.Session && n.Opened < op.Call && op.Call < g.From
+	})
 }
 
 // predecessor returns the grant of another client whose node was in front of that of g for longest, or nil.
