@@ -97,6 +97,9 @@ func addTotals(out, further *outcome.Outcome) {
 	if n := further.Recipes; n != nil {
 		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties})
 	}
+	for _, r := range further.Declared { // an assertion may hold only after a long outage
+		out.Declared = out.Declared.Add(outcome.Declared{{Role: r.Role, Server: r.Server, Assertions: r.Assertions}})
+	}
 	out.Warn(further.Warnings...)
 }
 
