@@ -45,7 +45,7 @@ type Knobs struct {
 
 	MinSession    clock.Span `json:"min_session,omitempty"`    // the shortest session timeout that the servers grant
 	HostNames     bool       `json:"host_names,omitempty"`     // the connect strings of guests have names in place of addresses
-	StockWarnings bool       `json:"stock_warnings,omitempty"` // what a stock server of ZooKeeper would refuse gets a warning
+	StockWarnings bool       `json:"stock_warnings,omitempty"` // what a stock server of ZooKeeper would refuse gets a warning, and so do costly habits of clients
 }
 
 // drawKnobs leaves each knob alone in two of three plans (swarm testing), and else turns it

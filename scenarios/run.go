@@ -127,6 +127,9 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	}
 	set.settle(log, out)
 	s.requireProperties(p, out)
+	if p.Knobs.StockWarnings {
+		out.Warn(runchecks.ClientCosts(log)...)
+	}
 	if o.History {
 		out.Plan = p.JSON()
 	}

@@ -16,6 +16,8 @@ type Observation struct {
 	Conditions bool         `json:"conditions,omitempty"` // the test states what must come to hold
 	Deadlines  bool         `json:"deadlines,omitempty"`  // it states how long something may take
 	Exits      []clock.Span `json:"exits,omitempty"`      // when programs ended by themselves
+	// LongestLimit is that of the deadlines which hold during faults, or 0.
+	LongestLimit clock.Span `json:"longest_limit,omitempty"`
 
 	Classes []caveats.Summary `json:"classes,omitempty"`
 	// Only a run that is made to observe has these two, because they take hooks that other runs lack.

@@ -38,6 +38,8 @@ type Pattern struct {
 type OwnRun struct {
 	// Wanted, if set, decides by what the seed's first run has shown.
 	Wanted func(Observation) bool
+	// ByFirstRun says that it aims by what that run has shown.
+	ByFirstRun bool
 	// After, if set, is the pattern whose run shows what this one aims at.
 	After *Pattern
 	// Faultless says that the run is worth its time although the pattern adds no fault.

@@ -106,6 +106,9 @@ var table = []section{
 		lookupsAfterExpiry,
 		absentMinority,
 		halfOpen,
+		silentReply,
+		frozenServer,
+		outlastedLimit,
 	}},
 }
 

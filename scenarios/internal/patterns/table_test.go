@@ -53,8 +53,9 @@ func allFaults(s *System, seed uint64) []fault.Clause {
 	all := s.Draw(seed).Faults
 	for _, p := range OwnRuns() {
 		aimed := *s
-		if p.Alone.After != nil {
+		if p.Alone.After != nil || p.Alone.ByFirstRun {
 			aimed.Seen = &Observation{Classes: []caveats.Summary{{Writes: true, LastWrite: clock.Span(s.Usual * 5 / 4)}}}
+			aimed.Seen.LongestLimit = clock.Span(s.Usual)
 		}
 		if aimed.Due(seed, p.Name) {
 			all = append(all, aimed.DrawAlone(seed, p.Name).Faults...)

@@ -129,6 +129,9 @@ func Following(t Try, o patterns.Observation) (all []Try) {
 			next.Aim = &o
 			all = append(all, next)
 		case own.After == nil && t.Pattern == "" && (own.Wanted == nil || own.Wanted(o)):
+			if own.ByFirstRun {
+				next.Aim = &o
+			}
 			all = append(all, next)
 		}
 	}

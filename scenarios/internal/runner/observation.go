@@ -42,6 +42,8 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	for i := range log.Facts {
 		if f := &log.Facts[i]; f.Kind == history.Returned {
 			o.Exits = append(o.Exits, clock.Span(f.At.Sub(w.sim.ArmedAt())))
+		} else if g := f.Guest; g != nil && g.Statement != nil && g.Statement.DuringFaults {
+			o.LongestLimit = max(o.LongestLimit, clock.Span(g.Statement.Limit))
 		}
 	}
 	if w.requests != nil {

@@ -1,0 +1,69 @@
+package runchecks
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// ClientCosts warns of what breaks no guarantee within a run, and costs a client of ZooKeeper dearly in production.
+func ClientCosts(log *history.Log) []history.Warning {
+	return slices.Concat(leakedWatch(log), slowFailover(log))
+}
+
+// leakedWatch needs a node that was there before, because a client may rightly wait for a number that is still to come.
+func leakedWatch(log *history.Log) []history.Warning {
+	created := map[wire.Path]uint64{}
+	for _, n := range held.Of(log).Nodes() {
+		created[n.Path] = n.Created
+	}
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		isLate := op.Watches && op.Code == wire.NoNode && created[op.Path] != 0 && created[op.Path] < op.Call
+		if !isLate || op.Name != wire.OpExists.String() || !held.IsSequential(op.Path) {
+			continue
+		}
+		removes := func(o *history.Op) bool {
+			return o.Path == op.Path && (o.Name == wire.OpRemoveWatches.String() || o.Name == wire.OpCheckWatches.String())
+		}
+		if slices.ContainsFunc(held.Of(log).Requests(op.Client, op.Call, held.Endless), removes) {
+			continue
+		}
+		return []history.Warning{{
+			Kind:    "watch-leak",
+			Message: fmt.Sprintf("at %s, %s leaves a watch on %s, a numbered node that is gone", op.CallAt, log.HostName(op.Client), op.Path),
+			Remedy:  "watch a sequential node with getData, which sets no watch if it is missing; those of exists pile up until the session ends",
+		}}
+	}
+	return nil
+}
+
+// slowFailover finds a session that a leader has expired while its client, which no fault hindered, waited at one silent server.
+func slowFailover(log *history.Log) []history.Warning {
+	x := held.Of(log)
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		if op.Kind != history.Wire || op.Name != history.Handshake || op.Status == history.OK || op.Return == 0 {
+			continue
+		}
+		hinders := func(f held.Fault) bool { return !f.Is("reset") && (!f.Is("pause") || f.Hits(op.Client)) }
+		s, waited := x.Session(op.Session), op.ReturnAt.Sub(op.CallAt)
+		_, timeout := s.LastHeard()
+		if s.Expired == nil || s.Expired.At < op.CallAt || timeout == 0 || waited < timeout*9/10 || slices.ContainsFunc(x.Faults(), hinders) {
+			continue
+		}
+		if s.Expired.At.Sub(op.ReturnAt) > timeout/2 { // the session has outlived this attempt
+			continue
+		}
+		return []history.Warning{{
+			Kind: "slow-failover",
+			Message: fmt.Sprintf("at %s, %s waits %.1f s for the handshake of one silent server, and the others expire its session",
+				op.CallAt, log.HostName(op.Client), waited.Seconds()),
+			Remedy: "limit each attempt to the session timeout divided by the number of servers, or upgrade the client library",
+		}}
+	}
+	return nil
+}
