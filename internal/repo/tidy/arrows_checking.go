@@ -28,6 +28,7 @@ var checkingArrows = []Arrow{
 	{"scenarios/internal/runner", to("scenarios/internal/deploy"), "finds the project of a file"},
 	{"scenarios/internal/deployment", to("scenarios/internal/deploy scenarios/internal/driver internal/histories/workload"), "starts the roles of a file in order, and runs its workload"},
 	{"scenarios/internal/runner", to("client client/native client/record history/tap scenarios/internal/frames sim/proc wire"), "built-in programs are coroutines, and what they ask of their clients is recorded"},
+	{"scenarios/internal/runchecks", to("wire"), "warns of what a client of ZooKeeper does"},
 	{"scenarios/internal/runchecks", to("checkers checkers/programs clock history history/outcome scenarios/internal/traceback"), "checks how a run ended, and gives the finding of a panic its stack"},
 	{"scenarios/internal/deployment", to("net/simnet"), "is the client that checks whether a port or a URL is ready"},
 	{"scenarios/internal/runchecks", to("sim/fault"), "knows which faults make a dependency unreachable"},
