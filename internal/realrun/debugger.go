@@ -66,7 +66,8 @@ func (d *debugger) prepare(p *process, c *exec.Cmd) error {
 		return errors.New("a debugger attaches only to a command that begins with java or python")
 	}
 	if d.address == "" {
-		if d.address, err = d.run.listen(fmt.Sprint("127.0.0.1:", d.Port), d.accept); err != nil {
+		d.address, err = d.run.listen(fmt.Sprint("127.0.0.1:", d.Port), d.accept)
+		if err != nil {
 			return fmt.Errorf("the debugger's port: %w", err)
 		}
 	}

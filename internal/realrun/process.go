@@ -73,7 +73,8 @@ func (p *process) start(c *exec.Cmd) (err error) {
 	p.input = p.run.newLink(input)
 	for i := range p.outputs {
 		o := &p.outputs[i]
-		if o.file, theirs[i+1], err = os.Pipe(); err != nil {
+		o.file, theirs[i+1], err = os.Pipe()
+		if err != nil {
 			return err
 		}
 		go onReadable(o.file, p.run.wake)

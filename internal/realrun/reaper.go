@@ -37,7 +37,8 @@ func newReaper() (*reaper, error) {
 	}
 	r := &reaper{dir: dir, shell: exec.Command("/bin/sh", "-c", reaperScript, "zoobreak-reaper", dir)}
 	r.shell.Env = []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}
-	if r.input, err = r.shell.StdinPipe(); err == nil {
+	r.input, err = r.shell.StdinPipe()
+	if err == nil {
 		err = startGroup(r.shell)
 	}
 	if err != nil {

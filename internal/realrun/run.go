@@ -58,7 +58,8 @@ func newRun(ctx context.Context) *run {
 }
 
 func (r *run) open(x *Replay) (err error) {
-	if r.reaper, err = newReaper(); err != nil {
+	r.reaper, err = newReaper()
+	if err != nil {
 		return err
 	}
 	for client := 1; client <= x.Plan.Clients; client++ {
