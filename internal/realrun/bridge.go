@@ -162,7 +162,7 @@ func (b *bridge) actForLibrary(now clock.Instant) {
 	}
 }
 
-// keepWaiting answers pings for the servers, which stand still while another client is at a breakpoint.
+// keepWaiting answers pings for the servers, which are paused while another client is at a breakpoint.
 func (b *bridge) keepWaiting() {
 	if time.Since(b.soothed) > b.timeout/8 {
 		var pong wire.Reply
