@@ -48,6 +48,7 @@ type Index struct {
 	delays       table[Delays]
 	transactions table[[]*Transaction]
 	nodes        table[[]*Node]
+	earliest     table[[]uint64] // for each node, the least Created of it and all later ones
 	locks, holds table[[]*Hold]
 	permits      table[Permits]
 	layout       table[*layout]

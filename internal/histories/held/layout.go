@@ -32,7 +32,7 @@ func (x *Index) inferLayout() *layout {
 func (x *Index) Several() []*Resource { return x.layout.get(x.inferLayout).several }
 
 func (x *Index) lastOwned(h *Hold) *Node {
-	return Last(x.Nodes(), func(n *Node) bool { return x.ownedAt(h, n) })
+	return Last(x.nodesUpTo(h.From), func(n *Node) bool { return x.ownedAt(h, n) })
 }
 
 // Node returns the last ephemeral node that the program created for this lock or election before its declaration, or nil.
@@ -58,9 +58,9 @@ func (x *Index) Basis(h *Hold) *Node {
 func (x *Index) nodeOf(g *Hold) *Node {
 	_, placed := x.placeNamed(g.Name, g.Election)
 	if !g.Election && !placed && (g.IsOneOfSeveral() || x.Several() != nil && x.ZooKeeper) {
-		return Last(x.Nodes(), func(n *Node) bool { return x.ownedAt(g, n) && n.isNamed(g.Name) })
+		return Last(x.nodesUpTo(g.From), func(n *Node) bool { return x.ownedAt(g, n) && n.isNamed(g.Name) })
 	}
-	return Last(x.Nodes(), func(n *Node) bool { return x.ownedAt(g, n) && x.serves(g, n) })
+	return Last(x.nodesUpTo(g.From), func(n *Node) bool { return x.ownedAt(g, n) && x.serves(g, n) })
 }
 
 // isNamed reports whether a lock is named after the node or its parent.

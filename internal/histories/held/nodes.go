@@ -52,6 +52,22 @@ func (x *Index) Nodes() []*Node {
 	})
 }
 
+// nodesUpTo cuts Nodes after the last one that was created before a position. Searching all of them for each hold of a busy
+// lock would take quadratic time.
+func (x *Index) nodesUpTo(position uint64) []*Node {
+	nodes := x.Nodes()
+	earliest := x.earliest.get(func() []uint64 {
+		all, least := make([]uint64, len(nodes)), uint64(Endless)
+		for i, n := range slices.Backward(nodes) {
+			least = min(least, n.Created)
+			all[i] = least
+		}
+		return all
+	})
+	end, _ := slices.BinarySearch(earliest, position)
+	return nodes[:end]
+}
+
 func (x *Index) zooKeeperNodes() (all []*Node) {
 	var last []*Node // of the previous era
 	for _, facts := range x.eras() {
