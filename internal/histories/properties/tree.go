@@ -47,6 +47,9 @@ func (t *Tree) begin() {
 	t.results, t.globs, t.watched = t.results[:0], t.globs[:0], t.watched[:0]
 }
 
+// ForgetReads starts the current call of a property again.
+func ForgetReads(t *Tree) { t.begin() }
+
 func (t *Tree) note(e *entry, a aspect) {
 	t.clock++
 	t.readAt[e.id][a] = t.clock

@@ -112,20 +112,24 @@ func (c *Checker) readProperties() (all []properties.Property, _ error) {
 		case slices.ContainsFunc(all, func(p properties.Property) bool { return p.Name == name }):
 			return nil, fmt.Errorf("has two properties with the name %q", name)
 		default:
-			check := func(t *properties.Tree) error { return c.check(words[1], t) }
+			var known *cache
+			if wordAt(words, 2) == "stateless" {
+				known = &cache{}
+			}
+			check := func(t *properties.Tree) error { return c.check(words[1], known, t) }
 			all = append(all, properties.New(recorded.PropertyKind(verb), name, check))
 		}
 	}
 }
 
 // check calls a property. If the checker is broken the property holds, so that the run ends soon; Broken then voids that run.
-func (c *Checker) check(name string, t *properties.Tree) error {
+func (c *Checker) check(name string, known *cache, t *properties.Tree) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.broken != nil {
 		return nil
 	}
-	failure, err := c.call(name, t)
+	failure, err := c.result(name, known, t)
 	if err != nil {
 		c.giveUp(history.BadAnswer, fmt.Sprintf("%v while it checks %q", err, name))
 	}
@@ -135,8 +139,22 @@ func (c *Checker) check(name string, t *properties.Tree) error {
 	return failure
 }
 
-// call answers the requests of one call until that has a result. The failure is nil if the property holds.
-func (c *Checker) call(name string, t *properties.Tree) (*properties.Failure, error) {
+// result returns nil if the property holds. The cache may be nil.
+func (c *Checker) result(name string, known *cache, t *properties.Tree) (*properties.Failure, error) {
+	if words := known.result(t); words != nil {
+		return failureOf(words)
+	}
+	properties.ForgetReads(t) // what is reported must not depend on the cache
+	call, err := c.call(name, t)
+	if err != nil {
+		return nil, err
+	}
+	known.add(call)
+	return failureOf(call[len(call)-1].words)
+}
+
+// call answers the requests of one call until that has a result.
+func (c *Checker) call(name string, t *properties.Tree) (all []exchange, _ error) {
 	defer c.process.limit(c.callLimit)()
 	reader := treeReader{tree: t}
 	for line := []string{"check", name}; ; {
@@ -145,20 +163,21 @@ func (c *Checker) call(name string, t *properties.Tree) (*properties.Failure, er
 		if err != nil {
 			return nil, err
 		}
-		switch words[0] {
-		case "ok":
-			return nil, nil
-		case "fail", "error":
-			return failureOf(words)
+		if slices.Contains([]string{"ok", "fail", "error"}, words[0]) {
+			return append(all, exchange{words: words}), nil
 		}
 		line, err = reader.answer(words)
 		if err != nil {
 			return nil, err
 		}
+		all = append(all, exchange{words, line})
 	}
 }
 
 func failureOf(words []string) (*properties.Failure, error) {
+	if words[0] == "ok" {
+		return nil, nil
+	}
 	stack, err := wordline.Frames(words[min(2, len(words)):])
 	if err != nil {
 		return nil, fmt.Errorf("sends a bad result (%w)", err)

@@ -198,10 +198,12 @@ def serve() -> None:
 
 
 def _serve(properties: Iterable[tuple[str, Callable[..., object]]], failures: tuple[type[BaseException], ...]) -> None:
+    from ._stateless import is_stateless  # simulated clients import this module too, and need not pay for that
+
     pipe, checks = _Pipe(), dict(properties)
     pipe.send("zoobreak-checker", 1)
     for name, check in checks.items():
-        pipe.send(getattr(check, _KIND), name)
+        pipe.send(getattr(check, _KIND), name, *(["stateless"] if is_stateless(check) else []))
     pipe.send("ready")
     while True:
         pipe.send(*_call(checks[pipe.receive()[1].decode()], Tree(pipe), failures))

@@ -45,7 +45,7 @@ final class Checker {
             return;
         }
         for (Property property : properties.values()) {
-            pipe.send(Arrays.asList(property.kind, property.name));
+            pipe.send(property.isStateless() ? Arrays.asList(property.kind, property.name, "stateless") : Arrays.asList(property.kind, property.name));
         }
         pipe.send(Collections.singletonList("ready"));
         for (List<String> line = pipe.receive(); line != null; line = pipe.receive()) {

@@ -1,6 +1,7 @@
 package zoobreak;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -73,6 +74,28 @@ final class Property {
         for (Method method : AnnotationSupport.findAnnotatedMethods(type, marker, HierarchyTraversalMode.TOP_DOWN)) {
             all.add(new Property(kind, name.apply(method.getAnnotation(marker)), method, type));
         }
+    }
+
+    /** Returns whether all fields around the method are constants, so that zoobreak may reuse its results. */
+    boolean isStateless() {
+        try {
+            for (Class<?> type = owner; type != null; type = type.getEnclosingClass()) {
+                Stream<Field> own = TestName.hierarchy(type).flatMap(each -> Stream.of(each.getDeclaredFields()));
+                Stream<Field> nested = Stream.of(type.getDeclaredClasses()).flatMap(each -> Stream.of(each.getDeclaredFields()));
+                if (!Stream.concat(own, nested.filter(field -> Modifier.isStatic(field.getModifiers()))).allMatch(Property::isConstant)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (LinkageError missingType) {
+            return false;
+        }
+    }
+
+    private static boolean isConstant(Field field) {
+        Class<?> type = field.getType();
+        boolean isValue = type.isPrimitive() || type.isEnum() || type.getName().matches("java\\.(lang\\.String|time\\..*|util\\.regex\\.Pattern)|.*\\.Logger");
+        return field.isSynthetic() || isValue && Modifier.isFinal(field.getModifiers());
     }
 
     /** A method that returned false would seem to hold, so it must return nothing. */

@@ -20,6 +20,11 @@ class CheckerTest {
     }
 
     @Test
+    void aPropertyAmongConstantsIsStateless() throws IOException {
+        assertLinesMatch(Arrays.asList("zoobreak-checker 1", "always holds stateless", "ready"), converse("example.Constants"));
+    }
+
+    @Test
     void aFailedAssertionHasOnlyTheUsersFrames() throws IOException {
         assertLinesMatch(Arrays.asList(">> 3 >>", "children /shards",
             "fail expected:%20<8>%20but%20was:%20<0> example.Samples\\$Outer.counts Samples.java \\d+"),
