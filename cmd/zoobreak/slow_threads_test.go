@@ -3,6 +3,7 @@ package main_test
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -58,10 +59,45 @@ func TestSlowThreadsInJava(t *testing.T) {
 	require.Contains(t, r.out, "at Gate.java:13 Gate.pass", "the plan survives an edit")
 }
 
+// A worker remembers the points of an archived jar, and the new process that replays a finding does not. A signed jar is not archived.
+func TestSlowThreadsInJars(t *testing.T) {
+	l := enterRaces(t, "/usr/bin/javac", "java", "-cp", "gate.jar", "Gate")
+	if l == nil {
+		return
+	}
+	const store = " -keystore keys -storepass example "
+	for _, build := range []string{
+		"javac -d classes Gate.java && jar cf gate.jar -C classes .",
+		"keytool -genkeypair -keyalg EC -alias a -dname CN=a" + store + "&& jarsigner" + store + "gate.jar a",
+	} {
+		l.shell("rm -rf zoobreak-out; " + build)
+		report := l.huntRace(1, "--seeds=1..20", "--with=threads")
+		require.Regexp(t, `(?s)enters a monitor.*at Gate.java:12 Gate.pass.*deterministic, replayed 1 of 1`, report, build)
+	}
+}
+
 // Event.set wakes its waiter twice, the second time by releasing its lock. It must be late at both.
 func TestSlowThreadsInPython(t *testing.T) {
 	if l := enterRaces(t, "/usr/bin/python3", "python3", "reply.py"); l != nil {
 		require.Regexp(t, `thread #\d+ of client A waits .*\s+at reply.py:11 work\s+meanwhile thread main is woken`, l.findsRace(2))
+	}
+}
+
+func TestAThreadOfPythonIsLateWhileItPrints(t *testing.T) {
+	if l := enterRaces(t, "/usr/bin/python3", "python3", "listing.py"); l != nil {
+		require.Contains(t, l.findsRace(1), "at listing.py:12")
+	}
+}
+
+func TestSlowThreadsInAServer(t *testing.T) {
+	const file = "{with: [threads], faults: {max: 0}, probe: 'true', roles: [{name: s, server: true, command: 'sleep 3; ./reply; exec sleep 999'}]}"
+	if l := enterRaces(t, "/usr/bin/gcc"); l != nil {
+		l.shell(`gcc -pthread -o reply reply.c; echo "` + file + `" >server.yaml`)
+		hunt := exec.Command(binary, "hunt", "server.yaml", "--workers=1", "--seeds=1..20")
+		hunt.Dir = l.dir
+		r := run(t, hunt)
+		require.Equal(t, 1, r.code, r.out+r.err)
+		require.Contains(t, r.out, "(slowthread) <- fault 1 of 1")
 	}
 }
 

@@ -255,6 +255,9 @@ const mostFaults = 100
 
 // unknown finds names that nobody has.
 func (f *File) unknown(base *scenarios.Scenario) (path string, err error) {
+	if i := slices.Index(f.Faults.Kinds, fault.SlowThread); i >= 0 {
+		return fmt.Sprintf("faults.kinds[%d]", i), fmt.Errorf("%q cannot be listed here; write with: [threads]", fault.SlowThread)
+	}
 	for _, l := range []struct {
 		path         string
 		names, known []string

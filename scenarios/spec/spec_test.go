@@ -135,6 +135,7 @@ func TestReadSaysWhatIsWrongAndWhere(t *testing.T) {
 		{`"like": "recipe-lock"`, `"like": "recipe-clock"`, `line 4, like: no built-in scenario is called "recipe-clock"; `, false},
 		{`"name": "snapshots"`, `"name": "Snap shots"`, `line 3, name: "Snap shots" is not a valid name`, false},
 		{`"name": "snapshots"`, `"name": "servers"`, `line 3, name: "servers" is the name of a built-in scenario`, true},
+		{`"kill"]`, `"slowthread"]`, `line 9, faults.kinds[1]: "slowthread" cannot be listed here; write with: [threads]`, false},
 		{`"kill"]`, `"kil"]`, `line 9, faults.kinds[1]: "kil" is not among kill, restart, `, false},
 		{`"max": 3`, `"max": 3, "events": ["x"]`, `line 10, faults.events[0]: "x" is not among acquire, `, false},
 		{`"java"`, `"jaba"`, `line 7, policies[0]: "jaba" is not among default, java, `, false},

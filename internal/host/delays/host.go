@@ -31,7 +31,7 @@ type Host struct {
 	// Explains says that the run is for a report, which wants to know what other threads did during a delay.
 	Explains bool
 
-	points map[string]*visits
+	points map[Point]*visits
 	recent []period // the delays of the last second
 }
 
@@ -90,18 +90,21 @@ func (h *Host) Reach(p Point, now clock.Instant) (d Delay, more bool) {
 	return d, more || h.Explains && v.count < MaxVisits
 }
 
+// Matters reports whether the visits of a point can have any effect.
+func (h *Host) Matters(p Point) bool { return h.Explains || len(h.visitsOf(p).coming) > 0 }
+
 func (h *Host) visitsOf(p Point) *visits {
-	if v := h.points[p.Name]; v != nil {
+	if v := h.points[p]; v != nil {
 		return v
 	}
 	if h.points == nil {
-		h.points = map[string]*visits{}
+		h.points = map[Point]*visits{}
 	}
 	v := &visits{}
 	for _, i := range h.Faults {
 		v.coming = append(v.coming, draw(h.Key, h.World.Ledger()[i], i, p)...)
 	}
-	h.points[p.Name] = v
+	h.points[p] = v
 	return v
 }
 

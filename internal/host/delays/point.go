@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Point is a place at which a thread can be delayed. Places with one name share their count of visits.
+// Point is a place at which a thread can be delayed. Places with one name and weight share their count of visits.
 type Point struct {
 	Name   string
 	Weight Weight

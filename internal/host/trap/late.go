@@ -58,7 +58,7 @@ func (t *thread) wakesLate(r result) bool {
 	}
 	t.late.wakeUps++
 	p := f.AtWakeUp(t.stopped(), t.shownName(), action)
-	f.Hook(t.stopped(), t.MapCode)
+	f.Hook(t.stopped(), t.MapCode, t.host.guest.config.Delays.Matters)
 	if isLate, _ := t.visit(p, nil); !isLate {
 		return false
 	}
@@ -73,7 +73,9 @@ func (t *thread) wakeUp(l lateness, r result) (_ recorded.Action, isPoint bool) 
 	if l.hasSlept || !l.hasRun {
 		return recorded.Woken, true
 	}
-	return recorded.Waking, r > 0 && t.mayWake()
+	// Python has no points in its code, and a line of its log is often where a thread gives up the interpreter lock.
+	logs := t.Number == syscall.SYS_WRITE && t.process.points.IsPython()
+	return recorded.Waking, r > 0 && (logs || t.mayWake())
 }
 
 // holdsInterpreter reports whether a delay would stop all threads of a Python. The thread then waits only until another has

@@ -21,10 +21,13 @@ var slowThreads = &Pattern{
 	Draw:      delayThreads,
 }
 
+// Without other kinds, the first run is that run already.
+var needsOtherKinds = Need{"", func(s *System) bool { return !s.Gate.Listed || len(s.Gate.Kinds) > 0 }}
+
 var onlyThreads = &Pattern{
 	Name:      "only-threads",
 	Summary:   "The same in a run without other faults, where no reconnect keeps a rival away.",
-	Needs:     []Need{needsThreads, needsFaults},
+	Needs:     []Need{needsThreads, needsFaults, needsOtherKinds},
 	Share:     always,
 	Requested: true,
 	Draw:      delayThreads,

@@ -2,8 +2,10 @@ package hotspot
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"regexp"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )
@@ -19,7 +21,7 @@ const HookOperation = 0x7a63
 // Silence is the result after which an instruction makes no more calls.
 const Silence = 1
 
-// The memory of the hooks has their code, and then a byte for each instruction, by the low half of its address. Only a few
+// The memory of the hooks has their code, and then a byte for each instruction: see flagOf. Only a few
 // hundred of its pages are ever touched.
 const (
 	HookAddress = 0x6e00_0000_0000
@@ -114,9 +116,38 @@ func (v *VM) Hook() {
 	}
 }
 
-// SilenceMethod silences all instructions of a method.
-func (v *VM) SilenceMethod(address uint64) {
-	m := v.method(address)
-	from := uint64(uint32(m.code))
-	v.Write(silenced+from, bytes.Repeat([]byte{Silence}, int(min(m.size, 1<<32-from))))
+// Range is a part of the bytecode.
+type Range struct{ Start, Size uint64 }
+
+// Range returns all instructions of the method.
+func (c *Code) Range() Range { return Range{c.method.code, c.method.size} }
+
+// flagOf returns the address of the byte that silences an instruction. Bit 46 is set wherever the kernel has chosen the address,
+// so code in an Archive shares its bytes with no other.
+func flagOf(instruction uint64) uint64 {
+	return silenced + (instruction&(1<<31-1) | instruction>>46&1<<31)
+}
+
+// Silence silences all instructions in a range.
+func (v *VM) Silence(r Range) {
+	from := flagOf(r.Start)
+	v.Write(from, bytes.Repeat([]byte{Silence}, int(min(r.Size, 1<<31-r.Start&(1<<31-1)))))
+}
+
+// SilenceAtStart silences ranges of the Archive with few writes. It must come just after Hook, because it also clears the bytes between them.
+func (v *VM) SilenceAtStart(all []Range) {
+	const page = 4096
+	slices.SortFunc(all, func(a, b Range) int { return cmp.Compare(a.Start, b.Start) })
+	var flags []byte
+	for len(all) > 0 {
+		start := all[0].Start
+		for flags = flags[:0]; len(all) > 0 && all[0].Start < start+uint64(len(flags))+page; all = all[1:] {
+			from, to := int(all[0].Start-start), int(all[0].Start-start+all[0].Size)
+			flags = append(flags, make([]byte, max(0, to-len(flags)))...)
+			for i := from; i < to; i++ {
+				flags[i] = Silence
+			}
+		}
+		v.Write(flagOf(start), flags)
+	}
 }

@@ -40,6 +40,9 @@ func (v *VM) hookCode() *hookCode {
 	c.add(0x75, 3, 0x41, 0xff, 0xe2)              // if equal, jmp r10
 
 	c.add(0x45, 0x89, 0xeb)                     // mov r11d, r13d
+	c.add(0x41, 0xd1, 0xe3)                     // shl r11d, 1
+	c.add(0x49, 0x0f, 0xba, 0xe5, 46)           // bt r13, 46
+	c.add(0x41, 0xd1, 0xdb)                     // rcr r11d, 1
 	c.addRelative(silencedAt, 0x4c, 0x03, 0x1d) // add r11, [silencedAt]
 	c.add(0x41, 0x80, 0x3b, 0)                  // cmp byte [r11], 0
 	c.add(0x74, 3, 0x41, 0xff, 0xe2)            // unless equal, jmp r10

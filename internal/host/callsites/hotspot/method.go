@@ -24,6 +24,13 @@ type method struct {
 const noBytecode = ^uint64(0)
 
 func (v *VM) method(address uint64) *method {
+	if v.Archive.Has(address) {
+		return v.archivedMethod(address)
+	}
+	return v.readMethod(address)
+}
+
+func (v *VM) readMethod(address uint64) *method {
 	const isStatic, hasLineTable = 8, 1
 	constant := v.pointer(address, "Method._constMethod")
 	pool := v.pointer(constant, "ConstMethod._constants")

@@ -9,6 +9,7 @@ import (
 // VM is one JVM.
 type VM struct {
 	*remote.Memory
+	Archive *Archive
 	// fields has an offset, or the address of a static field, for each "Type._field", and a size for each "Type".
 	fields map[string]uint64
 
@@ -32,7 +33,7 @@ func Attach(m *remote.Memory, maps string) *VM {
 	}
 	v := &VM{
 		Memory: m, fields: map[string]uint64{}, methods: map[uint64]*method{}, classes: map[uint64]bool{}, offsets: map[fieldKey]uint64{},
-		members: map[reference]Member{}, declarations: map[uint64]map[declaration]uint64{},
+		members: map[reference]Member{}, declarations: map[uint64]map[declaration]uint64{}, Archive: archiveIn(maps),
 	}
 	v.readTables(func(name string) uint64 { return m.U64(library.Symbols["gHotSpotVM"+name]) })
 	return v

@@ -25,8 +25,7 @@ type Finder struct {
 
 	runsJava, isHooked bool
 
-	functions    map[[2]string]function // by file and name
-	classes      map[string]bool        // see hasPoints
+	classes      map[string]bool // see hasPoints
 	methods      map[uint64]*hotspot.Code
 	instructions map[[2]uint64]Point // by method and address
 }
@@ -49,9 +48,7 @@ func (in function) point(action recorded.Action, subject string) Point {
 
 // New takes a process that has several threads, and so has loaded its runtime.
 func New(executable string, t processes.Thread) *Finder {
-	f := &Finder{
-		functions: map[[2]string]function{}, classes: map[string]bool{}, methods: map[uint64]*hotspot.Code{}, instructions: map[[2]uint64]Point{},
-	}
+	f := &Finder{classes: map[string]bool{}, methods: map[uint64]*hotspot.Code{}, instructions: map[[2]uint64]Point{}}
 	if path.Base(executable) == "java" {
 		f.Problem = f.memory.Visit(t.Memory, func() {
 			f.vm = hotspot.Attach(&f.memory, string(t.Maps()))
@@ -68,12 +65,12 @@ func New(executable string, t processes.Thread) *Finder {
 // try reads what only gives better names.
 func (f *Finder) try(t processes.Thread, read func()) { _ = f.memory.Visit(t.Memory, read) }
 
-func (f *Finder) functionOf(s history.Site) function {
-	key := [2]string{s.File, s.Function}
-	if _, known := f.functions[key]; !known {
-		f.functions[key] = function{processes.ShortName(s), weightOf(s)}
-	}
-	return f.functions[key]
+// functions has the results of functionOf, which each run needs again.
+var functions remote.Memo[history.Site, function]
+
+func functionOf(s history.Site) function {
+	s.Line = 0
+	return functions.Get(s, func() function { return function{processes.ShortName(s), weightOf(s)} })
 }
 
 // IsPython reports whether the process is a CPython that can be read.
@@ -96,22 +93,22 @@ func (f *Finder) AtWakeUp(t processes.Thread, thread string, action recorded.Act
 		return Point{}
 	}
 	f.runsJava = f.vm != nil
-	i := f.heaviest(stack)
+	i := heaviest(stack)
 	if i < 0 {
 		return function{thread, delays.OfRecipe}.point(action, "")
 	}
 	called := ""
 	if i > 0 {
-		called = f.functionOf(stack[i-1].Site).name
+		called = functionOf(stack[i-1].Site).name
 	}
-	return f.functionOf(stack[i].Site).point(action, called)
+	return functionOf(stack[i].Site).point(action, called)
 }
 
 // heaviest returns the index of the program's innermost frame of the greatest weight, or -1.
-func (f *Finder) heaviest(stack []remote.Frame) int {
+func heaviest(stack []remote.Frame) int {
 	best := -1
 	for i, in := range stack {
-		if isOfProgram(in.Site) && (best < 0 || f.functionOf(in.Site).weight > f.functionOf(stack[best].Site).weight) {
+		if isOfProgram(in.Site) && (best < 0 || functionOf(in.Site).weight > functionOf(stack[best].Site).weight) {
 			best = i
 		}
 	}
@@ -119,7 +116,8 @@ func (f *Finder) heaviest(stack []remote.Frame) int {
 }
 
 // Hook gives a JVM the points in its code, once a wake-up has shown that it runs any. Allocate maps executable memory.
-func (f *Finder) Hook(t processes.Thread, allocate func(address, size uint64) bool) {
+// Matters reports whether the run needs the visits of a point.
+func (f *Finder) Hook(t processes.Thread, allocate func(address, size uint64) bool, matters func(delays.Point) bool) {
 	if !f.runsJava || f.isHooked {
 		return
 	}
@@ -129,6 +127,7 @@ func (f *Finder) Hook(t processes.Thread, allocate func(address, size uint64) bo
 			remote.Fail("it cannot reserve 4 GiB of addresses")
 		}
 		f.vm.Hook()
+		f.vm.SilenceAtStart(f.idleCode(matters))
 	})
 }
 
@@ -141,24 +140,27 @@ func (f *Finder) AtHook(t processes.Thread, s hotspot.Stop) Point {
 	key := [2]uint64{s.Method, s.Instruction}
 	p, known := f.instructions[key]
 	if !known {
-		f.Problem = cmp.Or(f.Problem, f.memory.Visit(t.Memory, func() { p = f.decode(s) }))
+		f.Problem = cmp.Or(f.Problem, f.memory.Visit(t.Memory, func() { p = f.decodeOnce(s) }))
 		f.instructions[key] = p
 	}
 	return p
 }
 
-func (f *Finder) decode(s hotspot.Stop) Point {
+func (f *Finder) decode(s hotspot.Stop) decoded {
 	code := f.methods[s.Method]
 	if code == nil || !code.Has(s.Instruction) {
 		code = f.vm.CodeOf(s.Method)
 		f.methods[s.Method] = code
 	}
-	method := f.functionOf(code.Site)
+	method := functionOf(code.Site)
 	if method.weight == 0 {
-		f.vm.SilenceMethod(s.Method)
-		return Point{}
+		f.vm.Silence(code.Range())
+		return decoded{code: code.Range()}
 	}
-	in := f.vm.Decode(code, s.Instruction)
+	return decoded{f.pointOf(f.vm.Decode(code, s.Instruction), method), hotspot.Range{Start: s.Instruction, Size: 1}}
+}
+
+func (f *Finder) pointOf(in hotspot.Instruction, method function) Point {
 	method.weight = f.weigh(in, method.weight)
 	if method.weight == 0 {
 		return Point{}
@@ -175,11 +177,11 @@ func (f *Finder) Describe(t processes.Thread, name string, p Point, stop *hotspo
 	f.try(t, func() {
 		switch {
 		case stop != nil:
-			d.Lines = f.linesOf(f.vm.StackAt(*stop))
+			d.Lines = linesOf(f.vm.StackAt(*stop))
 		case f.vm != nil:
-			d.Lines = f.linesOf(f.vm.Stack(t.Thread))
+			d.Lines = linesOf(f.vm.Stack(t.Thread))
 		case f.python != nil:
-			d.Lines = f.linesOf(f.python.Stack(t.Thread))
+			d.Lines = linesOf(f.python.Stack(t.Thread))
 		}
 		if f.vm != nil {
 			d.Name = cmp.Or(f.vm.ThreadName(t.ID), name)
@@ -189,10 +191,10 @@ func (f *Finder) Describe(t processes.Thread, name string, p Point, stop *hotspo
 }
 
 // linesOf returns the value of recorded.Thread.Lines: each frame that is closer to the user than those that it has called.
-func (f *Finder) linesOf(stack []remote.Frame) (lines []recorded.Line) {
+func linesOf(stack []remote.Frame) (lines []recorded.Line) {
 	var weight delays.Weight
 	for _, frame := range stack {
-		if in := f.functionOf(frame.Site); in.weight > weight && !strings.Contains(frame.Function, ".access$") {
+		if in := functionOf(frame.Site); in.weight > weight && !strings.Contains(frame.Function, ".access$") {
 			lines, weight = append(lines, recorded.Line{File: path.Base(frame.File), Number: frame.Line, Function: in.name}), in.weight
 		}
 	}

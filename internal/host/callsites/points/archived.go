@@ -1,0 +1,40 @@
+package points
+
+import (
+	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
+)
+
+// decoded is a point with the code that it stands for: its instruction, or all of a method that has no points.
+type decoded struct {
+	Point
+	code hotspot.Range
+}
+
+// archived has what earlier runs have decoded in a class-data archive, by instruction. A later run silences the points without a
+// delay before it reaches them. Such a visit has no effect, so the run is the same whatever is known.
+type archived = remote.Memo[uint64, decoded]
+
+var archives remote.Memo[*hotspot.Archive, *archived]
+
+func (f *Finder) archived() *archived {
+	return archives.Get(f.vm.Archive, func() *archived { return &archived{} })
+}
+
+// idleCode returns the known code whose visits do not matter.
+func (f *Finder) idleCode(matters func(delays.Point) bool) (all []hotspot.Range) {
+	for _, d := range f.archived().All() { //tidy:order-free SilenceAtStart sorts them
+		if d.Weight == 0 || !matters(d.Point.Point) {
+			all = append(all, d.code)
+		}
+	}
+	return all
+}
+
+func (f *Finder) decodeOnce(s hotspot.Stop) Point {
+	if !f.vm.Archive.Has(s.Instruction) {
+		return f.decode(s).Point
+	}
+	return f.archived().Get(s.Instruction, func() decoded { return f.decode(s) }).Point
+}
