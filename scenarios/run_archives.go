@@ -3,9 +3,12 @@ package scenarios
 import (
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -37,9 +40,20 @@ func (s *Scenario) findArchives(p *Plan, ifMissing func(train func())) deploymen
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
 	v := s.newView(p) // an archive has the paths and the times that this plan gives its jars
-	return deployment.PrepareArchives(roles, v, fmt.Sprint(rules.Engine, string(training.Compact())), rules, func(a deployment.Archives) {
-		ifMissing(func() { run(s.forPlan(training), training, Options{}, a, v) })
+	return deployment.PrepareArchives(roles, v, rules, deployment.ArchiveMaker{
+		Training: fmt.Sprint(rules.Engine, string(training.Compact())),
+		Train: func(a deployment.Archives) {
+			ifMissing(func() { run(s.forPlan(training), training, Options{}, a, v) })
+		},
+		DumpModule: func(a *program.Archives) {
+			ifMissing(func() { s.forPlan(training).dumpModule(a, training, v) })
+		},
 	})
+}
+
+func (s *Scenario) dumpModule(a *program.Archives, p *Plan, v *view.View) {
+	scenario, plan := s.forRunner(p, v), p.forRunner(s)
+	_ = a.DumpModule(deployment.Dumper(runner.EmptyWorld(scenario, plan), scenario, plan)) // without its archive a role is only slower
 }
 
 // trainingPlan is that of seed 1, without faults and without a variant. The timing of stored plans depends on the classes that it loads.

@@ -12,6 +12,7 @@ import (
 func (s *Scenario) newView(p *Plan) *view.View {
 	c := view.FromEnvironment()
 	c.Others, c.Date, c.Saved = s.apacheDirs(), p.startDate(), p.Checkout
+	c.EditsKeepPath = p.rules().EditsKeepPath
 	return runner.NewView(s.commandsForRunner(), s.System, p.rules(), c)
 }
 

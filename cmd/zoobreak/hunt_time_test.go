@@ -51,6 +51,17 @@ func TestAHuntStartsItsServersOnceForEachRoot(t *testing.T) {
 	assert.Contains(t, zoobreak("hunt", "idle.yaml", "-v", "--workers", "1", "--seeds", "65..70").out, "1 run started afresh: the worker had no snapshot")
 }
 
+// The first turn of reset-sweep loses each client's first handshake, which is sent in the last instant of the start-up.
+func TestAFaultAtTheFirstRequestNeedsNoSecondStartUp(t *testing.T) {
+	const client = "import os, time, kazoo.client; kazoo.client.KazooClient(os.environ['ZOOKEEPER']).start_async(); time.sleep(999)"
+	if l := enterLibrary(t, []string{"/usr/lib/python3/dist-packages/kazoo"}, "python3", "-c", client); l != nil {
+		out := l.zoobreak("hunt", "-v", "--workers=1", "--clients=1", "--seeds=1..3").out
+		assert.Contains(t, out, "reset-sweep")
+		assert.Contains(t, out, "1 run started afresh: the worker had no snapshot")
+		assert.NotContains(t, out, "differed")
+	}
+}
+
 func TestARunDoesNotWaitForARoleThatIsDownForGood(t *testing.T) {
 	run := runsPlan(t)
 	if run == nil {

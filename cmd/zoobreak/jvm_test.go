@@ -79,6 +79,42 @@ func TestCommandsThatLoadTheSameClassesShareAnArchive(t *testing.T) {
 	require.Len(t, archives, 1)
 }
 
+// moduleScript builds a stand-in for JUnit's launcher, whose argument says which class of its jar it loads.
+const moduleScript = `cat >Launcher.java <<END
+package org.junit;
+public class Launcher {
+    public static void main(String[] args) throws Exception {
+        Class.forName("shop." + args[0]);
+        System.out.println("zoobreak: reachable loaded");
+    }
+}
+END
+echo 'package shop; class Buys { static long big = 1L << 40; static Runnable r = () -> {}; } class Sells {}' >Buys.java
+javac -d classes Launcher.java Buys.java && jar cf shop.jar -C classes shop && rm -r classes/shop`
+
+func TestTheTestsOfAModuleShareOneArchive(t *testing.T) {
+	l := enterLibrary(t, []string{"/usr/bin/javac"})
+	if l == nil {
+		return
+	}
+	l.shell(moduleScript)
+	run := func(test string) string {
+		l.program = []string{"java", "-Xlog:class+load", "-cp", "classes:shop.jar", "org.junit.Launcher", test}
+		return l.outputOfOneRun()
+	}
+	alone := run("Buys")
+	require.Regexp(t, `shop\.Buys\$\$Lambda\S+ source: shared objects file`, alone)
+	l.shell("rm -r cache")
+	require.Contains(t, run("Sells"), "shop.Sells source: shared objects file")
+	require.Equal(t, digestLine.FindString(alone), digestLine.FindString(run("Buys")), "whichever has made the archive")
+
+	l.shell("sed -i s/loaded/edited/ Launcher.java && javac -d classes Launcher.java")
+	require.Contains(t, run("Buys"), "edited")
+	archives, err := filepath.Glob(filepath.Join(l.dir, "cache/zoobreak/java/*.jsa"))
+	require.NoError(t, err)
+	require.Len(t, archives, 1)
+}
+
 func TestScriptsFindAJVMByTheArgumentsThatTheyGaveIt(t *testing.T) {
 	const script = `java -agentlib:jdwp=transport=dt_socket,server=y,address=5005 -version & sleep 2
 echo "it shows $(tr '\0' ' ' </proc/$!/cmdline)"; kill -9 $!; echo zoobreak: reachable end`

@@ -48,6 +48,10 @@ type Rules struct {
 	// JVMOptionsInEnvironment passes our options in JAVA_TOOL_OPTIONS. Only a JVM that is a role's command, or runs in a container,
 	// has a class-data archive, which ends at the first directory of its class path.
 	JVMOptionsInEnvironment bool
+
+	ArchivePerTest    bool // each JUnit test has the class-data archive of a training run of its own
+	EditsKeepPath     bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds
+	TriggersInStartup bool // a request triggers its fault before the start-up ends, and not just after that in the same instant
 	// CollectionsTakeNoTime lets a Java loop that allocates collect garbage any number of times without virtual time passing.
 	CollectionsTakeNoTime bool
 	// ChecksumsIgnored replaces the real paths in a settings file even if the project has a checksum of that file.

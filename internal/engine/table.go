@@ -52,11 +52,15 @@ func For(engine int) Rules {
 		BasicContainers: until(7),
 
 		JVMOptionsInEnvironment: until(9),
-		CollectionsTakeNoTime:   until(9),
-		ChecksumsIgnored:        until(9),
-		EtcdSnapshotsUnsynced:   until(9),
-		UrgentDataUnnoticed:     until(9),
-		RenamesUnnoticed:        until(9),
+
+		ArchivePerTest:        until(10),
+		EditsKeepPath:         until(10),
+		TriggersInStartup:     until(10),
+		CollectionsTakeNoTime: until(9),
+		ChecksumsIgnored:      until(9),
+		EtcdSnapshotsUnsynced: until(9),
+		UrgentDataUnnoticed:   until(9),
+		RenamesUnnoticed:      until(9),
 
 		ClassesBySpelling:  until(8),
 		LostMessagesArrive: until(8),

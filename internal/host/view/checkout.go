@@ -22,7 +22,7 @@ import (
 type checkout struct {
 	shiftDays int
 	date      time.Time            // see Date
-	saved     map[string]savedFile // by simulated path; empty after an edit
+	saved     map[string]savedFile // by simulated path; nil after an edit
 	seen      map[string]*seenFile // likewise
 	missing   map[string]bool      // the real paths that programs have looked for in vain
 }

@@ -33,7 +33,7 @@ func (v *View) setPath(c Config, project string) {
 	switch {
 	case c.Uniform:
 		v.shownPath = standardPath
-	case c.Saved != nil && v.hasCommandsOf(c.Saved):
+	case c.Saved != nil && (v.saved != nil || c.EditsKeepPath) && v.hasCommandsOf(c.Saved):
 		v.shownPath = c.Saved.Path
 	default:
 		v.shownPath = v.simulatedPath(c.Path)

@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // That holds in a new run, in its repetitions at a later date, and in their replays after other files have appeared.
@@ -57,6 +59,17 @@ func TestASavedPathHasOnlyTheDirectoriesThatTheRunUsed(t *testing.T) {
 	assert.Len(t, replay.SearchPath(), len(v.SearchPath()))
 	assert.Empty(t, replay.Link(Commands+"/cc"))
 	assert.Equal(t, top+"/private/other", replay.Link(Commands+"/other"), "an edited program still finds its commands")
+}
+
+func TestAfterAnEditAPlanHasThePathOfNewRuns(t *testing.T) {
+	top := tree(t, "private/other", "project/a")
+	c := Config{Project: top + "/project", Path: top + "/private"}
+	first := New(c)
+	c.Saved = first.Checkout()
+	c.Saved.Files = []recorded.CheckoutFile{{Name: "a", Sum: 1}}
+	assert.Equal(t, first.SearchPath(), New(c).SearchPath())
+	c.EditsKeepPath = true
+	assert.NotContains(t, New(c).SearchPath(), "private")
 }
 
 func TestAFileWithAChecksumIsSealed(t *testing.T) {

@@ -36,6 +36,8 @@ type Config struct {
 
 	Date  time.Time          // at which the run begins
 	Saved *recorded.Checkout // that of a saved plan, or nil
+	// EditsKeepPath shows the saved PATH even if an edit has ruled out an exact replay.
+	EditsKeepPath bool
 	// Uniform gives every project the same name and PATH, and all its files the same time and mode, as engine 8 did.
 	Uniform bool
 	// IgnoresChecksums makes IsSealed false for every file, as it was in engine 9.
@@ -97,7 +99,6 @@ func New(c Config) *View {
 		v.mount(fmt.Sprint(otherDir, i+1), dir)
 	}
 	slices.SortStableFunc(v.moved, func(a, b mapping) int { return len(b.real) - len(a.real) })
-	v.setPath(c, project)
 	if !c.Uniform {
 		v.isReadOnlyCopy = sync.OnceValue(func() bool { return isMostlyReadOnly(project) })
 		v.shiftDays, v.seen = shiftFor(c.Date), map[string]*seenFile{}
@@ -105,6 +106,7 @@ func New(c Config) *View {
 			v.restore(c.Saved)
 		}
 	}
+	v.setPath(c, project)
 	return v
 }
 

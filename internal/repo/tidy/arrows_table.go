@@ -226,6 +226,8 @@ var simulationArrows = []Arrow{
 	{"internal/host/trap", to("internal/host/container"), "executes a container's binaries"},
 	{"internal/host/machine/image", to("internal/host/view"), "shows the project at a fixed path"},
 	{"internal/host/trap", to("internal/host/view"), "translates the paths in output and in calls of execve"},
+	{"internal/host/trap/program", to("internal/host/trap/program/classlist"), "lists the classes of a module's archive"},
+	{"internal/host/trap/program/classlist", nil, "leaf: it reads jars"},
 	{"internal/host/trap/program", to("internal/host/view"), "translates the paths in a command"},
 	{"scenarios/internal/runner", to("internal/host/view"), "gives all hosts of a run one view"},
 	{"scenarios/internal/deployment", to("internal/host/view"), "gives all hosts of a run one view"},

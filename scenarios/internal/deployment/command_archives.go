@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -13,9 +14,10 @@ import (
 
 // Archives are the class-data archives of a scenario's Java programs, by role.
 type Archives struct {
-	ofHosts  map[string]*program.Archives
-	ofImages map[string]*program.ImageArchive
-	former   map[string]*program.Archive // in place of ofHosts, for a plan that passes the JVM's options in a variable
+	ofHosts   map[string]*program.Archives
+	ofModules map[string]*program.Archives // those that need no training run
+	ofImages  map[string]*program.ImageArchive
+	former    map[string]*program.Archive // in place of ofHosts, for a plan that passes the JVM's options in a variable
 	// lists has, by role, the files in which its processes have listed their classes. It is nil except in the training run.
 	lists map[string][]classList
 }
@@ -39,14 +41,25 @@ func JavaRoles(roles []resolved.Role, rules engine.Rules) []resolved.Role {
 	})
 }
 
-// PrepareArchives makes the archives of these Java roles that are missing. Train must run a plan with the archives that it gets,
-// which shows the classes that belong in them. Training identifies that run. The rules are those of the plan that will use them.
-func PrepareArchives(roles []resolved.Role, v *view.View, training string, rules engine.Rules, train func(Archives)) Archives {
+// ArchiveMaker does the work for archives that are missing.
+type ArchiveMaker struct {
+	// Train runs a plan with the archives that it gets, which shows the classes that belong in them. Training identifies that run.
+	Train    func(Archives)
+	Training string
+	// DumpModule makes the archive of a module's tests.
+	DumpModule func(*program.Archives)
+}
+
+// PrepareArchives makes the archives of these Java roles that are missing. The rules are those of the plan that will use them.
+func PrepareArchives(roles []resolved.Role, v *view.View, rules engine.Rules, maker ArchiveMaker) Archives {
 	a := Archives{ofHosts: map[string]*program.Archives{}, ofImages: map[string]*program.ImageArchive{}, former: map[string]*program.Archive{}}
+	a.ofModules = map[string]*program.Archives{}
 	complete := true
 	for _, r := range roles {
 		p, _ := programOf(r, place{instance: 1}, "", v) // JavaRoles has checked it
-		complete = a.add(r.Name, p, training, rules) && complete
+		if rules.ArchivePerTest || !a.addModule(r.Name, p, maker) {
+			complete = a.add(r.Name, p, maker.Training, rules) && complete
+		}
 	}
 	if complete {
 		return a
@@ -58,7 +71,7 @@ func PrepareArchives(roles []resolved.Role, v *view.View, training string, rules
 	}
 	listing := a
 	listing.lists = map[string][]classList{}
-	train(listing)
+	maker.Train(listing)
 	for _, r := range roles {
 		if archives := a.ofHosts[r.Name]; archives != nil && !archives.Exist() {
 			delete(a.ofHosts, r.Name)
@@ -69,6 +82,19 @@ func PrepareArchives(roles []resolved.Role, v *view.View, training string, rules
 		}
 	}
 	return a
+}
+
+// addModule reports whether a role shares the archive of its module, and makes that if it is missing.
+func (a Archives) addModule(role string, p *program.Program, maker ArchiveMaker) bool {
+	shared := program.ModuleArchives(p)
+	if shared == nil {
+		return false
+	}
+	a.ofModules[role] = shared
+	if shared.LacksModule() {
+		maker.DumpModule(shared)
+	}
+	return true
 }
 
 // add finds the archives of a role, and reports whether none is still to be made.
@@ -94,6 +120,10 @@ func (a Archives) add(role string, p *program.Program, training string, rules en
 	return archive == nil || archive.Exists()
 }
 
+func (a Archives) of(role string) *program.Archives {
+	return cmp.Or(a.ofModules[role], a.ofHosts[role])
+}
+
 func (a Archives) contents(role string) (all [][]byte) {
 	for _, list := range a.lists[role] {
 		all = append(all, list.content)
@@ -103,7 +133,7 @@ func (a Archives) contents(role string) (all [][]byte) {
 
 // apply prepares a role's program for the JVMs that it starts: they use their archives, or list their classes.
 func (a Archives) apply(role string, p *program.Program, rules *engine.Rules, isClient bool) {
-	p.Archives, p.IsClient = a.ofHosts[role], isClient
+	p.Archives, p.IsClient = a.of(role), isClient
 	switch archive := a.former[role]; {
 	case a.ofImages[role] != nil && a.lists != nil:
 		a.ofImages[role].Train(p)
@@ -146,8 +176,8 @@ const noArchive history.WarningKind = "no-class-archive"
 
 // warnings names the roles whose archives the JVM has refused to make.
 func (a Archives) warnings() (all []history.Warning) {
-	for _, role := range slices.Sorted(maps.Keys(a.ofHosts)) {
-		for _, reason := range a.ofHosts[role].Failures() {
+	for _, role := range slices.Concat(slices.Sorted(maps.Keys(a.ofHosts)), slices.Sorted(maps.Keys(a.ofModules))) {
+		for _, reason := range a.of(role).Failures() {
 			all = append(all, history.Warning{
 				Kind: noArchive, Subject: role,
 				Message: "a JVM of the role " + role + " has no class-data archive, so each start costs about twice as much: " + reason,

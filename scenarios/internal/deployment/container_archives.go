@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
 // dumpArchives ends a training run. Without its archive a role is only slower.
@@ -43,16 +44,27 @@ func (d *Deployment) dumpArchives() {
 	}
 }
 
+// Dumper returns one for a single archive that needs no training run. The world must be empty. No setting of the test limits
+// its time, because other tests share the result.
+func Dumper(w World, s *resolved.Scenario, p *resolved.Plan) program.Dumper {
+	return func(dump *program.Program, result string) ([]byte, error) {
+		return newEmpty(w, s, p).runAlone(dump, result, 10*time.Minute)
+	}
+}
+
 // runApart implements program.Dumper, with an empty world like this one.
 func (d *Deployment) runApart(p *program.Program, result string) ([]byte, error) {
+	return newEmpty(d.world.Empty(), d.scenario, d.plan).runAlone(p, result, d.policy().Start)
+}
+
+func (d *Deployment) runAlone(p *program.Program, result string, limit time.Duration) ([]byte, error) {
 	const quotedLines = 3
-	apart := newEmpty(d.world.Empty(), d.scenario, d.plan)
-	g := apart.addOperator(apart.addHost(setupHost), "setup")
+	g := d.addOperator(d.addHost(setupHost), "setup")
 	defer g.Close()
 	step := g.RunStep(p)
-	for left := d.policy().Start; left > 0 && step.Exit == nil; left -= time.Second {
-		if err := apart.world.Pass(time.Second); err != nil {
-			return nil, cmp.Or(apart.Err(), err)
+	for left := limit; left > 0 && step.Exit == nil; left -= time.Second {
+		if err := d.world.Pass(time.Second); err != nil {
+			return nil, cmp.Or(d.Err(), err)
 		}
 	}
 	if step.Exit == nil {

@@ -44,12 +44,13 @@ type world struct {
 	probe        *sim.Process
 	writers      writers
 
-	tape        *tape.Session // nil without snapshots
-	firstLeader int           // when the system was ready
-	faultsOver  bool          // the time for faults has passed
-	backingOff  bool          // a connection waits for a delayed retransmission
-	stoppedAt   clock.Instant // when all guest clients were told to stop
-	finished    bool          // it has been judged
+	tape        *tape.Session    // nil without snapshots
+	startup     *startupRequests // nil after the branch
+	firstLeader int              // when the system was ready
+	faultsOver  bool             // the time for faults has passed
+	backingOff  bool             // a connection waits for a delayed retransmission
+	stoppedAt   clock.Instant    // when all guest clients were told to stop
+	finished    bool             // it has been judged
 	lastLook    looks
 
 	accesses  accesses // of programs to the resource outside the service

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -57,6 +58,11 @@ func (d deploymentWorld) HoldAfterPowerLoss(server int, powered func()) {
 
 func (d deploymentWorld) Empty() deployment.World {
 	return deploymentWorld{emptyWorld(*d.w.scenario, d.w.plan)}
+}
+
+// EmptyWorld returns a world of the plan that has no machines.
+func EmptyWorld(s *resolved.Scenario, p *resolved.Plan) deployment.World {
+	return deploymentWorld{emptyWorld(*s, p)}
 }
 
 // guestServer is for a scenario file, in which the built-in servers come first.

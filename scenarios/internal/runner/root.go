@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
@@ -77,6 +78,9 @@ func (w *world) runLateServers(end clock.Instant) (err error) {
 // startAndBranch starts processes, and branches when the start-up of the first is over.
 func (w *world) startAndBranch(end clock.Instant, start func()) error {
 	startupEnded := w.deployment.WatchStartup()
+	if !w.plan.Rules.TriggersInStartup {
+		w.startup = &startupRequests{ended: startupEnded}
+	}
 	latest, err := min(end, w.now().Add(time.Duration(w.plan.Root.Clients))), w.advance(start, 0)
 	for err == nil && w.now() < latest && !startupEnded() {
 		err = w.pass(min(w.sim.Kernel.Next(), latest).Sub(w.now()))
@@ -127,7 +131,29 @@ func (w *world) branch() error {
 	for _, h := range w.delays {
 		h.Held = false
 	}
+	if held := w.startup; held != nil {
+		w.startup = nil
+		for _, client := range held.clients {
+			w.requested(client)
+		}
+	}
 	return nil
+}
+
+// startupRequests are those of the start-up's last instant. Their faults wait for the branch, which comes in the same instant.
+// Otherwise a plan that loses the first handshake could not use the snapshot.
+type startupRequests struct {
+	ended   func() bool
+	clients []int
+}
+
+// requested counts a request for the faults that wait for one.
+func (w *world) requested(client int) {
+	if w.startup != nil && w.startup.ended() {
+		w.startup.clients = append(w.startup.clients, client)
+		return
+	}
+	w.sim.ClientDid(client, fault.OnRequest)
 }
 
 // errSnapshot ends a run that must be repeated without its snapshot.

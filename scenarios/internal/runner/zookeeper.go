@@ -18,7 +18,7 @@ func (c requestCounter) Sent(at clock.Instant, b []byte) {
 	before := len(c.w.log.Ops)
 	c.Tap.Sent(at, b)
 	for _, op := range c.w.log.Ops[before:] {
-		c.w.sim.ClientDid(op.Client, fault.OnRequest)
+		c.w.requested(op.Client)
 		switch op.Name {
 		case wire.OpAuth.String(), wire.OpSASL.String():
 			c.w.sim.ClientDid(op.Client, fault.OnAuthenticating)

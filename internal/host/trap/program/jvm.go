@@ -96,6 +96,7 @@ type commandLine struct {
 	classPathAt int // the index of the argument that is the class path or the jar to run, or 0
 	runsJar     bool
 	hasMain     bool
+	main        string // the class or the jar
 }
 
 func parseCommandLine(args []string) (c commandLine) {
@@ -112,7 +113,7 @@ func parseCommandLine(args []string) (c commandLine) {
 		case strings.HasPrefix(arg, "-") || strings.HasPrefix(arg, "@"):
 			c.options = append(c.options, arg)
 		default:
-			c.hasMain = true
+			c.hasMain, c.main = true, arg
 			if c.runsJar {
 				c.classPathAt = i
 			}

@@ -20,8 +20,7 @@ import (
 // Only a run shows which JVMs a script starts, so a training run writes an index of them. An archive changes what a seed does.
 // So all are made before the first run, and their names cover everything that their content depends on.
 //
-// Commands whose training runs load the same classes share one archive. Sharing it among all commands with the same jars would
-// need all classes of those, and none of the lambdas that only a run shows. A start would then cost half as much again.
+// Commands whose training runs load the same classes share one archive. So do the tests of a module: see ModuleArchives.
 type Archives struct {
 	program *Program
 	dir     string // the cache
@@ -31,6 +30,8 @@ type Archives struct {
 	ready []archive
 	// lists has the names of the files in which the JVMs of the training run list their classes, by their place in the index.
 	lists map[int][]string
+	// module is the JVM of ModuleArchives, or nil.
+	module *JVM
 }
 
 type archiveIndex struct {
@@ -144,10 +145,13 @@ type sharing struct {
 	unlisted  []string
 }
 
-func (a *Archives) share(j *JVM) sharing {
-	jvm := indexedJVM{Java: j.Path, classPath: classPathOf(j)}
+func indexedOf(j *JVM, isDirectory func(string) bool) indexedJVM {
 	c := parseCommandLine(j.Args)
-	jvm.Extensible = c.classPathAt > 0 && !c.runsJar
+	return indexedJVM{Java: j.Path, Extensible: c.classPathAt > 0 && !c.runsJar, classPath: classPathOf(j, isDirectory)}
+}
+
+func (a *Archives) share(j *JVM) sharing {
+	jvm := indexedOf(j, j.Host.IsDirectory)
 	i := slices.IndexFunc(a.index.JVMs, jvm.equal)
 	if a.lists != nil {
 		if i < 0 {

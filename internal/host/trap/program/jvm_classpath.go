@@ -24,10 +24,10 @@ type classPath struct {
 }
 
 // classPathOf reads the class path of a JVM. An empty entry means the working directory.
-func classPathOf(j *JVM) classPath {
+func classPathOf(j *JVM, isDirectory func(string) bool) classPath {
 	c := classPath{WorkDir: j.WorkDir, Entries: filepath.SplitList(j.userClassPath())}
 	for _, entry := range c.Entries {
-		if j.Host.IsDirectory(c.absolute(entry)) {
+		if isDirectory(c.absolute(entry)) {
 			c.Directories = append(c.Directories, entry)
 		}
 	}

@@ -1,0 +1,47 @@
+package classlist
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// classThatUses returns the beginning of a class file that names one class.
+func classThatUses(name string) []byte {
+	return append([]byte{0xca, 0xfe, 0xba, 0xbe, 0, 0, 0, 52, 0, 3, tagClass, 0, 2, tagText, 0, byte(len(name))}, name...)
+}
+
+func TestAListHasTheBulkyClassesThatOtherLibrariesReach(t *testing.T) {
+	jar, err := os.Create(filepath.Join(t.TempDir(), "a.jar"))
+	require.NoError(t, err)
+	defer jar.Close()
+	w := zip.NewWriter(jar)
+	for name, used := range map[string]string{
+		"shop/Cart": "io/netty/Near", "io/netty/Near": "io/netty/Far", "org/apache/zookeeper/Client": "io/netty/Unused", "io/netty/Unused": "", "shop/a b": "",
+	} {
+		f, err := w.Create(name + ".class")
+		require.NoError(t, err)
+		_, err = f.Write(classThatUses(used))
+		require.NoError(t, err)
+	}
+	require.NoError(t, w.Close())
+
+	list := string(Of(JDK{11, []byte("# a comment\njava/lang/Object id: 0\n")}, []string{jar.Name(), "missing.jar"}))
+	require.Subset(t, strings.Split(list, "\n"), []string{"java/lang/Object", "sun/nio/ch/SocketChannelImpl", "shop/Cart", "io/netty/Far", "org/apache/zookeeper/Client"})
+	require.NotRegexp(t, `Unused|[ @#]`, list)
+	require.Contains(t, string(Of(JDK{Version: 17}, nil)), "\n@lambda-proxy java/")
+}
+
+func TestADamagedClassNamesNoMoreThanAWholeOne(t *testing.T) {
+	whole := classThatUses("a/B")
+	for i := range whole {
+		require.LessOrEqual(t, len(parse(whole[:i]).uses), 1)
+		damaged := classThatUses("a/B")
+		damaged[i] = 0xff
+		require.Empty(t, parse(damaged).lambdas)
+	}
+}
