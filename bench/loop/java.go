@@ -52,9 +52,13 @@ func (p *javaProject) compile(output string, args ...string) error {
 
 // test runs the test with JUnit's console launcher, and with only a loopback network.
 func (p *javaProject) test(exit int, options ...string) (sample, error) {
+	return p.testClass("TasksTest", exit, options...)
+}
+
+func (p *javaProject) testClass(class string, exit int, options ...string) (sample, error) {
 	env := []string{"XDG_CACHE_HOME=" + filepath.Join(p.checkout.module, "cache"), "ZOOBREAK_BINARY=" + p.checkout.binary(zoobreak), "ZOOBREAK_WORKERS=1"}
 	offline := []string{"unshare", "-rn", "sh", "-c", `ip link set lo up && exec "$@"`, "sh"}
-	launcher := []string{"-XX:TieredStopAtLevel=1", "-cp", p.classPath, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", "TasksTest"}
+	launcher := []string{"-XX:TieredStopAtLevel=1", "-cp", p.classPath, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", class}
 	return command{dir: p.dir, env: env, exit: exit}.run(slices.Concat(offline, []string{"java"}, options, launcher)...)
 }
 

@@ -16,7 +16,7 @@ import (
 var (
 	beforeFlag = flag.String("before", "", "the `directory` of the older checkout, or a commit; both sides run its recipes")
 	afterFlag  = flag.String("after", "..", "the `directory` of the newer checkout")
-	rowsFlag   = flag.String("rows", "lock,mistakes,redis,java,passing,correct,build", "what to measure")
+	rowsFlag   = flag.String("rows", "lock,mistakes,redis,java,curator,passing,correct,build", "what to measure")
 	onlyFlag   = flag.String("only", "", "measure only the cases whose names match this regular `expression`")
 	nameFlag   = flag.String("name", "orders", "the name of the recipes' subtests, which decides what their seeds draw")
 	seedsFlag  = flag.Int("seeds", 200, "how many seeds each correct recipe passes")
@@ -118,7 +118,7 @@ func (c *comparison) compare(r row) error {
 			c.differing = append(c.differing, m.name)
 			log.Printf("%s, before:\n%s\nafter:\n%s", m.name, before.output, after.output)
 		}
-		if before.Plan != nil {
+		if before.Plan != nil && after.Plan != nil {
 			sizes = fmt.Sprintf("%v, then %v", before.Plan, after.Plan)
 			plans++
 			if after.Plan.exceeds(before.Plan) {

@@ -16,9 +16,6 @@ import (
 // shortSeeds is how many seeds go test -short runs.
 const shortSeeds = 20
 
-// fewFaults is the most that a well-shrunk plan has.
-const fewFaults = 3
-
 func main() {
 	names := flag.String("names", "orders,billing,search", "the names of subtests; each draws other plans from the same seeds")
 	only := flag.String("mistakes", "", "hunt only the mistakes that match this regular expression")
@@ -76,7 +73,7 @@ func measure(columns []*hunter, mistakes []coord.Mistake) error {
 				continue
 			}
 			fmt.Printf(" %s |", h.cell(f))
-			if len(f.Plan.Faults) <= fewFaults {
+			if len(f.Plan.Faults) <= 1 {
 				small[i]++
 			}
 			rules = append(rules, f.Rule)
@@ -95,7 +92,7 @@ func measure(columns []*hunter, mistakes []coord.Mistake) error {
 	fmt.Println(" |")
 	fmt.Printf("\nOf %d mistakes, the first %d seeds found %v, and all seeds %v.\n", len(mistakes), shortSeeds, early, found)
 	if columns[0].shrinks {
-		fmt.Printf("Of those, %v were shrunk to at most %d faults. The correct forms pass every shrunk plan.\n", small, fewFaults)
+		fmt.Printf("Of those, %v were shrunk to at most one fault. The correct forms pass every shrunk plan.\n", small)
 	}
 	return nil
 }
