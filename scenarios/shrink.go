@@ -102,6 +102,7 @@ type shrinker struct {
 	successes int
 	quick     bool                       // see ShrinkQuickly
 	passing   map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
+	passed    *Plan                      // the candidate of the last try, if that ran it and it did not fail
 
 	limits     *limits
 	lengthened bool // they have given a candidate its duration back
@@ -109,6 +110,7 @@ type shrinker struct {
 
 // try runs a changed copy of the best plan and keeps it if it fails as well. Neither the best plan nor one that has passed is run again.
 func (s *shrinker) try(change func(*Plan)) bool {
+	s.passed = nil
 	if s.left == 0 {
 		return false
 	}
@@ -131,7 +133,7 @@ func (s *shrinker) try(change func(*Plan)) bool {
 		if s.passing == nil {
 			s.passing = map[[sha256.Size]byte]bool{}
 		}
-		s.passing[hash] = true
+		s.passing[hash], s.passed = true, &c
 		return false
 	}
 	s.best = &c

@@ -25,14 +25,16 @@ func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int
 	s.cheapClients()
 	s.blocks()
 	s.ops()
-	s.servers()
-	if s.best.isCheapIfShort() {
+	if !s.best.sharesJVMs() {
+		s.servers()
+	}
+	if s.best.isCheapIfShort() && !s.limits.needsClients(s.best) {
 		s.ownClients()
 	}
 	for s.mayDependOnTiming() && (s.advances(s.faults) || s.advances(s.retime)) {
 		s.cheapClients()
 	}
-	if s.best.isCheapIfShort() {
+	if s.best.isCheapIfShort() && !s.limits.needsClients(s.best) {
 		for s.advances(s.retimeClients) {
 		}
 	}
@@ -46,9 +48,19 @@ func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int
 // cheapClients makes clients idle, unless they are JVMs of a shared start-up. Each such try needs a new start-up, and a saved
 // plan without them would need its own in every later test.
 func (s *shrinker) cheapClients() {
-	if p := s.best; !p.LeanJVM || p.Root == nil || p.Root.Clients == 0 {
+	if !s.best.sharesJVMs() && (len(s.best.Ops) > 0 || !s.limits.needsClients(s.best)) {
 		s.clients()
 	}
+}
+
+// sharesJVMs reports whether the clients are JVMs of a shared start-up.
+func (p *Plan) sharesJVMs() bool { return p.LeanJVM && p.Root != nil && p.Root.Clients > 0 }
+
+// runsInFull reports whether each candidate costs about as much as a seed: its clients bring their own load, and they are real
+// programs or are owed their time or their peers.
+func (s *shrinker) runsInFull() bool {
+	p, l := s.best, s.limits
+	return len(p.Ops) == 0 && !p.GuestServers && (p.Root != nil || l != nil && (l.keep.Clients || l.needsDuration(p)))
 }
 
 // isCheapIfShort reports whether the cost of a run is that of clients that loop, and not that of starting real programs.
@@ -107,11 +119,15 @@ func (s *shrinker) retimeClients() {
 // retime tries no fault, and then each one alone, under other timings. Several faults that all seem to be needed often only
 // decide a race.
 func (s *shrinker) retime() {
-	if s.lucky(fewNoises, func(p *Plan) { p.Faults = p.Faults[:0] }) || len(s.best.Faults) == 1 {
+	noises := uint64(fewNoises)
+	if s.runsInFull() {
+		noises = 1
+	}
+	if s.lucky(noises, func(p *Plan) { p.Faults = p.Faults[:0] }) || len(s.best.Faults) == 1 {
 		return
 	}
 	for _, c := range slices.Backward(s.best.Faults) {
-		if s.lucky(fewNoises, func(p *Plan) { p.Faults = []fault.Clause{c} }) {
+		if s.lucky(noises, func(p *Plan) { p.Faults = []fault.Clause{c} }) {
 			return
 		}
 	}

@@ -25,6 +25,8 @@ const (
 // guesser tries the small plans that the failing run itself suggests. Each is as short as it can be, so a wrong guess is cheap.
 type guesser struct {
 	*shrinker
+	run      *clues.Run
+	calm     calmRun
 	planned  []fault.Clause // of the original plan
 	fired    []clues.Fault  // those that may still matter, in the order of time
 	evidence []clues.Event
@@ -36,14 +38,57 @@ func (s *shrinker) guess(run *clues.Run, signature string) {
 	if run == nil {
 		return
 	}
-	g := &guesser{shrinker: s, planned: s.best.Faults, fired: run.Faults, evidence: run.Evidence[signature], longest: s.best.Duration}
+	g := &guesser{shrinker: s, run: run, planned: s.best.Faults, fired: run.Faults, evidence: run.Evidence[signature], longest: s.best.Duration}
 	g.endAtViolation()
-	few := g.noFault() || g.allAtOnce() || g.oneFault()
-	if !g.simplerFault(run) && !few && !g.oneMishap(run.Mishaps) && !g.firstFaults() {
+	g.endOutage()
+	few := g.noFault() || g.allAtOnce() || g.lostReplyOfServer() || g.oneFault()
+	if !g.runsInFull() {
+		few = g.simplerFault(run) || few
+	}
+	if !few && !g.oneMishap() {
+		g.bisect()
+	}
+	g.preferRequest()
+	g.fewerOps()
+}
+
+// bisect is for a failure that no guess has explained. It finds a fault that is needed, and guesses again from that.
+func (g *guesser) bisect() {
+	if len(g.fired) == 0 {
+		g.keep(nil, g.best.Duration)
+		return
+	}
+	before := g.successes
+	n := g.firstFaults()
+	last := g.fired[n-1]
+	if n > 1 && (g.only(last) || g.elsewhere(last) || g.only(g.fired[n-2:n]...)) {
+		return
+	}
+	if g.successes == before {
 		g.keep(g.fired, g.best.Duration)
 	}
-	g.preferRequest(run.Mishaps)
-	g.fewerOps()
+	if g.runsInFull() && len(g.best.Faults) > 1 && !g.oneEarlyFault(clues.Suspects(g.fired[:n], g.evidence)) {
+		g.simplerFault(g.run)
+	}
+}
+
+// tryPlain is try for a guess. Where runs are costly it also resets the settings, which seldom matter. That saves a run, and the
+// control of its result.
+func (g *guesser) tryPlain(change func(*Plan)) bool {
+	return g.try(func(p *Plan) {
+		change(p)
+		if g.runsInFull() {
+			p.resetSettings()
+		}
+	})
+}
+
+// granted returns the duration that a candidate gets if it asks for one.
+func (g *guesser) granted(duration clock.Span) clock.Span {
+	p := *g.best
+	p.Duration = min(g.longest, max(shortestDuration, duration))
+	g.limits.restore(&p)
+	return p.Duration
 }
 
 // keep tries the plan with only these faults, and with an end no later than the given one.
@@ -84,7 +129,20 @@ func (g *guesser) endAtViolation() {
 	}
 	last := g.evidence[len(g.evidence)-1].End
 	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f clues.Fault) bool { return f.Begin > last })
-	if last+aftermath < g.best.Duration*3/4 && g.keep(earlier, last+aftermath) {
+	worthwhile := g.best.Duration * 3 / 4
+	if last+aftermath < worthwhile && (g.granted(last+aftermath) >= worthwhile && len(g.best.Ops) == 0 || g.keep(earlier, last+aftermath)) {
+		g.fired = earlier
+	}
+}
+
+// endOutage tries the usual duration for a plan that a long outage has lengthened. Each later run then costs a fraction.
+func (g *guesser) endOutage() {
+	if !g.runsInFull() || g.limits == nil {
+		return
+	}
+	usual := clock.Span(g.limits.scenario.Duration)
+	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f clues.Fault) bool { return f.Begin >= usual })
+	if g.best.Duration > 3*usual && g.keep(earlier, usual) {
 		g.fired = earlier
 	}
 }
@@ -102,7 +160,16 @@ func (g *guesser) endAfter(faults []clues.Fault) (end clock.Span) {
 
 func (g *guesser) only(faults ...clues.Fault) bool { return g.keep(faults, g.endAfter(faults)) }
 
-func (g *guesser) noFault() bool { return len(g.best.Faults) == 0 || g.only() }
+// noFault reports whether the plan fails without faults. Otherwise that run shows what to aim at.
+func (g *guesser) noFault() bool {
+	if len(g.best.Faults) == 0 || g.tryPlain(func(p *Plan) { p.Faults = []fault.Clause{}; p.endBy(g.endAfter(nil)) }) {
+		return true
+	}
+	if g.passed != nil {
+		g.calm = calmRun{g.requestsOf(g.passed), g.passed.Duration}
+	}
+	return false
+}
 
 // endAfterOne ends the plan a session timeout into the fault, by when most faults have had their effect.
 func (g *guesser) endAfterOne(f clues.Fault) clock.Span {
@@ -127,7 +194,10 @@ func (g *guesser) allAtOnce() bool {
 
 func (g *guesser) oneFault() bool {
 	likely := clues.Suspects(g.fired, g.evidence)
-	alone := func(f clues.Fault) bool { return g.keep([]clues.Fault{f}, g.endAfterOne(f)) }
+	alone := func(f clues.Fault) bool {
+		faults, end := g.clauses(f), g.endAfterOne(f)
+		return !g.calm.rulesOut(faults[0], g.granted(end)) && g.tryPlain(func(p *Plan) { p.Faults = faults; p.endBy(end) })
+	}
 	// A quiet end is what keeps a lost wake-up from being repaired, however far from the evidence it is.
 	if slices.ContainsFunc(likely, func(f clues.Fault) bool { return g.planned[f.Index].Kind == fault.QuietEnd && alone(f) }) {
 		return true
@@ -136,7 +206,7 @@ func (g *guesser) oneFault() bool {
 	if longFirst && alone(likely[0]) {
 		return true
 	}
-	return g.oneEarlyFault(likely) || slices.ContainsFunc(likely[:min(suspects, len(likely))], alone)
+	return !g.runsInFull() && g.oneEarlyFault(likely) || slices.ContainsFunc(likely[:min(suspects, len(likely))], alone)
 }
 
 // oneEarlyFault tries faults alone in the shortest plan. Programs that loop reach each trigger in their first turns.
@@ -158,8 +228,7 @@ func (g *guesser) fitsShortest(f clues.Fault) bool {
 
 // firstFaults bisects for the fewest faults, from the first on, with which the plan fails. Unlike any other subset, these
 // leave the run as it was until they are over. The last of them is needed, and often enough.
-func (g *guesser) firstFaults() bool {
-	before := g.successes
+func (g *guesser) firstFaults() int {
 	tooFew, enough := 0, len(g.fired)
 	for enough-tooFew > 1 {
 		if n := (tooFew + enough) / 2; g.only(g.fired[:n]...) {
@@ -168,10 +237,7 @@ func (g *guesser) firstFaults() bool {
 			tooFew = n
 		}
 	}
-	if enough > 1 && !g.only(g.fired[enough-1]) {
-		g.only(g.fired[enough-2 : enough]...)
-	}
-	return g.successes > before
+	return enough
 }
 
 // How many of a cited client's last operations the first guess keeps, and the second.

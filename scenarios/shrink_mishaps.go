@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
@@ -13,16 +14,57 @@ import (
 // These guesses try such an effect as the only fault. It need not be in the plan.
 
 // How many effects are tried in place of many faults, and in place of one.
-const mishapsForMany, mishapsForOne = 10, 2
+const mishapsForMany, mishapsForOne = 12, 2
 
-// oneMishap reports whether the plan fails with one effect of its faults.
-func (g *guesser) oneMishap(mishaps []caveats.Mishap) bool {
-	return g.tryMishaps(mishaps, mishapsForMany)
+// oneMishap reports whether the plan fails with one effect of its faults. The evidence of a stall says little about its cause,
+// so the sorts of effects take turns.
+func (g *guesser) oneMishap() bool {
+	var expiries, replies, requests []fault.Clause
+	for _, c := range g.effects(g.run.Mishaps) {
+		switch {
+		case c.Kind == fault.Expire:
+			expiries = append(expiries, c)
+		case c.On == fault.OnReplying:
+			replies = append(replies, c)
+		default:
+			requests = append(requests, c)
+		}
+	}
+	outages := g.outages()
+	var turns []fault.Clause
+	for range mishapsForMany {
+		for _, sort := range []*[]fault.Clause{&replies, &expiries, &outages, &replies, &expiries, &outages, &requests} {
+			if len(*sort) > 0 {
+				turns, *sort = append(turns, (*sort)[0]), (*sort)[1:]
+			}
+		}
+	}
+	return g.anyAlone(turns, mishapsForMany)
+}
+
+// outages returns the faults that were long enough for a client to notice, the longest first. A partition that may end a session gets
+// the time to exhaust the client's retries too, in which other faults may have helped.
+func (g *guesser) outages() (all []fault.Clause) {
+	if len(g.calm.requests) == 0 {
+		return nil
+	}
+	for _, c := range g.clauses(g.fired...) {
+		longer := c
+		longer.For = max(c.For, 2*g.best.Session)
+		if c.Kind == fault.Cut && patterns.IsDrawn(c) && c.For >= g.best.Session && (g.limits == nil || g.limits.passesGate(longer)) {
+			c = longer
+		}
+		if c.For >= g.best.Session/2 && !g.calm.rulesOut(c, g.best.Duration) {
+			all = append(all, c)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b fault.Clause) int { return cmp.Compare(b.For, a.For) })
+	return all
 }
 
 // preferRequest replaces a plan's only fault by one that aims at a class of requests, if it goes by a server or a count of commits.
 // Those mean something else after an edit of the program.
-func (g *guesser) preferRequest(mishaps []caveats.Mishap) {
+func (g *guesser) preferRequest() {
 	if len(g.best.Faults) != 1 {
 		return
 	}
@@ -34,28 +76,29 @@ func (g *guesser) preferRequest(mishaps []caveats.Mishap) {
 	unrelated := func(m caveats.Mishap) bool {
 		return m.Fault.Request == "" || m.At < g.fired[i].Begin-aftermath || m.At > g.fired[i].End+aftermath
 	}
-	g.tryMishaps(slices.DeleteFunc(slices.Clone(mishaps), unrelated), mishapsForOne)
+	g.anyAlone(g.effects(slices.DeleteFunc(slices.Clone(g.run.Mishaps), unrelated)), mishapsForOne)
 }
 
-// tryMishaps tries the likeliest of each sort. It keeps the duration, because the damage may show much later.
-func (g *guesser) tryMishaps(mishaps []caveats.Mishap, most int) bool {
-	var sorts []fault.Clause
+// effects returns a fault for each different mishap, the likeliest first.
+func (g *guesser) effects(mishaps []caveats.Mishap) (all []fault.Clause) {
+	if g.best.GuestServers && !g.best.AimsAtZooKeeper { // see lostReplyOfServer
+		mishaps = slices.DeleteFunc(slices.Clone(mishaps), func(m caveats.Mishap) bool { return m.Client < 0 })
+	}
 	for _, m := range clues.LikelyMishaps(mishaps, g.evidence) {
-		c, allowed := g.asDrawn(m.Fault)
-		sort := c
-		sort.At = 0
-		if !allowed || m.At >= g.best.Duration || slices.Contains(sorts, sort) {
-			continue
+		c, fires := g.calm.aim(m.Fault)
+		if !fires && c.Kind == fault.Expire && m.Client > 0 {
+			c, fires = fault.Clause{Kind: fault.Expire, Who: fault.Client(m.Client), At: wholeMillis(m.At)}, true
 		}
-		if g.alone(c, nil, g.best.Duration) {
-			return true
+		c, allowed := g.asDrawn(c)
+		same := func(other fault.Clause) bool {
+			other.At = c.At
+			return other == c
 		}
-		sorts = append(sorts, sort)
-		if len(sorts) == most {
-			break
+		if fires && allowed && m.At < g.best.Duration && !slices.ContainsFunc(all, same) {
+			all = append(all, c)
 		}
 	}
-	return false
+	return all
 }
 
 // asDrawn gives an invented fault the pattern of a drawn one, so that the test's limits apply to it as to that. A plan with only

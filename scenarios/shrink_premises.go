@@ -66,6 +66,11 @@ func (l *limits) restore(p *Plan) (lengthened bool) {
 	return true
 }
 
+// needsClients reports whether it is in vain to make a client of a plan idle.
+func (l *limits) needsClients(p *Plan) bool {
+	return l != nil && (l.keep.Clients || l.keep.Invariant && len(p.Faults)+len(p.Lasting) == 0)
+}
+
 // needsDuration holds for programs that must finish too, because their time counts from its end.
 func (l *limits) needsDuration(p *Plan) bool {
 	finishes := func(r Role) bool { return r.Command != nil && p.mustFinish(r) }

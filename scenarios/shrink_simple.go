@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -34,7 +33,7 @@ func (g *guesser) simplerFault(run *clues.Run) bool {
 	if len(g.best.Faults) == 1 || len(g.fired) == 0 {
 		return false
 	}
-	critical := clock.Span(time.Duration(clues.Suspects(g.fired, g.evidence)[0].Begin).Truncate(time.Millisecond))
+	critical := wholeMillis(clues.Suspects(g.fired, g.evidence)[0].Begin)
 	return g.oneLostSession(sole, rivals, critical) || g.oneLostSession(sole, nil, settledIn)
 }
 
@@ -54,7 +53,7 @@ func hitsClient(c fault.Clause) bool {
 
 // alone tries the plan with one fault, without some clients, and with another duration.
 func (g *guesser) alone(c fault.Clause, idle []int, duration clock.Span) bool {
-	return g.try(func(p *Plan) {
+	return !g.calm.rulesOut(c, g.granted(duration)) && g.tryPlain(func(p *Plan) {
 		p.Faults, p.Duration = []fault.Clause{c}, min(g.longest, duration)
 		p.makeIdle(idle...)
 	})

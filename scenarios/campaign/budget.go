@@ -18,7 +18,7 @@ func realProcesses(s *scenarios.Scenario) bool { return s.HasGuests() && !s.HasI
 const processReplays = 2
 
 const (
-	// fewestShrinkRuns are made however costly they are. They are enough to remove most faults of a plan.
+	// fewestShrinkRuns are made however costly they are, until only one fault is left. They are enough to remove most.
 	fewestShrinkRuns = 10
 	// livenessTries are enough for the guesses, and to remove fifty faults by halves.
 	livenessTries = 120

@@ -18,6 +18,7 @@ func TestCostlyRunsGetFewerRunsOfShrinking(t *testing.T) {
 	const seed = 10_000
 	for work, runs := range map[uint64]int{seed / 100: 400, seed / 10: 170, seed: 17, 10 * seed: fewestShrinkRuns} {
 		s := &shrinking{Triager: Triager{Runs: 400, budget: effort.After(5, 5*seed)}, found: &Found{}}
+		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, 2)})
 		for ; s.affordable(); s.found.Runs++ {
 			s.budget.Spend(work)
 		}
@@ -26,8 +27,8 @@ func TestCostlyRunsGetFewerRunsOfShrinking(t *testing.T) {
 }
 
 func TestAFindingOfLivenessGetsTriesWhileItHasManyFaults(t *testing.T) {
-	for faults, runs := range map[int]int{fewFaults: fewestShrinkRuns, fewFaults + 1: livenessTries} {
-		s := &shrinking{Triager: Triager{Runs: 400, budget: effort.After(1, 1)}, found: &Found{}, liveness: true}
+	for faults, runs := range map[int]int{1: 1, 2: livenessTries} {
+		s := &shrinking{Triager: Triager{Runs: 400, budget: effort.After(1, 1)}, found: &Found{}, liveness: true, best: &outcome.Outcome{}}
 		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, faults)})
 		for ; s.affordable(); s.found.Runs++ {
 			s.budget.Spend(1_000_000)

@@ -54,5 +54,12 @@ func (l *lookahead) start(p *scenarios.Plan) func() (*outcome.Outcome, error) {
 	return l.started[key]
 }
 
+// await returns when the run of a compact plan has ended, if it has begun.
+func (l *lookahead) await(plan []byte) {
+	if result := l.started[string(plan)]; result != nil {
+		_, _ = result() // outcome returns both
+	}
+}
+
 // wait returns when no worker is busy with a candidate.
 func (l *lookahead) wait() { l.running.Wait() }

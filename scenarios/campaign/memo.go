@@ -16,23 +16,34 @@ type replayKey struct {
 
 type runFunc = func(worker.Request) (*outcome.Outcome, error)
 
-// once returns a function that runs each plan only once. It keeps no run that has lost its history, as an interrupted one may.
+func replayKeyOf(q worker.Request) replayKey {
+	return replayKey{q.Scenario, string(q.Plan), q.Trace, q.ProcessSites}
+}
+
+// once returns a function that runs each plan only once.
 func (m *replayMemo) once(run runFunc) runFunc {
 	if m == nil {
 		return run
 	}
-	if *m == nil {
-		*m = replayMemo{}
-	}
 	return func(q worker.Request) (*outcome.Outcome, error) {
-		key := replayKey{q.Scenario, string(q.Plan), q.Trace, q.ProcessSites}
-		if out := (*m)[key]; out != nil {
+		if out := (*m)[replayKeyOf(q)]; out != nil {
 			return out, nil
 		}
 		out, err := run(q)
-		if err == nil && out.History != nil {
-			(*m)[key] = out
+		if err == nil {
+			m.add(q, out)
 		}
 		return out, err
 	}
+}
+
+// add keeps a run, unless it has lost its history, as an interrupted one may.
+func (m *replayMemo) add(q worker.Request, out *outcome.Outcome) {
+	if m == nil || out.History == nil {
+		return
+	}
+	if *m == nil {
+		*m = replayMemo{}
+	}
+	(*m)[replayKeyOf(q)] = out
 }

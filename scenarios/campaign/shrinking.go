@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -27,6 +28,7 @@ type shrinking struct {
 	best        *outcome.Outcome               // of the last candidate that showed the finding
 	smallest    atomic.Pointer[scenarios.Plan] // that candidate, or the original
 	err         error                          // the first of the pool
+	kept        candidateRuns
 
 	keep      clues.Premises
 	liveness  bool // the finding is that something never happens
@@ -37,6 +39,7 @@ type shrinking struct {
 // shrink sets f.Plan to the smallest plan that it finds from f.Original. It returns the run of that plan, or nil if that is the original.
 func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outcome.Outcome, error) {
 	s := &shrinking{Triager: t, found: f, signature: signature}
+	s.kept = candidateRuns{controls: map[string]*outcome.Outcome{}, timetables: map[string]caveats.Timetable{}}
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
 	s.keep, s.liveness = s.knownPremises()
@@ -44,7 +47,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
 	f.shrunkTo(f.Original)
 	start := f.Original
-	if t.clues == nil { // otherwise the guesses name them
+	if s.clues == nil { // otherwise the guesses name them
 		start = s.nameRequests(fails)
 	}
 	start = s.nameDelays(ctx, start)
@@ -62,6 +65,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 		f.Notes = append(f.Notes, "Shrinking has spent its budget, and fewer faults may be enough. To search longer, give the plan to zoobreak shrink, or set the test's option for shrinking to a number of runs.")
 	}
 	f.shrunkTo(f.Plan)
+	s.shareControl(f.Plan)
 	return s.best, s.err
 }
 
@@ -81,7 +85,7 @@ func (s *shrinking) searchAhead(start *scenarios.Plan, fails func(*scenarios.Pla
 // search tries the guesses, and then shrinks the best of them as thoroughly as the triager can afford.
 func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, runs int) *scenarios.Plan {
 	searches := private.Of(s.found.Scenario).Within(s.found.Scenario, s.found.Original, s.keep)
-	p, guesses := searches.Guess(p, s.clues, s.signature, fails, runs)
+	p, guesses := searches.Guess(p, s.cluesWithRequests(), s.signature, fails, runs)
 	if s.budget == nil {
 		return searches.Shrink(p, fails, runs-guesses, s.Quick)
 	}
@@ -89,10 +93,23 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 	return p
 }
 
+// cluesWithRequests lets the guesses learn from their own runs. That holds up the candidates that run ahead, so it is only for
+// programs that use ZooKeeper.
+func (s *shrinking) cluesWithRequests() *clues.Run {
+	if s.clues == nil || len(s.clues.Writes)+len(s.clues.Reads)+len(s.clues.Mishaps) == 0 {
+		return s.clues
+	}
+	run := *s.clues
+	run.Requests = s.timetableOf
+	return &run
+}
+
 // affordable reports whether the limits allow another candidate. Once it is false, it stays so for the rest of a search.
 func (s *shrinking) affordable() bool {
 	runs := s.found.Runs
-	return runs < s.Runs && (runs < max(fewestShrinkRuns, s.leastRuns) || s.budget.Allows(effort.Shrinking) || s.hasTriesLeft())
+	p := s.smallest.Load()
+	isOwed := runs < s.leastRuns || runs < fewestShrinkRuns && (len(p.Faults) > 1 || len(p.Ops) > 0 || s.best == nil)
+	return runs < s.Runs && (isOwed || s.budget.Allows(effort.Shrinking) || s.hasTriesLeft())
 }
 
 // hasTriesLeft gives some findings a number of tries, until their plan has few faults, because a budget of work would end after
@@ -103,18 +120,11 @@ func (s *shrinking) hasTriesLeft() bool {
 	if s.Quick {
 		tries /= 2
 	}
-	return (s.liveness || s.ofClients) && s.found.Runs < tries && len(s.smallest.Load().Faults) > fewFaults
-}
-
-func (s *shrinking) run(c *scenarios.Plan) (*outcome.Outcome, error) {
-	if finding, known := s.seenFinding(); known && s.lacksPeer(c, finding) || s.lacksWorkload(c) { // its result would not matter
-		return &outcome.Outcome{}, nil
+	p, few := s.smallest.Load(), 1
+	if p.GuestServers {
+		few = fewFaults
 	}
-	q := worker.Request{Scenario: s.found.Scenario.Name, Plan: c.JSON()}
-	if realProcesses(s.found.Scenario) {
-		q.HistoryOfFailure, q.Shared = true, sharedTime(s.smallest.Load(), c)
-	}
-	return s.Pool.Run(q)
+	return (s.liveness || s.ofClients) && s.found.Runs < tries && len(p.Faults) > few
 }
 
 // fails runs a candidate, and reports whether it shows the finding.
@@ -123,6 +133,9 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	if s.ahead != nil {
 		run = s.ahead.outcome
 		defer func() { s.ahead.answer(shown) }()
+	}
+	if s.isControl(c) && s.kept.controls[string(c.Compact())] != nil {
+		return false
 	}
 	f.Runs++
 	out, err := run(c)
@@ -137,6 +150,8 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	if shown {
 		s.best = out
 		s.smallest.Store(c)
+	} else if s.isControl(c) && out.Events > 0 {
+		s.kept.controls[string(c.Compact())] = out
 	}
 	if shown && reports.Size(c.Size()) != f.Shrinking[len(f.Shrinking)-1].Size {
 		f.shrunkTo(c)
@@ -166,18 +181,6 @@ func (s *shrinking) seenFinding() (outcome.Finding, bool) {
 func (s *shrinking) finestSignature() string {
 	finding, _ := s.originalRun().Find(s.signature)
 	return finding.Signature
-}
-
-// runOriginal returns the run of the original plan, which is empty if it cannot be made.
-func (s *shrinking) runOriginal() *outcome.Outcome {
-	if known := cmp.Or(s.seen, s.first); known != nil {
-		return known
-	}
-	out, err := s.run(s.found.Original)
-	if err != nil {
-		return &outcome.Outcome{}
-	}
-	return out
 }
 
 // anchor replaces the instants of the plan's faults by triggers, with the runs that are left.

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // A user's program may rely on the test's duration, and on its other clients. Some such premises are known before shrinking.
@@ -29,6 +28,7 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	finding, _ := out.Find(s.signature)
 	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
 	keep.Clients = finding.Rule == string(recorded.Eventually) || finding.Rule == string(recorded.Within) // an idle one voids these
+	keep.Invariant = finding.Property != nil
 	return keep, private.Of(scenario).OfLiveness(scenario, s.found.Original, finding.Checker)
 }
 
@@ -67,7 +67,7 @@ func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
 		return s.keep
 	}
 	out := s.best
-	if len(p.Faults)+len(p.Lasting) > 0 {
+	if hasFaults(p) {
 		out = s.withoutFaults(p)
 	}
 	doubted := s.mayNeedPremises(out)
@@ -97,8 +97,10 @@ func (s *shrinking) isInvariant(faultFree *outcome.Outcome) bool {
 
 // withoutFaults makes the same request as compareOutput, which then needs no run of real processes.
 func (s *shrinking) withoutFaults(p *scenarios.Plan) *outcome.Outcome {
-	control := *p
-	control.Faults, control.Lasting = []fault.Clause{}, nil
+	control := controlOf(p)
+	if out := s.kept.controls[string(control.Compact())]; out != nil {
+		return out
+	}
 	ofProcesses := realProcesses(s.found.Scenario)
 	run := s.Pool.Run
 	if ofProcesses {

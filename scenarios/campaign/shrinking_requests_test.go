@@ -18,6 +18,7 @@ func TestShrinkingStartsWithTheNamesOfRequests(t *testing.T) {
 	p.Faults = []fault.Clause{losing("#9"), losing("#2"), losing("")}
 	seen := &outcome.Outcome{Faults: []outcome.FaultCount{{Request: "#9"}, {Request: "multi", Fired: 1}, {}}}
 	s := &shrinking{Triager: Triager{Runs: 5, seen: seen}, found: &Found{Original: p}}
+	s.smallest.Store(p)
 
 	require.Equal(t, []fault.Clause{losing("multi"), losing("")}, s.nameRequests(func(*scenarios.Plan) bool { return true }).Faults)
 	require.Same(t, p, s.nameRequests(func(*scenarios.Plan) bool { return false }))

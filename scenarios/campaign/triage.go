@@ -38,6 +38,7 @@ type Triager struct {
 	clues   *clues.Run     // of the plan that is triaged; may be nil
 	budget  *effort.Budget // if set, it limits shrinking too, which then leaves out the costly passes
 
+	noSites  bool // see Found
 	onApache bool // the clients are those of Apache's servers
 }
 
@@ -98,6 +99,7 @@ func (h *hunt) triager(seen Found) Triager {
 	case h.KeepGoing || !h.secondary(seen):
 	case t.budget != nil && (len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
 		t.Runs, t.Replays = 0, min(t.Replays, 1)
+		t.noSites = seen.Scenario.HasInProcessGuests() && len(h.siblings(seen)) > 0 && len(seen.Plan.Faults) > fewFaults
 	case t.Quick:
 		t.Runs /= 10 // enough to remove most faults
 	}
@@ -148,7 +150,7 @@ func (t Triager) Triage(ctx context.Context, s *scenarios.Scenario, p *scenarios
 }
 
 func (t Triager) shrinkAndConfirm(ctx context.Context, s *scenarios.Scenario, p *scenarios.Plan, signature string) (Found, error) {
-	f := Found{Scenario: s, Original: p, Of: t.Replays}
+	f := Found{Scenario: s, Original: p, Of: t.Replays, noSites: t.noSites}
 	best, err := t.shrink(ctx, &f, signature)
 	if err != nil && !errors.Is(err, worker.ErrInterrupted) {
 		return f, fmt.Errorf("shrinking: %w", err)
@@ -188,7 +190,7 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 		if i == 0 {
 			run = t.withCallSites(f.Scenario, earlier, t.replays.once(run))
 		}
-		q.CallSites = q.History
+		q.CallSites = q.History && !f.noSites
 		out, err := run(q)
 		if err == nil && i == 0 && realProcesses(f.Scenario) && earlier != nil && !interrupted(ctx, f.Scenario) {
 			_, err = t.auditIfDifferent(q, earlier, out)
@@ -210,7 +212,8 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 		}
 		t.budget.Spend(effort.Of(out))
 		f.keep(out, signature)
-		if !f.Scenario.Exact() && f.Reproduced < t.Replays {
+		affordable := f.Reproduced == 0 || t.budget.Allows(effort.Sampling) // without one that shows it, no plan is kept
+		if !f.Scenario.Exact() && f.Reproduced < t.Replays && affordable {
 			f.Of = max(f.Of, min(i+2, mostReplays))
 		}
 	}

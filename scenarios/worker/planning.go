@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
@@ -21,6 +22,9 @@ type planned struct {
 	Draw *planner.Try `json:"draw,omitempty"`
 	// BeforeHunt says that a hunt will follow on the same worker, whose audits then cover this run too.
 	BeforeHunt bool `json:"-"`
+	// Clues and Timetable ask for those parts of the answer, by which shrinking plans its runs.
+	Clues     bool `json:"clues,omitempty"`
+	Timetable bool `json:"timetable,omitempty"`
 }
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
@@ -31,6 +35,8 @@ type planning struct {
 	Observed patterns.Observation `json:"observed,omitzero"`
 	Outline  planner.Outline      `json:"outline,omitzero"`
 	Drawn    json.RawMessage      `json:"drawn,omitempty"`
+
+	Timetable caveats.Timetable `json:"timetable,omitempty"`
 }
 
 // DrawTry is Request.Draw for a try. It returns nil if there is no such run.

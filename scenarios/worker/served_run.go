@@ -113,11 +113,14 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	if r.evidence != nil {
 		r.addEvidence(&a)
 	}
-	if q.Sample && r.scenario.HasGuests() {
+	if (q.Sample || q.Planned.Clues) && r.scenario.HasGuests() {
 		a.Clues = clues.Read(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
 	}
 	if a.Clues != nil {
 		a.Clues.Mishaps = r.observed.Mishaps
+	}
+	if q.Planned.Timetable {
+		private.Of(&a).Timetable = r.observed.Timetable
 	}
 	if q.Code {
 		a.Code, a.Between = r.kept.counters.Take(), r.between

@@ -202,7 +202,7 @@ var checkingArrows = []Arrow{
 	{"internal/effort", to("history/outcome"), "counts the work of a run"},
 	{"scenarios/internal/clues", to("history history/outcome sim/fault clock internal/zookeeper/caveats"), "reads the times of faults and evidence, and the classes of requests"},
 	{"scenarios", to("scenarios/internal/clues"), "guesses small plans"},
-	{"scenarios/worker", to("scenarios/internal/clues"), "reads them while the history is there"},
+	{"scenarios/worker", to("scenarios/internal/clues internal/zookeeper/caveats"), "reads them while the history is there"},
 	{"scenarios/campaign", to("scenarios/internal/clues internal/effort"), "guides shrinking, and limits it"},
 	{"zootest", to("internal/histories/opname"), "notices that every call fails"},
 	{"internal/neighbors", to("scenarios sim/fault clock internal/effort reports"), "varies the faults of a plan, and bounds a rate"},

@@ -11,7 +11,8 @@ import (
 
 // Mishap is what a client has seen of some faults: a request without a reply, or the end of its session.
 type Mishap struct {
-	At clock.Span `json:"at"`
+	At     clock.Span `json:"at"`
+	Client int        `json:"client"`
 	// Fault would have that effect by itself.
 	Fault fault.Clause `json:"fault"`
 }
@@ -59,7 +60,7 @@ func (o *Observer) mishapAt(r classified, kind fault.Kind, event string, origin 
 	if first := slices.IndexFunc(o.sent, func(s classified) bool { return s.class.Name == r.class.Name }); o.sent[first] != r {
 		c.At = clock.Span(max(0, at-mishapLead).Truncate(time.Millisecond))
 	}
-	return Mishap{clock.Span(at), c}
+	return Mishap{clock.Span(at), o.Log.Ops[r.op].Client, c}
 }
 
 // expiry returns at most one mishap. A session without an answered request has none.
@@ -71,7 +72,7 @@ func (o *Observer) expiry(f *history.Fact, origin clock.Instant) []Mishap {
 			return []Mishap{o.mishapAt(r, fault.Expire, fault.OnReply, origin)}
 		default:
 			at := clock.Span(f.At.Sub(origin).Truncate(time.Millisecond))
-			return []Mishap{{at, fault.Clause{Kind: fault.Expire, Who: fault.Client(op.Client), At: at}}}
+			return []Mishap{{at, op.Client, fault.Clause{Kind: fault.Expire, Who: fault.Client(op.Client), At: at}}}
 		}
 	}
 	return nil

@@ -37,4 +37,9 @@ func TestMishapsAreFaultsWithTheEffectsThatClientsSaw(t *testing.T) {
 		"at 0s on reply [create:/job] 1 expire it",
 		"at 8s expire client 1",
 	}, faults)
+
+	reads, _ := o.Timetable(sec).Of(Unguarded("getData:/*"))
+	assert.Equal(t, Sent{Class: "getData:/job", Times: []clock.Span{0, clock.Span(sec)}}, reads)
+	_, named := o.Timetable(sec).Of(Reaction)
+	assert.False(t, named)
 }

@@ -16,6 +16,15 @@ type Faults interface {
 	ClientDid(client int, event string)
 }
 
+// NoFaults is for an observer of requests at which no fault aims.
+type NoFaults struct{}
+
+// Ledger implements Faults.
+func (NoFaults) Ledger() fault.Ledger { return nil }
+
+// ClientDid implements Faults.
+func (NoFaults) ClientDid(int, string) {}
+
 // Observer follows the requests of all clients in one run.
 type Observer struct {
 	Log     *history.Log

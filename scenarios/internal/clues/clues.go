@@ -22,6 +22,9 @@ type Run struct {
 	Reads  []string `json:"reads,omitempty"`
 	// Delays are those of slow threads, in the order of time, each as a fault that names its point.
 	Delays []Delay `json:"delays,omitempty"`
+
+	// Requests, if set, returns the timetable of a smaller plan that has just been tried, by its compact form.
+	Requests func(plan []byte) caveats.Timetable `json:"-"`
 }
 
 // Fault is a fault that fired.
@@ -31,6 +34,7 @@ type Fault struct {
 	End   clock.Span `json:"end"`
 	// Request is the name of its class of requests. A drawn plan has numbers, which change when another fault is removed.
 	Request string `json:"request,omitempty"`
+	Servers []int  `json:"servers,omitempty"` // that it hit
 }
 
 // Event is an operation or a fact that a finding cites.
@@ -77,6 +81,7 @@ func (r reader) since(at clock.Instant) clock.Span { return clock.Span(max(0, at
 func (r reader) fault(index int, c fault.Clause) Fault {
 	planned := *c.Record()
 	begin, lasts := c.At, c.For
+	var servers []int
 	for i := range r.log.Facts {
 		f := &r.log.Facts[i]
 		if f.Kind != history.FaultOn || f.Fault == nil {
@@ -88,10 +93,11 @@ func (r reader) fault(index int, c fault.Clause) Fault {
 		}
 		if *f.Fault == planned {
 			begin, lasts = r.since(f.At), f.Fault.For
+			servers, _ = f.Members()
 			break
 		}
 	}
-	return Fault{Index: index, Begin: begin, End: begin + lasts, Request: c.Request}
+	return Fault{Index: index, Begin: begin, End: begin + lasts, Request: c.Request, Servers: servers}
 }
 
 func (r reader) events(positions []uint64) (all []Event) {

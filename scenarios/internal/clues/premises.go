@@ -6,4 +6,6 @@ type Premises struct {
 	Duration, Clients bool
 	// Conditions keeps the duration of each plan in which conditions are judged, because their load ends only within it.
 	Conditions bool
+	// Invariant keeps the clients of a plan without faults, because the absence of one may be what breaks a user's invariant.
+	Invariant bool
 }

@@ -26,6 +26,8 @@ type Observation struct {
 
 	// Mishaps are for shrinking, so only a run that has failed has them. They leave the worker among its clues.
 	Mishaps []caveats.Mishap `json:"-"`
+	// Timetable is for shrinking too, and leaves the worker only on request.
+	Timetable caveats.Timetable `json:"-"`
 }
 
 // With returns the observation together with the classes that only another run had.

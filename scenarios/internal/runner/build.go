@@ -59,6 +59,7 @@ type world struct {
 	secrets   *secret.Mask
 	exchanges exchanges           // of the clients of a cluster, if the history is kept
 	requests  *caveats.Observer   // nil unless guests use ZooKeeper
+	unaimed   *caveats.Observer   // of the user's servers, if faults do not take them for its clients
 	gate      *races.Gate         // nil unless faults reorder requests
 	sampler   *divergence.Sampler // nil: nobody looks
 }

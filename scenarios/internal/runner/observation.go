@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -33,8 +34,8 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		Complete: log.End.Complete(), Failed: len(out.Findings()) > 0,
 		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually), Deadlines: declared.HasProperty(out.Recipes, recorded.Within),
 	}
-	if o.Failed && w.requests != nil {
-		o.Mishaps = w.requests.Mishaps(w.sim.ArmedAt())
+	if requests := cmp.Or(w.requests, w.unaimed); o.Failed && requests != nil {
+		o.Mishaps = requests.Mishaps(w.sim.ArmedAt())
 	}
 	if !o.Complete {
 		return o
@@ -48,6 +49,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	}
 	if w.requests != nil {
 		o.Classes = w.requests.Classes.Summaries(w.sim.ArmedAt())
+		o.Timetable = w.requests.Timetable(w.sim.ArmedAt())
 	}
 	if w.gate != nil && w.options.Observing.Unguarded {
 		o.Unguarded = w.gate.Unguarded()

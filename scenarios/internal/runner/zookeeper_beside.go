@@ -39,6 +39,8 @@ func (w *world) connectServer(spec *guest.Spec, role resolved.Role) {
 	}
 	if role.UsesZooKeeper && w.plan.AimsAtZooKeeper {
 		w.connect(spec)
+	} else if role.UsesZooKeeper {
+		w.observeUnaimed(spec)
 	}
 }
 

@@ -17,17 +17,37 @@ func (w *world) observeRequests(spec *guest.Spec) {
 		return
 	}
 	if w.requests == nil {
-		w.requests = &caveats.Observer{Log: w.log, Faults: w.sim, Armed: w.faultsCanBegin}
-		w.requests.Classes.BySpelling = w.plan.Rules.ClassesBySpelling
-		w.requests.Classes.WordsBesideIDsStay = w.plan.Rules.WordsBesideIDsStay
+		w.requests = w.newObserver(w.sim)
 	}
+	tapRequests(spec, w.requests)
+}
+
+// observeUnaimed only notes which requests a server loses, so that shrinking can aim at them.
+func (w *world) observeUnaimed(spec *guest.Spec) {
+	if w.scenario.Ensemble == 0 || w.spares(spec.Index) {
+		return
+	}
+	if w.unaimed == nil {
+		w.unaimed = w.newObserver(caveats.NoFaults{})
+	}
+	tapRequests(spec, w.unaimed)
+}
+
+func (w *world) newObserver(faults caveats.Faults) *caveats.Observer {
+	o := &caveats.Observer{Log: w.log, Faults: faults, Armed: w.faultsCanBegin}
+	o.Classes.BySpelling = w.plan.Rules.ClassesBySpelling
+	o.Classes.WordsBesideIDsStay = w.plan.Rules.WordsBesideIDsStay
+	return o
+}
+
+func tapRequests(spec *guest.Spec, o *caveats.Observer) {
 	decode := spec.Decode
 	spec.Decode = func(log *history.Log, client int, port net.Port) guest.Tap {
 		t := decode(log, client, port)
 		if t == nil || port != record.ZooKeeperPort {
 			return t
 		}
-		return w.requests.Tap(client, t)
+		return o.Tap(client, t)
 	}
 }
 

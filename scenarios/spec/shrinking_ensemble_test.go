@@ -1,0 +1,48 @@
+package spec_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/spec"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+func TestGuessesAimAtTheReplyThatAServerLostByChance(t *testing.T) {
+	const (
+		sec    = clock.Span(time.Second)
+		system = "zookeeper: 3\nroles:\n  - {name: broker, server: true, count: 3, depends_on: [zookeeper], command: sleep 1000}\n  - {name: user, command: sleep 1000}\n"
+		wanted = "[at 2s for 1s kill server 5 at 3s for 1s kill server 6 at 5s on replying [setData:/state] 1 reset it]"
+	)
+	for faults, allowed := range map[string]bool{"": true, "faults: {kinds: [kill]}": false} {
+		file := filepath.Join(t.TempDir(), "s.yaml")
+		require.NoError(t, os.WriteFile(file, []byte(system+faults), 0o666))
+		s, _, err := spec.ReadFile(file)
+		require.NoError(t, err)
+		p := s.Draw(4)
+		p.Faults = nil
+		lost := fault.Clause{Kind: fault.Reset, Who: fault.It(), On: fault.OnReplying, Request: "setData:/state", Nth: 1}
+		run := &clues.Run{Mishaps: []caveats.Mishap{{At: 4 * sec, Client: -4, Fault: lost}}}
+		run.Requests = func([]byte) caveats.Timetable {
+			return caveats.Timetable{{Class: lost.Request, Times: []clock.Span{5 * sec, 6 * sec}}}
+		}
+		for i, server := range []int{4, 5, 6, 1} {
+			at := clock.Span(i+1) * sec
+			p.Faults = append(p.Faults, fault.Clause{Kind: fault.Kill, Who: fault.Server(server), At: at, For: sec, Pattern: "rolling-restart"})
+			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at + sec, Servers: []int{server}})
+		}
+		stalls := func(q *scenarios.Plan) bool { return q.AimsAtZooKeeper && fmt.Sprint(q.Faults) == wanted }
+		small, _ := private.Of(s).Within(s, p, clues.Premises{}).Guess(p, run, "stall", stalls, 10)
+		require.Equal(t, allowed, stalls(small), faults)
+	}
+}
