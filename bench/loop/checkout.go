@@ -97,20 +97,21 @@ type command struct {
 // anyExit accepts every exit code, which the sample then has.
 const anyExit = -1
 
-// run returns the processor time of a process and its children.
+// run returns the processor time and the memory of a process and its children.
 func (c command) run(args ...string) (sample, error) {
 	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Dir = c.dir
 	cmd.Env = append(cmd.Environ(), c.env...)
+	stop := watchMemory()
 	output, err := cmd.CombinedOutput()
-	state := cmd.ProcessState
+	state, memory := cmd.ProcessState, stop()
 	if state == nil {
 		return sample{}, err
 	}
 	if c.exit != anyExit && state.ExitCode() != c.exit {
 		return sample{}, fmt.Errorf("%s: %v, not %d\n%s", strings.Join(args, " "), state, c.exit, output)
 	}
-	return sample{CPU: (state.UserTime() + state.SystemTime()).Seconds(), Exit: state.ExitCode(), output: output}, nil
+	return sample{CPU: (state.UserTime() + state.SystemTime()).Seconds(), Memory: memory, Exit: state.ExitCode(), output: output}, nil
 }
 
 // hunt runs a process that must report one finding, and also returns the directory of that.
@@ -129,9 +130,10 @@ func (c command) hunt(args ...string) (s sample, finding string, err error) {
 
 // sample is the result of one case with one checkout.
 type sample struct {
-	CPU  float64 `json:"cpu_seconds"`
-	Plan *size   `json:"shrunk_to,omitempty"` // as finding.json has it; nil without a finding
-	Exit int     `json:"exit_code,omitempty"`
+	CPU    float64 `json:"cpu_seconds"`
+	Memory int     `json:"peak_mib,omitempty"`
+	Plan   *size   `json:"shrunk_to,omitempty"` // as finding.json has it; nil without a finding
+	Exit   int     `json:"exit_code,omitempty"`
 
 	output []byte
 }

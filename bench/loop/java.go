@@ -103,3 +103,15 @@ func tutorialCases() (cases []benchCase) {
 	}
 	return cases
 }
+
+// firstRunOfModule has other jars than any earlier case, because its library is built anew. So it finds no archive.
+func firstRunOfModule(c *checkout) (sample, error) {
+	p, err := newJavaProject(c)
+	if err == nil {
+		err = p.compile("classes", "ModuleTest.java")
+	}
+	if err != nil {
+		return sample{}, err
+	}
+	return p.testClass("ModuleTest", 0)
+}

@@ -16,7 +16,7 @@ import (
 var (
 	beforeFlag = flag.String("before", "", "the `directory` of the older checkout, or a commit; both sides run its recipes")
 	afterFlag  = flag.String("after", "..", "the `directory` of the newer checkout")
-	rowsFlag   = flag.String("rows", "lock,mistakes,redis,java,curator,passing,correct,build", "what to measure")
+	rowsFlag   = flag.String("rows", "lock,mistakes,redis,java,module,curator,passing,correct,build", "what to measure")
 	onlyFlag   = flag.String("only", "", "measure only the cases whose names match this regular `expression`")
 	nameFlag   = flag.String("name", "orders", "the name of the recipes' subtests, which decides what their seeds draw")
 	seedsFlag  = flag.Int("seeds", 200, "how many seeds each correct recipe passes")
@@ -60,7 +60,7 @@ func run() error {
 		}
 		selected = append(selected, r)
 	}
-	fmt.Println("| case | CPU s before | after | ratio | exit codes, or faults/operations/clients of the plan |\n|---|---|---|---|---|")
+	fmt.Println("| case | CPU s before | after | ratio | peak MiB | exit codes, or faults/operations/clients of the plan |\n|---|---|---|---|---|---|")
 	for _, r := range selected {
 		if err := c.compare(r); err != nil {
 			return err
@@ -99,7 +99,7 @@ func newComparison(scratch string) (c *comparison, err error) {
 
 // compare prints a line for each case, and one for their sum if the row has one.
 func (c *comparison) compare(r row) error {
-	var sumBefore, sumAfter float64
+	var sumBefore, sumAfter sample
 	var plans, larger int
 	for _, m := range r.cases {
 		if !c.only.MatchString(m.name) {
@@ -125,11 +125,11 @@ func (c *comparison) compare(r row) error {
 				larger++
 			}
 		}
-		printLine(m.name, before.CPU, after.CPU, sizes)
-		sumBefore, sumAfter = sumBefore+before.CPU, sumAfter+after.CPU
+		printLine(m.name, before, after, sizes)
+		sumBefore, sumAfter = sumBefore.plus(before), sumAfter.plus(after)
 	}
 	switch {
-	case r.sum == "" || sumBefore == 0:
+	case r.sum == "" || sumBefore.CPU == 0:
 	case plans > 0:
 		printLine(r.sum, sumBefore, sumAfter, fmt.Sprintf("%d of %d are no larger", plans-larger, plans))
 	default:
@@ -138,8 +138,12 @@ func (c *comparison) compare(r row) error {
 	return nil
 }
 
-func printLine(name string, before, after float64, plans string) {
-	fmt.Printf("| %s | %.1f | %.1f | %.3f | %s |\n", name, before, after, after/before, plans)
+func (s sample) plus(other sample) sample {
+	return sample{CPU: s.CPU + other.CPU, Memory: max(s.Memory, other.Memory)}
+}
+
+func printLine(name string, before, after sample, plans string) {
+	fmt.Printf("| %s | %.1f | %.1f | %.3f | %d, then %d | %s |\n", name, before.CPU, after.CPU, after.CPU/before.CPU, before.Memory, after.Memory, plans)
 }
 
 func (c *comparison) measureBefore(m benchCase) (sample, error) {

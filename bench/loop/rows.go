@@ -45,6 +45,7 @@ func rows(before *checkout) map[string]row {
 		"mistakes": {mistakes, "**all mistakes**"},
 		"redis":    {cases: []benchCase{{"Redis, the hunt", findLostWrite}, {"Redis, the replay after the fix", replayAfterFix}}},
 		"java":     {cases: tutorialCases()},
+		"module":   {cases: []benchCase{{"the first run of five tests in Java", firstRunOfModule}}},
 		"curator":  {curatorCases(before), "**all mistakes of bench/curator**"},
 		"passing":  {passing, "**all correct recipes**"},
 		"correct":  {correctCases(before), "**all correct tests**"},
