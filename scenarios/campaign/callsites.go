@@ -26,8 +26,6 @@ func (f *Found) findCallSites(pool *worker.Pool, replays *replayMemo) {
 	q := worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true, Trace: len(f.Outcome.Records) > 0}
 	switch {
 	case a != nil && a.HasSites:
-	case f.noSites:
-		f.noteOnce("Steps name no lines, because this plan was not shrunk. A replay of it adds them.")
 	case f.Scenario.HasInProcessGuests():
 		f.findSitesOfGo(pool, q)
 	case a != nil && a.Readable:

@@ -49,8 +49,6 @@ type Found struct {
 	OnlyWithFaults []uint64 // see reports.Finding
 
 	clues *clues.Run // of the run that showed it; may be nil
-	// noSites is for a run's further finding that is not shrunk. Go's stacks would cost more than all else that follows the run.
-	noSites bool
 
 	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	saving

@@ -38,7 +38,6 @@ type Triager struct {
 	clues   *clues.Run     // of the plan that is triaged; may be nil
 	budget  *effort.Budget // if set, it limits shrinking too, which then leaves out the costly passes
 
-	noSites  bool // see Found
 	onApache bool // the clients are those of Apache's servers
 }
 
@@ -99,7 +98,6 @@ func (h *hunt) triager(seen Found) Triager {
 	case h.KeepGoing || !h.secondary(seen):
 	case t.budget != nil && (len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
 		t.Runs, t.Replays = 0, min(t.Replays, 1)
-		t.noSites = seen.Scenario.HasInProcessGuests() && len(h.siblings(seen)) > 0 && len(seen.Plan.Faults) > fewFaults
 	case t.Quick:
 		t.Runs /= 10 // enough to remove most faults
 	}
@@ -150,7 +148,7 @@ func (t Triager) Triage(ctx context.Context, s *scenarios.Scenario, p *scenarios
 }
 
 func (t Triager) shrinkAndConfirm(ctx context.Context, s *scenarios.Scenario, p *scenarios.Plan, signature string) (Found, error) {
-	f := Found{Scenario: s, Original: p, Of: t.Replays, noSites: t.noSites}
+	f := Found{Scenario: s, Original: p, Of: t.Replays}
 	best, err := t.shrink(ctx, &f, signature)
 	if err != nil && !errors.Is(err, worker.ErrInterrupted) {
 		return f, fmt.Errorf("shrinking: %w", err)
@@ -190,7 +188,7 @@ func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlie
 		if i == 0 {
 			run = t.withCallSites(f.Scenario, earlier, t.replays.once(run))
 		}
-		q.CallSites = q.History && !f.noSites
+		q.CallSites = q.History
 		out, err := run(q)
 		if err == nil && i == 0 && realProcesses(f.Scenario) && earlier != nil && !interrupted(ctx, f.Scenario) {
 			_, err = t.auditIfDifferent(q, earlier, out)
