@@ -60,7 +60,7 @@ func (g *guesser) restartsBefore(end clock.Span) []fault.Clause {
 	restarts := []fault.Clause{}
 	for _, f := range slices.Backward(g.fired) {
 		c := g.planned[f.Index]
-		if f.Begin > end || !slices.Contains(patterns.CrashKinds, c.Kind) {
+		if f.Begin > end || !patterns.IsDrawn(c) || !slices.Contains(patterns.CrashKinds, c.Kind) {
 			continue
 		}
 		for _, server := range f.Servers {
@@ -70,6 +70,9 @@ func (g *guesser) restartsBefore(end clock.Span) []fault.Clause {
 				restarts = slices.Insert(restarts, 0, fault.Clause{Kind: c.Kind, Who: who, At: at, For: c.For, Pattern: c.Pattern})
 			}
 		}
+	}
+	for i := range restarts { // under the other faults, one server was often not back yet when the next one left
+		restarts[i].At = restarts[0].At
 	}
 	return restarts
 }

@@ -83,6 +83,14 @@ func (g *guesser) tryPlain(change func(*Plan)) bool {
 	})
 }
 
+// keepPlain is keep for a guess.
+func (g *guesser) keepPlain(faults []fault.Clause, end clock.Span) bool {
+	return g.tryPlain(func(p *Plan) {
+		p.Faults = faults
+		p.endBy(end)
+	})
+}
+
 // granted returns the duration that a candidate gets if it asks for one.
 func (g *guesser) granted(duration clock.Span) clock.Span {
 	p := *g.best
@@ -162,7 +170,7 @@ func (g *guesser) only(faults ...clues.Fault) bool { return g.keep(faults, g.end
 
 // noFault reports whether the plan fails without faults. Otherwise that run shows what to aim at.
 func (g *guesser) noFault() bool {
-	if len(g.best.Faults) == 0 || g.tryPlain(func(p *Plan) { p.Faults = []fault.Clause{}; p.endBy(g.endAfter(nil)) }) {
+	if len(g.best.Faults) == 0 || g.keepPlain(g.clauses(), g.endAfter(nil)) {
 		return true
 	}
 	if g.passed != nil {
@@ -196,7 +204,7 @@ func (g *guesser) oneFault() bool {
 	likely := clues.Suspects(g.fired, g.evidence)
 	alone := func(f clues.Fault) bool {
 		faults, end := g.clauses(f), g.endAfterOne(f)
-		return !g.calm.rulesOut(faults[0], g.granted(end)) && g.tryPlain(func(p *Plan) { p.Faults = faults; p.endBy(end) })
+		return !g.calm.rulesOut(faults[0], g.granted(end)) && g.keepPlain(faults, end)
 	}
 	// A quiet end is what keeps a lost wake-up from being repaired, however far from the evidence it is.
 	if slices.ContainsFunc(likely, func(f clues.Fault) bool { return g.planned[f.Index].Kind == fault.QuietEnd && alone(f) }) {

@@ -22,7 +22,7 @@ func TestGuessesAimAtTheReplyThatAServerLostByChance(t *testing.T) {
 	const (
 		sec    = clock.Span(time.Second)
 		system = "zookeeper: 3\nroles:\n  - {name: broker, server: true, count: 3, depends_on: [zookeeper], command: sleep 1000}\n  - {name: user, command: sleep 1000}\n"
-		wanted = "[at 2s for 1s kill server 5 at 3s for 1s kill server 6 at 5s on replying [setData:/state] 1 reset it]"
+		wanted = "[at 2s for 1s kill server 5 at 2s for 1s kill server 6 at 5s on replying [setData:/state] 1 reset it]"
 	)
 	for faults, allowed := range map[string]bool{"": true, "faults: {kinds: [kill]}": false} {
 		file := filepath.Join(t.TempDir(), "s.yaml")
