@@ -46,8 +46,15 @@ func decodeTrace(file []byte) (all []TraceEvent, err error) {
 
 // messages are what the network carried between servers, clients and what is outside of the service.
 func messages(log *history.Log, trace []TraceEvent) (all []reports.Message) {
+	names := map[string]string{}
+	nameOf := func(address string) string {
+		if _, known := names[address]; !known {
+			names[address] = hostName(log, address)
+		}
+		return names[address]
+	}
 	for _, e := range trace {
-		if from, to := hostName(log, e.Packet.From), hostName(log, e.Packet.To); from != "" && to != "" {
+		if from, to := nameOf(e.Packet.From), nameOf(e.Packet.To); from != "" && to != "" {
 			all = append(all, reports.Message{Sent: e.Packet.Sent, At: e.At, From: from, To: to, Bytes: e.Packet.Bytes})
 		}
 	}

@@ -104,7 +104,8 @@ type chooser struct {
 
 	goroutines goroutines
 	leads      []Lead
-	sent       map[int][]*history.Op // see requestsOf
+	sent       map[int][]*history.Op  // see requestsOf
+	lastSent   map[sender]*history.Op // the results of lastOfThread
 }
 
 // Choose returns the steps that lead to a violation. They may include its evidence.

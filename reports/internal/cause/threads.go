@@ -118,7 +118,20 @@ func (c *chooser) lastWords(process int) *history.Op {
 // lastOfThread returns the last request of the thread that made an operation, or nil if that is not known.
 func (c *chooser) lastOfThread(op *history.Op) *history.Op {
 	g := c.goroutines
-	return held.Last(c.sent[op.Client], func(o *history.Op) bool { return g.same(g.SiteOf(op.Call), g.SiteOf(o.Call)) })
+	of := sender{op.Client, g.SiteOf(op.Call)}
+	if c.lastSent == nil {
+		c.lastSent = map[sender]*history.Op{}
+	}
+	if _, known := c.lastSent[of]; !known {
+		c.lastSent[of] = held.Last(c.sent[op.Client], func(o *history.Op) bool { return g.same(of.site, g.SiteOf(o.Call)) })
+	}
+	return c.lastSent[of]
+}
+
+// sender is a call site in a process.
+type sender struct {
+	process int
+	site    recorded.StackID
 }
 
 // A write is retried without end if its last attempts have failed, and the last is recent.

@@ -150,8 +150,12 @@ func (c *chooser) noticedChanges() (all []Lead) {
 
 // noticed returns the first list of children with a watch that showed the last such change of an ephemeral node, or the zero value.
 func (c *chooser) noticed(sign Sign, is func(change, *held.Node) bool) Lead {
+	nodes := map[wire.Path][]*held.Node{}
+	for _, n := range c.index.Nodes() {
+		nodes[n.Path] = append(nodes[n.Path], n)
+	}
 	for _, x := range slices.Backward(c.tree.changes) {
-		if !slices.ContainsFunc(c.index.Nodes(), func(n *held.Node) bool { return n.Path == x.Path && is(x, n) }) {
+		if !slices.ContainsFunc(nodes[x.Path], func(n *held.Node) bool { return is(x, n) }) {
 			continue
 		}
 		for i := range c.index.Ops {

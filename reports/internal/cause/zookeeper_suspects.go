@@ -100,8 +100,9 @@ func (x change) creates(n *held.Node) bool { return n.Path == x.Path && n.Born =
 
 // lostNodes returns the ephemeral nodes that a process has lost or given up in a fault, and has not replaced.
 func (c *chooser) lostNodes(process int) (all []Lead) {
-	for _, n := range slices.Backward(c.index.Nodes()) {
-		if n.Client != process || n.Deleted > c.Until || c.isReplaced(n) {
+	onset, _ := c.onset()
+	for i, n := range slices.Backward(c.index.Nodes()) {
+		if n.Client != process || n.Deleted > c.Until || c.isReplaced(n, c.index.Nodes()[i+1:], onset) {
 			continue
 		}
 		var l Lead
@@ -144,17 +145,17 @@ func (c *chooser) livedThroughFault(n *held.Node) bool {
 }
 
 // isReplaced accepts a sibling with the same owner, since a sequential node never gets its name again. A claim of an item needs
-// no replacement.
-func (c *chooser) isReplaced(n *held.Node) bool {
-	if x, found := c.onset(); found && x.Path == n.Path && int64(x.Zxid) == n.Ended { // the condition needs this very node
+// no replacement. The later nodes are searched first, because a busy lock has its answer among the next few.
+func (c *chooser) isReplaced(n *held.Node, later []*held.Node, onset change) bool {
+	if onset.Fact != nil && onset.Path == n.Path && int64(onset.Zxid) == n.Ended { // the condition needs this very node
 		return c.index.RecreatedBefore(n, c.Until)
 	}
-	isClaim := slices.ContainsFunc(c.tree.changes, func(x change) bool {
-		return x.Path != n.Path && path.Base(string(x.Path)) == path.Base(string(n.Path)) && int64(x.Zxid) >= n.Ended
-	})
-	return isClaim || slices.ContainsFunc(c.index.Nodes(), func(o *held.Node) bool {
+	hasSuccessor := slices.ContainsFunc(later, func(o *held.Node) bool {
 		alike := o.Path == n.Path || o.Client == n.Client && o.Dir() == n.Dir() && (o.Session != n.Session || n.Removal == held.ByRequest)
 		return alike && o.Born > n.Born && o.Created <= c.Until
+	})
+	return hasSuccessor || slices.ContainsFunc(c.tree.changes, func(x change) bool {
+		return x.Path != n.Path && path.Base(string(x.Path)) == path.Base(string(n.Path)) && int64(x.Zxid) >= n.Ended
 	})
 }
 
