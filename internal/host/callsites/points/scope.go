@@ -13,9 +13,9 @@ import (
 
 var (
 	// pointless is what ZooKeeper's and Curator's jars have beside their clients: servers, records, helpers of tests and Guava.
-	// Serializers would spend the delays of a start-up on their own caches.
-	pointless = regexp.MustCompile(`zookeeper\.(server|proto|data|txn|common|metrics|jmx|audit|util)\.|curator\.(test|shaded|drivers)\.|` +
-		`\.(jackson|gson|snakeyaml|protobuf)\.|\$\$Lambda|\.<clinit>$`)
+	// Serializers would spend the delays of a start-up on their own caches, and an embedded server on its metrics.
+	pointless = regexp.MustCompile(`zookeeper\.(server|proto|data|txn|common|metrics|jmx|audit|util)\.|curator[.-](test|shaded|drivers)\.|` +
+		`\.(jackson|gson|snakeyaml|protobuf|codahale\.metrics)\.|\$\$Lambda|\.<clinit>$`)
 	// recipes and clients match a package of Java or a file of Python.
 	recipes = regexp.MustCompile(`curator\d*\.(framework\.(recipes|listen|state)|x)\b|zookeeper\.recipes|springframework\..*zookeeper|zkclient|/kazoo/recipe/`)
 	clients = regexp.MustCompile(`\.(zookeeper|curator|jetcd|redisson|lettuce|jedis|kafka)|\.py$`)
