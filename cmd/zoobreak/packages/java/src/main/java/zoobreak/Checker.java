@@ -45,7 +45,11 @@ final class Checker {
             return;
         }
         for (Property property : properties.values()) {
-            pipe.send(property.isStateless() ? Arrays.asList(property.kind, property.name, "stateless") : Arrays.asList(property.kind, property.name));
+            List<String> words = new ArrayList<>(Arrays.asList(property.kind, property.name));
+            if (property.isStateless()) {
+                words.add("stateless");
+            }
+            pipe.send(words);
         }
         pipe.send(Collections.singletonList("ready"));
         for (List<String> line = pipe.receive(); line != null; line = pipe.receive()) {

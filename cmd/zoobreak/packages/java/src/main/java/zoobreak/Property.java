@@ -94,7 +94,8 @@ final class Property {
 
     private static boolean isConstant(Field field) {
         Class<?> type = field.getType();
-        boolean isValue = type.isPrimitive() || type.isEnum() || type.getName().matches("java\\.(lang\\.String|time\\..*|util\\.regex\\.Pattern)|.*\\.Logger");
+        boolean isValue = type.isPrimitive() || type.isEnum()
+            || type.getName().matches("java\\.(lang\\.String|time\\..*|util\\.regex\\.Pattern)|.*\\.Logger");
         return field.isSynthetic() || isValue && Modifier.isFinal(field.getModifiers());
     }
 
