@@ -8,8 +8,11 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/program/classlist"
 )
 
+// firstRecorded is the oldest version of Java for which package classlist has recordings.
+const firstRecorded = 17
+
 // ModuleArchives returns the one archive that a JUnit test shares with all others of its JDK and class path. It needs no training
-// run, and need not exist yet. The result is nil for any other program, and for jars with too many classes.
+// run, and need not exist yet. The result is nil for any other program, for an older JDK, and for jars with too many classes.
 func ModuleArchives(p *Program) *Archives {
 	if p.View == nil || p.Container != nil || !p.IsJava() || !runsJUnit(p.Args) {
 		return nil
@@ -17,7 +20,7 @@ func ModuleArchives(p *Program) *Archives {
 	j := &JVM{Program: *p.Simulated()}
 	j.Path = p.View.Simulated(realPath(p.Path))
 	dir, err := archiveDir(true)
-	if err != nil || !j.canShare() {
+	if err != nil || !j.canShare() || j.version() < firstRecorded {
 		return nil
 	}
 	jvm := indexedOf(j, func(name string) bool {
