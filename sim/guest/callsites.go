@@ -39,15 +39,11 @@ type callSites struct {
 	dumped int
 	buffer []byte
 
-	parsed      map[string]dumpedGoroutine // by its text in the last dump
-	owners      map[int]*Process           // by the id of a goroutine, also of one that has ended
+	parsed      map[string]dumpedGoroutine   // by its text in the last dump
+	printed     map[string]*goroutines.Stack // by appendCalls
+	owners      map[int]*Process             // by the id of a goroutine, also of one that has ended
 	taken       map[deepCallers]*goroutines.Stack
 	connections map[*Conn]*goroutines.Connection
-}
-
-type dumpedGoroutine struct {
-	goroutine
-	stack *goroutines.Stack
 }
 
 // deepCallers has room for the user's frames above those of a library.
@@ -64,6 +60,7 @@ type transfer struct {
 func newCallSites() *callSites {
 	return &callSites{
 		buffer: make([]byte, 1<<16), owners: map[int]*Process{}, late: map[*Process]int{},
+		parsed: map[string]dumpedGoroutine{}, printed: map[string]*goroutines.Stack{},
 		taken: map[deepCallers]*goroutines.Stack{}, connections: map[*Conn]*goroutines.Connection{},
 	}
 }
@@ -226,32 +223,6 @@ func (b *Bubble) look() {
 		}
 	}
 	s.tracker.Observe(s.looked, seen)
-}
-
-// dump returns the goroutines of programs, sorted by id. Most have not moved since the last time, and are not parsed again.
-func (b *Bubble) dump() (all []dumpedGoroutine) {
-	s := b.sites
-	n := b.dumpClients(s.buffer)
-	for ; n == len(s.buffer); n = b.dumpClients(s.buffer) {
-		s.buffer = make([]byte, 4*n)
-	}
-	s.dumped += n
-	before := s.parsed
-	s.parsed = make(map[string]dumpedGoroutine, len(before))
-	for text := range strings.SplitSeq(strings.TrimSpace(string(s.buffer[:n])), "\n\n") {
-		g, known := before[text]
-		if !known {
-			header, _, _ := strings.Cut(text, "\n")
-			if h := parseHeader(header); h.bubble != b.turn.bubble || b.turn.isResident(h) {
-				continue
-			}
-			g.goroutine = parseGoroutines(strings.Clone(text))[0]
-			g.stack = s.stackWith(g.frames)
-		}
-		s.parsed[text], all = g, append(all, g)
-	}
-	slices.SortFunc(all, func(g, h dumpedGoroutine) int { return g.id - h.id })
-	return all
 }
 
 func (s *callSites) stackOf(c *deepCallers) *goroutines.Stack {
