@@ -27,9 +27,9 @@ type Pattern struct {
 	// Alone is set if the pattern has a run of its own, because it would hide other bugs, or other faults would hide its bugs.
 	Alone *OwnRun
 
-	inStory bool // see storyRow
-	first   bool // its one turn is the first seed of each block, so that the shortest hunt has it
-	reach   reach
+	inStory bool  // see storyRow
+	first   bool  // its one turn is the first seed of each block, so that the shortest hunt has it
+	reach   reach // how late and how long the contract lets its faults be
 	// turnsOf names a former pattern whose seeds this one has taken, so that all other seeds keep their plans.
 	turnsOf string
 }

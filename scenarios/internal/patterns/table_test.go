@@ -75,6 +75,14 @@ func TestRowsAreWellFormed(t *testing.T) {
 	}
 }
 
+// Without that need, a pattern would change the plans of the built-in scenarios, and ignore a test's own fault set.
+func TestPatternsForZooKeeperNeedTheDefaultKinds(t *testing.T) {
+	i := slices.IndexFunc(table, func(s section) bool { return s.name == "zookeeper" })
+	for _, p := range table[i].rows {
+		assert.True(t, slices.ContainsFunc(p.Needs, func(n Need) bool { return n.Text == needsDefaults.Text }), "%s lacks needsDefaults", p.Name)
+	}
+}
+
 func TestTurnsAreConsecutiveAndNeverFarApart(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seeds := rapid.Uint64Range(1, 12).Draw(t, "seeds")
