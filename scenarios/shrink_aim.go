@@ -18,6 +18,8 @@ import (
 type calmRun struct {
 	requests caveats.Timetable
 	duration clock.Span
+
+	lateFrom, lateUntil clock.Span // see findLateLoad
 }
 
 // requestsOf returns the timetable of a candidate that has passed, or nil.
@@ -98,6 +100,9 @@ func (g *guesser) elsewhere(needed clues.Fault) bool {
 			c.At, c.Who = at, who
 			variants = append(variants, c)
 		}
+	}
+	if g.sweeps() && c.For == 0 { // a sweep has tried other moments
+		variants = variants[:len(targets)]
 	}
 	return g.anyAlone(variants, mostPlaces)
 }

@@ -121,6 +121,9 @@ func (s *shrinker) retimeClients() {
 func (s *shrinker) retime() {
 	noises := uint64(fewNoises)
 	if s.runsInFull() {
+		if s.best.Root != nil { // another timing cannot begin from a checkpoint, and the guesses have tried single faults
+			return
+		}
 		noises = 1
 	}
 	if s.lucky(noises, func(p *Plan) { p.Faults = p.Faults[:0] }) || len(s.best.Faults) == 1 {

@@ -45,7 +45,7 @@ func (s *shrinker) guess(run *clues.Run, signature string) {
 	if !g.runsInFull() {
 		few = g.simplerFault(run) || few
 	}
-	if !few && !g.oneMishap() {
+	if !few && !g.oneEffect() {
 		g.bisect()
 	}
 	g.preferRequest()
@@ -174,7 +174,8 @@ func (g *guesser) noFault() bool {
 		return true
 	}
 	if g.passed != nil {
-		g.calm = calmRun{g.requestsOf(g.passed), g.passed.Duration}
+		g.calm = calmRun{requests: g.requestsOf(g.passed), duration: g.passed.Duration}
+		g.findLateLoad()
 	}
 	return false
 }

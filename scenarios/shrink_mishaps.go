@@ -13,12 +13,25 @@ import (
 // A program cannot see faults, but only their effects: a power loss of a server may have done no more than lose one reply.
 // These guesses try such an effect as the only fault. It need not be in the plan.
 
-// How many effects are tried in place of many faults, and in place of one.
-const mishapsForMany, mishapsForOne = 12, 2
+const (
+	// How many effects are tried in place of many faults, before and after the sweeps of writes.
+	firstMishaps, furtherMishaps = 4, 8
+	// mishapsForOne is how many are tried in place of one fault.
+	mishapsForOne = 2
+)
+
+// oneEffect tries such effects where the failing run had them, and at other writes.
+func (g *guesser) oneEffect() bool {
+	cited, breaksRule := g.lastWrite()
+	if breaksRule && g.writeInDoubt(cited) || g.oneMishap(firstMishaps) || g.interruptedWork() {
+		return true
+	}
+	return !breaksRule && g.writeInDoubt(cited) || g.oneMishap(furtherMishaps)
+}
 
 // oneMishap reports whether the plan fails with one effect of its faults. The evidence of a stall says little about its cause,
-// so the sorts of effects take turns.
-func (g *guesser) oneMishap() bool {
+// so the sorts of effects take turns. A second call goes on with those that have not run.
+func (g *guesser) oneMishap(runs int) bool {
 	var expiries, replies, requests []fault.Clause
 	for _, c := range g.effects(g.run.Mishaps) {
 		switch {
@@ -32,14 +45,14 @@ func (g *guesser) oneMishap() bool {
 	}
 	outages := g.outages()
 	var turns []fault.Clause
-	for range mishapsForMany {
+	for range firstMishaps + furtherMishaps {
 		for _, sort := range []*[]fault.Clause{&replies, &expiries, &outages, &replies, &expiries, &outages, &requests} {
 			if len(*sort) > 0 {
 				turns, *sort = append(turns, (*sort)[0]), (*sort)[1:]
 			}
 		}
 	}
-	return g.anyAlone(turns, mishapsForMany)
+	return g.anyAlone(turns, runs)
 }
 
 // outages returns the faults that were long enough for a client to notice, the longest first. A partition that may end a session gets
@@ -113,6 +126,9 @@ func (g *guesser) asDrawn(c fault.Clause) (_ fault.Clause, allowed bool) {
 		like = g.planned[i]
 	}
 	c.Pattern = like.Pattern
+	if !found && c.Kind == fault.Expire && g.limits.drawsExpiries() {
+		c.Pattern = patterns.ExpiryAfterRequests
+	}
 	if g.limits != nil && c.Waits() {
 		c.Before = g.limits.scenario.gate().Until
 	}

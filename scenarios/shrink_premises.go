@@ -98,7 +98,12 @@ func (l *limits) allowsFault(c fault.Clause) bool {
 	case c.Pattern == "": // a script may keep its faults short on purpose
 		return slices.ContainsFunc(alike, func(o fault.Clause) bool { return o.For >= c.For })
 	}
-	return len(alike) > 0 || slices.Contains(l.scenario.Faults.Kinds, c.Kind)
+	return len(alike) > 0 || slices.Contains(l.scenario.Faults.Kinds, c.Kind) || c.Kind == fault.Expire && l.drawsExpiries()
+}
+
+// drawsExpiries reports whether the default patterns expire the sessions of the test's clients, whatever its fault set lists.
+func (l *limits) drawsExpiries() bool {
+	return l != nil && l.scenario.Production && l.scenario.unknownGuests && !l.original.GuestServers && l.scenario.aimsAtRequests(l.original)
 }
 
 func (l *limits) passesGate(c fault.Clause) bool {

@@ -34,3 +34,22 @@ func (s *shrinking) nameRequests(fails func(*scenarios.Plan) bool) *scenarios.Pl
 	}
 	return &named
 }
+
+// dropUnfired tries the best plan without the faults that did not fire in its run. A search that has spent its budget of work
+// may have left some, and this run nearly always succeeds.
+func (s *shrinking) dropUnfired(p *scenarios.Plan) *scenarios.Plan {
+	if s.best == nil || len(s.best.Faults) < len(p.Faults) || s.found.Runs >= s.Runs || s.affordable() {
+		return p
+	}
+	fired := *p
+	fired.Faults = []fault.Clause{}
+	for i, c := range p.Faults {
+		if s.best.Faults[i].Fired > 0 {
+			fired.Faults = append(fired.Faults, c)
+		}
+	}
+	if len(fired.Faults) == len(p.Faults) || fired.Validate() != nil || !s.fails(&fired) {
+		return p
+	}
+	return &fired
+}

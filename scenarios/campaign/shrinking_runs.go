@@ -3,6 +3,7 @@ package campaign
 import (
 	"cmp"
 	"sync"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -38,6 +39,9 @@ func (s *shrinking) request(c *scenarios.Plan) worker.Request {
 	q := worker.Request{Scenario: s.found.Scenario.Name, Plan: c.JSON()}
 	if realProcesses(s.found.Scenario) {
 		q.HistoryOfFailure, q.Shared = true, sharedTime(s.smallest.Load(), c)
+		if s.ofClients && len(c.Faults) == 1 { // most guesses are the run without faults until theirs begins
+			q.Shared = max(q.Shared, sharedTime(controlOf(c), c).Truncate(time.Second))
+		}
 		q.History = s.ofClients && s.isControl(c) // see shareControl; that of servers is too large to keep
 	}
 	return q

@@ -118,6 +118,7 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	}
 	if a.Clues != nil {
 		a.Clues.Mishaps = r.observed.Mishaps
+		a.Clues.NameWrites(r.observed.Timetable)
 	}
 	if q.Planned.Timetable {
 		private.Of(&a).Timetable = r.observed.Timetable

@@ -42,6 +42,10 @@ type Event struct {
 	Client int        `json:"client,omitempty"`
 	Begin  clock.Span `json:"begin"`
 	End    clock.Span `json:"end"`
+	// Writes has the class of the request, if the event is the change of a node, and of other writes in the same millisecond.
+	Writes []string `json:"writes,omitempty"`
+
+	sent clock.Span // see sentAt
 }
 
 // Read returns the clues of a run of the planned faults. It returns nil if the run has no finding, or no count of its faults.
@@ -103,12 +107,12 @@ func (r reader) fault(index int, c fault.Clause) Fault {
 func (r reader) events(positions []uint64) (all []Event) {
 	for i := range r.log.Ops {
 		if op := &r.log.Ops[i]; slices.Contains(positions, op.Call) {
-			all = append(all, Event{op.Client, r.since(op.CallAt), r.since(max(op.CallAt, op.ReturnAt))})
+			all = append(all, Event{Client: op.Client, Begin: r.since(op.CallAt), End: r.since(max(op.CallAt, op.ReturnAt))})
 		}
 	}
 	for i := range r.log.Facts {
 		if f := &r.log.Facts[i]; slices.Contains(positions, f.Seq) {
-			all = append(all, Event{f.Client, r.since(f.At), r.since(f.At)})
+			all = append(all, Event{Client: f.Client, Begin: r.since(f.At), End: r.since(f.At), sent: r.sentAt(f)})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Event) int { return cmp.Compare(a.End, b.End) })

@@ -132,8 +132,11 @@ func expireInTurn(d *Draft) {
 	}
 }
 
+// ExpiryAfterRequests names the pattern under which shrinking may invent an expiry.
+const ExpiryAfterRequests = "expiry-after-requests"
+
 var expiryAfterRequests = &Pattern{
-	Name: "expiry-after-requests",
+	Name: ExpiryAfterRequests,
 	Summary: "A session expires just after a request, for every second class. Half of the time the connection breaks at once. " +
 		"Later, each client's session expires several times while it recovers from the last expiry.",
 	Needs:  needsRecipe,
