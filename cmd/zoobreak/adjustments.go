@@ -84,7 +84,7 @@ func addAdjustingFlags(c *cobra.Command) {
 	c.Flags().Func("time-limit", "with a program that must finish: the `time` for each of its tests, after the faults (default 2m; 5m with --no-ensemble)", limit(&a.TimeLimit))
 	c.Flags().Func("min-session", "with a program or a scenario file: the shortest session `timeout` that ZooKeeper grants (default 1s)", limit(&a.MinSession))
 	c.Flags().Func("max-session", "with a program or a scenario file: the longest session `timeout` that ZooKeeper grants (default 40s)", limit(&a.MaxSession))
-	c.Flags().Func("longest-outage", "with a program or a scenario file: the longest `time` that a fault lasts (default 3m)", limit(&a.LongestOutage))
+	c.Flags().Func("longest-outage", "with a program or a scenario file: the longest `time` that a fault lasts; giving up within it is a finding (unset, faults last up to 3m)", limit(&a.LongestOutage))
 }
 
 // thorough is the entry of --with that also goes beside a scenario file. The variable adds it without an edit of a test.

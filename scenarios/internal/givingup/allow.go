@@ -177,6 +177,7 @@ func NoteLongOutage(log *history.Log, out *outcome.Outcome, faults []Fault) {
 
 const outageNote = `This run has an outage of %s. If the program need not survive one so long, state the longest that it must:
 --longest-outage 30s, longest_outage under faults in a scenario file or in pytest's marker, zootest.LongestOutage, or longestOutage in JUnit.
+A saved plan keeps its outage, so delete that too.
 `
 
 // citation is what the evidence of a finding names.
