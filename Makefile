@@ -229,6 +229,8 @@ real-builds:
 	scripts/python-versions.sh
 
 # It installs the artifact into the local Maven repository, where the tests' projects find it.
+# Maven ends before the optimizing compiler of its JVM pays off.
+java: export MAVEN_OPTS += -XX:TieredStopAtLevel=1
 java:
 	mvn -B -f cmd/zoobreak/packages/java install checkstyle:check
 	for project in bench/curator examples/bookkeeper examples/helix examples/reported/*/; do mvn -B -q -f $$project test-compile || exit 1; done
@@ -259,8 +261,9 @@ check: bin/lint
 	cd internal/repo/compat && ../../../bin/lint .
 	cd internal/repo/lint && ../../../bin/lint . && go test -vet=off .
 
+# The pins have the flags of make test, so that CI takes their result from the cache.
 compat:
-	$(QUICK) go test ./internal/repo/pins
+	$(QUICK) $(COUNT_SKIPS) go test -json -timeout=120m ./internal/repo/pins
 	MAVEN_TESTS=$(E2E_TESTS) $(QUICK) $(COUNT_SKIPS) go test -C internal/repo/compat -json -count=1 -timeout=30m .
 
 go-suite:

@@ -134,6 +134,9 @@ func programPasses(t *testing.T, r *release) {
 	}
 	require.NoError(t, execute(dir, "go", "mod", "edit", "-replace", modulePath+"="+currentTree))
 	require.NoError(t, execute(dir, "go", "mod", "tidy"))
+	if os.Getenv("LONG_TESTS") == "" { // go tool ignores the compiler flags in GOFLAGS, so it would compile the same tool again
+		require.NoError(t, execute(dir, "sed", "-i.orig", "s/go tool zoobreak/go run tool/", "cmd"))
+	}
 	command := []string{"bash", "cmd"}
 	if r.processes {
 		needProcesses(t)

@@ -53,7 +53,11 @@ func (j job) step(t *testing.T, checkout, tmp string, env ...string) (string, er
 		}
 	}
 	require.NotEmpty(t, lines)
-	c := exec.Command("bash", "-e", "-c", strings.Join(lines, "\n"))
+	script := strings.Join(lines, "\n")
+	if !slowtest.Long() { // go tool ignores the compiler flags in GOFLAGS, so it would compile the same tool again
+		script = strings.ReplaceAll(script, "go tool zoobreak", "go run tool")
+	}
+	c := exec.Command("bash", "-e", "-c", script)
 	c.Dir = checkout
 	c.Env = append(moduleEnv(), "GITHUB_ACTIONS=true", "GITHUB_WORKSPACE="+checkout, "GITHUB_STEP_SUMMARY="+filepath.Join(tmp, "summary.md"))
 	for name, value := range own {
