@@ -55,8 +55,11 @@ func (g *guesser) interruptedWork() bool {
 	return slices.ContainsFunc(g.run.Mishaps, func(m caveats.Mishap) bool { return m.Fault.Kind == fault.Expire }) && g.sweep(faults)
 }
 
-// sweeps reports whether the guesses of this file apply. Where a short plan is cheap, simplerFault takes their place.
-func (g *guesser) sweeps() bool { return g.runsInFull() && g.limits != nil }
+// sweeps reports whether the guesses of this file apply. A recipe has simplerFault instead, whose plans lack the load and the
+// peers that a service with invariants needs.
+func (g *guesser) sweeps() bool {
+	return g.limits != nil && (g.runsInFull() || g.limits.keep.Invariant && g.best.isCheapIfShort())
+}
 
 // sweep tries each of some faults alone, at the first late write of its class, then at the second, and so on.
 func (g *guesser) sweep(faults []fault.Clause) bool {

@@ -37,6 +37,18 @@ func TestAFindingOfLivenessGetsTriesWhileItHasManyFaults(t *testing.T) {
 	}
 }
 
+func TestABrokenInvariantGetsTriesUnlessItsServersAreCostly(t *testing.T) {
+	for costly, runs := range map[bool]int{false: livenessTries, true: fewestShrinkRuns} {
+		s := &shrinking{Triager: Triager{Runs: 400, Quick: costly, budget: effort.After(1, 1)}, found: &Found{}}
+		s.keep.Invariant = true
+		s.smallest.Store(&scenarios.Plan{GuestServers: costly, Faults: make([]fault.Clause, 20)})
+		for ; s.affordable(); s.found.Runs++ {
+			s.budget.Spend(1_000_000)
+		}
+		require.Equal(t, runs, s.found.Runs)
+	}
+}
+
 func TestTheSearchForAWorseFindingTakesAPartOfTheBudget(t *testing.T) {
 	for class, want := range map[outcome.Class]int{outcome.Bug: 0, outcome.Limitation: 8} {
 		h := &hunt{Config: Config{ShrinkByCost: true, Extra: 30}, summary: Summary{Runs: 1}}

@@ -54,7 +54,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
 	f.Plan = search()
 	if ctx.Err() == nil {
-		f.Plan = s.keepPremises(s.dropUnfired(f.Plan), fails, search)
+		f.Plan = s.keepPremises(s.dropUnfired(f.Plan, s.fails), fails, search)
 	}
 	if s.err == nil && ctx.Err() == nil {
 		s.anchor(fails)
@@ -113,8 +113,8 @@ func (s *shrinking) affordable() bool {
 }
 
 // hasTriesLeft gives some findings a number of tries, until their plan has few faults, because a budget of work would end after
-// too few. A run that shows a failure of liveness waits out the whole time for recovery. Real clients, and those whose
-// conditions need the whole duration, cost the same in each run. So 20 seeds pay for only 20 tries, although more are affordable.
+// too few. A run that shows a failure of liveness waits out the whole time for recovery. Real clients, and Go services with
+// properties, cost about the same in each run. So the guesses alone would spend the work of 20 seeds, and no fault would be removed.
 func (s *shrinking) hasTriesLeft() bool {
 	tries := livenessTries
 	if s.Quick {
@@ -124,7 +124,8 @@ func (s *shrinking) hasTriesLeft() bool {
 	if p.GuestServers {
 		few = fewFaults
 	}
-	return (s.liveness || s.ofClients || s.keep.Conditions) && s.found.Runs < tries && len(p.Faults) > few
+	isService := (s.keep.Conditions || s.keep.Invariant) && !s.Quick
+	return (s.liveness || s.ofClients || isService) && s.found.Runs < tries && len(p.Faults) > few
 }
 
 // fails runs a candidate, and reports whether it shows the finding.

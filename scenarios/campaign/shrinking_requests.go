@@ -37,7 +37,7 @@ func (s *shrinking) nameRequests(fails func(*scenarios.Plan) bool) *scenarios.Pl
 
 // dropUnfired tries the best plan without the faults that did not fire in its run. A search that has spent its budget of work
 // may have left some, and this run nearly always succeeds.
-func (s *shrinking) dropUnfired(p *scenarios.Plan) *scenarios.Plan {
+func (s *shrinking) dropUnfired(p *scenarios.Plan, fails func(*scenarios.Plan) bool) *scenarios.Plan {
 	if s.best == nil || len(s.best.Faults) < len(p.Faults) || s.found.Runs >= s.Runs || s.affordable() {
 		return p
 	}
@@ -48,7 +48,7 @@ func (s *shrinking) dropUnfired(p *scenarios.Plan) *scenarios.Plan {
 			fired.Faults = append(fired.Faults, c)
 		}
 	}
-	if len(fired.Faults) == len(p.Faults) || fired.Validate() != nil || !s.fails(&fired) {
+	if len(fired.Faults) == len(p.Faults) || fired.Validate() != nil || !fails(&fired) {
 		return p
 	}
 	return &fired
