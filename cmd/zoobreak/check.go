@@ -86,8 +86,11 @@ func runCheck(c *cobra.Command, path string, f checkFlags) error {
 	return r.checkLines(c, f.models)
 }
 
-// judges are the checkers that are named, or else those that hold for everybody.
+// judges returns the named checkers, or else those that need no scenario.
 func (r *recorded) judges(names []string) (all []checkers.Checker, err error) {
+	if len(names) == 0 && hasInjectedDataLoss(r.log) {
+		return []checkers.Checker{undecided("servers", "a fault erased committed data, so the rules of servers and locks do not apply")}, nil
+	}
 	if len(names) == 0 {
 		return forEverybody(r.log), nil
 	}
@@ -106,6 +109,11 @@ func (r *recorded) judges(names []string) (all []checkers.Checker, err error) {
 		all = append(all, s.Checkers...)
 	}
 	return all, nil
+}
+
+// undecided returns a checker that keeps a history from passing, and says why.
+func undecided(name, reason string) checkers.Checker {
+	return checkers.New(name, nil, func(_ *checkers.Evidence, result *checkers.Result) { result.Undecided(reason) })
 }
 
 // namedChecker returns nil if no checker has the name.

@@ -93,7 +93,6 @@ func (r *recorded) checkWithoutScenario(c *cobra.Command, why error) error {
 	if err != nil {
 		return err
 	}
-	return r.check(c, append(general, checkers.New("scenario", nil, func(_ *checkers.Evidence, result *checkers.Result) {
-		result.Undecided(fmt.Sprintf("the checkers of %s did not run: %v", r.saved.Scenario, why))
-	})))
+	reason := fmt.Sprintf("the checkers of %s did not run: %v", r.saved.Scenario, why)
+	return r.check(c, append(general, undecided("scenario", reason)))
 }

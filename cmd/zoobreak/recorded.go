@@ -23,6 +23,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // recorded is a history from a file.
@@ -110,9 +111,8 @@ func historyPath(path string) (string, error) {
 	return "", fmt.Errorf("%s has none of %s; name the directory of one run", path, strings.Join(historyFiles, ", "))
 }
 
-// forEverybody are the checkers whose rules hold whatever system it was. Those of recipes would have to
-// know whether what is acquired is a lock or a place in a group; and of the others some how the servers are
-// set up, or that clients look for their nodes.
+// forEverybody returns the checkers that need no scenario. The others must know whether a client acquires a lock or a
+// place in a group, how the servers are set up, or that clients look for their nodes.
 func forEverybody(l *history.Log) (all []checkers.Checker) {
 	left := []string{"replies", "liveness", "core-liveness", "phantom"}
 	if !slices.ContainsFunc(l.Facts, func(f history.Fact) bool { return f.Kind == history.Applied }) {
@@ -127,6 +127,13 @@ func forEverybody(l *history.Log) (all []checkers.Checker) {
 		all = append(all, rulebook.Witness())
 	}
 	return append(all, registers.Model())
+}
+
+// hasInjectedDataLoss reports whether a fault made the whole ensemble forget committed transactions.
+func hasInjectedDataLoss(l *history.Log) bool {
+	return slices.ContainsFunc(l.Facts, func(f history.Fact) bool {
+		return f.Kind == history.FaultOn && f.Fault != nil && fault.Kind(f.Fault.Kind).LosesData()
+	})
 }
 
 // convert writes the history in the notation that the name of a file asks for.
