@@ -14,7 +14,7 @@ func Warnings(c outcome.Check) (all []history.Warning) {
 	for _, f := range c.Findings {
 		all = append(all, history.Warning{
 			Kind: history.OptionalRuleBroken, Rule: f.Rule, Subject: f.Signature, Message: f.Rule + " is violated: " + f.Message,
-			Remedy: `to make this a finding, write "checks: all" in the file, or use zootest.AllChecks; if the system does not promise it, accept ` + f.Rule,
+			Remedy: `to make this a finding, write "checks: all" in a scenario file, or use zootest.AllChecks in Go; if the system does not promise it, accept ` + f.Rule,
 		})
 	}
 	return all
