@@ -325,12 +325,14 @@ func (c *watchChecker) Check(log *history.Log) outcome.Check {
 }
 
 // excuseDataLoss leaves out the checkers that assume that committed transactions last: those of the servers, and those
-// of locks, barriers and queues, whose nodes are lost too. The other checks of guests and the user's own checkers remain.
+// of locks, barriers and queues, whose nodes are lost too. The other checks of guests and the user's own checkers remain,
+// so a process that crashes or fails an assertion still fails the run.
 func (set *CheckerSet) excuseDataLoss() {
 	void := append(slices.Concat(lockCheckers(), flowCheckers), guestchecks.Grants(), optional.Tokens(), optional.Herd())
 	isVoid := func(c checkers.Checker) bool { return runchecks.Named(void, c.Name()) != nil }
 	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
-	set.always, set.cross = nil, CrossChecks{}
+	set.always = slices.DeleteFunc(set.always, func(c checkers.Checker) bool { return c.Name() != runchecks.ProcessChecker })
+	set.cross = CrossChecks{}
 }
 
 func losesData(c fault.Clause) bool { return c.Kind.LosesData() }
