@@ -124,18 +124,22 @@ func (j *judge) bestOf(explains func(quitter) proof) (best excuse) {
 	return best
 }
 
-const (
-	retryRemedy = "if the program must outlast such a fault, let it retry; to make this a finding, state the longest outage that it must survive, or add a custom fault"
-	doubtRemedy = "check whether the program is wrong; to make this a finding, state the longest outage that it must survive, or add a custom fault"
-)
+// howToRequire says how a test demands that its program survives the fault. No limit on outages makes a fault less late.
+func (f Fault) howToRequire() string {
+	if f.Late {
+		return "to make this a finding, set a duration that includes that time, or add a custom fault"
+	}
+	return "to make this a finding, state the longest outage that it must survive, or add a custom fault"
+}
 
 func (j *judge) warning(f outcome.Finding, e excuse) history.Warning {
 	w := history.Warning{Kind: optional.GaveUp, Rule: f.Rule, Subject: f.Signature}
 	if who := j.HostName(e.process); e.proof == shown {
-		w.Message, w.Remedy = fmt.Sprintf("%s gave up %s, so %s is no finding: %s", who, e.fault, f.Rule, f.Message), retryRemedy
+		w.Message = fmt.Sprintf("%s gave up %s, so %s is no finding: %s", who, e.fault, f.Rule, f.Message)
+		w.Remedy = "if the program must outlast such a fault, let it retry; " + e.fault.howToRequire()
 	} else {
 		w.Message = fmt.Sprintf("this may be a bug, or may only follow from %s giving up %s: %s", who, e.fault, f.Message)
-		w.Remedy = doubtRemedy
+		w.Remedy = "check whether the program is wrong; " + e.fault.howToRequire()
 	}
 	return w
 }
