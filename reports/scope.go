@@ -103,7 +103,7 @@ func ScopeOf(endings outcome.Endings, declared outcome.Declared, examined map[st
 		s.addServers(strings.Join(servers, ", "), examined, len(declared.Assertions()) > 0 || clientsDeclare || examined[finalChecker] > 0)
 	}
 	if clientsDeclare {
-		s.addUndeclared(examined, ofZooKeeper)
+		s.addUndeclared(examined, declared, ofZooKeeper)
 	}
 	s.addUnread(endings)
 	s.addDeaths(endings)
@@ -244,7 +244,12 @@ func beyondPrograms(servers string) string {
 }
 
 // addUndeclared names the checks that the programs' declarations gave nothing to examine.
-func (s *Scope) addUndeclared(examined map[string]int, ofZooKeeper bool) {
+func (s *Scope) addUndeclared(examined map[string]int, declared outcome.Declared, ofZooKeeper bool) {
+	acquires := slices.ContainsFunc(declared, func(d outcome.RoleDeclared) bool { return d.Kinds["acquired"] > 0 })
+	if acquires && examined["belief"] == 0 { // the rules of locks were off, so a count of zero says nothing about the programs
+		s.Unchecked = append(s.Unchecked, "the locks that were declared")
+		return
+	}
 	var topics []string
 	for _, c := range programChecks {
 		if c.needs != "" && examined[c.name] == 0 && (ofZooKeeper || c.name != "declarations") {

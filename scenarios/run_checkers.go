@@ -254,6 +254,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
 	if h := set.kind.apache; h != nil {
 		h.conclude(set, log, out)
 	}
+	set.noteDataLoss(out)
 	set.allowForReusedVersion(log, out)
 	set.allowForNarrowWindow(out)
 	set.allowForLocalSessions(out)
@@ -333,6 +334,14 @@ func (set *CheckerSet) excuseDataLoss() {
 	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
 	set.always = slices.DeleteFunc(set.always, func(c checkers.Checker) bool { return c.Name() != runchecks.ProcessChecker })
 	set.cross = CrossChecks{}
+}
+
+// noteDataLoss tells the user what excuseDataLoss has left out.
+func (set *CheckerSet) noteDataLoss(out *outcome.Outcome) {
+	note := outcome.Unchecked{Name: "servers, locks, barriers and queues in a run with data-loss", Reason: "their rules assume that committed data lasts"}
+	if slices.ContainsFunc(set.plan.Faults, losesData) && !slices.Contains(out.Unchecked, note) { // a saved outcome has it already
+		out.Unchecked = append(out.Unchecked, note)
+	}
 }
 
 func losesData(c fault.Clause) bool { return c.Kind.LosesData() }

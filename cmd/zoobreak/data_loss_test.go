@@ -80,3 +80,14 @@ func TestCheckDoesNotBlameServersForInjectedDataLoss(t *testing.T) {
 	assert.Contains(t, r.out, "a fault erased committed data")
 	assert.Equal(t, 1, zoobreak(t, "check", "--model=agreement", saved[0]).code, "a checker that is named still runs")
 }
+
+func TestAPassSaysWhatDataLossLeavesUnchecked(t *testing.T) {
+	l := enterDataLoss(t, redeploy, `print("zoobreak: acquired")`)
+	if l == nil {
+		return
+	}
+	r := l.zoobreak("replay", "p.json")
+	require.Zero(t, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "not checked: servers, locks, barriers and queues")
+	assert.NotContains(t, r.out, "what no program declared: locks")
+}
