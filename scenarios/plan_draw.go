@@ -94,6 +94,9 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	if kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
 		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
 	}
+	if private.Of(s).moves && kind.commands {
+		p.Knobs.HostNames = s.whyNoHostNames() == ""
+	}
 	s.setStartup(p)
 	s.setFaults(p, faults(s, kind, p))
 	if private.Of(s).Thorough {

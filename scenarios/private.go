@@ -30,6 +30,7 @@ type moduleMethods struct {
 	FirstPlan func(seed uint64) *Plan
 
 	limits *limits // of the searches; see Within
+	moves  bool    // MoveServers was called
 }
 
 // Restrict is Scenario.restrict.

@@ -61,7 +61,7 @@ func (s *Scenario) trainingPlan(engine int) *Plan {
 	plain := *s
 	plain.variant, plain.usualUntil = nil, 0 // earlier releases drew this plan without a test's limits
 	private.Of(&plain).Limits, private.Of(&plain).Thorough = patterns.Limits{}, false
-	private.Of(&plain).Threads = false
+	private.Of(&plain).Threads, private.Of(&plain).moves = false, false
 	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
 		return system.DrawTraining(seed, s.System != nil)
 	})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -36,7 +37,13 @@ func (s *Scenario) Without(kinds ...fault.Kind) {
 }
 
 // MoveServers restarts all servers at new addresses in half of the plans: at once, or one after the other.
-func (s *Scenario) MoveServers() { s.AddStory(patterns.Moves(s.Faults)) }
+// Real processes then get the servers' names, because their connect string cannot change while they run.
+func (s *Scenario) MoveServers() {
+	s.AddStory(patterns.Moves(s.Faults))
+	private.Of(s).moves = true
+}
+
+func movesServer(c fault.Clause) bool { return c.Kind == fault.Move }
 
 // LoseData brings the ensemble back empty, or from an old backup, in half of the plans.
 func (s *Scenario) LoseData() { s.AddStory(patterns.DataLoss(s.Faults)) }

@@ -118,6 +118,9 @@ func (s *shrinker) try(change func(*Plan)) bool {
 	c.Faults, c.Ops, c.Idle, c.Noise = slices.Clone(c.Faults), slices.Clone(c.Ops), slices.Clone(c.Idle), slices.Clone(c.Noise)
 	c.Lasting = slices.Clone(c.Lasting)
 	change(&c)
+	if slices.ContainsFunc(c.Faults, movesServer) { // a correct client can follow a server only by its name
+		c.Knobs.HostNames = s.best.Knobs.HostNames
+	}
 	if s.limits.restore(&c) {
 		s.lengthened = true
 	}
