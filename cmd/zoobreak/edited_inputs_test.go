@@ -55,10 +55,10 @@ func TestAHuntStartsOverAfterAnEdit(t *testing.T) {
 		return
 	}
 	dir, _ := programsIn(t, projectWithRules())
-	interruptedHunt := func() string {
+	interruptedHunt := func(flags ...string) string {
 		var stderr strings.Builder
 		c := exec.Command(binary, "hunt", "app.yaml", "--seeds=1..1000000", "--workers=1", "--shrink=0", "--resume")
-		c.Dir, c.Stderr = dir, &stderr
+		c.Args, c.Dir, c.Stderr = append(c.Args, flags...), dir, &stderr
 		stdout, err := c.StdoutPipe()
 		require.NoError(t, err)
 		require.NoError(t, c.Start())
@@ -78,4 +78,11 @@ func TestAHuntStartsOverAfterAnEdit(t *testing.T) {
 	require.Regexp(t, "starting over: .*rules.sh has changed", interruptedHunt())
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "limit.sh"), []byte("LIMIT=2"), 0o666))
 	require.Regexp(t, "starting over: .*limit.sh has changed", interruptedHunt())
+
+	withoutChecker := "roles: [{name: app, count: 1, finish: true, command: sleep 1}]"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "app.yaml"), []byte(withoutChecker), 0o666))
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "zoobreak-out")))
+	interruptedHunt()
+	require.Contains(t, interruptedHunt(), "resuming")
+	require.Contains(t, interruptedHunt("--time-limit=5s"), "starting over")
 }

@@ -43,7 +43,7 @@ func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f hunt
 	return j, err
 }
 
-// buildOf sums up what the workers of a hunt run: their binary, and the scenarios that came from files.
+// buildOf sums up what the workers of a hunt run: their binary, the scenarios that came from files, and the flags that change those.
 // The journal itself checks the files that real processes and checkers read.
 func buildOf(cfg campaign.Config) (string, error) {
 	binary, err := os.Open(cfg.Pool.Program())
@@ -52,6 +52,7 @@ func buildOf(cfg campaign.Config) (string, error) {
 	}
 	defer binary.Close()
 	sum := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // against accidents, in a few milliseconds
+	fmt.Fprintf(sum, "%q", adjustingFlags())
 	for _, s := range cfg.Scenarios {
 		d, _ := source(s)
 		sum.Write(d.text)
@@ -80,7 +81,6 @@ func writeChecker(w io.Writer, s *scenarios.Scenario) {
 	if len(private.Of(s).Sources) == 0 {
 		return
 	}
-	fmt.Fprintf(w, "%q", adjustingFlags())
 	for _, entry := range slices.Sorted(slices.Values(os.Environ())) {
 		if name, _, _ := strings.Cut(entry, "="); strings.HasSuffix(name, "PATH") {
 			fmt.Fprintln(w, entry)
