@@ -56,7 +56,7 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 		r.Warnings = append(r.Warnings, strings.Join(w.Lines(), "\n"))
 	}
 	if err == nil {
-		s.Verdict = r.policy().Decide(s.Results())
+		s.Verdict = r.policy().Decide(r.withSavedPlans(s.Results()))
 		r.keepFindings(ctx, found)
 	}
 	if err == nil || errors.As(err, new(*history.SetupError)) { // after any other error the drafts are all that is left
@@ -65,6 +65,20 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 		}
 	}
 	return err
+}
+
+// withSavedPlans adds the expected violations that a saved plan has shown, so that no seed needs to show them again.
+func (r *Result) withSavedPlans(results []verdict.Result) []verdict.Result {
+	for _, p := range r.Plans {
+		for _, f := range p.Exact.Findings() {
+			for i, result := range results {
+				if slices.Contains(result.Expected, f.Rule) {
+					results[i].Violated = append(result.Violated, f.Rule)
+				}
+			}
+		}
+	}
+	return results
 }
 
 // saveDraft comes before a finding is announced, so that a test which is ended at that moment has not lost it.
