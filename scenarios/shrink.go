@@ -77,15 +77,16 @@ func (s *shrinker) singly() {
 	s.noise()
 }
 
-// knobs resets each knob and mode to its default. Spares need reconfiguration to join.
+// knobs resets each knob and mode that the limits allow. Spares need reconfiguration to join.
 func (s *shrinker) knobs() {
-	for _, back := range usualSettings {
+	knobs, modes := s.limits.resets()
+	for _, back := range knobs {
 		k := s.best.Knobs
 		if back(&k); k != s.best.Knobs {
 			s.try(func(p *Plan) { back(&p.Knobs) })
 		}
 	}
-	for _, back := range usualModes {
+	for _, back := range modes {
 		m := s.best.Modes
 		back(&m)
 		strandsSpares := s.best.Spares > 0 && m.Reconfig != s.best.Modes.Reconfig

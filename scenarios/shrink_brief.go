@@ -20,7 +20,7 @@ func (m moduleMethods) Guess(p *Plan, run *clues.Run, signature string, fails fu
 func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, quick: true, limits: m.limits}
 	s.shorten()
-	s.try((*Plan).resetSettings)
+	s.try(s.resetSettings)
 	s.faults()
 	s.cheapClients()
 	s.blocks()
@@ -80,9 +80,10 @@ func (s *shrinker) shorten() {
 	}
 }
 
-func (p *Plan) resetSettings() {
+func (s *shrinker) resetSettings(p *Plan) {
 	p.Mixed, p.Beyond = 0, false
-	for _, back := range usualSettings {
+	knobs, _ := s.limits.resets()
+	for _, back := range knobs {
 		back(&p.Knobs)
 	}
 }

@@ -78,7 +78,7 @@ func (g *guesser) tryPlain(change func(*Plan)) bool {
 	return g.try(func(p *Plan) {
 		change(p)
 		if g.runsInFull() {
-			p.resetSettings()
+			g.resetSettings(p)
 		}
 	})
 }
@@ -197,7 +197,7 @@ func (g *guesser) allAtOnce() bool {
 		p.Faults = g.clauses(likeliest)
 		p.endBy(g.endAfterOne(likeliest))
 		p.keepOps(p.citedOps(g.evidence, fewOps))
-		p.resetSettings()
+		g.resetSettings(p)
 	})
 }
 

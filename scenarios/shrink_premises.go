@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -64,6 +65,24 @@ func (l *limits) restore(p *Plan) (lengthened bool) {
 	}
 	p.Duration = least
 	return true
+}
+
+// resets returns the ways to reset a setting. A user's program may rely on those that its test has fixed, so they stay.
+func (l *limits) resets() ([]func(*Knobs), []func(*Modes)) {
+	if l == nil || !l.scenario.HasGuests() {
+		return usualSettings, usualModes
+	}
+	test := private.Of(l.scenario)
+	return keeping(test.FixedKnobs, usualSettings), keeping(test.FixedModes, usualModes)
+}
+
+// keeping returns the resets that leave the fixed settings as they are.
+func keeping[T Knobs | Modes](fixed T, resets []func(*T)) []func(*T) {
+	return slices.DeleteFunc(slices.Clone(resets), func(reset func(*T)) bool {
+		after := fixed
+		reset(&after)
+		return after != fixed
+	})
 }
 
 // needsClients reports whether it is in vain to make a client of a plan idle.

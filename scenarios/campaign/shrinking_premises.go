@@ -28,6 +28,9 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	finding, _ := out.Find(s.signature)
 	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
 	keep.Clients = finding.Rule == string(recorded.Eventually) || finding.Rule == string(recorded.Within) // an idle one voids these
+	if out.Recipes != nil && out.Recipes.Arrivals > 0 {                                                   // a wrong barrier may not wait for a missing party, so no control run shows this
+		keep.Clients = true
+	}
 	keep.Invariant = finding.Property != nil
 	return keep, private.Of(scenario).OfLiveness(scenario, s.found.Original, finding.Checker)
 }
