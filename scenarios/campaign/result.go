@@ -242,6 +242,7 @@ func recordOf(j job, a worker.Answer) Run {
 		if out.Verdict == outcome.Fail && j.scenario.Partial && c.Verdict == outcome.Vacuous {
 			x.Unexercised = true
 		}
+		x.Unexercised = x.Unexercised || slices.ContainsFunc(c.Findings, endsRun)
 		for name, n := range c.Threats {
 			x.Threats[name] += n
 			if n > 0 && !card.Judges(c.Name) && !slices.Contains(x.Endangered, c.Name) {

@@ -17,7 +17,7 @@ const maxWarnings = 20
 
 // addWarnings counts the warnings of a run, except those about a rule that is accepted.
 func (s *Summary) addWarnings(x Run, accept []string) {
-	for _, w := range slices.Concat(x.Warnings, hiddenBugs(x, accept)) {
+	for _, w := range slices.Concat(x.Warnings, hiddenBugs(x, accept), acceptedAborts(x, accept)) {
 		if _, accepted := AcceptedAs(accept, w.Rule, w.Subject); accepted && w.Rule != "" {
 			continue
 		}

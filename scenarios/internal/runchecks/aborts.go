@@ -34,6 +34,9 @@ const limitCheck = "simulator"
 // runChecker names the check of a run that could not go on.
 const runChecker = "run"
 
+// EndsRun reports whether a finding has aborted its run, so that the rules about a whole history were not checked.
+func EndsRun(checker, rule string) bool { return checker == runChecker || rule == guestchecks.BusyLoop }
+
 // testChecker names the check of a Go test's own assertions.
 const testChecker = "test"
 
