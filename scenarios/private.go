@@ -20,9 +20,8 @@ type moduleMethods struct {
 
 	// Limits are those that the test has stated for its faults.
 	Limits patterns.Limits
-	// FixedKnobs and FixedModes are what a scenario file sets in every plan.
+	// FixedKnobs are those that a scenario file sets in every plan.
 	FixedKnobs Knobs
-	FixedModes Modes
 	// Thorough adds the patterns of that switch.
 	Thorough bool
 	// Threads adds slow threads to the first run of each seed.

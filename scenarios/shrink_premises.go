@@ -59,6 +59,9 @@ func (l *limits) restore(p *Plan) (lengthened bool) {
 	if l.keep.Clients {
 		p.Idle = slices.Clone(l.original.Idle)
 	}
+	if l.keep.Ops {
+		p.Ops = slices.Clone(l.original.Ops)
+	}
 	least := min(l.original.Duration, clock.Span(l.scenario.Duration))
 	if p.Duration >= least || !l.needsDuration(p) {
 		return false
@@ -72,17 +75,16 @@ func (l *limits) resets() ([]func(*Knobs), []func(*Modes)) {
 	if l == nil || !l.scenario.HasGuests() {
 		return usualSettings, usualModes
 	}
-	test := private.Of(l.scenario)
-	return keeping(test.FixedKnobs, usualSettings), keeping(test.FixedModes, usualModes)
-}
-
-// keeping returns the resets that leave the fixed settings as they are.
-func keeping[T Knobs | Modes](fixed T, resets []func(*T)) []func(*T) {
-	return slices.DeleteFunc(slices.Clone(resets), func(reset func(*T)) bool {
+	fixed := private.Of(l.scenario).FixedKnobs
+	knobs := slices.DeleteFunc(slices.Clone(usualSettings), func(reset func(*Knobs)) bool {
 		after := fixed
 		reset(&after)
 		return after != fixed
 	})
+	if !l.scenario.Modes { // none is drawn, so the test has set each
+		return knobs, nil
+	}
+	return knobs, usualModes
 }
 
 // needsClients reports whether it is in vain to make a client of a plan idle.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
@@ -14,9 +15,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// A user's program may rely on the test's duration, and on its other clients. Some such premises are known before shrinking.
-// A control run finds the others: if the small plan fails without its faults, and stops doing so when it has its time or its
-// clients back, then shrinking has caused that failure, and no fix would end it.
+// A user's program may rely on the test's duration, its other clients and its operations. Some such premises are known before shrinking.
+// A control run finds the others: if the small plan fails without its faults, and stops doing so when it has those
+// back, then shrinking has caused that failure, and no fix would end it.
 
 // knownPremises looks at the original run. It also says whether the finding is one of liveness.
 func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
@@ -28,8 +29,8 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	finding, _ := out.Find(s.signature)
 	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
 	keep.Clients = finding.Rule == string(recorded.Eventually) || finding.Rule == string(recorded.Within) // an idle one voids these
-	if out.Recipes != nil && out.Recipes.Arrivals > 0 {                                                   // a wrong barrier may not wait for a missing party, so no control run shows this
-		keep.Clients = true
+	if out.Recipes != nil && out.Recipes.Arrivals > 0 {                                                   // a wrong barrier may not wait for a missing or late party, so no control run shows this
+		keep.Clients, keep.Duration = true, true
 	}
 	keep.Invariant = finding.Property != nil
 	return keep, private.Of(scenario).OfLiveness(scenario, s.found.Original, finding.Checker)
@@ -66,7 +67,9 @@ func (s *shrinking) restored(p *scenarios.Plan, keep clues.Premises) *scenarios.
 func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
 	longer, whole := s.keep, s.keep
 	longer.Duration, whole.Duration, whole.Clients = true, true, true
-	if bytes.Equal(s.restored(p, whole).JSON(), p.JSON()) {
+	withOps := whole
+	withOps.Ops = true
+	if bytes.Equal(s.restored(p, withOps).JSON(), p.JSON()) {
 		return s.keep
 	}
 	out := s.best
@@ -87,6 +90,8 @@ func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
 		return longer
 	case len(p.Idle) > len(s.found.Original.Idle) && (s.isInvariant(out) || !showsThem(whole)):
 		return withClients
+	case len(p.Ops) < len(s.found.Original.Ops) && (s.liveness && s.isInvariant(out) || !showsThem(withOps)):
+		return withOps
 	}
 	return s.keep
 }
@@ -120,7 +125,8 @@ func (s *shrinking) withoutFaults(p *scenarios.Plan) *outcome.Outcome {
 // mayNeedPremises returns the signatures of a run, except that of the finding if it is wrong in any world, as two holders are.
 func (s *shrinking) mayNeedPremises(out *outcome.Outcome) (signatures []string) {
 	own, _ := out.Find(s.signature)
-	byUser := slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always)}, own.Checker)
+	byUser := slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always)}, own.Checker) ||
+		own.Rule == string(history.GuestPanicked)
 	for _, f := range out.Findings() {
 		if f.Signature != own.Signature || byUser || s.liveness {
 			signatures = append(signatures, f.Signature)
