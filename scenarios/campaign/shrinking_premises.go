@@ -16,8 +16,8 @@ import (
 )
 
 // A user's program may rely on the test's duration, its other clients and its operations. Some such premises are known before shrinking.
-// A control run finds the others: if the small plan fails without its faults, and stops doing so when it has those
-// back, then shrinking has caused that failure, and no fix would end it.
+// A control run finds the others: if the small plan fails without its faults, and stops doing so when it has those back,
+// then shrinking has caused that failure, and no fix would end it.
 
 // knownPremises looks at the original run. It also says whether the finding is one of liveness.
 func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
@@ -29,7 +29,8 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	finding, _ := out.Find(s.signature)
 	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
 	keep.Clients = finding.Rule == string(recorded.Eventually) || finding.Rule == string(recorded.Within) // an idle one voids these
-	if out.Recipes != nil && out.Recipes.Arrivals > 0 {                                                   // a wrong barrier may not wait for a missing or late party, so no control run shows this
+	// A wrong barrier may not wait for a missing or late party, so no control run shows this.
+	if out.Recipes != nil && out.Recipes.Arrivals > 0 {
 		keep.Clients, keep.Duration = true, true
 	}
 	keep.Invariant = finding.Property != nil
