@@ -117,10 +117,10 @@ func (p *process) read() ([]string, error) {
 	}
 	ending := p.ending.Load()
 	switch {
+	case p.late.Load(): // the watchdog closes the pipes, which may have ended the checker too
+		return nil, fmt.Errorf("is busy for more than %v", p.allowed)
 	case ending != nil:
 		return nil, *ending
-	case p.late.Load():
-		return nil, fmt.Errorf("is busy for more than %v", p.allowed)
 	case errors.Is(p.lines.Err(), bufio.ErrTooLong):
 		return nil, errors.New("sends a line that is too long")
 	}
