@@ -51,6 +51,9 @@ var releases = []*release{
 	{commit: "d320115f", samples: "d320115f", processes: true, libraries: true, hunts: map[string][]string{
 		"registered-once": {"broker.yaml"}, "assert-always": {"counter.yaml", "registry.yaml"}, "eventually": {"poller.yaml", "publisher.yaml"},
 	}},
+	{commit: "687fb83c", samples: "687fb83c", processes: true, libraries: true, hunts: map[string][]string{
+		"assert-always": {"handoff.yaml"}, "within": {"lease.yaml"}, "eventually": {"resolver.yaml"},
+	}},
 }
 
 // forEachRelease runs a parallel subtest for each.

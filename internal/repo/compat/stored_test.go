@@ -76,7 +76,9 @@ func (r *release) replay(z cli, finding string) output {
 	}
 	args, err := os.ReadFile(filepath.Join(finding, "args"))
 	require.NoError(z.t, err)
-	return withProcesses(z.t, r.copyOfSample(z.t, "programs")).run(append([]string{"replay", finding, "--json", "--"}, strings.Fields(string(args))...)...)
+	flags, _ := os.ReadFile(filepath.Join(finding, "flags")) // most have none
+	words := strings.Fields(string(flags) + " -- " + string(args))
+	return withProcesses(z.t, r.copyOfSample(z.t, "programs")).run(append([]string{"replay", finding, "--json"}, words...)...)
 }
 
 func TestStoredServerDataOpensWhole(t *testing.T) { forEachRelease(t, serverDataOpensWhole) }

@@ -32,6 +32,7 @@ type pin struct {
 	Plan json.RawMessage `json:"plan"`
 
 	place string // such as engine8.jsonl:3
+	fault string // while recording: a key of rareFaults
 }
 
 // result is what a run must keep. The oldest pins have no verdict, and their warnings are unknown.

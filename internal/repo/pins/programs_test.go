@@ -9,6 +9,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/wire"
@@ -43,6 +46,7 @@ var goScenarios = map[string]func() *scenarios.Scenario{
 	"multis":          onZooKeeper(twoMultis),
 	"long-session":    longSession,
 	"local-sessions":  localSessions,
+	"members-leave":   membersLeave,
 	"cluster":         cluster(0),
 	"slow-cluster":    cluster(23 * time.Second),
 	"stuck-cluster":   cluster(time.Hour),
@@ -260,4 +264,26 @@ func printConf(p *guest.Process) {
 		answer, _ := io.ReadAll(conn)
 		p.Printf("%q", answer)
 	}
+}
+
+// membersLeave has a client that breaks a condition of the tree as it ends by itself.
+func membersLeave() *scenarios.Scenario {
+	s := scenarios.Guests("pinned", 3, 1, sessionTimeout, 2*time.Second, func(p *guest.Process, _ []workloads.Op) {
+		if s := connect(p, 0); s != nil {
+			s.createChild("member", ephemeral)
+			for range 12 {
+				time.Sleep(250 * time.Millisecond)
+				s.children(false)
+			}
+			s.close()
+		}
+	})
+	hasMember := func(tree *properties.Tree) error {
+		if len(tree.Children(parent)) == 0 {
+			return errors.New("no member")
+		}
+		return nil
+	}
+	private.Of(s).Properties = []properties.Property{{Kind: recorded.Eventually, Name: "a member", Check: hasMember}}
+	return s
 }

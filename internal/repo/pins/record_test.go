@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 var (
@@ -60,9 +61,17 @@ func recordGuard(t *testing.T, dir, rule, run string) {
 	t.Errorf("no seed needs the rule; the last one gives %+v", p.result)
 }
 
-// parseRun reads [FILE][+GO][+control]:FIRST[..LAST].
+// rareFaults are those that the first run of a seed does not have. One of them can replace the drawn faults.
+var rareFaults = map[string]string{
+	"long":      `{"kind": "cut", "who": "client 1", "at": "4s", "for": "90s", "pattern": "long-cut"}`,
+	"late":      `{"kind": "cut", "who": "client 1", "at": "40s", "for": "6s", "pattern": "late"}`,
+	"data-loss": `{"kind": "redeploy", "who": "servers", "at": "4s", "for": "1s", "pattern": "data-loss"}`,
+}
+
+// parseRun reads [FILE][+GO][+control][@FAULT]:FIRST[..LAST].
 func parseRun(t *testing.T, run string) (p pin, first, last uint64) {
 	name, seeds, _ := strings.Cut(run, ":")
+	name, p.fault, _ = strings.Cut(name, "@")
 	name, p.Control = strings.CutSuffix(name, "+control")
 	p.File, p.Go, _ = strings.Cut(name, "+")
 	n, _ := fmt.Sscanf(seeds, "%d..%d", &first, &last)
@@ -74,6 +83,11 @@ func parseRun(t *testing.T, run string) (p pin, first, last uint64) {
 func (p pin) draw(t *testing.T, dir string, seed uint64, version int) pin {
 	plan := p.scenario(t, dir).Draw(seed)
 	plan.Engine = version
+	if p.fault != "" {
+		plan.Faults = make([]fault.Clause, 1)
+		require.NoError(t, json.Unmarshal([]byte(rareFaults[p.fault]), &plan.Faults[0]), p.fault)
+		plan.Duration += plan.Faults[0].At + plan.Faults[0].For
+	}
 	if engine.For(version).NoRoots {
 		plan.Root = nil
 	}

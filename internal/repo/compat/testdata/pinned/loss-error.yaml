@@ -1,0 +1,2 @@
+roles:
+  - {name: user, command: [./endings, loss, "Traceback (most recent call last):", "  File \"user.py\", line 9, in main", "KeyError: 7", "1"]}

@@ -1,0 +1,2 @@
+roles:
+  - {name: user, command: [./endings, sigterm, "3"]}

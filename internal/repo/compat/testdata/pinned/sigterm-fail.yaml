@@ -1,0 +1,2 @@
+roles:
+  - {name: user, command: [./endings, sigterm, "zoobreak: fail the sum is wrong", "0"]}
