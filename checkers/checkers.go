@@ -168,17 +168,21 @@ func (r *Result) FindWithCause(cause uint64, ruleID, shape string, class outcome
 // accepted. Shape is what happened, without names of clients, times or counts; evidence are positions in the log.
 func (r *Result) Find(ruleID, shape string, class outcome.Class, evidence []uint64, format string, args ...any) {
 	rule := ruleOf(r.rules, ruleID)
-	signature := rule.ID + ": " + shape
-	r.latest = slices.IndexFunc(r.check.Findings, func(f outcome.Finding) bool { return f.Signature == signature })
-	if r.latest < 0 {
-		r.latest, r.check.Findings = len(r.check.Findings), append(r.check.Findings, outcome.Finding{})
-	} else if class != outcome.Bug || r.check.Findings[r.latest].Class != outcome.Limitation {
-		return
-	}
-	r.check.Findings[r.latest] = outcome.Finding{
-		Checker: r.check.Name, Rule: rule.ID, Class: class, Signature: signature,
+	found := outcome.Finding{
+		Checker: r.check.Name, Rule: rule.ID, Class: class, Signature: rule.ID + ": " + shape,
 		Message: fmt.Sprintf(format, args...), Quote: rule.Quote, Evidence: inOrder(evidence),
 	}
+	r.latest = slices.IndexFunc(r.check.Findings, func(f outcome.Finding) bool { return f.Signature == found.Signature })
+	if r.latest < 0 {
+		r.latest, r.check.Findings = len(r.check.Findings), append(r.check.Findings, found)
+		return
+	}
+	first := &r.check.Findings[r.latest]
+	repeats := private.Of(first).Repeats
+	if class == outcome.Bug && first.Class == outcome.Limitation {
+		*first, found = found, *first
+	}
+	private.Of(first).Repeats = append(repeats, outcome.Finding{Class: found.Class, Message: found.Message, Evidence: found.Evidence})
 }
 
 // Headline names the anomaly that Find has just reported, in a few words. A signature keeps its first headline.

@@ -36,6 +36,8 @@ type End struct {
 	StorageErrors []StorageError `json:"storage_errors,omitempty"`
 	// BackgroundCrashes has the first crash of each kind below each real process, in the order of time.
 	BackgroundCrashes []recorded.BackgroundCrash `json:"background_crashes,omitempty"`
+	// ProvokedCrashes are those after a disk error, a request to stop or the like. Neither facts nor BackgroundCrashes have them.
+	ProvokedCrashes []recorded.ProvokedCrash `json:"provoked_crashes,omitempty"`
 	// Uses has, by the number in Op.Client, the servers that a process depends on or has dialed. It is nil unless servers are real processes.
 	Uses map[int][]int `json:"uses,omitempty"`
 	// Warnings are what the simulator saw go wrong in the test itself.

@@ -61,6 +61,10 @@ type ProcessFailure struct {
 	Away *recorded.Absence `json:"away,omitempty"`
 	// ByPolicy says that a fault explains the exit, and that the server's restart policy is meant to handle it.
 	ByPolicy bool `json:"by_policy,omitempty"`
+	// After is set if the program was being stopped when it failed, and had not promised to end well.
+	After recorded.Circumstance `json:"after,omitempty"`
+	// Further says that the same test has another failure, which names it.
+	Further bool `json:"further,omitempty"`
 	// Refusal is the refused call from which the failure follows, if it does. It is then no finding.
 	Refusal *Limit `json:"refusal,omitempty"`
 }
@@ -91,7 +95,7 @@ type FailureKind string
 
 // The kinds of ProcessFailure.
 const (
-	Crashed         FailureKind = "process-crash"   // it failed or was killed by a signal before it was told to stop
+	Crashed         FailureKind = "process-crash"   // it failed or was killed by a signal
 	DeclaredFailure FailureKind = "process-fail"    // it declared a failure
 	Hung            FailureKind = "process-hang"    // it did not end after SIGTERM, or did not finish
 	BadDeclaration  FailureKind = "bad-declaration" // it printed a declaration that cannot be read

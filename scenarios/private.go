@@ -24,6 +24,8 @@ type moduleMethods struct {
 	FixedKnobs Knobs
 	// Thorough adds the patterns of that switch.
 	Thorough bool
+	// Strict makes a finding of each doubt.
+	Strict bool
 	// Threads adds slow threads to the first run of each seed.
 	Threads bool
 	// Expected, if set, selects the findings that the test expects.

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Verdict is what a check says. The zero value is Unknown, so a check that forgets to
@@ -76,6 +77,9 @@ const (
 
 // Finding is one broken rule in one run.
 type Finding struct {
+	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+	findingPrivate
+
 	Checker string `json:"checker"`
 	Rule    string `json:"rule"` // short name, e.g. ME-effect
 	Class   Class  `json:"class"`
@@ -118,8 +122,21 @@ type Finding struct {
 	Mismatches []Mismatch `json:"mismatches,omitempty"`
 	// Known is set if the finding has the symptom of a known bug of the software under test.
 	Known *KnownBug `json:"known,omitempty"`
+	// Defect names the known defect of a client library that explains the finding, such as kazoo/double-create.
+	Defect string `json:"defect,omitempty"`
+	// Warning is set if this is a finding only because the test is strict. Otherwise it would be a warning of this kind.
+	Warning history.WarningKind `json:"warning,omitempty"`
 	// Transactions are those that an anomaly of isolation is about. The sentences call them T1, T2 and so on.
 	Transactions []Transaction `json:"transactions,omitempty"`
+}
+
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type findingPrivate = private.Field[occurrences]
+
+// occurrences are on their way from a checker to the judge, because an excuse for the first need not cover the others.
+type occurrences struct {
+	// Repeats are the later ones. One without a Rule has only its own class, message, detail, evidence and assertion.
+	Repeats []Finding
 }
 
 // KnownBug identifies a known bug.
@@ -217,6 +234,8 @@ type Outcome struct {
 	Ops      int     `json:"ops"` // checked client operations
 	// Calls counts the trapped system calls of real processes. It is a deterministic measure of what the run costs.
 	Calls uint64 `json:"calls,omitempty"`
+	// Settings has those of a user's test that the verdict depends on, by name. It is nil if they are not known.
+	Settings map[string]string `json:"settings,omitzero"`
 	// Beyond says that the plan's faults were allowed to be more than the service promises
 	// to survive. Liveness was not judged then.
 	Beyond    bool         `json:"beyond,omitempty"`
@@ -224,6 +243,8 @@ type Outcome struct {
 	WallNS    int64        `json:"wall_ns"`
 	Checks    []Check      `json:"checks"`
 	Faults    []FaultCount `json:"faults"`
+	// Ledger has all that has gone wrong in the run, each with the judge's ruling.
+	Ledger []recorded.Entry `json:"ledger,omitempty"`
 	// Unchecked are the checks that lack their evidence in this run. They have no part in the verdict.
 	Unchecked []Unchecked `json:"unchecked,omitempty"`
 	// Marks counts how often the run reached each rare branch that a campaign must reach.

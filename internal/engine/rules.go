@@ -49,9 +49,10 @@ type Rules struct {
 	// has a class-data archive, which ends at the first directory of its class path.
 	JVMOptionsInEnvironment bool
 
-	ArchivePerTest    bool // each JUnit test has the class-data archive of a training run of its own
-	EditsKeepPath     bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds
-	TriggersInStartup bool // a request triggers its fault before the start-up ends, and not just after that in the same instant
+	SmallModuleArchives bool // a JUnit test whose jars have over 6,000 classes has an archive of its own
+	ArchivePerTest      bool // each JUnit test has the class-data archive of a training run of its own
+	EditsKeepPath       bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds
+	TriggersInStartup   bool // a request triggers its fault before the start-up ends, and not just after that in the same instant
 	// CollectionsTakeNoTime lets a Java loop that allocates collect garbage any number of times without virtual time passing.
 	CollectionsTakeNoTime bool
 	// ChecksumsIgnored replaces the real paths in a settings file even if the project has a checksum of that file.
@@ -141,6 +142,7 @@ type Rules struct {
 	FirstWordIsLevel     bool // the line that a signature quotes is chosen by the first word like a level, even in the name of a thread
 	UnnamedStalls        bool // the signature of a missed deadline or an unprocessed item does not say whether later ones are done
 	OnlyLongCutsExcuse   bool // a program may give up only in the pattern long-cut, and not at a late fault or in another long outage
+	UnjudgedEndings      bool // a client's exit after SIGTERM, a test's further failures, and the failure of a test that is then killed are no facts
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other

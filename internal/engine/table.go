@@ -53,6 +53,7 @@ func For(engine int) Rules {
 
 		JVMOptionsInEnvironment: until(9),
 
+		SmallModuleArchives:   until(11),
 		ArchivePerTest:        until(10),
 		EditsKeepPath:         until(10),
 		TriggersInStartup:     until(10),
@@ -125,6 +126,7 @@ func For(engine int) Rules {
 		FirstWordIsLevel:     until(9),
 		UnnamedStalls:        until(9),
 		OnlyLongCutsExcuse:   until(10),
+		UnjudgedEndings:      until(11),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),

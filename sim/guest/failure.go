@@ -8,13 +8,13 @@ import (
 // failure finds when an assertion of the test failed, and in which program. Package testing notifies nobody, so it asks each
 // time that all programs wait. For the driver.
 type failure struct {
-	failed func() bool   // nil: there is no test, or its failure is recorded
+	failed func() bool   // nil: there is no test, or it cannot tell of another failure
 	since  clock.Instant // when it last asked
 	active *Process      // that got a network event or made a call since then
 	many   bool          // more than one did
 }
 
-// WatchTest records a TestFailed fact when failed first returns true.
+// WatchTest records a TestFailed fact when failed returns true. If the next call returns false, it watches for the next failure.
 func (b *Bubble) WatchTest(failed func() bool) { b.failure.failed = failed }
 
 func (f *failure) noteActive(p *Process) {
@@ -28,8 +28,10 @@ func (f *failure) poll(b *Bubble) {
 		return
 	}
 	if b.ran && f.failed() {
-		f.failed = nil
 		f.record(b)
+		if f.failed() {
+			f.failed = nil
+		}
 	}
 	if now := b.now(); now > f.since {
 		f.since, f.active, f.many = now, nil, false

@@ -27,7 +27,9 @@ var (
 	timeoutText = regexp.MustCompile(`(?i)time(d )?out|deadline exceeded`)
 	mistakeType = regexp.MustCompile(`^((NullPointer|ConcurrentModification|ClassCast|\w*IndexOutOfBounds|Arithmetic|NoSuchElement|NegativeArraySize)Exception|` +
 		`(StackOverflow|NoSuchMethod|Attribute|Type|Name|UnboundLocal|Key|Index|ZeroDivision|Recursion)Error)$`)
-	mistakeText = regexp.MustCompile(`\bruntime error: |^RuntimeError: .* during iteration`)
+	mistakeText = regexp.MustCompile(`\bruntime error: |^RuntimeError: .* during iteration|assignment to entry in nil map|` +
+		`close of (closed|nil) channel|send on closed channel|interface conversion: |sync: negative WaitGroup counter`)
+	interruptType = regexp.MustCompile(`^(KeyboardInterrupt|SystemExit|Stopped|SignalException|Cancell(edError|ationException))$|Interrupt`)
 )
 
 // ParseError reads the line that names an exception. Any other line is a plain message.
@@ -61,6 +63,9 @@ func (e Error) IsAssertion() bool {
 func (e Error) IsMistake() bool {
 	return mistakeType.MatchString(e.Type) || mistakeText.MatchString(e.Text)
 }
+
+// IsInterrupt reports whether it is how a language tells a thread to stop.
+func (e Error) IsInterrupt() bool { return interruptType.MatchString(e.Type) }
 
 // Chain is an exception, followed by its causes.
 type Chain []Error

@@ -15,12 +15,13 @@ type Excused struct {
 	Many   string `json:"many"`
 	When   string `json:"when"`
 	Remedy string `json:"remedy,omitempty"` // set if the excuse is a warning
+	Defect string `json:"defect,omitempty"` // the name of the library's defect, if that is the excuse
 
 	// Rule, Message and Evidence describe the first of them, as a finding would. Only a check has them.
 	Rule     string   `json:"rule,omitempty"`
 	Message  string   `json:"message,omitempty"`
 	Evidence []uint64 `json:"evidence,omitempty"`
-	// Seed is the lowest that has one. Only Recipes has it.
+	// Seed is the lowest that has one. Only sums over runs have it.
 	Seed string `json:"seed,omitempty"`
 }
 

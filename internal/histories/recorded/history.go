@@ -20,6 +20,14 @@ type BackgroundCrash struct {
 	Failure Crash  `json:"failure"`
 }
 
+// ProvokedCrash is the abnormal end of a process or a thread, in a circumstance that may explain it.
+type ProvokedCrash struct {
+	BackgroundCrash
+	After Circumstance `json:"after"`
+	// Main says that the program's main process has ended.
+	Main bool `json:"main,omitempty"`
+}
+
 // Crash says how a thread or a child process ended. The fields mean the same as in history.ProcessFailure.
 type Crash struct {
 	Exit      string `json:"exit,omitempty"`

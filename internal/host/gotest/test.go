@@ -57,11 +57,22 @@ func field[T any](test reflect.Value, name string, err *error) *T {
 // Creator returns the stack of the call of t.Run that started the test.
 func (t *Test) Creator() []uintptr { return *t.creator }
 
-// Failed reports whether the test has failed. The flag is only ever set, so a read that misses a write sees it next time.
+// Failed reports whether the test has failed. Programs only ever set the flag, so a read that misses a write sees it next time.
 // It takes no lock: a paused program may hold the mutex, and locking would order the programs' accesses and hide their races.
 //
 //go:norace
 func (t *Test) Failed() bool { return *t.failed }
+
+// TakeFailure reports whether the test or a subtest has failed, and undoes that for this test. Like Failed, it takes no lock.
+//
+//go:norace
+func (t *Test) TakeFailure() bool {
+	if !*t.failed {
+		return false
+	}
+	*t.failed = false
+	return true
+}
 
 // TakeSkip reports whether the test was skipped, and undoes that. Like Failed, it takes no lock.
 //

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 )
@@ -36,6 +37,8 @@ type Decoder struct {
 	IgnoreUnknown bool // fields, for files that a later release may have written
 	// Unknown, if set, is asked about each key that is no field. It may have the key ignored, or say what to write instead.
 	Unknown func(key string) (ignore bool, advice string)
+	// Extra has further keys of the outermost object, whose values the caller reads itself.
+	Extra []string
 
 	types map[reflect.Type]*shape
 }
@@ -74,6 +77,11 @@ func (d *Decoder) decode(text []byte, v any) *Error {
 		return &Error{Line: lineAt(text, end), Err: err}
 	}
 	root := d.shapeOf(reflect.TypeOf(v).Elem())
+	for _, key := range d.Extra {
+		wider := *root
+		wider.fields = append(slices.Clip(root.fields), field{name: key})
+		root = &wider
+	}
 	if wrong := (&walker{Decoder: d, text: text}).value(root, false); wrong != nil {
 		return wrong
 	}
