@@ -56,6 +56,7 @@ var simulationArrows = []Arrow{
 	{"history", to("clock wire"), "evidence is made of instants, zxids and codes"},
 	{"history/tap", to("history wire clock"), "turns the bytes of one connection into evidence"},
 	{"history/outcome", to("history clock"), "an outcome carries its evidence"},
+	{"internal/warnings", to("history"), "describes each kind of warning"},
 	{"internal/verdict", to("history history/outcome sim/fault"), "decides on plain results"},
 	{"scenarios/campaign", to("internal/verdict"), "counts the results that a verdict rests on"},
 	{"cmd/zoobreak", to("internal/verdict"), "exits with the verdict"},

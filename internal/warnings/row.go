@@ -1,0 +1,58 @@
+package warnings
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// Group says how much a warning matters. Its values appear in JSON.
+type Group string
+
+// The groups.
+const (
+	// MayBeBug: the program did something that may be wrong. A strict test fails.
+	MayBeBug Group = "may-be-a-bug"
+	// Weakens: the test proves less than it seems to.
+	Weakens Group = "weakens-the-test"
+	// Note: usually nothing needs to change. It shows only in verbose output and in reports.
+	Note Group = "note"
+)
+
+// Row describes one kind of warning.
+type Row struct {
+	Kind    history.WarningKind
+	Group   Group
+	Title   string // a few words, which also head the finding that a strict test makes of it
+	Meaning string
+	Remedy  string // for the kind as a whole; each warning has a more specific one
+}
+
+// Rows returns the table, with the group that matters most first.
+func Rows() []Row { return slices.Concat(possibleBugs, weaknesses, notes) }
+
+// Find returns the row of a kind.
+func Find(kind history.WarningKind) (Row, bool) {
+	for _, rows := range [][]Row{possibleBugs, weaknesses, notes} {
+		if i := slices.IndexFunc(rows, func(r Row) bool { return r.Kind == kind }); i >= 0 {
+			return rows[i], true
+		}
+	}
+	return Row{}, false
+}
+
+// GroupOf returns the group of a kind. A kind without a row, such as a user's own, is shown and fails nothing.
+func GroupOf(kind history.WarningKind) Group {
+	if row, ok := Find(kind); ok {
+		return row.Group
+	}
+	return Weakens
+}
+
+// Signature returns "kind: subject", the narrowest pattern that accepts a warning.
+func Signature(w history.Warning) string {
+	if w.Subject == "" {
+		return string(w.Kind)
+	}
+	return string(w.Kind) + ": " + w.Subject
+}
