@@ -87,6 +87,8 @@ func Open(library []*scenarios.Scenario) *Book {
 	b.addHazards()
 	b.addFaults()
 	b.addTriggers()
+	b.addPatterns()
+	b.addWarnings()
 	return b
 }
 
@@ -115,10 +117,10 @@ func (b *Book) Find(name string) []*Entry {
 			called = append(called, e)
 		}
 	}
-	if len(named) > 0 {
+	if slices.ContainsFunc(named, func(e *Entry) bool { return e.Kind != pattern }) {
 		return named
 	}
-	return called
+	return append(called, named...) // patterns have everyday names, which must not hide a recipe or a checker
 }
 
 // letters is what counts of a name.

@@ -41,6 +41,9 @@ func (e *Entry) Write(w io.Writer) error {
 }
 
 func (e *Entry) writeSteps(b *strings.Builder) {
+	if len(e.Steps) == 0 {
+		return
+	}
 	b.WriteString("\nStep by step")
 	if e.StepsOf != "" {
 		b.WriteString(", for " + Readable(e.StepsOf))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Warning is a warning about a test, with the runs of a hunt that had it.
@@ -16,13 +17,14 @@ type Warning struct {
 
 // Lines returns the warning for a terminal or a log. The first line lacks the word "warning".
 func (w Warning) Lines() []string {
-	lines := []string{oneLine(w.Message)}
-	switch {
-	case w.Runs > 0:
-		lines = append(lines, fmt.Sprintf("  Seen in:  %s of %s, first with seed %s", count(w.Runs, "run"), oneLine(w.Scenario), oneLine(w.Seed)))
-	case w.Scenario != "":
-		lines = append(lines, "  Scenario: "+oneLine(w.Scenario))
+	about := fmt.Sprintf("  Kind:     %s (%s)", oneLine(string(w.Kind)), warnings.GroupOf(w.Kind).Phrase())
+	if w.Scenario != "" {
+		about += ", in " + oneLine(w.Scenario)
 	}
+	if w.Runs > 0 {
+		about += fmt.Sprintf("; %s, first seed %s", count(w.Runs, "run"), oneLine(w.Seed))
+	}
+	lines := []string{oneLine(w.Message), about}
 	if w.Remedy != "" {
 		lines = append(lines, "  Remedy:   "+oneLine(w.Remedy))
 	}

@@ -56,10 +56,18 @@ func (x *run) contendedNames() (n int) {
 		site := x.SiteOf(h.Name)
 		holds := func(o *held.Hold) bool { return o.Name == h.Name && o.Client != h.Client }
 		waits := func(p *held.Process) bool {
-			if p.Client == h.Client || len(x.Declared(p.Client)) > 0 {
-				return p.Client != h.Client && x.TakesPart(p.Client, h.Name)
+			declares := len(x.Declared(p.Client)) > 0
+			// One that declares something else may read the site only for that.
+			competes := func(op *history.Op) bool { return site.Has(op.Path) && (!declares || held.IsCreate(op)) }
+			switch {
+			case p.Client == h.Client:
+				return false
+			case x.TakesPart(p.Client, h.Name):
+				return true
+			case !site.Known:
+				return !declares
 			}
-			return !site.Known || slices.ContainsFunc(x.Requests(p.Client, 0, held.Endless), func(op *history.Op) bool { return site.Has(op.Path) })
+			return slices.ContainsFunc(x.Requests(p.Client, 0, held.Endless), competes)
 		}
 		if slices.ContainsFunc(x.Holds(), holds) || slices.ContainsFunc(x.Processes, waits) {
 			n++

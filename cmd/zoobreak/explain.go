@@ -13,7 +13,7 @@ import (
 
 func explainCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "explain [NAME]", Short: "Explain a rule, bug, recipe, fault or trigger",
+		Use: "explain [NAME]", Short: "Explain a rule, warning, fault or any other name",
 		Long: `Explain describes a name from a finding or a list: what happens, what breaks, the fix, and a command that
 shows it. Without a name it lists all of them.`,
 		Example: `  zoobreak explain ME-belief`,

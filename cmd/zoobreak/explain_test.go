@@ -34,10 +34,10 @@ func TestEverythingThatIsNamedIsExplained(t *testing.T) {
 	told, called := zoobreak(t, "explain", "--json").lines(t), map[string]bool{}
 	for _, e := range told {
 		require.Equal(t, "explanation", e["type"])
-		require.NotEmpty(t, e["steps"], e["name"])
+		require.NotNil(t, e["steps"], e["name"])
 		called[e["name"].(string)] = true
 	}
-	for _, list := range []string{"rules", "bugs", "faults", "triggers", "hazards"} {
+	for _, list := range []string{"rules", "bugs", "faults", "triggers", "hazards", "patterns", "warnings"} {
 		for _, name := range names(list) {
 			require.True(t, called[name], "%s of list %s", name, list)
 		}
@@ -54,6 +54,10 @@ func TestEverythingThatIsNamedIsExplained(t *testing.T) {
 			words := strings.Fields(c["line"].(string))
 			if words[1] == "replay" {
 				require.Equal(t, "DIR", words[2])
+				continue
+			}
+			if words[1] == "list" {
+				require.Equal(t, e["kind"].(string)+"s", words[2])
 				continue
 			}
 			if words[1] == "check" {

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/explain"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -25,6 +26,8 @@ type item struct {
 	Summary string `json:"summary"`
 	Exact   *bool  `json:"exact,omitempty"` // scenarios
 	Naive   *bool  `json:"naive,omitempty"` // recipes
+
+	Group warnings.Group `json:"group,omitempty"` // warnings
 
 	// FoldedInto names the general scenario that replaces this one. Only the JSON list has such scenarios, since scripts may expect them.
 	FoldedInto string `json:"folded_into,omitempty"`
@@ -42,9 +45,11 @@ var lists = []struct {
 	{"bugs", listBugs},
 	{"faults", listFaults},
 	{"triggers", listTriggers},
+	{"patterns", func() []item { return listExplained("pattern") }},
 	{"checkers", listCheckers},
 	{"rules", listRules},
-	{"hazards", listHazards},
+	{"warnings", listWarnings},
+	{"hazards", func() []item { return listExplained("hazard") }},
 	{"knobs", listKnobs},
 	{"marks", listMarks},
 }
@@ -65,8 +70,10 @@ func listCommand() *cobra.Command {
   bugs       server bugs that --bug switches on
   faults     kinds of fault
   triggers   events that a fault can wait for
+  patterns   ways in which a hunt draws faults
   checkers   checkers, each with its rules
   rules      guarantees that a finding can violate
+  warnings   kinds of warning, and how much each matters
   hazards    situations that a recipe must survive
   knobs      fields of a plan
   marks      coverage probes: counters at rare branches of the servers and the client`,
@@ -187,8 +194,15 @@ func listRules() (items []item) {
 	return items
 }
 
-func listHazards() (items []item) {
-	for _, e := range explain.Open(nil).Of("hazard") {
+func listWarnings() (items []item) {
+	for _, row := range warnings.Rows() {
+		items = append(items, item{Name: string(row.Kind), Summary: row.Group.Phrase() + ": " + row.Meaning, Group: row.Group})
+	}
+	return items
+}
+
+func listExplained(kind string) (items []item) {
+	for _, e := range explain.Open(nil).Of(kind) {
 		items = append(items, item{Name: e.Name, Summary: e.Summary})
 	}
 	return items

@@ -154,6 +154,9 @@ func explainFinding(f *reports.Finding) {
 			if name != f.Finding.Rule && e.Kind != "mistake" && e.Name != name { // a scenario may be called like a recipe, or like a checker
 				continue
 			}
+			if e.Kind == "pattern" || e.Kind == "warning" && name != f.Finding.Rule {
+				continue
+			}
 			told[e.Kind+" "+e.Name] = true
 			f.Explained = append(f.Explained, explanation(e, known || told[e.StepsOf]))
 			if e.Kind == "mistake" {

@@ -4,7 +4,7 @@
 //
 // Does not own: noticing a warning, counting it (scenarios/campaign), or printing it (internal/regression).
 //
-// May import: history.
+// May import: history, history/outcome.
 //
 // Start reading at: Row, then table.go.
 package warnings

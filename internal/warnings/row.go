@@ -2,8 +2,10 @@ package warnings
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Group says how much a warning matters. Its values appear in JSON.
@@ -18,6 +20,9 @@ const (
 	// Note: usually nothing needs to change. It shows only in verbose output and in reports.
 	Note Group = "note"
 )
+
+// Phrase returns the group as it reads in a sentence.
+func (g Group) Phrase() string { return strings.ReplaceAll(string(g), "-", " ") }
 
 // Row describes one kind of warning.
 type Row struct {
@@ -55,4 +60,16 @@ func Signature(w history.Warning) string {
 		return string(w.Kind)
 	}
 	return string(w.Kind) + ": " + w.Subject
+}
+
+// Accepts reports whether a pattern names a warning: by its kind, by its signature, or as it would name the finding or the
+// defect that the warning stands for.
+func Accepts(pattern string, w history.Warning) bool {
+	switch {
+	case outcome.Matches(pattern, string(w.Kind), Signature(w)):
+		return true
+	case w.Rule != "":
+		return outcome.Matches(pattern, w.Rule, w.Subject)
+	}
+	return w.Kind == LibraryDefect && pattern == w.Subject
 }

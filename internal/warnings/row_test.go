@@ -1,9 +1,14 @@
 package warnings_test
 
 import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -22,4 +27,40 @@ func TestEachKindHasOneCompleteRow(t *testing.T) {
 func TestAnUnknownKindIsShownAndFailsNothing(t *testing.T) {
 	assert.Equal(t, warnings.MayBeBug, warnings.GroupOf(history.DriverDied))
 	assert.Equal(t, warnings.Weakens, warnings.GroupOf("of-a-later-release"))
+}
+
+func TestPatternsThatAcceptAWarning(t *testing.T) {
+	gaveUp := history.Warning{Kind: "gave-up", Rule: "process-crash", Subject: "process-crash: exit code 1; role a"}
+	defect := history.Warning{Kind: warnings.LibraryDefect, Subject: "kazoo/double-create"}
+	storm := history.Warning{Kind: "retry-storm", Subject: "refused"}
+	for pattern, want := range map[string]history.Warning{
+		"gave-up": gaveUp, "process-crash": gaveUp, "process-crash: exit code 1": gaveUp, warnings.Signature(gaveUp): gaveUp,
+		"kazoo/double-create": defect, "library-defect": defect, "retry-storm: refused": storm,
+		"refused": {}, "retry-storm: reset": {}, "process-crash: exit code 2": {}, "kazoo": {}, "": {},
+	} {
+		for _, w := range []history.Warning{gaveUp, defect, storm} {
+			assert.Equal(t, w == want, warnings.Accepts(pattern, w), "%q and %s", pattern, w.Kind)
+		}
+	}
+}
+
+func TestEachKindInTheSourceHasARow(t *testing.T) {
+	declaration := regexp.MustCompile(`(?:WarningKind = |history\.Warning\{+\s*Kind:\s+)"([^"]+)"`)
+	kinds := 0
+	require.NoError(t, filepath.WalkDir("../..", func(file string, _ os.DirEntry, err error) error {
+		if err != nil || filepath.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
+			return nil // other tests may remove their files meanwhile
+		}
+		source, _ := os.ReadFile(file)
+		if !strings.Contains(string(source), "Warning") {
+			return nil
+		}
+		for _, match := range declaration.FindAllSubmatch(source, -1) {
+			_, found := warnings.Find(history.WarningKind(match[1]))
+			assert.True(t, found, "%s: add a row for %s to table.go", file, match[1])
+			kinds++
+		}
+		return nil
+	}))
+	assert.Greater(t, kinds, 50)
 }

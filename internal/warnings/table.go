@@ -24,7 +24,7 @@ var possibleBugs = []Row{
 		"Exit with another code, or make sure that production restarts the process after any exit.",
 	},
 	{
-		"failure-in-doubt", MayBeBug, "Failure of uncertain cause",
+		FailureInDoubt, MayBeBug, "Failure of uncertain cause",
 		"A program failed, and the history cannot tell a bug from a consequence of an injected fault or of being stopped.",
 		"Read the quoted failure. Handle that error in the program, or accept the warning if it may fail there.",
 	},
@@ -39,7 +39,7 @@ var possibleBugs = []Row{
 		"Let the program retry, or state the longest outage that it must survive.",
 	},
 	{
-		"library-defect", MayBeBug, "Known defect of a client library",
+		LibraryDefect, MayBeBug, "Known defect of a client library",
 		"A rule was violated because of a known defect of the client library. That can happen in production too.",
 		"Apply the workaround, or accept the defect by its name.",
 	},
@@ -92,12 +92,12 @@ var weaknesses = []Row{
 		"Fix or avoid it, because it can hide other bugs.",
 	},
 	{
-		"acceptance-expired", Weakens, "Acceptance expired",
+		AcceptanceExpired, Weakens, "Acceptance expired",
 		"The last day of an entry in the file of acceptances has passed.",
 		"Remove the entry, or give it a later day.",
 	},
 	{
-		"acceptance-unused", Weakens, "Acceptance not needed",
+		AcceptanceUnused, Weakens, "Acceptance not needed",
 		"Nothing matched an accepted pattern, so it can only hide a future failure.",
 		"Correct or remove the pattern.",
 	},
@@ -157,12 +157,12 @@ var weaknesses = []Row{
 		`Begin the script with "set -e".`,
 	},
 	{
-		"fault-untested", Weakens, "Fault tested nothing",
+		FaultUntested, Weakens, "Fault tested nothing",
 		"Faults that the test asked for never fired, or never affected the program.",
 		"Run more seeds, and keep the program working until it is told to stop.",
 	},
 	{
-		"faults-off", Weakens, "Faults turned off",
+		FaultsOff, Weakens, "Faults turned off",
 		"No fault was injected and no saved plan ran, as a setting asked.",
 		"Remove that setting once the test works.",
 	},
@@ -172,7 +172,7 @@ var weaknesses = []Row{
 		"Keep shared data in ZooKeeper, in a server or in a volume.",
 	},
 	{
-		"input-suspect", Weakens, "Likely mistake in an input",
+		InputSuspect, Weakens, "Likely mistake in an input",
 		"A scenario file or imported data is valid, but probably not what was meant.",
 		"Correct the place that the warning names.",
 	},
@@ -202,12 +202,12 @@ var weaknesses = []Row{
 		"Use a HotSpot JVM without a limit on its virtual memory.",
 	},
 	{
-		"not-saved", Weakens, "Result not saved",
+		NotSaved, Weakens, "Result not saved",
 		"A plan or a report could not be written.",
 		"Check the permissions and the free space of its folder.",
 	},
 	{
-		"nothing-declared", Weakens, "Nothing declared",
+		NothingDeclared, Weakens, "Nothing declared",
 		"The programs declared no lock, leader, view or property, so only assertions and the basic checks applied.",
 		"Declare what the program promises, or add a property.",
 	},
@@ -217,12 +217,12 @@ var weaknesses = []Row{
 		"Delete or rebuild the cache.",
 	},
 	{
-		"plan-untested", Weakens, "Saved plan tests nothing",
+		PlanUntested, Weakens, "Saved plan tests nothing",
 		"No test runs a saved plan, or its faults no longer meet the program.",
 		"Rename or move the plan, or delete it and hunt again.",
 	},
 	{
-		"program-skipped", Weakens, "Test skipped",
+		ProgramSkipped, Weakens, "Test skipped",
 		"The test or one of its programs skipped itself, so its checks were not made.",
 		"Provide what it lacks, or skip before the hunt begins.",
 	},
@@ -242,7 +242,7 @@ var weaknesses = []Row{
 		"Write a readiness check that succeeds whenever the server works.",
 	},
 	{
-		"run-undecided", Weakens, "Runs without a verdict",
+		RunUndecided, Weakens, "Runs without a verdict",
 		"Some runs met a limit of the simulator, or had nothing to check.",
 		"Remove the cause that the warning names.",
 	},
@@ -252,7 +252,7 @@ var weaknesses = []Row{
 		"Use the address that the test is given. Each process has its own localhost.",
 	},
 	{
-		"setting-ignored", Weakens, "Setting has no effect",
+		SettingIgnored, Weakens, "Setting has no effect",
 		"A setting is misspelled, or does not apply to this test.",
 		"Correct or remove it.",
 	},
@@ -267,7 +267,7 @@ var weaknesses = []Row{
 		"If it is only slow, raise the time limit.",
 	},
 	{
-		"toolchain-limit", Weakens, "Limit of this go test",
+		ToolchainLimit, Weakens, "Limit of this go test",
 		"Under this build of the test, zoobreak cannot watch assertions or bypass the cache of results.",
 		"Follow the warning, or run the test with zoobreak test.",
 	},
@@ -275,6 +275,11 @@ var weaknesses = []Row{
 		"unsynced-rename", Weakens, "Rename without a sync",
 		"A program renamed a file without syncing its directory. The run assumed ext4, which keeps renames in order.",
 		"To test with only what POSIX promises, give the role a strict disk.",
+	},
+	{
+		"variants-accepted", Weakens, "Acceptance covers several causes",
+		"One accepted pattern matched failures with different causes, so it may hide more than you meant.",
+		"Hunt without it and with keep-going, and look at each variant.",
 	},
 }
 

@@ -3,6 +3,9 @@ package correct
 import (
 	_ "embed" // for the table
 	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 //go:embed correct.txt
@@ -34,7 +37,14 @@ func Answers() map[string]string {
 func Answer(rule string) string { return entries[rule].answer }
 
 // Title names a violation of the rule in a few words: "Lost update under a lock". It is empty for a custom rule.
-func Title(rule string) string { return entries[rule].title }
+// The kind of a warning counts as a rule, because a strict test makes findings of warnings.
+func Title(rule string) string {
+	if e, ok := entries[rule]; ok {
+		return e.title
+	}
+	row, _ := warnings.Find(history.WarningKind(rule))
+	return row.Title
+}
 
 // Name shows a rule by its title and then its id: "Lost update under a lock (ME-effect)". A custom
 // rule has only its id.

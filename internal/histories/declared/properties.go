@@ -88,7 +88,7 @@ func remedyFor(p recorded.Property) string {
 	case p.EndedFalse > 0:
 		return "let the program run on until the condition is true; if it is meant to be false at the end, do not state that"
 	case len(missingPaths(p)) > 0:
-		return "check the spelling, and include the client's chroot; if the node must never exist, all is well"
+		return "see whether the program gets far enough to create it; if it does, check the path and the chroot; if it must never exist, accept this warning"
 	case p.Reused > 0:
 		return "give each deadline its own id"
 	case p.Judged > 0:

@@ -62,7 +62,7 @@ func slowFailover(log *history.Log) []history.Warning {
 			Kind: "slow-failover",
 			Message: fmt.Sprintf("at %s, %s waits %.1f s for the handshake of one silent server, and the others expire its session",
 				op.CallAt, log.HostName(op.Client), waited.Seconds()),
-			Remedy: "limit each attempt to the session timeout divided by the number of servers, or upgrade the client library",
+			Remedy: "limit each handshake to the session timeout divided by the number of servers; if the library cannot, and the program survives an expiry, accept slow-failover",
 		}}
 	}
 	return nil

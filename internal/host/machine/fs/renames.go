@@ -2,6 +2,7 @@ package fs
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -28,10 +29,17 @@ func (m *Mount) elapsed() time.Duration {
 	return time.Duration(m.env.Elapsed())
 }
 
+// toolCaches are directories that interpreters and test runners fill. Losing one harms nothing, and the user cannot sync it.
+var toolCaches = []string{".pytest_cache", "__pycache__", ".hypothesis", ".mypy_cache"}
+
+func isInToolCache(path string) bool {
+	return slices.ContainsFunc(strings.Split(path, "/"), func(name string) bool { return slices.Contains(toolCaches, name) })
+}
+
 func (m *Mount) noteRename(to entry) {
 	const maxDirectories = 64
 	d := m.disk
-	if d.config.Mode != Ext4 {
+	if d.config.Mode != Ext4 || isInToolCache(to.path()) {
 		return
 	}
 	r := renamed{dir: to.dir, path: to.path(), by: m, at: m.elapsed()}

@@ -1,0 +1,39 @@
+package patterns
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Description is what a user is told about a pattern or an episode.
+type Description struct {
+	Name, Summary string
+	Needs         []string
+}
+
+// Descriptions returns those of the table's rows, and then of the episodes, as plain text.
+func Descriptions() (all []Description) {
+	for _, s := range table {
+		for _, p := range s.rows {
+			all = append(all, descriptionOf(p.Name, p.Summary, p.Needs))
+		}
+	}
+	for _, k := range episodeKinds {
+		all = append(all, descriptionOf("episode/"+k.name, k.summary, k.needs))
+	}
+	return all
+}
+
+func descriptionOf(name, summary string, needs []Need) Description {
+	link := regexp.MustCompile(`\[([^]]*)\]\([^)]*\)`)
+	plain := func(markdown string) string {
+		return strings.ReplaceAll(link.ReplaceAllString(markdown, "$1"), "`", "")
+	}
+	d := Description{Name: name, Summary: plain(summary)}
+	for _, n := range needs {
+		if n.Text != "" {
+			d.Needs = append(d.Needs, plain(n.Text))
+		}
+	}
+	return d
+}

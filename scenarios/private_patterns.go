@@ -1,0 +1,27 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// Patterns describes all patterns of faults, for the commands explain and list.
+func (moduleMethods) Patterns() []patterns.Description { return patterns.Descriptions() }
+
+// SparesClients reports whether the clients are a user's programs on ZooKeeper, and no seed kills one. Kills come from the
+// scenario's story, which leaves them out of some seeds.
+func (moduleMethods) SparesClients(s *Scenario) bool {
+	const samples = 20
+	if !s.unknownGuests || s.Faults.Max == 0 || s.Servers == 0 || s.service().traits().Serves {
+		return false
+	}
+	kills := func(c fault.Clause) bool { return c.Pattern == "kills" }
+	for seed := range uint64(samples) {
+		if slices.ContainsFunc(s.storySystem(seed).Story, kills) {
+			return false
+		}
+	}
+	return true
+}
