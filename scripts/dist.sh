@@ -5,6 +5,7 @@
 #   FORMATS    any of archive, deb, wheel, npm and maven; the default is all, but maven only where Maven is installed
 #   VERSION    such as v1.2.3 or v1.2.3-rc.1; the default comes from git
 #   BINARY     a binary to package as it is, for one platform
+#   HOST_ONLY  if set, build as go install does, which shares its cache; that binary has local paths, and may need this C library
 #   PYTHON     the interpreter that packs the wheel
 #   DIST       the directory to fill; the default is dist in the checkout
 set -euo pipefail
@@ -50,6 +51,10 @@ deb_version=${version/-/\~}
 
 # A static binary runs with any C library.
 wheel_tags() {
+  if [[ -n ${HOST_ONLY:-} && $1 = linux/* ]]; then
+    echo "linux_$(uname -m)"
+    return
+  fi
   case $1 in
   linux/amd64) echo manylinux_2_17_x86_64 musllinux_1_1_x86_64 ;;
   linux/arm64) echo manylinux_2_17_aarch64 musllinux_1_1_aarch64 ;;
@@ -88,12 +93,13 @@ check_inputs() {
 
 # prepare puts what all formats hold into $work.
 prepare() {
-  local stamp=github.com/zoobreak/zoobreak/internal/lib/release
+  local stamp=github.com/zoobreak/zoobreak/internal/lib/release build=(env CGO_ENABLED=0 go build -trimpath)
+  [ -z "${HOST_ONLY:-}" ] || build=(go build)
   mkdir -p "$work/legal"
   if [ -n "$binary" ]; then
     cp "$binary" "$work/zoobreak"
   else
-    CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build -trimpath -buildvcs=false -o "$work/zoobreak" \
+    GOOS=$os GOARCH=$arch "${build[@]}" -buildvcs=false -o "$work/zoobreak" \
       -ldflags "-s -w -X $stamp.Version=v$version -X $stamp.Revision=$revision" ./cmd/zoobreak
   fi
   install -m 644 LICENSE NOTICE "$work/legal"

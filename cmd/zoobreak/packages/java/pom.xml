@@ -188,18 +188,14 @@
                 </goals>
                 <configuration>
                   <executable>go</executable>
+                  <!-- It has no flag that changes compilation, so it shares Go's cache with go run and go install. -->
                   <arguments>
                     <argument>build</argument>
-                    <argument>-trimpath</argument>
                     <argument>-ldflags=-s -w</argument>
                     <argument>-o</argument>
                     <argument>${bundle}/zoobreak</argument>
                     <argument>../..</argument>
                   </arguments>
-                  <!-- It is for the host of the build. A static binary runs with any C library. -->
-                  <environmentVariables>
-                    <CGO_ENABLED>0</CGO_ENABLED>
-                  </environmentVariables>
                 </configuration>
               </execution>
               <execution>

@@ -38,6 +38,7 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
             "FORMATS": "wheel",
             "VERSION": "" if (clone / ".git").exists() else "v0.0.0-dev.0",
             "BINARY": (config_settings or {}).get("binary", ""),
+            "HOST_ONLY": "1",
             "DIST": dist,
             "PYTHON": sys.executable,
         }
