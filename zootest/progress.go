@@ -95,6 +95,8 @@ func searched(c campaign.Config, s campaign.Summary, took time.Duration) string 
 	}
 	if s.Findings > 0 {
 		line += "; looking for a more informative failure"
+	} else if c.For == 0 {
+		line += progress.Estimate(s.Runs, c.Runs(), took, "-zoobreak.for")
 	}
 	return line
 }

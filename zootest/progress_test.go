@@ -57,7 +57,7 @@ func TestAHuntPrintsItsProgressAndTheSeedsThatRanBeforeCtrlC(t *testing.T) {
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Impatient$", "-zoobreak.seeds=101..100000")
 	require.False(t, passed)
-	require.Regexp(t, `zoobreak: Impatient: run 1 of 99900 after \d+s\n`, output)
+	require.Regexp(t, `zoobreak: Impatient: run 1 of 99900 after \d+s(; about .* left, .*)?\n`, output)
 	require.Regexp(t, `zootest: interrupted after run \d+, with no failure in seeds 101\.\.\d+ `, output)
 }
 

@@ -3,11 +3,11 @@ package main
 import (
 	"cmp"
 	"errors"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
@@ -73,9 +73,6 @@ func takesPlans(c *cobra.Command, f *testFlags) *cobra.Command {
 		if r := withoutSimulator(f.framework, thisPlatform); r != nil {
 			return printResult(c, r)
 		}
-		if f.lifeline {
-			go exitAtEndOf(c.InOrStdin())
-		}
 		a := currentAdjustments()
 		a.InTest, a.NoFaults, a.Expect = true, f.noFaults, f.expect
 		err := internal(errors.Join(a.export(), os.Setenv(plansEnv, f.folders[0])))
@@ -85,12 +82,6 @@ func takesPlans(c *cobra.Command, f *testFlags) *cobra.Command {
 		return printResult(c, err)
 	}
 	return c
-}
-
-// exitAtEndOf ends this process with the one that has started it. Workers and checkers have lifelines of their own.
-func exitAtEndOf(pipe io.Reader) {
-	_, _ = io.Copy(io.Discard, pipe) // an error is an end too
-	os.Exit(exitUnknown)
 }
 
 // frameworkTest is a test while it runs.
@@ -104,12 +95,15 @@ type frameworkTest struct {
 	result   testResult
 
 	passedPlans int
+	hasFinding  atomic.Bool // a seed has failed
 }
 
 // runTest returns the *testResult as its error, unless the test could not be run.
 func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	t := &frameworkTest{huntFlags: f, c: c, progress: startProgress(c)}
 	defer t.progress.stop()
+	ctx, stop := t.untilStopped()
+	defer stop()
 	if err := cmp.Or(f.test.real.check(c), t.open(args)); err != nil {
 		return err
 	}
@@ -135,7 +129,7 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
 		private.Of(&t.sequence.Request).BeforeHunt = true
 	}
-	return cmp.Or(t.show(t.sequence.Run(c.Context(), plans, config)), error(&t.result))
+	return cmp.Or(t.runSequence(ctx, plans, config), error(&t.result))
 }
 
 // configOfSeeds replaces the runner's pool with that of the hunt, which takes over the worker of the saved plans if it can.

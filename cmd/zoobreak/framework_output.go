@@ -4,9 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
-	"sync/atomic"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -88,50 +85,4 @@ func printResult(c *cobra.Command, ending error) error {
 		return nil
 	}
 	return e
-}
-
-// testProgress shows what a test is doing, at growing intervals. It has its own clock, because one run can take minutes.
-type testProgress struct {
-	text    atomic.Pointer[string]
-	done    chan struct{}
-	showing sync.WaitGroup
-}
-
-// progressLine is its JSON line.
-type progressLine struct {
-	Type string `json:"type"`
-	Text string `json:"text"`
-}
-
-func startProgress(c *cobra.Command) *testProgress {
-	p := &testProgress{done: make(chan struct{})}
-	p.set("starting")
-	began := time.Now()
-	p.showing.Go(func() {
-		for pause := 5 * time.Second; ; pause = min(pause+5*time.Second, time.Minute) {
-			select {
-			case <-p.done:
-				return
-			case <-time.After(pause):
-			}
-			text := fmt.Sprintf("%s (%.0f s)", *p.text.Load(), time.Since(began).Seconds())
-			if asJSON(c) {
-				_ = printJSON(c, progressLine{"progress", text}) // the result will meet the same error
-			} else {
-				fmt.Fprintln(c.ErrOrStderr(), text)
-			}
-		}
-	})
-	return p
-}
-
-func (p *testProgress) set(format string, args ...any) {
-	text := printable.Sprintf(format, args...)
-	p.text.Store(&text)
-}
-
-// stop returns when nothing more will be printed.
-func (p *testProgress) stop() {
-	close(p.done)
-	p.showing.Wait()
 }

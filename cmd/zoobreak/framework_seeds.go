@@ -1,41 +1,15 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
-	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
-
-// huntWithProgress is campaign.Hunt.
-func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Config) (campaign.Summary, []campaign.Found, error) {
-	of, shrunk := "", ""
-	if cfg.For == 0 {
-		of = fmt.Sprintf(" of %d", cfg.Runs())
-	}
-	t.progress.set("0%s seeds; the first is running", of)
-	if slices.ContainsFunc(cfg.Scenarios, func(s *scenarios.Scenario) bool { return private.Of(s).LacksArchives(s) }) {
-		t.progress.set("0%s seeds; preparing a class-data archive, which speeds up this hunt and later ones", of)
-	}
-	cfg.Listen.Progress = func(s campaign.Summary) { t.progress.set("%d%s seeds, %s", s.Runs, of, count(s.Findings, "finding")) }
-	cfg.Listen.Closer = func(f outcome.Finding, _, _ int) {
-		shrunk = f.Signature
-		t.progress.set("found %q; confirming it", shrunk)
-	}
-	cfg.Listen.Shrinking = func(s reports.ShrinkStep) {
-		t.progress.set("found %q; shrinking, run %d: the plan has %s", shrunk, s.Runs, s.Size)
-	}
-	return campaign.Hunt(ctx, cfg)
-}
 
 // showSeeds adds the hunt to the result, and gives the test its verdict. The error says that the runs cannot be trusted.
 func (t *frameworkTest) showSeeds(x *regression.Result) error {

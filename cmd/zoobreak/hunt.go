@@ -325,7 +325,9 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	if err := b.write(); err != nil {
 		return internal(err)
 	}
+	p.awaitFirstSeed(cfg)
 	summary, found, err := campaign.Hunt(ctx, cfg)
+	p.endWait()
 	if p.verbose && !p.json {
 		p.starts(cfg.Pool.Starts())
 	}

@@ -36,10 +36,12 @@ type printer struct {
 	json      bool
 	verbose   bool
 	keepGoing bool
-	all       bool        // the scenarios are too many to list
-	inFull    bool        // a finding was printed with its timeline; unless verbose, the others get one line
-	hurried   bool        // the hunt was interrupted, so plots are left to the command report
-	status    *statusLine // nil shows no progress
+	all       bool          // the scenarios are too many to list
+	inFull    bool          // a finding was printed with its timeline; unless verbose, the others get one line
+	hurried   bool          // the hunt was interrupted, so plots are left to the command report
+	status    *statusLine   // nil shows no progress
+	search    *searchStatus // nil outside a hunt
+	endWait   func()        // see awaitFirstSeed
 	saved     publisher
 	started   time.Time
 	err       error
@@ -109,12 +111,28 @@ func (p *printer) run(o *outcome.Outcome) {
 	}
 }
 
+// awaitFirstSeed shows progress until endWait is called, because one seed of real processes can take minutes.
+func (p *printer) awaitFirstSeed(cfg campaign.Config) {
+	p.search = newSearchStatus(cfg, "")
+	p.endWait = atGrowingIntervals(longWait, func() {
+		if !p.json {
+			printable.Fprintf(os.Stderr, "%s\n", p.search.String())
+		}
+	})
+}
+
 func (p *printer) progress(s campaign.Summary) {
-	if !p.json && p.status != nil {
-		p.status.show(time.Now(), func(elapsed time.Duration) string {
-			return fmt.Sprintf("%s in %.0fs, %s", count(s.Runs, "run"), elapsed.Seconds(), count(s.Findings, "distinct finding"))
-		})
+	if p.json || p.status == nil || p.search == nil {
+		return
 	}
+	p.endWait()
+	if why := p.search.takeUnshared(); why != "" {
+		p.clearProgress()
+		printable.Fprintf(os.Stderr, "%s\n", why)
+	}
+	p.status.show(time.Now(), func(elapsed time.Duration) string {
+		return fmt.Sprintf("%s in %.0fs, %s%s", count(s.Runs, "run"), elapsed.Seconds(), count(s.Findings, "distinct finding"), p.search.update(s))
+	})
 }
 
 // seen prints a finding at once. Its message follows when it has been shrunk, which changes the times.
@@ -143,7 +161,11 @@ func (p *printer) undecided(o *outcome.Outcome) {
 func (p *printer) saveAsSeen(f campaign.Found) {
 	if f.Plan != nil && !f.SavedIn(p.dir) {
 		f.Notes = []string{"It was saved as it was found; zoobreak shrink makes it smaller."}
-		_, _ = p.saved.publish(f, p.dir, false)
+		dir, err := p.saved.publish(f, p.dir, false)
+		if isSlow := len(f.Scenario.Commands()) > 0 && time.Since(p.started) > longWait; isSlow && err == nil && !p.json {
+			p.clearProgress()
+			printable.Fprintf(os.Stderr, "%s\n", sighting(f, dir))
+		}
 	}
 }
 

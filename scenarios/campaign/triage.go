@@ -150,7 +150,7 @@ func (t Triager) Triage(ctx context.Context, s *scenarios.Scenario, p *scenarios
 func (t Triager) shrinkAndConfirm(ctx context.Context, s *scenarios.Scenario, p *scenarios.Plan, signature string) (Found, error) {
 	f := Found{Scenario: s, Original: p, Of: t.Replays}
 	best, err := t.shrink(ctx, &f, signature)
-	if err != nil && !errors.Is(err, worker.ErrInterrupted) {
+	if err != nil && !errors.Is(err, worker.ErrInterrupted) && !interrupted(ctx, s) { // Ctrl-C also ends a checker
 		return f, fmt.Errorf("shrinking: %w", err)
 	}
 	if err = t.confirm(ctx, &f, signature, cmp.Or(best, t.seen)); f.Of == 0 && best != nil {

@@ -90,6 +90,8 @@ func auditable(o *outcome.Outcome) bool {
 // Audit repeats a request in a new process and returns that answer. If it differs from reused, which a reused
 // worker gave, every later run of the scenario gets its own process.
 func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
+	p.countAudits(1)
+	defer p.countAudits(-1)
 	fresh, _, err := p.run(q, true)
 	if err != nil {
 		return fresh, err

@@ -37,6 +37,8 @@ type planning struct {
 	Drawn    json.RawMessage      `json:"drawn,omitempty"`
 
 	Timetable caveats.Timetable `json:"timetable,omitempty"`
+	// Unshared says why the plan leaves the start of real processes out of any snapshot.
+	Unshared string `json:"unshared,omitempty"`
 }
 
 // DrawTry is Request.Draw for a try. It returns nil if there is no such run.

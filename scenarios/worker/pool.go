@@ -71,6 +71,8 @@ type Pool struct {
 	loops   []string          // the signatures of the busy loops seen so far
 	starts  Starts
 
+	activity activity
+
 	secondStarts map[string][]outcome.Finding // by scenario; see panicsOfSecondStart
 
 	poolPrivate
@@ -179,6 +181,7 @@ func (p *Pool) runControl(q Request, how control, fresh bool) (_ Answer, reused 
 	c.hasSnapshots = c.hasSnapshots || a.Snapshot != tape.Use{}
 	c.startups = a.Startups
 	p.countSnapshot(a.Snapshot)
+	p.countRun(q.Scenario, a)
 	p.set(c, false)
 	p.noteLoops(a.Outcome)
 	private.Of(p).add(a.Inputs)

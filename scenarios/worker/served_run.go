@@ -131,6 +131,7 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	}
 	if q.Planned.Purpose != "" {
 		private.Of(&a).Observed = r.observed
+		private.Of(&a).Unshared = private.Of(r.scenario).WhyUnshared(r.scenario, r.plan)
 	} else {
 		r.addFurtherPlans(&a)
 	}

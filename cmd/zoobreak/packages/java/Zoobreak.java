@@ -49,6 +49,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -1464,6 +1466,9 @@ public final class Zoobreak {
 
     /** One run of the command zoobreak. */
     static final class Command {
+        /** How long a hunt that is stopped may take to save its finding. */
+        private static final int STOP_SECONDS = 20;
+
         private Command() {}
 
         /** The command ends when its standard input closes, which happens even if this JVM is killed. */
@@ -1477,18 +1482,45 @@ public final class Zoobreak {
             });
             Process process = builder.start();
             OutputStream lifeline = process.getOutputStream();
+            Future<Optional<Result>> reading = inBackground(() -> read(process.getInputStream(), test));
+            Thread atShutdown = new Thread(() -> failureSoFar(lifeline, reading).ifPresent(failure -> failure.print(test)));
             try {
+                Runtime.getRuntime().addShutdownHook(atShutdown);
                 Future<String> errors = inBackground(() -> lines(process.getErrorStream()).collect(Collectors.joining("\n")));
-                Optional<Result> result = inBackground(() -> read(process.getInputStream(), test)).get();
+                Optional<Result> result = reading.get();
                 int code = process.waitFor();
                 if (!result.isPresent()) {
                     throw new IllegalStateException("zoobreak exited with " + code + " and no result: " + errors.get());
                 }
                 return result.get();
+            } catch (InterruptedException timeout) {
+                Result failure = failureSoFar(lifeline, reading).orElseThrow(() -> timeout);
+                failure.print(test); // a build's channel for output may refuse an interrupted thread
+                Thread.currentThread().interrupt();
+                return failure;
             } catch (ExecutionException e) {
                 throw new IOException("cannot read the output of zoobreak", e.getCause());
             } finally {
+                removeHook(atShutdown);
                 lifeline.close();
+            }
+        }
+
+        /** Stops the hunt, and returns its result if it has found something. */
+        private static Optional<Result> failureSoFar(OutputStream lifeline, Future<Optional<Result>> reading) {
+            try {
+                lifeline.close();
+                return reading.get(STOP_SECONDS, TimeUnit.SECONDS).filter(Result::isFailure);
+            } catch (IOException | ExecutionException | InterruptedException | TimeoutException e) {
+                return Optional.empty();
+            }
+        }
+
+        private static void removeHook(Thread atShutdown) {
+            try {
+                Runtime.getRuntime().removeShutdownHook(atShutdown);
+            } catch (IllegalStateException e) {
+                // This JVM is shutting down, so the hook has begun.
             }
         }
 
@@ -1520,6 +1552,7 @@ public final class Zoobreak {
     /** The verdict of a hunt, in zoobreak's words. */
     static final class Result {
         private final Json json;
+        private boolean printed;
 
         Result(Json json) { this.json = json; }
 
@@ -1527,10 +1560,18 @@ public final class Zoobreak {
 
         boolean isSkipped() { return json.text("verdict").equals("skipped"); }
 
+        boolean isFailure() { return json.text("verdict").equals("fail"); }
+
         String headline() { return json.text("headline"); }
 
-        /** Prints once, so that the reports of parallel tests do not mix. */
-        void print(TestName test) {
+        void print(TestName test) { print(test.toString()); }
+
+        /** Prints in one piece, so that the reports of parallel tests do not mix. After Ctrl-C, two threads may call it. */
+        synchronized void print(String test) {
+            if (printed) {
+                return;
+            }
+            printed = true;
             List<String> parts = new ArrayList<>();
             parts.add("zoobreak: " + test + ": " + json.text("verdict"));
             if (!json.text("verdict").equals("pass")) {

@@ -32,6 +32,9 @@ type Use struct {
 	WhyNoBoot string `json:"why_no_boot,omitempty"` // one has neither used a snapshot of its boot nor made one
 }
 
+// NoneYet is the Use.Why of the run that makes a snapshot.
+const NoneYet = "the worker had no snapshot of that start-up yet"
+
 // Cache is the snapshots of a process, which runs one world at a time. The zero value is empty.
 type Cache struct {
 	// Memory bounds the bytes of all snapshots together. With 0 that is 2 GiB.
@@ -86,7 +89,7 @@ func (c *Cache) Sessions(key Key, shared time.Duration) iter.Seq[*Session] {
 
 func (c *Cache) sessions(key Key, shared time.Duration) iter.Seq[*Session] {
 	return func(yield func(*Session) bool) {
-		why := "the worker had no snapshot of that start-up yet"
+		why := NoneYet
 		for _, x := range c.fitting(key, shared) {
 			if !slices.Contains(c.snapshots, x) {
 				continue

@@ -7,11 +7,15 @@ import os
 import shutil
 import subprocess
 import tempfile
+import threading
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import TypedDict
 
 from ._words import Frame
+
+# How long a hunt that is stopped may take to save its finding.
+STOP_SECONDS = 20
 
 
 class SetupError(Exception):
@@ -67,13 +71,37 @@ def hunt(arguments: Sequence[str], cwd: Path, env: Mapping[str, str], progress: 
         with subprocess.Popen(command, cwd=cwd, env={**os.environ, **env}, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                               stderr=errors) as process:
             lines = []
-            for line in map(json.loads, process.stdout or ()):
-                lines.append(line)
-                if line["type"] == "progress":
-                    progress(line["text"])
+            try:
+                for line in map(json.loads, process.stdout or ()):
+                    lines.append(line)
+                    if line["type"] == "progress":
+                        progress(line["text"])
+            except BaseException as e:  # Ctrl-C, or the signal of a plugin for timeouts
+                so_far = stop(process)
+                if so_far.get("verdict") != "fail":
+                    raise
+                if isinstance(e, (KeyboardInterrupt, SystemExit)):  # pytest will show no result of this test
+                    progress(so_far["headline"] + "\n" + so_far["report"].rstrip())
+                    raise
+                return so_far
         errors.seek(0)
         notes = errors.read().decode(errors="replace")
     if not lines or lines[-1]["type"] != "result":
         raise SetupError(notes.strip() or f"zoobreak ended with {process.returncode}, and without a result")
     result: Result = lines[-1]
     return result
+
+
+def stop(process: subprocess.Popen[bytes]) -> Result:
+    """Ends the command, and returns its result so far. That is empty if it gives none."""
+    assert process.stdin is not None and process.stdout is not None
+    overdue = threading.Timer(STOP_SECONDS, process.kill)
+    overdue.start()
+    try:
+        process.stdin.close()
+        result: Result = json.loads(process.stdout.read().splitlines()[-1])
+        return result
+    except (IndexError, ValueError):
+        return Result()
+    finally:
+        overdue.cancel()

@@ -14,11 +14,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One run of the command zoobreak. */
 final class Command {
+    /** How long a hunt that is stopped may take to save its finding. */
+    private static final int STOP_SECONDS = 20;
+
     private Command() {}
 
     /** The command ends when its standard input closes, which happens even if this JVM is killed. */
@@ -32,18 +37,45 @@ final class Command {
         });
         Process process = builder.start();
         OutputStream lifeline = process.getOutputStream();
+        Future<Optional<Result>> reading = inBackground(() -> read(process.getInputStream(), test));
+        Thread atShutdown = new Thread(() -> failureSoFar(lifeline, reading).ifPresent(failure -> failure.print(test)));
         try {
+            Runtime.getRuntime().addShutdownHook(atShutdown);
             Future<String> errors = inBackground(() -> lines(process.getErrorStream()).collect(Collectors.joining("\n")));
-            Optional<Result> result = inBackground(() -> read(process.getInputStream(), test)).get();
+            Optional<Result> result = reading.get();
             int code = process.waitFor();
             if (!result.isPresent()) {
                 throw new IllegalStateException("zoobreak exited with " + code + " and no result: " + errors.get());
             }
             return result.get();
+        } catch (InterruptedException timeout) {
+            Result failure = failureSoFar(lifeline, reading).orElseThrow(() -> timeout);
+            failure.print(test); // a build's channel for output may refuse an interrupted thread
+            Thread.currentThread().interrupt();
+            return failure;
         } catch (ExecutionException e) {
             throw new IOException("cannot read the output of zoobreak", e.getCause());
         } finally {
+            removeHook(atShutdown);
             lifeline.close();
+        }
+    }
+
+    /** Stops the hunt, and returns its result if it has found something. */
+    private static Optional<Result> failureSoFar(OutputStream lifeline, Future<Optional<Result>> reading) {
+        try {
+            lifeline.close();
+            return reading.get(STOP_SECONDS, TimeUnit.SECONDS).filter(Result::isFailure);
+        } catch (IOException | ExecutionException | InterruptedException | TimeoutException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void removeHook(Thread atShutdown) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(atShutdown);
+        } catch (IllegalStateException e) {
+            // This JVM is shutting down, so the hook has begun.
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 /** The verdict of a hunt, in zoobreak's words. */
 final class Result {
     private final Json json;
+    private boolean printed;
 
     Result(Json json) { this.json = json; }
 
@@ -13,10 +14,18 @@ final class Result {
 
     boolean isSkipped() { return json.text("verdict").equals("skipped"); }
 
+    boolean isFailure() { return json.text("verdict").equals("fail"); }
+
     String headline() { return json.text("headline"); }
 
-    /** Prints once, so that the reports of parallel tests do not mix. */
-    void print(TestName test) {
+    void print(TestName test) { print(test.toString()); }
+
+    /** Prints in one piece, so that the reports of parallel tests do not mix. After Ctrl-C, two threads may call it. */
+    synchronized void print(String test) {
+        if (printed) {
+            return;
+        }
+        printed = true;
         List<String> parts = new ArrayList<>();
         parts.add("zoobreak: " + test + ": " + json.text("verdict"));
         if (!json.text("verdict").equals("pass")) {

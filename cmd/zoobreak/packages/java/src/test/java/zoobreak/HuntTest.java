@@ -177,6 +177,16 @@ class HuntTest {
         }
     }
 
+    @Test
+    @Timeout(60)
+    void anInterruptKeepsTheFindingSoFar() throws Exception {
+        answer("'verdict':'fail','headline':'two holders'");
+        script("cat; cat \"$0.json\"");
+        Thread.currentThread().interrupt();
+        assertEquals("two holders", assertThrows(AssertionError.class, () -> Zoobreak.hunt(Paths.get("a.yaml")).run()).getMessage());
+        assertTrue(Thread.interrupted());
+    }
+
     private void answer(String fields) throws IOException {
         Files.write(dir.resolve("zoobreak.json"), ("{'type':'result'," + fields + "}\n").replace('\'', '"').getBytes(UTF_8));
         script("printf '%s\\n' \"$@\" >>\"$0.arguments\"; cat \"$0.json\"");

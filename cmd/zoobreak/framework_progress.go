@@ -1,0 +1,101 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// testProgress shows what a test is doing. It has its own clock, because one run can take minutes.
+type testProgress struct {
+	c        *cobra.Command
+	began    time.Time
+	describe atomic.Pointer[func() string]
+	printing sync.Mutex
+	stop     func() // ends the regular lines
+}
+
+// progressLine is its JSON line.
+type progressLine struct {
+	Type string `json:"type"`
+	Text string `json:"text"`
+}
+
+func startProgress(c *cobra.Command) *testProgress {
+	p := &testProgress{c: c, began: time.Now()}
+	p.set("starting")
+	p.stop = atGrowingIntervals(5*time.Second, func() { p.announce(p.current()) })
+	return p
+}
+
+func (p *testProgress) set(format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	p.follow(func() string { return text })
+}
+
+func (p *testProgress) follow(describe func() string) { p.describe.Store(&describe) }
+
+func (p *testProgress) current() string { return (*p.describe.Load())() }
+
+// announce prints a line at once.
+func (p *testProgress) announce(text string) {
+	p.printing.Lock()
+	defer p.printing.Unlock()
+	text = printable.Sprintf("%s (%.0f s)", text, time.Since(p.began).Seconds())
+	if asJSON(p.c) {
+		_ = printJSON(p.c, progressLine{"progress", text}) // the result will meet the same error
+	} else {
+		fmt.Fprintln(p.c.ErrOrStderr(), text)
+	}
+}
+
+// huntWithProgress is campaign.Hunt.
+func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Config) (campaign.Summary, []campaign.Found, error) {
+	context.AfterFunc(ctx, cfg.Pool.Interrupt)
+	status, shrunk := newSearchStatus(cfg, t.test.framework), ""
+	t.progress.follow(status.String)
+	cfg.Listen.Progress = func(s campaign.Summary) {
+		status.update(s)
+		if why := status.takeUnshared(); why != "" {
+			t.progress.announce(why)
+		}
+	}
+	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
+	keepPlan := cfg.Listen.Seen
+	cfg.Listen.Seen = func(f campaign.Found) {
+		keepPlan(f)
+		if f.Outcome != announced && !t.sequence.Expects(f.Finding) && !slices.Contains(t.sequence.Tolerated, f.Finding.Rule) {
+			announced = f.Outcome
+			t.announce(f)
+		}
+	}
+	cfg.Listen.Closer = func(f outcome.Finding, _, _ int) {
+		shrunk = f.Signature
+		t.progress.set("found %q; shrinking and confirming it", shrunk)
+	}
+	cfg.Listen.Shrinking = func(s reports.ShrinkStep) {
+		t.progress.set("found %q; shrinking and confirming it: after %s, the plan has %s", shrunk, count(s.Runs, "run"), s.Size)
+	}
+	return campaign.Hunt(ctx, cfg)
+}
+
+// announce writes the report of a finding before it is shrunk, which can take minutes.
+func (t *frameworkTest) announce(f campaign.Found) {
+	t.hasFinding.Store(true)
+	f.Notes = []string{"It was saved as it was found, before shrinking."}
+	dir, err := t.save(f, "", t.out)
+	if err != nil { // saving the shrunk finding reports why
+		dir = ""
+	}
+	t.progress.announce(sighting(f, t.test.shownPath(dir)))
+}

@@ -1,0 +1,16 @@
+package scenarios
+
+// WhyUnshared says why no snapshot can spare a plan the start of its real processes, or returns "".
+func (moduleMethods) WhyUnshared(s *Scenario, p *Plan) string {
+	switch kind := s.systemKind(); {
+	case !kind.commands || kind.guests.HasInProcess():
+		return ""
+	case p.Root == nil:
+		return "their faults begin during it"
+	case kind.guestClients && s.startsServersLate(p):
+		return `the clients start after the servers' first requests to ZooKeeper, at which faults aim; a server with "ready" starts before the faults`
+	case kind.guestClients && s.hasVolumes():
+		return "the clients start after the snapshot, because they can race on a volume"
+	}
+	return ""
+}
