@@ -7,62 +7,102 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 )
 
 // What fits on one screen.
 const (
-	briefLines = 12 // of another tool's text, such as a traceback or a diff
-	briefNodes = 6  // lines about the nodes that a property read
-	briefBlock = 5  // lines below a step that is not evidence
+	briefLines = 12  // of another tool's text, such as a traceback or a diff
+	briefNodes = 4   // lines about the nodes that a property read
+	briefBlock = 3   // lines below a step that is not evidence
+	briefWords = 150 // beyond these, only the steps that the story needs are added
+	briefCalls = 3   // of the stack to look at first
+	leastSteps = 5
 )
 
-// Brief writes the finding on one screen: what broke, at most twelve steps, and how to reproduce it. The steps keep
-// the numbers that they have in Text and in the other reports.
+// Brief writes the finding on one screen: what broke, where to look, the steps that matter, and how to reproduce it. The steps
+// keep the numbers that they have in Text and in the other reports.
 func Brief(w io.Writer, f Finding) error {
 	var b strings.Builder
 	t := tell(f)
-	b.WriteString(f.Heading() + "\n" + indented(t.lead(f), 2))
+	b.WriteString(f.Heading() + "\n" + indented(t.briefLead(f), 2))
 	detail, room := abridged(f.Finding.Detail, briefLines), briefSteps
 	if lines := strings.SplitAfter(detail, "\n"); f.Finding.Property != nil && len(lines) > briefNodes+1 { // what changed comes first
-		detail = strings.Join(lines[:briefNodes], "") + "(more in the report)"
+		detail = strings.Join(lines[:briefNodes], "") + "  ..."
 	}
 	if f.Finding.NoticedAt != nil { // the two stacks of a data race say more than any step
 		detail, room = f.Finding.Detail, briefFaults
 	}
 	b.WriteString(indented(detail, 2) + f.Transactions(2))
-	writeSteps(&b, f, t.brief(room))
-	b.WriteString(indented(t.libraryCalls(f, briefLibraryCalls)+t.faultsLeftOut(f), 2))
+	rows := t.brief(f, room, briefWords-len(strings.Fields(b.String())))
+	writeSteps(&b, f, rows)
+	b.WriteString(indented(t.libraryCalls(f, rows, briefLibraryCalls), 2))
+
+	var end strings.Builder // has signatures and commands, which must stay as they are
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
-		fmt.Fprintf(&b, "  %s\n", Printable(line))
+		fmt.Fprintf(&end, "  %s\n", Printable(line))
 	}
-	writeNotes(&b, f)
-	fmt.Fprintf(&b, "  %s: %s. %s\n", oneLine(f.Origin()), f.Confirmed(), f.Shrunk())
-	writeCommands(&b, f)
-	_, err := io.WriteString(w, b.String())
+	writeNotes(&end, f)
+	fmt.Fprintf(&end, "  %s\n", f.briefOrigin())
+	writeCommands(&end, f)
+	_, err := io.WriteString(w, abbreviated(b.String())+end.String())
 	return err
 }
 
-// brief returns the rows of the steps that matter most.
-func (t timeline) brief(room int) (rows []row) {
-	all, chosen := t.rows(), t.chief(room)
-	lines := briefLines + briefBlock
-	for _, i := range chosen {
-		most := briefBlock
-		if t.events[i].rank <= stuck {
+func (f Finding) briefOrigin() string {
+	origin := "Seed " + oneLine(f.Outcome.Seed)
+	if f.ShrunkTo != (Size{}) {
+		origin += ", " + count(f.ShrunkTo.Faults, "fault")
+	}
+	return origin + ": " + f.Confirmed() + "."
+}
+
+// brief returns the rows of the steps that matter most: the evidence and the chief faults, and others while words are left.
+// Where no step points into the user's code, the steps are all that a reader has, so they fill the room.
+func (t timeline) brief(f Finding, room, words int) (rows []row) {
+	all, lines, blocks := t.rows(), briefLines+briefBlock, []string{f.Finding.Detail}
+	for _, i := range t.chief(room) {
+		e, most := t.events[i], briefBlock
+		if e.rank <= stuck {
 			most = briefLines
 		}
-		if all[i].Block = abridged(all[i].Block, min(most, lines)); all[i].Block != "" {
-			lines -= strings.Count(all[i].Block, "\n") + 1
+		r, whole := e.briefRow(all[i], f.Outcome.History.Annotations), all[i].Block
+		if r.Block = abridged(whole, min(most, lines)); e.entry != nil && slices.Contains(blocks, whole) {
+			r.Block = "" // a stack that is logged twice
+		}
+		left := words - len(strings.Fields(r.line(0)+" "+r.Block))
+		switch {
+		case !f.hasSites():
+		case e.overdue && len(all) > leastSteps: // the heading says the same
+			continue
+		case left < 0 && len(rows) >= leastSteps && !e.isNeeded():
+			words = 0
+			continue
+		}
+		if rows, words, blocks = append(rows, r), left, append(blocks, whole); r.Block != "" {
+			lines -= strings.Count(r.Block, "\n") + 1
 		}
 	}
-	for _, i := range slices.Sorted(slices.Values(chosen)) {
-		if end := t.events[i].endsAt; end > 0 {
-			all[i].Text += ", until " + end.String()
-		}
-		rows = append(rows, all[i])
-	}
+	slices.SortFunc(rows, func(a, b row) int { return a.number - b.number })
 	return rows
+}
+
+// isNeeded reports whether a story makes no sense without the event. An expiry is often all that a fault has done.
+func (e event) isNeeded() bool { return e.rank <= stuck || e.expiry && e.rank <= direct }
+
+// briefRow lets the beginning of a fault stand for its end and its number, and shortens the call site.
+func (e event) briefRow(r row, a *recorded.Annotations) row {
+	if e.endsAt > 0 {
+		r.Text += ", until " + e.endsAt.String()
+	}
+	if r.Fault && !r.Contradiction {
+		r.mark = r.Remark
+	}
+	if r.Site = briefSiteText(a, e.Stack); e.op != nil {
+		r.Site += libraryText(a, e.op)
+	}
+	return r
 }
 
 // chief returns the indexes of the events for one screen, by rank. The beginning of a fault stands for its end there.

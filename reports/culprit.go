@@ -89,7 +89,15 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 
 // lead names the lines that may be to blame for a stall, whose last step has none, each with its callers and the reason. It is
 // empty for any other finding.
-func (t timeline) lead(f Finding) string {
+func (t timeline) lead(f Finding) string { return t.leadText(f, false) }
+
+// briefLead has fewer callers, and the reason of the first line only.
+func (t timeline) briefLead(f Finding) string { return t.leadText(f, true) }
+
+// Lead is what the reports in text say about where to look.
+func (moduleMethods) Lead(f Finding) string { return tell(f).briefLead(f) }
+
+func (t timeline) leadText(f Finding, brief bool) string {
 	var b strings.Builder
 	log, opening := f.Outcome.History, "Look first at "
 	var shown []recorded.Line
@@ -97,6 +105,14 @@ func (t timeline) lead(f Finding) string {
 		calls := culpritCalls(log.Annotations, l)
 		if !t.blames || len(calls) == 0 || slices.Contains(shown, calls[0]) {
 			continue
+		}
+		if brief && len(shown) > 0 {
+			b.WriteString(opening + callsText(calls[:min(len(calls), briefCalls-1)]) + ".\n")
+			shown = append(shown, calls[0])
+			continue
+		}
+		if brief {
+			calls = calls[:min(len(calls), briefCalls)]
 		}
 		b.WriteString(opening + callsText(calls))
 		if l.Process != 0 {

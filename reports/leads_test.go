@@ -109,7 +109,7 @@ func TestAConditionLeadsToTheItemThatOthersHavePassed(t *testing.T) {
 	text, line := s.brief(t, []uint64{last, s.givesUp()})
 	assert.Equal(t, 21, line)
 	assert.Regexp(t, `first at app.go:21 take.*\n.*not moved since /open/a2 was created.*getData /open/a2`, text)
-	assert.Regexp(t, `Then at app.go:22 finish.*\n.*moved other items on`, text)
+	assert.Regexp(t, `Then at app.go:22 finish`, text)
 }
 
 func TestALostWatchShowsTheEndOfItsOwnSessionAmongLaterEvents(t *testing.T) {
@@ -129,9 +129,10 @@ func TestALostWatchShowsTheEndOfItsOwnSessionAmongLaterEvents(t *testing.T) {
 func TestATimelineSaysThatThePlanHasMoreFaults(t *testing.T) {
 	f, _ := lostJob()
 	f.ShrunkTo.Faults = 1
-	assert.NotContains(t, screen(t, f), "of the plan's")
+	assert.NotContains(t, tell(f).faultsLeftOut(f), "of the plan's")
 	f.ShrunkTo.Faults = 37
-	assert.Contains(t, screen(t, f), "The timeline numbers only 1 of the plan's 37 faults.")
+	assert.Contains(t, screen(t, f), ", 37 faults: ")
+	assert.Contains(t, tell(f).faultsLeftOut(f), "The timeline numbers only 1 of the plan's 37 faults.")
 }
 
 func TestARealProcessExitsAndDoesNotReturn(t *testing.T) {

@@ -11,19 +11,22 @@ import (
 
 // How many ways through libraries a report lists.
 const (
-	briefLibraryCalls = 4
+	briefLibraryCalls = 2
 	maxLibraryCalls   = 10
 )
 
-// libraryCalls says through which frames of libraries the requests of a timeline were sent. The user's line is often the same
+// libraryCalls says through which frames of libraries the requests of some steps were sent. The user's line is often the same
 // for all of them, such as the start of a recipe. Each way is listed once, for the step that matters most.
-func (t timeline) libraryCalls(f Finding, most int) string {
+func (t timeline) libraryCalls(f Finding, shown []row, most int) string {
 	if !f.hasSites() {
 		return ""
 	}
 	var ways [][]recorded.Line
 	lines := make([]string, len(t.events))
 	for _, i := range t.chief(len(t.events)) {
+		if !slices.ContainsFunc(shown, func(r row) bool { return r.number == i+1 }) {
+			continue
+		}
 		calls, how := t.events[i].libraryCalls(f.Outcome.History.Annotations)
 		listed := func(way []recorded.Line) bool { return slices.EqualFunc(way, calls, sameFunction) }
 		if len(calls) > 0 && len(ways) < most && !slices.ContainsFunc(ways, listed) {

@@ -139,7 +139,7 @@ func narrative(f Finding) string {
 	if leftOut > 0 {
 		fmt.Fprintf(&b, "\n%s of less relevance omitted.\n", count(leftOut, "event"))
 	}
-	for line := range strings.Lines(t.libraryCalls(f, maxLibraryCalls)) {
+	for line := range strings.Lines(t.libraryCalls(f, t.rows(), maxLibraryCalls)) {
 		b.WriteString("\n" + markdown(strings.TrimSpace(line)) + "\n")
 	}
 	if right := f.Correct(); right != "" {

@@ -13,23 +13,32 @@ import (
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
 
-// siteText returns "client.go:60 create < lock.go:24 Lock". The innermost call is often in a helper that many places share.
-// If its caller is such a helper too, the next one is named.
+// siteText returns "client.go:60 create < lock.go:24 Lock".
 func siteText(a *recorded.Annotations, id recorded.StackID) string {
+	return callsText(siteCalls(a, id))
+}
+
+// briefSiteText returns "client.go:60 create < lock.go:24".
+func briefSiteText(a *recorded.Annotations, id recorded.StackID) string {
+	calls := siteCalls(a, id)
+	if len(calls) < 2 {
+		return callsText(calls)
+	}
+	return lineText(calls[0]) + " < " + placeText(calls[1])
+}
+
+// siteCalls returns up to two calls, because the innermost is often in a helper that many places share. If its caller is such
+// a helper too, the next one is taken.
+func siteCalls(a *recorded.Annotations, id recorded.StackID) []recorded.Line {
 	calls := tellingCalls(a.Stack(id))
 	sharesHelpers := func(stack []recorded.Line) bool {
 		other := tellingCalls(stack)
 		return len(other) > 2 && other[1] == calls[1] && other[2].Function != calls[2].Function
 	}
-	switch {
-	case len(calls) == 0:
-		return ""
-	case len(calls) == 1:
-		return lineText(calls[0])
-	case len(calls) > 2 && calls[0].File == calls[1].File && calls[1].File != calls[2].File && slices.ContainsFunc(a.Stacks, sharesHelpers):
-		return lineText(calls[0]) + " < " + lineText(calls[2])
+	if len(calls) > 2 && calls[0].File == calls[1].File && calls[1].File != calls[2].File && slices.ContainsFunc(a.Stacks, sharesHelpers) {
+		return []recorded.Line{calls[0], calls[2]}
 	}
-	return lineText(calls[0]) + " < " + lineText(calls[1])
+	return calls[:min(len(calls), 2)]
 }
 
 // libraryText returns " > queue.py:350 LockingQueue._take" for a request that a test has made through a recipe. The test's own
@@ -68,12 +77,14 @@ func tellingCalls(stack []recorded.Line) (calls []recorded.Line) {
 
 func isTest(l recorded.Line) bool { return strings.HasSuffix(l.File, "_test.go") }
 
-func lineText(l recorded.Line) string {
+func lineText(l recorded.Line) string { return placeText(l) + " " + name(l.Function) }
+
+func placeText(l recorded.Line) string {
 	file := path.Base(l.File)
 	if file == "__init__.py" || file == "__main__.py" { // every package has these
 		file = path.Join(path.Base(path.Dir(l.File)), file)
 	}
-	return fmt.Sprintf("%s:%d %s", name(file), l.Number, name(l.Function))
+	return fmt.Sprintf("%s:%d", name(file), l.Number)
 }
 
 // stackOfCall returns the call site of a Go client's call in a capture, or 0.

@@ -34,7 +34,7 @@ type Step struct {
 	Site  string
 	Stack recorded.StackID
 
-	Chief   bool // it is one of the steps that Brief shows
+	Chief   bool // it is one of the steps from which Brief chooses
 	Between bool // it is none of Events, and follows the one at Pos
 
 	Actor, Target actor.Actor // Who and To as typed values
@@ -152,6 +152,9 @@ func (n *narrator) finished(events []event) []event {
 		if e.op != nil {
 			e.Site += libraryText(n.log.Annotations, e.op)
 		}
+		if f := n.factOf(*e); f != nil {
+			e.overdue, e.expiry = isDeadline(f), f.Kind == history.SessionExpired || f.Kind == history.SessionClosing
+		}
 		e.Step = n.words.named(e.Step)
 	}
 	return events
@@ -208,6 +211,8 @@ type event struct {
 	lastPos uint64        // of the last repeat that it stands for, if any
 	between bool          // it has no position of its own, and follows the event at pos
 	endsAt  clock.Instant // of a fault that begins here, unless the text says so
+	overdue bool          // it only says that the failure has lasted
+	expiry  bool          // the servers end a session
 
 	// What it tells, if that is no fact.
 	op    *history.Op

@@ -91,7 +91,7 @@ func TestAStallLeadsToTheLostRequestAndNotToAnIdleLoop(t *testing.T) {
 	s.send(claim, recorded.Part{Name: "create", Path: "/leader", Ephemeral: true})(history.Unknown)
 	s.sleep(s.inLoop(1), "select", clock.Never)
 	text, line := s.brief(t, s.stall())
-	assert.Contains(t, text, "\n  Look first at app.go:11 claim < app.go:21 work < app.go:300 loop < app.go:1 Run, in client A.\n")
+	assert.Contains(t, text, "\n  Look first at app.go:11 claim < app.go:21 work < app.go:300 loop, in client A.\n")
 	assert.Equal(t, 11, line)
 }
 

@@ -30,7 +30,7 @@ func Text(w io.Writer, f Finding) error {
 	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
 		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
 	}
-	b.WriteString(indented(t.libraryCalls(f, maxLibraryCalls)+t.faultsLeftOut(f), 2))
+	b.WriteString(indented(t.libraryCalls(f, t.rows(), maxLibraryCalls)+t.faultsLeftOut(f), 2))
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}
@@ -116,15 +116,20 @@ func writeSteps(b *strings.Builder, f Finding, rows []row) {
 		width = max(width, len(r.At.String()))
 	}
 	for _, r := range rows {
-		line := fmt.Sprintf("%4d. %*s  %s", r.number, width, r.At, oneLine(r.Sentence()))
-		if r.Site != "" {
-			line = fmt.Sprintf("%-77s  %s ", line, oneLine(r.Site))
-		}
-		if r.mark != "" {
-			line = fmt.Sprintf("%-78s <- %s", line, oneLine(r.mark))
-		}
-		b.WriteString(strings.TrimSuffix(line, " ") + "\n" + indented(r.Block, width+10))
+		b.WriteString(r.line(width) + "\n" + indented(r.Block, width+10))
 	}
+}
+
+// line takes the width of the column of times.
+func (r row) line(width int) string {
+	line := fmt.Sprintf("%4d. %*s  %s", r.number, width, r.At, oneLine(r.Sentence()))
+	if r.Site != "" {
+		line = fmt.Sprintf("%-77s  %s ", line, oneLine(r.Site))
+	}
+	if r.mark != "" {
+		line = fmt.Sprintf("%-78s <- %s", line, oneLine(r.mark))
+	}
+	return strings.TrimSuffix(line, " ")
 }
 
 // faultsLeftOut explains why the faults of a timeline have other numbers than those of a large plan.

@@ -77,12 +77,12 @@ func postLetter(p *zootest.Process, conn *zk.Conn) {
 func TestALostWakeUpNamesItsLines(t *testing.T) {
 	out := runWithSites(true, postLetter)
 	f, text := briefOf(t, out)
-	require.Regexp(t, `(?s)client A sends getChildren2 /box: \[\] +sites_test.go:\d+ listThenWatch < sites_test.go:\d+ postLetter\n`+
+	require.Regexp(t, `(?s)client A sends getChildren2 /box: \[\] +sites_test.go:\d+ listThenWatch < sites_test.go:\d+\n`+
 		`.*client B sends multi \[check /box if version 0; create /box/letter\]: ok +sites_test.go:\d+ postLetter`+
 		`.*client B has put "letter" into box +sites_test.go:\d+ postLetter`+
 		`.*client A sends getChildren2 /box with a watch: \[letter\] +sites_test.go:\d+ listThenWatch`+
 		`.* 1\.\d+s  client A sleeps from here on, in select +sites_test.go:\d+ listThenWatch`, text)
-	require.Equal(t, 1, strings.Count(text, "breaks the rule here"))
+	require.NotContains(t, text, "still not processed", "the heading says that")
 	require.NotContains(t, text, "the simulator")
 
 	file, line := f.Line()

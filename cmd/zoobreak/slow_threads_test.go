@@ -97,7 +97,7 @@ func TestSlowThreadsInAServer(t *testing.T) {
 		hunt.Dir = l.dir
 		r := run(t, hunt)
 		require.Equal(t, 1, r.code, r.out+r.err)
-		require.Contains(t, r.out, "(slowthread) <- fault 1 of 1")
+		require.Regexp(t, `(?s)\(slowthread\).*, 1 fault: `, r.out)
 	}
 }
 

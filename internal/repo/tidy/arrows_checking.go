@@ -216,6 +216,7 @@ var checkingArrows = []Arrow{
 	{"explain", to("internal/warnings"), "describes each kind"},
 	{"explain", to("internal/lib/private"), "asks for the patterns of faults"},
 	{"cmd/zoobreak", to("internal/warnings"), "lists them, and gives its own warnings their kinds"},
+	{"reports/page", to("internal/lib/private"), "shows the leads of a stall"},
 	{"zootest", to("internal/regression"), "shows its result in a testing.T"},
 	{"cmd/zoobreak", to("internal/regression"), "shows its result as text or JSON"},
 	{"zootest", to("internal/neighbors internal/lib/private"), "keeps and checks plans as the commands do"},

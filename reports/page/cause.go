@@ -1,0 +1,24 @@
+package page
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/reports"
+)
+
+// Cause returns a few sentences to stand beside the line to look at: the leads of a stall, or else the marked steps.
+func (v view) Cause() (sentences []string) {
+	if lead := strings.TrimSpace(private.Of(&v.F).Lead(v.F)); lead != "" {
+		return strings.Split(lead, "\n")
+	}
+	steps := reports.Story(v.F)
+	for _, s := range steps {
+		if s.Chief && reports.Mark(s, steps) != "" {
+			sentences = append(sentences, fmt.Sprintf("At %s, %s.", s.At, s.Sentence()))
+		}
+	}
+	const most = 3
+	return sentences[max(0, len(sentences)-most):]
+}
