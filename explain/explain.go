@@ -89,6 +89,7 @@ func Open(library []*scenarios.Scenario) *Book {
 	b.addTriggers()
 	b.addPatterns()
 	b.addWarnings()
+	b.addDefects()
 	return b
 }
 

@@ -4,11 +4,14 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
-// relateFindings says which findings follow from another, and which are in a dependency. It changes no signature.
+// relateFindings says which findings are a library's defect, which follow from another, and which are in a dependency. It changes
+// no signature.
 func (set *CheckerSet) relateFindings(log *history.Log, out *outcome.Outcome) {
+	defects.Name(log, out)
 	if log.End == nil || !set.plan.GuestServers || len(out.Findings()) == 0 {
 		return
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -133,7 +134,7 @@ func (h *hunt) admitAcceptances() {
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.test.Accepted {
 		rule := verdict.Pattern(a.Rule).Rule()
-		if a.Standing || h.mayNameProperty(rule) {
+		if _, isDefect := defects.Find(a.Rule); isDefect || a.Standing || h.mayNameProperty(rule) {
 			continue
 		}
 		if !foreign && !card.Claims(rule) && correct.Title(rule) == "" {

@@ -153,7 +153,25 @@ func (m *moment) leftBy(head *held.Node) uint64 {
 	if op != nil {
 		return op.Call
 	}
-	return missedDeletion(held.Last(requests, func(op *history.Op) bool { return op.Path != "" && !held.Within(op.Path, builtIn) }))
+	return missedDeletion(held.Last(requests, func(op *history.Op) bool { return isInLine(op.Path, head) }))
+}
+
+// isInLine reports whether a path is a node's directory or one of its siblings. The root has all kinds of nodes, so there the names
+// must be alike too.
+func isInLine(p wire.Path, n *held.Node) bool {
+	const digits = "0123456789"
+	if n.Dir() == "/" {
+		return p == "/" || strings.TrimRight(string(p), digits) == strings.TrimRight(string(n.Path), digits)
+	}
+	return held.Within(p, n.Dir())
+}
+
+// missedIn is missedDeletion for a request about the nodes of a lock, as far as those are known.
+func (m *moment) missedIn(lock wire.Path, op *history.Op) uint64 {
+	if site := m.SiteOf(string(lock)); site.Known && !site.Has(op.Path) {
+		return 0
+	}
+	return missedDeletion(op)
 }
 
 // nextCreate returns the position of the create that follows a request, or checkers.Endless.
@@ -237,7 +255,7 @@ func (m *moment) forgottenWaiters() (all []stall) {
 			g := later[len(later)-1]
 			all = append(all, stall{
 				rule: LockGranted, shape: "a waiter is never woken", evidence: []uint64{w.Seq, latest.Call, g.Evidence}, since: max(w.At, latest.CallAt),
-				Case: excuses.Case{Client: w.Client, Name: string(w.Path)}, cause: missedDeletion(latest),
+				Case: excuses.Case{Client: w.Client, Name: string(w.Path)}, cause: m.missedIn(w.Path, latest),
 				text: fmt.Sprintf("%s has waited for %s since %s, and has sent nothing since its %s at %s, although others keep getting the lock, last %s at %s",
 					who(m, w.Client), w.Path, w.At, latest.Name, latest.CallAt, who(m, g.Client), g.At),
 			})

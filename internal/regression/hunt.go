@@ -96,7 +96,9 @@ func (t *Test) tolerates(f campaign.Found) bool {
 }
 
 func (r *Result) planShows(f campaign.Found) bool {
-	return slices.ContainsFunc(r.Plans, func(p Plan) bool { return p.Decides && p.Found.Finding.Signature == f.Finding.Signature })
+	return slices.ContainsFunc(r.Plans, func(p Plan) bool {
+		return p.Decides && p.Found.Finding.Signature == f.Finding.Signature && p.Found.Finding.Defect == f.Finding.Defect
+	})
 }
 
 // keepFindings keeps the most informative finding. A test that keeps going keeps them all.
@@ -119,9 +121,9 @@ func (r *Result) keepFindings(ctx context.Context, found []campaign.Found) {
 	}
 }
 
-// rank puts last what is expected, and a goroutine that waits for ever, which is often a consequence.
+// rank puts last what is expected, the defect of a library, and a goroutine that waits for ever, which is often a consequence.
 func (t *Test) rank(f campaign.Found) int {
-	if t.Expects(f.Finding) || f.Finding.Rule == programs.Stuck && f.Scenario.HasInProcessGuests() {
+	if t.Expects(f.Finding) || f.Finding.Defect != "" || f.Finding.Rule == programs.Stuck && f.Scenario.HasInProcessGuests() {
 		return 1
 	}
 	return 0

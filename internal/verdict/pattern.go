@@ -10,7 +10,7 @@ import (
 )
 
 // Pattern selects findings, to accept or to expect them. It is a pattern of outcome.Matches, which a class may follow as reports
-// print it: "ME-belief [limitation]".
+// print it: "ME-belief [limitation]". Or it is the name of a library's defect.
 type Pattern string
 
 // OfClass returns the pattern for the findings of a rule that have one class.
@@ -36,6 +36,9 @@ func (p Pattern) Rule() string {
 
 // Selects reports whether the pattern matches a finding. A signature that itself ends like a class still matches as a whole.
 func (p Pattern) Selects(f outcome.Finding) bool {
+	if f.Defect != "" && string(p) == f.Defect {
+		return true
+	}
 	rest, class := p.split()
 	matches := func(signature string) bool {
 		return outcome.Matches(string(p), f.Rule, signature) || class == f.Class && outcome.Matches(rest, f.Rule, signature)

@@ -19,6 +19,7 @@ func (f *Found) FindCause(pool *worker.Pool) { f.findCause(pool, nil) }
 
 func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
 	f.findCallSites(pool, replays)
+	f.confirmDefect()
 	if f.Outcome != nil && f.Outcome.History == nil && len(f.Finding.Stack) > 0 {
 		f.recoverHistory(pool)
 	}

@@ -63,6 +63,8 @@ type saveOptions struct {
 	LinksRun bool
 	// Budget is what triage has left for measuring the neighbors of the saved plan. It may be nil.
 	Budget *effort.Budget
+	// Variant counts the findings with its signature that the hunt has told before it.
+	Variant int
 }
 
 // Seen returns a finding as one run of a plan showed it: neither shrunk nor replayed.
@@ -106,7 +108,7 @@ func isOfPrograms(f outcome.Finding) bool {
 
 // rank orders the findings of a hunt. One of real processes goes on past limitations, so what ended it comes before them.
 // A general lack of progress comes after the other findings of its weight, because one of those is often its cause.
-// Anomalies of transactions come before them, the most basic first.
+// Anomalies of transactions come before them, the most basic first. The defects of libraries come last.
 func rank(f outcome.Finding, processes bool) int {
 	place := weight(f)
 	if f.Follows.Rule != "" {
@@ -117,12 +119,14 @@ func rank(f outcome.Finding, processes bool) int {
 	}
 	within := len(anomalies)
 	switch {
+	case f.Defect != "":
+		within += 2
 	case slices.Contains(stalls, f.Rule):
 		within++
 	case slices.Contains(anomalies, f.Signature):
 		within = slices.Index(anomalies, f.Signature)
 	}
-	return place*(len(anomalies)+2) + within
+	return place*(len(anomalies)+3) + within
 }
 
 var (

@@ -11,8 +11,10 @@ import (
 func (r *Result) Gather(out string) (failures []error) {
 	told := map[string]bool{}
 	for i, f := range r.Findings { // in the order of runs, as for the table
-		first := !told[f.Finding.Signature]
-		told[f.Finding.Signature] = true
+		// Two shards may have given one ID to a defect and to another bug. The later then stays in its shard.
+		id := fmt.Sprint(f.Finding.Signature, f.Variant)
+		first := !told[id]
+		told[id] = true
 		if !first || f.Out == "" { // an older result does not say where
 			continue
 		}

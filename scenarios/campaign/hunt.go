@@ -119,38 +119,34 @@ type Listener struct {
 	Shrinking func(reports.ShrinkStep) // see Triager.Progress
 }
 
-// Hunt runs plans until its seeds or its time are used up. It stops at the first finding unless it is told to keep
-// going, and always at a finding that stalls virtual time. Then it shrinks and confirms each distinct
-// finding, the most informative first. When ctx ends, it finishes the runs that are under way, and
-// reports each finding with its best plan so far.
+// Hunt runs plans until its seeds or its time are used up. It stops at the first finding, unless that is a known defect of a
+// library or it is told to keep going, and always at a finding that stalls virtual time.
+// Then it shrinks and confirms each distinct finding, the most informative first. When ctx ends,
+// it finishes the runs that are under way, and reports each finding with its best plan so far.
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	start := time.Now()
 	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
+	h.samples, h.accepted = map[findingKey][]Found{}, map[string][]Found{}
 	h.runner = newSeeds(&h.Config)
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	err := h.discover(ctx, start)
-	var found []Found
+	if err == nil && len(h.seen) == 0 {
+		h.warnOfAcceptedVariants(ctx)
+	}
 	slices.SortStableFunc(h.seen, func(a, b Found) int {
 		return rank(a.Finding, realProcesses(a.Scenario)) - rank(b.Finding, realProcesses(b.Scenario))
 	})
 	for i, f := range h.seen {
-		if err != nil || len(found) > 0 && h.stuck() {
+		if err != nil || len(h.told) > 0 && h.stuck() {
 			break // after an abort there are no workers to look at more with
 		}
 		if c.Listen.Closer != nil {
 			c.Listen.Closer(f.Finding, i+1, len(h.seen))
 		}
-		if f, err = h.triage(ctx, f); err == nil {
-			f.Card = h.summary.cardTable(f.Told())
-			found = append(found, f)
-			h.summary.Mismatches += f.Mismatches
-			if c.Listen.Finding != nil {
-				err = c.Listen.Finding(f)
-			}
-		}
+		err = h.tellWithVariants(ctx, f)
 	}
 	h.summary.WallNS = int64(time.Since(start))
-	return h.summary, found, err
+	return h.summary, h.told, err
 }
 
 // discover is the part of a hunt before triage. It completes the summary, and leaves the findings in h.seen.
@@ -196,7 +192,7 @@ func (h *hunt) discover(ctx context.Context, start time.Time) (err error) {
 type hunt struct {
 	Config
 	summary  Summary
-	seen     []Found        // one for each signature, from the first run that showed it; a Plan is nil until it is drawn from its Seed
+	seen     []Found        // one for each findingKey, from the first run that showed it; a Plan is nil until it is drawn from its Seed
 	firstRun map[string]int // by signature: the number of that run
 	runner   *seeds
 	replays  replayMemo
@@ -210,6 +206,10 @@ type hunt struct {
 	// firstUndecided is the first run without a verdict. LikeFirst counts those with its reason, itself included.
 	firstUndecided *outcome.Outcome
 	likeFirst      int
+
+	samples  map[findingKey][]Found // later failures, which may be variants
+	accepted map[string][]Found     // by pattern: some of the bugs that it has accepted
+	told     []Found
 }
 
 // job is one seed of a scenario; its result comes through its channel.
@@ -293,7 +293,7 @@ func (h *hunt) ends(f Found) bool {
 		return false
 	case f.Finding.Rule == programs.BusyLoop: // each new one costs seconds
 		return true
-	case h.KeepGoing || knownInRelease(f.Finding):
+	case h.KeepGoing || knownInRelease(f.Finding) || h.looksPast(f.Finding):
 		return false
 	case h.PastLimitations && realProcesses(f.Scenario) && f.Finding.Class == outcome.Limitation:
 		return false
@@ -352,12 +352,13 @@ func (h *hunt) take(j job, r seedResult) {
 		h.Code.AddUncounted(first.Between)
 	}
 	for _, f := range ranked(out.Findings(), realProcesses(j.scenario)) { // a cause is announced first
-		if !h.reports(j.scenario.Name, f) {
-			continue
-		}
 		seen := Seen(j.scenario, j.plan, out, f)
-		seen.clues = a.Clues
-		h.see(j, seen)
+		seen.Seed, seen.clues = j.seed, a.Clues
+		if h.reports(j.scenario.Name, f) {
+			h.see(j, seen)
+		} else {
+			h.sampleAccepted(seen)
+		}
 	}
 	if h.Listen.Record != nil {
 		h.Listen.Record(x)
@@ -371,17 +372,17 @@ func (h *hunt) take(j job, r seedResult) {
 	}
 }
 
-// see keeps the first finding of each signature. One that fails its scenario replaces one that another scenario expects.
+// see keeps the first finding of each key. One that fails its scenario replaces one that another scenario expects.
 func (h *hunt) see(j job, seen Found) {
 	signature := seen.Finding.Signature
-	if _, known := h.firstRun[signature]; known {
-		i := slices.IndexFunc(h.seen, func(f Found) bool { return f.Finding.Signature == signature })
+	if i := slices.IndexFunc(h.seen, func(f Found) bool { return keyOf(f.Finding) == keyOf(seen.Finding) }); i >= 0 {
 		if h.unexpected(h.seen[i]) || !h.unexpected(seen) {
+			h.sample(seen)
 			return
 		}
 		h.seen = slices.Delete(h.seen, i, i+1)
 	}
-	seen.Seed, private.Of(&seen).Budget = j.seed, h.budgetFor(seen)
+	private.Of(&seen).Budget = h.budgetFor(seen)
 	if seen.Plan == nil && j.scenario.Test == nil {
 		seen.Plan, _ = h.draw(j.scenario, j.seed) // triage draws it again, and reports an error
 		seen.Original = seen.Plan

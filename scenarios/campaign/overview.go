@@ -44,7 +44,7 @@ func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 // Entry returns the finding as the report of a campaign lists it.
 func (f Told) Entry(rate reports.Share) reports.Entry {
 	return reports.Entry{
-		ID: idOf(f.Finding.Signature), Scenario: f.Scenario, Seed: f.Seed.String(), Finding: f.Finding, Rate: rate,
+		ID: variantID(f.Finding.Signature, f.Variant), Scenario: f.Scenario, Seed: f.Seed.String(), Finding: f.Finding, Rate: rate,
 		Replayed: reports.Share{Shown: f.Reproduced, Of: f.Of}, Size: reports.Size(f.Size), Shrinking: f.Shrinking, Dir: f.Dir,
 	}
 }

@@ -64,7 +64,11 @@ func (g *regression) on(pool *worker.Pool, q worker.Request) *regression {
 func (g *regression) show(run runFunc, p *scenarios.Plan) (*outcome.Outcome, error) {
 	q := g.request
 	q.Plan = p.JSON()
-	return run(q)
+	out, err := run(q)
+	if err != nil {
+		return out, err
+	}
+	return confirmDefects(g.runFresh, q, out, g.Accepted)
 }
 
 func (g *regression) check(ctx context.Context) (c checked, err error) {

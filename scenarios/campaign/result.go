@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
@@ -148,6 +149,7 @@ type Sight struct {
 	Class     outcome.Class   `json:"class"`
 	Follows   recorded.Origin `json:"follows,omitzero"`
 	Formerly  string          `json:"formerly,omitempty"`
+	Defect    string          `json:"defect,omitempty"`
 }
 
 // Told is a finding that a hunt has told: the run in which it was first seen, and what
@@ -169,6 +171,13 @@ type Told struct {
 	Out        string          `json:"out,omitempty"`     // that of the hunt; in a file, seen from the file, so that both can be moved
 
 	Shrinking []reports.ShrinkStep `json:"shrinking,omitempty"`
+	// Variant counts the findings with its signature that its hunt has told before it.
+	Variant int `json:"variant,omitempty"`
+}
+
+// repeats reports whether two hunts have told the same finding. The variants of one hunt differ.
+func (f Told) repeats(other Told) bool {
+	return keyOf(f.Finding) == keyOf(other.Finding) && (f.Finding.Defect != "" || f.Variant == other.Variant)
 }
 
 // Begin returns the result of a hunt that has run nothing yet.
@@ -218,7 +227,7 @@ func (f *Found) Told() Told {
 	return Told{
 		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: f.Scenario.Exact(), Processes: realProcesses(f.Scenario), Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
 		Size: f.Plan.Size(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches,
-		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking,
+		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Variant: private.Of(f).Variant,
 	}
 }
 
@@ -265,7 +274,7 @@ func recordOf(j job, a worker.Answer) Run {
 }
 
 func sightOf(f outcome.Finding) Sight {
-	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly}
+	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly, f.Defect}
 }
 
 // addFurtherRuns counts their findings like those of the run itself.
@@ -350,7 +359,7 @@ func (r *Result) missing() uint64 {
 	return promised - there
 }
 
-// Table returns one finding for each signature, most telling first: that of the run which
+// Table returns one finding for each signature, defect and variant, most telling first: that of the run which
 // showed it first, which is the one that a single hunt would have told.
 func (r *Result) Table() (all []Told) {
 	place := map[string]int{}
@@ -364,7 +373,7 @@ func (r *Result) Table() (all []Told) {
 	}
 	expected := func(f Told) bool { return slices.Contains(r.Program.ExpectedBy[f.Scenario], f.Finding.Rule) }
 	for _, f := range r.Findings { // in the order of runs
-		switch i := slices.IndexFunc(all, func(g Told) bool { return g.Finding.Signature == f.Finding.Signature }); {
+		switch i := slices.IndexFunc(all, f.repeats); {
 		case i < 0:
 			all = append(all, f)
 		case expected(all[i]) && !expected(f):

@@ -92,8 +92,8 @@ func sumOf(p *scenarios.Plan) string {
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(drawn.JSON()))
 }
 
-// ID is a short hash of the finding's signature.
-func (f *Found) ID() string { return idOf(f.Finding.Signature) }
+// ID is a short hash of the finding's signature. Further findings of a hunt with that signature have other IDs.
+func (f *Found) ID() string { return variantID(f.Finding.Signature, private.Of(f).Variant) }
 
 func idOf(signature string) string {
 	h := fnv.New32a()

@@ -76,9 +76,9 @@ type scheduler struct {
 
 // sighting is a signature in the scenarios that expect it, or in the others.
 type sighting struct {
-	signature string
-	expected  bool
-	follows   bool // it is listed under another finding
+	findingKey
+	expected bool
+	follows  bool // it is listed under another finding
 }
 
 type waitingJob struct {
@@ -212,7 +212,7 @@ func (s *scheduler) noteFailure(number int, r result) (keepsWorker bool) {
 	defer s.mu.Unlock()
 	isNew, ahead := false, s.queue.First() < number
 	for _, f := range r.Outcome.Findings() {
-		key := sighting{f.Signature, slices.Contains(s.hunt.Expected[r.Outcome.Scenario], f.Rule), f.Follows.Rule != ""}
+		key := sighting{keyOf(f), slices.Contains(s.hunt.Expected[r.Outcome.Scenario], f.Rule), f.Follows.Rule != ""}
 		if first, known := s.firstOf[key]; !known || number < first {
 			s.firstOf[key], isNew = number, true
 		}

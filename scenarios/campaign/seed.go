@@ -127,7 +127,9 @@ func (x *plannedSeed) judge(t planner.Try, isFirst bool) (run judgedRun, err err
 		q.Output, q.Trace, q.CrashPoints, q.States, q.Code = false, false, false, false, false
 	}
 	private.Of(&q).Purpose = planner.Search
-	run.Answer, err = x.config.Pool.Ask(q)
+	if run.Answer, err = x.config.Pool.Ask(q); err == nil {
+		run.Outcome, err = confirmDefects(x.config.Pool.RunFresh, q, run.Outcome, x.config.Accept)
+	}
 	return run, err
 }
 

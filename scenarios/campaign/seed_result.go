@@ -39,7 +39,7 @@ func (c *Config) decides(run judgedRun, isFirst bool) bool {
 	if o := run.Outcome; isFirst && (o.Setup != nil || o.Verdict == outcome.Unknown) {
 		return true
 	}
-	reported := func(f outcome.Finding) bool { return c.reports(run.Outcome.Scenario, f) }
+	reported := func(f outcome.Finding) bool { return c.reports(run.Outcome.Scenario, f) && !c.looksPast(f) }
 	return slices.ContainsFunc(run.Outcome.Findings(), reported) && (isFirst || run.untested() == nil)
 }
 
@@ -49,11 +49,22 @@ func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
 }
 
+// standing returns the run that stands for a seed: the one that decided it, or else the first with a library's defect to report.
+func (c *Config) standing(runs []judgedRun) int {
+	if last := len(runs) - 1; c.decides(runs[last], false) {
+		return last
+	}
+	return max(0, slices.IndexFunc(runs, func(run judgedRun) bool {
+		reported := func(f outcome.Finding) bool { return c.reports(run.Outcome.Scenario, f) }
+		return run.untested() == nil && slices.ContainsFunc(run.Outcome.Findings(), reported)
+	}))
+}
+
 // merge returns the result of a seed's runs.
 func (c *Config) merge(runs []judgedRun) seedResult {
 	r, others := seedResult{judgedRun: runs[0], Further: len(runs) - 1}, runs[1:]
-	if last := runs[r.Further]; r.Further > 0 && c.decides(last, false) {
-		r.judgedRun, r.First, others = last, &runs[0].Answer, runs[:r.Further]
+	if i := c.standing(runs); i > 0 {
+		r.judgedRun, r.First, others = runs[i], &runs[0].Answer, slices.Concat(runs[:i], runs[i+1:])
 	}
 	out := *r.Outcome // the pool may keep the original for an audit
 	out.Warnings, r.Outcome = slices.Clip(out.Warnings), &out
@@ -82,7 +93,7 @@ var unrepeatedFinding = history.Warning{
 
 func (r *seedResult) addFindings(other *outcome.Outcome) {
 	for _, f := range other.Findings() {
-		if _, own := r.Outcome.Find(f.Signature); !own && !slices.Contains(r.Others, sightOf(f)) {
+		if own, has := r.Outcome.Find(f.Signature); (!has || own.Defect != f.Defect) && !slices.Contains(r.Others, sightOf(f)) {
 			r.Others = append(r.Others, sightOf(f))
 		}
 	}

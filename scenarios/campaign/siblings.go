@@ -38,9 +38,10 @@ func (h *hunt) fromSibling(seen Found) (_ Found, ok bool) {
 			continue
 		}
 		finding, _ := f.Outcome.Find(seen.Finding.Signature)
-		same := finding.Signature == seen.Finding.Signature && finding.Follows == seen.Finding.Follows
+		same := keyOf(finding) == keyOf(seen.Finding) && finding.Follows == seen.Finding.Follows
 		if same && !(&shrinking{found: &seen}).lacksPeer(f.Plan, finding) {
 			f.Finding, f.Variants = finding, seen.Variants
+			f.confirmDefect()
 			if !f.Scenario.Exact() { // only one of the replays is known to show it
 				f.Reproduced, f.Of = 1, 1
 			}

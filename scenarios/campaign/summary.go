@@ -200,7 +200,7 @@ func (s *Summary) VerdictCard(found []Told) *card.Card {
 		c.Accepted[verdict.Pattern(which).Rule()] += n
 	}
 	for _, f := range found {
-		c.Links = append(c.Links, card.Link{Rule: f.Finding.Rule, Hardest: f.Hardest, ID: idOf(f.Finding.Signature)})
+		c.Links = append(c.Links, card.Link{Rule: f.Finding.Rule, Hardest: f.Hardest, ID: variantID(f.Finding.Signature, f.Variant)})
 	}
 	return c
 }

@@ -88,6 +88,8 @@ const (
 type Evidence struct {
 	How   string   // ends a message
 	Proof []uint64 // positions
+
+	ofOtherLibrary bool // the defect is not known to be that of the library which the row names
 }
 
 func evidence(position uint64, format string, args ...any) *Evidence {
@@ -139,7 +141,7 @@ func (e Excuse) Class() (outcome.Class, bool) {
 func (e Excuse) Count(all *[]recorded.Excused, rule, message string, positions []uint64) {
 	noun := nouns[e.kind]
 	*all = recorded.AddExcused(*all, recorded.Excused{
-		Name: e.Name, Count: 1, One: noun[0], Many: noun[1], When: e.When, Remedy: e.Remedy,
+		Name: e.Name, Count: 1, One: noun[0], Many: noun[1], When: e.When, Remedy: e.Remedy, Defect: e.DefectName(),
 		Rule: rule, Message: message, Evidence: slices.Compact(slices.Sorted(slices.Values(positions))),
 	})
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -53,7 +54,9 @@ func silenceUnnoticed(x *held.Index, c *Case) *Evidence {
 	if due, _ := (Deadline{Since: spanOf(sent).to, Allowed: held.Reaction}).after(hindrances(x, c)); due < c.At {
 		return nil
 	}
-	return evidence(sent.Call, "its library reported no disconnect: it still sent %s on the silent connection at %s", sent.Name, sent.CallAt)
+	e := evidence(sent.Call, "its library reported no disconnect: it still sent %s on the silent connection at %s", sent.Name, sent.CallAt)
+	e.ofOtherLibrary = !defects.IsOfKazoo(x.Basis(c.Hold).Path)
+	return e
 }
 
 // eventLostIn finds a watch that the program set, and that never fired because the library's setWatches claimed to have seen
@@ -70,6 +73,7 @@ func eventLostIn(currentZK bool) func(*held.Index, *Case) *Evidence {
 				continue
 			}
 			if e := skippedChange(x, w, c.By); e != nil {
+				e.ofOtherLibrary = !currentZK
 				return e
 			}
 		}
@@ -215,4 +219,22 @@ func slowHandshake(x *held.Index, c *Case) *Evidence {
 		return nil
 	}
 	return evidence(hello.Call, "its library waited long for the handshake of %s", hello.CallAt)
+}
+
+// defectNames has the name of a library's defect for each row that excuses one.
+var defectNames = map[string]string{
+	"silence-unnoticed": defects.KazooSilentServer,
+	"event-lost":        defects.GoEventLost,
+	"slow-handshake":    defects.GoSlowHandshake,
+	"double-create":     defects.GoDoubleCreate,
+	"blocked-flush":     defects.GoBlockedFlush,
+	"reauth-deadlock":   defects.GoReauthDeadlock,
+}
+
+// DefectName returns the name under which users accept the defect that an excuse has found, or "".
+func (e Excuse) DefectName() string {
+	if e.ofOtherLibrary {
+		return ""
+	}
+	return defectNames[e.Name]
 }

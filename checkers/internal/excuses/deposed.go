@@ -141,7 +141,7 @@ func deposedWhilePaused(x *held.Index, c *Case) *Evidence {
 	if e := cmp.Or(sessionLost(x, c), leaseExpired(x, c)); e != nil {
 		for _, f := range x.Faults() {
 			if f.Is("pause") && f.Hits(c.Client) && f.On.Seq < c.By && c.At <= f.End() {
-				return &Evidence{fmt.Sprintf("%s, and it was paused since %s", e.How, f.On.At), append(e.Proof, f.On.Seq)}
+				return &Evidence{How: fmt.Sprintf("%s, and it was paused since %s", e.How, f.On.At), Proof: append(e.Proof, f.On.Seq)}
 			}
 		}
 	}

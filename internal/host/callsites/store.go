@@ -47,7 +47,7 @@ func (s *Store) Annotate(a *recorded.Annotations) {
 	a.HasSites = true
 	for _, position := range slices.Sorted(maps.Keys(s.sites)) {
 		site := s.sites[position]
-		if id := s.Keep(a, site.Lines); id != 0 {
+		if id := s.Keep(a, site.Lines); id != 0 || len(site.Library) > 0 {
 			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id, Inherited: site.Inherited, Library: s.Keep(a, site.Library)})
 		}
 	}

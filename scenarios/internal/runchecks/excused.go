@@ -4,6 +4,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 )
 
 // excusedKind is the warning of an excuse that leaves a doubt. Its subject is the name of the excuse.
@@ -13,7 +14,9 @@ const excusedKind history.WarningKind = "excused"
 func ShowExcused(out *outcome.Outcome, seed string) {
 	for _, c := range out.Checks {
 		for _, e := range c.Excused {
-			if e.Remedy != "" {
+			if d, named := defects.Find(e.Defect); named {
+				out.Warn(d.Warning(e.Rule, e.Message))
+			} else if e.Remedy != "" {
 				out.Warn(history.Warning{Kind: excusedKind, Subject: e.Name, Message: e.Message, Remedy: e.Remedy})
 			}
 			if out.Recipes != nil {

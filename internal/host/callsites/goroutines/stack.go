@@ -13,9 +13,10 @@ import (
 
 // Stack is that of a goroutine. A Tracker makes one for each list of frames, so equal stacks are equal pointers.
 type Stack struct {
-	frames []history.Site  // innermost first, with the whole paths of their files
-	own    []recorded.Line // those in the user's module
-	entry  history.Site    // the function that own[0] has called, if the stack shows one
+	frames  []history.Site  // innermost first, with the whole paths of their files
+	own     []recorded.Line // those in the user's module
+	entry   history.Site    // the function that own[0] has called, if the stack shows one
+	foreign []history.Site  // the frames of other modules that own[0] has called, or all of those if there is no own
 }
 
 // Stack returns the stack with these frames.
@@ -30,6 +31,9 @@ func (t *Tracker) Stack(frames []history.Site) *Stack {
 	s := &Stack{frames: frames}
 	for i, f := range frames {
 		if !t.module.has(f) {
+			if len(s.own) == 0 && f.Origin == history.InLibrary && !strings.HasPrefix(f.Package, simulator) {
+				s.foreign = append(s.foreign, f)
+			}
 			continue
 		}
 		if len(s.own) == 0 && i > 0 {

@@ -24,6 +24,7 @@ type Tracker struct {
 
 	zooKeeper zooKeeperRequests
 	traffic   traffic
+	libraries []string // the repositories whose code has called ZooKeeper's client
 }
 
 // Goroutine is a blocked goroutine of a client.
@@ -82,7 +83,7 @@ func (t *Tracker) Observe(now clock.Instant, all []Goroutine) {
 		if (g.left || g.fresh) && now.Sub(g.since) >= callsites.MinSleep {
 			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: now})
 		}
-		if g.left && len(g.Stack.own) > 0 && hasEnded(g.Goroutine, all) {
+		if g.left && len(t.linesOf(g.Stack)) > 0 && hasEnded(g.Goroutine, all) {
 			g.since, g.after = now, callsites.LastPosition(t.log)
 			t.sleeps = append(t.sleeps, sleep{goroutine: *g, until: clock.Never, ended: true})
 		}
@@ -143,7 +144,8 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 		sleeps = append(sleeps, sleep{goroutine: *g, until: clock.Never})
 	}
 	for _, s := range sleeps {
-		if s.Client == 0 || len(s.Stack.own) == 0 || s.Sampled || s.Stack.accepts() || s.ended && s.Stack.handlesCall() {
+		lines := t.linesOf(s.Stack)
+		if s.Client == 0 || len(lines) == 0 || s.Sampled || s.Stack.accepts() || s.ended && s.Stack.handlesCall() {
 			continue
 		}
 		in := s.State
@@ -151,7 +153,7 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 			in = plainName(s.Stack.entry)
 		}
 		a.Sleeps = append(a.Sleeps, recorded.Sleep{
-			Client: s.Client, Stack: t.store.Keep(a, s.Stack.own), In: in, From: s.since, Until: s.until, After: s.after, Ended: s.ended,
+			Client: s.Client, Stack: t.store.Keep(a, lines), In: in, From: s.since, Until: s.until, After: s.after, Ended: s.ended,
 		})
 	}
 	t.annotateCalls(a)

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 )
 
@@ -20,6 +19,7 @@ type zooKeeperRequests struct {
 type batch struct {
 	ops     []int // in the log
 	callers []*goroutine
+	library string // the package of the client
 }
 
 // methods has, for each request, the names that client libraries give the function which sends it, in lower case. They
@@ -92,25 +92,25 @@ func (t *Tracker) findCallers(ops []int, writers []*Stack, total int) {
 	case len(callers) > 0 || slices.Contains(automatic, op.Name):
 	case len(writer.writtenBy()) > 0:
 		if !slices.ContainsFunc(writers, func(s *Stack) bool { return s != writer }) {
-			t.place(ops, writer.writtenBy())
+			t.place(ops, callsites.Site{Lines: writer.writtenBy()})
 		}
 	case len(ops) == total:
 		callers = t.callers(op.Client, func(g *goroutine) bool { return g.fresh && g.Stack.awaitsReply(library) })
 	}
 	if len(callers) >= len(ops) {
-		t.place(ops, sharedLines(callers))
+		t.place(ops, t.siteOf(callers, library))
 	}
 	if len(callers) == len(ops) {
 		for _, g := range callers {
 			g.busy, g.Client = true, op.Client
 		}
-		t.zooKeeper.pending = append(t.zooKeeper.pending, batch{ops, callers})
+		t.zooKeeper.pending = append(t.zooKeeper.pending, batch{ops, callers, library})
 	}
 }
 
-func (t *Tracker) place(ops []int, lines []recorded.Line) {
+func (t *Tracker) place(ops []int, site callsites.Site) {
 	for _, i := range ops {
-		t.store.Place(t.log.Ops[i].Call, callsites.Site{Lines: lines})
+		t.store.Place(t.log.Ops[i].Call, site)
 	}
 }
 
@@ -119,7 +119,7 @@ func (t *Tracker) place(ops []int, lines []recorded.Line) {
 func (t *Tracker) matchReplies() {
 	var pending []batch
 	for _, b := range t.zooKeeper.pending {
-		var done, open batch
+		done, open := b, b
 		done.ops, open.ops = partition(b.ops, func(i int) bool { return t.log.Ops[i].Return != 0 })
 		done.callers, open.callers = partition(b.callers, func(g *goroutine) bool { return g.left })
 		if len(done.ops) != len(done.callers) {
@@ -128,8 +128,8 @@ func (t *Tracker) matchReplies() {
 			}
 			continue
 		}
-		t.place(done.ops, sharedLines(done.callers))
-		t.place(open.ops, sharedLines(open.callers))
+		t.place(done.ops, t.siteOf(done.callers, b.library))
+		t.place(open.ops, t.siteOf(open.callers, b.library))
 		if len(open.ops) > 0 {
 			pending = append(pending, open)
 		}

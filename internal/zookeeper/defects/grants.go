@@ -1,0 +1,73 @@
+package defects
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+)
+
+// This file recognizes locks and leadership that a library has granted wrongly.
+
+// deposed returns the hold of a symptom whose node ended first, or nil. In an overlap, no hold may have ended before that.
+func (s *symptom) deposed() (first *held.Hold) {
+	for _, h := range s.holds {
+		if h.Node() != nil && (first == nil || h.Node().Ended < first.Node().Ended) {
+			first = h
+		}
+	}
+	endsSooner := func(h *held.Hold) bool { return h.Until < first.Node().Deleted }
+	if first == nil || len(s.holds) > 1 && slices.ContainsFunc(s.holds, endsSooner) {
+		return nil
+	}
+	return first
+}
+
+// staleGrant recognizes a call that went on in a new session, and ended without giving up the node of the old one.
+func staleGrant(names *regexp.Regexp) func(*symptom) *history.Op {
+	return func(s *symptom) *history.Op {
+		h := s.deposed()
+		if h == nil || !matches(names, h.Node().Path) || matches(curatorLatch, h.Node().Path) {
+			return nil
+		}
+		n := h.Node()
+		requests := s.Requests(h.Client, n.Created, h.From)
+		givesUp := func(op *history.Op) bool { return held.IsDelete(op) && op.Path == n.Path }
+		heldBefore := func(o *held.Hold) bool { return o.Node() == n && o.From < h.From }
+		if slices.ContainsFunc(requests, givesUp) || slices.ContainsFunc(s.Holds(), heldBefore) {
+			return nil
+		}
+		last := held.Last(requests, func(op *history.Op) bool { return op.Return < h.From && endsAcquire(op, n) })
+		if last == nil || last.Session == n.Session || !held.IsAnswered(last) {
+			return nil
+		}
+		return last
+	}
+}
+
+// endsAcquire reports whether a request can be the last of a successful call. A semaphore ends by releasing its inner lock.
+func endsAcquire(op *history.Op, n *held.Node) bool {
+	if dir := directoryOf(op); held.IsDelete(op) {
+		return dir == n.Dir()+"-__lock__" || n.Dir() != "/" && dir == n.Dir().Parent()+"/locks"
+	}
+	return held.IsListing(op) && op.Path == n.Dir() || held.IsRead(op) && op.Path == n.Path
+}
+
+// latchReset recognizes a leader that deleted its node as soon as the create of another was answered, after a reconnect.
+func latchReset(s *symptom) *history.Op {
+	h := s.deposed()
+	if h == nil || !matches(curatorLatch, h.Node().Path) {
+		return nil
+	}
+	n := h.Node()
+	deletion := s.deleteOf(n)
+	if deletion == nil || len(s.Sessions(n.Client)) == 1 && len(s.Session(n.Session).Handshakes) == 1 {
+		return nil
+	}
+	// A second latch that the program starts while it leads has its create after the grant.
+	return held.Last(s.Requests(n.Client, 0, h.From), func(op *history.Op) bool {
+		isOther := held.IsCreate(op) && matches(curatorLatch, op.Path) && !sharesID(curatorLatch, n.Path, op.Path)
+		return isOther && directoryOf(op) == n.Dir() && op.Return > n.Created && op.Return < deletion.Call
+	})
+}

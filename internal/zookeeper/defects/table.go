@@ -1,0 +1,129 @@
+package defects
+
+var (
+	kazoo   = Library{"kazoo", "2.8 and 2.11"}
+	curator = Library{"Curator", "5.4 and 5.9"}
+	goZK    = Library{"go-zookeeper/zk", "1.0.4"}
+)
+
+// The defects for which the table of excuses finds the evidence.
+const (
+	KazooSilentServer = "kazoo/silent-server"
+	GoDoubleCreate    = "go-zookeeper/double-create"
+	GoEventLost       = "go-zookeeper/event-lost"
+	GoSlowHandshake   = "go-zookeeper/slow-handshake"
+	GoBlockedFlush    = "go-zookeeper/blocked-flush"
+	GoReauthDeadlock  = "go-zookeeper/reauth-deadlock"
+)
+
+var (
+	kazooLocks    = []string{"kazoo/recipe/lock.py"}
+	kazooBarriers = []string{"kazoo/recipe/barrier.py"}
+	kazooQueues   = []string{"kazoo/recipe/queue.py"}
+	curatorQueues = []string{"/SimpleDistributedQueue.java", "/DistributedQueue.java"}
+	goLock        = []string{currentZK + "/lock.go"}
+)
+
+const (
+	twoNodes   = "After a lost reply it creates a second node. The first stays, and blocks all waiters until the session ends."
+	oldSession = "If the session is replaced during the call, it grants the lock on the old session's node, so two clients can hold it."
+	itemIsLost = "If the reply to its delete is lost, the queue drops the item without an error."
+	ownClaim   = "If a reply is lost, the queue takes its own lock on an item for another consumer's. The item waits until the session ends."
+)
+
+// Table has every known defect. The first that explains a finding names it. docs/reference/library-defects.md lists them too.
+var Table = []Defect{
+	{Name: "kazoo/double-create", Library: kazoo, Effect: twoNodes, recognize: createdTwice(kazooLockNode), recipe: kazooLocks},
+	{Name: "kazoo/stale-grant", Library: kazoo, Effect: oldSession, recognize: staleGrant(kazooGrantNode), recipe: kazooLocks},
+	{
+		Name: "kazoo/double-barrier-wait", Library: kazoo, recognize: doubleBarrierWait, recipe: kazooBarriers,
+		blocks: true,
+		Effect: "A disconnect drops the watch of DoubleBarrier.enter or leave. The call never returns, and the other parties wait too.",
+	},
+	{
+		Name: "kazoo/barrier-wait", Library: kazoo, recognize: barrierWait, recipe: kazooBarriers, blocks: true,
+		Effect: "A disconnect drops the watch of Barrier.wait, which then never returns.",
+	},
+	{
+		Name: "kazoo/queue-wait", Library: kazoo, recognize: lockingQueueWait, recipe: kazooQueues, blocks: true,
+		Effect: "A disconnect drops the watches of LockingQueue.get, which stays blocked while items are free.",
+	},
+	{Name: "kazoo/queue-own-lock", Library: kazoo, Effect: ownClaim, recognize: unknownClaim(kazooItem), recipe: kazooQueues},
+	{Name: "kazoo/queue-lost-item", Library: kazoo, Effect: itemIsLost, recognize: lostItem(kazooItem), recipe: kazooQueues},
+	{
+		Name: "kazoo/children-watch", Library: kazoo, recognize: childrenWatchStops, recipe: []string{"kazoo/recipe/watchers.py"},
+		Effect: "If the connection breaks again just after a reconnect, ChildrenWatch stops for good.",
+	},
+	{
+		Name: "kazoo/start-timeout", Library: kazoo, recognize: startTimesOut,
+		Effect: "If the first connection breaks at once, start raises a timeout without waiting.",
+	},
+	{
+		Name: KazooSilentServer, Library: kazoo,
+		Effect: "A client that keeps sending never notices a silent server, so it leads on after its session has expired.",
+	},
+
+	{
+		Name: "curator/null-path", Library: curator, recognize: nullPath,
+		Effect: "If the connection breaks twice during a protected create, that returns null, and acquire throws an unchecked exception.",
+	},
+	{Name: "curator/double-create", Library: curator, Effect: twoNodes, recognize: createdTwice(curatorNode)},
+	{
+		Name: "curator/abandoned-node", Library: curator, recognize: abandonedNode,
+		Effect: "A protected create fails, and its cleanup misses the node. That blocks all waiters until the session ends.",
+	},
+	{
+		Name: "curator/stale-grant", Library: curator, Effect: oldSession, recognize: staleGrant(curatorNode),
+		recipe: []string{"/LockInternals.java", "/InterProcessSemaphoreV2.java"},
+	},
+	{
+		Name: "curator/semaphore-no-node", Library: curator, recognize: leasesAreGone,
+		Effect: "If the session expires during a semaphore's acquire, and the empty directory is removed, the call throws NoNode.",
+	},
+	{
+		Name: "curator/latch-reset", Library: curator, recognize: latchReset, recipe: []string{"/LeaderLatch.java"},
+		Effect: "After a reconnect, LeaderLatch creates a second node and deletes the first while it leads, so two clients lead.",
+	},
+	{Name: "curator/queue-own-lock", Library: curator, Effect: ownClaim, recognize: unknownClaim(curatorItem), recipe: curatorQueues},
+	{Name: "curator/queue-lost-item", Library: curator, Effect: itemIsLost, recognize: lostItem(curatorItem), recipe: curatorQueues},
+	{
+		Name: "curator/double-barrier-retry", Library: curator, recognize: barrierRetry,
+		Effect: "After a lost reply, DistributedDoubleBarrier repeats its create or delete, and throws NodeExists or NoNode.",
+	},
+	{
+		Name: "curator/double-barrier-wait", Library: curator, recognize: enterMissesReady,
+		recipe: []string{"/DistributedDoubleBarrier.java"}, blocks: true,
+		Effect: "After a reconnect, DistributedDoubleBarrier.enter misses that the barrier opens, and ignores its timeout.",
+	},
+	{
+		Name: "curator/double-barrier-early", Library: curator, recognize: entersEarly, recipe: []string{"/DistributedDoubleBarrier.java"},
+		Effect: "DistributedDoubleBarrier.enter takes a reconnect for the opening of the barrier, and returns before all have arrived.",
+	},
+
+	{Name: GoDoubleCreate, Library: goZK, Effect: twoNodes, recognize: goCreatedTwice},
+	{
+		Name: "go-zookeeper/abandoned-node", Library: goZK, recognize: failedLock, recipe: goLock,
+		Effect: "Lock returns an error and leaves its node, which blocks all waiters until the session ends.",
+	},
+	{Name: "go-zookeeper/stale-grant", Library: goZK, Effect: oldSession, recognize: staleGrant(goLockNode), recipe: goLock},
+	{
+		Name: "go-zookeeper/unlock-stuck", Library: goZK, recognize: unlockIsStuck, recipe: goLock,
+		Effect: "Once its node is gone, a Lock can be neither unlocked nor locked again.",
+	},
+	{
+		Name: GoEventLost, Library: goZK,
+		Effect: "If the connection breaks again during a reconnect, a watch misses a change.",
+	},
+	{
+		Name: GoSlowHandshake, Library: goZK,
+		Effect: "If a server dies during the handshake, all calls wait for almost seven session timeouts, although other servers would answer.",
+	},
+	{
+		Name: GoBlockedFlush, Library: goZK,
+		Effect: "If the connection breaks during Close, a goroutine stays for ever.",
+	},
+	{
+		Name: GoReauthDeadlock, Library: goZK,
+		Effect: "If the credentials cannot be sent after a reconnect, the client blocks for ever.",
+	},
+}

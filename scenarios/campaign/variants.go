@@ -1,0 +1,160 @@
+package campaign
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/reports"
+)
+
+// A signature names a symptom, which different mistakes can share. Its variants are the failures whose reports point at different
+// places. One mistake can have several, and two can share one, so variants are only listed, and cannot be accepted.
+
+// maxVariants is the most that a signature has, the first finding included.
+const maxVariants = 4
+
+// variantEffort limits the search for the variants of one signature.
+type variantEffort struct {
+	samples int // failing seeds that are replayed for their place
+	shrinks int // of those with a new place; shrinking often leads back to a known one
+}
+
+func effortForVariants(f Found) variantEffort {
+	if expensive(f.Scenario, f.Plan) {
+		return variantEffort{samples: 5, shrinks: 2}
+	}
+	return variantEffort{samples: 40, shrinks: 6}
+}
+
+// mayHaveVariants is false in a shard, whose findings must not depend on which seeds it has.
+func (h *hunt) mayHaveVariants(f Found) bool {
+	isOwnBug := f.Finding.Class == outcome.Bug && f.Finding.Defect == "" && !needsWatchdog(f.Finding)
+	return isOwnBug && f.Plan != nil && f.Scenario.HasGuests() && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
+}
+
+// sample keeps a further failure with a known signature.
+func (h *hunt) sample(f Found) {
+	key := keyOf(f.Finding)
+	if h.KeepGoing && h.mayHaveVariants(f) && len(h.samples[key]) < effortForVariants(f).samples {
+		h.samples[key] = append(h.samples[key], f)
+	}
+}
+
+// place is where a report tells its reader to look first. The zero value is unknown.
+type place struct {
+	sign  int    // the kind of lead
+	calls string // a function and two callers
+}
+
+func placeOf(f Found) (p place) {
+	const depth = 3
+	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
+	calls := private.Of(&report).OffendingCall(report)
+	if leads, _ := private.Of(&report).Leads(report); len(leads) > 0 {
+		p.sign, calls = leads[0].Sign, leads[0].Calls
+	}
+	var functions []string
+	for _, call := range calls[:min(len(calls), depth)] {
+		functions = append(functions, call.Function)
+	}
+	p.calls = strings.Join(functions, " < ")
+	return p
+}
+
+// locate replays a sample with call sites. The place is unknown if that does not show its finding.
+func (h *hunt) locate(f *Found) place {
+	out, err := h.Pool.RunFresh(withSites(f.Scenario.Name, f.Plan.JSON(), realProcesses(f.Scenario)))
+	if err != nil {
+		return place{}
+	}
+	finding, _ := out.Find(f.Finding.Signature)
+	if keyOf(finding) != keyOf(f.Finding) {
+		return place{}
+	}
+	f.Outcome, f.Finding = out, finding
+	return placeOf(*f)
+}
+
+// shrinkSample is triage with a budget of its own.
+func (h *hunt) shrinkSample(ctx context.Context, f Found) (Found, error) {
+	if h.ShrinkByCost {
+		private.Of(&f).Budget = effort.After(1, effort.Of(f.Outcome))
+	}
+	return h.triage(ctx, f)
+}
+
+// variantsOf returns the samples of a triaged finding that have other places, each shrunk and confirmed.
+func (h *hunt) variantsOf(ctx context.Context, first Found) (variants []Found, err error) {
+	samples := h.samples[keyOf(first.Finding)]
+	delete(h.samples, keyOf(first.Finding))
+	if len(samples) == 0 || placeOf(first) == (place{}) {
+		return nil, nil
+	}
+	shown, tried := []place{{}, placeOf(first)}, []place(nil)
+	for _, f := range samples {
+		if ctx.Err() != nil || len(variants) == maxVariants-1 || len(tried) == effortForVariants(f).shrinks {
+			break
+		}
+		at := h.locate(&f)
+		if slices.Contains(shown, at) || slices.Contains(tried, at) {
+			continue
+		}
+		tried = append(tried, at)
+		if f, err = h.shrinkSample(ctx, f); err != nil {
+			return variants, err
+		}
+		if at = placeOf(f); f.Reproduced > 0 && !slices.Contains(shown, at) {
+			f.Notes = append(slices.Clip(f.Notes), fmt.Sprintf("Variant %d of this signature: it points at %s, so it may be another bug.", len(variants)+2, at.calls))
+			shown, variants = append(shown, at), append(variants, f)
+		}
+	}
+	return variants, nil
+}
+
+// tell completes a triaged finding, announces it, and adds it to those that the hunt returns.
+func (h *hunt) tell(f Found) error {
+	for _, earlier := range h.told {
+		if earlier.Finding.Signature == f.Finding.Signature {
+			private.Of(&f).Variant++
+		}
+	}
+	f.Card = h.summary.cardTable(f.Told())
+	h.told = append(h.told, f)
+	h.summary.Mismatches += f.Mismatches
+	if h.Listen.Finding == nil {
+		return nil
+	}
+	return h.Listen.Finding(f)
+}
+
+// tellWithVariants triages and tells a finding, and then its variants.
+func (h *hunt) tellWithVariants(ctx context.Context, seen Found) error {
+	f, err := h.triage(ctx, seen)
+	isTold := func(earlier Found) bool { return keyOf(earlier.Finding) == keyOf(f.Finding) }
+	if err != nil || f.Finding.Defect != seen.Finding.Defect && slices.ContainsFunc(h.told, isTold) { // its name was not confirmed
+		return err
+	}
+	if err := h.tell(f); err != nil {
+		return err
+	}
+	variants, err := h.variantsOf(ctx, f)
+	for _, v := range variants {
+		if err := h.tell(v); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// variantID is the ID of a signature's first finding, or of a later one.
+func variantID(signature string, variant int) string {
+	if variant == 0 {
+		return idOf(signature)
+	}
+	return idOf(fmt.Sprint(signature, variant))
+}

@@ -1,0 +1,94 @@
+package campaign
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+)
+
+// variantsAccepted is the warning that one acceptance covers failures with different causes. Its subject is the pattern.
+const variantsAccepted history.WarningKind = "variants-accepted"
+
+// acceptedSamples is how many unnamed failures of a pattern are replayed. Every pass pays for them.
+func acceptedSamples(f Found) int {
+	if expensive(f.Scenario, f.Plan) {
+		return 3
+	}
+	return 8
+}
+
+// sampleAccepted keeps an accepted bug, unless it is accepted by the name of its defect.
+func (h *hunt) sampleAccepted(f Found) {
+	i := slices.IndexFunc(h.Accept, func(p string) bool { return verdict.Pattern(p).Selects(f.Finding) })
+	if i < 0 || f.Finding.Class != outcome.Bug || slices.Contains(h.Accept, f.Finding.Defect) || h.Shard.Of > 0 {
+		return
+	}
+	pattern, alike := h.Accept[i], 0
+	for _, known := range h.accepted[pattern] {
+		if known.Finding.Defect == f.Finding.Defect {
+			alike++
+		}
+	}
+	if f.Finding.Defect != "" && alike == 0 || h.mayHaveVariants(f) && alike < acceptedSamples(f) {
+		h.accepted[pattern] = append(h.accepted[pattern], f)
+	}
+}
+
+// warnOfAcceptedVariants is for a hunt that passes.
+func (h *hunt) warnOfAcceptedVariants(ctx context.Context) {
+	for _, pattern := range h.Accept {
+		samples := h.accepted[pattern]
+		if len(samples) < 2 {
+			continue
+		}
+		if causes := h.causesOf(ctx, samples); len(causes) > 1 {
+			h.summary.warn(samples[0].Scenario.Name, history.Warning{
+				Kind: variantsAccepted, Subject: pattern,
+				Message: fmt.Sprintf("the acceptance of %q covers %d variants, which may be different bugs: %s", pattern, len(causes), strings.Join(causes, "; ")),
+				Remedy:  "hunt once without it and with keep-going, and look at each variant",
+			})
+		}
+	}
+}
+
+// causesOf describes the different defects and places of some failures.
+func (h *hunt) causesOf(ctx context.Context, samples []Found) (causes []string) {
+	var distinct []Found
+	places := []place{{}}
+	for _, f := range samples {
+		if f.Finding.Defect != "" {
+			causes = append(causes, fmt.Sprintf("seed %v is %s", f.Seed, f.Finding.Defect))
+		} else if ctx.Err() != nil || len(distinct) == maxVariants {
+			continue
+		} else if at := h.locate(&f); !slices.Contains(places, at) {
+			places, distinct = append(places, at), append(distinct, f)
+		}
+	}
+	places = places[:1]
+	for _, f := range distinct {
+		at := placeOf(f)
+		if len(distinct) > 1 && !expensive(f.Scenario, f.Plan) {
+			at = h.placeIfShrunk(ctx, f)
+		}
+		if !slices.Contains(places, at) {
+			places, causes = append(places, at), append(causes, fmt.Sprintf("seed %v points at %s", f.Seed, at.calls))
+		}
+	}
+	return causes
+}
+
+// placeIfShrunk leaves out the faults that only distract. One mistake then has fewer places.
+func (h *hunt) placeIfShrunk(ctx context.Context, f Found) place {
+	t := Triager{Pool: h.Pool, Runs: h.Shrink, Replays: 1, first: f.Outcome, clues: f.clues, budget: effort.After(1, effort.Of(f.Outcome))}
+	shrunk, err := t.shrinkAndConfirm(ctx, f.Scenario, f.Plan, f.Finding.Signature)
+	if err != nil || shrunk.Reproduced == 0 {
+		return place{}
+	}
+	return placeOf(shrunk)
+}
