@@ -1,11 +1,13 @@
 package reports
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
@@ -89,13 +91,22 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 
 // lead names the lines that may be to blame for a stall, whose last step has none, each with its callers and the reason. It is
 // empty for any other finding.
-func (t timeline) lead(f Finding) string { return t.leadText(f, false) }
+// The known defect of a library comes before them.
+func (t timeline) lead(f Finding) string { return f.defectLines() + t.leadText(f, false) }
 
-// briefLead has fewer callers, and the reason of the first line only.
-func (t timeline) briefLead(f Finding) string { return t.leadText(f, true) }
+// briefLead has fewer callers, and the reason of the first line only. It blames no line for the defect of a library.
+func (t timeline) briefLead(f Finding) string { return cmp.Or(f.defectLines(), t.leadText(f, true)) }
+
+func (f Finding) defectLines() string {
+	d, known := defects.Find(f.Finding.Defect)
+	if !known {
+		return ""
+	}
+	return d.Blame() + "\n" + d.Effect + "\n" + d.Advice() + "\n"
+}
 
 // Lead is what the reports in text say about where to look.
-func (moduleMethods) Lead(f Finding) string { return tell(f).briefLead(f) }
+func (moduleMethods) Lead(f Finding) string { return tell(f).leadText(f, true) }
 
 func (t timeline) leadText(f Finding, brief bool) string {
 	var b strings.Builder

@@ -155,3 +155,10 @@ func TestALostValueShowsThePowerLossAmongLaterFaults(t *testing.T) {
 	f.Finding.Checker = opname.Checker
 	assert.Contains(t, screen(t, f), "loses power")
 }
+
+func TestTheDefectOfALibraryFollowsTheHeading(t *testing.T) {
+	f, _ := lostJob()
+	assert.NotContains(t, screen(t, f), "known defect")
+	f.Finding.Defect = "kazoo/double-create"
+	assert.Regexp(t, `^.*\n.*a known defect of kazoo`, screen(t, f))
+}

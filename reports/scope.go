@@ -31,6 +31,7 @@ const (
 	probeChecker    = "service-recovers"
 	finalChecker    = "final-check"
 	noCrashes       = "no process crashes, hangs or declares a failure"
+	finishes        = " finishes with exit code 0"
 	registerChecker = "linear-register"
 	// Every ready workload has this checker, and clients of this role.
 	acknowledgedChecker, workloadRole = "acknowledged", "workload"
@@ -203,7 +204,7 @@ func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
 	}
 	text := r.Role + " declared nothing, so only crashes and hangs were checked"
 	if r.MustFinish {
-		s.Checked = append(s.Checked, r.Role+" finishes with exit code 0")
+		s.Checked = append(s.Checked, r.Role+finishes)
 		text = r.Role + " declared nothing, so only its exit code, crashes and hangs were checked"
 	}
 	if examined["clients"]+examined["leaks"] > 0 {
@@ -257,7 +258,8 @@ func (s *Scope) addUndeclared(examined map[string]int, declared outcome.Declared
 		}
 	}
 	if len(topics) > 0 {
-		s.Unchecked = append(s.Unchecked, "what no program declared: "+strings.Join(topics, "; "))
+		private.Of(s).undeclared = "what no program declared: " + strings.Join(topics, "; ")
+		s.Unchecked = append(s.Unchecked, private.Of(s).undeclared)
 	}
 }
 
@@ -325,6 +327,8 @@ type silentClients struct {
 	roles, lines []string
 	servers      string // the names of those whose data no client has checked
 	serversLine  string
+	undeclared   string // the line about the kinds of recipe that nobody declared
+	failed       bool   // a failure of a process was accepted, or only warned of
 }
 
 func stillRunning(role, remedy string) string {
@@ -347,7 +351,7 @@ func (c silentClients) InFramework(s Scope, test string) *Scope {
 	if at := slices.Index(s.Unchecked, c.serversLine); at >= 0 && test != "" {
 		s.Unchecked[at] = beyondPrograms(c.servers)
 	}
-	if test != "" {
+	if test != "" && !c.failed {
 		s.Checked = append(slices.Clip(s.Checked), "no assertion of the test fails")
 	}
 	return &s

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,6 +44,9 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 	matches := func(signature string) bool {
 		return outcome.Matches(string(p), f.Rule, signature) || class == f.Class && outcome.Matches(rest, f.Rule, signature)
 	}
+	if kind := string(f.Warning); kind != "" && outcome.Matches(string(p), kind, kind+": "+cmp.Or(f.Defect, f.Signature)) {
+		return true // what accepts a warning also accepts the finding that a strict test makes of it
+	}
 	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly)
 }
 
@@ -72,7 +76,7 @@ func selected(patterns []string, f outcome.Finding) bool {
 // HidesBug reports whether a finding is a bug that is accepted only because its whole rule is.
 func HidesBug(patterns []string, f outcome.Finding) bool {
 	names := func(p string) bool { return p != f.Rule && Pattern(p).Selects(f) }
-	return f.Class == outcome.Bug && slices.Contains(patterns, f.Rule) && !slices.ContainsFunc(patterns, names)
+	return f.Class == outcome.Bug && f.Warning == "" && slices.Contains(patterns, f.Rule) && !slices.ContainsFunc(patterns, names)
 }
 
 // HiddenBug returns the warning about such a finding.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -18,6 +19,8 @@ type Result struct {
 	Hollow    []string // what was to be tested, and was not
 	Missing   uint64   // runs of the hunt that have no result
 	CutShort  bool     // a finding, perhaps of another scenario, ended the hunt early
+	// Warned has the kinds of the warnings that fail a strict test.
+	Warned []history.WarningKind
 	// Mismatches counts the replays of deterministic runs that differed.
 	Mismatches int
 	// MissedCanary describes the planted bug that no check noticed, if there is one.
@@ -82,6 +85,7 @@ const (
 	CanaryMissed  Cause = "canary-missed"
 	Unreadable    Cause = "unreadable"
 	Violation     Cause = "violation"
+	StrictWarning Cause = "warning"
 	NotViolated   Cause = "not-violated" // an expected finding did not show
 	Incomplete    Cause = "incomplete"
 	UndecidedRuns Cause = "undecided-runs"
@@ -111,6 +115,9 @@ func (r Result) decide(object objector) {
 	r.checkTrust(object)
 	for _, rule := range without(r.Violated, r.Expected) {
 		object(Fail, Violation, rule+" is violated")
+	}
+	for _, kind := range r.Warned {
+		object(Fail, StrictWarning, fmt.Sprintf("the test is strict, and the warning %s may be a bug", kind))
 	}
 	if r.Missing > 0 {
 		object(Undecided, Incomplete, fmt.Sprintf("runs without a result: %d", r.Missing))

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -22,3 +23,6 @@ func (v view) Cause() (sentences []string) {
 	const most = 3
 	return sentences[max(0, len(sentences)-most):]
 }
+
+// Defect says whose fault the finding is, if it is a library's.
+func (v view) Defect() string { return defects.Describe(v.F.Finding.Defect) }

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Acceptance says that findings of a rule are no failure, and why: hunts go on behind a known limitation.
@@ -34,16 +35,18 @@ func AcceptedAs(accept []string, rule, signature string) (which string, ok bool)
 }
 
 func (f Sight) finding() outcome.Finding {
-	return outcome.Finding{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature, Formerly: f.Formerly, Class: f.Class, Follows: f.Follows, Defect: f.Defect}
+	return outcome.Finding{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature, Formerly: f.Formerly, Class: f.Class, Follows: f.Follows, Warning: f.Warning, Defect: f.Defect}
 }
 
 func (f Sight) acceptedBy(patterns []string) bool { return verdict.Accepts(patterns, f.finding()) }
 
-// countAccepted counts a run once for each pattern that it needed, however many findings it has.
+// countAccepted counts a run once for each pattern that it needed, however many findings and warnings it has.
 func (s *Summary) countAccepted(x Run, patterns []string) {
+	warned := warningsOf(x, patterns)
 	for i, p := range patterns {
+		silenced := func(w history.Warning) bool { return warnings.Accepts(p, w) }
 		selected := func(f Sight) bool { return verdict.Pattern(p).Selects(f.finding()) }
-		if slices.Index(patterns, p) == i && slices.ContainsFunc(x.Seen, selected) {
+		if slices.Index(patterns, p) == i && (slices.ContainsFunc(x.Seen, selected) || slices.ContainsFunc(warned, silenced)) {
 			s.Accepted[p]++
 		}
 	}

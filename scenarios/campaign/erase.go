@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -43,13 +42,8 @@ func (h *hunt) checkAbleToFail(ctx context.Context) error {
 
 // disclaimLosses keeps the summary from saying that no write was lost, if none of its scenarios can show that.
 func (s *Summary) disclaimLosses() {
-	blind := 0
-	for _, w := range s.Warnings {
-		if w.Kind == history.CannotShowLoss {
-			blind++
-		}
-	}
-	if blind > 0 && blind >= len(s.scenarios) {
+	if len(s.blind) > 0 && len(s.blind) >= len(s.scenarios) {
+		s.withdraw(opname.Checker, opname.ReadsLast, opname.Acknowledged)
 		s.Scope.DisclaimLosses()
 	}
 }

@@ -128,6 +128,7 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
 	h.samples, h.accepted = map[findingKey][]Found{}, map[string][]Found{}
 	h.runner = newSeeds(&h.Config)
+	h.summary.strict = c.strictOnes()
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	err := h.discover(ctx, start)
 	if err == nil && len(h.seen) == 0 {

@@ -54,6 +54,7 @@ type Program struct {
 	Schedule  guest.Schedule `json:"schedule,omitzero"`
 
 	ExpectedBy map[string][]string `json:"expected_by,omitempty"` // Expects, by scenario
+	Strict     []string            `json:"strict,omitempty"`      // the scenarios with that setting
 }
 
 // Fingerprint tells scenarios of the same names apart, by their tiers and their first plans: a file
@@ -143,13 +144,14 @@ func (x *Run) verdict(accept []string) string {
 
 // Sight is a finding in one run.
 type Sight struct {
-	Signature string          `json:"signature"`
-	Checker   string          `json:"checker"`
-	Rule      string          `json:"rule"`
-	Class     outcome.Class   `json:"class"`
-	Follows   recorded.Origin `json:"follows,omitzero"`
-	Formerly  string          `json:"formerly,omitempty"`
-	Defect    string          `json:"defect,omitempty"`
+	Signature string              `json:"signature"`
+	Checker   string              `json:"checker"`
+	Rule      string              `json:"rule"`
+	Class     outcome.Class       `json:"class"`
+	Follows   recorded.Origin     `json:"follows,omitzero"`
+	Formerly  string              `json:"formerly,omitempty"`
+	Warning   history.WarningKind `json:"warning,omitempty"`
+	Defect    string              `json:"defect,omitempty"`
 }
 
 // Told is a finding that a hunt has told: the run in which it was first seen, and what
@@ -187,6 +189,7 @@ func Begin(c Config, version, revision string) *Result {
 		r.Program.Scenarios = append(r.Program.Scenarios, s.Name)
 		r.Program.Expects = append(r.Program.Expects, c.Expected[s.Name]...)
 	}
+	r.Program.Strict = c.strictOnes()
 	r.Program.Plans, r.Program.Schedule = Fingerprint(c.Scenarios...), c.Schedule
 	if c.Strategy != "" {
 		r.Program.Start = fmt.Sprintf("seed %d, split by %d", c.From, max(c.Shard.Of, 1))
@@ -205,7 +208,7 @@ func (r *Result) Add(x Run) { r.Runs = append(r.Runs, x) }
 
 // End adds what only the summary of the hunt has. Call it after the last Tell.
 func (r *Result) End(s Summary) {
-	r.Canary, r.Warnings, r.Unseen = s.Canary, s.warningsOfHunt(), s.Mismatches
+	r.Canary, r.Warnings, r.Unseen = s.Canary, joinWarnings(s.warningsOfHunt(), s.silenced), s.Mismatches
 	for _, f := range r.Findings {
 		r.Unseen -= f.Mismatches
 	}
@@ -274,7 +277,7 @@ func recordOf(j job, a worker.Answer) Run {
 }
 
 func sightOf(f outcome.Finding) Sight {
-	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly, f.Defect}
+	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly, f.Warning, f.Defect}
 }
 
 // addFurtherRuns counts their findings like those of the run itself.
@@ -289,6 +292,7 @@ func (x *Run) addFurtherRuns(r seedResult) {
 // the runs, not that of shrinking and repeating.
 func (r *Result) Summary() Summary {
 	s := newSummary(r.Program.Accept)
+	s.strict = r.Program.Strict
 	s.expect(r.Program.Scenarios, r.expectedBy(), r.Program.Strategy != "")
 	for _, x := range r.Runs {
 		s.add(x, r.Program.Accept)

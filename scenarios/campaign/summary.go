@@ -78,6 +78,12 @@ type Summary struct {
 	scenarios  []*scenarioTally          // in the order of the hunt
 	sharesRuns bool                      // a strategy divides the runs among the scenarios
 	gapsOfAll  []string                  // the entries of Hollow that are about all runs together
+	strict     []string                  // the scenarios with that setting
+	blind      []string                  // the scenarios that cannot show a lost write
+	silenced   []reports.Warning         // accepted warnings of the whole hunt, which a merge must count again
+
+	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+	summaryPrivate
 }
 
 // StopReason says why a hunt ended early.
@@ -139,6 +145,7 @@ func (s *Summary) add(x Run, accept []string) {
 	s.Verdicts[x.verdict(accept)]++
 	s.addUndecided(x.Undecided)
 	s.addWarnings(x, accept)
+	s.noteUnproven(x)
 	addUp(s.Threats, x.Threats)
 	joinUp(s.Measured, x.Measured)
 	for name, n := range x.Marks {
@@ -253,6 +260,7 @@ func (s *Summary) conclude() {
 	if s.Findings == 0 && s.Unknown < s.Runs {
 		s.Scope = reports.ScopeOf(s.Endings, s.Declared, s.Examined).WithTransactions(s.Threats)
 		s.disclaimLosses()
+		s.disclaimUnproven()
 	}
 	s.gapsOfAll = slices.Concat(s.Hollow, s.gaps())
 	s.Hollow = slices.Clone(s.gapsOfAll)

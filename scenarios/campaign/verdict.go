@@ -83,7 +83,7 @@ func (s *Summary) whole() verdict.Result {
 func (s *Summary) resultOf(t *scenarioTally) verdict.Result {
 	r := verdict.Result{
 		Name: t.name, Runs: t.counts.Runs, Undecided: t.counts.Unknown, Violated: slices.Sorted(maps.Keys(t.violated)), Expected: t.expected,
-		Hollow: t.hollow, Missing: s.Missing, CutShort: s.Stopped == AtFinding,
+		Hollow: t.hollow, Missing: s.Missing, CutShort: s.Stopped == AtFinding, Warned: s.failingWarnings(t.name),
 	}
 	if s.Canary.Missed() && s.Canary.Scenario == t.name {
 		r.MissedCanary = s.Canary.String()

@@ -7,7 +7,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
@@ -15,10 +18,14 @@ import (
 // maxWarnings bounds the warnings of one kind about the runs of one scenario. A program may word each error differently.
 const maxWarnings = 20
 
-// addWarnings counts the warnings of a run, except those about a rule that is accepted.
+func warningsOf(x Run, accept []string) []history.Warning {
+	return slices.Concat(x.Warnings, hiddenBugs(x, accept), acceptedAborts(x, accept))
+}
+
+// addWarnings counts the warnings of a run, except those that are accepted.
 func (s *Summary) addWarnings(x Run, accept []string) {
-	for _, w := range slices.Concat(x.Warnings, hiddenBugs(x, accept), acceptedAborts(x, accept)) {
-		if _, accepted := AcceptedAs(accept, w.Rule, w.Subject); accepted && w.Rule != "" {
+	for _, w := range warningsOf(x, accept) {
+		if slices.ContainsFunc(accept, func(p string) bool { return warnings.Accepts(p, w) }) {
 			continue
 		}
 		ofKind := 0
@@ -38,10 +45,46 @@ func (s *Summary) addWarnings(x Run, accept []string) {
 	}
 }
 
-// warn adds a warning about the hunt of a scenario as a whole. These come before the warnings of runs.
+// warn adds a warning about the hunt of a scenario as a whole, unless it is accepted. These come before the warnings of runs.
 func (s *Summary) warn(scenario string, w history.Warning) {
+	if w.Kind == history.CannotShowLoss && !slices.Contains(s.blind, scenario) { // accepting it does not make the test any stronger
+		s.blind = append(s.blind, scenario)
+	}
+	accepted := false
+	for pattern, runs := range s.Accepted {
+		if warnings.Accepts(pattern, w) {
+			s.Accepted[pattern], accepted = max(runs, 1), true
+		}
+	}
+	if accepted {
+		s.silenced = append(s.silenced, reports.Warning{Warning: w, Scenario: scenario})
+		return
+	}
 	ofHunt := joinWarnings(s.warningsOfHunt(), []reports.Warning{{Warning: w, Scenario: scenario}})
 	s.Warnings = append(ofHunt, slices.DeleteFunc(slices.Clone(s.Warnings), isOfHunt)...)
+}
+
+// strictOnes names the scenarios that fail on a warning which may be a bug.
+func (c *Config) strictOnes() (names []string) {
+	for _, s := range c.Scenarios {
+		if private.Of(s).Strict {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
+// failingWarnings returns the kinds of those. The warnings of single runs have become findings, so these arose later.
+func (s *Summary) failingWarnings(scenario string) (kinds []history.WarningKind) {
+	for _, w := range s.Warnings {
+		if w.Kind == optional.GaveUp && w.Rule == "" { // a program has ended, and nothing has failed
+			continue
+		}
+		if w.Scenario == scenario && slices.Contains(s.strict, scenario) && warnings.GroupOf(w.Kind) == warnings.MayBeBug {
+			kinds = append(kinds, w.Kind)
+		}
+	}
+	return kinds
 }
 
 func isOfHunt(w reports.Warning) bool { return w.Runs == 0 }

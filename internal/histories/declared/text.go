@@ -7,8 +7,23 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
-// Seen returns the sentence with which a pass begins, with indented lines for the properties, the excuses and the load, or "" for nil.
+// Seen returns Counts, with indented lines for the properties, the excuses and the load.
 func Seen(n *recorded.Recipes) string {
+	if n == nil {
+		return ""
+	}
+	lines := append([]string{Counts(n)}, describeProperties(recorded.Items(n.Properties))...)
+	for _, e := range recorded.Items(n.Excused) {
+		lines = append(lines, fmt.Sprintf("Excused: %s (%s; see seed %s).", e, e.Name, e.Seed))
+	}
+	if load := describeLoad(n); load != "" && !Nothing(n) {
+		lines = append(lines, load)
+	}
+	return strings.Join(lines, "\n  ")
+}
+
+// Counts returns one sentence about what the programs declared, or "" for nil.
+func Counts(n *recorded.Recipes) string {
 	if n == nil {
 		return ""
 	}
@@ -34,14 +49,7 @@ func Seen(n *recorded.Recipes) string {
 	add(false, n.Updates, "update of shared state", "updates of shared state")
 	add(false, n.OwnChecks, "assertion or operation of the program", "assertions or operations of the program")
 	add(false, len(recorded.Items(n.Properties)), "property", "properties")
-	lines := append([]string{"Saw " + strings.Join(parts, ", ") + "."}, describeProperties(recorded.Items(n.Properties))...)
-	for _, e := range recorded.Items(n.Excused) {
-		lines = append(lines, fmt.Sprintf("Excused: %s (%s; see seed %s).", e, e.Name, e.Seed))
-	}
-	if load := describeLoad(n); load != "" {
-		lines = append(lines, load)
-	}
-	return strings.Join(lines, "\n  ")
+	return "Saw " + strings.Join(parts, ", ") + "."
 }
 
 // Incomplete describes each kind of recipe that was begun and never completed. Its rules had nothing to check, so the runs are no pass.

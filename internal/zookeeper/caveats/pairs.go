@@ -154,10 +154,8 @@ func Sum(sum, more Pairs) Pairs {
 	return sum
 }
 
-// Lines says how many pairs have fired, and with verbose which have not. It returns nothing if no fault was aimed.
-func Lines(p Pairs, verbose bool) []string {
-	var others []string
-	fired, all := 0, 0
+// Count returns how many pairs have fired, and a line for each target of the others.
+func Count(p Pairs) (fired, all int, others []string) {
 	for _, target := range slices.Sorted(maps.Keys(p)) {
 		if p.isRenamed(target) {
 			continue
@@ -169,6 +167,12 @@ func Lines(p Pairs, verbose bool) []string {
 			others = append(others, fmt.Sprintf("  %s: %s", target, strings.Join(missed, ", ")))
 		}
 	}
+	return fired, all, others
+}
+
+// Lines says how many pairs have fired, and with verbose which have not. It returns nothing if no fault was aimed.
+func Lines(p Pairs, verbose bool) []string {
+	fired, all, others := Count(p)
 	line := fmt.Sprintf("Aimed faults: tried %d of %d ways to disturb a request, a holder or a waiter", fired, all)
 	switch {
 	case fired == 0:

@@ -1,0 +1,38 @@
+package reports
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/reports/correct"
+)
+
+// Withdraw removes the claims of checkers whose violations were accepted, or only warned of.
+func (c *silentClients) Withdraw(s *Scope, checkers []string) {
+	for _, name := range checkers {
+		claims, failures := []string{cmp.Or(correct.Checker(name), "the check "+name)}, []string(nil)
+		for _, check := range programChecks {
+			if check.name == name {
+				claims, failures = append(claims, check.holds), append(failures, check.failure)
+			}
+		}
+		for _, p := range premises {
+			if slices.Contains(p.checkers, name) {
+				claims = append(claims, p.remains)
+			}
+		}
+		if name == processChecker {
+			claims, failures, c.failed = append(claims, noOtherCrashes), append(failures, "a hang", "a declared failure"), true
+			for _, role := range c.roles {
+				claims = append(claims, role+finishes)
+			}
+		}
+		s.Checked = slices.DeleteFunc(s.Checked, func(claim string) bool { return slices.Contains(claims, claim) })
+		s.cover(slices.DeleteFunc(s.failures, func(failure string) bool { return slices.Contains(failures, failure) }))
+	}
+}
+
+// Gaps returns the entries of Unchecked that a short result needs. That a program has no lock is no news to its author.
+func (c *silentClients) Gaps(s *Scope) []string {
+	return slices.DeleteFunc(slices.Clone(s.Unchecked), func(line string) bool { return line == c.undeclared })
+}

@@ -1,0 +1,59 @@
+package campaign
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+)
+
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type summaryPrivate = private.Field[unproven]
+
+// unproven is what a pass must not list as checked, because a violation of it was accepted or only warned of.
+type unproven struct {
+	Checkers   []string
+	Properties []string // the signatures of their violations
+}
+
+func (s *Summary) noteUnproven(x Run) {
+	for _, f := range x.Seen {
+		s.withdraw(f.Checker)
+		s.withdrawProperty(f.Rule, f.Signature)
+	}
+	for _, w := range x.Warnings {
+		s.withdrawProperty(w.Rule, w.Subject)
+	}
+}
+
+// AddPlan takes in the run of a saved plan, which is no part of the hunt.
+func (unproven) AddPlan(s *Summary, o *outcome.Outcome) {
+	x := Run{Warnings: o.Warnings}
+	for _, f := range o.Findings() {
+		x.Seen = append(x.Seen, Sight{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature})
+	}
+	s.noteUnproven(x)
+	s.disclaimUnproven()
+}
+
+func (s *Summary) withdrawProperty(rule, signature string) {
+	if u := private.Of(s); recorded.IsPropertyRule(rule) && !slices.Contains(u.Properties, signature) {
+		u.Properties = append(u.Properties, signature)
+	}
+}
+
+func (s *Summary) withdraw(names ...string) {
+	u := private.Of(s)
+	for _, name := range names {
+		if i, found := slices.BinarySearch(u.Checkers, name); !found {
+			u.Checkers = slices.Insert(u.Checkers, i, name)
+		}
+	}
+}
+
+func (s *Summary) disclaimUnproven() {
+	if s.Scope != nil {
+		private.Of(s.Scope).Withdraw(s.Scope, private.Of(s).Checkers)
+	}
+}
