@@ -103,7 +103,7 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -112,6 +112,7 @@ help:
 	@echo '  make test                test every package, with few seeds and without the slowest tests'
 	@echo '  make check               run gofmt, go vet, and staticcheck on the files added since the first release'
 	@echo '  make docs                regenerate the command output in docs/course, and the page of system calls'
+	@echo '  make settings            regenerate the files that follow the table of settings, and test every front end'
 	@echo '  make dist                build the archive, .deb, wheel, npm package and Maven artifact in dist/ (PLATFORMS="linux/amd64 darwin/arm64")'
 	@echo 'Also run by .ci/run:'
 	@echo '  make test E2E_TESTS=1    also run the end-to-end tests: browsers, Java, whole hunts, the examples of the docs'
@@ -270,6 +271,11 @@ go-suite:
 	mkdir -p bin
 	GO_SUITE='$(GO_SUITE)' GO_SUITE_REPORT=$(CURDIR)/bin/go-suite.txt go test -count=1 -timeout=30m ./internal/host/trap -run=TestGoSuite
 	cat bin/go-suite.txt
+
+settings:
+	go test -count=1 ./internal/settings -rewrite
+	go test -count=1 ./scenarios/spec -run=Published -rewrite
+	E2E_TESTS=1 go test -count=1 ./cmd/zoobreak -run='EverySetting|SettingsDecide|TestHelpAndLists' -update
 
 docs:
 	E2E_TESTS=1 go test -count=1 ./internal/repo/readme -run=Course -rewrite

@@ -1,5 +1,5 @@
 // Package explain describes the names that zoobreak prints, for people who have not read the code: rules, invariants, bugs,
-// naive recipes, recipes, hazards, faults, triggers, patterns and warnings.
+// naive recipes, recipes, hazards, faults, triggers, patterns, warnings and settings.
 //
 // Owns: the prose (about.txt) and the step-by-step examples (steps.txt) of each explanation, which code fixes which naive
 // recipe (cures.txt, from which a test generates fixes.txt), and how an explanation is found and printed.

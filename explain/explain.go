@@ -89,6 +89,7 @@ func Open(library []*scenarios.Scenario) *Book {
 	b.addTriggers()
 	b.addPatterns()
 	b.addWarnings()
+	b.addSettings()
 	b.addDefects()
 	return b
 }
@@ -118,10 +119,10 @@ func (b *Book) Find(name string) []*Entry {
 			called = append(called, e)
 		}
 	}
-	if slices.ContainsFunc(named, func(e *Entry) bool { return e.Kind != pattern }) {
+	if slices.ContainsFunc(named, func(e *Entry) bool { return e.Kind != pattern && e.Kind != setting }) {
 		return named
 	}
-	return append(called, named...) // patterns have everyday names, which must not hide a recipe or a checker
+	return append(called, named...) // patterns and settings have everyday names, which must not hide a recipe or a checker
 }
 
 // letters is what counts of a name.

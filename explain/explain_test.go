@@ -25,7 +25,7 @@ func TestEverythingIsToldInSteps(t *testing.T) {
 		require.False(t, seen[name], name)
 		seen[name] = true
 		require.NotEmpty(t, e.Summary, name)
-		if e.Kind == warning || e.Kind == pattern || e.Kind == defect { // their rows say it all
+		if e.Kind == warning || e.Kind == pattern || e.Kind == setting || e.Kind == defect { // their rows say it all
 			continue
 		}
 		require.GreaterOrEqual(t, len(e.Steps), 2, "tell in steps.txt how it goes with %s", name)

@@ -5,6 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 )
 
@@ -18,6 +19,8 @@ type moduleMethods struct {
 	// Sources have those that are written in other languages.
 	Sources []properties.Source
 
+	// Settings are those that Apply was last given.
+	Settings settings.Resolved
 	// Limits are those that the test has stated for its faults.
 	Limits patterns.Limits
 	// FixedKnobs are those that a scenario file sets in every plan.

@@ -42,5 +42,5 @@ func (h *hunt) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 // cacheable reports whether the logs of workers can have all inputs of the hunt. They lack those of real processes, and the
 // fresh seeds of -zoobreak.for. In tier B the lock and the writes of a log would be part of the run, and change its replay.
 func (h *hunt) cacheable() bool {
-	return !guest.Exact && *forFlag == "" && len(h.scenario.Commands()) == 0
+	return !guest.Exact && h.settings.For == 0 && len(h.scenario.Commands()) == 0
 }

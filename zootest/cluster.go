@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -67,24 +69,32 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	}
 	s := scenarios.Cluster(service, cmp.Or(c.Timeout, defaults.Timeout), cmp.Or(c.Duration, defaults.Duration), c.Clients...)
 	s.Settle = cmp.Or(c.Settle, s.Settle)
-	if controlled(c.Clients...) && s.Clients > 0 {
-		World{Pauses: c.ClientPauses, Kills: c.ClientKills, Clocks: c.ClientClocks, Slowness: c.ClientSlowness}.trouble(s)
-	}
-	if controlled(c.Servers...) && c.ServerClocks {
-		s.Faults.Kinds = append(s.Faults.Kinds, defaults.ClockKinds...)
-	}
-	if c.DiskDamage {
-		s.Service.Survives, s.Faults.Kinds = fault.AnyMinority, append(s.Faults.Kinds, defaults.DamageKinds...)
-	}
-	if c.DiskErrors {
-		s.Faults.Kinds = append(s.Faults.Kinds, defaults.DiskErrorKinds...)
-	}
+	private.Of(s).Begin(s, c.settings())
 	if within := s.Faults; c.Faults != nil {
 		s.AddStory(func(key scenarios.Key) []fault.Clause {
 			return c.Faults(chance(key.Of("faults of the cluster")), within)
 		})
 	}
 	return s
+}
+
+// settings returns those of the fields, without the faults that this tier does not have.
+func (c Cluster) settings() settings.Settings {
+	x := settings.Settings{Session: c.Timeout, Duration: c.Duration, Settle: c.Settle}
+	clients := len(c.Clients) > 0 && controlled(c.Clients...)
+	x.AddIf(c.ClientPauses && clients, settings.Pauses)
+	x.AddIf(c.ClientKills && clients, settings.Kills)
+	x.AddIf(c.ClientClocks && clients, settings.Clocks)
+	x.AddIf(c.ClientSlowness && clients, settings.Slowness)
+	x.AddIf(c.ServerClocks && controlled(c.Servers...), settings.ServerClocks)
+	x.AddIf(c.DiskDamage, settings.DiskDamage)
+	x.AddIf(c.DiskErrors, settings.DiskErrors)
+	return x
+}
+
+func (c Cluster) rebuild(x settings.Settings) (*scenarios.Scenario, error) {
+	c.Timeout, c.Duration, c.Settle = x.Session, x.Duration, x.Settle
+	return c.Scenario(), nil
 }
 
 // HuntCluster is Hunt for servers of your own. The network fails in every way, and in tier B servers are also killed,
@@ -111,5 +121,5 @@ func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	if !controlled(s.Service.Roles...) {
 		t.Log("zootest: only the network fails under plain go test: run this test with zoobreak test to also kill and pause servers")
 	}
-	HuntScenario(t, s, options...)
+	blueprint{scenario: s, rebuild: c.rebuild, options: options}.hunt(t)
 }

@@ -25,6 +25,11 @@ func (h *hunt) replayCommand(plan string) cmdline.Command {
 	if plan != inlineName {
 		g.Flags = []string{"-zoobreak.plan=" + filepath.ToSlash(plan)}
 	}
+	for _, e := range h.settings.ForReplay() {
+		if !given(e.Name) {
+			g.Flags = append(g.Flags, "-zoobreak."+e.Name+"="+e.Value)
+		}
+	}
 	switch zoobreak := os.Getenv(self.CommandEnv); {
 	case guest.Exact && zoobreak != "":
 		g.Zoobreak = cmdline.Program(zoobreak)

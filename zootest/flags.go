@@ -3,6 +3,7 @@ package zootest
 import (
 	"cmp"
 	"flag"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"strconv"
@@ -11,29 +12,19 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// Each flag has an environment variable that means the same.
+// These flags choose what one invocation does, and are no settings of a test. Each has an environment variable that means the same.
 var (
 	seedFlag  = text("seed", "hunt this seed only")
-	seedsFlag = text("seeds", "seeds to hunt, first..last")
-	forFlag   = text("for", "hunt new seeds for this long, such as 10m")
 	planFlag  = text("plan", "run this plan, a file or a line zb1:..., instead of hunting")
 	outFlag   = text("out", "directory for reports of failures (default: zoobreak-out, or that of go test -artifacts)")
 	breakFlag = text("break", "with a plan or a seed: stop before the event with this number, in the debugger if one is attached")
 	exactFlag = boolean("exact", "fail unless runs are deterministic, as under zoobreak test")
-	wayFlag   = text("strategy", "search strategy: portfolio, or another of zoobreak hunt")
 	orderFlag = text("schedule", "goroutine order under zoobreak test: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
-
-	shrinkFlag = text("shrink", "the most runs to spend on shrinking a failure; 0 ends the test at the first failure (default: the work of about 20 seeds)")
-
-	noFaultsFlag  = boolean("no-faults", "inject no faults and run no saved plan, to try the test itself")
-	thoroughFlag  = boolean("thorough", "add the faults of the option Thorough")
-	keepGoingFlag = boolean("keep-going", "continue after the first finding, and report each distinct one")
-	workersFlag   = text("workers", "number of worker processes (default: one for each processor)")
-	verboseFlag   = boolean("verbose", "log the counts and the results matrix of a pass")
 )
 
 func text(name, usage string) *string {
@@ -60,9 +51,7 @@ func (b *booleanText) Set(s string) error {
 }
 
 // variable names what means the same as a flag.
-func variable(flag string) string {
-	return "ZOOBREAK_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
-}
+func variable(flag string) string { return settings.VariableOf(flag) }
 
 // dependOnVariables reads them once more. Go test notes only what is read while tests run: without this it would answer
 // ZOOBREAK_SEEDS=1..100000 with the pass of 200 seeds that it has in its cache.
@@ -93,40 +82,37 @@ type effort struct {
 	lasts time.Duration // instead of the last seed
 }
 
-// efforts returns what is asked for: the same seeds every time, unless told otherwise, so that a commit has one verdict.
-func efforts(t *testing.T) (e effort) {
-	t.Helper()
-	e.seeds = scenarios.Seeds{First: 1, Last: fixedSeeds}
+func usualSeeds() uint64 {
 	if testing.Short() {
-		e.seeds.Last = shortSeeds
+		return shortSeeds
 	}
-	var err error
-	switch which := chosen(t); which {
-	case "seed":
-		var s scenarios.Seed
-		if s, err = scenarios.ParseSeed(*seedFlag); err == nil {
-			e.seeds, err = scenarios.ParseSeeds(s.Alone())
-		}
-		refuse(t, which, err)
-	case "seeds":
-		e.seeds, err = scenarios.ParseSeeds(*seedsFlag)
-		refuse(t, which, err)
-	case "for":
-		e.lasts, err = time.ParseDuration(*forFlag)
-		refuse(t, which, err)
-		if e.lasts <= 0 {
-			t.Fatalf("zootest: -zoobreak.for is %v; it must be more than 0", e.lasts)
-		}
-		e.seeds = scenarios.Seeds{First: defaults.FreshSeed(rand.Uint64())}
+	return fixedSeeds
+}
+
+// efforts returns what is asked for: the same seeds every time, unless told otherwise, so that a commit has one verdict.
+func (h *hunt) efforts() effort {
+	h.t.Helper()
+	text := cmp.Or(h.settings.Seeds, fmt.Sprint("1..", usualSeeds()))
+	switch {
+	case chosen(h.t) == "seed":
+		seed, err := scenarios.ParseSeed(*seedFlag)
+		refuse(h.t, "seed", err)
+		text = seed.Alone()
+	case h.settings.For > 0:
+		return effort{scenarios.Seeds{First: defaults.FreshSeed(rand.Uint64())}, h.settings.For}
 	}
-	return e
+	seeds, err := scenarios.ParseSeeds(text)
+	if err != nil {
+		h.t.Fatalf("zootest: %s: %v", cmp.Or(h.settings.Origin("seeds").Spelling, "seeds"), err)
+	}
+	return effort{seeds: seeds}
 }
 
 // chosen names the flag that says what to hunt; empty is none.
 func chosen(t *testing.T) string {
 	t.Helper()
 	var said, there []string
-	for _, f := range []struct{ name, value string }{{"seed", *seedFlag}, {"seeds", *seedsFlag}, {"for", *forFlag}} {
+	for _, f := range []struct{ name, value string }{{"seed", *seedFlag}, {"seeds", settingFlags["seeds"].String()}, {"for", settingFlags["for"].String()}} {
 		if f.value != "" {
 			there = append(there, f.name)
 		}
@@ -163,16 +149,11 @@ func schedule(t *testing.T) (s guest.Schedule) {
 }
 
 // shrinkBudget returns the most runs that shrinking may take.
-func shrinkBudget(t *testing.T) int {
-	t.Helper()
-	if *shrinkFlag == "" {
+func (h *hunt) shrinkBudget() int {
+	if h.settings.Shrink == nil {
 		return shrinkRuns
 	}
-	runs, err := strconv.Atoi(*shrinkFlag)
-	if err != nil || runs < 0 {
-		t.Fatalf("zootest: -zoobreak.shrink is %q; it must be a number of runs, 0 or more", *shrinkFlag)
-	}
-	return runs
+	return *h.settings.Shrink
 }
 
 // isOn returns the value of a boolean flag, or otherwise if it is not set.

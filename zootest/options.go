@@ -1,13 +1,12 @@
 package zootest
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -32,7 +31,7 @@ func Judge(c checkers.Checker) Option {
 
 // AllChecks makes findings of the rules that a correct system need not keep, such as that all replicas come to agree, or that
 // fencing tokens rise. Without it, breaking one only logs a warning. docs/checks.md lists them.
-func AllChecks() Option { return func(h *hunt) { h.scenario.AllChecks = true } }
+func AllChecks() Option { return func(h *hunt) { h.settings.AllChecks = true } }
 
 // Faults adds custom faults to each plan. Draw returns those of one run, which may be correlated, such as all hosts of a
 // rack. They are counted, shrunk and saved like other faults. Draw must use only r for randomness.
@@ -44,7 +43,7 @@ func Faults(draw func(r *rand.Rand) []fault.Clause) Option {
 
 // Date sets what the wall clocks of guests show when a run begins, such as a day on which a certificate is valid. The default is
 // 2026-01-01 UTC. It must be a constant, between the years 2000 and 2100. Saved plans keep their date.
-func Date(date time.Time) Option { return func(h *hunt) { h.scenario.Date = date } }
+func Date(date time.Time) Option { return func(h *hunt) { h.settings.Date = date } }
 
 // Kinds adds kinds of faults to those that are drawn, such as a custom one from sim.Register.
 func Kinds(kinds ...fault.Kind) Option {
@@ -62,8 +61,8 @@ func Without(kinds ...fault.Kind) Option {
 			if _, known := fault.Describe(k); !known {
 				h.t.Fatalf("zootest: Without: no fault is called %q; see: zoobreak list faults", k)
 			}
+			h.settings.Without = append(slices.Clip(h.settings.Without), string(k))
 		}
-		h.scenario.Without(kinds...)
 	}
 }
 
@@ -75,7 +74,7 @@ func LongestOutage(d time.Duration) Option {
 		if d < time.Millisecond {
 			h.t.Fatalf("zootest: LongestOutage is %v; it must be at least 1ms", d)
 		}
-		private.Of(h.scenario).Limits.LongestOutage = clock.Span(d)
+		h.settings.LongestOutage = d
 	}
 }
 
@@ -98,16 +97,12 @@ func chance(key rng.Key) *rand.Rand {
 }
 
 // Seeds limits the number of seeds, unless a flag chooses them. Use it if there are many tests, or runs are slow.
-func Seeds(n int) Option { return func(h *hunt) { h.seeds = uint64(n) } }
-
-// efforts is what to hunt.
-func (h *hunt) efforts() effort {
-	h.t.Helper()
-	e := efforts(h.t)
-	if h.seeds > 0 && chosen(h.t) == "" {
-		e.seeds.Last = min(e.seeds.Last, h.seeds)
+func Seeds(n int) Option {
+	return func(h *hunt) {
+		if h.settings.Seeds = ""; n != 0 {
+			h.settings.Seeds = fmt.Sprint("1..", min(uint64(n), usualSeeds()))
+		}
 	}
-	return e
 }
 
 // Accept counts the findings that match a pattern instead of failing the test. For example, a client of any lease-based lock can
@@ -134,7 +129,7 @@ func (h *hunt) admitAcceptances() {
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.test.Accepted {
 		rule := verdict.Pattern(a.Rule).Rule()
-		if _, isDefect := defects.Find(a.Rule); isDefect || a.Standing || h.mayNameProperty(rule) {
+		if _, isDefect := defects.Find(a.Rule); isDefect || a.Standing || slices.Contains(h.settings.Accept, a.Rule) || h.mayNameProperty(rule) {
 			continue
 		}
 		if !foreign && !card.Claims(rule) && correct.Title(rule) == "" {

@@ -28,19 +28,19 @@ func (h *hunt) pass(r *regression.Result) {
 	if c.For > 0 {
 		text += fmt.Sprintf("New seeds; -zoobreak.seeds=%d..%d runs them again.\n", c.From, c.From+uint64(s.Runs)-1)
 	}
-	if *wayFlag != "" {
-		text += fmt.Sprintf("Seeds are run numbers of -zoobreak.strategy=%s.\n", *wayFlag)
+	if h.settings.Strategy != "" {
+		text += fmt.Sprintf("Seeds are run numbers of -zoobreak.strategy=%s.\n", h.settings.Strategy)
 	}
 	text += clean(s)
 	accepted, unused := r.Acceptances()
-	for _, line := range slices.Concat(r.Seeds.Tried(h.inFull(), h.verbose), accepted, r.NameThorough()) {
+	for _, line := range slices.Concat(r.Seeds.Tried(h.inFull(), h.settings.Verbose), accepted, r.NameThorough()) {
 		text += printable.Sprintf("\n%s", line)
 	}
 	for _, a := range unused {
 		text += printable.Sprintf("\nUnused acceptance: %s was never violated here. Remove it, or it will hide a future failure. (%s)", a.Rule, a.Reason)
 		h.annotate("warning", "zootest: unused acceptance", a.Rule+" was never violated here")
 	}
-	if h.verbose {
+	if h.settings.Verbose {
 		text += knownDefects(s) + inFull(s)
 	} else {
 		text += inBrief(s)

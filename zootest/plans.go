@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -38,7 +39,7 @@ func (h *hunt) tellAlone(x regression.Plan) {
 	switch x.State {
 	case campaign.Fixed, campaign.Expected:
 		h.tellSeen(h.summaryOf(x))
-		if h.verbose {
+		if h.settings.Verbose {
 			h.t.Log(verdictCard(h.summaryOf(x)))
 		}
 	case campaign.Drifted:
@@ -144,4 +145,18 @@ func (h *hunt) tell(x regression.Plan) {
 
 func (h *hunt) summaryOf(x regression.Plan) campaign.Summary {
 	return campaign.SummaryOf(h.scenario, x.Found.Outcome, h.test.Patterns())
+}
+
+// concludeFromPlans keeps a test without seeds from passing unless a plan has tested it.
+func (h *hunt) concludeFromPlans(all []regression.Plan) {
+	h.t.Helper()
+	switch {
+	case len(all) == 0:
+		h.t.Skip("zootest: it has no saved plans to run, and no seeds")
+	case slices.ContainsFunc(all, func(x regression.Plan) bool { return x.Decides }):
+	case h.test.Expect != "":
+		h.t.Errorf("zootest: %q is expected, and no plan shows it", h.test.Expect)
+	case !slices.ContainsFunc(all, func(x regression.Plan) bool { return x.State != campaign.Drifted }):
+		h.t.Error("zootest: nothing was tested: all saved plans have drifted, and there are no seeds")
+	}
 }

@@ -248,6 +248,7 @@ func TestWithoutLeavesKindsOut(t *testing.T) {
 	t.Parallel()
 	h := &hunt{t: t, scenario: scenario("without", World{}.orDefault(), readRoot)}
 	Without(fault.Expire, fault.Kill)(h)
+	require.NoError(t, h.apply(h.settings))
 	for seed := range uint64(50) {
 		for _, c := range h.scenario.Draw(seed).Faults {
 			require.NotContains(t, []fault.Kind{fault.Expire, fault.Kill}, c.Kind)

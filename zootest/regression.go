@@ -11,13 +11,12 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
-
-var noNeighborsFlag = boolean("no-neighbors", "run only the exact saved plans, and no plans near them")
 
 var advice = regression.Advice{
 	Accept:     `add the option zootest.Accept(%q, "why")`,
@@ -37,16 +36,16 @@ var advice = regression.Advice{
 func (h *hunt) completeTest() {
 	h.t.Helper()
 	t := &h.test
-	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.keepGoing, advice
+	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.settings.KeepGoing, advice
 	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
 	t.Request, t.ExactUnsigned = worker.Request{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
-	t.Repro, t.Hunt, t.Unmeasured = repro, h.huntWith, shrinkBudget(h.t) == 0
+	t.Repro, t.Hunt, t.Unmeasured = repro, h.huntWith, h.shrinkBudget() == 0
 	t.PlanFile = func(f campaign.Found, _ *campaign.Repro) string { return planFile(h.t.Name(), f) }
 	t.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
 	if testing.Short() {
 		t.Neighbors.Effort = neighbors.OfShortTest
 	}
-	if isOn(h.t, "no-neighbors", *noNeighborsFlag, false) {
+	if h.settings.NoNeighbors {
 		t.Neighbors.When = neighbors.Never
 	}
 	if *planFlag != "" { // otherwise the hunt follows
@@ -75,9 +74,16 @@ func (h *hunt) runTest(ctx context.Context) {
 	if !h.faultsOffByFlag || h.test.Expect != "" { // saved plans have faults
 		plans = h.runnable()
 	}
-	r, err := h.test.Run(ctx, plans, func() (campaign.Config, error) { return h.config(h.efforts()), nil })
+	config := func() (campaign.Config, error) { return h.config(h.efforts()), nil }
+	if h.settings.Seeds == settings.NoSeeds && chosen(h.t) != "seed" {
+		config = nil
+	}
+	r, err := h.test.Run(ctx, plans, config)
 	warnAll(h.t, r.Warnings)
 	h.tellPlans(r.Plans)
+	if config == nil {
+		h.concludeFromPlans(r.Plans)
+	}
 	if r.Seeds == nil {
 		return
 	}

@@ -105,7 +105,7 @@ func (h *hunt) refresh(ctx context.Context, x regression.Plan, variant *scenario
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
 func (h *hunt) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*campaign.Found, int, error) {
 	if variant != nil {
-		f, err := campaign.TriageUntil(ctx, h.pool, h.scenario, variant, signature, shrinkBudget(h.t), defaults.Confirmations)
+		f, err := campaign.TriageUntil(ctx, h.pool, h.scenario, variant, signature, h.shrinkBudget(), defaults.Confirmations)
 		return &f, 0, err
 	}
 	c := h.config(h.efforts())

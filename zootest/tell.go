@@ -37,7 +37,7 @@ func repro(f campaign.Found) *campaign.Repro {
 }
 
 // inFull reports whether a failure is told with all its details, and not on one screen.
-func (h *hunt) inFull() bool { return h.verbose || testing.Verbose() }
+func (h *hunt) inFull() bool { return h.settings.Verbose || testing.Verbose() }
 
 // printsPlans reports whether the log has the encoded plan of a failure.
 func (h *hunt) printsPlans() bool { return h.inFull() || reportdir.MayBeLost() }
@@ -151,7 +151,7 @@ func (h *hunt) fail(r *regression.Result) {
 		h.tellBeside(f)
 	}
 	switch first := append(reported, r.Others...)[0].Finding; {
-	case h.keepGoing || h.expects(first):
+	case h.settings.KeepGoing || h.expects(first):
 	case h.inFull():
 		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")
 	case first.Class == outcome.Limitation || first.Dependency != nil:

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/settings"
 )
 
 // A worker executes the test up to its hunt, so it must start as this process did. Tests may change both of these later.
@@ -85,8 +86,9 @@ func takesValue(f *flag.Flag) bool {
 	return !ok || !b.IsBoolFlag()
 }
 
-// affectsPrograms holds for the test's own flags, for -short, and for the flag that changes which plans a worker draws.
+// affectsPrograms holds for the test's own flags, for -short, and for the settings on which runs depend.
 func affectsPrograms(name string) bool {
 	isOwn := !strings.HasPrefix(name, "test.") && !strings.HasPrefix(name, "zoobreak.")
-	return isOwn || name == "test.short" || name == "zoobreak.no-faults"
+	row, _ := settings.Find(strings.TrimPrefix(name, "zoobreak."))
+	return isOwn || name == "test.short" || row.Affects&settings.Runs != 0 || row.Name == "expect"
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -17,8 +18,8 @@ import (
 // setUpZooKeeper applies the servers, their limits, the version and the imported data of the world.
 func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario) error {
 	t.Helper()
-	if err := private.Of(s).LimitSessions(s, w.MinSession, w.MaxSession); err != nil {
-		return fmt.Errorf("World.MinSession and MaxSession: %w", err)
+	if err := private.Of(s).Apply(s, settings.Resolved{Settings: w.settings()}); err != nil {
+		return fmt.Errorf("World.MinSession and MaxSession: %w", errors.Unwrap(err))
 	}
 	if w.Apache {
 		return w.setUpApache(t, s)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"runtime"
 	"slices"
 	"sync"
 	"testing"
@@ -13,7 +14,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -66,20 +69,33 @@ type World struct {
 	Apache bool
 }
 
-// trouble adds the faults that only tier B has.
-func (w World) trouble(s *scenarios.Scenario) {
-	if w.Pauses {
-		campaign.Pauses(s)
+// settings returns those of the fields. Only tier B has the faults of clients.
+func (w World) settings() settings.Settings {
+	x := settings.Settings{
+		Ensemble: w.Servers, Clients: w.Clients, Session: w.Session, Duration: w.Duration, Settle: w.Settle,
+		MinSession: w.MinSession, MaxSession: w.MaxSession, Apache: w.Apache,
 	}
-	if w.Kills {
-		s.KillGuests()
+	x.AddIf(w.Pauses && guest.Exact, settings.Pauses)
+	x.AddIf(w.Kills && guest.Exact, settings.Kills)
+	x.AddIf(w.Clocks && guest.Exact, settings.Clocks)
+	x.AddIf(w.Slowness && guest.Exact, settings.Slowness)
+	x.AddIf(w.Moves, settings.Moves)
+	x.AddIf(w.DataLoss, settings.DataLoss)
+	return x
+}
+
+func (w World) blueprint(t *testing.T, program func(p *Process), options []Option) (b blueprint, err error) {
+	t.Helper()
+	b = blueprint{facts: settings.OneProgram, options: append(slices.Clip(options), operationsOfProgram)}
+	b.rebuild = func(x settings.Settings) (*scenarios.Scenario, error) {
+		t.Helper()
+		w.Servers, w.Clients, w.Apache = x.Ensemble, x.Clients, x.Apache
+		w.Session, w.Duration, w.Settle = x.Session, x.Duration, x.Settle
+		s := scenario(t.Name(), w.orDefault(), program)
+		return s, w.setUpZooKeeper(t, s)
 	}
-	if w.Slowness {
-		s.SlowGuests()
-	}
-	if w.Clocks {
-		s.SkewGuests()
-	}
+	b.scenario, err = b.rebuild(w.settings())
+	return b, err
 }
 
 func (w World) orDefault() World {
@@ -107,25 +123,33 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	if (w.Pauses || w.Kills || w.Clocks || w.Slowness) && !guest.Exact && os.Getenv(worker.Env) == "" {
 		warn(t, "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients")
 	}
-	s := scenario(t.Name(), w.orDefault(), program)
-	if err := w.setUpZooKeeper(t, s); err != nil {
+	b, err := w.blueprint(t, program, options)
+	if err != nil {
 		t.Fatalf("zootest: %s", printable.Line(err.Error()))
 	}
-	HuntScenario(t, s, append(slices.Clip(options), operationsOfProgram)...)
+	b.hunt(t)
 }
 
 // HuntScenario is Hunt for a custom scenario, which takes the test's name. See package scenarios. For Go clients of the servers
 // in a scenario file, see [github.com/zoobreak/zoobreak/scenarios/spec.ReadWithClients].
 func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	t.Helper()
+	blueprint{scenario: s, options: options}.hunt(t)
+}
+
+func (b blueprint) hunt(t *testing.T) {
+	t.Helper()
 	refuseLostInputs(t)
-	own := *s
-	own.Name, own.Checkers = t.Name(), slices.Clone(s.Checkers)
-	h := &hunt{t: t, scenario: &own, caller: userLine()}
-	for _, o := range options {
-		o(h)
+	b.withOptions(t, b.scenario) // an invalid option fails here, at the caller's line
+	var h *hunt
+	err := settings.Request{Entries: sharedEntries()}.Fit(func(r settings.Request) (err error) {
+		h, err = b.configured(t, r)
+		return err
+	})
+	if err != nil {
+		t.Fatalf("zootest: %s", printable.Line(err.Error()))
 	}
-	h.applyControls()
+	h.caller = userLine()
 	if os.Getenv(worker.Env) != "" {
 		h.watchRecords()
 		serve(t, h.scenario)
@@ -136,7 +160,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 	h.warnOfFile()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = worker.NewPool(h.workers, h.logInputs(h.logRaces(command(t.Name()))))
+	h.pool = worker.NewPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.logInputs(h.logRaces(command(t.Name()))))
 	defer h.pool.Close()
 	report := h.wantsReport()
 	h.completeTest()
@@ -163,16 +187,8 @@ var turn sync.Mutex
 
 func scenario(name string, w World, program func(p *Process)) *scenarios.Scenario {
 	s := scenarios.Guests(name, w.Servers, w.Clients, w.Session, w.Duration, func(p *Process, _ []workloads.Op) { program(p) })
-	if guest.Exact {
-		w.trouble(s)
-	}
 	s.Production = true
-	if w.Moves {
-		s.MoveServers()
-	}
-	if w.DataLoss {
-		s.LoseData()
-	}
+	private.Of(s).Begin(s, w.settings())
 	w.settle(s)
 	return s
 }
@@ -205,11 +221,12 @@ type hunt struct {
 	judges   []string     // the names of the caller's own
 	models   []callTypes  // given to Linearizable
 	kinds    []fault.Kind // given to Kinds
-	seeds    uint64       // at most; 0 is as many as usual
 	early    string       // see cutShort
 	shown    time.Time    // when the last line of progress was printed
 
-	controls
+	settings        settings.Resolved
+	entries         []settings.Entry // given to Setting
+	faultsOffByFlag bool             // the test itself asks for faults
 }
 
 // admit fails the test if what is asked for cannot be.
@@ -221,6 +238,7 @@ func (h *hunt) admit() {
 	if err := admitFirstPlan(h.scenario); err != nil {
 		h.t.Fatalf("zootest: invalid world: %v", err)
 	}
+	h.admitSettings()
 	h.admitAcceptances()
 	demandExact(h.t, h.scenario)
 }
@@ -254,14 +272,14 @@ const (
 )
 
 func (h *hunt) config(e effort) campaign.Config {
-	if e.seeds.Only != nil && *wayFlag != "" {
+	if e.seeds.Only != nil && h.settings.Strategy != "" {
 		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *e.seeds.Only)
 	}
 	c := campaign.Config{
 		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
-		Schedule: schedule(h.t), KeepGoing: h.keepGoing, Shrink: shrinkBudget(h.t), ShrinkByCost: *shrinkFlag == "",
+		Schedule: schedule(h.t), KeepGoing: h.settings.KeepGoing, Shrink: h.shrinkBudget(), ShrinkByCost: h.settings.Shrink == nil,
 		Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
-		Strategy: *wayFlag, FinishSweep: chosen(h.t) == "" && h.seeds == 0 && !testing.Short(), Pool: h.pool,
+		Strategy: h.settings.Strategy, FinishSweep: chosen(h.t) == "" && h.settings.Seeds == "" && e.lasts == 0 && !testing.Short(), Pool: h.pool,
 	}
 	if c.Shrink == 0 { // the timeline needs one replay
 		c.Confirm = 1

@@ -198,7 +198,6 @@ func TestMistakesOfTheCaller(t *testing.T) {
 		pattern, arg, sentence string
 	}{
 		{"^Fine$", "-zoobreak.seeds=9..1", `zootest: -zoobreak.seeds: "9..1" is empty: the first is greater than the last`},
-		{"^Fine$", "-zoobreak.seeds=7", `zootest: -zoobreak.seeds: "7" is not a range such as 1..1000`},
 		{"^Fine$", "-zoobreak.seeds=1..2x", `zootest: -zoobreak.seeds: "1..2x" is not a range such as 1..1000`},
 		{"^Fine$", "-zoobreak.seeds=7@9:1", "zootest: seed 7@9:1: scenario Fine has guests"},
 		{"^Fine$", "-zoobreak.plan=nowhere.json", "zootest: open nowhere.json: no such file or directory"},

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -58,14 +57,9 @@ func (installation) Set(dir string) error {
 	return os.Setenv(apachezk.HomeEnv, dir)
 }
 
-// apacheEnv is set by --apache, for the workers.
-const apacheEnv = "ZOOBREAK_ON_APACHE"
-
-func onApache() bool { return os.Getenv(apacheEnv) != "" }
-
-// withChosenServers gives the scenario Apache's servers if the command line asks for them.
+// withChosenServers gives the scenario Apache's servers if its settings ask for them.
 func withChosenServers(s *scenarios.Scenario) error {
-	if !onApache() || isReal() { // a real replay starts its own
+	if !settingsOf(s).Apache || isReal() { // a real replay starts its own
 		return nil
 	}
 	dropsSettings := !s.HasGuests() // plans with guests keep theirs, and their runs warn
@@ -92,15 +86,12 @@ func lostFields[T scenarios.Knobs | scenarios.Modes](asked, got T) (names []stri
 	return names
 }
 
-// apacheFlags returns the flags that choose the same servers again.
-func apacheFlags(s *scenarios.Scenario) (flags []string) {
-	if onApache() {
-		flags = append(flags, "--apache")
+// installationFlags returns the flag that chooses the same release of Apache's servers again.
+func installationFlags(s *scenarios.Scenario) []string {
+	if home := os.Getenv(apachezk.HomeEnv); home != "" && (settingsOf(s).Apache || isApache(s.Name)) {
+		return []string{"--zookeeper", home}
 	}
-	if home := os.Getenv(apachezk.HomeEnv); home != "" && (onApache() || isApache(s.Name)) {
-		flags = append(flags, "--zookeeper", home)
-	}
-	return flags
+	return nil
 }
 
 // explainApacheBug names a finding after the known bug of Apache ZooKeeper that it shows, and reports whether there is one.
@@ -120,13 +111,6 @@ func explainApacheBug(f *reports.Finding) bool {
 	return true
 }
 
-func addApacheFlags(c *cobra.Command) {
-	c.Flags().BoolFunc("apache", "run Apache ZooKeeper's servers in place of the built-in ones", func(value string) error {
-		on, err := strconv.ParseBool(value)
-		if on {
-			return os.Setenv(apacheEnv, "1")
-		}
-		return err
-	})
+func addInstallationFlag(c *cobra.Command) {
 	c.Flags().Var(installation{}, "zookeeper", "with Apache's servers: the `directory` of an unpacked ZooKeeper release (default: Debian's package)")
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -39,13 +40,12 @@ const programScenario, clientRole = "program", "client"
 type programFlags struct {
 	clients int
 	env     []string
-	with    []string
 	writes  []string
 	servers string // a scenario file
 	finish  *bool  // nil: it was not given
 }
 
-var programFlagNames = []string{"clients", "env", "with", "writes", "servers", "finish", "no-ensemble"}
+var programFlagNames = []string{"env", "writes", "servers", "finish", "no-ensemble"}
 
 // takesProgram lets a command that takes scenarios take a program instead.
 func takesProgram(c *cobra.Command) *cobra.Command {
@@ -87,16 +87,15 @@ func takesProgramOfPlan(c *cobra.Command) *cobra.Command {
 // acceptProgram adds the flags. Split returns the command's own arguments, given those before and after "--".
 func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []string) ([]string, error)) *cobra.Command {
 	var f programFlags
-	c.Flags().IntVar(&f.clients, "clients", 3, "with a program: how many `processes` run it")
 	c.Flags().StringArrayVar(&f.env, "env", nil, "with a program: set `NAME=VALUE` in its environment, or pass on NAME; repeatable")
-	c.Flags().StringSliceVar(&f.with, "with", nil, "with a program: more `faults`, of thorough, threads, pauses, kills, clocks, slowness, moves and data-loss")
 	c.Flags().StringArrayVar(&f.writes, "writes", nil, "with a program: keep changing the node at this `path`, or its children if it ends in /*")
 	c.Flags().StringVar(&f.servers, "servers", "", "with a program: run it beside ZooKeeper and the servers of this scenario `file`")
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
 	alone := c.Flags().Bool("no-ensemble", false, "with a program: run it alone until it finishes, as a test that starts its own servers")
-	addApacheFlags(c)
+	addInstallationFlag(c)
 	addPullFlag(c)
-	addAdjustingFlags(c)
+	checker := c.Flags().StringArray("checker", nil, "with a program or a scenario file: the next `word` of a command that has properties of the tree; repeatable")
+	given := addSettingFlags(c)
 	c.Use += " [-- PROGRAM [ARG...]]"
 	check, run := c.Args, c.RunE
 	c.Args = cobra.ArbitraryArgs
@@ -104,14 +103,8 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 		if c.Flags().Changed("finish") {
 			f.finish = finish
 		}
-		if f.with, err = takeThorough(f.with); err != nil {
+		if err := f.invoke(c, invocation{given.request(c), *checker}, *alone); err != nil {
 			return err
-		}
-		c.Flags().Lookup("with").Changed = len(f.with) > 0
-		if *alone {
-			if err := f.removeEnsemble(c); err != nil {
-				return err
-			}
 		}
 		switch dash := c.ArgsLenAtDash(); {
 		case dash < 0:
@@ -130,6 +123,20 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 		return run(c, args)
 	}
 	return c
+}
+
+// invoke checks the settings, and publishes them.
+func (f *programFlags) invoke(c *cobra.Command, v invocation, alone bool) error {
+	f.clients = 3
+	if alone {
+		v.Lacks = settings.Servers
+		if err := f.removeEnsemble(c); err != nil {
+			return err
+		}
+	}
+	x, err := v.anyTest()
+	f.clients = cmp.Or(x.Clients, f.clients)
+	return cmp.Or(err, v.publish())
 }
 
 func (programFlags) unused(c *cobra.Command) error {
@@ -162,7 +169,6 @@ func namesScenarios(words []string) bool {
 type programFile struct {
 	Name           string        `json:"name"`
 	Roles          []programRole `json:"roles"`
-	With           []string      `json:"with,omitempty"`
 	Writes         []string      `json:"writes,omitempty"`
 	WritesChildren []string      `json:"writes_children,omitempty"`
 }
@@ -182,7 +188,7 @@ func (f programFlags) register(words []string) error {
 		return usage("--clients is %d; it must be 1 to 64", f.clients)
 	}
 	role := programRole{Name: clientRole, Count: f.clients, Command: words, Env: map[string]*string{}, Disk: true, Finish: f.finish}
-	file := programFile{Name: programScenario, Roles: []programRole{role}, With: f.with}
+	file := programFile{Name: programScenario, Roles: []programRole{role}}
 	for _, entry := range f.env {
 		if variable, value, set := strings.Cut(entry, "="); set {
 			role.Env[variable] = &value
@@ -217,9 +223,6 @@ func (f programFlags) arguments() (all []string) {
 	if f.clients != 3 {
 		all = append(all, "--clients", strconv.Itoa(f.clients))
 	}
-	if len(f.with) > 0 {
-		all = append(all, "--with", strings.Join(f.with, ","))
-	}
 	for _, entry := range f.env {
 		all = append(all, "--env", entry)
 	}
@@ -241,31 +244,48 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 	if d, known := read[programEnv]; known || len(text) == 0 {
 		return d.Scenario, nil
 	}
-	s, file, err := spec.Read(text)
-	if servers := os.Getenv(serversEnv); servers != "" && err == nil {
-		if s, file, err = private.Of(file).ReadBeside(servers, text); err != nil {
-			return nil, usage("--servers: %v", err)
+	d := described{named: named}
+	err := invoked.With(settings.OneProgram).Fit(func(r settings.Request) (err error) {
+		if servers := os.Getenv(serversEnv); servers != "" {
+			return d.readBeside(servers, text, r)
 		}
-		text = private.Of(file).Text
-		store.Pin(s.System.Images())
-	}
+		d.Scenario, d.file, err = private.Of(new(spec.File)).ReadWith(text, r)
+		return err
+	})
 	if placed := new(jsonplace.Error); errors.As(err, &placed) { // the user has seen no file
 		field, _, _ := strings.Cut(placed.Path, "[")
-		flag := map[string]string{"with": "--with: ", "writes": "--writes: ", "writes_children": "--writes: "}[field]
+		flag := map[string]string{"writes": "--writes: ", "writes_children": "--writes: "}[field]
 		return nil, usage("%s%s", flag, strings.TrimPrefix(placed.Err.Error(), `role "client": `))
 	}
 	if err != nil {
 		return nil, usage("%v", err)
 	}
-	read[programEnv] = described{Scenario: s, file: file, text: text, named: named}
-	return s, adjust(read[programEnv])
+	if invoked.Lacks&settings.Servers != 0 {
+		private.Of(d.Scenario).RemoveEnsemble(d.Scenario)
+	}
+	d.text = private.Of(d.file).Text
+	d.addChecker()
+	read[programEnv] = d
+	return d.Scenario, nil
 }
 
-// withPrograms completes a command that repeats a plan of the scenario, if that runs programs or Apache's servers.
+// readBeside reads a program's scenario with the servers of a file. The program is first read alone, for its own mistakes.
+func (d *described) readBeside(servers string, program []byte, r settings.Request) (err error) {
+	if _, d.file, err = spec.Read(program); err != nil {
+		return err
+	}
+	if d.Scenario, d.file, err = private.Of(d.file).ReadBeside(servers, program, r); err != nil {
+		return usage("--servers: %v", err)
+	}
+	store.Pin(d.System.Images())
+	return nil
+}
+
+// withPrograms completes a command that repeats a plan of the scenario, with its settings and its programs.
 func withPrograms(c cmdline.Command, s *scenarios.Scenario) cmdline.Command {
-	c = c.With(apacheFlags(s)...)
+	c = c.With(flagsOf(s)...)
 	if d, ok := source(s); ok && d.runsPrograms() {
-		return c.With(adjustingFlags()...).With(d.named...)
+		return c.With(d.named...)
 	}
 	return c
 }

@@ -124,11 +124,11 @@ func TestWordsAfterTheDashes(t *testing.T) {
 	_, zoobreak := programsIn(t, nil)
 	assert.Contains(t, zoobreak("hunt", "--seeds", "1..2", "--", "servers-calm").out, "hunting servers-calm")
 	for want, args := range map[string][]string{
-		"no-such-program is not in PATH":   {"hunt", "--", "no-such-program"},
-		"--clients goes with a program":    {"hunt", "--clients", "2", "servers"},
-		"servers names a scenario":         {"hunt", "servers", "--", "true"},
-		`--with: "kill" is not among`:      {"hunt", "--with", "kill", "--", "true"},
-		"--clients is 0; it must be 1 to ": {"hunt", "--clients", "0", "--", "true"},
+		"no-such-program is not in PATH":    {"hunt", "--", "no-such-program"},
+		"--clients goes with a program":     {"hunt", "--clients", "2", "servers"},
+		"servers names a scenario":          {"hunt", "servers", "--", "true"},
+		`--with: "kill" is not among`:       {"hunt", "--with", "kill", "--", "true"},
+		`--clients is "0"; it must be 1 to`: {"hunt", "--clients", "0", "--", "true"},
 	} {
 		r := zoobreak(args...)
 		assert.Equal(t, 64, r.code, args)

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -43,7 +42,7 @@ func find(name string) (*scenarios.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, cmp.Or(admitAdjustments(s), withChosenServers(s))
+	return s, configure(s)
 }
 
 func lookUp(name string) (*scenarios.Scenario, error) {
@@ -75,7 +74,7 @@ func choose(names []string) (chosen []*scenarios.Scenario, err error) {
 		before := len(chosen)
 		for _, s := range everything() {
 			if fits, _ := path.Match(name, s.Name); fits && strings.ContainsAny(name, "*?[") {
-				if err := cmp.Or(admitAdjustments(s), withChosenServers(s)); err != nil {
+				if err := configure(s); err != nil {
 					return nil, err
 				}
 				chosen = append(chosen, s)

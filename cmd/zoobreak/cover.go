@@ -26,13 +26,13 @@ import (
 // measures it unless told not to.
 func (f huntFlags) pool(c *cobra.Command) (*worker.Pool, *codecov.Tally, error) {
 	if f.cover || codecov.Instrumented() && !c.Flags().Changed("cover") {
-		pool, tally, err := instrumentedPool(f.workers)
+		pool, tally, err := instrumentedPool(f.set.Workers)
 		if err == nil {
 			return pool, tally, nil
 		}
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: no code coverage, so only server states guide the search: %v\n", err)
 	}
-	pool, err := newPool(f.workers)
+	pool, err := newPool(f.set.Workers)
 	return pool, nil, err
 }
 

@@ -9,23 +9,19 @@ import (
 
 // An existing test starts its own servers, so it runs with --no-ensemble.
 
-var needEnsemble = []string{"writes", "servers", "apache", "zookeeper", "checker", "min-session", "max-session", "longest-outage"}
+var needEnsemble = []string{"writes", "servers", "zookeeper", "checker"}
 
 // removeEnsemble refuses the flags that would have no effect, and sets the defaults of such a test.
 func (f *programFlags) removeEnsemble(c *cobra.Command) error {
 	switch i := slices.IndexFunc(needEnsemble, c.Flags().Changed); {
 	case i >= 0:
 		return usage("--%s does not go with --no-ensemble", needEnsemble[i])
-	case len(f.with) > 0:
-		return usage("--with %s does not go with --no-ensemble, whose only fault is threads", f.with[0])
 	case f.finish != nil && !*f.finish:
 		return usage("--finish=false does not go with --no-ensemble: only its end shows that such a program works")
-	case !c.Flags().Changed("clients"):
-		f.clients = 1
 	}
-	finish, a := true, currentAdjustments()
-	f.finish, a.NoEnsemble = &finish, true
-	return internal(a.export())
+	finish := true
+	f.finish, f.clients = &finish, 1
+	return nil
 }
 
 // The library of a framework declares the end of an existing test as one of these assertions.

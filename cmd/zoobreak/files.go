@@ -11,7 +11,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -62,22 +64,25 @@ func readScenario(name string) (*scenarios.Scenario, error) {
 	if d, known := read[file]; known {
 		return d.Scenario, nil
 	}
-	s, f, err := spec.ReadFile(name)
+	var s *scenarios.Scenario
+	var f *spec.File
+	err = invoked.Fit(func(r settings.Request) (err error) {
+		s, f, err = private.Of(new(spec.File)).ReadFileWith(name, r)
+		return err
+	})
 	if err != nil {
 		return nil, usage("%v", err)
 	}
 	text, err := os.ReadFile(file)
 	if !strings.EqualFold(filepath.Ext(name), ".json") {
-		text, err = json.MarshalIndent(f, "", "  ")
+		text, err = private.Of(f).JSON(f)
 	}
 	if err != nil {
 		return nil, internal(err)
 	}
 	store.Pin(s.System.Images())
 	read[file] = described{Scenario: s, file: f, text: text, named: []string{"--", cmdline.Path(name)}, words: []string{name}}
-	if err := adjust(read[file]); err != nil {
-		return nil, err
-	}
+	read[file].addChecker()
 	if all := filepath.SplitList(os.Getenv(scenariosEnv)); !slices.Contains(all, file) {
 		os.Setenv(scenariosEnv, strings.Join(append(all, file), string(filepath.ListSeparator)))
 		for _, w := range f.Warnings() { // only here, so that workers do not repeat them

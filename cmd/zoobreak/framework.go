@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
@@ -14,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -23,15 +23,12 @@ import (
 // go test, and the framework only shows the result. docs/reference/framework-protocol.md specifies the flags and the output.
 
 // testSeeds is the default of --seeds for a test.
-const testSeeds = "20"
+const testSeeds = "1..20"
 
 // testFlags are the flags of hunt that go with --plans.
 type testFlags struct {
 	folders       []string // new plans go into the first
 	plan          string
-	noFaults      bool
-	accept        []string
-	expect        string
 	replayCommand string
 	lifeline      bool
 	name          string
@@ -41,16 +38,13 @@ type testFlags struct {
 }
 
 var (
-	onlyForTests = []string{"plan", "no-faults", "accept", "expect", "replay-command", "lifeline", "test-name", "framework", "paths-from", "real", "runs", "debug"}
+	onlyForTests = []string{"plan", "settings-from", "replay-command", "lifeline", "test-name", "framework", "paths-from", "real", "runs", "debug"}
 	notForTests  = []string{"shard", "resume", "result", "junit", "cover"}
 )
 
 func (f *testFlags) addTo(c *cobra.Command) {
-	c.Flags().StringArrayVar(&f.folders, "plans", nil, "run as a test: first the plans in this `folder`, where a new one is kept, and then 20 seeds;\n--seeds may then be a count, or 0; further folders are only read")
+	c.Flags().StringArrayVar(&f.folders, "plans", nil, "run as a test: first the plans in this `folder`, where a new one is kept, and then 20 seeds;\nfurther folders are only read")
 	c.Flags().StringVar(&f.plan, "plan", "", "with --plans: run only the plan in this `file`")
-	c.Flags().BoolVar(&f.noFaults, "no-faults", false, "with --plans: inject no faults and run no saved plan")
-	c.Flags().StringArrayVar(&f.accept, "accept", nil, "with --plans: findings that match this `pattern` fail nothing; repeatable")
-	c.Flags().StringVar(&f.expect, "expect", "", "with --plans: pass only if a finding matches this `pattern`")
 	c.Flags().StringVar(&f.replayCommand, "replay-command", "", "with --plans: the `command` that a report shows, in which {plan} stands for the plan's file")
 	c.Flags().BoolVar(&f.lifeline, "lifeline", false, "with --plans: end when standard input is closed")
 	c.Flags().StringVar(&f.name, "test-name", "", "with --plans: the `name` in the title of a report")
@@ -73,9 +67,7 @@ func takesPlans(c *cobra.Command, f *testFlags) *cobra.Command {
 		if r := withoutSimulator(f.framework, thisPlatform); r != nil {
 			return printResult(c, r)
 		}
-		a := currentAdjustments()
-		a.InTest, a.NoFaults, a.Expect = true, f.noFaults, f.expect
-		err := internal(errors.Join(a.export(), os.Setenv(plansEnv, f.folders[0])))
+		err := internal(os.Setenv(plansEnv, f.folders[0]))
 		if err == nil {
 			err = run(c, args)
 		}
@@ -114,8 +106,8 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 		t.result.conclude(testSkipped, "%s is a plan of another test", t.test.plan)
 		return &t.result
 	case t.test.plan != "":
-		plans, t.seeds, t.sequence.Neighbors.When = []string{t.test.plan}, "", min(t.sequence.Neighbors.When, neighbors.IfSaved)
-	case !t.test.noFaults: // saved plans have faults
+		plans, t.set.Seeds, t.sequence.Neighbors.When = []string{t.test.plan}, settings.NoSeeds, min(t.sequence.Neighbors.When, neighbors.IfSaved)
+	case !t.set.NoFaults: // saved plans have faults
 		plans, err = t.savedPlans()
 	}
 	if err != nil {
@@ -125,7 +117,7 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 		return cmp.Or(t.runReal(plans), error(&t.result))
 	}
 	var config func() (campaign.Config, error)
-	if t.seeds != "" {
+	if t.set.Seeds != settings.NoSeeds {
 		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
 		private.Of(&t.sequence.Request).BeforeHunt = true
 	}
@@ -166,21 +158,14 @@ func (t *frameworkTest) show(r *regression.Result, err error) error {
 	return nil
 }
 
-// open checks the flags and the scenario. It leaves the seeds as a range, or empty if none is to run.
+// open checks the flags and the scenario.
 func (t *frameworkTest) open(args []string) (err error) {
 	flags := t.c.Flags()
 	switch i := slices.IndexFunc(notForTests, flags.Changed); {
 	case i >= 0:
 		return usage("--%s does not go with --plans", notForTests[i])
-	case t.test.plan != "" && t.test.noFaults:
-		return usage("--plan and --no-faults exclude each other: a plan keeps its faults")
 	case len(args) != 1:
 		return usage("--plans needs a program, or one scenario file, after \"--\"")
-	case !flags.Changed("seeds"):
-		t.seeds = testSeeds
-	}
-	if t.seeds, err = rangeOfSeeds(t.seeds); err != nil {
-		return err
 	}
 	s, err := find(args[0])
 	if err != nil {
@@ -188,6 +173,20 @@ func (t *frameworkTest) open(args []string) (err error) {
 	}
 	if t.scenario, _ = source(s); t.scenario.Scenario == nil || s.HasInProcessGuests() {
 		return usage("--plans needs a program, or the scenario file of one; %s is neither", args[0])
+	}
+	if err := t.takeSettings(t.c, []*scenarios.Scenario{s}); err != nil {
+		return err
+	}
+	if _, err := t.seeds(); err != nil && t.set.Seeds != settings.NoSeeds {
+		return err
+	}
+	t.result.Settings = settingsOf(s).Texts()
+	t.test.replayCommand = withVariables(t.test.replayCommand, t.set)
+	if e := t.set.Origin("no-faults"); t.set.NoFaults && t.test.plan != "" {
+		warnOfSettings(e.Ignored("a plan keeps its faults"))
+	}
+	for _, w := range warnedOfSettings {
+		t.result.warn("%s", w.Message)
 	}
 	for _, w := range t.scenario.file.Warnings() {
 		t.result.warn("%s: %v", cmp.Or(t.scenario.program.servers, args[0]), w)
@@ -199,40 +198,19 @@ func (t *frameworkTest) open(args []string) (err error) {
 func (t *frameworkTest) describe(s *scenarios.Scenario) error {
 	t.runner = &plansFlags{out: t.out, program: t.scenario.program, words: t.scenario.words}
 	x := t.runner.testOf(s)
-	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.test.expect), t.keepGoing, t.test.framework.advice(), t.shrink == 0
+	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.set.Expect), t.set.KeepGoing, t.test.framework.advice(), t.shrinkRuns() == 0
 	x.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
-	if value := os.Getenv(noNeighborsEnv); value != "" {
-		off, err := strconv.ParseBool(value)
-		if err != nil {
-			t.result.warn("%s is %q, and is ignored; it must be 1 or 0", noNeighborsEnv, value)
-		} else if off {
-			x.Neighbors.When = neighbors.Never
-		}
+	if t.set.NoNeighbors {
+		x.Neighbors.When = neighbors.Never
 	}
 	x.PlanFile = func(_ campaign.Found, r *campaign.Repro) string {
 		return filepath.Join(t.test.folders[0], r.FileName())
 	}
 	x.Hunt, x.Progress = t.huntWithProgress, func(line string) { t.progress.set("%s", line) }
-	for _, pattern := range t.test.accept {
-		x.Accepted = append(x.Accepted, regression.Acceptance{Rule: pattern})
-	}
 	expired, err := x.AcceptStanding(campaign.Acceptances)
 	if err != nil {
 		return usage("%v", err)
 	}
 	t.sequence, t.result.Warnings = x, append(t.result.Warnings, expired...)
 	return nil
-}
-
-// rangeOfSeeds reads a count or a range. The range of 0 seeds is empty.
-func rangeOfSeeds(text string) (string, error) {
-	n, err := strconv.ParseUint(text, 10, 64)
-	switch {
-	case err != nil:
-		_, err = parseSeeds(text)
-		return text, err
-	case n == 0:
-		return "", nil
-	}
-	return "1.." + text, nil
 }

@@ -39,9 +39,10 @@ type testResult struct {
 	Dir       string `json:"dir,omitempty"`
 	Replay    string `json:"replay,omitempty"`
 
-	Runs     int              `json:"runs"`
-	Plans    int              `json:"plans"`
-	Declared outcome.Declared `json:"declared,omitempty"`
+	Runs     int               `json:"runs"`
+	Plans    int               `json:"plans"`
+	Declared outcome.Declared  `json:"declared,omitempty"`
+	Settings map[string]string `json:"settings,omitempty"`
 
 	report strings.Builder // becomes Report
 }

@@ -79,8 +79,8 @@ func (t *frameworkTest) concludeFromPlans() {
 	switch r := &t.result; {
 	case r.Plans == 0:
 		r.conclude(testSkipped, "it has no saved plans to run, and no seeds")
-	case t.test.expect != "":
-		r.conclude(testFailed, "%q is expected, and no plan shows it", t.test.expect)
+	case t.set.Expect != "":
+		r.conclude(testFailed, "%q is expected, and no plan shows it", t.set.Expect)
 	case t.passedPlans == 0:
 		r.conclude(testUndecided, "nothing was tested: %s", r.Warnings[len(r.Warnings)-1])
 	default:

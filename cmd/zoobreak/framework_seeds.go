@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
@@ -71,7 +72,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 	}
 	printNeverHeld(&r.report, s.Declared)
 	fmt.Fprintln(&r.report, s.VerdictCard(nil).Bound())
-	if t.test.noFaults {
+	if t.set.NoFaults {
 		r.warn("no fault was injected and no saved plan was run, as asked")
 		unused = nil
 	}
@@ -83,8 +84,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 
 // noteSparedClients keeps a reader from taking the kills of ZooKeeper's servers for kills of the test's own processes.
 func (t *frameworkTest) noteSparedClients() []string {
-	program := t.scenario.program
-	if t.test.framework == "" || t.test.noFaults || t.scenario.Name != programScenario || t.scenario.Servers == 0 || slices.Contains(program.with, "kills") {
+	if t.test.framework == "" || t.set.NoFaults || t.scenario.Name != programScenario || t.scenario.Servers == 0 || t.set.Has(settings.Kills) {
 		return nil
 	}
 	return []string{"Only servers were killed. The test's option for kills also kills its clients."}

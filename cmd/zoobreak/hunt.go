@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,9 +20,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -35,23 +36,17 @@ const (
 
 // huntFlags are the command's flags as given.
 type huntFlags struct {
-	seeds     string
-	duration  time.Duration
-	workers   int
-	shrink    int
-	bugs      []string
-	schedule  string
-	out       string
-	keepGoing bool
-	resume    bool
-	shard     string
-	strategy  string
-	result    string
-	junit     string
-	verbose   bool
-	cover     bool
+	bugs     []string
+	schedule string
+	out      string
+	resume   bool
+	shard    string
+	result   string
+	junit    string
+	cover    bool
 
 	test testFlags
+	set  settings.Resolved // see takeSettings
 
 	all bool // one of the arguments is all
 }
@@ -61,7 +56,7 @@ func huntCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "hunt [all|SCENARIO|FILE...|PLAN]",
 		Short: "Run many seeds, then shrink and report each distinct failure",
-		Long: `Hunt runs each scenario with many seeds. A seed determines the plan of a run: its operations, faults and
+		Long: `Hunt runs each scenario with 300 seeds. A seed determines the plan of a run: its operations, faults and
 timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, and saved with a report.
 
 The arguments are built-in scenarios, patterns such as 'recipe-*', or scenario files. A plan that a go test
@@ -94,28 +89,20 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 			return hunt(c, args, f)
 		},
 	}
-	c.Flags().StringVar(&f.seeds, "seeds", defaultSeeds, "the `seeds` to run: FIRST..LAST, or one branching seed such as 42@1500:7")
-	c.Flags().DurationVar(&f.duration, "for", 0, "run new seeds for this long, instead of --seeds; with --shard they start at 1")
-	c.Flags().IntVar(&f.workers, "workers", runtime.NumCPU(), "number of worker processes")
-	c.Flags().IntVar(&f.shrink, "shrink", shrinkRuns, "the most `runs` to spend on shrinking each finding; 0 reports it as found;\nby default, your own programs get the work of about 20 seeds")
 	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "enable the server bug with this `name`; repeatable; list bugs names them")
 	c.Flags().StringVar(&f.schedule, "schedule", "", "goroutine `order` on the deterministic runtime: fifo, random:N, pct:N, random-fine:N or pct-fine:N (default: varies by seed)")
 	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for findings and reports")
-	c.Flags().BoolVar(&f.keepGoing, "keep-going", false, "continue after the first finding; the default for real processes with --for")
 	c.Flags().BoolVar(&f.resume, "resume", false, "continue the same hunt from where it was interrupted, if --out has its journal")
 	c.Flags().StringVar(&f.shard, "shard", "", "run only part `I/N` of the seeds, such as 2/4; implies --keep-going; use with --result")
-	c.Flags().StringVar(&f.strategy, "strategy", search.Swarm, "`name` of the search strategy: swarm (one per seed), uniform, priorities, dense,\naftershocks, crashes, branches, guided; several with commas; or portfolio")
 	c.Flags().StringVar(&f.result, "result", "", "write the full result to this `file`, for merge")
 	c.Flags().StringVar(&f.junit, "junit", "", "write a JUnit report to this `file`")
-	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every finding in full, and the counts, coverage and results matrix")
 	c.Flags().BoolVar(&f.cover, "cover", false, "measure code coverage, report it, and let it guide a strategy; builds an instrumented worker")
-	c.MarkFlagsMutuallyExclusive("seeds", "for")
 	addTier(c)
 	return takesPlans(takesProgram(c), &f.test)
 }
 
 func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {
-	cfg = campaign.Config{Scenarios: hunted, For: f.duration, Bugs: f.bugs, KeepGoing: f.keepGoing, Confirm: defaults.Confirmations, Shrink: f.shrink, Canary: defaults.CanaryRuns, From: 1}
+	cfg = campaign.Config{Scenarios: hunted, For: f.set.For, Bugs: f.bugs, KeepGoing: f.set.KeepGoing, Confirm: defaults.Confirmations, Shrink: f.shrinkRuns(), Canary: defaults.CanaryRuns, From: 1}
 	for _, s := range cfg.Scenarios {
 		if err := s.AdmitBugs(f.bugs); err != nil && s.Test == nil { // a test says so itself
 			return cfg, usage("%v", err)
@@ -126,33 +113,16 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 			return cfg, usage("--schedule: %v", err)
 		}
 	}
-	if f.workers < 1 {
-		return cfg, usage("--workers is %d; it must be at least 1", f.workers)
-	}
-	if f.shrink < 0 {
-		return cfg, usage("--shrink is %d; it must be 0 or more", f.shrink)
-	}
-	if f.duration < 0 {
-		return cfg, usage("--for is %v; it must be positive", f.duration)
-	}
-	if f.strategy != search.Swarm {
-		if _, err := search.New(f.strategy, cfg.Scenarios, 1); err != nil {
-			return cfg, usage("--strategy: %v", err)
-		}
-		cfg.Strategy = f.strategy
-	}
+	cfg.Strategy = f.set.Strategy
 	if f.shard != "" {
 		if cfg.Shard, err = parseShard(f.shard); err != nil {
 			return cfg, err
 		}
 		cfg.KeepGoing = true // where one shard stops says nothing about the others
 	}
-	if f.duration == 0 {
-		seeds, err := parseSeeds(f.seeds)
+	if f.set.For == 0 {
+		seeds, err := f.seeds()
 		cfg.From, cfg.To, cfg.Only = seeds.First, seeds.Last, seeds.Only
-		if cfg.Only != nil && cfg.Strategy != "" {
-			return cfg, usage("--strategy %s: there is only one seed, %v, and nothing to choose", cfg.Strategy, *cfg.Only)
-		}
 		if cfg.Only != nil && f.shard != "" {
 			return cfg, usage("--shard %s: there is only one seed, %v, to split", f.shard, *cfg.Only)
 		}
@@ -165,7 +135,7 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 }
 
 // prepare returns the campaign that the command line asks for, with its workers, and the test that is hunted, if one is.
-func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, test *usertest.Test, err error) {
+func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, test *usertest.Test, err error) {
 	if err := errors.Join(f.canWrite("--result", f.result), f.canWrite("--junit", f.junit)); err != nil {
 		return cfg, nil, usage("%v", err)
 	}
@@ -173,12 +143,13 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 	if tours(c, args) {
 		first = func() { foretaste(c, cfg.Scenarios, f.out) }
 	}
-	if len(args) == 0 {
-		args, f.keepGoing = []string{"lock"}, true
+	bare := len(args) == 0
+	if bare {
+		args = []string{"lock"}
 	}
 	hunted, test, err := f.choose(args)
 	if err == nil {
-		err = admitExpectations(hunted)
+		err = cmp.Or(admitExpectations(hunted), f.takeSettings(c, hunted))
 	}
 	if err != nil {
 		return cfg, test, err
@@ -186,25 +157,23 @@ func (f huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config
 	if test != nil && f.cover {
 		return cfg, test, usage("--cover: for the coverage of the test %s, run it with go test -cover", test.Name)
 	}
-	if test != nil && f.strategy != search.Swarm {
-		return cfg, test, usage("--strategy %s: only the test %s knows its faults; run it with -zoobreak.strategy", f.strategy, test.Name)
-	}
+	f.set.KeepGoing = f.set.KeepGoing || bare
 	if cfg, err = f.config(hunted); err != nil {
 		return cfg, test, err
 	}
 	inProcess := func(s *scenarios.Scenario) bool { return !s.HasGuests() || s.HasInProcessGuests() }
-	if f.duration > 0 && !c.Flags().Changed("keep-going") && !slices.ContainsFunc(hunted, inProcess) {
+	if f.set.For > 0 && f.set.Origin("keep-going").Name == "" && !slices.ContainsFunc(hunted, inProcess) {
 		cfg.KeepGoing = true // the first failure of a real system is often not the one that matters
 	}
-	cfg.FinishSweep = !c.Flags().Changed("seeds") && f.duration == 0
+	cfg.FinishSweep = f.set.Seeds == "" && f.set.For == 0
 	ofUser := func(s *scenarios.Scenario) bool { return s.Test != nil || !inProcess(s) }
-	cfg.ShrinkByCost = !c.Flags().Changed("shrink") && slices.ContainsFunc(hunted, ofUser)
+	cfg.ShrinkByCost = f.set.Shrink == nil && slices.ContainsFunc(hunted, ofUser)
 	cfg.PastLimitations, cfg.Expected = true, expectedBy(hunted)
 	if err := exactlyAfter(first, c, hunted...); err != nil {
 		return cfg, test, err
 	}
 	if test != nil {
-		cfg.Pool, err = testPool(f.workers, test)
+		cfg.Pool, err = testPool(f.set.Workers, test)
 		return cfg, test, err
 	}
 	if cfg.Pool, cfg.Code, err = f.pool(c); err == nil && f.all {
@@ -281,9 +250,7 @@ const ballastSize = 24 << 20
 
 func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	defer runtime.KeepAlive(make([]byte, ballastSize))
-	if f.all = slices.Contains(args, allScenarios); f.all {
-		f.defaultsOfAll(c)
-	}
+	f.all = slices.Contains(args, allScenarios)
 	cfg, test, err := f.prepare(c, args)
 	if err != nil {
 		return err
@@ -292,6 +259,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: %v; no finding can be saved\n", err)
 	}
+	f.noteVariables(c)
 	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, test, f); err != nil {
 		return internal(err)
 	}
@@ -300,13 +268,14 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	if err != nil {
 		return usage("%v", err)
 	}
+	cfg.Accept = slices.Clone(f.set.Accept)
 	for _, a := range accepted {
 		cfg.Accept = append(cfg.Accept, a.Rule)
 	}
 	ctx, stop := untilInterrupt(cfg.Pool)
 	defer stop()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), started: time.Now(),
-		verbose: f.verbose, keepGoing: cfg.KeepGoing, all: f.all, status: newStatusLine(), inFull: os.Getenv(previewedEnv) != ""}
+		verbose: f.set.Verbose, keepGoing: cfg.KeepGoing, all: f.all, status: newStatusLine(), inFull: os.Getenv(previewedEnv) != ""}
 	result, err := f.begin(cfg, test)
 	if err != nil {
 		return internal(err)
@@ -317,7 +286,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		cfg.Listen.Record = result.Add
 	}
 	for _, s := range cfg.Scenarios {
-		describeCompose(c.ErrOrStderr(), s, f.verbose)
+		describeCompose(c.ErrOrStderr(), s, f.set.Verbose)
 		suggestWorkload(c.ErrOrStderr(), s)
 	}
 	p.begin(cfg)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -22,14 +23,11 @@ const hungAfter = 15 * time.Second
 
 // defaultsOfAll sets the flags that hunt all implies and the user has not given.
 func (f *huntFlags) defaultsOfAll(c *cobra.Command) {
-	given := c.Flags().Changed
-	if !given("strategy") {
-		f.strategy = search.Portfolio
+	f.set.Strategy = cmp.Or(f.set.Strategy, search.Portfolio)
+	if f.set.Seeds == "" && f.set.Origin("for").Name == "" {
+		f.set.For = time.Minute
 	}
-	if !given("seeds") && !given("for") {
-		f.duration = time.Minute
-	}
-	if !given("cover") {
+	if !c.Flags().Changed("cover") {
 		f.cover = true
 	}
 }
@@ -40,7 +38,11 @@ func (f huntFlags) choose(args []string) ([]*scenarios.Scenario, *usertest.Test,
 		return chooseOrTest(args)
 	}
 	more, err := choose(slices.DeleteFunc(slices.Clone(args), func(arg string) bool { return arg == allScenarios }))
-	return distinct(append(library.Passing(), more...)), nil, err
+	all := distinct(append(library.Passing(), more...))
+	for _, s := range all {
+		err = cmp.Or(err, configure(s))
+	}
+	return all, nil, err
 }
 
 func budgetOf(cfg campaign.Config) string {

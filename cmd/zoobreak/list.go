@@ -49,6 +49,7 @@ var lists = []struct {
 	{"checkers", listCheckers},
 	{"rules", listRules},
 	{"warnings", listWarnings},
+	{"settings", func() []item { return listExplained("setting") }},
 	{"hazards", func() []item { return listExplained("hazard") }},
 	{"knobs", listKnobs},
 	{"marks", listMarks},
@@ -74,6 +75,7 @@ func listCommand() *cobra.Command {
   checkers   checkers, each with its rules
   rules      guarantees that a finding can violate
   warnings   kinds of warning, and how much each matters
+  settings   what a test can ask for, in any language
   hazards    situations that a recipe must survive
   knobs      fields of a plan
   marks      coverage probes: counters at rare branches of the servers and the client`,

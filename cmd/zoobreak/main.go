@@ -84,6 +84,7 @@ func main() {
 // finish what they run.
 func work() {
 	signal.Ignore(os.Interrupt)
+	inheritInvocation()
 	if err := worker.Serve(worker.InFile(), worker.OutFile(), find); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(exitInternal)

@@ -16,16 +16,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
-// noNeighborsEnv is --no-neighbors for the tests of Go and of other frameworks.
-const noNeighborsEnv = "ZOOBREAK_NO_NEIGHBORS"
-
-func addNoNeighbors(c *cobra.Command, off *bool) {
-	c.Flags().BoolVar(off, "no-neighbors", false, "run only the exact plan, and no plans near it")
-}
-
 // neighborOptions returns the options for one saved plan. They show progress until done is called.
-func neighborOptions(c *cobra.Command, s *scenarios.Scenario, path string, when neighbors.When, off bool) (o neighbors.Options, done func()) {
-	if off {
+func neighborOptions(c *cobra.Command, s *scenarios.Scenario, path string, when neighbors.When) (o neighbors.Options, done func()) {
+	if settingsOf(s).NoNeighbors {
 		when = neighbors.Never
 	}
 	name := filepath.Base(path)
@@ -50,9 +43,9 @@ func huntOf(s *scenarios.Scenario, plan string) cmdline.Command {
 	case fromFile && d.Scenario == read[programEnv].Scenario:
 		return withPrograms(zoobreak("hunt"), s)
 	case fromFile:
-		return zoobreak("hunt", d.named[len(d.named)-1]).With(apacheFlags(s)...).With(adjustingFlags()...)
+		return zoobreak("hunt", d.named[len(d.named)-1]).With(flagsOf(s)...)
 	}
-	return zoobreak("hunt", s.Name).With(apacheFlags(s)...)
+	return zoobreak("hunt", s.Name).With(flagsOf(s)...)
 }
 
 // replayWithNeighbors runs the plan in a new process, and if it passes its neighbors. One that fails becomes the plan.
@@ -61,7 +54,7 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	if err != nil {
 		return campaign.Classified{}, nil, usage("%v", err)
 	}
-	o, done := neighborOptions(c, s.scenario, path, neighbors.IfSaved, flags.noNeighbors)
+	o, done := neighborOptions(c, s.scenario, path, neighbors.IfSaved)
 	o.Effort = neighbors.OfReplay
 	var standing regression.Test
 	_, _ = standing.AcceptStanding(campaign.Acceptances) // a broken file is no reason to refuse a replay

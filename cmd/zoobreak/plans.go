@@ -20,6 +20,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -56,7 +57,6 @@ For a Go test, --refresh also searches its seeds for the same failure.`,
 		},
 	}
 	c.Flags().BoolVar(&f.refresh, "refresh", false, "search for the failure that a plan no longer shows, and replace the plan if it is found")
-	addNoNeighbors(c, &f.noNeighbors)
 	c.Flags().StringArrayVar(&f.add, "add", nil, "first keep the plan of this `finding`, a directory or a zb1: line, in DIR; repeatable")
 	c.Flags().StringVar(&f.out, "out", defaultOut, "with a program: `directory` for the reports of plans that fail")
 	c.Flags().StringVar(&f.junit, "junit", "", "with a program: write a JUnit report to this `file`")
@@ -92,8 +92,8 @@ func plans(c *cobra.Command, args []string, f plansFlags) error {
 	}
 	env, stop := progress.Relay(os.Stderr)
 	defer stop()
-	if f.noNeighbors {
-		env = append(env, noNeighborsEnv+"=true")
+	if x, _ := invoked.anyTest(); x.NoNeighbors { // the tests may use an earlier release, which reads only this
+		env = append(env, settings.VariableOf("no-neighbors")+"=true")
 	}
 	var all []keptLine
 	for _, d := range dirs {

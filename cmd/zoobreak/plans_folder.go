@@ -28,10 +28,9 @@ const defaultPlans, plansEnv = "zoobreak-plans", "ZOOBREAK_PLANS_DIR"
 
 // plansFlags are the flags of plans, and what follows "--".
 type plansFlags struct {
-	refresh     bool
-	noNeighbors bool
-	add         []string
-	out, junit  string
+	refresh    bool
+	add        []string
+	out, junit string
 
 	program programFlags
 	words   []string // the program, or its scenario file; nil for the plans of Go tests
@@ -139,16 +138,20 @@ func (f *plansFlags) scenarioFor(clients int) (*scenarios.Scenario, error) {
 
 // testOf returns the part of a test that runs saved plans.
 func (f *plansFlags) testOf(s *scenarios.Scenario) *regression.Test {
-	return &regression.Test{
+	t := &regression.Test{
 		Scenario: s, Tolerated: expectations([]*scenarios.Scenario{s}), Open: f.open, Request: worker.Request{HistoryOfFailure: true},
 		Repro: func(found campaign.Found) *campaign.Repro { return found.Repro("") },
 	}
+	for _, pattern := range settingsOf(s).Accept {
+		t.Accepted = append(t.Accepted, regression.Acceptance{Rule: pattern})
+	}
+	return t
 }
 
 // runPlan returns an error only if no other plan could run either.
 func (f *plansFlags) runPlan(c *cobra.Command, t *regression.Test, file string) (keptLine, error) {
 	var done func()
-	t.Neighbors, done = neighborOptions(c, t.Scenario, file, neighbors.Always, f.noNeighbors)
+	t.Neighbors, done = neighborOptions(c, t.Scenario, file, neighbors.Always)
 	defer done()
 	p := t.Examine(c.Context(), file, nil, neighbors.Always)
 	l := keptLine{Type: "plan", Kept: p.Kept}
@@ -181,7 +184,7 @@ func (f *plansFlags) update(c *cobra.Command, t *regression.Test, l *keptLine, r
 		r = t.WithOriginal(found)
 	}
 	_, shown := found.Outcome.Find(r.Signature)
-	if !shown || r.Neighbors.Measured() || f.noNeighbors {
+	if !shown || r.Neighbors.Measured() || settingsOf(t.Scenario).NoNeighbors {
 		return nil
 	}
 	err := t.Rewrite(c.Context(), f.pool, l.File, r, found)

@@ -31,8 +31,7 @@ type replayFlags struct {
 	at    string
 	wait  bool
 
-	noNeighbors bool
-	real        realFlags
+	real realFlags
 }
 
 func replayCommand() *cobra.Command {
@@ -57,7 +56,6 @@ It exits with 1 if the plan's finding shows, and otherwise with 2. Without a pla
 	c.Flags().StringVar(&f.out, "out", "", "save the finding and its HTML report under this `directory`")
 	c.Flags().StringVar(&f.at, "at", "", "stop real processes at this `time`, such as 12.5s, or before the step with this number")
 	c.Flags().BoolVar(&f.wait, "wait", false, "with --at: print the real process ids, and hold still for a debugger until Ctrl-C")
-	addNoNeighbors(c, &f.noNeighbors)
 	f.real.addTo(c, "run the plan")
 	c.MarkFlagsMutuallyExclusive("until", "out")
 	c.MarkFlagsMutuallyExclusive("at", "until")
@@ -158,7 +156,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 	if err := cmp.Or(s.show(c, path, o, flags.out), printEvidence(c, x, evidence)); err != nil {
 		return internal(err)
 	}
-	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!onApache() || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {
+	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!settingsOf(s.scenario).Apache || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {
 		if s.test == nil && len(r.Commands) == 0 {
 			return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is deterministic: was the plan saved by another version?", o.Digest, r.Digest)}
 		}

@@ -59,7 +59,7 @@ func (f realFlags) check(c *cobra.Command, excluded ...string) error {
 
 // replayOf returns the admitted replay of a plan. Without one it is a run without faults.
 func (f realFlags) replayOf(s *scenarios.Scenario, r *campaign.Repro) (*realrun.Replay, error) {
-	x := &realrun.Replay{Scenario: s, Runs: max(1, f.runs), Apache: onApache(), Debug: f.debug}
+	x := &realrun.Replay{Scenario: s, Runs: max(1, f.runs), Apache: settingsOf(s).Apache, Debug: f.debug}
 	if r == nil {
 		private.Of(s).RemoveFaults(s)
 		x.Plan = s.Draw(1)

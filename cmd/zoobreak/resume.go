@@ -52,10 +52,10 @@ func buildOf(cfg campaign.Config) (string, error) {
 	}
 	defer binary.Close()
 	sum := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // against accidents, in a few milliseconds
-	fmt.Fprintf(sum, "%q", adjustingFlags())
 	for _, s := range cfg.Scenarios {
 		d, _ := source(s)
 		sum.Write(d.text)
+		fmt.Fprintf(sum, "%q", keyOf(s))
 		writeContainers(sum, s)
 		writeVariables(sum, s)
 		writeChecker(sum, s)

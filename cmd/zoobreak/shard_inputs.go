@@ -18,6 +18,7 @@ func inputsOfShard(cfg campaign.Config, began time.Time) readset.Portable {
 	dir := projectDir(cfg.Scenarios[0])
 	inputs := readset.OfProject(dir, private.Of(cfg.Pool).Inputs(), began)
 	for _, s := range cfg.Scenarios {
+		inputs = inputs.With(readset.OfText("the settings of "+s.Name, []byte(keyOf(s)), dir))
 		if d, ok := source(s); ok && d.runsPrograms() {
 			inputs = inputs.With(readset.OfText("the scenario "+s.Name, portableDefinition(d), dir))
 		}
@@ -43,9 +44,6 @@ func projectDir(s *scenarios.Scenario) string {
 // secrets, and the digests of images, which differ if each shard builds its own.
 func portableDefinition(d described) []byte {
 	text := bytes.Clone(d.text)
-	for _, flag := range adjustingFlags() {
-		text = fmt.Appendln(text, flag)
-	}
 	for _, command := range roleCommands(d.Scenario) {
 		for _, c := range command.Containers {
 			text = fmt.Appendln(text, c.Ports, c.Health, c.Retries, c.Repeats, c.MaxRetries)

@@ -54,7 +54,7 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 	}
 	shown := &printer{c: c, out: c.OutOrStdout(), dir: flags.out, test: s.test, json: asJSON(c), started: time.Now(), status: newStatusLine()}
 	t := campaign.Triager{Pool: s.pool, Runs: flags.runs, Replays: defaults.Confirmations, Progress: shown.shrinking(flags.runs)}
-	t.Quick = isApache(s.scenario.Name) || onApache() // each run takes seconds
+	t.Quick = isApache(s.scenario.Name) || settingsOf(s.scenario).Apache // each run takes seconds
 	f, err := s.shrink(c, t)
 	if err != nil {
 		return err

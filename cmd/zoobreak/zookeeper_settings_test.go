@@ -25,5 +25,5 @@ func TestAProgramGetsTheSettingsOfItsTest(t *testing.T) {
 		assert.Contains(t, r.out, text)
 	}
 	assert.Contains(t, zoobreak("run", "system.yaml", "--min-session", "1m").err, "is longer than the longest, 50s")
-	assert.Contains(t, zoobreak("run", "servers", "--max-session", "20s").err, "servers is neither")
+	assert.Contains(t, zoobreak("run", "servers", "--max-session", "20s").err, "servers: --max-session goes with a program")
 }

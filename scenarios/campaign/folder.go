@@ -28,7 +28,7 @@ func ReproOf(path string) (*Repro, error) {
 	r.Neighbors = originalIn(filepath.Dir(PlanPath(path)))
 	r.Rule, r.Class, r.Signature = x.Finding.Rule, x.Finding.Class, x.Finding.Signature
 	r.Digest, r.PlanSum, r.Tier, r.Engine, r.Go, r.Zoobreak = x.Digest, x.PlanSum, x.Tier, x.Engine, cmp.Or(x.Go, runtime.Version()), x.Zoobreak
-	r.Inputs = x.Inputs.Pack()
+	r.Inputs, r.Settings = x.Inputs.Pack(), x.Settings
 	if o := new(outcome.Outcome); readJSON(filepath.Join(filepath.Dir(PlanPath(path)), OutcomeFile), o) == nil {
 		r.noteRun(o)
 	}

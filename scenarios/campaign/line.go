@@ -36,6 +36,7 @@ func isBlank(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, 
 // Line returns the plan, whose it is and what it shows in one line; long says that it is more than a log should have.
 func (r *Repro) Line() (line string, long bool) {
 	short := Repro{Version: r.Version, Package: r.Package, Tags: r.Tags, Rule: r.Rule, Class: r.Class, Signature: r.Signature, Fired: r.Fired, Reached: r.Reached, Plan: r.Plan}
+	short.Settings = r.Settings
 	if r.Tier != "exact" { // a run without guests is the same with every engine and Go release
 		short.Engine, short.Go = r.Engine, r.Go
 	}

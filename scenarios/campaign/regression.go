@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -93,7 +94,9 @@ func (g *regression) check(ctx context.Context) (c checked, err error) {
 	}
 	// A fault that no longer fires may hide the bug. Only with the original is enough known to try all that led to it.
 	standIn := c.Evidence != nil && c.Evidence.Decides() && (len(lost) == 0 || set.HasOriginal())
-	g.conclude(&c, lost, standIn)
+	if !g.hasOtherSettings(&c) {
+		g.conclude(&c, lost, standIn)
+	}
 	return c, nil
 }
 
@@ -105,9 +108,46 @@ func (g *regression) own(o *outcome.Outcome) (outcome.Finding, bool) {
 	return o.Find(g.record.Finding.Signature)
 }
 
+// acceptedIn returns a finding that would count as the plan's failure if the test did not accept it. One that the test
+// accepts apart from the saved finding is another matter.
+func (g *regression) acceptedIn(o *outcome.Outcome) (outcome.Finding, bool) {
+	for _, f := range o.Findings() {
+		if !verdict.Accepts(g.Accepted, f) {
+			continue
+		}
+		if g.record == nil {
+			return f, true
+		}
+		saved := g.record.Finding
+		alike := f.Rule == saved.Rule && f.Class == cmp.Or(saved.Class, f.Class) && f.Follows.Rule == ""
+		if alike && (f.Signature == saved.Signature || verdict.Accepts(g.Accepted, saved)) {
+			return f, true
+		}
+	}
+	return outcome.Finding{}, false
+}
+
+// hasOtherSettings reports whether the plan may pass only because the test now asks for less, and then sets its state.
+func (g *regression) hasOtherSettings(c *checked) bool {
+	if g.record == nil || c.Exact.Verdict == outcome.Unknown && !isVacuous(c.Exact) {
+		return false
+	}
+	difference := settings.Difference(g.record.Settings, c.Exact.Settings)
+	if difference == "" {
+		return false
+	}
+	c.State, c.Says = Drifted, "it failed under other settings: "+difference+
+		`; use those, or edit its saved "settings" if the change is meant`
+	if c.Exact.Verdict != outcome.Fail { // callers of Replay see only the run
+		c.Exact.Verdict, c.Exact.Reason = outcome.Unknown, c.Says
+	}
+	return true
+}
+
 // fails reports whether the run has a finding that decides the state, and then sets that.
 func (g *regression) fails(c *Classified) bool {
 	own, shown := g.own(c.Outcome)
+	accepted, stillShows := g.acceptedIn(c.Outcome)
 	switch others := NotAccepted(c.Outcome, g.Accepted); {
 	case shown && !verdict.Accepts(g.Accepted, own) && own.Follows.Rule == "":
 		c.State, c.Finding = Fails, own
@@ -115,6 +155,8 @@ func (g *regression) fails(c *Classified) bool {
 		c.State, c.Finding = Fails, Telling(others)
 	case shown:
 		c.State, c.Finding = Expected, own
+	case stillShows:
+		c.State, c.Finding = Expected, accepted
 	default:
 		return false
 	}

@@ -124,6 +124,9 @@ func (g *regression) showsFailure(o *outcome.Outcome) bool {
 	if g.record == nil {
 		return len(failing) > 0
 	}
+	if _, shown := g.acceptedIn(o); shown && len(failing) == 0 {
+		return true
+	}
 	saved := g.record.Finding
 	own, shown := g.own(o)
 	if shown && own.Follows.Rule == "" && (!verdict.Accepts(g.Accepted, own) || verdict.Accepts(g.Accepted, saved)) {

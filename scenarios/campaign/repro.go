@@ -41,6 +41,9 @@ type Repro struct {
 	Zoobreak  string        `json:"zoobreak,omitempty"`
 	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of Record, packed
 
+	// Settings are those of Record.
+	Settings map[string]string `json:"settings,omitzero"`
+
 	Plan *scenarios.Plan `json:"plan"`
 	// Neighbors helps to find the failure again after the code has changed. Only a plan that was kept has it.
 	Neighbors *neighbors.Stored `json:"neighbors,omitempty"`
@@ -57,7 +60,7 @@ func (f *Found) Repro(pkg string) *Repro {
 	}
 	if f.Outcome != nil {
 		r.Digest, r.PlanSum = f.Outcome.Digest, sumOf(f.Plan)
-		r.Inputs = inputsOf(f.Outcome).Pack()
+		r.Inputs, r.Settings = inputsOf(f.Outcome).Pack(), f.Outcome.Settings
 		r.noteRun(f.Outcome)
 	}
 	return r
@@ -211,6 +214,6 @@ func (r *Repro) record() *Record {
 	return &Record{
 		Version: 1, Scenario: r.Plan.Scenario, Finding: outcome.Finding{Rule: r.Rule, Class: r.Class, Signature: r.Signature},
 		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Engine: r.Engine, Go: r.Go, Zoobreak: r.Zoobreak,
-		Inputs: r.Inputs, fired: r.Fired, reached: r.Reached,
+		Inputs: r.Inputs, Settings: r.Settings, fired: r.Fired, reached: r.Reached,
 	}
 }

@@ -63,6 +63,8 @@ type Record struct {
 	Images map[string]string `json:"images,omitempty"`
 	// Arguments end every command that runs the plan: the flags for its servers, and its program. They are printed, never executed.
 	Arguments []string `json:"arguments,omitempty"`
+	// Settings has those of the test on which the verdict depends, by name. It is nil if they are not known.
+	Settings map[string]string `json:"settings,omitzero"`
 	// OnlyWithFaults has the positions in the history of the lines of output that the plan does not print without its faults.
 	OnlyWithFaults []uint64 `json:"only_with_faults,omitzero"`
 	// Inputs identifies the processor, and the real files that real processes read. Only a saved record has it.
@@ -79,6 +81,7 @@ func (f *Found) Record() Record {
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 		OnlyWithFaults: f.OnlyWithFaults, Commands: f.Scenario.Commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
+		Settings: f.Outcome.Settings,
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 )
@@ -21,22 +22,24 @@ import (
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
 type filePrivate = private.Field[fileSource]
 
-// fileSource has what the command needs for a program beside a file's servers.
+// fileSource has what the command needs to read a file.
 type fileSource struct {
-	Text []byte // the JSON that ReadBeside has read
+	Text []byte // the JSON that was read
+
+	killsClients bool // the file or its reader asks for that
 }
 
 // ReadBeside returns the scenario in which clients run beside the servers of the named file, and beside ZooKeeper. Clients is
 // the JSON of a scenario file. Its name counts, and its lists follow those of the file. Its commands start in the current directory.
-func (fileSource) ReadBeside(name string, clients []byte) (*scenarios.Scenario, *File, error) {
+func (fileSource) ReadBeside(name string, clients []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
 	file, err := os.ReadFile(name)
 	if err != nil {
 		return nil, nil, err
 	}
-	s, f, err := readBeside(file, name, clients)
+	s, f, err := readBeside(file, name, clients, r)
 	if repaired := pasted.Repair(file); err != nil && repaired != nil {
 		file = repaired
-		s, f, err = readBeside(file, name, clients)
+		s, f, err = readBeside(file, name, clients, r)
 	}
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, pasted.Blame(file, err))
@@ -47,11 +50,11 @@ func (fileSource) ReadBeside(name string, clients []byte) (*scenarios.Scenario, 
 var errNotOnlyServers = errors.New("it must have servers, and neither clients nor a workload: the program is their only client")
 
 // readBeside cannot check the file alone, because its faults may name the clients.
-func readBeside(file []byte, name string, clients []byte) (*scenarios.Scenario, *File, error) {
+func readBeside(file []byte, name string, clients []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
 	own, err := asJSON(file, name)
 	dir, err2 := filepath.Abs(filepath.Dir(name))
 	var servers File
-	if err = cmp.Or(err, err2, (&jsonplace.Decoder{Unknown: unknownKey}).Decode(own, &servers)); err != nil {
+	if err = cmp.Or(err, err2, newDecoder().Decode(own, &servers)); err != nil {
 		return nil, nil, err
 	}
 	if !servers.hasServers() && reflect.ValueOf(servers.images).IsZero() {
@@ -67,7 +70,7 @@ func readBeside(file []byte, name string, clients []byte) (*scenarios.Scenario, 
 		}
 		return err
 	}
-	s, f, err := read(joined, dir, "")
+	s, f, err := read(joined, dir, "", additions{request: r})
 	if err != nil {
 		return nil, nil, inFile(err)
 	}
@@ -77,7 +80,6 @@ func readBeside(file []byte, name string, clients []byte) (*scenarios.Scenario, 
 	for i, w := range f.warnings {
 		f.warnings[i] = inFile(w)
 	}
-	private.Of(f).Text = joined
 	return s, f, nil
 }
 

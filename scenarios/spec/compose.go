@@ -56,7 +56,7 @@ func isCompose(text []byte) bool {
 }
 
 // readCompose reads a Compose file as the scenario file that only names it. That has no lines for messages to refer to.
-func readCompose(name, dir string, goClients []scenarios.Role) (*scenarios.Scenario, *File, error) {
+func readCompose(name, dir string, added additions) (*scenarios.Scenario, *File, error) {
 	withoutPlace := func(err error) error {
 		if placed := new(jsonplace.Error); errors.As(err, &placed) {
 			err = placed.Err
@@ -66,7 +66,7 @@ func readCompose(name, dir string, goClients []scenarios.Role) (*scenarios.Scena
 		}
 		return err
 	}
-	s, f, err := read(fmt.Appendf(nil, `{"compose": %s}`, quoted(filepath.Base(name))), dir, "compose", goClients...)
+	s, f, err := read(fmt.Appendf(nil, `{"compose": %s}`, quoted(filepath.Base(name))), dir, "compose", added)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, withoutPlace(err))
 	}

@@ -18,7 +18,7 @@ import (
 //	}
 //	zootest.HuntScenario(t, s)
 func ReadWithClients(name string, clients ...scenarios.Role) (*scenarios.Scenario, error) {
-	s, _, err := readFile(name, clients)
+	s, _, err := readFile(name, additions{goClients: clients})
 	return s, err
 }
 

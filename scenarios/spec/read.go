@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/library"
@@ -37,20 +38,20 @@ func Open(name string) *scenarios.Scenario {
 
 // ReadFile reads a scenario from a file, which is YAML if its name says so and otherwise JSON. Its commands start in its directory.
 // It may be a Compose file. Reading gets the container images that the file names, which may pull them.
-func ReadFile(name string) (*scenarios.Scenario, *File, error) { return readFile(name, nil) }
+func ReadFile(name string) (*scenarios.Scenario, *File, error) { return readFile(name, additions{}) }
 
-func readFile(name string, goClients []scenarios.Role) (*scenarios.Scenario, *File, error) {
+func readFile(name string, added additions) (*scenarios.Scenario, *File, error) {
 	text, err := os.ReadFile(name)
 	if err != nil {
 		return nil, nil, err
 	}
-	s, f, err := readText(text, name, goClients)
+	s, f, err := readText(text, name, added)
 	remark := "which neither YAML nor a shell takes for a space"
 	if repaired := pasted.Repair(text); err != nil && repaired != nil {
 		if isCompose(repaired) { // Docker could not read it either
 			return nil, nil, pasted.Blame(text, err)
 		}
-		s, f, err = readText(repaired, name, goClients)
+		s, f, err = readText(repaired, name, added)
 		if err != nil {
 			text = repaired
 		}
@@ -69,19 +70,19 @@ func readFile(name string, goClients []scenarios.Role) (*scenarios.Scenario, *Fi
 }
 
 // readText reads the text of the named file.
-func readText(text []byte, name string, goClients []scenarios.Role) (*scenarios.Scenario, *File, error) {
+func readText(text []byte, name string, added additions) (*scenarios.Scenario, *File, error) {
 	dir, err := filepath.Abs(filepath.Dir(name))
 	extension := filepath.Ext(name)
 	if err == nil && (strings.EqualFold(extension, ".yaml") || strings.EqualFold(extension, ".yml")) {
 		if isCompose(text) {
-			return readCompose(name, dir, goClients)
+			return readCompose(name, dir, added)
 		}
 		text, err = fromYAML(text)
 	}
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
-	s, f, err := read(text, dir, strings.TrimSuffix(filepath.Base(name), extension), goClients...)
+	s, f, err := read(text, dir, strings.TrimSuffix(filepath.Base(name), extension), added)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
@@ -89,28 +90,26 @@ func readText(text []byte, name string, goClients []scenarios.Role) (*scenarios.
 }
 
 // Read makes the scenario that a JSON text describes. An error names the line and the field.
-func Read(text []byte) (*scenarios.Scenario, *File, error) { return read(text, ".", "") }
+func Read(text []byte) (*scenarios.Scenario, *File, error) { return read(text, ".", "", additions{}) }
 
 // read takes the directory and the name of the file, without its extension.
-func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenarios.Scenario, *File, error) {
+func read(text []byte, dir, name string, added additions) (*scenarios.Scenario, *File, error) {
 	text = withoutNeedlessQuotes(text)
-	var only File
-	decoder := jsonplace.Decoder{Unknown: unknownKey}
-	if err := decoder.Decode(text, &only); err != nil {
-		if placed := new(jsonplace.Error); errors.As(err, &placed) && placed.Path == "expects" {
-			err = fmt.Errorf("%w; write several rules with commas and without brackets, as in \"LOG-lost, LOG-offsets\"", err)
-		}
-		return nil, nil, err
-	}
-	if path, err := only.loadImages(dir); err != nil {
-		return nil, nil, jsonplace.At(text, path, err)
-	}
-	if err := only.addGoClients(goClients); err != nil {
+	only, err := decode(text, dir, added)
+	if err != nil {
 		return nil, nil, err
 	}
 	base, path, err := only.base(dir)
 	if err != nil {
 		return nil, nil, jsonplace.At(text, path, err)
+	}
+	asked, err := only.resolve(text, base, added.request)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(only.Roles) > 0 {
+		only.reshape(asked.Settings)
+		base = only.world(dir)
 	}
 	f := Of(base)
 	if f.Name = ""; len(only.Roles) == 0 {
@@ -118,17 +117,18 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 	} else if f.Name = "programs"; plainName.MatchString(name) && !builtInNames()[name] {
 		f.Name = name
 	}
-	if err := decoder.Decode(text, f); err != nil { // again, so that what the file leaves out keeps the value of the base
+	if err := newDecoder().Decode(text, f); err != nil { // again, so that what the file leaves out keeps the value of the base
 		return nil, nil, err
 	}
-	f.keepImages(&only)
+	f.keepImages(only)
+	f.reshape(asked.Settings)
+	private.Of(f).Text = text
 	if path, err := f.flaw(base); err != nil {
 		return nil, nil, jsonplace.At(text, path, err)
 	}
 	s := f.scenario(base)
 	expected := strings.Fields(strings.ReplaceAll(f.Expects, ",", " "))
 	private.Of(s).Expected = func(found outcome.Finding) bool { return slices.Contains(expected, found.Rule) }
-	private.Of(s).Limits.LongestOutage = f.Faults.LongestOutage
 	if len(f.Roles) > 0 { // only a file that states it is limited by it
 		private.Of(s).Limits.Until = only.Faults.Until
 	}
@@ -142,10 +142,30 @@ func read(text []byte, dir, name string, goClients ...scenarios.Role) (*scenario
 	if len(f.Roles) > 0 {
 		s.System.Warnings = f.warnings
 	}
+	if err := private.Of(s).Apply(s, asked); err != nil {
+		return nil, nil, err
+	}
 	if err := f.addChecker(s, dir); err != nil {
 		return nil, nil, jsonplace.At(text, "checker", err)
 	}
 	return s, f, nil
+}
+
+// decode returns only what the file says, with its images and the reader's clients.
+func decode(text []byte, dir string, added additions) (*File, error) {
+	f := new(File)
+	if err := newDecoder().Decode(text, f); err != nil {
+		if placed := new(jsonplace.Error); errors.As(err, &placed) && placed.Path == "expects" {
+			err = fmt.Errorf("%w; write several rules with commas and without brackets, as in \"LOG-lost, LOG-offsets\"", err)
+		}
+		return nil, err
+	}
+	if path, err := f.loadImages(dir); err != nil {
+		return nil, jsonplace.At(text, path, err)
+	}
+	wanted, _ := added.request.With(settings.Everything).Resolve(settings.Settings{With: f.With}) // resolve reports the error
+	private.Of(f).killsClients = wanted.Has(settings.Kills)
+	return f, f.addGoClients(added.goClients)
 }
 
 // Warnings returns what is valid in the file that was read, but probably not meant. Each names its line and field.

@@ -17,8 +17,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -151,42 +151,6 @@ func (c *checkSet) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// extra is a kind of fault that a file may ask for.
-type extra struct {
-	name          string
-	add           func(*scenarios.Scenario) // may be nil
-	kinds         []fault.Kind              // that it adds to the default faults.kinds
-	needsEnsemble bool
-	needsServers  bool
-}
-
-func surviveDamage(s *scenarios.Scenario) { s.Service.Survives = fault.AnyMinority }
-
-// These entries of with are for any system.
-const thorough, threads = "thorough", "threads"
-
-var extras = []extra{
-	{name: thorough, add: func(s *scenarios.Scenario) { private.Of(s).Thorough = true }},
-	{name: threads, add: func(s *scenarios.Scenario) { private.Of(s).Threads = true }},
-	{name: "pauses", add: campaign.Pauses},
-	{name: "kills", add: (*scenarios.Scenario).KillGuests},
-	{name: "clocks", add: (*scenarios.Scenario).SkewGuests},
-	{name: "slowness", add: (*scenarios.Scenario).SlowGuests},
-	{name: "moves", add: (*scenarios.Scenario).MoveServers, needsEnsemble: true},
-	{name: "data-loss", add: (*scenarios.Scenario).LoseData, needsEnsemble: true},
-	{name: "server-clocks", kinds: defaults.ClockKinds, needsServers: true},
-	{name: startupCrashes, needsServers: true}, // see deployment
-	{name: "disk-damage", add: surviveDamage, kinds: defaults.DamageKinds, needsServers: true},
-	{name: "disk-errors", kinds: defaults.DiskErrorKinds, needsServers: true},
-}
-
-func extraNames() (names []string) {
-	for _, x := range extras {
-		names = append(names, x.name)
-	}
-	return names
-}
-
 func (s *system) hasServers() bool {
 	return slices.ContainsFunc(s.Roles, func(r role) bool { return r.Server })
 }
@@ -214,13 +178,13 @@ func (f *File) systemFlaw() (path string, err error) {
 		return "writes", errors.New("the background writer needs ZooKeeper, and this file has only its own servers; add zookeeper: 3")
 	}
 	for i, name := range f.With {
-		at := slices.IndexFunc(extras, func(x extra) bool { return x.name == name })
+		mode := settings.ModeOf(name)
 		switch path := fmt.Sprintf("with[%d]", i); {
-		case at < 0:
-			return path, fmt.Errorf("%q is not among %s", name, strings.Join(extraNames(), ", "))
-		case extras[at].needsEnsemble && f.hasServers():
+		case mode.Name == "":
+			return path, settings.CheckMode(name)
+		case mode.Needs&settings.OnlyZooKeeper != 0 && f.hasServers():
 			return path, fmt.Errorf("%s is for the built-in servers", name)
-		case extras[at].needsServers && !f.hasServers():
+		case mode.Needs&settings.OwnServers != 0 && !f.hasServers():
 			return path, fmt.Errorf("%s needs a role with server: true", name)
 		}
 	}
@@ -296,15 +260,8 @@ func (f *File) world(dir string) *scenarios.Scenario {
 	if s.System.ProbesContainers {
 		s.Checkers = append(s.Checkers, runchecks.Recovers())
 	}
-	s.Date, s.GuestChecks.Writes = f.Date.Time, f.writes()
-	s.AllChecks = f.Checks == allChecks
-	for _, x := range extras {
-		if slices.Contains(f.With, x.name) && (s.Clients > 0 && f.controlsClients() || x.needsServers || x.name == thorough || x.name == threads) {
-			if s.Faults.Kinds = append(s.Faults.Kinds, x.kinds...); x.add != nil {
-				x.add(s)
-			}
-		}
-	}
+	s.GuestChecks.Writes = f.writes()
+	private.Of(s).Begin(s, f.typedSettings(s))
 	return s
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/library"
 )
@@ -35,7 +36,7 @@ func schema() object {
 
 		"additionalProperties": false,
 		"patternProperties":    extensions(),
-		"properties": object{
+		"properties": withSettings(object{
 			"$schema":         described("for editors", text()),
 			"scenario":        described("the version of the format", object{"const": Version}),
 			"name":            described("the name by which plans and findings refer to it", object{"type": "string", "pattern": plainName.String()}),
@@ -55,7 +56,7 @@ func schema() object {
 			"check":           described("a command that runs once after recovery, and fails the run unless it succeeds", command()),
 			"checks":          described("all makes findings of the optional rules, which otherwise give warnings", oneOf([]string{"all", "default"})),
 			"actions":         described("what operators do while faults happen: commands, or signals to a server", list(actionSchema())),
-			"with":            described("faults that are not drawn by default", list(oneOf(extraNames()))),
+			"with":            described("faults that are not drawn by default", list(oneOf(settings.ModeNames()))),
 			"writes":          described("nodes whose data a background writer keeps changing", list(text())),
 			"writes_children": described("nodes whose children a background writer keeps changing", list(text())),
 			"servers":         described("how many there are", number(1, 9)),
@@ -72,7 +73,7 @@ func schema() object {
 			"checkers":        described("names of checkers: those of the base scenario, or any that apply to all clients", list(text())),
 			"min_ops":         described("how many operations must succeed for a run not to be vacuous", object{"type": "integer", "minimum": 0}),
 			"expects":         described("a rule that a hunt must find violated, or several with commas; the hunt fails if it does not", text()),
-		},
+		}),
 	}
 }
 

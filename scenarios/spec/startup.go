@@ -12,6 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -87,8 +89,8 @@ func (f *File) startupFlaw(dir string) (path string, err error) {
 		return "zookeeper", errors.New("a role has that name too; rename it")
 	case f.ReadyTimeout < 0 || span(f.ReadyTimeout) > maxReadyTimeout:
 		return "ready_timeout", fmt.Errorf("it is %v; it must be at most %v", f.ReadyTimeout, maxReadyTimeout)
-	case slices.Contains(f.With, startupCrashes) && len(f.Probe) == 0:
-		return "with", errors.New(startupCrashes + " needs a probe, which shows whether the servers get over them")
+	case slices.Contains(f.With, settings.StartupCrashes) && len(f.Probe) == 0:
+		return "with", errors.New(settings.StartupCrashes + " needs a probe, which shows whether the servers get over them")
 	}
 	if err := stepFlaw(f.tool(nil), f.Setup, dir); err != nil {
 		return "setup", err
@@ -184,7 +186,7 @@ func (f *File) aimFlaw() (path string, err error) {
 // server is spared, or the clients share a volume and the file has no servers of its own.
 func (f *File) missesClients() bool {
 	isCrash := func(k fault.Kind) bool { return k == fault.Kill || k == fault.Restart || k == fault.PowerLoss }
-	if len(f.Roles) == 0 || !slices.ContainsFunc(f.Faults.Kinds, isCrash) || slices.Contains(f.With, "kills") {
+	if len(f.Roles) == 0 || !slices.ContainsFunc(f.Faults.Kinds, isCrash) || private.Of(f).killsClients {
 		return false
 	}
 	exposed := slices.ContainsFunc(f.deployment("").Roles, func(r deploy.Role) bool { return r.Server && !r.Spared })
@@ -198,7 +200,7 @@ func (f *File) awaitsReport() bool { return slices.Equal(f.Ready, words{setupCom
 func (f *File) deployment(dir string) *deploy.System {
 	s := &deploy.System{
 		Setup: f.Setup, Ready: f.Ready.command(), Dir: dir, Timeout: span(f.ReadyTimeout), FixedDuration: cmp.Or(span(f.Duration), defaults.Duration),
-		StartupCrashes: slices.Contains(f.With, startupCrashes), OnlyListedKinds: f.Faults.Kinds != nil, Actions: f.deployedActions(dir),
+		OnlyListedKinds: f.Faults.Kinds != nil, Actions: f.deployedActions(dir),
 		Check: f.checkCommand(), Tools: f.tools, Compose: f.composeSummary(), HasGoClients: f.hasGoClients(),
 
 		SetupScript: role{}.script("setup", f.Setup, dir),
@@ -255,9 +257,6 @@ func (f *File) deployed(r role, dir string) deploy.Role {
 	}
 	return d
 }
-
-// startupCrashes is the entry of with that crashes servers during their first start.
-const startupCrashes = "startup-crashes"
 
 // clusterWorld returns the world of a file with its own servers.
 func (f *File) clusterWorld(service *scenarios.Service, clients []scenarios.Role) *scenarios.Scenario {

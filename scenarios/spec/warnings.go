@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -21,8 +22,7 @@ import (
 // idleFaults finds what a file says about faults that injects none. Released files may say so, and must keep working.
 func (f *File) idleFaults(s *scenarios.Scenario) (all []warning) {
 	for i, name := range f.With {
-		x := extras[slices.IndexFunc(extras, func(x extra) bool { return x.name == name })]
-		if why := f.whyIdle(x, s); why != "" {
+		if why := f.whyIdle(settings.ModeOf(name), s); why != "" {
 			all = append(all, warning{fmt.Sprintf("with[%d]", i), fmt.Errorf("%s has no effect: %s", name, why)})
 		}
 	}
@@ -33,15 +33,15 @@ func (f *File) idleFaults(s *scenarios.Scenario) (all []warning) {
 }
 
 // whyIdle says why an entry of with adds no fault to the scenario, or returns "".
-func (f *File) whyIdle(x extra, s *scenarios.Scenario) string {
+func (f *File) whyIdle(x settings.Mode, s *scenarios.Scenario) string {
 	exposes := func(servers bool) bool {
 		return slices.ContainsFunc(s.System.Roles, func(r deploy.Role) bool { return r.Server == servers && !r.Spared })
 	}
-	ofServers := x.needsServers || x.needsEnsemble
+	ofServers := x.Needs&(settings.OwnServers|settings.OnlyZooKeeper) != 0
 	switch {
-	case x.name == thorough && !s.Production:
+	case x.Name == settings.Thorough && !s.Production:
 		return "its patterns need the default kinds of faults"
-	case x.name == thorough, x.name == threads:
+	case x.Name == settings.Thorough, x.Name == settings.Threads:
 	case !ofServers && s.Clients == 0:
 		return "it hits only clients, and the file has none; servers are killed and paused by default, and have server-clocks"
 	case !ofServers && !f.controlsClients():
@@ -50,10 +50,10 @@ func (f *File) whyIdle(x extra, s *scenarios.Scenario) string {
 		return "it hits only clients, and they are all spared"
 	case ofServers && !exposes(true):
 		return "it hits only servers, and they are all spared"
-	case x.needsServers && f.Faults.Max == 0:
+	case x.Needs&settings.OwnServers != 0 && f.Faults.Max == 0:
 		return "faults.max is 0"
-	case x.kinds != nil && !slices.ContainsFunc(x.kinds, func(k fault.Kind) bool { return slices.Contains(f.Faults.Kinds, k) }):
-		return fmt.Sprintf("faults.kinds lists none of %v", slices.Compact(slices.Clone(x.kinds)))
+	case x.Kinds != nil && !slices.ContainsFunc(x.Kinds, func(k fault.Kind) bool { return slices.Contains(f.Faults.Kinds, k) }):
+		return fmt.Sprintf("faults.kinds lists none of %v", slices.Compact(slices.Clone(x.Kinds)))
 	}
 	return ""
 }

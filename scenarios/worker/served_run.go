@@ -102,6 +102,7 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	if r.evidence == nil && (out.Verdict == outcome.Fail || scenarios.NeedsTierB(out) != "") { // keepEvidence was not called
 		r.monitor.judge(out, out.History)
 	}
+	out.Settings = private.Of(r.scenario).StoredSettings()
 	a := Answer{
 		Outcome:  out,
 		Hardest:  card.Hardest(r.evidence, out),

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/settings"
 )
 
 // schema is the part of a JSON Schema that names fields.
@@ -47,6 +49,11 @@ func TestTheReferenceListsTheFieldsOfTheSchema(t *testing.T) {
 	var listed []string
 	for _, m := range fieldRow.FindAllStringSubmatch(document(t, "docs/reference/scenario-file.md"), -1) {
 		listed = append(listed, m[1])
+	}
+	for _, row := range settings.Rows { // they have their own page
+		if row.NotInFiles == "" && !slices.Contains(listed, row.Key()) {
+			listed = append(listed, row.Key())
+		}
 	}
 	require.Contains(t, listed, "roles.patterns.match")
 	require.ElementsMatch(t, s.fields("", s.Defs), listed)

@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -128,6 +129,9 @@ public final class Zoobreak {
 
         /** Runs the program as the clients of a scenario file's servers too. */
         public Hunt servers(Path scenario) { command.set("servers", scenario.toString()); return this; }
+
+        /** Gives a value to any of the settings that {@code zoobreak list settings} names, as in set("duration", "60s"). */
+        public Hunt set(String name, String value) { command.settings(name + "=" + value); return this; }
 
         /** Adds flags that go with a program, such as "--with", "pauses". */
         public Hunt flags(String... words) { command.flags(words); return this; }
@@ -454,6 +458,8 @@ public final class Zoobreak {
 
     /** Collects the arguments and variables of one test's {@code zoobreak hunt}, and runs it. */
     static final class HuntCommand {
+        static final int DEFAULT_SEEDS = 20;
+
         final Map<String, String> environment = new TreeMap<>(System.getenv());
 
         private final Options options;
@@ -462,7 +468,7 @@ public final class Zoobreak {
         private final List<String> searchFlags = new ArrayList<>();
         private final Map<String, String> settings = new TreeMap<>();
         private TestName name;
-        private int seeds = 20;
+        private String seeds;
 
         HuntCommand(TestName name, Options options) {
             this.name = name;
@@ -472,7 +478,11 @@ public final class Zoobreak {
         /** Appends words to the program's command. */
         void runs(List<String> words) { program.addAll(words); }
 
-        void seeds(int count) { seeds = count; }
+        /** The default is left to zoobreak, because a scenario file may have its own. */
+        void seeds(int count) { seeds = count == DEFAULT_SEEDS ? null : "--set=seeds=" + count; }
+
+        /** Adds settings that zoobreak checks, each as NAME=VALUE. */
+        void settings(String... entries) { Stream.of(entries).forEach(entry -> flags.add("--set=" + entry)); }
 
         /** Sets a flag that has one value. An empty one leaves zoobreak's default. */
         void set(String flag, String value) { settings.compute(flag, (same, former) -> value.isEmpty() ? null : value); }
@@ -517,15 +527,7 @@ public final class Zoobreak {
                 Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
                 command.add("--plans=" + former);
             }
-            settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
-            command.addAll(flags);
-            command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
-            (options.isOn("real") ? Stream.of("runs", "debug") : Stream.of("shrink", "workers"))
-                .forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
-            Stream.of("no-faults", "keep-going", "real").filter(options::isOn).forEach(option -> command.add("--" + option));
-            if (options.isOn("thorough")) {
-                command.add("--with=thorough");
-            }
+            addSettings(command, plan);
             command.add("--");
             command.addAll(program);
             Result result = Command.run(command, environment, name.toString());
@@ -554,9 +556,17 @@ public final class Zoobreak {
                 : command.replace("-Dzoobreak.plan=", "-Dzoobreak.real -Dzoobreak.plan=").replace("ZOOBREAK_PLAN=", "ZOOBREAK_REAL=1 ZOOBREAK_PLAN=");
         }
 
-        private List<String> search() {
-            String extent = options.get("for").map(time -> "--for=" + time).orElse("--seeds=" + options.get("seeds").orElse(Integer.toString(seeds)));
-            return Stream.concat(Stream.of(extent), searchFlags.stream()).collect(Collectors.toList());
+        private void addSettings(List<String> command, Optional<String> plan) {
+            command.add("--settings-from=test");
+            settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
+            command.addAll(flags);
+            Optional.ofNullable(seeds).ifPresent(command::add);
+            command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElse(searchFlags));
+            command.addAll(options.forwarded());
+            if (options.isOn("real")) {
+                command.add("--real");
+                Stream.of("runs", "debug").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
+            }
         }
 
         /** A plan's path may begin in the working directory, in the module, or where the build was started. */
@@ -578,12 +588,26 @@ public final class Zoobreak {
 
     /** The options zoobreak.NAME of a build: a system property, else a variable such as ZOOBREAK_NAME, else JUnit's configuration. */
     static final class Options {
-        private final Function<String, Optional<String>> configuration;
+        static final String PREFIX = "zoobreak.";
 
-        Options(Function<String, Optional<String>> configuration) { this.configuration = configuration; }
+        private final Function<String, Optional<String>> configuration;
+        private final Set<String> keys = new TreeSet<>();
+
+        /** Before 5.9, JUnit lists no keys. Those of its file are known then, and the options of earlier releases. */
+        Options(Function<String, Optional<String>> configuration, Collection<String> knownKeys) {
+            this.configuration = configuration;
+            keys.addAll(knownKeys);
+            keys.addAll(file().stringPropertyNames());
+            Stream.of("seeds", "shrink", "workers").forEach(name -> keys.add(PREFIX + name));
+        }
 
         /** Reads JUnit's file of configuration, for a hunt that JUnit does not know of. */
         static Options ofClassPath() {
+            Properties file = file();
+            return new Options(key -> Optional.ofNullable(file.getProperty(key)), file.stringPropertyNames());
+        }
+
+        private static Properties file() {
             Properties file = new Properties();
             ClassLoader loader = Optional.ofNullable(Thread.currentThread().getContextClassLoader()).orElseGet(ClassLoader::getSystemClassLoader);
             try (InputStream content = loader.getResourceAsStream("junit-platform.properties")) {
@@ -593,22 +617,45 @@ public final class Zoobreak {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return new Options(key -> Optional.ofNullable(file.getProperty(key)));
+            return file;
+        }
+
+        /** Returns the flags that pass on the settings of the build. zoobreak checks them, and reads the variables itself. */
+        List<String> forwarded() {
+            List<String> flags = new ArrayList<>();
+            flags.add("--settings-from=configuration");
+            settingsAmong(keys).filter(name -> configured(name) != null && !isProperty(name))
+                .forEach(name -> flags.add("--set=" + name + "=" + configured(name)));
+            flags.add("--settings-from=option");
+            settingsAmong(System.getProperties().stringPropertyNames())
+                .forEach(name -> flags.add("--set=" + name + "=" + System.getProperty(PREFIX + name)));
+            // Builds rely on these two rules: a time beats seeds from any source, and most words turn these switches on.
+            get("for").ifPresent(time -> flags.add("--set=for=" + time));
+            Stream.of("no-faults", "keep-going", "thorough").filter(this::isOn).forEach(name -> flags.add("--set=" + name));
+            return flags;
+        }
+
+        /** JUnit's configuration falls back on system properties. */
+        private boolean isProperty(String name) { return configured(name).equals(System.getProperty(PREFIX + name)); }
+
+        private static Stream<String> settingsAmong(Set<String> keys) {
+            return keys.stream().filter(key -> key.startsWith(PREFIX)).map(key -> key.substring(PREFIX.length()))
+                .filter(name -> !name.matches("binary|plan|real|runs|debug")).sorted();
         }
 
         Optional<String> get(String name) {
             String variable = "ZOOBREAK_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-            return Stream.of(System.getProperty("zoobreak." + name), System.getenv(variable), configured(name))
+            return Stream.of(System.getProperty(PREFIX + name), System.getenv(variable), configured(name))
                 .filter(value -> value != null && !value.isEmpty()).findFirst();
         }
 
         /** An option without a value is on, as in -Dzoobreak.no-faults. */
         boolean isOn(String name) {
-            return "".equals(System.getProperty("zoobreak." + name))
-                || get(name).map(value -> !value.matches("(?i)0|f|false")).orElse("".equals(configured(name)));
+            return "".equals(System.getProperty(PREFIX + name))
+                || get(name).map(value -> !value.matches("(?i)0|f|false|no|off")).orElse("".equals(configured(name)));
         }
 
-        private String configured(String name) { return configuration.apply("zoobreak." + name).map(String::trim).orElse(null); }
+        private String configured(String name) { return configuration.apply(PREFIX + name).map(String::trim).orElse(null); }
     }
 
     /** The name of a test, and its folders. */

@@ -65,15 +65,15 @@ def test_only_what_the_user_has_set_is_passed_on(project, flags_of):
     usual = flags_of("")
     assert {"--framework=pytest", "--test-name=test_a.py::test_it"} <= usual
     assert flags_of("", fixtures="zoobreak_client") - usual == {"--finish=false"}
-    assert flags_of("min_session='2s', max_session='9s'") - usual == {"--min-session=2s", "--max-session=9s"}
-    assert flags_of("thorough=True, longest_outage='30s'") - usual == {"--with=thorough", "--longest-outage=30s"}
-    assert flags_of("", "--zoobreak-thorough") - usual == {"--with=thorough"}
+    assert flags_of("min_session='2s', max_session='9s'") - usual == {"--set=min-session=2s", "--set=max-session=9s"}
+    assert flags_of("thorough=True, longest_outage='30s'") - usual == {"--with=thorough", "--set=longest-outage=30s"}
+    assert flags_of("", "--zoobreak-thorough") - usual == {"--set=thorough=True"}
     project.write("db.yaml", "")
-    assert flags_of("packages=['a', 'b'], servers='db.yaml'") - usual == {"--packages=a,b", "--servers=db.yaml"}
+    assert flags_of("packages=['a', 'b'], servers='db.yaml'") - usual == {"--set=packages=a", "--set=packages=b", "--servers=db.yaml"}
 
 
 @pytest.mark.parametrize("source, says", [
-    ("@pytest.mark.zoobreak(seed=1)\ndef test_it(): pass", "has no argument 'seed'"),
+    ("@pytest.mark.zoobreak(seed=1)\ndef test_it(): pass", "has no argument 'seed'; did you mean seeds?"),
     ("@pytest.mark.zoobreak(finish=True)\ndef test_it(zoobreak_client): pass", "cannot have finish=True"),
     ("def test_it(zoobreak_client): pass", "exists only in a test that is marked"),
 ])

@@ -9,6 +9,7 @@ A marker that names a scenario file has no such clients: the file says what runs
 from __future__ import annotations
 
 import dataclasses
+import difflib
 import os
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -17,7 +18,7 @@ from pathlib import Path
 
 import pytest
 
-from . import _arguments
+from . import _arguments, _settings
 from ._client import Client
 from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
 from ._display import PROGRESS, RESULT, Display, failure_of, show_doubts, show_progress
@@ -36,28 +37,19 @@ PLUGIN_VARIABLES = ("PYTEST_PLUGINS", "PYTEST_DISABLE_PLUGIN_AUTOLOAD")
 
 @dataclasses.dataclass(frozen=True)
 class Options:
-    """The arguments of the marker."""
+    """The arguments of the marker that the plugin itself needs, and the settings that it only passes on."""
 
-    seeds: int | str = 20
     clients: int = 1
     faults: str | Sequence[str] = ()
     writes: str | Sequence[str] = ()
     env: Mapping[str, str | None] = dataclasses.field(default_factory=dict)
     finish: bool | None = None  # by default it is true, unless the test has the fixture
-    apache: bool = False
-    shrink: int | None = None
     scenario: str | os.PathLike[str] | None = None
-    accept: str | Sequence[str] | Mapping[str, str] = ()  # patterns, with their reasons if it is a mapping
-    expect: str | None = None
-    min_session: str | None = None  # times are such as "30s"
-    max_session: str | None = None
-    longest_outage: str | None = None
     thorough: bool = False
-    packages: str | Sequence[str] = ()  # installed ones that are under test
     servers: str | os.PathLike[str] | None = None  # a scenario file, whose servers run beside the clients
-    ensemble: bool = True  # false for an existing test, which starts what it needs
+    ensemble: bool | int = True  # its size, or false for an existing test, which starts what it needs
     threads: bool | None = None  # by default they are slow only in such a test
-    time_limit: str | None = None
+    settings: Mapping[str, object] = dataclasses.field(default_factory=dict)
 
     def values(self) -> dict[str, str]:
         """Returns the variables that the marker sets, and does not only pass on."""
@@ -65,18 +57,18 @@ class Options:
 
     def program_flags(self) -> list[str]:
         variables = [name if value is None else f"{name}={value}" for name, value in dict(self.env).items()]
-        flags = [f"--clients={self.clients}", *repeated("--with", self.faults), *repeated("--writes", self.writes)]
+        flags = [f"--clients={self.clients}", *repeated("--writes", self.writes)]
         return flags + repeated("--env", variables) + ["--no-ensemble"] * (not self.ensemble)
 
     def hunt_flags(self) -> list[str]:
-        flags = repeated("--accept", self.accept) + repeated("--expect", self.expect or ()) + ["--apache"] * self.apache
-        flags += ["--with=threads"] * bool(not self.ensemble if self.threads is None else self.threads)
-        valued = {
-            "shrink": self.shrink, "min-session": self.min_session, "max-session": self.max_session, "longest-outage": self.longest_outage,
-            "packages": (self.packages if isinstance(self.packages, str) else ",".join(self.packages)) or None,
-            "time-limit": self.time_limit,
-        }
-        return flags + [f"--{name}={value}" for name, value in valued.items() if value is not None]
+        threads = not self.ensemble if self.threads is None else self.threads
+        flags = repeated("--with", self.faults) + ["--with=threads"] * bool(threads) + ["--with=thorough"] * bool(self.thorough)
+        size = None if self.ensemble is True else self.ensemble or None
+        return flags + _settings.as_flags({"ensemble": size, **self.settings})
+
+
+OWN_KEYWORDS = [f.name for f in dataclasses.fields(Options) if f.name != "settings"]
+KEYWORDS = list(dict.fromkeys([*OWN_KEYWORDS, *_settings.KEYWORDS]))
 
 
 def repeated(flag: str, values: str | Iterable[str]) -> list[str]:
@@ -88,13 +80,8 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     if "ZOOBREAK_INSTANCE" in os.environ:  # this hook is the first, and pytest has not begun to capture
         keep_descriptors()
     group = parser.getgroup("zoobreak")
-    group.addoption("--zoobreak-seeds", metavar="N|FIRST..LAST", help="the seeds of every marked test; 0 runs only the saved plans")
-    group.addoption("--zoobreak-for", metavar="TIME", help="run new seeds for that long in each test, such as 20m")
-    group.addoption("--zoobreak-workers", metavar="N", help="how many runs of a test happen at once")
+    _settings.add_options(group)
     group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
-    group.addoption("--zoobreak-no-faults", action="store_true", help="inject no faults and run no saved plan, to try the test itself")
-    group.addoption("--zoobreak-keep-going", action="store_true", help="go on after the first finding, and report each distinct one")
-    group.addoption("--zoobreak-thorough", action="store_true", help="hunt every marked test as with thorough=True")
     group.addoption("--zoobreak-real", action="store_true", help="replay saved plans on ordinary processes, without isolation; no seeds")
     group.addoption("--zoobreak-runs", metavar="N", help="with --zoobreak-real: how often each plan runs")
     group.addoption("--zoobreak-debug", metavar="CLIENT[:PORT]", help="with --zoobreak-real: this client waits for a debugger")
@@ -112,7 +99,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    names = ", ".join(f.name for f in dataclasses.fields(Options))
+    names = ", ".join(KEYWORDS)
     config.addinivalue_line("markers", f"zoobreak({names}): run the test under zoobreak, with its saved plans and then with seeds")
     config.stash[COLLECTED] = list[pytest.Item]()
     if config.getoption(INNER):
@@ -200,21 +187,28 @@ def run(item: pytest.Item) -> None:
 
 def options_of(item: pytest.Item) -> Options:
     """Merges the markers of the module, the class and the test. The closest one wins."""
-    options, names = Options(), [f.name for f in dataclasses.fields(Options)]
+    options = Options()
     for node in item.listchain():
         for marker in node.own_markers:
             if marker.name != "zoobreak":
                 continue
-            for wrong in [*marker.args, *(name for name in marker.kwargs if name not in names)]:
-                raise SetupError(f"the marker zoobreak has no argument {wrong!r}; its keywords are {', '.join(names)}")
-            options = dataclasses.replace(options, **marker.kwargs)
+            for wrong in [*marker.args, *(name for name in marker.kwargs if name not in KEYWORDS)]:
+                raise SetupError(f"the marker zoobreak has no argument {wrong!r}; {keywords_near(wrong)}")
+            own = {name: value for name, value in marker.kwargs.items() if name in OWN_KEYWORDS}
+            settings = {_settings.KEYWORDS[name]: value for name, value in marker.kwargs.items() if name not in own}
+            options = dataclasses.replace(options, **own, settings={**options.settings, **settings})
     return options
+
+
+def keywords_near(wrong: object) -> str:
+    near = difflib.get_close_matches(str(wrong), KEYWORDS, n=1, cutoff=0.75)
+    return f"did you mean {near[0]}?" if near else "its keywords are " + ", ".join(KEYWORDS)
 
 
 def hunt_item(item: pytest.Item, options: Options) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
-    plans, seeds = plans_of(item), config.getoption("--zoobreak-seeds") or options.seeds
+    plans = plans_of(item)
     module = re.sub(r"^(\.\./)+", "", os.path.splitext(os.path.relpath(item.path, cwd))[0])
     (cwd / "zoobreak-out").mkdir(exist_ok=True)  # Python lists the directory, so it must not change between two runs
     flags = [
@@ -223,11 +217,12 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
         "--replay-command=" + replay_command(item),
         "--test-name=" + name_of(item),
         "--framework=pytest",
-        *(repeated("--for", config.getoption("--zoobreak-for") or ()) or [f"--seeds={seeds}"]),
         *(f"--{name}={value}" for name in ("plan", "runs", "debug") if (value := config.getoption(f"--zoobreak-{name}"))),
-        *(f"--{name}" for name in ("no-faults", "keep-going", "real") if config.getoption(f"--zoobreak-{name}")),
-        *["--with=thorough"] * bool(options.thorough or config.getoption("--zoobreak-thorough")),
-        *repeated("--workers", config.getoption("--zoobreak-workers") or ["1"] * ("PYTEST_XDIST_WORKER" in os.environ)),
+        *["--real"] * bool(config.getoption("--zoobreak-real")),
+        *_settings.of_command_line(config),
+        "--settings-from=test",
+        *["--workers=1"] * ("PYTEST_XDIST_WORKER" in os.environ),
+        *["--verbose"] * (config.getoption("verbose", 0) > 0),
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
     ]
@@ -262,13 +257,15 @@ def checker_of(item: pytest.Item, options: Options) -> list[str]:
 
 
 def scenario_of(item: pytest.Item, options: Options) -> Path:
-    for name in "clients", "faults", "writes", "finish", "servers", "ensemble":
+    for name in "clients", "writes", "finish", "servers", *["ensemble"] * (not options.ensemble):
         if getattr(options, name) != getattr(Options(), name) and (name, options.finish) != ("finish", True):
             raise SetupError(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
     return scenario_file(item, str(options.scenario))
 
 
 def scenario_file(item: pytest.Item, path: str | os.PathLike[str]) -> Path:
+    if isinstance(path, int):
+        raise SetupError(f"servers names a scenario file; for the size of ZooKeeper write ensemble={path}")
     file = item.path.parent / path
     if not file.is_file():
         raise SetupError(f"the scenario file {file} does not exist; the marker's path is relative to the test's file")

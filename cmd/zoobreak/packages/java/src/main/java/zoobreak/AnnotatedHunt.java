@@ -91,6 +91,8 @@ final class AnnotatedHunt {
         hunt.set("min-session", options.minSession());
         hunt.set("max-session", options.maxSession());
         hunt.set("packages", String.join(",", options.packages()));
+        addIf(hunt, options.strict(), "--strict");
+        hunt.settings(options.settings());
         if (!options.servers().isEmpty()) {
             hunt.set("servers", scenarioFile(options.servers()));
             hunt.shareClassPath();

@@ -10,6 +10,9 @@ import org.junit.platform.engine.ConfigurationParameters;
 
 /** JUnit's configuration parameters. A build can give them in ways that no other JVM sees. */
 final class Configuration {
+    /** The keys of zoobreak's own options. */
+    static final Set<String> OPTIONS = new ConcurrentSkipListSet<>();
+
     /** JUnit can list its keys since 5.9. These matter most before that. */
     private static final Set<String> KEYS = new ConcurrentSkipListSet<>(Arrays.asList(
         "junit.jupiter.extensions.autodetection.enabled", "junit.jupiter.extensions.autodetection.include",
@@ -25,6 +28,9 @@ final class Configuration {
         try {
             for (Object key : (Set<?>) ConfigurationParameters.class.getMethod("keySet").invoke(parameters)) {
                 String name = key.toString();
+                if (name.startsWith(Options.PREFIX)) {
+                    OPTIONS.add(name);
+                }
                 if (!OF_THE_BUILD.matcher(name).matches() && !Objects.equals(System.getProperty(name), parameters.get(name).orElse(null))) {
                     KEYS.add(name);
                 }

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the arguments and variables of one test's {@code zoobreak hunt}, and runs it. */
 final class HuntCommand {
+    static final int DEFAULT_SEEDS = 20;
+
     final Map<String, String> environment = new TreeMap<>(System.getenv());
 
     private final Options options;
@@ -24,7 +25,7 @@ final class HuntCommand {
     private final List<String> searchFlags = new ArrayList<>();
     private final Map<String, String> settings = new TreeMap<>();
     private TestName name;
-    private int seeds = 20;
+    private String seeds;
 
     HuntCommand(TestName name, Options options) {
         this.name = name;
@@ -34,7 +35,11 @@ final class HuntCommand {
     /** Appends words to the program's command. */
     void runs(List<String> words) { program.addAll(words); }
 
-    void seeds(int count) { seeds = count; }
+    /** The default is left to zoobreak, because a scenario file may have its own. */
+    void seeds(int count) { seeds = count == DEFAULT_SEEDS ? null : "--set=seeds=" + count; }
+
+    /** Adds settings that zoobreak checks, each as NAME=VALUE. */
+    void settings(String... entries) { Stream.of(entries).forEach(entry -> flags.add("--set=" + entry)); }
 
     /** Sets a flag that has one value. An empty one leaves zoobreak's default. */
     void set(String flag, String value) { settings.compute(flag, (same, former) -> value.isEmpty() ? null : value); }
@@ -79,15 +84,7 @@ final class HuntCommand {
             Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
             command.add("--plans=" + former);
         }
-        settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
-        command.addAll(flags);
-        command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElseGet(this::search));
-        (options.isOn("real") ? Stream.of("runs", "debug") : Stream.of("shrink", "workers"))
-            .forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
-        Stream.of("no-faults", "keep-going", "real").filter(options::isOn).forEach(option -> command.add("--" + option));
-        if (options.isOn("thorough")) {
-            command.add("--with=thorough");
-        }
+        addSettings(command, plan);
         command.add("--");
         command.addAll(program);
         Result result = Command.run(command, environment, name.toString());
@@ -116,9 +113,17 @@ final class HuntCommand {
             : command.replace("-Dzoobreak.plan=", "-Dzoobreak.real -Dzoobreak.plan=").replace("ZOOBREAK_PLAN=", "ZOOBREAK_REAL=1 ZOOBREAK_PLAN=");
     }
 
-    private List<String> search() {
-        String extent = options.get("for").map(time -> "--for=" + time).orElse("--seeds=" + options.get("seeds").orElse(Integer.toString(seeds)));
-        return Stream.concat(Stream.of(extent), searchFlags.stream()).collect(Collectors.toList());
+    private void addSettings(List<String> command, Optional<String> plan) {
+        command.add("--settings-from=test");
+        settings.forEach((flag, value) -> command.add("--" + flag + "=" + value));
+        command.addAll(flags);
+        Optional.ofNullable(seeds).ifPresent(command::add);
+        command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElse(searchFlags));
+        command.addAll(options.forwarded());
+        if (options.isOn("real")) {
+            command.add("--real");
+            Stream.of("runs", "debug").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
+        }
     }
 
     /** A plan's path may begin in the working directory, in the module, or where the build was started. */

@@ -62,7 +62,7 @@ final class HuntedCase {
 
     /** Takes the variables of an annotation. */
     HuntCommand command(String[] env) {
-        HuntCommand hunt = new HuntCommand(name(), new Options(context::getConfigurationParameter));
+        HuntCommand hunt = new HuntCommand(name(), new Options(context::getConfigurationParameter, Configuration.OPTIONS));
         Stream.of(env).map(variable -> variable.split("=", 2)).filter(parts -> parts.length == 2)
             .forEach(parts -> hunt.environment.put(parts[0], parts[1]));
         return hunt;

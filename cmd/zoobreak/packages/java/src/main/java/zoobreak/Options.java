@@ -3,20 +3,39 @@ package zoobreak;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The options zoobreak.NAME of a build: a system property, else a variable such as ZOOBREAK_NAME, else JUnit's configuration. */
 final class Options {
-    private final Function<String, Optional<String>> configuration;
+    static final String PREFIX = "zoobreak.";
 
-    Options(Function<String, Optional<String>> configuration) { this.configuration = configuration; }
+    private final Function<String, Optional<String>> configuration;
+    private final Set<String> keys = new TreeSet<>();
+
+    /** Before 5.9, JUnit lists no keys. Those of its file are known then, and the options of earlier releases. */
+    Options(Function<String, Optional<String>> configuration, Collection<String> knownKeys) {
+        this.configuration = configuration;
+        keys.addAll(knownKeys);
+        keys.addAll(file().stringPropertyNames());
+        Stream.of("seeds", "shrink", "workers").forEach(name -> keys.add(PREFIX + name));
+    }
 
     /** Reads JUnit's file of configuration, for a hunt that JUnit does not know of. */
     static Options ofClassPath() {
+        Properties file = file();
+        return new Options(key -> Optional.ofNullable(file.getProperty(key)), file.stringPropertyNames());
+    }
+
+    private static Properties file() {
         Properties file = new Properties();
         ClassLoader loader = Optional.ofNullable(Thread.currentThread().getContextClassLoader()).orElseGet(ClassLoader::getSystemClassLoader);
         try (InputStream content = loader.getResourceAsStream("junit-platform.properties")) {
@@ -26,20 +45,43 @@ final class Options {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Options(key -> Optional.ofNullable(file.getProperty(key)));
+        return file;
+    }
+
+    /** Returns the flags that pass on the settings of the build. zoobreak checks them, and reads the variables itself. */
+    List<String> forwarded() {
+        List<String> flags = new ArrayList<>();
+        flags.add("--settings-from=configuration");
+        settingsAmong(keys).filter(name -> configured(name) != null && !isProperty(name))
+            .forEach(name -> flags.add("--set=" + name + "=" + configured(name)));
+        flags.add("--settings-from=option");
+        settingsAmong(System.getProperties().stringPropertyNames())
+            .forEach(name -> flags.add("--set=" + name + "=" + System.getProperty(PREFIX + name)));
+        // Builds rely on these two rules: a time beats seeds from any source, and most words turn these switches on.
+        get("for").ifPresent(time -> flags.add("--set=for=" + time));
+        Stream.of("no-faults", "keep-going", "thorough").filter(this::isOn).forEach(name -> flags.add("--set=" + name));
+        return flags;
+    }
+
+    /** JUnit's configuration falls back on system properties. */
+    private boolean isProperty(String name) { return configured(name).equals(System.getProperty(PREFIX + name)); }
+
+    private static Stream<String> settingsAmong(Set<String> keys) {
+        return keys.stream().filter(key -> key.startsWith(PREFIX)).map(key -> key.substring(PREFIX.length()))
+            .filter(name -> !name.matches("binary|plan|real|runs|debug")).sorted();
     }
 
     Optional<String> get(String name) {
         String variable = "ZOOBREAK_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-        return Stream.of(System.getProperty("zoobreak." + name), System.getenv(variable), configured(name))
+        return Stream.of(System.getProperty(PREFIX + name), System.getenv(variable), configured(name))
             .filter(value -> value != null && !value.isEmpty()).findFirst();
     }
 
     /** An option without a value is on, as in -Dzoobreak.no-faults. */
     boolean isOn(String name) {
-        return "".equals(System.getProperty("zoobreak." + name))
-            || get(name).map(value -> !value.matches("(?i)0|f|false")).orElse("".equals(configured(name)));
+        return "".equals(System.getProperty(PREFIX + name))
+            || get(name).map(value -> !value.matches("(?i)0|f|false|no|off")).orElse("".equals(configured(name)));
     }
 
-    private String configured(String name) { return configuration.apply("zoobreak." + name).map(String::trim).orElse(null); }
+    private String configured(String name) { return configuration.apply(PREFIX + name).map(String::trim).orElse(null); }
 }

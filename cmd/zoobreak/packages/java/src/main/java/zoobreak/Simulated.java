@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SimulatedExtension.class)
 public @interface Simulated {
     /** How many seeds run. The option zoobreak.seeds overrides it. */
-    int seeds() default 20;
+    int seeds() default HuntCommand.DEFAULT_SEEDS;
 
     /** The virtual time that one test may take, such as "10m". The default is five minutes. */
     String timeLimit() default "";
@@ -34,6 +34,12 @@ public @interface Simulated {
 
     /** Variables of the test: NAME=VALUE, or NAME to pass on the build's. */
     String[] env() default {};
+
+    /** Fails on each warning that may be a bug. The option zoobreak.strict does so for every test. */
+    boolean strict() default false;
+
+    /** Any of the settings that {@code zoobreak list settings} names, such as "shrink=0". Options and variables override them. */
+    String[] settings() default {};
 
     /** Further flags of {@code zoobreak hunt}. */
     String[] flags() default {};

@@ -123,6 +123,8 @@ final class SimulatedExtension implements InvocationInterceptor, BeforeEachCallb
         hunt.seeds(options.seeds());
         hunt.flags("--no-ensemble");
         hunt.set("with", options.threads() ? "threads" : "");
+        hunt.set("strict", options.strict() ? "true" : "");
+        hunt.settings(options.settings());
         hunt.set("time-limit", options.timeLimit());
         hunt.set("packages", String.join(",", options.packages()));
         if (HuntExtension.hasCases(context.getRequiredTestMethod())) {

@@ -90,6 +90,9 @@ public final class Zoobreak {
         /** Runs the program as the clients of a scenario file's servers too. */
         public Hunt servers(Path scenario) { command.set("servers", scenario.toString()); return this; }
 
+        /** Gives a value to any of the settings that {@code zoobreak list settings} names, as in set("duration", "60s"). */
+        public Hunt set(String name, String value) { command.settings(name + "=" + value); return this; }
+
         /** Adds flags that go with a program, such as "--with", "pauses". */
         public Hunt flags(String... words) { command.flags(words); return this; }
 

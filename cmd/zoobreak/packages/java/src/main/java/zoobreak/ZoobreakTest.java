@@ -25,7 +25,7 @@ public @interface ZoobreakTest {
     int clients() default HuntExtension.DEFAULT_CLIENTS;
 
     /** How many seeds run. The option zoobreak.seeds overrides it. */
-    int seeds() default 20;
+    int seeds() default HuntCommand.DEFAULT_SEEDS;
 
     /** Clients are also paused, as by a long garbage collection. */
     boolean pauses() default false;
@@ -74,6 +74,12 @@ public @interface ZoobreakTest {
 
     /** Variables of the clients: NAME=VALUE, or NAME to pass on the build's. */
     String[] env() default {};
+
+    /** Fails on each warning that may be a bug. The option zoobreak.strict does so for every test. */
+    boolean strict() default false;
+
+    /** Any of the settings that {@code zoobreak list settings} names, such as "duration=60s". Options and variables override them. */
+    String[] settings() default {};
 
     /** Further flags of {@code zoobreak hunt}. */
     String[] flags() default {};

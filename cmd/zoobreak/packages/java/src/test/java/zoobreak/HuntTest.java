@@ -48,7 +48,7 @@ class HuntTest {
     void optionsBecomeFlagsAndNothingRunsOutside() throws IOException {
         assertEquals(1, run(Samples.Options.class).getTestsSucceededCount());
         List<String> flags = flags("--");
-        assertTrue(flags.containsAll(Arrays.asList("--clients=2", "--seeds=7", "--with=kills", "--with=data-loss", "--env=MODE",
+        assertTrue(flags.containsAll(Arrays.asList("--clients=2", "--set=seeds=7", "--with=kills", "--with=data-loss", "--env=MODE",
             "--accept=HERD", "--accept=ME-effect", "--expect=always: x", "--with=threads",
             "--plans=zoobreak-plans/example.Samples.Options/hunts")), flags.toString());
         assertFalse(flags.toString().contains("secret"));
@@ -84,7 +84,7 @@ class HuntTest {
         run(Samples.Options.class);
         System.setProperty("zoobreak.plan", "p.json");
         run(Samples.Options.class);
-        assertEquals(Collections.singletonList("--seeds=5..9"), flags("--seeds"));
+        assertTrue(flags("--set").indexOf("--set=seeds=5..9") > flags("--set").indexOf("--settings-from=option"));
         assertEquals(Collections.singletonList("--plan=p.json"), flags("--plan="));
     }
 
@@ -157,7 +157,7 @@ class HuntTest {
         System.setProperty("zoobreak.workers", "1");
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Samples.Options.class))
             .configurationParameter("zoobreak.seeds", "4").configurationParameter("zoobreak.no-faults", "").build());
-        assertTrue(flags("--").containsAll(Arrays.asList("--seeds=4", "--no-faults", "--workers=1")), flags("--").toString());
+        assertTrue(flags("--").containsAll(Arrays.asList("--set=seeds=4", "--set=no-faults", "--set=workers=1")), flags("--").toString());
     }
 
     @Test

@@ -1,0 +1,108 @@
+package main
+
+import (
+	"cmp"
+	"os"
+	"runtime"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/search"
+)
+
+// takeSettings decides those of the hunt as a whole. A scenario file has a say only if it is hunted alone.
+func (f *huntFlags) takeSettings(c *cobra.Command, hunted []*scenarios.Scenario) (err error) {
+	if len(hunted) == 1 {
+		f.set = settingsOf(hunted[0])
+	} else if f.set, err = invoked.anyTest(); err != nil {
+		return err
+	}
+	for _, s := range hunted {
+		for _, e := range settingsOf(s).Changes(settings.Hunt, settings.File) {
+			if e.Source == settings.File && len(hunted) > 1 {
+				warnOfSettings(e.Ignored("the file of " + s.Name + " is hunted together with others"))
+			}
+		}
+	}
+	if e := f.set.Origin("strategy"); e.Source.IsShared() {
+		if err := f.admitStrategy(hunted); err != nil {
+			warnOfSettings(e.Ignored(err.Error()))
+			f.set.Strategy = ""
+		}
+	}
+	if f.all {
+		f.defaultsOfAll(c)
+	}
+	if f.set.Strategy == search.Swarm {
+		f.set.Strategy = ""
+	}
+	f.set.Workers = cmp.Or(f.set.Workers, runtime.NumCPU())
+	return f.admitStrategy(hunted)
+}
+
+func (f *huntFlags) admitStrategy(hunted []*scenarios.Scenario) error {
+	name := f.set.Strategy
+	switch seeds, _ := scenarios.ParseSeeds(f.set.Seeds); { // the error is reported later
+	case name == "" || name == search.Swarm:
+		return nil
+	case hunted[0].Test != nil:
+		return usage("--strategy %s: only the test %s knows its faults; run it with -zoobreak.strategy", name, hunted[0].Name)
+	case seeds.Only != nil:
+		return usage("--strategy %s: there is only one seed, %v, and nothing to choose", name, *seeds.Only)
+	}
+	if _, err := search.New(name, hunted, 1); err != nil {
+		return usage("--strategy: %v", err)
+	}
+	return nil
+}
+
+// seeds returns those of a hunt that is not limited by time.
+func (f *huntFlags) seeds() (scenarios.Seeds, error) {
+	usual := defaultSeeds
+	if len(f.test.folders) > 0 {
+		usual = testSeeds
+	}
+	seeds, err := scenarios.ParseSeeds(cmp.Or(f.set.Seeds, usual))
+	if err != nil {
+		return seeds, usage("%s %v", f.set.Origin("seeds").Spelling, err)
+	}
+	return seeds, nil
+}
+
+func (f *huntFlags) shrinkRuns() int {
+	if f.set.Shrink == nil {
+		return shrinkRuns
+	}
+	return *f.set.Shrink
+}
+
+// withVariables makes a test's own command independent of the variables and options of the build that prints it.
+func withVariables(command string, x settings.Resolved) string {
+	if command == "" {
+		return ""
+	}
+	rest := strings.TrimPrefix(command, "export ")
+	command = strings.TrimSuffix(command, rest)
+	for _, e := range x.ForReplay() {
+		command += settings.VariableOf(e.Name) + "=" + cmdline.Quote(e.Value) + " "
+	}
+	return command + rest
+}
+
+// noteVariables names those that change the hunt, since its command line does not show them.
+func (f *huntFlags) noteVariables(c *cobra.Command) {
+	var all []string
+	for _, e := range f.set.Changes(settings.Runs|settings.Hunt, settings.Variable) {
+		if e.Source == settings.Variable {
+			all = append(all, e.Spelling+"="+os.Getenv(e.Spelling))
+		}
+	}
+	if len(all) > 0 && !asJSON(c) {
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: with %s\n", strings.Join(all, " "))
+	}
+}

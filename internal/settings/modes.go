@@ -1,0 +1,87 @@
+package settings
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// The modes, which are the values of Settings.With.
+const (
+	Thorough       = "thorough"
+	Threads        = "threads"
+	Pauses         = "pauses"
+	Kills          = "kills"
+	Clocks         = "clocks"
+	Slowness       = "slowness"
+	Moves          = "moves"
+	DataLoss       = "data-loss"
+	ServerClocks   = "server-clocks"
+	StartupCrashes = "startup-crashes"
+	DiskDamage     = "disk-damage"
+	DiskErrors     = "disk-errors"
+)
+
+// Mode is a group of faults that are drawn only on request.
+type Mode struct {
+	Name  string
+	Needs Needs
+	Kinds []fault.Kind // that it adds to the scenario's
+}
+
+const ofClients = Programs | Servers | ControlledClients
+
+// Modes are in the order in which they are applied, on which plans depend.
+var Modes = []Mode{
+	{Name: Thorough, Needs: Programs},
+	{Name: Threads, Needs: Programs},
+	{Name: Pauses, Needs: ofClients},
+	{Name: Kills, Needs: ofClients},
+	{Name: Clocks, Needs: ofClients},
+	{Name: Slowness, Needs: ofClients},
+	{Name: Moves, Needs: Programs | Servers | OnlyZooKeeper},
+	{Name: DataLoss, Needs: Programs | Servers | OnlyZooKeeper},
+	{Name: ServerClocks, Needs: Programs | OwnServers | ControlledServers, Kinds: defaults.ClockKinds},
+	{Name: StartupCrashes, Needs: Programs | OwnServers | Probe},
+	{Name: DiskDamage, Needs: Programs | OwnServers, Kinds: defaults.DamageKinds},
+	{Name: DiskErrors, Needs: Programs | OwnServers, Kinds: defaults.DiskErrorKinds},
+}
+
+// ModeNames returns the names of all modes.
+func ModeNames() (all []string) {
+	for _, m := range Modes {
+		all = append(all, m.Name)
+	}
+	return all
+}
+
+// ModeOf returns the mode with a name, or the zero value.
+func ModeOf(name string) Mode {
+	if i := slices.Index(ModeNames(), name); i >= 0 {
+		return Modes[i]
+	}
+	return Mode{}
+}
+
+// CheckMode returns an error if no mode has the name.
+func CheckMode(name string) error {
+	if ModeOf(name).Name == "" {
+		return fmt.Errorf("%q is not among %s", name, strings.Join(ModeNames(), ", "))
+	}
+	return nil
+}
+
+func needsOfMode(name string) Needs { return ModeOf(name).Needs }
+
+// Has reports whether a mode is on.
+func (s Settings) Has(mode string) bool { return slices.Contains(s.With, mode) }
+
+// AddIf turns a mode on if the condition holds.
+func (s *Settings) AddIf(condition bool, mode string) {
+	if condition {
+		add(&s.With, mode)
+	}
+}

@@ -1,0 +1,95 @@
+package settings
+
+import (
+	"slices"
+	"strings"
+)
+
+// Row describes one setting.
+type Row struct {
+	Name    string // as a flag has it
+	Short   string // its flag of one letter, if it has one
+	Help    string
+	Default string // set if it is the same for all tests
+	Affects Effects
+	Needs   Needs
+	// MoreIsHarsher says of a time or a switch that a plan which passes with some value also passes with a smaller one.
+	MoreIsHarsher bool
+	// NotInFiles is the reason why a scenario file cannot have the setting.
+	NotInFiles string
+
+	field     func(*Settings) value
+	needsOf   func(text string) Needs // what one value needs beyond Needs
+	forgiving bool                    // an invalid variable only gets a warning
+}
+
+// Effects say what depends on a setting.
+type Effects uint
+
+// The effects.
+const (
+	Draws   Effects = 1 << iota // the plans of seeds
+	Verdict                     // the verdict of a given plan, so findings store the setting
+	Reports                     // what a run records for its report
+	Hunt                        // only which runs are made, and what is made of their results
+	Shape                       // the front end builds the scenario from it; it comes with another effect
+
+	// Runs selects what workers, printed commands, and the keys of resumes and shards must have.
+	Runs = Draws | Verdict | Reports
+)
+
+// Find returns the row with a name.
+func Find(name string) (Row, bool) {
+	i := slices.IndexFunc(Rows, func(r Row) bool { return r.Name == name })
+	if i < 0 {
+		return Row{}, false
+	}
+	return Rows[i], true
+}
+
+// Key returns the setting's name in a scenario file and in pytest's marker.
+func (r Row) Key() string { return strings.ReplaceAll(r.Name, "-", "_") }
+
+// Form names what a value is, such as "time". It is empty for a switch.
+func (r Row) Form() string { return r.field(new(Settings)).form() }
+
+// IsSwitch reports whether the name alone turns the setting on.
+func (r Row) IsSwitch() bool { return r.Form() == "" }
+
+// IsList reports whether values add up, instead of replacing each other.
+func (r Row) IsList() bool {
+	_, isList := r.field(new(Settings)).(list)
+	return isList
+}
+
+// Usage returns the help with the default.
+func (r Row) Usage() string {
+	if r.Default == "" {
+		return r.Help
+	}
+	return r.Help + " (" + r.Default + ")"
+}
+
+// Text returns the setting's value, or "" if it has none.
+func (r Row) Text(s Settings) string { return r.field(&s).String() }
+
+// Texts returns the settings that have a value, by name.
+func (s Settings) Texts() map[string]string {
+	all := map[string]string{}
+	for _, r := range Rows {
+		if text := r.Text(s); text != "" {
+			all[r.Name] = text
+		}
+	}
+	return all
+}
+
+// Key returns a text that differs if a setting differs on which runs depend.
+func (s Settings) Key() (key string) {
+	for _, r := range Rows {
+		if text := r.Text(s); text != "" && r.Affects&Runs != 0 {
+			key += r.Name + "=" + text + "\n"
+		}
+	}
+	return key
+}

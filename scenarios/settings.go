@@ -1,0 +1,111 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// Apply changes a scenario as its settings say. It may be called again with more of them. It leaves out those that affect
+// only the hunt, and those of the shape, from which the front end has built the scenario.
+func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
+	own := private.Of(s)
+	before := own.Settings
+	own.Settings = x
+	for _, mode := range settings.Modes {
+		if x.Has(mode.Name) && !before.Has(mode.Name) {
+			s.addMode(mode)
+		}
+	}
+	for _, kind := range x.Without {
+		s.Without(fault.Kind(kind))
+	}
+	own.Strict, own.Limits.LongestOutage = x.Strict, clock.Span(x.LongestOutage)
+	s.Date, s.AllChecks, s.GuestChecks.Strict = x.Date, x.AllChecks, x.KnownDefects || x.Expect != ""
+	if x.Expect != "" {
+		own.Expected = verdict.Pattern(x.Expect).Selects
+	}
+	if s.System != nil {
+		system := *s.System // several tests may share the original
+		system.Packages, system.TimeLimit, system.StartupCrashes = x.Packages, x.TimeLimit, x.Has(settings.StartupCrashes)
+		s.System = &system
+	}
+	if x.NoFaults {
+		m.RemoveFaults(s)
+	}
+	if err := m.LimitSessions(s, x.MinSession, x.MaxSession); err != nil {
+		return fmt.Errorf("min-session and max-session: %w", err)
+	}
+	return nil
+}
+
+func (s *Scenario) addMode(mode settings.Mode) {
+	s.Faults.Kinds = append(slices.Clip(s.Faults.Kinds), mode.Kinds...)
+	switch mode.Name {
+	case settings.Thorough:
+		private.Of(s).Thorough = true
+	case settings.Threads:
+		private.Of(s).Threads = true
+	case settings.Pauses:
+		s.AddStory(patterns.Pauses(s.Faults))
+	case settings.Kills:
+		s.KillGuests()
+	case settings.Clocks:
+		s.SkewGuests()
+	case settings.Slowness:
+		s.SlowGuests()
+	case settings.Moves:
+		s.MoveServers()
+	case settings.DataLoss:
+		s.LoseData()
+	case settings.DiskDamage:
+		service := *s.Service
+		service.Survives = fault.AnyMinority
+		s.Service = &service
+	}
+}
+
+// Begin gives a new scenario the settings from which it was built. The limits of sessions, which alone can fail, wait for Apply.
+func (m moduleMethods) Begin(s *Scenario, built settings.Settings) {
+	built.MinSession, built.MaxSession = 0, 0
+	_ = m.Apply(s, settings.Resolved{Settings: built})
+}
+
+// Asked returns the settings of a scenario, with those that Go code has since written to its fields.
+func (m moduleMethods) Asked(s *Scenario) settings.Settings {
+	asked := m.Settings.Settings
+	asked.Date, asked.AllChecks = s.Date, s.AllChecks
+	asked.Strict, asked.LongestOutage = m.Strict, time.Duration(m.Limits.LongestOutage)
+	asked.KnownDefects = asked.KnownDefects || s.GuestChecks.Strict && asked.Expect == ""
+	return asked
+}
+
+// Facts returns the needs of settings that the scenario meets.
+func (moduleMethods) Facts(s *Scenario) settings.Needs {
+	kind := s.systemKind()
+	return settings.Servers.If(s.Servers > 0) |
+		settings.ZooKeeper.If(s.hasZooKeeper()) |
+		settings.OnlyZooKeeper.If(s.hasZooKeeper() && !kind.guestServers) |
+		settings.Replaceable.If(kind.apache != nil || s.System.Ensemble() > 0 || s.fitsApache() == nil) |
+		settings.OwnServers.If(kind.guestServers) |
+		settings.Probe.If(s.System != nil && s.service().ProbeCommand != nil) |
+		settings.RealProcesses.If(s.System != nil) |
+		settings.Finishing.If(s.System != nil && len(s.finishingRoles()) > 0) |
+		settings.ControlledClients.If(s.Clients > 0 && kind.clients.Controlled()) |
+		settings.ControlledServers.If(kind.servers.Controlled())
+}
+
+// StoredSettings returns the value of outcome.Outcome.Settings. It is nil for a built-in scenario as it is.
+func (m moduleMethods) StoredSettings() map[string]string {
+	if stored := m.Settings.Stored(); len(stored) > 0 || m.Settings.Facts&settings.OwnTest != 0 {
+		return stored
+	}
+	return nil
+}
