@@ -111,7 +111,7 @@ func (p *Planner) Learn(t Try, o patterns.Observation) {
 	switch {
 	case t.Purpose == Observe:
 		p.observed[t.Run] = o
-		if o.Failed && t.Seed == p.seed { // no other run may show that finding, so the root's first seed repeats this one
+		if o.Failed { // no other run may show that finding, and the hunt may have no other seed of this root
 			t.Purpose = Search
 			p.queue = append(p.queue, t)
 		}
