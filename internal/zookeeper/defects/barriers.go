@@ -80,8 +80,21 @@ func enterMissesReady(s *symptom) *history.Op {
 		return nil
 	}
 	return s.stuckParty(curatorParty, func(watch *history.Op) bool {
-		return isReadyNode(watch.Path) && s.reconnectsAfter(watch) && !s.movesOn(watch) && s.missesChange(watch)
+		return isReadyNode(watch.Path) && s.reconnectsAfter(watch) && !s.movesOn(watch) && (s.missesChange(watch) || s.ignoresTimeout(watch))
 	})
+}
+
+// ignoresTimeout reports whether the waiter has called enter with a timeout, and reconnected before it began to wait. The enter
+// without a timeout calls the other, and so has two frames.
+func (s *symptom) ignoresTimeout(watch *history.Op) bool {
+	enters := slices.DeleteFunc(slices.Clone(s.stack), func(f history.Site) bool {
+		return path.Base(f.File) != curatorBarrier || lastName(f.Function) != "enter"
+	})
+	count := s.lastSent(s.waiter, func(op *history.Op) bool { return held.IsListing(op) && op.Path == directoryOf(watch) })
+	if watch.Client != s.waiter || len(enters) != 1 || count == nil {
+		return false
+	}
+	return slices.ContainsFunc(s.Requests(s.waiter, watch.Call, count.Call), held.IsHandshake)
 }
 
 const curatorBarrier = "DistributedDoubleBarrier.java"

@@ -66,8 +66,12 @@ func latchReset(s *symptom) *history.Op {
 		return nil
 	}
 	// A second latch that the program starts while it leads has its create after the grant.
-	return held.Last(s.Requests(n.Client, 0, h.From), func(op *history.Op) bool {
+	resets := slices.ContainsFunc(s.Requests(n.Client, 0, h.From), func(op *history.Op) bool {
 		isOther := held.IsCreate(op) && matches(curatorLatch, op.Path) && !sharesID(curatorLatch, n.Path, op.Path)
 		return isOther && directoryOf(op) == n.Dir() && op.Return > n.Created && op.Return < deletion.Call
 	})
+	if !resets {
+		return nil
+	}
+	return deletion
 }

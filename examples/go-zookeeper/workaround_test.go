@@ -1,0 +1,41 @@
+package gozookeeper
+
+import (
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+
+	"github.com/zoobreak/zoobreak/zootest"
+)
+
+// lockOrClose reports whether it got the lock. If not, the caller must close the connection, because only the end of the session
+// removes the nodes that go-zookeeper/abandoned-node and go-zookeeper/double-create leave.
+func lockOrClose(conn *zk.Conn, lock *zk.Lock) bool {
+	timeout := time.AfterFunc(2*session, conn.Close) // Lock has no timeout, and may wait behind its own node
+	defer timeout.Stop()
+	if _, _, err := conn.Exists("/"); err != nil { // waits for a session
+		return false
+	}
+	before := conn.SessionID()
+	return lock.Lock() == nil && timeout.Stop() && conn.SessionID() == before // go-zookeeper/stale-grant
+}
+
+func TestALockWithWorkarounds(t *testing.T) {
+	zootest.Hunt(t, world(3), func(p *zootest.Process) {
+		for ; p.Running(); time.Sleep(time.Second) {
+			conn := connect(p)
+			lock := zk.NewLock(conn, "/lock", zk.WorldACL(zk.PermAll))
+			for p.Running() && lockOrClose(conn, lock) {
+				p.Acquired(0)
+				time.Sleep(200 * time.Millisecond)
+				p.Released()
+				if lock.Unlock() != nil { // go-zookeeper/unlock-stuck
+					break
+				}
+				time.Sleep(time.Second)
+			}
+			conn.Close()
+		}
+	}, zootest.Thorough(), zootest.Seeds(8), zootest.Accept("ME-belief [limitation]", "Lock has no fencing token"))
+}
