@@ -12,7 +12,7 @@ func (b *Book) addDefects() {
 	for _, d := range defects.Table {
 		e := &Entry{Kind: defect, Name: d.Name, Summary: d.Effect, Steps: []string{}, Text: []string{d.Blame(), d.Advice()}}
 		e.detail("To accept", fmt.Sprintf("Accept %q as you would a rule. Other findings with the same signature still fail.", d.Name))
-		e.Commands = []Command{{"zoobreak explain library-defect", "describes the warning for the defects that fail only a strict test"}}
+		e.Commands = []Command{{"zoobreak explain library-defect", "describes the warning"}}
 		b.add(e)
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 const abandonedNode = "go-zookeeper/abandoned-node"
@@ -82,7 +81,7 @@ func handWrittenTurn(p *Process, conn *zk.Conn) {
 func init() {
 	add := func(name string, program func(*Process), options ...Option) {
 		victims = append(victims, testing.InternalTest{Name: "Cause" + name, F: func(t *testing.T) {
-			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, program, append(options, Kinds(fault.Reset))...)
+			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, program, options...)
 		}})
 	}
 	byName := Accept(abandonedNode, "it is the library's")
@@ -92,7 +91,7 @@ func init() {
 	add("HandWritten", takingTurns(handWrittenTurn), byName)
 	add("Both", takingTurns(forgetfulTurn))
 	add("Two", takingTurns(forgetfulTurn, handWrittenTurn), byName, KeepGoing())
-	add("TwoAccepted", takingTurns(forgetfulTurn, handWrittenTurn), Accept("lock-granted", "it hides too much"))
+	add("TwoAccepted", takingTurns(forgetfulTurn, handWrittenTurn), Accept("program-stuck", "too much"), Accept("lock-granted", "likewise"))
 }
 
 func huntCause(t *testing.T, dir, name string) (passed bool, output string) {
@@ -110,7 +109,7 @@ func TestTheNameOfADefectAcceptsNothingElse(t *testing.T) {
 		passed, output := huntCause(t, t.TempDir(), c.name)
 		require.Equal(t, c.passes, passed, "%s: %s", c.name, output)
 		require.Equal(t, c.blames, strings.Contains(output, blame), "%s: %s", c.name, output)
-		require.Equal(t, !c.passes, strings.Contains(output, "lock-granted [bug]"), "%s: %s", c.name, output)
+		require.Equal(t, !c.passes, strings.Contains(output, "behind a node"), "%s: %s", c.name, output)
 	}
 }
 
@@ -127,5 +126,5 @@ func TestTwoMistakesWithOneSignatureAreVariants(t *testing.T) {
 
 	passed, output = huntCause(t, t.TempDir(), "TwoAccepted")
 	require.True(t, passed, output)
-	require.Regexp(t, `the acceptance of "lock-granted" covers \d variants`, output)
+	require.Regexp(t, `the acceptance of "program-stuck" covers \d variants`, output)
 }

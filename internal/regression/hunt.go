@@ -97,7 +97,7 @@ func (t *Test) tolerates(f campaign.Found) bool {
 
 func (r *Result) planShows(f campaign.Found) bool {
 	return slices.ContainsFunc(r.Plans, func(p Plan) bool {
-		return p.Decides && p.Found.Finding.Signature == f.Finding.Signature && p.Found.Finding.Defect == f.Finding.Defect
+		return p.Decides && private.Of(&f).AreAlike(p.Found, f)
 	})
 }
 

@@ -82,7 +82,7 @@ func (r *Repro) NeedsTierB() bool {
 }
 
 // JSON returns the form for files.
-func (r *Repro) JSON() []byte { return Encode(r) }
+func (r *Repro) JSON() []byte { return foldPlans(Encode(r)) }
 
 // LoadRepro reads a plan from whatever it was saved as: a line that begins with LinePrefix, a file, or the
 // directory of a finding. Of a file that holds nothing but a plan, as older ones do, nothing else is known.

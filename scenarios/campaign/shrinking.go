@@ -125,7 +125,8 @@ func (s *shrinking) hasTriesLeft() bool {
 		few = fewFaults
 	}
 	isService := (s.keep.Conditions || s.keep.Invariant) && !s.Quick
-	return (s.liveness || s.ofClients || isService) && s.found.Runs < tries && len(p.Faults) > few
+	isCluttered := !s.Quick && len(p.Faults) > fewFaults // nobody can review that plan, and its runs are cheap
+	return (s.liveness || s.ofClients || isService || isCluttered) && s.found.Runs < tries && len(p.Faults) > few
 }
 
 // fails runs a candidate, and reports whether it shows the finding.

@@ -96,7 +96,7 @@ func (h *hunt) triager(seen Found) Triager {
 	t.clues, t.budget, t.keeps = seen.clues, private.Of(&seen).Budget, h.otherAnomalies(seen)
 	switch {
 	case h.KeepGoing || !h.secondary(seen):
-	case t.budget != nil && (len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
+	case t.budget != nil && (h.looksPast(seen.Finding) || len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
 		t.Runs, t.Replays = 0, min(t.Replays, 1)
 	case t.Quick:
 		t.Runs /= 10 // enough to remove most faults
@@ -110,7 +110,7 @@ func (h *hunt) triager(seen Found) Triager {
 // secondary reports whether another finding is reported ahead of this one. A program that is stuck does not count, because
 // that is often a consequence.
 func (h *hunt) secondary(f Found) bool {
-	i := slices.IndexFunc(h.seen, func(g Found) bool { return g.Finding.Signature == f.Finding.Signature })
+	i := slices.IndexFunc(h.seen, func(g Found) bool { return keyOf(g.Finding) == keyOf(f.Finding) })
 	return slices.ContainsFunc(h.seen[:i], func(g Found) bool { return g.Finding.Rule != programs.Stuck })
 }
 

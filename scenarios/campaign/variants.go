@@ -31,10 +31,13 @@ func effortForVariants(f Found) variantEffort {
 	return variantEffort{samples: 40, shrinks: 6}
 }
 
+func isOwnBug(f outcome.Finding) bool {
+	return f.Class == outcome.Bug && f.Defect == "" && !needsWatchdog(f)
+}
+
 // mayHaveVariants is false in a shard, whose findings must not depend on which seeds it has.
 func (h *hunt) mayHaveVariants(f Found) bool {
-	isOwnBug := f.Finding.Class == outcome.Bug && f.Finding.Defect == "" && !needsWatchdog(f.Finding)
-	return isOwnBug && f.Plan != nil && f.Scenario.HasGuests() && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
+	return isOwnBug(f.Finding) && f.Plan != nil && f.Scenario.HasGuests() && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
 }
 
 // sample keeps a further failure with a known signature.
@@ -64,6 +67,18 @@ func placeOf(f Found) (p place) {
 	}
 	p.calls = strings.Join(functions, " < ")
 	return p
+}
+
+// AreAlike reports whether two findings have one signature and one defect, and are not known to be different variants.
+func (saveOptions) AreAlike(a, b Found) bool {
+	if keyOf(a.Finding) != keyOf(b.Finding) {
+		return false
+	}
+	if !isOwnBug(a.Finding) {
+		return true
+	}
+	x, y := placeOf(a), placeOf(b)
+	return x == y || x == place{} || y == place{}
 }
 
 // locate replays a sample with call sites. The place is unknown if that does not show its finding.

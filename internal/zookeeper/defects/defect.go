@@ -12,9 +12,8 @@ import (
 type Defect struct {
 	Name string // users accept it, so it cannot change
 	Library
-	Effect     string // what happens in production, in sentences
-	Workaround string // in the imperative; empty if none is known
-	Example    string // the file with the code of the workaround
+	Effect string // what happens in production, in sentences
+	Remedy        // the zero value if none is known
 
 	// recognize returns the request that went wrong, if the defect explains a symptom. It is nil for a defect that is excused.
 	recognize func(*symptom) *history.Op
@@ -23,6 +22,12 @@ type Defect struct {
 	recipe []string
 	// blocks says that the call of the recipe never returns.
 	blocks bool
+}
+
+// Remedy is a workaround that has passed thorough hunts.
+type Remedy struct {
+	Workaround string // in the imperative
+	Example    string // the file with its code
 }
 
 // Library is a client library.

@@ -31,10 +31,28 @@ const (
 	ownClaim   = "If a reply is lost, the queue takes its own lock on an item for another consumer's. The item waits until the session ends."
 )
 
+const (
+	timeOutAndClose  = "acquire a lock with a timeout, and close the client when that runs out"
+	timeOutAndRepeat = "give the call a timeout, and repeat it"
+	compareSessions  = "compare the session's id before and after acquiring, and close the client if it has changed"
+	closeAfterError  = "after any error of a lock, close the client and go on with a new one"
+
+	kazooLockExample = "examples/kazoo/workaround/lock.py"
+	kazooWaitExample = "examples/kazoo/workaround/wait.py"
+	curatorExample   = "examples/curator/workaround/Workaround.java"
+	goExample        = "examples/go-zookeeper/workaround_test.go"
+)
+
 // Table has every known defect. The first that explains a finding names it. docs/reference/library-defects.md lists them too.
 var Table = []Defect{
-	{Name: "kazoo/double-create", Library: kazoo, Effect: twoNodes, recognize: createdTwice(kazooLockNode), recipe: kazooLocks},
-	{Name: "kazoo/stale-grant", Library: kazoo, Effect: oldSession, recognize: staleGrant(kazooGrantNode), recipe: kazooLocks},
+	{
+		Name: "kazoo/double-create", Library: kazoo, Effect: twoNodes, recognize: createdTwice(kazooLockNode), recipe: kazooLocks,
+		Remedy: Remedy{timeOutAndClose, kazooLockExample},
+	},
+	{
+		Name: "kazoo/stale-grant", Library: kazoo, Effect: oldSession, recognize: staleGrant(kazooGrantNode), recipe: kazooLocks,
+		Remedy: Remedy{compareSessions, kazooLockExample},
+	},
 	{
 		Name: "kazoo/double-barrier-wait", Library: kazoo, recognize: doubleBarrierWait, recipe: kazooBarriers,
 		blocks: true,
@@ -43,12 +61,17 @@ var Table = []Defect{
 	{
 		Name: "kazoo/barrier-wait", Library: kazoo, recognize: barrierWait, recipe: kazooBarriers, blocks: true,
 		Effect: "A disconnect drops the watch of Barrier.wait, which then never returns.",
+		Remedy: Remedy{timeOutAndRepeat, kazooWaitExample},
 	},
 	{
 		Name: "kazoo/queue-wait", Library: kazoo, recognize: lockingQueueWait, recipe: kazooQueues, blocks: true,
 		Effect: "A disconnect drops the watches of LockingQueue.get, which stays blocked while items are free.",
+		Remedy: Remedy{timeOutAndRepeat, kazooWaitExample},
 	},
-	{Name: "kazoo/queue-own-lock", Library: kazoo, Effect: ownClaim, recognize: unknownClaim(kazooItem), recipe: kazooQueues},
+	{
+		Name: "kazoo/queue-own-lock", Library: kazoo, Effect: ownClaim, recognize: unknownClaim(kazooItem), recipe: kazooQueues,
+		Remedy: Remedy{"give get a timeout, and start a new session after that or an error", kazooWaitExample},
+	},
 	{Name: "kazoo/queue-lost-item", Library: kazoo, Effect: itemIsLost, recognize: lostItem(kazooItem), recipe: kazooQueues},
 	{
 		Name: "kazoo/children-watch", Library: kazoo, recognize: childrenWatchStops, recipe: []string{"kazoo/recipe/watchers.py"},
@@ -57,6 +80,7 @@ var Table = []Defect{
 	{
 		Name: "kazoo/start-timeout", Library: kazoo, recognize: startTimesOut,
 		Effect: "If the first connection breaks at once, start raises a timeout without waiting.",
+		Remedy: Remedy{"call start_async().wait()", kazooLockExample},
 	},
 	{
 		Name: KazooSilentServer, Library: kazoo,
@@ -66,19 +90,26 @@ var Table = []Defect{
 	{
 		Name: "curator/null-path", Library: curator, recognize: nullPath,
 		Effect: "If the connection breaks twice during a protected create, that returns null, and acquire throws an unchecked exception.",
+		Remedy: Remedy{closeAfterError, curatorExample},
 	},
-	{Name: "curator/double-create", Library: curator, Effect: twoNodes, recognize: createdTwice(curatorNode)},
+	{
+		Name: "curator/double-create", Library: curator, Effect: twoNodes, recognize: createdTwice(curatorNode),
+		Remedy: Remedy{timeOutAndClose, curatorExample},
+	},
 	{
 		Name: "curator/abandoned-node", Library: curator, recognize: abandonedNode,
 		Effect: "A protected create fails, and its cleanup misses the node. That blocks all waiters until the session ends.",
+		Remedy: Remedy{closeAfterError, curatorExample},
 	},
 	{
 		Name: "curator/stale-grant", Library: curator, Effect: oldSession, recognize: staleGrant(curatorNode),
 		recipe: []string{"/LockInternals.java", "/InterProcessSemaphoreV2.java"},
+		Remedy: Remedy{compareSessions, curatorExample},
 	},
 	{
 		Name: "curator/semaphore-no-node", Library: curator, recognize: leasesAreGone,
 		Effect: "If the session expires during a semaphore's acquire, and the empty directory is removed, the call throws NoNode.",
+		Remedy: Remedy{closeAfterError, curatorExample},
 	},
 	{
 		Name: "curator/latch-reset", Library: curator, recognize: latchReset, recipe: []string{"/LeaderLatch.java"},
@@ -100,15 +131,23 @@ var Table = []Defect{
 		Effect: "DistributedDoubleBarrier.enter takes a reconnect for the opening of the barrier, and returns before all have arrived.",
 	},
 
-	{Name: GoDoubleCreate, Library: goZK, Effect: twoNodes, recognize: goCreatedTwice},
+	{
+		Name: GoDoubleCreate, Library: goZK, Effect: twoNodes, recognize: goCreatedTwice,
+		Remedy: Remedy{"close the connection if Lock takes too long", goExample},
+	},
 	{
 		Name: "go-zookeeper/abandoned-node", Library: goZK, recognize: failedLock, recipe: goLock,
 		Effect: "Lock returns an error and leaves its node, which blocks all waiters until the session ends.",
+		Remedy: Remedy{closeAfterError, goExample},
 	},
-	{Name: "go-zookeeper/stale-grant", Library: goZK, Effect: oldSession, recognize: staleGrant(goLockNode), recipe: goLock},
+	{
+		Name: "go-zookeeper/stale-grant", Library: goZK, Effect: oldSession, recognize: staleGrant(goLockNode), recipe: goLock,
+		Remedy: Remedy{compareSessions, goExample},
+	},
 	{
 		Name: "go-zookeeper/unlock-stuck", Library: goZK, recognize: unlockIsStuck, recipe: goLock,
 		Effect: "Once its node is gone, a Lock can be neither unlocked nor locked again.",
+		Remedy: Remedy{closeAfterError, goExample},
 	},
 	{
 		Name: GoEventLost, Library: goZK,
