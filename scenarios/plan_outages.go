@@ -6,32 +6,23 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/scenarios/internal/givingup"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// allowGivingUp turns the findings that only show that a program has given up into warnings, and says which long outage the others follow.
-func (set *CheckerSet) allowGivingUp(log *history.Log, out *outcome.Outcome) {
-	if !set.scenario.HasGuests() {
-		return
+// harshFaults returns those of a run at which a program may give up.
+func (set *CheckerSet) harshFaults(log *history.Log) (all []judge.Fault) {
+	if !set.scenario.HasGuests() || log.End == nil {
+		return nil
 	}
-	run := givingup.Run{InGo: !set.kind.commands}
 	for _, span := range log.FaultSpans() {
 		if long, late := set.isHarsh(span); long || late {
-			run.Faults = append(run.Faults, givingup.Fault{FaultSpan: span, Late: !long})
+			all = append(all, judge.Fault{FaultSpan: span, Late: !long})
 		}
 	}
-	for _, c := range set.own {
-		run.Custom = append(run.Custom, c.Name())
-	}
-	if _, hasLongCut := set.plan.longestCut(); !hasLongCut { // released tests expect what the other faults find
-		run.Expected = private.Of(set.scenario).Expected
-	}
-	givingup.Allow(log, out, run)
-	givingup.NoteLongOutage(log, out, run.Faults)
+	return all
 }
 
 const (

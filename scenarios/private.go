@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
@@ -78,4 +79,6 @@ type observer struct {
 	Report func(patterns.Observation)
 	// Fully adds what takes hooks of its own, which can change the run.
 	Fully bool
+	// Monitor adds what has gone wrong in this process, where no checker looks. It is called before the run is judged.
+	Monitor func(*outcome.Outcome, *history.Log)
 }

@@ -87,8 +87,12 @@ func runOnce(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool)
 func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.View) (out *outcome.Outcome, clean bool) {
 	options := runner.Options{
 		History: o.History, Trace: o.Trace, CrashPoints: o.CrashPoints, ReviveKilled: o.ReviveKilled, Until: o.Until, Look: o.Look,
-		Guest: o.Guest, KnownLoops: o.KnownLoops, Judged: o.Judged, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
+		Guest: o.Guest, KnownLoops: o.KnownLoops, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
 		Observing: s.observing(p, *private.Of(&o)), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
+	}
+	options.Judged = func(out *outcome.Outcome) {
+		s.closeLedger(out) // the runner adds the warnings that depend on the verdict
+		o.judged(out)
 	}
 	if o.CrossCheck > 0 && s.repeats(p) {
 		options.Repeat = func() string {
@@ -116,7 +120,7 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	s, p := set.scenario, set.plan
 	out.Beyond, out.Processes = p.Beyond, s.processes(p)
 	notify(o.Ended)
-	set.check(log, out)
+	run := set.check(log, out)
 	s.noteCheckersFiles(log)
 	notify(o.Checked)
 	if log.End.Complete() && o.CrossCheck > 0 {
@@ -125,11 +129,12 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	if log.End.Complete() && o.Second != nil {
 		o.Second(s, p, log, out)
 	}
-	set.settle(log, out)
-	s.requireProperties(p, out)
-	if p.Knobs.StockWarnings {
-		out.Warn(runchecks.ClientCosts(log)...)
+	if monitor := private.Of(&o).Monitor; monitor != nil && (log.End.Complete() || log.End.Abort != nil && log.End.Setup == nil) {
+		monitor(out, log)
 	}
+	set.settle(log, out, run)
+	s.requireProperties(p, out)
+	s.closeLedger(out)
 	if o.History {
 		out.Plan = p.JSON()
 	}
@@ -146,20 +151,22 @@ func notify(f func()) {
 func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
 	out, log := *saved, *saved.History
 	out.Checks, out.Reason, out.Doubts, out.Warnings = runchecks.OfProcess(saved), "", nil, nil
+	out.Ledger = nil
 	if log.End == nil {
 		log.End = runchecks.EarlyEnd(saved)
 	}
 	set := s.CheckersFor(p)
-	set.check(&log, &out)
+	run := set.check(&log, &out)
 	if log.End.Complete() {
 		set.CrossCheck(&log, &out, 1)
 	}
-	set.settle(&log, &out)
+	set.settle(&log, &out, run)
 	out.Reinstate(func(d outcome.Doubt) bool { // a control run has cleared it, which no history shows
 		_, found := saved.Find(d.Finding.Signature)
 		return found && len(saved.Limits) > 0
 	})
 	s.requireProperties(p, &out)
+	s.closeLedger(&out)
 	return &out
 }
 

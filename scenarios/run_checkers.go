@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios/internal/crosscheck"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -29,6 +28,10 @@ type CheckerSet struct {
 	cross   CrossChecks
 	// forEnsemble are those of the service's that only a ZooKeeper beside the user's servers has added.
 	forEnsemble []checkers.Checker
+	// needData names those that assume that committed data lasts, in a plan that loses some.
+	needData []string
+	// unchecked says which were left out because they do not fit the run.
+	unchecked []outcome.Unchecked
 }
 
 // CrossChecks are checkers that know nothing of a scenario, and take longer than its own. One that reaches no
@@ -47,19 +50,13 @@ type CrossChecks struct {
 func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	s = s.forPlan(p)
 	service, set := s.service(), &CheckerSet{scenario: s, kind: s.systemKind(), plan: p}
-	// Faults outside the fault model void every promise of progress.
-	applies := func(c checkers.Checker) bool { return !p.Beyond || !checkers.OfLiveness(c) }
-	for _, c := range s.Checkers {
-		if applies(c) {
-			set.own = append(set.own, c)
-		}
-	}
+	set.own = slices.Clone(s.Checkers)
 	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.propertyCheckers(), s.guestCheckers(set.kind, p), s.replicaCheckers(set.kind)) {
-		if applies(c) && runchecks.Named(set.own, c.Name()) == nil {
+		if runchecks.Named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
 	}
-	if recovers := runchecks.Recovers(); s.System != nil && applies(recovers) && runchecks.Named(set.own, recovers.Name()) == nil {
+	if recovers := runchecks.Recovers(); s.System != nil && runchecks.Named(set.own, recovers.Name()) == nil {
 		set.service = append(set.service, recovers) // without a probe, the servers must still be ready again
 	}
 	if s.System != nil && s.System.Check != nil {
@@ -88,12 +85,13 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		set.cross.Models = append(slices.Clip(set.cross.Models), s.Model)
 	}
 	if slices.ContainsFunc(p.Faults, losesData) {
-		set.excuseDataLoss()
+		set.adaptToDataLoss()
 	}
 	if h := set.kind.apache; h != nil {
 		h.adapt(set)
 	}
 	set.allowForKnobs()
+	set.adaptToLocalSessions()
 	if private.Of(p).realTime {
 		set.leaveOutServers()
 	}
@@ -167,59 +165,6 @@ func (set *CheckerSet) All() []checkers.Checker {
 // Named returns the checker with the name, or nil.
 func (set *CheckerSet) Named(name string) checkers.Checker { return runchecks.Named(set.All(), name) }
 
-// check adds the results of everything but the cross-checks to an outcome.
-func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) {
-	out.Recipes = nil // a saved outcome is counted anew
-	out.Ops = runchecks.Succeeded(log) + runchecks.ClientAssertions(log)
-	if users := set.ensembleRoles(); users != nil {
-		out.Ops -= runchecks.SucceededRequests(log) // they say nothing about whether the user's service was used
-		var unchecked []history.Warning
-		log, unchecked = users.WithoutUnconnected(log)
-		out.Warn(unchecked...)
-	}
-	if log.End != nil && log.End.Abort != nil {
-		out.Checks = append(out.Checks, runchecks.Aborted(log))
-	}
-	if log.End.Complete() {
-		var checks []outcome.Check
-		judge := checkers.Court(set.withoutStrandedSpares(log))
-		for i, c := range slices.Concat(set.own, set.service) {
-			marked, isOptional := c.(optional.Checker)
-			if isOptional {
-				c = marked.Checker
-			}
-			x := set.demoteDoubtful(c, judge(c), log, out)
-			countProperties(out, x)
-			switch {
-			case isOptional && !set.scenario.AllChecks:
-				out.Warn(optional.Warnings(x)...)
-			case x.Verdict != outcome.Vacuous || i < len(set.own) && !isOptional:
-				checks = append(checks, x)
-			}
-		}
-		if roles := set.scenario.signatureRoles(set.plan); roles != nil {
-			causes := log
-			if !set.plan.rules().RecoveryIsEstimated { // stored signatures may end with a later error
-				causes = runchecks.UntilGivenUp(log)
-			}
-			roles.NameCauses(causes, checks)
-		}
-		if set.plan.rules().KnownLossUnnamed {
-			runchecks.UnnameKnownLoss(checks)
-		}
-		if !set.plan.rules().UnnamedStalls {
-			runchecks.NameStalls(log, checks)
-		}
-		if set.scenario.service().GuestProbe != nil && !set.plan.rules().CoarseGoFindings {
-			runchecks.NameProbeError(log, checks)
-		}
-		out.Checks = append(out.Checks, set.scenario.withoutUnused(checks, log)...)
-	}
-	for _, c := range set.always {
-		out.Checks = append(out.Checks, c.Check(log))
-	}
-}
-
 // CrossCheck adds the results of the cross-checks to an outcome that has those of the other checkers. The models
 // search one in oneIn of the runs that pass. The plan's timing seed picks them, so a repeated run is judged alike.
 func (set *CheckerSet) CrossCheck(log *history.Log, out *outcome.Outcome, oneIn uint64) {
@@ -246,50 +191,6 @@ func (set *CheckerSet) CrossCheck(log *history.Log, out *outcome.Outcome, oneIn 
 			f := &out.Checks[i].Findings[k]
 			f.Visible = visible(f)
 		}
-	}
-}
-
-// settle sets the verdict of the run.
-func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome) {
-	if h := set.kind.apache; h != nil {
-		h.conclude(set, log, out)
-	}
-	set.noteDataLoss(out)
-	set.allowForReusedVersion(log, out)
-	set.allowForNarrowWindow(out)
-	set.allowForLocalSessions(out)
-	races.SetAside(log, out)
-	set.allowGivingUp(log, out)
-	runchecks.SetAside(log, out, set.All(), set.plan.rules())
-	if log.End != nil {
-		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack
-		out.Warn(log.End.Warnings...)
-		out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
-		runchecks.WarnOfLostFiles(log, out)
-		if set.kind.commands && !set.kind.guestServers && !set.plan.hasNoService() {
-			out.Warn(runchecks.EnsembleUnused(log.Facts)...)
-		}
-	}
-	set.relateFindings(log, out)
-	out.Recipes = set.scenario.countRecipes(log, out)
-	runchecks.ShowExcused(out, set.plan.Seed)
-	out.Settle(set.scenario.requiredOps(set.kind, log))
-	set.allowForNoDelay(log, out)
-	set.requireCompletion(out)
-	set.requireLoad(log.End, out)
-	if log.End != nil && log.End.Stopped {
-		out.Verdict, out.Reason = outcome.Unknown, runchecks.StoppedEarly
-	}
-}
-
-// requireLoad makes a fault-free run vacuous if a load got only errors. Faults can cause those, so then a control run decides.
-func (set *CheckerSet) requireLoad(end *history.End, out *outcome.Outcome) {
-	if end == nil || end.FailedLoad == nil || out.Verdict == outcome.Fail || out.Verdict == outcome.Unknown {
-		return
-	}
-	out.FailedLoad = end.FailedLoad
-	if len(set.plan.Faults)+len(set.plan.Lasting) == 0 {
-		out.Verdict, out.Reason, out.Setup = outcome.Vacuous, end.FailedLoad.What(), end.FailedLoad
 	}
 }
 
@@ -325,22 +226,16 @@ func (c *watchChecker) Check(log *history.Log) outcome.Check {
 	return w.Check()
 }
 
-// excuseDataLoss leaves out the checkers that assume that committed transactions last: those of the servers, and those
-// of locks, barriers and queues, whose nodes are lost too. The other checks of guests and the user's own checkers remain,
-// so a process that crashes or fails an assertion still fails the run.
-func (set *CheckerSet) excuseDataLoss() {
-	void := append(slices.Concat(lockCheckers(), flowCheckers), guestchecks.Grants(), optional.Tokens(), optional.Herd())
-	isVoid := func(c checkers.Checker) bool { return runchecks.Named(void, c.Name()) != nil }
-	set.own, set.service = slices.DeleteFunc(set.own, isVoid), slices.DeleteFunc(set.service, isVoid)
+// adaptToDataLoss leaves out the checkers of the servers, which need one history of transactions. It marks those of locks,
+// barriers and queues, whose nodes are lost too, so that the judge can excuse what the loss explains.
+func (set *CheckerSet) adaptToDataLoss() {
+	ofServers := func(c checkers.Checker) bool { return runchecks.Named(serverCheckers(), c.Name()) != nil }
+	set.own, set.service = slices.DeleteFunc(set.own, ofServers), slices.DeleteFunc(set.service, ofServers)
 	set.always = slices.DeleteFunc(set.always, func(c checkers.Checker) bool { return c.Name() != runchecks.ProcessChecker })
 	set.cross = CrossChecks{}
-}
-
-// noteDataLoss tells the user what excuseDataLoss has left out.
-func (set *CheckerSet) noteDataLoss(out *outcome.Outcome) {
-	note := outcome.Unchecked{Name: "servers, locks, barriers and queues in a run with data-loss", Reason: "their rules assume that committed data lasts"}
-	if slices.ContainsFunc(set.plan.Faults, losesData) && !slices.Contains(out.Unchecked, note) { // a saved outcome has it already
-		out.Unchecked = append(out.Unchecked, note)
+	set.unchecked = append(set.unchecked, outcome.Unchecked{Name: "the servers in a run with data-loss", Reason: "their rules assume that committed data lasts"})
+	for _, c := range append(slices.Concat(lockCheckers(), flowCheckers), guestchecks.Grants(), optional.Tokens(), optional.Herd()) {
+		set.needData = append(set.needData, c.Name())
 	}
 }
 

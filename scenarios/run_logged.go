@@ -34,6 +34,7 @@ func runAndReadLogs(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clea
 		if control, clean = runOnce(s, &calm, Options{History: true}); control.History != nil && control.History.End.Complete() {
 			out.Warnings = slices.Clip(out.Warnings)
 			out.Warn(runchecks.WithoutUsualErrors(logged, control.History)...)
+			s.closeLedger(out)
 		}
 	}
 	o.judged(out)

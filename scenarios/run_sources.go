@@ -83,13 +83,14 @@ func (moduleMethods) MissingProperties(s *Scenario, p *Plan) string {
 		`; give their checker, or correct the plan's "properties" if they were renamed or removed`
 }
 
-// requireProperties takes the verdict from a run whose properties were not all checked. Its other findings stand, unless a
-// checker has broken down: that may have changed how long the run lasted.
+// requireProperties takes the verdict from a run whose properties were not all checked.
 func (s *Scenario) requireProperties(p *Plan, out *outcome.Outcome) {
 	if err := s.brokenSource(); err != nil {
-		out.Checks = slices.DeleteFunc(out.Checks, func(c outcome.Check) bool {
-			return c.Verdict == outcome.Fail || recorded.IsPropertyRule(c.Name)
-		})
+		for i := range out.Checks {
+			if c := &out.Checks[i]; recorded.IsPropertyRule(c.Name) {
+				c.Verdict, c.Reason, c.Examined = outcome.Unknown, err.What(), 0
+			}
+		}
 		out.Verdict, out.Reason, out.Setup = outcome.Unknown, err.What(), err
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -87,7 +88,7 @@ type observedHooks interface {
 	// adapt replaces or removes the checkers that lack their evidence.
 	adapt(set *CheckerSet)
 	// conclude revises an outcome before its verdict is settled.
-	conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome)
+	conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome, run *judge.Run)
 }
 
 // observed returns the hooks if the service has such servers, or nil.

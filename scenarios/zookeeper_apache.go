@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -19,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/onapache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -211,39 +211,26 @@ func (apacheHooks) adapt(set *CheckerSet) {
 	}
 }
 
-func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome) {
+// conclude tells the judge what is known of Apache's servers. The checkers were written for the built-in ones.
+func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome, run *judge.Run) {
 	out.Unchecked = slices.Clone(onapache.Unchecked)
+	onapache.NameSkippedReplies(log, out)
+	run.UnseenExpiry = func(f outcome.Finding) bool { return onapache.NeedsUnseenExpiry(log, f) }
 	broken := slices.ContainsFunc(out.Checks, func(c outcome.Check) bool {
 		return runchecks.Named(serverCheckers(), c.Name) != nil && (c.Verdict == outcome.Fail || c.Verdict == outcome.Unknown)
 	})
-	if broken { // the others would only repeat that under other names
-		leaveOut(out, slices.Concat(set.cross.Checkers, set.cross.Models, []checkers.Checker{checkers.Calls(), runchecks.Programs{}}), "it assumes correct servers")
+	if !broken { // a test of a user's program is not failed by what the ensemble gets over
+		run.TransientServer = func(f outcome.Finding) bool { return set.kind.guestClients && apache.IsTransient(f.Signature) }
+		return
 	}
-	set.allowForLocalSessions(out)
-	onapache.Revise(log, out)
-	// A test of a user's program is not failed by what the ensemble gets over.
-	excused := func(f outcome.Finding) bool {
-		return f.Rule == witness.NoEarlyEnd || set.kind.guestClients && !broken && apache.IsTransient(f.Signature)
-	}
-	for i := range out.Checks {
-		if c := &out.Checks[i]; slices.ContainsFunc(c.Findings, excused) {
-			c.Findings = slices.DeleteFunc(c.Findings, excused)
-			c.Settle()
+	// These would only repeat that under other names.
+	dependent := slices.Concat(set.cross.Checkers, set.cross.Models, []checkers.Checker{checkers.Calls(), runchecks.Programs{}})
+	run.BrokenServers = func(f outcome.Finding) bool { return runchecks.Named(dependent, f.Checker) != nil }
+	for _, c := range out.Checks {
+		if runchecks.Named(dependent, c.Name) != nil {
+			noteUnchecked(out, outcome.Unchecked{Name: c.Name, Reason: "it assumes correct servers"})
 		}
 	}
-}
-
-// leaveOut lists checks as not made.
-func leaveOut(out *outcome.Outcome, dependent []checkers.Checker, why string) {
-	out.Checks = slices.DeleteFunc(out.Checks, func(c outcome.Check) bool {
-		if runchecks.Named(dependent, c.Name) == nil {
-			return false
-		}
-		if x := (outcome.Unchecked{Name: c.Name, Reason: why}); !slices.Contains(out.Unchecked, x) { // a saved outcome has it already
-			out.Unchecked = append(out.Unchecked, x)
-		}
-		return true
-	})
 }
 
 // dependOnApache makes Apache's servers of the ensemble that runs beside the user's. They are not checked.

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/onapache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -60,7 +61,7 @@ func (set *CheckerSet) addEnsembleCheckers() {
 		guestchecks.Declarations(), guestchecks.Waiters(), guestchecks.Grants(), checkers.Phantom(), checkers.Orphan(), checkers.Lock(),
 	}
 	for _, c := range ofRecipes {
-		if set.Named(c.Name()) == nil && !(set.plan.Beyond && checkers.OfLiveness(c)) {
+		if set.Named(c.Name()) == nil {
 			set.service, set.forEnsemble = append(set.service, c), append(set.forEnsemble, c)
 		}
 	}
@@ -94,21 +95,22 @@ func (r Role) declaresFromLog() bool {
 	return r.Command != nil && slices.ContainsFunc(r.Command.Patterns, func(p Pattern) bool { return runchecks.IsAboutZooKeeper(p.Declare) })
 }
 
-// demoteDoubtful turns the findings of a check into warnings that rest only on what processes have logged, or have not declared.
-func (set *CheckerSet) demoteDoubtful(c checkers.Checker, x outcome.Check, log *history.Log, out *outcome.Outcome) outcome.Check {
-	if len(x.Findings) == 0 || set.scenario.AllChecks {
-		return x
-	}
+// loggedOnly selects the findings that rest only on what processes have logged, or have not declared.
+func (set *CheckerSet) loggedOnly(log *history.Log) judge.Selection {
 	users := set.ensembleRoles()
+	if users == nil || set.scenario.AllChecks {
+		return nil
+	}
 	ofSessions := slices.Concat(lockCheckers(), flowCheckers, []checkers.Checker{guestchecks.Declarations(), guestchecks.Waiters(), guestchecks.Grants()})
-	if users == nil || runchecks.Named(ofSessions, c.Name()) == nil {
-		return x
+	certain := map[string]outcome.Check{}
+	return func(f outcome.Finding) bool {
+		c := set.Named(f.Checker)
+		if c == nil || runchecks.Named(ofSessions, f.Checker) == nil {
+			return false
+		}
+		if _, known := certain[f.Checker]; !known {
+			certain[f.Checker] = c.Check(users.Certain(log, runchecks.Named(set.forEnsemble, f.Checker) != nil))
+		}
+		return !slices.ContainsFunc(certain[f.Checker].Findings, func(other outcome.Finding) bool { return other.Rule == f.Rule })
 	}
-	certain := users.Certain(log, runchecks.Named(set.forEnsemble, c.Name()) != nil)
-	if certain == log {
-		return x
-	}
-	x, doubtful := runchecks.Confirmed(x, c.Check(certain))
-	out.Warn(optional.Warnings(doubtful)...)
-	return x
 }

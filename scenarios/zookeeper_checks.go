@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/internal/crosscheck"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -76,51 +77,43 @@ func (set *CheckerSet) withoutStrandedSpares(log *history.Log) *history.Log {
 	return &members
 }
 
-// Knobs shrink limits so that short runs reach them. The functions named allowFor recognize the failures that only this causes.
-
-const reusedVersionReason = "knobs.first_version brought a node's version back to 0, and a write that was meant for the first version 0 " +
-
-	"succeeded; a real service needs 2^32 writes for that"
-
-// allowForReusedVersion makes the failed checks of a program vacuous if the knob FirstVersion has defeated its compare-and-set:
-// such a run says nothing about the program. The servers did nothing wrong in it, so their checkers still count.
-func (set *CheckerSet) allowForReusedVersion(log *history.Log, out *outcome.Outcome) {
-	if set.plan.Knobs.FirstVersion == 0 || set.scenario.Program == nil || len(out.Findings()) == 0 || !crosscheck.ReusesVersion(log) {
-		return
+// byReusedVersion selects the findings about a program whose compare-and-set the knob FirstVersion has defeated. The servers
+// did nothing wrong in such a run, so their checkers still count.
+func (set *CheckerSet) byReusedVersion(log *history.Log) judge.Selection {
+	if set.plan.Knobs.FirstVersion == 0 || set.scenario.Program == nil {
+		return nil
 	}
 	ofProgram := append(slices.Clip(set.own), runchecks.Programs{})
 	if set.scenario.Model != nil {
 		ofProgram = append(ofProgram, set.scenario.Model)
 	}
-	for i := range out.Checks {
-		if c := &out.Checks[i]; len(c.Findings) > 0 && runchecks.Named(ofProgram, c.Name) != nil && !slices.Contains(crosscheck.OfService, c.Name) {
-			c.Findings, c.Verdict, c.Reason = []outcome.Finding{}, outcome.Vacuous, reusedVersionReason
-		}
+	return func(f outcome.Finding) bool {
+		return runchecks.Named(ofProgram, f.Checker) != nil && !slices.Contains(crosscheck.OfService, f.Checker) && crosscheck.ReusesVersion(log)
 	}
 }
 
-// allowForLocalSessions leaves out the witness, if the clients whose packets it reads have local sessions.
-func (set *CheckerSet) allowForLocalSessions(out *outcome.Outcome) {
-	if set.plan.Modes.LocalSessions && (set.kind.apache != nil || set.scenario.hasGuestModes(set.plan)) {
-		leaveOut(out, set.cross.Checkers, "it assumes that each session begins and ends with a transaction, and these are local")
+// adaptToLocalSessions leaves out the witness, if the clients whose packets it reads have local sessions.
+func (set *CheckerSet) adaptToLocalSessions() {
+	if !set.plan.Modes.LocalSessions || set.kind.apache == nil && !set.scenario.hasGuestModes(set.plan) {
+		return
 	}
+	for _, c := range set.cross.Checkers {
+		const why = "it assumes that each session begins and ends with a transaction, and these are local"
+		set.unchecked = append(set.unchecked, outcome.Unchecked{Name: c.Name(), Reason: why})
+	}
+	set.cross.Checkers = nil
 }
 
 // narrowWindow is a TCP window that carries less than a small tree in the time to settle, at the round trips of a slow link.
 const narrowWindow = 4 << 10
 
-// allowForNarrowWindow excuses a server that is still catching up with a leader whose link stays slow. Writes must be committed anyway.
-func (set *CheckerSet) allowForNarrowWindow(out *outcome.Outcome) {
+// byNarrowWindow selects a server that is still catching up with a leader whose link stays slow. Writes must be committed anyway.
+func (set *CheckerSet) byNarrowWindow() judge.Selection {
 	window, slow := set.plan.Knobs.Window, func(c fault.Clause) bool { return c.Kind == fault.SlowLink }
 	if window == 0 || window >= narrowWindow || !slices.ContainsFunc(set.plan.Lasting, slow) {
-		return
+		return nil
 	}
-	for i := range out.Checks {
-		if c := &out.Checks[i]; len(c.Findings) == 1 && c.Findings[0].Signature == "progress-of-quorum: server-left-out" {
-			c.Findings, c.Verdict = []outcome.Finding{}, outcome.Vacuous
-			c.Reason = "a server is still catching up, and knobs.window lets a link that stays slow carry too little for that"
-		}
-	}
+	return func(f outcome.Finding) bool { return f.Signature == "progress-of-quorum: server-left-out" }
 }
 
 // rawModel is the reference model of the servers that raw clients use.

@@ -81,8 +81,7 @@ func (moduleMethods) RunInRealTime(s *Scenario, p *Plan, signature string, rt ru
 		options.Decided = func(log *history.Log) bool {
 			var out outcome.Outcome
 			set := s.CheckersFor(p)
-			set.check(log, &out)
-			set.settle(log, &out)
+			set.settle(log, &out, set.check(log, &out))
 			_, shows := out.Find(signature)
 			return shows
 		}

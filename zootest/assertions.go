@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // failedRule is broken by a run in which t.Error, t.Fatal or the like is called.
@@ -16,14 +18,16 @@ const failedRule = "test-failed"
 
 // assertions watches the test of a worker, whose result and log no other process sees.
 type assertions struct {
-	t       *testing.T
-	lineage []*gotest.Test
-	passing []*gotest.Test   // those that had not failed before the first run
-	raceLog string           // empty without the race detector
-	race    *outcome.Finding // kept, so that the worker ends: the detector reports each race only once
-	racedBy *clock.Instant   // when the driver first saw that there was a race
-	log     string           // of the current run, as far as it has been read
-	opaque  bool             // this release of Go lacks a field that lineage reads
+	t              *testing.T
+	lineage        []*gotest.Test
+	passing        []*gotest.Test    // those that had not failed before the first run
+	raceLog        string            // empty without the race detector
+	race           *outcome.Finding  // kept, so that the worker ends: the detector reports each race only once
+	racedBy        *clock.Instant    // when the driver first saw that there was a race
+	log            string            // of the current run, as far as it has been read
+	failures       []outcome.Finding // of the current run: one for each time that poll has returned true
+	polled, quoted int               // how much of log the last poll has seen, and how much those failures have
+	opaque         bool              // this release of Go lacks a field that lineage reads
 }
 
 // watch begins to watch a test. What was logged before the hunt, or has failed a test above, belongs to no run.
@@ -32,6 +36,7 @@ func watch(t *testing.T) *assertions {
 	gotest.Watch(t, lineage)
 	a := &assertions{t: t, lineage: lineage, raceLog: raceLog(), opaque: err != nil}
 	a.passing = slices.DeleteFunc(slices.Clone(lineage), (*gotest.Test).Failed)
+	lineage[len(lineage)-1].TakeFailure()
 	a.takeLog()
 	if a.raceLog != "" {
 		lineage[0].IgnoreRaces()
@@ -51,16 +56,25 @@ func (a *assertions) monitor() *outcome.Finding {
 			a.race.NoticedAt = a.racedBy
 		}
 	}
+	a.noteFailure()
+	failures := a.failures
 	failed, log := a.failed(), a.takeLog()
 	a.takeSkip() // one during the teardown belongs to no later run
 	if !failed {
 		return a.race
 	}
-	message, detail := describeLog(log)
+	f := failedAssertion(log)
+	private.Of(&f).Repeats = failures
 	if a.race != nil {
-		detail += "The run also has a data race:\n" + a.race.Detail
+		f.Detail += "The run also has a data race:\n" + a.race.Detail
+		private.Of(&f).Repeats = append(failures, *a.race)
 	}
-	return &outcome.Finding{
+	return &f
+}
+
+func failedAssertion(log string) outcome.Finding {
+	message, detail := describeLog(log)
+	return outcome.Finding{
 		Checker: "test", Rule: failedRule, Class: outcome.Bug,
 		Signature: failedRule + ": an assertion does not hold", // the log does not say which of its entries is the failure
 		Message:   cmp.Or(message, "the test was marked as failed, without a message"),
@@ -78,13 +92,34 @@ func (a *assertions) takeSkip() (skipped bool) {
 	return skipped
 }
 
-// poll is called after every event of a run, so it must be cheap. It reports whether an assertion has failed.
+// poll is called after every event of a run, so it must be cheap. It reports whether an assertion has failed since the last call.
 func (a *assertions) poll() bool {
 	if a.racedBy == nil && gotest.Raced() {
 		now := clock.Instant(gotest.Elapsed())
 		a.racedBy = &now
 	}
-	return a.failed()
+	return a.noteFailure() || a.opaque && a.failed()
+}
+
+// noteFailure keeps what was logged together with a new failure. A failure also marks the root of all tests, which no program can
+// see, so resetting that mark shows the next one.
+func (a *assertions) noteFailure() bool {
+	from := a.polled
+	a.polled = len(a.readLog())
+	if !a.lineage[len(a.lineage)-1].TakeFailure() {
+		return false
+	}
+	if from == a.polled { // it has logged earlier, and now calls t.Fail
+		from = a.quoted
+	}
+	log := a.log[from:]
+	f := failedAssertion(log)
+	if each := describeEach(log); len(each) > 1 {
+		f.Message, f.Assertion = strings.Join(each, "; "), nil
+	}
+	a.quoted = a.polled
+	a.failures = append(a.failures, outcome.Finding{Class: f.Class, Message: f.Message, Detail: f.Detail, Assertion: f.Assertion})
+	return true
 }
 
 func (a *assertions) failed() bool {
@@ -104,6 +139,6 @@ func (a *assertions) readLog() string {
 
 func (a *assertions) takeLog() string {
 	log := a.readLog()
-	a.log = ""
+	a.log, a.polled, a.quoted, a.failures = "", 0, 0, nil
 	return log
 }

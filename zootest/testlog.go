@@ -39,6 +39,16 @@ func describeLog(log string) (message, detail string) {
 	return strings.Join(summaries, "; "), detail
 }
 
+// describeEach returns one line for each distinct entry of a log, even if one line of source has written several.
+func describeEach(log string) (all []string) {
+	for _, entry := range logEntry.FindAllString(log, -1) {
+		if message, _ := describeLog(entry); !slices.Contains(all, message) {
+			all = append(all, message)
+		}
+	}
+	return all
+}
+
 // onlyPlace returns the line that has logged, or nil if several have: the log does not say which of them is the failure.
 func onlyPlace(log string) *recorded.Line {
 	var places []string

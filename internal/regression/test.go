@@ -96,6 +96,9 @@ func (t *Test) Patterns() (all []string) {
 	for _, a := range t.Accepted {
 		all = append(all, a.Rule)
 	}
+	if t.Expect != "" {
+		return verdict.BesideExpected(all, string(t.Expect))
+	}
 	return all
 }
 

@@ -31,7 +31,7 @@ func (t GoTest) Decide(results []Result) Verdict {
 }
 
 func (t GoTest) expecting(whole Result) Result {
-	r := Result{Runs: whole.Runs, Expected: []string{string(t.Expect)}}
+	r := Result{Runs: whole.Runs, Lost: whole.Lost, Expected: []string{string(t.Expect)}}
 	for _, f := range whole.Findings {
 		if t.Expect.Selects(f) {
 			r.Violated = append(r.Violated, string(t.Expect))

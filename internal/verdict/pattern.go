@@ -1,7 +1,6 @@
 package verdict
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,7 +43,10 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 	matches := func(signature string) bool {
 		return outcome.Matches(string(p), f.Rule, signature) || class == f.Class && outcome.Matches(rest, f.Rule, signature)
 	}
-	if kind := string(f.Warning); kind != "" && outcome.Matches(string(p), kind, kind+": "+cmp.Or(f.Defect, f.Signature)) {
+	warned := func(subject string) bool {
+		return outcome.Matches(string(p), string(f.Warning), string(f.Warning)+": "+subject)
+	}
+	if f.Warning != "" && (warned(f.Signature) || warned(strings.TrimPrefix(f.Signature, f.Rule+": "))) {
 		return true // what accepts a warning also accepts the finding that a strict test makes of it
 	}
 	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly)
@@ -61,6 +63,19 @@ func (p Pattern) Decides(f outcome.Finding) bool { return p.Selects(f) || f.Rule
 func Accepts(patterns []string, f outcome.Finding) bool {
 	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Class: outcome.Class(f.Follows.Class)}
 	return selected(patterns, f) || cause.Rule != "" && selected(patterns, cause)
+}
+
+// BesideExpected returns the acceptances that count in a test with expectations. One that covers all that is expected does not,
+// since the test could never pass. A narrower one, such as that of a limitation, still does.
+func BesideExpected(accepted []string, expected ...string) []string {
+	for _, e := range expected {
+		text, class := Pattern(e).split()
+		covers := func(p string) bool {
+			return p == e || p == Pattern(p).Rule()+": "+e || Pattern(p).Selects(outcome.Finding{Rule: Pattern(e).Rule(), Signature: text, Class: class})
+		}
+		accepted = slices.DeleteFunc(slices.Clone(accepted), covers)
+	}
+	return accepted
 }
 
 // Reported reports whether a finding counts by itself. One that follows from another does only if the test expects it, and then

@@ -27,3 +27,12 @@ func TestPatternsWithAClass(t *testing.T) {
 	require.False(t, verdict.HidesBug([]string{"r"}, limitation))
 	require.False(t, verdict.HidesBug([]string{"r", bug.Signature}, bug))
 }
+
+func TestAnExpectationOverridesOnlyTheAcceptancesThatCoverIt(t *testing.T) {
+	accepted := []string{"ME-belief", "ME-belief [limitation]", "always: balanced", "HERD"}
+	require.Equal(t, accepted[1:], verdict.BesideExpected(accepted, "ME-belief"))
+	require.Equal(t, accepted[1:], verdict.BesideExpected(accepted, "ME-belief: two holders"))
+	require.Equal(t, accepted[2:], verdict.BesideExpected(accepted, "ME-belief [limitation]"))
+	require.NotContains(t, verdict.BesideExpected(accepted, "balanced"), "always: balanced")
+	require.Equal(t, accepted, verdict.BesideExpected(accepted))
+}

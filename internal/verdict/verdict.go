@@ -23,6 +23,8 @@ type Result struct {
 	Warned []history.WarningKind
 	// Mismatches counts the replays of deterministic runs that differed.
 	Mismatches int
+	// Lost counts the entries of the ledger that are neither reported, accepted nor excused.
+	Lost int
 	// MissedCanary describes the planted bug that no check noticed, if there is one.
 	MissedCanary string
 	// Unreadable says why the input could not be run.
@@ -82,6 +84,7 @@ type Cause string
 // The causes.
 const (
 	Mismatch      Cause = "mismatch"
+	EntriesLost   Cause = "entries-lost"
 	CanaryMissed  Cause = "canary-missed"
 	Unreadable    Cause = "unreadable"
 	Violation     Cause = "violation"
@@ -144,6 +147,9 @@ func (r Result) decide(object objector) {
 func (r Result) checkTrust(object objector) {
 	if r.Mismatches > 0 {
 		object(Invalid, Mismatch, fmt.Sprintf("%d replays of a deterministic scenario ran differently", r.Mismatches))
+	}
+	if r.Lost != 0 {
+		object(Invalid, EntriesLost, fmt.Sprintf("zoobreak has lost track of %d failures that the runs had; please report this bug", r.Lost))
 	}
 	if r.Unreadable != "" {
 		object(BadInput, Unreadable, r.Unreadable)

@@ -76,7 +76,8 @@ func (h *hunt) adapt(s *scenarios.Scenario, t search.Try) {
 	}
 	var seen patterns.Observation
 	if private.Of(s).OutlineOf(s, t.Plan).AtTriggers {
-		seen, _ = h.runner.observe(s, worker.Request{}, planner.RootOf(h.From, false)) // the try's run meets an error again
+		root, _ := h.runner.observe(s, worker.Request{}, planner.RootOf(h.From, false)) // the try's run meets an error again
+		seen = root.Observation
 	}
 	private.Of(s).Aim(s, t.Plan, &seen)
 }

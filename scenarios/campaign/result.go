@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -96,6 +97,10 @@ type Run struct {
 	Marks     map[string]int            `json:"marks,omitempty"`
 	Outages   []recovery.Outage         `json:"outages,omitempty"`
 	Seen      []Sight                   `json:"seen,omitempty"`
+
+	// Ledger has the entries of all its runs, and Shared those of the observing runs that it has needed.
+	Ledger []recorded.Entry `json:"ledger,omitempty"`
+	Shared []sharedRun      `json:"shared,omitempty"`
 
 	// FurtherRuns is how many other runs of the seed were judged.
 	FurtherRuns int `json:"further_runs,omitempty"`
@@ -244,6 +249,7 @@ func recordOf(j job, a worker.Answer) Run {
 		By: j.try.By, Strikes: a.Strikes, Cost: a.Cost, Undecided: undecidedOf(j, out), Endings: out.Endings,
 	}
 	x.Declared, x.Recipes, x.Warnings = out.Declared, out.Recipes, out.Warnings
+	x.Ledger = judge.Entries(out)
 	if sampled(j.seed) {
 		for _, s := range a.States {
 			x.States = append(x.States, s.ID)
@@ -282,7 +288,17 @@ func sightOf(f outcome.Finding) Sight {
 
 // addFurtherRuns counts their findings like those of the run itself.
 func (x *Run) addFurtherRuns(r seedResult) {
-	x.FurtherRuns, x.Seen = r.Further, append(x.Seen, r.Others...)
+	x.FurtherRuns, x.Ledger, x.Shared = r.Further, append(x.Ledger, r.Ledger...), r.Shared
+	for _, f := range r.Others {
+		if !slices.Contains(x.Seen, f) {
+			x.Seen = append(x.Seen, f)
+		}
+	}
+	for _, w := range r.Doubts {
+		if !slices.ContainsFunc(x.Warnings, w.Same) {
+			x.Warnings = append(slices.Clip(x.Warnings), w)
+		}
+	}
 	if len(r.Others) > 0 && x.Verdict != outcome.Fail {
 		x.Verdict, x.Unexercised = outcome.Fail, x.Verdict == outcome.Vacuous
 	}

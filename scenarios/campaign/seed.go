@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -20,7 +19,7 @@ type seeds struct {
 	drawing sync.Mutex // the functions with which a test draws need not be safe for that
 
 	mu    sync.Mutex
-	roots map[rootRun]func() (patterns.Observation, error) // each makes its run once
+	roots map[rootRun]func() (observation, error) // each makes its run once
 }
 
 // rootRun is an observing run.
@@ -30,7 +29,7 @@ type rootRun struct {
 }
 
 func newSeeds(c *Config) *seeds {
-	return &seeds{config: c, roots: map[rootRun]func() (patterns.Observation, error){}}
+	return &seeds{config: c, roots: map[rootRun]func() (observation, error){}}
 }
 
 // PlanOf returns the plan of the first run that a hunt makes for a seed of the scenario. With guests, that may take runs.
@@ -64,15 +63,20 @@ func (r *seeds) run(j job) (seedResult, error) {
 	if x.err != nil {
 		return seedResult{}, x.err
 	}
-	return r.config.merge(runs), nil
+	result := r.config.merge(runs)
+	for _, o := range x.observed {
+		r.config.addObserved(&result, o)
+	}
+	return result, nil
 }
 
 // plannedSeed is a seed whose runs are under way.
 type plannedSeed struct {
 	*seeds
 	job
-	planner *planner.Planner
-	err     error // of a worker; it ends the seed
+	planner  *planner.Planner
+	observed []observation
+	err      error // of a worker; it ends the seed
 }
 
 func (r *seeds) begin(j job) *plannedSeed {
@@ -88,9 +92,10 @@ func (x *plannedSeed) next() (planner.Try, bool) {
 		if !ok || x.err != nil || t.Purpose == planner.Search {
 			return t, ok && x.err == nil
 		}
-		var seen patterns.Observation
+		var seen observation
 		seen, x.err = x.observe(x.scenario, x.request, t)
-		x.planner.Learn(t, seen)
+		x.observed = append(x.observed, seen)
+		x.planner.Learn(t, seen.Observation)
 	}
 }
 
@@ -113,7 +118,7 @@ func (x *plannedSeed) outline(t planner.Try) (o planner.Outline) {
 // judge makes a run of the seed. Only the first has the plan, the trace and the output that the job may ask for.
 func (x *plannedSeed) judge(t planner.Try, isFirst bool) (run judgedRun, err error) {
 	q := x.request
-	run.pattern, run.repeats = t.Pattern, t.OfRoot
+	run.pattern = t.Pattern
 	switch {
 	case isFirst && x.plan != nil:
 		run.Plan = x.plan
@@ -153,27 +158,35 @@ func (r *seeds) draw(s *scenarios.Scenario, q worker.Request, t planner.Try) (p 
 const keptRoots = 64
 
 // observe returns what an observing run shows. It makes that run for the first seed that needs it.
-func (r *seeds) observe(s *scenarios.Scenario, like worker.Request, t planner.Try) (patterns.Observation, error) {
+func (r *seeds) observe(s *scenarios.Scenario, like worker.Request, t planner.Try) (observation, error) {
 	key := rootRun{s.Name, t.Run}
 	r.mu.Lock()
 	if r.roots[key] == nil {
-		maps.DeleteFunc(r.roots, func(old rootRun, _ func() (patterns.Observation, error)) bool {
+		maps.DeleteFunc(r.roots, func(old rootRun, _ func() (observation, error)) bool {
 			return old.Seed+keptRoots*defaults.SeedsPerRoot < t.Seed
 		})
-		r.roots[key] = sync.OnceValues(func() (patterns.Observation, error) { return r.runToObserve(s, like, t) })
+		r.roots[key] = sync.OnceValues(func() (observation, error) { return r.runToObserve(s, like, t) })
 	}
 	observed := r.roots[key]
 	r.mu.Unlock()
 	return observed()
 }
 
-func (r *seeds) runToObserve(s *scenarios.Scenario, like worker.Request, t planner.Try) (patterns.Observation, error) {
+func (r *seeds) runToObserve(s *scenarios.Scenario, like worker.Request, t planner.Try) (observation, error) {
 	q := worker.Request{Scenario: s.Name, Bugs: like.Bugs, Schedule: like.Schedule, Fresh: like.Fresh}
 	p, err := r.draw(s, q, t)
 	if err != nil {
-		return patterns.Observation{}, err
+		return observation{}, err
 	}
 	q.Plan, q.Bugs, private.Of(&q).Purpose = p.Compact(), nil, planner.Observe
 	a, err := r.config.Pool.Ask(q)
-	return private.Of(&a).Observed, err
+	if err == nil {
+		a.Outcome, err = confirmDefects(r.config.Pool.RunFresh, q, a.Outcome, r.config.Accept)
+	}
+	if err != nil {
+		return observation{}, err
+	}
+	seen := observation{private.Of(&a).Observed, t.Run, a.Outcome}
+	seen.Failed = r.config.reportsAny(a.Outcome) // a worker that has crashed cannot say so, and none knows what is accepted
+	return seen, nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -21,7 +22,6 @@ type judgedRun struct {
 	worker.Answer
 	Plan    *scenarios.Plan `json:"plan,omitempty"` // nil if the worker has drawn it from the seed
 	pattern string          // whose own run it is
-	repeats bool            // it repeats an observing run that had a finding
 }
 
 // seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.
@@ -29,7 +29,11 @@ type judgedRun struct {
 type seedResult struct {
 	judgedRun
 	Further int     `json:"further,omitempty"` // how many other runs were judged
-	Others  []Sight `json:"others,omitempty"`  // their findings that this run lacks; the hunt only counts those
+	Others  []Sight `json:"others,omitempty"`  // their findings, which the hunt only counts
+	// Ledger and Doubts are those of the other runs too.
+	Ledger []recorded.Entry  `json:"ledger,omitempty"`
+	Doubts []history.Warning `json:"doubts,omitempty"`
+	Shared []sharedRun       `json:"shared,omitempty"`
 	// First is set if a further run stands for the seed. A strategy learns from the run that it has asked for.
 	First *worker.Answer `json:"first,omitempty"`
 }
@@ -46,7 +50,7 @@ func (c *Config) decides(run judgedRun, isFirst bool) bool {
 // reports says whether the hunt reports a finding of a scenario, and does not only count it.
 func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	expected := c.Wanted != "" || slices.Contains(c.Expected[scenario], f.Rule)
-	return verdict.Reported(c.Accept, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
+	return verdict.Reported(verdict.BesideExpected(c.Accept, c.Expected[scenario]...), f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
 }
 
 // standing returns the run that stands for a seed: the one that decided it, or else the first with a library's defect to report.
@@ -55,8 +59,7 @@ func (c *Config) standing(runs []judgedRun) int {
 		return last
 	}
 	return max(0, slices.IndexFunc(runs, func(run judgedRun) bool {
-		reported := func(f outcome.Finding) bool { return c.reports(run.Outcome.Scenario, f) }
-		return run.untested() == nil && slices.ContainsFunc(run.Outcome.Findings(), reported)
+		return run.untested() == nil && c.reportsAny(run.Outcome)
 	}))
 }
 
@@ -70,12 +73,10 @@ func (c *Config) merge(runs []judgedRun) seedResult {
 	out.Warnings, r.Outcome = slices.Clip(out.Warnings), &out
 	for _, other := range others {
 		out.WallNS, r.CPU = out.WallNS+other.Outcome.WallNS, r.CPU+other.CPU
+		r.addLedger(other)
 		if w := other.untested(); w != nil {
 			out.Warn(*w)
 			continue
-		}
-		if other.repeats && len(other.Outcome.Findings()) == 0 {
-			out.Warn(unrepeatedFinding)
 		}
 		r.addFindings(other.Outcome)
 		if r.First == nil { // the outcome of a finding must describe its own run
@@ -85,15 +86,19 @@ func (c *Config) merge(runs []judgedRun) seedResult {
 	return r
 }
 
-var unrepeatedFinding = history.Warning{
-	Kind:    "finding-unrepeated",
-	Message: "a run that only observed the programs had a finding, and the same plan passed when it was judged",
-	Remedy:  "the failure depends on timing, or on state that outlives a run; look for such state, and run more seeds",
+func (r *seedResult) addLedger(other judgedRun) {
+	for _, e := range judge.Entries(other.Outcome) {
+		if other.untested() != nil {
+			e = judge.WithoutVerdict(e, other.Outcome.Seed)
+		}
+		r.Ledger = append(r.Ledger, e)
+	}
+	r.Doubts = append(r.Doubts, doubtsOf(other.Outcome)...)
 }
 
 func (r *seedResult) addFindings(other *outcome.Outcome) {
 	for _, f := range other.Findings() {
-		if own, has := r.Outcome.Find(f.Signature); (!has || own.Defect != f.Defect) && !slices.Contains(r.Others, sightOf(f)) {
+		if !slices.Contains(r.Others, sightOf(f)) {
 			r.Others = append(r.Others, sightOf(f))
 		}
 	}
@@ -106,7 +111,7 @@ func addTotals(out, further *outcome.Outcome) {
 	out.Aimed = caveats.Sum(caveats.Sum(nil, out.Aimed), further.Aimed)
 	out.Orders = races.Sum(races.Sum(nil, out.Orders), further.Orders)
 	if n := further.Recipes; n != nil {
-		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties})
+		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties, Excused: n.Excused})
 	}
 	for _, r := range further.Declared { // an assertion may hold only after a long outage
 		out.Declared = out.Declared.Add(outcome.Declared{{Role: r.Role, Server: r.Server, Assertions: r.Assertions}})

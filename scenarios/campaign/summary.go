@@ -69,6 +69,8 @@ type Summary struct {
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is the sum of Outcome.Orders.
 	Orders recorded.Orders `json:"orders,omitempty"`
+	// Ledger says what has become of all that went wrong in the runs.
+	Ledger recorded.Balance `json:"ledger,omitzero"`
 	// Warnings are about the test: first those of the hunt as a whole, then those of its runs.
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 
@@ -77,6 +79,7 @@ type Summary struct {
 	failures   []Sight                   // the distinct findings that are not accepted
 	scenarios  []*scenarioTally          // in the order of the hunt
 	sharesRuns bool                      // a strategy divides the runs among the scenarios
+	shared     map[string]bool           // the observing runs that are counted
 	gapsOfAll  []string                  // the entries of Hollow that are about all runs together
 	strict     []string                  // the scenarios with that setting
 	blind      []string                  // the scenarios that cannot show a lost write
@@ -101,7 +104,7 @@ func newSummary(accept []string) Summary {
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
 		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]recorded.PatternCount{}, Survey: newSurvey(),
-		asked: map[string]outcome.Totals{},
+		asked: map[string]outcome.Totals{}, shared: map[string]bool{},
 	}
 	for _, rule := range accept {
 		s.Accepted[rule] = 0
@@ -137,6 +140,7 @@ func (s *Summary) count(x Run) {
 // add counts a run. A finding of an accepted rule is counted as such, and does not fail it.
 func (s *Summary) add(x Run, accept []string) {
 	own := s.tallyOf(x.Scenario)
+	accept = verdict.BesideExpected(accept, own.expected...)
 	own.counts.count(x)
 	s.count(x)
 	s.Events += x.Events
@@ -146,6 +150,8 @@ func (s *Summary) add(x Run, accept []string) {
 	s.addUndecided(x.Undecided)
 	s.addWarnings(x, accept)
 	s.noteUnproven(x)
+	s.balance(x, accept)
+	s.addShared(x, accept)
 	addUp(s.Threats, x.Threats)
 	joinUp(s.Measured, x.Measured)
 	for name, n := range x.Marks {

@@ -22,6 +22,11 @@ func (s *Summary) noteUnproven(x Run) {
 		s.withdraw(f.Checker)
 		s.withdrawProperty(f.Rule, f.Signature)
 	}
+	for _, e := range x.Ledger {
+		if e.Ruling != recorded.Harmless {
+			s.withdraw(e.Checker)
+		}
+	}
 	for _, w := range x.Warnings {
 		s.withdrawProperty(w.Rule, w.Subject)
 	}
@@ -29,7 +34,7 @@ func (s *Summary) noteUnproven(x Run) {
 
 // AddPlan takes in the run of a saved plan, which is no part of the hunt.
 func (unproven) AddPlan(s *Summary, o *outcome.Outcome) {
-	x := Run{Warnings: o.Warnings}
+	x := Run{Warnings: o.Warnings, Ledger: o.Ledger}
 	for _, f := range o.Findings() {
 		x.Seen = append(x.Seen, Sight{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature})
 	}

@@ -72,7 +72,7 @@ func (s *Summary) Results() []verdict.Result {
 
 // whole returns the counts of the hunt as a whole.
 func (s *Summary) whole() verdict.Result {
-	r := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches, Faults: s.faultTotals()}
+	r := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches, Lost: s.lostEntries(), Faults: s.faultTotals()}
 	r.Tested = verdict.Tested{Conclusive: s.conclusive, Examined: s.Examined, Incomplete: declared.Incomplete(s.Recipes)}
 	for _, f := range s.failures {
 		r.Findings = append(r.Findings, f.finding())

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -77,10 +76,7 @@ func (c *Config) strictOnes() (names []string) {
 // failingWarnings returns the kinds of those. The warnings of single runs have become findings, so these arose later.
 func (s *Summary) failingWarnings(scenario string) (kinds []history.WarningKind) {
 	for _, w := range s.Warnings {
-		if w.Kind == optional.GaveUp && w.Rule == "" { // a program has ended, and nothing has failed
-			continue
-		}
-		if w.Scenario == scenario && slices.Contains(s.strict, scenario) && warnings.GroupOf(w.Kind) == warnings.MayBeBug {
+		if w.Scenario == scenario && slices.Contains(s.strict, scenario) && warnings.IsDoubt(w.Warning) {
 			kinds = append(kinds, w.Kind)
 		}
 	}

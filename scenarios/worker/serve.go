@@ -126,19 +126,40 @@ func Serve(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, 
 // is judged, and again when its guests are wound down. What it finds cannot be undone, so the worker runs no other.
 type Monitor func() *outcome.Finding
 
-// judge puts what it finds before what the checkers have found, which may well come of it. The log may be nil.
+// judge puts what it finds before what the checkers have found, which may well come of it.
 func (m Monitor) judge(out *outcome.Outcome, log *history.Log) {
 	f := m()
 	if f == nil {
 		return
 	}
-	for i := 0; log != nil && i < len(log.Facts); i++ {
-		if log.Facts[i].Kind == history.TestFailed {
-			f.Evidence = append(f.Evidence, log.Facts[i].Seq)
-		}
-	}
+	placeAssertions(f, log)
 	out.Checks = slices.Insert(out.Checks, 0, failedCheck(*f))
 	out.Verdict, out.Reason = outcome.Fail, ""
+}
+
+// placeAssertions pairs the failed assertions of a Go test with the facts that have their processes and times. F has the whole
+// log of the test, and stands for the first. A fact gets the text of its assertion, so that a saved history is judged alike.
+func placeAssertions(f *outcome.Finding, log *history.Log) {
+	each, n := private.Of(f).Repeats, 0
+	for i := range log.Facts {
+		fact := &log.Facts[i]
+		if fact.Kind != history.TestFailed {
+			continue
+		}
+		if n == 0 {
+			f.Evidence = append(f.Evidence, fact.Seq)
+		}
+		if n < len(each) && each[n].Rule == "" {
+			each[n].Evidence = []uint64{fact.Seq}
+			if each[n].Assertion != nil {
+				fact.Guest.Error = each[n].Message + "\n" + each[n].Detail
+			}
+		}
+		n++
+	}
+	if len(each) > 0 && each[0].Rule == "" {
+		private.Of(f).Repeats = each[1:]
+	}
 }
 
 // ServeMonitored is Serve with a monitor.

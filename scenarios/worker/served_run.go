@@ -77,6 +77,7 @@ func (r *servedRun) options() scenarios.Options {
 		Second:       r.keepEvidence,
 	}
 	private.Of(&o.Guest).CallSites = q.CallSites
+	private.Of(&o).Monitor = r.monitor.judge
 	o.Debugging.Sites = q.ProcessSites
 	if r.scenario.HasGuests() {
 		private.Of(&o).Report = func(seen patterns.Observation) { r.observed = seen }
@@ -91,18 +92,13 @@ func (r *servedRun) options() scenarios.Options {
 	return o
 }
 
-func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
+func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, _ *outcome.Outcome) {
 	r.evidence = log
 	r.cost.Records, r.cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), r.judging.lap()
-	r.monitor.judge(out, log)
 }
 
 func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	q := r.request
-	if r.evidence == nil && (out.Verdict == outcome.Fail || scenarios.NeedsTierB(out) != "") { // keepEvidence was not called
-		r.monitor.judge(out, out.History)
-	}
-	out.Settings = private.Of(r.scenario).StoredSettings()
 	a := Answer{
 		Outcome:  out,
 		Hardest:  card.Hardest(r.evidence, out),

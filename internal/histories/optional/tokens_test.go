@@ -30,6 +30,8 @@ func TestTokens(t *testing.T) {
 	} {
 		check := optional.Tokens().Check(&history.Log{Ops: []history.Op{first, c.second}})
 		assert.Equal(t, c.want, check.Verdict, name)
-		assert.Len(t, optional.Warnings(check), len(check.Findings), name)
+		for _, f := range check.Findings {
+			assert.Equal(t, f.Signature, optional.Warning(f).Subject, name)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
@@ -20,28 +21,46 @@ const (
 // BackgroundCrashes returns the first crash of each kind among the threads and child processes of all incarnations.
 func (g *Guest) BackgroundCrashes() []recorded.BackgroundCrash { return g.background }
 
-// watchesBackground is false for commands whose result is their exit code, and for a program that is being stopped.
+// watchesBackground is false for commands whose result is their exit code, and while a program prints its stacks.
 func (g *Guest) watchesBackground() bool {
-	return !g.config.Rules.OnlyMainCrashes && !g.watchesScript() && g.config.Operator == nil &&
-		!g.stopped && g.dump == nil && !g.endsOnRequest(Exit{})
+	return !g.config.Rules.OnlyMainCrashes && !g.watchesScript() && g.config.Operator == nil && g.dump == nil
 }
 
-// crashedBelow excuses what the main process is excused from too: failing fast on a disk error, and a call that is not simulated.
+// crashedBelow records a crash, with the circumstance that may explain it.
 func (g *Guest) crashedBelow(command string, f history.ProcessFailure) {
 	f.Kind = history.Crashed
-	now := g.kernel.Now()
-	known := slices.ContainsFunc(g.background, func(c recorded.BackgroundCrash) bool {
-		return c.Command == command && c.Failure.Exit == f.Exit && c.Failure.Exception == f.Exception && c.Failure.Place == f.Place
-	})
-	if known || len(g.background) == maxBackgroundCrashes || g.host.diskFailed() || g.refusals.causeOf(f, &g.output, now) != nil {
-		return
+	c := recorded.ProvokedCrash{BackgroundCrash: g.crashNow(command, f)}
+	switch {
+	case g.stopped || g.endsOnRequest(Exit{}):
+		c.After = recorded.ToldToStop
+	case g.host.diskFailed():
+		c.After = recorded.DiskFailed
+	case g.refusals.causeOf(f, &g.output, c.At) != nil:
+		c.After = recorded.CallRefused
 	}
-	crash := recorded.Crash{Exit: f.Exit, Exception: f.Exception, Place: f.Place, Message: f.Message}
-	g.background = append(g.background, recorded.BackgroundCrash{Client: g.Number(), At: now, Command: command, Failure: crash})
+	known := slices.ContainsFunc(g.background, func(old recorded.BackgroundCrash) bool { return isSameCrash(old, c.BackgroundCrash) })
+	if c.After != "" {
+		g.provoke(c, f)
+	} else if !known && len(g.background) < maxBackgroundCrashes {
+		g.background = append(g.background, c.BackgroundCrash)
+	}
 }
 
-// dropFatalBackground forgets the crashes that the program has not survived, because its own exit reports them.
+func (g *Guest) crashNow(command string, f history.ProcessFailure) recorded.BackgroundCrash {
+	crash := recorded.Crash{Exit: f.Exit, Exception: f.Exception, Place: f.Place, Message: f.Message}
+	return recorded.BackgroundCrash{Client: g.Number(), At: g.kernel.Now(), Command: command, Failure: crash}
+}
+
+func isSameCrash(a, b recorded.BackgroundCrash) bool {
+	return a.Command == b.Command && a.Failure.Exit == b.Failure.Exit && a.Failure.Exception == b.Failure.Exception && a.Failure.Place == b.Failure.Place
+}
+
+// dropFatalBackground forgets the crashes that the program has not survived, because its own exit reports them. That exit may be
+// excused, so an assertion or a programming error that it does not name is kept.
 func (g *Guest) dropFatalBackground() {
-	since := max(g.startedAt, g.kernel.Now().Add(-windDown))
-	g.background = slices.DeleteFunc(g.background, func(c recorded.BackgroundCrash) bool { return c.At >= since })
+	since, named := max(g.startedAt, g.kernel.Now().Add(-windDown)), g.reader.Cause().Exception
+	g.background = slices.DeleteFunc(g.background, func(c recorded.BackgroundCrash) bool {
+		e := frames.ParseError(c.Failure.Message)
+		return c.At >= since && (c.Failure.Exception == named || !e.IsAssertion() && !e.IsMistake() || g.config.Rules.UnjudgedEndings)
+	})
 }

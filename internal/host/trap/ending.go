@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
@@ -24,6 +25,10 @@ type conduct struct {
 	exits     int             // of a server with 0, or of a probe with another code
 	longest   time.Duration   // of the incarnations that ended so
 	startedAt clock.Instant   // of the latest incarnation
+	toldAt    clock.Instant   // when it was last sent a signal to stop
+	survived  int             // how many exceptions it had printed by then
+	hung      bool            // its hang is recorded, and asking for its stacks may have ended it
+	provoked  []recorded.ProvokedCrash
 	last      history.ProcessFailure
 	lastLines []string // of the latest incarnation that has ended
 
@@ -63,11 +68,14 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		g.dropFatalBackground()
 	}
 	if ruling.Class == supervisor.JobDone || ruling.Class == supervisor.GaveUp {
+		g.noteExpectedExit(how, wasTold, g.crashOf(how))
 		g.stayDown(ruling.Class)
 		return
 	}
 	if how == (Exit{}) && !wasTold {
 		g.tests.ExitedCleanly(g.kernel.Now())
+	} else if wasTold && !g.endsOfStopSignal(how) && how.Signal == 0 && !g.config.Rules.UnjudgedEndings {
+		g.tests.Halted(g.kernel.Now())
 	}
 	g.RecordStacks() // Go exits when it has printed them
 	failure := g.crashOf(how)
@@ -87,6 +95,8 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	case ruling.Class == supervisor.Return && g.isServer():
 		g.blame(&g.last) // a shell may have dropped the exit code
 		g.exits, g.longest = g.exits+1, max(g.longest, g.kernel.Now().Sub(g.startedAt))
+	default:
+		g.noteExpectedExit(how, wasTold, failure)
 	}
 	if g.release(); g.isServer() {
 		g.machine.Record.Do(record.Exited{}) // its supervisor calls Kill
@@ -124,9 +134,31 @@ func (g *Guest) crashOf(how Exit) history.ProcessFailure {
 
 func (g *Guest) crashed(failure history.ProcessFailure) {
 	g.blame(&g.last)
-	if e := g.StartFailure(); e == nil || !g.config.Setup(e) {
-		g.fail(failure)
-		g.placeCrash(failure)
+	declared := g.tests.Take()
+	if e := g.StartFailure(); e != nil && (len(declared) == 0 || declared[0].After == "") && g.config.Setup(e) {
+		return
+	}
+	if len(declared) > 0 {
+		failure.After = declared[0].After
+	}
+	if len(declared) > 1 && (!g.config.Rules.UnjudgedEndings || failure.After != "") {
+		failure.Test = declared[0].Test
+		defer g.failAll(declared[1:])
+	}
+	g.fail(failure)
+	g.placeCrash(failure)
+}
+
+func (g *Guest) failAll(failures []history.ProcessFailure) {
+	for _, f := range failures {
+		g.fail(f)
+	}
+}
+
+// RecordFailedTests records what a test has declared whose process does not get to its exit.
+func (g *Guest) RecordFailedTests() {
+	if !g.config.Rules.UnjudgedEndings && !g.isProbe() {
+		g.failAll(g.tests.Take())
 	}
 }
 

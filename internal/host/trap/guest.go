@@ -218,6 +218,7 @@ func (g *Guest) Kill() {
 	if g.host != nil && !g.host.ended() {
 		g.transcribe("[simulator] the program is killed")
 	}
+	g.RecordFailedTests()
 	g.alive = false
 	g.machine.Record.Kill()
 	g.release()
@@ -281,6 +282,7 @@ func (g *Guest) Fire(kind int32, _ uint64) {
 	case g.alive:
 		g.RecordStacks()
 		g.transcribe("[simulator] the program is sent " + g.stopSignalName())
+		g.noteRequest()
 		g.host.terminate()
 	}
 }

@@ -127,6 +127,8 @@ func (g *Guest) RecordStacks() {
 	if dump != nil {
 		g.placeHang(hang, dump)
 	}
+	g.hung = true
+	g.RecordFailedTests()
 	g.fail(*hang)
 	if g.sites != nil && dump != nil {
 		if t := cmp.Or(append(dump.Deadlock(), dump.Main())...); t != nil {

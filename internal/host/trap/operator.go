@@ -14,6 +14,7 @@ func (g *Guest) Signal(s syscall.Signal) bool {
 		return false
 	}
 	g.transcribe(fmt.Sprintf("[simulator] the program is sent signal %d (%v)", int(s), s))
+	g.noteRequest()
 	g.signalled = append(g.signalled, s)
 	g.host.signalMain(s)
 	return true

@@ -49,7 +49,7 @@ func (g *Gate) rivalsOf(h *hold) []*client {
 }
 
 // worthStopping reports whether the client can miss a change: one that has happened, or the departure of a rival, such as a leader
-// that never resigns. A run that has failed already goes on, because SetAside would hide that failure.
+// that never resigns. A run that has failed already goes on, so that what follows from that failure is not in doubt.
 func (g *Gate) worthStopping(h *hold) bool {
 	departs := func(c *client) bool { return c.departure().conflicts(h.touches) }
 	return (h.overtaken || h.outdated != nil || slices.ContainsFunc(g.rivalsOf(h), departs)) && !hasFailed(g.log)

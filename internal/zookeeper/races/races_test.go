@@ -12,8 +12,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/kernel"
@@ -158,39 +156,6 @@ func TestAnotherProtocolPassesUnchanged(t *testing.T) {
 		conn.Write(true, []byte(part))
 	}
 	assert.Equal(t, "ruok\n", string(sent))
-}
-
-func TestAStallCountsOnlyAfterAMissedChange(t *testing.T) {
-	kept := func(facts ...history.Fact) (rules []string) {
-		out := &outcome.Outcome{}
-		for _, rule := range []string{"one-holder", "item-processed", stuck} {
-			out.Checks = append(out.Checks, outcome.Check{Verdict: outcome.Fail, Findings: []outcome.Finding{{Rule: rule}}})
-		}
-		SetAside(&history.Log{Facts: facts}, out)
-		for _, c := range out.Checks {
-			rules = append(rules, c.Findings[0].Rule)
-		}
-		assert.Len(t, out.Unchecked, 3-len(rules))
-		return rules
-	}
-	stopped := func(missed bool) history.Fact {
-		return history.Fact{Kind: factkind.RivalsStopped, Hosts: &history.Hosts{Race: &recorded.Race{Missed: missed}}}
-	}
-	assert.Len(t, kept(), 3)
-	assert.Equal(t, []string{"one-holder"}, kept(stopped(false)))
-	assert.Equal(t, []string{"one-holder", "item-processed"}, kept(stopped(true)))
-	assert.Len(t, kept(stopped(true), history.Fact{Kind: history.ProgressAwaited, At: 9, Guest: &history.Guest{Patience: 9}}), 3)
-}
-
-func TestAStaleViewCountsOnlyIfTheHoldConcernsIt(t *testing.T) {
-	counts := func(client int, path wire.Path) bool {
-		log := &history.Log{Facts: []history.Fact{{Seq: 1, Client: client, Path: path}}}
-		race := &recorded.Race{Held: recorded.Request{Client: 1, Path: "/members/a"}}
-		return countsWithoutRivals(log, race, outcome.Finding{Rule: staleView, Evidence: []uint64{1}})
-	}
-	assert.True(t, counts(1, "/members"))
-	assert.False(t, counts(1, "/member"))
-	assert.False(t, counts(2, "/members"))
 }
 
 func TestLinesListThePairsThatCameInOneOrder(t *testing.T) {

@@ -64,6 +64,7 @@ func (d *Deployment) RecordMishaps() {
 	d.warnOfUnconnectedRoles()
 	d.warnOfFailingCommands()
 	for _, g := range d.guests {
+		g.RecordFailedTests()
 		d.warnOfBuild(g)
 		if system := d.scenario.System; system != nil && (g == d.probe || g == d.workload.readerGuest) {
 			d.warnOfIgnoredFailures(system.ProbeScript, g)

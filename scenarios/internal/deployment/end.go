@@ -20,6 +20,9 @@ func (d *Deployment) DescribeEnd(end *history.End) {
 	}
 	end.DiedAtStart, end.FilesLost = d.diedAtStart, d.filesLost()
 	end.Uses, end.BackgroundCrashes = d.uses(), d.backgroundCrashes()
+	for _, g := range d.guests {
+		end.ProvokedCrashes = append(end.ProvokedCrashes, g.ProvokedCrashes()...)
+	}
 	if end.Complete() {
 		end.FailedLoad = d.failedLoad()
 	}

@@ -26,20 +26,16 @@ func (c WithoutServerExits) Check(log *history.Log) outcome.Check {
 	return c.Checker.Check(&rest)
 }
 
-// Revise corrects the findings of checkers that were written for the built-in servers, by what is known of Apache's.
-func Revise(log *history.Log, out *outcome.Outcome) {
-	undecided := func(f outcome.Finding) bool {
-		return f.Rule == witness.ToldOfEnd && f.Class == outcome.Bug && expiryMayBeUnsent(log, slices.Max(f.Evidence))
-	}
-	for i := range out.Checks {
-		c := &out.Checks[i]
-		if slices.ContainsFunc(c.Findings, undecided) {
-			c.Findings = slices.DeleteFunc(c.Findings, undecided)
-			c.Settle()
-			out.Unchecked = append(out.Unchecked, outcome.Unchecked{Name: witness.ToldOfEnd, Reason: "a leader may have expired the session before its traffic showed that"})
-		}
-		for k := range c.Findings {
-			if f := &c.Findings[k]; f.Rule == string(history.AssertionFailed) {
+// NeedsUnseenExpiry reports whether a finding depends on when a leader decided to end a session, which its traffic does not show.
+func NeedsUnseenExpiry(log *history.Log, f outcome.Finding) bool {
+	return f.Rule == witness.NoEarlyEnd || f.Rule == witness.ToldOfEnd && f.Class == outcome.Bug && expiryMayBeUnsent(log, slices.Max(f.Evidence))
+}
+
+// NameSkippedReplies blames the server where a built-in client has failed an assertion on a reply out of order.
+func NameSkippedReplies(log *history.Log, out *outcome.Outcome) {
+	for _, c := range out.Checks {
+		for i := range c.Findings {
+			if f := &c.Findings[i]; f.Rule == string(history.AssertionFailed) {
 				apache.NameSkippedReply(log, f)
 			}
 		}

@@ -35,9 +35,6 @@ func TestAnExpiryIsFalseOnlyIfTheLeaderHadNotDecidedIt(t *testing.T) {
 			log.Fact(f)
 		}
 		told := outcome.Finding{Rule: witness.ToldOfEnd, Class: outcome.Bug, Evidence: []uint64{log.Ops[1].Call}}
-		out := &outcome.Outcome{Checks: []outcome.Check{{Findings: []outcome.Finding{told}}}}
-		Revise(log, out)
-		require.Equal(t, c.stays, len(out.Findings()) == 1, name)
-		require.Equal(t, c.stays, len(out.Unchecked) == 0, name)
+		require.Equal(t, c.stays, !NeedsUnseenExpiry(log, told), name)
 	}
 }

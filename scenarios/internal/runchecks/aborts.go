@@ -31,18 +31,18 @@ const TierCheck = "tier"
 // limitCheck names the undecided check of a run that a limit of the simulator has ended.
 const limitCheck = "simulator"
 
-// runChecker names the check of a run that could not go on.
-const runChecker = "run"
+// RunChecker names the check of a run that could not go on.
+const RunChecker = "run"
 
 // EndsRun reports whether a finding has aborted its run, so that the rules about a whole history were not checked.
-func EndsRun(checker, rule string) bool { return checker == runChecker || rule == guestchecks.BusyLoop }
+func EndsRun(checker, rule string) bool { return checker == RunChecker || rule == guestchecks.BusyLoop }
 
-// testChecker names the check of a Go test's own assertions.
-const testChecker = "test"
+// TestChecker names the check of a Go test's own assertions.
+const TestChecker = "test"
 
 // Failure is the check of a run that a bug or a misuse has ended.
 func Failure(a *history.Abort) outcome.Check {
-	f := outcome.Finding{Checker: runChecker, Rule: string(a.Kind), Class: outcome.Bug, Message: a.Message,
+	f := outcome.Finding{Checker: RunChecker, Rule: string(a.Kind), Class: outcome.Bug, Message: a.Message,
 		Quote: "The internal assertions of the servers always hold."}
 	switch a.Kind {
 	case history.TimeStuck:
@@ -54,7 +54,7 @@ func Failure(a *history.Abort) outcome.Check {
 	}
 	first, _, _ := strings.Cut(a.Message, "\n")
 	f.Signature = f.Rule + ": " + Shape(first)
-	c := outcome.Check{Name: runChecker, Examined: 1, Findings: []outcome.Finding{f}}
+	c := outcome.Check{Name: RunChecker, Examined: 1, Findings: []outcome.Finding{f}}
 	c.Settle()
 	return c
 }

@@ -28,16 +28,46 @@ func Background(roles Roles) checkers.Checker {
 		}
 		for _, c := range e.Log.End.BackgroundCrashes {
 			x, host := c.Failure, r.HostName(c.Client)
-			part, text := "thread", "an uncaught exception ends a thread of "+host
+			part := "thread"
 			if c.Command != "" {
-				part, text = "child process", fmt.Sprintf("a child process of %s (%s) ends with %s", host, c.Command, x.Exit)
+				part = "child process"
 			}
 			r.Examined(1)
-			r.Find(BackgroundCrash, roles.backgroundShape(c), outcome.Bug, backgroundEvidence(e.Log, c),
-				"at %s %s", c.At, strings.TrimSuffix(text+": "+x.Message, ": "))
+			r.Find(BackgroundCrash, roles.backgroundShape(c), outcome.Bug, backgroundEvidence(e.Log, c), "%s", backgroundMessage(e.Log, c))
 			r.Headline(fmt.Sprintf("A %s of %s crashed: %.120s", part, cmp.Or(roles[c.Client], host), cmp.Or(x.Exception, x.Exit)))
 		}
 	})
+}
+
+func backgroundMessage(log *history.Log, c recorded.BackgroundCrash) string {
+	text := "an uncaught exception ends a thread of " + log.HostName(c.Client)
+	if c.Command != "" {
+		text = fmt.Sprintf("a child process of %s (%s) ends with %s", log.HostName(c.Client), c.Command, c.Failure.Exit)
+	}
+	return strings.TrimSuffix(fmt.Sprintf("at %s %s: %s", c.At, text, c.Failure.Message), ": ")
+}
+
+// BackgroundCrashOf returns the crash that a finding of Background reports.
+func BackgroundCrashOf(log *history.Log, f outcome.Finding) (recorded.BackgroundCrash, bool) {
+	for _, c := range log.End.BackgroundCrashes {
+		if f.Rule == BackgroundCrash && f.Message == backgroundMessage(log, c) {
+			return c, true
+		}
+	}
+	return recorded.BackgroundCrash{}, false
+}
+
+// Provoked describes a crash that the simulator may have caused.
+func Provoked(log *history.Log, c recorded.ProvokedCrash) outcome.Finding {
+	rule, message := backgroundRule, backgroundMessage(log, c.BackgroundCrash)
+	if c.Main {
+		rule = processRules[0]
+		message = strings.TrimSuffix(fmt.Sprintf("at %s %s ends with %s: %s", c.At, log.HostName(c.Client), c.Failure.Exit, c.Failure.Message), ": ")
+	}
+	return outcome.Finding{
+		Checker: rule.Checker, Rule: rule.ID, Class: rule.Class, Quote: rule.Quote, Message: message,
+		Signature: rule.ID + ": " + Roles(nil).backgroundShape(c.BackgroundCrash), Evidence: backgroundEvidence(log, c.BackgroundCrash),
+	}
 }
 
 // backgroundShape has one shape for all the ways in which a function can fail to reach a server.

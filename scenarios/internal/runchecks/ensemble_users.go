@@ -111,21 +111,6 @@ func isOfLock(op *history.Op) bool {
 	return op.Kind == history.Acquire || op.Kind == history.Release || op.Kind == history.Phantom
 }
 
-// Confirmed divides the findings of a check into those of whose rule a second check has one too, and the others.
-func Confirmed(first, second outcome.Check) (confirmed, others outcome.Check) {
-	confirmed, others = first, outcome.Check{Name: first.Name}
-	confirmed.Findings = []outcome.Finding{}
-	for _, f := range first.Findings {
-		if slices.ContainsFunc(second.Findings, func(o outcome.Finding) bool { return o.Rule == f.Rule }) {
-			confirmed.Findings = append(confirmed.Findings, f)
-		} else {
-			others.Findings = append(others.Findings, f)
-		}
-	}
-	confirmed.Settle()
-	return confirmed, others
-}
-
 // SucceededRequests counts the requests to ZooKeeper that took effect.
 func SucceededRequests(log *history.Log) (n int) {
 	for i := range log.Ops {

@@ -20,7 +20,7 @@ func processRule(kind history.FailureKind, class outcome.Class, severity checker
 }
 
 var processRules = []checkers.Rule{
-	processRule(history.Crashed, outcome.Bug, checkers.Progress, "A process neither crashes nor fails before it is told to stop."),
+	processRule(history.Crashed, outcome.Bug, checkers.Progress, "A process neither crashes nor fails. When it is told to stop, it may end with any code."),
 	processRule(history.Hung, outcome.Bug, checkers.Progress, "A process ends after SIGTERM, or by itself if it must finish."),
 	processRule(history.DeclaredFailure, outcome.Bug, checkers.Safety, "A process never declares a failure."),
 	processRule(history.BadDeclaration, outcome.Misuse, checkers.Safety, "A line that begins with \"zoobreak:\" is a declaration."),

@@ -14,7 +14,7 @@ const StoppedEarly = "stopped on request, before the end"
 // test, or a worker that crashed. No history shows them.
 func OfProcess(saved *outcome.Outcome) []outcome.Check {
 	return slices.DeleteFunc(append([]outcome.Check{}, saved.Checks...), func(c outcome.Check) bool {
-		return c.Name != testChecker && c.Name != "worker"
+		return c.Name != TestChecker && c.Name != "worker"
 	})
 }
 
@@ -22,7 +22,7 @@ func OfProcess(saved *outcome.Outcome) []outcome.Check {
 // that in the outcome only.
 func EarlyEnd(saved *outcome.Outcome) *history.End {
 	for _, f := range saved.Findings() {
-		if f.Checker == runChecker {
+		if f.Checker == RunChecker {
 			return &history.End{Abort: &history.Abort{Kind: history.AbortKind(f.Rule), Message: f.Message}}
 		}
 	}

@@ -173,3 +173,6 @@ func (r *Reader) Raised() *Thread { return &Thread{Stack: r.trace.stack, format:
 
 // Cause returns what the program last wrote about a failure.
 func (r *Reader) Cause() history.ProcessFailure { return r.trace.failure }
+
+// Exceptions counts those that the program has printed.
+func (r *Reader) Exceptions() int { return r.trace.exceptions }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 )
 
@@ -17,35 +19,58 @@ const (
 	testBegan  = Prefix + "test-began "
 	testEnded  = Prefix + "test-ended"
 	testFailed = Prefix + "test-failed "
+	// A test that has not promised to end by itself has got SIGTERM, or has been interrupted for that.
+	testStopping    = Prefix + "test-stopping"
+	testInterrupted = Prefix + "test-interrupted"
 )
 
-// Declare takes a line if it is one of those. Only the first failure counts. The result's failure is set if the line is malformed.
+// maxDeclared bounds the failures of a test that fails in a loop. Beyond it, the latest replaces the one before.
+const maxDeclared = 100
+
+// Declare takes a line if it is one of those. The result's failure is set if the line is malformed.
 func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *history.ProcessFailure) {
 	if rest, begins := strings.CutPrefix(line, testBegan); begins {
 		name, _, _ := strings.Cut(rest, " ")
 		r.unfinished = name
 		return true, nil
 	}
-	if line == testEnded {
+	switch line {
+	case testEnded:
 		r.unfinished = ""
+		return true, nil
+	case testStopping:
+		r.unfinished, r.stopping = "", recorded.ToldToStop
+		return true, nil
+	case testInterrupted:
+		r.unfinished, r.stopping = "", recorded.Interrupted
 		return true, nil
 	}
 	rest, declares := strings.CutPrefix(line, testFailed)
-	if !declares || r.declared != nil {
-		return declares, nil
+	if !declares {
+		return false, nil
 	}
 	test, err := parseFailedTest(rest)
 	if err != nil {
 		return true, &history.ProcessFailure{Kind: history.BadDeclaration, Message: fmt.Sprintf("%.100q: %v", line, err)}
 	}
-	test.ReportedAt, r.declared = now, test
+	test.ReportedAt = now
+	failure := history.ProcessFailure{Kind: history.Crashed, Test: test, After: r.stopping, Further: r.HasDeclared()}
+	r.declared = append(r.declared[:min(len(r.declared), maxDeclared)], failure)
 	return true, nil
 }
 
 // ExitedCleanly fails a test that has begun and not ended. The exit code 0 is no evidence that it has reached its assertions.
 func (r *TestReport) ExitedCleanly(now clock.Instant) {
-	if r.unfinished != "" {
+	if r.unfinished != "" && !r.HasDeclared() {
 		r.Declare(testFailed+r.unfinished+" "+wordline.Join("EarlyExit", "the process exits with 0 before the test has ended"), now)
+	}
+}
+
+// Halted fails a test that has exited after SIGTERM, without reaching its end or running the hooks of its library.
+func (r *TestReport) Halted(now clock.Instant) {
+	if r.unfinished != "" && !r.HasDeclared() {
+		r.stopping = recorded.ToldToStop
+		r.Declare(testFailed+r.unfinished+" "+wordline.Join("EarlyExit", "the process halts before the test has ended"), now)
 	}
 }
 
@@ -55,11 +80,29 @@ func (r *TestReport) HasDeclared() bool { return r.declared != nil }
 // Failed returns the first test that has failed, or nil. If the runner has printed a report too, that names the failure, because
 // stored signatures come from it.
 func (r *TestReport) Failed() *history.FailedTest {
-	test := cmp.Or(r.reported(), r.declared)
-	if r.declared != nil {
-		test.Stack = r.declared.Stack
+	if !r.HasDeclared() {
+		return r.reported()
 	}
+	test := cmp.Or(r.reported(), r.declared[0].Test)
+	test.Stack = r.declared[0].Test.Stack
 	return test
+}
+
+// Take returns all declared failures in their order, and forgets them. The runner's report replaces the one that it is about.
+func (r *TestReport) Take() []history.ProcessFailure {
+	all, report, about := r.declared, r.reported(), 0
+	r.declared = nil
+	if report == nil || all == nil {
+		return all
+	}
+	for i, f := range all {
+		if frames.ParseError(f.Test.Message).Type == frames.ParseError(report.Message).Type {
+			about = i
+		}
+	}
+	report.Stack = all[about].Test.Stack
+	all[about].Test = report
+	return all
 }
 
 func parseFailedTest(text string) (*history.FailedTest, error) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // TestReport finds the first failed test in the output of a test runner.
@@ -20,8 +21,9 @@ type TestReport struct {
 
 	PassedAt clock.Instant // when the runner last reported that a test has passed
 
-	declared   *history.FailedTest
-	unfinished string // the name, as a word, of a test that has begun and not ended
+	declared   []history.ProcessFailure
+	stopping   recorded.Circumstance // set once a test that need not end well is being stopped
+	unfinished string                // the name, as a word, of a test that has begun and not ended
 }
 
 // reportFormat is how a runner reports a failed test.

@@ -12,9 +12,10 @@ import (
 
 // trace follows standard error for the report that a runtime prints when it dies. Without one, the last line is the message.
 type trace struct {
-	failure history.ProcessFailure
-	python  bool   // in a traceback, whose exception comes last
-	frame   string // its innermost frame so far
+	failure    history.ProcessFailure
+	exceptions int    // how many it has read
+	python     bool   // in a traceback, whose exception comes last
+	frame      string // its innermost frame so far
 
 	stack  []history.Site // of the latest exception of Java or Python, innermost first
 	format frames.Format
@@ -50,9 +51,11 @@ func (t *trace) read(line string) {
 	case t.python:
 		exception, _, _ := strings.Cut(line, ":")
 		t.python, *f = false, history.ProcessFailure{Exception: exception, Place: t.frame, Message: line}
+		t.exceptions++
 	case firstLine.MatchString(line):
 		*f = history.ProcessFailure{Exception: strings.Join(firstLine.FindStringSubmatch(line)[1:], ""), Message: line}
 		t.stack, t.closed = nil, false
+		t.exceptions++
 	case f.Exception == "":
 		f.Message = line
 	case frame.Format == frames.JavaTrace:

@@ -105,7 +105,7 @@ def test_a_failed_subtest_counts_at_sigterm(project):
 
 
 @pytest.mark.parametrize("handler, says", [
-    ("sys.exit(143)", None), ("os._exit(0)", None), ("1 / 0", "raises ZeroDivisionError after SIGTERM"), ("None", FAILED),
+    ("sys.exit(143)", None), ("os._exit(0)", None), ("1 / 0", FAILED + "ZeroDivisionError"), ("None", FAILED),
 ])
 def test_a_program_keeps_its_own_handler(project, handler, says):
     _, declared = project.client(endless([f"assert not signal.signal(signal.SIGTERM, lambda *_: {handler})", STOP, "assert False"]))

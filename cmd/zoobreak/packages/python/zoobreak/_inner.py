@@ -1,7 +1,7 @@
 """The hooks of an inner pytest: a simulated client that runs one test, or the checker of that test's properties.
 
 A client passes only if its test has run, and nothing in it has failed. Plugins and the test itself can change pytest's exit code,
-so failures are declared to zoobreak.
+so each failure is declared to zoobreak, which judges it.
 """
 from __future__ import annotations
 
@@ -55,8 +55,9 @@ class Inner:
         self.exit: Callable[[int], NoReturn] = os._exit
         self.client: Client | None = None
         self.stopping: Stopping | None = None  # None for a test that must finish
-        self.failure: str | None = None  # the first one
-        self.declared = self.ran = False
+        self.failures: list[BaseException] = []
+        self.undeclared: list[str] = []
+        self.ran = False
         self.attempts = self.known_properties = 0
         watch_threads(self.fail_now)  # pytest restores this hook for the threads that outlive it
 
@@ -176,20 +177,23 @@ class Inner:
             self.fail(error)
             try:
                 pytest.fail(f"the test was skipped under zoobreak ({error}); use the marker skipif", pytrace=False)
-            except pytest.fail.Exception:
+            except pytest.fail.Exception as replacement:
+                self.failures.append(replacement)
                 call.excinfo = pytest.ExceptionInfo.from_current()
-        elif self.is_part_of_stopping(error):
+        if self.stopped and (self.client is None or self.is_part_of_stopping(error)):
             item.session.shouldfail = "the run is over"  # or the next subtest would begin
+        if self.is_part_of_stopping(error):
+            if getattr(error, "code", None) not in (None, 0, 128 + signal.SIGTERM):
+                emit("\nzoobreak: test-stopping")  # this exit is judged like that of a program
+                self.fail(error)
             if call.when == "setup":
                 warn("the run has ended before the test's fixtures were set up")
-            elif not isinstance(error, (SystemExit, KeyboardInterrupt)):
-                warn(f"the test raises {type(error).__name__} after SIGTERM, when only assertions are judged")
-            if call.when != "setup":  # there it keeps the test from running without its fixtures
+            else:  # in the set-up, it keeps the test from running without its fixtures
                 call.excinfo = None
 
     def is_part_of_stopping(self, error: BaseException) -> bool:
-        """A program may end in any way once it is told to. Only a test that has asked for its Client must end well."""
-        return self.stopped and (isinstance(error, SystemExit) or self.client is None and not isinstance(error, FAILURES))
+        """These are how a program exits on request, and no failures."""
+        return self.stopped and (isinstance(error, SystemExit) or self.client is None and isinstance(error, KeyboardInterrupt))
 
     def judge(self, report: pytest.TestReport, error: BaseException | None) -> None:
         """Takes a report as other plugins have left it. One may have excused an exception, but not by a second attempt."""
@@ -231,33 +235,38 @@ class Inner:
         if not self.name:
             return
         status = self.session.exitstatus
-        if status == 0 and not self.ran and not self.stopped:
+        if status == 0 and not self.ran and not self.stopped and not self.failures:
             self.fail(SystemExit("pytest has ended without running the test"))
         self.conclude(status)
         if self.stopping is not None:
             self.stopping.finish()
 
     def give_up_teardown(self) -> None:
-        warn(f"the test has not ended {TEARDOWN_SECONDS} s after SIGTERM, so its teardown is not judged; use the fixture {FIXTURE}")
+        self.fail(TimeoutError(f"the test has not ended {TEARDOWN_SECONDS} s after SIGTERM; use the fixture {FIXTURE}"))
         self.conclude(0)
         self.exit(128 + signal.SIGTERM)
 
     def fail(self, error: BaseException, here: bool = False) -> None:
-        self.failure = self.failure or join("test-failed", self.name, type(error).__name__, *describe(error, str(error), here))
+        if any(error is known for known in self.failures):
+            return
+        self.failures.append(error)
+        self.undeclared.append(join("test-failed", self.name, type(error).__name__, *describe(error, str(error), here)))
+        # A test that runs until SIGTERM and fails before it has the signature of a crash, which stored plans have too.
+        if self.stopping is None or self.client is not None or self.stopped:
+            self.declare()
 
     def fail_now(self, error: BaseException) -> None:
-        """Takes the failure of a thread, which may outlive pytest. The teardown of an interrupted test may take what it asserts."""
+        """Takes the failure of a thread, which may outlive pytest. After an interrupt, zoobreak gets it as the crash of a thread."""
         if self.name and not (self.stopping is not None and self.stopping.interrupted):
             self.fail(error)
             self.declare()
 
     def conclude(self, status: int) -> None:
-        # A test that runs until SIGTERM and fails before it has the signature of a crash, which stored plans have too.
-        if self.stopping is None or self.client is not None or self.stopped or status == 0:
+        if status == 0 or len(self.failures) > len(self.undeclared):
             self.declare()
         if self.ran:
             emit("\nzoobreak: test-ended")
-        if self.failure is None:  # a declaration would turn a set-up error into a finding
+        if not self.failures:  # a declaration would turn a set-up error into a finding
             for name in self.replaced:
                 warn(f"the argument {name} comes out differently in the simulator, so the clients got the value from outside; "
                      "a plan replays only with that value")
@@ -265,9 +274,8 @@ class Inner:
                 warn(f"nothing checks the property {getattr(function, '__name__', function)}: it is defined only while the test runs")
 
     def declare(self) -> None:
-        if self.failure is not None and not self.declared:
-            self.declared = True
-            emit("\nzoobreak:", self.failure)  # the test may have left a line open
+        while self.undeclared:
+            emit("\nzoobreak:", self.undeclared.pop(0))  # the test may have left a line open
 
 
 class FinalReports:

@@ -10,6 +10,7 @@ from types import FrameType
 from typing import Union
 
 from ._client import Client
+from ._output import emit
 
 Handler = Union[Callable[[int, Union[FrameType, None]], object], int, None]
 
@@ -59,10 +60,13 @@ class Stopping:
         self.announce()
         if self.client is not None:
             self.client._end()
+        elif not self.interrupted:
+            emit("\nzoobreak: test-stopping")
         if callable(self.handler):
             self.handler(number, frame)
         elif self.client is None and self.handler != signal.SIG_IGN and not self.interrupted:
             self.interrupted = True
+            emit("zoobreak: test-interrupted")
             if self.finished:
                 self.finish()
             threading.Thread(target=self.watch, daemon=True).start()

@@ -1,4 +1,4 @@
-package givingup
+package judge
 
 import (
 	"slices"
@@ -7,19 +7,16 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // waitedFor decides whether a finding that is no failure of a process is about a quitter, or about something that waited for it.
-// A violation of safety follows from no exit.
-func (j *judge) waitedFor(f outcome.Finding, q quitter) proof {
-	cited := citedBy(j.Log, f)
+func (j *judge) waitedFor(f *entry, q quitter) proof {
+	cited := j.citedBy(f.Finding)
 	own := slices.Contains(cited.processes, q.process)
 	switch f.Rule {
 	case string(recorded.Eventually), string(history.Hung), programs.Stuck:
@@ -36,12 +33,9 @@ func (j *judge) waitedFor(f outcome.Finding, q quitter) proof {
 		return proofIf(own && (!q.ended || deserted) || j.keepsAwaitedNode(q, cited.processes))
 	case "service-recovers":
 		return min(proofIf(q.process < 0), max(unclear, proofIf(own)))
-	case usermodel.RuleID, string(recorded.Always):
-		return none
 	}
-	rules := slices.Concat(programs.Rules(), checkers.Rules())
-	if i := slices.IndexFunc(rules, func(r checkers.Rule) bool { return r.ID == f.Rule }); i >= 0 {
-		return proofIf(own && rules[i].Severity == checkers.Progress)
+	if slices.ContainsFunc(builtInRules, func(r checkers.Rule) bool { return r.ID == f.Rule }) {
+		return proofIf(own)
 	}
 	if slices.Contains(j.run.Custom, f.Checker) && (own || !j.onlyRead(q)) { // nothing says what such a checker expects
 		return unclear
@@ -62,7 +56,15 @@ func (j *judge) failedWithout(x failure, q quitter) proof {
 		return none
 	}
 	waiters := slices.DeleteFunc(j.suspects(x), func(process int) bool { return process == q.process })
-	return min(unclear, j.dependsOn(q, j.awaitedBy(waiters, q), waiters))
+	nodes := slices.DeleteFunc(j.awaitedBy(waiters, q), func(a awaited) bool { return j.onlyPolled(q, a) })
+	return min(unclear, j.dependsOn(q, nodes, waiters))
+}
+
+// onlyPolled reports whether a quitter that wrote nothing had itself kept reading a node that nobody writes. It had its chances
+// to write that node, so that was not its task.
+func (j *judge) onlyPolled(q quitter, a awaited) bool {
+	reads := slices.DeleteFunc(j.requestsBetween(q.process, 0, q.at), func(op *history.Op) bool { return !a.concerns(op.Path) || !held.IsAnswered(op) })
+	return len(reads) > 1 && j.onlyRead(q) && len(j.writersOf(a)) == 0
 }
 
 func (j *judge) missedDeadline(cited citation, q quitter) proof {

@@ -1,4 +1,4 @@
-package givingup
+package judge
 
 import (
 	"strings"
@@ -85,7 +85,8 @@ func (s *story) stalls(reads wire.Path) outcome.Finding {
 // verdict is that on the last of some findings.
 func (s *story) verdict(findings ...outcome.Finding) string {
 	out := &outcome.Outcome{Checks: []outcome.Check{{Verdict: outcome.Fail, Findings: append([]outcome.Finding{}, findings...)}}}
-	Allow(&s.log, out, Run{Faults: []Fault{{FaultSpan: s.log.FaultSpans()[0]}}})
+	s.log.End.At = s.now
+	Decide(&s.log, out, Run{Faults: []Fault{{FaultSpan: s.log.FaultSpans()[0]}}})
 	for _, w := range out.Warnings {
 		if w.Rule == findings[len(findings)-1].Rule && strings.Contains(w.Message, "may be a bug") {
 			return "unclear"
@@ -158,4 +159,17 @@ func TestAnElectionMayEndWithCandidatesThatHaveGivenUp(t *testing.T) {
 	require.Equal(t, "finding", deserted(newStory().at(15).exits()), "no call has failed")
 	s := newStory().loses().exits()
 	require.Equal(t, "finding", deserted(s, s.log.Ops[3].Call), "the other candidate still waits")
+}
+
+func TestAQuitterThatOnlyPolledANodeExcusesNoFailureAboutIt(t *testing.T) {
+	for polled, want := range map[wire.Path]string{"/total": "finding", "/job": "unclear"} {
+		s := &story{log: history.Log{End: &history.End{}}}
+		s.sends(1, history.Handshake, "", history.OK).sends(1, "exists", polled, history.OK).sends(1, "exists", polled, history.OK)
+		s.at(5).fact(history.Fact{Kind: history.FaultOn, Fault: cut, Hosts: &history.Hosts{Clients: []int{1, 2}}})
+		crash := s.sends(1, "exists", polled, history.Unknown).at(40).crashes(loss)
+		s.reconnects(2).sends(2, "getChildren", "/total", history.OK).at(90)
+		failure := s.fails(2, history.ProcessFailure{Message: lost})
+		failure.Rule, failure.Signature = string(history.DeclaredFailure), lost
+		require.Equal(t, want, s.verdict(crash, failure), polled)
+	}
 }

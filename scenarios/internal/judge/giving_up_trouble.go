@@ -1,4 +1,4 @@
-package givingup
+package judge
 
 import (
 	"slices"

@@ -1,4 +1,4 @@
-package givingup
+package judge
 
 import (
 	"slices"
@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
@@ -18,15 +17,19 @@ type quitter struct {
 }
 
 // findQuitters leaves out a process that has lost only a thread, that carries on after its failure, or that is restarted.
-func (j *judge) findQuitters(findings []outcome.Finding) (all []quitter) {
+func (j *judge) findQuitters() {
+	if !j.mayGiveUp() {
+		return
+	}
+	var all []quitter
 	var failures []failure
-	for _, f := range findings {
-		if f.Rule != runchecks.BackgroundCrash {
-			failures = append(failures, j.failuresOf(f)...)
+	for _, e := range j.entries {
+		if e.failure != nil && e.failure.after == "" && e.Rule != runchecks.BackgroundCrash {
+			failures = append(failures, *e.failure)
 		}
 	}
 	for _, x := range failures {
-		if e := j.judgeFailure(x); e.proof != none && x.process != 0 {
+		if e := j.ownExcuse(x); e.proof != none && x.process != 0 {
 			all = append(all, quitter{e, j.exitOf(e.process, e.at) != nil})
 		}
 	}
@@ -41,7 +44,7 @@ func (j *judge) findQuitters(findings []outcome.Finding) (all []quitter) {
 			all = append(all, quitter{e, true})
 		}
 	}
-	return slices.DeleteFunc(all, j.goesOn)
+	j.quitters = slices.DeleteFunc(all, j.goesOn)
 }
 
 func isExit(f *history.Fact) bool {

@@ -1,4 +1,4 @@
-package runchecks
+package judge
 
 import (
 	"slices"
@@ -8,10 +8,12 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
-// SetAside keeps what the limits of a run can explain from being reported as the program's bug. Set has the checkers of the run.
-func SetAside(log *history.Log, out *outcome.Outcome, set []checkers.Checker, rules engine.Rules) {
+// setAsideUnsimulated keeps what the limits of a run can explain from being reported as the program's bug. Set has the checkers of the run.
+func setAsideUnsimulated(log *history.Log, out *outcome.Outcome, set []checkers.Checker, rules engine.Rules) {
 	end := log.End
 	if end == nil || len(end.Limits) == 0 {
 		return
@@ -21,19 +23,19 @@ func SetAside(log *history.Log, out *outcome.Outcome, set []checkers.Checker, ru
 		out.EndedBy = &end.Limits[0]
 	}
 	out.SetAside(func(f outcome.Finding) []history.Limit {
-		if x := failureOf(log, f); x != nil && x.Kind != history.Hung && !rules.RefusalsExplainAll {
+		if x := reportedFailure(log, f); x != nil && x.Kind != history.Hung && !rules.RefusalsExplainAll {
 			return refusalOf(x)
 		}
 		return slices.DeleteFunc(slices.Clone(end.Limits), func(l history.Limit) bool { return !explains(l, f, set) })
 	})
 }
 
-// failureOf returns the failure of a real process that a finding reports, or nil.
-func failureOf(log *history.Log, f outcome.Finding) *history.ProcessFailure {
+// reportedFailure returns the failure of a real process that a finding reports, or nil.
+func reportedFailure(log *history.Log, f outcome.Finding) *history.ProcessFailure {
 	i := slices.IndexFunc(log.Facts, func(x history.Fact) bool {
 		return (x.Kind == history.ProcessFailed || x.Kind == history.FinalCheckEnded) && slices.Contains(f.Evidence, x.Seq)
 	})
-	if i < 0 || f.Checker != ProcessChecker && f.Checker != finalCheckRule.Checker {
+	if i < 0 || f.Checker != runchecks.ProcessChecker && f.Checker != "final-check" {
 		return nil
 	}
 	return log.Facts[i].Guest.Failure
@@ -59,20 +61,15 @@ func explains(l history.Limit, f outcome.Finding, set []checkers.Checker) bool {
 		return true
 	case f.Rule == guestchecks.GoroutineLeak || f.Rule == guestchecks.ConnectionLeak:
 		return l.Blocking || l.Kind == history.HeldByKilled // a leak after a failed call is the program's
-	case f.Checker == ProcessChecker:
+	case f.Checker == runchecks.ProcessChecker:
 		return f.Rule != string(history.BadDeclaration)
-	case f.Checker == runChecker:
+	case f.Checker == runchecks.RunChecker:
 		return f.Rule != string(history.AssertionFailed)
 	}
-	return f.Checker == testChecker || isAboutProgress(f, set)
-}
-
-func isAboutProgress(f outcome.Finding, set []checkers.Checker) bool {
-	progress := func(r checkers.Rule) bool { return r.ID == f.Rule && r.Severity == checkers.Progress }
-	return slices.ContainsFunc(slices.Concat(guestchecks.Rules(), checkers.Rules()), progress) || checkers.OfLiveness(Named(set, f.Checker))
+	return f.Checker == runchecks.TestChecker || Run{Checkers: set}.kindOf(f) == recorded.Progress || f.Rule == guestchecks.BusyLoop
 }
 
 func isAboutClients(f outcome.Finding) bool {
 	ofLocks := []checkers.Checker{checkers.Effects(), checkers.FencedEffects(), checkers.Belief(), checkers.Phantom(), checkers.Orphan(), checkers.Lock()}
-	return Named(slices.Concat(ofLocks, guestchecks.All()), f.Checker) != nil
+	return runchecks.Named(slices.Concat(ofLocks, guestchecks.All()), f.Checker) != nil
 }

@@ -1,4 +1,4 @@
-package givingup
+package judge
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // Fault is one at which a program may give up.
@@ -25,17 +26,6 @@ func (f Fault) String() string {
 		return fmt.Sprintf("at a fault that began late, at %s", f.On.At)
 	}
 	return fmt.Sprintf("in an outage of %s", f.On.Fault.For)
-}
-
-// Run is what the history does not say about its run.
-type Run struct {
-	Faults []Fault // in the order in which they began
-	// Custom has the names of the test's own checkers.
-	Custom []string
-	// InGo says that the programs are Go functions, which commonly return on an error without a word.
-	InGo bool
-	// Expected, if set, selects the findings that stay, because the test expects them.
-	Expected func(outcome.Finding) bool
 }
 
 // proof says how well the history shows that a finding follows from giving up.
@@ -55,62 +45,39 @@ type excuse struct {
 	fault   Fault
 }
 
-type judge struct {
-	*held.Index
-	run      Run
-	quitters []quitter
+// gaveUp covers a process from when a long or late fault has made a call of its own fail until it works again, and what waited for it.
+func (j *judge) gaveUp(e *entry) decision {
+	if !j.mayGiveUp() || j.run.Expected.has(e.Finding) {
+		return decision{}
+	}
+	x := j.excuseOf(e)
+	if x.proof == none {
+		return decision{}
+	}
+	return decision{ruling: recorded.Doubted, warning: j.warning(e, x)}
 }
 
-// Allow turns into warnings the findings that follow from giving up, and those for which the history cannot tell.
-func Allow(log *history.Log, out *outcome.Outcome, run Run) {
-	if len(run.Faults) == 0 || log.End == nil {
-		return
+// mayGiveUp is false for other services than ZooKeeper, whose calls are not in the history.
+func (j *judge) mayGiveUp() bool { return len(j.run.Faults) > 0 && j.ZooKeeper }
+
+func (j *judge) excuseOf(e *entry) excuse {
+	if e.failure == nil {
+		return j.bestOf(func(q quitter) proof { return j.waitedFor(e, q) })
 	}
-	j := &judge{Index: held.Of(log), run: run}
-	if !j.ZooKeeper { // the calls of other services are not in the history
-		return
+	x := j.ownExcuse(*e.failure)
+	if x.proof == none && !e.failure.invariant {
+		x = j.bestOf(func(q quitter) proof { return j.failedWithout(*e.failure, q) })
 	}
-	j.quitters = j.findQuitters(out.Findings())
-	checks, excused := out.Checks[:0], false
-	for _, c := range out.Checks {
-		c.Findings = slices.DeleteFunc(c.Findings, func(f outcome.Finding) bool {
-			if run.Expected != nil && run.Expected(f) {
-				return false
-			}
-			e := j.excuseOf(f)
-			if e.proof != none {
-				excused = true
-				out.Warn(j.warning(f, e))
-			}
-			return e.proof != none
-		})
-		if c.Verdict != outcome.Fail || len(c.Findings) > 0 {
-			checks = append(checks, c)
-		}
-	}
-	out.Checks = checks
-	if !excused {
-		j.warnOfExit(out)
-	}
+	return x
 }
 
-// excuseOf returns the weakest excuse among the failures that a finding stands for.
-func (j *judge) excuseOf(f outcome.Finding) excuse {
-	failures := j.failuresOf(f)
-	if len(failures) == 0 {
-		return j.bestOf(func(q quitter) proof { return j.waitedFor(f, q) })
+// ownExcuse judges a failure at its own time. The process has given up when its teardown is over.
+func (j *judge) ownExcuse(x failure) excuse {
+	e := j.judgeFailure(x)
+	if x.endedAt.Sub(max(x.at, min(e.fault.End(), x.endedAt))) <= held.RetryGap {
+		e.at = x.endedAt
 	}
-	weakest := excuse{proof: shown + 1}
-	for _, x := range failures {
-		e := j.judgeFailure(x)
-		if e.proof == none && !x.invariant {
-			e = j.bestOf(func(q quitter) proof { return j.failedWithout(x, q) })
-		}
-		if e.proof < weakest.proof {
-			weakest = e
-		}
-	}
-	return weakest
+	return e
 }
 
 // bestOf returns the quitter that explains something best. It is no more certain than that the process has given up.
@@ -132,13 +99,13 @@ func (f Fault) howToRequire() string {
 	return "to make this a finding, state the longest outage that it must survive, or add a custom fault"
 }
 
-func (j *judge) warning(f outcome.Finding, e excuse) history.Warning {
-	w := history.Warning{Kind: optional.GaveUp, Rule: f.Rule, Subject: f.Signature}
+func (j *judge) warning(f *entry, e excuse) history.Warning {
+	w := history.Warning{Kind: optional.GaveUp, Rule: f.Rule, Subject: f.subject()}
 	if who := j.HostName(e.process); e.proof == shown {
-		w.Message = fmt.Sprintf("%s gave up %s, so %s is no finding: %s", who, e.fault, f.Rule, f.Message)
+		w.Message = fmt.Sprintf("%s gave up %s, so %s is no finding: %s", who, e.fault, f.Rule, f.quote())
 		w.Remedy = "if the program must outlast such a fault, let it retry; " + e.fault.howToRequire()
 	} else {
-		w.Message = fmt.Sprintf("this may be a bug, or may only follow from %s giving up %s: %s", who, e.fault, f.Message)
+		w.Message = fmt.Sprintf("this may be a bug, or may only follow from %s giving up %s: %s", who, e.fault, f.quote())
 		w.Remedy = "check whether the program is wrong; " + e.fault.howToRequire()
 	}
 	return w
@@ -146,6 +113,9 @@ func (j *judge) warning(f outcome.Finding, e excuse) history.Warning {
 
 // warnOfExit tells of a process that has ended in a long outage without breaking a rule.
 func (j *judge) warnOfExit(out *outcome.Outcome) {
+	if slices.ContainsFunc(j.entries, func(e *entry) bool { return e.warning.Kind == optional.GaveUp }) {
+		return
+	}
 	for _, q := range j.quitters {
 		if q.ended && !q.fault.Late && q.at < q.fault.End() {
 			message := fmt.Sprintf("%s ended at %s, %s, so its recovery was not tested", j.HostName(q.process), q.at, q.fault)
@@ -158,16 +128,16 @@ func (j *judge) warnOfExit(out *outcome.Outcome) {
 // usualOutage is about as long as the outages of ordinary runs get.
 const usualOutage = 10 * time.Second
 
-// NoteLongOutage tells the reader of each finding which outage had become longer than usual when its rule broke.
-func NoteLongOutage(log *history.Log, out *outcome.Outcome, faults []Fault) {
-	if len(faults) == 0 {
+// noteLongOutage tells the reader of each finding which outage had become longer than usual when its rule broke.
+func (j *judge) noteLongOutage(out *outcome.Outcome) {
+	if len(j.run.Faults) == 0 {
 		return
 	}
 	for _, c := range out.Checks {
 		for i := range c.Findings {
 			finding := &c.Findings[i]
-			last, longest := citedBy(log, *finding).latest, clock.Span(0)
-			for _, f := range faults {
+			last, longest := j.citedBy(*finding).latest, clock.Span(0)
+			for _, f := range j.run.Faults {
 				if !f.Late && min(f.End(), last).Sub(f.On.At) > usualOutage {
 					longest = max(longest, f.On.Fault.For)
 				}
@@ -183,37 +153,6 @@ const outageNote = `This run has an outage of %s. If the program need not surviv
 --longest-outage 30s, longest_outage under faults in a scenario file or in pytest's marker, zootest.LongestOutage, or longestOutage in JUnit.
 A saved plan keeps its outage, so delete that too.
 `
-
-// citation is what the evidence of a finding names.
-type citation struct {
-	processes []int
-	facts     []*history.Fact
-	latest    clock.Instant // the end of the run, if it has no evidence
-}
-
-func citedBy(log *history.Log, f outcome.Finding) (c citation) {
-	add := func(process int, at clock.Instant) {
-		c.latest = max(c.latest, at)
-		if process != 0 {
-			c.processes = append(c.processes, process)
-		}
-	}
-	for i := range log.Ops {
-		if op := &log.Ops[i]; slices.Contains(f.Evidence, op.Call) {
-			add(op.Client, op.CallAt)
-		}
-	}
-	for i := range log.Facts {
-		if x := &log.Facts[i]; slices.Contains(f.Evidence, x.Seq) {
-			add(x.Client, x.At)
-			c.facts = append(c.facts, x)
-		}
-	}
-	if len(f.Evidence) == 0 && log.End != nil {
-		c.latest = log.End.At
-	}
-	return c
-}
 
 // hasExitOfEach reports whether a finding is about processes that have all ended, so that none is left waiting.
 func (c citation) hasExitOfEach() bool {

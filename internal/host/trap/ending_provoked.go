@@ -1,0 +1,110 @@
+package trap
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// The supervisor expects some exits, such as those after SIGTERM. Whether the program has failed in them is for the judge to say.
+
+// ProvokedCrashes returns the first of each kind among all incarnations.
+func (g *Guest) ProvokedCrashes() []recorded.ProvokedCrash { return g.provoked }
+
+// noteExpectedExit records an exit that the supervisor takes for no crash, unless nothing is abnormal about it.
+func (g *Guest) noteExpectedExit(how Exit, wasTold bool, f history.ProcessFailure) {
+	crash := recorded.ProvokedCrash{After: recorded.Restarting, Main: true}
+	switch {
+	case wasTold || g.endsOnRequest(how):
+		g.noteExitOnRequest(how, f)
+		return
+	case how == Exit{}:
+		return
+	case g.host.diskFailed():
+		crash.After = recorded.DiskFailed
+	}
+	g.provoke(crash, f)
+}
+
+// noteExitOnRequest makes a fact of a client's failure. It only notes that of a server, whose facts say whether it is down.
+func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
+	last := g.sinceRequest(f)
+	crash := recorded.ProvokedCrash{After: recorded.ToldToStop, Main: true}
+	isNormal := (how == Exit{} || g.endsOfStopSignal(how)) && !strings.HasPrefix(last.Message, uncaughtInMain)
+	switch {
+	case isNormal && g.hidesFailure(f, last):
+		g.provoke(crash, f)
+	case isNormal, g.hung:
+	case g.isServer() || g.config.Rules.UnjudgedEndings:
+		g.provoke(crash, last)
+	default:
+		last.After = recorded.ToldToStop
+		g.fail(last)
+		g.placeCrash(last)
+	}
+}
+
+// uncaughtInMain begins the JVM's report. After SIGTERM its exit code does not show that.
+const uncaughtInMain = `Exception in thread "main" `
+
+// hidesFailure reports whether a program that has ended normally has printed an error that its exit code cannot show: that of an
+// exit handler, or of a main thread that other threads have outlived. Last is the part of f that follows the request to stop.
+func (g *Guest) hidesFailure(f, last history.ProcessFailure) bool {
+	e, stack := frames.ParseError(f.Message), g.reader.Raised().Stack
+	reachedTop := len(stack) > 0 && strings.HasSuffix(stack[len(stack)-1].Function, "<module>")
+	isFailure := e.IsAssertion() || e.IsMistake() && (last.Exception != "" || reachedTop) || strings.HasPrefix(f.Message, uncaughtInMain)
+	return f.Exception != "" && isFailure && !g.endedThread(f)
+}
+
+// sinceRequest removes the errors that the program had survived when it was told to stop, and that of another thread.
+func (g *Guest) sinceRequest(f history.ProcessFailure) history.ProcessFailure {
+	output := strings.Join(g.output.from(0, g.toldAt), "\n")
+	if g.endedThread(f) {
+		output = ""
+	}
+	if f.Exception != "" && (output == "" || g.reader.Exceptions() == g.survived) || f.Exception == "" && !strings.Contains(output, f.Message) {
+		f.Exception, f.Place, f.Caller, f.Message = "", "", "", ""
+	}
+	if f.Exception == "" && !strings.Contains(output, cmp.Or(f.Reason, f.Error)) {
+		f.Error, f.Reason, f.Code = "", "", ""
+	}
+	return f
+}
+
+// noteRequest is called just before a signal that may ask the program to stop.
+func (g *Guest) noteRequest() { g.toldAt, g.survived = g.kernel.Now(), g.reader.Exceptions() }
+
+// endedThread reports whether an exception is known as that of a thread or a child process.
+func (g *Guest) endedThread(f history.ProcessFailure) bool {
+	is := func(c recorded.BackgroundCrash) bool {
+		return f.Exception != "" && c.Failure.Exception == f.Exception && c.Failure.Place == f.Place
+	}
+	return slices.ContainsFunc(g.background, is) || slices.ContainsFunc(g.provoked, func(c recorded.ProvokedCrash) bool { return !c.Main && is(c.BackgroundCrash) })
+}
+
+// endsOfStopSignal reports whether an exit is that of a program without a handler, or what a shell or the JVM makes of that.
+func (g *Guest) endsOfStopSignal(how Exit) bool {
+	signals := append([]syscall.Signal{syscall.SIGTERM, syscall.SIGINT}, g.signalled...)
+	if c := g.config.Program.Container; c != nil {
+		signals = append(signals, c.StopSignal)
+	}
+	return slices.ContainsFunc(signals, func(s syscall.Signal) bool { return how == Exit{Signal: s} || how == Exit{Code: 128 + int(s)} })
+}
+
+func (g *Guest) provoke(c recorded.ProvokedCrash, f history.ProcessFailure) {
+	if f.Exception == "" && c.Main {
+		f.Message = cmp.Or(f.Reason, f.Error)
+	}
+	c.BackgroundCrash = g.crashNow(c.Command, f)
+	known := slices.ContainsFunc(g.provoked, func(old recorded.ProvokedCrash) bool {
+		return old.After == c.After && old.Main == c.Main && isSameCrash(old.BackgroundCrash, c.BackgroundCrash)
+	})
+	if !known && len(g.provoked) < maxBackgroundCrashes {
+		g.provoked = append(g.provoked, c)
+	}
+}

@@ -1,0 +1,76 @@
+package campaign
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+)
+
+// observation is the result of a run that only observes the programs, for all seeds of a root.
+type observation struct {
+	patterns.Observation
+	run     planner.Run
+	outcome *outcome.Outcome
+}
+
+// sharedRun is what has gone wrong in such a run. Each seed that needs it has a copy, since a hunt may have only that seed.
+type sharedRun struct {
+	Name     string            `json:"name"` // a summary counts each name once
+	Ledger   []recorded.Entry  `json:"ledger"`
+	Seen     []Sight           `json:"seen,omitempty"`
+	Warnings []history.Warning `json:"warnings,omitempty"`
+}
+
+// addObserved adds an observing run to the result of a seed. The seed has repeated one with a finding to report, unless it had
+// failed by then. If it has not failed even so, a warning quotes that finding.
+func (c *Config) addObserved(r *seedResult, o observation) {
+	out := o.outcome
+	shared := sharedRun{Name: fmt.Sprint(out.Scenario, o.run), Ledger: judge.Entries(out), Warnings: doubtsOf(out)}
+	if len(shared.Ledger) == 0 {
+		return
+	}
+	for _, f := range out.Findings() {
+		shared.Seen = append(shared.Seen, sightOf(f))
+		if c.reports(out.Scenario, f) && !c.reportsAny(r.Outcome) {
+			r.Outcome.Warn(history.Warning{
+				Kind: "finding-unrepeated", Rule: f.Rule, Subject: f.Signature,
+				Message: "a run that only observed the programs broke " + f.Rule + ", and the same plan did not when it was judged: " + f.Message,
+				Remedy:  "the failure depends on timing, or on state that outlives a run; look for such state, and run more seeds",
+			})
+		}
+	}
+	r.Shared = append(r.Shared, shared)
+}
+
+func (c *Config) reportsAny(out *outcome.Outcome) bool {
+	return slices.ContainsFunc(out.Findings(), func(f outcome.Finding) bool { return c.reports(out.Scenario, f) })
+}
+
+func doubtsOf(out *outcome.Outcome) []history.Warning {
+	return slices.DeleteFunc(slices.Clone(out.Warnings), func(w history.Warning) bool { return !warnings.IsDoubt(w) })
+}
+
+// addShared counts the observing runs of a seed that no earlier seed has had.
+func (s *Summary) addShared(x Run, accept []string) {
+	for _, shared := range x.Shared {
+		if s.shared[shared.Name] {
+			continue
+		}
+		s.shared[shared.Name] = true
+		run := Run{Scenario: x.Scenario, Seed: x.Seed, Ledger: shared.Ledger, Seen: shared.Seen, Warnings: shared.Warnings}
+		s.balance(run, accept)
+		s.noteUnproven(run)
+		// Warnings and acceptances count seeds, and this one has been counted for its own.
+		run.Seen = slices.DeleteFunc(slices.Clone(run.Seen), func(f Sight) bool { return slices.Contains(x.Seen, f) })
+		run.Warnings = slices.DeleteFunc(slices.Clone(run.Warnings), func(w history.Warning) bool { return slices.ContainsFunc(x.Warnings, w.Same) })
+		s.addWarnings(run, accept)
+		s.countAccepted(run, accept)
+	}
+}

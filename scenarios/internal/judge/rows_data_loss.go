@@ -1,0 +1,58 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+var (
+	// ofTokens are broken for the rest of the run, because zxids and sequence numbers begin again.
+	ofTokens = []string{"tokens-rise", "ME-effect-fenced", "lock-linearizable"}
+	// ofDeclarations need no nodes. The others can mistake a node or a transaction for a lost one with the same name or zxid.
+	ofDeclarations = []string{"ME-belief", "ME-effect", "barrier-holds", "item-once"}
+)
+
+// dataLoss covers the locks, barriers and queues from a loss of committed data until the clients have got over it.
+func (j *judge) dataLoss(e *entry) decision {
+	if !slices.Contains(j.run.NeedData, e.Checker) || e.Rule == "item-enqueued" {
+		return decision{}
+	}
+	var loss history.FaultSpan
+	for _, f := range j.FaultSpans() {
+		if fault.Kind(f.On.Fault.Kind).LosesData() && f.On.At <= e.at {
+			loss = f
+		}
+	}
+	switch {
+	case loss.On == nil:
+		return decision{}
+	case slices.Contains(ofTokens, e.Rule), e.since <= j.recoveryFrom(loss, e.at):
+		return harmless
+	case slices.Contains(ofDeclarations, e.Rule):
+		return decision{}
+	}
+	return doubt(e, "the injected loss of ZooKeeper's data")
+}
+
+// recoveryFrom returns when each client that was back by an instant had seen the new tree, and the holds of that time had ended.
+// A holder whose node was lost may delete that of its successor, so holds that overlap those count too.
+func (j *judge) recoveryFrom(loss history.FaultSpan, by clock.Instant) clock.Instant {
+	recovered, back := loss.On.At, map[int]bool{0: true}
+	for i := range j.Ops {
+		op := &j.Ops[i]
+		if held.IsHandshake(op) && op.Status == history.OK && op.CallAt >= loss.On.At && op.ReturnAt <= by && !back[op.Client] {
+			recovered, back[op.Client] = max(recovered, op.ReturnAt.Add(held.Reaction)), true
+		}
+	}
+	for _, h := range slices.SortedStableFunc(slices.Values(j.Holds()), func(a, b *held.Hold) int { return cmp.Compare(a.At, b.At) }) {
+		if h.At <= recovered && h.Until != held.Endless {
+			recovered = max(recovered, j.TimeOf(h.Until))
+		}
+	}
+	return recovered
+}

@@ -1,0 +1,110 @@
+package judge
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+)
+
+// row is one reason why an entry may be no finding.
+type row struct {
+	name  string
+	kinds []recorded.RuleKind
+	// find looks for the evidence, which must be about the entry's process and time. Without any it returns no ruling.
+	find func(*judge, *entry) decision
+	when string // follows "2 violations of lock-granted, each"
+}
+
+// decision is a ruling, with what the user is told about it.
+type decision struct {
+	ruling  recorded.Ruling
+	warning history.Warning // of a doubt
+	reason  string          // why it is undecided
+}
+
+var harmless = decision{ruling: recorded.Harmless}
+
+var (
+	ownCheck         = []recorded.RuleKind{recorded.OwnCheck}
+	progress         = []recorded.RuleKind{recorded.Progress}
+	checkOrProgress  = []recorded.RuleKind{recorded.OwnCheck, recorded.Progress}
+	safetyOrProgress = []recorded.RuleKind{recorded.Safety, recorded.Progress}
+	// anyKind is only for rows that excuse nothing: they leave the run without a verdict, or warn of a rule that is not asked for.
+	anyKind = []recorded.RuleKind{recorded.Safety, recorded.ProgrammingError, recorded.OwnCheck, recorded.Progress}
+)
+
+// table has the rows in the order in which they are tried. docs/reference/verdicts.md lists them too.
+var table = []row{
+	{"broken-checker", anyKind, (*judge).brokenChecker, "in a run whose checker broke down"},
+	{"reused-version", anyKind, (*judge).reusedVersion, "after a knob had brought a version back to 0"},
+	{"narrow-window", progress, (*judge).narrowWindow, "on a link that a knob had made too slow"},
+
+	{"broken-servers", safetyOrProgress, (*judge).brokenServers, "after Apache's servers had failed a check of their own"},
+	{"unseen-expiry", safetyOrProgress, (*judge).unseenExpiry, "where the traffic of Apache's servers does not show when a session expired"},
+	{"transient-server", safetyOrProgress, (*judge).transientServer, "by a server of Apache's that got over it"},
+
+	{"beyond", progress, (*judge).beyond, "after a fault outside the fault model"},
+	{"data-loss", safetyOrProgress, (*judge).dataLoss, "after ZooKeeper had lost its data"},
+	{"sigterm", ownCheck, (*judge).toldToStop, "after the program was told to stop"},
+	{"disk-error", ownCheck, provokedBy(recorded.DiskFailed), "after an injected disk error"},
+	{"refused-call", ownCheck, provokedBy(recorded.CallRefused), "after a system call that is not simulated"},
+	{"restart-policy", ownCheck, provokedBy(recorded.Restarting), "by a server whose supervisor took care of it"},
+	{"quiet-end", checkOrProgress, (*judge).quietEnd, "after the other clients were stopped"},
+
+	{"optional-rule", anyKind, (*judge).optionalRule, "of a rule that the test has not asked for"},
+	{"logged-only", safetyOrProgress, (*judge).loggedOnly, "by what a process has only logged"},
+	{"gave-up", checkOrProgress, (*judge).gaveUp, "after a program may have given up"},
+	{"failed-before", ownCheck, (*judge).failedBefore, "after the same program had failed already"},
+}
+
+func (r row) excuseOf(e *entry) recorded.Excused {
+	x := recorded.Excused{Name: r.name, Count: 1, One: "violation of " + e.Rule, Many: "violations of " + e.Rule, When: r.when}
+	if e.failure != nil && e.failure.exit != "" && e.failure.chain[0].Type == "" {
+		x.One, x.Many = "end with "+e.failure.exit, "ends with "+e.failure.exit
+	}
+	return x
+}
+
+// byChecker is the decision on a contradiction for which its checker has found an excuse among the holds and waits.
+func byChecker(x recorded.Excused) decision {
+	if d, named := defects.Find(x.Defect); named {
+		return decision{ruling: recorded.Doubted, warning: d.Warning(x.Rule, x.Message)}
+	}
+	if x.Remedy == "" {
+		return harmless
+	}
+	w := history.Warning{Kind: "excused", Rule: x.Rule, Subject: x.Name, Message: x.Message, Remedy: x.Remedy}
+	return decision{ruling: recorded.Doubted, warning: w}
+}
+
+// doubt is the decision where the history cannot tell a bug from a consequence of what the simulator did.
+func doubt(e *entry, cause string) decision {
+	return decision{ruling: recorded.Doubted, warning: history.Warning{
+		Kind: warnings.FailureInDoubt, Rule: e.Rule, Subject: e.subject(),
+		Message: fmt.Sprintf("this may be a bug, or may only follow from %s: %s", cause, e.quote()),
+		Remedy:  "check whether the program is wrong; ZOOBREAK_STRICT=1 makes this a finding, with a plan",
+	}}
+}
+
+// subject tells the warnings about different entries apart. All assertions of a Go test have one signature.
+func (e *entry) subject() string {
+	if e.Rule != testFailed {
+		return e.Signature
+	}
+	return fmt.Sprintf("%s%s%.80s", e.Signature, outcome.Finer, runchecks.Shape(e.quote()))
+}
+
+// quote returns the message. That of a Go test's first assertion has all that the test has logged, so its own line replaces it.
+func (e *entry) quote() string {
+	if e.Rule == testFailed && e.failure != nil && e.failure.chain[0].Text != "" {
+		own, _, _ := strings.Cut(e.failure.chain[0].Text, "\n")
+		return own
+	}
+	return e.Message
+}

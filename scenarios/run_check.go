@@ -1,0 +1,109 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+)
+
+// check adds the results of everything but the cross-checks to an outcome, and returns what the judge needs beside them.
+func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) judge.Run {
+	out.Recipes = nil // a saved outcome is counted anew
+	out.Ops = runchecks.Succeeded(log) + runchecks.ClientAssertions(log)
+	if users := set.ensembleRoles(); users != nil {
+		out.Ops -= runchecks.SucceededRequests(log) // they say nothing about whether the user's service was used
+		var unchecked []history.Warning
+		log, unchecked = users.WithoutUnconnected(log)
+		out.Warn(unchecked...)
+	}
+	if log.End != nil && log.End.Abort != nil {
+		out.Checks = append(out.Checks, runchecks.Aborted(log))
+	}
+	run := judge.Run{LoggedOnly: set.loggedOnly(log)}
+	if log.End.Complete() || set.guestEndedRun(log) {
+		var checks []outcome.Check
+		checks, run.Optional = set.checkHistory(log, out)
+		set.completeSignatures(log, checks)
+		out.Checks = append(out.Checks, set.scenario.withoutUnused(checks, log)...)
+	}
+	for _, c := range set.always {
+		out.Checks = append(out.Checks, c.Check(log))
+	}
+	return run
+}
+
+// guestEndedRun reports whether a guest has ended the run early, by a panic for example. What it did before still counts.
+func (set *CheckerSet) guestEndedRun(log *history.Log) bool {
+	a := log.End.Abort
+	return a != nil && a.Kind != history.SetupFailed && a.Kind != history.AssertionFailed && set.scenario.HasGuests()
+}
+
+// needNoEnd names the checkers whose violations of safety no later event can undo.
+var needNoEnd = []string{
+	"belief", "effects", "fenced-effects", "phantom", "lock", "grants", "tokens", "declarations", "barriers", "items",
+	"always", "leaders", "states", "linear-register", runchecks.BackgroundCrash,
+}
+
+// checkHistory returns the results of the scenario's and the service's checkers. Unasked has those whose rules are optional.
+func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (checks, unasked []outcome.Check) {
+	examine, complete := checkers.Court(set.withoutStrandedSpares(log)), log.End.Complete()
+	for i, c := range slices.Concat(set.own, set.service) {
+		marked, isOptional := c.(optional.Checker)
+		if isOptional {
+			c = marked.Checker
+		}
+		if _, isModel := c.(*usermodel.Checker); !complete && !isModel && !slices.Contains(needNoEnd, c.Name()) {
+			continue
+		}
+		x := examine(c)
+		if complete {
+			countProperties(out, x)
+		} else {
+			x = judge.SoFar(x)
+		}
+		if set.mayLackPremise(c) {
+			x.Reason = ""
+		}
+		switch {
+		case isOptional && !set.scenario.AllChecks:
+			unasked = append(unasked, x)
+		case !complete && len(x.Findings)+len(x.Excused) == 0:
+		case set.mayLackPremise(c) && x.Verdict != outcome.Pass && x.Verdict != outcome.Fail:
+		case x.Verdict != outcome.Vacuous || i < len(set.own) && !isOptional:
+			checks = append(checks, x)
+		}
+	}
+	return checks, unasked
+}
+
+// mayLackPremise reports whether the plan may take away what a checker assumes. The run then does not need its verdict.
+func (set *CheckerSet) mayLackPremise(c checkers.Checker) bool {
+	return set.plan.Beyond && checkers.OfLiveness(c) || slices.Contains(set.needData, c.Name())
+}
+
+// completeSignatures adds the parts that the plan's engine has.
+func (set *CheckerSet) completeSignatures(log *history.Log, checks []outcome.Check) {
+	rules := set.plan.rules()
+	if roles := set.scenario.signatureRoles(set.plan); roles != nil {
+		causes := log
+		if !rules.RecoveryIsEstimated { // stored signatures may end with a later error
+			causes = runchecks.UntilGivenUp(log)
+		}
+		roles.NameCauses(causes, checks)
+	}
+	if rules.KnownLossUnnamed {
+		runchecks.UnnameKnownLoss(checks)
+	}
+	if !rules.UnnamedStalls {
+		runchecks.NameStalls(log, checks)
+	}
+	if set.scenario.service().GuestProbe != nil && !rules.CoarseGoFindings {
+		runchecks.NameProbeError(log, checks)
+	}
+}

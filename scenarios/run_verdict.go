@@ -1,0 +1,84 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+)
+
+// settle has the judge rule on the results of all checkers, and sets the verdict of the run.
+func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.Run) {
+	set.describeRun(log, &run)
+	if h := set.kind.apache; h != nil {
+		h.conclude(set, log, out, &run)
+	}
+	noteUnchecked(out, set.unchecked...)
+	judge.Decide(log, out, run)
+	if log.End != nil {
+		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack
+		out.Warn(log.End.Warnings...)
+		out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
+		runchecks.WarnOfLostFiles(log, out)
+		if set.kind.commands && !set.kind.guestServers && !set.plan.hasNoService() {
+			out.Warn(runchecks.EnsembleUnused(log.Facts)...)
+		}
+	}
+	if set.plan.Knobs.StockWarnings {
+		out.Warn(runchecks.ClientCosts(log)...)
+	}
+	set.relateFindings(log, out)
+	if out.Recipes = set.scenario.countRecipes(log, out); out.Recipes != nil {
+		out.Recipes.Excused = recorded.ListOf(judge.Excuses(out.Ledger...))
+	}
+	out.Settle(set.scenario.requiredOps(set.kind, log))
+	set.allowForNoDelay(log, out)
+	set.requireCompletion(out)
+	set.requireLoad(log.End, out)
+	if log.End != nil && log.End.Stopped {
+		out.Verdict, out.Reason = outcome.Unknown, runchecks.StoppedEarly
+	}
+}
+
+// describeRun adds what the scenario and the plan say about a run.
+func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
+	s, p := set.scenario, set.plan
+	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), private.Of(s).Strict
+	run.Checkers, run.NeedData = set.All(), set.needData
+	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands
+	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
+	run.BrokenChecker = s.brokenSource() != nil
+	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()
+	for _, c := range set.own {
+		run.Custom = append(run.Custom, c.Name())
+	}
+	if _, hasLongCut := p.longestCut(); !hasLongCut { // released tests expect what the other faults find
+		run.Expected = private.Of(s).Expected
+	}
+}
+
+// closeLedger must follow the last warning that is added to an outcome.
+func (s *Scenario) closeLedger(out *outcome.Outcome) { judge.Close(out, private.Of(s).Strict) }
+
+func noteUnchecked(out *outcome.Outcome, notes ...outcome.Unchecked) {
+	for _, note := range notes {
+		if !slices.Contains(out.Unchecked, note) { // a saved outcome has it already
+			out.Unchecked = append(out.Unchecked, note)
+		}
+	}
+}
+
+// requireLoad makes a fault-free run vacuous if a load got only errors. Faults can cause those, so then a control run decides.
+func (set *CheckerSet) requireLoad(end *history.End, out *outcome.Outcome) {
+	if end == nil || end.FailedLoad == nil || out.Verdict == outcome.Fail || out.Verdict == outcome.Unknown {
+		return
+	}
+	out.FailedLoad = end.FailedLoad
+	if len(set.plan.Faults)+len(set.plan.Lasting) == 0 {
+		out.Verdict, out.Reason, out.Setup = outcome.Vacuous, end.FailedLoad.What(), end.FailedLoad
+	}
+}
