@@ -218,3 +218,14 @@ func TestDeadlinesAreJudgedWhileAMinorityIsAway(t *testing.T) {
 		require.Equal(t, outcome.Pass, out.Verdict, "%v: %+v", outages, out.Findings())
 	}
 }
+
+func TestNoTimeoutIsAssumedForASessionWhoseHandshakeIsLost(t *testing.T) {
+	loseReply := func(p *scenarios.Plan) {
+		p.Faults = []fault.Clause{{Kind: fault.Reset, Who: fault.Client(1), On: "receiving", Nth: 1}}
+	}
+	for _, session := range []time.Duration{time.Second, 3 * time.Second} {
+		out := runEdited(t, withSessions(keepAsking, session), loseReply)
+		require.True(t, slices.ContainsFunc(out.History.Facts, func(f history.Fact) bool { return f.Kind == history.SessionExpired }))
+		require.Empty(t, out.Findings())
+	}
+}

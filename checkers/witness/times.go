@@ -32,20 +32,39 @@ func (w *replay) judgeGranted() {
 // timeouts is the range of what a session was granted. A client asks again in each handshake.
 type timeouts struct{ shortest, longest time.Duration }
 
-func grantedTimeouts(ops []history.Op) map[wire.SessionID]timeouts {
+// grantedTimeouts has no entry for a session whose client has never got an answer. Nobody has seen what that was granted.
+func grantedTimeouts(log *history.Log, configured time.Duration) map[wire.SessionID]timeouts {
 	all := map[wire.SessionID]timeouts{}
-	for i := range ops {
-		if op := &ops[i]; op.Name == history.Handshake && op.Detail != nil && op.Detail.TimeoutMillis > 0 {
-			d, before := time.Duration(op.Detail.TimeoutMillis)*time.Millisecond, all[op.Session]
-			all[op.Session] = timeouts{min(d, cmp.Or(before.shortest, d)), max(d, before.longest)}
+	for i := range log.Ops {
+		if op := &log.Ops[i]; op.Name == history.Handshake && op.Detail != nil && op.Detail.TimeoutMillis > 0 {
+			all[op.Session] = all[op.Session].including(time.Duration(op.Detail.TimeoutMillis) * time.Millisecond)
+		}
+	}
+	var limits timeouts
+	if log.Initial != nil {
+		for _, limit := range log.Initial.MaxSessions {
+			limits = limits.including(time.Duration(limit))
+		}
+	}
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		switch seen, known := all[op.Session]; {
+		case !known && op.Status == history.OK:
+			all[op.Session] = timeouts{configured, configured}
+		case op.Name == history.Handshake && op.Status != history.OK && limits.shortest > 0 && seen.longest >= limits.shortest:
+			// The lost reply may have come from a server with another limit.
+			all[op.Session] = seen.including(limits.shortest).including(limits.longest)
 		}
 	}
 	return all
 }
 
-func (w *replay) timeoutsOf(id wire.SessionID) timeouts {
-	return cmp.Or(w.granted[id], timeouts{w.cfg.SessionTimeout, w.cfg.SessionTimeout})
+func (t timeouts) including(d time.Duration) timeouts {
+	return timeouts{min(d, cmp.Or(t.shortest, d)), max(d, t.longest)}
 }
+
+// timeoutsOf returns zeros if they are unknown.
+func (w *replay) timeoutsOf(id wire.SessionID) timeouts { return w.granted[id] }
 
 // judgeWaits judges that whoever waits for a watch is told when the session is over.
 func (w *replay) judgeWaits() {

@@ -12,7 +12,7 @@ import (
 // Config is what the evidence does not say.
 type Config struct {
 	// SessionTimeout is the timeout of each session whose handshakes record none. If it is 0, the time at which such a
-	// session ends is not checked.
+	// session ends is not checked. Nor is that of a session whose client has got no answer.
 	SessionTimeout time.Duration
 	// Tick is the unit of the service's times, by which it limits how long a session may be silent; 0: not known.
 	Tick time.Duration
@@ -61,7 +61,7 @@ type replay struct {
 	evidence *checkers.Evidence
 	requests *requests.Index
 
-	granted map[wire.SessionID]timeouts // where handshakes record them
+	granted map[wire.SessionID]timeouts
 
 	states states // of sessions
 	steps  []step
@@ -89,7 +89,7 @@ type replay struct {
 
 func newReplay(cfg Config, e *checkers.Evidence, r *checkers.Result) *replay {
 	w := &replay{Result: r, cfg: cfg, evidence: e, nodes: map[wire.Path]*node{}, sessions: map[wire.SessionID]*session{}}
-	w.requests, w.granted = requests.NewIndex(e.Log), grantedTimeouts(e.Ops)
+	w.requests, w.granted = requests.NewIndex(e.Log), grantedTimeouts(e.Log, cfg.SessionTimeout)
 	w.plant()
 	return w
 }

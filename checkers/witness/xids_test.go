@@ -127,3 +127,21 @@ func TestEachSessionHasTheTimeoutOfItsHandshake(t *testing.T) {
 	expiresAfter(time.Second, 2*time.Second).requires(t)
 	expiresAfter(10*time.Second, 6*time.Second).requires(t, witness.NoEarlyEnd+": heard of")
 }
+
+func TestALostHandshakeMayHaveGrantedTheLimitOfAnotherServer(t *testing.T) {
+	expiresAfter := func(otherLimit, silence time.Duration) *traffic {
+		h := &traffic{}
+		h.log.Initial = &history.Initial{MaxSessions: []clock.Span{clock.Span(otherLimit), clock.Span(8 * time.Second)}}
+		hello := history.Op{Client: 1, Kind: history.Wire, Name: history.Handshake, Session: 7}
+		h.log.Return(h.log.Call(0, hello), 0, history.OK, func(op *history.Op) { op.Detail = &history.Detail{TimeoutMillis: 8000} })
+		h.answered(wire.OpCreate, 1, "/a")
+		h.log.Call(h.now, hello)
+		h.now = clock.Instant(silence)
+		h.log.Fact(history.Fact{Kind: history.SessionExpired, At: h.now, Server: 1, Session: 7})
+		h.apply(wire.OpCloseSession, 0, "", 0)
+		return h
+	}
+	expiresAfter(4*time.Second, 5*time.Second).requires(t)
+	expiresAfter(4*time.Second, 3*time.Second).requires(t, witness.NoEarlyEnd+": heard of")
+	expiresAfter(8*time.Second, 5*time.Second).requires(t, witness.NoEarlyEnd+": heard of")
+}
