@@ -2,12 +2,12 @@ package scenarios
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -75,16 +75,36 @@ func (l *limits) resets() ([]func(*Knobs), []func(*Modes)) {
 	if l == nil || !l.scenario.HasGuests() {
 		return usualSettings, usualModes
 	}
-	fixed := private.Of(l.scenario).FixedKnobs
-	knobs := slices.DeleteFunc(slices.Clone(usualSettings), func(reset func(*Knobs)) bool {
+	knobs, modes := l.scenario.fixedSettings(l.original)
+	if !l.scenario.Modes { // none is drawn, so the test has set each
+		return keeping(knobs, usualSettings), nil
+	}
+	return keeping(knobs, usualSettings), keeping(modes, usualModes)
+}
+
+// fixedSettings returns those that Fix sets for the seed of a plan. Fix gets a newly drawn plan, as it expects.
+func (s *Scenario) fixedSettings(original *Plan) (knobs Knobs, modes Modes) {
+	if s.Fix == nil {
+		return knobs, modes
+	}
+	probe := *s
+	probe.Fix = func(p *Plan) {
+		p.Knobs, p.Modes = Knobs{}, Modes{}
+		s.Fix(p)
+		knobs, modes = p.Knobs, p.Modes
+	}
+	seed, _ := strconv.ParseUint(original.Seed, 10, 64) // any seed will do for a plan that was written by hand
+	probe.drawFirst(seed, nil)
+	return knobs, modes
+}
+
+// keeping returns the resets that leave the fixed settings as they are.
+func keeping[T Knobs | Modes](fixed T, resets []func(*T)) []func(*T) {
+	return slices.DeleteFunc(slices.Clone(resets), func(reset func(*T)) bool {
 		after := fixed
 		reset(&after)
 		return after != fixed
 	})
-	if !l.scenario.Modes { // none is drawn, so the test has set each
-		return knobs, nil
-	}
-	return knobs, usualModes
 }
 
 // needsClients reports whether it is in vain to make a client of a plan idle.

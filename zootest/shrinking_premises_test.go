@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -20,6 +21,9 @@ var premiseVictims = []testing.InternalTest{
 	{Name: "NeedsItsOperation", F: needsItsOperation},
 	{Name: "PanicsWithoutItsPeer", F: panicsWithoutItsPeer},
 	{Name: "AwaitsALateParty", F: awaitsALateParty},
+	{Name: "AssertsForTwoReasons", F: assertsForTwoReasons},
+	{Name: "BreaksAnInvariantForTwoReasons", F: breaksAnInvariantForTwoReasons},
+	{Name: "NeedsItsFixedKnob", F: needsItsFixedKnob},
 }
 
 func init() { victims = append(victims, premiseVictims...) }
@@ -29,7 +33,11 @@ func TestShrinkingKeepsWhatOnlyTheFixedProgramNeeds(t *testing.T) {
 	for _, v := range premiseVictims {
 		t.Run(v.Name, func(t *testing.T) {
 			dir := t.TempDir()
-			_, report := victim(t, dir, "^"+v.Name+"$", "-zoobreak.seeds=1..50")
+			flags := []string{"-zoobreak.seeds=1..50"}
+			if v.Name == "NeedsItsFixedKnob" { // the usual budget resets no setting
+				flags = append(flags, "-zoobreak.shrink=100")
+			}
+			_, report := victim(t, dir, "^"+v.Name+"$", flags...)
 			plans := files(t, filepath.Join(dir, kept, "*.json"))
 			require.NotEmpty(t, plans, report)
 			t.Setenv("ZOOTEST_FIXED", "1")
@@ -110,4 +118,54 @@ func awaitsALateParty(t *testing.T) {
 			}
 		})
 	})
+}
+
+// createLateConfig takes three seconds, and only the fixed form creates anything.
+func createLateConfig(p *Process, c *zk.Conn) {
+	c.Exists("/")
+	if time.Sleep(3 * time.Second); isFixed() {
+		createConfig(p, c)
+	}
+}
+
+func assertsForTwoReasons(t *testing.T) {
+	Hunt(t, World{Clients: 2}, func(p *Process) {
+		withSession(p, func(c *zk.Conn) {
+			if p.Index() == 1 {
+				createLateConfig(p, c)
+			} else if !appears(p, c, "/config") {
+				t.Error("no config")
+			}
+		})
+	})
+}
+
+func breaksAnInvariantForTwoReasons(t *testing.T) {
+	configured := Always("configured at the end", func(t *Tree) error {
+		if t.Get("/end").Exists() && !t.Get("/config").Exists() {
+			return errors.New("no config")
+		}
+		return nil
+	})
+	Hunt(t, World{Clients: 1}, func(p *Process) {
+		withSession(p, func(c *zk.Conn) {
+			createLateConfig(p, c)
+			c.Create("/end", nil, 0, anybody)
+		})
+	}, configured)
+}
+
+func needsItsFixedKnob(t *testing.T) {
+	s := scenarios.Guests(t.Name(), 3, 1, 4*time.Second, 2*time.Second, func(p *Process, _ []workloads.Op) {
+		withSession(p, func(c *zk.Conn) {
+			if _, _, err := c.Exists("/"); err != nil {
+				return
+			}
+			if _, err := c.Create("/large", make([]byte, 8192), 0, anybody); err == nil || !isFixed() {
+				t.Error("a large node is not refused properly")
+			}
+		})
+	})
+	s.Fix = func(p *scenarios.Plan) { p.Knobs.MaxFrame = 4096 }
+	HuntScenario(t, s)
 }

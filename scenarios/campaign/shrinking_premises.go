@@ -84,14 +84,18 @@ func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
 	}
 	withClients := s.keep
 	withClients.Clients = true
-	switch {
+	switch own, _ := out.Find(s.signature); {
 	case len(doubted) == 0:
 		return s.keep
+	case s.isInvariant(out):
+		return withOps
+	case isUsersCheck(own) && s.keep != whole: // it may fail for one reason with them, and for another without
+		return whole
 	case !showsThem(longer):
 		return longer
-	case len(p.Idle) > len(s.found.Original.Idle) && (s.isInvariant(out) || !showsThem(whole)):
+	case len(p.Idle) > len(s.found.Original.Idle) && !showsThem(whole):
 		return withClients
-	case len(p.Ops) < len(s.found.Original.Ops) && (s.liveness && s.isInvariant(out) || !showsThem(withOps)):
+	case len(p.Ops) < len(s.found.Original.Ops) && !showsThem(withOps):
 		return withOps
 	}
 	return s.keep
@@ -126,14 +130,18 @@ func (s *shrinking) withoutFaults(p *scenarios.Plan) *outcome.Outcome {
 // mayNeedPremises returns the signatures of a run, except that of the finding if it is wrong in any world, as two holders are.
 func (s *shrinking) mayNeedPremises(out *outcome.Outcome) (signatures []string) {
 	own, _ := out.Find(s.signature)
-	byUser := slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always)}, own.Checker) ||
-		own.Rule == string(history.GuestPanicked)
 	for _, f := range out.Findings() {
-		if f.Signature != own.Signature || byUser || s.liveness {
+		if f.Signature != own.Signature || isUsersCheck(own) || s.liveness {
 			signatures = append(signatures, f.Signature)
 		}
 	}
 	return signatures
+}
+
+// isUsersCheck reports whether the user's code has decided that something is wrong, for a reason that we do not know.
+func isUsersCheck(f outcome.Finding) bool {
+	return slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always)}, f.Checker) ||
+		f.Rule == string(history.GuestPanicked)
 }
 
 // movesAssertion reports whether a candidate fails another of the test's assertions than the original. They share a signature.
