@@ -103,7 +103,10 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-.PHONY: changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+# Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
+VERDICTS =
+
+.PHONY: verdicts changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -129,6 +132,7 @@ help:
 	@echo 'Longer tests:'
 	@echo '  make test-long           run all tests with all their seeds'
 	@echo '  make controls            check that correct programs pass in tier B; with LONG_TESTS=1, on 300 new seeds'
+	@echo '  make verdicts            check the verdicts of over 1,000 generated tests; needs kazoo, pytest, junit5 and libzookeeper-java'
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
 	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.14'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
@@ -188,6 +192,9 @@ test-long:
 controls: bin/zoobreak
 	E2E_TESTS=1 $(QUICK) bin/zoobreak test --tier B -count=1 -timeout=60m -v -run=CorrectProgramsPass ./zootest
 	cd examples/etcd && $(QUICK) ../../bin/zoobreak test --tier B -count=1 -timeout=120m -v -run=CorrectProgramsPass .
+
+verdicts:
+	LONG_TESTS=1 $(QUICK) go test -count=1 -timeout=0 -v ./internal/repo/verdicts -many $(VERDICTS)
 
 # These two are phony, because only the go command knows whether they are up to date.
 bin/zoobreak:

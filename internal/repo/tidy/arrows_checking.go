@@ -338,6 +338,7 @@ var checkingArrows = []Arrow{
 	{"cmd/zoobreak/internal/usertest", to("scenarios/campaign"), "copies a test with the plan that it fails with"},
 	{"cmd/zoobreak", to("cmd/zoobreak/internal/usertest workloads"), "replays, exports and tries what somebody's own test has found, in whose scenario another program stands for the test's"},
 	{"internal/repo/mutants", to("internal/repo/mutants/toggle internal/zookeeper/bugswitch internal/cli/codecov internal/cli/self history/outcome"), "changes copies of sources, and runs their tests or an instrumented hunt"},
+	{"internal/repo/verdicts", nil, "leaf: the scripts of generated tests, whose verdicts its tests check"},
 	{"internal/repo/mutants/toggle", nil, "leaf: the switches of mutants"},
 	{"internal/zookeeper/bugswitch", nil, "leaf: finds the code that needs a bug switched on"},
 	{"internal/cli/codecov", to("internal/zookeeper/bugswitch internal/cli/self reports"), "reports the coverage of the code under test, without bug switches"},

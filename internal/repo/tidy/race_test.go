@@ -51,6 +51,7 @@ var unraced = map[string]string{
 	"internal/testkit/testimage":             "it starts no goroutine",
 	"internal/testkit/realproc":              "it starts no goroutine",
 	"internal/repo/skips":                    "it starts the go command",
+	"internal/repo/verdicts":                 "it starts one process at a time",
 	"internal/repo/pins":                     "each of its guests has one goroutine",
 	"internal/testkit/netns":                 "it starts no goroutine",
 	"internal/cli/progress":                  "its one goroutine shares nothing",

@@ -70,6 +70,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/repo/exampleplans", "runs git and zoobreak"},
 	{"internal/repo/licenses", "runs the go command, and reads the modules' files"},
 	{"internal/repo/skips", "runs the go command"},
+	{"internal/repo/verdicts", "its tests compile programs, and start hunts"},
 	{"internal/repo/pins", "its tests compile programs, and have guests in Go"},
 	{"internal/testkit/netns", "starts a test again as a process"},
 	{"sim/exact", "is calls into the Go runtime, about goroutines"},

@@ -1,0 +1,166 @@
+//go:build linux && amd64
+
+package verdicts
+
+import (
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+)
+
+var (
+	many     = flag.Bool("many", false, "hunt many new programs")
+	chosen   = flag.String("programs", "", "hunt the programs with these `numbers`, such as 7,20..29")
+	variants = flag.Int("variants", 3, "how many hunts of each program have misdeeds")
+	showAll  = flag.Bool("show", false, "log the output of the right verdicts too")
+)
+
+func TestMain(m *testing.M) {
+	flag.Parse()
+	if *binaries == "" {
+		dir, err := os.MkdirTemp("", "verdicts")
+		if err != nil {
+			panic(err)
+		}
+		defer os.RemoveAll(dir)
+		*binaries = dir
+	}
+	m.Run()
+}
+
+func TestVerdictsInTierA(t *testing.T) {
+	slowtest.LongOnly(t, "its runs can differ from one time to the next")
+	inGo("A", tierAFaults).check(t, numbers(t, "1..8", 60))
+}
+
+func TestVerdictsInTierB(t *testing.T) {
+	slowtest.Rebuilds(t)
+	inGo("B", allFaults).check(t, numbers(t, "1..8", 220))
+}
+
+func TestVerdictsOfTheCommand(t *testing.T) {
+	slowtest.EndToEnd(t)
+	withProcesses(prepareCommand, Killed, ExitCode).check(t, numbers(t, "1", 10))
+}
+
+func TestVerdictsInPytest(t *testing.T) {
+	slowtest.EndToEnd(t)
+	withProcesses(preparePytest, Killed).check(t, numbers(t, "2", 8))
+}
+
+func TestVerdictsInJUnit(t *testing.T) {
+	slowtest.LongOnly(t, "it compiles the library, and trains a class-data archive")
+	withProcesses(prepareJUnit).check(t, numbers(t, "3", 6))
+}
+
+// numbers returns those of the programs to hunt: the usual ones, a count of new ones, or the chosen ones.
+func numbers(t *testing.T, usual string, count int) (all []int) {
+	list := usual
+	if *chosen != "" {
+		list = *chosen
+	} else if *many {
+		first := rand.IntN(1e9)
+		list = fmt.Sprintf("%d..%d", first, first+count-1)
+	}
+	t.Log("programs", list)
+	for span := range strings.SplitSeq(list, ",") {
+		var first, last int
+		n, _ := fmt.Sscanf(span, "%d..%d", &first, &last)
+		require.Positive(t, n, "-programs: %q is neither a number nor FIRST..LAST", span)
+		for number := first; number <= max(first, last); number++ {
+			all = append(all, number)
+		}
+	}
+	return all
+}
+
+// project is where the hunts of one front end run, one after the other.
+type project struct {
+	dir     string
+	witness witness
+	command func(program) []string
+
+	hunts, committed, passedAnyway, wrong int
+	cpu                                   time.Duration
+}
+
+func (f *frontEnd) newProject(t *testing.T, programs []program) *project {
+	dir := t.TempDir()
+	return &project{dir: dir, command: f.prepare(t, dir, programs), witness: newWitness(t)}
+}
+
+func (f *frontEnd) check(t *testing.T, numbers []int) {
+	var programs []program
+	for _, number := range numbers {
+		programs = append(programs, f.drawProgram(number))
+	}
+	site := f.newProject(t, programs)
+	for _, p := range programs {
+		correct := site.check(t, p)
+		if !correct.passed {
+			continue
+		}
+		require.NotEmpty(t, correct.truth.marks(), "program %d has reported nothing:\n%s", p.number, correct.output)
+		for variant := range *variants {
+			p.Misdeeds = f.drawMisdeeds(p, variant, correct.truth.marks())
+			site.check(t, p)
+		}
+	}
+	t.Logf("%d of %d verdicts are wrong; %d hunts had a certain misdeed, and %d of those passed; %.0f CPU s",
+		site.wrong, site.hunts, site.committed, site.passedAnyway, site.cpu.Seconds())
+	require.Positive(t, site.committed, "no puppet has committed its misdeed")
+}
+
+func (site *project) check(t *testing.T, p program) hunt {
+	h := site.hunt(t, p)
+	site.hunts++
+	if slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return h.truth.has(m.Kind.Done()) }) {
+		site.committed++
+		if h.passed {
+			site.passedAnyway++
+		}
+	}
+	details := fmt.Sprintf("%+v\ntruth: %v\n%s", p, h.truth, h.output)
+	if broken := h.brokenLaw(); broken != "" {
+		site.wrong++
+		repeat := fmt.Sprintf("make verdicts VERDICTS='-run %s -programs %d -variants %d'", t.Name(), p.number, *variants)
+		t.Errorf("broken law: %s\nrepeat: %s\n%s", broken, repeat, details)
+	} else if *showAll {
+		t.Log(details)
+	}
+	return h
+}
+
+func (site *project) hunt(t *testing.T, p program) hunt {
+	for _, left := range []string{"testdata", "zoobreak-plans", "zoobreak-out"} {
+		require.NoError(t, os.RemoveAll(filepath.Join(site.dir, left)))
+	}
+	script, err := json.Marshal(p.Script)
+	require.NoError(t, err)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	defer cancel()
+	words := site.command(p)
+	c := exec.CommandContext(ctx, words[0], words[1:]...)
+	c.Dir = site.dir
+	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir, "ZOOBREAK_NO_NEIGHBORS=1", "ZOOBREAK_STRICT=0")
+	if p.strict {
+		c.Env = append(c.Env, "ZOOBREAK_STRICT=1")
+	}
+	output, err := c.CombinedOutput()
+	require.NotNil(t, c.ProcessState, "%v", err)
+	site.cpu += c.ProcessState.UserTime() + c.ProcessState.SystemTime()
+	return hunt{program: p, passed: err == nil, output: string(output), truth: site.witness.take(t)}
+}
