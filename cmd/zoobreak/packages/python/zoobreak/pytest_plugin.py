@@ -22,6 +22,7 @@ from . import _arguments, _settings
 from ._client import Client
 from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
 from ._display import PROGRESS, RESULT, Display, failure_of, show_doubts, show_progress
+from ._exit import spare_pytest_from_collection
 from ._hunt import Result, SetupError, assertions_of, hunt, times_held
 from ._inner import ENDS_EARLY, FIXTURE, WARNING, FinalReports, Inner
 from ._options import CommandLine
@@ -92,6 +93,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
 def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
     """In an inner pytest, overrides the addopts that would hide the test or its failure, or start other processes."""
     if INNER in args:
+        spare_pytest_from_collection()
         args += ["-m", "", "-k", "", "--runxfail", "--verbosity=-1", "--tb=short", "--color=no"]
         for plugin, off in ("xdist", "--numprocesses=0"), ("pytest_cov", "--no-cov"), ("faulthandler", "-ofaulthandler_timeout=0"):
             if early_config.pluginmanager.hasplugin(plugin):
