@@ -90,6 +90,7 @@ public class Launcher {
 }
 END
 echo 'package shop; class Buys { static long big = 1L << 40; static Runnable r = () -> {}; } class Sells {}' >Buys.java
+mkdir -p classes/shop && seq -f classes/shop/not-listed-%g.class 7000 | xargs touch # as many as a framework has
 javac -d classes Launcher.java Buys.java && jar cf shop.jar -C classes shop && rm -r classes/shop`
 
 func TestTheTestsOfAModuleShareOneArchive(t *testing.T) {

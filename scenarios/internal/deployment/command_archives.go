@@ -57,7 +57,7 @@ func PrepareArchives(roles []resolved.Role, v *view.View, rules engine.Rules, ma
 	complete := true
 	for _, r := range roles {
 		p, _ := programOf(r, place{instance: 1}, "", v) // JavaRoles has checked it
-		if rules.ArchivePerTest || !a.addModule(r.Name, p, maker) {
+		if rules.ArchivePerTest || !a.addModule(r.Name, program.ModuleArchives(p, rules.SmallModuleArchives), maker) {
 			complete = a.add(r.Name, p, maker.Training, rules) && complete
 		}
 	}
@@ -85,8 +85,7 @@ func PrepareArchives(roles []resolved.Role, v *view.View, rules engine.Rules, ma
 }
 
 // addModule reports whether a role shares the archive of its module, and makes that if it is missing.
-func (a Archives) addModule(role string, p *program.Program, maker ArchiveMaker) bool {
-	shared := program.ModuleArchives(p)
+func (a Archives) addModule(role string, shared *program.Archives, maker ArchiveMaker) bool {
 	if shared == nil {
 		return false
 	}

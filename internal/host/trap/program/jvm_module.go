@@ -13,7 +13,7 @@ const firstRecorded = 17
 
 // ModuleArchives returns the one archive that a JUnit test shares with all others of its JDK and class path. It needs no training
 // run, and need not exist yet. The result is nil for any other program, for an older JDK, and for jars with too many classes.
-func ModuleArchives(p *Program) *Archives {
+func ModuleArchives(p *Program, onlySmall bool) *Archives {
 	if p.View == nil || p.Container != nil || !p.IsJava() || !runsJUnit(p.Args) {
 		return nil
 	}
@@ -29,7 +29,7 @@ func ModuleArchives(p *Program) *Archives {
 	})
 	a := &Archives{program: p, dir: dir, index: archiveIndex{JVMs: []indexedJVM{jvm}}, module: j}
 	found := a.archiveOf(jvm, nil)
-	if wholeClasses(found.jars) > classlist.MaxWhole {
+	if n := wholeClasses(found.jars); n > classlist.MaxWhole || onlySmall && n > classlist.SmallWhole {
 		return nil
 	}
 	found.file = filepath.Join(dir, shortSum("module\n"+found.inputs)+".jsa")

@@ -27,9 +27,13 @@ var (
 	plain = regexp.MustCompile(`^\w[\w$/]*$`)
 )
 
-// MaxWhole is for how many classes of whole packages a shared archive pays. A framework such as Spring has several times as
-// many, and a test loads few of them.
-const MaxWhole = 6000
+const (
+	// MaxWhole is for how many classes of whole packages a shared archive pays. It has room for Spring Boot, whose archive
+	// costs as much as those of two tests.
+	MaxWhole = 25_000
+	// SmallWhole replaces it under the rule SmallModuleArchives.
+	SmallWhole = 6000
+)
 
 // IsWhole reports whether a list has all classes in a folder of a jar.
 func IsWhole(folder string) bool { return !bulky.MatchString(folder + "/") }
