@@ -60,6 +60,11 @@ type Plan struct {
 	// AimsAtZooKeeper is for a scenario with ZooKeeper beside the user's servers. The faults then take the ensemble for the servers,
 	// and all other processes for its clients.
 	AimsAtZooKeeper bool `json:"aims_at_zookeeper,omitempty"`
+	// EarlyRoles are the servers of such a plan that start before the faults in any case, because they were not seen to use ZooKeeper.
+	EarlyRoles []string `json:"early_roles,omitempty"`
+
+	// Lull is a time in which the background writer leaves out most of its changes.
+	Lull resolved.Lull `json:"writer_lull,omitzero"`
 
 	// JudgeFailover has deadlines, locks and elections judged while a minority of ZooKeeper's servers is down or silent, once clients
 	// have had the time to find the others.

@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -24,7 +25,7 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	if first := private.Of(s).FirstPlan; first != nil {
 		return first(seed)
 	}
-	return s.drawFirst(seed, nil)
+	return s.drawFirst(planner.Try{Run: planner.Run{Seed: seed}})
 }
 
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class

@@ -74,7 +74,27 @@ func (s *Scenario) aimsAtRequests(p *Plan) bool {
 // startsServersLate reports whether faults reach the first requests of the user's servers. Those are often the only ones of
 // their kind, such as a registration. If the file can tell when the servers are ready, faults wait for that.
 func (s *Scenario) startsServersLate(p *Plan) bool {
-	return p.AimsAtZooKeeper && p.FromReady && s.System.StartsUnchecked() && s.service().ProbeCommand == nil
+	if !p.AimsAtZooKeeper || !p.FromReady || !s.System.StartsUnchecked() || s.service().ProbeCommand != nil {
+		return false
+	}
+	isLate := func(r deploy.Role) bool { return isUsersServer(r) && !slices.Contains(p.EarlyRoles, r.Name) }
+	return len(p.EarlyRoles) == 0 || slices.ContainsFunc(s.System.Roles, isLate)
+}
+
+func isUsersServer(r deploy.Role) bool { return r.Server && r.Name != deploy.ZooKeeper }
+
+// rolesWithoutZooKeeper returns those of the user's servers that have not dialed it in a run. Seen may be nil.
+func (s *Scenario) rolesWithoutZooKeeper(seen *patterns.Observation) (names []string) {
+	if seen == nil || !seen.Complete {
+		return nil
+	}
+	dialed := func(server int) bool { return slices.Contains(seen.ZooKeeperUsers, server) }
+	for _, r := range s.System.Roles {
+		if isUsersServer(r) && !slices.ContainsFunc(s.System.Numbers(r), dialed) {
+			names = append(names, r.Name)
+		}
+	}
+	return names
 }
 
 // gateFor returns the gate of a plan. If that aims at ZooKeeper, no server of the user takes the place of a spared one of the ensemble.

@@ -92,6 +92,7 @@ func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 		p.Ops = drawn.Ops
 	}
 	p.FromReady = p.FromReady && !drawn.AtStartup
+	p.Lull.From, p.Lull.Until = drawn.LullFrom, drawn.LullUntil
 	p.lengthenTo(drawn.Duration)
 	if s.Fix != nil {
 		s.Fix(p)

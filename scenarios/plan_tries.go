@@ -46,7 +46,8 @@ func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
 	return planner.Outline{
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
-		AtTriggers: s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults),
+		AtTriggers:               s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults),
+		ClientsFollowLateServers: s.startsServersLate(p) && s.systemKind().guestClients, MayBranchWarm: s.mayBranchWarm(p),
 	}
 }
 
@@ -58,22 +59,23 @@ func (s *Scenario) drawTry(t planner.Try) (p *Plan) {
 	case t.OfRoot:
 		p = s.drawObserving(t)
 	case t.Pattern == "":
-		p = s.drawFirst(t.Seed, t.Aim)
+		p = s.drawFirst(t)
 	default:
 		p = s.drawAlone(t)
 	}
 	if p != nil {
 		s.aim(p, t.Aim)
+		s.branchWarm(p, t.Pattern, t.Root)
 	}
 	return p
 }
 
-func (s *Scenario) drawFirst(seed uint64, seen *patterns.Observation) *Plan {
-	turn, ofEnsemble := seed, false
-	if s.sharesSeeds(seed) {
-		turn, ofEnsemble = patterns.ShareSeed(seed)
+func (s *Scenario) drawFirst(t planner.Try) *Plan {
+	turn, ofEnsemble := t.Seed, false
+	if s.sharesSeeds(t.Seed) {
+		turn, ofEnsemble = patterns.ShareSeed(t.Seed)
 	}
-	return s.drawFor(seed, ofEnsemble, seen, func(system *patterns.System) patterns.Drawn { return system.Draw(turn) })
+	return s.drawFor(t, ofEnsemble, func(system *patterns.System) patterns.Drawn { return system.Draw(turn) })
 }
 
 func (s *Scenario) drawAlone(t planner.Try) *Plan {
@@ -83,7 +85,7 @@ func (s *Scenario) drawAlone(t planner.Try) *Plan {
 	if !s.systemFor(sketch, kind, t.Seed, ofEnsemble).Due(t.Seed, t.Pattern) {
 		return nil
 	}
-	p := s.drawFor(t.Seed, ofEnsemble, t.Aim, func(system *patterns.System) patterns.Drawn { return system.DrawAlone(t.Seed, t.Pattern) })
+	p := s.drawFor(t, ofEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawAlone(t.Seed, t.Pattern) })
 	if !patterns.Tests(t.Pattern, p.Faults) {
 		return nil
 	}
@@ -91,7 +93,7 @@ func (s *Scenario) drawAlone(t planner.Try) *Plan {
 }
 
 func (s *Scenario) drawObserving(t planner.Try) *Plan {
-	p := s.drawFor(t.Seed, t.OfEnsemble, t.Aim, func(system *patterns.System) patterns.Drawn { return system.DrawObserving(t.Seed, t.Pattern) })
+	p := s.drawFor(t, t.OfEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawObserving(t.Seed, t.Pattern) })
 	if t.Pattern != "" && !slices.ContainsFunc(p.Faults, patterns.IsDrawn) {
 		return nil
 	}
@@ -99,10 +101,10 @@ func (s *Scenario) drawObserving(t planner.Try) *Plan {
 }
 
 // drawFor draws a plan whose faults are for the scenario's own service, or for the ZooKeeper beside that.
-func (s *Scenario) drawFor(seed uint64, ofEnsemble bool, seen *patterns.Observation, faults func(*patterns.System) patterns.Drawn) *Plan {
-	return s.drawWith(seed, Engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
-		system := s.systemFor(p, kind, seed, ofEnsemble)
-		system.Seen = seen
+func (s *Scenario) drawFor(t planner.Try, ofEnsemble bool, faults func(*patterns.System) patterns.Drawn) *Plan {
+	return s.drawWith(t.Seed, Engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
+		system := s.systemFor(p, kind, t.Seed, ofEnsemble)
+		system.Seen, p.EarlyRoles = t.Aim, s.rolesWithoutZooKeeper(t.Cluster)
 		return faults(system)
 	})
 }
@@ -148,7 +150,7 @@ func (s *Scenario) hasLeaderPattern() bool {
 
 // observing says what the run of a plan observes.
 func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
-	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p)}
+	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p), WarmUp: o.Fully && s.mayBranchWarm(p)}
 	if o.Fully && s.aimsTriggers(p) {
 		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From
 	}

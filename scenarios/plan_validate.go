@@ -183,6 +183,10 @@ func (p *Plan) validateRoot() error {
 		return errors.New("root: mixed_segments is a percentage")
 	case r.Clients < 0:
 		return errors.New("root: clients must not be negative")
+	case r.Warm < 0 || r.Warm > maxSpan:
+		return fmt.Errorf("root: warm must be 0s to %v", maxSpan)
+	case r.Warm > 0 && r.Clients == 0:
+		return errors.New("root: warm needs clients")
 	}
 	return nil
 }

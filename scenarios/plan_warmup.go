@@ -2,8 +2,10 @@ package scenarios
 
 import (
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -23,4 +25,19 @@ func (s *Scenario) gainsFromWarmUp(p *Plan) bool {
 	}
 	servers := slices.DeleteFunc(s.commandsForRunner(), func(r resolved.Role) bool { return r.Name != w.Servers })
 	return len(deployment.JavaRoles(servers, p.rules())) > 0
+}
+
+// mayBranchWarm reports whether the clients of a plan are in its snapshot, and may go on loading classes after it.
+func (s *Scenario) mayBranchWarm(p *Plan) bool {
+	return p.sharesJVMs() && s.Production && s.aimsAtRequests(p) && !p.hasNoService() && !s.startsServersLate(p)
+}
+
+// branchWarm lets the plan of a pattern's own run share the warm-up of its clients, unless its faults need that time.
+func (s *Scenario) branchWarm(p *Plan, pattern string, root *patterns.Observation) {
+	if root == nil || root.Warm == 0 || time.Duration(root.Warm) > s.Faults.Until/2 || !s.mayBranchWarm(p) {
+		return
+	}
+	if faults, ok := root.AfterWarmUp(pattern, p.Faults); ok {
+		p.Faults, p.Root.Warm = faults, root.Warm
+	}
 }

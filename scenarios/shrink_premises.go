@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -94,7 +95,7 @@ func (s *Scenario) fixedSettings(original *Plan) (knobs Knobs, modes Modes) {
 		knobs, modes = p.Knobs, p.Modes
 	}
 	seed, _ := strconv.ParseUint(original.Seed, 10, 64) // any seed will do for a plan that was written by hand
-	probe.drawFirst(seed, nil)
+	probe.drawFirst(planner.Try{Run: planner.Run{Seed: seed}})
 	return knobs, modes
 }
 

@@ -3,8 +3,6 @@ package main_test
 import (
 	"os"
 	"os/exec"
-	"regexp"
-	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -39,11 +37,5 @@ func TestShrinkingKeepsTheStartUpOfJVMs(t *testing.T) {
 
 	out := zoobreak("hunt", "-v", "--clients", "3", "--workers", "1", "--", "/usr/bin/java", "Fails").out
 	require.Regexp(t, `0 faults, 0 operations +1 of 1`, out)
-	startUps := 0
-	for _, m := range regexp.MustCompile(`(\d+) runs? started afresh`).FindAllStringSubmatch(out, -1) {
-		n, err := strconv.Atoi(m[1])
-		require.NoError(t, err)
-		startUps += n
-	}
-	require.Contains(t, []int{1, 2}, startUps, out)
+	require.Contains(t, []int{1, 2}, startUpsIn(out), out)
 }

@@ -51,6 +51,16 @@ func (t Timetable) Of(selector string) (row Sent, named bool) {
 	return t[i], true
 }
 
+// Before returns the classes whose requests were all sent before a time.
+func (t Timetable) Before(at clock.Span) (classes []string) {
+	for _, row := range t {
+		if slices.Max(row.Times) < at {
+			classes = append(classes, row.Class)
+		}
+	}
+	return classes
+}
+
 // Writes returns the times of all writes, in order.
 func (t Timetable) Writes() (times []clock.Span) {
 	for _, row := range t {

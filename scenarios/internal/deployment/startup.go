@@ -81,6 +81,14 @@ func (d *Deployment) WatchStartup() (ended func() bool) {
 	}
 }
 
+// ClientCalls returns how many system calls a client that is a real process has made on average.
+func (d *Deployment) ClientCalls() (calls int) {
+	for _, g := range d.clients {
+		calls += int(g.Calls())
+	}
+	return calls / max(1, len(d.clients))
+}
+
 // Reseed gives each process new randomness, where the run branches from a shared start-up.
 func (d *Deployment) Reseed(key rng.Key) {
 	for i, g := range d.guests {

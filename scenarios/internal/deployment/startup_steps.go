@@ -82,7 +82,7 @@ func (d *Deployment) addSetupHost() *trap.Guest {
 func (s *starter) run() error {
 	stages, _ := s.system.Stages()
 	if s.d.scenario.Startup.ServersStartLate {
-		return s.startStage(stages[0])
+		return s.startWithoutLateServers(stages)
 	}
 	var late []deploy.Role
 	for _, stage := range stages {
@@ -114,6 +114,17 @@ func (s *starter) run() error {
 		return err
 	}
 	return s.d.warmUp()
+}
+
+// startWithoutLateServers starts ZooKeeper, which is the first stage, and then the servers that do not use it.
+func (s *starter) startWithoutLateServers(stages [][]deploy.Role) error {
+	if err := s.startStage(stages[0]); err != nil {
+		return err
+	}
+	isLate := func(r deploy.Role) bool {
+		return !r.Server || !slices.Contains(s.d.scenario.Startup.EarlyRoles, r.Name)
+	}
+	return s.startStage(slices.DeleteFunc(slices.Concat(stages[1:]...), isLate))
 }
 
 // startStage starts roles that do not depend on each other, and waits until they are ready.

@@ -24,6 +24,12 @@ type Observation struct {
 	Unguarded []string         `json:"unguarded,omitempty"` // the names of the classes that had such a request
 	Triggers  []triggers.Count `json:"triggers,omitempty"`
 
+	// ZooKeeperUsers are the user's servers that have dialed ZooKeeper.
+	ZooKeeperUsers []int `json:"zookeeper_users,omitempty"`
+	// Warm is when the clients had done most of the work of a costly start, or 0. StartOnly names the classes without a later request.
+	Warm      clock.Span `json:"warm,omitempty"`
+	StartOnly []string   `json:"start_only,omitempty"`
+
 	// Mishaps are for shrinking, so only a run that has failed has them. They leave the worker among its clues.
 	Mishaps []caveats.Mishap `json:"-"`
 	// Timetable is for shrinking too, and leaves the worker only on request.

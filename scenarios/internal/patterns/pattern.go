@@ -61,10 +61,11 @@ func (p *Pattern) drew(c fault.Clause) bool {
 
 // Drawn is what the patterns contribute to a plan.
 type Drawn struct {
-	Faults, Lasting []fault.Clause
-	Duration        clock.Span     // a pattern raises it for a fault that must not end early
-	AtStartup       bool           // the times of the faults count from the first start, and not from readiness
-	Ops             []workloads.Op // if set, they replace the plan's
+	Faults, Lasting     []fault.Clause
+	Duration            clock.Span     // a pattern raises it for a fault that must not end early
+	AtStartup           bool           // the times of the faults count from the first start, and not from readiness
+	LullFrom, LullUntil clock.Span     // see resolved.Lull
+	Ops                 []workloads.Op // if set, they replace the plan's
 }
 
 // Draft is a plan's faults while one pattern after the other draws.

@@ -22,6 +22,15 @@ var needsEnsembleClients = Need{"clients of ZooKeeper", func(s *System) bool { r
 // cacheTime is how long a JVM keeps the answer of a lookup, and about the longest pause of most back-offs.
 const cacheTime = 30 * time.Second
 
+// lullBetween slows the background writer while a run only waits for time to pass. Its changes would be most of that run's cost.
+// A custom fault may come at any time.
+func (d *Draft) lullBetween(lastFault, nextFault clock.Span) {
+	const after, before = clock.Span(5 * time.Second), clock.Span(2 * time.Second)
+	if d.Writer && !d.HasCustomFaults() {
+		d.LullFrom, d.LullUntil = lastFault+after, nextFault-before
+	}
+}
+
 var aged = thoroughPattern("aged",
 	"The faults of a first run come after 35 s to 5 minutes without any, when caches have expired and periodic tasks have come round.",
 	oneIn(5), delayFirstRun)
@@ -45,6 +54,7 @@ func delayFirstRun(d *Draft) {
 		}
 	}
 	d.Duration = wait + first.Duration
+	d.lullBetween(0, wait)
 }
 
 var lookupsAfterExpiry = thoroughPattern("lookups-after-expiry",
@@ -64,6 +74,7 @@ func failLookupsOfNewSession(d *Draft) {
 		d.Add(fault.Clause{Kind: fault.Expire, Who: c.Who, At: at}, c)
 	}
 	d.Duration = at + clock.Span(d.Usual)
+	d.lullBetween(0, at)
 }
 
 var absentMinority = thoroughPattern("absent-minority",
@@ -72,7 +83,7 @@ var absentMinority = thoroughPattern("absent-minority",
 
 // keepServerAway lasts long enough for a stall after the failover to count. The resets make each client choose a server again.
 func keepServerAway(d *Draft) {
-	const shortest, longest = 2 * time.Minute, 5 * time.Minute
+	const shortest, longest, resetsWithin = 2 * time.Minute, 5 * time.Minute, 10 * time.Second
 	r := d.drawer()
 	c := fault.Clause{Kind: []fault.Kind{fault.Isolate, fault.Kill, fault.Pause}[d.Turn%3], At: r.span("at", startUp, d.Usual/2)}
 	c.Who = fault.Server(1 + int(d.Key.Of("server").Below(uint64(d.Servers))))
@@ -81,10 +92,11 @@ func keepServerAway(d *Draft) {
 	for client := 1; client <= d.Clients; client++ {
 		for i := range uint64(2) {
 			own := drawer{d.Menu, d.Key.Int(uint64(client)).Int(i)}
-			d.Add(fault.Clause{Kind: fault.Reset, Who: fault.Client(client), At: c.At + own.span("after", time.Second, 10*time.Second)})
+			d.Add(fault.Clause{Kind: fault.Reset, Who: fault.Client(client), At: c.At + own.span("after", time.Second, resetsWithin)})
 		}
 	}
 	d.Duration = c.At + c.For
+	d.lullBetween(c.At+clock.Span(resetsWithin+d.Menu.Session), d.Duration)
 }
 
 var halfOpen = thoroughPattern("half-open",

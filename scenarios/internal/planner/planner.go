@@ -33,6 +33,10 @@ type Try struct {
 	Run
 	Purpose Purpose               `json:"purpose"`
 	Aim     *patterns.Observation `json:"aim,omitempty"`
+	// Cluster and Root are from observing runs without faults, and decide how the plan starts. The first shows which servers use
+	// ZooKeeper, and the second when the clients are warm.
+	Cluster *patterns.Observation `json:"cluster,omitempty"`
+	Root    *patterns.Observation `json:"root,omitempty"`
 }
 
 // Outline is what the planner must know of the plan of a try.
@@ -42,6 +46,9 @@ type Outline struct {
 	AtClasses  bool `json:"at_classes,omitempty"`
 	AtTriggers bool `json:"at_triggers,omitempty"`
 	AtEnsemble bool `json:"at_ensemble,omitempty"` // see Run.OfEnsemble
+	// ClientsFollowLateServers and MayBranchWarm say that Try.Cluster and Try.Root may let it share more of its start.
+	ClientsFollowLateServers bool `json:"clients_follow_late_servers,omitempty"`
+	MayBranchWarm            bool `json:"may_branch_warm,omitempty"`
 }
 
 // Planner plans the runs of one seed.
@@ -63,9 +70,12 @@ func New(seed uint64, outline func(Try) Outline) *Planner {
 func (p *Planner) Next() (Try, bool) {
 	for len(p.queue) > 0 {
 		t := p.queue[0]
-		o := p.outline(t)
+		o, missing := p.addStart(&t)
+		if missing != nil {
+			return *missing, true
+		}
 		if o.Exists && t.Aim == nil && !t.OfRoot && (o.AtClasses || o.AtTriggers) {
-			seen, missing := p.ofRoot(o)
+			seen, missing := p.ofRoot(o, t.Cluster)
 			if missing != nil {
 				return *missing, true
 			}
@@ -89,8 +99,9 @@ func RootOf(seed uint64, ofEnsemble bool) Try {
 }
 
 // ofRoot returns what the runs of the seed's root have shown, or else the next of those runs that a plan needs.
-func (p *Planner) ofRoot(o Outline) (seen patterns.Observation, missing *Try) {
+func (p *Planner) ofRoot(o Outline, cluster *patterns.Observation) (seen patterns.Observation, missing *Try) {
 	t := RootOf(p.seed, o.AtEnsemble)
+	t.Cluster = cluster
 	seen, known := p.observed[t.Run]
 	if !known {
 		return seen, &t

@@ -77,6 +77,7 @@ type Startup struct {
 	ProbeServes    bool // the probe, or else a write of the workload, stands in for a command that shows readiness
 	// ServersStartLate says that only ZooKeeper is brought up. The user's servers start when the faults begin, as its clients would.
 	ServersStartLate bool
+	EarlyRoles       []string // the servers that are brought up all the same
 }
 
 // GuestChecks has the fields of scenarios.GuestChecks.
@@ -102,6 +103,7 @@ type Plan struct {
 	Lasting          []fault.Clause // with times that count as those of Faults do
 	Ops              []workloads.Op
 	Driven           driver.Options
+	Lull             Lull
 
 	Rules                         engine.Rules
 	AwaitProgress, FollowSessions bool

@@ -15,6 +15,9 @@ type Root struct {
 	// Clients is how long after their start the clients are part of the start-up at most. It ends earlier if one connects,
 	// declares or exits, so that each run has its own races between them. With 0 it ends before they start.
 	Clients clock.Span `json:"clients,omitempty"`
+	// Warm, if set, is the time of the plan until which the root's randomness holds, and the background writer waits. By then the
+	// clients have loaded their code, so a plan without earlier faults can begin from a second snapshot.
+	Warm clock.Span `json:"warm,omitempty"`
 	// FixedBoots says that all restarts of one of Apache's servers are alike until it uses its data or the network.
 	FixedBoots bool `json:"fixed_boots,omitempty"`
 }

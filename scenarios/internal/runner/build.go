@@ -46,6 +46,7 @@ type world struct {
 
 	tape        *tape.Session    // nil without snapshots
 	startup     *startupRequests // nil after the branch
+	warmAt      clock.Span       // see measureWarmUp
 	firstLeader int              // when the system was ready
 	faultsOver  bool             // the time for faults has passed
 	backingOff  bool             // a connection waits for a delayed retransmission

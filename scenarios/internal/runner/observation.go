@@ -2,6 +2,7 @@ package runner
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -22,6 +23,8 @@ type Observing struct {
 
 	// Unguarded sends requests through the gate, which joins the parts of one that is written in pieces.
 	Unguarded bool
+	// WarmUp measures when the clients have warmed up.
+	WarmUp bool
 	// Triggers are counted, those of a server from ServersFrom on.
 	Triggers    []aim.Trigger
 	ServersFrom time.Duration
@@ -43,6 +46,8 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	for i := range log.Facts {
 		if f := &log.Facts[i]; f.Kind == history.Returned {
 			o.Exits = append(o.Exits, clock.Span(f.At.Sub(w.sim.ArmedAt())))
+		} else if f.Kind == history.Dialed && f.Client < 0 && !slices.Contains(o.ZooKeeperUsers, -f.Client) { // a server records no other dial
+			o.ZooKeeperUsers = append(o.ZooKeeperUsers, -f.Client)
 		} else if g := f.Guest; g != nil && g.Statement != nil && g.Statement.DuringFaults {
 			o.LongestLimit = max(o.LongestLimit, clock.Span(g.Statement.Limit))
 		}
@@ -50,6 +55,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	if w.requests != nil {
 		o.Classes = w.requests.Classes.Summaries(w.sim.ArmedAt())
 		o.Timetable = w.requests.Timetable(w.sim.ArmedAt())
+		o.Warm, o.StartOnly = w.warmAt, o.Timetable.Before(w.warmAt)
 	}
 	if w.gate != nil && w.options.Observing.Unguarded {
 		o.Unguarded = w.gate.Unguarded()

@@ -25,7 +25,7 @@ func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape
 	if s.Names != nil { // the processes have another environment
 		key.Root = ^key.Root
 	}
-	return o.Snapshots.Sessions(key, o.Shared)
+	return o.Snapshots.Sessions(key, max(o.Shared, sharedWarmUp(p)))
 }
 
 // beginRoot is called when the world has no machines yet.
@@ -53,6 +53,9 @@ func (w *world) runClients(end clock.Instant) error {
 		return w.runRaces(end, w.startClients)
 	}
 	if err := w.startAndBranch(end, w.startClients); err != nil {
+		return err
+	}
+	if err := w.measureWarmUp(end); err != nil {
 		return err
 	}
 	return w.runRaces(end, func() {})
@@ -88,6 +91,9 @@ func (w *world) startAndBranch(end clock.Instant, start func()) error {
 	if err != nil {
 		return err
 	}
+	if w.plan.Root.Warm > 0 {
+		return w.branchWhenWarm(end)
+	}
 	return w.branch()
 }
 
@@ -96,7 +102,12 @@ const checkpointGap = 100 * time.Millisecond
 
 // runUntil is advance for the part of a run that follows the branch. It halts just before the time of each checkpoint, which changes no event.
 func (w *world) runUntil(end clock.Instant, begin func()) error {
-	for at, ok := w.tape.Next(); ok; at, ok = w.tape.Next() {
+	return w.runWithCheckpoints(deployment.Forever, end, begin)
+}
+
+// runWithCheckpoints leaves those after latest to a later call.
+func (w *world) runWithCheckpoints(latest time.Duration, end clock.Instant, begin func()) error {
+	for at, ok := w.tape.Next(); ok && at <= latest; at, ok = w.tape.Next() {
 		if halt := w.sim.ArmedAt().Add(at - 1); halt > end || halt.Sub(w.now()) < checkpointGap {
 			ok = w.tape.Forgo()
 		} else if err := w.advance(begin, halt.Sub(w.now())); err != nil {
@@ -114,10 +125,23 @@ func (w *world) runUntil(end clock.Instant, begin func()) error {
 
 // branch ends the start-up: the plan's own randomness holds from now on.
 func (w *world) branch() error {
+	if err := w.reachSnapshot(); err != nil {
+		return err
+	}
+	w.useOwnRandomness()
+	w.countStartupRequests()
+	return nil
+}
+
+func (w *world) reachSnapshot() error {
 	if !w.tape.Branch() {
 		w.sim.Kernel.Stop()
 		return deployment.ErrStopped
 	}
+	return nil
+}
+
+func (w *world) useOwnRandomness() {
 	noise, from := []kernel.Noise{{Key: rng.New(w.plan.Root.Noise)}}, w.now()+1
 	for _, x := range w.plan.Sim.Noise {
 		if x.From <= from {
@@ -131,13 +155,15 @@ func (w *world) branch() error {
 	for _, h := range w.delays {
 		h.Held = false
 	}
+}
+
+func (w *world) countStartupRequests() {
 	if held := w.startup; held != nil {
 		w.startup = nil
 		for _, client := range held.clients {
 			w.requested(client)
 		}
 	}
-	return nil
 }
 
 // startupRequests are those of the start-up's last instant. Their faults wait for the branch, which comes in the same instant.

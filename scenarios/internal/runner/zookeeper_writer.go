@@ -56,13 +56,27 @@ func (ws *writers) start() error {
 		bursts = append(bursts, at)
 		at = at.Add(time.Duration(50+ws.key.Of("pause").Int(uint64(len(bursts))).Below(700)) * time.Millisecond)
 	}
-	ws.run(bursts)
+	ws.run(ws.thinOut(bursts))
 	for range 50 {
 		if err := w.pass(10 * time.Millisecond); err != nil || ws.created() {
 			return err
 		}
 	}
 	return nil
+}
+
+// thinOut removes the bursts before the clients are warm, and most of those in the plan's lull.
+func (ws *writers) thinOut(bursts []clock.Instant) (kept []clock.Instant) {
+	const oneIn = 10
+	p := ws.w.plan
+	for i, instant := range bursts {
+		at := clock.Span(instant.Sub(ws.w.sim.ArmedAt()))
+		isEarly, inLull := p.Root != nil && at < p.Root.Warm, p.Lull.From < at && at < p.Lull.Until
+		if !isEarly && (!inLull || i%oneIn == 0) {
+			kept = append(kept, instant)
+		}
+	}
+	return kept
 }
 
 // created reports whether the last of the nodes exists on a server.
