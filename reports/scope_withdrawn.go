@@ -21,8 +21,8 @@ func (c *silentClients) Withdraw(s *Scope, checkers []string) {
 				claims = append(claims, p.remains)
 			}
 		}
-		if name == processChecker {
-			claims, failures, c.failed = append(claims, noOtherCrashes), append(failures, "a hang", "a declared failure"), true
+		if name == processChecker || name == "background-crash" {
+			claims, failures, c.failed = append(claims, noCrashes, noOtherCrashes), append(failures, "a crash", "a hang", "a declared failure"), true
 			for _, role := range c.roles {
 				claims = append(claims, role+finishes)
 			}

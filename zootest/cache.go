@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
@@ -15,7 +17,7 @@ import (
 func (h *hunt) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 	check := func(err error) {
 		if err != nil {
-			warn(h.t, "cannot keep this result out of go test's cache, so pass -count=1: "+err.Error())
+			h.warn(regression.Warning(warnings.ToolchainLimit, "cache", "cannot keep this result out of go test's cache, so pass -count=1: %v", err))
 		}
 	}
 	if !testcache.Enabled() || !h.cacheable() {

@@ -28,7 +28,7 @@ func TestAHuntWithoutFaultsOnOneWorker(t *testing.T) {
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Faultless$")
 	require.True(t, passed, output)
-	require.Contains(t, output, "Faults that had an effect: none.")
+	require.Contains(t, output, "Not tested: any fault.")
 	require.NotContains(t, output, "warning")
 	if !guest.Exact { // tier B repeats runs in new processes
 		require.Len(t, files(t, filepath.Join(dir, "process-*")), 2, "the test and its worker")
@@ -36,7 +36,7 @@ func TestAHuntWithoutFaultsOnOneWorker(t *testing.T) {
 
 	passed, output = victim(t, dir, "^Fine$", "-zoobreak.no-faults")
 	require.True(t, passed, output)
-	require.Contains(t, output, "Faults that had an effect: none.")
+	require.Contains(t, output, "Not tested: any fault.")
 	require.Contains(t, output, "warning: Fine: -zoobreak.no-faults is set")
 
 	passed, output = victim(t, dir, "^Fine$", "-zoobreak.workers=0")
@@ -81,7 +81,7 @@ func TestAPassIsShort(t *testing.T) {
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, output)
-	require.Regexp(t, `(?s)Saw \d+ acquisitions.*Faults that had an effect: \d`, output)
+	require.Regexp(t, `(?s)Saw \d+ acquisitions.*Checked: lost updates.*Not tested: restarts`, output)
 	require.LessOrEqual(t, strings.Count(output, "\n")-strings.Count(output, "zoobreak: "), 12, output) // without progress
 	require.NotRegexp(t, `violat|warning|never`, output)
 }

@@ -33,7 +33,7 @@ func TestWhatIsExpected(t *testing.T) {
 // A test may hunt fewer seeds than is usual, but a flag counts more.
 func TestFewSeeds(t *testing.T) {
 	_, output := victim(t, t.TempDir(), "^Few$", "-zoobreak.seeds=")
-	require.Regexp(t, `\b2 (runs|seeds \(\d+ runs\)), 0 of them vacuous`, output)
+	require.Regexp(t, `\b2 seeds passed`, output)
 	_, output = victim(t, t.TempDir(), "^Few$")
-	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous`, output)
+	require.Regexp(t, `\b3 seeds passed`, output)
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 const generateInstead = `Let the hunt draw the inputs. They are then stored in the plan, and shrink with the faults:
@@ -35,7 +36,7 @@ func refuseLostInputs(t *testing.T) {
 	}
 	lineage, err := gotest.Lineage(t)
 	if err != nil {
-		warn(t, "assertions and cleanups of programs may be missed: "+err.Error())
+		warn(t, warnings.ToolchainLimit, "assertions and cleanups of programs may be missed: "+err.Error())
 	}
 	here := make([]uintptr, 100)
 	stack := here[:runtime.Callers(1, here)]

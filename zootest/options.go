@@ -114,6 +114,8 @@ func Seeds(n int) Option {
 // and one later part, as in "program-stuck: the handshake is not answered". All assertions of a program share one signature,
 // so test-failed accepts them all.
 //
+// The kind of a warning, such as "slow-failover", accepts that warning, and "kind: subject" only one case of it.
+//
 // Acceptances for a whole package go into testdata/zoobreak/accepted.json, with an optional expiry date: [{"rule":
 // "ME-belief [limitation]", "reason": "...", "until": "2027-01-31"}].
 func Accept(rule, reason string) Option {

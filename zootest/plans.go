@@ -4,15 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -34,23 +35,27 @@ func (h *hunt) tellAlone(x regression.Plan) {
 	if x.State == campaign.Fails {
 		x.Found.FindCause(x.Pool)
 	}
-	warnAll(h.t, x.Warnings)
+	h.warn(x.Warnings...)
 	h.tell(x)
 	switch x.State {
 	case campaign.Fixed, campaign.Expected:
-		h.tellSeen(h.summaryOf(x))
+		s := h.summaryOf(x)
+		h.warnIfUndeclared(s)
+		if s.Recipes != nil {
+			h.t.Log(declared.Seen(s.Recipes))
+		}
 		if h.settings.Verbose {
-			h.t.Log(verdictCard(h.summaryOf(x)))
+			h.t.Log(verdictCard(s))
 		}
 	case campaign.Drifted:
 		h.warnOfDrift(1, 1)
 	}
 }
 
-// warnOfDrift counts the plans that test nothing. It prints, because the log of a test that passes is shown under -v only.
+// warnOfDrift counts the plans that test nothing.
 func (h *hunt) warnOfDrift(drifted, of int) {
 	if drifted > 0 {
-		printable.Fprintf(os.Stdout, "zootest: warning: %s: plans that have drifted, and test nothing: %d of %d; see: %s\n", h.t.Name(), drifted, of, plansCommand())
+		h.warn(regression.Warning(warnings.PlanUntested, "drifted", "plans that have drifted, and test nothing: %d of %d; see: %s", drifted, of, plansCommand()))
 		h.attributes(map[string]string{"drifted": fmt.Sprint(drifted)})
 	}
 }
@@ -91,15 +96,15 @@ func (h *hunt) refuseOrphans() {
 		case errors.As(err, new(interface{ TooLarge() })):
 			h.t.Fatalf("zootest: %s", printable.Line(err.Error()))
 		case err != nil && gone(namedFor):
-			strays = append(strays, printable.Sprintf("no test runs %v", err))
+			strays = append(strays, regression.Warning(warnings.PlanUntested, filepath.Base(file), "no test runs %v", err))
 		case err != nil || !gone(r.Plan.Scenario):
 		case filepath.Ext(file) != ".json": // earlier releases ignored the directory of a finding
-			strays = append(strays, printable.Sprintf("no test runs %s, a plan of %s", file, r.Plan.Scenario))
+			strays = append(strays, regression.Warning(warnings.PlanUntested, filepath.Base(file), "no test runs %s, a plan of %s", file, r.Plan.Scenario))
 		default:
 			h.t.Fatalf(`zootest: %s is a plan of %s, and this package has no such test: write the test's name as its "scenario", or remove the file`, printable.Line(file), printable.Line(r.Plan.Scenario))
 		}
 	}
-	warnedOfStrays.Do(func() { warnAll(h.t, strays) })
+	warnedOfStrays.Do(func() { h.warn(strays...) })
 }
 
 // tellPlans tells of the saved plans that ran before the seeds. To a test that expects a finding, only that is news.

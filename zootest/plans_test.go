@@ -77,7 +77,7 @@ func TestFilesAmongThePlansThatNoTestRuns(t *testing.T) {
 	require.NoError(t, os.WriteFile(other, []byte("["), 0o666))
 	passed, output := victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
-	require.Regexp(t, `no test runs the plan \S*Fine-1.json.orig.*\n.*no test runs \S*dump.json: line 1`, output)
+	require.Regexp(t, `no test runs the plan \S*Fine-1.json.orig.*\n.*plan-untested.*\n.*no test runs \S*dump.json: line 1`, output)
 
 	require.NoError(t, os.Truncate(other, 3<<30))
 	passed, output = victim(t, dir, "^Fine$")

@@ -142,12 +142,12 @@ func init() {
 
 func requireHunt(t *testing.T, name string, passes bool, says string) {
 	t.Helper()
-	passed, output := victim(t, t.TempDir(), "^"+name+"$", "-zoobreak.seeds=1..1")
+	passed, output := victim(t, t.TempDir(), "^"+name+"$", "-zoobreak.seeds=1..1", "-zoobreak.verbose")
 	require.Equal(t, passes, passed, output)
 	require.Regexp(t, "(?s)"+says, output)
 }
 
-const statsJudged = `eventually "stats": judged 1 time.*Accepted: always: kept, violated in 1 run`
+const statsJudged = `Checked: "stats".*Accepted: always: kept, violated in 1 run`
 
 func TestPropertiesInAHunt(t *testing.T) {
 	for _, c := range []struct {

@@ -12,7 +12,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // raceRule is broken by a run in which the race detector reports a race.
@@ -46,10 +49,21 @@ func (h *hunt) warnOfLateRace(dir string) {
 		f := raceFinding(string(report))
 		accepts := func(pattern string) bool { return verdict.Pattern(pattern).Selects(*f) }
 		if f != nil && !h.t.Failed() && !h.expects(*f) && !slices.ContainsFunc(h.test.Patterns(), accepts) {
-			warn(h.t, "a data race outside the checked part of a run: "+f.Message)
-			fmt.Println(printable.Lines(f.Detail))
+			h.warnOfRace(f)
 			return
 		}
+	}
+}
+
+func (h *hunt) warnOfRace(f *outcome.Finding) {
+	w := regression.Warning(warnings.FailureInDoubt, f.Signature, "a data race outside the checked part of a run: %s", f.Message)
+	if len(h.test.Shown(w)) == 0 {
+		return
+	}
+	h.warn(w)
+	fmt.Println(printable.Lines(f.Detail))
+	if private.Of(h.scenario).Strict {
+		h.t.Error("zootest: the test is strict, and that race may be a bug")
 	}
 }
 

@@ -22,6 +22,7 @@ var advice = regression.Advice{
 	Accept:     `add the option zootest.Accept(%q, "why")`,
 	Expect:     "the Expect",
 	Thorough:   "add the option zootest.Thorough()",
+	Restarts:   "set World.Kills and World.Pauses, under zoobreak test",
 	LongerHunt: "raise -zoobreak.for",
 	Incomplete: "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error.",
 	Unfired:    "Run other seeds, or keep the program working while p.Running() is true.",
@@ -37,6 +38,7 @@ func (h *hunt) completeTest() {
 	h.t.Helper()
 	t := &h.test
 	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.settings.KeepGoing, advice
+	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
 	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
 	t.Request, t.ExactUnsigned = worker.Request{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
 	t.Repro, t.Hunt, t.Unmeasured = repro, h.huntWith, h.shrinkBudget() == 0
@@ -62,9 +64,7 @@ func (h *hunt) completeTest() {
 	if err != nil {
 		h.t.Fatalf("zootest: %v", err)
 	}
-	for _, note := range expired {
-		h.t.Log(note)
-	}
+	h.warn(append(h.pending, expired...)...)
 }
 
 // runTest runs the saved plans and the seeds, and fails the test unless they pass.
@@ -79,7 +79,7 @@ func (h *hunt) runTest(ctx context.Context) {
 		config = nil
 	}
 	r, err := h.test.Run(ctx, plans, config)
-	warnAll(h.t, r.Warnings)
+	h.warn(r.Warnings...)
 	h.tellPlans(r.Plans)
 	if config == nil {
 		h.concludeFromPlans(r.Plans)

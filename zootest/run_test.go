@@ -59,7 +59,7 @@ func TestHowTestsEnd(t *testing.T) {
 		{"Inline", nil, false, `(?s)ME-effect .*SKIP: Inline/one.*FAIL: Inline/two`},
 		{"Astray", nil, false, `the plan was not run: there is no test Astray/three that hunts`},
 		{"Twice", nil, false, `a test can hunt only once`},
-		{"Knowing", nil, true, `Unused acceptance: NO-ORPHAN`},
+		{"Knowing", nil, true, `"NO-ORPHAN" is accepted, and no finding`},
 		{"Unseeing", []string{"-zoobreak.seeds=1..20"}, false, `20 runs prove nothing about dozing`},
 		{"Fatal", []string{"-test.short"}, false, `(?s)crashed: short: true.*: (stock Go runtime|deterministic), replayed`},
 		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time budget ran out`},
@@ -84,10 +84,4 @@ func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
 	passed, output := victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
 	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: this plan does not fail"}[guest.Exact])
-}
-
-func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
-	text := clean(campaign.Summary{Runs: 200, Unknown: 190, Vacuous: 4})
-	require.Contains(t, text, "one with a probability above 0.5 per run")
-	require.Contains(t, text, "190 of the runs are undecided")
 }

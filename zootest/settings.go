@@ -12,6 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -154,9 +156,9 @@ func (h *hunt) admitSettings() {
 		h.t.Logf("Settings: %s", text)
 	}
 	for _, w := range h.settings.Warnings {
-		warn(h.t, w.Message)
+		h.warn(reports.Warning{Warning: w})
 	}
 	if h.settings.Has(settings.Threads) && h.scenario.HasInProcessGuests() && !guest.Exact {
-		warn(h.t, "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test")
+		h.warn(regression.Warning(warnings.SettingIgnored, "threads", "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test"))
 	}
 }

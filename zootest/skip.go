@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -15,7 +16,7 @@ func skipInTierA(t *testing.T, s *scenarios.Scenario, reason string) {
 	t.Helper()
 	demandExact(t, s)
 	message := "NOTHING WAS TESTED: " + reason + ": run this test with zoobreak test"
-	warn(t, message)
+	warn(t, warnings.ProgramSkipped, message)
 	(&hunt{t: t, caller: userLine()}).annotate("warning", "zootest: test skipped", message)
 	if file := os.Getenv("GITHUB_STEP_SUMMARY"); file != "" {
 		if err := campaign.AppendLine(file, []byte(printable.Sprintf("\n    %s: %s\n", t.Name(), message))); err != nil {

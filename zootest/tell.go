@@ -24,7 +24,7 @@ import (
 
 // howToGoOn offers a line to paste only for a limitation or a dependency. Accepting anything else should take a decision.
 func howToGoOn(f outcome.Finding) string {
-	if f.Rule == failedRule { // all assertions have one signature
+	if f.Rule == failedRule && f.Warning == "" { // all assertions have one signature
 		return "To look past this one, make its assertion conditional: zootest.Accept would hide all others too."
 	}
 	return cmp.Or(advice.HowToGoOn(f), printable.Sprintf("This one is a %s. If you cannot fix it, zootest.Accept takes its signature, %q.", f.Class, f.Signature))
@@ -48,12 +48,9 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 	f.Command = h.replayCommand(plan).String()
 	var files strings.Builder
 	unwritten := h.writeReport(&files, f)
-	report, write := f.Report(f.Command), reports.Brief
-	if h.inFull() || unwritten != nil {
-		write = reports.Text
-	}
+	report := f.Report(f.Command)
 	var b strings.Builder
-	_ = write(&b, report) // a builder takes everything
+	_ = regression.WriteFailure(&b, report, h.inFull() || unwritten != nil) // a builder takes everything
 	line, long := repro(f).Line()
 	if long {
 		line = fmt.Sprintf("too long (%d bytes); keep the file", len(line))
@@ -154,7 +151,7 @@ func (h *hunt) fail(r *regression.Result) {
 	case h.settings.KeepGoing || h.expects(first):
 	case h.inFull():
 		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")
-	case first.Class == outcome.Limitation || first.Dependency != nil:
+	case advice.HowToGoOn(first) != "":
 		h.t.Log(howToGoOn(first))
 	}
 	h.logMatrix(r.Seeds.Summary, reported...)

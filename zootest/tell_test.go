@@ -61,7 +61,7 @@ func TestABuildServerIsTold(t *testing.T) {
 	passed, output = victim(t, dir, "^Needless$")
 	require.True(t, passed)
 	require.Regexp(t, `(?m)^::warning file=.*unused acceptance::ME-belief was never violated here$`, output)
-	require.Contains(t, output, "Unused acceptance: ME-belief")
+	require.Contains(t, output, `"ME-belief" is accepted, and no finding matches it`)
 }
 
 // Reports go where go test keeps artifacts, if it does.
@@ -83,7 +83,7 @@ func TestArtifacts(t *testing.T) {
 func TestParallelHuntsTakeTurns(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Together$")
 	require.True(t, passed, output)
-	require.Equal(t, 2, strings.Count(output, ", 0 of them vacuous, no failure"))
+	require.Equal(t, 2, strings.Count(output, " seeds passed"))
 }
 
 // Who waits for ever for what nobody holds is found, and told where.
@@ -125,7 +125,7 @@ func TestFreshSeeds(t *testing.T) {
 		passed, output = victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.for=15s")
 	}
 	require.True(t, passed, output)
-	require.Regexp(t, `New seeds; -zoobreak\.seeds=\d{7,}\.\.\d{7,} runs them again\.`, output)
+	require.Regexp(t, `The seeds were new: \d{7,}\.\.\d{7,}\.`, output)
 }
 
 // Without a debugger one sees where everybody stands before an event.

@@ -38,7 +38,7 @@ func TestAProgramThatOnlyMakesRequestsPasses(t *testing.T) {
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Reader$")
 	require.True(t, passed, output)
-	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous`, output)
+	require.Regexp(t, `\b3 seeds passed`, output)
 	require.NotContains(t, output, "probability above")
 }
 

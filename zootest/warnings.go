@@ -3,20 +3,30 @@ package zootest
 import (
 	"fmt"
 	"os"
-	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
-// warn prints, because the log of a test that passes is shown under -v only.
-func warn(t *testing.T, line string) { showWarning(t, printable.Line(line)) }
-
-func warnAll(t *testing.T, warnings []string) {
-	for _, w := range warnings {
-		showWarning(t, strings.Split(w, "\n")...)
+// warn prints the warnings that the test does not accept, because the log of a test that passes is shown under -v only.
+func (h *hunt) warn(all ...reports.Warning) {
+	if h.test.Scenario == nil { // not all acceptances are known yet
+		h.pending = append(h.pending, all...)
+		return
 	}
+	for _, w := range h.test.Shown(all...) {
+		showWarning(h.t, regression.WarningLines(w, h.settings.Verbose)...)
+	}
+}
+
+// warn is for what goes wrong before the test's options are known.
+func warn(t *testing.T, kind history.WarningKind, message string) {
+	showWarning(t, regression.Warning(kind, "", "%s", message).Lines()...)
 }
 
 // showWarning takes printable lines. Given a list of packages, the go command discards the output of those that pass, so under
@@ -36,7 +46,13 @@ func showWarning(t *testing.T, lines ...string) {
 func (h *hunt) warnOfFile() {
 	if system := h.scenario.System; system != nil {
 		for _, w := range system.Warnings {
-			warn(h.t, "in the scenario file: "+w.Error())
+			h.warn(regression.Warning(warnings.InputSuspect, "scenario file", "in the scenario file: %v", w))
 		}
 	}
+}
+
+// warnOfStockRuntime is an Option.
+func warnOfStockRuntime(h *hunt) {
+	const text = "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients"
+	h.warn(regression.Warning(warnings.SettingIgnored, "faults of clients", text))
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -121,7 +122,7 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 		t.Fatalf("zootest: invalid world: %v", err)
 	}
 	if (w.Pauses || w.Kills || w.Clocks || w.Slowness) && !guest.Exact && os.Getenv(worker.Env) == "" {
-		warn(t, "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients")
+		options = append(slices.Clip(options), warnOfStockRuntime)
 	}
 	b, err := w.blueprint(t, program, options)
 	if err != nil {
@@ -213,6 +214,8 @@ func serve(t *testing.T, s *scenarios.Scenario) {
 
 // hunt is one call of Hunt.
 type hunt struct {
+	pending []reports.Warning // that came before the test was complete
+
 	t        *testing.T
 	scenario *scenarios.Scenario
 	caller   place // who called Hunt

@@ -158,7 +158,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	passed, output = victim(t, dir, "^Broken$")
 	require.True(t, passed, output)
 	require.Contains(t, output, "testdata/zoobreak/"+name+": this plan does not fail")
-	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous, no failure`, output)
+	require.Regexp(t, `\b3 seeds passed`, output)
 	require.FileExists(t, plans[0], "it is a regression test now")
 }
 
@@ -166,8 +166,8 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.verbose")
 	require.True(t, passed, output)
-	require.Regexp(t, `\b3 (runs|seeds \(\d+ runs\)), 0 of them vacuous, no failure: too few runs to bound the probability of one.`, output)
-	require.Regexp(t, `3 seeds \(\d+ runs\)`, output)
+	require.Regexp(t, `\b3 seeds passed`, output)
+	require.Regexp(t, `(?s)passed, in \d+ runs.*So few seeds`, output)
 	require.Contains(t, output, "add the option zootest.Thorough()")
 	require.Contains(t, output, "Preconditions of the rules, and how often each was reached:")
 	require.Contains(t, output, "Faults, and how often each had an effect:")
@@ -187,7 +187,7 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 func TestAcceptedRulesAreCounted(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Forgiven$")
 	require.True(t, passed, output)
-	require.Contains(t, output, "Accepted: ME-belief, violated in 3 runs: nothing is written")
+	require.Contains(t, output, "Accepted: ME-belief, violated in 3 runs.")
 }
 
 func TestMistakesOfTheCaller(t *testing.T) {

@@ -57,12 +57,12 @@ func TestAServerThatAnswersWith202(t *testing.T) {
 		server, fields, more, says string
 		code                       int
 	}{
-		{"keeps", "", "", "1 passed", 0},
+		{"keeps", "", "", "1 seed passed", 0},
 		{"drops", "", "", "its add was answered with 202", 64},
 		{"drops", ", success: 202", "", "rule SET-lost", 1},
 		{"drops", "", "expects: SET-lost", "rule SET-lost", 0},
 		{"drops", "", accepted, "warning: the data is wrong", 0},
-		{"keeps mixed", "", "", "1 passed", 0},
+		{"keeps mixed", "", "", "1 seed passed", 0},
 		{"drops mixed", "", "", "warning: calls that were answered with 202", 0},
 		{"drops mixed", "", "expects: SET-lost", "rule SET-lost", 0},
 	} {

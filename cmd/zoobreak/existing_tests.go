@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // An existing test starts its own servers, so it runs with --no-ensemble.
@@ -38,7 +40,7 @@ func (r *testResult) skipsItself() bool {
 	}
 	switch {
 	case skip != "" && passed:
-		r.warn("in some runs or cases, %s", skip)
+		r.warn(warnings.ProgramSkipped, "", "in some runs or cases, %s", skip)
 	case skip != "":
 		r.conclude(testSkipped, "in the simulator, %s", skip)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -100,6 +101,7 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 		return err
 	}
 	defer t.runner.closePool()
+	defer t.result.showWarnings(t.sequence)
 	var plans []string
 	switch {
 	case t.test.plan != "" && t.isOfAnotherTest(t.test.plan):
@@ -139,7 +141,7 @@ func (t *frameworkTest) configOfSeeds(args []string) (cfg campaign.Config, err e
 }
 
 func (t *frameworkTest) show(r *regression.Result, err error) error {
-	t.result.Warnings = append(t.result.Warnings, r.Warnings...)
+	t.result.pending = append(t.result.pending, r.Warnings...)
 	for _, p := range r.Plans {
 		if err := t.showPlan(p); err != nil {
 			return err
@@ -186,10 +188,10 @@ func (t *frameworkTest) open(args []string) (err error) {
 		warnOfSettings(e.Ignored("a plan keeps its faults"))
 	}
 	for _, w := range warnedOfSettings {
-		t.result.warn("%s", w.Message)
+		t.result.warn(w.Kind, w.Subject, "%s", w.Message)
 	}
 	for _, w := range t.scenario.file.Warnings() {
-		t.result.warn("%s: %v", cmp.Or(t.scenario.program.servers, args[0]), w)
+		t.result.warn(warnings.InputSuspect, "scenario file", "%s: %v", cmp.Or(t.scenario.program.servers, args[0]), w)
 	}
 	return cmp.Or(t.describe(s), admitExpectations([]*scenarios.Scenario{s}), internal(private.Of(s).StartSources(s)))
 }
@@ -199,6 +201,7 @@ func (t *frameworkTest) describe(s *scenarios.Scenario) error {
 	t.runner = &plansFlags{out: t.out, program: t.scenario.program, words: t.scenario.words}
 	x := t.runner.testOf(s)
 	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.set.Expect), t.set.KeepGoing, t.test.framework.advice(), t.shrinkRuns() == 0
+	x.Verbose, x.FaultsOff = t.set.Verbose, t.set.NoFaults
 	x.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
 	if t.set.NoNeighbors {
 		x.Neighbors.When = neighbors.Never
@@ -211,6 +214,6 @@ func (t *frameworkTest) describe(s *scenarios.Scenario) error {
 	if err != nil {
 		return usage("%v", err)
 	}
-	t.sequence, t.result.Warnings = x, append(t.result.Warnings, expired...)
+	t.sequence, t.result.pending = x, append(t.result.pending, expired...)
 	return nil
 }

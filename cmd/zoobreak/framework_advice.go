@@ -17,10 +17,17 @@ var frameworkTerms = map[framework]struct{ accept, expect, servers, thorough, re
 	"pytest": {"give the marker accept=%q", "expect from the marker", `os.environ["ZOOKEEPER"]`, "give the marker thorough=True", "--zoobreak-real"},
 }
 
+var howToRestartClients = map[framework]string{
+	"":       "add --with kills,pauses",
+	"junit":  "give the annotation kills = true, pauses = true",
+	"pytest": `give the marker faults=["kills", "pauses"]`,
+}
+
 func (f framework) advice() regression.Advice {
 	terms := frameworkTerms[f]
 	return regression.Advice{
 		Accept: terms.accept, Expect: terms.expect, Thorough: terms.thorough, LongerHunt: "give the hunt more time",
+		Restarts:   howToRestartClients[f],
 		Incomplete: "Check the recipe's paths, ACLs and number of clients.",
 		Unfired:    "Run more seeds, or keep the program working for longer.",
 		Unchecked:  "Use the servers at " + terms.servers + ", and wait for their replies; or declare what the program does (docs/checks.md).",

@@ -14,6 +14,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -24,17 +26,17 @@ func (t *frameworkTest) report(f campaign.Found, plan, out string) {
 	dir, err := t.save(f, plan, out)
 	line, tooLong := f.Repro("").Line()
 	if err != nil {
-		r.warn("the report could not be saved: %v", err)
+		r.warn(warnings.NotSaved, "report", "the report could not be saved: %v", err)
 		dir = ""
 	}
 	shown := t.oneScreen(f, cmp.Or(plan, dir, line), dir)
 	var text strings.Builder
-	_ = reports.Brief(&text, shown) // a builder takes everything
+	_ = regression.WriteFailure(&text, shown, t.set.Verbose) // a builder takes everything
 	body := text.String()
 	if r.Verdict == "" {
-		r.Verdict, r.Headline, r.Frames = testFailed, shown.Heading(), framesOf(shown)
+		r.Verdict, r.Frames = testFailed, framesOf(shown)
 		r.Signature, r.Plan, r.Dir, r.Replay = f.Finding.Signature, plan, dir, shown.Command
-		body = strings.TrimPrefix(body, r.Headline+"\n")
+		r.Headline, body, _ = strings.Cut(body, "\n")
 		r.report.Reset() // what has passed is no news now
 		if t.sequence.Expects(f.Finding) {
 			r.Verdict, r.Headline = testPassed, "the expected finding shows: "+r.Headline
@@ -71,7 +73,7 @@ func (t *frameworkTest) oneScreen(f campaign.Found, plan, dir string) reports.Fi
 		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, campaign.PageFile)}}
 	}
 	if t.result.Verdict == "" && within(t.test.folders[0], plan) {
-		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + ", where it runs before any seed; commit it"})
+		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + "; commit it"})
 	}
 	return shown
 }

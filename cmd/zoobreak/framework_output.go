@@ -7,9 +7,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // testVerdict is what a framework makes of a test.
@@ -33,6 +37,8 @@ type testResult struct {
 	Frames   []rec.Line  `json:"frames,omitempty"`
 	Report   string      `json:"report"`
 	Warnings []string    `json:"warnings,omitempty"`
+	// Typed has the same warnings as values.
+	Typed []typedWarning `json:"typed_warnings,omitempty"`
 
 	Signature string `json:"signature,omitempty"`
 	Plan      string `json:"plan,omitempty"`
@@ -44,7 +50,13 @@ type testResult struct {
 	Declared outcome.Declared  `json:"declared,omitempty"`
 	Settings map[string]string `json:"settings,omitempty"`
 
-	report strings.Builder // becomes Report
+	report  strings.Builder   // becomes Report
+	pending []reports.Warning // until the test's acceptances have been applied
+}
+
+type typedWarning struct {
+	reports.Warning
+	Group warnings.Group `json:"group"`
 }
 
 // Error lets a result return through the functions that wrap a command, to printResult.
@@ -58,8 +70,17 @@ func (r *testResult) printf(format string, args ...any) {
 	printable.Fprintf(&r.report, format, args...)
 }
 
-func (r *testResult) warn(format string, args ...any) {
-	r.Warnings = append(r.Warnings, printable.Sprintf(format, args...))
+func (r *testResult) warn(kind history.WarningKind, subject, format string, args ...any) {
+	r.pending = append(r.pending, regression.Warning(kind, subject, format, args...))
+}
+
+// showWarnings adds the pending ones that the test does not accept.
+func (r *testResult) showWarnings(t *regression.Test) {
+	for _, w := range t.Shown(r.pending...) {
+		r.Warnings = append(r.Warnings, strings.Join(regression.WarningLines(w, t.Verbose), "\n"))
+		r.Typed = append(r.Typed, typedWarning{w, warnings.GroupOf(w.Kind)})
+	}
+	r.pending = nil
 }
 
 // printResult prints how a test has ended, which is a *testResult or an error, and returns the exit code.

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -19,7 +21,7 @@ func (t *frameworkTest) savedPlans() (files []string, _ error) {
 		if err != nil {
 			return nil, usage("%v", err)
 		}
-		files, t.result.Warnings = append(files, plans...), append(t.result.Warnings, notes...)
+		files, t.result.pending = append(files, plans...), append(t.result.pending, notes...)
 	}
 	return files, nil
 }
@@ -57,10 +59,12 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 		}
 		t.report(p.Found, p.File, outOfPlan(t.out, p.File))
 	case p.State == campaign.Drifted:
-		t.result.warn("the plan %s has drifted, and tests nothing: %s", file, p.Says)
+		t.result.warn(warnings.PlanUntested, filepath.Base(file), "the plan %s has drifted, and tests nothing: %s", file, p.Says)
 	case p.State != campaign.Fails:
 		t.passedPlans++
-		t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
+		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || p.State != campaign.Fixed { // otherwise the headline counts it
+			t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
+		}
 	}
 	t.result.Plans++
 	return nil
@@ -82,7 +86,7 @@ func (t *frameworkTest) concludeFromPlans() {
 	case t.set.Expect != "":
 		r.conclude(testFailed, "%q is expected, and no plan shows it", t.set.Expect)
 	case t.passedPlans == 0:
-		r.conclude(testUndecided, "nothing was tested: %s", r.Warnings[len(r.Warnings)-1])
+		r.conclude(testUndecided, "nothing was tested: %s", r.pending[len(r.pending)-1].Message)
 	default:
 		r.conclude(testPassed, "%s passed, and no seed was run", count(t.passedPlans, "plan"))
 	}

@@ -74,10 +74,11 @@ func TestAFrameworksTestFromFailureToRegressionTest(t *testing.T) {
 	r = test(0, "--accept", "proces-crash")
 	require.Contains(t, r["headline"], "1 saved plan and 2 seeds")
 	require.Contains(t, r["report"], "acquisitions")
-	require.Contains(t, r["warnings"], `"proces-crash" is accepted, and no finding matches it; correct or remove it, or it will hide a future failure`)
+	require.Contains(t, fmt.Sprint(r["typed_warnings"]), "group:weakens-the-test kind:acceptance-unused")
+	require.Contains(t, fmt.Sprint(r["warnings"]), `"proces-crash" is accepted, and no finding matches it; correct or remove it, or it will hide a future failure`)
 	require.Contains(t, test(1, "--expect", "process-crash")["headline"], "did not show in 2 ")
 	r = test(0, "--no-faults")
-	require.Contains(t, r["report"], "Faults that had an effect: none.")
+	require.Contains(t, r["report"], "Not tested: any fault.")
 	require.Equal(t, 0.0, r["plans"])
 
 	require.Equal(t, "error", test(64, "--with", "earthquakes")["verdict"])

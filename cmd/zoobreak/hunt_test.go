@@ -334,7 +334,7 @@ func TestAHuntForPeople(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
 	brief := zoobreak(t, "hunt", "servers", "--seeds", "1..20").out
-	require.Regexp(t, `\n20 runs in [0-9.]+s: 20 passed\n0 violations in 20 runs: `, brief)
+	require.Regexp(t, `\n20 seeds passed \([0-9.]+s\)\nChecked: agreement, `, brief)
 	require.Less(t, strings.Count(brief, "\n"), 12, brief)
 	r := zoobreak(t, "hunt", "servers", "--seeds", "1..20", "-v")
 	require.Zero(t, r.code, r.err)

@@ -77,7 +77,7 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 			return usage("%v", err)
 		}
 		for _, note := range notes {
-			fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", note)
+			fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", note.Message)
 		}
 		for _, file := range files {
 			l, err := f.runPlan(c, t, file)

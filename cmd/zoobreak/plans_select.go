@@ -12,8 +12,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -21,10 +22,10 @@ import (
 //
 // Scenarios may share a folder. But the plans of a scenario that was renamed must not stop running unnoticed. So a plan is
 // left out only if its scenario is known to exist, or if the named scenario has plans here too.
-func (f *plansFlags) plansOf(scenario, folder string) (files, notes []string, err error) {
+func (f *plansFlags) plansOf(scenario, folder string) (files []string, notes []reports.Warning, err error) {
 	files, err = campaign.PlansIn(folder)
 	if errors.Is(err, fs.ErrNotExist) && isProposedFolder(folder) {
-		return nil, []string{printable.Sprintf("%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep)}, nil
+		return nil, []reports.Warning{regression.Warning(warnings.PlanUntested, folder, "%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep)}, nil
 	}
 	if err != nil || slices.Equal(files, []string{folder}) { // a plan that is named is never left out
 		return files, nil, err
@@ -37,7 +38,7 @@ func (f *plansFlags) plansOf(scenario, folder string) (files, notes []string, er
 	}
 	for _, other := range slices.Sorted(maps.Keys(plans)) {
 		if other != scenario && (len(plans[scenario]) > 0 || f.scenarioExists(other)) {
-			notes = append(notes, printable.Sprintf("not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
+			notes = append(notes, regression.Warning(warnings.PlanUntested, other, "not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
 			files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(plans[other], file) })
 		}
 	}

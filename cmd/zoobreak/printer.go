@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -16,7 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -27,7 +28,7 @@ import (
 type printer struct {
 	toldStart     bool
 	toldUnchecked bool
-	lacksThorough bool // that switch would add runs to the hunt
+	config        campaign.Config
 
 	c         *cobra.Command
 	out       io.Writer
@@ -48,7 +49,7 @@ type printer struct {
 }
 
 func (p *printer) begin(cfg campaign.Config) {
-	p.lacksThorough = slices.ContainsFunc(cfg.Scenarios, func(s *scenarios.Scenario) bool { return private.Of(s).LacksThorough(s) })
+	p.config = cfg
 	if p.json {
 		return
 	}
@@ -67,6 +68,9 @@ func (p *printer) begin(cfg campaign.Config) {
 	}
 	if cfg.Strategy != "" {
 		printable.Fprintf(p.out, "strategy %s: each run depends on the results of earlier ones, and seeds are run numbers\n", cfg.Strategy)
+	}
+	if !p.verbose && !slices.ContainsFunc(cfg.Scenarios, (*scenarios.Scenario).HasInProcessGuests) {
+		return // any other run is deterministic
 	}
 	printable.Fprintf(p.out, "determinism: %s, %s, reports under %s\n", determinism(cfg.Scenarios), count(cfg.Pool.Size(), "worker"), p.dir)
 }
@@ -247,16 +251,17 @@ func (p *printer) finding(f campaign.Found) error {
 
 // show prints the first finding on one screen, and names the others. A verbose hunt prints all in full.
 func (p *printer) show(f campaign.Found, dir string) (err error) {
-	write := reports.Brief
-	if p.verbose {
-		write = reports.Text
-	} else if p.inFull {
+	if p.inFull && !p.verbose {
 		_, err = printable.Fprintf(p.out, "also: %s\n", reports.Finding{Finding: f.Finding}.Heading())
 		return err
 	}
 	p.inFull = true
 	printable.Fprintf(p.out, "\nseed %s failed (%s with this failure):\n", f.Original.Seed, count(f.Variants, "run"))
-	if err := write(p.out, reportOf(f, dir)); err != nil {
+	report := reportOf(f, dir)
+	if !p.verbose {
+		report.Commands = slices.DeleteFunc(report.Commands, func(c reports.Detail) bool { return c.Label == toStop })
+	}
+	if err := regression.WriteFailure(p.out, report, p.verbose); err != nil {
 		return err
 	}
 	if p.verbose || reportdir.MayBeLost() {
@@ -312,10 +317,30 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 		printFindings(p.out, own, taught)
 		return
 	}
-	printFindings(p.out, own, taught)
+	if len(found)+len(taught.found) == 0 && s.Verdict().Status == verdict.Pass {
+		p.pass(s)
+		return
+	}
+	if len(found) == 1 && len(taught.found) == 0 && !p.keepGoing { // a table would repeat its report
+		printable.Fprintf(p.out, "  Signature:     %s\n", found[0].Finding.Signature)
+	} else {
+		printFindings(p.out, own, taught)
+	}
 	printBrief(p.out, s, own.title, p.keepGoing)
-	if p.lacksThorough && s.Verdict().Status == verdict.Pass {
-		fmt.Fprintln(p.out, "For what production can do over minutes, add --with thorough.")
+}
+
+// pass prints what a test would.
+func (p *printer) pass(s campaign.Summary) {
+	test := &regression.Test{Advice: framework("").advice()}
+	for _, pattern := range p.config.Accept {
+		test.Accepted = append(test.Accepted, regression.Acceptance{Rule: pattern})
+	}
+	result := regression.Result{Test: test, Seeds: &regression.Seeds{Summary: s, Config: p.config}}
+	pass := result.Pass()
+	printWarnings(p.out, slices.Concat(s.Warnings, pass.Warnings), false)
+	fmt.Fprintf(p.out, "\n%s (%.1fs)\n%s\n", pass.Headline, time.Duration(s.WallNS).Seconds(), strings.Join(pass.Lines, "\n"))
+	if s.Code != nil {
+		printCode(p.out, s.Code, briefBranches)
 	}
 }
 

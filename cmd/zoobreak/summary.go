@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -31,7 +32,7 @@ func printSummary(w io.Writer, speed string, s campaign.Summary, found []campaig
 // printAccount shows all of it but what was found.
 func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaign.Told) {
 	printSeen(w, s)
-	printWarnings(w, s)
+	printWarnings(w, s.Warnings, true)
 	printable.Fprintf(w, "\n%s\n", speed)
 	t := tabwriter.NewWriter(w, 2, 0, 2, ' ', 0)
 	printVerdicts(t, s)
@@ -51,17 +52,15 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 	printGaps(w, s)
 }
 
-// printBrief is the summary without -v: the verdicts, and whatever limits what they prove. Subject names what was hunted, if
+// printBrief is the short summary of a hunt that did not pass: the verdicts, and whatever limits what they prove. Subject names what was hunted, if
 // the table above it has other findings too. Code coverage means little for a hunt that stopped at its first finding.
 func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool) {
-	if s.Findings > 0 {
-		fmt.Fprintln(w, "class: a bug can be prevented by code or configuration; a limitation is inherent in the design; misuse relies on what is not guaranteed")
-	}
 	if subject != "" {
+		fmt.Fprintln(w, "class: a bug can be prevented by code or configuration; a limitation is inherent in the design; misuse relies on what is not guaranteed")
 		fmt.Fprint(w, tourLegend)
 	}
 	printSeen(w, s)
-	printWarnings(w, s)
+	printWarnings(w, s.Warnings, false)
 	var verdicts []string
 	for _, v := range []struct{ verdict, meaning string }{
 		{"pass", "passed"}, {"fail", "failed"}, {"accepted", "had only accepted findings"},
@@ -88,7 +87,7 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 	case s.Stopped == campaign.AtUndecided:
 		fmt.Fprintln(w, "The hunt stopped early, because its runs are undecided for one reason.")
 	case s.Stopped == campaign.AtFinding && !keptGoing:
-		fmt.Fprintln(w, "A hunt stops at its first finding, which can hide others; --keep-going runs all seeds.")
+		fmt.Fprintln(w, "--keep-going looks for more findings, and -v prints more.")
 	}
 	if s.Findings > 0 && !keptGoing || s.Runs > 0 && s.Unknown == s.Runs { // what it has not covered is then no news
 		s.Hollow = nil
@@ -106,7 +105,6 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 		printCode(w, s.Code, 0)
 		fmt.Fprintln(w)
 	}
-	fmt.Fprintln(w, "Counts, coverage and the results matrix are in the hunt's report, and under -v.")
 }
 
 // printSeen begins the summary of a hunt that found nothing with what its programs declared.
@@ -117,9 +115,9 @@ func printSeen(w io.Writer, s campaign.Summary) {
 }
 
 // printWarnings comes before the verdicts, because a warning limits what the rest of it means.
-func printWarnings(w io.Writer, s campaign.Summary) {
-	for _, x := range s.Warnings {
-		fmt.Fprintf(w, "\nwarning: %s\n", strings.Join(x.Lines(), "\n"))
+func printWarnings(w io.Writer, all []reports.Warning, verbose bool) {
+	for _, x := range (&regression.Test{Verbose: verbose}).Shown(all...) {
+		fmt.Fprintf(w, "\nwarning: %s\n", strings.Join(regression.WarningLines(x, verbose), "\n"))
 	}
 }
 
@@ -311,7 +309,7 @@ func printFindings(w io.Writer, groups ...group) {
 		}
 		for _, f := range g.found {
 			printable.Fprintf(t, "%s\t%s\t%s\t%d\t%s, %s\t%d of %d\t%s\n",
-				cmp.Or(fmt.Sprintf("%.60s", f.Finding.Headline), correct.Title(f.Finding.Rule), f.Finding.Rule), f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
+				cmp.Or(f.Finding.Defect, fmt.Sprintf("%.60s", f.Finding.Headline), correct.Title(f.Finding.Rule), f.Finding.Rule), f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
 		}
 	}
 	t.Flush()

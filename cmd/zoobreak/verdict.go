@@ -17,7 +17,7 @@ func exitWith(results ...verdict.Result) error {
 	}
 	e := exit{code: v.Status.ExitCode()}
 	expects := slices.ContainsFunc(results, func(r verdict.Result) bool { return len(r.Expected) > 0 })
-	if v.Status == verdict.Invalid || expects {
+	if v.Status == verdict.Invalid || expects || v.Has(verdict.StrictWarning) {
 		e.sentence = printable.Line(v.Explain(hasSeveralNames(results)))
 	}
 	return e

@@ -163,7 +163,7 @@ func TestTheCallsOfTransactionsAreCheckedToo(t *testing.T) {
 		code           int
 		want           string
 	}{
-		{syncedRedis, "pass", 0, "1 passed"},
+		{syncedRedis, "pass", 0, "1 seed passed"},
 		{onVolume, "pass", 0, "warning: this test cannot show a lost write"},
 		{syncedRedis, `calls.append("flushall")`, 64, "reads back none of its"},
 		{syncedRedis, `if "1001" in text: print(id, "ok", [], flush=True); continue`, 64, `"value":1001`},

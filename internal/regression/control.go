@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -61,7 +62,7 @@ func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	case r.testsNothing(control):
 		u.problem = whyCallsFail(control)
 		if u.problem != "" {
-			r.warn("the first seeds have tested nothing: %s", u.problem)
+			r.Warnings = append(r.Warnings, Warning(warnings.RunUndecided, "first seeds", "the first seeds have tested nothing: %s", u.problem))
 		}
 	default:
 		u.byFault = control.Verdict == outcome.Pass

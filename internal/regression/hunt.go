@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
@@ -50,10 +49,11 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 	summary, found, err := r.Hunt(ctx, c)
 	s.Summary = summary
 	for _, w := range s.Warnings {
-		if w.Runs == 0 {
-			w.Scenario = "" // a test has only one
-		}
-		r.Warnings = append(r.Warnings, strings.Join(w.Lines(), "\n"))
+		w.Scenario = "" // a test has only one
+		r.Warnings = append(r.Warnings, w)
+	}
+	for _, p := range r.Plans {
+		private.Of(&s.Summary).AddPlan(&s.Summary, p.Exact)
 	}
 	if err == nil {
 		s.Verdict = r.policy().Decide(r.withSavedPlans(s.Results()))

@@ -56,6 +56,8 @@ func (r *Result) WhyNoPass(noTime string) string {
 	gaps := r.policy().Gaps(s.Results())
 	untested := slices.ContainsFunc(gaps, func(g verdict.Gap) bool { return g.Kind == verdict.NoRuns || g.Kind == verdict.NoConclusiveRun })
 	switch {
+	case v.Has(verdict.StrictWarning):
+		return v.Explain(false)
 	case v.Has(verdict.NotViolated) && r.Expect != "" && noTime != "":
 		return printable.Sprintf("%q is expected, and was not seen so far: %s", r.Expect, noTime)
 	case v.Has(verdict.NotViolated) && r.Expect != "":
@@ -119,12 +121,7 @@ func (s *Seeds) describeUndecided() string {
 }
 
 // Runs returns "1 run" or "2 runs".
-func Runs(n int) string {
-	if n == 1 {
-		return "1 run"
-	}
-	return fmt.Sprintf("%d runs", n)
-}
+func Runs(n int) string { return count(n, "run") }
 
 func proveNothing(runs int) string {
 	if runs == 1 {

@@ -7,35 +7,104 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-// Untested returns a warning for each thing that a test which passes has asked for, and has not got.
-func (r *Result) Untested() (warnings []string) {
+// Pass is what every front end prints for a hunt that has passed. Its text is printable.
+type Pass struct {
+	Headline string
+	Lines    []string
+	Warnings []reports.Warning // that only a pass has; they have been through Shown
+}
+
+// Pass says in a few lines how much ran and what was checked, what was accepted or excused, and what the largest gap is.
+// Call it after Shown has seen the other warnings, so that it knows which acceptances were needed.
+func (r *Result) Pass() Pass {
 	s := r.Seeds
-	if s.inconclusive.stalled > 0 {
-		warnings = append(warnings, s.describeStalls())
+	p := Pass{Headline: r.headline(), Warnings: r.Shown(r.untested()...)}
+	accepted, unused := r.acceptances()
+	if !r.FaultsOff {
+		p.Warnings = append(p.Warnings, r.Shown(unused...)...)
 	}
-	if s.Unknown > 0 || len(s.Undecided) > 0 {
-		warnings = append(warnings, s.describeUndecided())
+	lines := slices.Concat(s.seen(declared.Counts), r.checked(), accepted, s.excused(), s.unchecked())
+	if r.Verbose {
+		lines = slices.Concat(s.seen(declared.Seen), r.checkedInFull(), accepted, s.excused(), s.tried())
 	}
-	for _, u := range verdict.FaultsOf(s.Results()).Unfired(r.Kinds...) {
-		if u.Asked || u.Vacuous {
-			warnings = append(warnings, printable.Line(u.String()))
+	for _, line := range slices.Concat(lines, NeverHeld(s.Declared), s.searched(), r.gaps()) {
+		p.Lines = append(p.Lines, printable.Line(line))
+	}
+	return p
+}
+
+func (r *Result) headline() string {
+	s := r.Seeds
+	text := count(s.Runs-s.Unknown, "seed")
+	passed := func(p Plan) bool { return p.State == campaign.Fixed || p.State == campaign.Expected }
+	if plans := len(r.Plans) - len(slices.DeleteFunc(slices.Clone(r.Plans), passed)); plans > 0 {
+		text = count(plans, "saved plan") + " and " + text
+	}
+	if s.Vacuous > 0 {
+		text += fmt.Sprintf(" (%d vacuous)", s.Vacuous)
+	}
+	text += " passed"
+	if s.FurtherRuns > 0 {
+		text += ", in " + Runs(s.Runs+s.FurtherRuns)
+	}
+	return text
+}
+
+// seen counts what the programs declared. An existing test, which has no simulated servers, is not expected to declare anything.
+func (s *Seeds) seen(describe func(*recorded.Recipes) string) []string {
+	hasServers := func(x *scenarios.Scenario) bool { return x.Servers > 0 || x.Test != nil }
+	if s.Recipes == nil || !slices.ContainsFunc(s.Config.Scenarios, hasServers) {
+		return nil
+	}
+	return strings.Split(describe(s.Recipes), "\n")
+}
+
+func (s *Seeds) excused() []string {
+	var parts []string
+	for _, e := range s.Ledger.Excuses {
+		what := e.Many
+		if e.Count == 1 {
+			what = e.One
 		}
+		parts = append(parts, fmt.Sprintf("%d %s (%s)", e.Count, what, e.Name))
+	}
+	return listLine("Excused", parts)
+}
+
+// searched has what it takes to repeat a hunt that did not simply count its seeds from 1.
+func (s *Seeds) searched() (lines []string) {
+	if c := s.Config; c.For > 0 && c.Shard.Of == 0 && len(c.Scenarios) == 1 {
+		lines = append(lines, fmt.Sprintf("The seeds were new: %d..%d.", c.From, c.From+uint64(s.Runs)-1))
+	}
+	if s.Config.Strategy != "" {
+		lines = append(lines, fmt.Sprintf("Seeds are run numbers of the strategy %s.", s.Config.Strategy))
 	}
 	for _, sweep := range s.Sweeps {
-		if sweep.Finished == 0 {
-			warnings = append(warnings, printable.Line("the crash sweep is "+sweep.String()))
+		lines = append(lines, fmt.Sprintf("Crash sweep of %s: %s.", sweep.Scenario, sweep))
+	}
+	return lines
+}
+
+// tried says which faults had an effect, which aimed ones have fired, and which races were run.
+func (s *Seeds) tried() []string {
+	var kinds []string
+	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
+		if n := s.Faults[kind].Mattered; n > 0 {
+			kinds = append(kinds, fmt.Sprint(n, " ", kind))
 		}
 	}
-	return warnings
+	effects := fmt.Sprintf("Faults that had an effect: %s.", cmp.Or(strings.Join(kinds, ", "), "none"))
+	return slices.Concat([]string{effects}, caveats.Lines(s.Aimed, true), races.Lines(s.Orders, true))
 }
 
 // Extent counts the runs of a hunt, and its seeds if some had several runs.
@@ -49,67 +118,17 @@ func Extent(s campaign.Summary) string {
 	return fmt.Sprintf("%d seeds (%s)", s.Runs, Runs(s.Runs+s.FurtherRuns))
 }
 
-// NameThorough returns the line that names that switch, if it would add runs to the test.
-func (t *Test) NameThorough() []string {
-	if !private.Of(t.Scenario).LacksThorough(t.Scenario) {
+// listLine returns no line for an empty list.
+func listLine(label string, items []string) []string {
+	if len(items) == 0 {
 		return nil
 	}
-	return []string{"For what production can do over minutes, " + t.Advice.Thorough + ", or set ZOOBREAK_THOROUGH=1."}
+	return []string{label + ": " + strings.Join(items, ", ") + "."}
 }
 
-// Tried returns the lines that say which faults had an effect, which aimed ones have fired, and which races were run.
-// With details they name what was not tried: all of it, or the first few.
-func (s *Seeds) Tried(details, all bool) []string {
-	var kinds []string
-	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
-		if n := s.Faults[kind].Mattered; n > 0 {
-			kinds = append(kinds, fmt.Sprint(n, " ", kind))
-		}
+func count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
 	}
-	abridge := func(lines []string, more string) []string {
-		const most = 4
-		if len(lines) <= most || all {
-			return lines
-		}
-		return append(lines[:most-1], fmt.Sprintf(more, len(lines)-most+1))
-	}
-	effects := fmt.Sprintf("Faults that had an effect: %s.", cmp.Or(strings.Join(kinds, ", "), "none"))
-	return slices.Concat([]string{effects}, abridge(caveats.Lines(s.Aimed, details), "  and those of %d more steps"), abridge(races.Lines(s.Orders, details), "  and %d more"))
-}
-
-// Acceptances returns a line for each that says whether it was needed. Those that may hide a future failure are unused instead.
-func (r *Result) Acceptances() (lines []string, unused []Acceptance) {
-	for _, a := range r.Accepted {
-		p, why := verdict.Pattern(a.Rule), "."
-		if a.Reason != "" {
-			why = ": " + a.Reason
-		}
-		inPlan := func(x Plan) bool {
-			return x.Found.Outcome != nil && slices.ContainsFunc(x.Found.Outcome.Findings(), p.Selects)
-		}
-		switch runs := r.Seeds.Accepted[a.Rule]; {
-		case runs > 0:
-			lines = append(lines, fmt.Sprintf("Accepted: %s, violated in %s%s", p, Runs(runs), why))
-		case slices.ContainsFunc(r.Plans, inPlan):
-			lines = append(lines, fmt.Sprintf("Accepted: %s, violated only in saved plans%s", p, why))
-		case p == verdict.OfClass(p.Rule(), outcome.Limitation): // it may be rare, and hides no bug
-			lines = append(lines, fmt.Sprintf("Accepted: %s, not seen in these runs%s", p, why))
-		case a.Standing:
-			lines = append(lines, fmt.Sprintf("Not needed by this test: %s, which %s accepts. If no test needs it, remove it.", p, campaign.AcceptedFile))
-		default:
-			unused = append(unused, a)
-		}
-	}
-	return lines, unused
-}
-
-// HowToGoOn says how to accept a limitation, or a finding in a dependency. For any other it is empty: that takes a decision.
-func (a Advice) HowToGoOn(f outcome.Finding) string {
-	switch {
-	case f.Class == outcome.Limitation:
-		return printable.Sprintf("To look past this one, "+a.Accept+".", verdict.OfClass(f.Rule, f.Class))
-	case f.Dependency != nil:
-		return printable.Sprintf("If %s is not your code, "+a.Accept+".", f.Dependency.Role, f.Signature)
-	}
-	return ""
+	return fmt.Sprintf("%d %ss", n, noun)
 }

@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -29,7 +29,7 @@ type Plan struct {
 	// Found has the run that counts, which may be a neighbor's, and its finding if it fails.
 	Found    campaign.Found
 	Decides  bool // it fails, with a finding that the test does not ignore
-	Warnings []string
+	Warnings []reports.Warning
 }
 
 // Examine runs a plan, and if it passes its neighbors. R is nil if the plan is to be read from the file.
@@ -64,8 +64,8 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 	p.Found.Reproduced, p.Found.Of, p.Found.Variants = 1, 1, 1
 	t.weighFindings(&p)
 	for _, w := range c.Exact.Warnings { // these stand for findings, so a plan that passes must not be silent about them
-		if w.Kind == optional.GaveUp || w.Kind == optional.LoggedError {
-			p.Warnings = append(p.Warnings, printable.Sprintf("in a saved plan, %s; %s", w.Message, w.Remedy))
+		if warnings.GroupOf(w.Kind) == warnings.MayBeBug {
+			p.Warnings = append(p.Warnings, inSavedPlan(w))
 		}
 	}
 	return p
@@ -78,7 +78,7 @@ func (t *Test) weighFindings(p *Plan) {
 			p.State, p.Found.Finding, p.Decides = campaign.Fails, f, true
 		}
 		if w := verdict.HiddenBug(f); verdict.HidesBug(t.Patterns(), f) && !t.Expects(f) {
-			p.Warnings = append(p.Warnings, printable.Sprintf("in a saved plan, %s; %s", w.Message, w.Remedy))
+			p.Warnings = append(p.Warnings, inSavedPlan(w))
 		}
 	}
 }
@@ -128,7 +128,7 @@ func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool)
 }
 
 // Strays returns a warning for each plan in a folder that no test runs, because of its file's name.
-func Strays(folder string) (warnings []string) {
+func Strays(folder string) (all []reports.Warning) {
 	plans, _ := campaign.PlansIn(folder) // whoever runs them reports an error
 	entries, _ := os.ReadDir(folder)
 	for _, e := range entries {
@@ -137,8 +137,8 @@ func Strays(folder string) (warnings []string) {
 			continue
 		}
 		if _, err := campaign.LoadRepro(file); err == nil {
-			warnings = append(warnings, printable.Sprintf("no test runs the plan %s, because its name does not end with .json", file))
+			all = append(all, Warning(warnings.PlanUntested, e.Name(), "no test runs the plan %s, because its name does not end with .json", file))
 		}
 	}
-	return warnings
+	return all
 }

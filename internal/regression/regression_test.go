@@ -64,5 +64,5 @@ func TestOnlyAPlanCanBeAStray(t *testing.T) {
 	}
 	warnings := Strays(dir)
 	require.Len(t, warnings, 1)
-	require.Contains(t, warnings[0], "b.json.txt")
+	require.Contains(t, warnings[0].Message, "b.json.txt")
 }

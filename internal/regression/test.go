@@ -5,9 +5,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -24,6 +25,8 @@ type Test struct {
 	Kinds     []fault.Kind // that the user has added
 	KeepGoing bool
 	Advice    Advice
+	FaultsOff bool // for this time only, so its acceptances are not needed
+	Verbose   bool // results have all their details, and notes are shown
 
 	// Open returns the scenario and the workers for a saved plan, or why the test cannot run it.
 	Open    func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error)
@@ -37,6 +40,8 @@ type Test struct {
 	PlanFile func(campaign.Found, *campaign.Repro) string // where to keep it
 	Hunt     func(context.Context, campaign.Config) (campaign.Summary, []campaign.Found, error)
 	Progress func(string)
+
+	silencing []string // the accepted patterns that Shown has needed
 }
 
 // Acceptance is a pattern of findings that fail nothing.
@@ -51,6 +56,7 @@ type Advice struct {
 	Expect     string // names the expectation
 	LongerHunt string
 	Thorough   string // how to turn that switch on
+	Restarts   string // how to add kills and pauses of clients
 	// These are remedies for runs in which no fault fired, nothing was checked, or no recipe was completed.
 	Unfired, Unchecked, Incomplete string
 }
@@ -58,11 +64,11 @@ type Advice struct {
 // Result is all that a test has come to.
 type Result struct {
 	*Test
-	Plans    []Plan           // the saved ones that ran
-	Seeds    *Seeds           // nil if none ran
-	Findings []Finding        // of the seeds, to report in full
-	Others   []campaign.Found // to name only
-	Warnings []string         // printable; one may have several lines
+	Plans    []Plan            // the saved ones that ran
+	Seeds    *Seeds            // nil if none ran
+	Findings []Finding         // of the seeds, to report in full
+	Others   []campaign.Found  // to name only
+	Warnings []reports.Warning // for Shown
 }
 
 // Run runs the saved plans, and unless one decides the test, the hunt that config returns. Config may be nil. The result
@@ -79,14 +85,14 @@ func (t *Test) Run(ctx context.Context, plans []string, config func() (campaign.
 	return r, r.hunt(ctx, c)
 }
 
-// AcceptStanding adds the acceptances of a file, and returns a sentence for each that has expired.
-func (t *Test) AcceptStanding(file string) (notes []string, err error) {
+// AcceptStanding adds the acceptances of a file, and returns a warning for each that has expired.
+func (t *Test) AcceptStanding(file string) (notes []reports.Warning, err error) {
 	standing, expired, err := campaign.ReadAcceptances(file, time.Now())
 	for _, a := range standing {
 		t.Accepted = append(t.Accepted, Acceptance{a.Rule, a.Reason, true})
 	}
 	for _, a := range expired {
-		notes = append(notes, printable.Sprintf("%s: the acceptance of %s has expired, on %s", campaign.Acceptances, a.Rule, a.Until))
+		notes = append(notes, Warning(warnings.AcceptanceExpired, a.Rule, "%s: the acceptance of %s has expired, on %s", campaign.Acceptances, a.Rule, a.Until))
 	}
 	return notes, err
 }
@@ -104,7 +110,3 @@ func (t *Test) Patterns() (all []string) {
 
 // Expects reports whether a finding is the one that the test expects.
 func (t *Test) Expects(f outcome.Finding) bool { return t.Expect != "" && t.Expect.Selects(f) }
-
-func (r *Result) warn(format string, args ...any) {
-	r.Warnings = append(r.Warnings, printable.Sprintf(format, args...))
-}

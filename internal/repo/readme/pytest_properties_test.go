@@ -61,7 +61,7 @@ func TestThePropertiesOfThePageInPython(t *testing.T) {
 	out, code := x.sh("REOPEN=" + pytest)
 	require.Equal(t, 0, code, out)
 	for _, want := range []string{
-		`always "the_master_writes": judged on`, `eventually "there_is_a_master": judged 1 time`, "warning: no fault was injected",
+		`"the_master_writes", `, `"there_is_a_master", `, "warning: no fault was injected",
 	} {
 		require.Contains(t, out, want)
 	}

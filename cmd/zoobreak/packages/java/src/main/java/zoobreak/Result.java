@@ -28,9 +28,7 @@ final class Result {
         printed = true;
         List<String> parts = new ArrayList<>();
         parts.add("zoobreak: " + test + ": " + json.text("verdict"));
-        if (!json.text("verdict").equals("pass")) {
-            parts.add(headline());
-        }
+        parts.add(headline());
         parts.add(json.text("report").replaceAll("\\s+$", ""));
         json.list("warnings").forEach(warning -> parts.add("warning: " + warning));
         parts.removeIf(String::isEmpty);

@@ -1,0 +1,95 @@
+package regression
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+)
+
+// topic is a word or two for what some checkers look for in a user's programs.
+type topic struct {
+	name     string
+	checkers []string
+	premise  string // a threat; if it was counted and never occurred, the checkers had nothing to find
+}
+
+var topics = []topic{
+	{"mutual exclusion", []string{"belief", "grants", "lock", "phantom", "leaders"}, declared.Contended},
+	{"fencing tokens", []string{"tokens"}, ""},
+	{"lost updates", []string{"effects", "fenced-effects"}, ""},
+	{"stalls", []string{"waiters"}, ""},
+	{"barriers", []string{declared.BarrierChecker}, ""},
+	{"queues", []string{declared.ItemChecker}, ""},
+	{"stale knowledge", []string{"declarations"}, ""},
+	{"linearizability", []string{"linear-register"}, ""},
+	{"lost writes", []string{opname.Checker, opname.ReadsLast}, ""},
+	{"isolation", []string{opname.Isolation}, ""},
+	{"agreement of replicas", []string{"states", opname.ReplicasAgree}, ""},
+	{"recovery", []string{"service-recovers"}, ""},
+	{"the final check", []string{"final-check"}, ""},
+	{"reconnects", []string{"clients"}, declared.Reconnected},
+	{"crashes, hangs", []string{"processes", "programs", "background-crash", "test", "run"}, ""},
+}
+
+// mostNames bounds the properties, and the checkers, that one line names.
+const mostNames = 6
+
+// checked names what was examined and never violated. The user's own properties and checkers come first.
+func (r *Result) checked() []string {
+	s := r.Seeds
+	if s.Recipes == nil && s.Scope == nil { // the program is a service, and not a client
+		return listLine("Checked", abridge(s.proven(slices.Sorted(maps.Keys(s.Examined)))))
+	}
+	names := abridge(slices.Concat(s.provenProperties(), s.proven(r.Checkers)))
+	unproven := private.Of(&s.Summary).Checkers
+	for _, t := range topics {
+		occurred, counted := s.Threats[t.premise]
+		violated := slices.ContainsFunc(t.checkers, func(name string) bool { return slices.Contains(unproven, name) })
+		if len(s.proven(t.checkers)) > 0 && !violated && (!counted || occurred > 0) {
+			names = append(names, t.name)
+		}
+	}
+	return listLine("Checked", names)
+}
+
+func (r *Result) checkedInFull() []string {
+	if r.Seeds.Scope == nil {
+		return r.checked()
+	}
+	return r.Seeds.Scope.Lines()
+}
+
+func (s *Seeds) proven(checkers []string) []string {
+	return slices.DeleteFunc(slices.Clone(checkers), func(name string) bool {
+		return s.Examined[name] == 0 || slices.Contains(private.Of(&s.Summary).Checkers, name)
+	})
+}
+
+func (s *Seeds) provenProperties() (names []string) {
+	if s.Recipes == nil {
+		return nil
+	}
+	for _, p := range recorded.Items(s.Recipes.Properties) {
+		violates := func(signature string) bool {
+			return outcome.Matches(p.Name, verdict.Pattern(signature).Rule(), signature)
+		}
+		if p.Judged > 0 && !slices.ContainsFunc(private.Of(&s.Summary).Properties, violates) {
+			names = append(names, fmt.Sprintf("%q", p.Name))
+		}
+	}
+	return names
+}
+
+func abridge(names []string) []string {
+	if len(names) <= mostNames+1 {
+		return names
+	}
+	return append(names[:mostNames], fmt.Sprintf("%d more", len(names)-mostNames))
+}
