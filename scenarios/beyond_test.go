@@ -39,8 +39,8 @@ func TestBeyondTheBudgetOnlySafetyIsJudged(t *testing.T) {
 	require.True(t, out.Beyond)
 	require.Equal(t, 1, out.Faults[0].Fired)
 	require.Equal(t, outcome.Fail, checkOf(t, out, "durability").Verdict)
-	for _, c := range out.Checks {
-		require.NotEqual(t, "liveness", c.Name)
+	for _, f := range out.Findings() {
+		require.NotEqual(t, "liveness", f.Checker)
 	}
 }
 

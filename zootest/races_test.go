@@ -128,8 +128,8 @@ func TestAProgramMayNeedItsRivals(t *testing.T) {
 		})
 	}, "on racing [+watch] 1 for 2s quietend it")
 	assert.Empty(t, rulesBroken(out))
-	require.Len(t, out.Unchecked, 1)
-	assert.Equal(t, "program-stuck", out.Unchecked[0].Name)
+	require.Len(t, out.Warnings, 1)
+	assert.Equal(t, "program-stuck", out.Warnings[0].Rule)
 }
 
 func TestAQuietEndStopsTheWriter(t *testing.T) {

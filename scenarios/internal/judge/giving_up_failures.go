@@ -51,7 +51,7 @@ func (j *judge) suspects(x failure) (all []int) {
 func (j *judge) beforeAnyWork(x failure, t *trouble) proof {
 	quoted := x.chain[0].QuotesConnectionError()
 	switch recent := t.back == clock.Never || x.at.Sub(t.back) <= held.RetryGap; {
-	case x.invariant && !t.mayBreakInvariant(x.at, quoted):
+	case x.invariant && !t.mayBreakInvariant(x.at, quoted) && !j.awaitsOrGetsError(t, x.at):
 		return none
 	case x.raisesConnectionError(), recent && quoted:
 		return shown
@@ -74,10 +74,19 @@ func (t *trouble) mayBreakInvariant(at clock.Instant, quotesError bool) bool {
 	return quotesError || justFailed(t.lost) || justFailed(t.refused)
 }
 
+// awaitsOrGetsError reports whether a long outage is not yet over for a process. A library may back off beyond its end, and
+// may keep the error of a call to itself until it has reconnected.
+func (j *judge) awaitsOrGetsError(t *trouble, at clock.Instant) bool {
+	isAway := t.back == clock.Never || at.Sub(t.back) <= held.Prompt
+	return isAway && !t.fault.Late && t.fault.On.At.Add(usualOutage) <= at && !j.run.Rules.UnjudgedEndings
+}
+
 // afterWork judges a process that has had answers again. It has carried on, unless those were its clean-up or another thread's.
 func (j *judge) afterWork(x failure, t *trouble) proof {
 	since, own := x.at.Sub(t.work[0].CallAt), x.chain[0]
 	switch {
+	case x.invariant && since <= held.Prompt && j.awaitsOrGetsError(t, x.at):
+		return unclear
 	case x.invariant || j.metOrdinaryFault(x.process, t.work[0].CallAt, x.at):
 		return none
 	case x.raisesConnectionError() && since <= held.RetryGap:

@@ -173,3 +173,13 @@ func TestAQuitterThatOnlyPolledANodeExcusesNoFailureAboutIt(t *testing.T) {
 		require.Equal(t, want, s.verdict(crash, failure), polled)
 	}
 }
+
+func TestADeclaredAssertionMayReportTheErrorThatComesWithTheReconnect(t *testing.T) {
+	verdict := func(s *story) string {
+		failure := &history.ProcessFailure{Kind: history.AlwaysFailed, Assertion: "the call succeeds"}
+		seq := s.fact(history.Fact{Kind: history.ProcessFailed, Client: 1, Guest: &history.Guest{Failure: failure}})
+		return s.verdict(outcome.Finding{Checker: runchecks.ProcessChecker, Rule: string(failure.Kind), Evidence: []uint64{seq}})
+	}
+	require.Equal(t, "unclear", verdict(newStory().loses().reconnects(1)))
+	require.Equal(t, "finding", verdict(newStory().loses().works()))
+}

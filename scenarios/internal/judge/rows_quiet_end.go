@@ -33,7 +33,9 @@ func (j *judge) quietEnd(e *entry) decision {
 	case e.Rule == programs.RegisteredOnce && !slices.Contains(j.citedBy(e.Finding).processes, race.Held.Client):
 		return harmless
 	}
-	return doubt(e, "stopping all clients but one early")
+	d := doubt(e, "stopping all clients but one early")
+	d.warning.Remedy += "; if the clients need each other to finish, ZOOBREAK_WITHOUT=quietend leaves that fault out"
+	return d
 }
 
 // concerns reports whether a race is about a declared view. Any other view may be stale because its program was told to stop,
