@@ -117,7 +117,10 @@ type Result struct {
 	resultPrivate
 }
 
-type resultPrivate = private.Field[struct{ Excused []recorded.Excused }]
+type resultPrivate = private.Field[struct {
+	Excused    []recorded.Excused
+	NextDefect string // the name of the library's defect that explains the next finding
+}]
 
 // HostName returns what a message calls the process with a number as in history.Op.Client.
 func (r *Result) HostName(client int) string { return r.log.HostName(client) }
@@ -172,6 +175,7 @@ func (r *Result) Find(ruleID, shape string, class outcome.Class, evidence []uint
 		Checker: r.check.Name, Rule: rule.ID, Class: class, Signature: rule.ID + ": " + shape,
 		Message: fmt.Sprintf(format, args...), Quote: rule.Quote, Evidence: inOrder(evidence),
 	}
+	found.Defect, private.Of(r).NextDefect = private.Of(r).NextDefect, ""
 	r.latest = slices.IndexFunc(r.check.Findings, func(f outcome.Finding) bool { return f.Signature == found.Signature })
 	if r.latest < 0 {
 		r.latest, r.check.Findings = len(r.check.Findings), append(r.check.Findings, found)
@@ -182,7 +186,7 @@ func (r *Result) Find(ruleID, shape string, class outcome.Class, evidence []uint
 	if class == outcome.Bug && first.Class == outcome.Limitation {
 		*first, found = found, *first
 	}
-	private.Of(first).Repeats = append(repeats, outcome.Finding{Class: found.Class, Message: found.Message, Evidence: found.Evidence})
+	private.Of(first).Repeats = append(repeats, outcome.Finding{Class: found.Class, Message: found.Message, Evidence: found.Evidence, Defect: found.Defect})
 }
 
 // Headline names the anomaly that Find has just reported, in a few words. A signature keeps its first headline.

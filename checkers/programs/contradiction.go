@@ -26,6 +26,7 @@ func (x *run) decide(r *checkers.Result, c contradiction) { show(r, c, excuses.F
 func show(r *checkers.Result, c contradiction, e excuses.Excuse) {
 	evidence := slices.Concat(c.evidence, e.Proof)
 	if class, found := e.Class(); found {
+		private.Of(r).NextDefect = e.DefectName()
 		r.FindWithCause(c.cause, c.rule, c.shape, class, evidence, "%s%s%s", c.text, e.How, c.advice)
 		return
 	}

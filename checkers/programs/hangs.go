@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -20,6 +21,7 @@ type hang struct {
 	shape    string
 	texts    []string
 	evidence []uint64
+	defect   string // of a library, if one explains all of them
 }
 
 // checkHangs finds programs that have not returned although no program has made progress for a long time.
@@ -38,6 +40,7 @@ func checkHangs(x *run, r *checkers.Result) {
 		return
 	}
 	for _, h := range x.hangs(c, r) {
+		private.Of(r).NextDefect = h.defect
 		r.Find(Stuck, h.shape, outcome.Bug, slices.Concat(h.evidence, x.lastTurn()), "the programs were told to stop at %s, and at %s: %s",
 			c.Guest.Since, c.At, strings.Join(h.texts, "; "))
 	}
@@ -58,12 +61,16 @@ func (x *run) hangs(c *held.Census, r *checkers.Result) (all []hang) {
 		case createdTwice:
 			about.Nodes = []wire.Path{why.node}
 		}
-		if e := excuses.For(x.Index, about); e.Result != excuses.Bug {
+		e := excuses.For(x.Index, about)
+		if h.defect = e.DefectName(); e.Result != excuses.Bug {
 			show(r, contradiction{rule: Stuck, text: h.texts[0], evidence: h.evidence}, e)
 			continue
 		}
 		if i := slices.IndexFunc(all, func(o hang) bool { return o.shape == h.shape }); i >= 0 {
 			all[i].texts, all[i].evidence = append(all[i].texts, h.texts...), append(all[i].evidence, h.evidence...)
+			if all[i].defect != h.defect {
+				all[i].defect = ""
+			}
 		} else {
 			all = append(all, h)
 		}

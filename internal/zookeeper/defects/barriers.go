@@ -66,21 +66,22 @@ func (s *symptom) movesOn(watch *history.Op) bool {
 
 // isUncounted reports whether a party's session ended before another party arrived.
 func (s *symptom) isUncounted(watch *history.Op) bool {
-	closed := s.Session(watch.Session).Closed
-	return closed != nil && slices.ContainsFunc(s.Nodes(), func(n *held.Node) bool {
-		return n.Dir() == directoryOf(watch) && n.Client != watch.Client && closed.Seq < n.Created && n.Created < s.by
+	own := held.Last(s.Nodes(), func(n *held.Node) bool { return n.Client == watch.Client && n.Dir() == directoryOf(watch) })
+	return own != nil && own.Removal == held.WithSession && slices.ContainsFunc(s.Nodes(), func(n *held.Node) bool {
+		return n.Dir() == directoryOf(watch) && n.Client != watch.Client && own.Ended < n.Born && n.Created < s.by
 	})
 }
 
 func isReadyNode(p wire.Path) bool { return path.Base(string(p)) == "ready" }
 
-// enterMissesReady recognizes a party of Curator's that is still in enter after a reconnect, although the barrier has opened.
+// enterMissesReady recognizes a party of Curator's that is still in enter after a reconnect, although it should have returned.
 func enterMissesReady(s *symptom) *history.Op {
 	if !s.mayWaitIn(curatorBarrier, "internalEnter") && !s.mayWaitIn(curatorBarrier, "internalLeave") {
 		return nil
 	}
 	return s.stuckParty(curatorParty, func(watch *history.Op) bool {
-		return isReadyNode(watch.Path) && s.reconnectsAfter(watch) && !s.movesOn(watch) && (s.missesChange(watch) || s.ignoresTimeout(watch))
+		enters := isReadyNode(watch.Path) && s.reconnectsAfter(watch) && !s.movesOn(watch)
+		return enters && (s.missesChange(watch) || s.isUncounted(watch) || s.ignoresTimeout(watch))
 	})
 }
 

@@ -28,7 +28,7 @@ func lostItem(names *regexp.Regexp) func(*symptom) *history.Op {
 		}
 		for i := range s.Ops {
 			switch op := &s.Ops[i]; {
-			case !held.IsDelete(op) || op.Path != s.item:
+			case !held.IsDelete(op) || op.Path != s.item || op.Call < s.put || op.Call > s.by:
 			case op.Status == history.OK:
 				return nil
 			case op.Status == history.Unknown:

@@ -22,6 +22,7 @@ type symptom struct {
 	failure *history.Fact  // of a process
 	stack   []history.Site // of that waiter or that failure, innermost first, if it is known
 	item    wire.Path      // that is never processed
+	put     uint64         // the position at which that was created
 	view    *history.Fact  // that is stale
 	passed  *history.Fact  // a barrier, too early
 }
@@ -92,11 +93,22 @@ func (s symptom) items(put *history.Fact) (all []symptom) {
 	}
 	for _, n := range s.WrittenBy(put.Client, s.Facts[first].Seq, put.Seq) {
 		if n.Session == 0 && (matches(kazooItem, n.Path) || matches(curatorItem, n.Path)) {
-			s.item = n.Path
-			all = append(all, s)
+			all = append(all, s.ofItem(n))
 		}
 	}
 	return all
+}
+
+// ofItem ends where another item gets the same path. The numbers start again when an empty container is removed.
+func (s symptom) ofItem(created *history.Fact) symptom {
+	s.item, s.put = created.Path, created.Seq
+	reuses := func(c *history.Fact) bool { return c.Path == s.item && c.Guest.Event == wire.NodeCreated }
+	for _, t := range s.Transactions() {
+		if t.Zxid > created.Zxid && slices.ContainsFunc(t.Changes, reuses) {
+			s.by = min(s.by, t.Seq)
+		}
+	}
+	return s
 }
 
 // threads returns a symptom for each blocked goroutine or thread.
