@@ -83,7 +83,7 @@ func (h *hunt) placeOf(f reports.Finding) place {
 		return place{l.File, l.Number}
 	}
 	file, line := f.Line()
-	if file == "" {
+	if file == "" || isOfLibrary(file) {
 		return h.caller
 	}
 	here, _ := os.Getwd()
@@ -92,6 +92,13 @@ func (h *hunt) placeOf(f reports.Finding) place {
 		relative = filepath.Base(file)
 	}
 	return place{relative, line}
+}
+
+// isOfLibrary reports whether a call site names its file by an import path, and not from the root of the user's module.
+func isOfLibrary(file string) bool {
+	host, _, inFolder := strings.Cut(file, "/")
+	_, err := os.Stat(filepath.Join(goroutines.MainModule().Dir, file))
+	return inFolder && strings.Contains(host, ".") && err != nil
 }
 
 // logAt is t.Log as if it were called at a place, where editors then show the text.

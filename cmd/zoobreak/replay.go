@@ -231,6 +231,8 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome, out strin
 	case s.record != nil:
 		found.FindCause(s.pool)
 		fmt.Fprint(w, "\nreproduced:")
+	case found.Finding.Defect != "": // the name may need call sites
+		found.FindCause(s.pool)
 	}
 	fmt.Fprintln(w)
 	shownAs := reportOf(found, filepath.Clean(path))

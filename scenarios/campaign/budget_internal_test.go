@@ -106,9 +106,17 @@ func TestACrashIsReportedBeforeTheStallThatItCauses(t *testing.T) {
 	}
 }
 
+func TestACheapPlanGetsTriesUntilItHasFewFaults(t *testing.T) {
+	for faults, tries := range map[int]bool{fewFaults: false, fewFaults + 1: true} {
+		s := &shrinking{found: &Found{Runs: fewestShrinkRuns}}
+		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, faults)})
+		require.Equal(t, tries, s.hasTriesLeft())
+	}
+}
+
 func TestRealClientsGetTriesBeyondTheBudget(t *testing.T) {
 	for _, ofClients := range []bool{false, true} {
-		s := &shrinking{found: &Found{Runs: fewestShrinkRuns}, ofClients: ofClients}
+		s := &shrinking{Triager: Triager{Quick: true}, found: &Found{Runs: fewestShrinkRuns}, ofClients: ofClients}
 		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, fewFaults+1)})
 		require.Equal(t, ofClients, s.hasTriesLeft())
 	}

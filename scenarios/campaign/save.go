@@ -76,8 +76,10 @@ type Record struct {
 
 // Record returns what is kept about the finding.
 func (f *Found) Record() Record {
+	confirmed := *f
+	confirmed.confirmDefect() // a finding that was never replayed has no call sites
 	return Record{
-		Version: 1, Scenario: f.Scenario.Name, Program: private.Of(f).Test, Package: f.Package, Tags: f.Tags, Finding: f.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
+		Version: 1, Scenario: f.Scenario.Name, Program: private.Of(f).Test, Package: f.Package, Tags: f.Tags, Finding: confirmed.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 		OnlyWithFaults: f.OnlyWithFaults, Commands: f.Scenario.Commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
