@@ -294,7 +294,7 @@ func (s *Scope) addAssertions(declared outcome.Declared) {
 		case a.Kind == outcome.Unreachable && a.False == 0:
 			held = append(held, fmt.Sprintf("%s %q was never reached", a.Kind, a.Name))
 		case a.True > 0 && (a.False == 0 || a.Kind == outcome.Sometimes):
-			held = append(held, fmt.Sprintf("%s %q held in %s", a.Kind, a.Name, count(a.True, "report")))
+			held = append(held, heldText(a))
 		}
 	}
 	if more := len(held) - maxAssertions; more > 1 {

@@ -2,8 +2,10 @@ package reports
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -35,4 +37,13 @@ func (c *silentClients) Withdraw(s *Scope, checkers []string) {
 // Gaps returns the entries of Unchecked that a short result needs. That a program has no lock is no news to its author.
 func (c *silentClients) Gaps(s *Scope) []string {
 	return slices.DeleteFunc(slices.Clone(s.Unchecked), func(line string) bool { return line == c.undeclared })
+}
+
+// Forget removes an assertion that is not the user's.
+func (*silentClients) Forget(s *Scope, a outcome.Assertion) {
+	s.Checked = slices.DeleteFunc(s.Checked, func(claim string) bool { return claim == heldText(a) })
+}
+
+func heldText(a outcome.Assertion) string {
+	return fmt.Sprintf("%s %q held in %s", a.Kind, a.Name, count(a.True, "report"))
 }

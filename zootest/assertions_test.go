@@ -105,7 +105,7 @@ func TestAFailureIsOfOneRun(t *testing.T) {
 	t.Parallel()
 	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8")
 	require.True(t, passed, output)
-	require.Contains(t, output, "Unused acceptance: test-failed", "the one that fails is an observing run")
+	require.Contains(t, output, "Accepted: test-failed, violated in 1 run", "the one that fails is an observing run")
 
 	_, output = victim(t, t.TempDir(), "^Doomed$")
 	require.Contains(t, output, "nothing is hunted: the test has already failed")

@@ -142,7 +142,7 @@ func (h *hunt) tell(x regression.Plan) {
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.File, x.Says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.File+": "+x.Says)
 	case campaign.Fixed:
-		h.t.Log(printable.Sprintf("%s: this plan does not fail: %s", x.File, x.Says))
+		h.t.Log(printable.Sprintf("%s: this plan does not fail: %s", x.File, strings.Join(append([]string{x.Says}, x.Excused()...), ". ")))
 	case campaign.Expected:
 		h.t.Logf("%s: this plan does not fail: its finding is accepted", x.File)
 	}

@@ -52,7 +52,7 @@ type World struct {
 
 	// Each of these adds its fault to half of the runs, in both tiers. See docs/faults.md.
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
-	DataLoss bool // the ensemble comes back empty, or from an old backup; the rules of servers and locks skip such a run
+	DataLoss bool // the ensemble comes back empty, or from an old backup; locks are excused until the clients have recovered
 
 	Pauses   bool // in tier B, processes are also paused, as by a long garbage collection
 	Kills    bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life

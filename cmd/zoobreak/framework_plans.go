@@ -63,7 +63,7 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 	case p.State != campaign.Fails:
 		t.passedPlans++
 		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || p.State != campaign.Fixed { // otherwise the headline counts it
-			t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
+			t.result.printf("%s: %s: %s\n", file, p.State, strings.Join(append([]string{p.Says}, p.Excused()...), ". "))
 		}
 	}
 	t.result.Plans++

@@ -14,6 +14,7 @@ import (
 func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	r, v := &t.result, x.Seeds.Verdict
 	r.Runs, r.Declared = x.Seeds.Runs, x.Seeds.Declared
+	t.readMarkers(x.Seeds.Summary)
 	for _, f := range x.Findings {
 		if f.Err != nil {
 			r.warn(warnings.NotSaved, "plan", "keeping the plan: %v", f.Err)

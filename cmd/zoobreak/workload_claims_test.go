@@ -93,7 +93,7 @@ func TestAHuntSaysWhetherItCanShowALostWrite(t *testing.T) {
 		assert.Zero(t, r.code, "%s\n%s%s", c.file, r.out, r.err)
 		assert.Regexp(t, c.want, r.out, c.file)
 		assert.Equal(t, c.want != "", strings.Contains(r.out, "warning:"), "%s\n%s", c.file, r.out)
-		assert.Equal(t, !strings.HasPrefix(c.want, cannot), strings.Contains(r.out, "no acknowledged value is lost"), "%s\n%s", c.file, r.out)
+		assert.Equal(t, !strings.HasPrefix(c.want, cannot), strings.Contains(r.out, "Checked: lost writes"), "%s\n%s", c.file, r.out)
 	}
 }
 

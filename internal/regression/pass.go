@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports"
@@ -67,6 +68,13 @@ func (s *Seeds) seen(describe func(*recorded.Recipes) string) []string {
 		return nil
 	}
 	return strings.Split(describe(s.Recipes), "\n")
+}
+
+// Excused returns the line of a pass that names what was excused, for a plan that no seeds follow.
+func (p Plan) Excused() []string {
+	var s Seeds
+	private.Of(&s.Summary).AddPlan(&s.Summary, p.Exact)
+	return s.excused()
 }
 
 func (s *Seeds) excused() []string {

@@ -47,8 +47,11 @@ func (r *Result) checked() []string {
 	if s.Recipes == nil && s.Scope == nil { // the program is a service, and not a client
 		return listLine("Checked", abridge(s.proven(slices.Sorted(maps.Keys(s.Examined)))))
 	}
-	names := abridge(slices.Concat(s.provenProperties(), s.proven(r.Checkers)))
+	names := abridge(slices.Concat(s.provenProperties(), s.provenAssertions(), s.proven(r.Checkers)))
 	unproven := private.Of(&s.Summary).Checkers
+	if slices.ContainsFunc(s.Endings, func(e outcome.RoleEnding) bool { return e.Died > 0 }) {
+		unproven = append(slices.Clip(unproven), "processes")
+	}
 	for _, t := range topics {
 		occurred, counted := s.Threats[t.premise]
 		violated := slices.ContainsFunc(t.checkers, func(name string) bool { return slices.Contains(unproven, name) })
@@ -82,6 +85,16 @@ func (s *Seeds) provenProperties() (names []string) {
 		}
 		if p.Judged > 0 && !slices.ContainsFunc(private.Of(&s.Summary).Properties, violates) {
 			names = append(names, fmt.Sprintf("%q", p.Name))
+		}
+	}
+	return names
+}
+
+// provenAssertions leaves out the kinds that only measure coverage.
+func (s *Seeds) provenAssertions() (names []string) {
+	for _, a := range s.Declared.Assertions() {
+		if a.False == 0 && (a.Kind == outcome.Unreachable || a.Kind == outcome.Always && a.True > 0) {
+			names = append(names, fmt.Sprintf("%q", a.Name))
 		}
 	}
 	return names

@@ -100,6 +100,6 @@ func HiddenBug(f outcome.Finding) history.Warning {
 		Kind:    "bug-accepted",
 		Subject: f.Signature,
 		Message: fmt.Sprintf("the acceptance of all of %s hides a bug: %q", f.Rule, f.Signature),
-		Remedy:  fmt.Sprintf("accept only %q; if you mean to accept this bug, give its signature", OfClass(f.Rule, outcome.Limitation)),
+		Remedy:  fmt.Sprintf("if you mean to accept this bug, give its signature; to accept only limitations, write %q", OfClass(f.Rule, outcome.Limitation)),
 	}
 }

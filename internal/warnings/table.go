@@ -152,6 +152,11 @@ var weaknesses = []Row{
 		"Make its role a client, or declare its leadership as a lock.",
 	},
 	{
+		"ends-early", Weakens, "Test ends before most faults",
+		"In most runs the test ended within two virtual seconds, so few faults reached it.",
+		"Repeat its work for ten seconds or more.",
+	},
+	{
 		"failure-ignored", Weakens, "Script ignored a failure",
 		"A command failed in the middle of a script, which went on and succeeded.",
 		`Begin the script with "set -e".`,
@@ -260,6 +265,11 @@ var weaknesses = []Row{
 		"stock-server-differs", Weakens, "Stock server would refuse this",
 		"A client relies on something that ZooKeeper's default configuration does not allow.",
 		"Check the named setting in your zoo.cfg. If it allows this, accept the warning.",
+	},
+	{
+		"test-differs", Weakens, "Test differs in the simulator",
+		"A part of a pytest test, such as an argument, a fixture or a property, does not work in the simulator as it is written.",
+		"Change the part that the warning names.",
 	},
 	{
 		"time-limit", Weakens, "Time limit reached",

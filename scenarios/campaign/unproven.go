@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
@@ -40,6 +41,11 @@ func (unproven) AddPlan(s *Summary, o *outcome.Outcome) {
 	}
 	s.noteUnproven(x)
 	s.disclaimUnproven()
+	for _, e := range o.Ledger {
+		if e.Ruling == recorded.Harmless {
+			s.Ledger.Excuses = recorded.AddExcused(s.Ledger.Excuses, judge.Excuses(e)...)
+		}
+	}
 }
 
 func (s *Summary) withdrawProperty(rule, signature string) {

@@ -27,7 +27,7 @@ func (d *Deployment) dateTooEarly() history.Warning {
 	return history.Warning{
 		Kind:    certificateTooNew,
 		Message: "a program finds a certificate not yet valid: the simulated clocks start on " + d.plan.Date.Format(time.DateOnly),
-		Remedy:  `write "date: YYYY-MM-DD" in a scenario file, with a day after the one on which the certificate was made`,
+		Remedy:  "give the setting date a day after the one on which the certificate was made",
 	}
 }
 

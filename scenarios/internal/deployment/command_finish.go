@@ -45,7 +45,7 @@ func (d *Deployment) nameTimeLimit(g *trap.Guest) {
 		d.world.Warn(history.Warning{
 			Kind: timeLimitReached, Subject: d.roleOf(g),
 			Message: fmt.Sprintf("%s has reached its time limit of %v", d.roleOf(g), d.timeLimit()),
-			Remedy:  "if it is only slow, raise that: --time-limit, or timeLimit in Java and time_limit in pytest",
+			Remedy:  "if it is only slow, raise the setting time-limit",
 		})
 	}
 }

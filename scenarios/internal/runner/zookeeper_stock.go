@@ -29,7 +29,7 @@ const (
 	stockLeastSession = 4 * time.Second
 )
 
-const setSessionLimits = "set the limits of your servers with --min-session and --max-session, or with the test's options or knobs of those names"
+const setSessionLimits = "give the settings min-session and max-session the limits of your servers"
 
 // compareWithStock must be called before anything else wraps the taps of a guest.
 func (w *world) compareWithStock(spec *guest.Spec) {

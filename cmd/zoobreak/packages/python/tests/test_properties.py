@@ -97,4 +97,4 @@ def test_a_condition_is_not_broken_by_the_end_of_its_clients(project):
     """)
     out = project.hunt().stdout
     assert "FAILED test_a.py::test_resigns" in out and "1 failed, 2 passed" in out
-    assert out.count('eventually "there_is_a_master": judged 1 time after') == 2
+    assert out.count('Checked: "there_is_a_master"') == 2

@@ -22,15 +22,6 @@ class SetupError(Exception):
     """The test could not be run."""
 
 
-class Assertion(TypedDict, total=False):
-    name: str
-    true: int
-
-
-class Declared(TypedDict, total=False):
-    assertions: list[Assertion]
-
-
 class Result(TypedDict, total=False):
     """The fields that are used here."""
 
@@ -39,16 +30,6 @@ class Result(TypedDict, total=False):
     frames: list[Frame]
     report: str
     warnings: list[str]
-    runs: int
-    declared: list[Declared]
-
-
-def times_held(result: Result, assertion: str) -> int:
-    return sum(a.get("true", 0) for role in result.get("declared", []) for a in role.get("assertions", []) if a["name"] == assertion)
-
-
-def assertions_of(result: Result) -> list[str]:
-    return list(dict.fromkeys(a["name"] for role in result.get("declared", []) for a in role.get("assertions", [])))
 
 
 def binary() -> str:

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from pluggy import Result as Outcome
 
 FIXTURE = "zoobreak_client"
-# An inner pytest declares this, so that the outer one can warn of a test that few faults reach.
+# An inner pytest declares this, so that the hunt can warn of a test that few faults reach.
 SHORT_SECONDS = 2
 ENDS_EARLY = f"ends within {SHORT_SECONDS} s, before most faults"
 # It passes any other warning on as a declaration whose name begins with this.

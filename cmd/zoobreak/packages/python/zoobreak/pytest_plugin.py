@@ -23,8 +23,8 @@ from ._client import Client
 from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
 from ._display import PROGRESS, RESULT, Display, failure_of, show_doubts, show_progress
 from ._exit import spare_pytest_from_collection
-from ._hunt import Result, SetupError, assertions_of, hunt, times_held
-from ._inner import ENDS_EARLY, FIXTURE, WARNING, FinalReports, Inner
+from ._hunt import Result, SetupError, hunt
+from ._inner import FIXTURE, FinalReports, Inner
 from ._options import CommandLine
 from ._output import keep_descriptors
 from ._plans import orphaned_plans, plans_of
@@ -246,9 +246,6 @@ def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Resul
     warnings = result.setdefault("warnings", [])
     if not options.ensemble and properties_of(item):
         warnings.append(f"{item.name} has ensemble=False, so there is no tree, and its properties are not checked")
-    if 2 * times_held(result, ENDS_EARLY) > result["runs"] * options.clients:
-        warnings.append(f"{item.name} {ENDS_EARLY}; repeat its work for ten seconds or more")
-    warnings += [name.removeprefix(WARNING) for name in assertions_of(result) if name.startswith(WARNING)]
     return result
 
 

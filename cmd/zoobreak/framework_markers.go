@@ -1,0 +1,35 @@
+package main
+
+import (
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// A test's library runs inside the simulation, and tells the hunt about the test by declaring assertions with these names.
+const endsEarlyMarker, warningMarker = "ends within 2 s, before most faults", "pytest warns: "
+
+const (
+	endsEarly   history.WarningKind = "ends-early"
+	testDiffers history.WarningKind = "test-differs"
+)
+
+// readMarkers turns them into warnings, and keeps a pass from listing them as the user's assertions.
+func (t *frameworkTest) readMarkers(s campaign.Summary) {
+	for _, a := range s.Declared.Assertions() {
+		text, warns := strings.CutPrefix(a.Name, warningMarker)
+		switch {
+		case warns:
+			t.result.warn(testDiffers, text, "%s", text)
+		case a.Name != endsEarlyMarker:
+			continue
+		case 2*a.True > s.Runs*t.scenario.Clients:
+			t.result.warn(endsEarly, "", "%s %s; repeat its work for ten seconds or more", t.test.name, a.Name)
+		}
+		if s.Scope != nil {
+			private.Of(s.Scope).Forget(s.Scope, a)
+		}
+	}
+}
