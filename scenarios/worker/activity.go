@@ -50,7 +50,8 @@ func (p *Pool) countRun(scenario string, a answer) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.activity.Runs++; p.activity.Runs == 1 {
+	p.activity.Runs++
+	if p.activity.Runs == 1 {
 		p.activity.FirstEnded = time.Now()
 	}
 	if why != "" {

@@ -3,7 +3,8 @@ package planner
 // addStart gives a try the observations that decide how its plan starts, and returns its outline. If one is not known yet, it
 // returns the run that makes it. A seed's first run is never warm, so that faults reach a program's first requests.
 func (p *Planner) addStart(t *Try) (o Outline, missing *Try) {
-	if o = p.outline(*t); t.OfRoot {
+	o = p.outline(*t)
+	if t.OfRoot {
 		return o, nil
 	}
 	if o.ClientsFollowLateServers {
