@@ -43,9 +43,13 @@ func (e *Entry) addSpellings(row settings.Row) {
 	if keyword == "for" || keyword == "with" { // Python reserves them
 		keyword += "_"
 	}
+	inFile := value
+	if row.IsList() {
+		inFile = "[" + value + "]"
+	}
 	e.detail("Variable", settings.VariableOf(row.Name)+"="+value)
 	e.detail("Command", "--"+flag)
-	e.detail("File", cmp.Or(row.NotInFiles, row.Key()+": "+value))
+	e.detail("File", cmp.Or(row.NotInFiles, row.Key()+": "+inFile))
 	e.detail("Go", fmt.Sprintf("zootest.Setting(%q, %q)", row.Name, value), "-zoobreak."+flag)
 	e.detail("JUnit", fmt.Sprintf("settings = %q", flag), "-Dzoobreak."+flag)
 	e.detail("pytest", keyword+"="+python, "--zoobreak-"+flag)

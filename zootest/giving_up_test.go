@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -62,7 +63,7 @@ func TestOnlyALongOrLateFaultLetsAProgramGiveUp(t *testing.T) {
 		require.Equal(t, c.excused, len(out.Findings()) == 0, c)
 		require.Equal(t, c.excused, len(out.Warnings) == 1, c)
 	}
-	Expect("guest-panic")(&hunt{scenario: s})
+	require.NoError(t, private.Of(s).Apply(s, settings.Resolved{Settings: settings.Settings{Expect: "guest-panic"}}))
 	require.NotEmpty(t, underDrawn(t, s, scenarios.Engine, "any", "at 15s for 5s cut client 1").Findings(), "the test expects it")
 	require.Empty(t, underDrawn(t, s, scenarios.Engine, "long-cut", "at 3s for 30s cut client 1").Findings())
 }

@@ -36,6 +36,9 @@ func (r *recorded) readSaved(b []byte) error {
 
 // checkSaved gives a saved run the verdict that replay would give it, or that of the named checkers alone.
 func (r *recorded) checkSaved(c *cobra.Command, models []string) error {
+	if err := invocationOf(r.saved).publish(); err != nil {
+		return err
+	}
 	s, p, unknown := r.builtIn()
 	switch {
 	case len(models) > 0:

@@ -271,6 +271,9 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 
 // readBeside reads a program's scenario with the servers of a file. The program is first read alone, for its own mistakes.
 func (d *described) readBeside(servers string, program []byte, r settings.Request) (err error) {
+	if _, err := strconv.Atoi(servers); err == nil && !exists(servers) {
+		return usage("--servers names a scenario file; the size of ZooKeeper is the setting ensemble")
+	}
 	if _, d.file, err = spec.Read(program); err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -35,6 +36,16 @@ func (v invocation) publish() error {
 
 func inheritInvocation() {
 	_ = json.Unmarshal([]byte(os.Getenv(settings.RequestEnv)), &invoked) // a command without settings publishes none
+}
+
+// invocationOf returns the settings by which a saved run was judged. Checking its history needs none of Apache's servers.
+func invocationOf(saved *outcome.Outcome) (v invocation) {
+	for _, row := range settings.Rows {
+		if text := saved.Settings[row.Name]; text != "" && row.Affects&settings.Verdict != 0 && row.Name != "apache" {
+			v.Entries = append(v.Entries, settings.Entry{Name: row.Name, Value: text, Source: settings.Flag, Spelling: "the saved " + row.Name})
+		}
+	}
+	return v
 }
 
 // anyTest returns the settings before any scenario is known, as if all of them applied.

@@ -42,7 +42,7 @@ func TestGeneratedReferencePage(t *testing.T) {
 func TestGeneratedNamesForPytest(t *testing.T) {
 	code := `"""The form and the help of each setting. "make settings" generates this file."""` + "\nSETTINGS = {\n"
 	for _, r := range Rows {
-		code += fmt.Sprintf("    %q: (%q, %q),\n", r.Name, r.Form(), strings.ReplaceAll(r.Usage(), "%", "%%"))
+		code += fmt.Sprintf("    %q: (\n        %q, %q),\n", r.Name, r.Form(), strings.ReplaceAll(r.Usage(), "%", "%%"))
 	}
 	requireGenerated(t, "../../cmd/zoobreak/packages/python/zoobreak/_table.py", code+"}\n")
 }

@@ -30,6 +30,8 @@ type Mode struct {
 	Name  string
 	Needs Needs
 	Kinds []fault.Kind // that it adds to the scenario's
+	// Verdict says that its faults fire only with the mode, also in a saved plan. So findings store it.
+	Verdict bool
 }
 
 const ofClients = Programs | Servers | ControlledClients
@@ -46,7 +48,7 @@ var Modes = []Mode{
 	{Name: DataLoss, Needs: Programs | Servers | OnlyZooKeeper},
 	{Name: ServerClocks, Needs: Programs | OwnServers | ControlledServers, Kinds: defaults.ClockKinds},
 	{Name: StartupCrashes, Needs: Programs | OwnServers | Probe},
-	{Name: DiskDamage, Needs: Programs | OwnServers, Kinds: defaults.DamageKinds},
+	{Name: DiskDamage, Needs: Programs | OwnServers, Kinds: defaults.DamageKinds, Verdict: true},
 	{Name: DiskErrors, Needs: Programs | OwnServers, Kinds: defaults.DiskErrorKinds},
 }
 

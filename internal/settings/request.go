@@ -106,11 +106,7 @@ func (r Request) entriesOf(row Row) (all []Entry) {
 		if e.Name != row.Name || e.Value == "" && e.Source.IsShared() {
 			continue
 		}
-		values := []string{e.Value}
-		if l, isList := row.field(new(Settings)).(list); isList {
-			values = l.split(e.Value)
-		}
-		for _, e.Value = range values {
+		for _, e.Value = range row.elements(e.Value) {
 			all = append(all, e)
 		}
 	}
@@ -142,6 +138,9 @@ func (x *Resolved) take(row Row, e Entry) (bool, error) {
 	}
 	before := row.Text(x.Settings)
 	err := row.field(&x.Settings).set(e.Value)
+	if row.Name == "with" && ModeOf(e.Value).Verdict {
+		row.Affects |= Verdict
+	}
 	x.taken = append(x.taken, taken{e, row.Affects, row.Text(x.Settings) != before})
 	return true, err
 }

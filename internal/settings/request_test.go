@@ -98,6 +98,8 @@ func TestAPassCountsOnlyUnderSettingsThatAskAsMuch(t *testing.T) {
 	}{
 		{Settings{Strict: true}, Settings{}, "strict was true, and is not set now"},
 		{Settings{}, Settings{Strict: true, Workers: 2, With: []string{Kills}}, ""},
+		{Settings{With: []string{Kills, DiskDamage}}, Settings{}, "with was disk-damage, and is not set now"},
+		{Settings{}, Settings{With: []string{DiskDamage}}, ""},
 		{Settings{Duration: 10 * time.Second}, Settings{}, ""},
 		{Settings{}, Settings{Duration: time.Second}, "duration was not set, and is 1s now"},
 		{Settings{}, Settings{TimeLimit: time.Hour}, "time-limit was not set, and is 1h0m0s now"},

@@ -13,7 +13,7 @@ type Row struct {
 	Default string // set if it is the same for all tests
 	Affects Effects
 	Needs   Needs
-	// MoreIsHarsher says of a time or a switch that a plan which passes with some value also passes with a smaller one.
+	// MoreIsHarsher says that a plan which passes with some value also passes with a smaller one.
 	MoreIsHarsher bool
 	// NotInFiles is the reason why a scenario file cannot have the setting.
 	NotInFiles string
@@ -60,6 +60,14 @@ func (r Row) IsSwitch() bool { return r.Form() == "" }
 func (r Row) IsList() bool {
 	_, isList := r.field(new(Settings)).(list)
 	return isList
+}
+
+// elements splits the value of a list. Any other value is one element.
+func (r Row) elements(text string) []string {
+	if l, isList := r.field(new(Settings)).(list); isList {
+		return l.split(text)
+	}
+	return []string{text}
 }
 
 // Usage returns the help with the default.

@@ -16,14 +16,19 @@ func (s Settings) Stored() map[string]string {
 			stored[r.Name] = text
 		}
 	}
+	if modes := slices.DeleteFunc(slices.Clone(s.With), func(name string) bool { return !ModeOf(name).Verdict }); len(modes) > 0 {
+		stored["with"] = names{to: &modes}.String()
+	}
 	return stored
 }
 
 // parsed returns a stored value, or the default for "". It is nil if the text is invalid.
 func (r Row) parsed(text string) value {
 	v := r.field(new(Settings))
-	if text = cmp.Or(text, r.Default); text != "" && v.set(text) != nil {
-		return nil
+	for _, element := range r.elements(cmp.Or(text, r.Default)) {
+		if element != "" && v.set(element) != nil {
+			return nil
+		}
 	}
 	return v
 }
@@ -34,10 +39,10 @@ func Difference(then, now map[string]string) string {
 	if then == nil {
 		return ""
 	}
-	names := slices.Concat(slices.Sorted(maps.Keys(then)), slices.Sorted(maps.Keys(now)))
-	slices.Sort(names)
+	keys := slices.Concat(slices.Sorted(maps.Keys(then)), slices.Sorted(maps.Keys(now)))
+	slices.Sort(keys)
 	var all []string
-	for _, name := range slices.Compact(names) {
+	for _, name := range slices.Compact(keys) {
 		if row, known := Find(name); !known || !row.covers(now[name], then[name]) {
 			const unset = "not set"
 			all = append(all, fmt.Sprintf("%s was %s, and is %s now", name, cmp.Or(then[name], unset), cmp.Or(now[name], unset)))
@@ -52,6 +57,8 @@ func (r Row) covers(one, other string) bool {
 	switch {
 	case a == nil || b == nil:
 		return false
+	case r.MoreIsHarsher && r.IsList():
+		return !slices.ContainsFunc(r.elements(other), func(e string) bool { return !slices.Contains(r.elements(one), e) })
 	case r.MoreIsHarsher:
 		return a.(ordered).size() >= b.(ordered).size()
 	}

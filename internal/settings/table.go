@@ -50,7 +50,7 @@ var Rows = []Row{
 	},
 	{
 		Name: "ensemble", Help: "how many servers ZooKeeper has", Default: "3",
-		Affects: Shape | Draws, Needs: Buildable | Servers | ZooKeeper,
+		Affects: Shape | Draws | Verdict, Needs: Buildable | Servers | ZooKeeper,
 		field: func(s *Settings) value { return number{&s.Ensemble, 1, 9} },
 	},
 	{
@@ -80,7 +80,7 @@ var Rows = []Row{
 	},
 	{
 		Name: "with", Help: "add modes of faults, such as thorough, kills, pauses or threads",
-		Affects: Draws, Needs: OwnTest, needsOf: needsOfMode,
+		Affects: Draws, MoreIsHarsher: true, Needs: OwnTest, needsOf: needsOfMode,
 		field: func(s *Settings) value { return names{&s.With, CheckMode} },
 	},
 	{
@@ -145,7 +145,7 @@ var Rows = []Row{
 		field:   func(s *Settings) value { return span{to: &s.For} },
 	},
 	{
-		Name: "strategy", Help: "swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided or portfolio", Default: "swarm",
+		Name: "strategy", Help: "swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided or portfolio; several with commas", Default: "swarm",
 		Affects: Hunt,
 		field:   func(s *Settings) value { return text{&s.Strategy, "names"} },
 	},

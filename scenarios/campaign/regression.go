@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
@@ -132,12 +133,16 @@ func (g *regression) hasOtherSettings(c *checked) bool {
 	if g.record == nil || c.Exact.Verdict == outcome.Unknown && !isVacuous(c.Exact) {
 		return false
 	}
-	difference := settings.Difference(g.record.Settings, c.Exact.Settings)
-	if difference == "" {
+	quotesFinding := func(w history.Warning) bool { return w.Rule == g.record.Finding.Rule }
+	switch difference := settings.Difference(g.record.Settings, c.Exact.Settings); {
+	case difference != "":
+		c.Says = "it failed under other settings: " + difference + `; use those, or edit its saved "settings" if the change is meant`
+	case c.Exact.Digest == g.record.Digest && slices.ContainsFunc(c.Exact.Warnings, quotesFinding): // older files have no settings
+		c.Says = "its run is unchanged, and these settings make only a warning of its failure"
+	default:
 		return false
 	}
-	c.State, c.Says = Drifted, "it failed under other settings: "+difference+
-		`; use those, or edit its saved "settings" if the change is meant`
+	c.State = Drifted
 	if c.Exact.Verdict != outcome.Fail { // callers of Replay see only the run
 		c.Exact.Verdict, c.Exact.Reason = outcome.Unknown, c.Says
 	}

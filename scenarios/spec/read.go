@@ -158,7 +158,7 @@ func decode(text []byte, dir string, added additions) (*File, error) {
 		if placed := new(jsonplace.Error); errors.As(err, &placed) && placed.Path == "expects" {
 			err = fmt.Errorf("%w; write several rules with commas and without brackets, as in \"LOG-lost, LOG-offsets\"", err)
 		}
-		return nil, err
+		return nil, suggestSetting(err)
 	}
 	if path, err := f.loadImages(dir); err != nil {
 		return nil, jsonplace.At(text, path, err)

@@ -49,12 +49,15 @@ func (source fileSource) JSON(f *File) ([]byte, error) {
 
 // untypedRows returns the settings for whose keys File has no field.
 func untypedRows() []settings.Row {
-	fields := reflect.VisibleFields(reflect.TypeFor[File]())
-	return slices.DeleteFunc(slices.Clone(settings.Rows), func(r settings.Row) bool {
-		return slices.ContainsFunc(fields, func(f reflect.StructField) bool {
-			key, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-			return key == r.Key()
-		})
+	return slices.DeleteFunc(slices.Clone(settings.Rows), func(r settings.Row) bool { return isField(r.Key()) })
+}
+
+var fileFields = reflect.VisibleFields(reflect.TypeFor[File]())
+
+func isField(key string) bool {
+	return slices.ContainsFunc(fileFields, func(f reflect.StructField) bool {
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		return name == key
 	})
 }
 
@@ -64,6 +67,18 @@ func newDecoder() *jsonplace.Decoder {
 		d.Extra = append(d.Extra, r.Key())
 	}
 	return d
+}
+
+// suggestSetting adds the nearest setting to the error about a key that only resembles one.
+func suggestSetting(err error) error {
+	placed := new(jsonplace.Error)
+	if !errors.As(err, &placed) || isField(placed.Path) {
+		return err
+	}
+	if row, isNear := settings.Find(settings.Nearest(strings.ReplaceAll(placed.Path, "_", "-"))); isNear && row.Key() != placed.Path {
+		return fmt.Errorf("%w; the nearest setting is %s", err, row.Key())
+	}
+	return err
 }
 
 // entriesIn returns the values of those settings in a file that the decoder has accepted.
@@ -116,10 +131,14 @@ func (f *File) resolve(text []byte, base *scenarios.Scenario, r settings.Request
 	facts := private.Of(base).Facts(base) | settings.OwnTest | settings.Buildable | settings.Programs.If(len(f.Roles) > 0)
 	x, err = r.With(facts, entries...).Resolve(f.typedSettings(base))
 	if wrong := new(settings.Error); errors.As(err, &wrong) && wrong.Source == settings.File {
-		return x, jsonplace.At(text, wrong.Spelling, err)
+		return x, &jsonplace.Error{Line: jsonplace.At(text, wrong.Spelling, err).Line, Err: err}
 	}
-	if err == nil && f.hasServers() && !slices.Contains([]int{0, 1, 3, 5}, x.Ensemble) {
-		err = fmt.Errorf("%s is %d; beside other servers it must be 1, 3 or 5", x.Origin("ensemble").Spelling, x.Ensemble)
+	switch e := x.Origin("ensemble"); {
+	case err != nil || !f.hasServers() || x.Ensemble == f.ensembleSize():
+	case e.Source.IsShared(): // the test could no longer run its saved plans
+		err = errors.New("plans number ZooKeeper's servers before the file's own, so set their count in the test")
+	case !slices.Contains([]int{0, 1, 3, 5}, x.Ensemble):
+		err = fmt.Errorf("%s is %d; beside other servers it must be 1, 3 or 5", e.Spelling, x.Ensemble)
 	}
 	return x, err
 }

@@ -99,6 +99,7 @@ func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *
 
 func (r *servedRun) answer(out *outcome.Outcome) Answer {
 	q := r.request
+	out.Settings = private.Of(r.scenario).StoredSettings()
 	a := Answer{
 		Outcome:  out,
 		Hardest:  card.Hardest(r.evidence, out),

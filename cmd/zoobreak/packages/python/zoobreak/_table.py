@@ -1,32 +1,61 @@
 """The form and the help of each setting. "make settings" generates this file."""
 SETTINGS = {
-    "duration": ("time", "how long faults can happen (10s)"),
-    "settle": ("time", "how long the system has to recover after the faults"),
-    "session-timeout": ("time", "the programs' own timeout, around which faults are drawn"),
-    "ensemble": ("number", "how many servers ZooKeeper has (3)"),
-    "clients": ("number", "how many processes run the program (3; in pytest 1)"),
-    "min-session": ("time", "the shortest session timeout that ZooKeeper grants (1s)"),
-    "max-session": ("time", "the longest session timeout that ZooKeeper grants (40s)"),
-    "apache": ("", "run Apache ZooKeeper's servers in place of the built-in ones"),
-    "date": ("date", "what wall clocks show when a run begins (2026-01-01)"),
-    "with": ("names", "add modes of faults, such as thorough, kills, pauses or threads"),
-    "thorough": ("", "add the mode thorough: what production can do over minutes"),
-    "without": ("names", "leave out kinds of fault, such as expire"),
-    "longest-outage": ("time", "the longest that a fault lasts; giving up within it is a finding"),
-    "no-faults": ("", "inject no faults, to try the test itself"),
-    "strict": ("", "fail on each warning that may be a bug"),
-    "checks": ("all|default", "with all, the optional rules give findings instead of warnings"),
-    "fail-on-known-defects": ("", "fail on the defects of go-zookeeper/zk that are otherwise only counted"),
-    "time-limit": ("time", "how long each test of a program may take after the faults (2m; 5m without an ensemble)"),
-    "accept": ("pattern", "findings that match fail nothing; repeatable"),
-    "expect": ("pattern", "pass only if a finding matches"),
-    "seeds": ("seeds", "a count, FIRST..LAST, or a branching seed such as 42@1500:7; 0 runs only saved plans"),
-    "for": ("time", "run new seeds for this long, instead of fixed ones"),
-    "strategy": ("names", "swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided or portfolio (swarm)"),
-    "workers": ("number", "how many runs happen at once (one for each processor)"),
-    "shrink": ("number", "the most runs to spend on shrinking a finding; 0 reports it as found"),
-    "keep-going": ("", "continue after the first finding"),
-    "no-neighbors": ("", "run only the exact saved plans, and no plans near them"),
-    "packages": ("names", "the installed Java or Python packages under test"),
-    "verbose": ("", "print findings in full, with counts and the results matrix"),
+    "duration": (
+        "time", "how long faults can happen (10s)"),
+    "settle": (
+        "time", "how long the system has to recover after the faults"),
+    "session-timeout": (
+        "time", "the programs' own timeout, around which faults are drawn"),
+    "ensemble": (
+        "number", "how many servers ZooKeeper has (3)"),
+    "clients": (
+        "number", "how many processes run the program (3; in pytest 1)"),
+    "min-session": (
+        "time", "the shortest session timeout that ZooKeeper grants (1s)"),
+    "max-session": (
+        "time", "the longest session timeout that ZooKeeper grants (40s)"),
+    "apache": (
+        "", "run Apache ZooKeeper's servers in place of the built-in ones"),
+    "date": (
+        "date", "what wall clocks show when a run begins (2026-01-01)"),
+    "with": (
+        "names", "add modes of faults, such as thorough, kills, pauses or threads"),
+    "thorough": (
+        "", "add the mode thorough: what production can do over minutes"),
+    "without": (
+        "names", "leave out kinds of fault, such as expire"),
+    "longest-outage": (
+        "time", "the longest that a fault lasts; giving up within it is a finding"),
+    "no-faults": (
+        "", "inject no faults, to try the test itself"),
+    "strict": (
+        "", "fail on each warning that may be a bug"),
+    "checks": (
+        "all|default", "with all, the optional rules give findings instead of warnings"),
+    "fail-on-known-defects": (
+        "", "fail on the defects of go-zookeeper/zk that are otherwise only counted"),
+    "time-limit": (
+        "time", "how long each test of a program may take after the faults (2m; 5m without an ensemble)"),
+    "accept": (
+        "pattern", "findings that match fail nothing; repeatable"),
+    "expect": (
+        "pattern", "pass only if a finding matches"),
+    "seeds": (
+        "seeds", "a count, FIRST..LAST, or a branching seed such as 42@1500:7; 0 runs only saved plans"),
+    "for": (
+        "time", "run new seeds for this long, instead of fixed ones"),
+    "strategy": (
+        "names", "swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided or portfolio; several with commas (swarm)"),
+    "workers": (
+        "number", "how many runs happen at once (one for each processor)"),
+    "shrink": (
+        "number", "the most runs to spend on shrinking a finding; 0 reports it as found"),
+    "keep-going": (
+        "", "continue after the first finding"),
+    "no-neighbors": (
+        "", "run only the exact saved plans, and no plans near them"),
+    "packages": (
+        "names", "the installed Java or Python packages under test"),
+    "verbose": (
+        "", "print findings in full, with counts and the results matrix"),
 }
