@@ -46,10 +46,10 @@ func confirmDefects(runFresh runFunc, q worker.Request, out *outcome.Outcome, na
 // withoutName returns a copy, because the pool may keep the original for an audit.
 func withoutName(out *outcome.Outcome, f outcome.Finding) *outcome.Outcome {
 	changed := *out
-	changed.Checks = slices.Clone(out.Checks)
+	changed.Checks = slices.Clone(changed.Checks)
 	for i, c := range changed.Checks {
 		if k := slices.IndexFunc(c.Findings, func(g outcome.Finding) bool { return keyOf(g) == keyOf(f) }); k >= 0 {
-			changed.Checks[i].Findings = slices.Clone(c.Findings)
+			changed.Checks[i].Findings = slices.Clone(changed.Checks[i].Findings)
 			changed.Checks[i].Findings[k].Defect = ""
 		}
 	}

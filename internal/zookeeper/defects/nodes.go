@@ -55,6 +55,20 @@ func (s *symptom) unlessLeaked(head *held.Node) *held.Node {
 	return head
 }
 
+// orphanIn returns the node that a failed attempt has left. The rule also cites that of the next attempt, if that never returns.
+// The node in its way is then the one to explain.
+func (s *symptom) orphanIn(e evidence) *held.Node {
+	failed := e.lastAttempt()
+	n := held.First(s.Nodes(), func(n *held.Node) bool { return failed != nil && n.Client == failed.Client && e.citesNode(n) })
+	if n == nil {
+		return nil
+	}
+	if create := s.createOf(n); create == nil || create.Call < failed.Return {
+		return n
+	}
+	return held.First(s.Nodes(), func(o *held.Node) bool { return o.Dir() == n.Dir() && existsAt(o, n.Deleted-1) })
+}
+
 // surplusIn returns the first of a process's registrations, if one protected create has made all of them.
 func (s *symptom) surplusIn(e evidence) *held.Node {
 	change := e.fact(history.NodeChanged)

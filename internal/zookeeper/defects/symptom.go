@@ -38,7 +38,8 @@ func symptomsOf(x *held.Index, f outcome.Finding) []symptom {
 	case "lock-granted", "leader-elected", "permit-freed":
 		s.node, s.attempt = s.blockerIn(e), e.lastAttempt()
 	case "U7-orphan-node":
-		s.by, s.node = held.Endless, held.First(x.Nodes(), e.citesNode)
+		s.by = held.Endless
+		s.node = s.orphanIn(e)
 	case "registered-once":
 		s.node = s.surplusIn(e)
 	case "grant-is-live":

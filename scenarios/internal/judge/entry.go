@@ -71,6 +71,7 @@ func (j *judge) addCheck(c outcome.Check, index int) {
 			}
 			f := first
 			f.Class, f.Message, f.Detail, f.Evidence, f.Assertion, f.Cause = r.Class, r.Message, r.Detail, r.Evidence, r.Assertion, 0
+			f.Defect = r.Defect
 			last = j.add(f, index, last)
 		}
 	}
