@@ -125,7 +125,7 @@ final class HuntedCase {
         List<AnnotatedElement> scopes = new ArrayList<>(nesting);
         scopes.add(method);
         for (AnnotatedElement scope : scopes) {
-            for (Accept accept : scope.getAnnotationsByType(Accept.class)) {
+            for (Accept accept : AnnotationSupport.findRepeatableAnnotations(scope, Accept.class)) {
                 for (String pattern : accept.value()) {
                     hunt.flags("--accept=" + pattern);
                 }

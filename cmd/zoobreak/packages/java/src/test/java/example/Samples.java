@@ -33,10 +33,14 @@ public final class Samples {
 
     private Samples() {}
 
-    /** Its constructor works only in the simulator. */
+    /** Its acceptances add to those of a subclass. */
     @Accept(value = "HERD", reason = "it has three clients")
+    @Accept(value = "item-once", reason = "its work is idempotent")
+    public abstract static class Tolerant {}
+
+    /** Its constructor works only in the simulator. */
     @Accept(value = "ME-effect", reason = "it has no fencing token")
-    public static class Options {
+    public static class Options extends Tolerant {
         @RegisterExtension
         final BeforeEachCallback extension = context -> CALLS.add("extension");
         private final String servers;
