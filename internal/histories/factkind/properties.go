@@ -23,3 +23,9 @@ const PropertiesAwaited history.FactKind = "properties.awaited"
 // FailoverJudged says that locks and elections had to make progress while a minority of the servers was away, by the times
 // in Guest.Wait.
 const FailoverJudged history.FactKind = "failover.judged"
+
+// A test of a framework begins to tear down, because it was told to stop.
+const (
+	TestInterrupted history.FactKind = "test.interrupted" // its library has raised an exception in it
+	TestTearsDown   history.FactKind = "test.tears-down"  // its body has ended
+)

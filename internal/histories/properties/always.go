@@ -19,7 +19,7 @@ func (set Set) checkAlways(log *history.Log, c *outcome.Check) {
 	for _, e := range invariants {
 		e.witness.start = *order
 	}
-	for order.next(held.Endless) {
+	for end := firstForcedChange(held.Of(log)); order.next(end); {
 		states++
 		for _, e := range invariants {
 			if !e.holds() {

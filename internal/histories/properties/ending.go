@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
@@ -113,4 +114,21 @@ func (set Set) spareEnding(log *history.Log, p Property, c *condition, end *hist
 			c.tally.Judged = 0
 		}
 	}
+}
+
+// firstForcedChange returns the position at which an interrupted test first changes the tree. Such a test was written to run
+// for ever, so its invariants are not meant for what its fixtures do then.
+func firstForcedChange(x *held.Index) uint64 {
+	interrupted := map[int]uint64{}
+	for i := range x.Facts {
+		if f := &x.Facts[i]; f.Kind == factkind.TestInterrupted {
+			interrupted[f.Client] = f.Seq
+		}
+	}
+	for _, t := range x.Transactions() {
+		if since, is := interrupted[t.Author]; is && t.Seq > since && len(t.Changes) > 0 {
+			return t.Seq
+		}
+	}
+	return held.Endless
 }

@@ -70,3 +70,13 @@ func TestWhatProgramsLeaveAsTheyEndIsNoFinding(t *testing.T) {
 	found, _ := master().heal().commit(15, "/m/a").returns(15).checkAfterEnd(false)
 	require.True(t, found, "a stored plan keeps its finding")
 }
+
+func TestNoInvariantSeesTheTeardownOfAnInterruptedTest(t *testing.T) {
+	start := func() *run { return newRun().commit(1, "/open=", "/done=", "/open/task=x") }
+	require.Empty(t, start().fact(2, factkind.TestInterrupted).commit(3, "/done/task=x").always(inOnePlace).Findings)
+	require.NotEmpty(t, start().commit(2, "/done/task=x").fact(3, factkind.TestInterrupted).always(inOnePlace).Findings)
+
+	other := start()
+	other.log.Fact(history.Fact{Kind: factkind.TestInterrupted, At: second(2), Client: 2})
+	require.NotEmpty(t, other.commit(3, "/done/task=x").always(inOnePlace).Findings)
+}

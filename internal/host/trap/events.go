@@ -46,6 +46,9 @@ func (g *Guest) line(text string, isError bool) {
 	if g.dump != nil {
 		g.readStacks(text)
 	}
+	if begins, interrupted := lines.BeginsTeardown(text); begins && !g.config.Rules.UnjudgedEndings {
+		g.machine.Record.Do(record.TearingDown{Interrupted: interrupted})
+	}
 	if taken, mistake := g.tests.Declare(text, g.kernel.Now()); taken {
 		g.apply(lines.Line{Failure: mistake})
 		return

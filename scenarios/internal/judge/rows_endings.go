@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -45,6 +47,19 @@ func (j *judge) toldToStop(e *entry) decision {
 		return harmless
 	}
 	return doubt(e, causes[x.after])
+}
+
+// teardown covers an invariant that a test breaks after its body has ended on request. That may be a fixture which deletes
+// its nodes, or the shutdown of the code under test.
+func (j *judge) teardown(e *entry) decision {
+	if e.Rule != string(recorded.Always) || e.Property == nil || e.Property.Transaction == nil || j.run.Expected.has(e.Finding) {
+		return decision{}
+	}
+	t := e.Property.Transaction
+	tearsDown := func(f history.Fact) bool {
+		return f.Kind == factkind.TestTearsDown && f.Client == t.Author && f.At < t.At
+	}
+	return doubt(e, "the teardown of the test").onlyIf(slices.ContainsFunc(j.Facts, tearsDown))
 }
 
 // provokedBy lets a process fail fast.

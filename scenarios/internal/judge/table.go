@@ -31,6 +31,7 @@ type decision struct {
 var harmless = decision{ruling: recorded.Harmless}
 
 var (
+	safety           = []recorded.RuleKind{recorded.Safety}
 	ownCheck         = []recorded.RuleKind{recorded.OwnCheck}
 	progress         = []recorded.RuleKind{recorded.Progress}
 	checkOrProgress  = []recorded.RuleKind{recorded.OwnCheck, recorded.Progress}
@@ -52,6 +53,7 @@ var table = []row{
 	{"beyond", progress, (*judge).beyond, "after a fault outside the fault model"},
 	{"data-loss", safetyOrProgress, (*judge).dataLoss, "after ZooKeeper had lost its data"},
 	{"sigterm", ownCheck, (*judge).toldToStop, "after the program was told to stop"},
+	{"teardown", safety, (*judge).teardown, "in the teardown of a test that was told to stop"},
 	{"disk-error", ownCheck, provokedBy(recorded.DiskFailed), "after an injected disk error"},
 	{"refused-call", ownCheck, provokedBy(recorded.CallRefused), "after a system call that is not simulated"},
 	{"restart-policy", ownCheck, provokedBy(recorded.Restarting), "by a server whose supervisor took care of it"},

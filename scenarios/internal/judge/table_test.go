@@ -90,6 +90,17 @@ func TestAProgramMayEndAtSIGTERMButNotFail(t *testing.T) {
 	}
 }
 
+func TestATeardownCoversOnlyItsOwnTransactions(t *testing.T) {
+	s := newStory().at(7)
+	s.fact(history.Fact{Kind: factkind.TestTearsDown, Client: 1})
+	for commit, want := range map[recorded.Commit]recorded.Ruling{
+		{Author: 1, At: s.now + 1}: recorded.Doubted, {Author: 1, At: s.now - 1}: recorded.Stands, {Author: 2, At: s.now + 1}: recorded.Stands,
+	} {
+		f := outcome.Finding{Rule: "always", Message: "a task is gone", Property: &recorded.Violation{Transaction: &commit}}
+		require.Equal(t, want, s.ruling(t, Run{}, f), commit)
+	}
+}
+
 func TestAServerMayFailFastButNotByAMistake(t *testing.T) {
 	for _, after := range []recorded.Circumstance{recorded.DiskFailed, recorded.CallRefused, recorded.Restarting} {
 		for message, want := range map[string]recorded.Ruling{"OSError: no": recorded.Harmless, "KeyError: 'a'": recorded.Doubted} {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 	"github.com/zoobreak/zoobreak/sim/resource"
@@ -140,6 +141,17 @@ func (r *Recorder) clientFact(f history.Fact) {
 type Returned struct{}
 
 func (Returned) apply(r *Recorder) { r.clientFact(history.Fact{Kind: history.Returned}) }
+
+// TearingDown says that a test which was told to stop begins its teardown.
+type TearingDown struct{ Interrupted bool }
+
+func (t TearingDown) apply(r *Recorder) {
+	kind := factkind.TestTearsDown
+	if t.Interrupted {
+		kind = factkind.TestInterrupted
+	}
+	r.clientFact(history.Fact{Kind: kind})
+}
 
 // Dialed says how an attempt to connect ended.
 type Dialed struct {

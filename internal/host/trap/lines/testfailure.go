@@ -22,7 +22,14 @@ const (
 	// A test that has not promised to end by itself has got SIGTERM, or has been interrupted for that.
 	testStopping    = Prefix + "test-stopping"
 	testInterrupted = Prefix + "test-interrupted"
+	// The body of a test has ended after SIGTERM, and its teardown follows.
+	testTearsDown = Prefix + "test-tears-down"
 )
+
+// BeginsTeardown reports whether a line says that SIGTERM has led a test to its teardown.
+func BeginsTeardown(line string) (begins, interrupted bool) {
+	return line == testTearsDown || line == testInterrupted, line == testInterrupted
+}
 
 // maxDeclared bounds the failures of a test that fails in a loop. Beyond it, the latest replaces the one before.
 const maxDeclared = 100
@@ -37,6 +44,8 @@ func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *his
 	switch line {
 	case testEnded:
 		r.unfinished = ""
+		return true, nil
+	case testTearsDown:
 		return true, nil
 	case testStopping:
 		r.unfinished, r.stopping = "", recorded.ToldToStop

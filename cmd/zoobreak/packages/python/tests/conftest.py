@@ -12,7 +12,7 @@ import pytest
 
 pytest_plugins = ["pytester"]
 
-ROUTINE = re.compile("ends within|test-stopping|test-interrupted|test-began|test-ended")
+ROUTINE = re.compile("ends within|test-stopping|test-tears-down|test-interrupted|test-began|test-ended")
 IMPORTS = """import os, signal, sys, threading, time, unittest
 import pytest, zoobreak
 from zoobreak.properties import always, eventually

@@ -131,3 +131,37 @@ def test_a_client_ends_by_itself_and_is_judged(project):
     """
     assert project.client(source, DIVISOR="1") == (0, "")
     assert project.client(source, DIVISOR="0")[1].startswith(FAILED + "ZeroDivisionError")
+
+
+def test_a_teardown_after_sigterm_fails_no_invariant(project):
+    pytest.importorskip("kazoo")
+    project.write("test_a.py", """
+        from kazoo.client import KazooClient
+        pytestmark = pytest.mark.zoobreak(shrink=0)
+
+        @pytest.fixture
+        def zk():
+            client = KazooClient(os.environ["ZOOKEEPER"])
+            client.start()
+            client.create("/record")
+            yield client
+            client.delete("/record", recursive=True)
+
+        @always
+        def kept(tree):
+            assert all(after.exists for _, after in tree.changes("/record"))
+
+        @pytest.mark.zoobreak(finish=False)
+        def test_interrupted(zk):
+            time.sleep(1000)
+
+        def test_asked(zk, zoobreak_client):
+            zoobreak_client.await_end()
+
+        def test_in_the_body(zk, zoobreak_client):
+            zoobreak_client.await_end()
+            zk.delete("/record")
+    """)
+    out = project.hunt().stdout
+    assert "1 failed, 2 passed" in out and "FAILED test_a.py::test_in_the_body" in out
+    assert out.count("follow from the teardown") == 1

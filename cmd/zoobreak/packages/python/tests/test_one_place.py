@@ -1,4 +1,6 @@
 """The outer pytest alone decides which test runs, with which arguments, how often and for how long."""
+import socket
+
 import pytest
 
 RAN = "zoobreak.reachable('ran')"
@@ -62,6 +64,21 @@ def test_clients_get_the_arguments_from_outside(project):
     out = project.hunt(MODE="broken").stdout
     assert "FAILED test_a.py::test_differs" in out and "PASSED test_a.py::test_same" in out
     assert "the argument config comes out differently" in out and out.count("warning: the argument") == 1
+
+
+def test_a_client_keeps_an_argument_that_has_the_state_of_its_process(project):
+    project.write("test_a.py", """
+        import socket, types, uuid
+        OWN = [types.SimpleNamespace(state=state) for state in (
+            socket.gethostname(), uuid.uuid4(), time.time(), os.environ.get("ZOOBREAK_INSTANCE"), (os.getpid(), lambda: 0))]
+
+        @pytest.mark.zoobreak(shrink=0)
+        @pytest.mark.parametrize("host, name, born, index, process", [OWN])
+        def test_own(host, name, born, index, process):
+            zoobreak.always("they are its own", [host, name, born, index, process] == OWN)
+    """)
+    out = project.hunt(HOSTNAME=socket.gethostname()).stdout
+    assert "PASSED test_a.py::test_own" in out and "each client has kept its own" in out and "argument host" not in out
 
 
 def test_clients_get_the_options_that_decide_what_a_test_does(project):

@@ -51,7 +51,7 @@ class Inner:
         self.existing = False  # the test was not written for zoobreak, and has no ensemble
         self.collected: list[pytest.Item] = []
         self.name = ""  # of the test, once it is found
-        self.replaced: list[str] = []  # its arguments that came from the outer pytest
+        self.differences: list[str] = []  # warnings about its arguments
         self.exit: Callable[[int], NoReturn] = os._exit
         self.client: Client | None = None
         self.stopping: Stopping | None = None  # None for a test that must finish
@@ -104,12 +104,12 @@ class Inner:
         try:
             item = _decided.select(session.config, self.collected)
             simulated = [text for text in ("/simhost/", os.environ.get("ZOOKEEPER"), *self.variables(item)) if text]
-            replaced = list(_arguments.adopt(item, simulated))
+            differences = list(_arguments.adopt(item, simulated))
         except SetupError as e:
             raise pytest.UsageError(e) from None
         if "ZOOBREAK_CHECKER_IN" in os.environ:  # a checker runs no test, and is a pytest only to import the module as the test does
             _serve(checks_of(item), FAILURES)
-        session.items[:], self.name, self.replaced, self.known_properties = [item], item.name, replaced, len(_defined)
+        session.items[:], self.name, self.differences, self.known_properties = [item], item.name, differences, len(_defined)
         _decided.run_once(session.config)
         self.watch_exit()
         self.existing = self.is_existing(item)
@@ -150,6 +150,8 @@ class Inner:
 
     def pytest_runtest_teardown(self) -> None:
         self.enter("teardown")
+        if self.stopped:
+            emit("\nzoobreak: test-tears-down")
 
     def set_up_fixture(self) -> Generator[None, Outcome[object], None]:
         """Passes on the failed assertions that the test takes out of capsys or capfd."""
@@ -267,9 +269,8 @@ class Inner:
         if self.ran:
             emit("\nzoobreak: test-ended")
         if not self.failures:  # a declaration would turn a set-up error into a finding
-            for name in self.replaced:
-                warn(f"the argument {name} comes out differently in the simulator, so the clients got the value from outside; "
-                     "a plan replays only with that value")
+            for warning in self.differences:
+                warn(warning)
             for function in _defined[self.known_properties:]:
                 warn(f"nothing checks the property {getattr(function, '__name__', function)}: it is defined only while the test runs")
 

@@ -63,6 +63,14 @@ final class SimulatedCase {
     }
 
     <T> T call(Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
+        T result = callBody(invocation, call, context);
+        if (!client.running()) {
+            Zoobreak.declare("test-tears-down");
+        }
+        return result;
+    }
+
+    private <T> T callBody(Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
         Method method = call.getExecutable();
         Map<String, Object> provided = CaseArguments.ofCall(method, call.getArguments());
         Map<String, Object> corrections = handover.corrections(provided);
