@@ -168,7 +168,7 @@ func TestEveryCommandOfAProgramsReportWorks(t *testing.T) {
 		"file":    {"my s.yaml"},
 	} {
 		dir, zoobreak := programsIn(t, map[string]string{"my w.sh": script, "my s.yaml": `{roles: [{name: c, command: [sh, my w.sh], env: {WHY: broken}}]}`})
-		hunt := zoobreak(append([]string{"hunt", "--seeds", "1..1", "--shrink", "3", "--junit", "j.xml"}, args...)...)
+		hunt := zoobreak(append([]string{"hunt", "-v", "--seeds", "1..1", "--shrink", "3", "--junit", "j.xml"}, args...)...)
 		require.Equal(t, 1, hunt.code, hunt.out+hunt.err)
 		formats := commandsOf(t, onlyFinding(t, dir), hunt.out, contentOf(t, dir, "j.xml"))
 		require.Len(t, formats["page"], 4, kind)

@@ -153,7 +153,7 @@ func TestAPassSaysWhatWasNotChecked(t *testing.T) {
 	dir, zoobreak := programsIn(t, map[string]string{"s.yaml": file})
 	hunt := zoobreak("hunt", "s.yaml", "--seeds", "1..4", "--junit", "junit.xml", "--result", "result.json")
 	require.Equal(t, 0, hunt.code, hunt.out+hunt.err)
-	assert.Contains(t, hunt.out, "and only if it shows as a crash, a hang, a declared failure or a failed recovery")
+	assert.Contains(t, hunt.out, "Checked: recovery, crashes, hangs.")
 	for where, text := range map[string]string{
 		"hunt": hunt.out, "junit": contentOf(t, dir, "junit.xml"), "page": contentOf(t, dir, "zoobreak-out/index.html"),
 		"merge": zoobreak("merge", "result.json").out, "merge --json": zoobreak("merge", "result.json", "--json").out,

@@ -119,7 +119,7 @@ func TestABareComposeFileIsCheckedForRecovery(t *testing.T) {
 	p.Tag(t, "tools", ti.New(t, ti.Config{}, tools, ti.Layer{ti.Dir("tmp"), ti.Dir("new")}))
 	assert.Contains(t, p.expect(1, "replay", onlyFinding(t, p.dir), "--", "compose.yaml"), "the image tools differs")
 
-	assert.Contains(t, p.expect(0, "hunt", "fixed.yaml", "--workers=1", "--seeds=1..10"), "0 violations")
+	assert.Contains(t, p.expect(0, "hunt", "fixed.yaml", "--workers=1", "--seeds=1..10"), "\nChecked: ")
 	assert.Contains(t, p.expect(64, "run", "missing.yaml"), "curl cannot be executed")
 	assert.Contains(t, p.expect(64, "run", "hangs.yaml"), "the health check of node0")
 }

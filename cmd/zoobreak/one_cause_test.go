@@ -42,7 +42,7 @@ func TestOneCauseIsOneFinding(t *testing.T) {
 	}{
 		{"", "", "G0", `(?s)What followed: service-recovers.*What followed: process-crash.*role app.*Other roles depend on db`, 1},
 		{"", "", "service-recovers", "db crashed", 1},
-		{"", "", cause, "had only accepted findings", 0},
+		{"", "", cause, "Accepted: " + cause, 0},
 		{`echo zoobreak:\ fail paid twice;`, "", cause, "paid twice", 1},
 		{"", "expects: process-crash service-recovers", "G0", "service-recovers", 0},
 		{"", "expects: service-recovers", cause, "It follows from: " + cause, 0},

@@ -96,7 +96,7 @@ func TestThoroughAddsRunsAndHostNames(t *testing.T) {
 	_, zoobreak := programsIn(t, map[string]string{"resolver.py": resolver, "r.yaml": "roles: [{name: r, command: /usr/bin/python3 resolver.py}]\n"})
 	usual := zoobreak("hunt", "r.yaml", "--seeds", "1..10", "--shrink", "0")
 	require.Equal(t, 0, usual.code, usual.out+usual.err)
-	assert.Contains(t, usual.out, "--with thorough")
+	assert.Contains(t, usual.out, "--with kills,pauses")
 
 	thorough := zoobreak("hunt", "r.yaml", "--seeds", "1..10", "--shrink", "0", "--keep-going", "--with", "thorough", "-v")
 	assert.Contains(t, thorough.out, "gaierror")

@@ -33,7 +33,7 @@ func TestWhatWasReadyMustBeReadyAgain(t *testing.T) {
 		ready, want string
 		code        int
 	}{
-		{2, "    ready: 6379", "0 violations", 0},
+		{2, "    ready: 6379", "\nChecked: ", 0},
 		{120, "    ready: 6379", `Ready again 1m\S+ late: db1`, 1},
 		{9999, "    ready: 6379", "port 6379 of db1 refuses connections", 1},
 		{9999, "ready: redis-cli -e -h db ping", "Not ready again: the system", 1},

@@ -38,7 +38,7 @@ func TestAnExpectationHoldsForItsOwnFileOnly(t *testing.T) {
 		hunt := zoobreak(append([]string{"hunt", "--seeds", "1..4", "--shrink", "0", "--result", "r.json", "--junit", "junit.xml"}, c.files...)...)
 		require.Equal(t, c.code, hunt.code, "%v\n%s", c.files, hunt.out+hunt.err)
 		assert.Contains(t, hunt.err, c.says)
-		assert.Contains(t, hunt.out, "seeds of process-fail: a weakness: ")
+		assert.Regexp(t, "(seeds of|Signature:) +process-fail: a weakness", hunt.out)
 		assert.Equal(t, c.code, zoobreak("merge", "r.json").code, c.files)
 		if junit := contentOf(t, dir, "junit.xml"); c.code == 0 {
 			assert.NotRegexp(t, "<failure|<error", junit)

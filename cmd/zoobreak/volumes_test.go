@@ -76,7 +76,7 @@ func TestALockAmongServersMustGetAHolder(t *testing.T) {
 			_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": system})
 			r := zoobreak("hunt", "--workers", "1", "--seeds", "1..2", "--shrink", "0", "locks.yaml")
 			assert.Equal(t, code, r.code, system+r.out+r.err)
-			assert.Regexp(t, []string{"a lock with waiters gets a holder", `lock-granted.*w\d has waited for L`}[code], r.out)
+			assert.Regexp(t, []string{"stalls, ", `lock-granted.*w\d has waited for L`}[code], r.out)
 		}
 	}
 }

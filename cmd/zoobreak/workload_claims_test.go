@@ -185,6 +185,6 @@ func TestALockMustGetAHolderBesideAWorkload(t *testing.T) {
 		_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": file})
 		r := zoobreak("hunt", "--workers", "1", "--seeds", "1..4", "--shrink", "0", "locks.yaml")
 		assert.Equal(t, code, r.code, r.out+r.err)
-		assert.Contains(t, r.out, []string{"a lock with waiters gets a holder", "lock-granted"}[code])
+		assert.Contains(t, r.out, []string{"stalls, ", "lock-granted"}[code])
 	}
 }

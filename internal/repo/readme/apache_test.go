@@ -38,7 +38,7 @@ func TestTheCommandsOfTheApachePage(t *testing.T) {
 	x.copyExamples("apache")
 	out, code := x.sh(commandOf(t, page, "zoobreak hunt apache") + " --seeds 1..1 --shrink 0")
 	require.Contains(t, []int{0, 1}, code, out) // a known bug may show
-	require.Contains(t, out, "1 run")
+	require.Regexp(t, "1 (run|seed)", out)
 	x.expect(commandOf(t, page, "zoobreak replay examples"), 1, "report.html")
 
 	x.write("worker.py", runBlock.FindStringSubmatch(document(t, "docs/programs.md"))[1])

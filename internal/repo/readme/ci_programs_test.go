@@ -43,7 +43,7 @@ func TestTheWorkflowsOfPrograms(t *testing.T) {
 			}
 			x.write("system.yaml", "roles: [{name: client, command: sh worker.sh}]\n")
 			x.write("worker.sh", "echo zoobreak: always sound true; sleep 999\n")
-			run(pull, "", 0, "4 seeds passed")
+			run(pull, "", 0, "4 seeds")
 
 			x.write("worker.sh", "echo zoobreak: always sound false; sleep 999\n")
 			for _, shard := range []string{"1", "2", "3", "4"} {

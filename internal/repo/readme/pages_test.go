@@ -39,7 +39,7 @@ func TestTheClusterOfTheREADME(t *testing.T) {
 	}
 	fix := regexp.MustCompile("With `(--.*)` it passes").FindStringSubmatch(document(t, page))[1]
 	x.write("redis.yaml", strings.Replace(x.blocks[0], "--appendonly yes", "--appendonly yes "+fix, 1))
-	x.expect(commandOf(t, page, "zoobreak hunt"), 0, "0 violations")
+	x.expect(commandOf(t, page, "zoobreak hunt"), 0, "\nChecked: ")
 }
 
 // redisFile returns the scenario file of the README, on which other pages build.
@@ -56,7 +56,7 @@ func TestTheCommandsOfTheFaultsPage(t *testing.T) {
 	x.expect(commandOf(t, page, "zoobreak list faults"), 0, "powerloss")
 	x.expect(commandOf(t, page, "zoobreak list triggers"), 0, "acquire")
 	x.write("redis.yaml", redisFile(t)+x.blocks[0])
-	x.expect(x.commands[0], 0, "0 violations")
+	x.expect(x.commands[0], 0, "\nChecked: ")
 }
 
 func TestTheLockFileOfTheChecksPage(t *testing.T) {
@@ -96,7 +96,7 @@ func TestTheExampleOfTheTransactionsPage(t *testing.T) {
 	x.expect(x.commands[0]+" --shrink 0", 1, "rule G2-item")
 
 	x.write("postgres.yaml", strings.Replace(x.blocks[0], "repeatable read", "serializable", 1))
-	x.expect(x.commands[0], 0, "0 violations")
+	x.expect(x.commands[0], 0, "\nChecked: ")
 }
 
 func TestTheDriverOfTheWorkloadsPage(t *testing.T) {
@@ -136,7 +136,7 @@ func TestTheCommandsOfTheClustersPage(t *testing.T) {
 	x.dir = filepath.Join(x.dir, "examples/clusters/etcd")
 	x.expect(commandOf(t, page, "zoobreak hunt")+" --shrink 0", 1, "rule LIN-register")
 	x.expect(commandOf(t, page, "zoobreak replay"), 1, "rule LIN-register")
-	x.expect(commandOf(t, page, "LINEARIZABLE=1")+" --seeds 1..3", 0, "0 violations")
+	x.expect(commandOf(t, page, "LINEARIZABLE=1")+" --seeds 1..3", 0, "\nChecked: ")
 }
 
 func TestTheHuntsOfTheRecipesPage(t *testing.T) {
@@ -144,9 +144,9 @@ func TestTheHuntsOfTheRecipesPage(t *testing.T) {
 	t.Parallel()
 	const page, few = "docs/reference/built-in-client.md", " --seeds 1..20 --shrink 0"
 	x := &tutorial{t: t, dir: t.TempDir()}
-	x.expect(commandOf(t, page, "zoobreak hunt 'recipe")+few, 0, "0 violations")
+	x.expect(commandOf(t, page, "zoobreak hunt 'recipe")+few, 0, "\nChecked: ")
 	x.expect(commandOf(t, page, "zoobreak hunt naive-b13 ")+few, 1, "ME-effect")
-	x.expect(commandOf(t, page, "zoobreak hunt naive-b13-fixed")+few, 0, "0 violations")
+	x.expect(commandOf(t, page, "zoobreak hunt naive-b13-fixed")+few, 0, "\nChecked: ")
 }
 
 func TestTheCheckOfTheHistoriesPage(t *testing.T) {
@@ -199,5 +199,5 @@ func TestHuntingAllScenarios(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	// Coverage would compile zoobreak again.
-	(&tutorial{t: t, dir: t.TempDir()}).expect(commandOf(t, "docs/design/contributing.md", "zoobreak hunt all")+" --seeds 1..20 --cover=false", 0, "0 violations")
+	(&tutorial{t: t, dir: t.TempDir()}).expect(commandOf(t, "docs/design/contributing.md", "zoobreak hunt all")+" --seeds 1..20 --cover=false", 0, "\nChecked: ")
 }

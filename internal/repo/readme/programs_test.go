@@ -89,7 +89,7 @@ func TestFromAProgramToAFinding(t *testing.T) {
 	x.write("worker.py", x.blocks[0]+x.blocks[1])
 	x.expect(strings.Replace(replay, " replay", " replay --no-neighbors", 1), 0, "not reproduced")
 	x.expect(plans, 0, " before, and 0 of ")
-	x.expect(strings.Replace(commandOf(t, keepingPage, "zoobreak hunt"), "zoobreak-plans", "no-plans --seeds 6", 1), 0, "0 violations")
+	x.expect(strings.Replace(commandOf(t, keepingPage, "zoobreak hunt"), "zoobreak-plans", "no-plans --seeds 6", 1), 0, "\nChecked: ")
 }
 
 func TestASystemOfPrograms(t *testing.T) {
@@ -106,7 +106,7 @@ func TestASystemOfPrograms(t *testing.T) {
 
 	x.write("redis.yaml", strings.Replace(redisFile(t), "--appendonly yes", "--appendonly yes --appendfsync always", 1))
 	x.expect(x.commands[1], 0, "not reproduced")
-	x.expect(x.commands[0]+" --seeds 1..3", 0, "0 violations")
+	x.expect(x.commands[0]+" --seeds 1..3", 0, "\nChecked: ")
 }
 
 func TestASystemWithItsOwnClients(t *testing.T) {

@@ -19,7 +19,7 @@ func TestTheWatcherThatMissesAChange(t *testing.T) {
 	dir := moduleOf(t, goBlock(t, text, marker))
 	out, err := inModule(dir, "test", "-count=1")
 	require.Error(t, err, out)
-	require.Regexp(t, `(?s)view-converges \[bug\].*sees /config as.*sets /config to.*has expired.*getData /config with a watch`, out)
+	require.Regexp(t, `(?s)view-converges \[bug\].*sees /config as.*sets /config to.*servers expire.*getData /config with a watch`, out)
 
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixedBlock(t, text, marker)), 0o666))
 	requirePasses(t, dir)
