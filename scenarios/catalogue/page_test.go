@@ -17,7 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write docs/reference/naive-recipes.md and naive-reports.md")
+var rewrite = flag.Bool("rewrite", false, "write docs/reference/naive-recipes.md and testdata/naive-reports.txt")
 
 const page = "../../docs/reference/naive-recipes.md"
 
@@ -26,11 +26,12 @@ const opening = `# Naive recipes and their fixes
 These are common bugs in locks, elections and queues on ZooKeeper. Each is a short program in [recipes/naive](../../recipes/naive)
 that violates a rule under ordinary faults. Each has a fix, which passes on the same plans.
 
-    zoobreak hunt naive-b13
-    zoobreak hunt naive-b13-fixed
+    zoobreak explain B13             # its wrong assumption, how it fails, its fix, and where it was seen
+    zoobreak hunt naive-b13          # finds the failure
+    zoobreak hunt naive-b13-fixed    # runs the fix under the same faults
 
-A test generates this page. *First seed* is the first seed that fails, *failing seeds* counts failures among the seeds tried, and
-*smallest plan* is the result of shrinking.
+A test generates this page. *Failing seeds* counts failures among the seeds tried. The *smallest plan* is the result of shrinking, and you can
+[replay it](naive-reports.md).
 
 `
 
@@ -38,35 +39,24 @@ A test generates this page. *First seed* is the first seed that fails, *failing 
 func TestPageOfNaiveRecipes(t *testing.T) {
 	var b strings.Builder
 	b.WriteString(opening)
-	b.WriteString("| | naive recipe | violates | first seed | failing seeds | smallest plan | |\n|---|---|---|---|---|---|---|\n")
+	b.WriteString("| | naive recipe | violates | failing seeds | smallest plan |\n|---|---|---|---|---|\n")
 	for _, p := range Pairs() {
 		m := loadMeasurement(t, p.ID)
-		fmt.Fprintf(&b, "| [%s](#%s) | %s | %s | %d | %d in %d | %s, %s | [report](naive-reports.md#%[2]s) |\n", p.ID, strings.ToLower(p.ID), p.Name, p.Rule, m.First, m.Broke, m.Seeds, count(m.Faults, "fault"), count(m.Ops, "operation"))
-	}
-	for _, p := range Pairs() {
-		fmt.Fprintf(&b, "\n## %s\n\n**%s.** It assumes: %s\n\n", p.ID, sentence(p.Name), closed(p.Idea))
-		fmt.Fprintf(&b, "- Violates: %s.\n- Trigger: %s.\n- Symptom: %s.\n- Fix: %s.\n", p.Rule, p.Trigger, p.Symptom, p.Fix)
+		id := fmt.Sprintf("<a id=%q></a>%s", strings.ToLower(p.ID), p.ID)
+		name := p.Name
 		if p.Policy != "" {
-			fmt.Fprintf(&b, "- Needs a client with the retry policy `%s`.\n", p.Policy)
+			name += fmt.Sprintf(" (with the retry policy `%s`)", p.Policy)
 		}
-		fmt.Fprintf(&b, "- Seen in: %s.\n", strings.Join(p.Where, "; "))
+		plan := count(m.Faults, "fault") + ", " + count(m.Ops, "operation")
+		fmt.Fprintf(&b, "| %s | %s | %s | %d in %d | %s |\n", id, name, p.Rule, m.Broke, m.Seeds, plan)
 	}
 	isPage(t, page, b.String())
 }
 
-const reportsOpening = `# How each naive recipe fails
-
-A test generates this page: the timeline of the smallest plan of each [naive recipe](naive-recipes.md). A rule's guarantee stands only in its first report.
-For a whole report, replay the plan with the recipe's id. Shrinking it also writes diagrams.
-
-    zoobreak replay scenarios/catalogue/testdata/naive/B01.json
-`
-
-// The page of their reports says what the smallest plans come to.
+// The manual links to this golden file, which has the timeline of each smallest plan.
 func TestPageOfNaiveReports(t *testing.T) {
 	slowtest.Mark(t)
 	var b strings.Builder
-	b.WriteString(reportsOpening)
 	explained := map[string]bool{}
 	for _, p := range Pairs() {
 		plan := p.smallest()
@@ -74,10 +64,9 @@ func TestPageOfNaiveReports(t *testing.T) {
 		i := slices.IndexFunc(out.Findings(), func(f outcome.Finding) bool { return f.Rule == p.Rule })
 		require.GreaterOrEqual(t, i, 0, p.ID)
 		found := campaign.Found{Scenario: p.Naive, Finding: out.Findings()[i], Original: plan, Plan: plan, Outcome: out}
-		fmt.Fprintf(&b, "\n## %s\n\n%s.\n\n```text\n", p.ID, sentence(p.Name))
-		b.WriteString(abridged(t, found.Report(""), explained) + "```\n")
+		fmt.Fprintf(&b, "\n== %s\n%s", p.ID, abridged(t, found.Report(""), explained))
 	}
-	isPage(t, "../../docs/reference/naive-reports.md", b.String())
+	isPage(t, "testdata/naive-reports.txt", b.String())
 }
 
 // abridged returns a report without what the pages say elsewhere: its closing lines, and the explanations that it finds in
@@ -114,8 +103,3 @@ func count(n int, what string) string {
 	}
 	return fmt.Sprint(n, " ", what, "s")
 }
-
-// sentence begins with a capital letter, closed ends with a full stop.
-func sentence(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
-
-func closed(s string) string { return strings.TrimSuffix(s, ".") + "." }

@@ -43,7 +43,7 @@ const elsewhere = `
 | a read whose zxid is taken after the read | reads-show-committed: a read and its zxid are one atomic step |
 `
 
-// WritePage writes what is known of every bug.
+// WritePage writes the results of every bug.
 func (all Results) WritePage(w io.Writer) error {
 	var b strings.Builder
 	var names []string
@@ -60,10 +60,7 @@ func (all Results) WritePage(w io.Writer) error {
 	}
 	all.writeRecord(&b)
 	b.WriteString(elsewhere)
-	b.WriteString("\n## What they do\n\n")
-	for _, i := range bugs.All() {
-		fmt.Fprintf(&b, "- **%s**: %s.\n", i.Bug, i.Summary)
-	}
+	b.WriteString("\n## What they do\n\n`zoobreak list bugs` describes each bug in one line, and `zoobreak explain BUG` shows step by step how it fails.\n")
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -33,7 +33,7 @@ func TestTheManualListsThePatterns(t *testing.T) {
 	text, err := os.ReadFile(manualPage)
 	require.NoError(t, err)
 	require.True(t, strings.Contains(string(text), marker), "the page lacks %s", marker)
-	markdown := marker + "| pattern | what happens | seeds | needs |\n|---|---|---|---|\n"
+	markdown := marker + "| pattern | what happens | needs |\n|---|---|---|\n"
 	for _, s := range table {
 		require.Contains(t, groupTitles, s.name)
 		markdown += patternRows(s)
@@ -51,24 +51,17 @@ func patternRows(s section) string {
 	for _, p := range s.rows {
 		shared = slices.DeleteFunc(shared, func(n Need) bool { return !hasNeed(p.Needs, n) })
 	}
-	markdown := fmt.Sprintf("| | **%s** | | %s |\n", groupTitles[s.name], needsText(shared, nil))
+	markdown := fmt.Sprintf("| | **%s** | %s |\n", groupTitles[s.name], needsText(shared, nil))
 	for _, p := range s.rows {
-		share := fmt.Sprintf("%d in %d", p.Share.Turns, p.Share.Seeds)
-		if p.Share == always {
-			share = "all"
-		}
-		if p.Unless != nil {
-			share += fmt.Sprintf(" left by `%s`", p.Unless.Name)
-		}
-		markdown += fmt.Sprintf("| `%s` | %s | %s | %s |\n", p.Name, p.Summary, share, needsText(p.Needs, shared))
+		markdown += fmt.Sprintf("| `%s` | %s | %s |\n", p.Name, p.Summary, needsText(p.Needs, shared))
 	}
 	return markdown
 }
 
 func episodeRows() string {
-	markdown := "| | **The [episodes](#during-recovery) of `storm` and `episode`** | | |\n"
+	markdown := "| | **The [episodes](#during-recovery) of `storm` and `episode`** | |\n"
 	for _, k := range episodeKinds {
-		markdown += fmt.Sprintf("| `%s` | %s | weight %d | %s |\n", k.name, k.summary, k.weight, needsText(k.needs, nil))
+		markdown += fmt.Sprintf("| `%s` | %s | %s |\n", k.name, k.summary, needsText(k.needs, nil))
 	}
 	return markdown
 }
