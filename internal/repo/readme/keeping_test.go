@@ -41,7 +41,7 @@ func (x *tutorial) keepsTheTest(example, file, hunt, plans, failure, folder stri
 	out, code := x.sh(hunt)
 	require.Equal(x.t, 1, code, out)
 	require.Contains(x.t, out, failure)
-	require.Contains(x.t, out, "<- fault ")
+	require.Contains(x.t, out, "fault begins: ")
 	if keep := toKeep.FindStringSubmatch(out); keep != nil { // otherwise the test has kept the plan itself
 		x.expect(keep[1], 0, "kept "+folder+"/")
 	}
