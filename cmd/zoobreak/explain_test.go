@@ -56,6 +56,10 @@ func TestEverythingThatIsNamedIsExplained(t *testing.T) {
 				require.Equal(t, "DIR", words[2])
 				continue
 			}
+			if words[1] == "explain" {
+				require.True(t, len(words) == 2 || called[words[2]], c["line"])
+				continue
+			}
 			if words[1] == "list" {
 				require.Equal(t, e["kind"].(string)+"s", words[2])
 				continue

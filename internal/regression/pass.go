@@ -84,7 +84,11 @@ func (s *Seeds) excused() []string {
 		if e.Count == 1 {
 			what = e.One
 		}
-		parts = append(parts, fmt.Sprintf("%d %s (%s)", e.Count, what, e.Name))
+		why := e.Name
+		if e.Seed != "" {
+			why += ", seed " + e.Seed
+		}
+		parts = append(parts, fmt.Sprintf("%d %s (%s)", e.Count, what, why))
 	}
 	return listLine("Excused", parts)
 }

@@ -58,11 +58,11 @@ func TestAPassDoesNotClaimWhatWasAccepted(t *testing.T) {
 }
 
 func TestAPassNamesWhatWasExcusedAndDoesNotClaimWhatIsInDoubt(t *testing.T) {
-	lines := passOf(nil, campaign.Run{Ledger: []recorded.Entry{
-		{Checker: "grants", Count: 2, Ruling: recorded.Harmless, Excuse: recorded.Excused{Name: "fenced", Count: 2, Many: "overlaps"}},
+	lines := passOf(nil, campaign.Run{Seed: scenarios.Seed{Root: 7}, Ledger: []recorded.Entry{
+		{Checker: "grants", Count: 2, Ruling: recorded.Harmless, Excuse: recorded.Excused{Name: "fenced", Count: 2, Many: "overlaps", Seed: "7"}},
 		{Checker: "processes", Count: 1, Ruling: recorded.Doubted},
 	}}).Pass().Lines
-	assert.Subset(t, lines, []string{`Checked: "balanced", "sorted", mutual exclusion, stalls.`, "Excused: 2 overlaps (fenced)."})
+	assert.Subset(t, lines, []string{`Checked: "balanced", "sorted", mutual exclusion, stalls.`, "Excused: 2 overlaps (fenced, seed 7)."})
 }
 
 func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {

@@ -45,7 +45,7 @@ func TestPatternsThatAcceptAWarning(t *testing.T) {
 }
 
 func TestEachKindInTheSourceHasARow(t *testing.T) {
-	declaration := regexp.MustCompile(`(?:WarningKind = |history\.Warning\{+\s*Kind:\s+)"([^"]+)"`)
+	declaration := regexp.MustCompile(`(?:WarningKind = |w\.Kind[\w., ]* = |history\.Warning\{+\s*Kind:\s+)"([^"]+)"`)
 	kinds := 0
 	require.NoError(t, filepath.WalkDir("../..", func(file string, _ os.DirEntry, err error) error {
 		if err != nil || filepath.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {

@@ -187,6 +187,11 @@ var weaknesses = []Row{
 		"Give the lock one name, and keep it where all clients reach it.",
 	},
 	{
+		"long-outage-untested", Weakens, "Long outage not tested",
+		"A run with an outage of minutes took too much real time, so the recovery from such an outage was not tested.",
+		"Let the program wait between its retries.",
+	},
+	{
 		"loss-unproven", Weakens, "Test may not show a lost write",
 		"The system did not start on empty disks, so it is unknown whether the test would notice a lost write.",
 		"Make init and setup work on empty disks.",

@@ -42,7 +42,7 @@ func (unproven) AddPlan(s *Summary, o *outcome.Outcome) {
 	s.noteUnproven(x)
 	s.disclaimUnproven()
 	for _, e := range o.Ledger {
-		if e.Ruling == recorded.Harmless {
+		if e.Ruling == recorded.Harmless || e.Ruling == recorded.Undecided {
 			s.Ledger.Excuses = recorded.AddExcused(s.Ledger.Excuses, judge.Excuses(e)...)
 		}
 	}
