@@ -53,7 +53,8 @@ func forgetfulTurn(p *Process, conn *zk.Conn) {
 	if lock := zk.NewLock(conn, "/lock", zk.WorldACL(zk.PermAll)); lock.Lock() == nil {
 		p.Acquired(0)
 		_, _, err := conn.Exists("/jobs")
-		if p.Released(); err == nil {
+		p.Released()
+		if err == nil {
 			untilDeleted(lock.Unlock)
 		}
 	}

@@ -62,7 +62,8 @@ func (x *run) hangs(c *held.Census, r *checkers.Result) (all []hang) {
 			about.Nodes = []wire.Path{why.node}
 		}
 		e := excuses.For(x.Index, about)
-		if h.defect = e.DefectName(); e.Result != excuses.Bug {
+		h.defect = e.DefectName()
+		if e.Result != excuses.Bug {
 			show(r, contradiction{rule: Stuck, text: h.texts[0], evidence: h.evidence}, e)
 			continue
 		}

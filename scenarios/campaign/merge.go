@@ -159,16 +159,17 @@ func differenceOf(a, b Run) string {
 type toldKey struct {
 	runKey
 	signature string
+	variant   int
 }
 
 func (r *Result) joinFindings(a, b []Told) error {
 	r.Findings = slices.Clone(a)
 	at := map[toldKey]int{}
 	for i, f := range a {
-		at[toldKey{runKey{f.Scenario, f.Seed.String()}, f.Finding.Signature}] = i
+		at[toldKey{runKey{f.Scenario, f.Seed.String()}, f.Finding.Signature, f.Variant}] = i
 	}
 	for _, f := range b {
-		i, both := at[toldKey{runKey{f.Scenario, f.Seed.String()}, f.Finding.Signature}]
+		i, both := at[toldKey{runKey{f.Scenario, f.Seed.String()}, f.Finding.Signature, f.Variant}]
 		if !both {
 			r.Findings = append(r.Findings, f)
 			continue

@@ -2,16 +2,13 @@ package campaign
 
 import "regexp"
 
-// These match indented JSON, in which no string has a line break.
+// These match indented JSON, in which no string has a line break. The plan from before shrinking is one level deeper than the other.
 var (
-	planElement  = regexp.MustCompile(`(?ms)^ {6}\{$.*?^ {6}\}`)
-	originalPlan = regexp.MustCompile(`(?ms)^ {4}"original": \{$.*?^ {4}\}`)
-	lineBreak    = regexp.MustCompile(`\n *`)
+	planElement = regexp.MustCompile(`(?ms)^ {6}\{$.*?^ {6}\}|^ {8}\{$.*?^ {8}\}`)
+	lineBreak   = regexp.MustCompile(`\n *`)
 )
 
-// foldPlans makes a saved plan short enough to review. Each fault and operation gets one line, and so does the whole plan from
-// before shrinking, which only the search for neighbors reads.
+// foldPlans gives each fault and operation of a saved plan one line, so that it can be reviewed.
 func foldPlans(repro []byte) []byte {
-	fold := func(value []byte) []byte { return lineBreak.ReplaceAll(value, []byte(" ")) }
-	return planElement.ReplaceAllFunc(originalPlan.ReplaceAllFunc(repro, fold), fold)
+	return planElement.ReplaceAllFunc(repro, func(value []byte) []byte { return lineBreak.ReplaceAll(value, []byte(" ")) })
 }

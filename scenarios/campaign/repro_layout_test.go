@@ -22,6 +22,6 @@ func TestASavedPlanHasOneLineForEachFault(t *testing.T) {
 		require.JSONEq(t, string(Encode(r)), string(r.JSON()))
 		return bytes.Count(r.JSON(), []byte("\n"))
 	}
-	require.Equal(t, lines(plan, plan), lines(plan, &large))
+	require.Equal(t, lines(plan, plan)+19, lines(plan, &large))
 	require.Equal(t, lines(plan, plan)+19, lines(&large, plan))
 }

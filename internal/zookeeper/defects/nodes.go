@@ -80,7 +80,8 @@ func (s *symptom) surplusIn(e evidence) *held.Node {
 		if n.Session != change.Session || n.Dir() != change.Path.Parent() || !existsAt(n, s.by) {
 			continue
 		}
-		if first = n; !sharesID(curatorNode, n.Path, change.Path) {
+		first = n
+		if !sharesID(curatorNode, n.Path, change.Path) {
 			return nil
 		}
 	}
