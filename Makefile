@@ -281,6 +281,7 @@ go-suite:
 
 settings:
 	go test -count=1 ./internal/settings -rewrite
+	cd cmd/zoobreak/packages/java && java src/test/java/zoobreak/SingleFile.java
 	go test -count=1 ./scenarios/spec -run=Published -rewrite
 	E2E_TESTS=1 go test -count=1 ./cmd/zoobreak -run='EverySetting|SettingsDecide|TestHelpAndLists' -update
 

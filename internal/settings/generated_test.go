@@ -46,3 +46,18 @@ func TestGeneratedNamesForPytest(t *testing.T) {
 	}
 	requireGenerated(t, "../../cmd/zoobreak/packages/python/zoobreak/_table.py", code+"}\n")
 }
+
+// An older JUnit answers only if it is asked for a key of its configuration.
+func TestGeneratedNamesForJUnit(t *testing.T) {
+	code := `package zoobreak;
+
+/** The names of the settings. "make settings" generates this file. */
+final class SettingNames {
+    static final String[] ALL = {
+`
+	for _, r := range Rows {
+		code += fmt.Sprintf("        %q,\n", r.Name)
+	}
+	code += "    };\n\n    private SettingNames() {}\n}\n"
+	requireGenerated(t, "../../cmd/zoobreak/packages/java/src/main/java/zoobreak/SettingNames.java", code)
+}

@@ -37,7 +37,7 @@ var meanings = []struct {
 	{OneProgram, "a program that all clients run; roles have their own counts"},
 	{Programs, "programs of your own"},
 	{Regression, "a test of Go, JUnit or pytest, or --plans"},
-	{Servers, "simulated servers, which a test without an ensemble lacks"},
+	{Servers, "simulated servers, which an existing test (--no-ensemble) lacks"},
 	{ZooKeeper, "ZooKeeper"},
 	{OnlyZooKeeper, "the built-in servers, and no others"},
 	{Replaceable, "two or more built-in ZooKeeper servers, without imported data, spares or raw clients"},

@@ -593,12 +593,12 @@ public final class Zoobreak {
         private final Function<String, Optional<String>> configuration;
         private final Set<String> keys = new TreeSet<>();
 
-        /** Before 5.9, JUnit lists no keys. Those of its file are known then, and the options of earlier releases. */
+        /** Before 5.9, JUnit lists no keys, so a misspelled one is noticed only in its file. */
         Options(Function<String, Optional<String>> configuration, Collection<String> knownKeys) {
             this.configuration = configuration;
             keys.addAll(knownKeys);
             keys.addAll(file().stringPropertyNames());
-            Stream.of("seeds", "shrink", "workers").forEach(name -> keys.add(PREFIX + name));
+            Stream.of(SettingNames.ALL).forEach(name -> keys.add(PREFIX + name));
         }
 
         /** Reads JUnit's file of configuration, for a hunt that JUnit does not know of. */
@@ -656,6 +656,43 @@ public final class Zoobreak {
         }
 
         private String configured(String name) { return configuration.apply(PREFIX + name).map(String::trim).orElse(null); }
+    }
+
+    /** The names of the settings. "make settings" generates this file. */
+    static final class SettingNames {
+        static final String[] ALL = {
+            "duration",
+            "settle",
+            "session-timeout",
+            "ensemble",
+            "clients",
+            "min-session",
+            "max-session",
+            "apache",
+            "date",
+            "with",
+            "thorough",
+            "without",
+            "longest-outage",
+            "no-faults",
+            "strict",
+            "checks",
+            "fail-on-known-defects",
+            "time-limit",
+            "accept",
+            "expect",
+            "seeds",
+            "for",
+            "strategy",
+            "workers",
+            "shrink",
+            "keep-going",
+            "no-neighbors",
+            "packages",
+            "verbose",
+        };
+
+        private SettingNames() {}
     }
 
     /** The name of a test, and its folders. */

@@ -21,12 +21,12 @@ final class Options {
     private final Function<String, Optional<String>> configuration;
     private final Set<String> keys = new TreeSet<>();
 
-    /** Before 5.9, JUnit lists no keys. Those of its file are known then, and the options of earlier releases. */
+    /** Before 5.9, JUnit lists no keys, so a misspelled one is noticed only in its file. */
     Options(Function<String, Optional<String>> configuration, Collection<String> knownKeys) {
         this.configuration = configuration;
         keys.addAll(knownKeys);
         keys.addAll(file().stringPropertyNames());
-        Stream.of("seeds", "shrink", "workers").forEach(name -> keys.add(PREFIX + name));
+        Stream.of(SettingNames.ALL).forEach(name -> keys.add(PREFIX + name));
     }
 
     /** Reads JUnit's file of configuration, for a hunt that JUnit does not know of. */

@@ -89,7 +89,8 @@ public final class Samples {
 
     /** It has the settings that have no default here. */
     public static class Limits {
-        @ZoobreakTest(thorough = true, longestOutage = "30s", minSession = "4s", maxSession = "1m", packages = {"a.b", "c"}, servers = "pom.xml")
+        @ZoobreakTest(thorough = true, strict = true, settings = "duration=60s",
+            longestOutage = "30s", minSession = "4s", maxSession = "1m", packages = {"a.b", "c"}, servers = "pom.xml")
         void hunts() {}
     }
 

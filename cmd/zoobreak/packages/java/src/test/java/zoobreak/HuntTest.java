@@ -75,6 +75,7 @@ class HuntTest {
         run(Samples.Limits.class);
         Zoobreak.hunt(Paths.get("a.yaml")).longestOutage(Duration.ofSeconds(5)).run();
         assertTrue(flags("--").containsAll(Arrays.asList("--with=thorough", "--longest-outage=30s", "--min-session=4s", "--max-session=1m",
+            "--strict", "--set=duration=60s",
             "--packages=a.b,c", "--servers=pom.xml", "--longest-outage=5000ms")), flags("--").toString());
     }
 
@@ -156,8 +157,10 @@ class HuntTest {
     void optionsComeFromJUnitsConfigurationToo() throws IOException {
         System.setProperty("zoobreak.workers", "1");
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Samples.Options.class))
+            .configurationParameter("zoobreak.settle", "9s")
             .configurationParameter("zoobreak.seeds", "4").configurationParameter("zoobreak.no-faults", "").build());
         assertTrue(flags("--").containsAll(Arrays.asList("--set=seeds=4", "--set=no-faults", "--set=workers=1")), flags("--").toString());
+        assertTrue(flags("--set").contains("--set=settle=9s"));
     }
 
     @Test

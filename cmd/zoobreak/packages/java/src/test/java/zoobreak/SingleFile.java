@@ -19,7 +19,7 @@ final class SingleFile {
         "// Copy this file into your project, or depend on the Maven artifact. It needs Java 8 and no library.\n"
         + "// Licensed under the Apache License 2.0. It is generated from src/main/java by SingleFile.java.\n";
     private static final List<String> NESTED = Arrays.asList(
-        "HuntCommand", "Options", "TestName", "UnusedPlans", "Build", "Maven", "Gradle",
+        "HuntCommand", "Options", "SettingNames", "TestName", "UnusedPlans", "Build", "Maven", "Gradle",
         "Jvm", "Launch", "Words", "Binary", "Command", "Result", "Json");
 
     private SingleFile() {}
