@@ -11,8 +11,8 @@ import (
 
 // docs/design/contributing.md names these limits, and says how to make room.
 const (
-	maxGuideWords = 99_001
-	maxWords      = 999_002
+	maxGuideWords = 24_700
+	maxWords      = 164_400
 )
 
 func TestTheManualStaysShort(t *testing.T) {
