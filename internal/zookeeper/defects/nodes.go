@@ -42,9 +42,15 @@ func (s *symptom) headBefore(client int) (head *held.Node) {
 // unlessLeaked returns nil if a program has kept another node after its turn. That may be in the way too, or take another
 // permit of a semaphore.
 func (s *symptom) unlessLeaked(head *held.Node) *held.Node {
+	if head == nil {
+		return nil
+	}
 	for _, h := range s.Holds() {
 		n := h.Node()
 		if n == nil || n == head || !existsAt(n, s.by) {
+			continue
+		}
+		if sharesID(kazooLockNode, n.Path, head.Path) || sharesID(curatorNode, n.Path, head.Path) { // one create can make three nodes
 			continue
 		}
 		latest := held.Last(s.Holds(), func(o *held.Hold) bool { return o.Node() == n && o.From < s.by })
