@@ -13,12 +13,13 @@ import (
 
 // What fits on one screen.
 const (
-	briefLines = 12  // of another tool's text, such as a traceback or a diff
-	briefNodes = 4   // lines about the nodes that a property read
-	briefBlock = 3   // lines below a step that is not evidence
-	briefWords = 150 // beyond these, only the steps that the story needs are added
-	briefCalls = 3   // of the stack to look at first
-	leastSteps = 5
+	briefLines  = 12  // of another tool's text, such as a traceback or a diff
+	briefNodes  = 4   // lines about the nodes that a property read
+	briefBlock  = 5   // lines below a step that is not evidence
+	briefLogged = 3   // the same for a logged stack
+	briefWords  = 150 // beyond these, only the steps that the story needs are added
+	briefCalls  = 3   // of the stack to look at first
+	leastSteps  = 5
 )
 
 // Brief writes the finding on one screen: what broke, where to look, the steps that matter, and how to reproduce it. The steps
@@ -59,13 +60,16 @@ func (f Finding) briefOrigin() string {
 }
 
 // brief returns the rows of the steps that matter most: the evidence and the chief faults, and others while words are left.
-// Where no step points into the user's code, the steps are all that a reader has, so they fill the room.
+// Where no step points into the user's code, or a disk has lost data, the steps are all that a reader has, so they fill the room.
 func (t timeline) brief(f Finding, room, words int) (rows []row) {
 	all, lines, blocks := t.rows(), briefLines+briefBlock, []string{f.Finding.Detail}
+	fillsRoom := !f.hasSites() || slices.ContainsFunc(t.events, func(e event) bool { return e.diskLoss })
 	for _, i := range t.chief(room) {
 		e, most := t.events[i], briefBlock
 		if e.rank <= stuck {
 			most = briefLines
+		} else if e.entry != nil {
+			most = briefLogged
 		}
 		r, whole := e.briefRow(all[i], f.Outcome.History.Annotations), all[i].Block
 		if r.Block = abridged(whole, min(most, lines)); e.entry != nil && slices.Contains(blocks, whole) {
@@ -73,7 +77,7 @@ func (t timeline) brief(f Finding, room, words int) (rows []row) {
 		}
 		left := words - len(strings.Fields(r.line(0)+" "+r.Block))
 		switch {
-		case !f.hasSites():
+		case fillsRoom:
 		case e.overdue && len(all) > leastSteps: // the heading says the same
 			continue
 		case left < 0 && len(rows) >= leastSteps && !e.isNeeded():

@@ -153,6 +153,7 @@ func (n *narrator) finished(events []event) []event {
 			e.Site += libraryText(n.log.Annotations, e.op)
 		}
 		if f := n.factOf(*e); f != nil {
+			e.diskLoss = f.Disk != nil
 			e.overdue, e.expiry = isDeadline(f), f.Kind == history.SessionExpired || f.Kind == history.SessionClosing
 		}
 		e.Step = n.words.named(e.Step)
@@ -207,12 +208,13 @@ type event struct {
 	offered  int // its place among the offers, which orders the events of one position and instant
 	standing int // its place in the order of ranks
 
-	pos     uint64        // in the order of recorded events
-	lastPos uint64        // of the last repeat that it stands for, if any
-	between bool          // it has no position of its own, and follows the event at pos
-	endsAt  clock.Instant // of a fault that begins here, unless the text says so
-	overdue bool          // it only says that the failure has lasted
-	expiry  bool          // the servers end a session
+	pos      uint64        // in the order of recorded events
+	lastPos  uint64        // of the last repeat that it stands for, if any
+	between  bool          // it has no position of its own, and follows the event at pos
+	endsAt   clock.Instant // of a fault that begins here, unless the text says so
+	overdue  bool          // it only says that the failure has lasted
+	expiry   bool          // the servers end a session
+	diskLoss bool
 
 	// What it tells, if that is no fact.
 	op    *history.Op

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -98,4 +99,19 @@ func TestOverstays(t *testing.T) {
 	letsGo.lockOp(1, history.Release, history.OK, func() {})
 	require.False(t, letsGo.undecided())
 	letsGo.giveUp().stop().finds(t)
+}
+
+func TestAStandbyThatDeclaresAViewCompetes(t *testing.T) {
+	for request, want := range map[string]int{"create": 1, "getData": 0} {
+		s := begin()
+		s.change(lockNode(1), 1, "")
+		s.tell(1, history.DeclaredLeader, "/lock", nil)
+		s.tell(2, history.DeclaredData, "/c", &history.Guest{})
+		s.send(2, history.Op{Name: request, Path: lockNode(2)}, history.OK)
+		contended := 0
+		for _, c := range s.stop().checks(t) {
+			contended += c.Threats[declared.Contended]
+		}
+		require.Equal(t, want, contended, request)
+	}
 }

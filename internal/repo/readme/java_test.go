@@ -74,7 +74,7 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	out, exit = x.sh("mvn test")
 	require.Equal(t, 0, exit, out)
 	require.Contains(t, out, "everyTaskIsDone")
-	require.Contains(t, out, "zoobreak-plans/TasksTest/tasks/", "the saved plan runs too")
+	require.Contains(t, out, "1 saved plan and ", "the saved plan runs too")
 }
 
 func TestMavenRunsEachKindOfTest(t *testing.T) {
