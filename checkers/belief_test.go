@@ -3,6 +3,9 @@ package checkers
 import (
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
@@ -177,4 +180,19 @@ func TestPhantom(t *testing.T) {
 			s.release(1)
 		}, verdict: outcome.Vacuous},
 	})
+}
+
+func TestAForcedExpiryDoesNotExcuseTheSameToken(t *testing.T) {
+	for token, want := range map[int64]excuses.Result{7: excuses.Bug, 8: excuses.Pass} {
+		e, err := gather(&tell(func(s *story) {
+			s.end(s.call(history.Op{Client: 1, Kind: history.Wire, Name: history.Handshake, Session: sessionOf(1)}), history.OK, nil)
+			s.acquire(1, 7)
+			s.fact(history.FaultOn, 0, history.Fact{Fault: &history.Fault{Kind: "expire"}, Hosts: &history.Hosts{Clients: []int{1}}})
+			s.closing(1)
+			s.acquire(2, token)
+		}).Log)
+		require.NoError(t, err)
+		_, excuse := excuses.OfOverlap(e.index(), excuses.LockOverlap, e.index().Overlaps()[0])
+		require.Equal(t, want, excuse.Result, token)
+	}
 }

@@ -1,6 +1,7 @@
 package excuses
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -37,8 +38,8 @@ func ofPair(x *held.Index, kind Kind, first, second *held.Hold) Excuse {
 		e = Unexplained(x, kind, first, second)
 	case kind != LockOverlap && outstaysClose(x, first, second):
 		e.Result, e.Shape, e.Proof = Bug, "after closing its own session", []uint64{first.Node().Deleted}
-	case e.Result == Limitation && defeatsFencing(x, first, second):
-		e.Result, e.Shape = Bug, e.Shape+outcome.Finer+"with the same token"
+	case (e.Result == Limitation || e.Result == Pass && kind == LockOverlap) && defeatsFencing(x, first, second):
+		e.Result, e.Shape = Bug, cmp.Or(e.Shape, afterSessionLoss)+outcome.Finer+"with the same token"
 		e.How = fmt.Sprintf(", with the same token %d, so fencing cannot tell them apart", first.Token)
 	}
 	return e
