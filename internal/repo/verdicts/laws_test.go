@@ -24,8 +24,8 @@ var traces = map[Kind]trace{
 	Thread:     {`the audit has failed`, failureRules},
 	Abort:      {`signal 6|exit code 134|before the test has ended`, failureRules},
 	Invariant:  {`the forbidden node exists`, `always|allowed`},
-	TwoHolders: {`/fallback|ME-belief`, `ME-belief|one-holder`},
-	Hang:       {`-hangs?\b|has not returned|is still running`, `-hangs?\b|-returns`},
+	TwoHolders: {`/fallback|ME-belief`, `ME-belief|one-holder|overlaps? of lock holders`},
+	Hang:       {`process-hang|program-stuck|has not returned|is still running`, `process-hang|program-stuck`},
 	Condition:  {`eventually: done|"done" (is|does|was)`, `eventually`},
 }
 
@@ -43,6 +43,7 @@ const (
 	noFalseFinding   law = "a correct program passes"
 	nothingUnsaid    law = "a pass quotes each failure, or names its excuse"
 	mistakesFail     law = "nothing excuses a programming error"
+	safetyFails      law = "only a loss of data excuses a violation of safety"
 	strictNeedsProof law = "under strict, only a harmless misdeed passes"
 	failuresSayWhy   law = "a test that fails has a finding"
 )
@@ -63,9 +64,11 @@ func (h hunt) brokenLaw() law {
 func (h hunt) brokenByFailure() law {
 	guilty := slices.ContainsFunc(h.Misdeeds, func(m Misdeed) bool { return h.truth.has(m.Kind.Began()) && !h.accepts(m.Kind) })
 	switch {
+	case !guilty && h.says(`1 run proves nothing`): // the faults of a single seed can leave nothing to check
+		return ""
 	case !h.says(`\[(bug|misuse|limitation)\]`):
 		return failuresSayWhy
-	case guilty, h.strict && h.truth.has(GaveUp):
+	case guilty, h.strict && h.truth.has(GaveUp) && h.says(`strict \(gave-up\)`):
 		return ""
 	}
 	return noFalseFinding
@@ -80,6 +83,8 @@ func (h hunt) brokenByPass(k Kind) law {
 		return nothingUnsaid
 	case k == Mistake:
 		return mistakesFail
+	case k == Invariant, k == TwoHolders && !h.Has("data-loss"):
+		return safetyFails
 	case h.strict && !(excused && h.mayBeHarmless(k)):
 		return strictNeedsProof
 	}
@@ -120,6 +125,7 @@ func TestEachLawTellsWrongVerdictsFromRightOnes(t *testing.T) {
 		"silence":              {done: Condition, passed: true, output: "Checked: eventually", broken: nothingUnsaid},
 		"another failure":      {done: Assertion, passed: true, output: "warning: test-failed: no server", broken: nothingUnsaid},
 		"a doubted mistake":    {done: Mistake, passed: true, output: "warning: nil map", broken: mistakesFail},
+		"a doubted overlap":    {done: TwoHolders, passed: true, output: "warning: ME-belief", broken: safetyFails},
 		"a strict doubt":       {done: Assertion, passed: true, strict: true, output: "warning: the total is wrong", broken: strictNeedsProof},
 		"a proof that is none": {done: Assertion, passed: true, strict: true, output: "Excused: test-failed", broken: strictNeedsProof},
 	} {
