@@ -24,8 +24,6 @@ type moduleMethods struct {
 	Settings settings.Resolved
 	// Limits are those that the test has stated for its faults.
 	Limits patterns.Limits
-	// FixedKnobs are those that a scenario file sets in every plan.
-	FixedKnobs Knobs
 	// Thorough adds the patterns of that switch.
 	Thorough bool
 	// Strict makes a finding of each doubt.

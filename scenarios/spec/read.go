@@ -380,7 +380,6 @@ func (f *File) scenario(base *scenarios.Scenario) *scenarios.Scenario {
 	}
 	allowForSettle(&s, recoveryTime(base))
 	s.Ops, s.Fix = stretched(base, s.Duration), f.Fixed.fix(f.upgradingSessions(base.Fix))
-	overlay(&private.Of(&s).FixedKnobs, f.Fixed.Knobs)
 	f.drive(&s)
 	return &s
 }
